@@ -1,5 +1,5 @@
-// Builds lib/: the `ringside-lab` CLI and the library, with type declarations. Dependencies are bundled, so the package
-// installs without any.
+// Builds lib/: the `ringside-lab` CLI and the library, with type declarations. Libraries are bundled, except tsx,
+// which loads the user's own modules and needs esbuild's binary.
 import { join } from 'node:path';
 import { rollup } from 'rollup';
 import { dts } from 'rollup-plugin-dts';

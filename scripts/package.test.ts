@@ -31,7 +31,10 @@ import { root } from './install.mjs';
 import { killProcessGroup, OWN_PROCESS_GROUP } from './kill-processes.mjs';
 
 const MAX_PACKAGES = 12;
-const MAX_BYTES = 15 * 1024 * 1024;
+/** esbuild, which tsx needs, has a binary of 11 MB. */
+const MAX_BYTES = 27 * 1024 * 1024;
+/** The package's dependencies. npm may not have cached their metadata, so they are packed from this checkout. */
+const DEPENDENCIES = ['tsx', 'esbuild', `@esbuild/${process.platform}-${process.arch}`];
 
 const home = realpathSync(mkdtempSync(join(tmpdir(), 'ringside package ')));
 const installed = join(home, 'node_modules', 'ringside-lab');
@@ -50,15 +53,19 @@ function run(program: string, args: readonly string[], cwd = home): string {
 beforeAll(() => {
   run('npm', ['pack', '--pack-destination', home], root);
   const [tarball = ''] = readdirSync(home);
-  writeFileSync(join(home, 'package.json'), '{ "private": true, "type": "module" }');
-  run('npm', ['install', '--offline', '--no-audit', '--no-fund', join(home, tarball)]);
+  const pack = (name: string) => run('npm', ['pack', '--ignore-scripts', join(root, 'node_modules', name)]);
+  const overrides = Object.fromEntries(DEPENDENCIES.map((name) => [name, `file:${join(home, pack(name))}`]));
+  writeFileSync(join(home, 'package.json'), JSON.stringify({ private: true, type: 'module', overrides }));
+  run('npm', ['install', '--offline', '--ignore-scripts', '--no-audit', '--no-fund', join(home, tarball)]);
 }, 600_000);
 
 afterAll(() => rmSync(home, { recursive: true, force: true }));
 
 test('the installed package stays within its size budget', () => {
   const files = readdirSync(join(home, 'node_modules'), { recursive: true, encoding: 'utf8' });
-  const bytes = files.reduce((sum, file) => sum + statSync(join(home, 'node_modules', file)).size, 0);
+  // esbuild's install script replaces its launcher with a hard link to the binary, which packing has made a copy.
+  const counted = files.filter((file) => !/(^|[\\/])(\.bin|(?<!@)esbuild[\\/]bin)[\\/]esbuild$/.test(file));
+  const bytes = counted.reduce((sum, file) => sum + statSync(join(home, 'node_modules', file)).size, 0);
   const { packages } = JSON.parse(readFileSync(join(home, 'node_modules', '.package-lock.json'), 'utf8'));
   expect(Object.keys(packages).length).toBeLessThanOrEqual(MAX_PACKAGES);
   expect(bytes).toBeLessThanOrEqual(MAX_BYTES);
@@ -112,7 +119,7 @@ test('the CLI runs a swarm of randomised tests on worker threads', () => {
 
 test('the CLI lists its subcommands and has help for each', () => {
   expect(run(command, ['--help'])).toMatch(
-    /^ {2}page .*\n {2}lab .*\n {2}grade .*\n {2}check-merge .*\n {2}swarm .*\n {2}assign .*\n {2}class /m,
+    /^ {2}page .*\n {2}lab .*\n {2}grade .*\n {2}check-merge .*\n {2}debug .*\n {2}swarm .*\n {2}assign .*\n {2}class /m,
   );
   expect(run(command, ['lab', '--help'])).toMatch(
     /^Usage: ringside-lab lab <script\.json, lesson\.json, run\.json, link or data>/,
@@ -190,6 +197,52 @@ test('the CLI serves a working page', async () => {
   }
 });
 
+test('the CLI debugs a function with its imports, and the page follows a saved fix', async () => {
+  const files = {
+    'tsconfig.json': '{ "compilerOptions": { "paths": { "@/*": ["./src/*"] } } }',
+    'conflict.json': '{ "base": ["jam", "tea"], "siblings": [["jam"], ["jam", "oil", "tea"]] }',
+    'node_modules/sets/index.js': 'exports.union = (a, b) => [...new Set([...a, ...b])].sort();',
+    'src/kept.ts': 'export const isKept = (): boolean => true;',
+    'src/sync.ts': `import { union } from 'sets';
+      import { isKept } from '@/kept';
+      export const mergeItems = (base: string[], local: string[], remote: string[]) =>
+        union(local, remote).filter((item: string) => isKept(item, base, [local, remote]));`,
+  };
+  const app = join(home, 'app');
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(app, path)), { recursive: true });
+    writeFileSync(join(app, path), text);
+  }
+  const options = { cwd: app, env, extendEnv: false, reject: false, ...OWN_PROCESS_GROUP };
+  const server = execa(command, ['debug', 'src/sync.ts', 'conflict.json', '--port', '0'], options);
+  onTestFinished(() => killProcessGroup(server));
+  const browser = await chromium.launch(pageLaunchOptions());
+  onTestFinished(() => browser.close());
+
+  const page = await browser.newPage();
+  page.setDefaultTimeout(90_000);
+  const shows = (text: string) => page.getByText(text).first().waitFor();
+  await page.goto(await addressIn(server.stdout));
+  await shows('2 edits, 1 brought back');
+  await shows('No replay on a cluster');
+  await shows('No link to share');
+  const source = page.getByRole('textbox', { name: 'src/sync.ts' });
+  await source.press('x');
+  expect(await source.textContent()).toBe(files['src/sync.ts'].replaceAll('\n', ''));
+
+  const fix =
+    'export const isKept = (item, base, sides) => !base.includes(item) || sides.every((s) => s.includes(item));';
+  writeFileSync(join(app, 'src/kept.ts'), fix);
+  await shows('2 edits, none lost.');
+  await shows('invented situations');
+
+  await page.getByRole('textbox', { name: 'Local' }).fill('["jam", "rye"]');
+  await page.reload();
+  await shows('3 edits, none lost.');
+  server.kill();
+  await shows('The debug command has stopped');
+});
+
 test('the CLI hosts a live class', async () => {
   const bin = join(installed, 'lib', 'ringside-lab.js');
   const redis = hasRedis() ? await startRedis() : undefined; // tests the bundled Redis client
@@ -215,7 +268,7 @@ function addressIn(stdout: Readable): Promise<string> {
     let output = '';
     stdout.setEncoding('utf8').on('data', (part: string) => {
       output += part;
-      const [address] = /http:\/\/localhost:\d+\//.exec(output) ?? [];
+      const [address] = /http:\/\/localhost:\d+\/\S*(?=\n)/.exec(output) ?? [];
       if (address !== undefined) resolve(address);
     });
     stdout.on('end', () => reject(new Error(`The command ended: ${output}`)));

@@ -1,5 +1,5 @@
 // Builds lib/ and runs the `ringside-lab` command from it. The `assign` subcommand needs lib/, because it packs a copy
-// into the autograder.
+// into the autograder. So does `debug`, because a thread that loads Ringside from source takes seconds to start.
 import { requirePackages } from './install.mjs';
 
 requirePackages();

@@ -56,7 +56,8 @@ async function installPackage(): Promise<void> {
   });
 
   cpSync(join(root, 'package.json'), installed('package.json'));
-  symlinkSync(join(root, 'node_modules', 'keyv'), join(home, 'node_modules', 'keyv'), 'junction');
+  for (const name of ['keyv', 'tsx'])
+    symlinkSync(join(root, 'node_modules', name), join(home, 'node_modules', name), 'junction');
 }
 
 function save(folder: string, name: string, content: string | Uint8Array): void {

@@ -6,30 +6,19 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { fixturePath } from '../base/testing/fixtures';
 import { runSubcommand } from './subcommands';
+import { bundleModule } from './testing/bundle-module';
 import * as thread from './thread';
 
 const casePath = (file: string) => fixturePath('merging', file);
 
-/** The checker's thread as a bundle, as in the package. From source, each thread takes seconds to load. */
 let bundledThread: string | undefined;
 
 async function bundleThread() {
-  const root = join(import.meta.dirname, '../..');
-  const outDir = mkdtempSync(join(root, 'node_modules/.merge-thread-')); // the thread must find tsx
-  const { build } = await import('vite');
-  await build({
-    root,
-    configFile: false,
-    logLevel: 'error',
-    ssr: { noExternal: true },
-    build: { ssr: 'src/cli/merge-module.ts', outDir, target: 'node20', minify: false },
-  });
-  writeFileSync(join(outDir, 'package.json'), '{ "type": "module" }');
-
-  bundledThread = pathToFileURL(join(outDir, 'merge-module.js')).href;
+  const { file, remove } = await bundleModule('merge-module');
+  bundledThread = pathToFileURL(file).href;
   return () => {
     bundledThread = undefined;
-    rmSync(outDir, { recursive: true });
+    remove();
   };
 }
 

@@ -7,10 +7,23 @@ import { isObject } from '../analysis/merging/model/field';
 import { readLiteral } from '../analysis/merging/values/read-literal';
 import { LabError } from '../base/lab-error';
 import { readText, writeOutputFile } from './files';
-import { checkMergeModule } from './merge-module';
+import { ModuleThread, parseTimeout, requireModuleFile } from './merge-module';
+import type { ModuleJob } from './module-jobs';
 import type { SubcommandMain } from './subcommand';
 
 const EXIT_CODES = { passed: 0, counterexample: 1, inconclusive: 3 } as const;
+const LOAD_SECONDS = 120;
+
+/** Rejects with LabError `bad-arguments` on bad input, or if a call exceeds the time limit or ends the thread. */
+async function checkModule(path: string, timeoutSeconds: number, job: Omit<ModuleJob, 'kind'>) {
+  requireModuleFile(path);
+  const thread = new ModuleThread({ path, timeoutSeconds, loadSeconds: LOAD_SECONDS });
+  const reply = await thread.run({ ...job, kind: 'check' });
+  thread.close();
+
+  if ('error' in reply) throw new LabError('bad-arguments', reply.error);
+  return reply.value;
+}
 
 export const run: SubcommandMain = async (args, { usage }) => {
   const { values, positionals } = parseArgs({
@@ -41,8 +54,7 @@ export const run: SubcommandMain = async (args, { usage }) => {
     rejectArguments('--save needs mergeFunction, because nodes cannot load a module.');
   if (call !== undefined && (signature ?? values.export) !== undefined)
     rejectArguments('--call names the function and its arguments, so omit --export and --signature.');
-  const timeoutSeconds = Number(values.timeout);
-  if (!(timeoutSeconds > 0)) rejectArguments('--timeout takes a positive number of seconds.');
+  const timeoutSeconds = parseTimeout(values.timeout, usage);
 
   const content = await readText(path, values.encoding);
   const value = readLiteral(content, path);
@@ -52,7 +64,7 @@ export const run: SubcommandMain = async (args, { usage }) => {
       : value;
     return module === undefined
       ? runMergeCheck(input, { call, page })
-      : checkMergeModule({ input, path: module, exportName: values.export, call, page, timeoutSeconds });
+      : checkModule(module, timeoutSeconds, { input, exportName: values.export, call, page });
   };
   const first = await checkWith({});
   const accepted = values.accept ? first.suggestion : undefined;

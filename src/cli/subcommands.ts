@@ -103,6 +103,21 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     errorExitCode: 2,
     load: () => import('./check-merge'),
   },
+  debug: {
+    summary: 'serves the conflict debugger for a function of your project, and runs it again when you save a file',
+    synopsis: 'MODULE [CONFLICT] [--call CODE] [--timeout SECONDS] [--port N] [--open]',
+    options: {
+      MODULE: 'a JavaScript or TypeScript file; it runs in Node with its imports, outside the sandbox',
+      CONFLICT: 'a file of check-merge, whose data fills the page',
+      '--call CODE': 'such as "mergeNotes(local, remote, base)"; default: the default export or the only candidate',
+      '--timeout SECONDS': 'time limit for one call of the function, default 10',
+      '--port N': 'default: the first free port from 4173; 0: any free port',
+      '--open': 'opens it in the browser',
+      '--encoding NAME': 'the encoding of a conflict file that is neither UTF-8 nor UTF-16',
+    },
+    errorExitCode: 2,
+    load: () => import('./debug'),
+  },
   swarm: {
     summary: 'runs and checks random clusters, workloads and faults, one run per seed',
     synopsis:

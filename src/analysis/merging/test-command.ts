@@ -7,6 +7,8 @@ export interface TestedFile {
   readonly fileName: string | undefined;
   readonly source: string;
   readonly imports?: Readonly<Record<string, string>> | undefined;
+  /** True if the page has not seen the imported files, any of which may need tsx. */
+  readonly hasUnknownImports?: boolean;
 }
 
 export interface TestSetup {
@@ -48,12 +50,12 @@ function extensionOf(source: string): string {
   return 'code' in parsed && parsed.code.includes('React.createElement') ? 'tsx' : 'ts';
 }
 
-export function testSetupFor({ fileName, source, imports = {} }: TestedFile): TestSetup {
+export function testSetupFor({ fileName, source, imports = {}, hasUnknownImports }: TestedFile): TestSetup {
   const importedName = fileName ?? `merge.${extensionOf(source)}`;
   const isCommonJs = /\bexports\b/.test(source) && tryParse(source, 'commonjs') !== undefined;
   const testName = `${importedName.replace(/\.\w+$/, '').replace(/[^\w.-]/g, '-')}.test.mjs`;
 
   const files = [[importedName, source] as const, ...Object.entries(imports)];
-  const runner = files.every(([name, text]) => loadsInNode(name, text)) ? 'node' : 'npx tsx';
+  const runner = !hasUnknownImports && files.every(([name, text]) => loadsInNode(name, text)) ? 'node' : 'npx tsx';
   return { importedName, isCommonJs, testName, command: `${runner} --test ${testName}` };
 }

@@ -125,7 +125,7 @@ function* countMistakes(call: string, { conflict, tryCall }: CallTrial): Steps<n
 }
 
 /** Returns the call with the fewest mistakes, or undefined if none gives anything like the user's data. */
-function* findWorkingCall(found: RankedFunction, trial: CallTrial): Steps<GuessedCall | undefined> {
+export function* findWorkingCall(found: GuessedCall['found'], trial: CallTrial): Steps<GuessedCall | undefined> {
   let best: GuessedCall | undefined;
   let fewest = Infinity;
   for (const guess of candidateCalls(found)) {

@@ -10,8 +10,8 @@ import type { Evaluator } from './run-call';
 
 type Callable = (...args: unknown[]) => unknown;
 
-/** Called before each call of the merge function. Returns a callback to run after the call. */
-export type CallListener = () => () => void;
+/** Called before each call of the merge function. Returns a callback to run after it, with what the call threw. */
+export type CallListener = () => (thrown?: unknown) => void;
 
 export interface ModuleFunction {
   /** The function's path among the module's exports, such as `Resolver.resolve`. */
@@ -39,7 +39,7 @@ function methodsOf(owner: unknown): readonly string[] {
     .flatMap(([name, { value }]) => (isCallable(value) && name !== 'constructor' ? name : []));
 }
 
-function exportedFunctions(module: object): readonly string[] {
+export function exportedFunctions(module: object): readonly string[] {
   const paths = Object.entries(module).flatMap(([name, value]) =>
     isCallable(value) ? name : methodsOf(value).map((method) => `${name}.${method}`),
   );
@@ -138,16 +138,22 @@ function evaluatorIn(scope: object, onCall: CallListener | undefined): Evaluator
   const compiled = new Map<string, Callable>();
   return (caller, args) => {
     const onReturn = onCall?.();
-    let outcome: Evaluated;
+    const succeed = (result: unknown) => {
+      const outcome = toSuccess(result);
+      onReturn?.();
+      return outcome;
+    };
+    const fail = (thrown: unknown) => {
+      onReturn?.(thrown);
+      return toFailure(thrown);
+    };
+
     try {
       const call = getOrInsert(compiled, caller, () => new Function('$scope', `with ($scope) return ${caller}`)(scope));
       const result = call(...args.map(decodeValue));
-      if (isPromise(result)) return Promise.resolve(result).then(toSuccess).catch(toFailure).finally(onReturn);
-      outcome = toSuccess(result);
+      return isPromise(result) ? Promise.resolve(result).then(succeed).catch(fail) : succeed(result);
     } catch (thrown) {
-      outcome = toFailure(thrown);
+      return fail(thrown);
     }
-    onReturn?.();
-    return outcome;
   };
 }

@@ -2,6 +2,7 @@
 import { javascript } from '@codemirror/lang-javascript';
 import { HighlightStyle, syntaxHighlighting } from '@codemirror/language';
 import { setDiagnostics } from '@codemirror/lint';
+import { EditorState } from '@codemirror/state';
 import { tags } from '@lezer/highlight';
 import { basicSetup, EditorView } from 'codemirror';
 import { useEffect, useRef } from 'react';
@@ -18,7 +19,8 @@ interface CodeEditorProps {
   readonly isTall?: boolean;
   readonly text: string;
   readonly mark: ErrorMarker | undefined;
-  readonly onChange: (text: string) => void;
+  /** Without it, the text is read-only. */
+  readonly onChange?: (text: string) => void;
 }
 
 const COLOURS = HighlightStyle.define([
@@ -65,12 +67,13 @@ export function CodeEditor({ label, isTall = false, text, mark, onChange }: Code
         javascript({ typescript: true }),
         isTall ? [] : EditorView.lineWrapping,
         EDITOR_THEME,
+        EditorState.readOnly.of(onChange === undefined),
         EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
         EditorView.updateListener.of((update) => {
           if (!update.docChanged) return;
           isTyping.current =
             Math.abs(update.state.doc.lines - update.startState.doc.lines) <= 1 && update.view.hasFocus;
-          change.current(update.state.doc.toString());
+          change.current?.(update.state.doc.toString());
         }),
       ],
     });

@@ -1,6 +1,7 @@
 // The debugger's code: the call, the source and its imported files, and the console output.
 import { useMemo } from 'react';
 import type { DebugRun } from '../../../analysis/merging/calls/debug-run';
+import type { ModuleStatus } from '../../../analysis/merging/debug-protocol';
 import { CRDT_TEMPLATES } from '../../../analysis/merging/examples';
 import { isChunkError } from '../../browser/chunk-retry';
 import { Button } from '../../components/button';
@@ -11,14 +12,38 @@ import { editForm, editImport, showFile, useConflictForm } from './conflict-form
 import type { DebuggerState } from './use-debugger';
 
 const MAIN_FILE = 'Merge function';
+const PANE =
+  'relative flex flex-col gap-1.5 border-line px-3 py-2 max-lg:border-y lg:col-start-2 lg:row-span-2 lg:row-start-1 lg:overflow-y-auto lg:border-x';
 
-function outputLines({ observed, skipped = [] }: DebugRun): readonly string[] {
+function ConsoleOutput({ run: { observed, skipped = [] } }: { readonly run: DebugRun }) {
   const { logs = [], nowMs } = observed?.results[0] ?? {};
-  return [
+  const lines = [
     ...skipped.map(({ error }) => `A top-level statement was skipped: ${error}.`),
     ...(nowMs === undefined ? [] : [`The sandbox’s clock is fixed at ${new Date(nowMs).toJSON()}.`]),
     ...logs,
   ];
+  if (lines.length === 0) return null;
+
+  return (
+    <pre
+      role="log"
+      aria-label="Console output"
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard
+      tabIndex={0}
+      className="max-h-20 shrink-0 overflow-y-auto rounded-md bg-raised p-2 text-xs wrap-anywhere whitespace-pre-wrap"
+    >
+      {lines.join('\n')}
+    </pre>
+  );
+}
+
+function useErrorMarker(run: DebugRun, file: string) {
+  // An error is not the code's if the call was guessed wrongly.
+  const failure = run.doubt === undefined ? run.failure : undefined;
+  return useMemo(
+    () => (failure?.file === file ? { line: failure.line, message: failure.error } : undefined),
+    [failure, file],
+  );
 }
 
 export function CodePane({ state }: { readonly state: DebuggerState }) {
@@ -28,14 +53,8 @@ export function CodePane({ state }: { readonly state: DebuggerState }) {
   const file = paths.includes(shownFile) ? shownFile : '';
   const text = imports[file] ?? mergeFunction;
 
-  // An error is not the code's if the call was guessed wrongly.
-  const failure = run.doubt === undefined ? run.failure : undefined;
-  const mark = useMemo(
-    () => (failure?.file === file ? { line: failure.line, message: failure.error } : undefined),
-    [failure, file],
-  );
+  const mark = useErrorMarker(run, file);
   const templates: Readonly<Record<string, string>> = { 'From the model': template, ...CRDT_TEMPLATES };
-  const output = outputLines(run);
 
   const changeText = (next: string) => {
     if (next === text.replace(/\r\n?/g, '\n')) return;
@@ -48,7 +67,7 @@ export function CodePane({ state }: { readonly state: DebuggerState }) {
   };
 
   return (
-    <div className="relative flex flex-col gap-1.5 border-line px-3 py-2 max-lg:border-y lg:col-start-2 lg:row-span-2 lg:row-start-1 lg:overflow-y-auto lg:border-x">
+    <div className={PANE}>
       <CallField run={run} typed={call} onChange={(typed) => editForm({ call: typed })} />
       <div className="flex items-center justify-between gap-2">
         {paths.length === 0 ? (
@@ -79,18 +98,32 @@ export function CodePane({ state }: { readonly state: DebuggerState }) {
         </div>
       </div>
       <CodeEditor isTall label={file || MAIN_FILE} text={text} mark={mark} onChange={changeText} />
-      {failure && isChunkError(failure.error) && <Button onClick={retry}>Retry preview</Button>}
-      {output.length > 0 && (
-        <pre
-          role="log"
-          aria-label="Console output"
-          // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard
-          tabIndex={0}
-          className="max-h-20 shrink-0 overflow-y-auto rounded-md bg-raised p-2 text-xs wrap-anywhere whitespace-pre-wrap"
-        >
-          {output.join('\n')}
-        </pre>
-      )}
+      {run.failure && isChunkError(run.failure.error) && <Button onClick={retry}>Retry preview</Button>}
+      <ConsoleOutput run={run} />
+    </div>
+  );
+}
+
+/** The code that `ringside-lab debug` runs. Only the command line and the user's own editor can change it. */
+export function ModulePane({ status, run }: { readonly status: ModuleStatus | undefined; readonly run: DebugRun }) {
+  const mark = useErrorMarker(run, '');
+  if (status === undefined) return <div className={PANE} />;
+
+  return (
+    <div className={PANE}>
+      <p className="text-xs text-ink-2">
+        <span className="mr-2 text-sm font-semibold text-ink">Call</span>
+        {status.call === undefined ? 'Guessed. Give --call to match your program.' : 'From the command line.'}
+      </p>
+      <code className="min-h-7 shrink-0 rounded-md bg-raised p-1.5 text-xs wrap-anywhere">
+        {status.call ?? run.call}
+      </code>
+      <div className="flex flex-wrap items-baseline gap-x-2">
+        <h2 className="font-semibold wrap-anywhere">{status.path}</h2>
+        <span className="text-xs text-ink-2">Read-only. Save it in your editor to run it again.</span>
+      </div>
+      <CodeEditor isTall label={status.path} text={status.source} mark={mark} />
+      <ConsoleOutput run={run} />
     </div>
   );
 }

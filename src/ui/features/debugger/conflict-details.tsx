@@ -79,7 +79,7 @@ export function ConflictDetails({ state, selected, onSelect }: ResultProps) {
           <div className="flex items-center gap-x-3">
             <h2 className="text-sm font-semibold">Also tried</h2>
             {progress !== undefined && (
-              <progress aria-label="Conflicts checked" value={progress} className="h-1.5 w-20" />
+              <progress aria-label="Conflicts checked" value={progress || undefined} className="h-1.5 w-20" />
             )}
           </div>
           {error !== undefined && (

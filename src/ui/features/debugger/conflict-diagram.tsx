@@ -52,7 +52,7 @@ function choicesOf({ doubt, offers = [] }: DebuggerState['run']): readonly Choic
   return doubt === undefined ? [] : offers.slice(0, MAX_OFFERED_CALLS).map((call) => ({ call }));
 }
 
-function CallChoices({ run }: Pick<DebuggerState, 'run'>) {
+function CallChoices({ run, node }: Pick<DebuggerState, 'run' | 'node'>) {
   const choices = choicesOf(run);
   if (choices.length === 0) return null;
 
@@ -70,9 +70,13 @@ function CallChoices({ run }: Pick<DebuggerState, 'run'>) {
               </p>
             )}
           </div>
-          <Button size="tiny" onClick={() => editForm({ call })}>
-            Use this call
-          </Button>
+          {node ? (
+            <span className="text-ink-2">Give it with --call</span>
+          ) : (
+            <Button size="tiny" onClick={() => editForm({ call })}>
+              Use this call
+            </Button>
+          )}
         </li>
       ))}
     </ul>
@@ -80,7 +84,7 @@ function CallChoices({ run }: Pick<DebuggerState, 'run'>) {
 }
 
 /** What the user should know about the verdict, or can do about it. */
-function VerdictNotes({ state: { own, run, modelState } }: Pick<ResultProps, 'state'>) {
+function VerdictNotes({ state: { own, run, node, modelState } }: Pick<ResultProps, 'state'>) {
   const { ignored = [] } = own?.results[0] ?? {};
   const { model } = modelState;
   const { file, line } = run.failure ?? {};
@@ -92,7 +96,7 @@ function VerdictNotes({ state: { own, run, modelState } }: Pick<ResultProps, 'st
   return (
     <div className="shrink-0 space-y-1 text-xs wrap-anywhere empty:hidden">
       {ignored.length > 0 && <p className="text-warn">{ignoredCallsText(ignored)}</p>}
-      <CallChoices run={run} />
+      <CallChoices run={run} node={node} />
       {file && (
         <Button look="link" onClick={() => showFile(file)}>
           Show line {line} of {file}

@@ -26,6 +26,8 @@ const formSchema = z.object({
   code: z.string().optional(),
   /** The name of the file that `code` came from. A copied test imports it. */
   fileName: z.string().optional(),
+  /** That file's path in the project folder, if the user opened one. */
+  filePath: z.string().optional(),
   /** The sources of imported files, by path. */
   imports: z.record(z.string(), z.string()).default({}),
   /** Undefined means that the call is guessed. */
@@ -122,7 +124,7 @@ export function replaceForm(next: Partial<ConflictForm>): void {
     code: now.code === STARTER.code ? undefined : now.code,
     expected: '',
     observed: undefined,
-    ...('code' in next && { fileName: undefined, folder: undefined }),
+    ...('code' in next && { fileName: undefined, filePath: undefined, folder: undefined }),
     ...next,
     generation: now.generation + 1,
     replaced: [...workToKeep(now), ...now.replaced].slice(0, MAX_REPLACED),
@@ -138,6 +140,7 @@ export function restoreForm(): void {
     call: undefined,
     observed: undefined,
     fileName: undefined,
+    filePath: undefined,
     folder: undefined,
     ...now.replaced[0],
     generation: now.generation + 1,
@@ -177,6 +180,13 @@ export function formFromExample(shared: SharedConflict): Partial<ConflictForm> {
     observed,
     note: observed ? OBSERVED_NOTE : '',
   };
+}
+
+/** Fills in the data for a function that runs in Node. The starter's data would only make that function fail. */
+export function openModuleData(conflict: SharedConflict | undefined): void {
+  const { base, isEdited } = useConflictForm.getState();
+  if (conflict !== undefined) replaceForm(formFromExample(conflict));
+  else if (!isEdited && base === STARTER.base) replaceForm({ base: '', siblings: ['', ''] });
 }
 
 /** Reads the content of a `check-merge` file. Throws LabError if it is invalid. */

@@ -10,19 +10,20 @@ import { usePageTitle } from '../../browser/use-page-title';
 import { useRemovePlaceholder } from '../../browser/use-remove-shell';
 import { Logo } from '../../components/logo';
 import { CLUSTER_ROUTE, DEBUG_CONFLICT_ROUTE } from '../../state/routes';
-import { CodePane } from './code-pane';
+import { CodePane, ModulePane } from './code-pane';
 import { ConflictDetails } from './conflict-details';
 import { ConflictDiagram } from './conflict-diagram';
 import { formFromFile, replaceForm } from './conflict-form';
 import { ConflictInputs } from './conflict-inputs';
 import { ModelEditor } from './model-editor';
+import { linkedToken } from './node-module';
 import { ShareButton } from './share-button';
 import { useDebugger } from './use-debugger';
 
 /** Opens the conflict in the address, and removes it from there, so that a reload keeps the edits made since. */
 function openLinkedConflict(): void {
   const hash = currentHash();
-  if (!hash.startsWith(`${DEBUG_CONFLICT_ROUTE}&`)) return;
+  if (!hash.startsWith(`${DEBUG_CONFLICT_ROUTE}&`) || linkedToken() !== undefined) return;
 
   replaceHash(DEBUG_CONFLICT_ROUTE);
   try {
@@ -44,7 +45,7 @@ export function ConflictPage() {
   const state = useDebugger();
   /** `as given`, `swapped`, `counterexample`, or a row's key. */
   const [selected, select] = useState('as given');
-  const { modelState, own, isStale } = state;
+  const { node, modelState, own, isStale } = state;
 
   return (
     <div className="flex h-full flex-col bg-panel">
@@ -53,7 +54,11 @@ export function ConflictPage() {
           <Logo />
         </a>
         <h1 className="mr-auto font-semibold">Debug a conflict</h1>
-        <ShareButton work={state.work} />
+        {node ? (
+          <span className="text-xs text-ink-2">No link to share: the code runs in your project.</span>
+        ) : (
+          <ShareButton work={state.work} />
+        )}
         <a href={CLUSTER_ROUTE} className="font-medium text-ink-2 hover:text-ink max-sm:hidden">
           Back to the cluster
         </a>
@@ -65,7 +70,7 @@ export function ConflictPage() {
             <ConflictInputs result={isStale ? undefined : own?.results[0]} />
             <ModelEditor state={modelState} />
           </div>
-          <CodePane state={state} />
+          {node ? <ModulePane status={node.status} run={state.run} /> : <CodePane state={state} />}
           <ConflictDetails state={state} selected={selected} onSelect={select} />
         </div>
       </main>

@@ -12,6 +12,7 @@ import type { TestedCode } from '../../../analysis/merging/test-source';
 import { thrownMessage } from '../../../base/lab-error';
 import { codeFor, editForm, needsCouchMetadata, readConflict, readExpected, useConflictForm } from './conflict-form';
 import { useDataModel } from './model-editor';
+import { useNodeModule, useNodeRun } from './node-module';
 import { errorText } from './preview-text';
 import { useMergeCheck } from './use-merge-check';
 import { usePreview } from './use-preview';
@@ -35,14 +36,19 @@ function attempt<T>(read: () => T): { readonly value?: T; readonly error?: strin
 
 export type DebuggerState = ReturnType<typeof useDebugger>;
 
-const blockerOf = ({ observed, failure }: DebugRun): string | undefined =>
-  observed === undefined ? failure && errorText({ message: failure.error, line: undefined }) : undefined;
+/** An error from Node is a whole sentence, which may begin with a path. */
+function blockerOf({ observed, failure }: DebugRun, isInNode: boolean): string | undefined {
+  if (observed !== undefined || failure === undefined) return undefined;
+  return isInNode ? failure.error : errorText({ message: failure.error, line: undefined });
+}
 
 export function useDebugger() {
   const form = useConflictForm();
   const { base, siblings, imports, generation } = form;
 
-  const keepsMetadata = needsCouchMetadata(form);
+  const node = useNodeModule();
+  const status = node?.status;
+  const keepsMetadata = needsCouchMetadata(node ? { ...form, code: status?.source, call: status?.call } : form);
   const data = useMemo(
     () => attempt(() => readConflict(base, siblings, keepsMetadata)),
     [base, siblings, keepsMetadata],
@@ -57,13 +63,17 @@ export function useDebugger() {
   const mergeFunction = codeFor(form.code, conflict) ?? template;
   const call = form.call?.trim() || undefined;
 
-  const recorded = useMemo(() => form.observed && { ...form.observed, conflict }, [form.observed, conflict]);
-  const canRun = data.value !== undefined && recorded === undefined;
+  const record = node ? undefined : form.observed;
+  const recorded = useMemo(() => record && { ...record, conflict }, [record, conflict]);
+  const canRun = data.value !== undefined && recorded === undefined && (!node || (status && !node.error));
+  // A saved file changes `status`, and so makes a new request.
   const request = useMemo(
-    () => (canRun ? { ...conflict, mergeFunction, imports, call } : undefined),
-    [canRun, conflict, mergeFunction, imports, call],
+    () => (canRun ? { ...conflict, ...(status ? {} : { mergeFunction, imports, call }) } : undefined),
+    [canRun, conflict, status, mergeFunction, imports, call],
   );
-  const { previewed, retry } = usePreview(DEBUG_JOB, request);
+  const { previewed: inSandbox, retry } = usePreview(DEBUG_JOB, node ? undefined : request);
+  const inNode = useNodeRun(node, request);
+  const previewed = node ? inNode : inSandbox;
   const run: DebugRun = (recorded ? { call: recorded.call } : previewed?.preview) ?? {};
 
   const ran = useMemo(
@@ -72,7 +82,7 @@ export function useDebugger() {
   );
   const isCurrent = recorded !== undefined || (previewed?.request === request && run.observed !== undefined);
   const observed = useLastDefined<OwnRun>(isCurrent ? (recorded ?? ran) : undefined, generation);
-  const readsJson = recorded !== undefined || mentionsJsonParse(mergeFunction, call, ...Object.values(imports));
+  const readsJson = (recorded ?? node) !== undefined || mentionsJsonParse(mergeFunction, call, ...Object.values(imports));
   const alone = useMemo(
     () => observed && checkOwnConflict(observed, { model, expected: expected.value, readsJson }),
     [observed, model, expected, readsJson],
@@ -81,8 +91,8 @@ export function useDebugger() {
   // The checker would blame the function for a call that we guessed wrongly.
   const canCheck = isCurrent && modelState.error === undefined && run.doubt === undefined;
   const checkRequest = useMemo(
-    () => (canCheck && request ? { input: { ...request, call: run.call, model }, generation } : undefined),
-    [canCheck, request, run.call, model, generation],
+    () => (canCheck && request ? { input: { ...request, call: run.call, model }, generation, node } : undefined),
+    [canCheck, request, run.call, model, generation, node],
   );
   const check = useMergeCheck(checkRequest);
   const checked = check.checked?.request.generation === generation ? check.checked : undefined;
@@ -91,13 +101,17 @@ export function useDebugger() {
   const isReadable = data.value !== undefined && expected.error === undefined;
   const code = recorded ? { observed: form.observed } : { call: call ?? run.call, mergeFunction, imports };
   const work: SharedConflict = { ...conflict, expected: expected.value, model, ...code };
-  const file = { fileName: form.fileName, source: mergeFunction, imports };
+  const file = status
+    ? { fileName: status.path.replace(/.*[\\/]/, ''), source: status.source, hasUnknownImports: true }
+    : { fileName: form.fileName, source: mergeFunction, imports };
   const tested: TestedCode | undefined =
     run.call === undefined ? undefined : { ...file, call: run.call, bindings: run.bindings ?? [], json: own?.json };
 
   return {
     /** The whole form as a `check-merge` file. Undefined while a field cannot be read. */
     work: isReadable && modelState.error === undefined ? work : undefined,
+    /** Set if the function runs in the user's Node, and not in the sandbox. */
+    node,
     modelState,
     template,
     mergeFunction,
@@ -108,7 +122,9 @@ export function useDebugger() {
     /** True if `own` is not about the current code and data. */
     isStale: !(isCurrent && isReadable),
     /** Why there will be no current result until the user changes something. */
-    problem: isReadable ? blockerOf(run) : (data.error ?? expected.error ?? 'Fill in Local and Remote.'),
+    problem:
+      node?.error ??
+      (isReadable ? blockerOf(run, node !== undefined) : (data.error ?? expected.error ?? 'Fill in Local and Remote.')),
     check: { ...check, checked },
     /** What a copied test imports and calls. */
     tested,

@@ -5,12 +5,14 @@ import type { MergeReport } from '../../../analysis/merging/checker/report';
 import { checkInWorker } from '../../../analysis/merging/checker-client';
 import type { ModelSpec } from '../../../analysis/merging/model/model-spec';
 import { thrownMessage } from '../../../base/lab-error';
+import { checkInNode, type NodeModule } from './node-module';
 import { describeChange } from './report-change';
 
 interface CheckRequest {
   readonly input: SharedConflict & { readonly model: ModelSpec };
   /** Reports of different generations are about different work, so they are not compared. */
   readonly generation: number;
+  readonly node: NodeModule | undefined;
 }
 
 export interface Checked {
@@ -30,7 +32,7 @@ export function useMergeCheck(request: CheckRequest | undefined) {
   useEffect(() => {
     if (request === undefined) return;
     const running = new AbortController();
-    const { input, generation } = request;
+    const { input, generation, node } = request;
     const onReport = (report: MergeReport) =>
       setChecked((last) => ({
         request,
@@ -39,7 +41,7 @@ export function useMergeCheck(request: CheckRequest | undefined) {
       }));
     setProgress(0);
     const timer = setTimeout(() => {
-      checkInWorker(input, running.signal, setProgress).then(
+      (node ? checkInNode(node, input, running.signal) : checkInWorker(input, running.signal, setProgress)).then(
         (report) => running.signal.aborted || onReport(report),
         (thrown: unknown) => running.signal.aborted || setFailure({ request, message: thrownMessage(thrown) }),
       );

@@ -1,0 +1,125 @@
+// Runs a function of the user's own module on their conflict, outside the sandbox, for `ringside-lab debug`.
+import { LabError } from '../../../base/lab-error';
+import { runSteps } from '../../../base/maybe-promise';
+import { parseParameters } from '../../../base/text/parameters';
+import { callFromSignature, isIdentifier, parseCall } from '../../../sandbox/modules/call-line';
+import type { Binding } from '../../../sandbox/modules/load-modules';
+import { parseFile } from '../../../sandbox/modules/parse-source';
+import { parseMergeCheck } from '../checker/check-input';
+import { type CallListener, exportedFunctions, exposeExports, findModuleFunction } from '../checker/module-function';
+import { type Evaluator, observeConflict } from '../checker/run-call';
+import { findDoubt } from './call-doubt';
+import type { DebugRun } from './debug-run';
+import { candidateCalls, findWorkingCall, trialOf } from './guess-call';
+
+export interface ModuleCall {
+  readonly module: object;
+  /** Without it, the call is guessed. */
+  readonly call: string | undefined;
+  readonly onCall: CallListener;
+  /** Says where an error was thrown. `line` is set only for a place in the module's own file. */
+  locate(thrown: unknown): { readonly text: string; readonly line: number | undefined } | undefined;
+  /** Returns and forgets the console output so far. */
+  takeLogs(): readonly string[];
+}
+
+/** Throws LabError `bad-arguments`. */
+export const validateCall = (call: string): void => void parseCall(call);
+
+/** Returns the line of a file's syntax error, if it has one. */
+export function findSyntaxError(path: string, text: string): number | undefined {
+  const parsed = parseFile(path, text);
+  return 'message' in parsed ? parsed.line : undefined;
+}
+
+/** The name of the default export in a call. */
+function defaultName(module: Readonly<Record<string, unknown>>): string {
+  const main = module.default;
+  const names = typeof main === 'function' ? [main.name, 'merge'] : ['handler'];
+  const isUsable = (name: string) =>
+    isIdentifier(name) && !/(^|_)default$/.test(name) && (module[name] ?? main) === main;
+  return names.find(isUsable) ?? 'defaultExport';
+}
+
+/** Turns the path of a function among the exports into an expression, such as `new Resolver().resolve`. */
+function calleeOf(module: object, path: string): string {
+  const [exportName = '', method] = path.split('.');
+  const exports = { ...module } as Readonly<Record<string, unknown>>;
+  const name = exportName === 'default' ? defaultName(exports) : exportName;
+  if (method === undefined) return name;
+  return method in Object(exports[exportName]) ? `${name}.${method}` : `new ${name}().${method}`;
+}
+
+/** Returns the path of the default export or the only candidate. Throws LabError `bad-arguments` with the candidates. */
+export function chooseExport(module: object): string {
+  const paths = exportedFunctions(module);
+  if (paths.includes('default')) return 'default';
+
+  const named = paths.filter((path) => /(merge|resolve|reconcile|conflict)[^.]*$/i.test(path));
+  const [only, ...others] = named.length > 0 ? named : paths;
+  if (only === undefined)
+    throw new LabError('bad-arguments', 'The module exports no function. Export your merge function.');
+  if (others.length === 0) return only;
+
+  const calls = [only, ...others].map((path) => `  --call '${calleeOf(module, path)}(…)'`);
+  throw new LabError(
+    'bad-arguments',
+    `The module has several candidates. Choose one, and write its arguments with base, local and remote:\n${calls.join('\n')}`,
+  );
+}
+
+/** Guesses the arguments as the page does for pasted code. Rejects with LabError `bad-arguments`. */
+export async function guessModuleCall(input: unknown, module: object, onCall: CallListener) {
+  const check = parseMergeCheck(input);
+  const path = chooseExport(module);
+  const { source, isHandler } = findModuleFunction(module, path);
+  const found = { callee: calleeOf(module, path), parameters: parseParameters(source), source, isHandler };
+  const trial = trialOf(exposeExports(module, onCall).evaluate, check);
+
+  const { signature } = check;
+  const guess =
+    signature === undefined
+      ? ((await runSteps(findWorkingCall(found, trial))) ?? candidateCalls(found)[0])
+      : { call: callFromSignature(found.callee, signature), found, signature };
+  if (guess === undefined) throw new Error('broken invariant: every function has a candidate call');
+
+  const doubt = await runSteps(findDoubt({ ...guess, functions: [], isStated: signature !== undefined }, trial));
+  return { call: guess.call, doubt };
+}
+
+function bindingsOf(module: object): readonly Binding[] {
+  const named = Object.keys(module).filter((name) => name !== 'default');
+  const main = 'default' in module ? [{ name: defaultName(module), exportedAs: 'default' }] : [];
+  return [...named.map((name) => ({ name, exportedAs: name })), ...main.filter(({ name }) => !named.includes(name))];
+}
+
+/** Rejects with LabError `bad-arguments` on bad input. */
+export async function runModuleCall(input: unknown, target: ModuleCall): Promise<DebugRun> {
+  const { module, onCall, locate, takeLogs } = target;
+  const check = parseMergeCheck(input);
+  const { call, doubt } =
+    target.call === undefined ? await guessModuleCall(input, module, onCall) : { call: target.call, doubt: undefined };
+
+  let lastThrown: unknown;
+  const { evaluate } = exposeExports(module, () => {
+    const onReturn = onCall();
+    return (thrown) => {
+      lastThrown = thrown;
+      onReturn();
+    };
+  });
+  const evaluateWithPlace: Evaluator = async (caller, args) => {
+    takeLogs();
+    const evaluated = { ...(await evaluate(caller, args)), logs: takeLogs() };
+    const place = locate(lastThrown);
+    if (!('error' in evaluated) || place === undefined) return evaluated;
+
+    const { text, line } = place;
+    return { ...evaluated, error: `${text}: ${evaluated.error}`, ...(line !== undefined && { file: '', line }) };
+  };
+
+  const observed = await runSteps(observeConflict(evaluateWithPlace, parseCall(call), check));
+  const [given] = observed.results;
+  const replay = { obstacle: 'its nodes cannot load your project’s files' };
+  return { call, doubt, observed, replay, bindings: bindingsOf(module), failure: 'error' in given ? given : undefined };
+}

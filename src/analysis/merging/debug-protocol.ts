@@ -1,0 +1,45 @@
+// What the page and the server of `ringside-lab debug` send each other. Each request is a POST to `debug/NAME`.
+import { z } from 'zod';
+import type { SharedConflict } from './checker/conflict-link';
+
+export const TOKEN_PARAMETER = 'token';
+
+/** The response to `status`, which waits while the module still has the request's `revision`. */
+export interface ModuleStatus {
+  /** Rises when a file that the module imports is saved. */
+  readonly revision: number;
+  /** The module's path, as on the command line. */
+  readonly path: string;
+  readonly source: string;
+  /** The call of `--call`. */
+  readonly call: string | undefined;
+  /** The data of the conflict file, if the command line names one. */
+  readonly conflict: SharedConflict | undefined;
+}
+
+export const statusRequestSchema = z.strictObject({ revision: z.int().optional() });
+
+/** The body of `run` and `check`. It has no place for code. The checker validates the values. */
+export const dataRequestSchema = z.strictObject({
+  base: z.json().optional(),
+  siblings: z.array(z.json()),
+  expected: z.json().optional(),
+  model: z.looseObject({ edits: z.never().optional(), invariant: z.never().optional() }).optional(),
+  /** Adds the conflict file's `edits` and `invariant` to the model. They run in the sandbox. */
+  usesFileCode: z.boolean().optional(),
+});
+
+/** A response has `undefined` for each deletion, which JSON would lose. */
+const ABSENT = 'absent';
+
+export const responseText = (value: unknown): string =>
+  JSON.stringify(value, (_, part) => (part === undefined ? { $js: ABSENT } : part));
+
+function restoreUndefined(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map(restoreUndefined);
+  if ('$js' in value && value.$js === ABSENT) return undefined;
+  return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, restoreUndefined(part)]));
+}
+
+export const parseResponse = (text: string): unknown => restoreUndefined(JSON.parse(text));

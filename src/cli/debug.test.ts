@@ -1,0 +1,203 @@
+// Tests the `debug` subcommand through its server, on projects in temporary folders. scripts/package.test.ts opens its page.
+// @module-tag long
+import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { type IncomingMessage, request } from 'node:http';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { pathToFileURL } from 'node:url';
+import { execa } from 'execa';
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import type { DebugRun } from '../analysis/merging/calls/debug-run';
+import { type ModuleStatus, parseResponse } from '../analysis/merging/debug-protocol';
+import { bundleModule } from './testing/bundle-module';
+
+const DATA = { base: { n: 10 }, siblings: [{ n: 7 }, { n: 12 }] };
+let command = '';
+
+beforeAll(async () => {
+  const { folder, file, remove } = await bundleModule('debug');
+  command = join(folder, 'command.js');
+  const main = `import { run } from '${pathToFileURL(file)}'; await run(process.argv.slice(2), { usage: '' });`;
+  writeFileSync(command, main);
+  mkdirSync(join(folder, 'dist'));
+  writeFileSync(join(folder, 'dist', 'index.html'), 'the page');
+  return remove;
+});
+
+function start(files: Readonly<Record<string, string>>, ...args: string[]) {
+  const folder = mkdtempSync(join(tmpdir(), 'ringside debug '));
+  /** Saves as many editors do, by renaming a new file. */
+  const write = (path: string, content: string) => {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, `${path}~`), content);
+    renameSync(join(folder, `${path}~`), join(folder, path));
+  };
+  for (const [path, content] of Object.entries(files)) write(path, content);
+
+  const child = execa(process.execPath, [command, ...args, '--port', '0'], { cwd: folder, reject: false });
+  onTestFinished(async () => {
+    child.kill();
+    await child;
+    rmSync(folder, { recursive: true });
+  });
+  return { folder, write, child };
+}
+
+async function serveProject(files: Readonly<Record<string, string>>, ...args: string[]) {
+  const { folder, write, child } = start(files, ...args);
+  let output = '';
+  await new Promise((resume) => {
+    child.stdout.on('data', (part) => {
+      output += part;
+      if (output.includes('Ctrl-C')) resume(output);
+    });
+    void child.then(resume);
+  });
+  const [, origin = '', token] = /(http:\/\/localhost:\d+)\/#debug-conflict&token=(\w{32})$/m.exec(output) ?? [];
+  const own = { origin, authorization: `Bearer ${token}` };
+
+  const send = async (path: string, body?: unknown, headers: Record<string, string> = own) => {
+    const response = await new Promise<IncomingMessage>((succeed, reject) =>
+      request(origin, { path, method: body === undefined ? 'GET' : 'POST', headers }, succeed)
+        .on('error', reject)
+        .end(JSON.stringify(body)),
+    );
+    return { status: response.statusCode, body: await text(response) };
+  };
+  const post = async <T>(name: string, body: unknown) => parseResponse((await send(`/debug/${name}`, body)).body) as T;
+  const run = (data: object = DATA) => post<DebugRun>('run', data);
+
+  /** Waits until the server reports the change, as the page does, and runs the conflict again. */
+  const save = async (path: string, content: string) => {
+    const { revision } = await post<ModuleStatus>('status', {});
+    write(path, content);
+    expect((await post<ModuleStatus>('status', { revision })).revision).toBeGreaterThan(revision);
+    return run();
+  };
+  return { folder, output, own, send, post, run, save };
+}
+
+const resultOf = ({ observed, failure }: DebugRun) => {
+  const result = observed?.results[0];
+  return result && 'value' in result ? result.value : failure?.error;
+};
+
+const SYNC = `import { sum } from '@/sum';
+type Stock = { n: number };
+export const mergeStock = (local: Stock, remote: Stock, base: Stock) => ({ n: sum(local.n, remote.n, base.n) });`;
+
+test.each(['module', 'commonjs'])('a saved import runs again, and errors have their place (%s)', async (type) => {
+  const { run, save, post } = await serveProject(
+    {
+      'package.json': JSON.stringify({ type }),
+      'tsconfig.json': '{ "files": [], "references": [{ "path": "./tsconfig.app.json" }] }',
+      'tsconfig.app.json': '{ "compilerOptions": { "paths": { "@/*": ["./src/*"] } } }',
+      'src/sync.ts': SYNC,
+      'src/sum.ts': "export const sum = (a: number, b: number) => (console.log('adding', a), a + b);",
+      'src/lib/unused.ts': '',
+    },
+    'src/sync.ts',
+  );
+  expect(await run()).toMatchObject({
+    call: 'mergeStock(local, remote, base)',
+    observed: { results: [{ value: { n: 19 }, logs: ['adding 7'] }, { logs: ['adding 12'] }] },
+  });
+
+  expect(resultOf(await save('src/sum.ts', '\nexport const sum = (;'))).toMatch(/src.sum\.ts, line 2: syntax error/);
+  expect(resultOf(await save('src/sum.ts', "\n\nexport * from './lib/add';"))).toMatch(/sum\.ts, line 3: Cannot find/);
+  const throwing = 'type N = number;\nexport const sum = (a: any): N =>\n  a.b.c;';
+  expect(resultOf(await save('src/lib/add.ts', throwing))).toMatch(/^src.lib.add\.ts, line 3: TypeError/);
+  expect(resultOf(await save('src/lib/add.ts', 'export const sum = (a, b, o) => a + b - o;'))).toEqual({ n: 9 });
+
+  expect(await post('check', { ...DATA, model: { fields: { n: 'counter' } } })).toMatchObject({ verdict: 'passed' });
+  const deleted = await run({ ...DATA, siblings: [{ n: 7 }, { $js: 'undefined' }] });
+  expect(deleted.observed?.conflict.siblings).toStrictEqual([{ n: 7 }, undefined]);
+  expect(deleted.failure).toMatchObject({ file: '', line: 3 });
+});
+
+test('the command survives an endless loop, an exit and a crash of Node', async () => {
+  const merge = (body: string) => `export default (local, remote) => {\n  ${body}\n};`;
+  const { run, save } = await serveProject({ 'merge.mjs': merge('for (;;);') }, 'merge.mjs', '--timeout', '0.5');
+
+  expect(resultOf(await run())).toMatch(/^merge\.mjs, line \d: .*did not return within 0\.5 s/);
+  expect(resultOf(await save('merge.mjs', merge('process.exit(3);')))).toContain('process.exit(3)');
+  // V8 also ends the whole process if a loop fills the memory, but that takes seconds.
+  expect(resultOf(await save('merge.mjs', merge('process.kill(process.pid, 9);')))).toContain('Node crashed');
+  expect(resultOf(await save('merge.mjs', merge('return (;')))).toContain('merge.mjs, line 2: ');
+  expect(resultOf(await save('merge.mjs', merge('return remote;')))).toEqual({ n: 12 });
+});
+
+test('a request without the token, from another origin or with code runs nothing', async () => {
+  const mark = (name: string) => `process.getBuiltinModule('fs').writeFileSync('${name}', '')`;
+  const code = mark('injected');
+  const { folder, own, send, post, run } = await serveProject(
+    {
+      'merge.mjs': `export const merge = (local) => (${mark('called')}, local);`,
+      'other.mjs': code,
+      'conflict.json': JSON.stringify({
+        ...DATA,
+        call: code,
+        mergeFunction: code,
+        model: { invariant: "() => typeof process.pid === 'number' ? 'in Node' : 'in the sandbox'" },
+      }),
+    },
+    ...['merge.mjs', 'conflict.json', '--call', 'merge(local, remote)'],
+  );
+  const { origin, authorization } = own;
+  const elsewhere = origin.replace('localhost', 'other.test');
+
+  for (const headers of [
+    { origin },
+    { origin, authorization: `Bearer ${'0'.repeat(32)}` },
+    { authorization },
+    { authorization, origin: elsewhere },
+    { authorization, origin: 'http://localhost:1' },
+    { authorization, origin: elsewhere, host: new URL(elsewhere).host },
+  ])
+    for (const name of ['status', 'run', 'check'])
+      expect((await send(`/debug/${name}`, name === 'status' ? {} : DATA, headers)).status).toBe(403);
+
+  for (const extra of [
+    { call: code },
+    { mergeFunction: code },
+    { imports: { './x': code } },
+    { signature: '(a, b)' },
+    { module: 'other.mjs' },
+    { model: { invariant: `() => ${code}` } },
+    { model: { edits: { edit: `() => ${code}` } } },
+  ])
+    for (const name of ['run', 'check']) expect((await send(`/debug/${name}`, { ...DATA, ...extra })).status).toBe(400);
+  expect(existsSync(join(folder, 'called'))).toBe(false);
+
+  expect(await send('/')).toEqual({ status: 200, body: 'the page' });
+  expect((await send('/', undefined, { host: new URL(elsewhere).host })).status).toBe(403);
+  for (const path of ['/merge.mjs', '/conflict.json', '/../command.js', '/%2e%2e%2fcommand.js'])
+    expect((await send(path)).status).toBe(404);
+
+  expect(resultOf(await run({ siblings: [code, 'b'] }))).toBe(code);
+  expect(JSON.stringify(await post('status', {}))).not.toContain('injected');
+  expect(JSON.stringify(await post('check', { ...DATA, usesFileCode: true }))).toMatch(
+    /^(?!.*in Node").*in the sandbox/,
+  );
+  expect(['called', 'injected'].filter((name) => existsSync(join(folder, name)))).toEqual(['called']);
+});
+
+test('without --call, the call of a conflict file is not run, and several candidates are listed', async () => {
+  const conflict = JSON.stringify({ ...DATA, call: 'mergeTags(local, remote)' });
+  const source =
+    'export const mergeTags = (a, b) => a; export class Notes { resolve(local, remote) { return remote; } }';
+  const files = { 'conflict.json': conflict, 'a.js': source, 'b.js': `${source} export default (a, b) => b;` };
+
+  const { failed, stderr } = await start(files, 'a.js').child;
+  expect(failed).toBe(true);
+  expect(stderr).toContain("--call 'mergeTags(");
+  expect(stderr).toContain("--call 'new Notes().resolve(");
+
+  const { output, run } = await serveProject(files, 'b.js', 'conflict.json');
+  expect(output).toContain('The call in conflict.json is not used');
+  expect(await run()).toMatchObject({
+    call: 'merge(local, remote)',
+    observed: { results: [{ value: { n: 12 } }, {}] },
+  });
+});

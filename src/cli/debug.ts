@@ -1,0 +1,61 @@
+// The `debug` subcommand: serves the conflict debugger for a function that runs in Node, with its real imports.
+import { parseArgs } from 'node:util';
+import { validateCall } from '../analysis/merging/calls/module-run';
+import { parseMergeCheck } from '../analysis/merging/checker/check-input';
+import { TOKEN_PARAMETER } from '../analysis/merging/debug-protocol';
+import { readLiteral } from '../analysis/merging/values/read-literal';
+import { LabError, thrownMessage } from '../base/lab-error';
+import { debugServer } from './debug-server';
+import { readText } from './files';
+import { pageFolder } from './installed-page';
+import { parseTimeout, requireModuleFile } from './merge-module';
+import { openInBrowser, pageOptions } from './page.mjs';
+import { serve } from './serve.mjs';
+import type { SubcommandMain } from './subcommand';
+import { WatchedModule } from './watched-module';
+
+/** Loading may take this many times as long as a call. */
+const LOAD_FACTOR = 3;
+const MIN_LOAD_SECONDS = 30;
+
+export const run: SubcommandMain = async (args, { usage }) => {
+  const text = { type: 'string' } as const;
+  const { values, positionals } = parseArgs({
+    args: [...args],
+    allowPositionals: true,
+    options: { call: text, timeout: { ...text, default: '10' }, port: text, encoding: text, open: { type: 'boolean' } },
+  });
+  const [path, conflictPath, ...extra] = positionals;
+  if (path === undefined || path.endsWith('.json') || extra.length > 0)
+    throw new LabError('usage', `Name the file with your function, and then at most one conflict file.\n${usage}`);
+  const page = pageOptions(values.port === undefined ? [] : [`--port=${values.port}`]);
+  if (page === undefined) throw new LabError('usage', `--port must be from 0 (any free port) to 65535.\n${usage}`);
+
+  const { call } = values;
+  const timeoutSeconds = parseTimeout(values.timeout, usage);
+  requireModuleFile(path);
+  if (call !== undefined) validateCall(call);
+
+  const content = conflictPath === undefined ? undefined : await readText(conflictPath, values.encoding);
+  const file = content === undefined ? undefined : parseMergeCheck(readLiteral(content, conflictPath ?? ''));
+  if (file?.call !== undefined && call === undefined)
+    console.log(`The call in ${conflictPath} is not used, because a file may not run code. Give it with --call.`);
+
+  const loadSeconds = Math.max(MIN_LOAD_SECONDS, LOAD_FACTOR * timeoutSeconds);
+  const module = new WatchedModule({ path, timeoutSeconds, loadSeconds });
+  if (call === undefined) {
+    const chosen = await module.run({ kind: 'choose' });
+    // The page shows an error in the code, and saving the file can fix it.
+    if ('error' in chosen && !chosen.isLoadError && !chosen.hasEnded) throw new LabError('bad-arguments', chosen.error);
+    console.log('value' in chosen ? `Calling ${chosen.value}. To call it in another way, use --call.` : chosen.error);
+  }
+
+  const { token, intercept } = debugServer({ path, module, call, file });
+  const { port } = await serve(pageFolder(), page.port, undefined, { intercept }).catch((thrown: unknown) => {
+    throw new LabError('no-port', thrownMessage(thrown), { cause: thrown });
+  });
+  const address = `http://localhost:${port}/#debug-conflict&${TOKEN_PARAMETER}=${token}`;
+  console.log(`\nDebug ${path} at: ${address}\nSave a file to run it again. Stop with Ctrl-C.`);
+  if (values.open === true) openInBrowser(address);
+  for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit());
+};

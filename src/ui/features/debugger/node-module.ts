@@ -1,0 +1,109 @@
+// The page's side of `ringside-lab debug`, where the function runs in the user's Node. The page sends only data.
+import { useEffect, useState, useSyncExternalStore } from 'react';
+import type { DebugRun } from '../../../analysis/merging/calls/debug-run';
+import { conflictFile, type SharedConflict } from '../../../analysis/merging/checker/conflict-link';
+import type { MergeReport } from '../../../analysis/merging/checker/report';
+import { type ModuleStatus, parseResponse, TOKEN_PARAMETER } from '../../../analysis/merging/debug-protocol';
+import type { ModelSpec } from '../../../analysis/merging/model/model-spec';
+import { thrownMessage } from '../../../base/lab-error';
+import { currentHash, entryState, onHashChange, writeEntry } from '../../browser/address';
+import { openModuleData } from './conflict-form';
+
+export interface NodeModule {
+  readonly token: string;
+  /** Undefined until the command has responded. */
+  readonly status?: ModuleStatus | undefined;
+  /** Why the command does not respond. */
+  readonly error?: string | undefined;
+}
+
+const RETRY_MS = 2000;
+const STOPPED = 'The debug command has stopped. Run it again, and open the address that it prints.';
+
+export const linkedToken = (): string | undefined =>
+  new URLSearchParams(currentHash()).get(TOKEN_PARAMETER) ?? undefined;
+
+async function post<T>(token: string, name: string, body: string, signal: AbortSignal): Promise<T> {
+  const headers = { Authorization: `Bearer ${token}` };
+  const response = await fetch(`debug/${name}`, { method: 'POST', headers, body, signal }).catch(() => undefined);
+  if (response?.headers.get('Content-Type') !== 'application/json') throw new Error(STOPPED);
+
+  const value = parseResponse(await response.text());
+  if (!response.ok) throw new Error(String(value));
+  return value as T;
+}
+
+/** Reports the module's status after each save, until `signal` aborts. */
+async function watchModule(token: string, signal: AbortSignal, onChange: (module: NodeModule) => void): Promise<void> {
+  let status: ModuleStatus | undefined;
+  let revision: number | undefined;
+  while (!signal.aborted) {
+    try {
+      status = await post<ModuleStatus>(token, 'status', JSON.stringify({ revision }), signal);
+      // A reload keeps the edits made since the conflict file was opened.
+      if (entryState().hasModuleData !== true) openModuleData(status.conflict);
+      if (revision === undefined) writeEntry('replace', { state: { hasModuleData: true } });
+
+      if (status.revision !== revision) onChange({ token, status });
+      revision = status.revision;
+    } catch (thrown) {
+      if (!signal.aborted) onChange({ token, status, error: thrownMessage(thrown) });
+      revision = undefined;
+      await new Promise((resume) => setTimeout(resume, RETRY_MS));
+    }
+  }
+}
+
+/** Returns undefined unless the address is one that the command printed. The result changes with each save. */
+export function useNodeModule(): NodeModule | undefined {
+  const token = useSyncExternalStore(onHashChange, linkedToken);
+  const [module, setModule] = useState<NodeModule>();
+  useEffect(() => {
+    const watching = new AbortController();
+    if (token !== undefined) void watchModule(token, watching.signal, setModule);
+    return () => watching.abort();
+  }, [token]);
+
+  if (token === undefined) return undefined;
+  return module?.token === token ? module : { token };
+}
+
+const codeOf = ({ edits, invariant }: ModelSpec = {}): string => JSON.stringify({ edits, invariant });
+
+/** Throws if the model has code that the command's conflict file lacks. */
+function requestBody({ status }: NodeModule, { base, siblings, expected, model = {} }: SharedConflict): string {
+  const { edits, invariant, ...plainModel } = model;
+  const usesFileCode = (edits ?? invariant) !== undefined;
+  if (usesFileCode && codeOf(model) !== codeOf(status?.conflict?.model))
+    throw new Error(
+      'The page sends no code to Node. Put edits and invariant in a conflict file, and give it to the command.',
+    );
+
+  const data = { base, siblings, expected, model: plainModel, usesFileCode };
+  return conflictFile(data);
+}
+
+export const checkInNode = async (
+  module: NodeModule,
+  input: SharedConflict,
+  signal: AbortSignal,
+): Promise<MergeReport> => post(module.token, 'check', requestBody(module, input), signal);
+
+/** Like `usePreview`, but in Node. It runs again after each save. */
+export function useNodeRun<Request extends SharedConflict>(
+  module: NodeModule | undefined,
+  request: Request | undefined,
+) {
+  const [previewed, setPreviewed] = useState<{ readonly request: Request; readonly preview: DebugRun }>();
+  useEffect(() => {
+    if (module === undefined || request === undefined) return;
+
+    const running = new AbortController();
+    const { base, siblings } = request;
+    void post<DebugRun>(module.token, 'run', conflictFile({ base, siblings }), running.signal)
+      .catch((thrown: unknown) => ({ failure: { error: thrownMessage(thrown) } }))
+      .then((preview) => running.signal.aborted || setPreviewed({ request, preview }));
+    return () => running.abort();
+  }, [module, request]);
+  return previewed;
+}
