@@ -78,11 +78,11 @@ test('an import is ignored or read from the project folder, and an error scrolls
   page,
   context,
 }, testInfo) => {
-  const source = `import { log } from './log';\nimport { union } from 'sets';\nexport function merge(base, local, remote) {\n  log.debug('merging');\n  return { items: union(local.items, remote.items) };\n}`;
+  const source = `import { log } from './log';\nimport { union } from '../lib/sets';\nexport function merge(base, local, remote) {\n  log.debug('merging');\n  return { items: union(local.items, remote.items) };\n}`;
   const files = {
     'src/merge.js': source,
-    'node_modules/sets/package.json': '{ "main": "lib/sets.js" }',
-    'node_modules/sets/lib/sets.js': 'exports.union = (a, b) => [...new Set([...a, ...b])].sort();',
+    'lib/sets.js': 'exports.union = (a, b) => [...new Set([...a, ...b])].sort();',
+    'node_modules/sets/index.js': 'exports.union = () => [];',
   };
   for (const [path, text] of Object.entries(files)) {
     await mkdir(dirname(testInfo.outputPath('app', path)), { recursive: true });
@@ -93,18 +93,24 @@ test('an import is ignored or read from the project folder, and an error scrolls
 
   await field('Merge function').fill(source);
   await button('Ignore this import').click();
-  await expect(page.getByRole('alert')).toContainText('the import "sets" is missing');
+  await expect(page.getByRole('alert')).toContainText('the import "../lib/sets" is missing');
   await page.getByLabel('Open the project folder').setInputFiles(testInfo.outputPath('app'));
   await expect(verdict).toHaveText(/^2 edits, 1 brought back/);
   await expect(diagram).toContainText('did nothing: log.debug() of ./log');
 
   // Dropping the folder again reads its files again.
-  await writeFile(testInfo.outputPath('app', 'node_modules/sets/lib/sets.js'), 'exports.union = () => ["jam", "oil"];');
+  await writeFile(testInfo.outputPath('app', 'lib/sets.js'), 'exports.union = () => ["jam", "oil"];');
   const browser = await context.newCDPSession(page);
   const data = { items: [], files: [testInfo.outputPath('app')], dragOperationsMask: 1 };
   for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
     await browser.send('Input.dispatchDragEvent', { type, x: 300, y: 20, data });
   await expect(verdict).toHaveText('2 edits, none lost.');
+
+  // A package is not read from the folder.
+  await field('Merge function').fill(source.replace('../lib/sets', 'sets'));
+  await expect(diagram.getByRole('code')).toHaveText(/^ringside-lab debug src\/merge.js conflict.json --call 'merge\(/);
+  await expect(button('Copy the command')).toBeVisible();
+  await expect(page.getByLabel('Open the project folder')).toHaveCount(0);
 
   await field('Merge function').fill(`export default (a, b) => a.list.concat(b);${'\n//'.repeat(99)}`);
   await expect(verdict).toContainText('because a.list is undefined');
@@ -279,7 +285,9 @@ test('an edited call, an import and an expected value go from red to green, into
   await field('Call').fill('sync(local, remote, { base }).doc');
   await field('Merge function').fill('import pick from "./pick"; const sync = (a, b) => ({ doc: pick(a, b) });');
   await expect(page.getByRole('alert')).toContainText('the import "./pick" is missing');
-  await expect(page.getByRole('code')).toContainText("--module YOUR_FILE --call 'sync(local, remote, { base }).doc'");
+  await expect(page.getByRole('code')).toContainText(
+    "debug YOUR_FILE conflict.json --call 'sync(local, remote, { base }).doc'",
+  );
   await button('Paste ./pick too').click();
   await field('./pick').fill('export default (a, b) => a;');
   await button('Fill from the result').click();

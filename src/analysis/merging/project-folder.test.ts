@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { runDebugCall } from './calls/debug-run';
 import { readProjectImports } from './project-folder';
 
@@ -12,10 +12,11 @@ import { f } from '#f';
 import data from './data.json';
 import { absent } from './absent';
 import './style.css';
-export const merge = (x: Doc) => (x ? [a, b === a, c === a, d, e, f, data.g] : absent());`;
+export const fromFiles = (x: Doc) => (x ? [a, b === a, data.g] : absent());
+export const fromPackages = () => [c, d, e, f];`;
 
 const FILES: Readonly<Record<string, string>> = {
-  './package.json': '{ "name": "secret-name", "imports": { "#f": "./src/lib/f.js" } }',
+  './package.json': '{ "imports": { "#f": "./src/lib/f.js" } }',
   './tsconfig.json': '\uFEFF{ "extends": "./tsconfig.base", /* a comment */ }',
   './tsconfig.base.json': '{ "compilerOptions": { "paths": { "@/*": ["./src/*"] } } }',
   './src/sync/merge.ts': SOURCE.replaceAll('\n', '\r\n'),
@@ -47,22 +48,62 @@ function projectOf(files: Readonly<Record<string, string>>) {
   return { name: 'app', sizes: new Map(own.map(([path, text]) => [path, text.length])), read, opened };
 }
 
-it('a project folder supplies what the imports reach, as Node and TypeScript resolve them', {
-  tags: 'long',
-}, async () => {
+async function resultOf(mergeFunction: string, imports: Readonly<Record<string, string>>, call: string) {
+  const { observed, failure } = await runDebugCall({ siblings: [1, 2], mergeFunction, imports, call });
+  return observed?.results[0] ?? failure?.error;
+}
+
+it('a project folder supplies what the relative imports reach, and no package or alias', { tags: 'long' }, async () => {
   const project = projectOf(FILES);
   const { imports, ...rest } = await readProjectImports(project, SOURCE);
-  expect(rest).toEqual({ missing: ['./absent', './style.css'], isTruncated: false, fileName: 'merge.ts' });
+  const missing = ['@/lib/c', 'old', '@scope/new/e', '#f', './absent', './style.css'];
+  expect(rest).toEqual({ missing, isTruncated: false, filePath: 'src/sync/merge.ts' });
 
-  const unread = Object.keys(FILES).filter((path) => !project.opened.includes(path));
-  expect(unread).toEqual([
-    ...['merge.ts', 'types.ts', 'unrelated.ts', 'style.css'].map((name) => `./src/sync/${name}`),
-    './node_modules/dep/index.js',
+  expect(project.opened.toSorted()).toEqual([
+    './src/lib/b.ts',
+    ...['data.json', 'util/a.ts', 'util/index.ts'].map((name) => `./src/sync/${name}`),
   ]);
-  expect(JSON.stringify(imports)).not.toContain('secret');
+  expect(await resultOf(SOURCE, imports, 'fromFiles(local)')).toEqual({ value: [{ n: 1 }, true, 7] });
+});
 
-  const { observed } = await runDebugCall({ siblings: [1, 2], mergeFunction: SOURCE, imports, call: 'merge(local)' });
-  expect(observed?.results[0]).toEqual({ value: [{ n: 1 }, true, true, 4, 5, 6, 7] });
+it('the packages and aliases in a saved link still resolve', { tags: 'long' }, async () => {
+  const fromSource = (path: string) => `../.${path}`.replace('../../src/sync/', './').replace('../../src/', '../');
+  const imports = Object.fromEntries(Object.entries(FILES).map(([path, text]) => [fromSource(path), text]));
+  const aliased = { '../../src/lib/c.tsx': 'export const c = 3;', '../../src/lib/f.js': 'export const f = 6;' };
+  const saved = { ...imports, ...aliased, './style.css': '' };
+
+  expect(await resultOf(SOURCE, saved, 'fromPackages()')).toEqual({ value: [3, 4, 5, 6] });
+});
+
+describe('an import that two files fit', { tags: 'long' }, () => {
+  const exporting = (...paths: string[]) => Object.fromEntries(paths.map((path) => [path, `exports.u = '${path}';`]));
+  const manifest = { './node_modules/p/package.json': '{ "exports": { "import": "./i.js", "require": "./r.js" } }' };
+  const builds = { ...manifest, ...exporting('./node_modules/p/i.js', './node_modules/p/r.js') };
+  const twins = exporting('./u.js', './u.ts');
+
+  it.each([
+    ["const { u } = require('p');", builds, './node_modules/p/r.js'],
+    ["export { u } from 'p';", builds, './node_modules/p/i.js'],
+    ["const { u } = require('p');", { ...manifest, ...exporting('./node_modules/p/i.js') }, './node_modules/p/i.js'],
+    ["const { u } = require('./u');", twins, './u.js'],
+    ["export { u } from './u';", twins, './u.ts'],
+    ["export { u } from './u.mjs';", exporting('./u.mts', './u.ts'), './u.mts'],
+    ["export { u } from './u.js'; type U = string;", twins, './u.ts'],
+    ["export { u } from './a';", { ...twins, './a.ts': "export * from './u.js';" }, './u.ts'],
+    ["export { u } from './a';", { ...twins, './a.js': "export * from './u.js';" }, './u.js'],
+  ])('%s picks the right one (%#)', async (source, imports, value) => {
+    expect(await resultOf(source, imports, 'u')).toEqual({ value });
+  });
+
+  it('is ambiguous in a source of unknown language, until the folder has its file', async () => {
+    const source = "export { u } from './u.js';";
+    const fromFolder = async (files: Record<string, string>) =>
+      resultOf(source, (await readProjectImports(projectOf(files), source)).imports, 'u');
+
+    expect(await fromFolder(twins)).toContain('the import "./u.js" is ambiguous: it can mean ./u.ts or ./u.js');
+    expect(await fromFolder({ ...twins, './merge.ts': source })).toEqual({ value: './u.ts' });
+    expect(await fromFolder({ ...twins, './merge.js': source })).toEqual({ value: './u.js' });
+  });
 });
 
 it('files past the size limit are left out and named', { tags: 'long' }, async () => {

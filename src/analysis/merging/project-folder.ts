@@ -1,9 +1,10 @@
-// Collects the files that a source imports from the user's project folder. It reads no other source file.
+// Collects the files that a source's relative imports reach in the user's project folder. It follows no package or path
+// alias: `ringside-lab debug` runs code that needs those.
 import { getOrInsert } from '../../base/collections';
 import { runSteps } from '../../base/maybe-promise';
 import { MERGE_CODE_LIMITS } from '../../protocol/versions/merge-function-source';
 import { parseFile, specifiersOf } from '../../sandbox/modules/parse-source';
-import { isRelative, joinPath, missingPath, resolveImport, trimConfig } from '../../sandbox/modules/resolve-import';
+import { type Importer, isRelative, joinPath, missingPath, resolveImport } from '../../sandbox/modules/resolve-import';
 
 /** Its paths start at the folder, as in `./src/sync.ts`. */
 export interface ProjectFolder {
@@ -17,20 +18,17 @@ export interface ProjectFolder {
 export interface ProjectImports {
   /** Sources by their path from the main source's folder. */
   readonly imports: Readonly<Record<string, string>>;
-  /** The imports that the folder lacks, or that are not JavaScript, TypeScript or JSON. */
+  /** The imports that are not relative, that the folder lacks, or that are not JavaScript, TypeScript or JSON. */
   readonly missing: readonly string[];
   /** True if files were left out because of a size limit. */
   readonly isTruncated: boolean;
-  /** The name of the main source's file, if the folder has it. */
-  readonly fileName: string | undefined;
+  /** The main source's file, such as `src/sync.ts`, if the folder has it. */
+  readonly filePath: string | undefined;
 }
 
 /** Every call compiles all of the files, and the browser must store them. */
 const MAX_TOTAL_LENGTH = 2_000_000;
-/** Leaves room for the configuration files, which are added without a check. */
-const MAX_FILES = 0.9 * MERGE_CODE_LIMITS.imports;
 const READABLE = /\.([cm]?[jt]sx?|json)$/;
-const CONFIG = /(^|\/)(package|[jt]sconfig[\w.-]*)\.json$/;
 
 const specifiersIn = (path: string, text: string): readonly string[] | undefined => {
   const parsed = parseFile(path, text);
@@ -55,7 +53,8 @@ async function locateSource({ sizes }: ProjectFolder, source: string, fileName: 
   for (const folder of new Set([...sizes.keys()].map(parentOf))) {
     const file = candidates.find((path) => parentOf(path) === folder);
     let score = file === undefined ? 0 : 0.5;
-    for (const specifier of relative) if (await runSteps(resolveImport(`${folder}/_.js`, specifier, exists))) score++;
+    const importer = { path: `${folder}/_.js`, text: '' };
+    for (const specifier of relative) score += (await runSteps(resolveImport(importer, specifier, exists))).length;
     if (score > best.score) best = { folder, file, score };
   }
   return best;
@@ -68,52 +67,57 @@ export async function readProjectImports(
   fileName?: string,
 ): Promise<ProjectImports> {
   const { folder, file } = await locateSource(project, source, fileName);
-  const imports: Record<string, string> = {};
   const texts = new Map<string, string | undefined>();
 
   const read = async (path: string) => {
     const inProject = joinPath(folder, path);
-    if (!isRelative(path) || !READABLE.test(path) || inProject.startsWith('..')) return undefined;
+    if (!READABLE.test(path) || inProject.startsWith('..') || inProject.includes('/node_modules/')) return undefined;
 
     if (!texts.has(inProject)) texts.set(inProject, await project.read(inProject));
-    const text = texts.get(inProject);
-    // The sandbox resolves the imports again, and needs the same configuration for that.
-    if (text !== undefined && CONFIG.test(path)) imports[path] ??= trimConfig(text);
-    return text;
+    return texts.get(inProject);
+  };
+  /** Returns both files of an ambiguous import, so that the sandbox reports it. */
+  const resolve = async (importer: Importer, specifier: string) => {
+    const manifest = joinPath(missingPath(importer.path, specifier), 'package.json');
+    const isPackage = !isRelative(specifier) || (await read(manifest)) !== undefined;
+    return isPackage ? [] : runSteps(resolveImport(importer, specifier, read));
   };
 
+  const imports: Record<string, string> = {};
   const missing = new Set<string>();
   const firstPaths = new Map<string, string>();
-  const queue = [{ importer: '', specifiers: specifiersIn('', source) ?? [] }];
+  const queue = [{ path: '', text: source, fileName: file ?? fileName, specifiers: specifiersIn('', source) ?? [] }];
   let length = 0;
   let isTruncated = false;
 
-  for (const { importer, specifiers } of queue)
-    for (const specifier of specifiers) {
-      const path = await runSteps(resolveImport(importer, specifier, read));
-      if (path !== undefined && path in imports) continue;
+  /** Returns false if the file is left out. */
+  const add = (path: string, text: string): boolean => {
+    const isFull =
+      text.length > MERGE_CODE_LIMITS.sourceLength ||
+      length + text.length > MAX_TOTAL_LENGTH ||
+      Object.keys(imports).length >= MERGE_CODE_LIMITS.imports;
+    isTruncated ||= isFull;
+    const specifiers = isFull ? undefined : specifiersIn(path, text);
+    if (specifiers === undefined) return false;
 
-      const text = (path && (await read(path))) ?? '';
-      const isFull =
-        text.length > MERGE_CODE_LIMITS.sourceLength ||
-        length + text.length > MAX_TOTAL_LENGTH ||
-        Object.keys(imports).length >= MAX_FILES;
-      const inner = path === undefined || isFull ? undefined : specifiersIn(path, text);
-      isTruncated ||= isFull && path !== undefined;
-      if (path === undefined || inner === undefined) {
-        missing.add(missingPath(importer, specifier));
-        continue;
-      }
-
-      // `./a.ts` and `../sync/a.ts` can be one file, which must run only once. A computed path is not resolved again.
-      const first = getOrInsert(firstPaths, joinPath(folder, path), () => path);
-      if (first !== path) {
-        imports[path] = `const sameFile = ${JSON.stringify(first)};\nmodule.exports = require(sameFile);`;
-        continue;
-      }
-      imports[path] = text.trim() === '' ? '// This file is empty.' : text;
-      length += text.length;
-      queue.push({ importer: path, specifiers: inner });
+    // `./a.ts` and `../sync/a.ts` can be one file, which must run only once. A computed path is not resolved again.
+    const first = getOrInsert(firstPaths, joinPath(folder, path), () => path);
+    if (first !== path) {
+      imports[path] = `const sameFile = ${JSON.stringify(first)};\nmodule.exports = require(sameFile);`;
+      return true;
     }
-  return { imports, missing: [...missing], isTruncated, fileName: file && nameOf(file) };
+    imports[path] = text.trim() === '' ? '// This file is empty.' : text;
+    length += text.length;
+    queue.push({ path, text, fileName: path, specifiers });
+    return true;
+  };
+
+  for (const importer of queue)
+    for (const specifier of importer.specifiers) {
+      let isFound = false;
+      for (const path of await resolve(importer, specifier))
+        if (path in imports || add(path, (await read(path)) ?? '')) isFound = true;
+      if (!isFound) missing.add(missingPath(importer.path, specifier));
+    }
+  return { imports, missing: [...missing], isTruncated, filePath: file?.slice('./'.length) };
 }

@@ -166,10 +166,8 @@ function compileFiles(source: string, options: LoadOptions): readonly LinkedFile
   const byPath = new Map(pasted.map((file) => [isRelative(file[0]) ? joinPath('.', file[0]) : file[0], file]));
   // `utils.js` may stand for `./utils.js`.
   const find = (path: string) => byPath.get(path) ?? byPath.get(path.replace(/^\.\//, ''));
-  const resolve = (importer: string, specifier: string) => {
-    const path = expectSync(runSteps(resolveImport(importer, specifier, (one) => find(one)?.[1])));
-    return path === undefined ? undefined : find(path);
-  };
+  const resolve = (path: string, text: string, specifier: string) =>
+    expectSync(runSteps(resolveImport({ path, text }, specifier, (one) => find(one)?.[1])));
 
   const reached: [string, string][] = [['', source]];
   const files: LinkedFile[] = [];
@@ -177,8 +175,16 @@ function compileFiles(source: string, options: LoadOptions): readonly LinkedFile
     const parsed = parseFile(path, text, isSloppy);
     if ('message' in parsed) return failureAt({ ...parsed, name: 'SyntaxError' }, path, parsed.line);
 
-    const targets = specifiersOf(parsed).map((specifier) => {
-      const file = resolve(path, specifier);
+    const resolved = specifiersOf(parsed).map((specifier) => [specifier, resolve(path, text, specifier)] as const);
+    const ambiguous = resolved.find(([, paths]) => paths.length > 1);
+    if (ambiguous !== undefined) {
+      const [specifier, paths] = ambiguous;
+      const message = `the import "${specifier}" is ambiguous: it can mean ${paths.join(' or ')}. Remove one of these files`;
+      return failureAt({ name: 'Error', message, line: undefined }, path);
+    }
+
+    const targets = resolved.map(([specifier, [target]]) => {
+      const file = target === undefined ? undefined : find(target);
       if (file !== undefined && !reached.includes(file)) reached.push(file);
       return [specifier, file === undefined ? missingPath(path, specifier) : reached.indexOf(file)];
     });

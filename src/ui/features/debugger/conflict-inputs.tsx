@@ -41,7 +41,7 @@ async function loadFiles(files: readonly File[], target?: number): Promise<void>
     const text = decodeText(new Uint8Array(await file.arrayBuffer()));
     if (SOURCE_FILE.test(file.name) && target === undefined) {
       const { shownFile } = useConflictForm.getState();
-      if (shownFile === '') editForm({ code: text, fileName: file.name });
+      if (shownFile === '') editForm({ code: text, fileName: file.name, filePath: undefined });
       else editImport(shownFile, text);
       continue;
     }

@@ -12,6 +12,9 @@ const MAX_NAMED_MISSING = 5;
 
 const isListed = (name: string): boolean => name !== 'node_modules' && !name.startsWith('.');
 
+/** False for the import of a package, a path alias or a module of Node. */
+export const isOwnFile = (path: string): boolean => /^\.\.?(\/|$)/.test(path);
+
 async function textOf(file: File | undefined): Promise<string | undefined> {
   if (file === undefined || file.size > MAX_FILE_BYTES) return undefined;
   return decodeText(new Uint8Array(await file.arrayBuffer()));
@@ -73,9 +76,18 @@ function describeRead({ name }: ProjectFolder, { imports, missing, isTruncated }
   const { length } = Object.keys(imports);
   if (length + missing.length === 0) return `The code imports nothing from ${name}. Paste the file with your function.`;
 
-  const names = [...missing.slice(0, MAX_NAMED_MISSING), ...(missing.length > MAX_NAMED_MISSING ? ['…'] : [])];
-  const absence = isTruncated ? 'Left out, because the code is too large' : 'Not found';
-  return `Read ${countOf(length, 'file')} from ${name}. Nothing was uploaded.${names.length > 0 ? ` ${absence}: ${names.join(', ')}.` : ''}`;
+  const list = (label: string, paths: readonly string[]) => {
+    const names = [...paths.slice(0, MAX_NAMED_MISSING), ...(paths.length > MAX_NAMED_MISSING ? ['…'] : [])];
+    return names.length > 0 ? [`${label}: ${names.join(', ')}.`] : [];
+  };
+  return [
+    `Read ${countOf(length, 'file')} from ${name}. Nothing was uploaded.`,
+    ...list(isTruncated ? 'Left out, because the code is too large' : 'Not found', missing.filter(isOwnFile)),
+    ...list(
+      'Packages and aliases are not read',
+      missing.filter((path) => !isOwnFile(path)),
+    ),
+  ].join(' ');
 }
 
 /** Returns the imports of `source`. Of the `earlier` ones, only those that the folder lacks are kept. */
@@ -91,7 +103,8 @@ export async function importsFromFolder(
   const kept = Object.entries(earlier).filter(([path]) => read.missing.includes(path));
   return {
     imports: { ...Object.fromEntries(kept), ...read.imports },
-    fileName: read.fileName ?? fileName,
+    fileName: read.filePath?.split('/').at(-1) ?? fileName,
+    filePath: read.filePath,
     note: describeRead(folder, read),
   };
 }

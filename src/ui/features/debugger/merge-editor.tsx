@@ -51,6 +51,7 @@ function Imports({ text, preview }: Pick<MergeEditorProps, 'text' | 'preview'>) 
     <div className="space-y-1 text-xs wrap-anywhere empty:hidden">
       {missingImport !== undefined && (
         <ImportActions
+          path={missingImport}
           onIgnore={() => setOptions({ mergeImports: { ...mergeImports, [missingImport]: IGNORED_IMPORT } })}
           onFolder={(folder) => void openFolder(folder)}
         />

@@ -1,19 +1,63 @@
-// What to do about an import or a global that the sandbox lacks: ignore it, supply its file, or run the module in Node.
+// What to do about an import or a global that the sandbox lacks: run the file in Node, supply the import, or ignore it.
 import { useEffect } from 'react';
 import { IGNORED_IMPORT } from '../../../analysis/merging/ignored-import';
+import { copyText } from '../../browser/clipboard';
+import { toast } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { editImport, openFolder, showFile, useConflictForm } from './conflict-form';
+import { isOwnFile } from './dropped-folder';
 import { ImportActions } from './import-actions';
 import { FILE_NAME, saveConflict } from './share-button';
 import type { DebuggerState } from './use-debugger';
 
-const shellQuote = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;
+interface HelpProps {
+  readonly state: DebuggerState;
+}
 
-export function SandboxHelp({ state: { run, work } }: { readonly state: DebuggerState }) {
+const shellWord = (text: string): string =>
+  /^[\w./-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
+
+async function copyCommand(command: string): Promise<void> {
+  if (await copyText(command)) toast('Command copied. In a clone of Ringside, begin it with npm run debug -- instead.');
+  else toast.error('The browser blocked copying. Select the command, and copy it yourself.');
+}
+
+/** The command that debugs this code and data in the user's own Node. */
+function DebugCommand({ state: { run, work }, isMain }: HelpProps & { readonly isMain: boolean }) {
+  const file = useConflictForm((form) => form.filePath ?? form.fileName ?? 'YOUR_FILE');
+  const { call, bindings = [] } = run;
+  const command = ['ringside-lab', 'debug', file, FILE_NAME, ...(call ? ['--call', call] : [])]
+    .map(shellWord)
+    .join(' ');
+
+  const words: readonly string[] = call?.match(/(?<![\w$.])[\w$]+/g) ?? [];
+  const unexported = bindings.flatMap(({ name, exportedAs }) => (!exportedAs && words.includes(name) ? name : []));
+
+  return (
+    <>
+      <p>
+        To debug your file in Node with all of its imports,{' '}
+        <Button look="link" disabled={work === undefined} onClick={() => work && saveConflict(work)}>
+          save {FILE_NAME}
+        </Button>{' '}
+        in your project{unexported.length > 0 && `, export ${unexported.join(', ')}`} and run:
+      </p>
+      <div className="flex items-center gap-1.5">
+        <code className="min-w-0 flex-1 rounded-md bg-raised p-1.5 select-all">{command}</code>
+        <Button look={isMain ? 'primary' : 'plain'} size="small" onClick={() => void copyCommand(command)}>
+          Copy the command
+        </Button>
+      </div>
+    </>
+  );
+}
+
+export function SandboxHelp({ state }: HelpProps) {
   const shownFile = useConflictForm((form) => form.shownFile);
-  const { failure, skipped = [], call, observed } = run;
+  const { failure, skipped = [], observed } = state.run;
   // A skipped statement may be why the call failed.
   const path = failure && [failure, ...skipped].find(({ missingImport }) => missingImport)?.missingImport;
+  const isFile = path !== undefined && isOwnFile(path);
 
   // An edit may import a file that was not needed when the folder was dropped.
   useEffect(() => {
@@ -22,7 +66,7 @@ export function SandboxHelp({ state: { run, work } }: { readonly state: Debugger
   }, [path]);
 
   const needsNode = failure?.name === 'ReferenceError' || observed?.results.some(({ unsupported }) => unsupported);
-  if (path === undefined && !needsNode) return null;
+  if (state.node !== undefined || (path === undefined && !needsNode)) return null;
 
   const addFile = (name: string) => {
     editImport(name, '');
@@ -31,27 +75,22 @@ export function SandboxHelp({ state: { run, work } }: { readonly state: Debugger
 
   return (
     <div className="shrink-0 space-y-1 text-xs wrap-anywhere">
+      {!isFile && <DebugCommand state={state} isMain />}
       {path === shownFile && <p className="font-medium">Paste {path} into the editor.</p>}
       {path !== undefined && (
-        <ImportActions onIgnore={() => editImport(path, IGNORED_IMPORT)} onFolder={(folder) => void openFolder(folder)}>
-          {path !== shownFile && (
+        <ImportActions
+          path={path}
+          onIgnore={() => editImport(path, IGNORED_IMPORT)}
+          onFolder={(folder) => void openFolder(folder)}
+        >
+          {isFile && path !== shownFile && (
             <Button size="small" className="max-w-full" onClick={() => addFile(path)}>
               <span className="truncate">Paste {path} too</span>
             </Button>
           )}
         </ImportActions>
       )}
-      <p>
-        {path !== undefined && 'You can also drop the project’s folder on this page. '}
-        To run your file in Node with all of its imports,{' '}
-        <Button look="link" disabled={work === undefined} onClick={() => work && saveConflict(work)}>
-          save {FILE_NAME}
-        </Button>{' '}
-        and run:
-      </p>
-      <code className="block rounded-md bg-raised p-1.5 select-all">
-        npm run check-merge -- {FILE_NAME} --module YOUR_FILE{call && ` --call ${shellQuote(call)}`}
-      </code>
+      {isFile && <DebugCommand state={state} isMain={false} />}
     </div>
   );
 }
