@@ -128,6 +128,12 @@ test('the command survives an endless loop, an exit and a crash of Node', async 
   expect(resultOf(await save('merge.mjs', merge('return remote;')))).toEqual({ n: 12 });
 });
 
+test('a misspelt call is not blamed on the function', async () => {
+  const { run } = await serveProject({ 'a.mjs': 'export const merge = (a) => a;' }, 'a.mjs', '--call', 'marge(local)');
+  const error = 'The call failed: ReferenceError: marge is not defined. The module exports: merge.';
+  expect(await run()).toEqual({ call: 'marge(local)', failure: { error } });
+});
+
 test('a request without the token, from another origin or with code runs nothing', async () => {
   const mark = (name: string) => `process.getBuiltinModule('fs').writeFileSync('${name}', '')`;
   const code = mark('injected');

@@ -100,6 +100,7 @@ export async function runModuleCall(input: unknown, target: ModuleCall): Promise
   const { call, doubt } =
     target.call === undefined ? await guessModuleCall(input, module, onCall) : { call: target.call, doubt: undefined };
 
+  const bindings = bindingsOf(module);
   let lastThrown: unknown;
   const { evaluate } = exposeExports(module, () => {
     const onReturn = onCall();
@@ -112,14 +113,20 @@ export async function runModuleCall(input: unknown, target: ModuleCall): Promise
     takeLogs();
     const evaluated = { ...(await evaluate(caller, args)), logs: takeLogs() };
     const place = locate(lastThrown);
-    if (!('error' in evaluated) || place === undefined) return evaluated;
+    if (!('error' in evaluated)) return evaluated;
 
-    const { text, line } = place;
-    return { ...evaluated, error: `${text}: ${evaluated.error}`, ...(line !== undefined && { file: '', line }) };
+    // The name may be a global that the user's program has, such as `window`.
+    const needsProgram = evaluated.name === 'ReferenceError';
+    if (place === undefined && needsProgram) {
+      const names = bindings.map(({ name }) => name).join(', ');
+      throw new LabError('bad-arguments', `The call failed: ${evaluated.error}. The module exports: ${names}.`);
+    }
+    const error = place ? `${place.text}: ${evaluated.error}` : evaluated.error;
+    return { ...evaluated, error, needsProgram, ...(place?.line !== undefined && { file: '', line: place.line }) };
   };
 
   const observed = await runSteps(observeConflict(evaluateWithPlace, parseCall(call), check));
   const [given] = observed.results;
   const replay = { obstacle: 'its nodes cannot load your project’s files' };
-  return { call, doubt, observed, replay, bindings: bindingsOf(module), failure: 'error' in given ? given : undefined };
+  return { call, doubt, observed, replay, bindings, failure: 'error' in given ? given : undefined };
 }

@@ -82,7 +82,8 @@ export function useDebugger() {
   );
   const isCurrent = recorded !== undefined || (previewed?.request === request && run.observed !== undefined);
   const observed = useLastDefined<OwnRun>(isCurrent ? (recorded ?? ran) : undefined, generation);
-  const readsJson = (recorded ?? node) !== undefined || mentionsJsonParse(mergeFunction, call, ...Object.values(imports));
+  const readsJson =
+    (recorded ?? node) !== undefined || mentionsJsonParse(mergeFunction, call, ...Object.values(imports));
   const alone = useMemo(
     () => observed && checkOwnConflict(observed, { model, expected: expected.value, readsJson }),
     [observed, model, expected, readsJson],
