@@ -5,6 +5,7 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, 
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { execa } from 'execa';
+import { transform } from 'sucrase';
 import { expect, it, onTestFinished } from 'vitest';
 import { runDebugCall } from '../analysis/merging/calls/debug-run';
 import { type MergeCheckInput, parseMergeCheck } from '../analysis/merging/checker/check-input';
@@ -14,6 +15,7 @@ import type { Verdict } from '../analysis/merging/checker/verdict';
 import { IGNORED_IMPORT } from '../analysis/merging/ignored-import';
 import { mentionsJsonParse } from '../analysis/merging/model/json-strings';
 import { ownTestCase, testSource } from '../analysis/merging/test-source';
+import { getOrInsert } from '../base/collections';
 import { fixturePath } from '../base/testing/fixtures';
 
 /** The conflict files that have a function, in the file itself or in a module beside it. */
@@ -42,18 +44,21 @@ async function debug(input: MergeCheckInput) {
   const { observed, call = '', doubt, bindings = [] } = await runDebugCall(input);
   const readsJson = mentionsJsonParse(source, call, ...Object.values(imports));
   const own = observed && checkOwnConflict({ ...observed, call, doubt }, { model, expected, readsJson });
-  return { own, doubt, expected, code: { source, imports, call, bindings, json: own?.json, fileName: 'merge.mjs' } };
+  return { own, expected, code: { source, imports, call, bindings, json: own?.json, fileName: 'merge.mjs' } };
 }
 
 /** A module reads the real clock. */
 const withoutTimes = (text: string) => text.replace(/\b\d{13}\b/g, 'TIME');
+
+const debugged = new Map<Fixture, ReturnType<typeof debug>>();
+const debugFixture = (fixture: Fixture) => getOrInsert(debugged, fixture, () => debug(pasted(fixture)));
 
 it.each(FIXTURES.map((one) => [one.name, one] as const))('%s', async (_, fixture) => {
   const module = fixture.modulePath && (await import(fixture.modulePath));
   const report = await runMergeCheck({ ...fixture.input, conflicts: 100 }, { module });
   expect(withoutTimes(report.text).replace(/http:\S+/g, 'LINK')).toMatchSnapshot();
 
-  const { own, code } = await debug(pasted(fixture));
+  const { own, code } = await debugFixture(fixture);
   const verdict = own && withReportedVerdict(own, report.own.verdict).verdict;
   const isSandboxed = verdict === undefined || verdict.kind === 'not-reproduced';
   if (module !== undefined && isSandboxed) return;
@@ -69,23 +74,20 @@ it.each(FIXTURES.map((one) => [one.name, one] as const))('%s', async (_, fixture
 });
 
 /** Saves the code as the module that its copied test imports, and returns the path of that test. */
-async function saveCopiedTest(
-  folder: string,
-  title: string,
-  { own, expected, code }: Awaited<ReturnType<typeof debug>>,
-) {
+function saveCopiedTest(folder: string, title: string, { own, expected, code }: Awaited<ReturnType<typeof debug>>) {
   const test = own && ownTestCase(own, expected);
   if (test === undefined) return undefined;
 
   // The test asks the user to export what the call needs. Pasted code may be TypeScript, or a bare function.
-  const { transform } = await import('sucrase');
   const toModule = (source: string) =>
     transform(source, { transforms: ['typescript'], disableESTransforms: true }).code;
   const isBare = code.bindings.some(({ name }) => name === 'merge') && !/\bmerge\b/.test(code.source);
   const unexported = code.bindings.flatMap(({ name, exportedAs }) => (exportedAs || name.startsWith('_') ? [] : name));
   const source = isBare ? code.source.replace(/^(?=\(|async|function ?\()/m, 'const merge = ') : code.source;
+  const isFolder = (path: string) => Object.keys(code.imports).some((other) => other.startsWith(`${path}/`));
+  const fileOf = (path: string) => (isFolder(path) ? `${path}/index.js` : path.replace(/(\.[jt]s)?$/, '.js'));
   const files = {
-    ...Object.fromEntries(Object.entries(code.imports).map(([path, text]) => [path.replace(/(\.[jt]s)?$/, '.js'), toModule(text)])),
+    ...Object.fromEntries(Object.entries(code.imports).map(([path, text]) => [fileOf(path), toModule(text)])),
     'merge.mjs': `${toModule(source)}\nexport { ${unexported.join()} };`,
     'merge.test.mjs': testSource({ ...test, title }, code),
   };
@@ -103,16 +105,16 @@ it('the copied test of every fixture fails if the verdict is red or two devices 
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const shelf = readCase('json-in-string');
   const fixedShelf = { ...shelf, mergeFunction: shelf.mergeFunction.replace('.sort()', '.sort().slice(0, 2)') };
-  const inputs = [...FIXTURES.map((one) => [one.name, pasted(one)] as const), ['fixed shelf', fixedShelf] as const];
+  const fixed = { name: 'fixed shelf', input: fixedShelf, modulePath: undefined };
 
   const imports: string[] = [];
   const wanted: string[] = [];
-  for (const [i, [name, input]] of inputs.entries()) {
-    const debugged = await debug(input);
-    const path = await saveCopiedTest(join(folder, String(i)), name, debugged);
-    if (path === undefined || debugged.own === undefined) continue;
-    imports.push(`await import('${path}');`);
-    wanted.push(`${shouldFail(debugged.own.verdict) ? 'not ok' : 'ok'} ${name}`);
+  for (const [i, fixture] of [...FIXTURES, fixed].entries()) {
+    const page = await debugFixture(fixture);
+    const path = saveCopiedTest(join(folder, String(i)), fixture.name, page);
+    if (path === undefined || page.own === undefined) continue;
+    imports.push(`import '${path}';`);
+    wanted.push(`${shouldFail(page.own.verdict) ? 'not ok' : 'ok'} ${fixture.name}`);
   }
 
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
