@@ -81,6 +81,18 @@ describe('a merge module passed to the checker', () => {
     await expect(runMergeCheck(CARD, { module, export: name })).rejects.toThrow(message);
   });
 
+  it('is inconclusive if another export is as likely and gives another result, until the export is named', async () => {
+    const module = {
+      merge: (base: Card, a: Card, b: Card) => ({
+        title: pick(base.title, a.title, b.title),
+        colour: pick(base.colour, a.colour, b.colour),
+      }),
+      mergeDraft: (_base: Card, a: Card, _b: Card) => a,
+    };
+    expect((await runMergeCheck(CARD, { module })).text).toMatch(/^Inconclusive.*Several calls fit.*mergeDraft/s);
+    expect((await runMergeCheck(CARD, { module, export: 'merge' })).verdict).toBe('passed');
+  });
+
   it('cannot be specified in the input file', async () => {
     await expect(runMergeCheck({ ...CARD, module: './merge.js' })).rejects.toThrow('module');
   });

@@ -181,7 +181,7 @@ function* findCallDoubt({ code, signature }: Search, given: MergeCheck): Steps<C
 
   const { callee, parameters, functionSource: source, isHandler } = code;
   const guess = { call: code.callFor(signature), found: { callee, parameters, source, isHandler }, signature };
-  const functions = rankFunctions(code.modules?.functions ?? []);
+  const functions = rankFunctions(code.functions);
   const isStated = given.signature !== undefined;
   return yield* findDoubt({ ...guess, functions, isStated }, trialOf(code.evaluate, given));
 }

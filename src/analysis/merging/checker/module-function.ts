@@ -4,7 +4,7 @@ import { LabError, thrownMessage } from '../../../base/lab-error';
 import { isPromise } from '../../../base/maybe-promise';
 import { didYouMean } from '../../../base/text/did-you-mean';
 import { isIdentifier } from '../../../sandbox/modules/call-line';
-import type { Evaluated } from '../../../sandbox/modules/load-modules';
+import type { Evaluated, FoundFunction } from '../../../sandbox/modules/load-modules';
 import { decodeValue, encodeValue } from '../../../sandbox/value-codec';
 import type { Evaluator } from './run-call';
 
@@ -21,6 +21,8 @@ export interface ModuleFunction {
   readonly callee: string;
   /** True for a `resolve` method beside an `isEqual`, as in an RxDB conflict handler. */
   readonly isHandler: boolean;
+  /** If the function was guessed: it and the other exports that are named like merge functions, all in that scope. */
+  readonly functions?: readonly FoundFunction[];
   readonly evaluate: Evaluator;
 }
 
@@ -87,7 +89,11 @@ export function findModuleFunction(
     owner = isClass(member) && !(part in member) ? instantiate(member) : member;
     member = memberOf(owner, part);
   }
-  if (isCallable(member)) return toModuleFunction(name, member, owner, onCall);
+  const isGuess = exportName === undefined && name !== 'default';
+  const rivals = Object.entries(isGuess ? exports : {}).filter(
+    ([key, value]) => isIdentifier(key) && /merge|resolve/i.test(key) && isCallable(value) && value !== member,
+  );
+  if (isCallable(member)) return toModuleFunction(name, member, owner, onCall, Object.fromEntries(rivals));
   throw new LabError(
     'bad-arguments',
     `The module has no function "${name}"${didYouMean(name, paths)}. It exports: ${paths.join(', ') || 'no function'}.`,
@@ -108,6 +114,7 @@ function toModuleFunction(
   merge: Callable,
   owner: unknown,
   onCall: CallListener | undefined,
+  rivals: Readonly<Record<string, Callable>> = {},
 ): ModuleFunction {
   const isEqual = merge === memberOf(owner, 'resolve') ? memberOf(owner, 'isEqual') : undefined;
   const isHandler = isCallable(isEqual) && isEqual !== merge;
@@ -115,7 +122,17 @@ function toModuleFunction(
 
   const lastName = name.slice(name.lastIndexOf('.') + 1);
   const callee = isIdentifier(lastName) && /merge|resolve/i.test(lastName) ? lastName : 'merge';
-  return { name, callee, source: String(merge), isHandler, evaluate: evaluatorIn({ [callee]: bound }, onCall) };
+  const functions = Object.entries({ ...rivals, [callee]: merge }).map(([key, value]) => ({
+    callee: key,
+    root: key,
+    aliases: [key],
+    source: String(value),
+    isDefault: false,
+    isExported: true,
+    isHandler: isHandler && key === callee,
+  }));
+  const evaluate = evaluatorIn({ ...rivals, [callee]: bound }, onCall);
+  return { name, callee, source: String(merge), isHandler, functions, evaluate };
 }
 
 /** Puts a module's exports in the scope of the user's own call, under the names that they have in the sandbox. */

@@ -14,6 +14,7 @@ import {
   type CallOutput,
   type CodeFailure,
   type Evaluated,
+  type FoundFunction,
   type LoadedModules,
   loadModules,
   NO_FUNCTION,
@@ -56,6 +57,8 @@ export interface LoadedCode {
   readonly readsJson: boolean;
   /** The function's name in a call. */
   readonly callee: string;
+  /** The functions among which it was chosen. */
+  readonly functions: readonly FoundFunction[];
   readonly evaluate: Evaluator;
   /** The user's call, or else the translation of the signature. */
   callFor(signature: string): string;
@@ -260,6 +263,7 @@ export async function loadUserCode(check: MergeCheck, direct: ModuleFunction | u
     data,
     readsJson,
     callee: target.callee,
+    functions: target.modules?.functions ?? target.functions ?? [],
     evaluate: (caller, args) => target.evaluatorFor(taskBatch ?? isolated)(caller, args),
     callFor,
     runTask,
