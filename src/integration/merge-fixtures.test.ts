@@ -83,7 +83,9 @@ function saveCopiedTest(folder: string, title: string, { own, expected, code }: 
     transform(source, { transforms: ['typescript'], disableESTransforms: true }).code;
   const isBare = code.bindings.some(({ name }) => name === 'merge') && !/\bmerge\b/.test(code.source);
   const unexported = code.bindings.flatMap(({ name, exportedAs }) => (exportedAs || name.startsWith('_') ? [] : name));
-  const source = isBare ? code.source.replace(/^(?=\(|async|function ?\()/m, 'const merge = ') : code.source;
+  // A fixture leaves out the files that its merge does not use.
+  const complete = Object.keys(code.imports).length > 0 ? code.source : code.source.replace(/^import .*/gm, '');
+  const source = isBare ? complete.replace(/^(?=\(|async|function ?\()/m, 'const merge = ') : complete;
   const isFolder = (path: string) => Object.keys(code.imports).some((other) => other.startsWith(`${path}/`));
   const fileOf = (path: string) => (isFolder(path) ? `${path}/index.js` : path.replace(/(\.[jt]s)?$/, '.js'));
   const files = {
