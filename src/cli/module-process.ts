@@ -7,7 +7,8 @@ import type { JobReply, ModuleJob, ThreadMessage } from './module-jobs';
 
 const ROLE = 'ringside-merge-process';
 
-if (process.argv[2] === ROLE) {
+// The parent may have ended while this process started.
+if (process.argv[2] === ROLE && process.connected) {
   const send = (message: ThreadMessage) => process.send?.(message);
   const thread = new ModuleThread(JSON.parse(process.argv[3] ?? ''), (file) => send({ file }));
   process.on('message', (job: ModuleJob | 'cancel') =>
