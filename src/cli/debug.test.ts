@@ -128,6 +128,14 @@ test('the command survives an endless loop, an exit and a crash of Node', async 
   expect(resultOf(await save('merge.mjs', merge('return remote;')))).toEqual({ n: 12 });
 });
 
+test('a tsconfig.json that extends a missing package is named, and installing the package fixes it', async () => {
+  const files = { 'tsconfig.json': '{ "extends": "shared/base.json" }', 'a.ts': 'export default (a, b) => b;' };
+  const { run, save } = await serveProject(files, 'a.ts', '--call', 'merge(local, remote)');
+
+  expect(resultOf(await run())).toMatch(/tsconfig\.json is invalid, or extends a package.*shared/);
+  expect(resultOf(await save('node_modules/shared/base.json', '{}'))).toEqual({ n: 12 });
+});
+
 test('a misspelt call is not blamed on the function', async () => {
   const { run } = await serveProject({ 'a.mjs': 'export const merge = (a) => a;' }, 'a.mjs', '--call', 'marge(local)');
   const error = 'The call failed: ReferenceError: marge is not defined. The module exports: merge.';

@@ -5,6 +5,7 @@ import { createRequire, Module } from 'node:module';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { parse } from 'jsonc-parser';
+import { thrownMessage } from '../base/lab-error';
 import { tsxApiUrl } from './thread';
 
 /** Returns the first file with one of these names in `folder` or above it. */
@@ -54,7 +55,12 @@ export async function importModule(file: string, onFile: (file: string) => void)
 
   const tsx = tsxApiUrl();
   const onImport = (url: string) => url.startsWith('file:') && onFile(fileURLToPath(url));
-  createRequire(tsx)('tsx/cjs/api').register();
+  try {
+    createRequire(tsx)('tsx/cjs/api').register();
+  } catch (thrown) {
+    const message = `${tsconfig} is invalid, or extends a package that is not installed: ${thrownMessage(thrown)}`;
+    throw Object.assign(new Error(message, { cause: thrown }), { code: 'MODULE_NOT_FOUND' });
+  }
   (await import(/* @vite-ignore */ tsx)).register({ tsconfig, onImport });
   reportRequiredFiles(onFile);
 

@@ -1,10 +1,11 @@
 // Runs a function of the user's own module on their conflict, outside the sandbox, for `ringside-lab debug`.
+import { parse } from 'acorn';
 import { LabError } from '../../../base/lab-error';
 import { runSteps } from '../../../base/maybe-promise';
 import { parseParameters } from '../../../base/text/parameters';
 import { callFromSignature, isIdentifier, parseCall } from '../../../sandbox/modules/call-line';
 import type { Binding } from '../../../sandbox/modules/load-modules';
-import { parseFile } from '../../../sandbox/modules/parse-source';
+import { PARSER_OPTIONS } from '../../../sandbox/modules/parse-source';
 import { parseMergeCheck } from '../checker/check-input';
 import { type CallListener, exportedFunctions, exposeExports, findModuleFunction } from '../checker/module-function';
 import { type Evaluator, observeConflict } from '../checker/run-call';
@@ -26,10 +27,19 @@ export interface ModuleCall {
 /** Throws LabError `bad-arguments`. */
 export const validateCall = (call: string): void => void parseCall(call);
 
-/** Returns the line of a file's syntax error, if it has one. */
+/** Returns the line of the syntax error in a JavaScript or JSON file, if it has one. */
 export function findSyntaxError(path: string, text: string): number | undefined {
-  const parsed = parseFile(path, text);
-  return 'message' in parsed ? parsed.line : undefined;
+  if (!/\.([cm]?js|json)$/.test(path)) return undefined;
+
+  const lineIn = (sourceType: 'module' | 'commonjs') => {
+    try {
+      parse(path.endsWith('.json') ? `(${text})` : text, { ...PARSER_OPTIONS, sourceType });
+      return undefined;
+    } catch (thrown) {
+      return (thrown as { readonly loc?: { readonly line: number } }).loc?.line;
+    }
+  };
+  return lineIn('commonjs') && lineIn('module');
 }
 
 /** The name of the default export in a call. */
