@@ -80,11 +80,11 @@ test('an import is ignored or read from the project folder, and an error scrolls
   page,
   context,
 }, testInfo) => {
-  const source = `import { log } from './log';\nimport { union } from 'sets';\nexport function merge(base, local, remote) {\n  log.debug('merging');\n  return { items: union(local.items, remote.items) };\n}`;
+  const source = `import { log } from './log';\nimport { union } from '../lib/sets';\nexport function merge(base, local, remote) {\n  log.debug('merging');\n  return { items: union(local.items, remote.items) };\n}`;
   const files = {
     'src/merge.js': source,
-    'node_modules/sets/package.json': '{ "main": "lib/sets.js" }',
-    'node_modules/sets/lib/sets.js': 'exports.union = (a, b) => [...new Set([...a, ...b])].sort();',
+    'lib/sets.js': 'exports.union = (a, b) => [...new Set([...a, ...b])].sort();',
+    'node_modules/sets/index.js': 'exports.union = () => [];',
   };
   for (const [path, text] of Object.entries(files)) {
     await mkdir(dirname(testInfo.outputPath('app', path)), { recursive: true });
@@ -95,18 +95,24 @@ test('an import is ignored or read from the project folder, and an error scrolls
 
   await field('Merge function').fill(source);
   await button('Ignore this import').click();
-  await expect(page.getByRole('alert')).toContainText('the import "sets" is missing');
+  await expect(page.getByRole('alert')).toContainText('the import "../lib/sets" is missing');
   await page.getByLabel('Open the project folder').setInputFiles(testInfo.outputPath('app'));
   await expect(verdict).toHaveText(/^2 edits, 1 brought back/);
   await expect(diagram).toContainText('did nothing: log.debug() of ./log');
 
   // Dropping the folder again reads its files again.
-  await writeFile(testInfo.outputPath('app', 'node_modules/sets/lib/sets.js'), 'exports.union = () => ["jam", "oil"];');
+  await writeFile(testInfo.outputPath('app', 'lib/sets.js'), 'exports.union = () => ["jam", "oil"];');
   const browser = await context.newCDPSession(page);
   const data = { items: [], files: [testInfo.outputPath('app')], dragOperationsMask: 1 };
   for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
     await browser.send('Input.dispatchDragEvent', { type, x: 300, y: 20, data });
   await expect(verdict).toHaveText('2 edits, none lost.');
+
+  // A package is not read from the folder.
+  await field('Merge function').fill(source.replace('../lib/sets', 'sets'));
+  await expect(diagram.getByRole('code')).toHaveText(/^ringside-lab debug src\/merge.js conflict.json --call 'merge\(/);
+  await expect(button('Copy the command')).toBeVisible();
+  await expect(page.getByLabel('Open the project folder')).toHaveCount(0);
 
   await field('Merge function').fill(`export default (a, b) => a.list.concat(b);${'\n//'.repeat(99)}`);
   await expect(verdict).toContainText('because a.list is undefined');
@@ -237,6 +243,33 @@ test('pasted files run under a visible call, and the first wrong path is in view
   await expect(page.getByText('Cannot read the base at line 60')).toBeInViewport();
 });
 
+test('an ambiguous call is a question, pasted data meets no example code, and no box hides another', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  const { field, graph, verdict } = await openDebugger(page);
+  const paste = (name: string) => field('Base').fill(readCase(`${name}.json`, 'merging/debugger'));
+
+  const { base, siblings } = JSON.parse(readCase('data-before-code.json', 'merging/debugger'));
+  for (const [name, value] of Object.entries({ Base: base, Local: siblings[0], Remote: siblings[1] }))
+    await field(name).fill(JSON.stringify(value));
+  await expect(verdict).toHaveText('2 edits, none lost.');
+
+  await paste('guess-whole-as-diff');
+  await expect(verdict).toHaveAttribute('data-tone', 'neutral');
+  const choices = page.getByRole('list', { name: 'Possible calls' }).getByRole('listitem');
+  await choices.filter({ hasText: 'gives {"room":"B","seats":6}' }).getByRole('button').click();
+  await expect(verdict).toHaveText('2 edits, none lost.');
+
+  await paste('json-in-string');
+  await expect(graph).toContainText('books["ulysses"] removed ✗ brought back');
+
+  await paste('result-covers-sides');
+  await expect(verdict).toContainText('local removed orders["o1"]');
+  const boxes = await graph.locator('[data-version]').all();
+  for (const box of boxes) await expect(box).toBeInViewport({ ratio: 1 });
+  const [, local, , result] = await Promise.all(boxes.map((box) => box.boundingBox()));
+  expect(result?.y).toBeGreaterThan((local?.y ?? Infinity) + (local?.height ?? 0));
+});
+
 test('an edited call, an import and an expected value go from red to green, into a test and into a link', async ({
   page,
   context,
@@ -254,7 +287,9 @@ test('an edited call, an import and an expected value go from red to green, into
   await field('Call').fill('sync(local, remote, { base }).doc');
   await field('Merge function').fill('import pick from "./pick"; const sync = (a, b) => ({ doc: pick(a, b) });');
   await expect(page.getByRole('alert')).toContainText('the import "./pick" is missing');
-  await expect(page.getByRole('code')).toContainText("--module YOUR_FILE --call 'sync(local, remote, { base }).doc'");
+  await expect(page.getByRole('code')).toContainText(
+    "debug YOUR_FILE conflict.json --call 'sync(local, remote, { base }).doc'",
+  );
   await button('Paste ./pick too').click();
   await field('./pick').fill('export default (a, b) => a;');
   await button('Fill from the result').click();

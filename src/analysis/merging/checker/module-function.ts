@@ -4,14 +4,14 @@ import { LabError, thrownMessage } from '../../../base/lab-error';
 import { isPromise } from '../../../base/maybe-promise';
 import { didYouMean } from '../../../base/text/did-you-mean';
 import { isIdentifier } from '../../../sandbox/modules/call-line';
-import type { Evaluated } from '../../../sandbox/modules/load-modules';
+import type { Evaluated, FoundFunction } from '../../../sandbox/modules/load-modules';
 import { decodeValue, encodeValue } from '../../../sandbox/value-codec';
 import type { Evaluator } from './run-call';
 
 type Callable = (...args: unknown[]) => unknown;
 
-/** Called before each call of the merge function. Returns a callback to run after the call. */
-export type CallListener = () => () => void;
+/** Called before each call of the merge function. Returns a callback to run after it, with what the call threw. */
+export type CallListener = () => (thrown?: unknown) => void;
 
 export interface ModuleFunction {
   /** The function's path among the module's exports, such as `Resolver.resolve`. */
@@ -21,6 +21,8 @@ export interface ModuleFunction {
   readonly callee: string;
   /** True for a `resolve` method beside an `isEqual`, as in an RxDB conflict handler. */
   readonly isHandler: boolean;
+  /** If the function was guessed: it and the other exports that are named like merge functions, all in that scope. */
+  readonly functions?: readonly FoundFunction[];
   readonly evaluate: Evaluator;
 }
 
@@ -39,7 +41,7 @@ function methodsOf(owner: unknown): readonly string[] {
     .flatMap(([name, { value }]) => (isCallable(value) && name !== 'constructor' ? name : []));
 }
 
-function exportedFunctions(module: object): readonly string[] {
+export function exportedFunctions(module: object): readonly string[] {
   const paths = Object.entries(module).flatMap(([name, value]) =>
     isCallable(value) ? name : methodsOf(value).map((method) => `${name}.${method}`),
   );
@@ -87,7 +89,11 @@ export function findModuleFunction(
     owner = isClass(member) && !(part in member) ? instantiate(member) : member;
     member = memberOf(owner, part);
   }
-  if (isCallable(member)) return toModuleFunction(name, member, owner, onCall);
+  const isGuess = exportName === undefined && name !== 'default';
+  const rivals = Object.entries(isGuess ? exports : {}).filter(
+    ([key, value]) => isIdentifier(key) && /merge|resolve/i.test(key) && isCallable(value) && value !== member,
+  );
+  if (isCallable(member)) return toModuleFunction(name, member, owner, onCall, Object.fromEntries(rivals));
   throw new LabError(
     'bad-arguments',
     `The module has no function "${name}"${didYouMean(name, paths)}. It exports: ${paths.join(', ') || 'no function'}.`,
@@ -108,6 +114,7 @@ function toModuleFunction(
   merge: Callable,
   owner: unknown,
   onCall: CallListener | undefined,
+  rivals: Readonly<Record<string, Callable>> = {},
 ): ModuleFunction {
   const isEqual = merge === memberOf(owner, 'resolve') ? memberOf(owner, 'isEqual') : undefined;
   const isHandler = isCallable(isEqual) && isEqual !== merge;
@@ -115,7 +122,17 @@ function toModuleFunction(
 
   const lastName = name.slice(name.lastIndexOf('.') + 1);
   const callee = isIdentifier(lastName) && /merge|resolve/i.test(lastName) ? lastName : 'merge';
-  return { name, callee, source: String(merge), isHandler, evaluate: evaluatorIn({ [callee]: bound }, onCall) };
+  const functions = Object.entries({ ...rivals, [callee]: merge }).map(([key, value]) => ({
+    callee: key,
+    root: key,
+    aliases: [key],
+    source: String(value),
+    isDefault: false,
+    isExported: true,
+    isHandler: isHandler && key === callee,
+  }));
+  const evaluate = evaluatorIn({ ...rivals, [callee]: bound }, onCall);
+  return { name, callee, source: String(merge), isHandler, functions, evaluate };
 }
 
 /** Puts a module's exports in the scope of the user's own call, under the names that they have in the sandbox. */
@@ -138,16 +155,22 @@ function evaluatorIn(scope: object, onCall: CallListener | undefined): Evaluator
   const compiled = new Map<string, Callable>();
   return (caller, args) => {
     const onReturn = onCall?.();
-    let outcome: Evaluated;
+    const succeed = (result: unknown) => {
+      const outcome = toSuccess(result);
+      onReturn?.();
+      return outcome;
+    };
+    const fail = (thrown: unknown) => {
+      onReturn?.(thrown);
+      return toFailure(thrown);
+    };
+
     try {
       const call = getOrInsert(compiled, caller, () => new Function('$scope', `with ($scope) return ${caller}`)(scope));
       const result = call(...args.map(decodeValue));
-      if (isPromise(result)) return Promise.resolve(result).then(toSuccess).catch(toFailure).finally(onReturn);
-      outcome = toSuccess(result);
+      return isPromise(result) ? Promise.resolve(result).then(succeed).catch(fail) : succeed(result);
     } catch (thrown) {
-      outcome = toFailure(thrown);
+      return fail(thrown);
     }
-    onReturn?.();
-    return outcome;
   };
 }
