@@ -237,7 +237,7 @@ test('an assignment is built, submitted by three students and exported to Canvas
 
 const RELEASED_LINK = new URL(readFileSync(fixturePath('released/00dde93/homework/link.txt'), 'utf8').trim()).hash;
 
-test('editing the URL does not reveal hints that the assignment hides', async ({ page }) => {
+test('editing the URL does not reveal hints that the assignment hides', { tag: '@nightly' }, async ({ page }) => {
   await page.goto(`/${RELEASED_LINK}`);
   await enrol(page, 'Ann', 'a1');
   const addressOf = async (name: string) => (await page.getByRole('link', { name }).getAttribute('href')) ?? '';

@@ -23,9 +23,9 @@ const branchDisks = (page: Page): Promise<number> =>
 const traceUntil = (page: Page, at: number): Promise<readonly string[]> =>
   inPage(page, (lab, to) => lab.events({ to }).map((event) => JSON.stringify(event)), at);
 
-test('a branch shares its parent’s trace up to the fork, then runs independently on its own disks', async ({
-  page,
-}) => {
+test('a branch shares its parent’s trace up to the fork, then runs independently on its own disks', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openPage(page);
   await inPage(page, async (lab) => {
     await lab.speed(4);
@@ -88,7 +88,7 @@ test('a branch shares its parent’s trace up to the fork, then runs independent
   expect(await inPage(page, async (lab) => (await lab.get('cart:alice')).outcome)).toBe('ok');
 });
 
-test('a branch can be renamed, and at most four can open', { tag: '@nightly' }, async ({ page }) => {
+test('a branch can be renamed, and at most four can open', async ({ page }) => {
   await openQuiet(page, { nodes: 3 });
   await inPage(page, (lab) => lab.put('k', 'v'));
   await page.keyboard.press('b');

@@ -314,9 +314,8 @@ const CHAPTERS = CHAPTER_NAMES.map((_, i) => i + 1);
 test.describe('by keyboard, with the focus always visible,', () => {
   test.use({ viewport: LAPTOP });
 
-  for (const chapter of [4, 6])
-    test(`chapter ${chapter} can be completed, and is readable on a laptop`, ({ page }) =>
-      completeByKeyboard(page, chapter, () => expectReadable(page)));
+  test('chapter 6 can be completed, and is readable on a laptop', ({ page }) =>
+    completeByKeyboard(page, 6, () => expectReadable(page)));
 
   for (const chapter of CHAPTERS)
     test(`chapter ${chapter} can be completed, and is readable at all sizes`, { tag: '@nightly' }, ({ page }) =>

@@ -65,7 +65,9 @@ test('the debugger opens on a cart with a bug, confirms its fix, and keeps the w
   await expect(page.getByRole('button', { name: 'Cluster', exact: true })).toBeVisible();
 });
 
-test('a replay ends on the version graph, which marks the item that came back', async ({ page }) => {
+test('a replay ends on the version graph, which marks the item that came back', { tag: '@nightly' }, async ({
+  page,
+}) => {
   const { button, verdict } = await openDebugger(page);
   await expect(verdict).toContainText('1 brought back');
   await button('Replay on a cluster').first().click();
@@ -119,7 +121,9 @@ test('an import is ignored or read from the project folder, and an error scrolls
   await expect(page.locator('.cm-lintRange-error').first()).toBeInViewport();
 });
 
-test('the debugger asks one question, and replays a counterexample on a cluster', async ({ page }) => {
+test('the debugger asks one question, and replays a counterexample on a cluster', { tag: '@nightly' }, async ({
+  page,
+}) => {
   const { field, graph, others } = await openDebugger(page);
   await field('Base').fill('{"base":10,"siblings":[7,12]}');
   await expect(graph).toContainText(/combined.*combined.*result\s*the value 9/);
@@ -148,7 +152,9 @@ test('the debugger asks one question, and replays a counterexample on a cluster'
   await expect(field('Local')).toHaveValue('7');
 });
 
-test('selecting a situation draws it, and its loss can be marked as intended and unmarked', async ({ page }) => {
+test('selecting a situation draws it, and its loss can be marked as intended and unmarked', {
+  tag: '@nightly',
+}, async ({ page }) => {
   const { field, graph, verdict, others, rows } = await openDebugger(page);
   await field('Base').fill(
     JSON.stringify({
@@ -210,7 +216,9 @@ test('siblings on the cluster open in the debugger with one click', async ({ pag
   await expect(graph).toContainText('result ["cup","ink"]');
 });
 
-test('pasted files run under a visible call, and the first wrong path is in view on a laptop', async ({ page }) => {
+test('pasted files run under a visible call, and the first wrong path is in view on a laptop', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   const { field, graph, verdict } = await openDebugger(page);
   for (const [name, call, headline] of [
@@ -243,7 +251,9 @@ test('pasted files run under a visible call, and the first wrong path is in view
   await expect(page.getByText('Cannot read the base at line 60')).toBeInViewport();
 });
 
-test('an ambiguous call is a question, pasted data meets no example code, and no box hides another', async ({ page }) => {
+test('an ambiguous call is a question, pasted data meets no example code, and no box hides another', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   const { field, graph, verdict } = await openDebugger(page);
   const paste = (name: string) => field('Base').fill(readCase(`${name}.json`, 'merging/debugger'));

@@ -57,7 +57,9 @@ async function runDesign(page: Page, timeoutMs: string, conflicts: string): Prom
   await button(page, 'Run this design').click();
 }
 
-test('a design task is set on the page, and both graders pass one student and fail another', async ({ page }) => {
+test('a design task is set on the page, and both graders pass one student and fail another', {
+  tag: '@nightly',
+}, async ({ page }) => {
   const link = await setHomework(page);
   const assignment = await save(page, 'Save assignment file', 'assignment.json');
 
@@ -103,9 +105,7 @@ test('a design task is set on the page, and both graders pass one student and fa
   await expect(page.getByLabel('Task title')).toHaveValue('The design of bo (bo)');
 });
 
-test('an assigned lesson earns its points once its task is solved, and not when it is skipped', {
-  tag: '@nightly',
-}, async ({ page }) => {
+test('an assigned lesson earns its points once its task is solved, and not when it is skipped', async ({ page }) => {
   const file = JSON.parse(readFileSync(fixturePath('teaching/skip-earns-points.json'), 'utf8'));
   const buffer = Buffer.from(JSON.stringify(file));
   await page.goto('/#assign');

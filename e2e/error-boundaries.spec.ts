@@ -174,7 +174,7 @@ test('an exception in an animation frame fails only the view that was drawing', 
   await expect(liveNodes(page)).toHaveCount(5);
 });
 
-test('an embed reports a failed view and a failed page, and keeps its run', async ({ page }) => {
+test('an embed reports a failed view and a failed page, and keeps its run', { tag: '@nightly' }, async ({ page }) => {
   await page.goto('/?embed#exercise=two-truths');
   await expect(client(page)).toBeVisible();
   await inPage(page, (lab) => lab.play().then(() => lab.put('cart', 'pen').then(() => undefined)));

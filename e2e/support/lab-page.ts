@@ -23,7 +23,10 @@ export async function openQuiet(page: Page, config: SettingsInput = {}, options:
 /** Otherwise the page would start five unneeded workers, which doubles the cost of a test. Also suppresses autoplay. */
 async function openWithoutWorkers(page: Page, config: SettingsInput, seed: number): Promise<void> {
   const preparing = [
-    await page.addInitScript((record) => localStorage.setItem('ringside/demo', record), clusterRecord('in-process', config, seed)),
+    await page.addInitScript(
+      (record) => localStorage.setItem('ringside/demo', record),
+      clusterRecord('in-process', config, seed),
+    ),
     await whenLabOpens(page, (lab) => {
       for (const name of ['speed', 'play'] as const) {
         // Ignore the page's autoplay call, then restore the method.

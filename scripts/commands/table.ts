@@ -21,6 +21,11 @@ const PAGE = /<title>Ringside/;
 export const COMMANDS: Readonly<Record<string, Command>> = {
   start: { args: ANY_PORT, serves: PAGE },
   dev: { args: ANY_PORT, serves: /@vite\/client/ },
+  debug: {
+    args: ['src/integration/fixtures/merging/modules/path-alias/src/merge.ts', ...ANY_PORT],
+    prints: /Debug .* at: /,
+    serves: PAGE,
+  },
   class: { args: ANY_PORT, prints: /Teacher link/, serves: PAGE },
 
   lab: { args: ['examples/siblings.json', '--check'], prints: /trace [0-9a-f]+.*convergence.*holds/s },

@@ -91,7 +91,7 @@ describe('regression cases', { tags: 'long' }, () => {
   );
 });
 
-describe('the behaviour table of a module', { tags: 'long' }, () => {
+describe('the behaviour table of a module', { tags: 'nightly' }, () => {
   beforeAll(bundleThread);
 
   /** Each case has the exit code and output of a first run, and for an inconclusive one those of `--accept`. */
@@ -137,7 +137,7 @@ describe('the behaviour table of a module', { tags: 'long' }, () => {
   });
 });
 
-describe('a report that starts from the user’s conflict', { tags: 'long' }, () => {
+describe('a report that starts from the user’s conflict', { tags: 'nightly' }, () => {
   beforeAll(bundleThread);
 
   /** Each case has its exit code, what its output must and must not say, and the same for `--accept`. */

@@ -1,5 +1,5 @@
 // Twenty correct merges and a subtly buggy variant of each, written from docs/merging.md without reading the checker.
-// @module-tag long
+// @module-tag nightly
 import { describe, expect, test } from 'vitest';
 import { checkMerge } from '../entrypoints/testing';
 

@@ -148,7 +148,7 @@ const SHAPES: Record<string, Shape> = {
 describe.each(Object.entries(SHAPES))('%s', (_, { bugs, ...input }) => {
   const source = input.mergeFunction ?? mergeFunctionSourceFor(resolveModel(input, input.model), input, input.model);
 
-  it('the correct merge passes the check', { tags: ['long'] }, async () => {
+  it('the correct merge passes the check', { tags: 'nightly' }, async () => {
     const { verdict, text } = await runMergeCheck({
       ...input,
       mergeFunction: source,
@@ -157,7 +157,7 @@ describe.each(Object.entries(SHAPES))('%s', (_, { bugs, ...input }) => {
     expect(verdict, text).toBe('passed');
   });
 
-  it.each(bugs)('the check finds the bug when %s is replaced by %s', { tags: ['long'] }, async (correct, wrong) => {
+  it.each(bugs)('the check finds the bug when %s is replaced by %s', { tags: 'nightly' }, async (correct, wrong) => {
     const { verdict, text, counterexample } = await runMergeCheck({
       ...input,
       mergeFunction: source.replace(correct, wrong),
@@ -167,7 +167,7 @@ describe.each(Object.entries(SHAPES))('%s', (_, { bugs, ...input }) => {
   });
 });
 
-it('the merge template generated for cart-template.json passes', { tags: ['long'] }, async () => {
+it('the merge template generated for cart-template.json passes', { tags: 'nightly' }, async () => {
   const cart = JSON.parse(readFileSync(fixturePath('merging/cart-template.json'), 'utf8'));
   const mergeFunction = mergeFunctionSourceFor(resolveModel(cart, {}), cart, {});
   const { text, model } = await runMergeCheck({ conflicts: 100, ...cart, mergeFunction });

@@ -1,6 +1,6 @@
 // Browsers give their workers call stacks of different sizes. This test simulates that with Node worker threads, whose
 // stack size can be set.
-// @module-tag long
+// @module-tag nightly
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import { expect, it } from 'vitest';

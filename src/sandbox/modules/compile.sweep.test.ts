@@ -7,7 +7,15 @@ import { sandbox } from '../sandbox';
 import { loadModules } from './load-modules';
 
 const ROOT = join(import.meta.dirname, '../../..');
-const DEPENDENCIES = ['acorn/dist', 'comlink/dist/esm', 'execa/lib/io', 'fflate/esm', 'react/cjs', 'semver', 'zod/v4/core'];
+const DEPENDENCIES = [
+  'acorn/dist',
+  'comlink/dist/esm',
+  'execa/lib/io',
+  'fflate/esm',
+  'react/cjs',
+  'semver',
+  'zod/v4/core',
+];
 const PARTS = 40;
 
 const sources = ['src', 'scripts', 'e2e', 'examples', ...DEPENDENCIES.map((name) => `node_modules/${name}`)]
@@ -22,17 +30,21 @@ async function resultOf(source: string, call = '0') {
   return 'error' in result ? result.error : result.value;
 }
 
-it.for(sweep({ whole: PARTS, sample: 2 }))('part %i of the source files compiles', { tags: 'long' }, async (part) => {
-  const run = await sandbox();
-  const paths = sources.filter((_, i) => i % PARTS === part - 1);
-  const failures = paths.flatMap((path) => {
-    const modules = loadModules(run, readFileSync(join(ROOT, path), 'utf8'), { nowMs: 0 });
-    return 'error' in modules ? `${path}: ${modules.error}` : [];
-  });
+it.for(sweep({ whole: PARTS, sample: 2 }, 1))(
+  'part %i of the source files compiles',
+  { tags: 'long' },
+  async (part) => {
+    const run = await sandbox();
+    const paths = sources.filter((_, i) => i % PARTS === part - 1);
+    const failures = paths.flatMap((path) => {
+      const modules = loadModules(run, readFileSync(join(ROOT, path), 'utf8'), { nowMs: 0 });
+      return 'error' in modules ? `${path}: ${modules.error}` : [];
+    });
 
-  expect(paths.length).toBeGreaterThan(20);
-  expect(failures).toEqual([]);
-});
+    expect(paths.length).toBeGreaterThan(20);
+    expect(failures).toEqual([]);
+  },
+);
 
 it.each([
   'function f(g) { try { return 7; } catch (error) { g?.(error); } }',

@@ -126,7 +126,7 @@ it('a list item that is not JSON is named by its literal', () => {
   expect(places.map(({ at }) => at)).toEqual(['[new Set([1])]', '[NaN]']);
 });
 
-it('a source of nearly a million characters runs, and can be replayed', { tags: 'long' }, async () => {
+it('a source of nearly a million characters runs, and can be replayed', { tags: 'nightly' }, async () => {
   const helper = (i: number) =>
     `export function step${i}(list: number[]) {\n${'  for (const item of list) if (item > list.length) list.push(item * 2);\n'.repeat(8)}}\n`;
   const source = `${Array.from({ length: 1550 }, (_, i) => helper(i)).join('')}export ${JOIN}`;

@@ -101,7 +101,7 @@ it('a loss that depends on the timestamps says so, for every field', async () =>
   expect(losses.filter((situation) => !/later|same time/.test(situation))).toEqual([]);
 });
 
-it('the report on a wide record with many losses has at most 40 lines', async () => {
+it('the report on a wide record with many losses has at most 40 lines', { tags: 'nightly' }, async () => {
   const fields = Array.from({ length: 12 }, (_, i) => [
     `${'abcdefghijkl'[i]}Field`,
     [['x'], 'text', 3, { k1: 'v' }][i % 4],

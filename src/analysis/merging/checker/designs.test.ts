@@ -1,6 +1,6 @@
 // Checks a correct and a buggy merge for each common data design. The correct merge may pass only with the model that
 // the checker suggests.
-// @module-tag long
+// @module-tag nightly
 import { describe, expect, it } from 'vitest';
 import type { MergeCheckInput } from './check-input';
 import { runMergeCheck } from './check-merge';

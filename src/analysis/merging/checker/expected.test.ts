@@ -39,7 +39,7 @@ it('a call in the input never runs outside the sandbox', async () => {
   expect(calls).toEqual([]);
 });
 
-it('generated conflicts keep the sets and maps of the data, also for a long source', async () => {
+it('generated conflicts keep the sets and maps of the data, also for a long source', { tags: 'nightly' }, async () => {
   const data = readLiteral(
     `{ base: Map { 1 => Set { 'a' } }, siblings: [Map { 1 => Set { 'a', 'b' } }, Map { 1 => Set { 'a', 'c' } }] }`,
     'the data',

@@ -1,6 +1,6 @@
 // Plants one kind of loss into the correct merge of a generated shape. The table must show it, and no accepted
 // suggestion may pass without naming it.
-// @module-tag long
+// @module-tag nightly
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Json } from '../../../protocol/value';
