@@ -241,7 +241,9 @@ test('pasted files run under a visible call, and the first wrong path is in view
   await expect(page.getByText('Cannot read the base at line 60')).toBeInViewport();
 });
 
-test('an ambiguous call is a question, pasted data meets no example code, and no box hides another', async ({ page }) => {
+test('an ambiguous call is a question, pasted data meets no example code, and no box hides another', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   const { field, graph, verdict } = await openDebugger(page);
   const paste = (name: string) => field('Base').fill(readCase(`${name}.json`, 'merging/debugger'));

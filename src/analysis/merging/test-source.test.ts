@@ -141,6 +141,9 @@ it.each([
   for (const [path, content] of Object.entries({ ...files, [testName]: text }))
     await writeFile(join(folder, path), content);
   const tsx = runner === 'node' ? [] : [createRequire(import.meta.url).resolve('tsx/cli')];
-  const { exitCode, stdout } = await execa(process.execPath, [...tsx, '--test', testName], { cwd: folder, reject: false });
+  const { exitCode, stdout } = await execa(process.execPath, [...tsx, '--test', testName], {
+    cwd: folder,
+    reject: false,
+  });
   expect(exitCode, stdout).toBe(0);
 });

@@ -7,7 +7,15 @@ import { sandbox } from '../sandbox';
 import { loadModules } from './load-modules';
 
 const ROOT = join(import.meta.dirname, '../../..');
-const DEPENDENCIES = ['acorn/dist', 'comlink/dist/esm', 'execa/lib/io', 'fflate/esm', 'react/cjs', 'semver', 'zod/v4/core'];
+const DEPENDENCIES = [
+  'acorn/dist',
+  'comlink/dist/esm',
+  'execa/lib/io',
+  'fflate/esm',
+  'react/cjs',
+  'semver',
+  'zod/v4/core',
+];
 const PARTS = 40;
 
 const sources = ['src', 'scripts', 'e2e', 'examples', ...DEPENDENCIES.map((name) => `node_modules/${name}`)]
