@@ -50,12 +50,18 @@ function extensionOf(source: string): string {
   return 'code' in parsed && parsed.code.includes('React.createElement') ? 'tsx' : 'ts';
 }
 
+const TSX_TEST_EXTENSIONS: Readonly<Record<string, string>> = { '': 'js', m: 'mjs', c: 'cts' };
+
 export function testSetupFor({ fileName, source, imports = {}, hasUnknownImports }: TestedFile): TestSetup {
   const importedName = fileName ?? `merge.${extensionOf(source)}`;
   const isCommonJs = /\bexports\b/.test(source) && tryParse(source, 'commonjs') !== undefined;
-  const testName = `${importedName.replace(/\.\w+$/, '').replace(/[^\w.-]/g, '-')}.test.mjs`;
 
   const files = [[importedName, source] as const, ...Object.entries(imports)];
   const runner = !hasUnknownImports && files.every(([name, text]) => loadsInNode(name, text)) ? 'node' : 'npx tsx';
+
+  // tsx finds a file's exports only from a test of the same module type. Without an m or c, package.json decides that.
+  const [, stem = importedName, type = ''] = /^(.*)\.([cm]?)\w+$/.exec(importedName) ?? [];
+  const extension = runner === 'node' ? 'mjs' : TSX_TEST_EXTENSIONS[type];
+  const testName = `${stem.replace(/[^\w.-]/g, '-')}.test.${extension}`;
   return { importedName, isCommonJs, testName, command: `${runner} --test ${testName}` };
 }
