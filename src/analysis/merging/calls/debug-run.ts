@@ -13,7 +13,9 @@ import {
 } from '../../../sandbox/modules/load-modules';
 import { rankFunctions } from '../../../sandbox/modules/main-function';
 import { type Sandbox, sandbox } from '../../../sandbox/sandbox';
+import { type CallDoubt, findDoubt } from '../checker/call-doubt';
 import { type MergeCheck, type MergeCheckInput, parseMergeCheck } from '../checker/check-input';
+import { guessCalls, trialOf, withEmptyArguments, yieldChangedTarget } from '../checker/guess-call';
 import { buildReplay, type Replay } from '../checker/replay';
 import {
   type Evaluator,
@@ -22,8 +24,6 @@ import {
   type ObservedConflict,
   observeConflict,
 } from '../checker/run-call';
-import { type CallDoubt, findDoubt } from './call-doubt';
-import { guessCalls, trialOf, withEmptyArguments, yieldChangedTarget } from './guess-call';
 
 export interface DebugRun {
   /** The user's call, or else the best guess. */

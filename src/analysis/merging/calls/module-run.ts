@@ -6,12 +6,12 @@ import { parseParameters } from '../../../base/text/parameters';
 import { callFromSignature, isIdentifier, parseCall } from '../../../sandbox/modules/call-line';
 import type { Binding } from '../../../sandbox/modules/load-modules';
 import { PARSER_OPTIONS } from '../../../sandbox/modules/parse-source';
+import { findDoubt } from '../checker/call-doubt';
 import { parseMergeCheck } from '../checker/check-input';
+import { candidateCalls, findWorkingCall, trialOf } from '../checker/guess-call';
 import { type CallListener, exportedFunctions, exposeExports, findModuleFunction } from '../checker/module-function';
 import { type Evaluator, observeConflict } from '../checker/run-call';
-import { findDoubt } from './call-doubt';
 import type { DebugRun } from './debug-run';
-import { candidateCalls, findWorkingCall, trialOf } from './guess-call';
 
 export interface ModuleCall {
   readonly module: object;

@@ -8,8 +8,6 @@ import { serialiseRun } from '../../../lab/runs/run-file';
 import { encodeRunLink } from '../../../lab/runs/run-link';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { rankFunctions } from '../../../sandbox/modules/main-function';
-import { type CallDoubt, findDoubt } from '../calls/call-doubt';
-import { trialOf } from '../calls/guess-call';
 import { diff, locationText } from '../model/diff';
 import { editedPlaces, showsLoss } from '../model/edit-outcomes';
 import { allFields, type Conflict, type Field, isPathWithin, isTimeType } from '../model/field';
@@ -17,6 +15,7 @@ import { mapConflict } from '../model/json-strings';
 import { ALGEBRAIC_LAWS, isModelGiven, typeText } from '../model/model-spec';
 import { plainConflict, tagDates } from '../model/tagged';
 import { behaviourTable } from './behaviour-table';
+import { type CallDoubt, findDoubt } from './call-doubt';
 import {
   callMerge,
   detectDateArguments,
@@ -30,6 +29,7 @@ import {
 } from './calling';
 import { type MergeCheck, parseMergeCheck } from './check-input';
 import { conflictLink } from './conflict-link';
+import { trialOf } from './guess-call';
 import { askForType, type Decision, searchUnderModels } from './model-search';
 import { type CallListener, exposeExports, findModuleFunction } from './module-function';
 import { isCoupled, isRecomputed, MAX_OBSERVATIONS } from './observations';

@@ -2,13 +2,13 @@
 import { tryIgnoringLabError } from '../../../base/lab-error';
 import { joinWithAnd } from '../../../base/text/format-list';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
-import type { CallDoubt } from '../calls/call-doubt';
 import { valueText } from '../model/diff';
 import { type Conflict, textOf } from '../model/field';
 import { findJsonStrings, type JsonStrings } from '../model/json-strings';
 import { isModelGiven, type ModelSpec } from '../model/model-spec';
 import { resolveModel } from '../model/resolve-model';
 import { plainConflict, toPlain } from '../model/tagged';
+import type { CallDoubt } from './call-doubt';
 import {
   compareWithExpected,
   describeOwnConflict,

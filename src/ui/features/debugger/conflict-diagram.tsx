@@ -1,5 +1,5 @@
 // The part of the debugger that stays in view: the headline about the user's conflict, and the selected situation.
-import type { Candidate } from '../../../analysis/merging/calls/call-doubt';
+import type { Candidate } from '../../../analysis/merging/checker/call-doubt';
 import { type MergeOutcome, readJsonText } from '../../../analysis/merging/checker/own-conflict';
 import { ignoredCallsText, outcomeOf, outcomeOfRow, tableRows } from '../../../analysis/merging/checker/report';
 import { isDoubtful } from '../../../analysis/merging/checker/verdict';

@@ -5,11 +5,10 @@ import { isSideName, parseSignature, roleOf } from '../../../base/text/merge-sig
 import { parameterName } from '../../../base/text/parameters';
 import { callFromSignature } from '../../../sandbox/modules/call-line';
 import type { RankedFunction } from '../../../sandbox/modules/main-function';
-import { findOmittedParameters, otherArgumentOrders, resemblesUserData } from '../checker/calling';
-import type { MergeResult } from '../checker/run-call';
 import { editedPlaces, showsLoss } from '../model/edit-outcomes';
 import { type Conflict, isObject, isPresent, textOf } from '../model/field';
 import { plainConflict, toPlain } from '../model/tagged';
+import { findOmittedParameters, otherArgumentOrders, resemblesUserData } from './calling';
 import {
   type CallTrial,
   candidateCalls,
@@ -20,6 +19,7 @@ import {
   isOptionsParameter,
   withEmptyArguments,
 } from './guess-call';
+import type { MergeResult } from './run-call';
 
 export interface Candidate {
   readonly call: string;

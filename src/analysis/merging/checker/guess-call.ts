@@ -4,11 +4,11 @@ import { type Steps, wait } from '../../../base/maybe-promise';
 import { likelySignature, parseSignature, roleOf, SIGNATURES } from '../../../base/text/merge-signature';
 import { callFromSignature, parseCall, withProperty } from '../../../sandbox/modules/call-line';
 import type { RankedFunction } from '../../../sandbox/modules/main-function';
-import { findWrapperName, resemblesUserData } from '../checker/calling';
-import { asPassed, type Evaluator, type MergeResult, NO_VALUE, runCall } from '../checker/run-call';
 import { editedPlaces } from '../model/edit-outcomes';
 import { type Conflict, textOf } from '../model/field';
 import { plainConflict, toPlain } from '../model/tagged';
+import { findWrapperName, resemblesUserData } from './calling';
+import { asPassed, type Evaluator, type MergeResult, NO_VALUE, runCall } from './run-call';
 
 export interface CallTrial {
   /** The base and two siblings. */
