@@ -97,7 +97,7 @@ export function ConflictGraph(props: ConflictGraphProps) {
         {children}
       </figcaption>
       <div className="flex min-h-0 grow flex-col justify-center" style={{ minWidth: `${8 * names.length}rem` }}>
-        <div className="mx-auto flex min-h-8 w-5/6 shrink-4 flex-col">
+        <div className="mx-auto flex min-h-[2.6em] w-5/6 shrink-4 flex-col">
           <VersionBox name="base" whole={base} look="border-line bg-panel">
             {base === undefined
               ? 'Unknown. Every difference between the siblings counts as an edit.'
@@ -153,7 +153,7 @@ export function ConflictGraph(props: ConflictGraphProps) {
           </p>
         )}
         {renderEdges(false)}
-        <div className="mx-auto flex min-h-9 w-5/6 flex-col">
+        <div className="mx-auto flex min-h-[2.6em] w-5/6 flex-col">
           <ResultBox
             result={result}
             places={isDoubtful ? [] : shown}
