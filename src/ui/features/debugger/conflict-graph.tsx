@@ -97,7 +97,7 @@ export function ConflictGraph(props: ConflictGraphProps) {
         {children}
       </figcaption>
       <div className="flex min-h-0 grow flex-col justify-center" style={{ minWidth: `${8 * names.length}rem` }}>
-        <div className="mx-auto flex min-h-[2.6em] w-5/6 shrink-4 flex-col">
+        <div className="mx-auto flex min-h-[2.6em] w-5/6 shrink-40000 flex-col">
           <VersionBox name="base" whole={base} look="border-line bg-panel">
             {base === undefined
               ? 'Unknown. Every difference between the siblings counts as an edit.'
@@ -116,7 +116,7 @@ export function ConflictGraph(props: ConflictGraphProps) {
           </VersionBox>
         </div>
         {renderEdges(true)}
-        <div className="grid min-h-14 auto-cols-fr grid-flow-col grid-rows-1 gap-2">
+        <div className="grid min-h-14 shrink-10000 auto-cols-fr grid-flow-col grid-rows-1 gap-2">
           {names.map((name, i) => {
             const own = shown.flatMap((place) =>
               place.edits.filter(({ sibling }) => sibling === i).map((edit) => ({ ...place, ...edit })),
@@ -153,7 +153,7 @@ export function ConflictGraph(props: ConflictGraphProps) {
           </p>
         )}
         {renderEdges(false)}
-        <div className="mx-auto flex min-h-[2.6em] w-5/6 flex-col">
+        <div className="mx-auto flex max-h-[9.5em] min-h-[2.6em] w-5/6 flex-col">
           <ResultBox
             result={result}
             places={isDoubtful ? [] : shown}
@@ -238,7 +238,7 @@ function VersionBox({ name, whole, showsScalar, look, children }: VersionProps) 
         )}
       </p>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard */}
-      <div tabIndex={0} className="min-h-0 overflow-y-auto *:mt-[0.15em]">
+      <div tabIndex={0} className="min-h-0 overflow-y-auto pb-px *:mt-[0.15em]">
         {children}
       </div>
     </div>
