@@ -55,7 +55,9 @@ test('a task explains a miss from the run, can be retried, and counts as solved 
   await expect(page.getByRole('link', { name: 'Continue with chapter 2' })).toHaveAttribute('href', '#chapter=2');
 });
 
-test('a wrong answer to a chapter’s problem is explained, and new numbers complete the chapter', async ({ page }) => {
+test('a wrong answer to a chapter’s problem is explained, and new numbers complete the chapter', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await page.goto('/#chapter=4/6');
   await expect(card(page)).toContainText('Scroll down to answer'); // visible on phones
   await enterAnswers(page, pointer('click'), ['A']);

@@ -15,9 +15,7 @@ async function runCommand(page: Page, name: string): Promise<void> {
   await page.getByRole('dialog').getByRole('option', { name }).first().click();
 }
 
-test('with a datacenter cut off, local_quorum requests succeed and each_quorum requests fail', {
-  tag: '@nightly',
-}, async ({ page }) => {
+test('with a datacenter cut off, local_quorum requests succeed and each_quorum requests fail', async ({ page }) => {
   await openQuiet(page, TWO_REGIONS);
   await expect(page.getByRole('img', { name: 'Datacenter west: n5, n6, n7, n8.' })).toBeVisible();
   const link = page.locator('[data-region-link]');
@@ -53,7 +51,9 @@ test('with a datacenter cut off, local_quorum requests succeed and each_quorum r
   await expect(liveNodes(page)).toHaveCount(7);
 });
 
-test('a first visit reaches a stale read in another region and a regional outage in ten clicks', async ({ page }) => {
+test('a first visit reaches a stale read in another region and a regional outage in ten clicks', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await page.goto('/');
   await click(page, 'Cluster');
   await page.getByRole('menuitem', { name: 'New cluster' }).click();

@@ -280,10 +280,9 @@ test('an ambiguous call is a question, pasted data meets no example code, and no
   expect(result?.y).toBeGreaterThan((local?.y ?? Infinity) + (local?.height ?? 0));
 });
 
-test('an edited call, an import and an expected value go from red to green, into a test and into a link', async ({
-  page,
-  context,
-}) => {
+test('an edited call, an import and an expected value go from red to green, into a test and into a link', {
+  tag: '@nightly',
+}, async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const { field, button, verdict } = await openDebugger(page);
   const copyWith = async (name: string, notice: string) => {

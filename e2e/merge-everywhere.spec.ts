@@ -43,7 +43,7 @@ async function mergeOn(lab: Lab, { base, local, remote }: typeof CONFLICT) {
   return (await lab.get('k')).siblings;
 }
 
-test('a merge function gives the same result everywhere', async ({ page }, testInfo) => {
+test('a merge function gives the same result everywhere', { tag: '@nightly' }, async ({ page }, testInfo) => {
   test.slow();
   const inNode = await resultsInNode(testInfo.outputPath('sources'));
   const conflict = { base: CONFLICT.base, siblings: [CONFLICT.local, CONFLICT.remote] };

@@ -9,9 +9,9 @@ const view = (page: Page) => page.locator('[data-view=merkle]');
 const headline = (page: Page) => view(page).locator('[data-headline]');
 const root = (page: Page) => page.getByRole('treeitem', { name: /^root/ });
 
-test('the Merkle view compares partitioned replicas, then plays the round that repairs them (rule 30)', async ({
-  page,
-}) => {
+test('the Merkle view compares partitioned replicas, then plays the round that repairs them (rule 30)', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openQuiet(page, {}, { executor: 'workers' });
   await page.getByRole('radio', { name: 'Merkle' }).click();
   await expect(headline(page)).toHaveText('No replica holds a key yet');
@@ -72,9 +72,9 @@ test('after a reload, the Merkle view steps through an earlier anti-entropy roun
   );
 });
 
-test('a Merkle tree of 1,024 buckets is readable and works by keyboard, even with anti-entropy off', {
-  tag: '@nightly',
-}, async ({ page }) => {
+test('a Merkle tree of 1,024 buckets is readable and works by keyboard, even with anti-entropy off', async ({
+  page,
+}) => {
   await openQuiet(page, { nodes: 3, merkleBuckets: 1024, antiEntropy: false });
   await inPage(page, async (lab) => {
     await Promise.all(Array.from({ length: 200 }, (_, i) => lab.put(`key ${i}`, i)));

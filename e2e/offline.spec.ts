@@ -45,7 +45,10 @@ async function solveCodingExercise(page: Page): Promise<void> {
   await expect(page.getByRole('status', { name: 'Result' })).toContainText('Solved.');
 }
 
-test('after one visit, a reload, lessons and the editor work with the server stopped', async ({ page, site }) => {
+test('after one visit, a reload, lessons and the editor work with the server stopped', { tag: '@nightly' }, async ({
+  page,
+  site,
+}) => {
   await page.goto(site.address);
   await expect(liveNodes(page)).toHaveCount(5);
   await page.keyboard.press('?');
@@ -208,10 +211,7 @@ test('a page in a frame protects its cached build with a Web Lock and does not r
   expect(await cachedVersions(page)).toEqual([]);
 });
 
-test('an unused embed reloads itself after a redeploy, and holds no Web Lock', { tag: '@nightly' }, async ({
-  page,
-  site,
-}) => {
+test('an unused embed reloads itself after a redeploy, and holds no Web Lock', async ({ page, site }) => {
   const frame = await openInFrame(page, site, '?embed#lesson=consistent-hashing/2', 'margin-top: 200vh');
   await expect(frame.getByText('Starting the cluster')).toBeAttached();
   site.deploy('v2');

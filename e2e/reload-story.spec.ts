@@ -16,7 +16,7 @@ import {
   runCommand,
   toast,
 } from './support/lab-page';
-import { nightlyUnless, seeds } from './support/samples';
+import { seeds } from './support/samples';
 import { expect, test } from './support/test';
 
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -116,9 +116,9 @@ async function storyText(page: Page) {
   return { now, clients, versions, story, requests: await operations(page).locator('> button').allTextContents() };
 }
 
-for (const [i, seed] of seeds([1, 2], 4).entries())
+for (const seed of seeds([1, 2], 4))
   test(`after random actions, a reload leaves the text of every view as a restart does (seed ${seed})`, {
-    tag: nightlyUnless(i === 0),
+    tag: '@nightly',
   }, async ({ page }) => {
     const random = randomStream(seed, 'user');
     await openPaused(page, seed);

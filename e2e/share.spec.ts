@@ -74,7 +74,7 @@ test('the current view can be saved as an SVG, and a shared or embedded link ope
   }
 });
 
-test('a shared link restores the same view in another browser', async ({ page, browser }) => {
+test('a shared link restores the same view in another browser', { tag: '@nightly' }, async ({ page, browser }) => {
   await openLecture(page);
   const link = await share(page, 'Lecture <3>');
   await page.keyboard.press('Escape');
@@ -120,39 +120,40 @@ test('a truncated link shows an error and opens the user’s own cluster', async
   expect(new URL(page.url()).hash).toBe('');
 });
 
-test('a run file gives the same trace in the page and in Node, even after a text editor has re-saved it', async ({
-  page,
-  browser,
-}, info) => {
-  await openLecture(page);
-  const link = await share(page, 'Lecture: 3');
-  const downloading = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Download file' }).click();
-  const download = await downloading;
-  expect(download.suggestedFilename()).toBe('Lecture- 3.json');
-  const file = info.outputPath('lecture.json');
-  await download.saveAs(file);
-  await page.keyboard.press('Escape');
-  const seen = await snapshotView(page);
-  const trace = await hash(page);
+test(
+  'a run file gives the same trace in the page and in Node, even after a text editor has re-saved it',
+  { tag: '@nightly' },
+  async ({ page, browser }, info) => {
+    await openLecture(page);
+    const link = await share(page, 'Lecture: 3');
+    const downloading = page.waitForEvent('download');
+    await page.getByRole('button', { name: 'Download file' }).click();
+    const download = await downloading;
+    expect(download.suggestedFilename()).toBe('Lecture- 3.json');
+    const file = info.outputPath('lecture.json');
+    await download.saveAs(file);
+    await page.keyboard.press('Escape');
+    const seen = await snapshotView(page);
+    const trace = await hash(page);
 
-  for (const handedOn of [file, link]) {
-    const { stdout } = await execa('npm', ['run', '--silent', 'lab', '--', handedOn]);
-    expect(stdout).toContain(`trace ${trace}`);
-  }
+    for (const handedOn of [file, link]) {
+      const { stdout } = await execa('npm', ['run', '--silent', 'lab', '--', handedOn]);
+      expect(stdout).toContain(`trace ${trace}`);
+    }
 
-  const notepad = info.outputPath('notepad.json');
-  await writeFile(notepad, `\ufeff${(await readFile(file, 'utf8')).replaceAll('\n', '\r\n')}`, 'utf16le');
-  const other = await browser.newPage();
-  await other.goto('/');
-  await other.getByRole('button', { name: 'Cluster' }).click();
-  await other.getByRole('menuitem', { name: 'Open a run…' }).click();
-  await other.getByLabel('Run file').setInputFiles(notepad);
-  await expect(openRun(other)).toBeVisible();
-  expect(await hash(other)).toBe(trace);
-  await expect.poll(() => snapshotView(other)).toBe(seen);
-  await other.close();
-});
+    const notepad = info.outputPath('notepad.json');
+    await writeFile(notepad, `\ufeff${(await readFile(file, 'utf8')).replaceAll('\n', '\r\n')}`, 'utf16le');
+    const other = await browser.newPage();
+    await other.goto('/');
+    await other.getByRole('button', { name: 'Cluster' }).click();
+    await other.getByRole('menuitem', { name: 'Open a run…' }).click();
+    await other.getByLabel('Run file').setInputFiles(notepad);
+    await expect(openRun(other)).toBeVisible();
+    expect(await hash(other)).toBe(trace);
+    await expect.poll(() => snapshotView(other)).toBe(seen);
+    await other.close();
+  },
+);
 
 test('a drag-and-dropped run file opens, and an invalid one is rejected with the error location', async ({ page }) => {
   await openQuiet(page);

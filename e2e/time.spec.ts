@@ -80,7 +80,9 @@ test('pausing stops the clock, and a step advances it by one visible event', asy
   }
 });
 
-test('stepping back 20 events and forward again shows the same states in every view', async ({ page }) => {
+test('stepping back 20 events and forward again shows the same states in every view', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await openBusyCluster(page);
   for (const tab of ['Versions', 'Gossip', 'Merkle', 'Storage', 'Events']) {
     await showTab(page, tab);
@@ -214,7 +216,7 @@ test('stepping through time can be limited to faults or to decisions', { tag: '@
   expect(await clockReading()).toBe(await momentOf('RequestAnswered', true));
 });
 
-test('the playhead moves by keyboard and announces its position', { tag: '@nightly' }, async ({ page }) => {
+test('the playhead moves by keyboard and announces its position', async ({ page }) => {
   await openQuiet(page);
   await inPage(page, (lab) => lab.runFor(3000));
   const playhead = await openLanes(page);

@@ -19,7 +19,9 @@ async function openTheShop(page: Page, result: string): Promise<void> {
   }).toPass();
 }
 
-test('a put lights the parts that it passes, and a part links to its chapter', async ({ page }) => {
+test('a put lights the parts that it passes, and a part links to its chapter', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await page.goto('/#chapter=13');
   await expect(page.getByRole('region', { name: 'Inside n1' })).toBeVisible();
   await expect(page.locator('[data-lit]')).toHaveCount(0);

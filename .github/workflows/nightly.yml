@@ -3,7 +3,7 @@ name: Nightly
 
 on:
   schedule:
-    - cron: '17 2 * * *'
+    - cron: "17 2 * * *"
   workflow_dispatch:
     inputs:
       seed:
@@ -32,17 +32,17 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { only: 'e2e', shard: 1/4 }
-          - { only: 'e2e', shard: 2/4 }
-          - { only: 'e2e', shard: 3/4 }
-          - { only: 'e2e', shard: 4/4 }
-          - { only: 'swarm', shard: 1/3 }
-          - { only: 'swarm', shard: 2/3 }
-          - { only: 'swarm', shard: 3/3 }
-          - { only: 'unit,types,lint,imports,dead,rules', shard: 1/1 }
-          - { only: 'build,smoke,browser,package,firefox,sqlite,torture', shard: 1/1 }
-          - { only: 'sweep,differential', shard: 1/1 }
-          - { only: 'build,soak,commands', shard: 1/1 }
+          - { only: "e2e", shard: 1/4 }
+          - { only: "e2e", shard: 2/4 }
+          - { only: "e2e", shard: 3/4 }
+          - { only: "e2e", shard: 4/4 }
+          - { only: "swarm", shard: 1/3 }
+          - { only: "swarm", shard: 2/3 }
+          - { only: "swarm", shard: 3/3 }
+          - { only: "unit,types,lint,imports,dead,rules", shard: 1/1 }
+          - { only: "build,smoke,browser,package,firefox,sqlite,torture", shard: 1/1 }
+          - { only: "sweep,differential", shard: 1/1 }
+          - { only: "build,soak,commands", shard: 1/1 }
     container:
       image: node:22-bookworm # Ubuntu has Chromium and Firefox only as snaps
       options: --init --ipc=host

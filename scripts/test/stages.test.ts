@@ -56,7 +56,7 @@ test('the shards of a run have each seed of the swarm, and each undivided stage,
 
 test('the nightly workflow runs every stage', () => {
   const workflow = readFileSync('.github/workflows/nightly.yml', 'utf8');
-  const only = [...workflow.matchAll(/only: '?([\w:,]+\w)/g)].map(([, list = '']) => list);
+  const only = [...workflow.matchAll(/only: "([\w:,]+\w)/g)].map(([, list = '']) => list);
   expect(selectedNames({ only })).toEqual(selectedNames({ tier: 'nightly' }));
 });
 
