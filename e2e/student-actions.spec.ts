@@ -234,7 +234,9 @@ async function expectAgreement({ page, address, work, verdict }: Student): Promi
 }
 
 for (const seed of seeds(consecutiveSeeds(1, Number(process.env.STUDENT_SEEDS ?? 1)), 5)) {
-  test(`the URL, the screen and the saved work agree after random student actions, seed ${seed}`, async ({ page }) => {
+  test(`the URL, the screen and the saved work agree after random student actions, seed ${seed}`, {
+    tag: '@nightly',
+  }, async ({ page }) => {
     const student = new Student(page, randomStream(seed, 'student'));
     await openQuiet(page);
     for (let i = 0; i < ACTIONS_PER_SEED; i++) {

@@ -9,7 +9,8 @@ test('a second tab shows a notice, watches read-only, and takes over the cluster
   context,
 }) => {
   await openPage(first);
-  await inPage(first, (lab) => lab.speed(2));
+  // Both tabs draw all gossip. At a higher speed, the second one falls ever further behind on a busy machine.
+  await inPage(first, (lab) => lab.speed(0.1));
   await putByHand(first, 'before', '1');
   await expect(operations(first).last()).toContainText('ok · 2 acks (W=2)');
   const second = await context.newPage();

@@ -24,8 +24,8 @@ import { slowestOf } from './summary.mjs';
  * @property {string} folder holds the reports and results
  * @property {boolean} hasBrowser
  * @property {AbortSignal} signal
- * @property {number} [seed] the first of the nightly tier's seeds; without it, the tests use their fixed seeds
- * @property {import('./stages.mjs').Shard} [shard]
+ * @property {number | undefined} [seed] the first of the nightly tier's seeds; the other tiers have fixed ones
+ * @property {import('./stages.mjs').Shard | undefined} [shard]
  */
 
 const FIXED_SEED = 1;

@@ -198,7 +198,7 @@ export const npmScriptOf = ({ name }) => name.replace(/:.*/, '');
 
 /**
  * Returns the stages to run. `only` lists stage or npm script names, and overrides `tier`. Throws on an unknown name.
- * @param {{ tier?: Tier, only?: readonly string[], shard?: Shard }} options
+ * @param {{ tier?: Tier, only?: readonly string[] | undefined, shard?: Shard | undefined }} options
  */
 export function selectStages({ tier = 'quick', only, shard }) {
   const tiers = TIERS.slice(0, TIERS.indexOf(tier) + 1);
