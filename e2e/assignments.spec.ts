@@ -163,10 +163,9 @@ const canvasSheet = ([a, b, c]: readonly string[]) =>
 const moodleSheet = (grades: readonly string[]) =>
   `\ufeffIdentifier,"Full name",Grade,"Maximum Grade","Last modified (grade)"\r\n${grades.map((grade, i) => `"Participant ${i + 1}","A name",${grade},100.00,-\r\n`).join('')}`;
 
-test('an assignment is built, submitted by three students and exported to Canvas and Moodle', async ({
-  page,
-  browser,
-}) => {
+test('an assignment is built, submitted by three students and exported to Canvas and Moodle', {
+  tag: '@nightly',
+}, async ({ page, browser }) => {
   await page.setViewportSize({ width: 1366, height: 600 });
   const { link, file } = await buildAssignment(page);
   const first = await handIn(browser, link, async (student) => {
@@ -237,7 +236,7 @@ test('an assignment is built, submitted by three students and exported to Canvas
 
 const RELEASED_LINK = new URL(readFileSync(fixturePath('released/00dde93/homework/link.txt'), 'utf8').trim()).hash;
 
-test('editing the URL does not reveal hints that the assignment hides', { tag: '@nightly' }, async ({ page }) => {
+test('editing the URL does not reveal hints that the assignment hides', async ({ page }) => {
   await page.goto(`/${RELEASED_LINK}`);
   await enrol(page, 'Ann', 'a1');
   const addressOf = async (name: string) => (await page.getByRole('link', { name }).getAttribute('href')) ?? '';

@@ -68,7 +68,9 @@ test('an exercise hides the user’s cluster while it starts, and then the butto
   await expect(power).toHaveCount(0);
 });
 
-test('an exercise can be completed by keyboard, and disallowed actions show a reason', async ({ page }) => {
+test('an exercise can be completed by keyboard, and disallowed actions show a reason', { tag: '@nightly' }, async ({
+  page,
+}) => {
   await page.goto('/#exercise=find-the-liar');
   await expect(card(page)).toBeFocused();
   await page.keyboard.press('4');
@@ -114,7 +116,7 @@ test('the Check button of an exercise waits for the chosen settings to apply and
   await expect(card(page)).toContainText('Solved.');
 });
 
-test('an exercise shows only what it needs, and leads back to the course', { tag: '@nightly' }, async ({ page }) => {
+test('an exercise shows only what it needs, and leads back to the course', async ({ page }) => {
   await page.goto('/#exercise=read-the-past');
   await expect(client(page)).toBeVisible();
   await expect(page.locator('body')).not.toContainText(/sloppy|context|blind|sibling|Delete|Merkle/, {

@@ -18,7 +18,6 @@ import {
   viewTab,
 } from './support/lab-page';
 import { coveredNodes, horizontalOverflow, nodesUnder, overlappingParts, overlappingTexts } from './support/layout';
-import { nightlyUnless } from './support/samples';
 import { expect, test } from './support/test';
 
 const SIZES = [
@@ -79,7 +78,9 @@ const CROWDED_SCREENS = [
 ];
 
 for (const { nodes, sizes, where } of CROWDED_SCREENS) {
-  test(`with ${nodes} nodes nothing overlaps ${where}`, { tag: nightlyUnless(sizes !== SIZES) }, async ({ page }) => {
+  test(`with ${nodes} nodes nothing overlaps ${where}`, { tag: sizes === SIZES ? '@nightly' : [] }, async ({
+    page,
+  }) => {
     await openQuiet(page, { nodes });
     await setUpCrowdedCluster(page);
     await selectTornKey(page);

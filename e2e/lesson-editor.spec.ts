@@ -50,7 +50,10 @@ async function recordAndWrite(page: Page): Promise<void> {
   await page.getByLabel('B is the right answer').check();
 }
 
-test('a lesson is recorded across a reload, embedded, and changed in another profile', async ({ page, browser }) => {
+test('a lesson is recorded across a reload, embedded, and changed in another profile', { tag: '@nightly' }, async ({
+  page,
+  browser,
+}) => {
   await recordAndWrite(page);
   await button(page, 'Start over from this run').click();
   await button(page, 'Keep my draft').click();
@@ -109,7 +112,7 @@ test('a lesson is recorded across a reload, embedded, and changed in another pro
   await other.close();
 });
 
-test('the course page’s links open their dialogs', { tag: '@nightly' }, async ({ page }) => {
+test('the course page’s links open their dialogs', async ({ page }) => {
   await page.goto('#lessons');
   await page.getByRole('link', { name: 'Write your own' }).click();
   await expect(field(page, 'Title')).toHaveValue('My lesson');

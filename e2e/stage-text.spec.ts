@@ -5,7 +5,6 @@ import { TWO_REGIONS } from '../src/lab/settings/region-presets';
 import { inPage, openQuiet } from './support/lab-page';
 import { overlappingTexts } from './support/layout';
 import { clippedTexts, smallTexts, watchCanvases } from './support/readable';
-import { nightlyUnless } from './support/samples';
 import { expect, test } from './support/test';
 import { WINDOW_SIZES } from './support/window-sizes';
 
@@ -58,7 +57,7 @@ const shownBeat = (page: Page): Promise<number> =>
 
 for (const [i, [name, config]] of Object.entries(CLUSTERS).entries())
   test(`with ${name}, no text on the stage overlaps, is clipped or is under 12 px at any beat`, {
-    tag: nightlyUnless(name === '5 nodes'),
+    tag: '@nightly',
   }, async ({ page }) => {
     await watchCanvases(page);
     await openQuiet(page, config);

@@ -4,12 +4,11 @@ import { expect, test } from './support/test';
 
 const TAKEN = 'This cluster runs in another tab';
 
-test('a second tab shows a notice, watches read-only, and takes over the cluster with its data', async ({
-  page: first,
-  context,
-}) => {
+test('a second tab shows a notice, watches read-only, and takes over the cluster with its data', {
+  tag: '@nightly',
+}, async ({ page: first, context }) => {
   await openPage(first);
-  // Both tabs draw all gossip. At a higher speed, the second one falls ever further behind on a busy machine.
+  // Both tabs draw all gossip, which at a higher speed takes more CPU time than a busy machine has.
   await inPage(first, (lab) => lab.speed(0.1));
   await putByHand(first, 'before', '1');
   await expect(operations(first).last()).toContainText('ok · 2 acks (W=2)');
@@ -59,7 +58,7 @@ test('a second tab shows a notice, watches read-only, and takes over the cluster
   await expect(operations(first).last()).toContainText(/put turned .*?ok · 2 acks \(W=2\)/);
 });
 
-test('taking over the cluster immediately stops the other tab, which can take it back', { tag: '@nightly' }, async ({
+test('taking over the cluster immediately stops the other tab, which can take it back', async ({
   page: first,
   context,
 }) => {

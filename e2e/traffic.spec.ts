@@ -11,9 +11,9 @@ const table = (page: Page) => page.getByRole('table', { name: 'Traffic by period
 test.describe('on a first visit', () => {
   test.use({ firstVisit: true, viewport: { width: 1366, height: 650 } });
 
-  test('ten clicks start traffic, crash, restart, partition and heal, and a reload keeps the figures', async ({
-    page,
-  }) => {
+  test('ten clicks start traffic, crash, restart, partition and heal, and a reload keeps the figures', {
+    tag: '@nightly',
+  }, async ({ page }) => {
     await openPage(page);
     await press(page, 'Start traffic');
     await expect(page).toHaveURL(/#stage=traffic$/);
@@ -75,9 +75,7 @@ test('the keyboard selects an anomaly, which is explained and can be watched twi
   }
 });
 
-test('the rate and the workload change running traffic, and untraced requests are aggregated', {
-  tag: '@nightly',
-}, async ({ page }) => {
+test('the rate and the workload change running traffic, and untraced requests are aggregated', async ({ page }) => {
   const sending = () =>
     inPage(page, (lab) =>
       [...lab.view('loads').all.values()].flatMap(({ plan, stoppedAt }) => (stoppedAt === undefined ? plan : [])),

@@ -9,6 +9,3 @@ export const consecutiveSeeds = (first: number, length: number): readonly number
 /** Returns the fixed seeds, or in the nightly tier `nightlyCount` new ones. */
 export const seeds = (fixed: readonly number[], nightlyCount: number): readonly number[] =>
   NIGHTLY_SEED === undefined ? fixed : consecutiveSeeds(Number(NIGHTLY_SEED), nightlyCount);
-
-/** Returns the tags of one of a test's several cases. */
-export const nightlyUnless = (isInCi: boolean): string[] => (isInCi ? [] : ['@nightly']);
