@@ -68,7 +68,7 @@ test.each(cases)(
   },
 );
 
-describe('regression cases', { tags: 'long' }, () => {
+describe('regression cases', { tags: 'nightly' }, () => {
   const path = (file: string) => fixturePath('merging', file);
   const reported: { file: string; command: string; exit: number | number[]; output?: string }[] = JSON.parse(
     readFileSync(path('expected.json'), 'utf8'),

@@ -18,7 +18,7 @@ import { savedPlan } from './testing/saved-plans';
 const OPERATIONS = 100;
 const SEEDS = sweep({ whole: 40, sample: 8 });
 
-describe('all guarantees hold under random settings, workloads and faults', () => {
+describe('all guarantees hold under random settings, workloads and faults', { tags: 'nightly' }, () => {
   it.each(SEEDS)('seed %i', (seed) => {
     expect(runSeed(seed, { operations: OPERATIONS }).findings).toEqual([]);
   });

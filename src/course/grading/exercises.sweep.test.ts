@@ -1,5 +1,5 @@
 // Checks across many seeds that each reference solution passes and each near miss fails.
-// @module-tag long
+// @module-tag nightly
 import { beforeAll, expect, it } from 'vitest';
 import { sweep } from '../../base/testing/sweep';
 import { EXERCISES } from '../content/exercises/index';

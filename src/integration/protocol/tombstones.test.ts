@@ -176,6 +176,7 @@ describe('purging tombstones after all replicas confirm (rule 28)', () => {
     { nodes: 1, n: 1, r: 1, w: 1 },
   ] as SettingsInput[])(
     'purges many tombstones, and values written to those keys afterwards are kept: %j',
+    { tags: 'nightly' },
     async (config) => {
       const lab = await create({ ...CONFIG, ...config }, { seed: 33 });
       const keys = Array.from({ length: 60 }, (_, i) => `key ${i}`);

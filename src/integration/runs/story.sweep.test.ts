@@ -1,5 +1,5 @@
 // Checks the story of random runs under faults against their traces.
-// @module-tag long
+// @module-tag nightly
 import { describe, expect, it } from 'vitest';
 import { sweep } from '../../base/testing/sweep';
 import type { ObservableLab } from '../../lab/api/lab-api';

@@ -1,6 +1,6 @@
 // Replaying a cluster's journal reproduces each session's trace and starting disks, regardless of how the session
 // ended. A failing seed: `npx vitest run --project sweep src/integration/sessions/journal-replay.sweep.test.ts -t 'seed 17$'`.
-// @module-tag long
+// @module-tag nightly
 import { expect, it } from 'vitest';
 import { randomStream } from '../../base/random';
 import { sweep } from '../../base/testing/sweep';

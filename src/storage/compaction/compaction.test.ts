@@ -1,4 +1,4 @@
-// @module-tag long
+// @module-tag nightly
 import { describe, expect, it } from 'vitest';
 import { textOf, utf8 } from '../../base/bytes';
 import { randomStream } from '../../base/random';
@@ -84,9 +84,7 @@ describe('compaction (rule 36)', () => {
     }
   });
 
-  it('starts when level 0 has four tables, and allows each level ten times the size of the previous one', {
-    tags: 'nightly',
-  }, () => {
+  it('starts when level 0 has four tables, and allows each level ten times the size of the previous one', () => {
     const { engine, only } = observed('levelled');
     for (let n = 0; n < 12_000; n++) expectSync(engine.append([put(key((n * 7_919) % 6_000), 'v'.repeat(40))]));
     const merges = only('CompactionStarted');
@@ -104,9 +102,7 @@ describe('compaction (rule 36)', () => {
     }
   });
 
-  it('has lower write amplification when size-tiered, and bounded space amplification in both styles', {
-    tags: 'nightly',
-  }, () => {
+  it('has lower write amplification when size-tiered, and bounded space amplification in both styles', () => {
     const run = (style: CompactionStyle) => {
       const { engine } = observed(style);
       for (let n = 0; n < 8_000; n++) expectSync(engine.append([put(key((n * 7_919) % 4_000), 'v'.repeat(40))]));
@@ -120,7 +116,7 @@ describe('compaction (rule 36)', () => {
     expect(levelled?.written.compactionBytes).toBeGreaterThan(levelled?.written.flushBytes ?? 0);
   });
 
-  it('checks fewer tables per read when levelled than when size-tiered', { tags: 'nightly' }, () => {
+  it('checks fewer tables per read when levelled than when size-tiered', () => {
     const [levelled = 0, tiered = 0] = STYLES.map((style) => {
       const { engine, only } = observed(style);
       for (let n = 0; n < 8_000; n++) {
@@ -271,7 +267,6 @@ describe('to limit the number of level 0 tables, the engine (rule 36)', () => {
     ['size-tiered', 600_000, 20],
   ] as const)(
     'keeps compacting despite a corrupt table and repeated restarts (%s, values of %i bytes)',
-    { tags: 'nightly' },
     (compaction, valueBytes, keys) => {
       const disk = faultyDisk(memoryDisk());
       const options = { memtableBytes: Math.max(16_000, valueBytes / 3), compaction };
@@ -307,7 +302,7 @@ describe('to limit the number of level 0 tables, the engine (rule 36)', () => {
     expect(only('CompactionEnded').length).toBeGreaterThan(5);
   });
 
-  it('slows appends when level 0 keeps growing, and stalls them at twelve tables', { tags: 'nightly' }, () => {
+  it('slows appends when level 0 keeps growing, and stalls them at twelve tables', () => {
     const { engine, only } = observed('size-tiered');
     const random = randomStream(4, 'held');
     for (let n = 0; n < 1_500; n++) {

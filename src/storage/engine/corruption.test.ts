@@ -33,7 +33,7 @@ function readAll(disk: Disk): { found: Record<string, string | undefined>; fault
 }
 
 describe('the engine reports corruption (rule 37)', () => {
-  it('when any single bit of a database flips, except in unused padding', { tags: 'long' }, () => {
+  it('when any single bit of a database flips, except in unused padding', { tags: 'nightly' }, () => {
     const { files, content } = smallDatabase();
     expect(files.map(([name]) => name)).toEqual([
       'CURRENT',
@@ -81,7 +81,7 @@ describe('the engine reports corruption (rule 37)', () => {
   });
 
   it('when the older of two logs is missing, even after a compaction has recorded the newer one in the MANIFEST', {
-    tags: 'long',
+    tags: 'nightly',
   }, () => {
     const { disk, transactions } = recordingDisk();
     const engine = openEngineSync(disk, { memtableBytes: 2_000 });
@@ -159,7 +159,7 @@ describe('the engine reports corruption (rule 37)', () => {
   });
 
   it('when a MANIFEST chunk is misplaced or truncated, even at a record boundary', {
-    tags: 'long',
+    tags: 'nightly',
   }, () => {
     const filled = (): Disk => {
       const disk = memoryDisk();

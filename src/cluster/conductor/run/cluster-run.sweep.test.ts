@@ -1,5 +1,5 @@
 // Checks that every trace is complete and depends only on the settings, seed and commands.
-// @module-tag long
+// @module-tag nightly
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type LabTime, labTime } from '../../../base/ids';
