@@ -362,23 +362,20 @@ describe.each([
     await eventually(async () => (await teach()).status).toBe('connected');
   });
 
-  it(
-    'admits a full class from one IP address, and frees one seat for each removed student',
-    { tags: 'nightly' },
-    long,
-    async () => {
-      const { teach, join } = await start();
-      const teacher = await teach();
-      const students = await Promise.all(Array.from({ length: MAX_STUDENTS }, (_, i) => join(teacher, `s${i}`)));
-      expect(new Set(students.map(({ view }) => view?.number)).size).toBe(MAX_STUDENTS);
-      expect((await join(teacher, 'late')).status).toEqual({ closed: 'room-full' });
-      await Promise.all([teacher.removeStudent(1), teacher.removeStudent(1)]);
-      const late = await Promise.all(['late 1', 'late 2'].map((name) => join(teacher, name)));
-      expect(late.filter(({ status }) => status === 'connected')).toHaveLength(1);
-      await teacher.removeStudent(2);
-      const { view } = await join(teacher, 'late');
-      await teacher.respond({ student: view?.number ?? 0, seq: 1, outcome: 'ok', message: '' });
-      await eventually(() => teacher.students.length).toBe(MAX_STUDENTS);
-    },
-  );
+  it('admits a full class from one IP address, and frees one seat for each removed student', {
+    tags: 'nightly',
+  }, async () => {
+    const { teach, join } = await start();
+    const teacher = await teach();
+    const students = await Promise.all(Array.from({ length: MAX_STUDENTS }, (_, i) => join(teacher, `s${i}`)));
+    expect(new Set(students.map(({ view }) => view?.number)).size).toBe(MAX_STUDENTS);
+    expect((await join(teacher, 'late')).status).toEqual({ closed: 'room-full' });
+    await Promise.all([teacher.removeStudent(1), teacher.removeStudent(1)]);
+    const late = await Promise.all(['late 1', 'late 2'].map((name) => join(teacher, name)));
+    expect(late.filter(({ status }) => status === 'connected')).toHaveLength(1);
+    await teacher.removeStudent(2);
+    const { view } = await join(teacher, 'late');
+    await teacher.respond({ student: view?.number ?? 0, seq: 1, outcome: 'ok', message: '' });
+    await eventually(() => teacher.students.length).toBe(MAX_STUDENTS);
+  });
 });

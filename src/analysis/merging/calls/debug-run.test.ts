@@ -177,11 +177,14 @@ describe('an ignored import', () => {
     'return log ? a : b;',
     'return { n: [1, 2].filter(create).length };',
     'create(a, b); return a;',
-    'while (create());',
     'create("rw", () => Object.assign(a, b)); return a;',
     'if (create(1)) return a.x.y; return b;',
   ])('makes the result of `%s` unreliable', async (body) =>
     expect((await ignoring(body))?.unsupported).toBe('a value from the ignored import lib'),
+  );
+
+  it('is blamed for an endless loop that it causes', { tags: 'long' }, async () =>
+    expect((await ignoring('while (create());'))?.unsupported).toBe('a value from the ignored import lib'),
   );
 
   it('decides a branch while the file loads', async () => {
