@@ -48,6 +48,7 @@ import { checkNoResurrection } from './guarantees/resurrection';
 import { checkRingAgreement } from './guarantees/ring-agreement';
 import { checkMonotonicReads, checkReadYourWrites } from './guarantees/session-guarantees';
 import { checkClientDurability } from './oracle/client-durability';
+import { type CheckReason, reasonText } from './trace-model/check-reasons';
 import { type Run, runFromTrace } from './trace-model/run';
 import {
   type Check,
@@ -226,8 +227,22 @@ const applicableChecks = (run: Run): readonly CheckDefinition[] => CHECKS.filter
 /** Runs every check. Throws LabError `incomplete-trace`. REQUIRES: a run that ends healed has also become idle. */
 export const checkRun = (events: readonly LabEvent[]): readonly Verdict[] => allVerdicts(runFromTrace(events));
 
-export const allVerdicts = (run: Run): readonly Verdict[] =>
-  applicableChecks(run).map((definition) => verdictOf(definition, run));
+/** A verdict, with the reasons from which its `because` is worded. */
+export interface ExplainedVerdict {
+  readonly verdict: Verdict;
+  readonly reasons: readonly Blame[];
+}
+
+/** `violation` is the one that the reason explains, unless the reason is about the whole run. */
+export interface Blame {
+  readonly reason: CheckReason;
+  readonly violation?: Subject;
+}
+
+export const explainedVerdicts = (run: Run): readonly ExplainedVerdict[] =>
+  applicableChecks(run).map((definition) => explainedVerdict(definition, run));
+
+const allVerdicts = (run: Run): readonly Verdict[] => explainedVerdicts(run).map(({ verdict }) => verdict);
 
 /** Runs those of the named checks that apply, and leaves their exempt items out of the verdicts. */
 export const requiredVerdicts = (run: Run, names = CHECK_NAMES): readonly Verdict[] =>
@@ -238,7 +253,7 @@ export const requiredVerdicts = (run: Run, names = CHECK_NAMES): readonly Verdic
 
 /** Runs the named checks. REQUIRES: every name is registered. */
 export const verdictsOf = (names: readonly string[], run: Run): readonly Verdict[] =>
-  names.map((name) => verdictOf(findCheck(name), run));
+  names.map((name) => explainedVerdict(findCheck(name), run).verdict);
 
 /** True if the settings guarantee the check. Faults may still exempt some keys. */
 export const isGuaranteed = (check: string, settings: Settings): boolean =>
@@ -250,60 +265,72 @@ function findCheck(name: string): CheckDefinition {
   return definition;
 }
 
-const settingsExemption = ({ unless = [] }: CheckDefinition, settings: Settings): string | undefined =>
-  unless.reduce<string | undefined>((because, exemption) => because ?? exemption(settings), undefined);
+const settingsExemption = ({ unless = [] }: CheckDefinition, settings: Settings): CheckReason | undefined =>
+  unless.reduce<CheckReason | undefined>((because, exemption) => because ?? exemption(settings), undefined);
 
-const runExemption = (definition: CheckDefinition, run: Run): string | undefined =>
+const runExemption = (definition: CheckDefinition, run: Run): CheckReason | undefined =>
   settingsExemption(definition, run.settings) ?? (definition.onceHealed && run.unsettled);
 
-const faultExemption = ({ except = [] }: CheckDefinition, run: Run, subject: Subject): string | undefined =>
-  except.reduce((because, exemption) => because ?? exemption(run, subject), subject.exemption);
+const faultExemption = ({ except = [] }: CheckDefinition, run: Run, subject: Subject): CheckReason | undefined =>
+  except.reduce((because, exemption) => because ?? exemption(run, subject), subject.exemptionData);
 
 // The verdict is informational if the settings do not guarantee the check, or if every violation is exempt.
-function verdictOf(definition: CheckDefinition, run: Run): Verdict {
+function explainedVerdict(definition: CheckDefinition, run: Run): ExplainedVerdict {
+  const excused = (result: CheckResult, reasons: readonly Blame[]): ExplainedVerdict => ({
+    verdict: newVerdict(definition, result, listReasons(reasons)),
+    reasons,
+  });
+
   if (run.untracedReason !== undefined && !definition.withoutRequests) {
-    const violation: Violation = { at: labTime(0), sentence: `undecided: ${run.untracedReason}`, undecided: true };
-    return newVerdict(definition, { examined: [], violations: [violation] }, run.untracedReason);
+    const sentence = `undecided: ${reasonText(run.untracedReason)}`;
+    const violations: Violation[] = [{ at: labTime(0), sentence, undecided: true }];
+    return excused({ examined: [], violations }, [{ reason: run.untracedReason }]);
   }
+
   const result = definition.check(run);
-  const because = runExemption(definition, run);
-  if (because !== undefined) return newVerdict(definition, result, specificReasons(definition, run, result, because));
+  const general = runExemption(definition, run);
+  if (general !== undefined) return excused(result, specificReasons(definition, run, result, general));
 
   const guaranteed = guaranteedVerdict(definition, run, result);
   const isAllExempt = guaranteed.examined === 0 && result.violations.length === 0;
   const exempt = isAllExempt ? result.examined : result.violations;
-  if (!guaranteed.ok || exempt.length === 0) return guaranteed;
+  if (!guaranteed.ok || exempt.length === 0) return { verdict: guaranteed, reasons: [] };
 
-  return newVerdict(
-    definition,
-    result,
-    listReasons(exempt.flatMap((one) => faultExemption(definition, run, one) ?? [])),
-  );
+  const reasons = exempt.flatMap((subject) => {
+    const reason = faultExemption(definition, run, subject);
+    return reason === undefined ? [] : { reason, ...(!isAllExempt && { violation: subject }) };
+  });
+  return excused(result, reasons);
 }
 
 /**
  * Gives the cause of each violation, as far as the trace shows it. The settings are blamed last: under last-write-wins,
  * a replica that is down also lacks a write.
  */
-function specificReasons(definition: CheckDefinition, run: Run, { violations }: CheckResult, general: string): string {
-  if (violations.length === 0) return general;
+function specificReasons(
+  definition: CheckDefinition,
+  run: Run,
+  { violations }: CheckResult,
+  general: CheckReason,
+): readonly Blame[] {
+  if (violations.length === 0) return [{ reason: general }];
 
   const isAboutWrites = definition.except?.includes(lostWrite) === true;
   const lost = isAboutWrites ? writesLostBeyondGuarantee(run) : [];
-  const causes = new Map(lost.map(({ request, exemption }) => [request, exemption]));
+  const causes = new Map(lost.map(({ request, exemptionData }) => [request, exemptionData]));
   const timestamps = isAboutWrites ? lastWriteWins(run.settings) : undefined;
   const isDiscarded = timestamps === undefined ? undefined : laterTimestampTest(run);
   const unsettled = definition.onceHealed && run.unsettled;
 
-  const causeOf = (violation: Violation): string | undefined =>
-    violation.exemption ?? causes.get(violation.request) ?? (isDiscarded?.(violation) ? timestamps : unsettled);
-  return listReasons(violations.map((violation) => causeOf(violation) ?? general));
+  const causeOf = (violation: Violation): CheckReason | undefined =>
+    violation.exemptionData ?? causes.get(violation.request) ?? (isDiscarded?.(violation) ? timestamps : unsettled);
+  return violations.map((violation) => ({ reason: causeOf(violation) ?? general, violation }));
 }
 
 const MAX_REASONS = 4;
 
-function listReasons(reasons: readonly string[]): string {
-  const distinct = [...new Set(reasons)];
+function listReasons(reasons: readonly Blame[]): string {
+  const distinct = [...new Set(reasons.map(({ reason }) => reasonText(reason)))];
   const rest = distinct.length > MAX_REASONS ? [`and ${distinct.length - MAX_REASONS} more`] : [];
   return [...distinct.slice(0, MAX_REASONS), ...rest].join('; ');
 }
@@ -316,7 +343,7 @@ function guaranteedVerdict(definition: CheckDefinition, run: Run, result: CheckR
   return newVerdict(definition, {
     examined: examined.filter(isCovered),
     violations: violations.filter(isCovered),
-    ...(exempt && { leftOut: [...(result.leftOut ?? []), ...exempt] }),
+    ...(exempt && { leftOut: [...(result.leftOut ?? []), ...exempt.map(reasonText)] }),
   });
 }
 
@@ -332,7 +359,7 @@ function newVerdict({ name }: CheckDefinition, result: CheckResult, because?: st
     examined: examined.length,
     ...(counts.length > 0 && { leftOut: Object.fromEntries(counts) }),
     violationCount: violations.length,
-    violations: violations.slice(0, MAX_VIOLATIONS),
+    violations: violations.slice(0, MAX_VIOLATIONS).map(({ exemptionData: _, ...violation }) => violation),
   };
 }
 

@@ -10,8 +10,8 @@ import { examinedText, failedVerdicts, isGuaranteed, verdictsOf } from './check-
 import { lostWrite } from './exemptions';
 import { writesLostBeyondGuarantee } from './guarantees/acknowledged-writes';
 import { unansweredRequests } from './guarantees/availability';
+import { type CheckReason, GRACE_ONLY_PURGE, reasonText } from './trace-model/check-reasons';
 import { reasonReplicasMayDiffer } from './trace-model/quiescence';
-import { GRACE_ONLY_PURGE } from './trace-model/resurrected-values';
 import { type Run, runFromTrace } from './trace-model/run';
 import { nodeOf, type Verdict, type Violation } from './trace-model/verdict';
 
@@ -143,10 +143,12 @@ function evaluateGuarantee(
 
   const state = { name, meaning, examined: examinedText(main) };
   if (wrong.length > 0) {
-    const causeOf = (violation: Violation) => violation.exemption ?? lostWrite(run, violation);
+    const causeOf = (violation: Violation) => violation.exemption ?? textOf(lostWrite(run, violation));
     const lost = latestViolations(
       reportsLoss
-        ? now.flatMap(({ violations }) => violations.filter(({ exemption }) => exemption !== GRACE_ONLY_PURGE))
+        ? now.flatMap(({ violations }) =>
+            violations.filter(({ exemption }) => exemption !== reasonText(GRACE_ONLY_PURGE)),
+          )
         : [],
     );
     if (lost[0] !== undefined && wrong.every(causeOf) && failedVerdicts([...now, ...eventual]).length === 0)
@@ -189,7 +191,9 @@ const guaranteedChecks = (checks: readonly string[], settings: Settings): readon
 
 /** Returns why a violation may be temporary, such as a write in progress, or undefined if it is final. */
 const pendingReason = ({ key = '', at }: Violation, { events, settings, unsettled }: Run): string | undefined =>
-  pendingWriteReason(events, key) ?? unsettled ?? reasonReplicasMayDiffer(events, settings, [key], at);
+  pendingWriteReason(events, key) ?? textOf(unsettled ?? reasonReplicasMayDiffer(events, settings, [key], at));
+
+const textOf = (reason: CheckReason | undefined): string | undefined => reason && reasonText(reason);
 
 function pendingWriteReason(events: readonly LabEvent[], key: string): string | undefined {
   const closed = new Set<string>();
@@ -203,7 +207,7 @@ function pendingWriteReason(events: readonly LabEvent[], key: string): string | 
 }
 
 const exemptionForFailures = (verdicts: readonly Verdict[], run: Run): string | undefined =>
-  verdicts.find(({ ok, because }) => !ok && because !== undefined && because !== run.unsettled)?.because;
+  verdicts.find(({ ok, because }) => !ok && because !== undefined && because !== textOf(run.unsettled))?.because;
 
 const latestViolations = (violations: readonly Violation[]): readonly Violation[] =>
   violations.toSorted((a, b) => b.at - a.at).slice(0, MAX_SHOWN_VIOLATIONS);

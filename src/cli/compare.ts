@@ -10,7 +10,7 @@ import { withoutReloads } from '../lab/runs/branch';
 import { parseRun, type Run } from '../lab/runs/run-file';
 import { parseScript } from '../lab/scripts/script';
 import { SETTING_NAMES } from '../protocol/settings';
-import { datacenterText, sidesText } from '../trace/story/traffic-text';
+import { datacenterText, sidesText } from '../trace/story/statements/traffic-text';
 import { writeOutputFile } from './files';
 
 interface Options {

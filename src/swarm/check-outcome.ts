@@ -3,8 +3,8 @@
 import { groupBy } from '../base/collections';
 import type { RequestId } from '../base/ids';
 import { failedRequests } from '../checks/availability/failed-requests';
-import type { FailureCause } from '../checks/availability/failure-cause';
 import { requiredVerdicts } from '../checks/check-registry';
+import type { FailureCause } from '../checks/trace-model/check-reasons';
 import { KeyLosses } from '../checks/trace-model/disk-losses';
 import { findResurrections } from '../checks/trace-model/resurrected-values';
 import { type Run, runFromTrace } from '../checks/trace-model/run';

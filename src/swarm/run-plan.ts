@@ -6,6 +6,7 @@ import { configuredLinks } from '../base/default-link';
 import { type LabTime, labTime, type NodeId, nodeId, type RequestId, requestId, usFromMs } from '../base/ids';
 import { expectSync } from '../base/maybe-promise';
 import { describeReason } from '../base/reasons';
+import { reasonText } from '../checks/trace-model/check-reasons';
 import { activeFaultsReason, faultFreeSince } from '../checks/trace-model/quiescence';
 import type { Command } from '../cluster/conductor/commands/command';
 import { ClusterRun } from '../cluster/conductor/run/cluster-run';
@@ -248,7 +249,9 @@ class PlanRun implements PlanOutcome {
     const isLossy = configuredLinks(this.settings).some(({ loss }) => loss > 0);
     const fault = isLossy ? undefined : activeFaultsReason(this.events, this.settings);
     if (fault !== undefined)
-      this.findings.push(newFinding('liveness', this.now, `the checks still see a fault after healing: ${fault}`));
+      this.findings.push(
+        newFinding('liveness', this.now, `the checks still see a fault after healing: ${reasonText(fault)}`),
+      );
   }
 
   // Writes the keys after the recovery, so that the abandoned nodes return with older versions of them.

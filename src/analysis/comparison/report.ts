@@ -1,7 +1,7 @@
 // Combines the designs' results into what the page, the command line and the package report.
 import { groupBy, omitUndefined } from '../../base/collections';
 import { CLOSED_LOOP_NOTE } from '../../trace/projections/load-metrics';
-import { type SideCounts, sidesWithClients } from '../../trace/story/traffic-text';
+import { type SideCounts, sidesWithClients } from '../../trace/story/statements/traffic-text';
 import type { Figures } from '../../trace/traffic/figures';
 import { addCounts, addTotals, NO_COUNTS, NO_TOTALS } from '../../trace/traffic/outcomes';
 import type { TrafficPeriod, TrafficTotals } from '../../trace/views/views';

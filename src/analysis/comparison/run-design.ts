@@ -11,7 +11,7 @@ import { endOfRun, type Run } from '../../lab/runs/run-file';
 import { runStep, type Script, type ScriptStep, stepText } from '../../lab/scripts/script';
 import type { Settings } from '../../protocol/settings';
 import type { LabEvent } from '../../trace/events/event';
-import type { TrafficFacts } from '../../trace/story/traffic-text';
+import type { TrafficFacts } from '../../trace/story/statements/traffic-text';
 import { describeEvent } from '../../trace/text/describe-event';
 import { countMessage, type Figures, figuresOf } from '../../trace/traffic/figures';
 import { adaptStep, CommandAdapter, checkDesignQuorum } from './adapt-commands';

@@ -2,42 +2,13 @@
 // exception then discounts only the nodes that it affected, and applies only if the rest are too few.
 import { type NodeId, usFromMs } from '../../base/ids';
 import type { EventOf } from '../../trace/events/event';
+import type { Exception, FailureCause } from '../trace-model/check-reasons';
 import type { AdoptedRing } from '../trace-model/ring-history';
 import type { Run } from '../trace-model/run';
 import type { Attempt } from './attempt';
 import type { ClusterHistory } from './cluster-history';
 import { findQuorum, preferenceLists } from './reachable-quorum';
 import { hadTimeToSearch, mustTrySuspected, searchResultSince } from './required-search';
-
-/** Failures about which the guarantee says nothing. */
-const UNSERVABLE = {
-  'entry-down': 'the entry node was down, paused or not a member',
-  'no-quorum': 'the entry node could not reach enough working nodes',
-  conflict: 'the key had changed since the client read it',
-} as const;
-
-/** The reasons for which a request may fail although a quorum was reachable. */
-const EXCEPTIONS = {
-  'coordinator-lost': 'the coordinator failed or was cut off after it accepted the write',
-  'coordinator-unreachable': 'cp never retries a write that was forwarded to an unreachable coordinator',
-  'partial-partition': 'the entry node could reach a quorum, but the coordinator could not',
-  'ring-change': 'the nodes were using different rings',
-  'slow-or-lossy': 'a link lost or delayed messages, or a disk was too slow',
-  recovery: 'gossip had not yet shown that a node was reachable again',
-  'false-suspicion': 'late heartbeats made a reachable node look down',
-  overload: 'a node was overloaded',
-  deadline: 'requestTimeoutMs ran out while nodes were tried in turn',
-} as const;
-
-type Exception = keyof typeof EXCEPTIONS;
-
-export const FAILURE_CAUSES = {
-  ...UNSERVABLE,
-  ...EXCEPTIONS,
-  unexplained: 'no fault explains it, because enough working nodes were reachable',
-} as const;
-
-export type FailureCause = keyof typeof FAILURE_CAUSES;
 
 export interface Failure extends Attempt {
   readonly run: Run;

@@ -4,6 +4,7 @@ import { getOrInsert } from '../../base/collections';
 import type { NodeId, RequestId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
 import type { Dot, LabEvent, ResponseEvent } from '../../trace/events/event';
+import { exemptionFields } from '../trace-model/check-reasons';
 import { describeReplica, type KeyHistory, versionCoverageTest } from '../trace-model/key-history';
 import { ReplicaTracker } from '../trace-model/replica-tracker';
 import type { Run } from '../trace-model/run';
@@ -55,8 +56,8 @@ export function writesLostBeyondGuarantee(run: Run): readonly Violation[] {
   if (run.losses.isEmpty || run.untracedReason !== undefined) return [];
   const isDiscarded = run.settings.conflicts === 'last-write-wins' ? laterTimestampTest(run) : () => false;
   return checkAcknowledgedWritesKept(run).violations.flatMap((violation) => {
-    const exemption = lostWriteReason(run, run.losses, violation);
-    return exemption === undefined || isDiscarded(violation) ? [] : { ...violation, exemption };
+    const reason = lostWriteReason(run, run.losses, violation);
+    return reason === undefined || isDiscarded(violation) ? [] : { ...violation, ...exemptionFields(reason) };
   });
 }
 

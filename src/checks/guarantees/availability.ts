@@ -3,10 +3,10 @@ import { getOrInsert } from '../../base/collections';
 import { LAB } from '../../trace/events/event';
 import { recordsIn } from '../../trace/projections/all-records';
 import { obstacleText } from '../../trace/story/anomaly-text';
-import { shortReason } from '../../trace/story/wording';
+import { shortReason } from '../../trace/story/statements/wording';
 import type { RequestRecord } from '../../trace/views/views';
 import { type FailedRequest, failedRequests } from '../availability/failed-requests';
-import { FAILURE_CAUSES } from '../availability/failure-cause';
+import { exemptionFields, FAILURE_CAUSES } from '../trace-model/check-reasons';
 import type { Run } from '../trace-model/run';
 import { type Check, nodeOf, type Violation } from '../trace-model/verdict';
 
@@ -24,7 +24,7 @@ export const checkAvailability: Check = (run) => {
 };
 
 /** Gives the cause of a failure. If the entry node was at fault, its response says in which way. */
-export const failureText = ({ cause, answered }: FailedRequest): string =>
+const failureText = ({ cause, answered }: FailedRequest): string =>
   cause === 'entry-down' && answered?.node === LAB ? shortReason(answered) : FAILURE_CAUSES[cause];
 
 const unansweredByRun = new WeakMap<Run, readonly RequestRecord[]>();
@@ -51,6 +51,6 @@ function violationOf({ received, answered, cause, quorum = [] }: FailedRequest):
     key,
     request,
     sentence: `${op} ${request} of ${key} via ${node} ${outcome}`,
-    exemption: cause === 'unexplained' ? undefined : FAILURE_CAUSES[cause],
+    ...exemptionFields(cause === 'unexplained' ? undefined : { kind: 'request-excused', request, cause }),
   };
 }

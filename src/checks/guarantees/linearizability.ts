@@ -10,7 +10,7 @@ import type { LabEvent } from '../../trace/events/event';
 import { historyOf, type Operation } from '../linearization/history';
 import { type SearchResult, searchLinearization } from '../linearization/search';
 import { allowingResurrections, readsExposedToLoss } from '../oracle/register-exemptions';
-import { GRACE_ONLY_PURGE } from '../trace-model/resurrected-values';
+import { exemptionFields, GRACE_ONLY_PURGE } from '../trace-model/check-reasons';
 import { type Run, runFromTrace } from '../trace-model/run';
 import type { CheckResult, Subject, Violation } from '../trace-model/verdict';
 
@@ -39,14 +39,17 @@ export function checkLinearizability(run: Run): CheckResult {
     let { violation } = checkTracedKey(run, key, operations, stepLimit);
     if (violation !== undefined && exposed.size > 0 && run.settings.consistency === 'cp') {
       const guaranteed = operations.filter((one) => !exposed.has(one));
-      const [exemption] = exposed.values();
-      violation = checkTracedKey(run, key, guaranteed, stepLimit).violation ?? { ...violation, exemption };
+      const [reason] = exposed.values();
+      violation = checkTracedKey(run, key, guaranteed, stepLimit).violation ?? {
+        ...violation,
+        ...exemptionFields(reason),
+      };
     }
     if (operations.some((one, i) => one !== observed[i])) violation ??= resurrectedRead(run, key, observed);
     if (violation !== undefined) violations.push(violation);
     if (violation?.undecided) continue;
     for (const read of operations.filter(({ input }) => input.kind === 'get'))
-      examined.push({ at: labTime(read.returnedAt ?? 0), key, exemption: exposed.get(read) });
+      examined.push({ at: labTime(read.returnedAt ?? 0), key, ...exemptionFields(exposed.get(read)) });
   }
   return { examined, violations };
 }
@@ -56,7 +59,7 @@ function resurrectedRead(run: Run, key: string, observed: readonly Operation[]):
   const { violation } = checkTracedKey(run, key, observed, INFORMATIONAL_STEP_LIMIT);
   const isMerelyStale = run.settings.consistency !== 'cp' && run.histories.get(key)?.reaped.length === 0;
 
-  return violation === undefined || isMerelyStale ? violation : { ...violation, exemption: GRACE_ONLY_PURGE };
+  return violation === undefined || isMerelyStale ? violation : { ...violation, ...exemptionFields(GRACE_ONLY_PURGE) };
 }
 
 /** Returns a verdict for every key in the history, in order of first access. */

@@ -7,8 +7,9 @@ import { labTime } from '../../base/ids';
 import { covers, versionId } from '../../trace/events/causality';
 import type { SiblingSummary } from '../../trace/events/event';
 import type { CreatedVersion } from '../trace-model/ancestry';
+import { exemptionFields, GRACE_ONLY_PURGE } from '../trace-model/check-reasons';
 import { type KeyHistory, versionKey } from '../trace-model/key-history';
-import { findResurrections, GRACE_ONLY_PURGE } from '../trace-model/resurrected-values';
+import { findResurrections } from '../trace-model/resurrected-values';
 import type { Run } from '../trace-model/run';
 import type { CheckResult, Violation } from '../trace-model/verdict';
 
@@ -38,7 +39,7 @@ export function checkNoResurrection(run: Run): CheckResult {
         const sentence = `${node} holds ${versionId(sibling.dot)} of ${history.key} (“${sibling.value?.preview}”), which ${deletion.request} had deleted`;
         const violation = { at: held.since, node, key: history.key, request: deletion.request, sentence };
         const isPermitted = mayStayUnnoticed && history.reaped.length > 0 && mayHaveMissedDelete(node, deletion);
-        return [isPermitted ? { ...violation, exemption: GRACE_ONLY_PURGE } : violation];
+        return [isPermitted ? { ...violation, ...exemptionFields(GRACE_ONLY_PURGE) } : violation];
       });
     }),
   );
@@ -56,7 +57,7 @@ function permittedResurrections({ events }: Run): ReadonlyMap<string, Violation>
   for (const { at, key, dots } of findResurrections(events)) {
     for (const dot of dots) {
       const sentence = `${versionId(dot)} of ${key} had been deleted, and came back`;
-      getOrInsert(permitted, versionKey(key, dot), () => ({ at, key, sentence, exemption: GRACE_ONLY_PURGE }));
+      getOrInsert(permitted, versionKey(key, dot), () => ({ at, key, sentence, ...exemptionFields(GRACE_ONLY_PURGE) }));
     }
   }
 

@@ -8,8 +8,8 @@ import { versionId } from '../../trace/events/causality';
 import type { Clock, EventOf, ResponseEvent, Settings, SiblingSummary } from '../../trace/events/event';
 import type { TracedRequest } from '../../trace/events/traced-requests';
 import { shortValueText } from '../../trace/text/short-value';
+import { exemptionFields, GRACE_ONLY_PURGE } from '../trace-model/check-reasons';
 import { deletesPurgedBefore } from '../trace-model/earlier-purges';
-import { GRACE_ONLY_PURGE } from '../trace-model/resurrected-values';
 import type { Run } from '../trace-model/run';
 import type { CheckResult, Subject, Violation } from '../trace-model/verdict';
 import { clockOffsetRange } from './clock-skew';
@@ -68,7 +68,7 @@ export function checkClientDurability(run: Run): CheckResult {
       if (problem === undefined && permitted === undefined) continue;
 
       const sentence = `${op} ${request} of ${key} was acknowledged, but get ${read.request} ${problem ?? permitted}`;
-      violations.push({ at: read.at, key, request, sentence, ...(permitted && { exemption: GRACE_ONLY_PURGE }) });
+      violations.push({ at: read.at, key, request, sentence, ...(permitted && exemptionFields(GRACE_ONLY_PURGE)) });
     }
   }
   return { examined, violations };

@@ -3,8 +3,9 @@
 import { usFromMs } from '../../base/ids';
 import type { Settings } from '../../trace/events/event';
 import type { Operation, RegisterValue } from '../linearization/history';
+import type { CheckReason } from '../trace-model/check-reasons';
 import type { Run } from '../trace-model/run';
-import { describeLoss, registerLossLimit } from '../trace-model/write-durability';
+import { lostDisksOf, registerLossLimit } from '../trace-model/write-durability';
 
 const NEVER = Number.POSITIVE_INFINITY;
 
@@ -40,10 +41,10 @@ export function readsExposedToLoss(
   run: Run,
   key: string,
   operations: readonly Operation[],
-): ReadonlyMap<Operation, string> {
+): ReadonlyMap<Operation, CheckReason> {
   const losses = run.injectedLosses.quorumLosses(key, registerLossLimit(run));
   const hasDamage = losses.some(({ causes }) => causes.some(({ how }) => how === undefined));
-  const exposed = new Map<Operation, string>();
+  const exposed = new Map<Operation, CheckReason>();
   for (const read of losses.length === 0 ? [] : operations) {
     const loss = losses.findLast(({ at }) => at <= (read.returnedAt ?? NEVER));
     if (loss === undefined || read.output?.kind !== 'found') continue;
@@ -54,7 +55,7 @@ export function readsExposedToLoss(
     );
     const isOld = operations.some((one) => one.calledAt <= loss.at && writes(one, value));
     if (isRewritten ? isOld && hasDamage : isOld || value === undefined)
-      exposed.set(read, `${describeLoss(loss)}, more than a register tolerates`);
+      exposed.set(read, { kind: 'register-lost', ...lostDisksOf(loss) });
   }
   return exposed;
 }

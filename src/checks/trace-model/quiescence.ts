@@ -3,9 +3,9 @@
 
 import { getOrInsert } from '../../base/collections';
 import { type NodeId, usFromMs } from '../../base/ids';
-import { joinWithAnd } from '../../base/text/format-list';
 import type { LabEvent, Settings } from '../../trace/events/event';
 import { sidesBetween } from '../../trace/facts/partition';
+import type { CheckReason } from './check-reasons';
 import { removedNodes } from './lost-nodes';
 import { type AdoptedRing, newerRing } from './ring-history';
 
@@ -13,8 +13,6 @@ import { type AdoptedRing, newerRing } from './ring-history';
 const CYCLES = 1.5;
 /** The `suspectAfterMs` periods allowed for nodes to see each other up again and to deliver their hints. */
 const RECOVERY_PERIODS = 3;
-/** A reason counts nodes, links or sides beyond this many. */
-const MAX_NAMED = 4;
 
 /**
  * Returns why replicas may still differ at the end of the trace, or undefined if they must agree. `changedAt` is the
@@ -25,7 +23,7 @@ export function reasonReplicasMayDiffer(
   settings: Settings,
   keys: readonly string[],
   changedAt = 0,
-): string | undefined {
+): CheckReason | undefined {
   const reason = activeFaultsReason(events, settings);
   if (reason !== undefined) return reason;
   const since = Math.max(changedAt, lastFaultAt(events));
@@ -35,9 +33,7 @@ export function reasonReplicasMayDiffer(
   const quietMs = ((events.at(-1)?.at ?? 0) - since) / 1000;
   const neededMs =
     settings.suspectAfterMs + CYCLES * antiEntropyCycleRounds(events) * slowestRoundIntervalMs(events, settings, since);
-  return quietMs >= neededMs
-    ? undefined
-    : `only ${Math.floor(quietMs)} ms have passed since the last fault or change, but anti-entropy takes up to ${Math.ceil(neededMs)} ms to cover all ranges`;
+  return quietMs >= neededMs ? undefined : { kind: 'repair-not-due', quietMs, neededMs };
 }
 
 /** Returns the time from which every node has been reachable for long enough to be marked up, or Infinity. */
@@ -92,7 +88,7 @@ const disturbsConvergence = ({ kind }: LabEvent): boolean =>
 const lastFaultAt = (events: readonly LabEvent[]): number => events.findLast(disturbsConvergence)?.at ?? 0;
 
 /** Reports a key that has not been read from all its home replicas after `since`. */
-function unreadKeyReason(events: readonly LabEvent[], keys: readonly string[], since: number): string | undefined {
+function unreadKeyReason(events: readonly LabEvent[], keys: readonly string[], since: number): CheckReason | undefined {
   const gets = new Map<string, string>();
   const read = new Set<string>();
   for (const event of events) {
@@ -103,13 +99,12 @@ function unreadKeyReason(events: readonly LabEvent[], keys: readonly string[], s
     const answered = event.replicas.filter(({ state, role }) => role === 'primary' && state === 'acknowledged').length;
     if (key !== undefined && answered === event.replicas.length) read.add(key);
   }
-  for (const key of keys)
-    if (!read.has(key)) return `${key} was not read from all its home replicas since the last fault`;
-  return undefined;
+  const key = keys.find((each) => !read.has(each));
+  return key === undefined ? undefined : { kind: 'key-unread', key };
 }
 
 /** Reports a read repair that its replica has not stored yet, and that is too recent to be overdue. */
-function pendingRepairReason(events: readonly LabEvent[], { replicaTimeoutMs }: Settings): string | undefined {
+function pendingRepairReason(events: readonly LabEvent[], { replicaTimeoutMs }: Settings): CheckReason | undefined {
   const overdueBefore = (events.at(-1)?.at ?? 0) - usFromMs(replicaTimeoutMs);
   const stored = new Set<string>();
 
@@ -118,13 +113,16 @@ function pendingRepairReason(events: readonly LabEvent[], { replicaTimeoutMs }: 
     if (event === undefined || event.at < overdueBefore) break;
     if (event.kind === 'VersionStored') stored.add(`${event.node} ${event.key}`);
     if (event.kind === 'ReadRepairSent' && !stored.has(`${event.to} ${event.key}`))
-      return `a read repair of ${event.key} is on its way to ${event.to}`;
+      return { kind: 'repair-in-flight', key: event.key, to: event.to };
   }
   return undefined;
 }
 
-/** Describes the faults that are still active at the end. A removed node that is down and its links do not count. */
-export function activeFaultsReason(events: readonly LabEvent[], { consistency, nodes }: Settings): string | undefined {
+/** Returns the faults that are still active at the end. A removed node that is down and its links do not count. */
+export function activeFaultsReason(
+  events: readonly LabEvent[],
+  { consistency, nodes }: Settings,
+): CheckReason | undefined {
   const present = new Set(nodes.map(({ id }) => id));
   const down = new Set<NodeId>();
   const paused = new Set<NodeId>();
@@ -134,7 +132,7 @@ export function activeFaultsReason(events: readonly LabEvent[], { consistency, n
     present.delete(node);
     down.delete(node);
     paused.delete(node);
-    for (const links of [cut, lossy]) for (const link of links) if (linkTouchesNode(link, node)) links.delete(link);
+    for (const links of [cut, lossy]) for (const link of links) if (endsOf(link).includes(node)) links.delete(link);
   };
 
   let ring: AdoptedRing | undefined;
@@ -180,41 +178,19 @@ export function activeFaultsReason(events: readonly LabEvent[], { consistency, n
   if (consistency === 'cp') for (const node of ring?.extras?.abandoned ?? []) down.add(node);
   for (const node of removedNodes(ring)) if (down.has(node)) forget(node);
 
-  const reasons = [
-    ...nodesInState([...down], 'down'),
-    ...nodesInState([...paused], 'paused'),
-    ...describeCuts([...present], cut),
-    ...linksInState([...lossy], 'lossy'),
-  ];
-  return reasons.length === 0 ? undefined : reasons.join('; ');
+  if (down.size + paused.size + cut.size + lossy.size === 0) return undefined;
+
+  const sides = sidesBetween([...present], cut, () => true).toSorted((a, b) => a.length - b.length);
+  const sideOf = new Map(sides.flatMap((side) => side.map((node) => [node, side])));
+  const withinSides = [...cut].map(endsOf).filter(([from, to]) => sideOf.get(from) === sideOf.get(to));
+  return {
+    kind: 'faults-active',
+    down: [...down],
+    paused: [...paused],
+    sides,
+    cut: withinSides,
+    lossy: [...lossy].map(endsOf),
+  };
 }
 
-/** Names every side of a partition but the largest, and then the cuts within a side. */
-function describeCuts(nodes: readonly NodeId[], cut: ReadonlySet<string>): readonly string[] {
-  const sides = sidesBetween(nodes, cut, () => true).toSorted((a, b) => a.length - b.length);
-  const sideOf = new Map<string, unknown>(sides.flatMap((side) => side.map((node) => [node, side])));
-  const others = [...cut].filter((link) => new Set(link.split('>').map((node) => sideOf.get(node))).size === 1);
-
-  const cutOff =
-    sides.length > MAX_NAMED
-      ? [`the network is split into ${sides.length} sides`]
-      : sides.slice(0, -1).flatMap((side) => nodesInState(side, 'cut off'));
-  return [...cutOff, ...linksInState(others, 'cut')];
-}
-
-const linkTouchesNode = (link: string, node: NodeId): boolean => link.split('>').includes(node);
-
-const nodesInState = (nodes: readonly NodeId[], state: string) => inState(nodes, 'nodes', state);
-
-const linksInState = (links: readonly string[], state: string) =>
-  inState(
-    links.map((link) => link.replace('>', ' → ')),
-    'one-way links',
-    state,
-  );
-
-function inState(names: readonly string[], plural: string, state: string): readonly string[] {
-  if (names.length === 0) return [];
-  const subject = names.length > MAX_NAMED ? `${names.length} ${plural}` : joinWithAnd(names);
-  return [`${subject} ${names.length === 1 ? 'is' : 'are'} ${state}`];
-}
+const endsOf = (link: string) => link.split('>') as [from: NodeId, to: NodeId];

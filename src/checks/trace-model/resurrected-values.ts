@@ -5,8 +5,6 @@ import type { LabTime } from '../../base/ids';
 import type { Dot, LabEvent } from '../../trace/events/event';
 import { deletedByPurgedTombstoneTest, keyHistories, withUntracedPurges } from './key-history';
 
-export const GRACE_ONLY_PURGE = "tombstoneReap 'grace-only' purged a tombstone while a node still held the value";
-
 export interface Resurrection {
   readonly at: LabTime;
   readonly key: string;

@@ -4,6 +4,7 @@ import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import type { LabEvent, Settings } from '../../trace/events/event';
 import { collectRequests, type TracedRequest } from '../../trace/events/traced-requests';
+import type { CheckReason } from './check-reasons';
 import { diskLossesIn, KeyLosses } from './disk-losses';
 import { type KeyHistory, keyHistories } from './key-history';
 import { lostNodesIn } from './lost-nodes';
@@ -31,10 +32,10 @@ export interface Run {
   readonly keysWithExpiredHints: ReadonlySet<string>;
   /** When each node's disk was first damaged in a way that the trace does not show. */
   readonly damagedAt: ReadonlyMap<string, number>;
-  /** A message if generated load recorded only metrics, so that the trace omits requests. Otherwise undefined. */
-  readonly untracedReason: string | undefined;
+  /** Set if generated load recorded only metrics, so that the trace omits requests. */
+  readonly untracedReason: CheckReason | undefined;
   /** Why replicas may still differ at the end; undefined if they must agree. */
-  readonly unsettled: string | undefined;
+  readonly unsettled: CheckReason | undefined;
   /** The time from which every node is reachable and known to be. Infinity if a fault is active at the end. */
   readonly healedAt: number;
 }
@@ -72,7 +73,7 @@ export function runFromTrace(events: readonly LabEvent[], damagedAt: Run['damage
     clockTruncatedAt: new Map(truncations.toReversed().map(({ key, at }) => [key, at])),
     keysWithExpiredHints: new Set(events.filter((event) => event.kind === 'HintExpired').map(({ key }) => key)),
     damagedAt,
-    untracedReason: describeUntracedLoad(events),
+    untracedReason: findUntracedLoads(events),
     unsettled: reasonReplicasMayDiffer(events, settings, [...histories.keys()]),
     healedAt: faultFreeSince(events, settings),
   };
@@ -86,8 +87,7 @@ function datacentersIn({ nodes }: Settings, events: readonly LabEvent[]): Readon
   return datacenters;
 }
 
-function describeUntracedLoad(events: readonly LabEvent[]): string | undefined {
+function findUntracedLoads(events: readonly LabEvent[]): CheckReason | undefined {
   const loads = events.flatMap((event) => (event.kind === 'LoadStarted' && event.trace !== 'all' ? event.load : []));
-  if (loads.length === 0) return undefined;
-  return `the trace omits requests of ${loads.join(', ')}, for which only metrics were recorded`;
+  return loads.length === 0 ? undefined : { kind: 'untraced', loads };
 }

@@ -1,5 +1,6 @@
 // The types of a check and its result. Checks see only trace events, never node internals.
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
+import type { CheckReason } from './check-reasons';
 import type { Run } from './run';
 
 /** One item that a check examined, such as a response. An exemption applies to an item by its time, key and nodes. */
@@ -13,6 +14,7 @@ export interface Subject {
   readonly request?: RequestId | undefined;
   /** Set if the check itself found that the guarantee does not cover this item. Gives the reason. */
   readonly exemption?: string | undefined;
+  readonly exemptionData?: CheckReason | undefined;
 }
 
 export interface Violation extends Subject {

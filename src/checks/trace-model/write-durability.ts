@@ -1,4 +1,5 @@
 // Decides how many disk losses an acknowledged write must survive (rules 31, 38).
+import type { CheckReason, LostDisks } from './check-reasons';
 import type { DiskLoss, KeyLosses, QuorumLoss } from './disk-losses';
 import { quorumSize } from './requested-quorum';
 import type { Run } from './run';
@@ -12,7 +13,7 @@ export const registerLossLimit = ({ settings: { n, r, w }, ringChanges }: Run): 
   Math.min(r, w, ringChanges ? Math.ceil(n / 2) : n);
 
 /** Returns why the subject's write need not have survived, or undefined if it must have. */
-export function lostWriteReason(run: Run, losses: KeyLosses, { request }: Subject): string | undefined {
+export function lostWriteReason(run: Run, losses: KeyLosses, { request }: Subject): CheckReason | undefined {
   const write = request && run.requests.get(request)?.received;
   if (write === undefined || write.op === 'get') return undefined;
   const { settings, ringChanges, keysWithExpiredHints } = run;
@@ -20,17 +21,10 @@ export function lostWriteReason(run: Run, losses: KeyLosses, { request }: Subjec
   const limit = ringChanges || keysWithExpiredHints.has(write.key) ? settings.w : settings.n;
   const w = Math.min(quorumSize(run, write), limit);
   const loss = losses.quorumLosses(write.key, w, write.at).at(-1);
-  return loss && `${describeLoss(loss)}, enough to lose a write with W = ${w}`;
+  return loss && { kind: 'disks-lost', ...lostDisksOf(loss), w };
 }
 
-/** Names the nodes that were removed or abandoned, and counts the disks that were lost in other ways. */
-export function describeLoss({ causes }: QuorumLoss): string {
-  const describeNodes = (how: DiskLoss['how'], what: string): readonly string[] => {
-    const nodes = causes.flatMap((cause) => (cause.how === how ? cause.node : []));
-    return nodes.length === 0 ? [] : [`${nodes.join(', ')} ${nodes.length === 1 ? 'was' : 'were'} ${what}`];
-  };
-  const gone = [...describeNodes('removed', 'removed without a handoff'), ...describeNodes('abandoned', 'abandoned')];
-  const damaged = causes.filter(({ how }) => how === undefined).length;
-  const rest = damaged === 0 ? [] : [`${damaged} ${damaged === 1 ? 'disk was' : 'disks were'} lost or damaged`];
-  return [...gone, ...rest].join(' and ');
+export function lostDisksOf({ causes }: QuorumLoss): LostDisks {
+  const nodesOf = (how: DiskLoss['how']) => causes.flatMap((cause) => (cause.how === how ? cause.node : []));
+  return { removed: nodesOf('removed'), abandoned: nodesOf('abandoned'), damaged: nodesOf(undefined) };
 }

@@ -1,8 +1,8 @@
 // Turns the beats of a lesson step into its captions, as the lesson's author has selected and reworded them.
 import { addTime, labTime, type NodeId } from '../../base/ids';
 import type { TimedCaption } from '../../lab/playback/lesson-tempo';
+import { wordCount } from '../../trace/story/statements/wording';
 import { beatsOf } from '../../trace/story/story';
-import { wordCount } from '../../trace/story/wording';
 import type { FormulaScope } from '../formulas/scope';
 import type { Render } from './narrate-task';
 

@@ -2,10 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import { nodeId } from '../../base/ids';
 import { failedRequests } from '../../checks/availability/failed-requests';
-import type { FailureCause } from '../../checks/availability/failure-cause';
 import { checkRun } from '../../checks/check-registry';
 import { evaluateGuarantees } from '../../checks/guarantee-status';
 import { affectsGuarantees } from '../../checks/relevant-events';
+import type { FailureCause } from '../../checks/trace-model/check-reasons';
 import { runFromTrace } from '../../checks/trace-model/run';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { create } from '../../lab/node-lab';

@@ -6,8 +6,8 @@ import { branchOf } from '../../lab/runs/branch';
 import { captureRun, parseRun, serialiseRun } from '../../lab/runs/run-file';
 import { TraceLog } from '../../trace/log/trace-log';
 import { beatsOfRequest, diagnoseMark } from '../../trace/story/single-request';
+import { mainFact, namePeriod } from '../../trace/story/statements/traffic-text';
 import { beatsOf } from '../../trace/story/story';
-import { mainFact, namePeriod } from '../../trace/story/traffic-text';
 import { addTotals, kindOfMark, NO_TOTALS } from '../../trace/traffic/outcomes';
 import { Sessions } from '../testing/sessions';
 

@@ -1,7 +1,13 @@
 // Runs the checks on a lab's trace and formats the verdicts for a terminal.
 import { groupBy } from '../../base/collections';
 import { countOf } from '../../base/text/count-of';
-import { allVerdicts, examinedText, failedVerdicts, rulesText } from '../../checks/check-registry';
+import {
+  type ExplainedVerdict,
+  examinedText,
+  explainedVerdicts,
+  failedVerdicts,
+  rulesText,
+} from '../../checks/check-registry';
 import { writesLostBeyondGuarantee } from '../../checks/guarantees/acknowledged-writes';
 import { versionCoverageTest } from '../../checks/trace-model/key-history';
 import { type Run, runFromTrace } from '../../checks/trace-model/run';
@@ -9,6 +15,7 @@ import type { Verdict, Violation } from '../../checks/trace-model/verdict';
 import type { LabEvent } from '../../trace/events/event';
 import type { ObservableLab } from '../api/lab-api';
 import { summariseChecks } from './check-summary';
+import { type SummaryStatement, summaryLines } from './summary-statements';
 
 /** The maximum number of violations printed per check; the rest are only counted. */
 const MAX_PRINTED_VIOLATIONS = 5;
@@ -21,6 +28,9 @@ export interface CheckReport {
   readonly passed: boolean;
   /** What was lost, rejected or stale, and why, in plain sentences. */
   readonly summary: readonly string[];
+  /** What the verdicts' reasons and the summary are worded from. */
+  readonly explained: readonly ExplainedVerdict[];
+  readonly statements: readonly SummaryStatement[];
 }
 
 /**
@@ -30,14 +40,18 @@ export interface CheckReport {
 export function checkLab(lab: Pick<ObservableLab, 'events'>): CheckReport {
   const run = runFromTrace(lab.events());
   const sessions = run.olderThanTrace ? sessionsIn(lab.events({ from: 0 })) : [run];
-  const verdicts = allVerdicts(run);
+  const explained = explainedVerdicts(run);
+  const verdicts = explained.map(({ verdict }) => verdict);
   const lost = withoutReplaced(writesLostBeyondGuarantee(run), run);
+  const statements = summariseChecks(sessions, verdicts, lost);
 
   return {
     verdicts,
     lost,
     passed: failedVerdicts(verdicts).length === 0,
-    summary: [...summariseChecks(sessions, verdicts, lost), ...(run.olderThanTrace ? [scopeText(sessions)] : [])],
+    summary: [...statements.flatMap(summaryLines), ...(run.olderThanTrace ? [scopeText(sessions)] : [])],
+    explained,
+    statements,
   };
 }
 

@@ -1,119 +1,118 @@
-// The closing lines of `--check`: what was lost, resurrected, unanswered, rejected or stale, and why, in the words of the page.
+// The closing statements of `--check`: what was lost, resurrected, unanswered, unsuccessful or stale, and why.
 import { groupBy } from '../../base/collections';
-import { countOf } from '../../base/text/count-of';
 import { failedRequests } from '../../checks/availability/failed-requests';
 import { failedVerdicts } from '../../checks/check-registry';
-import { failureText } from '../../checks/guarantees/availability';
-import { findResurrections, GRACE_ONLY_PURGE } from '../../checks/trace-model/resurrected-values';
+import { findResurrections } from '../../checks/trace-model/resurrected-values';
 import type { Run } from '../../checks/trace-model/run';
 import type { Verdict, Violation } from '../../checks/trace-model/verdict';
+import { LAB } from '../../trace/events/event';
+import { diagnoseRead } from '../../trace/facts/read-diagnosis';
 import { lostWrites } from '../../trace/facts/write-fate';
 import { recordsIn } from '../../trace/projections/all-records';
-import { anomalyOf, obstacleText } from '../../trace/story/anomaly-text';
-import { byValue, fateText } from '../../trace/story/fate-text';
+import { missOf, obstacleText } from '../../trace/story/anomaly-text';
+import { byValue, lostWriteOf } from '../../trace/story/fate-text';
+import { failureOf } from '../../trace/story/statements/wording';
 import type { FactView, RequestRecord } from '../../trace/views/views';
-
-const MAX_EXAMPLES = 3;
+import {
+  type EndCause,
+  endText,
+  type KeyLoss,
+  type RequestName,
+  type StaleRead,
+  type SummaryStatement,
+} from './summary-statements';
 
 /** `sessions` are the parts of the run between reloads. `lost` are the writes that faults beyond the guarantee destroyed. */
 export function summariseChecks(
   sessions: readonly Run[],
   verdicts: readonly Verdict[],
   lost: readonly Violation[],
-): readonly string[] {
-  const violated = failedVerdicts(verdicts).map(({ check, violations }) =>
-    violations.every(({ undecided }) => undecided) ? `Inconclusive: ${check}.` : `Violated: ${check}.`,
+): readonly SummaryStatement[] {
+  const violated = failedVerdicts(verdicts).map(
+    ({ check, violations }): SummaryStatement => ({
+      kind: 'check-failed',
+      check,
+      isUndecided: violations.every(({ undecided }) => undecided),
+    }),
   );
-  const [untracedReason] = sessions.flatMap((session) => session.untracedReason ?? []);
-  if (untracedReason !== undefined) return [...violated, `Inconclusive: ${untracedReason}.`];
+  const [reason] = sessions.flatMap((session) => session.untracedReason ?? []);
+  if (reason !== undefined) return [...violated, { kind: 'not-checkable', reason }];
 
   // A read is diagnosed when it returns, because the views keep only recent requests.
-  const staleReads: string[] = [];
+  const stale: StaleRead[] = [];
   const events = sessions.flatMap((session) => session.events);
   const { records, view } = recordsIn(events, (record, current) => {
-    if (record.missed !== undefined) staleReads.push(staleText(record, current));
+    if (record.missed !== undefined) stale.push(staleReadOf(record, current));
   });
 
-  const resurrectedKeys = new Set(findResurrections(events).map(({ key }) => key));
-  const findings = [
-    ...examples('Lost', lossTexts(view, lost)),
-    ...examples(
-      'Resurrected',
-      [...resurrectedKeys].map((key) => `a deleted value of ${key} came back, because ${GRACE_ONLY_PURGE}.`),
-    ),
-    ...unansweredLines(records),
-    ...failureLines(sessions, records),
-    ...examples('Stale', staleReads),
-    ...examples('Went backwards', records.flatMap(backwardText)),
+  const writes = lossesOf(view, lost);
+  const keys = [...new Set(findResurrections(events).map(({ key }) => key))];
+  const backward = records.flatMap((record) =>
+    record.wentBack ? { ...nameOf(record), earlier: record.wentBack.request } : [],
+  );
+  const findings: SummaryStatement[] = [
+    ...ifAny(writes, { kind: 'writes-lost', writes }),
+    ...ifAny(keys, { kind: 'values-resurrected', keys }),
+    ...unansweredGroups(records),
+    ...unsuccessfulGroups(sessions, records),
+    ...ifAny(stale, { kind: 'reads-stale', reads: stale }),
+    ...ifAny(backward, { kind: 'reads-backward', reads: backward }),
   ];
-
   if (violated.length > 0) return [...findings, ...violated];
 
   const unanswered = records.filter(({ end }) => end === undefined).length;
-  if (unanswered > 0)
-    return [
-      ...findings,
-      `Inconclusive: ${unanswered} of ${countOf(records.length, 'request')} never got a response. Among the others, no guarantee was violated.`,
-    ];
-  if (findings.length > 0) return [...findings, 'No guarantee that applies to these settings and faults was violated.'];
-  return ['No lost write, failed request or stale read was found, and no guarantee was violated.'];
+  if (unanswered > 0) return [...findings, { kind: 'responses-missing', unanswered, requests: records.length }];
+  return [...findings, { kind: findings.length > 0 ? 'no-violation' : 'nothing-found' }];
 }
 
-const nameOf = ({ op, request, key }: RequestRecord): string =>
-  key === undefined ? `request ${request}` : `${op} ${request} of ${key}`;
+const ifAny = ({ length }: readonly unknown[], statement: SummaryStatement) => (length > 0 ? [statement] : []);
 
-function staleText(record: RequestRecord, view: FactView): string {
+const nameOf = ({ op, request, key }: RequestRecord): RequestName => ({ op, request, key });
+
+function staleReadOf(record: RequestRecord, view: FactView): StaleRead {
   const read = view.requests.recent.get(record.request);
-  const explanation = (read && anomalyOf(read, view)?.explanation) ?? `It missed write ${record.missed?.request}`;
-  return `${nameOf(record)}. ${explanation}.`;
+  const diagnosis = read && diagnoseRead(view, read);
+  const miss = diagnosis && missOf(read, diagnosis, byValue(view, read.key));
+  return { ...nameOf(record), write: record.missed?.request, miss };
 }
 
-const backwardText = (record: RequestRecord): string | [] =>
-  record.wentBack === undefined
-    ? []
-    : `${nameOf(record)} missed a version that get ${record.wentBack.request} had returned.`;
+function lossesOf(view: FactView, lost: readonly Violation[]): readonly KeyLoss[] {
+  const described = lostWrites(view).map((fate) => ({ key: fate.key, ...lostWriteOf(fate, byValue(view, fate.key)) }));
+  const describedKeys = new Set(described.map(({ key }) => key));
 
-function lossTexts(view: FactView, lost: readonly Violation[]): readonly string[] {
-  const fates = lostWrites(view);
-  const describedKeys = new Set(fates.map(({ key }) => key));
-  const undescribed = lost.filter(({ key = '' }) => !describedKeys.has(key)); // the views keep a limited number of keys
-
-  return [
-    ...fates.map((fate) => `${fate.key}: ${fateText(fate, byValue(view, fate.key))}`),
-    ...undescribed.map(({ key, request, exemption }) => `${key}: write ${request} is lost: ${exemption}.`),
-  ];
+  // The views keep a limited number of keys.
+  const others = lost.flatMap(({ key = '', request, exemptionData: reason }): KeyLoss | [] =>
+    describedKeys.has(key) || reason === undefined ? [] : { fate: 'beyond-guarantee', key, request, reason },
+  );
+  return [...described, ...others];
 }
 
-function unansweredLines(records: readonly RequestRecord[]): readonly string[] {
+function unansweredGroups(records: readonly RequestRecord[]): readonly SummaryStatement[] {
   const unanswered = records.filter(({ end }) => end === undefined);
-  const causeOf = (record: RequestRecord) =>
-    record.outcome === 'pending' ? 'the run ended first' : obstacleText(record);
+  const causeOf = ({ outcome, via, obstacle }: RequestRecord) =>
+    outcome === 'pending' ? undefined : { via, obstacle };
+  const groups = groupBy(unanswered, (record) => causeOf(record) && obstacleText(record));
 
-  return [...groupBy(unanswered, causeOf)].map(([cause, group]) => `Unanswered: ${groupText(group)}: ${cause}.`);
+  return [...groups.values()].map((group) => ({
+    kind: 'requests-unanswered',
+    requests: group.map(nameOf),
+    cause: causeOf(group[0] as RequestRecord),
+  }));
 }
 
-function failureLines(sessions: readonly Run[], records: readonly RequestRecord[]): readonly string[] {
+function unsuccessfulGroups(sessions: readonly Run[], records: readonly RequestRecord[]): readonly SummaryStatement[] {
   const failures = sessions.flatMap((session) => failedRequests(session));
-  const causes = new Map(failures.map((failure) => [failure.received.request, failureText(failure)]));
-  const failed = records.filter(({ outcome }) => outcome === 'failed' || outcome === 'unknown');
-  const causeOf = ({ request, end }: RequestRecord) =>
-    end?.kind === 'ClientTimedOut' ? `the client gave up after ${end.afterMs} ms` : causes.get(request);
+  const causes = new Map(failures.map(({ received, cause }) => [received.request, cause]));
+  const endOf = ({ request, end }: RequestRecord): EndCause => {
+    if (end?.kind === 'ClientTimedOut') return { gaveUpAfterMs: end.afterMs };
+    return end?.node === LAB ? { reported: failureOf(end) } : { cause: causes.get(request) ?? 'unexplained' };
+  };
 
-  return [...groupBy(failed, causeOf)].map(([cause, group]) => {
-    const label =
-      group[0]?.end?.kind === 'ClientTimedOut' ? 'Timed out' : group[0]?.isInterrupted ? 'Cut short' : 'Rejected';
+  const unsuccessful = records.filter(({ outcome }) => outcome === 'failed' || outcome === 'unknown');
+  return [...groupBy(unsuccessful, (record) => endText(endOf(record))).values()].map((group) => {
+    const first = group[0] as RequestRecord;
+    const label = first.end?.kind === 'ClientTimedOut' ? 'Timed out' : first.isInterrupted ? 'Cut short' : 'Rejected';
     const unknown = group.filter(({ outcome }) => outcome === 'unknown').length;
-    const note = unknown > 0 ? ` ${countOf(unknown, 'write')} may still have taken effect.` : '';
-    return `${label}: ${groupText(group)}: ${cause}.${note}`;
+    return { kind: 'requests-unsuccessful', requests: group.map(nameOf), label, end: endOf(first), unknown };
   });
-}
-
-function groupText([first, ...others]: readonly RequestRecord[]): string {
-  const rest = others.length > 0 ? ` and ${countOf(others.length, 'other request')}` : '';
-  return `${first && nameOf(first)}${rest}`;
-}
-
-function examples(label: string, texts: readonly string[]): readonly string[] {
-  const rest = texts.length > MAX_EXAMPLES ? [`${texts.length - MAX_EXAMPLES} more.`] : [];
-  return [...texts.slice(0, MAX_EXAMPLES), ...rest].map((text) => `${label}: ${text}`);
 }

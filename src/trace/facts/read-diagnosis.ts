@@ -6,7 +6,7 @@ import type { FactView, ReplicaView, RequestView, VersionNode } from '../views/v
 import { answeredInTime } from './replicas';
 import { fateOfVersion, type WriteFate } from './write-fate';
 
-type Cause =
+export type MissCause =
   /** No node had the write any more, so no quorum could have returned it. */
   | { readonly kind: 'lost'; readonly fate: WriteFate }
   /** These nodes had stored the write, and responded without it. */
@@ -18,16 +18,20 @@ type Cause =
   /** The key's home replicas changed between the write and the read. */
   | { readonly kind: 'ring-changed' }
   /** The quorums would have overlapped, but these fallbacks counted towards one of them. */
-  | { readonly kind: 'read-fallback' | 'write-fallback'; readonly fallbacks: readonly ReplicaView[] }
+  | {
+      readonly kind: 'read-fallback' | 'write-fallback';
+      readonly nodes: readonly NodeId[];
+      readonly standsInFor: NodeId | undefined;
+    }
   /** R + W ≤ N. */
-  | { readonly kind: 'small-quorums'; readonly w: number; readonly n: number; readonly isPerRequest: boolean };
+  | { readonly kind: 'small-quorums'; readonly n: number; readonly isPerRequest: boolean };
 
 export interface ReadDiagnosis {
   /** The newest acknowledged write that the read missed. Undefined if the view has evicted it. */
   readonly missed: VersionNode | undefined;
   /** The read returned a write made after `missed`, so its result is incomplete rather than old. */
   readonly isConcurrent: boolean;
-  readonly cause: Cause | undefined;
+  readonly cause: MissCause | undefined;
 }
 
 /** Returns undefined unless the read returned without a write that had been acknowledged before it began. */
@@ -64,7 +68,7 @@ export function findBackwardRead(view: FactView, read: RequestView): WriteFate |
 export const respondersOf = (request: RequestView): readonly ReplicaView[] =>
   request.replicas.filter((replica) => answeredInTime(request, replica));
 
-function findCause(view: FactView, read: RequestView, missed: VersionNode): Cause | undefined {
+function findCause(view: FactView, read: RequestView, missed: VersionNode): MissCause | undefined {
   const fate = fateOfVersion(view, read.key, missed.id, read.answeredAt);
   const isBeforeRead = (at: number | undefined) => at !== undefined && at <= (read.answeredAt ?? 0);
   if (fate?.kind === 'lost' && isBeforeRead(fate.loss?.at ?? 0)) return { kind: 'lost', fate };
@@ -97,13 +101,14 @@ function findCause(view: FactView, read: RequestView, missed: VersionNode): Caus
   const n = view.cluster.settings?.n;
   if (write === undefined || n === undefined) return undefined;
   if (read.needed + write.needed <= n && !needSameDatacenter(view, read, write))
-    return { kind: 'small-quorums', w: write.needed, n, isPerRequest: (read.quorum ?? write.quorum) !== undefined };
+    return { kind: 'small-quorums', n, isPerRequest: (read.quorum ?? write.quorum) !== undefined };
   for (const [kind, request] of [
     ['read-fallback', read],
     ['write-fallback', write],
   ] as const) {
     const fallbacks = respondersOf(request).filter(({ role }) => role === 'fallback');
-    if (fallbacks.length > 0) return { kind, fallbacks };
+    if (fallbacks.length > 0)
+      return { kind, nodes: fallbacks.map(({ node }) => node), standsInFor: fallbacks[0]?.standsInFor };
   }
   return write.preference.some((node) => !read.preference.includes(node)) ? { kind: 'ring-changed' } : undefined;
 }

@@ -51,7 +51,9 @@ export type WriteFate = Outcome & {
   readonly proof: readonly Proof[];
 };
 
-export const isLoss = (fate: WriteFate | undefined): fate is WriteFate & { kind: 'lost' | 'discarded' } =>
+export type LossFate = Extract<WriteFate, { kind: 'lost' | 'discarded' }>;
+
+export const isLoss = (fate: WriteFate | undefined): fate is LossFate =>
   fate?.kind === 'lost' || fate?.kind === 'discarded';
 
 /** Returns the fate of a put or delete. Undefined if it created no version, or the view has evicted that version. */
@@ -86,8 +88,8 @@ export const survivesDelete = (view: FactView, fate: WriteFate): boolean =>
   );
 
 /** Lists the acknowledged writes that are lost or discarded, oldest first. It scans `keys`, so cache the result. */
-export function lostWrites(view: FactView, keys: Iterable<string> = view.versions.keys()): readonly WriteFate[] {
-  const lost: WriteFate[] = [];
+export function lostWrites(view: FactView, keys: Iterable<string> = view.versions.keys()): readonly LossFate[] {
+  const lost: LossFate[] = [];
   for (const fates of KeyFates.ofKeys(view, keys)) {
     for (const version of fates.versions) {
       const fate = version.acknowledged && fates.of(version);

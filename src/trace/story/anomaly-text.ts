@@ -1,14 +1,13 @@
 // Words the anomalies of successful requests: stale reads, lost writes, new siblings and ineffective deletes.
 
-import { assertUnreachable } from '../../base/assert';
 import { firstAttemptOf } from '../../base/attempts';
 import type { RequestId } from '../../base/ids';
 import { versionId } from '../events/causality';
 import { diagnoseRead, type ReadDiagnosis, respondersOf } from '../facts/read-diagnosis';
 import { fateOfWrite, isLoss } from '../facts/write-fate';
 import type { FactView, RequestRecord, RequestView } from '../views/views';
-import { byValue, fateText, lossText, type Namer } from './fate-text';
-import { agree } from './wording';
+import { byValue, fateText, type Namer, namedBy } from './fate-text';
+import { type Miss, missText } from './statements/response-statements';
 
 export interface Anomaly {
   readonly kind: 'stale' | 'lost' | 'siblings' | 'undeleted';
@@ -22,7 +21,7 @@ export function anomalyOf(request: RequestView, view: FactView, name?: Namer): A
   if (request.outcome !== 'ok') return undefined;
   const diagnosis = diagnoseRead(view, request);
   if (diagnosis !== undefined) {
-    const explanation = explainMiss(request, diagnosis, name ?? byValue(view, request.key));
+    const explanation = missText(missOf(request, diagnosis, name ?? byValue(view, request.key)));
     return diagnosis.cause?.kind === 'lost'
       ? { kind: 'lost', label: 'misses a lost write', explanation }
       : { kind: 'stale', label: 'stale', explanation };
@@ -68,36 +67,14 @@ export const obstacleText = ({ via, obstacle }: Pick<RequestRecord, 'via' | 'obs
 
 const CONCURRENT_WRITE = 'This write was concurrent with another';
 
-export const forgottenText = ({ nodes, isWithDisk }: { nodes: readonly string[]; isWithDisk: boolean }): string =>
-  isWithDisk ? `lost it with ${agree(nodes, 'its disk', 'their disks')}` : 'no longer had it';
-
-function explainMiss(read: RequestView, { missed, cause }: ReadDiagnosis, name: Namer): string {
-  const version = missed === undefined ? 'a write' : name(missed);
-  const acknowledged = `${version}, acknowledged at ${(Math.floor((read.missed?.at ?? 0) / 1000) / 1000).toFixed(3)} s`;
-  const names = respondersOf(read).map(({ node }) => node);
-  const notReceived = `${names.join(' and ') || 'the responding replicas'} had not received ${acknowledged}`;
-  switch (cause?.kind) {
-    case undefined:
-      return `The response lacks ${acknowledged}`;
-    case 'lost':
-      return `${acknowledged.replace(/^the /, 'The ')}, is lost: ${lossText(cause.fate.kind === 'lost' ? cause.fate.loss : undefined)}`;
-    case 'forgotten':
-      return `${cause.nodes.join(' and ')} had stored ${acknowledged}, but ${forgottenText(cause)}`;
-    case 'hints-delivered':
-      return `${cause.nodes.join(' and ')} had stored ${acknowledged}, only as a hint, and had already handed it over`;
-    case 'silent':
-      return `${notReceived}, and ${cause.nodes.join(' and ')} could not be reached`;
-    case 'ring-changed':
-      return `${notReceived}: the key's home replicas have changed since`;
-    case 'small-quorums':
-      return cause.isPerRequest
-        ? `With per-request quorums, the read waited for ${read.needed} and the write for ${cause.w} of ${cause.n} replicas, so the two need not overlap: ${notReceived}`
-        : `R + W ≤ N: ${notReceived}`;
-    case 'read-fallback':
-      return `${notReceived}: ${cause.fallbacks[0]?.node} responded as a fallback for ${cause.fallbacks[0]?.standsInFor ?? 'a home replica'}, so the read quorum of ${read.needed} need not overlap the write quorum`;
-    case 'write-fallback':
-      return `${notReceived}: that write’s quorum included a fallback`;
-    default:
-      return assertUnreachable(cause);
-  }
+export function missOf(read: RequestView, { missed, cause }: ReadDiagnosis, name: Namer): Miss {
+  return {
+    missed: missed && namedBy(name, missed),
+    acknowledgedAt: read.missed?.at ?? 0,
+    readers: respondersOf(read).map(({ node }) => node),
+    r: read.needed,
+    writers: missed?.acknowledged?.by ?? [],
+    w: missed?.acknowledged?.needed ?? 0,
+    cause,
+  };
 }

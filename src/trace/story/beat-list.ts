@@ -4,14 +4,15 @@ import { type LabTime, labTime, type MessageId } from '../../base/ids';
 import { pushBounded } from '../views/bounded';
 import type { Beat, BeatTopic } from './beat';
 import type { NodeEvent } from './cluster-facts';
-import { firstThatFits } from './wording';
+import { beatKindOf, type Statement, wordingsOf } from './statements/statement';
+import { firstThatFits } from './statements/wording';
 
-export interface Draft
-  extends Pick<Beat, 'kind' | 'topic' | 'nodes' | 'key' | 'request' | 'version' | 'detail' | 'onlyIn'> {
-  /** A sentence, or several wordings from the fullest to the shortest. */
-  readonly text: string | readonly string[];
+export interface Draft extends Pick<Beat, 'statement' | 'topic' | 'nodes' | 'key' | 'request' | 'version' | 'onlyIn'> {
+  readonly details?: readonly Statement[];
   readonly tone?: Beat['tone'];
 }
+
+type SummaryKind = Extract<Statement['kind'], `${string}-summarised`>;
 
 /** Beats are replaced and never modified, except for these two arrays, which only grow. */
 interface Entry extends Beat {
@@ -65,9 +66,8 @@ export class BeatList {
     const { at, index } = this;
     const beat: Entry = {
       ...draft,
+      ...worded(draft),
       id: this.nextId++,
-      text: firstThatFits([draft.text].flat()),
-      tone: draft.tone ?? 'neutral',
       at,
       index: index + 1,
       events: [...earlier, index],
@@ -89,8 +89,8 @@ export class BeatList {
     const entry = beat && this.remove(beat);
     if (entry === undefined) return this.add(draft);
     if (entry.events.at(-1) !== this.index) entry.events.push(this.index);
-    const text = firstThatFits([draft.text].flat());
-    const extended = { ...entry, ...draft, text, tone: draft.tone ?? 'neutral', at: this.at, index: this.index + 1 };
+    const texts = worded({ details: entry.details, ...draft });
+    const extended = { ...entry, ...draft, ...texts, at: this.at, index: this.index + 1 };
     this.listOf(extended).push(extended);
     return extended;
   }
@@ -144,13 +144,13 @@ export class BeatList {
   }
 
   /** Counts the current event in the summary of this kind, which moves to the end of the list. */
-  summarise(kind: string, topic: BeatTopic, text: (count: number, failures: number) => string, failed = false): void {
+  summarise(kind: SummaryKind, topic: BeatTopic, failed = false): void {
     const known = this.summaries.get(kind);
     const open = known !== undefined && this.at - known.since < BURST_US ? known : undefined;
     const count = (open?.count ?? 0) + 1;
     const failures = (open?.failures ?? 0) + Number(failed);
     const tone = failures > 0 ? 'failure' : 'neutral';
-    const beat = this.extend(open?.beat, { kind, topic, text: text(count, failures), tone, nodes: [] });
+    const beat = this.extend(open?.beat, { statement: { kind, count, failures }, topic, tone, nodes: [] });
     this.summaries.set(kind, { beat, since: open?.since ?? this.at, count, failures });
   }
 
@@ -158,3 +158,15 @@ export class BeatList {
     return onlyIn === undefined ? this.main : this.background;
   }
 }
+
+const worded = ({ statement, details = [], tone = 'neutral' }: Draft) => ({
+  kind: beatKindOf(statement),
+  text: firstThatFits(wordingsOf(statement)),
+  details,
+  detail:
+    details
+      .map((each) => wordingsOf(each)[0])
+      .join(' ')
+      .trim() || undefined,
+  tone,
+});

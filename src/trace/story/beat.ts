@@ -1,5 +1,6 @@
 // A beat is a few trace events with one cause, and one sentence that says who did what and why.
 import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
+import type { Statement } from './statements/statement';
 
 export type BeatTopic =
   | 'fault'
@@ -19,6 +20,9 @@ export interface Beat {
   /** What happened, such as `hint-delivered`. Lessons use it to replace a caption. */
   readonly kind: string;
   readonly topic: BeatTopic;
+  /** What the beat says, and what its `detail` adds. Both texts are made from these alone. */
+  readonly statement: Statement;
+  readonly details: readonly Statement[];
   /** At most 20 words. */
   readonly text: string;
   /** `failure` is drawn red, `waiting` (or stale) amber and `success` green. */

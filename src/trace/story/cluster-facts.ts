@@ -4,10 +4,11 @@ import { versionId } from '../events/causality';
 import type { Dot, EventOf, LabEvent, Settings, SiblingSummary, ValueSummary } from '../events/event';
 import { isGone, isResponsive, obstacleBetween } from '../facts/faults';
 import { FactTracker } from '../projections/fact-tracker';
-import { shortKey } from '../text/short-value';
+import { type OtherValues, shortKey } from '../text/short-value';
 import { setBounded } from '../views/bounded';
 import type { ClusterView, VersionNode } from '../views/views';
-import { quoted, versionsText } from './wording';
+import { type KeyName, MAX_NAMED_VERSIONS, type Named } from './statements/terms';
+import { quoted } from './statements/wording';
 
 /** An event that a node emitted, as opposed to the lab. */
 export type NodeEvent<Kind extends LabEvent['kind'] = LabEvent['kind']> = EventOf<Kind> & { readonly node: NodeId };
@@ -66,16 +67,23 @@ export class ClusterFacts {
     return this.obstacles.get(`${id} ${key}`)?.get(node);
   }
 
-  keyText(key: string): string {
-    return shortKey(key, this.view.versions.keys()).text;
+  keyName(name: string): KeyName {
+    return { name, text: shortKey(name, this.view.versions.keys()).text };
   }
 
-  quoted(key: string, value: ValueSummary | undefined, characters?: number): string {
-    return quoted(value, this.latestValues(key), characters);
+  /** `beside` are values that appear in the same sentence. */
+  name(key: string, { dot, value }: Partial<SiblingSummary>, beside: OtherValues = [], characters?: number): Named {
+    const text = quoted(value, [...this.latestValues(key), ...beside], characters);
+    return { id: dot && versionId(dot), digest: value?.digest, text };
   }
 
-  versionsText(key: string, siblings: readonly SiblingSummary[]): string {
-    return versionsText(siblings, this.latestValues(key));
+  /** Versions that a sentence only counts get no text. */
+  names(key: string, siblings: readonly SiblingSummary[]): readonly Named[] {
+    if (siblings.length > MAX_NAMED_VERSIONS)
+      return siblings.map(({ dot, value }) => ({ id: versionId(dot), digest: value?.digest, text: '' }));
+
+    const values = siblings.map(({ value }) => value);
+    return siblings.map((sibling) => this.name(key, sibling, values));
   }
 
   apply(event: NodeEvent): void {

@@ -1,14 +1,13 @@
 // Beats for what a datacenter missed while it was unreachable, and for how it caught up. It gets no hints (rule 42).
 import type { LabTime, NodeId } from '../../base/ids';
-import { joinWithAnd } from '../../base/text/format-list';
 import { covers } from '../events/causality';
 import type { Dot, LabEvent, StoreCause } from '../events/event';
 import { directionBetween, hasLiveNode, isFullyCut, nodesOfDatacenter } from '../facts/datacenters';
 import { changesFaults } from '../facts/faults';
-import { countText, timeSpanText } from '../text/units';
 import type { KeyView } from '../views/views';
 import type { BeatList } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
+import type { Mechanism } from './statements/repair-statements';
 
 interface CatchUp {
   readonly since: LabTime;
@@ -16,10 +15,10 @@ interface CatchUp {
   /** For each key, the versions that some of the datacenter's replicas still lack. */
   readonly missed: Map<string, readonly Dot[]>;
   /** The number of keys that each mechanism has completed. */
-  readonly by: Map<string, number>;
+  readonly by: Map<Mechanism, number>;
 }
 
-const MECHANISMS: Partial<Record<StoreCause, string>> = {
+const MECHANISMS: Partial<Record<StoreCause, Mechanism>> = {
   'anti-entropy': 'anti-entropy',
   'read-repair': 'read repair',
   coordinated: 'newer writes',
@@ -66,14 +65,17 @@ export class DatacenterBeats {
     }
 
     const behind = [...this.catchUps].sort(([, a], [, b]) => b.missed.size - a.missed.size);
-    const [first, ...others] = behind.map(([dc, { missed }], i) =>
-      i === 0 ? `${dc} has missed writes to ${countText(missed.size, 'key')}` : `${dc} to ${missed.size}`,
-    );
-    if (first === undefined) return;
+    if (behind.length === 0) return;
 
-    const text = [`${joinWithAnd([first, ...others])}.`, `${first}.`];
-    const detail = 'No hints are kept for another datacenter, so it catches up by read repair and anti-entropy.';
-    this.list.add({ kind: 'datacenter-behind', topic: 'anti-entropy', tone: 'waiting', text, detail, nodes: [] });
+    const regions = behind.map(([dc, { missed }]) => ({ dc, keys: [...missed.keys()] }));
+    const details = [{ kind: 'datacenter-repair', by: ['read repair', 'anti-entropy'] }] as const;
+    this.list.add({
+      statement: { kind: 'datacenter-behind', regions },
+      details,
+      topic: 'anti-entropy',
+      tone: 'waiting',
+      nodes: [],
+    });
   }
 
   private noteStored({ node, key, cause, at }: NodeEvent<'VersionStored'>): void {
@@ -91,10 +93,13 @@ export class DatacenterBeats {
     if (catchUp.missed.size > 0) return;
 
     this.catchUps.delete(dc);
-    const took = `${dc} has caught up after ${timeSpanText(at - catchUp.since)}`;
-    const how = [...catchUp.by].map(([name, count]) => `${countText(count, 'key')} by ${name}`);
-    const text = [`${took}: ${joinWithAnd(how)}.`, `${took}.`];
-    this.list.add({ kind: 'datacenter-caught-up', topic: 'anti-entropy', tone: 'success', text, nodes: [] });
+    const statement = {
+      kind: 'datacenter-caught-up',
+      dc,
+      afterUs: at - catchUp.since,
+      keysBy: [...catchUp.by],
+    } as const;
+    this.list.add({ statement, topic: 'anti-entropy', tone: 'success', nodes: [] });
   }
 }
 

@@ -4,15 +4,15 @@ import type { NodeId } from '../../base/ids';
 import { isLoadRequest } from '../../base/load-request-ids';
 import { versionId } from '../events/causality';
 import { isResponsive } from '../facts/faults';
-import { isLoss, KeyFates, type WriteFate } from '../facts/write-fate';
-import { countText } from '../text/units';
+import { isLoss, KeyFates, type LossFate, type WriteFate } from '../facts/write-fate';
 import { setBounded } from '../views/bounded';
 import type { HintView, VersionNode } from '../views/views';
-import type { BeatList, Draft } from './beat-list';
+import type { Beat } from './beat';
+import type { BeatList } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
-import { lossText, skewText, undoneText } from './fate-text';
+import { skewOf, tombstoneFate } from './fate-text';
 import type { RequestBeats } from './request-beats';
-import { agree, clientText, nodesText } from './wording';
+import type { Statement } from './statements/statement';
 
 const MAX_KEYS = 10_000;
 const MAX_VERSIONS = 400;
@@ -21,6 +21,8 @@ const BURST = { us: 1_000_000, beats: 5 };
 
 /** What the story last said of a version. `settled`: an acknowledged write has replaced it, which is final. */
 type Said = 'lost' | 'resurrected' | 'settled';
+
+type Summary = `${'losses' | 'resurrections' | 'recoveries' | 'purges'}-summarised`;
 
 interface Held {
   readonly keys: readonly string[];
@@ -176,63 +178,52 @@ export class FateBeats {
     }
     if (fate.kind === 'replaced') return fate.hadSeen && fate.by.acknowledged && before !== 'lost' ? 'settled' : before;
     if (fate.kind !== 'current' && (fate.kind !== 'sibling' || fate.isLosing)) return before;
-    const on = nodesText(fate.holders.filter((node) => isResponsive(this.facts.view, node)));
-    const name = this.nameOf(fate.key, version);
-    if (fate.undoes !== undefined) {
-      const why = undoneText(fate.undoes);
-      const key = this.facts.keyText(fate.key);
-      if (before !== 'resurrected' && this.hasRoom(event, fate.key, 'resurrections-summarised'))
-        this.say(fate, 'key-resurrected', 'failure', fate.holders, [
-          `The deleted ${name} returns as the value of ${key} on ${on}, because ${why}.`,
-          `The deleted ${key} returns, because ${why}.`,
-        ]);
+
+    const { key, undoes } = fate;
+    const holders = fate.holders.filter((node) => isResponsive(this.facts.view, node));
+    if (undoes !== undefined) {
+      if (before === 'resurrected' || !this.hasRoom(event, key, 'resurrections-summarised')) return 'resurrected';
+
+      const value = { key: this.facts.keyName(key), version: this.facts.name(key, version), holders };
+      this.say(fate, { kind: 'key-resurrected', ...value, tombstone: tombstoneFate(undoes) }, 'failure', fate.holders);
       return 'resurrected';
     }
-    if (before === 'lost' && this.hasRoom(event, fate.key, 'recoveries-summarised'))
-      this.say(fate, 'write-recovered', 'success', fate.holders, [`A copy on ${on} brings back ${name} after all.`]);
+    if (before === 'lost' && this.hasRoom(event, key, 'recoveries-summarised'))
+      this.say(
+        fate,
+        { kind: 'write-recovered', version: this.facts.name(key, version), holders },
+        'success',
+        fate.holders,
+      );
     return undefined;
   }
 
-  private lose({ node }: NodeEvent, fate: WriteFate & { kind: 'lost' | 'discarded' }): void {
+  private lose({ node }: NodeEvent, fate: LossFate): void {
+    const { facts } = this;
     const { key, version } = fate;
-    const name = this.nameOf(key, version);
-    const short = `${version.value === undefined ? 'delete' : 'put'} of ${this.facts.keyText(key)}`;
-    const own = `${clientText(version.client)}’s acknowledged ${version.value === undefined ? short : name}`;
+    const write = { client: version.client, key: facts.keyName(key), version: facts.name(key, version) };
     if (fate.kind === 'lost') {
-      const why = lossText(fate.loss);
-      const text = [`${own} is lost: ${why}.`, `An acknowledged write is lost: ${why}.`, `${own} is lost.`];
-      this.say(fate, 'write-lost', 'failure', fate.loss?.nodes ?? [], text);
+      this.say(fate, { kind: 'write-lost', ...write, loss: fate.loss }, 'failure', fate.loss?.nodes ?? []);
       return;
     }
-    const { by, skewed } = fate;
-    for (const each of [version, by]) this.requests.narrateInFull(each?.request);
-    const winner = by === undefined ? 'another write' : this.nameOf(key, by);
-    const rule = this.facts.settings?.consistency === 'cp' ? 'cp' : 'Last-write-wins';
+
+    for (const each of [version, fate.by]) this.requests.narrateInFull(each?.request);
+    const by = fate.by && facts.name(key, fate.by);
+    const isCp = facts.settings?.consistency === 'cp';
     const nodes = [version.overruled?.node ?? node].filter((each): each is NodeId => each !== 'lab');
-    this.say(fate, 'write-discarded', 'failure', nodes, [
-      `${rule} discards ${own}, because ${winner} has a later timestamp.`,
-      `${rule} discards an acknowledged ${short}, because another write has a later timestamp.`,
-    ]);
-    if (skewed === undefined) return;
-    this.say(
-      fate,
-      'discard-explained',
-      'failure',
-      [skewed.coordinator],
-      [
-        `In fact ${name} was written after ${winner}, but ${skewText(skewed)}.`,
-        `In fact the discarded write was the later one, but ${skewText(skewed)}.`,
-      ],
-    );
+    this.say(fate, { kind: 'write-discarded', ...write, by, isCp }, 'failure', nodes);
+    if (fate.skewed === undefined) return;
+
+    const skew = skewOf(fate.skewed);
+    this.say(fate, { kind: 'discard-explained', version: write.version, by, skew }, 'failure', [skew.node]);
   }
 
   /** Whether this change gets a beat of its own. If not, it is counted in a summary. */
-  private hasRoom({ at }: NodeEvent, key: string, summary: keyof typeof SUMMARIES): boolean {
+  private hasRoom({ at }: NodeEvent, key: string, summary: Summary): boolean {
     if (at - this.burst.since >= BURST.us) this.burst = { since: at, beats: 0 };
     if (this.burst.beats++ < BURST.beats || this.list.isSelected(key)) return true;
-    const [one, many] = SUMMARIES[summary];
     const isBad = summary === 'losses-summarised' || summary === 'resurrections-summarised';
-    this.list.summarise(summary, 'fault', (count) => `${countText(count, one, many)}.`, isBad);
+    this.list.summarise(summary, 'fault', isBad);
     return false;
   }
 
@@ -243,10 +234,16 @@ export class FateBeats {
       (version) => version.request === request && version.id !== versionId(dot),
     );
     if (first === undefined || !this.list.follows('duplicates', key)) return;
-    const write = `${clientText(first.client)}’s ${value === undefined ? 'delete' : 'put'}`;
-    const text = `The retry has duplicated ${write}: ${first.coordinator} and ${node} have each made a version of it.`;
+
+    const op = value === undefined ? 'delete' : 'put';
+    const statement = {
+      kind: 'write-duplicated',
+      client: first.client,
+      op,
+      coordinators: [first.coordinator, node],
+    } as const;
     const nodes = [...new Set([node, first.coordinator])];
-    this.list.add({ kind: 'write-duplicated', topic: 'request', tone: 'waiting', text, nodes, key, request });
+    this.list.add({ statement, topic: 'request', tone: 'waiting', nodes, key, request });
   }
 
   private purge(event: NodeEvent<'TombstoneReaped'>): void {
@@ -254,49 +251,25 @@ export class FateBeats {
     const known = this.facts.view.versions.get(key);
     const isFirst = dots.some((dot) => known?.versions.get(versionId(dot))?.purge === event);
     if (!isFirst || !this.hasRoom(event, key, 'purges-summarised')) return;
-    const behind = [...(known?.holders ?? [])].flatMap(([holder, { hasValue }]) => (hasValue ? holder : []));
-    const purges = `${node} purges the tombstone of ${this.facts.keyText(key)}`;
-    const isRisky = because === 'grace-only' && behind.length > 0;
-    const text =
-      because === 'confirmed'
-        ? `${purges}: its grace period is over and every replica has confirmed it.`
-        : `${purges} after its grace period${isRisky ? `, although ${nodesText(behind)} still ${agree(behind, 'has', 'have')} a value` : ''}.`;
-    const tone = isRisky ? 'waiting' : 'neutral';
-    this.list.add({ kind: 'tombstone-purged', topic: 'fault', tone, text: [text, `${purges}.`], nodes: [node], key });
+
+    const isConfirmed = because === 'confirmed';
+    const holders = isConfirmed ? [] : [...(known?.holders ?? [])];
+    const behind = holders.flatMap(([holder, { hasValue }]) => (hasValue ? holder : []));
+    const statement = { kind: 'tombstone-purged', node, key: this.facts.keyName(key), isConfirmed, behind } as const;
+    this.list.add({ statement, topic: 'fault', tone: behind.length > 0 ? 'waiting' : 'neutral', nodes: [node], key });
   }
 
-  private destroyHints(node: NodeId, hints: readonly HintView[], cause: string): void {
+  private destroyHints(node: NodeId, hints: readonly HintView[], cause: 'wipe' | 'corruption' | 'import'): void {
     const [first] = hints;
     if (first === undefined) return;
+
     const owners = [...new Set(hints.map(({ owner }) => owner))];
-    const what = hints.length === 1 ? `hint of ${this.facts.keyText(first.key)}` : countText(hints.length, 'hint');
-    const destroys = `The ${cause} destroys ${node}’s ${what} for ${nodesText(owners)}`;
-    const text = [`${destroys}, so ${node} can never deliver ${agree(hints, 'it', 'them')}.`, `${destroys}.`];
-    const key = hints.length === 1 ? first.key : undefined;
-    this.list.add({ kind: 'hint-destroyed', topic: 'fault', tone: 'failure', text, nodes: [node, ...owners], key });
+    const key = hints.length === 1 ? this.facts.keyName(first.key) : undefined;
+    const statement = { kind: 'hint-destroyed', node, cause, count: hints.length, key, owners } as const;
+    this.list.add({ statement, topic: 'fault', tone: 'failure', nodes: [node, ...owners], key: key?.name });
   }
 
-  private nameOf(key: string, { value }: VersionNode): string {
-    return value === undefined ? 'the delete' : this.facts.quoted(key, value);
-  }
-
-  private say(
-    { key, version }: WriteFate,
-    kind: string,
-    tone: NonNullable<Draft['tone']>,
-    nodes: readonly NodeId[],
-    text: Draft['text'],
-  ): void {
-    this.list.add({ kind, topic: 'fault', tone, text, nodes, key, version: version.id });
+  private say({ key, version }: WriteFate, statement: Statement, tone: Beat['tone'], nodes: readonly NodeId[]): void {
+    this.list.add({ statement, topic: 'fault', tone, nodes, key, version: version.id });
   }
 }
-
-const SUMMARIES = {
-  'losses-summarised': [
-    'other acknowledged write is lost or discarded',
-    'other acknowledged writes are lost or discarded',
-  ],
-  'resurrections-summarised': ['other deleted value returns', 'other deleted values return'],
-  'recoveries-summarised': ['other lost write is back', 'other lost writes are back'],
-  'purges-summarised': ['other tombstone is purged', 'other tombstones are purged'],
-} as const;

@@ -4,11 +4,11 @@
 import { isLargeCluster } from '../../base/cluster-size';
 import type { NodeId } from '../../base/ids';
 import { isDown, isGone, obstacleBetween } from '../facts/faults';
-import { timeSpanText } from '../text/units';
+import type { Beat } from './beat';
 import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
 import { NewsBeats } from './news-beats';
-import { agree, nodesText } from './wording';
+import type { Statement } from './statements/statement';
 
 /** The lab time between two narrated gossip messages. It is longer during a fault, whose detection is the story. */
 const GOSSIP_GAP_US = { healthy: 2_000_000, faulty: 4_000_000 };
@@ -32,8 +32,8 @@ export class MembershipBeats {
 
   add(event: NodeEvent): void {
     const { node, at } = event;
-    const say = (kind: string, tone: NonNullable<Draft['tone']>, text: Draft['text'], ...others: NodeId[]) =>
-      void this.list.add({ kind, topic: 'failure-detection', tone, text, nodes: [node, ...others] });
+    const say = (statement: Statement, tone: Beat['tone'], ...others: NodeId[]) =>
+      void this.list.add({ statement, topic: 'failure-detection', tone, nodes: [node, ...others] });
     const isFollowed = 'of' in event && this.suspicion?.by === node && this.suspicion.of === event.of;
     const isLarge = isLargeCluster(this.facts.view.nodes.size);
     this.news.add(event);
@@ -45,26 +45,16 @@ export class MembershipBeats {
         this.verdicts.set(of, 'suspected');
         if (at - (this.suspicion?.at ?? Number.NEGATIVE_INFINITY) < EPISODE_US) return;
         this.suspicion = { by: node, of, at };
-        const silence = timeSpanText(at - event.lastRoseAt);
-        say(
-          'node-suspected',
-          'waiting',
-          `${node} has seen no new heartbeat of ${of} for ${silence}, so it suspects ${of} and asks its peers.`,
-          of,
-        );
+        say({ kind: 'node-suspected', node, of, silenceUs: at - event.lastRoseAt }, 'waiting', of);
         return;
       }
 
-      case 'SuspicionConfirmed':
-        if (!isFollowed || event.count >= event.needed || event.count > 1) return;
-        say(
-          'suspicion-confirmed',
-          'waiting',
-          `${event.by} has not heard from ${event.of} either: confirmation ${event.count} of ${event.needed}.`,
-          event.by,
-          event.of,
-        );
+      case 'SuspicionConfirmed': {
+        const { of, by, count, needed } = event;
+        if (isFollowed && count < needed && count === 1)
+          say({ kind: 'suspicion-confirmed', node, of, by, count, needed }, 'waiting', by, of);
         return;
+      }
 
       case 'NodeDeclaredDown': {
         const { of, confirmers } = event;
@@ -72,33 +62,18 @@ export class MembershipBeats {
         this.verdicts.set(of, 'down');
         if (this.suspicion?.of === of) this.suspicion = { ...this.suspicion, by: of }; // its later confirmations add nothing
         if (isLarge && !this.news.follows(event)) return;
-        const why =
-          confirmers.length === 0
-            ? ''
-            : `${nodesText(confirmers)} ${agree(confirmers, 'confirms', 'confirm')} the silence, so `;
-        say('marked-down', 'failure', `${why}${node} marks ${of} as down and gossips the news.`, of, ...confirmers);
+        say({ kind: 'marked-down', node, of, confirmers }, 'failure', of, ...confirmers);
         return;
       }
 
-      case 'NodeSeenUp':
-        if (isDown(this.facts.view, event.of)) {
-          if (isGone(this.facts.view, event.of) || !this.verdicts.delete(event.of)) return;
-          say(
-            'seen-up',
-            'waiting',
-            `An old heartbeat of ${event.of} reaches ${node}, which marks it as up although it is down.`,
-            event.of,
-          );
-          return;
-        }
-        if (!this.recordRecovery(event.of, at)) return;
-        say(
-          'seen-up',
-          'success',
-          `${node} sees a new heartbeat of ${event.of}, so it marks ${event.of} as up again.`,
-          event.of,
-        );
+      case 'NodeSeenUp': {
+        const { of } = event;
+        const { view } = this.facts;
+        const isWrong = isDown(view, of);
+        const isNews = isWrong ? !isGone(view, of) && this.verdicts.delete(of) : this.recordRecovery(of, at);
+        if (isNews) say({ kind: 'seen-up', node, of, isDown: isWrong }, isWrong ? 'waiting' : 'success', of);
         return;
+      }
       default:
         if (!isLarge) this.sampleGossip(event); // one pair among thousands says nothing
     }
@@ -117,10 +92,9 @@ export class MembershipBeats {
   private sampleGossip(event: NodeEvent): void {
     const { node, at } = event;
     const { gossip } = this;
-    const draft = (kind: string, text: Draft['text'], nodes: readonly NodeId[]): Draft => ({
-      kind,
+    const draft = (statement: Statement, nodes: readonly NodeId[]): Draft => ({
+      statement,
       topic: 'gossip',
-      text,
       nodes,
       onlyIn: 'gossip',
     });
@@ -133,23 +107,23 @@ export class MembershipBeats {
       if (obstacleBetween(view, node, event.to) === undefined) gossip.to ??= event.to;
       const earlier = this.list.current(({ kind, nodes }) => kind === 'gossip-sent' && nodes[0] === node);
       const nodes = [...new Set([node, ...(earlier?.nodes ?? []), event.to])];
-      const text = `${node} raises its heartbeat to ${gossip.heartbeat} and sends its table to ${nodesText(nodes.slice(1))}.`;
-      this.list.extend(earlier, draft('gossip-sent', text, nodes));
+      const statement = { kind: 'gossip-sent', node, heartbeat: gossip.heartbeat, to: nodes.slice(1) } as const;
+      this.list.extend(earlier, draft(statement, nodes));
     } else if (event.kind === 'MembershipMerged' && gossip?.to === node && gossip.from === event.from) {
       this.gossip = { ...gossip, from: node }; // keeps the time of the sample, and matches no further message
       const risen = event.rose.map(([each]) => each);
       const silent = [...view.nodes.keys()].filter(
         (each) => isDown(view, each) && !isGone(view, each) && !risen.includes(each),
       );
-      const copied =
-        risen.length === 0
-          ? `${event.from}’s table has nothing newer than ${node}’s.`
-          : `${node} copies the newer ${agree(risen, 'heartbeat', 'heartbeats')} of ${nodesText(risen)}.`;
-      const text = [
-        ...(silent.length === 1 ? [`${copied} The heartbeat of ${silent[0]} does not increase.`] : []),
-        copied,
-      ];
-      this.list.add(draft('gossip-merged', text, [...new Set([node, event.from, ...risen, ...silent])]));
+      const { from } = event;
+      const statement = {
+        kind: 'gossip-merged',
+        node,
+        from,
+        risen,
+        silent: silent.length === 1 ? silent[0] : undefined,
+      } as const;
+      this.list.add(draft(statement, [...new Set([node, from, ...risen, ...silent])]));
     }
   }
 }

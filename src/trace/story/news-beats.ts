@@ -1,18 +1,14 @@
 // Beats for failure detection in a large cluster. They follow the news of one failure at a time.
 import type { NodeId } from '../../base/ids';
-import { countOf } from '../../base/text/count-of';
 import { changesFaults } from '../facts/faults';
 import { NewsSpread } from '../facts/news-spread';
-import { labTimeText } from '../text/units';
 import type { Beat } from './beat';
 import type { BeatList } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
+import type { Statement } from './statements/statement';
 
-/** Each text stays true until the next, which a count would not. */
-const MILESTONES = [
-  { share: 0.05, text: (node: NodeId) => `Each node that hears about ${node} tells others, so the count multiplies.` },
-  { share: 0.75, text: (node: NodeId) => `Most nodes already know about ${node}, so the spread slows.` },
-];
+/** The shares of informed nodes at which the spread is narrated. */
+const MILESTONES = [0.05, 0.75];
 /** Verdicts that follow each other within this lab time, and without a new fault, belong to one failure. */
 const EPISODE_US = 15_000_000;
 
@@ -35,12 +31,10 @@ export class NewsBeats {
     this.lastVerdictAt = event.at;
     if (isSameFailure) {
       const count = (this.others?.count ?? 0) + 1;
-      const text = `Monitors have marked ${countOf(count, 'more node')} as down.`;
       const beat = this.list.extend(this.others?.beat, {
-        kind: 'more-marked-down',
+        statement: { kind: 'more-marked-down', count },
         topic: 'failure-detection',
         tone: 'failure',
-        text,
         nodes: [],
       });
       this.others = { beat, count };
@@ -64,20 +58,15 @@ export class NewsBeats {
     const { subject, informed, audience, completeUs } = spread;
     const milestone = MILESTONES[this.reached];
     if (completeUs !== undefined) {
-      const all = countOf(audience.size, 'running node');
-      this.say(
-        'news-complete',
-        subject,
-        `All ${all} have marked ${subject} as down, ${labTimeText(completeUs)} after the first did.`,
-      );
+      this.say({ kind: 'news-complete', of: subject, running: audience.size, afterUs: completeUs }, subject);
       this.spread = undefined;
-    } else if (milestone !== undefined && informed.size >= milestone.share * audience.size) {
-      this.say('news-spreading', subject, milestone.text(subject));
+    } else if (milestone !== undefined && informed.size >= milestone * audience.size) {
+      this.say({ kind: 'news-spreading', of: subject, isMostlyKnown: milestone > 0.5 }, subject);
       this.reached++;
     }
   }
 
-  private say(kind: string, subject: NodeId, text: string): void {
-    this.list.add({ kind, topic: 'failure-detection', text, nodes: [subject] });
+  private say(statement: Statement, subject: NodeId): void {
+    this.list.add({ statement, topic: 'failure-detection', nodes: [subject] });
   }
 }

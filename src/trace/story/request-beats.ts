@@ -1,20 +1,18 @@
 // Beats for the steps of a request. With many requests at once, a few are followed and the others are summarised.
 import type { NodeId, RequestId } from '../../base/ids';
-import { joinWithAnd } from '../../base/text/format-list';
 import { covers, versionId } from '../events/causality';
 import { LAB } from '../events/event';
 import { isCut, obstacleBetween } from '../facts/faults';
 import { overwrittenDots } from '../facts/overwrite';
 import { outranks, responseStatus } from '../facts/replicas';
-import { clockText } from '../text/shared-text';
-import { countText, timeSpanText } from '../text/units';
 import { pushBounded, setBounded } from '../views/bounded';
 import type { Beat } from './beat';
 import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
-import { describeResponse, describeRoutineRequest } from './response-text';
-import { entryNodes, operationText, quorumText, type StoryRequest } from './story-request';
-import { agree, clientText, nodesText } from './wording';
+import { describeResponse, describeRoutineRequest, type Sentence } from './response-beats';
+import type { AfterTimeout, Surplus } from './statements/request-statements';
+import type { Statement } from './statements/statement';
+import { entryNodes, operationOf, quorumOf, responseTexts, type StoryRequest } from './story-request';
 
 /** At most this many unanswered requests are followed at once. */
 const MAX_FOLLOWED = 2;
@@ -22,14 +20,6 @@ const MAX_FOLLOWED = 2;
 const MAX_KEPT = 16;
 const MAX_OPEN = 50_000;
 const TIMES_IN_FULL = 2;
-
-type Sentence = Pick<Draft, 'kind' | 'text' | 'tone' | 'nodes' | 'detail'>;
-
-const REJECTIONS = {
-  'disk-full': 'the write because its disk is full',
-  'no-hint': 'the write because it cannot store a hint',
-  overloaded: 'the request because its queue is full',
-};
 
 export class RequestBeats {
   /** The unanswered requests. */
@@ -82,7 +72,6 @@ export class RequestBeats {
     const isFamiliar = (this.timesSeen.get(kindOf(received)) ?? 0) >= TIMES_IN_FULL && this.facts.isHealthy;
     const request: StoryRequest = {
       received,
-      client: clientText(received.client),
       opening: undefined,
       detail: isFamiliar ? 'brief' : 'full',
       isRoutine: true,
@@ -109,8 +98,8 @@ export class RequestBeats {
     if (!isFollowed) return;
     pushBounded(this.followed, request, MAX_KEPT);
     const nodes = entryNodes(request);
-    const text = `${request.client} ${nodes.length === 0 ? 'tries' : `asks ${nodes[0]}`} to ${operationText(request, this.facts)}.`;
-    request.opening = this.list.add(draftOf(request, { kind: 'request-sent', text, nodes }));
+    const statement = { kind: 'request-sent', ...operationOf(request, this.facts), via: nodes[0] } as const;
+    request.opening = this.list.add(draftOf(request, { statement, nodes }));
   }
 
   /** Records what the response's beat needs, for summarised requests too. */
@@ -152,15 +141,16 @@ export class RequestBeats {
     const winner =
       replaced.length === 0 ? own?.find((held) => created && outranks(held, created, facts.settings)) : undefined;
     const old = replaced.map((each) => {
-      const version = facts.view.versions.get(key)?.versions.get(versionId(each));
-      return version === undefined
-        ? versionId(each)
-        : `${facts.quoted(key, version.value)} ${clockText(version.clock)}`;
+      const id = versionId(each);
+      const version = facts.view.versions.get(key)?.versions.get(id);
+      const named = version === undefined ? { id, digest: undefined, text: id } : facts.name(key, version);
+      return { ...named, clock: version?.clock };
     });
-    const name = facts.quoted(key, value);
-    const what = old.length > 3 ? `${old.length} siblings` : joinWithAnd(old) || 'nothing';
-    const detail = `${value === undefined ? 'The tombstone' : name} has the clock ${clockText(clock)} and replaces ${what} on ${node}.`;
-    return { value: name, keeps: winner && facts.quoted(key, winner.value), detail };
+
+    return {
+      created: { kind: 'version-created', node, version: facts.name(key, { dot, value }), clock, replaced: old },
+      keeps: winner && facts.name(key, winner),
+    };
   }
 
   private narrate(request: StoryRequest, event: NodeEvent): void {
@@ -170,8 +160,7 @@ export class RequestBeats {
         const isRetry = ({ kind, request }: Beat) =>
           request === event.request && (kind === 'timed-out' || kind === 'replica-rejected');
         if (this.list.current(isRetry) !== undefined) return; // that beat names the next coordinator
-        const text = `${node} forwards the write to ${event.to} and asks it to be the coordinator.`;
-        this.step(request, { kind: 'request-forwarded', text, nodes: [node, event.to] });
+        this.step(request, { statement: { kind: 'request-forwarded', node, to: event.to }, nodes: [node, event.to] });
         return;
       }
 
@@ -183,11 +172,8 @@ export class RequestBeats {
           overwrittenDots(event).length === 0 &&
           event.replaced.some((dot) => !covers(event.context, dot));
         if (discards || write.keeps !== undefined) markUnusual(request);
-        const text =
-          write.keeps === undefined
-            ? `${node} stores ${write.value}.`
-            : `${node} keeps ${write.keeps}, which has a later timestamp than ${write.value}.`;
-        this.step(request, { kind: 'write-stored', text, nodes: [node], detail: write.detail });
+        const statement = this.sending(request, 'ReplicatePut', node, []);
+        this.step(request, { statement, nodes: [node], details: [write.created] });
         request.isClockGiven = request.detail === 'full';
         return;
       }
@@ -206,30 +192,28 @@ export class RequestBeats {
         this.timeOut(request, event);
         return;
       case 'CoordinatorSilent': {
-        const next = retryText(node, event.next, 'forwards it to');
-        const text = `${event.asked} has not ${event.accepted ? 'finished' : 'accepted'} the write in ${timeSpanText(event.afterUs)}${next}.`;
-        this.setback(request, { kind: 'timed-out', text, nodes: [node, event.asked] });
+        const { asked, accepted: hasAccepted = false, afterUs, next } = event;
+        this.setback(request, { kind: 'coordinator-silent', node, asked, hasAccepted, afterUs, next }, [node, asked]);
         return;
       }
 
       case 'RequestQueued': {
         if (request.isDecided) return;
-        const text = `${node} is busy, so the request waits ${timeSpanText(event.waitUs)} in its queue.`;
-        this.step(request, { kind: 'request-queued', text, tone: 'waiting', nodes: [node] });
+        const statement = { kind: 'request-queued', node, waitUs: event.waitUs } as const;
+        this.step(request, { statement, tone: 'waiting', nodes: [node] });
         return;
       }
 
       case 'ReplicaRefused': {
-        const next = retryText(node, event.replacement, 'tries');
-        const text = `${event.replica} rejects ${REJECTIONS[event.because]}${next}.`;
-        this.setback(request, { kind: 'replica-rejected', text, nodes: [node, event.replica] });
+        const { replica, because, replacement: next } = event;
+        this.setback(request, { kind: 'replica-rejected', node, replica, because, next }, [node, replica]);
         return;
       }
       case 'ReadRefused':
       case 'RequestOutdated': {
-        const why = event.kind === 'ReadRefused' ? 'it has lost data and is rebuilding' : 'it has a newer ring';
-        const text = `${event.replica} rejects ${node}’s request because ${why}.`;
-        this.setback(request, { kind: 'replica-rejected', text, nodes: [node, event.replica] });
+        const { replica } = event;
+        const because = event.kind === 'ReadRefused' ? 'rebuilding' : 'newer-ring';
+        this.setback(request, { kind: 'replica-rejected', node, replica, because, next: undefined }, [node, replica]);
         return;
       }
       default:
@@ -247,13 +231,24 @@ export class RequestBeats {
       (each) => each.request === event.request && each.nodes[0] === node && each.kind === kind,
     );
     const nodes = [...new Set([node, ...(earlier?.nodes ?? []), to])];
-    const others = nodesText(nodes.slice(1));
-    const key = this.facts.keyText(request.received.key);
-    const text =
-      type === 'ReadReplica'
-        ? [`${node} asks ${others} for ${agree(nodes.slice(1), 'its value', 'their values')} of ${key}.`]
-        : replicationText(request, node, others, key);
-    this.list.extend(earlier, draftOf(request, { kind, text, nodes }));
+    const statement = this.sending(request, type, node, nodes.slice(1));
+    this.list.extend(earlier, draftOf(request, { statement, nodes }));
+  }
+
+  /** In `cp`, a coordinator also replicates the newest version for a read, or for a write that it rejects. */
+  private sending(
+    request: StoryRequest,
+    type: 'ReadReplica' | 'ReplicatePut',
+    node: NodeId,
+    to: readonly NodeId[],
+  ): Statement {
+    const { write, needed, counted, received } = request;
+    if (type === 'ReadReplica') return { kind: 'read-sent', node, to, key: this.facts.keyName(received.key) };
+    if (write === undefined)
+      return { kind: 'newest-sent', node, to, key: this.facts.keyName(received.key), hasMajority: counted >= needed };
+
+    const { created, keeps } = write;
+    return { kind: 'write-stored', node, value: created.version, keeps, to, quorum: quorumOf(request, needed) };
   }
 
   private recordRead({ returned, readFromHint, statuses, received: { key } }: StoryRequest, node: NodeId): void {
@@ -264,7 +259,7 @@ export class RequestBeats {
     const versions = holds.flatMap((id) => view.versions.get(key)?.versions.get(id) ?? []);
     if (versions.length === 0) return;
 
-    returned.set(node, this.facts.versionsText(key, versions));
+    returned.set(node, this.facts.names(key, versions));
     statuses.set(node, status);
     if (this.facts.stored(node, key) === undefined) readFromHint.add(node);
   }
@@ -277,30 +272,29 @@ export class RequestBeats {
     if (request.isDecided || (answered > needed && !all) || (replica === node && found === undefined)) return;
     const nodes = [...new Set([replica, node])];
     const dc = this.facts.view.nodes.get(replica)?.dc;
-    const who = dc === undefined ? replica : `${replica} in ${dc}`;
-    const surplus = counts || all ? undefined : surplusText(request, replica, dc);
+    const surplus = counts || all ? undefined : surplusOf(request, replica);
+    const response = { node, replica, dc, answered, needed, surplus };
     if (found === undefined) {
-      const text = `${who} acknowledges the write${surplus ?? `: ${answered} of the ${needed} that ${node} needs`}.`;
-      this.step(request, { kind: 'write-acknowledged', text, tone: 'success', nodes });
+      this.step(request, { statement: { kind: 'write-acknowledged', ...response }, tone: 'success', nodes });
       return;
     }
+
     if (replica === node) this.recordRead(request, node);
-    const source = request.readFromHint.has(replica) ? ', held as a hint' : '';
-    const held = found ? `${request.returned.get(replica) ?? 'a version'}${source}` : 'no value';
-    const count = all ? 'this read waits for every node' : `response ${answered} of the ${needed} needed`;
-    const verb = replica === node ? 'itself has' : 'responds with';
-    const text = [`${who} ${verb} ${held}`, `${replica} responds`].map(
-      (start) => `${start}${surplus ?? `: ${count}`}.`,
-    );
-    this.step(request, { kind: 'read-answered', text, nodes });
+    const versions = found ? request.returned.get(replica) : [];
+    const isHint = request.readFromHint.has(replica);
+    this.step(request, {
+      statement: { kind: 'read-answered', ...response, versions, isHint, waitsForAll: all },
+      nodes,
+    });
   }
 
   private skip(request: StoryRequest, { node, skipped, standIn }: NodeEvent<'NodeSkipped'>): void {
-    this.listNodes(request, 'node-skipped', node, [skipped, standIn], (silent, fallbacks) => {
-      const belief = `${node} believes that ${nodesText(silent)} ${agree(silent, 'is', 'are')} down`;
-      if (fallbacks.length === 0) return `${belief}, so it does not contact ${agree(silent, 'it', 'them')}.`;
-      return `${belief}, so it uses ${nodesText(fallbacks)} as ${agree(fallbacks, 'a fallback', 'fallbacks')}.`;
-    });
+    this.listNodes(request, 'node-skipped', node, [skipped, standIn], (silent, fallbacks) => ({
+      kind: 'node-skipped',
+      node,
+      skipped: silent,
+      fallbacks,
+    }));
   }
 
   private timeOut(request: StoryRequest, { node, replica, replacement, afterUs }: NodeEvent<'ReplicaTimedOut'>): void {
@@ -312,19 +306,23 @@ export class RequestBeats {
     if (isOver && (isFutile || replacement === undefined || request.received.op === 'get')) return;
     if (isFallback && isFutile) return; // of a series of unreachable fallbacks, only the first and the last are narrated
     this.listNodes(request, 'timed-out', node, [replica, replacement], (silent, fallbacks) => {
-      const waited = `${nodesText(silent)} ${agree(silent, 'has', 'have')} not responded in ${timeSpanText(afterUs)}`;
-      const isNeeded = !(request.isAnswered && request.received.op === 'get');
-      if (fallbacks.length === 0 && !isNeeded) return `${waited}, but the read already has its result.`;
-      const { consistency = 'ap', hintedHandoff = true } = this.facts.settings ?? {};
-      if (consistency !== 'ap') return `${waited}, and ${consistency} mode never uses fallbacks.`;
-      if (!hintedHandoff) return `${waited}, and no fallback is used without hinted handoff.`;
-      if (fallbacks.length === 0) return `${waited}, and ${node} has no fallback to try.`;
-      const named = fallbacks.map((each) => (each === node ? 'itself' : each));
-      const tries = `${waited}, so ${node} tries ${nodesText(named)} instead.`;
-      if (request.received.op === 'get') return tries;
-      if (isOver) return [`${waited} to the earlier write, so ${node} sends it to ${nodesText(fallbacks)}.`, tries];
-      return [`${waited}, so ${node} sends the write to ${nodesText(fallbacks)} as a hint.`, tries];
+      const next = this.afterTimeout(request, fallbacks.length > 0, isOver);
+      return { kind: 'timed-out', node, silent, afterUs, fallbacks, next };
     });
+  }
+
+  private afterTimeout(
+    { received: { op }, isAnswered }: StoryRequest,
+    hasFallback: boolean,
+    isOver: boolean,
+  ): AfterTimeout {
+    const { consistency = 'ap', hintedHandoff = true } = this.facts.settings ?? {};
+    if (!hasFallback && isAnswered && op === 'get') return 'read-done';
+    if (consistency !== 'ap') return consistency;
+    if (!hintedHandoff) return 'no-handoff';
+    if (!hasFallback) return 'no-fallback';
+    if (op === 'get') return 'read';
+    return isOver ? 'earlier-write' : 'hint';
   }
 
   /** Adds an unresponsive replica and its fallback to the request's beat of this kind at this instant. */
@@ -333,7 +331,7 @@ export class RequestBeats {
     kind: string,
     coordinator: NodeId,
     pair: readonly [NodeId, NodeId | undefined],
-    text: (silent: readonly NodeId[], fallbacks: readonly NodeId[]) => Draft['text'],
+    statementOf: (silent: readonly NodeId[], fallbacks: readonly NodeId[]) => Statement,
   ): void {
     const id = request.received.request;
     const earlier = this.list.current(
@@ -344,7 +342,7 @@ export class RequestBeats {
     const fallbacks = pairs.flatMap(([, node]) => node ?? []);
     const nodes = [...new Set([coordinator, ...silent, ...fallbacks])];
     markUnusual(request);
-    const draft = draftOf(request, { kind, text: text(silent, fallbacks), tone: 'waiting', nodes });
+    const draft = draftOf(request, { statement: statementOf(silent, fallbacks), tone: 'waiting', nodes });
     this.listed = { beat: this.list.extend(earlier, draft), pairs };
   }
 
@@ -364,27 +362,9 @@ export class RequestBeats {
     )
       return;
     const targets = [...new Set([...(earlier?.nodes.slice(1) ?? []), to])];
-    const what =
-      type === 'ReadReplica'
-        ? 'read request'
-        : type === 'ReplicatePut' || type === 'CoordinateWrite'
-          ? 'write'
-          : type === 'ReturnReplica'
-            ? 'response'
-            : 'message';
-    const why = wasCut
-      ? agree(targets, 'the link is cut', 'the links are cut')
-      : because === 'dead'
-        ? `${to} is down`
-        : 'the network drops it';
-    const stored = this.facts.settings?.conflicts === 'last-write-wins' ? 'received' : 'stored';
-    const subject =
-      type === 'AcknowledgePut' ? `${from} has ${stored} the write, but its acknowledgement` : `${from}’s ${what}`;
-    const text = `${subject} does not reach ${nodesText(targets)}, because ${why}.`;
-    this.list.extend(
-      earlier,
-      draftOf(request, { kind: 'message-lost', text, tone: 'failure', nodes: [from, ...targets] }),
-    );
+    const isLastWriteWins = this.facts.settings?.conflicts === 'last-write-wins';
+    const statement = { kind: 'message-lost', from, to: targets, type, because, isLastWriteWins } as const;
+    this.list.extend(earlier, draftOf(request, { statement, tone: 'failure', nodes: [from, ...targets] }));
   }
 
   private answer(request: StoryRequest, event: NodeEvent<'RequestAnswered'>): void {
@@ -394,90 +374,47 @@ export class RequestBeats {
     request.isClosed ||= event.node === LAB || request.coordinator === undefined;
     this.open.delete(received.request);
     if (opening === undefined) {
-      this.summarise(event);
+      this.list.summarise('requests-summarised', 'request', event.outcome !== 'ok');
       return;
     }
     const [response, ...causes] = describeResponse(request, event, this.facts);
     if (response.tone !== 'success' || causes.length > 0) markUnusual(request);
     if (request.isRoutine) this.timesSeen.set(kindOf(received), (this.timesSeen.get(kindOf(received)) ?? 0) + 1);
-    const detail = request.isClockGiven ? undefined : write?.detail;
+    const details = request.isClockGiven || write === undefined ? [] : [write.created];
     if (request.detail === 'brief') {
       this.list.remove(opening);
       this.list.add(
-        draftOf(request, { ...describeRoutineRequest(request, event, this.facts), detail }),
+        draftOf(request, { ...describeRoutineRequest(request, event, this.facts), details }),
         opening.events,
       );
       return;
     }
     // The reply that completes the quorum is part of the response's beat, unless it brought a different value.
-    const isUnanimous = new Set(request.responders.map((node) => request.returned.get(node))).size === 1;
+    const isUnanimous = new Set(responseTexts(request)).size === 1;
     const last = this.list.current(
       ({ kind, request }) =>
         request === received.request && (kind === 'write-acknowledged' || (kind === 'read-answered' && isUnanimous)),
     );
-    this.list.extend(last, draftOf(request, { ...response, detail }));
+    this.list.extend(last, draftOf(request, { ...response, details }));
     for (const cause of causes) this.list.add(draftOf(request, cause));
-  }
-
-  private summarise({ outcome }: NodeEvent<'RequestAnswered'>): void {
-    const text = (count: number, failures: number) =>
-      failures === 0
-        ? `${countText(count, 'other request succeeds', 'other requests succeed')}.`
-        : `Of ${countText(count, 'other request')}, ${countText(failures, 'fails or times', 'fail or time')} out.`;
-    this.list.summarise('requests-summarised', 'request', text, outcome !== 'ok');
   }
 
   private step(request: StoryRequest, sentence: Sentence): void {
     if (request.detail === 'full') this.list.add(draftOf(request, sentence));
   }
 
-  private setback(request: StoryRequest, sentence: Sentence): void {
+  private setback(request: StoryRequest, statement: Statement, nodes: readonly NodeId[]): void {
     markUnusual(request);
-    this.step(request, { tone: 'waiting', ...sentence });
+    this.step(request, { statement, tone: 'waiting', nodes });
   }
 }
 
-/** Ends a sentence with the node that `node` turns to next, which for a forwarded write may be itself. */
-function retryText(node: NodeId, next: NodeId | undefined, verb: string): string {
-  if (next === undefined) return '';
-  return `, so ${node} ${next === node ? 'coordinates the write itself' : `${verb} ${next}`}`;
-}
-
-function replicationText(request: StoryRequest, node: NodeId, others: string, key: string): readonly string[] {
-  const { write, needed } = request;
-  if (write === undefined)
-    return request.counted >= needed
-      ? [
-          `${node} also sends the newest version of ${key} to ${others}, without waiting: a majority already has it.`,
-          `${node} also sends the newest version to ${others}, without waiting: a majority has it.`,
-        ]
-      : [`${node} sends the newest version of ${key} to ${others} before it responds.`];
-  if (write.keeps !== undefined)
-    return [
-      `${node} keeps ${write.keeps}, which has a later timestamp than ${write.value}, and sends that to ${others}.`,
-      `${node} keeps its own version, which has a later timestamp, and sends that to ${others}.`,
-    ];
-  const { w, pw } = request.received.quorum ?? {};
-  const need =
-    w === 'each_quorum' || w === 'local_quorum'
-      ? `a majority in ${w === 'each_quorum' ? 'every' : 'the local'} datacenter`
-      : `${quorumText(request, needed)}${pw ? '' : ` ${agree({ length: needed }, 'copy', 'copies')} stored`}`;
-  const sends = `${node} stores ${write.value} and sends it to ${others}.`;
-  return [`${sends} It needs ${need}.`, sends, `${node} stores the write and sends it to ${others}.`];
-}
-
-/** Ends the sentence for a response that brings the request no closer to its quorum. */
-function surplusText(
-  { received: { op, quorum }, targets }: StoryRequest,
-  replica: NodeId,
-  dc: string | undefined,
-): string {
-  const [name, any, home] = op === 'get' ? ['R', quorum?.r, quorum?.pr] : ['W', quorum?.w, quorum?.pw];
-  if (home && targets.some(({ node, standsInFor }) => node === replica && standsInFor !== undefined))
-    return `, but a fallback does not count towards P${name}`;
-  if (!home && any === 'each_quorum') return `, but ${dc} already has its majority`;
-  if (!home && any === 'local_quorum') return ', but only the local datacenter counts';
-  return ', but the quorum needs other replicas';
+function surplusOf(request: StoryRequest, replica: NodeId): Surplus {
+  const { level, homeLevel } = quorumOf(request, request.needed);
+  if (homeLevel && request.targets.some(({ node, standsInFor }) => node === replica && standsInFor !== undefined))
+    return 'fallback';
+  if (!homeLevel && level === 'each_quorum') return 'has-majority';
+  return !homeLevel && level === 'local_quorum' ? 'remote' : 'other';
 }
 
 const kindOf = ({ op, quorum, all }: NodeEvent<'RequestReceived'>): string => JSON.stringify([op, quorum, all]);

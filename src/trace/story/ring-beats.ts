@@ -7,12 +7,12 @@ import { obstacleBetween } from '../facts/faults';
 import { ringWaitCause } from '../facts/ring-wait';
 import { ringWaitOf } from '../projections/ring';
 import { MAX_KEYS } from '../projections/versions';
-import { ringWaitCauseText } from '../text/ring-text';
-import { countText, percentText, shareText } from '../text/units';
 import type { Beat } from './beat';
 import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
-import { agree, briefReason, nodesText, shortReason } from './wording';
+import { subjectOf } from './statements/ring-statements';
+import type { Statement } from './statements/statement';
+import { failureOf } from './statements/wording';
 
 /** The total is omitted above this many keys, which bounds the memory for counting them. */
 const MAX_COUNTED_KEYS = 200_000;
@@ -28,7 +28,6 @@ interface Progress {
   readonly sources: Set<NodeId>;
 }
 
-const subjectOf = (change: RingChange): NodeId => (change.kind === 'remove' ? change.node : change.member.id);
 const isSameChange = (a: RingChange, b: RingChange): boolean => a.kind === b.kind && subjectOf(a) === subjectOf(b);
 
 export class RingBeats {
@@ -64,66 +63,41 @@ export class RingBeats {
 
     switch (event.kind) {
       case 'NodeAdded': {
-        const goal =
-          event.replaces === undefined ? 'join the ring and store a share of the keys' : `replace ${event.replaces}`;
-        const nodes = [event.subject, event.seed, ...(event.replaces === undefined ? [] : [event.replaces])];
-        this.say('node-added', `A new node, ${event.subject}, asks ${event.seed} to let it ${goal}.`, nodes);
+        const { subject, seed, replaces } = event;
+        const nodes = [subject, seed, ...(replaces === undefined ? [] : [replaces])];
+        this.say({ kind: 'node-added', node: subject, seed, replaces }, nodes);
         return;
       }
       case 'RingChangeProposed':
         if (event.change.kind !== 'remove') return;
-        this.say('removal-proposed', `${node} proposes to remove ${event.change.node} from the ring.`, [
-          node,
-          event.change.node,
-        ]);
+        this.say({ kind: 'removal-proposed', node, leaving: event.change.node }, [node, event.change.node]);
         return;
       case 'RingChangeBegun':
         this.begin(event);
         return;
       case 'RingChangeRefused':
-        this.say('ring-change-rejected', `${node} rejects the ring change: ${shortReason(event)}.`, [node], 'failure');
+        this.say({ kind: 'ring-change-rejected', node, reported: failureOf(event) }, [node], 'failure');
         return;
       case 'RingChangeWaits':
         if (!this.isSeedReachable(event)) this.newWait = { ...event, index };
         return;
 
       case 'ClaimantAppointed': {
-        const why =
-          event.because === 'abandoned' ? 'without the abandoned nodes' : 'because too few nodes can still vote';
-        const text = `${event.subject} is appointed claimant, to lead ring changes ${why}.`;
+        const statement = { kind: 'claimant-appointed', node: event.subject, because: event.because } as const;
         const earlier = this.list.current(({ kind }) => kind === 'claimant-appointed');
-        this.list.extend(earlier, {
-          kind: 'claimant-appointed',
-          topic: 'ring',
-          tone: 'waiting',
-          text,
-          nodes: [event.subject],
-        });
+        this.list.extend(earlier, { statement, topic: 'ring', tone: 'waiting', nodes: [event.subject] });
         return;
       }
 
       case 'CopiesLeftBehind':
         this.leftBehind.add(node);
-        this.say(
-          'data-left-behind',
-          [
-            `${node} does not hand off its data: ${shortReason(event)}.`,
-            `${node} does not hand off its data: ${briefReason(event)}.`,
-            `${node} leaves without handing off all its data.`,
-          ],
-          [node],
-          'failure',
-        );
+        this.say({ kind: 'data-left-behind', node, reported: failureOf(event) }, [node], 'failure');
         return;
 
       case 'RangeStreamStarted':
         if (progress === undefined || progress.hasStreams) return;
         progress.hasStreams = true;
-        this.say(
-          'stream-started',
-          `${node} needs the keys in its new ranges, so it asks the nodes that store them now.`,
-          [node],
-        );
+        this.say({ kind: 'stream-started', node }, [node]);
         return;
       case 'MessageSent':
         if (event.type === 'SendRange' && progress !== undefined) this.sendKeys(event, progress);
@@ -140,13 +114,11 @@ export class RingBeats {
       case 'KeyHandedOff':
         if (event.hintFor === undefined && this.list.follows('handed off', `${node} ${event.key}`)) this.dropKey(event);
         return;
-      case 'NodeLeft':
-        this.say(
-          'node-left',
-          `${event.subject} ${this.leftBehind.delete(event.subject) ? '' : 'has finished its handoffs and '}shuts down.`,
-          [event.subject],
-        );
+      case 'NodeLeft': {
+        const { subject } = event;
+        this.say({ kind: 'node-left', node: subject, hasHandedOff: !this.leftBehind.delete(subject) }, [subject]);
         return;
+      }
       default:
     }
   }
@@ -164,8 +136,7 @@ export class RingBeats {
     for (const node of fresh) this.abandoned.add(node);
     const earlier = this.list.current(({ kind }) => kind === 'node-abandoned');
     const nodes = [...(earlier?.nodes ?? []), ...fresh];
-    const text = `${nodesText(nodes)} ${agree(nodes, 'is', 'are')} abandoned: ring changes stop waiting for ${agree(nodes, 'its vote and its', 'their votes and their')} data.`;
-    this.list.extend(earlier, { kind: 'node-abandoned', topic: 'ring', tone: 'failure', text, nodes });
+    this.list.extend(earlier, { statement: { kind: 'node-abandoned', nodes }, topic: 'ring', tone: 'failure', nodes });
   }
 
   private sayIfStillWaiting({ kind, node, at }: NodeEvent): void {
@@ -185,24 +156,22 @@ export class RingBeats {
     if (this.waits.has(reason)) return;
     this.waits.add(reason);
 
-    const reasons = [shortReason(wait), briefReason(wait)].map((each) => `The ring change waits: ${each}.`);
-    const text = [...reasons, `The ring change waits at ${wait.node}.`];
-    this.list.add({ kind: 'ring-change-waits', topic: 'ring', text, tone: 'waiting', nodes: [wait.node] }, [
-      wait.index,
-    ]);
+    const statement = { kind: 'ring-change-waits', node: wait.node, reported: failureOf(wait) } as const;
+    this.list.add({ statement, topic: 'ring', tone: 'waiting', nodes: [wait.node] }, [wait.index]);
   }
 
   private sayCause(wait: Wait): void {
     const cause = ringWaitCause(this.facts.view, ringWaitOf(wait));
     if (cause === undefined) return;
 
-    const faults = ringWaitCauseText(cause);
+    const faults = JSON.stringify(cause);
     if (this.waits.has(faults)) return;
     this.waits.add(faults);
 
-    const text = [`The ring change is blocked because ${faults}.`, `Blocked: ${faults}.`];
     const nodes = [...new Set([...cause.down, ...cause.paused, ...cause.cut.flat()])];
-    this.list.add({ kind: 'ring-change-blocked', topic: 'ring', text, tone: 'waiting', nodes }, [wait.index]);
+    this.list.add({ statement: { kind: 'ring-change-blocked', ...cause }, topic: 'ring', tone: 'waiting', nodes }, [
+      wait.index,
+    ]);
   }
 
   private begin({ node, change, gains, ownedShare }: NodeEvent<'RingChangeBegun'>): void {
@@ -210,15 +179,10 @@ export class RingBeats {
     this.hasAddedRack ||= change.kind !== 'remove' && change.member.rack !== undefined;
     this.waits.clear();
     const gainers = gains.map((gain) => gain.node);
-    const subject = subjectOf(change);
-    const text =
-      this.facts.settings?.placement === 'modulo' && change.kind !== 'replace'
-        ? `${node} announces a ring ${change.kind === 'add' ? 'with' : 'without'} ${subject}. With modulo placement, ${percentText(ownedShare)} of all key hashes change owner.`
-        : change.kind === 'remove'
-          ? `${node} announces a ring without ${subject}${gainers.length === 0 ? '' : `: ${nodesText(gainers)} ${agree(gainers, 'takes', 'take')} over ranges`}.`
-          : `${node} announces a new ring, in which ${subject} takes over ${change.kind === 'add' ? 'some of the other nodes’' : `${change.node}’s`} ranges of key hashes.`;
+    const isModulo = this.facts.settings?.placement === 'modulo' && change.kind !== 'replace';
+    const moduloShare = isModulo ? ownedShare : undefined;
     const others = change.kind === 'add' ? [] : change.kind === 'remove' ? gainers : [change.node];
-    this.say('ring-change-begun', text, [node, subject, ...others]);
+    this.say({ kind: 'ring-change-begun', node, change, gainers, moduloShare }, [node, subjectOf(change), ...others]);
   }
 
   private sendKeys(event: NodeEvent<'MessageSent'>, progress: Progress): void {
@@ -226,8 +190,7 @@ export class RingBeats {
     if (progress.sources.has(node)) return;
     progress.sources.add(node);
     if (progress.sending !== undefined) this.list.addMessage(progress.sending, id);
-    const text = `The current owners send ${to} copies of only the keys in its new ranges.`;
-    progress.sending ??= this.list.add({ kind: 'keys-sent', topic: 'ring', text, nodes: [node, to] });
+    progress.sending ??= this.list.add({ statement: { kind: 'keys-sent', to }, topic: 'ring', nodes: [node, to] });
   }
 
   private copyKey({ node, key }: NodeEvent<'VersionStored'>): void {
@@ -235,13 +198,7 @@ export class RingBeats {
     if (keys === undefined || keys.has(key) || keys.size > MAX_COUNTED_KEYS) return;
     keys.add(key);
     if (!this.list.isSelected(key)) return; // the ring chooses a few other keys to draw
-    this.say(
-      'key-copied',
-      `${node} now stores ${this.facts.keyText(key)}, which lies in its new ranges.`,
-      [node],
-      'neutral',
-      key,
-    );
+    this.say({ kind: 'key-copied', node, key: this.facts.keyName(key) }, [node], 'neutral', key);
   }
 
   private dropKey({ node, key, to }: NodeEvent<'KeyHandedOff'>): void {
@@ -253,54 +210,25 @@ export class RingBeats {
       settings.replicasPerDc === undefined &&
       !this.hasAddedRack &&
       settings.nodes.every(({ rack }) => rack === undefined);
-    const deletes = `so ${node} deletes its copy.`;
-    const text = [
-      ...(isClockwise && to.length > 1
-        ? [
-            `${this.facts.keyText(key)} belongs on the next ${to.length} range owners clockwise, now ${nodesText(to)}, ${deletes}`,
-          ]
-        : []),
-      `The new ring puts ${this.facts.keyText(key)} on ${nodesText(to)}, ${deletes}`,
-      `${node} is no longer a replica of ${this.facts.keyText(key)}, so it deletes its copy.`,
-    ];
-    this.say('key-handed-off', text, [node], 'neutral', key);
+    this.say({ kind: 'key-handed-off', node, key: this.facts.keyName(key), to, isClockwise }, [node], 'neutral', key);
   }
 
   private finish({ change, keys, sources }: Progress): void {
     this.progress = undefined;
     this.waits.clear();
-    const subject = subjectOf(change);
-    const done = {
-      add: `${keys.size === 0 ? '' : 'now has the keys of its ranges, so it '}has joined the ring`,
-      remove: 'is no longer in the ring',
-      replace: 'has taken its place in the ring',
-    };
-    const total =
-      keys.size > MAX_COUNTED_KEYS ? '' : ` In all, ${countText(keys.size, 'key was', 'keys were')} copied.`;
-    const known = this.facts.view.versions.size;
-    const isModulo =
-      this.facts.settings?.placement === 'modulo' && change.kind !== 'replace' && this.facts.isFullyTraced;
-    const text =
-      isModulo && keys.size > 0 && keys.size <= known && known < MAX_KEYS
-        ? `${subject} has ${change.kind === 'add' ? 'joined' : 'left'} the ring. Modulo placement moved ${keys.size} of the ${countText(known, 'key')}.`
-        : `${subject} ${done[change.kind]}.${total}`;
-    const { nodes, ring } = this.facts.view;
-    const counted =
-      isLargeCluster(nodes.size) && change.kind === 'add' && ring.moves !== undefined
-        ? [
-            `${subject} has joined the ring. ${countText(sources.size, 'node')} sent it ranges, with ${shareText(ring.moves.share)} of all key hashes.`,
-          ]
-        : [];
-    this.say('ring-changed', [...counted, text], [subject], 'success');
+
+    const { settings, isFullyTraced, view } = this.facts;
+    const copied = keys.size > MAX_COUNTED_KEYS ? undefined : keys.size;
+    const known = view.versions.size;
+    const isModulo = settings?.placement === 'modulo' && change.kind !== 'replace' && isFullyTraced;
+    const moduloKeys = isModulo && keys.size > 0 && keys.size <= known && known < MAX_KEYS ? known : undefined;
+
+    const moves = isLargeCluster(view.nodes.size) && change.kind === 'add' ? view.ring.moves : undefined;
+    const ranges = moves && { sources: sources.size, share: moves.share };
+    this.say({ kind: 'ring-changed', change, copied, moduloKeys, ranges }, [subjectOf(change)], 'success');
   }
 
-  private say(
-    kind: string,
-    text: Draft['text'],
-    nodes: readonly NodeId[],
-    tone: Draft['tone'] = 'neutral',
-    key?: string,
-  ): void {
-    this.list.add({ kind, topic: 'ring', text, tone, nodes: [...new Set(nodes)], key });
+  private say(statement: Statement, nodes: readonly NodeId[], tone: Draft['tone'] = 'neutral', key?: string): void {
+    this.list.add({ statement, topic: 'ring', tone, nodes: [...new Set(nodes)], key });
   }
 }

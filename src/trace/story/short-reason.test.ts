@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { reasonFields, reasonFor, withNotes } from '../../base/reasons';
-import { shortReason } from './wording';
+import { shortReason } from './statements/wording';
 
 it.each([
   [withNotes(reasonFor('node-down', 'n1'), reasonFor('nothing-stored')), 'n1 is down'],

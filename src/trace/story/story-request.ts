@@ -5,10 +5,12 @@ import { LAB, type Target } from '../events/event';
 import type { ReplicaStatus } from '../facts/replicas';
 import type { Beat } from './beat';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
+import type { ClientOperation } from './statements/request-statements';
+import type { StatementOfKind } from './statements/statement';
+import { type Named, type Quorum, versionsText } from './statements/terms';
 
 export interface StoryRequest {
   readonly received: NodeEvent<'RequestReceived'>;
-  readonly client: string;
   /** The first beat. Undefined if the request is only counted in a summary. */
   opening: Beat | undefined;
   /** `brief`: the user has seen such a request twice, so it gets more beats only if something unusual happens. */
@@ -22,7 +24,7 @@ export interface StoryRequest {
   /** The replicas that have responded in the current phase. */
   responders: NodeId[];
   /** What each replica held when it responded to a read. */
-  readonly returned: Map<NodeId, string>;
+  readonly returned: Map<NodeId, readonly Named[]>;
   /** The nodes that held those versions only as hints. */
   readonly readFromHint: Set<NodeId>;
   /** How those versions compared with the key's current ones at that moment. */
@@ -30,7 +32,7 @@ export interface StoryRequest {
   /** How many of the responses have counted towards the quorum. */
   counted: number;
   /** `keeps`: under last-write-wins, the coordinator's own version, if it wins against the new one. */
-  write: { readonly value: string; readonly keeps: string | undefined; readonly detail: string } | undefined;
+  write: { readonly created: StatementOfKind<'version-created'>; readonly keeps: Named | undefined } | undefined;
   /** Whether a beat has given the clock of `write`. */
   isClockGiven: boolean;
   merge: NodeEvent<'SiblingsMerged'> | undefined;
@@ -47,14 +49,22 @@ export interface StoryRequest {
 export const entryNodes = ({ received: { node } }: StoryRequest): readonly NodeId[] =>
   String(node) === LAB ? [] : [node];
 
-/** Describes the operation, as in `put cart = “pen”`. */
-export function operationText({ received: { op, key, value } }: StoryRequest, facts: ClusterFacts): string {
-  return `${op} ${facts.keyText(key)}${op === 'put' ? ` = ${facts.quoted(key, value)}` : ''}`;
+export function operationOf(
+  { received: { client, op, key, value } }: StoryRequest,
+  facts: ClusterFacts,
+): ClientOperation {
+  return { client, op, key: facts.keyName(key), value: op === 'put' ? facts.name(key, { value }) : undefined };
 }
 
-/** Names the quorum that the request waits for: `W=2`, `PR=2` or `W=each_quorum`. */
-export function quorumText({ received: { op, quorum } }: StoryRequest, needed: number): string {
-  const [name, any, home] = op === 'get' ? ['R', quorum?.r, quorum?.pr] : ['W', quorum?.w, quorum?.pw];
-  if (any === 'local_quorum' || any === 'each_quorum') return `${name}=${any}`;
-  return `${name}=${needed}${home ? `, P${name}=${home}` : ''}`;
+export function quorumOf({ received: { op, quorum } }: StoryRequest, needed: number): Quorum {
+  return op === 'get'
+    ? { name: 'R', needed, level: quorum?.r, homeLevel: quorum?.pr }
+    : { name: 'W', needed, level: quorum?.w, homeLevel: quorum?.pw };
 }
+
+/** Returns what each responder held, in words, or undefined for one that held nothing. */
+export const responseTexts = ({ responders, returned }: StoryRequest): readonly (string | undefined)[] =>
+  responders.map((node) => {
+    const versions = returned.get(node);
+    return versions && versionsText(versions);
+  });

@@ -154,10 +154,8 @@ export class Story {
 
   /** A session opens by restating its cut links and stopped nodes, and then starts the others. None of that is news. */
   private isNews(event: NodeEvent): boolean {
-    if (event.kind === 'LabOpened' && event.session > 1) {
-      const text = 'The page was reloaded, so the running nodes restart from their disks.';
-      this.list.add({ kind: 'reloaded', topic: 'fault', text, nodes: [] });
-    }
+    if (event.kind === 'LabOpened' && event.session > 1)
+      this.list.add({ statement: { kind: 'reloaded' }, topic: 'fault', nodes: [] });
     return !this.opening.includes(event);
   }
 }

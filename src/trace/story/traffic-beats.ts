@@ -3,32 +3,34 @@
 import type { LabTime, RequestId } from '../../base/ids';
 import { isLoadRequest } from '../../base/load-request-ids';
 import type { EventOf } from '../events/event';
+import { diagnoseRead } from '../facts/read-diagnosis';
 import { fateOfWrite, isLoss } from '../facts/write-fate';
-import { countText, timeSpanText } from '../text/units';
 import { hasManySiblings, offeredIn, totalsOfRecord, worstResponse } from '../traffic/outcomes';
 import { hasFault } from '../traffic/periods';
 import { setBounded } from '../views/bounded';
 import type { Backlog, RequestRecord, TrafficPeriod, TrafficView } from '../views/views';
-import { anomalyOf, writersOf } from './anomaly-text';
+import { missOf, writersOf } from './anomaly-text';
 import type { Beat } from './beat';
 import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
-import { byValue, fateText } from './fate-text';
-import { bottleneckText, breakdownText, describeCounts, mainFact, slowdownText } from './traffic-text';
-import { shortReason } from './wording';
+import { byValue, lostWriteOf } from './fate-text';
+import { beatKindOf, type Statement } from './statements/statement';
+import type { AttemptEnd } from './statements/traffic-statements';
+import { bottleneckOf, periodInContext, slowdownOf } from './statements/traffic-text';
+import { failureOf } from './statements/wording';
 
 /** A shorter period within the traffic, such as a quick join, is summarised only if something went wrong. */
 const BRIEF_US = 1_000_000;
 const DETECTION_EVENTS: ReadonlySet<string> = new Set(['NodeSuspected', 'SuspicionConfirmed', 'NodeDeclaredDown']);
 const MAX_HAND_MADE_KEYS = 1_000;
 
-type AttemptEnd = EventOf<'RequestAnswered' | 'ClientTimedOut'>;
+type EndEvent = EventOf<'RequestAnswered' | 'ClientTimedOut'>;
 
 export class TrafficBeats {
   /** The start of the period that is being narrated, and the kinds of beat that it has had. */
   private from: LabTime | undefined;
   private readonly said = new Set<string>();
-  private bottleneck: Beat | undefined;
+  private bottleneck: { readonly beat: Beat; readonly count: number } | undefined;
   private load: RequestId | undefined;
   /** The keys whose latest request was not a load's. Work on them is narrated as it is without traffic. */
   private readonly handMade = new Map<string, true>();
@@ -95,32 +97,22 @@ export class TrafficBeats {
     if (!hasTraffic && period.earlierLost === 0) return;
 
     const { view } = this.facts;
-    const { main, others } = describeCounts(period);
-    const text = [`${mainFact(view, period)}.`, `In this period, ${main}.`];
-    // A beat never changes, but Traffic and Compare add a later loss to the period of its write.
-    const soFar = period.counts.lost > 0 && 'These are the losses so far; Traffic also counts later ones.';
-    const detail =
-      [others, breakdownText(period), soFar, slowdownText(view, period)].filter(Boolean).join(' ') || undefined;
-    this.say('traffic-period', toneOf(period), text, { detail });
+    const slowdown = slowdownOf(view, period);
+    const details: Statement[] = [{ kind: 'period-counts', period }];
+    if (slowdown !== undefined) details.push({ kind: 'period-slowdown', ...slowdown });
+    this.say({ kind: 'traffic-period', ...periodInContext(view, period) }, toneOf(period), { details });
   }
 
   private narrate(event: NodeEvent, period: TrafficPeriod): void {
     const { node } = event;
     switch (event.kind) {
-      case 'LoadStarted': {
-        const pace =
-          event.perSecond === undefined
-            ? countText(event.clients ?? 0, 'client')
-            : `${countText(event.perSecond, 'operation')} per second`;
-        const writes = event.blind || event.reads === 1 ? '' : ' Each update is a get and then a put.';
-        const starts = this.load === undefined ? 'Traffic starts' : 'Another workload starts';
-        this.say('load-started', 'neutral', `${starts}: ${pace} on ${countText(event.keys, 'key')}.${writes}`);
+      case 'LoadStarted':
+        this.say({ kind: 'load-started', plan: event, isFirst: this.load === undefined }, 'neutral');
         return;
-      }
       case 'LoadEnded':
       case 'LabOpened':
         if (this.load !== undefined && period.conditions.load === undefined)
-          this.say('load-ended', 'neutral', 'The traffic stops.');
+          this.say({ kind: 'load-ended' }, 'neutral');
         return;
 
       case 'RequestReceived':
@@ -137,36 +129,26 @@ export class TrafficBeats {
 
       case 'ClientFailedOver': {
         if (this.said.has('traffic-failover')) return;
-        const [from, to] = [event.home, event.via].map((each) => this.facts.view.nodes.get(each)?.dc);
-        const text = `No node runs in ${from}, so its clients go to ${to}, which adds ${timeSpanText(2 * event.oneWayUs)} to each request.`;
-        this.say('traffic-failover', 'waiting', text);
+        const [from = '', to = ''] = [event.home, event.via].map((each) => this.facts.view.nodes.get(each)?.dc);
+        this.say({ kind: 'traffic-failover', from, to, addedUs: 2 * event.oneWayUs }, 'waiting');
         return;
       }
 
       case 'HintStored':
         if (!this.absorbs(event) || !hasFault(period.conditions) || this.said.has('traffic-hints')) return;
-        this.say(
-          'traffic-hints',
-          'waiting',
-          `Writes that miss a replica wait as hints: ${node} keeps one for ${event.owner}.`,
-          { nodes: [node, event.owner] },
-        );
+        this.say({ kind: 'traffic-hints', node, owner: event.owner }, 'waiting', { nodes: [node, event.owner] });
         return;
       case 'HintRefused':
         if (!this.absorbs(event) || this.said.has('hint-limit')) return;
-        this.say(
-          'hint-limit',
-          'waiting',
-          `${node} has reached the hint limit of ${event.limit}, so it rejects further hints.`,
-          { nodes: [node] },
-        );
+        this.say({ kind: 'hint-limit', node, limit: event.limit }, 'waiting', { nodes: [node] });
         return;
 
       case 'NodeDeclaredDown': {
         if (!this.absorbs(event) || this.said.has('marked-down')) return;
-        const what = period.conditions.sides.length > 0 ? 'unreachable nodes' : event.of;
-        const text = `Gossip marks ${what} as down, so coordinators stop waiting for ${what === event.of ? 'it' : 'them'}.`;
-        this.say('marked-down', 'neutral', text, { nodes: [node, event.of] });
+        const isPartition = period.conditions.sides.length > 0;
+        this.say({ kind: 'gossip-marked-down', node, of: event.of, isPartition }, 'neutral', {
+          nodes: [node, event.of],
+        });
         return;
       }
       case 'UtilisationReported':
@@ -183,22 +165,16 @@ export class TrafficBeats {
   }
 
   private explainUnanswered({ request, via, obstacle }: RequestRecord): void {
-    if (this.said.has('traffic-unanswered')) return;
-
-    const text =
-      obstacle === 'paused'
-        ? `Requests via ${via} wait without a response, because ${via} is paused.`
-        : `Requests via ${via} get no response: ${via} is down, and this load has no failover.`;
-    this.say('traffic-unanswered', 'failure', text, { request });
+    if (this.said.has('traffic-unanswered') || via === 'lab') return;
+    this.say({ kind: 'traffic-unanswered', via, isPaused: obstacle === 'paused' }, 'failure', { request });
   }
 
-  private explainRetry(end: AttemptEnd): void {
+  private explainRetry(end: EndEvent): void {
     if (this.said.has('traffic-retry')) return;
 
     const { op, key, request } = end;
-    const subject = `A ${op} of key ${this.facts.keyText(key)}`;
-    const text = [`${subject} is sent again: ${reasonOf(end)}.`, `${subject} does not succeed, so it is sent again.`];
-    this.say('traffic-retry', 'waiting', text, { key, request });
+    const example = { op, key: this.facts.keyName(key), via: undefined };
+    this.say({ kind: 'traffic-retry', ...example, end: attemptEndOf(end) }, 'waiting', { key, request });
   }
 
   private giveExample(record: RequestRecord, { counts }: TrafficPeriod): void {
@@ -212,23 +188,22 @@ export class TrafficBeats {
     if (outcome === 'ok' || this.said.has(kind)) return;
 
     const { op, key, request } = end;
-    const subject = `A ${op} of key ${this.facts.keyText(key)}${via === 'lab' ? '' : ` via ${via}`}`;
+    const example = { op, key: this.facts.keyName(key), via: via === 'lab' ? undefined : via };
     const about = { key, request };
     if (outcome === 'failed' || end.kind === 'ClientTimedOut') {
-      const ends = `${subject} ${record.outcome === 'failed' ? 'fails' : 'has an unknown outcome'}`;
-      this.say(kind, 'failure', [`${ends}: ${reasonOf(end)}.`, `${ends}.`], about);
+      const isUnknown = record.outcome !== 'failed';
+      this.say({ kind: 'traffic-failed', ...example, isUnknown, end: attemptEndOf(end) }, 'failure', about);
     } else if (outcome === 'stale') {
       const read = view.requests.recent.get(request);
-      const explanation = read && anomalyOf(read, view)?.explanation;
-      const text = [`${subject} is stale: it misses an acknowledged write.`, `${subject} is stale.`];
-      this.say(kind, 'waiting', text, { ...about, detail: explanation && `${explanation}.` });
-    } else if (outcome === 'backward') {
-      const text = `${subject} goes backwards: it misses a version that an earlier read returned.`;
-      this.say(kind, 'waiting', [text, `${subject} goes backwards.`], about);
-    } else if (!this.hasShownSiblings || hasManySiblings(counts)) {
+      const diagnosis = read && diagnoseRead(view, read);
+      const details: Statement[] = diagnosis
+        ? [{ kind: 'miss-explained', ...missOf(read, diagnosis, byValue(view, key)) }]
+        : [];
+      this.say({ kind: 'traffic-stale', ...example }, 'waiting', { ...about, details });
+    } else if (outcome === 'backward') this.say({ kind: 'traffic-backward', ...example }, 'waiting', about);
+    else if (!this.hasShownSiblings || hasManySiblings(counts)) {
       this.hasShownSiblings = true;
-      const text = `${subject} returns ${end.siblings?.length} siblings: concurrent versions, which the store keeps.`;
-      this.say(kind, 'waiting', text, about);
+      this.say({ kind: 'traffic-siblings', ...example, count: end.siblings?.length ?? 0 }, 'waiting', about);
     }
   }
 
@@ -239,18 +214,19 @@ export class TrafficBeats {
     const writers = writersOf(this.facts.view, response).filter((writer) => writer !== undefined);
     if (new Set(writers).size === writers.length) return;
 
-    const text = `A retried put of key ${this.facts.keyText(key)} took effect more than once, so its value is now its own sibling.`;
-    const detail = 'An attempt that gets no response may still succeed, and the retry has the same context.';
-    this.say('traffic-duplicate', 'waiting', text, { key, request, detail });
+    const details = [{ kind: 'duplicate-explained' }] as const;
+    this.say({ kind: 'traffic-duplicate', key: this.facts.keyName(key) }, 'waiting', { key, request, details });
   }
 
   /** A period has one such beat, which is rewritten when more nodes become overloaded. */
   private nameBottleneck(period: TrafficPeriod): void {
-    const text = bottleneckText(period);
-    if (text === undefined || text === this.bottleneck?.text) return;
+    const bottleneck = bottleneckOf(period);
+    if (bottleneck === undefined || bottleneck.nodes.length === this.bottleneck?.count) return;
 
-    if (this.bottleneck !== undefined) this.list.remove(this.bottleneck);
-    this.bottleneck = this.list.add({ kind: 'traffic-bottleneck', topic: 'traffic', tone: 'failure', text, nodes: [] });
+    if (this.bottleneck !== undefined) this.list.remove(this.bottleneck.beat);
+    const statement = { kind: 'traffic-bottleneck', ...bottleneck } as const;
+    const beat = this.list.add({ statement, topic: 'traffic', tone: 'failure', nodes: [] });
+    this.bottleneck = { beat, count: bottleneck.nodes.length };
   }
 
   private narrateLoss(): void {
@@ -264,30 +240,28 @@ export class TrafficBeats {
     const fate = fateOfWrite(view, key, request);
     if (!isLoss(fate)) return;
 
-    const text = `An acknowledged write of ${this.facts.keyText(key)} is lost.`;
-    const why = fateText(fate, byValue(view, key));
-    this.say('traffic-lost', 'failure', text, { key, request, detail: why });
+    const details = [{ kind: 'loss-explained', ...lostWriteOf(fate, byValue(view, key)) }] as const;
+    this.say({ kind: 'traffic-lost', key: this.facts.keyName(key) }, 'failure', { key, request, details });
   }
 
   private narrateRepair({ hints, differing }: Backlog): void {
     if (this.owed.hints > 0 && hints === 0) {
-      const left = differing ? ' Some replicas still differ.' : '';
-      this.say('traffic-hints-drained', 'success', `Hinted handoff has finished: no hint is waiting.${left}`);
+      this.say({ kind: 'traffic-hints-drained', differ: Boolean(differing) }, 'success');
       this.owed = { hints: 0, differing };
     } else if (this.owed.differing && hints === 0 && differing === 0) {
-      this.say('traffic-converged', 'success', 'The replicas of every key agree again.');
+      this.say({ kind: 'traffic-converged' }, 'success');
       this.owed = { hints: 0, differing: 0 };
     }
   }
 
-  private say(kind: string, tone: Beat['tone'], text: Draft['text'], more: Partial<Draft> = {}): void {
-    this.said.add(kind);
-    this.list.add({ kind, topic: 'traffic', tone, text, nodes: [], ...more });
+  private say(statement: Statement, tone: Beat['tone'], more: Partial<Draft> = {}): void {
+    this.said.add(beatKindOf(statement));
+    this.list.add({ statement, topic: 'traffic', tone, nodes: [], ...more });
   }
 }
 
-const reasonOf = (end: AttemptEnd): string =>
-  end.kind === 'ClientTimedOut' ? `its client gave up after ${timeSpanText(1000 * end.afterMs)}` : shortReason(end);
+const attemptEndOf = (end: EndEvent): AttemptEnd =>
+  end.kind === 'ClientTimedOut' ? { gaveUpAfterMs: end.afterMs } : { reported: failureOf(end) };
 
 function toneOf({ counts, earlierLost, delayed }: TrafficPeriod): Beat['tone'] {
   if (counts.failed + counts.unanswered + counts.lost + earlierLost > 0) return 'failure';

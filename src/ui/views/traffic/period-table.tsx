@@ -1,6 +1,6 @@
 // The plot's figures as a table, for screen readers.
 import { max } from 'd3';
-import { latencyText } from '../../../trace/story/traffic-text';
+import { latencyText } from '../../../trace/story/statements/traffic-text';
 import { labTimeText } from '../../../trace/text/units';
 import type { Band, PlotData } from './plot-scene';
 

@@ -1,7 +1,7 @@
 // Lays out the traffic plot: its scales, a band for each period, and marks or aggregates for the requests.
 import { least, max, type ScaleContinuousNumeric, scaleLinear, scaleLog } from 'd3';
 import { quantileUs } from '../../../base/latency-histogram';
-import { namePeriod, type PeriodName, type TrafficFacts } from '../../../trace/story/traffic-text';
+import { namePeriod, type PeriodName, type TrafficFacts } from '../../../trace/story/statements/traffic-text';
 import { isUnserved, kindOfMark, offeredIn } from '../../../trace/traffic/outcomes';
 import { mergeSlices, sliceWidthFor } from '../../../trace/traffic/slices';
 import type { Backlog, TrafficMark, TrafficPeriod, TrafficSlice, TrafficView } from '../../../trace/views/views';

@@ -11,7 +11,7 @@ import {
   mainFact,
   slowdownText,
   type TrafficFacts,
-} from '../../../trace/story/traffic-text';
+} from '../../../trace/story/statements/traffic-text';
 import { offeredIn, trafficOfDatacenter } from '../../../trace/traffic/outcomes';
 import type { TrafficMark, TrafficPeriod } from '../../../trace/views/views';
 import { SegmentedControl } from '../../components/segmented-control';

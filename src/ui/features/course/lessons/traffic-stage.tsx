@@ -3,7 +3,7 @@
 import { useMemo, useState } from 'react';
 import type { LabTime } from '../../../../base/ids';
 import type { DiagramPart } from '../../../../course/parts';
-import { mainFact } from '../../../../trace/story/traffic-text';
+import { mainFact } from '../../../../trace/story/statements/traffic-text';
 import { addTotals, NO_TOTALS, offeredIn, servedReadShare } from '../../../../trace/traffic/outcomes';
 import type { TrafficMark, TrafficView } from '../../../../trace/views/views';
 import { useLab, useView } from '../../../context/lab-context';

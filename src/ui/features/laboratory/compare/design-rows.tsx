@@ -6,7 +6,7 @@ import { basisText, figureText, type Metric, NOT_MEASURED, rangeText } from '../
 import type { DesignSummary, Summary } from '../../../../analysis/comparison/report';
 import type { Measurement } from '../../../../analysis/comparison/run-design';
 import { labTime } from '../../../../base/ids';
-import { datacenterText, sidesText } from '../../../../trace/story/traffic-text';
+import { datacenterText, sidesText } from '../../../../trace/story/statements/traffic-text';
 import { labTimeText } from '../../../../trace/text/units';
 import type { MarkKind, TrafficMark } from '../../../../trace/views/views';
 import { markTitle } from '../../../format/traffic-marks';

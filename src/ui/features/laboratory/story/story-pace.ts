@@ -6,7 +6,7 @@ import { type LabTime, labTime } from '../../../../base/ids';
 import type { Tempo } from '../../../../lab/playback/lesson-tempo';
 import type { TraceLog } from '../../../../trace/log/trace-log';
 import type { Beat } from '../../../../trace/story/beat';
-import { wordCount } from '../../../../trace/story/wording';
+import { wordCount } from '../../../../trace/story/statements/wording';
 
 export const MIN_CAPTION_MS = 1200;
 

@@ -2,7 +2,7 @@
 import { Cable, Play, Power, Unplug } from 'lucide-react';
 import { useShallow } from 'zustand/react/shallow';
 import { directionBetween, hasLiveNode, isFullyCut } from '../../../../trace/facts/datacenters';
-import { latencyText } from '../../../../trace/story/traffic-text';
+import { latencyText } from '../../../../trace/story/statements/traffic-text';
 import { valuesOfKey } from '../../../../trace/text/short-value';
 import { offeredIn } from '../../../../trace/traffic/outcomes';
 import type { ClusterView, TrafficTotals } from '../../../../trace/views/views';

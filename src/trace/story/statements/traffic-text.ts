@@ -1,12 +1,19 @@
 // Words a period of traffic: its conditions, its counts and its main fact.
 
-import type { NodeId } from '../../base/ids';
-import { quantileUs } from '../../base/latency-histogram';
-import { joinWithAnd } from '../../base/text/format-list';
-import { countText, timeSpanText } from '../text/units';
-import { hasManySiblings, offeredIn } from '../traffic/outcomes';
-import { hasFault } from '../traffic/periods';
-import type { ClusterView, Conditions, NodeFault, TrafficCounts, TrafficPeriod, TrafficTotals } from '../views/views';
+import type { NodeId } from '../../../base/ids';
+import { quantileUs } from '../../../base/latency-histogram';
+import { joinWithAnd } from '../../../base/text/format-list';
+import { countText, timeSpanText } from '../../text/units';
+import { hasManySiblings, offeredIn } from '../../traffic/outcomes';
+import { hasFault } from '../../traffic/periods';
+import type {
+  ClusterView,
+  Conditions,
+  NodeFault,
+  TrafficCounts,
+  TrafficPeriod,
+  TrafficTotals,
+} from '../../views/views';
 import { agree, nodesText } from './wording';
 
 export type TrafficFacts = Pick<ClusterView, 'traffic' | 'loads'>;
@@ -41,7 +48,21 @@ const NOTABLE_SLOWDOWN = 2;
 const listNodes = (nodes: readonly NodeId[]): string =>
   nodesText(nodes.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true })));
 
-export function namePeriod(view: TrafficFacts, period: TrafficPeriod): PeriodName {
+/** A period, with the conditions of the one before it. */
+export interface PeriodInContext {
+  readonly period: TrafficPeriod;
+  readonly before: Conditions;
+}
+
+export const periodInContext = ({ traffic }: TrafficFacts, period: TrafficPeriod): PeriodInContext => ({
+  period,
+  before: traffic.periods.findLast(({ from }) => from < period.from)?.conditions ?? period.conditions,
+});
+
+export const namePeriod = (view: TrafficFacts, period: TrafficPeriod): PeriodName =>
+  periodName(periodInContext(view, period));
+
+export function periodName({ period, before }: PeriodInContext): PeriodName {
   const { conditions, wiped } = period;
   const { sides, joining, leaving } = conditions;
   const states = [
@@ -72,7 +93,7 @@ export function namePeriod(view: TrafficFacts, period: TrafficPeriod): PeriodNam
     };
   }
   if (states.length === 0) {
-    const { label, opening, shortLabel = label } = nameHealthyPeriod(view, period);
+    const { label, opening, shortLabel = label } = nameHealthyPeriod(period, before);
     return { label, shortLabel, opening, kind: 'healthy' };
   }
 
@@ -92,11 +113,10 @@ function faultStates({ faults, cutLinks, changedLinks, sides, downDcs }: Conditi
 
 /** A healthy period is named after the change that began it. */
 function nameHealthyPeriod(
-  { traffic }: TrafficFacts,
   period: TrafficPeriod,
+  before: Conditions,
 ): { label: string; opening: string; shortLabel?: string } {
   const { members, load, perSecond: rate } = period.conditions;
-  const before = traffic.periods.findLast(({ from }) => from < period.from)?.conditions ?? period.conditions;
   const after = (label: string) => ({ label, opening: `After ${label}` });
 
   if (before.members !== members || before.leaving.length > 0)
@@ -204,37 +224,65 @@ export const mainFact = (view: TrafficFacts, period: TrafficPeriod): string =>
 /** Formats a quantile of the latency. Undefined if no request succeeded. */
 export function latencyText({ latencies }: TrafficTotals, fraction: number): string | undefined {
   const us = quantileUs(latencies, fraction);
-  return us === undefined ? undefined : timeSpanText(us < 10_000 ? us : Math.round(us / 1000) * 1000);
+  return us === undefined ? undefined : roundedText(us);
 }
 
-/** States a period's latency if requests had waited for it, or if a fault made it much higher than before. */
-export function slowdownText({ traffic }: TrafficFacts, period: TrafficPeriod): string | undefined {
-  const slowest = `The p99 latency of successful requests was ${latencyText(period, 0.99)}`;
-  if (period.delayed > 0) {
-    const waited = `${period.delayed} of these requests had been waiting since an earlier period.`;
-    return period.latencies.length === 0 ? waited : `${waited} ${slowest}.`;
-  }
+const roundedText = (us: number): string => timeSpanText(us < 10_000 ? us : Math.round(us / 1000) * 1000);
+
+/** `delayed` requests had waited since an earlier period. `healthyP99Us` is that of the last period without a fault. */
+export interface Slowdown {
+  readonly delayed: number;
+  readonly p99Us: number | undefined;
+  readonly healthyP99Us: number | undefined;
+}
+
+/** Returns a period's latency if requests had waited for it, or if a fault made it much higher than before. */
+export function slowdownOf({ traffic }: TrafficFacts, period: TrafficPeriod): Slowdown | undefined {
+  const { delayed } = period;
+  const p99Us = quantileUs(period.latencies, 0.99);
+  if (delayed > 0) return { delayed, p99Us, healthyP99Us: undefined };
 
   const healthy = traffic.periods.findLast(
     ({ from, conditions, latencies }) => from < period.from && !hasFault(conditions) && latencies.length > 0,
   );
   if (healthy === undefined || !hasFault(period.conditions)) return undefined;
 
-  const p99Of = ({ latencies }: TrafficTotals) => quantileUs(latencies, 0.99) ?? 0;
-  if (p99Of(period) < NOTABLE_SLOWDOWN * p99Of(healthy)) return undefined;
-  return `${slowest}, up from ${latencyText(healthy, 0.99)}.`;
+  const healthyP99Us = quantileUs(healthy.latencies, 0.99) ?? 0;
+  return (p99Us ?? 0) < NOTABLE_SLOWDOWN * healthyP99Us ? undefined : { delayed, p99Us, healthyP99Us };
 }
 
-/** Names the nodes that were too busy, if that made requests fail. */
-export function bottleneckText(period: TrafficPeriod): string | undefined {
-  const { counts, overloaded, conditions } = period;
-  const nodes = period.bottlenecks;
-  const mayBeOverloaded = overloaded > 0 || (counts.unchecked > 0 && counts.failed > 0);
-  if (nodes.length === 0 || !mayBeOverloaded) return undefined;
+export function slowdownSentence({ delayed, p99Us, healthyP99Us }: Slowdown): string {
+  const waited = delayed > 0 ? [`${delayed} of these requests had been waiting since an earlier period.`] : [];
+  const before = healthyP99Us === undefined ? '' : `, up from ${roundedText(healthyP99Us)}`;
+  const slowest =
+    p99Us === undefined ? [] : [`The p99 latency of successful requests was ${roundedText(p99Us)}${before}.`];
+  return [...waited, ...slowest].join(' ');
+}
 
-  if (nodes.length > MAX_BOTTLENECKS && nodes.length < conditions.members)
-    return `${nodes.length} of the ${conditions.members} nodes are overloaded and reject work.`;
-  if (nodes.length > 1 && nodes.length >= conditions.members)
-    return `All ${nodes.length} nodes are overloaded and reject work.`;
+export function slowdownText(view: TrafficFacts, period: TrafficPeriod): string | undefined {
+  const slowdown = slowdownOf(view, period);
+  return slowdown && slowdownSentence(slowdown);
+}
+
+export interface Bottleneck {
+  readonly nodes: readonly NodeId[];
+  readonly members: number;
+}
+
+/** Returns the nodes that were too busy, if that made requests fail. */
+export function bottleneckOf({ counts, overloaded, conditions, bottlenecks }: TrafficPeriod): Bottleneck | undefined {
+  const mayBeOverloaded = overloaded > 0 || (counts.unchecked > 0 && counts.failed > 0);
+  return bottlenecks.length > 0 && mayBeOverloaded ? { nodes: bottlenecks, members: conditions.members } : undefined;
+}
+
+export function overloadText({ nodes, members }: Bottleneck): string {
+  if (nodes.length > MAX_BOTTLENECKS && nodes.length < members)
+    return `${nodes.length} of the ${members} nodes are overloaded and reject work.`;
+  if (nodes.length > 1 && nodes.length >= members) return `All ${nodes.length} nodes are overloaded and reject work.`;
   return `The bottleneck is ${listNodes(nodes)}, which ${agree(nodes, 'is overloaded and rejects', 'are overloaded and reject')} work.`;
+}
+
+export function bottleneckText(period: TrafficPeriod): string | undefined {
+  const bottleneck = bottleneckOf(period);
+  return bottleneck && overloadText(bottleneck);
 }

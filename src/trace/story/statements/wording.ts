@@ -1,11 +1,11 @@
 // The words of a beat: short keys, values and lists of nodes, within the limit of a caption.
 
-import type { NodeId } from '../../base/ids';
-import { type Reason, reasonWording } from '../../base/reasons';
-import { joinWithAnd } from '../../base/text/format-list';
-import { truncateMiddle } from '../../base/text/truncate';
-import type { SiblingSummary, ValueSummary } from '../events/event';
-import { type OtherValues, shortValueText } from '../text/short-value';
+import type { NodeId } from '../../../base/ids';
+import { type Reason, reasonWording } from '../../../base/reasons';
+import { joinWithAnd } from '../../../base/text/format-list';
+import { truncateMiddle } from '../../../base/text/truncate';
+import type { ValueSummary } from '../../events/event';
+import { type OtherValues, shortValueText } from '../../text/short-value';
 
 const MAX_WORDS = 20;
 const MAX_CHARACTERS = 24;
@@ -31,13 +31,6 @@ export function quoted(value: ValueSummary | undefined, others: OtherValues, cha
   return `“${/^"\s*"$/.test(text) ? text.slice(1, -1) : text}”`;
 }
 
-/** Names up to two versions, and counts more. */
-export function versionsText(siblings: readonly SiblingSummary[], others: OtherValues): string {
-  if (siblings.length > 2) return `${siblings.length} siblings`;
-  const values = siblings.map(({ value }) => value);
-  return values.length === 0 ? 'nothing' : joinWithAnd(values.map((value) => quoted(value, [...others, ...values])));
-}
-
 export const nodesText = (nodes: readonly (NodeId | 'itself')[]): string =>
   nodes.length > MAX_NAMED_NODES ? `${nodes.length} nodes` : joinWithAnd(nodes);
 
@@ -45,10 +38,13 @@ export const nodesText = (nodes: readonly (NodeId | 'itself')[]): string =>
 export const agree = ({ length }: { readonly length: number }, one: string, many: string): string =>
   length === 1 ? one : many;
 
-interface Failure {
+/** The reason that a node reported. */
+export interface Failure {
   readonly reason?: string | undefined;
   readonly reasonData?: Reason | undefined;
 }
+
+export const failureOf = ({ reason, reasonData }: Failure): Failure => ({ reason, reasonData });
 
 /** An event's reason as a clause, without advice or notes: `n1 is down`. */
 export const shortReason = ({ reason = 'no reason is given', reasonData }: Failure): string =>

@@ -1,0 +1,108 @@
+// The statements in the closing lines of `--check`, and their texts.
+import type { RequestId } from '../../base/ids';
+import { countOf } from '../../base/text/count-of';
+import {
+  type CheckReason,
+  FAILURE_CAUSES,
+  type FailureCause,
+  GRACE_ONLY_PURGE,
+  reasonText,
+} from '../../checks/trace-model/check-reasons';
+import { obstacleText } from '../../trace/story/anomaly-text';
+import { type LostWrite, lostWriteText } from '../../trace/story/statements/fate-statements';
+import { type Miss, missText } from '../../trace/story/statements/response-statements';
+import type { StatementOf, Wording } from '../../trace/story/statements/terms';
+import { type Failure, shortReason } from '../../trace/story/statements/wording';
+import type { RequestRecord } from '../../trace/views/views';
+
+const MAX_EXAMPLES = 3;
+
+export type RequestName = Pick<RequestRecord, 'request' | 'op' | 'key'>;
+
+/** A write that the views no longer have is named by its request. */
+export type KeyLoss = { readonly key: string } & (
+  | LostWrite
+  | { readonly fate: 'beyond-guarantee'; readonly request: RequestId | undefined; readonly reason: CheckReason }
+);
+
+/** Why a request did not succeed: its client gave up, the lab responded for a node that was down, or a diagnosed cause. */
+export type EndCause =
+  | { readonly gaveUpAfterMs: number }
+  | { readonly reported: Failure }
+  | { readonly cause: FailureCause };
+
+export type StaleRead = RequestName & { readonly write: RequestId | undefined; readonly miss: Miss | undefined };
+
+/** A wording with several texts is a line for each. */
+const WORDINGS = {
+  'writes-lost': ({ writes }: { writes: readonly KeyLoss[] }) =>
+    examples('Lost', writes, (write) =>
+      write.fate === 'beyond-guarantee'
+        ? `${write.key}: write ${write.request} is lost: ${reasonText(write.reason)}.`
+        : `${write.key}: ${lostWriteText(write)}`,
+    ),
+  'values-resurrected': ({ keys }: { keys: readonly string[] }) =>
+    examples(
+      'Resurrected',
+      keys,
+      (key) => `a deleted value of ${key} came back, because ${reasonText(GRACE_ONLY_PURGE)}.`,
+    ),
+  'reads-stale': ({ reads }: { reads: readonly StaleRead[] }) =>
+    examples(
+      'Stale',
+      reads,
+      (read) => `${nameOf(read)}. ${read.miss ? missText(read.miss) : `It missed write ${read.write}`}.`,
+    ),
+  'reads-backward': ({ reads }: { reads: readonly (RequestName & { readonly earlier: RequestId })[] }) =>
+    examples(
+      'Went backwards',
+      reads,
+      (read) => `${nameOf(read)} missed a version that get ${read.earlier} had returned.`,
+    ),
+
+  'requests-unanswered': (group: {
+    requests: readonly RequestName[];
+    cause: Pick<RequestRecord, 'via' | 'obstacle'> | undefined;
+  }) => `Unanswered: ${groupText(group.requests)}: ${group.cause ? obstacleText(group.cause) : 'the run ended first'}.`,
+  'requests-unsuccessful': (group: {
+    requests: readonly RequestName[];
+    label: 'Timed out' | 'Cut short' | 'Rejected';
+    end: EndCause;
+    unknown: number;
+  }) => {
+    const note = group.unknown > 0 ? ` ${countOf(group.unknown, 'write')} may still have taken effect.` : '';
+    return `${group.label}: ${groupText(group.requests)}: ${endText(group.end)}.${note}`;
+  },
+
+  'check-failed': ({ check, isUndecided }: { check: string; isUndecided: boolean }) =>
+    `${isUndecided ? 'Inconclusive' : 'Violated'}: ${check}.`,
+  'not-checkable': ({ reason }: { reason: CheckReason }) => `Inconclusive: ${reasonText(reason)}.`,
+  'responses-missing': ({ unanswered, requests }: { unanswered: number; requests: number }) =>
+    `Inconclusive: ${unanswered} of ${countOf(requests, 'request')} never got a response. Among the others, no guarantee was violated.`,
+  'no-violation': (_: object) => 'No guarantee that applies to these settings and faults was violated.',
+  'nothing-found': (_: object) =>
+    'No lost write, failed request or stale read was found, and no guarantee was violated.',
+};
+
+export type SummaryStatement = StatementOf<typeof WORDINGS>;
+
+export const summaryLines = (statement: SummaryStatement): readonly string[] =>
+  [(WORDINGS[statement.kind] as (fields: SummaryStatement) => Wording)(statement)].flat();
+
+export function endText(end: EndCause): string {
+  if ('gaveUpAfterMs' in end) return `the client gave up after ${end.gaveUpAfterMs} ms`;
+  return 'reported' in end ? shortReason(end.reported) : FAILURE_CAUSES[end.cause];
+}
+
+const nameOf = ({ op, request, key }: RequestName): string =>
+  key === undefined ? `request ${request}` : `${op} ${request} of ${key}`;
+
+function groupText([first, ...others]: readonly RequestName[]): string {
+  const rest = others.length > 0 ? ` and ${countOf(others.length, 'other request')}` : '';
+  return `${first && nameOf(first)}${rest}`;
+}
+
+function examples<Item>(label: string, items: readonly Item[], textOf: (item: Item) => string): readonly string[] {
+  const rest = items.length > MAX_EXAMPLES ? [`${items.length - MAX_EXAMPLES} more.`] : [];
+  return [...items.slice(0, MAX_EXAMPLES).map(textOf), ...rest].map((text) => `${label}: ${text}`);
+}

@@ -1,0 +1,230 @@
+// The beats for a request's response: its outcome, and why it was stale, made siblings or did not succeed.
+import type { NodeId } from '../../base/ids';
+import { overloadedNodesOf, type UnmetCondition } from '../../base/reasons';
+import { covers, versionId } from '../events/causality';
+import { LAB, type SiblingSummary } from '../events/event';
+import { diagnoseRead, findBackwardRead, revealsUnknownWrite } from '../facts/read-diagnosis';
+import { fateOfVersion, sawOnlyDuplicate, survivesDelete } from '../facts/write-fate';
+import { missOf } from './anomaly-text';
+import type { Draft } from './beat-list';
+import type { ClusterFacts, NodeEvent } from './cluster-facts';
+import { tombstoneFate } from './fate-text';
+import type { FailureCause, ReadResult } from './statements/response-statements';
+import type { Statement } from './statements/statement';
+import { failureOf } from './statements/wording';
+import { entryNodes, operationOf, quorumOf, responseTexts, type StoryRequest } from './story-request';
+
+/** A merged value gets more room than others, because what it contains is the news. */
+const MERGED_CHARACTERS = 48;
+
+type Response = NodeEvent<'RequestAnswered'>;
+
+export type Sentence = Pick<Draft, 'statement' | 'details' | 'tone' | 'nodes'>;
+
+/** Returns the response's sentence, followed by those that explain it. */
+export function describeResponse(
+  request: StoryRequest,
+  response: Response,
+  facts: ClusterFacts,
+): readonly [Sentence, ...Sentence[]] {
+  if (response.outcome !== 'ok') return [describeFailure(request, response), ...explainFailure(request, response)];
+  if (response.op !== 'get') return describeWrite(request, response, facts);
+  return [...describeRead(request, response, facts), ...explainBackwardRead(response, facts)];
+}
+
+export function describeRoutineRequest(request: StoryRequest, response: Response, facts: ClusterFacts): Sentence {
+  const by = request.responders;
+  const statement: Statement =
+    response.op === 'get'
+      ? { kind: 'routine-read', ...resultOf(request, response, facts), key: facts.keyName(response.key), by }
+      : { kind: 'routine-write', ...operationOf(request, facts), by };
+  return { statement, tone: 'success', nodes: nodesOf(request) };
+}
+
+const nodesOf = ({ received, responders }: StoryRequest): readonly NodeId[] => [
+  ...new Set([received.node, ...responders]),
+];
+
+const valuesOf = ({ siblings = [] }: Response): readonly SiblingSummary[] =>
+  siblings.filter(({ value }) => value !== undefined);
+
+const caution = (statement: Statement, nodes: readonly NodeId[]): Sentence => ({ statement, tone: 'waiting', nodes });
+
+function resultOf({ received: { client } }: StoryRequest, response: Response, facts: ClusterFacts): ReadResult {
+  const { node, key, merged } = response;
+  if (merged === undefined) return { node, client, values: facts.names(key, valuesOf(response)) };
+  return { node, client, values: merged.value === undefined ? [] : [facts.name(key, merged, [], MERGED_CHARACTERS)] };
+}
+
+function describeRead(request: StoryRequest, response: Response, facts: ClusterFacts): [Sentence, ...Sentence[]] {
+  const { key, siblings = [], merged, needed } = response;
+  const nodes = nodesOf(request);
+  const result = resultOf(request, response, facts);
+  const quorum = quorumOf(request, needed);
+  const read = facts.view.requests.recent.get(response.request);
+  const diagnosis = read && diagnoseRead(facts.view, read);
+
+  if (read !== undefined && diagnosis !== undefined) {
+    const { isConcurrent, cause } = diagnosis;
+    const miss = missOf(read, diagnosis, (version) => facts.name(key, version).text);
+    const isLost = cause?.kind === 'lost';
+    const statement = { kind: 'read-stale', ...result, quorum, missed: miss.missed, isConcurrent, isLost } as const;
+    if (isLost) return [{ statement, tone: 'failure', nodes }];
+    if (cause === undefined || diagnosis.missed?.acknowledged === undefined) return [caution(statement, nodes)];
+
+    const involved = [...new Set([...request.responders, ...miss.writers])];
+    return [caution(statement, nodes), caution({ kind: 'stale-read-explained', ...miss, cause }, involved)];
+  }
+
+  if (merged !== undefined && siblings.length > 1) {
+    const statement = { kind: 'read-merged', ...result, siblings: siblings.length } as const;
+    return [{ statement, tone: 'success', nodes }, ...explainSiblings(key, siblings, facts, nodes)];
+  }
+
+  if (valuesOf(response).length > 1) {
+    const causes = [...explainSiblings(key, siblings, facts, nodes), ...explainFailedMerge(request)];
+    return [caution({ kind: 'read-siblings', ...result }, nodes), ...causes];
+  }
+
+  const [only] = valuesOf(response);
+  const fate = only && fateOfVersion(facts.view, key, versionId(only.dot));
+  if ((fate?.kind === 'current' || fate?.kind === 'sibling') && fate.undoes !== undefined)
+    return [caution({ kind: 'read-resurrected', ...result, tombstone: tombstoneFate(fate.undoes) }, nodes)];
+
+  if (fate !== undefined && siblings.length > 1 && survivesDelete(facts.view, fate))
+    return [caution({ kind: 'read-survivor', ...result }, nodes), ...explainSiblings(key, siblings, facts, nodes)];
+
+  if (read !== undefined && fate !== undefined && revealsUnknownWrite(facts.view, read, fate.version))
+    return [{ statement: { kind: 'read-reveals-write', ...result }, tone: 'neutral', nodes }];
+
+  const differ = new Set(responseTexts(request).filter((text) => text !== undefined)).size > 1;
+  const best = facts.settings?.conflicts === 'last-write-wins' ? 'latest-timestamp' : 'newest';
+  const choice = differ && result.values.length > 0 ? best : undefined;
+  return [
+    { statement: { kind: 'read-returned', ...result, by: request.responders, quorum, choice }, tone: 'success', nodes },
+  ];
+}
+
+// A read that missed an acknowledged write is explained as stale instead.
+function explainBackwardRead({ request, key }: Response, facts: ClusterFacts): Sentence[] {
+  const read = facts.view.requests.recent.get(request);
+  const fate = read === undefined || read.missed !== undefined ? undefined : findBackwardRead(facts.view, read);
+  if (fate === undefined) return [];
+
+  const { version, holders } = fate;
+  return [caution({ kind: 'read-went-back', missed: facts.name(key, version), holders }, holders)];
+}
+
+function explainFailedMerge({ merge }: StoryRequest): Sentence[] {
+  if (merge === undefined || merge.outcome === 'merged') return [];
+
+  const { node, outcome, conflicts } = merge;
+  return [caution({ kind: 'merge-failed', node, outcome, paths: conflicts.map(({ path }) => path) }, [node])];
+}
+
+/** Names the latest sibling whose writer had not seen another one. Empty if the trace lacks such a pair of writes. */
+export function explainSiblings(
+  key: string,
+  siblings: readonly SiblingSummary[],
+  facts: ClusterFacts,
+  nodes: readonly NodeId[],
+): Sentence[] {
+  const [later, ...earlier] = siblings
+    .flatMap(({ dot }) => facts.write(key, dot) ?? [])
+    .sort((a, b) => b.mintedAt - a.mintedAt);
+  const concurrent = earlier.filter(({ dot }) => later !== undefined && !covers(later.context, dot));
+  const ofOthers = concurrent.filter(({ request }) => request !== later?.request);
+  const unseen = ofOthers.find(({ value }) => value !== undefined) ?? ofOthers[0] ?? concurrent[0];
+  if (later === undefined || unseen === undefined) return [];
+
+  const { client } = later;
+  if (unseen.request === later.request)
+    return [
+      caution({ kind: 'siblings-from-retry', client, coordinators: [unseen.coordinator, later.coordinator] }, nodes),
+    ];
+
+  for (const [write, duplicate] of [
+    [unseen, later],
+    [later, unseen],
+  ] as const) {
+    if (!sawOnlyDuplicate(facts.view, key, write, duplicate)) continue;
+    return [
+      caution(
+        { kind: 'duplicate-survives', duplicate: facts.name(key, duplicate), write: facts.name(key, write) },
+        nodes,
+      ),
+    ];
+  }
+
+  const conflict = { client, key: facts.keyName(key), later: facts.name(key, later), unseen: facts.name(key, unseen) };
+  return [caution({ kind: 'siblings-explained', ...conflict, isBlind: later.context.length === 0 }, nodes)];
+}
+
+function describeWrite(request: StoryRequest, response: Response, facts: ClusterFacts): [Sentence, ...Sentence[]] {
+  const { node, op, key, needed, siblings = [] } = response;
+  const write = {
+    node,
+    client: request.received.client,
+    op,
+    by: request.responders,
+    quorum: quorumOf(request, needed),
+  };
+  const success: Sentence = {
+    statement: { kind: 'write-succeeded', ...write },
+    tone: 'success',
+    nodes: nodesOf(request),
+  };
+
+  const hasSiblings = valuesOf(response).length > (op === 'put' ? 1 : 0) && siblings.length > 1;
+  return [success, ...(hasSiblings ? explainSiblings(key, siblings, facts, [node]) : [])];
+}
+
+/** The conditions of a per-request quorum that were not met, those on home replicas first. */
+function unmetConditionsOf({ reasonData }: Response): readonly UnmetCondition[] {
+  const hasConditions = reasonData?.code === 'unavailable-quorum' || reasonData?.code === 'request-quorum-not-met';
+  const unmet = (hasConditions ? reasonData.args.at(-1) : []) as readonly UnmetCondition[];
+  return unmet.toSorted(
+    (a, b) => Number(b.isHomeOnly) - Number(a.isHomeOnly) || a.count - a.needed - (b.count - b.needed),
+  );
+}
+
+function explainFailure(request: StoryRequest, response: Response): Sentence[] {
+  const [unmet] = unmetConditionsOf(response);
+  return unmet?.isHomeOnly ? [caution({ kind: 'quorum-explained', option: unmet.option }, entryNodes(request))] : [];
+}
+
+function describeFailure(request: StoryRequest, response: Response): Sentence {
+  const { received, refusal } = request;
+  const nodes =
+    response.node === LAB
+      ? entryNodes(request)
+      : [...new Set([...nodesOf(request), ...(refusal ? [refusal.node] : [])])];
+
+  const { client, op } = received;
+  const failure = { client, op, reported: failureOf(response), cause: failureCauseOf(request, response) };
+  return response.outcome === 'unknown'
+    ? caution({ kind: 'request-unknown', ...failure }, nodes)
+    : { statement: { kind: 'request-failed', ...failure }, tone: 'failure', nodes };
+}
+
+function failureCauseOf({ refusal }: StoryRequest, response: Response): FailureCause | undefined {
+  const { node, answered, needed, reasonData } = response;
+  const code = reasonData?.code;
+
+  const overloaded = overloadedNodesOf(reasonData) as readonly NodeId[];
+  if (overloaded.length > 0) return { kind: 'overloaded', nodes: overloaded };
+
+  const [unmet] = unmetConditionsOf(response);
+  if (unmet !== undefined)
+    return { kind: 'condition', unmet, isUpFront: code === 'unavailable-quorum', node: refusal?.node ?? node };
+
+  if (refusal !== undefined && refusal.reached.length < refusal.needed)
+    return { kind: 'too-few-up', node: refusal.node, count: refusal.reached.length, needed: refusal.needed };
+  if (code === 'unavailable-majority' && Array.isArray(reasonData?.args[2]))
+    return { kind: 'no-majority', count: reasonData.args[2].length, needed: Number(reasonData.args[0]) };
+
+  if (code === 'conflict') return { kind: 'conflict' };
+  return code === 'quorum-not-met' && answered < needed
+    ? { kind: 'too-few-responses', count: answered, needed }
+    : undefined;
+}

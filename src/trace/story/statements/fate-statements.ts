@@ -1,0 +1,134 @@
+// Statements about what happens to data after its request has ended: losses, discards, purges and resurrections.
+import type { NodeId } from '../../../base/ids';
+import type { Loss } from '../../facts/write-fate';
+import { countText, timeSpanText } from '../../text/units';
+import { type KeyName, type Named, type Wording, writeText } from './terms';
+import { agree, clientText, nodesText } from './wording';
+
+type Nodes = readonly NodeId[];
+type Counted = { readonly count: number };
+
+/** What became of the tombstone of a deleted value that has come back. */
+export type Undone = 'purged' | 'lost';
+
+/** The clock of a write's coordinator, which reversed the order of two writes. */
+export interface Skew {
+  readonly node: NodeId;
+  readonly ms: number;
+}
+
+type AcknowledgedWrite = {
+  readonly client: string | undefined;
+  readonly key: KeyName;
+  readonly version: Named;
+};
+
+/** An acknowledged write that no disk holds, or that lost to another's timestamp. */
+export type LostWrite = { readonly version: Named } & (
+  | { readonly fate: 'lost'; readonly loss: Loss | undefined }
+  | { readonly fate: 'discarded'; readonly by: Named | undefined; readonly skew: Skew | undefined }
+);
+
+export const FATE_WORDINGS = {
+  'write-lost': (write: AcknowledgedWrite & { loss: Loss | undefined }) => [
+    `${ownText(write)} is lost: ${lossText(write.loss)}.`,
+    `An acknowledged write is lost: ${lossText(write.loss)}.`,
+    `${ownText(write)} is lost.`,
+  ],
+  'write-discarded': (write: AcknowledgedWrite & { by: Named | undefined; isCp: boolean }) => {
+    const rule = write.isCp ? 'cp' : 'Last-write-wins';
+    return [
+      `${rule} discards ${ownText(write)}, because ${winnerText(write.by)} has a later timestamp.`,
+      `${rule} discards an acknowledged ${operationText(write)}, because another write has a later timestamp.`,
+    ];
+  },
+  'discard-explained': ({ version, by, skew }: { version: Named; by: Named | undefined; skew: Skew }) => [
+    `In fact ${writeText(version)} was written after ${winnerText(by)}, but ${skewText(skew)}.`,
+    `In fact the discarded write was the later one, but ${skewText(skew)}.`,
+  ],
+  'loss-explained': lostWriteText,
+  'write-recovered': ({ version, holders }: { version: Named; holders: Nodes }) =>
+    `A copy on ${nodesText(holders)} brings back ${writeText(version)} after all.`,
+  'write-duplicated': (write: { client: string | undefined; op: 'put' | 'delete'; coordinators: Nodes }) =>
+    `The retry has duplicated ${clientText(write.client)}’s ${write.op}: ${write.coordinators.join(' and ')} have each made a version of it.`,
+
+  'tombstone-purged': purgeText,
+  'key-resurrected': (value: { key: KeyName; version: Named; holders: Nodes; tombstone: Undone }) => [
+    `The deleted ${value.version.text} returns as the value of ${value.key.text} on ${nodesText(value.holders)}, because ${undoneText(value.tombstone)}.`,
+    `The deleted ${value.key.text} returns, because ${undoneText(value.tombstone)}.`,
+  ],
+  'hint-destroyed': hintDestroyedText,
+
+  'losses-summarised': ({ count }: Counted) =>
+    `${countText(count, 'other acknowledged write is', 'other acknowledged writes are')} lost or discarded.`,
+  'resurrections-summarised': ({ count }: Counted) =>
+    `${countText(count, 'other deleted value returns', 'other deleted values return')}.`,
+  'recoveries-summarised': ({ count }: Counted) =>
+    `${countText(count, 'other lost write is', 'other lost writes are')} back.`,
+  'purges-summarised': ({ count }: Counted) =>
+    `${countText(count, 'other tombstone is', 'other tombstones are')} purged.`,
+};
+
+const operationText = ({ key, version }: AcknowledgedWrite): string =>
+  `${version.digest === undefined ? 'delete' : 'put'} of ${key.text}`;
+
+const ownText = (write: AcknowledgedWrite): string =>
+  `${clientText(write.client)}’s acknowledged ${write.version.digest === undefined ? operationText(write) : write.version.text}`;
+
+const winnerText = (by: Named | undefined): string => (by === undefined ? 'another write' : writeText(by));
+
+export const undoneText = (tombstone: Undone): string => `its tombstone was ${tombstone}`;
+
+const skewText = ({ node, ms }: Skew): string =>
+  `${node}’s clock was ${timeSpanText(Math.round(Math.abs(ms) * 1000))} ${ms > 0 ? 'ahead' : 'behind'}`;
+
+/** `“ink” is lost: its last copy was on n2, whose disk was wiped.` */
+export function lostWriteText(write: LostWrite): string {
+  const name = write.version.text.replace(/^the /, 'The ');
+  if (write.fate === 'lost') return `${name} is lost: ${lossText(write.loss)}.`;
+
+  const because = write.skew === undefined ? '' : `, because ${skewText(write.skew)}`;
+  return `${name} was discarded: ${write.by?.text ?? 'another write'} has a later timestamp${because}.`;
+}
+
+export function lossText(loss: Loss | undefined): string {
+  if (loss === undefined) return 'no node stores it';
+  const { how, nodes } = loss;
+  const where = nodesText(nodes);
+  const causes: Readonly<Record<Loss['how'], string>> = {
+    wiped: `its last copy was on ${where}, whose disk was wiped`,
+    imported: `its last copy was on ${where}, whose disk an import replaced`,
+    'corrupt-disk': `its last copy was on ${where}, whose disk was corrupt`,
+    corrupt: `its last copy, on ${where}, was corrupt`,
+    'not-recovered': `${where} had the last copy and restarted without it`,
+    left: `${where} left without handing off the last copy`,
+    'not-kept': `${where} handed off the last copy, and no replica kept it`,
+    removed: `its last ${agree(nodes, 'copy was', 'copies were')} on ${where}, which ${agree(nodes, 'was', 'were')} removed while down`,
+  };
+  return causes[how];
+}
+
+/** `behind` are the nodes that still hold a value of the key when a tombstone is purged without confirmation. */
+function purgeText(purge: { node: NodeId; key: KeyName; isConfirmed: boolean; behind: Nodes }): Wording {
+  const { node, key, isConfirmed, behind } = purge;
+  const purges = `${node} purges the tombstone of ${key.text}`;
+  const risk = behind.length > 0 ? `, although ${nodesText(behind)} still ${agree(behind, 'has', 'have')} a value` : '';
+  const why = isConfirmed
+    ? ': its grace period is over and every replica has confirmed it'
+    : ` after its grace period${risk}`;
+  return [`${purges}${why}.`, `${purges}.`];
+}
+
+/** `key` is set if there was only one hint. */
+function hintDestroyedText(hints: {
+  node: NodeId;
+  cause: 'wipe' | 'corruption' | 'import';
+  count: number;
+  key: KeyName | undefined;
+  owners: Nodes;
+}): Wording {
+  const { node, cause, count, key, owners } = hints;
+  const what = key === undefined ? countText(count, 'hint') : `hint of ${key.text}`;
+  const destroys = `The ${cause} destroys ${node}’s ${what} for ${nodesText(owners)}`;
+  return [`${destroys}, so ${node} can never deliver ${count === 1 ? 'it' : 'them'}.`, `${destroys}.`];
+}

@@ -1,0 +1,290 @@
+// Statements about what a client is told, and about why a response is stale, has siblings or is not a success.
+import { assertUnreachable } from '../../../base/assert';
+import type { NodeId } from '../../../base/ids';
+import type { UnmetCondition } from '../../../base/reasons';
+import { joinWithAnd } from '../../../base/text/format-list';
+import type { EventOf, Operation } from '../../events/event';
+import type { MissCause } from '../../facts/read-diagnosis';
+import type { WriteFate } from '../../facts/write-fate';
+import { lossText, type Undone, undoneText } from './fate-statements';
+import { type ClientOperation, operationText } from './request-statements';
+import { type KeyName, type Named, type Quorum, quorumText, versionsText, type Wording, writeText } from './terms';
+import { agree, clientText, type Failure, nodesText, shortReason } from './wording';
+
+type Nodes = readonly NodeId[];
+
+/** `values` leaves out tombstones. After a merge it has the merged value. */
+export interface ReadResult {
+  readonly node: NodeId;
+  readonly client: string | undefined;
+  readonly values: readonly Named[];
+}
+
+/** `readers` responded to the read in time, and `writers` counted towards the missed write's quorum. */
+export interface Miss {
+  readonly missed: Named | undefined;
+  readonly acknowledgedAt: number;
+  readonly readers: Nodes;
+  readonly r: number;
+  readonly writers: Nodes;
+  readonly w: number;
+  readonly cause: MissCause | undefined;
+}
+
+export type FailureCause =
+  | { readonly kind: 'overloaded'; readonly nodes: Nodes }
+  /** `isUpFront`: the coordinator rejected the request without contacting a replica. */
+  | { readonly kind: 'condition'; readonly unmet: UnmetCondition; readonly isUpFront: boolean; readonly node: NodeId }
+  | { readonly kind: 'too-few-up'; readonly node: NodeId; readonly count: number; readonly needed: number }
+  | { readonly kind: 'no-majority' | 'too-few-responses'; readonly count: number; readonly needed: number }
+  | { readonly kind: 'conflict' };
+
+type UnsuccessfulRequest = {
+  readonly client: string | undefined;
+  readonly op: Operation;
+  readonly reported: Failure;
+  readonly cause: FailureCause | undefined;
+};
+
+export const RESPONSE_WORDINGS = {
+  'write-succeeded': (write: {
+    node: NodeId;
+    client: string | undefined;
+    op: Operation;
+    by: Nodes;
+    quorum: Quorum;
+  }) => {
+    const { node, client, op, by, quorum } = write;
+    const reports = `${node} tells ${clientText(client)} that the ${op} succeeded.`;
+    const stored = `${nodesText(by)} ${agree(by, 'has', 'have')} acknowledged (${quorumText(quorum)}), so ${reports}`;
+    return by.length === 0 ? reports : [stored, reports];
+  },
+  'routine-write': (write: ClientOperation & { by: Nodes }) =>
+    [operationText(write), write.op].map(
+      (what) =>
+        `${nodesText(write.by)} ${agree(write.by, 'acknowledges', 'acknowledge')} ${clientText(write.client)}’s ${what}.`,
+    ),
+  'routine-read': (read: ReadResult & { key: KeyName; by: Nodes }) => {
+    const gets = `${clientText(read.client)} gets ${read.key.text} from ${nodesText(read.by)}`;
+    return [`${gets}: ${valuesText(read)}.`, `${gets}.`];
+  },
+
+  'read-returned': readReturnedText,
+  'read-resurrected': (read: ReadResult & { tombstone: Undone }) =>
+    returnsTexts(read, `, although it was deleted: ${undoneText(read.tombstone)}.`),
+  'read-survivor': (read: ReadResult) => returnsTexts(read, ': it survives a delete that had not seen it.'),
+  'read-reveals-write': (read: ReadResult) =>
+    returnsTexts(read, ', so the put whose outcome was unknown did take effect.'),
+  'read-merged': (read: ReadResult & { siblings: number }) =>
+    [valuesText(read), 'the result'].map(
+      (what) => `${read.node} merges ${read.siblings} siblings and returns ${what} to ${clientText(read.client)}.`,
+    ),
+  'read-siblings': ({ node, client, values }: ReadResult) => {
+    const short = `${node} returns ${values.length} siblings to ${clientText(client)}, which must merge them.`;
+    const both = `${node} returns both ${versionsText(values)} to ${clientText(client)}, which must merge these siblings.`;
+    return values.length > 2 ? short : [both, short];
+  },
+  'merge-failed': mergeFailedText,
+
+  'read-stale': readStaleText,
+  'stale-read-explained': staleReadCaption,
+  'miss-explained': (miss: Miss) => `${missText(miss)}.`,
+  'read-went-back': ({ missed, holders }: { missed: Named; holders: Nodes }) => [
+    `This read went back in time: an earlier one ${missed.digest === undefined ? 'saw a delete' : `returned ${missed.text}`}, but only ${nodesText(holders)} ${agree(holders, 'has', 'have')} it.`,
+    'This read went back in time: an earlier one saw a write that these replicas do not have.',
+  ],
+
+  'siblings-explained': siblingsExplainedText,
+  'siblings-from-retry': ({ client, coordinators }: { client: string | undefined; coordinators: Nodes }) =>
+    `These siblings are one write by ${clientText(client)}, which a retry made ${coordinators.join(' and ')} both coordinate.`,
+  'duplicate-survives': ({ duplicate, write }: { duplicate: Named; write: Named }) => [
+    `A retry stored ${writeText(duplicate)} twice, and ${writeText(write)} replaced only one of the two versions.`,
+    'A retry stored a write twice, and the next write replaced only one of the two versions.',
+  ],
+
+  'request-failed': (request: UnsuccessfulRequest) => failureTexts(request, 'fails'),
+  'request-unknown': (request: UnsuccessfulRequest) => failureTexts(request, 'may or may not take effect'),
+  'quorum-explained': ({ option }: { option: string }) =>
+    `Fallbacks do not count towards ${option.toUpperCase()}: only the key’s home replicas do.`,
+};
+
+const valuesText = ({ values }: ReadResult): string => (values.length === 0 ? 'no value' : versionsText(values));
+
+const returnsTexts = (read: ReadResult, end: string): Wording =>
+  [valuesText(read), 'a value'].map((what) => `${read.node} returns ${what} to ${clientText(read.client)}${end}`);
+
+/** `choice` is set if the replicas responded with different versions. */
+function readReturnedText(
+  read: ReadResult & { by: Nodes; quorum: Quorum; choice: 'latest-timestamp' | 'newest' | undefined },
+): Wording {
+  const { node, by, quorum, choice } = read;
+  const client = clientText(read.client);
+  const returns = `${node} returns ${valuesText(read)} to ${client}.`;
+  const best = choice === 'newest' ? 'the newest of these values' : 'the value with the latest timestamp';
+
+  return [
+    ...(choice === undefined ? [] : [`${node} returns ${best}, ${valuesText(read)}, to ${client}.`]),
+    `${nodesText(by)} ${agree(by, 'has', 'have')} responded (${quorumText(quorum)}), so ${returns}`,
+    returns,
+  ];
+}
+
+function mergeFailedText(merge: {
+  node: NodeId;
+  outcome: Exclude<EventOf<'SiblingsMerged'>['outcome'], 'merged'>;
+  paths: readonly string[];
+}): Wording {
+  const paths = merge.paths.slice(0, 3).map((path) => path || 'the whole value');
+  const why = {
+    conflict: `both changed ${joinWithAnd(paths) || 'the same field'} differently`,
+    'no-ancestor': 'their common ancestor is not available',
+    'too-many': 'there are too many',
+    failed: 'the merge function failed',
+  }[merge.outcome];
+  return [`${merge.node} cannot merge the siblings, because ${why}.`, `${merge.node} cannot merge the siblings.`];
+}
+
+/** `isConcurrent`: the read returned a write made after `missed`, so its result is incomplete rather than old. */
+function readStaleText(
+  read: ReadResult & { quorum: Quorum; missed: Named | undefined; isConcurrent: boolean; isLost: boolean },
+): Wording {
+  const { node, values, quorum, missed, isConcurrent, isLost } = read;
+  const client = clientText(read.client);
+  const returns = `${node} returns ${valuesText(read)} to ${client}.`;
+  const newer = missed === undefined ? 'a newer write' : missed.digest === undefined ? 'a delete' : missed.text;
+  if (isLost)
+    return [
+      `${returns} No quorum can ${missed?.digest === undefined ? 'see the delete' : `return ${newer}`}, which was acknowledged but is lost.`,
+      `${node}’s response to ${client} lacks an acknowledged write, which is lost.`,
+    ];
+
+  const isOldValue = !isConcurrent && values.length > 0;
+  const misses = `That misses ${newer}, which${isConcurrent ? ' is concurrent and' : ''}`;
+  return [
+    `With ${quorumText(quorum)}, ${returns} ${isOldValue ? `That is stale: ${newer}` : misses} was already acknowledged.`,
+    `${node}’s response to ${client} ${isOldValue ? 'is stale: it ' : ''}lacks a write that had already been acknowledged.`,
+  ];
+}
+
+const lossOf = (fate: WriteFate) => (fate.kind === 'lost' ? fate.loss : undefined);
+
+const forgottenText = ({ nodes, isWithDisk }: { nodes: Nodes; isWithDisk: boolean }): string =>
+  isWithDisk ? `lost it with ${agree(nodes, 'its disk', 'their disks')}` : 'no longer had it';
+
+/** The cause alone, for a caption that follows the one of the response. */
+function staleReadCaption({ cause, readers, r, writers, w }: Miss & { cause: MissCause }): Wording {
+  switch (cause.kind) {
+    case 'lost':
+      return `That write is lost: ${lossText(lossOf(cause.fate))}.`;
+    case 'forgotten':
+      return `${nodesText(cause.nodes)} had stored that write, but ${forgottenText(cause)}.`;
+    case 'hints-delivered': {
+      const handedOver = `${nodesText(cause.nodes)} had already handed ${agree(cause.nodes, 'its hint', 'their hints')} over`;
+      if (cause.hasOnlyFallbacks) return `Only fallbacks responded, and ${handedOver}.`;
+      return `${handedOver}, and no other node that responded had that write.`;
+    }
+    case 'silent':
+      return `The read asked every node, but ${nodesText(cause.nodes)} did not respond.`;
+    case 'ring-changed':
+      return `The key has had other home replicas since ${nodesText(writers)} acknowledged that write.`;
+    case 'read-fallback':
+    case 'write-fallback': {
+      const stood = `${nodesText(cause.nodes)} stood in as ${agree(cause.nodes, 'a fallback', 'fallbacks')}`;
+      const request = cause.kind === 'read-fallback' ? 'this read' : 'that write';
+      return `${stood} for ${request}, so the quorums (W=${w}, R=${r}) did not overlap.`;
+    }
+    case 'small-quorums':
+      return [
+        `That write waited only for ${nodesText(writers)} (W=${w}) and this read only for ${nodesText(readers)} (R=${r}): no overlap.`,
+        `That write (W=${w}) and this read (R=${r}) waited for different replicas, so they did not overlap.`,
+      ];
+    default:
+      return assertUnreachable(cause);
+  }
+}
+
+/** The missed write and the cause, without a full stop. */
+export function missText({ missed, acknowledgedAt, readers, r, w, cause }: Miss): string {
+  const acknowledged = `${missed?.text ?? 'a write'}, acknowledged at ${(Math.floor(acknowledgedAt / 1000) / 1000).toFixed(3)} s`;
+  const notReceived = `${readers.join(' and ') || 'the responding replicas'} had not received ${acknowledged}`;
+
+  switch (cause?.kind) {
+    case undefined:
+      return `The response lacks ${acknowledged}`;
+    case 'lost':
+      return `${acknowledged.replace(/^the /, 'The ')}, is lost: ${lossText(lossOf(cause.fate))}`;
+    case 'forgotten':
+      return `${cause.nodes.join(' and ')} had stored ${acknowledged}, but ${forgottenText(cause)}`;
+    case 'hints-delivered':
+      return `${cause.nodes.join(' and ')} had stored ${acknowledged}, only as a hint, and had already handed it over`;
+    case 'silent':
+      return `${notReceived}, and ${cause.nodes.join(' and ')} could not be reached`;
+    case 'ring-changed':
+      return `${notReceived}: the key's home replicas have changed since`;
+    case 'small-quorums':
+      return cause.isPerRequest
+        ? `With per-request quorums, the read waited for ${r} and the write for ${w} of ${cause.n} replicas, so the two need not overlap: ${notReceived}`
+        : `R + W ≤ N: ${notReceived}`;
+    case 'read-fallback':
+      return `${notReceived}: ${cause.nodes[0]} responded as a fallback for ${cause.standsInFor ?? 'a home replica'}, so the read quorum of ${r} need not overlap the write quorum`;
+    case 'write-fallback':
+      return `${notReceived}: that write’s quorum included a fallback`;
+    default:
+      return assertUnreachable(cause);
+  }
+}
+
+function siblingsExplainedText(conflict: {
+  client: string | undefined;
+  key: KeyName;
+  later: Named;
+  unseen: Named;
+  isBlind: boolean;
+}): Wording {
+  const { key, later, unseen, isBlind } = conflict;
+  const client = clientText(conflict.client);
+  const wrote = later.digest === undefined ? `deleted ${key.text}` : `wrote ${later.text}`;
+  const why = isBlind
+    ? `without a context, so it does not replace ${writeText(unseen)}`
+    : `without having read ${writeText(unseen)}, so neither replaces the other`;
+  return [
+    `${client} ${wrote} ${why}.`,
+    `${client}’s write had not seen the other version, so neither replaces the other.`,
+  ];
+}
+
+function failureTexts({ client, op, reported, cause }: UnsuccessfulRequest, ending: string): Wording {
+  const own = `${clientText(client)}’s ${op}`;
+  const result = `${own} ${ending}`;
+  const plain = [`${result}: ${shortReason(reported)}.`, `${result}.`];
+
+  switch (cause?.kind) {
+    case undefined:
+      return plain;
+    case 'overloaded':
+      return [`${nodesText(cause.nodes)} ${agree(cause.nodes, 'is', 'are')} overloaded, so ${result}.`, ...plain];
+    case 'condition': {
+      const { dc, count, needed, isHomeOnly, option } = cause.unmet;
+      const share = `${count} of the ${needed} ${isHomeOnly ? 'home ' : ''}replicas`;
+      const state = cause.isUpFront ? `${count === 1 ? 'is' : 'are'} reachable` : 'responded';
+      const lack = dc === null ? `Only ${share} for ${option.toUpperCase()} ${state}` : `${dc} has ${share} needed`;
+      return [`${lack}, so ${result}.`, ...plain];
+    }
+    case 'too-few-up':
+      return [
+        `${cause.node} can reach ${cause.count} of the ${cause.needed} replicas that it needs, so it rejects ${own}.`,
+        ...plain,
+      ];
+    case 'no-majority':
+      return [
+        `${own} is rejected: it reached ${cause.count} of the ${cause.needed} replicas that a majority needs.`,
+        ...plain,
+      ];
+    case 'conflict':
+      return [`${own} is rejected: it would overwrite a version that ${clientText(client)} has not read.`, ...plain];
+    case 'too-few-responses':
+      return [`Only ${cause.count} of the ${cause.needed} replicas needed responded in time, so ${result}.`, ...plain];
+    default:
+      return assertUnreachable(cause);
+  }
+}

@@ -1,0 +1,50 @@
+// A statement is what the story says, as data. Its text is made from that value alone, so a test can check the value
+// against what really happened.
+import { FATE_WORDINGS } from './fate-statements';
+import { FAULT_WORDINGS } from './fault-statements';
+import { MEMBERSHIP_WORDINGS } from './membership-statements';
+import { REPAIR_WORDINGS } from './repair-statements';
+import { REQUEST_WORDINGS } from './request-statements';
+import { RESPONSE_WORDINGS } from './response-statements';
+import { RING_WORDINGS } from './ring-statements';
+import { STORAGE_WORDINGS } from './storage-statements';
+import type { StatementOf, Wording } from './terms';
+import { TRAFFIC_WORDINGS } from './traffic-statements';
+
+const WORDINGS = {
+  ...REQUEST_WORDINGS,
+  ...RESPONSE_WORDINGS,
+  ...FAULT_WORDINGS,
+  ...FATE_WORDINGS,
+  ...REPAIR_WORDINGS,
+  ...MEMBERSHIP_WORDINGS,
+  ...RING_WORDINGS,
+  ...STORAGE_WORDINGS,
+  ...TRAFFIC_WORDINGS,
+};
+
+export type Statement = StatementOf<typeof WORDINGS>;
+export type StatementOfKind<Kind extends Statement['kind']> = Extract<Statement, { readonly kind: Kind }>;
+
+/** Returns the statement's wordings, from the fullest to the shortest. */
+export function wordingsOf(statement: Statement): readonly string[] {
+  const word = WORDINGS[statement.kind] as (fields: Statement) => Wording;
+  return [word(statement)].flat();
+}
+
+/** Lessons replace captions by the kind of their beat, which these statements share with another. */
+const BEAT_KINDS: Partial<Record<Statement['kind'], string>> = {
+  'newest-sent': 'write-stored',
+  'coordinator-silent': 'timed-out',
+  'routine-write': 'write-succeeded',
+  'routine-read': 'read-returned',
+  'read-resurrected': 'read-returned',
+  'read-survivor': 'read-returned',
+  'read-reveals-write': 'read-returned',
+  'siblings-from-retry': 'siblings-explained',
+  'duplicate-survives': 'siblings-explained',
+  'gossip-marked-down': 'marked-down',
+};
+
+export const beatKindOf = (statement: Statement): string =>
+  statement.kind === 'replica-repaired' ? `${statement.by}-stored` : (BEAT_KINDS[statement.kind] ?? statement.kind);

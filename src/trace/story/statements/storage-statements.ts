@@ -1,0 +1,31 @@
+// Statements about one node's storage engine.
+import type { NodeId } from '../../../base/ids';
+import { countText } from '../../text/units';
+import { type Named, versionsText } from './terms';
+
+type OfNode = { readonly node: NodeId };
+
+export const STORAGE_WORDINGS = {
+  'log-appended': ({ node, versions }: OfNode & { versions: readonly Named[] }) =>
+    [versionsText(versions), 'the write'].map(
+      (what) => `${node} appends ${what} to its write-ahead log on disk, and keeps it in its memtable in memory.`,
+    ),
+  'memtable-full': ({ node }: OfNode) =>
+    `${node}’s memtable is full, so ${node} starts a new memtable and a new write-ahead log.`,
+  'memtable-flushed': ({ node, entries, table }: OfNode & { entries: number; table: number }) =>
+    `${node} flushes ${countText(entries, 'entry', 'entries')} from memory to a sorted file on disk, SSTable ${table}.`,
+  'compaction-started': (start: OfNode & { level: number; isFull: boolean; inputs: number; outputLevel: number }) =>
+    `Level ${start.level} ${start.isFull ? 'has too many SSTables' : 'is too large'}, so ${start.node} starts to merge ${countText(start.inputs, 'SSTable')} into level ${start.outputLevel}.`,
+  'compaction-ended': ({
+    node,
+    inputs,
+    outputs,
+    dropped,
+  }: OfNode & { inputs: number; outputs: number; dropped: number }) =>
+    `${node} has merged ${countText(inputs, 'SSTable')} into ${outputs} and dropped ${countText(dropped, 'obsolete version')}.`,
+
+  'memtable-lost': ({ node }: OfNode) =>
+    `The crash erases ${node}’s memtable, which was only in memory. Its files on disk remain.`,
+  'log-replayed': ({ node }: OfNode) => `${node} replays its write-ahead log from disk to rebuild its memtable.`,
+  'corruption-found': ({ node }: OfNode) => `${node} finds corrupt data on its disk.`,
+};

@@ -1,0 +1,94 @@
+// Statements about generated traffic: the counts of a period, and the first example of each anomaly.
+import type { NodeId } from '../../../base/ids';
+import type { LoadPlan, Operation } from '../../events/event';
+import { countText, timeSpanText } from '../../text/units';
+import type { TrafficPeriod } from '../../views/views';
+import type { KeyName } from './terms';
+import {
+  type Bottleneck,
+  breakdownText,
+  describeCounts,
+  overloadText,
+  type PeriodInContext,
+  periodName,
+  type Slowdown,
+  slowdownSentence,
+} from './traffic-text';
+import { type Failure, shortReason } from './wording';
+
+type Example = {
+  readonly op: Operation;
+  readonly key: KeyName;
+  readonly via: NodeId | undefined;
+};
+
+/** How an attempt ended: with a node's response, or when its client stopped waiting. */
+export type AttemptEnd = { readonly reported: Failure } | { readonly gaveUpAfterMs: number };
+
+export const TRAFFIC_WORDINGS = {
+  'load-started': ({ plan, isFirst }: { plan: LoadPlan; isFirst: boolean }) => {
+    const { perSecond, clients = 0, keys, blind, reads } = plan;
+    const pace =
+      perSecond === undefined ? countText(clients, 'client') : `${countText(perSecond, 'operation')} per second`;
+    const writes = blind || reads === 1 ? '' : ' Each update is a get and then a put.';
+    return `${isFirst ? 'Traffic starts' : 'Another workload starts'}: ${pace} on ${countText(keys, 'key')}.${writes}`;
+  },
+  'load-ended': (_: object) => 'The traffic stops.',
+
+  'traffic-period': (named: PeriodInContext) =>
+    [periodName(named).opening, 'In this period'].map((opening) => `${opening}, ${describeCounts(named.period).main}.`),
+  'period-counts': ({ period }: { period: TrafficPeriod }) => {
+    // A beat never changes, but Traffic and Compare add a later loss to the period of its write.
+    const soFar = period.counts.lost > 0 && 'These are the losses so far; Traffic also counts later ones.';
+    return [describeCounts(period).others, breakdownText(period), soFar].filter(Boolean).join(' ');
+  },
+  'period-slowdown': (slowdown: Slowdown) => slowdownSentence(slowdown),
+  'traffic-bottleneck': (bottleneck: Bottleneck) => overloadText(bottleneck),
+
+  'traffic-failed': (example: Example & { isUnknown: boolean; end: AttemptEnd }) => {
+    const ends = `${exampleText(example)} ${example.isUnknown ? 'has an unknown outcome' : 'fails'}`;
+    return [`${ends}: ${endText(example.end)}.`, `${ends}.`];
+  },
+  'traffic-unanswered': ({ via, isPaused }: { via: NodeId; isPaused: boolean }) =>
+    isPaused
+      ? `Requests via ${via} wait without a response, because ${via} is paused.`
+      : `Requests via ${via} get no response: ${via} is down, and this load has no failover.`,
+  'traffic-stale': (example: Example) => [
+    `${exampleText(example)} is stale: it misses an acknowledged write.`,
+    `${exampleText(example)} is stale.`,
+  ],
+  'traffic-backward': (example: Example) => [
+    `${exampleText(example)} goes backwards: it misses a version that an earlier read returned.`,
+    `${exampleText(example)} goes backwards.`,
+  ],
+  'traffic-siblings': (example: Example & { count: number }) =>
+    `${exampleText(example)} returns ${example.count} siblings: concurrent versions, which the store keeps.`,
+  'traffic-lost': ({ key }: { key: KeyName }) => `An acknowledged write of ${key.text} is lost.`,
+
+  'traffic-retry': (example: Example & { end: AttemptEnd }) => [
+    `${exampleText(example)} is sent again: ${endText(example.end)}.`,
+    `${exampleText(example)} does not succeed, so it is sent again.`,
+  ],
+  'traffic-duplicate': ({ key }: { key: KeyName }) =>
+    `A retried put of key ${key.text} took effect more than once, so its value is now its own sibling.`,
+  'duplicate-explained': (_: object) =>
+    'An attempt that gets no response may still succeed, and the retry has the same context.',
+  'traffic-failover': ({ from, to, addedUs }: { from: string; to: string; addedUs: number }) =>
+    `No node runs in ${from}, so its clients go to ${to}, which adds ${timeSpanText(addedUs)} to each request.`,
+
+  'traffic-hints': ({ node, owner }: { node: NodeId; owner: NodeId }) =>
+    `Writes that miss a replica wait as hints: ${node} keeps one for ${owner}.`,
+  'hint-limit': ({ node, limit }: { node: NodeId; limit: number }) =>
+    `${node} has reached the hint limit of ${limit}, so it rejects further hints.`,
+  'gossip-marked-down': ({ of, isPartition }: { node: NodeId; of: NodeId; isPartition: boolean }) =>
+    `Gossip marks ${isPartition ? 'unreachable nodes' : of} as down, so coordinators stop waiting for ${isPartition ? 'them' : 'it'}.`,
+  'traffic-hints-drained': ({ differ }: { differ: boolean }) =>
+    `Hinted handoff has finished: no hint is waiting.${differ ? ' Some replicas still differ.' : ''}`,
+  'traffic-converged': (_: object) => 'The replicas of every key agree again.',
+};
+
+const exampleText = ({ op, key, via }: Example): string =>
+  `A ${op} of key ${key.text}${via === undefined ? '' : ` via ${via}`}`;
+
+const endText = (end: AttemptEnd): string =>
+  'reported' in end ? shortReason(end.reported) : `its client gave up after ${timeSpanText(1000 * end.gaveUpAfterMs)}`;
