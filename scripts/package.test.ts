@@ -20,7 +20,7 @@ import { chromium } from 'playwright';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { startClassProcess } from '../src/classroom/testing/class-process';
 import { hasRedis, startRedis } from '../src/classroom/testing/redis-server';
-import { assignmentText } from '../src/course/assignments/assignment';
+import { assignmentText } from '../src/course/assignments/assignment-file';
 import { assignmentOf, exerciseItem, solvedSubmission } from '../src/course/assignments/testing/simulated-students';
 import { CODING_EXERCISES } from '../src/course/content/coding/index';
 import { create } from '../src/lab/node-lab';

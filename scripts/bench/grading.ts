@@ -8,7 +8,7 @@ import { execaSync } from 'execa';
 import { zipSync } from 'fflate';
 import Papa from 'papaparse';
 import { utf8 } from '../../src/base/bytes';
-import { assignmentText } from '../../src/course/assignments/assignment';
+import { assignmentText } from '../../src/course/assignments/assignment-file';
 import {
   assignmentOf,
   exerciseItem,

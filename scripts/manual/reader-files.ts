@@ -2,7 +2,7 @@
 import { zipSync } from 'fflate';
 import { assert } from '../../src/base/assert';
 import { utf8 } from '../../src/base/bytes';
-import { assignmentText, parseAssignment } from '../../src/course/assignments/assignment';
+import { assignmentText, parseAssignment } from '../../src/course/assignments/assignment-file';
 import { assignmentOf, solvedSubmission } from '../../src/course/assignments/testing/simulated-students';
 import type { DesignTask } from '../../src/course/design/design-task';
 import { readyScenarios, withDrainedEnd } from '../../src/course/design/task-scenarios';

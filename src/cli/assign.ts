@@ -4,13 +4,8 @@ import { parseArgs } from 'node:util';
 import { type Zippable, zipSync } from 'fflate';
 import { utf8 } from '../base/bytes';
 import { LabError } from '../base/lab-error';
-import {
-  type Assignment,
-  assignmentLink,
-  assignmentText,
-  parseAssignment,
-  sumPoints,
-} from '../course/assignments/assignment';
+import { type Assignment, sumPoints } from '../course/assignments/assignment';
+import { assignmentLink, assignmentText, parseAssignment } from '../course/assignments/assignment-file';
 import { verifyAssignment } from '../course/assignments/verify-assignment';
 import { readText, writeOutputFile } from './files';
 import { DEFAULT_DEADLINE_SECONDS } from './gradescope';

@@ -5,7 +5,7 @@ import { zipSync } from 'fflate';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { utf8 } from '../base/bytes';
 import { fixturePath } from '../base/testing/fixtures';
-import { assignmentText } from '../course/assignments/assignment';
+import { assignmentText } from '../course/assignments/assignment-file';
 import { assignmentOf, exerciseItem, solvedSubmission } from '../course/assignments/testing/simulated-students';
 import { run } from './grade';
 import { readUploads } from './grade-input';

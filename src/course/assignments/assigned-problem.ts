@@ -38,3 +38,17 @@ export const withholdsPoints = (item: ProblemItem): boolean => withholdsAnswers(
 /** The teacher's numbers are the same in every try, so their answers wait until no try could gain from them. */
 export const showsAnswersAfter = (item: ProblemItem, round: number, bestScore: number): boolean =>
   !withholdsAnswers(item) && (item.numbers === undefined || round + 1 >= allowedTries(item) || bestScore === 1);
+
+export function problemNote(item: ProblemItem): string {
+  const notes = [
+    item.numbers === undefined ? 'New numbers for each student and try' : Object.values(item.numbers).join(' · '),
+  ];
+
+  if (item.parts !== undefined) notes.push(`parts: ${item.parts.join(', ')}`);
+  if (item.anyOrder) notes.push('any order');
+  notes.push(allowedTries(item) === 1 ? 'partial credit' : 'the best try counts, with partial credit');
+  if (withholdsAnswers(item))
+    notes.push(withholdsPoints(item) ? 'students see no points' : 'students see only their points');
+
+  return notes.join('; ');
+}

@@ -9,15 +9,8 @@ import { checkGoalWithSeed } from '../grading/attempt';
 import type { CustomExercise } from '../grading/custom-exercise';
 import { workFromSteps } from '../grading/solvability';
 import { requireTask } from '../grading/task';
-import {
-  assignmentLink,
-  assignmentText,
-  CATALOGUE,
-  parseAssignment,
-  parseAssignmentLink,
-  studentTaskLink,
-  type TaskItem,
-} from './assignment';
+import { CATALOGUE, studentTaskLink, type TaskItem } from './assignment';
+import { assignmentLink, assignmentText, parseAssignment, parseAssignmentLink } from './assignment-file';
 import { exerciseFromRun } from './exercise-from-run';
 import { assignmentOf, exerciseItem } from './testing/simulated-students';
 import { verifyAssignment } from './verify-assignment';

@@ -1,24 +1,16 @@
-// Defines an assignment's file and link formats (docs/formats.md), and derives each student's tasks.
+// The schema of an assignment (docs/formats.md), the names of its items, and each student's variant of an exercise.
 
 import { z } from 'zod';
-import { assertUnreachable } from '../../base/assert';
 import { hexOf, utf8 } from '../../base/bytes';
-import { LabError, thrownMessage } from '../../base/lab-error';
 import { sha256Of } from '../../base/sha256';
-import { didYouMean } from '../../base/text/did-you-mean';
 import { exactObject } from '../../base/text/exact-object';
-import { parseFile } from '../../base/text/parse-file';
-import { decodeLinkParameter, encodeLinkParameter } from '../../lab/runs/run-link';
 import { CODING_EXERCISES } from '../content/coding/index';
 import { EXERCISES } from '../content/exercises/index';
 import { currentLessonName } from '../content/lessons/former-names';
 import { LESSONS } from '../content/lessons/index';
-import { choicesSchema, designTaskSchema, validateDesignTask } from '../design/design-task';
+import { choicesSchema, designTaskSchema } from '../design/design-task';
 import { ACTIONS } from '../exercises/exercise';
 import { customExerciseSchema, encodeCustomExercise, storedCommands } from '../grading/custom-exercise';
-import { validateLesson } from '../lessons/lesson';
-import { getProblemKind, getProblemVersion } from '../problems/kinds/index';
-import { problemFrom } from '../problems/problem-address';
 import { problemOptionsSchema } from '../problems/problem-options';
 
 const FORMAT = 'ringside-assignment';
@@ -29,7 +21,7 @@ const slug = z.string().regex(/^[a-z0-9-]{1,60}$/, 'must be 1 to 60 lowercase le
 const common = { name: slug, points: z.number().min(0).max(1000) };
 
 /** The fields that version 3 adds to a problem. */
-const problemSettings = {
+export const problemSettings = {
   ...problemOptionsSchema.shape,
   /** Default: one with the teacher's numbers, and otherwise no limit. */
   tries: z.int().min(1).max(MAX_TRIES).optional(),
@@ -99,6 +91,15 @@ export type ProblemItem = Extract<Item, { kind: 'problem' }>;
 export type LessonItem = Extract<Item, { kind: 'lesson' | 'own-lesson' }>;
 export type DesignItem = Extract<Item, { kind: 'design' }>;
 
+/** An item as one student has it. */
+export interface Assigned<Kind extends Item = Item> {
+  readonly assignment: Assignment;
+  readonly item: Kind;
+  readonly studentId: string;
+}
+
+export const isTaskItem = (item: Item): item is TaskItem => item.kind === 'exercise' || item.kind === 'custom';
+
 type Entries = readonly { readonly name: string; readonly title: string }[];
 export const CATALOGUE: Readonly<Record<'exercise' | 'code' | 'lesson', Entries>> = {
   exercise: EXERCISES,
@@ -125,103 +126,9 @@ export const currentItemName = ({ kind, name }: Pick<Item, 'kind' | 'name'>): st
 /** Like `itemKey`, but equal for a lesson's former and current names. */
 export const currentItemKey = (item: Item): string => itemKey({ kind: item.kind, name: currentItemName(item) });
 
-/** Throws LabError `bad-assignment` for an unknown name. */
-export function itemTitle(item: Item): string {
-  switch (item.kind) {
-    case 'exercise':
-      return catalogueTitle(item);
-    case 'code':
-      return `Coding: ${catalogueTitle(item)}`;
-    case 'lesson':
-      return `Lesson: ${catalogueTitle(item)}`;
-    case 'custom':
-      return item.definition.title;
-    case 'own-lesson':
-      return `Lesson: ${item.lesson.title}`;
-    case 'design':
-      return `Design: ${item.task.title}`;
-    case 'problem': {
-      const number = /-(\d+)$/.exec(item.name)?.[1];
-      return `Problem: ${getProblemKind(item.problem).title}${number === undefined ? '' : ` (${number})`}`;
-    }
-    default:
-      return assertUnreachable(item);
-  }
-}
-
-function catalogueTitle(item: Extract<Item, { kind: keyof typeof CATALOGUE }>): string {
-  const entries = CATALOGUE[item.kind];
-  const title = entries.find(({ name }) => name === currentItemName(item))?.title;
-  if (title !== undefined) return title;
-  const names = entries.map(({ name }) => name);
-  throw new LabError(
-    'bad-assignment',
-    `Invalid assignment: there is no ${item.kind} '${item.name}'${didYouMean(item.name, names)}.`,
-  );
-}
-
 export const roundPoints = (points: number): number => Math.round(points * 100) / 100;
 export const sumPoints = (items: readonly { readonly points: number }[]): number =>
   roundPoints(items.reduce((sum, { points }) => sum + points, 0));
-
-/** Throws LabError `bad-assignment` if the file is invalid. */
-export function parseAssignment(text: string): Assignment {
-  const assignment = parseFile(text, assignmentSchema, 'bad-assignment', 'Invalid assignment');
-  const keys = assignment.items.map(currentItemKey);
-  for (const [i, item] of assignment.items.entries()) {
-    checkContents(item);
-    const title = itemTitle(item);
-    if (keys.indexOf(currentItemKey(item)) < i)
-      throw new LabError('bad-assignment', `Invalid assignment: “${title}” is listed twice.`);
-  }
-  return assignment;
-}
-
-function checkContents(item: Item): void {
-  try {
-    if (item.kind === 'own-lesson') validateLesson(item.lesson);
-    if (item.kind === 'design') validateDesignTask(item.task);
-    if (item.kind === 'problem') problemFrom(getProblemVersion(item.problem, item.version), { ...item, seed: 1 });
-  } catch (cause) {
-    throw new LabError('bad-assignment', `Invalid assignment: item '${item.name}': ${thrownMessage(cause)}`, { cause });
-  }
-}
-
-function lowestVersion(items: readonly Item[]): Assignment['version'] {
-  if (items.some((item) => item.kind === 'design' || ('requireTasks' in item && item.requireTasks !== undefined)))
-    return 4;
-
-  const fields = items.flatMap((item) => Object.entries(item));
-  if (fields.some(([name, value]) => name in problemSettings && value !== undefined)) return 3;
-  return items.some(({ kind }) => kind === 'problem' || kind === 'own-lesson') ? 2 : 1;
-}
-
-/** Sets the lowest version that can express the items, so that earlier releases read what they can. */
-const withLowestVersion = (assignment: Assignment): Assignment => ({
-  ...assignment,
-  version: lowestVersion(assignment.items),
-});
-
-export const assignmentText = (assignment: Assignment): string =>
-  `${JSON.stringify(withLowestVersion(assignment), undefined, 2)}\n`;
-
-/** Returns the students' URL fragment, which omits recorded solutions. Throws LabError `long-link`. */
-export function assignmentLink(assignment: Assignment): string {
-  const items = assignment.items.map((item) => ({ ...item, solution: undefined }));
-  try {
-    return encodeLinkParameter('assignment', JSON.stringify({ ...withLowestVersion(assignment), items }));
-  } catch (cause) {
-    throw new LabError(
-      'long-link',
-      'This assignment is too large for a link. Shorten its custom exercises, design tasks or lessons, or split it.',
-      { cause },
-    );
-  }
-}
-
-/** Throws LabError `bad-link` or `bad-assignment` if the link is invalid. */
-export const parseAssignmentLink = (link: string): Assignment =>
-  parseAssignment(decodeLinkParameter('assignment', link) ?? '');
 
 /** Normalises a student id, so that comparisons ignore case and white space. */
 export const normalizeStudentId = (id: string): string =>

@@ -1,7 +1,7 @@
 // Grades an assigned lesson. Its result is self-reported: the grader replays nothing.
 import { LESSONS } from '../content/lessons/index';
 import { currentItemName, type LessonItem } from './assignment';
-import type { Answer } from './submission';
+import type { Answer } from './item-work';
 
 export interface LessonGrade {
   /** `skipped`: the student finished the lesson, but skipped a task or watched its solution. */

@@ -3,15 +3,14 @@
 import { z } from 'zod';
 import { exactObject } from '../../base/text/exact-object';
 import { parseFile } from '../../base/text/parse-file';
-import { CODE_RESULT_FORMAT } from '../coding/code-result';
 import { currentLessonName } from '../content/lessons/former-names';
-import { type Assignment, assignmentLink, currentItemKey, type Item, studentTaskLink } from './assignment';
+import { type Assignment, currentItemKey, type Item } from './assignment';
+import { assignmentLink } from './assignment-file';
+import { type ItemWork, itemWorkSchema } from './item-work';
 
 const FORMAT = 'ringside-submission';
 
 const line = z.string().trim().min(1, 'must not be empty').max(200);
-/** An answer is validated only when it is graded, so that a damaged one loses only its own item's points. */
-const answer = z.record(z.string(), z.unknown()).optional();
 
 const submissionSchema = exactObject('field', {
   format: z.literal(FORMAT, `must be "${FORMAT}"`),
@@ -22,19 +21,15 @@ const submissionSchema = exactObject('field', {
   /** The assignment's link, used to reopen it when the work is restored. The grader ignores it. */
   link: z.string(),
   /** The student's work, by `itemKey`. A finished lesson's solution says whether its `task` was solved. */
-  work: z.record(
-    z.string(),
-    exactObject('field', { solution: answer, attempt: answer, hints: z.int().min(0).optional() }),
-  ),
+  work: z.record(z.string(), itemWorkSchema),
 });
 
 export type AssignmentSubmission = z.output<typeof submissionSchema>;
 export type Student = AssignmentSubmission['student'];
 export type Work = AssignmentSubmission['work'];
-export type Answer = Readonly<Record<string, unknown>>;
 
 /** Returns the work on an item, even if the submission and the assignment use different names for one lesson. */
-export function workOnItem(work: Work, item: Item): Work[string] {
+export function workOnItem(work: Work, item: Item): ItemWork {
   const currentKey = (key: string): string =>
     key.replace(/^lesson\/(.*)/, (_, name) => `lesson/${currentLessonName(name)}`);
   return Object.entries(work).find(([key]) => currentKey(key) === currentItemKey(item))?.[1] ?? {};
@@ -56,32 +51,3 @@ export function submissionText(assignment: Assignment, student: Student, work: W
 /** Throws LabError `bad-result` if the file is invalid. */
 export const parseSubmission = (text: string): AssignmentSubmission =>
   parseFile(text, submissionSchema, 'bad-result', 'Invalid submission');
-
-/** Keeps only the result fields that record the student's own choices and commands. */
-export const pickAnswerFields = ({ choice, variant, held, tried, until, commands }: Answer): Answer => ({
-  choice,
-  variant,
-  held,
-  tried,
-  until,
-  commands,
-});
-
-/** Builds a result file from an answer. The exercise and its rules always come from `assignment`. */
-export const resultFileFromAnswer = (
-  assignment: Assignment,
-  item: Extract<Item, { kind: 'code' | 'exercise' | 'custom' }>,
-  studentId: string,
-  given: Answer,
-): string =>
-  JSON.stringify(
-    item.kind === 'code'
-      ? { format: CODE_RESULT_FORMAT, version: 1, student: '', exercise: item.name, source: given.source }
-      : {
-          format: 'ringside-result',
-          version: 1,
-          student: '',
-          task: studentTaskLink(assignment, item, studentId),
-          ...pickAnswerFields(given),
-        },
-  );

@@ -1,6 +1,6 @@
 // Rejects an assignment unless a known solution solves each of its exercises.
+
 import { runDesign } from '../../analysis/comparison/run-design';
-import { assertUnreachable } from '../../base/assert';
 import { labTime } from '../../base/ids';
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { loggedCommandSchema } from '../../lab/runs/command-schema';
@@ -10,7 +10,8 @@ import type { StudentWork } from '../grading/attempt';
 import { GRADED_SEEDS, prepareGrading } from '../grading/grading';
 import { referenceAttempt, solvabilityProblem } from '../grading/solvability';
 import { requireTask } from '../grading/task';
-import { type Assignment, type DesignItem, type Item, itemTitle, studentTaskLink, type TaskItem } from './assignment';
+import { type Assignment, type DesignItem, studentTaskLink, type TaskItem } from './assignment';
+import { itemTitle, kindOf } from './item-kinds';
 
 const SAMPLED_VARIANTS = 20;
 
@@ -34,28 +35,15 @@ export function knownSolutionFor(assignment: Assignment, item: TaskItem, student
  * exercises, which the test suite covers.
  */
 export async function verifyAssignment(assignment: Assignment): Promise<void> {
-  for (const item of assignment.items.filter(needsReplay)) {
-    await prepareGrading();
-    const problem = item.kind === 'design' ? await findDesignProblem(item) : findItemProblem(assignment, item);
+  const replays = {
+    commands: (item: TaskItem) => findItemProblem(assignment, item),
+    designs: findDesignProblem,
+  };
+
+  for (const item of assignment.items) {
+    const problem = await kindOf(item).verify?.(item, replays);
     if (problem !== undefined)
       throw new LabError('bad-assignment', `“${itemTitle(item)}” cannot be assigned. ${problem}`);
-  }
-}
-
-function needsReplay(item: Item): item is TaskItem | DesignItem {
-  switch (item.kind) {
-    case 'custom':
-    case 'design':
-      return true;
-    case 'exercise':
-      return item.settings !== undefined || item.allow !== undefined;
-    case 'lesson':
-    case 'own-lesson':
-    case 'code':
-    case 'problem':
-      return false;
-    default:
-      return assertUnreachable(item);
   }
 }
 
@@ -68,7 +56,8 @@ async function findDesignProblem({ task, solution }: DesignItem): Promise<string
   return `None of ${tried} designs meets every limit. Relax a limit, or allow other settings.`;
 }
 
-function findItemProblem(assignment: Assignment, item: TaskItem): string | undefined {
+async function findItemProblem(assignment: Assignment, item: TaskItem): Promise<string | undefined> {
+  await prepareGrading();
   try {
     for (let i = 0; i < SAMPLED_VARIANTS; i++) {
       const solution = knownSolutionFor(assignment, item, `sample-${i}`);

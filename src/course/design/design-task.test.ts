@@ -7,7 +7,7 @@ import { runDesign } from '../../analysis/comparison/run-design';
 import { fixturePath } from '../../base/testing/fixtures';
 import { parseRun } from '../../lab/runs/run-file';
 import type { Figures } from '../../trace/traffic/figures';
-import { assignmentLink, assignmentText, parseAssignment, parseAssignmentLink } from '../assignments/assignment';
+import { assignmentLink, assignmentText, parseAssignment, parseAssignmentLink } from '../assignments/assignment-file';
 import { assignmentOf } from '../assignments/testing/simulated-students';
 import { verifyAssignment } from '../assignments/verify-assignment';
 import { EXERCISES } from '../content/exercises/index';

@@ -126,3 +126,14 @@ function nthDesign({ settings }: Pick<DesignTask, 'settings'>, index: number): C
     }),
   );
 }
+
+export interface DesignJob {
+  readonly task: DesignTask;
+  readonly choices: Choices;
+}
+
+/** Only the grader writes this text, so `task` is the teacher's. Equal designs have equal texts, and run once. */
+export function designJobText(task: DesignTask, given: Choices): string {
+  const choices = Object.fromEntries(task.settings.map(({ label }) => [label, given[label]]));
+  return JSON.stringify({ task, choices });
+}

@@ -1,4 +1,5 @@
 // Grades one result file by replaying it. Jobs and their outcomes are plain data, so they can be posted to workers.
+
 import { runDesign } from '../../analysis/comparison/run-design';
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { randomStream } from '../../base/random';
@@ -9,7 +10,7 @@ import { gradeCode } from '../coding/check';
 import { parseCodeResult } from '../coding/code-result';
 import { buildCodingRun } from '../coding/fault-runs';
 import { findCodingExercise } from '../content/coding/index';
-import { type Choices, choicesText, type DesignTask } from '../design/design-task';
+import { choicesText, type DesignJob } from '../design/design-task';
 import { judgeDesign, limitResultText, verdictText } from '../design/judge-design';
 import { buildAttemptRun, checkAttemptLimits, countCommands, passesWithSeed } from './attempt';
 import { canStillPass, GRADED_SEEDS, type Grade, gradeAcrossSeeds, isPassed } from './grading';
@@ -55,17 +56,6 @@ export interface Outcome {
 
 /** Returns the outcomes in the order of the jobs. */
 export type JobRunner = (jobs: readonly GradingJob[]) => Promise<readonly Outcome[]>;
-
-interface DesignJob {
-  readonly task: DesignTask;
-  readonly choices: Choices;
-}
-
-/** Only the grader writes this text, so `task` is the teacher's. Equal designs have equal texts, and run once. */
-export function designJobText(task: DesignTask, given: Choices): string {
-  const choices = Object.fromEntries(task.settings.map(({ label }) => [label, given[label]]));
-  return JSON.stringify({ task, choices });
-}
 
 /** An invalid result file gives a 'failed' outcome instead of throwing. */
 export async function gradeJob({ text, sampleKey, isDesign }: GradingJob): Promise<Outcome> {

@@ -162,7 +162,7 @@ export const lessonSchema = exactObject('field', {
 /** A lesson as written in its file, before defaults are applied. */
 export type LessonFile = z.input<typeof lessonSchema>;
 export type StepFile = LessonFile['steps'][number];
-type ParsedLesson = z.output<typeof lessonSchema>;
+export type ParsedLesson = z.output<typeof lessonSchema>;
 export type ParsedStep = ParsedLesson['steps'][number];
 
 export interface LessonStep extends Omit<ParsedStep, 'do' | 'setup' | 'act' | 'task'> {

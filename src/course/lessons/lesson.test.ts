@@ -56,7 +56,11 @@ describe('a lesson', () => {
     ['a name that is taken', lesson([{ say: 'It.', do: [{ let: { nodes: '1' } }] }]), /'nodes' is a reserved name/],
     ['literal text in an old version', lesson([{ say: 'It.', literal: true }]), /literal needs lesson version 6/],
     ['another version', lesson([{ say: 'It.' }], { version: 8 }), /line 3.*version must be the number 1/],
-    ['a stage in version 1', lesson([{ say: 'It.', show: { stage: 'merkle' } }]), /line 12.*need lesson version 3/],
+    [
+      'a stage in version 1',
+      lesson([{ say: 'It.', show: { stage: 'merkle' } }]),
+      /line 12.*stage needs lesson version 3/,
+    ],
     [
       'a waterfall without a request',
       lesson([{ say: 'It.', show: { stage: 'waterfall' } }], { version: 3 }),

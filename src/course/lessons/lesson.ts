@@ -12,6 +12,7 @@ import { checkFormulas } from './check-formulas';
 import { readActions } from './lesson-actions';
 import { lessonProblem } from './lesson-problem';
 import { type Lesson, type LessonProblem, type LessonStep, lessonSchema, type ParsedStep } from './lesson-schema';
+import { checkVersion } from './lesson-versions';
 import { mergedConfig, sceneConfig } from './scene-config';
 import { mapStepTexts } from './step-texts';
 import { isActionControl, type LessonTask, MAX_PLOTTED_DESIGNS, type ParsedTask } from './task-schema';
@@ -40,30 +41,10 @@ export function validateLesson(
   written.beside.forEach(({ config }, i) => {
     settingsFrom(mergedConfig(written.config, config), 'in-process', (path) => where(['beside', i, 'config', ...path]));
   });
-  written.steps.forEach(({ show, ask }, i) => {
-    const path = ask?.show
-      ? ['ask', 'show']
-      : (show?.stage ?? show?.panels ?? show?.highlight ?? show?.hide) && ['show'];
-    if (path !== undefined && written.version < 3)
-      reject(
-        ['steps', i, ...path],
-        'the fields stage, panels, highlight and hide, and show inside a question, need lesson version 3',
-      );
-  });
-  if (written.version < 4 && written.try === undefined) reject(['try'], 'try is missing');
-  if (written.version < 4 && written.captions !== undefined) reject(['captions'], 'captions needs lesson version 4');
-  if (written.version < 6 && written.literal !== undefined) reject(['literal'], 'literal needs lesson version 6');
+  checkVersion(written, reject);
 
   const steps = written.steps.map((step, i) => {
     const rejectInStep: RejectAt = (path, message) => reject(['steps', i, ...path], message);
-    const added = version4Field(step);
-    if (added !== undefined && written.version < 4) rejectInStep([added], `${added} needs lesson version 4`);
-    const newest = version5Field(step);
-    if (newest !== undefined && written.version < 5) rejectInStep([], `${newest} needs lesson version 5`);
-    const latest = version6Field(step);
-    if (latest !== undefined && written.version < 6) rejectInStep([], `${latest} needs lesson version 6`);
-    const inVersion7 = version7Field(step);
-    if (inVersion7 !== undefined && written.version < 7) rejectInStep([], `${inVersion7} needs lesson version 7`);
     if ((step.scene ?? step.act ?? step.task) !== undefined && written.beside.length > 0)
       rejectInStep([], 'a lesson with comparison clusters (beside) cannot have scene, act or task');
 
@@ -99,36 +80,6 @@ function checkTokenControl(lesson: Lesson, index: number, reject: RejectAt): voi
       ['steps', index],
       `a token control needs a value, and as its option a node that the step's scene gives "tokens": ["{${control.name}}"]`,
     );
-}
-
-function version4Field(step: ParsedStep): string | undefined {
-  if (step.setup.length > 0) return 'setup';
-  if (step.ask?.answers.some(({ why }) => why !== undefined)) return 'why';
-  return (['scene', 'act', 'task', 'captions'] as const).find((field) => step[field] !== undefined);
-}
-
-function version5Field({ problem, show, act, task = act }: ParsedStep): string | undefined {
-  if (problem !== undefined) return 'problem';
-  if (show?.stage === 'system' || show?.stage === 'day') return show.stage;
-  if (task?.controls.some(({ type }) => type === 'select')) return 'select';
-  return task?.go === undefined ? undefined : 'go';
-}
-
-function version6Field(step: ParsedStep): string | undefined {
-  const option = ['version', 'parts', 'wording', 'anyOrder'].find((field) => field in (step.problem ?? {}));
-  if (option !== undefined) return `a problem with ${option}`;
-  if (step.show?.stage === 'replicas') return 'replicas';
-  if (step.literal !== undefined) return 'literal';
-  if ((step.act ?? step.task)?.controls.some(({ type }) => type === 'token')) return 'token';
-  if (step.show?.stage === 'traffic' || step.show?.stage === 'designs') return step.show.stage;
-  if (step.ask !== undefined && step.ask.because === undefined) return 'a question without because';
-  return [...step.setup, ...step.do].some((action) => 'advance' in Object(action)) ? 'advance' : undefined;
-}
-
-function version7Field({ ask, show, act, task = act }: ParsedStep): string | undefined {
-  if (show?.stage === 'design-space' || show?.stage === 'merkle-build') return show.stage;
-  if (task?.briefs !== undefined) return 'briefs';
-  return ask?.result === undefined ? undefined : 'a question with result';
 }
 
 function checkProblem(problem: LessonProblem, reject: RejectAt): void {

@@ -1,40 +1,32 @@
 // Grades a class's submissions against the teacher's assignment file, giving each student points, feedback and flags.
-import { assertUnreachable } from '../../base/assert';
+
 import { hexOf, utf8 } from '../../base/bytes';
 import { groupBy } from '../../base/collections';
 import { sha256Of } from '../../base/sha256';
 import {
   type Assignment,
   type Item,
+  isTaskItem,
   itemKey,
-  itemTitle,
   normalizeStudentId,
-  roundPoints,
   studentTaskLink,
   sumPoints,
 } from '../../course/assignments/assignment';
-import { gradeLesson } from '../../course/assignments/lesson-grade';
-import { gradeProblem, type ProblemGrade } from '../../course/assignments/problem-tries';
-import { resultFileFromAnswer, workOnItem } from '../../course/assignments/submission';
-import { type Choices, choicesSchema } from '../../course/design/design-task';
-import { designJobText, type JobRunner, type Outcome } from '../../course/grading/grading-job';
+import { itemTitle, kindOf, type Mark } from '../../course/assignments/item-kinds';
+import { workOnItem } from '../../course/assignments/submission';
+import type { JobRunner, Outcome } from '../../course/grading/grading-job';
 import { truncatedNameList } from '../../course/grading/similarity';
 import { requireTask } from '../../course/grading/task';
 import { type Participant, participantKey, sharesNoNameWord } from './participant';
 import { type Roster, supersededFile, type Upload } from './roster';
 
-export interface ItemGrade extends Pick<Outcome, 'reason' | 'seed' | 'held' | 'timingHash'> {
+export interface ItemGrade extends Omit<Mark, 'status'>, Pick<Outcome, 'seed' | 'held' | 'timingHash'> {
   readonly key: string;
   readonly title: string;
-  readonly status: Outcome['status'] | 'missing' | 'skipped';
+  readonly status: Mark['status'] | 'missing';
+  readonly reason: string;
   readonly points: number;
   readonly maxPoints: number;
-  /** The text of the result file that was replayed for this item. */
-  readonly result: string | undefined;
-  /** The student's tries, if the item is a problem. */
-  readonly marked?: ProblemGrade;
-  /** The student's settings, if the item is a design task. */
-  readonly choices?: Choices;
 }
 
 export interface StudentGrade {
@@ -66,8 +58,7 @@ export async function gradeClass(
   allSeeds = false,
 ): Promise<Gradebook> {
   // Validate the assignment first, so that a mistake in the teacher's file does not fail every student.
-  for (const item of assignment.items)
-    if (item.kind === 'exercise' || item.kind === 'custom') requireTask(studentTaskLink(assignment, item, ''));
+  for (const item of assignment.items) if (isTaskItem(item)) requireTask(studentTaskLink(assignment, item, ''));
   const pending = roster.students.map((uploads) =>
     uploads.map((upload) => ({
       upload,
@@ -77,7 +68,7 @@ export async function gradeClass(
 
   const allItems = pending.flat().flatMap(({ items }) => items);
   const texts = [...new Set(allItems.flatMap(({ result }) => result ?? []))].sort();
-  const designs = new Set(allItems.flatMap(({ result, choices }) => (choices === undefined ? [] : result)));
+  const designs = new Set(allItems.flatMap(({ result, choices }) => (choices === undefined ? [] : (result ?? []))));
   // Only a sample of seeds is replayed. A hash of all submissions picks it, so it is reproducible but unpredictable.
   const classHash = hexOf(texts.reduce<Uint8Array>((hash, text) => sha256Of(hash, utf8(text)), new Uint8Array()));
   const isSampled = !allSeeds && roster.students.length > 1;
@@ -122,32 +113,12 @@ type UnscoredItem = Omit<ItemGrade, 'points'> & { readonly points?: number };
 
 function buildUnscoredGrade(assignment: Assignment, item: Item, { submission }: Upload): UnscoredItem | undefined {
   if (submission === undefined) return undefined;
-  const { solution, attempt } = workOnItem(submission.work, item);
-  const answer = solution ?? attempt;
-  const base = { key: itemKey(item), title: itemTitle(item), maxPoints: item.points, reason: '', result: undefined };
+
+  const work = workOnItem(submission.work, item);
+  const answer = work.solution ?? work.attempt;
+  const base = { key: itemKey(item), title: itemTitle(item), maxPoints: item.points, reason: '' };
   if (answer === undefined) return { ...base, status: 'missing', reason: 'Not done.' };
-  const studentId = submission.student.id;
-  switch (item.kind) {
-    case 'lesson':
-    case 'own-lesson':
-      return { ...base, ...gradeLesson(item, answer) };
-    case 'design': {
-      const choices = choicesSchema.safeParse(answer.choices).data ?? {};
-      return { ...base, status: 'ungraded', result: designJobText(item.task, choices), choices };
-    }
-    case 'problem': {
-      const marked = gradeProblem({ assignment, item, studentId }, { solution, attempt });
-      const { score, reason } = marked;
-      const points = roundPoints(score * item.points);
-      return { ...base, status: score === 1 ? 'solved' : 'failed', reason, points, marked };
-    }
-    case 'code':
-    case 'exercise':
-    case 'custom':
-      return { ...base, status: 'ungraded', result: resultFileFromAnswer(assignment, item, studentId, answer) };
-    default:
-      return assertUnreachable(item);
-  }
+  return { ...base, ...kindOf(item).mark({ assignment, item, studentId: submission.student.id }, answer, work) };
 }
 
 function buildStudentGrade(

@@ -1,6 +1,7 @@
 // Turns a gradebook into tables for the teacher.
 import Papa from 'papaparse';
-import { itemKey, itemTitle, sumPoints } from '../../course/assignments/assignment';
+import { itemKey, sumPoints } from '../../course/assignments/assignment';
+import { itemTitle } from '../../course/assignments/item-kinds';
 import type { Gradebook, ItemGrade, StudentGrade } from './gradebook';
 
 /** Matches cell text that a spreadsheet would evaluate as a formula. */

@@ -8,7 +8,8 @@ import { resultFileText } from '../../grading/result-file';
 import { answerKey } from '../../problems/marking';
 import { problemOfRound, seedOfRound } from '../assigned-problem';
 import { type Assignment, emptyAssignment, type Item, itemKey, type TaskItem } from '../assignment';
-import { type Answer, pickAnswerFields, submissionText } from '../submission';
+import { type Answer, pickAnswerFields } from '../item-work';
+import { submissionText } from '../submission';
 import { knownSolutionFor } from '../verify-assignment';
 
 export const exerciseItem = (name: string, changes: object = {}): TaskItem => ({

@@ -3,15 +3,11 @@ import { z } from 'zod';
 import { hexOf, utf8 } from '../../../../base/bytes';
 import { sha256Of } from '../../../../base/sha256';
 import { tryParseJson } from '../../../../base/text/json-text';
-import type { Assignment, DesignItem } from '../../../../course/assignments/assignment';
+import type { Assigned, DesignItem } from '../../../../course/assignments/assignment';
 import { choicesSchema } from '../../../../course/design/design-task';
 import { readAttempt, writeAttempt } from '../../../state/work-store';
 
-export interface AssignedDesign {
-  readonly assignment: Assignment;
-  readonly item: DesignItem;
-  readonly studentId: string;
-}
+export type AssignedDesign = Assigned<DesignItem>;
 
 const answerSchema = z.object({ choices: choicesSchema }).optional().catch(undefined);
 const workSchema = z.object({ attempt: answerSchema, solution: answerSchema });

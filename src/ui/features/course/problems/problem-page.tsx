@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { thrownMessage } from '../../../../base/lab-error';
 import type { AssignedProblem } from '../../../../course/assignments/assigned-problem';
-import { parseAssignmentLink } from '../../../../course/assignments/assignment';
+import { parseAssignmentLink } from '../../../../course/assignments/assignment-file';
 import { getProblemKind } from '../../../../course/problems/kinds/index';
 import { parseAddressFields } from '../../../../course/problems/kinds/parse-address';
 import { answerKey } from '../../../../course/problems/marking';

@@ -2,25 +2,12 @@
 
 import { Circle, CircleCheck } from 'lucide-react';
 import { type FormEvent, useCallback, useEffect, useMemo, useState } from 'react';
-import { assertUnreachable } from '../../../../base/assert';
 import { thrownMessage } from '../../../../base/lab-error';
 import { countOf } from '../../../../base/text/count-of';
-import { withholdsPoints } from '../../../../course/assignments/assigned-problem';
-import {
-  type Assignment,
-  hintParameter,
-  type Item,
-  itemKey,
-  itemTitle,
-  parseAssignmentLink,
-  roundPoints,
-  studentTaskLink,
-  sumPoints,
-} from '../../../../course/assignments/assignment';
-import { gradeLesson } from '../../../../course/assignments/lesson-grade';
-import { gradeProblem } from '../../../../course/assignments/problem-tries';
+import { type Assignment, itemKey, sumPoints } from '../../../../course/assignments/assignment';
+import { parseAssignmentLink } from '../../../../course/assignments/assignment-file';
+import { itemTitle } from '../../../../course/assignments/item-kinds';
 import { type Student, submissionText, type Work } from '../../../../course/assignments/submission';
-import { encodeLessonLink } from '../../../../lab/runs/run-link';
 import { redirect } from '../../../browser/address';
 import { isFramed, reportIfFormsBlocked, whenDownloadStarts } from '../../../browser/frame-sandbox';
 import { lazyComponent } from '../../../browser/lazy-component';
@@ -31,15 +18,9 @@ import { FileButton, Input } from '../../../components/fields';
 import { LoadingPage } from '../../../components/loading-page';
 import { syncProgressAcrossTabs } from '../../../state/course-progress';
 import { findEnrolment } from '../../../state/enrolments';
-import {
-  assignmentRoute,
-  codingRoute,
-  designTaskRoute,
-  lessonRoute,
-  problemRoute,
-  withBackRoute,
-} from '../../../state/routes';
+import { assignmentRoute, designTaskRoute } from '../../../state/routes';
 import { requestPersistence } from '../../../state/work-store';
+import { itemProgress, pageOf } from './item-pages';
 import { OwnTabOffer, requestWorkFromOpener } from './own-tab';
 import { Field, HEADING_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
 import { carryTriesTo, collectWork, enrol, markSaved, restoreSubmission, workHashes } from './student-work';
@@ -155,45 +136,6 @@ function AssignmentOverview({ hash }: { readonly hash: string }) {
   );
 }
 
-function itemRoute(assignment: Assignment, item: Item, { id }: Student): string {
-  const back = assignmentRoute(assignment.id);
-  switch (item.kind) {
-    case 'lesson':
-      return lessonRoute(item.name);
-    case 'own-lesson':
-      return withBackRoute(`#${encodeLessonLink(JSON.stringify(item.lesson))}`, back);
-    case 'code':
-      return withBackRoute(`${codingRoute(item.name)}${hintParameter(assignment)}`, back);
-    case 'problem':
-      return problemRoute(item.problem, { 'part-of': assignment.id, item: item.name });
-    case 'design':
-      return designTaskRoute(assignment.id, item.name);
-    case 'exercise':
-    case 'custom':
-      return `#${studentTaskLink(assignment, item, id)}`;
-    default:
-      return assertUnreachable(item);
-  }
-}
-
-/** `points` are those that the student may know of, and `prefix` precedes the item's maximum. */
-function itemProgress(assignment: Assignment, item: Item, student: Student, work: Work) {
-  const { attempt, solution } = work[itemKey(item)] ?? {};
-  if (solution === undefined) return { points: 0, isDone: false, prefix: attempt === undefined ? '' : 'Started · ' };
-  if (item.kind === 'lesson' || item.kind === 'own-lesson') {
-    const { status, points } = gradeLesson(item, solution);
-    if (status === 'skipped' && item.requireTasks)
-      return { points, isDone: false, prefix: 'Task skipped. Solve it yourself for ' };
-    if (status === 'skipped') return { points, isDone: true, prefix: 'Done, task skipped · ' };
-  }
-  if (item.kind !== 'problem') return { points: item.points, isDone: true, prefix: 'Done · ' };
-  if (withholdsPoints(item)) return { points: 0, isDone: true, isUnmarked: true, prefix: 'Answered · ' };
-
-  const { score } = gradeProblem({ assignment, item, studentId: student.id }, { attempt, solution });
-  const points = roundPoints(score * item.points);
-  return { points, isDone: score === 1, prefix: score === 1 ? 'Done · ' : `${points} of ` };
-}
-
 function AssignmentProgress({ assignment, student }: { readonly assignment: Assignment; readonly student: Student }) {
   const [work, setWork] = useState<Work>();
   useEffect(syncProgressAcrossTabs, []);
@@ -210,7 +152,10 @@ function AssignmentProgress({ assignment, student }: { readonly assignment: Assi
   if (work === undefined) return null;
 
   const { items, title } = assignment;
-  const rows = items.map((item) => ({ item, ...itemProgress(assignment, item, student, work) }));
+  const rows = items.map((item) => {
+    const assigned = { assignment, item, studentId: student.id };
+    return { item, route: pageOf(item).route(assigned), ...itemProgress(assigned, work[itemKey(item)] ?? {}) };
+  });
   const done = rows.filter(({ isDone }) => isDone);
   const unmarked = rows.flatMap(({ item, isUnmarked }) => (isUnmarked ? item : []));
 
@@ -234,14 +179,11 @@ function AssignmentProgress({ assignment, student }: { readonly assignment: Assi
         {unmarked.length > 0 && ` · ${sumPoints(unmarked)} still to be marked`}
       </h2>
       <ol className="divide-y divide-line border-y border-line">
-        {rows.map(({ item, isDone, prefix }) => {
+        {rows.map(({ item, route, isDone, prefix }) => {
           const Icon = isDone ? CircleCheck : Circle;
           return (
             <li key={itemKey(item)}>
-              <a
-                href={itemRoute(assignment, item, student)}
-                className="flex min-h-11 items-center gap-2.5 p-1 hover:bg-raised"
-              >
+              <a href={route} className="flex min-h-11 items-center gap-2.5 p-1 hover:bg-raised">
                 <Icon aria-hidden size="1.125rem" className={`shrink-0 ${isDone ? 'text-ok' : 'text-ink-2'}`} />
                 <span className="min-w-0 flex-1 font-medium">{itemTitle(item)}</span>
                 <span className="text-ink-2">

@@ -2,26 +2,21 @@
 
 import { X } from 'lucide-react';
 import { useState } from 'react';
-import { assertUnreachable } from '../../../../base/assert';
 import { tryParseJson } from '../../../../base/text/json-text';
 import {
   type Assignment,
-  assignmentLink,
-  assignmentText,
   CATALOGUE,
   currentItemKey,
   emptyAssignment,
   type Item,
   itemKey,
-  itemTitle,
   type LessonItem,
-  parseAssignment,
   sumPoints,
 } from '../../../../course/assignments/assignment';
+import { assignmentLink, assignmentText, parseAssignment } from '../../../../course/assignments/assignment-file';
+import { itemTitle, kindOf } from '../../../../course/assignments/item-kinds';
 import { hasTasks } from '../../../../course/assignments/lesson-grade';
 import { getExercise } from '../../../../course/content/exercises';
-import { choicesText } from '../../../../course/design/design-task';
-import { limitText } from '../../../../course/design/limits';
 import { settingsOf } from '../../../../course/grading/task';
 import { parseLesson } from '../../../../course/lessons/lesson';
 import { pageUrl } from '../../../browser/address';
@@ -40,7 +35,7 @@ import { CustomExerciseDialog } from './custom-exercise-dialog';
 import { addItem, changeDraft, randomId, replaceDraft, useDraft } from './draft';
 import { Field, HEADING_CLASS, LINK_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
 import { ProblemPicker } from './problem-picker';
-import { ProblemSettings, problemNote } from './problem-settings';
+import { ProblemSettings } from './problem-settings';
 import { useVerification } from './use-verification';
 
 const HINT_POLICIES = { all: 'All hints', 'all-but-last': 'All but the last hint', none: 'No hints' };
@@ -182,29 +177,6 @@ interface ItemRowProps {
   readonly onChange: (item: Item | undefined) => void;
 }
 
-function itemGradingNote(item: Item): string {
-  const variation = (varies: unknown): string => (varies ? 'A variant for each student' : 'The same for all students');
-  switch (item.kind) {
-    case 'lesson':
-    case 'own-lesson':
-      return 'Completion is self-reported';
-    case 'design': {
-      const limits = item.task.limits.map(limitText).join(' · ');
-      return item.solution === undefined ? limits : `${limits}. One solution: ${choicesText(item.task, item.solution)}`;
-    }
-    case 'code':
-      return variation(false);
-    case 'exercise':
-      return variation(getExercise(item.name).variation);
-    case 'custom':
-      return variation(item.definition.variantKey);
-    case 'problem':
-      return problemNote(item);
-    default:
-      return assertUnreachable(item);
-  }
-}
-
 const numberField = (label: string, value: number, onChange: (value: number) => void) => (
   <label key={label} className="flex items-center gap-1.5">
     {label}
@@ -226,7 +198,7 @@ function ItemRow({ item, onChange }: ItemRowProps) {
   return (
     <li aria-label={title} className="flex flex-wrap items-center gap-x-3 gap-y-1.5 py-2">
       <p className="min-w-60 flex-1 font-medium">
-        {title} <span className="block text-xs font-normal text-ink-2">{itemGradingNote(item)}</span>
+        {title} <span className="block text-xs font-normal text-ink-2">{kindOf(item).note(item)}</span>
       </p>
       {item.kind === 'exercise' &&
         getExercise(item.name).choices === undefined &&

@@ -1,11 +1,7 @@
 // Reads the hint policy from the assignment stored in this browser, not from the URL, which a student can edit.
 
-import {
-  type Assignment,
-  hintParameter,
-  parseAssignmentLink,
-  studentTaskLink,
-} from '../../../../course/assignments/assignment';
+import { type Assignment, hintParameter, isTaskItem, studentTaskLink } from '../../../../course/assignments/assignment';
+import { parseAssignmentLink } from '../../../../course/assignments/assignment-file';
 import { requireTask, type Task } from '../../../../course/grading/task';
 import { findEnrolment } from '../../../state/enrolments';
 import { assignmentRoute } from '../../../state/routes';
@@ -26,7 +22,7 @@ export function applyAssignedHintPolicy(task: Task): Task {
   if (task.assignment === undefined && task.personal === undefined) return task;
   const stored = storedAssignment(task.assignment ?? '');
   const link = stored?.assignment.items
-    .filter((item) => item.kind === 'exercise' || item.kind === 'custom')
+    .filter(isTaskItem)
     .map((item) => studentTaskLink(stored.assignment, item, stored.studentId))
     .find((each) => withoutHintPolicy(each) === withoutHintPolicy(task.link));
   return link === undefined ? { ...task, exercise: { ...task.exercise, hints: [] } } : requireTask(link);

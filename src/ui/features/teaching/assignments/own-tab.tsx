@@ -3,7 +3,8 @@
 
 import { useEffect, useState } from 'react';
 import { z } from 'zod';
-import { type Assignment, assignmentLink } from '../../../../course/assignments/assignment';
+import type { Assignment } from '../../../../course/assignments/assignment';
+import { assignmentLink } from '../../../../course/assignments/assignment-file';
 import { submissionText } from '../../../../course/assignments/submission';
 import { pageUrl } from '../../../browser/address';
 import { showError } from '../../../browser/toast';

@@ -1,6 +1,6 @@
 // The builder's controls for one problem: its tries, whether students see the answers, and its parts and wording.
 import { useState } from 'react';
-import { allowedTries, withholdsAnswers, withholdsPoints } from '../../../../course/assignments/assigned-problem';
+import { allowedTries, withholdsAnswers } from '../../../../course/assignments/assigned-problem';
 import { MAX_TRIES, type ProblemItem } from '../../../../course/assignments/assignment';
 import { getProblemVersion } from '../../../../course/problems/kinds/index';
 import { Button } from '../../../components/button';
@@ -55,18 +55,4 @@ export function ProblemSettings({ item, onChange }: ProblemSettingsProps) {
       )}
     </div>
   );
-}
-
-export function problemNote(item: ProblemItem): string {
-  const notes = [
-    item.numbers === undefined ? 'New numbers for each student and try' : Object.values(item.numbers).join(' · '),
-  ];
-
-  if (item.parts !== undefined) notes.push(`parts: ${item.parts.join(', ')}`);
-  if (item.anyOrder) notes.push('any order');
-  notes.push(allowedTries(item) === 1 ? 'partial credit' : 'the best try counts, with partial credit');
-  if (withholdsAnswers(item))
-    notes.push(withholdsPoints(item) ? 'students see no points' : 'students see only their points');
-
-  return notes.join('; ');
 }

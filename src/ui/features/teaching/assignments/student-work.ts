@@ -1,99 +1,21 @@
 // Moves a student's work between this browser's stores and a submission file.
-import { assertUnreachable } from '../../../../base/assert';
+
 import { hexOf, utf8 } from '../../../../base/bytes';
 import { sha256Of } from '../../../../base/sha256';
-import {
-  type Assignment,
-  assignmentLink,
-  currentItemName,
-  type Item,
-  itemKey,
-  parseAssignmentLink,
-  studentTaskLink,
-  type TaskItem,
-} from '../../../../course/assignments/assignment';
+import { type Assignment, currentItemName, type Item, itemKey } from '../../../../course/assignments/assignment';
+import { assignmentLink, parseAssignmentLink } from '../../../../course/assignments/assignment-file';
 import { withChangedId } from '../../../../course/assignments/problem-tries';
-import {
-  type Answer,
-  parseSubmission,
-  pickAnswerFields,
-  resultFileFromAnswer,
-  type Student,
-  type Work,
-  workOnItem,
-} from '../../../../course/assignments/submission';
-import { countCommands } from '../../../../course/grading/attempt';
-import { parseResultFile } from '../../../../course/grading/result-file';
-import { assignedLessonName, markLessonDone, markTask, useProgress } from '../../../state/course-progress';
+import { parseSubmission, type Student, type Work, workOnItem } from '../../../../course/assignments/submission';
 import { findEnrolment, saveEnrolment } from '../../../state/enrolments';
-import { assignmentRoute } from '../../../state/routes';
-import {
-  readAttempt,
-  readSavedCode,
-  readSolutions,
-  updateSavedCode,
-  writeAttempt,
-  writeSolution,
-} from '../../../state/work-store';
-import { addDesignWork, readDesignWork } from '../../course/designs/design-work';
 import { addProblemWork, readProblemWork } from '../../course/problems/problem-work';
-
-type ItemWork = Work[string];
+import { pageOf } from './item-pages';
 
 export async function collectWork(assignment: Assignment, studentId: string): Promise<Work> {
   const entries = assignment.items.map(async (item) => [
     itemKey(item),
-    await readItemWork(assignment, item, studentId),
+    await pageOf(item).read({ assignment, item, studentId }),
   ]);
   return Object.fromEntries(await Promise.all(entries));
-}
-
-async function readItemWork(assignment: Assignment, item: Item, studentId: string): Promise<ItemWork> {
-  switch (item.kind) {
-    case 'lesson':
-    case 'own-lesson':
-      return readLessonWork(progressName(assignment, item));
-    case 'design':
-      return readDesignWork({ assignment, item, studentId });
-    case 'code':
-      return readCodeWork(item.name);
-    case 'problem':
-      return readProblemWork({ assignment, item, studentId });
-    case 'exercise':
-    case 'custom':
-      return readTaskWork(studentTaskLink(assignment, item, studentId));
-    default:
-      return assertUnreachable(item);
-  }
-}
-
-const progressName = ({ id }: Assignment, item: Item): string =>
-  item.kind === 'own-lesson' ? assignedLessonName(assignmentRoute(id), item.lesson.name) : currentItemName(item);
-
-/** A solved task counts at once, even if the student leaves before the lesson's last step. */
-function readLessonWork(name: string): ItemWork {
-  const { lessons, tasks } = useProgress.getState();
-  if (tasks[name] === 'solved') return { solution: { task: 'solved' } };
-  return lessons.includes(name) ? { solution: { task: tasks[name] } } : {};
-}
-
-async function readCodeWork(name: string): Promise<ItemWork> {
-  const code = await readSavedCode(name);
-  if (code === undefined) return {};
-  return {
-    attempt: { source: code.source },
-    solution: code.solution === undefined ? undefined : { source: code.solution },
-    hints: code.hints,
-  };
-}
-
-async function readTaskWork(link: string): Promise<ItemWork> {
-  const [attempt, [solution]] = await Promise.all([readAttempt(link), readSolutions(link)]);
-  return {
-    solution: solution && pickAnswerFields(JSON.parse(solution.result)),
-    attempt: attempt && { ...pickAnswerFields(JSON.parse(attempt.exercise)), savedAtMs: attempt.savedAtMs },
-    hints: attempt?.hints,
-  };
 }
 
 /** Hashes each item that has work. Times are left out, because they change when a student only looks at an exercise. */
@@ -192,63 +114,6 @@ async function storeWork(
   savedAtMs: number,
 ): Promise<void> {
   const unchanged = new Set(from.items.map(itemFingerprint));
-  for (const item of to.items.filter((each) => unchanged.has(itemFingerprint(each)))) {
-    const itemWork = workOnItem(work, item);
-    switch (item.kind) {
-      case 'lesson':
-      case 'own-lesson':
-        storeLesson(progressName(to, item), itemWork);
-        break;
-      case 'design':
-        await addDesignWork({ assignment: to, item, studentId }, itemWork);
-        break;
-      case 'code':
-        await storeCode(item.name, itemWork);
-        break;
-      case 'problem':
-        await addProblemWork({ assignment: to, item, studentId }, itemWork);
-        break;
-      case 'exercise':
-      case 'custom':
-        await storeTask(to, item, studentId, itemWork, savedAtMs);
-        break;
-      default:
-        assertUnreachable(item);
-    }
-  }
-}
-
-function storeLesson(name: string, { solution }: ItemWork): void {
-  if (solution !== undefined) markLessonDone(name);
-  if (solution?.task === 'solved' || solution?.task === 'skipped') markTask(name, solution.task);
-}
-
-async function storeTask(
-  assignment: Assignment,
-  item: TaskItem,
-  studentId: string,
-  { solution, attempt, hints = 0 }: ItemWork,
-  savedAtMs: number,
-): Promise<void> {
-  const link = studentTaskLink(assignment, item, studentId);
-  const resultFileOf = (answer: Answer): string => resultFileFromAnswer(assignment, item, studentId, answer);
-  if (solution !== undefined) {
-    const result = resultFileOf(solution);
-    await writeSolution(link, { name: item.name, commands: countCommands(parseResultFile(result).work), result });
-  }
-  const editedAtMs = typeof attempt?.savedAtMs === 'number' ? attempt.savedAtMs : savedAtMs;
-  if (attempt !== undefined && ((await readAttempt(link))?.savedAtMs ?? 0) <= editedAtMs)
-    await writeAttempt(link, { exercise: resultFileOf(attempt), hints, savedAtMs: editedAtMs });
-}
-
-/**
- * Stores the work on a coding exercise. Code has no timestamp to compare, so existing local code is replaced only if it
- * is unsolved and the file has a solution.
- */
-async function storeCode(name: string, { solution, attempt = solution, hints = 0 }: ItemWork): Promise<void> {
-  const local = await readSavedCode(name);
-  if (typeof attempt?.source !== 'string' || local?.solution !== undefined) return;
-  if (typeof solution?.source === 'string')
-    await updateSavedCode(name, { source: attempt.source, solution: solution.source, hints });
-  else if (local === undefined) await updateSavedCode(name, { source: attempt.source, hints });
+  for (const item of to.items.filter((each) => unchanged.has(itemFingerprint(each))))
+    await pageOf(item).store({ assignment: to, item, studentId }, workOnItem(work, item), savedAtMs);
 }

@@ -1,7 +1,8 @@
 // Verifies an assignment in a worker. Unmounting the component stops the worker.
 import { useEffect, useRef, useState } from 'react';
 import { thrownMessage } from '../../../../base/lab-error';
-import { type Assignment, assignmentText, parseAssignment } from '../../../../course/assignments/assignment';
+import type { Assignment } from '../../../../course/assignments/assignment';
+import { assignmentText, parseAssignment } from '../../../../course/assignments/assignment-file';
 import { verifyInWorker } from '../../../../interop/gradebook/gradebook-client';
 import { withChunkRetry } from '../../../browser/chunk-retry';
 

@@ -2,7 +2,8 @@
 import { create } from 'zustand';
 import { thrownMessage } from '../../../../base/lab-error';
 import { formatOf } from '../../../../base/text/parse-file';
-import { type Assignment, parseAssignment } from '../../../../course/assignments/assignment';
+import type { Assignment } from '../../../../course/assignments/assignment';
+import { parseAssignment } from '../../../../course/assignments/assignment-file';
 import type { Gradebook } from '../../../../interop/gradebook/gradebook';
 import { gradeInWorkers, type NamedBlobs } from '../../../../interop/gradebook/gradebook-client';
 import { participantFromPath } from '../../../../interop/gradebook/participant';

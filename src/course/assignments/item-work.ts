@@ -1,0 +1,46 @@
+// A student's work on one item, as a submission holds it.
+import { z } from 'zod';
+import { exactObject } from '../../base/text/exact-object';
+import { CODE_RESULT_FORMAT } from '../coding/code-result';
+import { type Assignment, type Item, studentTaskLink } from './assignment';
+
+/** An answer is validated only when it is graded, so that a damaged one loses only its own item's points. */
+const answer = z.record(z.string(), z.unknown()).optional();
+
+export const itemWorkSchema = exactObject('field', {
+  solution: answer,
+  attempt: answer,
+  hints: z.int().min(0).optional(),
+});
+
+export type ItemWork = z.output<typeof itemWorkSchema>;
+export type Answer = Readonly<Record<string, unknown>>;
+
+/** Keeps only the result fields that record the student's own choices and commands. */
+export const pickAnswerFields = ({ choice, variant, held, tried, until, commands }: Answer): Answer => ({
+  choice,
+  variant,
+  held,
+  tried,
+  until,
+  commands,
+});
+
+/** Builds a result file from an answer. The exercise and its rules always come from `assignment`. */
+export const resultFileFromAnswer = (
+  assignment: Assignment,
+  item: Extract<Item, { kind: 'code' | 'exercise' | 'custom' }>,
+  studentId: string,
+  given: Answer,
+): string =>
+  JSON.stringify(
+    item.kind === 'code'
+      ? { format: CODE_RESULT_FORMAT, version: 1, student: '', exercise: item.name, source: given.source }
+      : {
+          format: 'ringside-result',
+          version: 1,
+          student: '',
+          task: studentTaskLink(assignment, item, studentId),
+          ...pickAnswerFields(given),
+        },
+  );
