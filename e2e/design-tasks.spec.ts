@@ -22,24 +22,22 @@ async function setHomework(page: Page): Promise<string> {
   await page.goto('/#assign');
   await page.getByLabel('Title').fill('Tail latency');
   await button(page, 'Add a design task…').click();
-  await page.getByRole('button', { name: 'A crash and a partition' }).click();
+  await page.getByRole('button', { name: 'A cart that takes' }).click();
 
   const status = page.getByRole('dialog').getByRole('status');
-  await button(page, 'Remove R: read quorum').click();
-  await button(page, 'Remove W: write quorum').click();
-  await page.getByLabel('Options of Replica timeout').fill('50, slow');
+  await page.getByLabel('Options of W: write quorum').fill('2, slow');
   await expect(button(page, 'Try the designs')).toBeDisabled();
-  await page.getByLabel('Options of Replica timeout').fill('50, 300');
-  await page.getByLabel('Seeds').selectOption('2');
+  await button(page, 'Remove W: write quorum').click();
+  await page.getByLabel('Seeds').selectOption('1');
 
-  await page.getByLabel('Limit on p99 latency', { exact: true }).fill('5');
+  await page.getByLabel('Limit on lost writes', { exact: true }).fill('50');
   await button(page, 'Try the designs').click();
-  await expect(status).toContainText('None of the 4 designs passes');
-  await page.getByLabel('Limit on p99 latency', { exact: true }).fill('200');
-  await button(page, 'Try the designs').click();
-  await expect(status).toHaveText('1 of the 4 designs passes.');
+  await expect(page.getByRole('list', { name: 'Warnings' })).toContainText('More than a third');
+  await page.getByLabel('Limit on lost writes', { exact: true }).fill('0');
+  await expect(status).toHaveText('1 of the 4 possible designs passes. Warnings: none.');
   expect(await seriousViolations(page.getByRole('dialog'), 'all')).toEqual([]);
   await button(page, 'Add the task').click();
+  await page.getByLabel('Ask for a written reason').check();
 
   await button(page, 'Create link and file').click();
   return page.getByLabel('Link', { exact: true }).inputValue();
@@ -51,8 +49,8 @@ async function enrol(page: Page, id: string): Promise<void> {
   await button(page, 'Start').click();
 }
 
-async function runDesign(page: Page, timeoutMs: string, conflicts: string): Promise<void> {
-  await page.getByLabel('Replica timeout').selectOption(timeoutMs);
+async function runDesign(page: Page, quorum: 'strict' | 'sloppy', conflicts: string): Promise<void> {
+  await page.getByLabel('Quorum', { exact: true }).selectOption({ index: quorum === 'strict' ? 1 : 2 });
   await page.getByLabel('Conflicts').selectOption(conflicts);
   await button(page, 'Run this design').click();
 }
@@ -66,9 +64,9 @@ test('a design task is set on the page, and both graders pass one student and fa
   await page.goto(link);
   await enrol(page, 'bo');
   await page.getByRole('link', { name: 'Design:' }).click();
-  await runDesign(page, '300', 'last-write-wins');
-  await expect(page.getByText('Not yet. This design breaks 2 of 3 limits')).toBeVisible();
-  await expect(limits(page).nth(1)).toContainText(/No lost writes.*put load:\d via n\d.*lost write/);
+  await runDesign(page, 'sloppy', 'last-write-wins');
+  await expect(page.getByText('Not yet. This design breaks 1 of 2 limits')).toBeVisible();
+  await expect(limits(page).nth(1)).toContainText(/No lost writes.*put via n\d was acknowledged.*timestamp/);
   expect(await seriousViolations(page.locator('main'), 'all')).toEqual([]);
   await limits(page).nth(1).getByRole('button').click();
   await button(page, 'Back to the task').click();
@@ -79,10 +77,17 @@ test('a design task is set on the page, and both graders pass one student and fa
   await button(page, 'Change').click();
   await enrol(page, 'ann');
   await page.getByRole('link', { name: 'Design:' }).click();
-  await runDesign(page, '50', 'siblings');
-  await expect(page.getByText('Solved. This design meets every limit on all 2 seeds.')).toBeVisible();
-  await runDesign(page, '300', 'siblings'); // a later failure does not undo the pass
+  await runDesign(page, 'sloppy', 'siblings');
+  await expect(page.getByText('Solved. This design meets every limit on one seed.')).toBeVisible();
+  await runDesign(page, 'strict', 'siblings'); // a later failure does not undo the pass
   await expect(page.getByText('Not yet.')).toBeVisible();
+  await page.reload();
+  await expect(page.getByRole('region', { name: 'Your tries' }).getByRole('row')).toHaveText([
+    /Result/,
+    /^passes/,
+    /^fails/,
+  ]);
+  await page.getByLabel('Why does your design').fill('Fallbacks and siblings');
   await page.getByRole('link', { name: 'Back to the assignment' }).click();
   await expect(page.getByText('1 of 1 done')).toBeVisible();
   const passed = await save(page, 'Save submission', 'ann.json');
@@ -92,7 +97,9 @@ test('a design task is set on the page, and both graders pass one student and fa
   await page.getByLabel('Choose assignment file', { exact: true }).setInputFiles(assignment);
   await page.getByLabel('Choose submissions', { exact: true }).setInputFiles([passed, failed]);
   const table = readFileSync(await save(page, 'Save points and feedback', 'grades.csv'), 'utf8').trim();
-  expect(table).toMatch(/"ann".*: 1 of 1\..*\n"bo".*: 0 of 1\..*No lost writes: not met/);
+  expect(table).toMatch(
+    /"ann".*,2,"“Fallbacks and siblings”".*: 1 of 1\..*\n"bo".*: 0 of 1\..*No lost writes: not met/,
+  );
   const withoutFiles = (csv: string) => csv.trim().replace(/,"[^"]*\.json"/g, '');
   expect(withoutFiles((await command).stdout)).toBe(withoutFiles(table));
 
@@ -116,7 +123,7 @@ test('an assigned lesson earns its points once its task is solved, and not when 
 
   await button(page, 'Write your own exercise…').click();
   await page.getByLabel('Open a run file').setInputFiles(fixturePath('teaching/traffic-run.json'));
-  await expect(page.getByLabel('The scenario, as students read it')).toHaveValue(/At 2 s: n3 is killed/);
+  await expect(page.getByLabel('The scenario, as students read it')).toHaveValue(/At 2 s, n3 crashes/);
 
   await page.goto(link);
   await enrol(page, 'cy');

@@ -56,6 +56,7 @@ test('the course ends on the two designs that met their goals, even after a late
   await openTheShop(page, 'solved');
   const stale = await total('stale');
   await choose({ Conflicts: 'last-write-wins' });
+  await expect(page.locator('[data-task]')).toHaveAttribute('data-task', 'open'); // the verdict was on other settings
   await openTheShop(page, 'missed');
   expect(await storedTasks()).toEqual({});
 

@@ -4,8 +4,7 @@ import { assert } from '../../src/base/assert';
 import { utf8 } from '../../src/base/bytes';
 import { assignmentText, parseAssignment } from '../../src/course/assignments/assignment-file';
 import { assignmentOf, solvedSubmission } from '../../src/course/assignments/testing/simulated-students';
-import type { DesignTask } from '../../src/course/design/design-task';
-import { readyScenarios, withDrainedEnd } from '../../src/course/design/task-scenarios';
+import { readyTasks } from '../../src/course/design/task-scenarios';
 import type { CodeBlock } from './code-blocks';
 
 type Files = Readonly<Record<string, string | Uint8Array>>;
@@ -18,36 +17,15 @@ export function readerFilesOf(page: string, blocks: readonly CodeBlock[]): Files
 
 /** The assignment that the guide builds on the page, and a submission of each design that it tries. */
 function homeworkFiles(): Files {
-  const [ready] = readyScenarios();
-  assert(ready !== undefined, 'there is a ready scenario');
-
-  const setting = (label: string, name: string, values: readonly (number | string)[]) => ({
-    label,
-    options: values.map((value) => ({ label: String(value), config: { [name]: value } })),
-  });
-  const task: DesignTask = {
-    ...ready,
-    scenario: { ...withDrainedEnd(ready.scenario) },
-    settings: [
-      setting('R: read quorum', 'r', [1, 2, 3]),
-      setting('W: write quorum', 'w', [1, 2, 3]),
-      setting('Replica timeout (ms)', 'replicaTimeoutMs', [50, 100, 300]),
-      setting('Conflicts', 'conflicts', ['siblings', 'last-write-wins']),
-    ],
-    limits: [
-      { figure: 'p99Ms', max: 200 },
-      { figure: 'lostWrites', max: 0 },
-      { figure: 'failed', max: 5, percent: true },
-    ],
-    seeds: 3,
-  };
+  const task = readyTasks()[0]?.task;
+  assert(task !== undefined, 'there is a ready task');
 
   const solvedWith = (...choices: string[]) => {
     const solution = Object.fromEntries(task.settings.map(({ label }, i) => [label, choices[i] ?? '']));
     return assignmentOf({ kind: 'design', name: 'design', points: 4, task, solution });
   };
-  const passing = solvedWith('2', '2', '50', 'siblings');
-  const failing = solvedWith('2', '2', '300', 'last-write-wins');
+  const passing = solvedWith('2', '2');
+  const failing = solvedWith('1', '1');
 
   return {
     'week-3.json': assignmentText(passing),

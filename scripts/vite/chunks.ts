@@ -33,6 +33,7 @@ const ON_DEMAND = [
   'src/ui/features/course/lessons/problem-step.tsx',
   'src/ui/features/course/lessons/lesson-summary.tsx',
   'src/ui/features/course/lessons/learner-designs.tsx',
+  'src/ui/features/course/lessons/design-space.tsx',
   'src/ui/features/course/exercises',
   'src/ui/features/teaching/assignments',
   'src/ui/features/teaching/gradebook',

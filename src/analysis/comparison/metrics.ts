@@ -80,6 +80,14 @@ export const METRICS: readonly Metric[] = [
     weight: 8,
   },
   {
+    name: 'unservedReads',
+    ...counted('unserved reads'),
+    ...share('gets'),
+    definition: 'Gets that failed or never got a response.',
+    mark: 'failed',
+    weight: 8,
+  },
+  {
     name: 'staleReads',
     ...counted('stale reads'),
     ...share('reads'),
@@ -151,6 +159,7 @@ export const METRICS: readonly Metric[] = [
 /** Returns the figures that apply to the comparison. `all` has the figures of every design and seed. */
 export function metricsFor({ plot, scenario }: Comparison, all: readonly Figures[]): readonly Metric[] {
   const hidden: FigureName[] = plot === 'replicas' ? ['p99Ms', 'siblings'] : ['agreementMs', 'repairMessages'];
+  hidden.push('unservedReads'); // for limits only: the failed and unanswered requests include them
   for (const name of ['unanswered', 'backwardReads', 'siblings', 'keysWithSiblings'] as const)
     if (!all.some((figures) => figures[name])) hidden.push(name);
 

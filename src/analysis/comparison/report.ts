@@ -1,9 +1,10 @@
 // Combines the designs' results into what the page, the command line and the package report.
+
 import { groupBy, omitUndefined } from '../../base/collections';
 import { CLOSED_LOOP_NOTE } from '../../trace/projections/load-metrics';
 import { type SideCounts, sidesWithClients } from '../../trace/story/statements/traffic-text';
 import type { Figures } from '../../trace/traffic/figures';
-import { addCounts, addTotals, NO_COUNTS, NO_TOTALS } from '../../trace/traffic/outcomes';
+import { addCounts, datacentersIn, NO_COUNTS } from '../../trace/traffic/outcomes';
 import type { TrafficPeriod, TrafficTotals } from '../../trace/views/views';
 import { type Comparison, hasClosedLoop, seedsOf } from './comparison';
 import { type DesignLabel, isSame, labelDesigns } from './designs';
@@ -48,13 +49,6 @@ export function resultOf(seeds: readonly SeedResult[]): DesignResult {
     partitions: partitionsIn(periods),
     datacenters: datacentersIn(periods),
   };
-}
-
-function datacentersIn(periods: readonly TrafficPeriod[]): Readonly<Record<string, TrafficTotals>> {
-  const sums = new Map<string, TrafficTotals>();
-  for (const [dc, totals] of periods.flatMap(({ byDc }) => [...byDc]))
-    sums.set(dc, addTotals(sums.get(dc) ?? NO_TOTALS, totals));
-  return Object.fromEntries([...sums].sort(([a], [b]) => a.localeCompare(b)));
 }
 
 /** Other faults can divide one partition into several periods, which are added up. */

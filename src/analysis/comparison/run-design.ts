@@ -1,4 +1,5 @@
 // Runs a scenario under one design, on an ordinary in-process lab, and measures what its clients saw.
+
 import { LabError } from '../../base/lab-error';
 import { failedVerdicts, requiredVerdicts } from '../../checks/check-registry';
 import { affectsGuarantees } from '../../checks/relevant-events';
@@ -13,14 +14,17 @@ import type { Settings } from '../../protocol/settings';
 import type { LabEvent } from '../../trace/events/event';
 import type { TrafficFacts } from '../../trace/story/statements/traffic-text';
 import { describeEvent } from '../../trace/text/describe-event';
-import { countMessage, type Figures, figuresOf } from '../../trace/traffic/figures';
+import { countMessage, figuresOf } from '../../trace/traffic/figures';
+import { datacentersIn } from '../../trace/traffic/outcomes';
 import { adaptStep, CommandAdapter, checkDesignQuorum } from './adapt-commands';
+import { type Cause, causeOf } from './causes';
 import { type Design, hasLoad, type Scenario } from './comparison';
 import { checkDesign, isSame } from './designs';
+import type { Limit } from './limit-schema';
+import { checkLimit, type RunFigures } from './limits';
 import { type Action, type Outcomes, outcomesOf } from './outcomes';
 
-export interface Measurement {
-  readonly figures: Figures;
+export interface Measurement extends RunFigures {
   /** Each command that this design could not apply, with the reason. */
   readonly skipped: readonly string[];
   /** The checks that failed although the design guarantees them. Null if the run is too long or untraced to check. */
@@ -30,6 +34,8 @@ export interface Measurement {
   readonly facts: TrafficFacts;
   /** Undefined unless the scenario is short and hand-made. */
   readonly outcomes: Outcomes | undefined;
+  /** For each of the limits that the run was asked to explain: why it was missed, if it was. */
+  readonly causes: readonly (Cause | undefined)[];
 }
 
 /** Receives the share of the scenario that has run. */
@@ -57,6 +63,7 @@ export async function runDesign(
   design: Design,
   seed: number,
   onProgress?: OnProgress,
+  explained: readonly Limit[] = [],
 ): Promise<Measurement> {
   const check = checkDesign(scenario, design);
   if (!check.accepted) throw new LabError('bad-config', check.message);
@@ -90,13 +97,16 @@ export async function runDesign(
     const view = lab.trace.latest();
     const skipped = actions.flatMap(({ text, skipped }) => (skipped === undefined ? [] : `${text}: ${skipped}`));
     const recorded = { settings, seed, commands: [...lab.commandLog()], until: lab.now() };
+    const measured = { figures: figuresOf(view, messages), datacenters: datacentersIn(view.traffic.periods) };
+    const results = explained.map((limit) => checkLimit(limit, measured));
     return {
-      figures: figuresOf(view, messages),
+      ...measured,
       skipped: [...skipped, ...blockedChanges.values()].filter((reason) => reason !== null),
       violated: checked.length > MAX_CHECKED_EVENTS ? null : violatedChecks(checked),
       run: { ...(!isScript && scenario), ...recorded, name: design.name, trace: undefined, shown: undefined },
       facts: { traffic: view.traffic, loads: view.loads },
       outcomes: hasLoad(scenario) ? undefined : outcomesOf(actions, view),
+      causes: results.map((result) => (result.isMet ? undefined : causeOf(lab.trace, result))),
     };
   } finally {
     await lab.close();

@@ -29,6 +29,7 @@ const someFigures = fc
       ...{ writes, lostWrites: writes > 0 ? lost : null, siblings: succeeded > 0 ? 0 : null },
       ...{ p50Ms: succeeded > 0 ? p50Ms : null, p99Ms: succeeded > 0 ? 100 : null, messagesPerRequest: 4 },
       ...{ repairMessages: 0, agreementMs: null, differingKeys: 0, writtenKeys: writes, keysWithSiblings: 0 },
+      ...{ gets: null, unservedReads: null },
     };
   });
 

@@ -103,7 +103,7 @@ it('recorded solutions are kept in the assignment file but left out of its link'
 });
 
 it.each([
-  [{ ...assignmentOf(), version: 5, due: 1 }, /reads versions 1 to 4/],
+  [{ ...assignmentOf(), version: 6, due: 1 }, /reads versions 1 to 5/],
   [{ ...assignmentOf(), title: undefined }, /“title”.*must be a string/],
   [assignmentOf(exerciseItem('zombie', { points: '4' })), /“points”.*must be a number/],
   [assignmentOf(exerciseItem('zombi')), /zombie/],

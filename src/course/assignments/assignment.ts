@@ -69,6 +69,8 @@ export const itemSchema = z.discriminatedUnion('kind', [
     kind: z.literal('design'),
     ...common,
     task: designTaskSchema,
+    /** Whether students explain their design in writing. Needs version 5. */
+    asksReason: z.boolean().optional(),
     /** A design that passes. Only the teacher's file has it. */
     solution: choicesSchema.optional(),
   }),
@@ -76,7 +78,7 @@ export const itemSchema = z.discriminatedUnion('kind', [
 
 export const assignmentSchema = exactObject('field', {
   format: z.literal(FORMAT, `must be "${FORMAT}"`),
-  version: z.literal([1, 2, 3, 4], 'is not supported: this Ringside reads versions 1 to 4'),
+  version: z.literal([1, 2, 3, 4, 5], 'is not supported: this Ringside reads versions 1 to 5'),
   id: slug,
   title: z.string().trim().min(1, 'must not be empty').max(120),
   hints: z.enum(['all', 'all-but-last', 'none']).default('all'),

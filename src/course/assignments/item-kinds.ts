@@ -1,9 +1,11 @@
 // Each kind of item that an assignment can have: its title, its format version, its checks and how it is marked.
+
+import { limitText } from '../../analysis/comparison/limits';
 import { LabError } from '../../base/lab-error';
 import { didYouMean } from '../../base/text/did-you-mean';
 import { getExercise } from '../content/exercises/index';
+import { parseDesignWork } from '../design/design-answer';
 import { type Choices, choicesSchema, choicesText, designJobText, validateDesignTask } from '../design/design-task';
-import { limitText } from '../design/limits';
 import { validateLesson } from '../lessons/lesson';
 import { getProblemKind } from '../problems/kinds/index';
 import { problemNote, problemOfSeed } from './assigned-problem';
@@ -36,6 +38,8 @@ export interface Mark {
   readonly marked?: ProblemGrade;
   /** The student's settings, if the item is a design task. */
   readonly choices?: Choices;
+  /** What the student says about a design task. `reason` is untrusted text, and undefined unless it was asked for. */
+  readonly reported?: { readonly tries: number | undefined; readonly reason: string | undefined };
 }
 
 /** Each says why an item cannot be solved, or nothing. They are passed in, so that reading a link loads no cluster. */
@@ -121,7 +125,13 @@ const ITEM_KINDS: { readonly [Name in Item['kind']]: ItemKind<Extract<Item, { ki
     },
   },
   design: {
-    version: () => 4,
+    version({ task, asksReason }) {
+      const hasLevels = task.settings.some(({ options }) => options.some(({ quorum }) => quorum !== undefined));
+      const hasNewLimits = task.limits.some(
+        ({ figure, regions }) => regions !== undefined || figure === 'unservedReads',
+      );
+      return hasLevels || hasNewLimits || asksReason !== undefined ? 5 : 4;
+    },
     title: ({ task }) => `Design: ${task.title}`,
     note({ task, solution }) {
       const limits = task.limits.map(limitText).join(' · ');
@@ -129,9 +139,11 @@ const ITEM_KINDS: { readonly [Name in Item['kind']]: ItemKind<Extract<Item, { ki
     },
     check: ({ task }) => validateDesignTask(task),
     verify: (item, replays) => replays.designs(item),
-    mark({ item }, answer) {
+    mark({ item }, answer, work) {
+      const { tries, reason = '' } = parseDesignWork(work).attempt ?? {};
+      const reported = { tries: tries?.length || undefined, reason: item.asksReason ? reason.trim() : undefined };
       const choices = choicesSchema.safeParse(answer.choices).data ?? {};
-      return { status: 'ungraded', result: designJobText(item.task, choices), choices };
+      return { status: 'ungraded', result: designJobText(item.task, choices), choices, reported };
     },
   },
 };

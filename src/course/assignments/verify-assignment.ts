@@ -1,10 +1,9 @@
 // Rejects an assignment unless a known solution solves each of its exercises.
 
-import { runDesign } from '../../analysis/comparison/run-design';
 import { labTime } from '../../base/ids';
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { loggedCommandSchema } from '../../lab/runs/command-schema';
-import { countDesigns, designsToTry } from '../design/design-task';
+import { countDesigns, designsToTry, MAX_TRIED_DESIGNS, validateDesignTask } from '../design/design-task';
 import { judgeDesign } from '../design/judge-design';
 import type { StudentWork } from '../grading/attempt';
 import { GRADED_SEEDS, prepareGrading } from '../grading/grading';
@@ -48,11 +47,11 @@ export async function verifyAssignment(assignment: Assignment): Promise<void> {
 }
 
 async function findDesignProblem({ task, solution }: DesignItem): Promise<string | undefined> {
-  const designs = designsToTry(task);
+  const designs = designsToTry(task, validateDesignTask(task));
   for (const choices of solution === undefined ? designs : [solution, ...designs])
-    if ((await judgeDesign(task, choices, runDesign)).isPassed) return undefined;
+    if ((await judgeDesign(task, choices)).isPassed) return undefined;
 
-  const tried = designs.length < countDesigns(task) ? `a sample of ${designs.length}` : `its ${designs.length}`;
+  const tried = countDesigns(task) > MAX_TRIED_DESIGNS ? `a sample of ${designs.length}` : `its ${designs.length}`;
   return `None of ${tried} designs meets every limit. Relax a limit, or allow other settings.`;
 }
 

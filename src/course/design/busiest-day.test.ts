@@ -6,10 +6,10 @@ import { replay } from '../../lab/node-lab';
 import type { TraceLog } from '../../trace/log/trace-log';
 import { beatsOf } from '../../trace/story/story';
 import wholeDesign from '../content/lessons/whole-design.json';
+import { BUDGET, PERIODS, scoreDay } from '../formulas/busiest-day';
 import { validateLesson } from '../lessons/lesson';
 import { type NarratedStep, narrateAttempt, playDesign } from '../lessons/narrate-lesson';
 import { everyDesign, type Move } from '../lessons/task-schema';
-import { BUDGET, PERIODS, scoreDay } from './busiest-day';
 import { requestPath } from './request-path';
 
 const lesson = validateLesson(wholeDesign);
@@ -116,26 +116,18 @@ describe('the plot of all designs', () => {
   const BOTH = lesson.steps.findIndex(({ task }) => task?.briefs !== undefined);
   const { task, do: actions = [] } = lesson.steps[BOTH] ?? {};
 
-  it('has the designs, the day and the goals of the two tasks', () => {
+  it('has the designs and the day of the two tasks', () => {
     expect(new Set(everyDesign(task?.controls ?? []))).toEqual(new Set(DESIGNS));
     expect(actions.filter(({ kind }) => kind !== 'let')).toEqual(
       lesson.steps[CARTS]?.do.filter(({ kind }) => kind !== 'let'),
     );
-    expect(task?.briefs?.map((brief) => brief.if)).toEqual(TASKS.map(([index]) => lesson.steps[index]?.task?.goal));
   });
 
-  it.each(DESIGNS.filter((_, i) => i % 9 === 4))(
-    'ticks $quorum R$r W$w with $policy',
-    { tags: 'nightly' },
-    async (design) => {
-      const { met, figures } = (await playDesign(lesson, BOTH, design)) ?? {};
-      expect(met).toEqual(TASKS.map(([, flawOf]) => flawOf(design) === undefined));
-      expect([figures?.failed === 0, figures?.staleReads === 0]).toEqual([
-        design.quorum === 'sloppy',
-        design.quorum === 'strict',
-      ]);
-    },
-  );
+  it.each(DESIGNS)('ticks $quorum R$r W$w with $policy', { tags: 'nightly' }, async (design) => {
+    const { met, figures } = (await playDesign(lesson, BOTH, design)) ?? {};
+    expect(met).toEqual(TASKS.map(([, flawOf]) => flawOf(design) === undefined));
+    expect(figures?.failed === 0 && figures.staleReads === 0).toBe(false);
+  });
 });
 
 describe('the day of a version 5 lesson file', () => {

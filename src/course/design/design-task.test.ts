@@ -1,7 +1,10 @@
 // Design tasks: their limits, their verdict over seeds, and their place in an assignment.
+
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { scenarioToJson, validateScenario } from '../../analysis/comparison/comparison';
+import type { Limit } from '../../analysis/comparison/limit-schema';
+import { checkLimit } from '../../analysis/comparison/limits';
 import { METRICS } from '../../analysis/comparison/metrics';
 import { runDesign } from '../../analysis/comparison/run-design';
 import { fixturePath } from '../../base/testing/fixtures';
@@ -14,9 +17,9 @@ import { EXERCISES } from '../content/exercises/index';
 import { createVariant } from '../exercises/variant';
 import { parseLesson, validateLesson } from '../lessons/lesson';
 import { narrateLesson } from '../lessons/narrate-lesson';
-import { countDesigns, type DesignTask, designsToTry, type Limit, MAX_TRIED_DESIGNS } from './design-task';
-import { judgeDesign, type Measure, verdictText } from './judge-design';
-import { checkLimit } from './limits';
+import { canComplete, countDesigns, type DesignTask, designsToTry, MAX_TRIED_DESIGNS } from './design-task';
+import { verdictOf, verdictText } from './design-verdict';
+import { judgeDesign } from './judge-design';
 import { withDrainedEnd } from './task-scenarios';
 
 const fixture = (name: string) => readFileSync(fixturePath('teaching', name), 'utf8');
@@ -40,6 +43,8 @@ const itemOf = (task: DesignTask) => ({ kind: 'design', name: 'mine', points: 1,
 const { figures: measured } = await runDesign(validateScenario(SHORT), {}, 1);
 const figuresWith = (changes: Partial<Figures>): Figures => ({ ...measured, unanswered: 0, ...changes });
 
+const runWith = (changes: Partial<Figures>) => ({ figures: figuresWith(changes), datacenters: {}, skipped: [] });
+
 describe('a limit', () => {
   it.each<[Limit, Partial<Figures>, boolean]>([
     [{ figure: 'p99Ms', max: 200 }, { p99Ms: 200 }, true],
@@ -54,42 +59,61 @@ describe('a limit', () => {
     [{ figure: 'failed', max: 0 }, { failed: 0, requests: 0, offered: 0 }, false],
     [{ figure: 'agreementMs', max: 9000 }, { agreementMs: null, differingKeys: 2 }, false],
   ])('%j with %j is met: %s', (limit, figures, isMet) => {
-    expect(checkLimit(limit, figuresWith(figures)).isMet).toBe(isMet);
+    expect(checkLimit(limit, runWith(figures)).isMet).toBe(isMet);
   });
 });
 
 describe('a design', () => {
-  it('fails if one seed breaks a limit, and passes only after all of them', async () => {
-    const slowOnSeed =
-      (slow: number): Measure =>
-      async (_scenario, _design, seed) => ({
-        figures: figuresWith({ p99Ms: seed === slow ? 300 : seed }),
-        skipped: [],
-      });
+  it('fails if one seed breaks a limit, and has the worst figure of all seeds', () => {
+    const judge = (...p99s: number[]) =>
+      verdictOf(
+        taskOf(),
+        { w: '1' },
+        p99s.map((p99Ms) => runWith({ p99Ms })),
+      );
 
-    const failed = await judgeDesign(taskOf(), { w: '1' }, slowOnSeed(2));
-    expect(failed).toMatchObject({ isPassed: false, seeds: [1, 2], limits: [{ isMet: false, value: 300 }] });
-    const passed = await judgeDesign(taskOf(), { w: '1' }, slowOnSeed(4));
-    expect(passed).toMatchObject({ isPassed: true, seeds: [1, 2, 3], limits: [{ isMet: true, value: 3 }] });
+    expect(judge(1, 300, 400)).toMatchObject({ isPassed: false, failures: [1, 2], limits: [{ value: 400, run: 2 }] });
+    expect(judge(1, 3, 2)).toMatchObject({ isPassed: true, limits: [{ isMet: true, value: 3 }] });
+  });
+
+  it('runs every seed, also after one has failed', async () => {
+    const task = taskOf({ limits: [{ figure: 'p99Ms', max: 1 }] });
+    expect(await judgeDesign(task, { w: '2' })).toMatchObject({ failures: [0, 1, 2], seed: 1 });
+  });
+
+  it('is not offered if it is impossible', () => {
+    const task = { settings: [setting('n', 1, 3), setting('r', 1), setting('w', 1, 3)] };
+    const scenario = validateScenario(SHORT);
+
+    expect(designsToTry(task, scenario)).toHaveLength(3);
+    expect([canComplete(task, scenario, { w: '3' }), canComplete(task, scenario, { n: '1', w: '3' })]).toEqual([
+      true,
+      false,
+    ]);
   });
 
   it('fails if it is impossible, or avoids a fault by lacking its node', async () => {
-    expect(verdictText(await judgeDesign(taskOf(), { w: '4' }, runDesign))).toMatch(/cannot run.*\bw\b/i);
-    const smaller = await judgeDesign(taskOf({ settings: [setting('nodes', 4, 5)] }), { nodes: '4' }, runDesign);
+    expect(verdictText(await judgeDesign(taskOf(), { w: '4' }))).toMatch(/cannot run.*\bw\b/i);
+    const smaller = await judgeDesign(taskOf({ settings: [setting('nodes', 4, 5)] }), { nodes: '4' });
     expect(verdictText(smaller)).toMatch(/skips part of the scenario.*n5/);
   });
 
   it('is rejected unless it chooses among the options', async () => {
-    await expect(judgeDesign(taskOf(), { w: '3' }, runDesign)).rejects.toThrow('options for w');
+    await expect(judgeDesign(taskOf(), { w: '3' })).rejects.toThrow('options for w');
   });
 });
 
 it('every design is tried, or a sample without repeats', () => {
   const few = { settings: [setting('r', 1, 2), setting('w', 1, 2, 3)] };
-  const many = { settings: ['n', 'r', 'w'].map((name) => setting(name, 1, 2, 3, 4, 5)) };
-  const distinct = (task: typeof few) => new Set(designsToTry(task).map((each) => JSON.stringify(each))).size;
+  const many = {
+    settings: ['replicaTimeoutMs', 'requestTimeoutMs'].map((name, i) =>
+      setting(name, ...Array.from({ length: 10 }, (_, k) => 100 + 900 * i + k)),
+    ),
+  };
+  const distinct = (task: typeof few) =>
+    new Set(designsToTry(task, validateScenario(SHORT)).map((each) => JSON.stringify(each))).size;
 
-  expect([distinct(few), distinct(many), countDesigns(many)]).toEqual([6, MAX_TRIED_DESIGNS, 125]);
+  expect([distinct(few), distinct(many), countDesigns(many)]).toEqual([6, MAX_TRIED_DESIGNS, 100]);
 });
 
 it('an assignment with a design task has version 4, and its link has no solution', () => {
@@ -102,6 +126,7 @@ it.each<[Partial<DesignTask>, RegExp]>([
   [{ limits: [{ figure: 'p99', max: 1 }] }, /no figure 'p99'.*p99Ms/],
   [{ limits: [{ figure: 'p99Ms', max: 1, percent: true }] }, /cannot be a percentage/],
   [{ settings: [setting('replicaTimeout', 1, 2)] }, /no setting 'replicaTimeout'.*replicaTimeoutMs/],
+  [{ limits: [{ figure: 'failed', max: 0, regions: ['asia'] }] }, /no region 'asia'/],
   [{ settings: [setting('w', 1, 1)] }, /two options of w/],
   [{ scenario: { steps: [{ kil: 'n1' }] } }, /kil/],
 ])('a task with %j is rejected', (changes, message) => {
@@ -111,14 +136,14 @@ it.each<[Partial<DesignTask>, RegExp]>([
 it('a task that no design solves cannot be assigned', { tags: 'long' }, async () => {
   await verifyAssignment(assignmentOf(itemOf(taskOf())));
   const impossible = taskOf({ limits: [{ figure: 'p99Ms', max: 1 }] });
-  await expect(verifyAssignment(assignmentOf(itemOf(impossible)))).rejects.toThrow('None of its 3 designs');
+  await expect(verifyAssignment(assignmentOf(itemOf(impossible)))).rejects.toThrow('None of its 2 designs');
 });
 
 it('a run that ends in the middle of its traffic leaves no request unanswered', { tags: 'long' }, async () => {
   const file = JSON.parse(fixture('traffic-run.json'));
   const cutShort = validateScenario({ ...file, until: 5_300_000, commands: file.commands.slice(0, 4) });
   const task = taskOf({ limits: [{ figure: 'failed', max: 0 }], seeds: 1 });
-  const judge = (scenario: unknown) => judgeDesign({ ...task, scenario: Object(scenario) }, { w: '2' }, runDesign);
+  const judge = (scenario: unknown) => judgeDesign({ ...task, scenario: Object(scenario) }, { w: '2' });
 
   expect((await judge(scenarioToJson(withDrainedEnd(cutShort)))).isPassed).toBe(true);
 });

@@ -1,11 +1,15 @@
 // A design task: a scenario, the settings that a student may change, and limits on the figures of a comparison.
+
 import { z } from 'zod';
 import { type Design, hasOwnQuorums, type Scenario, validateScenario } from '../../analysis/comparison/comparison';
-import { METRICS } from '../../analysis/comparison/metrics';
-import { LabError } from '../../base/lab-error';
+import { baseSettingsOf, checkDesign } from '../../analysis/comparison/designs';
+import { limitsSchema } from '../../analysis/comparison/limit-schema';
+import { limitError } from '../../analysis/comparison/limits';
+import { LabError, thrownMessage } from '../../base/lab-error';
 import { randomStream } from '../../base/random';
 import { didYouMean } from '../../base/text/did-you-mean';
 import { exactObject } from '../../base/text/exact-object';
+import { checkQuorum, QUORUM_NAMES } from '../../protocol/quorum-levels';
 import { SETTING_NAMES } from '../../protocol/settings';
 
 export const MAX_SETTINGS = 8;
@@ -16,23 +20,24 @@ export const MAX_BRIEF_CHARACTERS = 1000;
 /** If a task allows more designs, only a sample of this many is tried. */
 export const MAX_TRIED_DESIGNS = 64;
 
+/** A task that offers one of these replaces the R and W that the scenario's requests have of their own. */
+export const QUORUM_SETTINGS = ['n', 'r', 'w', 'consistency'];
+
 const label = z.string().trim().min(1, 'must not be empty').max(80);
 
 const settingSchema = exactObject('field', {
   label,
-  /** Each option changes the scenario's settings, as a design of a comparison does. */
+  /** Each option changes the scenario's settings or the level of its requests, as a design of a comparison does. */
   options: z
-    .array(exactObject('field', { label, config: z.record(z.string(), z.json()) }))
+    .array(
+      exactObject('field', {
+        label,
+        config: z.record(z.string(), z.json()).default({}),
+        quorum: z.enum(QUORUM_NAMES).optional(),
+      }),
+    )
     .min(2, 'must have at least two options')
     .max(MAX_OPTIONS),
-});
-
-const limitSchema = exactObject('field', {
-  figure: z.string().max(60),
-  /** The highest value that passes. */
-  max: z.number().min(0),
-  /** Whether `max` is a percentage, such as that of all reads, rather than a count. */
-  percent: z.boolean().optional(),
 });
 
 export const designTaskSchema = exactObject('field', {
@@ -40,15 +45,15 @@ export const designTaskSchema = exactObject('field', {
   /** Describes the scenario to students. */
   brief: z.string().max(MAX_BRIEF_CHARACTERS).default(''),
   settings: z.array(settingSchema).min(1, 'must have a setting that students can change').max(MAX_SETTINGS),
-  limits: z.array(limitSchema).min(1, 'must have a limit').max(20),
+  limits: limitsSchema,
   /** A design passes if it meets every limit on this many consecutive seeds. */
   seeds: z.int().min(1).max(MAX_TASK_SEEDS).default(DEFAULT_TASK_SEEDS),
   scenario: z.looseObject({}, 'must be a script or a run'),
 });
 
 export type DesignTask = z.output<typeof designTaskSchema>;
+type Settings = Pick<DesignTask, 'settings'>;
 export type TaskSetting = DesignTask['settings'][number];
-export type Limit = DesignTask['limits'][number];
 
 /** A student's design: the label of the chosen option, by the label of each setting. */
 export const choicesSchema = z.record(z.string(), z.string());
@@ -56,12 +61,10 @@ export type Choices = Readonly<z.output<typeof choicesSchema>>;
 
 /** Returns the task's scenario. Throws a LabError if the task is invalid in a way that the schema cannot see. */
 export function validateDesignTask({ settings, limits, scenario }: DesignTask): Scenario {
-  const figures: readonly string[] = METRICS.map(({ name }) => name);
-  for (const { figure, percent } of limits) {
-    const metric = METRICS.find(({ name }) => name === figure);
-    if (metric === undefined)
-      reject(`there is no figure '${figure}'${didYouMean(figure, figures) || ` among ${figures.join(', ')}`}`);
-    if (percent && metric.of === undefined) reject(`a limit on ${figure} cannot be a percentage`);
+  const validated = validateScenario(scenario);
+  for (const limit of limits) {
+    const error = limitError(limit, regionsOf(validated));
+    if (error !== undefined) reject(error);
   }
 
   rejectRepeated(settings, 'settings');
@@ -72,8 +75,11 @@ export function validateDesignTask({ settings, limits, scenario }: DesignTask): 
     if (unknown !== undefined) reject(`there is no setting '${unknown}'${didYouMean(unknown, SETTING_NAMES)}`);
   }
 
-  return validateScenario(scenario);
+  return validated;
 }
+
+export const regionsOf = (scenario: Scenario): readonly string[] =>
+  Object.keys(baseSettingsOf(scenario).replicasPerDc ?? {});
 
 function reject(message: string): never {
   throw new LabError('bad-assignment', `Invalid design task: ${message}.`);
@@ -86,39 +92,65 @@ function rejectRepeated(list: readonly { readonly label: string }[], what: strin
 }
 
 /** Throws LabError `bad-result` unless `choices` has an allowed option for each setting. Other entries are ignored. */
-export function designOf({ settings }: DesignTask, scenario: Scenario, choices: Choices): Design {
-  const changes = settings.flatMap(({ label, options }) => {
+export function designOf({ settings }: Settings, scenario: Scenario, choices: Choices): Design {
+  const chosen = settings.map(({ label, options }) => {
     const option = options.find((each) => each.label === choices[label]);
     if (option === undefined)
       throw new LabError('bad-result', `The design does not choose one of the task’s options for ${label}.`);
-    return Object.entries(option.config);
+    return option;
   });
+  const changes = chosen.flatMap(({ config }) => Object.entries(config));
+  const level = chosen.findLast(({ quorum }) => quorum !== undefined)?.quorum;
 
   // The chosen R and W would have no effect on requests that have their own.
-  const setsQuorums = changes.some(([name]) => ['n', 'r', 'w', 'consistency'].includes(name));
-  return { config: Object.fromEntries(changes), ...(setsQuorums && hasOwnQuorums(scenario) && { quorum: 'cluster' }) };
+  const setsQuorums = changes.some(([name]) => QUORUM_SETTINGS.includes(name));
+  const quorum = level ?? (setsQuorums && hasOwnQuorums(scenario) ? 'cluster' : undefined);
+  return { config: Object.fromEntries(changes), ...(quorum && { quorum }) };
+}
+
+/** Says why no cluster can have the design. Undefined if one can. */
+export function impossibilityOf(scenario: Scenario, design: Design): string | undefined {
+  const check = checkDesign(scenario, design);
+  if (!check.accepted) return check.message;
+
+  try {
+    if (design.quorum !== 'cluster') checkQuorum(check.settings, { r: design.quorum, w: design.quorum });
+    return undefined;
+  } catch (thrown) {
+    return thrownMessage(thrown);
+  }
 }
 
 /** `R = 2, Conflicts = siblings` */
 export const choicesText = ({ settings }: DesignTask, choices: Choices): string =>
   settings.map(({ label }) => `${label} = ${choices[label]}`).join(', ');
 
-export const countDesigns = ({ settings }: Pick<DesignTask, 'settings'>): number =>
+export const countDesigns = ({ settings }: Settings): number =>
   settings.reduce((product, { options }) => product * options.length, 1);
 
-/** Returns every allowed design, or a reproducible random sample if there are more than `MAX_TRIED_DESIGNS`. */
-export function designsToTry(task: Pick<DesignTask, 'settings'>): readonly Choices[] {
+/** Returns the possible designs, starting with the first options. Of over `MAX_TRIED_DESIGNS`, it tries a sample. */
+export function designsToTry(task: Settings, scenario: Scenario): readonly Choices[] {
   const count = countDesigns(task);
-  if (count <= MAX_TRIED_DESIGNS) return Array.from({ length: count }, (_, index) => nthDesign(task, index));
-
   const random = randomStream(0, 'designs');
-  const sample = new Set<number>();
-  while (sample.size < MAX_TRIED_DESIGNS) sample.add(random.integer(0, count - 1));
-  return [...sample].map((index) => nthDesign(task, index));
+  const indexes = new Set(Array(count <= MAX_TRIED_DESIGNS ? count : 1).keys());
+  while (indexes.size < Math.min(count, MAX_TRIED_DESIGNS)) indexes.add(random.integer(0, count - 1));
+
+  return [...indexes]
+    .map((index) => nthDesign(task, index))
+    .filter((choices) => impossibilityOf(scenario, designOf(task, scenario, choices)) === undefined);
+}
+
+/** Whether a possible design has these choices, of which some may be missing. True if there are too many to check. */
+export function canComplete(task: Settings, scenario: Scenario, choices: Choices): boolean {
+  const settings = task.settings.map(({ label, options }) => ({
+    label,
+    options: options.filter((option) => !choices[label] || option.label === choices[label]),
+  }));
+  return countDesigns({ settings }) > MAX_TRIED_DESIGNS || designsToTry({ settings }, scenario).length > 0;
 }
 
 /** Numbers the designs so that the last setting changes fastest. */
-function nthDesign({ settings }: Pick<DesignTask, 'settings'>, index: number): Choices {
+function nthDesign({ settings }: Settings, index: number): Choices {
   return Object.fromEntries(
     settings.map(({ label, options }, i) => {
       const later = countDesigns({ settings: settings.slice(i + 1) });

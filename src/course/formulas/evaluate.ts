@@ -9,7 +9,7 @@ import type { LabEvent } from '../../trace/events/event';
 import { countMessage, type Figures, figuresOf } from '../../trace/traffic/figures';
 import { CutMatrix } from '../../trace/views/cut-matrix';
 import type { ClusterView, RequestView } from '../../trace/views/views';
-import { scoreDay } from '../design/busiest-day';
+import { scoreDay } from './busiest-day';
 import { type Expression, isEventKind, isViewName } from './expression';
 import { BEGINNING, type Binding, type FormulaScope, viewAtEnd } from './scope';
 import { areValuesEqual, formatForError, isLess, requireNumber, subtract } from './values';

@@ -1,6 +1,5 @@
 // Grades one result file by replaying it. Jobs and their outcomes are plain data, so they can be posted to workers.
 
-import { runDesign } from '../../analysis/comparison/run-design';
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { randomStream } from '../../base/random';
 import { formatOf } from '../../base/text/parse-file';
@@ -11,7 +10,8 @@ import { parseCodeResult } from '../coding/code-result';
 import { buildCodingRun } from '../coding/fault-runs';
 import { findCodingExercise } from '../content/coding/index';
 import { choicesText, type DesignJob } from '../design/design-task';
-import { judgeDesign, limitResultText, verdictText } from '../design/judge-design';
+import { limitResultText, verdictText } from '../design/design-verdict';
+import { judgeDesign } from '../design/judge-design';
 import { buildAttemptRun, checkAttemptLimits, countCommands, passesWithSeed } from './attempt';
 import { canStillPass, GRADED_SEEDS, type Grade, gradeAcrossSeeds, isPassed } from './grading';
 import { parseResultFile, type Result } from './result-file';
@@ -76,9 +76,9 @@ export async function gradeJob({ text, sampleKey, isDesign }: GradingJob): Promi
 /** The reason gives the design and each of its figures, for a pass too, so that every report can answer an appeal. */
 async function gradeDesign({ task, choices }: DesignJob): Promise<Outcome> {
   try {
-    const verdict = await judgeDesign(task, choices, runDesign);
+    const verdict = await judgeDesign(task, choices);
     const lines = [`${choicesText(task, choices)}.`, verdictText(verdict), ...verdict.limits.map(limitResultText)];
-    return { status: verdict.isPassed ? 'solved' : 'failed', reason: lines.join(' '), seed: verdict.seeds.at(-1) };
+    return { status: verdict.isPassed ? 'solved' : 'failed', reason: lines.join(' '), seed: verdict.seed };
   } catch (thrown) {
     if (!(thrown instanceof LabError)) throw thrown;
     return { status: 'failed', reason: thrown.message };

@@ -63,7 +63,8 @@ class FormulaValidator {
     this.#checkNestedTemplates({ prompt, note, hints }, path);
     if (goal !== undefined) this.#checkFormula(goal, [...path, 'goal']);
     if (when !== undefined) this.#checkFormula(when, [...path, 'when']);
-    for (const [i, brief] of briefs.entries()) this.#checkFormula(brief.if, [...path, 'briefs', i, 'if']);
+    for (const [i, brief] of briefs.entries())
+      if (brief.if !== undefined) this.#checkFormula(brief.if, [...path, 'briefs', i, 'if']);
     misses.forEach((miss, i) => {
       this.#checkFormula(miss.if, [...path, 'misses', i, 'if']);
       this.checkTemplate(miss.say, [...path, 'misses', i, 'say']);

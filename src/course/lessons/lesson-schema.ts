@@ -8,7 +8,7 @@ import { stepResultSchema } from './step-result';
 import { boundedTextSchema, type LessonTask, taskSchema } from './task-schema';
 
 export const LESSON_FORMAT = 'ringside-lesson';
-export const LESSON_VERSION = 7;
+export const LESSON_VERSION = 8;
 export const MAX_STEPS = 50;
 export const MAX_ANSWERS = 5;
 
@@ -126,8 +126,8 @@ const stepSchema = exactObject('field', {
 export const lessonSchema = exactObject('field', {
   format: z.literal(LESSON_FORMAT, `must be '${LESSON_FORMAT}'`),
   version: z.literal(
-    [1, 2, 3, 4, 5, 6, LESSON_VERSION],
-    'must be the number 1, 2, 3, 4, 5, 6 or 7: this Ringside reads no other version',
+    [1, 2, 3, 4, 5, 6, 7, LESSON_VERSION],
+    'must be the number 1, 2, 3, 4, 5, 6, 7 or 8: this Ringside reads no other version',
   ),
   name,
   title: boundedTextSchema(80),

@@ -38,6 +38,7 @@ const ADDED_IN_VERSION: Readonly<Record<number, readonly Feature[]>> = {
     ['briefs', (step) => taskOf(step)?.briefs],
     ['a question with result', ({ ask }) => ask?.result !== undefined],
   ],
+  8: [['a brief with limits', (step) => taskOf(step)?.briefs?.some(({ limits }) => limits !== undefined)]],
 };
 
 export function checkVersion({ version, steps, ...lesson }: ParsedLesson, reject: RejectAt): void {

@@ -55,7 +55,7 @@ describe('a lesson', () => {
     ['a brace without its other', lesson([{ say: 'It is {so.' }]), /a placeholder has no closing \}/],
     ['a name that is taken', lesson([{ say: 'It.', do: [{ let: { nodes: '1' } }] }]), /'nodes' is a reserved name/],
     ['literal text in an old version', lesson([{ say: 'It.', literal: true }]), /literal needs lesson version 6/],
-    ['another version', lesson([{ say: 'It.' }], { version: 8 }), /line 3.*version must be the number 1/],
+    ['another version', lesson([{ say: 'It.' }], { version: 9 }), /line 3.*version must be the number 1/],
     [
       'a stage in version 1',
       lesson([{ say: 'It.', show: { stage: 'merkle' } }]),

@@ -1,5 +1,6 @@
 // Parses and validates a lesson before it runs. Errors give the line and the violated rule.
 
+import { limitError } from '../../analysis/comparison/limits';
 import { thrownMessage } from '../../base/lab-error';
 import { didYouMean } from '../../base/text/did-you-mean';
 import { parseJsonFile } from '../../base/text/json-text';
@@ -13,7 +14,7 @@ import { readActions } from './lesson-actions';
 import { lessonProblem } from './lesson-problem';
 import { type Lesson, type LessonProblem, type LessonStep, lessonSchema, type ParsedStep } from './lesson-schema';
 import { checkVersion } from './lesson-versions';
-import { mergedConfig, sceneConfig } from './scene-config';
+import { mergedConfig, sceneConfig, sceneRange } from './scene-config';
 import { mapStepTexts } from './step-texts';
 import { isActionControl, type LessonTask, MAX_PLOTTED_DESIGNS, type ParsedTask } from './task-schema';
 
@@ -62,7 +63,10 @@ export function validateLesson(
         where(['steps', i, 'scene', 'config', ...path]),
       );
   });
-  for (const i of steps.keys()) checkTokenControl(lesson, i, reject);
+  for (const i of steps.keys()) {
+    checkTokenControl(lesson, i, reject);
+    checkBriefLimits(lesson, i, reject);
+  }
   return lesson;
 }
 
@@ -80,6 +84,15 @@ function checkTokenControl(lesson: Lesson, index: number, reject: RejectAt): voi
       ['steps', index],
       `a token control needs a value, and as its option a node that the step's scene gives "tokens": ["{${control.name}}"]`,
     );
+}
+
+/** REQUIRES: the step's scene has a valid config. */
+function checkBriefLimits(lesson: Lesson, index: number, reject: RejectAt): void {
+  for (const limit of lesson.steps[index]?.task?.briefs?.flatMap(({ limits = [] }) => limits) ?? []) {
+    const { replicasPerDc = {} } = settingsFrom(sceneConfig(lesson, sceneRange(lesson, index)[0], []), 'in-process');
+    const error = limitError(limit, Object.keys(replicasPerDc));
+    if (error !== undefined) reject(['steps', index], error);
+  }
 }
 
 function checkProblem(problem: LessonProblem, reject: RejectAt): void {

@@ -1,6 +1,9 @@
 // Fills in the text of a step in which the learner acts, and judges the learner's moves from the trace.
+
+import { checkLimit } from '../../analysis/comparison/limits';
 import { addTime, type LabTime } from '../../base/ids';
 import type { Figures } from '../../trace/traffic/figures';
+import { datacentersIn } from '../../trace/traffic/outcomes';
 import { getExercise } from '../content/exercises';
 import type { GoalResult } from '../exercises/exercise';
 import { holds } from '../formulas/claims';
@@ -68,8 +71,16 @@ export function narrateTask(
   };
 }
 
-const checkBriefs = ({ briefs }: LessonTask, scope: FormulaScope): BriefResults | undefined =>
-  briefs && { met: briefs.map((brief) => holds(brief.if, scope)), figures: figuresSoFar(scope) };
+function checkBriefs({ briefs }: LessonTask, scope: FormulaScope): BriefResults | undefined {
+  if (briefs === undefined) return undefined;
+
+  const run = { figures: figuresSoFar(scope), datacenters: datacentersIn(viewAtEnd(scope).traffic.periods) };
+  const met = briefs.map(
+    ({ limits = [], if: formula }) =>
+      limits.every((limit) => checkLimit(limit, run).isMet) && (formula === undefined || holds(formula, scope)),
+  );
+  return { met, figures: run.figures };
+}
 
 function judge({ goal, exercise, misses }: LessonTask, scope: FormulaScope, render: Render): Verdict {
   const result = exercise === undefined ? undefined : checkExerciseGoal(exercise, scope);

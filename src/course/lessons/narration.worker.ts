@@ -6,7 +6,7 @@ import { parseScript, runScript } from '../../lab/scripts/script';
 import { serveWorker } from '../../lab/workers/worker-rpc';
 import { type Lesson, parseLesson } from './lesson';
 import type { LessonSummary } from './lesson-text';
-import { type NarratedLesson, narrateAttempt, narrateLesson, playDesign } from './narrate-lesson';
+import { type NarratedLesson, narrateAttempt, narrateLesson } from './narrate-lesson';
 import { rehearse } from './rehearsal';
 import type { Move } from './task-schema';
 import { unknownPartWarnings } from './unknown-parts';
@@ -48,7 +48,6 @@ const narrator = {
     return captureRun(lab);
   },
   rehearse,
-  playDesign: (text: string, step: number, design: Move) => playDesign(parseLesson(text).lesson, step, design),
   attempt: (text: string, step: number, moves: ReadonlyMap<number, readonly Move[]>) =>
     narrateAttempt(parseLesson(text).lesson, step, moves),
 };

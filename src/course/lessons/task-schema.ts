@@ -1,5 +1,7 @@
 // The schema of a step in which the learner acts: its controls, its goal and its feedback. See docs/lessons.md.
+
 import { z } from 'zod';
+import { limitsSchema } from '../../analysis/comparison/limit-schema';
 import { exactObject } from '../../base/text/exact-object';
 import type { Action } from './lesson-actions';
 
@@ -76,7 +78,13 @@ export const taskSchema = exactObject('field', {
   /** Requirements that are ticked or crossed after each run, whether or not the task has a goal. */
   briefs: z
     .array(
-      exactObject('field', { title: boundedTextSchema(20), text: boundedTextSchema(120), if: boundedTextSchema(300) }),
+      exactObject('field', {
+        title: boundedTextSchema(20),
+        text: boundedTextSchema(120),
+        limits: limitsSchema.optional(),
+        /** Version 7 has a formula instead of limits. */
+        if: boundedTextSchema(300).optional(),
+      }).refine((brief) => (brief.limits ?? brief.if) !== undefined, 'must have limits'),
     )
     .min(1)
     .max(3)

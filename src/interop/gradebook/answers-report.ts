@@ -1,10 +1,11 @@
 // Each student's questions, typed answers and right answers, with which a teacher can explain a mark.
+
 import { sumPoints } from '../../course/assignments/assignment';
 import type { MarkedTry, ProblemGrade } from '../../course/assignments/problem-tries';
 import { answerText } from '../../course/problems/answers';
 import { figureText } from '../../course/problems/figure-text';
 import { type Gradebook, type ItemGrade, type StudentGrade, studentLabel } from './gradebook';
-import { scoreText } from './reports';
+import { CONTROL_CHARACTERS, reportedText, scoreText } from './reports';
 
 export function tryHeading({ tryCount, allowedTries, counted }: ProblemGrade, marked: MarkedTry): string {
   const { round, formerId, rejection } = marked;
@@ -34,9 +35,6 @@ function markText(score: number): string {
   return score === 0 ? 'wrong' : `${Math.round(100 * score)} % right`;
 }
 
-/** Line breaks, terminal escapes and direction overrides, with which a student's text could pose as another line. */
-const CONTROL_CHARACTERS = /[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
-
 /** Returns plain text in which no line starts with a student's text. */
 export function answersText({ assignment, students }: Pick<Gradebook, 'assignment' | 'students'>): string {
   const total = sumPoints(assignment.items);
@@ -57,7 +55,7 @@ const studentLines = (student: StudentGrade, total: number): string[] => [
 function itemLines(item: ItemGrade): string[] {
   const { marked, reason } = item;
   const tries = marked?.tries.flatMap((each) => [tryHeading(marked, each), ...indented(tryLines(each))]) ?? [];
-  return ['', `${scoreText(item)} ${reason}`, ...indented(tries)];
+  return ['', `${scoreText(item)} ${reason} ${reportedText(item)}`, ...indented(tries)];
 }
 
 function tryLines(marked: MarkedTry): string[] {

@@ -1,10 +1,11 @@
 // The figures of a whole run, by which designs are compared. A figure that was not measured is null, never 0.
+
 import { groupBy } from '../../base/collections';
 import { quantileMs } from '../../base/latency-histogram';
 import type { LabEvent, MessageKind } from '../events/event';
 import { keyStateOf } from '../facts/replicas';
-import type { ClusterView, TrafficView } from '../views/views';
-import { addTotals, NO_TOTALS, offeredIn } from './outcomes';
+import type { ClusterView, TrafficTotals, TrafficView } from '../views/views';
+import { addTotals, isUnserved, marksOfGets, NO_TOTALS, offeredIn } from './outcomes';
 import { hasFault } from './periods';
 
 export interface Figures {
@@ -19,6 +20,9 @@ export interface Figures {
   /** Requests that were rejected, timed out or have an unknown outcome, and the last of these alone. */
   readonly failed: number;
   readonly unknown: number;
+  /** All gets, and those that failed or are unanswered. Null if some requests have no mark. */
+  readonly gets: number | null;
+  readonly unservedReads: number | null;
   /** Successful reads that were checked, those that missed an acknowledged write, and those that went backwards. */
   readonly reads: number;
   readonly staleReads: number | null;
@@ -68,16 +72,9 @@ export function countMessage(counts: MessageCounts, event: LabEvent): void {
   else if (event.request !== undefined) counts.request++;
 }
 
-export function figuresOf(view: ClusterView, messages: MessageCounts): Figures {
-  const { traffic, loads } = view;
-  const { counts, latencies } = traffic.slices.reduce(addTotals, NO_TOTALS);
+/** The figures that can also be given for some of the clients, such as those of one datacenter. */
+export function clientFigures({ counts, latencies }: TrafficTotals) {
   const { requests, failed, reads, writes } = counts;
-  const isTraced = [...loads.all.values()].every(({ plan }) => plan.trace === 'all');
-
-  const keys = [...view.versions.keys()];
-  const hints = groupBy(view.hints.held.values(), ({ key }) => key);
-  const hasSiblings = (key: string) => keyStateOf(view, key, undefined, hints.get(key) ?? []).siblings.length > 1;
-
   return {
     offered: offeredIn(counts),
     requests,
@@ -94,12 +91,30 @@ export function figuresOf(view: ClusterView, messages: MessageCounts): Figures {
     siblings: requests > failed ? counts.siblings : null,
     p50Ms: quantileMs(latencies, 0.5) ?? null,
     p99Ms: quantileMs(latencies, 0.99) ?? null,
+  };
+}
+
+export function figuresOf(view: ClusterView, messages: MessageCounts): Figures {
+  const { traffic, loads } = view;
+  const totals = traffic.slices.reduce(addTotals, NO_TOTALS);
+  const { requests } = totals.counts;
+  const isTraced = [...loads.all.values()].every(({ plan }) => plan.trace === 'all');
+  const gets = marksOfGets(traffic);
+
+  const keys = [...view.versions.keys()];
+  const hints = groupBy(view.hints.held.values(), ({ key }) => key);
+  const hasSiblings = (key: string) => keyStateOf(view, key, undefined, hints.get(key) ?? []).siblings.length > 1;
+
+  return {
+    ...clientFigures(totals),
     messagesPerRequest: isTraced && requests > 0 ? Math.round((100 * messages.request) / requests) / 100 : null,
     repairMessages: isTraced ? messages.repair : null,
     agreementMs: agreementMsOf(traffic),
     differingKeys: traffic.backlog.differing ?? null,
     writtenKeys: keys.length,
     keysWithSiblings: isTraced && keys.length > 0 ? keys.filter(hasSiblings).length : null,
+    gets: gets?.length ?? null,
+    unservedReads: gets?.filter(isUnserved).length ?? null,
   };
 }
 

@@ -7,6 +7,7 @@ import type {
   RequestRecord,
   TrafficCounts,
   TrafficMark,
+  TrafficPeriod,
   TrafficTotals,
   TrafficView,
 } from '../views/views';
@@ -124,11 +125,15 @@ export const kindOfMark = ({ response, lostAt }: TrafficMark): MarkKind => (lost
 /** Whether the request did not succeed, so that it has no latency to compare. */
 export const isUnserved = ({ response }: TrafficMark): boolean => response === 'failed' || response === 'unanswered';
 
-/** Returns the share of gets that succeeded. Undefined if there were none, or if some requests have no mark. */
-export function servedReadShare({ slices }: TrafficView): number | undefined {
+/** Undefined if there were no gets, or if some requests have no mark. */
+export function marksOfGets({ slices }: TrafficView): readonly TrafficMark[] | undefined {
   const gets = slices.flatMap(({ marks }) => marks).filter(({ op = 'get' }) => op === 'get');
-  if (gets.length === 0 || slices.some(({ marks, counts }) => marks.length < offeredIn(counts))) return undefined;
-  return gets.filter((mark) => !isUnserved(mark)).length / gets.length;
+  return gets.length === 0 || slices.some(({ marks, counts }) => marks.length < offeredIn(counts)) ? undefined : gets;
+}
+
+export function servedReadShare(traffic: TrafficView): number | undefined {
+  const gets = marksOfGets(traffic);
+  return gets && gets.filter((mark) => !isUnserved(mark)).length / gets.length;
 }
 
 export const addCounts = (a: TrafficCounts, b: TrafficCounts): TrafficCounts => ({
@@ -166,4 +171,12 @@ export function trafficOfDatacenter(
     slices: traffic.slices.map((slice) => ({ ...slice, ...NO_TOTALS, marks: slice.marks.filter(isOwn) })),
     periods: traffic.periods.map((period) => ({ ...period, ...(period.byDc.get(dc) ?? NO_TOTALS), ...unsplit })),
   };
+}
+
+/** Adds up each datacenter's totals over the periods. */
+export function datacentersIn(periods: readonly TrafficPeriod[]): Readonly<Record<string, TrafficTotals>> {
+  const sums = new Map<string, TrafficTotals>();
+  for (const [dc, totals] of periods.flatMap(({ byDc }) => [...byDc]))
+    sums.set(dc, addTotals(sums.get(dc) ?? NO_TOTALS, totals));
+  return Object.fromEntries([...sums].sort(([a], [b]) => a.localeCompare(b)));
 }

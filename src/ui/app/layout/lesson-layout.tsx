@@ -80,7 +80,9 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
 
   // Feedback must not move the diagram while the learner is tapping it.
   const isFixed = task && (!task.isChecked || scene.stage === 'ring' || task.controls.some(isTapControl));
-  const cardHeight = isFixed && isNarrow ? 'h-[36%]' : ask !== undefined ? 'max-h-[55%]' : 'max-h-[45%]';
+  const isGraphOnly = scene.stage === 'versions' && !hasCaptions && !task?.isChecked; // it needs the height for its oldest version
+  const cardHeight =
+    isFixed && isNarrow && !isGraphOnly ? 'h-[36%]' : ask !== undefined ? 'max-h-[55%]' : 'max-h-[45%]';
   const roomyClass = hasColumn ? 'course-column' : `${cardHeight} border-b border-line`;
   const cardClass = captionClass ?? (isLow ? 'low-lesson' : roomyClass);
   const columnWidth = isLow ? 'w-[min(42%,24rem)]' : 'w-[24rem] in-data-presents:w-[20rem]';

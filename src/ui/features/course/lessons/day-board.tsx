@@ -1,7 +1,7 @@
 // The plan and the score of the shop's busiest day. Each request and each loss opens its moment in the story.
 
 import { useState } from 'react';
-import { BUDGET, type DayEntry, PERIODS, scoreDay } from '../../../../course/design/busiest-day';
+import { BUDGET, type DayEntry, PERIODS, scoreDay } from '../../../../course/formulas/busiest-day';
 import { Button } from '../../../components/button';
 import { useLab, useView } from '../../../context/lab-context';
 import type { ActiveLesson } from '../../../session/active-lesson';

@@ -1,14 +1,16 @@
 // Plots every design of the latest task with briefs by its failed requests and stale reads, and ticks it against each brief.
 
 import { scaleLinear } from 'd3';
-import { useMemo, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { groupBy } from '../../../../base/collections';
+import { hashOf, isFinished } from '../../../../course/design/design-pool';
 import type { BriefResults, NarratedTask } from '../../../../course/lessons/narrate-task';
 import { controlValue, everyDesign } from '../../../../course/lessons/task-schema';
 import { useSize } from '../../../browser/use-size';
 import type { ActiveLesson } from '../../../session/active-lesson';
 import { LimitMark } from '../designs/limit-mark';
-import { useAllDesigns } from './use-all-designs';
+import { useDesignRuns } from '../designs/use-design-runs';
+import { useStageState } from './stage-state';
 
 interface Point {
   readonly id: number;
@@ -25,6 +27,8 @@ interface Point {
 export function DesignSpace({ lesson }: { readonly lesson: ActiveLesson }) {
   const step = lesson.story.steps.findLastIndex(({ task }, i) => i <= lesson.step && task?.briefs !== undefined);
   const task = lesson.story.steps[step]?.task;
+  const hasBriefs = task !== undefined;
+  useEffect(() => (hasBriefs ? undefined : useStageState.setState({ plotted: lesson.text })), [hasBriefs, lesson.text]);
   if (task === undefined) return <p className="m-auto text-ink-2">No earlier task of this lesson has briefs.</p>;
   return <AllDesigns key={step} lesson={lesson} step={step} task={task} />;
 }
@@ -40,13 +44,22 @@ function AllDesigns({
 }) {
   const [{ controls, briefs = [] }] = useState(task);
   const designs = useMemo(() => everyDesign(controls), [controls]);
-  const played = useAllDesigns(lesson.text, step, designs);
+  const { text } = lesson;
+  const hash = useMemo(() => hashOf(text), [text]);
+  const [played, { status, error }] = useDesignRuns((stateOf) =>
+    designs.map((design, id) =>
+      stateOf({ id: `${hash} ${step} ${id}`, run: (worker) => worker.call('playDesign', text, step, design) }),
+    ),
+  );
+  const isRunning = status === 'running';
+  useEffect(() => useStageState.setState({ plotted: isRunning ? undefined : text }), [isRunning, text]);
+
   const [pointed, setPointed] = useState<Point>();
   const moves = lesson.attempts.get(step)?.moves ?? [];
 
   const points = designs.flatMap((design, id): Point | [] => {
-    const result = played.get(id);
-    if (typeof result !== 'object') return [];
+    const result = played[id]?.result;
+    if (result === undefined) return [];
 
     const { failed, unanswered, lostWrites, staleReads } = result.figures;
     return {
@@ -59,8 +72,6 @@ function AllDesigns({
       isOwn: moves.length > 0 && controls.every((control) => controlValue(control, moves) === design[control.name]),
     };
   });
-  const errors = [...played.values()].filter((result) => typeof result === 'string');
-  const isRunning = played.size < designs.length;
   const counts = briefs.map(({ title }, i) => `${title}: ${points.filter(({ met }) => met[i]).length}`);
   const meetAll = points.filter(({ met }) => met.every(Boolean)).length;
 
@@ -68,14 +79,10 @@ function AllDesigns({
     <div data-diagram="design-space" className="flex min-h-0 flex-1 flex-col gap-1 overflow-y-auto px-2 py-2 @xl:px-5">
       <h2 role="status" aria-busy={isRunning} className="font-semibold @xl:text-lg">
         {isRunning
-          ? `Running design ${played.size + 1} of ${designs.length}…`
+          ? `Running design ${played.filter(isFinished).length + 1} of ${designs.length}…`
           : `Of ${points.length} designs, ${meetAll || 'none'} ${meetAll > 1 ? 'meet' : 'meets'} every brief (${counts.join(', ')})`}
       </h2>
-      {errors.length > 0 && (
-        <p className="text-warn">
-          {errors.length} designs cannot run. {errors[0]}
-        </p>
-      )}
+      {error !== undefined && <p className="text-warn">Some designs cannot run. {error}</p>}
       <Legend titles={briefs.map(({ title }) => title)} />
       <div className="flex grow gap-x-4 gap-y-2 @max-3xl:flex-col @3xl:min-h-0">
         <Plot points={points} pointed={pointed} onPoint={setPointed} />
@@ -85,9 +92,9 @@ function AllDesigns({
           tabIndex={0}
           className="relative shrink-0 overflow-auto rounded-lg border border-line bg-panel -outline-offset-2"
         >
-          <table className="w-full text-xs whitespace-nowrap">
+          <table className="w-full text-xs @md:whitespace-nowrap">
             <thead className="sticky top-0 bg-panel">
-              <tr className="text-left *:px-1.5 *:py-1 *:font-semibold">
+              <tr className="text-left *:px-0.5 @md:*:px-1.5 *:py-1 *:font-semibold">
                 {[
                   ...briefs.map(({ title }) => title),
                   ...controls.map(({ label }) => label),
@@ -106,7 +113,7 @@ function AllDesigns({
                   <tr
                     key={point.id}
                     onPointerEnter={() => setPointed(point)}
-                    className={`border-t border-line *:px-1.5 *:py-0.5 ${isSamePlace(point, pointed) ? 'bg-accent-soft' : ''} ${point.isOwn ? 'font-semibold' : ''}`}
+                    className={`border-t border-line *:px-0.5 *:py-0.5 @md:*:px-1.5 ${isSamePlace(point, pointed) ? 'bg-accent-soft' : ''} ${point.isOwn ? 'font-semibold' : ''}`}
                   >
                     {briefs.map(({ title }, i) => (
                       <td key={title} className="text-center">

@@ -38,7 +38,8 @@ import { LessonFooter } from './lesson-footer';
 import { LessonObjective } from './lesson-objective';
 import { leavePresentation } from './lesson-shortcuts';
 import { AnswerChoices, AnswerFeedback } from './question';
-import { shownVerdict, TaskCard } from './task-card';
+import { useStageState, useVerdict } from './stage-state';
+import { TaskCard } from './task-card';
 
 const ProblemStep = lazyComponent(async () => (await import('./problem-step')).ProblemStep);
 
@@ -195,7 +196,13 @@ function StepContent({ lesson, narration, hintCount }: StepContentProps) {
   const { step, phase, answers } = lesson;
   const { ask, task, problem } = narration;
   const chosen = answers.get(step);
-  const text = <StepText narration={narration} />;
+  // The text of a plot of all designs states its result, so it waits for the last design.
+  const isPlotted = useStageState(({ plotted }) => narration.show?.stage !== 'design-space' || plotted === lesson.text);
+  const text = isPlotted ? (
+    <StepText narration={narration} />
+  ) : (
+    <p>Every design is now running through the same traffic and faults. Each adds a mark to the plot.</p>
+  );
 
   if (problem !== undefined)
     return (
@@ -248,7 +255,8 @@ function StepFooter({ lesson, narration, hintCount, onHint }: StepContentProps &
   const isDemo = lesson.hash === DEMO_ROUTE;
   const hasFormBelow = problem !== undefined && problem.kind !== 'write-clocks';
   const hasLinks = !isDemo && showsLinks && problem === undefined;
-  const needsHelp = task !== undefined && !shownVerdict(lesson, task)?.isMet;
+  const verdict = useVerdict(lesson, task);
+  const needsHelp = task !== undefined && !verdict?.isMet;
 
   return (
     <LessonFooter>

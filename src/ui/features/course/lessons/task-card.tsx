@@ -6,6 +6,7 @@ import type { NarratedTask } from '../../../../course/lessons/narrate-task';
 import type { ActiveLesson } from '../../../session/active-lesson';
 import { currentAttempt } from '../../../session/lesson-attempt';
 import { LimitMark } from '../designs/limit-mark';
+import { useVerdict } from './stage-state';
 
 interface TaskCardProps {
   readonly lesson: ActiveLesson;
@@ -15,13 +16,10 @@ interface TaskCardProps {
   readonly children: ReactNode;
 }
 
-export const shownVerdict = ({ phase, isLoading }: ActiveLesson, task: NarratedTask) =>
-  phase === 'finished' && !isLoading ? task.verdict : undefined;
-
 export function TaskCard({ lesson, task, hintCount, children }: TaskCardProps) {
   const { prompt, hints, isChecked } = task;
   const { wasShown } = currentAttempt(lesson);
-  const verdict = shownVerdict(lesson, task);
+  const verdict = useVerdict(lesson, task);
   const state = verdict === undefined ? 'open' : !verdict.isMet ? 'missed' : wasShown ? 'shown' : 'solved';
 
   const feedback = useRef<HTMLDivElement>(null);

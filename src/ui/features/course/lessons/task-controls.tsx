@@ -10,6 +10,7 @@ import { Input, Select } from '../../../components/fields';
 import { useLab } from '../../../context/lab-context';
 import type { ActiveLesson } from '../../../session/active-lesson';
 import { currentAttempt, makeMove, startOver } from '../../../session/lesson-attempt';
+import { useDraft, useStageState } from './stage-state';
 
 const BUTTON = 'h-auto! min-h-9 max-w-full py-1 whitespace-normal! max-sm:min-h-11 max-sm:min-w-11 max-sm:px-2!';
 /** A focused button fades less, so that its outline keeps a contrast of 3:1. */
@@ -25,12 +26,11 @@ export const isLocked = ({ isAction, type }: NarratedControl, { verdict }: Narra
 export function TaskControls({ lesson, task }: { readonly lesson: ActiveLesson; readonly task: NarratedTask }) {
   const { moves } = currentAttempt(lesson);
   const hasActions = task.controls.some(({ isAction }) => isAction);
-  const [edits, setEdits] = useState({ of: moves, draft: {} as Move });
   // With `go`, settings run only once the learner commits to them. Any move, such as “Show me”, replaces the draft.
-  const draft = edits.of === moves ? edits.draft : {};
+  const draft = useDraft(task) ?? {};
 
-  const onMove =
-    task.go === undefined ? makeMove : (move: Move) => setEdits({ of: moves, draft: { ...draft, ...move } });
+  const edit = (move: Move) => useStageState.setState({ edits: { of: task, draft: { ...draft, ...move } } });
+  const onMove = task.go === undefined ? makeMove : edit;
   const commit = () =>
     makeMove(
       task.go === undefined

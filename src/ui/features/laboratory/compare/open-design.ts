@@ -1,11 +1,10 @@
 // Opens a design in the laboratory, at the request behind a mark, a figure or a cell.
-import { least } from 'd3';
+import { marksBehind } from '../../../../analysis/comparison/causes';
 import type { Metric } from '../../../../analysis/comparison/metrics';
 import type { Cell } from '../../../../analysis/comparison/outcomes';
 import type { Measurement } from '../../../../analysis/comparison/run-design';
 import { labTime } from '../../../../base/ids';
 import { endOfRun, type Run } from '../../../../lab/runs/run-file';
-import { isUnserved, kindOfMark } from '../../../../trace/traffic/outcomes';
 import type { TrafficMark } from '../../../../trace/views/views';
 import { navigate } from '../../../browser/address';
 import { DESIGN_ROUTE, isDesignRoute } from '../../../state/routes';
@@ -19,13 +18,9 @@ const MAX_LATER_US = 90_000_000;
 const MAX_LATER_REQUESTS = 3_000;
 
 /** Returns the first request that a count includes, or the one whose latency is nearest to a percentile. */
-export function markFor({ name, mark: kind }: Metric, { facts, figures }: Measurement): TrafficMark | undefined {
+export function markFor(metric: Metric, { facts, figures }: Measurement): TrafficMark | undefined {
   const marks = facts.traffic.slices.flatMap((slice) => slice.marks);
-  if (kind !== undefined) return marks.find((mark) => kindOfMark(mark) === kind);
-  if (name !== 'p50Ms' && name !== 'p99Ms') return undefined;
-
-  const successes = marks.filter((mark) => !isUnserved(mark));
-  return least(successes, ({ latencyUs }) => Math.abs(latencyUs - 1000 * (figures[name] ?? 0)));
+  return marksBehind(metric, figures[metric.name] ?? 0, marks)[0];
 }
 
 /** Returns the design's run with the view and selection that show the target. */

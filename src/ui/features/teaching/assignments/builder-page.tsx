@@ -217,13 +217,23 @@ function ItemRow({ item, onChange }: ItemRowProps) {
           No points if a task is skipped
         </Checkbox>
       )}
-      {item.kind === 'design' && <Button onClick={() => setEditing(true)}>Edit…</Button>}
-      {item.kind === 'design' && isEditing && (
-        <DesignTaskDialog
-          task={item.task}
-          onSave={(saved) => onChange({ ...item, ...saved })}
-          onClose={() => setEditing(false)}
-        />
+      {item.kind === 'design' && (
+        <>
+          <Checkbox
+            checked={item.asksReason === true}
+            onChange={(isOn) => onChange({ ...item, asksReason: isOn || undefined })}
+          >
+            Ask for a written reason
+          </Checkbox>
+          <Button onClick={() => setEditing(true)}>Check or edit…</Button>
+          {isEditing && (
+            <DesignTaskDialog
+              task={item.task}
+              onSave={(saved) => onChange({ ...item, ...saved })}
+              onClose={() => setEditing(false)}
+            />
+          )}
+        </>
       )}
       {numberField('Points', item.points, (points) => onChange({ ...item, points }))}
       <IconButton icon={X} label="Remove" onClick={() => onChange(undefined)} />

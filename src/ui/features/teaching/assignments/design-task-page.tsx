@@ -1,149 +1,169 @@
 // A student's page for a design task: they choose settings, run them, and see which limits the design meets.
 import { Circle } from 'lucide-react';
 import { type FormEvent, useEffect, useMemo, useState } from 'react';
-import { baseSettingsOf, isSame } from '../../../../analysis/comparison/designs';
+import type { Scenario } from '../../../../analysis/comparison/comparison';
+import { isSame } from '../../../../analysis/comparison/designs';
+import type { Limit } from '../../../../analysis/comparison/limit-schema';
+import { type LimitResult, limitText, metricOf } from '../../../../analysis/comparison/limits';
 import { summarise } from '../../../../analysis/comparison/report';
+import type { Measurement } from '../../../../analysis/comparison/run-design';
+import { type DesignWork, MAX_REASON_CHARACTERS } from '../../../../course/design/design-answer';
 import {
   type Choices,
+  canComplete,
   choicesText,
   type DesignTask,
-  type Limit,
   validateDesignTask,
 } from '../../../../course/design/design-task';
-import { verdictText } from '../../../../course/design/judge-design';
-import { type LimitResult, limitText, metricOf } from '../../../../course/design/limits';
-import { labTimeText } from '../../../../trace/text/units';
-import type { TrafficMark } from '../../../../trace/views/views';
+import { verdictText } from '../../../../course/design/design-verdict';
+import { fixedSettingsText } from '../../../../course/design/task-text';
 import { currentHash } from '../../../browser/address';
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
-import { Labelled, Select } from '../../../components/fields';
+import { Labelled, Select, TextArea } from '../../../components/fields';
 import { countText } from '../../../format/numbers';
-import { summarizeSettings } from '../../../format/settings-summary';
-import { markTitle } from '../../../format/traffic-marks';
 import { assignmentRoute, DESIGN_ROUTE, withBackRoute } from '../../../state/routes';
-import { type AssignedDesign, type DesignWork, readDesignWork } from '../../course/designs/design-work';
+import { DesignTable } from '../../course/designs/design-table';
+import { type AssignedDesign, readDesignWork } from '../../course/designs/design-work';
 import { LimitMark } from '../../course/designs/limit-mark';
-import { type DesignRun, useDesignRun } from '../../course/designs/use-design-run';
+import { useDesignWork } from '../../course/designs/use-design-work';
 import { DesignRows } from '../../laboratory/compare/design-rows';
-import { markFor, openInLaboratory, runShowing, type Target } from '../../laboratory/compare/open-design';
+import { openInLaboratory, runShowing, type Target } from '../../laboratory/compare/open-design';
 import type { Results } from '../../laboratory/compare/use-results';
 import { HEADING_CLASS, LINK_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
 
 export function DesignTaskPage({ assigned }: { readonly assigned: AssignedDesign }) {
-  const { assignment, item } = assigned;
-  const { task } = item;
-  const { result, runningSeed, run } = useDesignRun(assigned);
-  const [work, setWork] = useState<DesignWork>();
-  const [edits, setEdits] = useState<Choices>({});
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each result changes the stored work
-  useEffect(() => void readDesignWork(assigned).then(setWork, showError), [assigned, result]);
-  if (work === undefined) return null;
-
-  const choices = Object.fromEntries(
-    task.settings.map(({ label, options }) => {
-      const chosen = options.find((option) => option.label === (edits[label] ?? work.attempt?.choices[label]));
-      return [label, chosen?.label ?? ''];
-    }),
+  const [opened, setOpened] = useState<{ readonly assigned: AssignedDesign; readonly stored: DesignWork }>();
+  useEffect(
+    () => void readDesignWork(assigned).then((stored) => setOpened({ assigned, stored }), showError),
+    [assigned],
   );
+  return opened?.assigned === assigned && <TaskWork {...opened} />;
+}
+
+/** Has '' for each setting of which `given` names no option. */
+const allowedChoices = ({ settings }: DesignTask, given: Choices = {}): Choices =>
+  Object.fromEntries(
+    settings.map(({ label, options }) => [label, options.find((option) => option.label === given[label])?.label ?? '']),
+  );
+
+function TaskWork({ assigned, stored }: { readonly assigned: AssignedDesign; readonly stored: DesignWork }) {
+  const { task, asksReason } = assigned.item;
+  const scenario = useMemo(() => validateDesignTask(task), [task]);
+  const [choices, setChoices] = useState(() => allowedChoices(task, stored.attempt?.choices));
+  // The last try runs again when the page opens, which brings its feedback back.
+  const [tried, setTried] = useState(Object.values(choices).includes('') ? undefined : choices);
+  const { work, addWork, verdict, measurements, runs } = useDesignWork(assigned, scenario, stored, tried);
+  const { attempt, solution } = work;
+
   // A result belongs to the settings that ran, so it goes when one of them changes.
-  const shown = runningSeed === undefined && isSame(result?.verdict.choices, choices) ? result : undefined;
+  const shown = isSame(tried, choices) ? verdict : undefined;
+  const pictured = shown && measurements[shown.failures[0] ?? 0];
+  let status = `A design must pass on ${countText(task.seeds, 'seed')} of random delays and requests. Try as often as you like.`;
+  if (shown !== undefined) status = `${shown.isPassed ? 'Solved.' : 'Not yet.'} ${verdictText(shown)}`;
+  if (runs.status === 'running') status = `Running seed ${measurements.length + 1} of ${task.seeds}…`;
+
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    void run(choices);
+    setTried(choices);
+    if (runs.canRetry) runs.resume();
   };
 
   return (
     <PageFrame title={task.title}>
       <p className="text-[0.9375rem] whitespace-pre-line">{task.brief}</p>
-      <p className="text-ink-2">{fixedSettingsText(task)}</p>
+      <p className="text-ink-2">{fixedSettingsText(task, scenario)}</p>
       <form onSubmit={submit} className={PANEL_CLASS}>
         <h2 className={HEADING_CLASS}>Choose settings that meet every limit</h2>
         <div className="flex flex-wrap items-end gap-3">
-          {task.settings.map(({ label, options }) => (
-            <Labelled key={label} label={label}>
-              <Select
-                aria-label={label}
-                className="h-8 min-w-24 font-sans"
-                required
-                value={choices[label]}
-                options={[['', 'Choose…'], ...options.map((option) => option.label)]}
-                onChange={(chosen) => setEdits({ ...choices, [label]: chosen })}
-              />
-            </Labelled>
-          ))}
-          <Button type="submit" look="primary" aria-busy={runningSeed !== undefined}>
+          <ChoiceFields task={task} scenario={scenario} choices={choices} onChange={setChoices} />
+          <Button type="submit" look="primary" aria-busy={runs.status === 'running'}>
             Run this design
           </Button>
         </div>
         <ul aria-label="Limits" className="divide-y divide-line border-y border-line">
-          {task.limits.map((limit, i) => (
-            <LimitRow key={limit.figure} limit={limit} result={shown?.verdict.limits[i]} last={shown?.last} />
-          ))}
+          {task.limits.map((limit, i) => {
+            const result = shown?.limits[i];
+            const run = result && measurements[result.run];
+            return <LimitRow key={JSON.stringify(limit)} {...{ limit, result, run }} cause={run?.causes[i]} />;
+          })}
         </ul>
-        {shown !== undefined && task.seeds > 1 && (
-          <p className="text-xs text-ink-2">Each figure is the worst of the seeds that ran. The plot shows one seed.</p>
-        )}
-        <p role="status" className={shown?.verdict.isPassed ? 'font-semibold text-ok' : ''}>
-          {runningSeed !== undefined && `Running seed ${runningSeed} of ${task.seeds}…`}
-          {shown !== undefined && `${shown.verdict.isPassed ? 'Solved.' : 'Not yet.'} ${verdictText(shown.verdict)}`}
-          {(runningSeed ?? shown) === undefined &&
-            `A design must pass on ${countText(task.seeds, 'seed')} of random delays and requests. Try as often as you like.`}
+        <p role="status" className={shown?.isPassed ? 'font-semibold text-ok' : ''}>
+          {runs.error ?? status}
         </p>
       </form>
+      {attempt?.tries !== undefined && attempt.tries.length > 0 && (
+        <DesignTable title="Your tries" task={task} rows={attempt.tries} />
+      )}
+      {asksReason && attempt !== undefined && (
+        <Labelled label="Why does your design meet every limit? Your teacher sees this reason and the number of your tries.">
+          <TextArea
+            rows={3}
+            className="block py-1.5 font-sans"
+            maxLength={MAX_REASON_CHARACTERS}
+            value={attempt.reason ?? ''}
+            onChange={(reason) => addWork({ attempt: { ...attempt, reason } })}
+          />
+        </Labelled>
+      )}
       <p className="text-ink-2">
-        {work.solution &&
-          `Your submission will have this design, which passed: ${choicesText(task, work.solution.choices)}. `}
-        <a href={assignmentRoute(assignment.id)} className={LINK_CLASS}>
+        {solution && `Your submission will have this design, which passed: ${choicesText(task, solution.choices)}. `}
+        <a href={assignmentRoute(assigned.assignment.id)} className={LINK_CLASS}>
           Back to the assignment
         </a>
       </p>
-      {shown?.last !== undefined && <RunPicture last={shown.last} />}
+      {pictured !== undefined && <RunPicture scenario={scenario} drawn={pictured} />}
     </PageFrame>
   );
 }
 
-/** Lists the main settings that the student cannot change. */
-function fixedSettingsText(task: DesignTask): string {
-  const settings = baseSettingsOf(validateDesignTask(task));
-  const { nodes, mode } = summarizeSettings(settings);
-  const chosen = task.settings.flatMap(({ options }) => options.flatMap(({ config }) => Object.keys(config)));
-  const main = {
-    nodes,
-    n: `N = ${settings.n}`,
-    r: `R = ${settings.r}`,
-    w: `W = ${settings.w}`,
-    consistency: mode,
-    conflicts: settings.conflicts,
-  };
-
-  const fixed = Object.entries(main).flatMap(([name, text]) => (chosen.includes(name) ? [] : text));
-  return fixed.length === 0 ? '' : `Fixed settings: ${fixed.join(', ')}.`;
+interface ChoiceFieldsProps {
+  readonly task: DesignTask;
+  readonly scenario: Scenario;
+  readonly choices: Choices;
+  readonly onChange: (choices: Choices) => void;
 }
 
-type LastRun = NonNullable<DesignRun['last']>;
+/** Each list has only the options that are possible together with the other choices. */
+function ChoiceFields({ task, scenario, choices, onChange }: ChoiceFieldsProps) {
+  const lists = useMemo(
+    () =>
+      task.settings.map(({ label, options }) => {
+        const isOffered = (option: string) =>
+          option === choices[label] || canComplete(task, scenario, { ...choices, [label]: option });
+        return { label, options: options.map((option) => option.label).filter(isOffered) };
+      }),
+    [task, scenario, choices],
+  );
 
-function openRequest({ measurement }: LastRun, target: Target): void {
+  return lists.map(({ label, options }) => (
+    <Labelled key={label} label={label}>
+      <Select
+        aria-label={label}
+        className="h-8 min-w-24 font-sans"
+        required
+        value={choices[label]}
+        options={[['', 'Choose…'], ...options]}
+        onChange={(chosen) => onChange({ ...choices, [label]: chosen })}
+      />
+    </Labelled>
+  ));
+}
+
+function openRequest(measurement: Measurement, target: Target): void {
   const route = withBackRoute(DESIGN_ROUTE, currentHash());
   openInLaboratory(runShowing(measurement, 'Your design', target), route).catch(showError);
-}
-
-/** Returns a request that counts against a limit which the run broke, if the figure is about single requests. */
-function requestBeyond(limit: Limit, { measurement }: LastRun): TrafficMark | undefined {
-  const mark = markFor(metricOf(limit), measurement);
-  return limit.figure === 'failed' ? (mark ?? markFor(metricOf({ figure: 'unanswered' }), measurement)) : mark;
 }
 
 interface LimitRowProps {
   readonly limit: Limit;
   readonly result: LimitResult | undefined;
-  readonly last: DesignRun['last'];
+  /** The run with the worst result. */
+  readonly run: Measurement | undefined;
+  readonly cause: Measurement['causes'][number];
 }
 
-function LimitRow({ limit, result, last }: LimitRowProps) {
-  const metric = metricOf(limit);
-  const mark = result?.isMet === false && last !== undefined ? requestBeyond(limit, last) : undefined;
-
+function LimitRow({ limit, result, run, cause }: LimitRowProps) {
   return (
     <li className="grid grid-cols-[1.5rem_1fr_auto] gap-x-1 py-2">
       <span className="row-span-2">
@@ -158,12 +178,12 @@ function LimitRow({ limit, result, last }: LimitRowProps) {
         {result?.text}
       </span>
       <span className="col-span-2 text-ink-2">
-        {mark === undefined || last === undefined ? (
-          metric.definition
+        {cause === undefined || run === undefined ? (
+          metricOf(limit).definition
         ) : (
           <>
-            For example, at {labTimeText(mark.at)}: {markTitle(mark)}.{' '}
-            <Button look="link" onClick={() => openRequest(last, { mark })}>
+            {cause.example} <span className="text-ink">{cause.why}</span>{' '}
+            <Button look="link" onClick={() => openRequest(run, { mark: cause.mark })}>
               Open this request in the lab
             </Button>
           </>
@@ -173,16 +193,16 @@ function LimitRow({ limit, result, last }: LimitRowProps) {
   );
 }
 
-function RunPicture({ last }: { readonly last: LastRun }) {
+function RunPicture({ scenario, drawn }: { readonly scenario: Scenario; readonly drawn: Measurement }) {
   const { summary, results } = useMemo(() => {
-    const { comparison, measurement } = last;
-    const rows = [{ samples: [measurement.figures], skipped: measurement.skipped, drawn: measurement }];
+    const rows = [{ samples: [drawn.figures], skipped: drawn.skipped, datacenters: drawn.datacenters, drawn }];
+    const comparison = { scenario, designs: [{ name: `Seed ${drawn.run.seed}` }] };
     return { summary: summarise(comparison, rows), results: { rows, status: 'finished' } satisfies Partial<Results> };
-  }, [last]);
+  }, [scenario, drawn]);
 
   return (
     <section aria-label="Requests" className={`${PANEL_CLASS} flex min-h-80 flex-col`}>
-      <DesignRows summary={summary} results={results} onOpen={(_, target) => openRequest(last, target)} />
+      <DesignRows summary={summary} results={results} onOpen={(_, target) => openRequest(drawn, target)} />
     </section>
   );
 }

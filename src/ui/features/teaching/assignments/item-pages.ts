@@ -1,4 +1,5 @@
 // For each kind of item in an assignment: the page on which a student works, and where this browser keeps the work.
+
 import { withholdsPoints } from '../../../../course/assignments/assigned-problem';
 import {
   type Assigned,
@@ -18,6 +19,7 @@ import {
 } from '../../../../course/assignments/item-work';
 import { gradeLesson } from '../../../../course/assignments/lesson-grade';
 import { gradeProblem } from '../../../../course/assignments/problem-tries';
+import { parseDesignWork } from '../../../../course/design/design-answer';
 import { countCommands } from '../../../../course/grading/attempt';
 import { parseResultFile } from '../../../../course/grading/result-file';
 import { encodeLessonLink } from '../../../../lab/runs/run-link';
@@ -53,7 +55,7 @@ interface Progress {
 interface ItemPage<Kind extends Item> {
   route(assigned: Assigned<Kind>): string;
   read(assigned: Assigned<Kind>): ItemWork | Promise<ItemWork>;
-  store(assigned: Assigned<Kind>, work: ItemWork, savedAtMs: number): Promise<unknown> | void;
+  store(assigned: Assigned<Kind>, work: ItemWork, savedAtMs: number): Promise<unknown>;
   /** Is asked only if the work has a solution. Undefined means that the item is done, with all of its points. */
   progress?(assigned: Assigned<Kind>, work: ItemWork): Progress | undefined;
 }
@@ -63,7 +65,7 @@ const lessonWork = <Kind extends LessonItem>(
   nameOf: (assigned: Assigned<Kind>) => string,
 ): Omit<ItemPage<Kind>, 'route'> => ({
   read: (assigned) => readLessonWork(nameOf(assigned)),
-  store: (assigned, work) => storeLesson(nameOf(assigned), work),
+  store: async (assigned, work) => storeLesson(nameOf(assigned), work),
   progress({ item }, { solution = {} }) {
     const { status, points } = gradeLesson(item, solution);
     if (status !== 'skipped') return undefined;
@@ -115,6 +117,10 @@ const ITEM_PAGES: { readonly [Name in Item['kind']]: ItemPage<Extract<Item, { ki
     route: ({ assignment, item }) => designTaskRoute(assignment.id, item.name),
     read: readDesignWork,
     store: addDesignWork,
+    progress({ item }, work) {
+      const lacksReason = item.asksReason && !parseDesignWork(work).attempt?.reason?.trim();
+      return lacksReason ? { points: item.points, isDone: false, prefix: 'Passed, reason missing · ' } : undefined;
+    },
   },
 };
 

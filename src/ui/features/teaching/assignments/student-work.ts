@@ -26,7 +26,8 @@ export const workHashes = (work: Work): readonly string[] =>
       (answer) =>
         answer && [answer.choice, answer.commands, answer.source ?? answer.answers ?? answer.choices ?? answer.task],
     );
-    return hexOf(sha256Of(utf8(JSON.stringify([key, answers])))).slice(0, 16);
+    const reason = attempt?.reason ? [attempt.reason] : [];
+    return hexOf(sha256Of(utf8(JSON.stringify([key, answers, ...reason])))).slice(0, 16);
   });
 
 /** Records which work is in a submission file. */
@@ -94,6 +95,7 @@ export async function restoreSubmission(
 const ADJUSTABLE = {
   points: undefined,
   requireTasks: undefined,
+  asksReason: undefined,
   tries: undefined,
   answers: undefined,
   wording: undefined,

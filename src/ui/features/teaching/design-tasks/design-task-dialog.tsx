@@ -1,4 +1,5 @@
 // Writes a design task: the teacher picks a scenario, the settings that students may change, and the limits.
+
 import { useState } from 'react';
 import {
   type Comparison,
@@ -9,15 +10,15 @@ import {
 import { LabError } from '../../../../base/lab-error';
 import type { DesignItem } from '../../../../course/assignments/assignment';
 import {
-  countDesigns,
   DEFAULT_TASK_SEEDS,
   type DesignTask,
   designTaskSchema,
   MAX_BRIEF_CHARACTERS,
   MAX_TASK_SEEDS,
-  MAX_TRIED_DESIGNS,
+  regionsOf,
 } from '../../../../course/design/design-task';
-import { draftBrief, readyScenarios, withDrainedEnd } from '../../../../course/design/task-scenarios';
+import { readyTasks, withDrainedEnd } from '../../../../course/design/task-scenarios';
+import { draftBrief, fixedSettingsText } from '../../../../course/design/task-text';
 import { scrollIntoViewRef } from '../../../browser/reveal';
 import { openTextFile } from '../../../browser/text-files';
 import { showError } from '../../../browser/toast';
@@ -25,11 +26,11 @@ import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { FileButton, Input, Labelled, Select, TextArea } from '../../../components/fields';
 import { useRuns } from '../../../state/runs';
+import { DesignTable } from '../../course/designs/design-table';
 import { comparisonOfFile, comparisonOfRun } from '../../laboratory/compare/comparison-source';
 import { LimitFields } from './limit-fields';
 import { initialSettings } from './offered-settings';
 import { SettingFields } from './setting-fields';
-import { SurveyTable, surveyStatus } from './survey-results';
 import { useSurvey } from './use-survey';
 
 type Saved = Pick<DesignItem, 'task' | 'solution'>;
@@ -50,7 +51,7 @@ export function DesignTaskDialog({ task, source, onSave, onClose }: DesignTaskDi
   };
 
   if (initial !== undefined) return <TaskForm initial={initial} isNew={!task} onSave={save} onClose={onClose} />;
-  return <ScenarioPicker onPick={(picked) => setInitial(newTask(picked))} onClose={onClose} />;
+  return <ScenarioPicker onPick={setInitial} onClose={onClose} />;
 }
 
 function newTask(source: Comparison): DesignTask {
@@ -73,11 +74,11 @@ function ScenarioPicker({
   onPick,
   onClose,
 }: {
-  readonly onPick: (source: Comparison) => void;
+  readonly onPick: (task: DesignTask) => void;
   readonly onClose: () => void;
 }) {
-  const [scenarios] = useState(readyScenarios);
-  const pick = (scenario: Scenario, about?: string, title?: string) => onPick({ scenario, designs: [], about, title });
+  const [ready] = useState(readyTasks);
+  const pick = (scenario: Scenario, about?: string) => onPick(newTask({ scenario, designs: [], about }));
 
   const pickCurrentRun = async () => {
     const comparison = await comparisonOfRun(useRuns.getState().shown);
@@ -88,14 +89,14 @@ function ScenarioPicker({
   const pickFile = (text: string) => {
     const comparison = comparisonOfFile(text);
     if (comparison.title === undefined) pick(comparison.scenario, comparison.about);
-    else onPick(comparison);
+    else onPick(newTask(comparison));
   };
 
   return (
     <DialogFrame
       wide
-      title="Choose the scenario"
-      description="Every student’s design gets the same requests and faults."
+      title="Choose a task"
+      description="These three are complete. To write your own, start from your run, a file, or “Set as homework…” in Compare."
       onClose={onClose}
       footer={
         <>
@@ -108,14 +109,14 @@ function ScenarioPicker({
       }
     >
       <ul className="space-y-1.5">
-        {scenarios.map(({ title, brief, scenario }) => (
-          <li key={title}>
+        {ready.map(({ task, teaches }) => (
+          <li key={task.title}>
             <button
               type="button"
               className="w-full rounded-lg border border-line px-3 py-2 text-left hover:bg-raised"
-              onClick={() => pick(scenario, brief, title)}
+              onClick={() => onPick(task)}
             >
-              <span className="block font-medium">{title}</span> <span className="text-ink-2">{brief}</span>
+              <span className="block font-medium">{task.title}</span> <span className="text-ink-2">{teaches}</span>
             </button>
           </li>
         ))}
@@ -134,20 +135,18 @@ const SEED_COUNTS = Array.from({ length: MAX_TASK_SEEDS }, (_, i) => String(i + 
 function TaskForm({ initial, isNew, onSave, onClose }: TaskFormProps) {
   const [task, setTask] = useState(initial);
   const [source] = useState((): Comparison => ({ scenario: validateScenario(initial.scenario), designs: [] }));
-  const { survey, start, stop } = useSurvey(task);
+  const [isStarted, setStarted] = useState(false);
   const change = (fields: Partial<DesignTask>) => setTask({ ...task, ...fields });
 
   const parsed = designTaskSchema.safeParse(task);
-  const status = parsed.success
-    ? survey && surveyStatus({ task, survey })
-    : { isWarning: true, text: mistakeText(task) };
-  const solution = survey?.verdicts.find(({ isPassed }) => isPassed)?.choices;
+  const survey = useSurvey(task, source.scenario, isStarted && parsed.success);
+  const { solution, warnings } = survey;
+  const isRunning = survey.status === 'running';
+  const isWarning = !isRunning && (solution === undefined || warnings.length > 0);
 
   // One button that changes its action, so that it keeps the focus.
-  const count = countDesigns(task);
-  const label = count > MAX_TRIED_DESIGNS ? `Try ${MAX_TRIED_DESIGNS} of the ${count} designs` : 'Try the designs';
-  let action = { label, run: (): void => void start() };
-  if (survey?.status === 'running') action = { label: 'Stop', run: stop };
+  let action = { label: 'Try the designs', run: isStarted ? survey.resume : () => setStarted(true) };
+  if (isRunning) action = { label: 'Stop', run: survey.cancel };
   else if (solution !== undefined && parsed.success)
     action = { label: isNew ? 'Add the task' : 'Save the task', run: () => onSave({ task: parsed.data, solution }) };
 
@@ -159,12 +158,10 @@ function TaskForm({ initial, isNew, onSave, onClose }: TaskFormProps) {
       onClose={onClose}
       footer={
         <>
-          <p role="status" className={`min-w-48 flex-1 ${status?.isWarning ? 'text-warn' : ''}`}>
-            {status?.text}
+          <p role="status" className={`min-w-48 flex-1 ${isWarning ? 'text-warn' : ''}`}>
+            {parsed.success ? isStarted && survey.text : mistakeText(task)}
           </p>
-          {survey?.status === 'running' && (
-            <progress aria-label="Tried designs" value={survey.verdicts.length / survey.total} className="h-1.5 w-24" />
-          )}
+          {isRunning && <progress aria-label="Tried designs" value={survey.done} className="h-1.5 w-24" />}
           <Button look="primary" disabled={!parsed.success} onClick={action.run}>
             {action.label}
           </Button>
@@ -183,8 +180,13 @@ function TaskForm({ initial, isNew, onSave, onClose }: TaskFormProps) {
             onChange={(brief) => change({ brief })}
           />
         </Labelled>
+        <p className="text-xs text-ink-2">{fixedSettingsText(task, source.scenario)}</p>
         <SettingFields source={source} settings={task.settings} onChange={(settings) => change({ settings })} />
-        <LimitFields limits={task.limits} onChange={(limits) => change({ limits })} />
+        <LimitFields
+          limits={task.limits}
+          regions={regionsOf(source.scenario)}
+          onChange={(limits) => change({ limits })}
+        />
         <Labelled label="Seeds on which a design must pass. Each seed gives different random requests and delays.">
           <Select
             className="h-8 max-w-20"
@@ -193,9 +195,17 @@ function TaskForm({ initial, isNew, onSave, onClose }: TaskFormProps) {
             onChange={(seeds) => change({ seeds: Number(seeds) })}
           />
         </Labelled>
-        {survey !== undefined && survey.verdicts.length > 0 && (
-          <div ref={scrollIntoViewRef} className="min-h-72">
-            <SurveyTable task={task} survey={survey} />
+        {isStarted && (
+          <div ref={scrollIntoViewRef} className="min-h-72 space-y-2">
+            <ul
+              aria-label="Warnings"
+              className="list-disc rounded-lg border border-warn bg-warn-soft py-2 pr-3 pl-7 empty:hidden"
+            >
+              {[...new Set(warnings)].map((warning) => (
+                <li key={warning}>{warning}</li>
+              ))}
+            </ul>
+            <DesignTable title="Tried designs" task={task} rows={survey.rows} />
           </div>
         )}
       </div>

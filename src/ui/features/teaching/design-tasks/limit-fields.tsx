@@ -1,21 +1,23 @@
 // The builder's list of a design task's limits. Any figure of a comparison can have one.
+
 import { X } from 'lucide-react';
-import { useState } from 'react';
+import type { Limit } from '../../../../analysis/comparison/limit-schema';
+import { isRegional, metricOf } from '../../../../analysis/comparison/limits';
 import { METRICS } from '../../../../analysis/comparison/metrics';
-import type { Limit } from '../../../../course/design/design-task';
-import { metricOf } from '../../../../course/design/limits';
-import { Input, Select } from '../../../components/fields';
+import { Checkbox, Input, Select } from '../../../components/fields';
 import { IconButton } from '../../../components/icon-button';
 
 interface LimitFieldsProps {
   readonly limits: readonly Limit[];
+  /** The scenario's datacenters. */
+  readonly regions: readonly string[];
   readonly onChange: (limits: Limit[]) => void;
 }
 
 const DEFAULT_MAX_MS = 200;
 
-export function LimitFields({ limits, onChange }: LimitFieldsProps) {
-  const unused = METRICS.filter(({ name }) => limits.every(({ figure }) => figure !== name));
+export function LimitFields({ limits, regions, onChange }: LimitFieldsProps) {
+  const unused = METRICS.filter(({ name }) => limits.every((limit) => limit.figure !== name || limit.regions));
   const add = (figure: string) => onChange([...limits, { figure, max: figure.endsWith('Ms') ? DEFAULT_MAX_MS : 0 }]);
 
   return (
@@ -23,8 +25,10 @@ export function LimitFields({ limits, onChange }: LimitFieldsProps) {
       <legend className="mb-1 font-semibold">Limits that a design must meet</legend>
       {limits.map((limit, i) => (
         <LimitRow
-          key={limit.figure}
+          // biome-ignore lint/suspicious/noArrayIndexKey: a figure can have several limits, and a row has no state
+          key={i}
           limit={limit}
+          regions={isRegional(limit.figure) ? regions : []}
           onChange={(changed) => onChange(changed === undefined ? limits.toSpliced(i, 1) : limits.with(i, changed))}
         />
       ))}
@@ -35,27 +39,25 @@ export function LimitFields({ limits, onChange }: LimitFieldsProps) {
         options={[['', 'Add a limit…'], ...unused.map(({ name, label }) => [name, label] as const)]}
         onChange={add}
       />
-      {limits.every(({ figure }) => figure !== 'failed') && (
-        <p className="text-ink-2">Without a limit on failed requests, a design can pass by rejecting most of them.</p>
-      )}
     </fieldset>
   );
 }
 
 interface LimitRowProps {
   readonly limit: Limit;
+  readonly regions: readonly string[];
   /** Called with undefined to remove the limit. */
   readonly onChange: (limit: Limit | undefined) => void;
 }
 
-function LimitRow({ limit, onChange }: LimitRowProps) {
+function LimitRow({ limit, regions, onChange }: LimitRowProps) {
   const { name, label, definition, of } = metricOf(limit);
-  const [typed, setTyped] = useState(String(limit.max));
   const isValid = limit.max >= 0;
 
-  const change = (text: string) => {
-    setTyped(text);
-    onChange({ ...limit, max: text.trim() === '' ? Number.NaN : Number(text) });
+  const change = (text: string) => onChange({ ...limit, max: text.trim() === '' ? Number.NaN : Number(text) });
+  const changeRegion = (region: string, isOn: boolean) => {
+    const chosen = regions.filter((each) => (each === region ? isOn : limit.regions?.includes(each)));
+    onChange({ ...limit, regions: chosen.length > 0 ? chosen : undefined });
   };
 
   return (
@@ -71,7 +73,7 @@ function LimitRow({ limit, onChange }: LimitRowProps) {
         aria-label={`Limit on ${label}`}
         aria-invalid={!isValid}
         className="h-8 max-w-20"
-        value={typed}
+        value={Number.isNaN(limit.max) ? '' : limit.max}
         onChange={change}
       />
       {name.endsWith('Ms') && 'ms'}
@@ -83,6 +85,21 @@ function LimitRow({ limit, onChange }: LimitRowProps) {
           options={['in all', 'percent']}
           onChange={(unit) => onChange({ ...limit, percent: unit === 'percent' || undefined })}
         />
+      )}
+      {regions.length > 0 && (
+        <fieldset aria-label={`Regions of ${label}`} className="flex h-8 items-center gap-x-2">
+          {limit.regions === undefined ? 'overall, or in' : 'in each of'}
+          {regions.map((region) => (
+            <Checkbox
+              key={region}
+              className="gap-1"
+              checked={limit.regions?.includes(region) === true}
+              onChange={(isOn) => changeRegion(region, isOn)}
+            >
+              {region}
+            </Checkbox>
+          ))}
+        </fieldset>
       )}
       <span className="flex-1 text-xs text-bad">{!isValid && 'Enter 0 or more.'}</span>
       <IconButton icon={X} label={`Remove the limit on ${label}`} onClick={() => onChange(undefined)} />

@@ -1,7 +1,9 @@
 // The settings that a teacher can offer in a design task, and the ones that a new task starts with.
+
 import type { Comparison } from '../../../../analysis/comparison/comparison';
 import { baseSettingsOf, checkDesign } from '../../../../analysis/comparison/designs';
-import { MAX_SETTINGS, type TaskSetting } from '../../../../course/design/design-task';
+import { MAX_SETTINGS, regionsOf, type TaskSetting } from '../../../../course/design/design-task';
+import { REGION_LEVELS } from '../../../selectors/datacenters';
 import { type NumberSetting, type Setting, settingValue } from '../../laboratory/settings/setting';
 import { NODE_COUNT, SETTING_GROUPS } from '../../laboratory/settings/settings-catalogue';
 
@@ -21,6 +23,11 @@ const MODE: OfferedSetting = {
   ],
 };
 
+const LEVEL: OfferedSetting = {
+  label: 'Consistency level',
+  options: (['one', ...REGION_LEVELS, 'all'] as const).map((quorum) => ({ label: quorum, config: {}, quorum })),
+};
+
 function offer(setting: Setting): OfferedSetting {
   const { name, label } = setting;
   switch (setting.kind) {
@@ -38,6 +45,7 @@ function offer(setting: Setting): OfferedSetting {
 
 export const OFFERED_SETTINGS: readonly OfferedSetting[] = [
   MODE,
+  LEVEL,
   ...[...SETTING_GROUPS.flatMap(({ settings }) => settings), NODE_COUNT]
     .filter(({ name }) => name !== 'consistency' && name !== 'hintedHandoff')
     .map(offer),
@@ -67,14 +75,16 @@ export function withSuggestedOptions(
 
 const DEFAULT_NUMBERS = ['r', 'w', 'replicaTimeoutMs'];
 
-/** Offers the settings in which the comparison's designs differ, or else the quorums, the timeout and the conflicts. */
+/** Offers what differs between the comparison's designs, or else the level of regions, or else the usual settings. */
 export function initialSettings(comparison: Comparison): TaskSetting[] {
   const designs = comparison.designs.flatMap((design) => {
     const check = checkDesign(comparison.scenario, design);
     return check.accepted ? [check.settings] : [];
   });
-  const isInSomeDesign = ({ config }: Option): boolean =>
-    designs.some((design) => Object.entries(config).every(([name, value]) => settingValue(design, name) === value));
+  const isInSomeDesign = ({ config, quorum }: Option): boolean =>
+    quorum === undefined
+      ? designs.some((design) => Object.entries(config).every(([name, value]) => settingValue(design, name) === value))
+      : comparison.designs.some((design) => design.quorum === quorum);
 
   const differing = OFFERED_SETTINGS.map(({ label, options, number }): TaskSetting => {
     if (number === undefined) return { label, options: options.filter(isInSomeDesign) };
@@ -91,6 +101,8 @@ export function initialSettings(comparison: Comparison): TaskSetting[] {
     };
   }).filter(({ options }) => options.length > 1);
   if (differing.length > 0) return differing.slice(0, MAX_SETTINGS);
+
+  if (regionsOf(comparison.scenario).length > 0) return [LEVEL];
 
   const numbers = OFFERED_SETTINGS.filter(({ number }) => DEFAULT_NUMBERS.includes(number?.name ?? ''));
   const conflicts = OFFERED_SETTINGS.filter(({ options }) => options.some(({ config }) => 'conflicts' in config));

@@ -1,71 +1,37 @@
-// Tries a task's designs in a worker. The figures are kept, so that changing a limit runs few designs again.
-import { useEffect, useRef, useState } from 'react';
-import { thrownMessage } from '../../../../base/lab-error';
-import { startDesignWorker } from '../../../../course/design/design-client';
-import { type DesignTask, designsToTry } from '../../../../course/design/design-task';
-import { type DesignVerdict, judgeDesign, type Measure } from '../../../../course/design/judge-design';
+// Tries a task's designs. The figures are kept, so that changing a limit runs few designs again.
+import { useMemo } from 'react';
+import type { Scenario } from '../../../../analysis/comparison/comparison';
+import { jobsFor } from '../../../../course/design/design-pool';
+import { countDesigns, type DesignTask, designsToTry, MAX_TRIED_DESIGNS } from '../../../../course/design/design-task';
+import { surveyDesigns, taskWarnings } from '../../../../course/design/survey';
+import { useDesignRuns } from '../../course/designs/use-design-runs';
 
-export interface Survey {
-  readonly status: 'running' | 'finished';
-  readonly verdicts: readonly DesignVerdict[];
-  /** The number of designs to try. */
-  readonly total: number;
-  readonly error?: string;
-}
-
-const rulesOf = ({ settings, limits, seeds }: DesignTask): string => JSON.stringify([settings, limits, seeds]);
-
-/** `survey` is undefined until `start` is called for the task's current rules. REQUIRES: the scenario never changes. */
-export function useSurvey(task: DesignTask) {
-  const rules = rulesOf(task);
-  const [state, setState] = useState<Survey & { readonly rules: string }>();
-  const measured = useRef(new Map<string, Awaited<ReturnType<Measure>>>());
-  const running = useRef<AbortController>(undefined);
-
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a change of the rules stops the survey
-  useEffect(
-    () => () => {
-      running.current?.abort();
-      setState(undefined);
-    },
-    [rules],
+/** REQUIRES: the task is valid while `isOn`. */
+export function useSurvey(task: DesignTask, scenario: Scenario, isOn: boolean) {
+  const { settings } = task;
+  const jobs = useMemo(() => jobsFor(scenario), [scenario]);
+  const designs = useMemo(() => (isOn ? designsToTry({ settings }, scenario) : []), [isOn, settings, scenario]);
+  const [finished, runs] = useDesignRuns((stateOf) =>
+    surveyDesigns(task, scenario, designs, (design, seed) => stateOf(jobs.counted(design, seed)).result),
   );
 
-  const start = async (): Promise<void> => {
-    running.current = new AbortController();
-    const { signal } = running.current;
-    const worker = startDesignWorker(signal);
-    const measure: Measure = async (scenario, design, seed) => {
-      const id = JSON.stringify([design, seed]);
-      const { figures, skipped } = measured.current.get(id) ?? (await worker.call('runDesign', scenario, design, seed));
-      measured.current.set(id, { figures, skipped });
-      return { figures, skipped };
-    };
+  const tried = finished.filter(({ error }) => error === undefined);
+  const passing = tried.filter(({ isPassed }) => isPassed);
+  const isComplete = finished.length === designs.length;
+  const warnings = runs.status === 'running' ? [] : taskWarnings(task, tried, isComplete);
 
-    const designs = designsToTry(task);
-    const verdicts: DesignVerdict[] = [];
-    const report = (change: Pick<Survey, 'status' | 'error'>) => {
-      if (!signal.aborted) setState({ rules, verdicts: [...verdicts], total: designs.length, ...change });
-    };
+  const isSample = !isComplete || countDesigns(task) > MAX_TRIED_DESIGNS;
+  const all = `${isSample ? 'a sample of' : 'the'} ${tried.length} possible designs`;
+  let text = `${passing.length} of ${all} ${passing.length === 1 ? 'passes' : 'pass'}. Warnings: ${warnings.length || 'none'}.`;
+  if (passing.length === 0) text = `None of ${all} passes. Relax a limit, or allow other settings.`;
+  if (runs.status === 'running') text = `Trying design ${finished.length + 1} of ${designs.length}…`;
 
-    try {
-      for (const choices of designs) {
-        report({ status: 'running' });
-        verdicts.push(await judgeDesign(task, choices, measure));
-      }
-      report({ status: 'finished' });
-    } catch (thrown) {
-      report({ status: 'finished', error: thrownMessage(thrown) });
-    } finally {
-      worker.terminate();
-    }
+  return {
+    ...runs,
+    done: finished.length / Math.max(1, designs.length),
+    text: runs.error ?? text,
+    warnings,
+    rows: [...passing, ...tried.filter(({ isPassed }) => !isPassed)],
+    solution: (passing.find(({ passesAgain }) => passesAgain) ?? passing[0])?.choices,
   };
-
-  /** Keeps the designs that have been tried, as a sample. */
-  const stop = (): void => {
-    running.current?.abort();
-    setState((now) => (now?.verdicts.length ? { ...now, status: 'finished' } : undefined));
-  };
-
-  return { survey: state?.rules === rules ? state : undefined, start, stop };
 }

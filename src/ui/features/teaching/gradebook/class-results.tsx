@@ -17,7 +17,7 @@ import {
   type StudentGrade,
   studentLabel,
 } from '../../../../interop/gradebook/gradebook';
-import { classSummary, filesCsv, gradesCsv, scoreText } from '../../../../interop/gradebook/reports';
+import { classSummary, filesCsv, gradesCsv, reportedText, scoreText } from '../../../../interop/gradebook/reports';
 import { navigate } from '../../../browser/address';
 import { saveTextFile } from '../../../browser/text-files';
 import { showError, toast } from '../../../browser/toast';
@@ -161,6 +161,7 @@ function StudentRow({ student, assignment }: { readonly student: StudentGrade; r
               </Button>
             )}
             <DesignLink student={student} item={assignment.items[i]} grade={item} />
+            <p className="font-medium wrap-anywhere empty:hidden">{reportedText(item)}</p>
             {isOpen && item.marked !== undefined && <MarkedTries grade={item.marked} />}
           </li>
         ))}
