@@ -72,6 +72,11 @@ test('a first visit reaches a stale read in another region and a regional outage
   await expect(region(page, 'eu')).toContainText(/0 of \d+ failed [1-9]\d* stale read/, { timeout: 60_000 });
   await click(page, 'Compare levels');
   await expect(page.locator('[data-comparison=finished]')).toContainText(/each_quorum.*In eu, /s, { timeout: 60_000 });
+
+  await click(page, 'Set as homework…');
+  const levels = page.getByRole('group', { name: 'Consistency level' });
+  await expect(levels.locator('label:has(:checked)')).toHaveText(['local_quorum', 'quorum', 'each_quorum']);
+  await expect(page.getByLabel('The scenario, as students read it')).toHaveValue(/eu is cut off/);
 });
 
 test('the “What if”, “Add a node” and design dialogs work with a cluster that has three datacenters', {

@@ -43,7 +43,7 @@ async function survey(task: DesignTask, onlySeed?: number) {
 describe.each([
   [QUORUMS.title, QUORUMS, '2 2'],
   [CART.title, CART, 'sloppy (fallbacks with hinted handoff) siblings 2'],
-  [REGIONS.title, REGIONS, 'quorum'],
+  [REGIONS.title, REGIONS, 'local_quorum'],
 ])('the ready task “%s”', (_title, task, solution) => {
   const expected = { passing: [solution], warnings: [] };
 
@@ -98,18 +98,19 @@ describe('a teacher is warned', () => {
   });
 });
 
-it.each<[DesignTask, string[], number, RegExp]>([
-  [QUORUMS, ['1', '1'], 0, /missed an acknowledged write.*W=1.*R=1/],
-  [QUORUMS, ['1', '3'], 1, /With n3 down, a put.*3 responses.*n3 has not/],
-  [CART, ['strict (no fallbacks)', 'siblings', '2'], 0, /During the partition.*failed.*fallback/],
-  [CART, ['sloppy (fallbacks with hinted handoff)', 'last-write-wins', '2'], 1, /later lost.*timestamp/],
-  [REGIONS, ['each_quorum'], 1, /With asia cut off, a \w+ via n[1-6] failed\. .*asia/],
+it.each<[DesignTask, string[], number, object]>([
+  [QUORUMS, ['1', '1'], 0, { kind: 'stale-read-explained', r: 1, w: 1, cause: { kind: 'small-quorums' } }],
+  [QUORUMS, ['1', '3'], 1, { kind: 'timed-out', silent: ['n3'] }],
+  [CART, ['strict (no fallbacks)', 'siblings', '2'], 0, { kind: 'timed-out', next: 'no-handoff' }],
+  [CART, ['sloppy (fallbacks with hinted handoff)', 'last-write-wins', '2'], 1, { fate: 'discarded' }],
+  [REGIONS, ['one'], 0, { kind: 'stale-read-explained', r: 1, w: 1 }],
+  [REGIONS, ['quorum'], 1, { quorum: { needed: 5 } }],
 ])('a missed limit has a cause (%#)', { tags: 'long' }, async (task, labels, index, expected) => {
   const scenario = validateDesignTask(task);
   const choices = Object.fromEntries(task.settings.map(({ label }, i) => [label, labels[i] ?? '']));
   const { causes } = await runDesign(scenario, designOf(task, scenario, choices), 1, undefined, task.limits);
 
-  expect(`${causes[index]?.example} ${causes[index]?.why}`).toMatch(expected);
+  expect(causes[index]).toMatchObject({ statement: expected, why: expect.any(String) });
 });
 
 it('the text for students names faults plainly, and lists the timeout but no quorum that a level replaces', () => {

@@ -7,7 +7,7 @@ import { joinWithAnd } from '../../base/text/format-list';
 import type { Command, Link } from '../../cluster/conductor/commands/command';
 import { commandText } from '../../lab/runs/command-text';
 import type { Settings } from '../../protocol/settings';
-import { agree, nodesText } from '../../trace/story/wording';
+import { agree, nodesText } from '../../trace/story/statements/wording';
 import { describeLoadPlan } from '../../trace/text/load-text';
 import { designName } from '../../trace/text/shared-text';
 import { countText, labTimeText, timeSpanText } from '../../trace/text/units';

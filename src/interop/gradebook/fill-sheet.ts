@@ -1,10 +1,10 @@
-// Writes points into the teacher's grade sheet. Text that students typed is never copied into the sheet.
+// Writes points into the teacher's grade sheet. Of the text that students typed, only written reasons are copied.
 
 import { groupBy } from '../../base/collections';
 import { normalizeStudentId, roundPoints, sumPoints } from '../../course/assignments/assignment';
 import { type Gradebook, type StudentGrade, studentLabel } from './gradebook';
 import { createRowMatcher } from './match-rows';
-import { scoreText } from './reports';
+import { CONTROL_CHARACTERS, reportedText, scoreText } from './reports';
 import { type Cell, hasUnknownStatuses, type Row, replaceCells, type Sheet, sheetError } from './sheet';
 
 /** Marks feedback comments as written by Ringside, so that regrading may replace them. */
@@ -15,6 +15,9 @@ const ENCODING_NOTE =
 
 const DRAFTS_NOTE =
   'Drafts could not be checked, because the worksheet’s statuses were not recognised. Look for drafts in Moodle, or download the worksheet in English.';
+
+const REASONS_NOTE =
+  'This sheet has no column for comments, so the written reasons are only in the table of points and feedback.';
 
 export interface FilledSheet {
   readonly text: string;
@@ -86,6 +89,8 @@ export function fillSheet(sheet: Sheet, column: number, { assignment, students }
   }
 
   if (filled > 0 && hasUnknownStatuses(sheet)) notes.add(DRAFTS_NOTE);
+  if (feedbackColumn < 0 && students.some(({ items }) => items.some(({ reported }) => reported?.reason)))
+    notes.add(REASONS_NOTE);
   for (const [reason, labels] of skipped) notes.add(`Not filled in, because ${reason}: ${labels.join('; ')}.`);
   return { text: replaceCells(sheet, values), filled, notes: [...notes] };
 }
@@ -134,10 +139,14 @@ function scalePoints(points: number, total: number, maximum: string, notes: Set<
   return isScaled ? roundPoints((points * max) / total) : points;
 }
 
+/** HTML's own signs, and those that would start a formula if a spreadsheet split the comment at a comma or semicolon. */
+const UNSAFE_SIGNS = /[&<>]|(?<=[&<>,;][\s"=+\-@＝＋－＠]*)[=+\-@＝＋－＠]/g;
+
 /** Formats the feedback comment. It is HTML-escaped, because Moodle renders comments as HTML. */
 const feedbackHtml = ({ items }: StudentGrade): string =>
   FEEDBACK_PREFIX +
   items
-    .map(scoreText)
+    .map((item) => (item.reported?.reason === undefined ? scoreText(item) : `${scoreText(item)} ${reportedText(item)}`))
     .join(' ')
-    .replace(/[&<>]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+    .replace(CONTROL_CHARACTERS, ' ')
+    .replace(UNSAFE_SIGNS, (sign) => `&#${sign.charCodeAt(0)};`);

@@ -39,18 +39,22 @@ interface LessonStageProps {
 export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
   const { run, phase } = lesson;
   const beside = visibleComparisonRuns(lesson);
-  const task = lesson.story.steps[lesson.step]?.task;
+  const { task, ask } = lesson.story.steps[lesson.step] ?? {};
   const leader = useLab();
   const isCompared = beside.length > 0;
   const hasStarted = useViewSelector(
     ({ view }) => scene.request !== undefined && view.requests.recent.has(scene.request),
   );
 
-  // Override the step's view in two cases: a phone too narrow for three clusters shows only the request history, and a
-  // waterfall whose request has not started shows the ring.
+  // Override the step's view in three cases. A phone too narrow for three clusters shows only the request history. A
+  // waterfall whose request has not started shows the ring. A phone has no room for the ring beside the versions, so it
+  // shows the ring while the learner's request travels.
   const isCrowded = isNarrow && beside.length > 1 && scene.panels.includes('history');
   const isEarly = scene.stage === 'waterfall' && phase === 'asking' && !hasStarted;
-  const stage = isCrowded ? 'history' : isEarly ? 'ring' : scene.stage;
+  const isInteractive = task !== undefined || ask !== undefined;
+  const lacksRing = isNarrow && scene.stage === 'versions' && scene.panels.includes('ring');
+  const showsRing = isEarly || (lacksRing && isInteractive && phase === 'playing');
+  const stage = isCrowded ? 'history' : showsRing ? 'ring' : scene.stage;
   const view = parseStage(stage);
 
   const hasHistory =
