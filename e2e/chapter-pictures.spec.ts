@@ -124,7 +124,7 @@ test('Versions opens Dynamo’s example, and says why a higher counter of one no
 
 test('a Merkle tree is built upwards from the hashes of the keys', { tag: '@nightly' }, async ({ page }) => {
   await page.goto('/#chapter=11/3');
-  const built = page.locator('[data-built=true]');
+  const built = page.locator('[data-hash]:not([data-state=pending])');
   for (const count of [0, 4, 6, 7]) {
     await button(page, 'Increase Built up to').click();
     await expect(page.getByRole('listitem').filter({ hasText: /^[\da-f]{4}item \d+$/ })).toHaveCount(12);
@@ -132,9 +132,9 @@ test('a Merkle tree is built upwards from the hashes of the keys', { tag: '@nigh
   }
 
   await expect(page.getByText('This tree of hashes is')).toBeVisible();
-  const root = await built.first().locator('strong').textContent();
+  const root = await built.first().locator('b').textContent();
   await button(page, 'Next').click();
-  await expect(page.locator('[data-hash="1"]')).toContainText(`n1${root}n3${root}`);
+  await expect(page.locator('[data-hash="1"]')).toContainText(`n1 ${root}n3 ${root}`);
 });
 
 test('no request’s arrow crosses the name of a quorum', { tag: '@nightly' }, async ({ page }) => {

@@ -230,7 +230,7 @@ test('on a phone, a client stands above the nodes, and the deepest Merkle tree f
   ];
   const config = { nodes: 3, placement: 'equal-partitions', merkleBuckets: 256, hintedHandoff: false };
   await page.goto(`/#${encodeLessonLink(JSON.stringify({ ...SHARES_LESSON, config, steps }))}`);
-  await expect(page.getByText('bucket 255', { exact: true })).toBeVisible();
+  await expect(page.getByRole('treeitem', { name: /^bucket \d+: n1 has/ })).toBeVisible();
   await expect(page.getByText('a key below differs')).toBeInViewport(); // the legend, below the tree
 });
 
@@ -264,8 +264,7 @@ test('on a small phone, a step’s text and what it asks about are in view toget
   await page.goto('/#chapter=10/1');
   await button(page, 'Run two turns').click();
   await expect(card(page)).toContainText('second-hand');
-  const { y = 0, height = 0 } = (await page.locator('[data-link="n3>n4"]').boundingBox()) ?? {};
-  expect(y + height).toBeLessThan(await topOf(page, '[data-node=n4] circle'));
+  await expect(page.locator('[data-table=n4] [data-changed]').first()).toBeVisible();
 });
 
 test('a node keeps its place between a step with controls and one without', { tag: '@nightly' }, async ({ page }) => {

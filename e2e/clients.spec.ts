@@ -47,7 +47,9 @@ test('two clients create siblings across a partition by mouse, and resolving the
   for (const text of ['["pen","cup"]', '["pen","mug"]']) {
     await value.fill(text); // a client's second put supersedes its first
     await press('Put');
-    await expect(page.getByRole('region', { name: 'Siblings' })).toContainText(text);
+    await expect(
+      page.locator('[data-version][data-status=sibling]', { hasText: JSON.parse(text).join(', ') }).first(),
+    ).toBeVisible();
   }
 
   await page.getByRole('button', { name: 'heal 6 links' }).click();
@@ -61,11 +63,11 @@ test('two clients create siblings across a partition by mouse, and resolving the
 
   await client(page).getByRole('button', { name: 'Resolve…' }).click();
   await page.getByRole('button', { name: 'Put merged value' }).click();
-  await expect(page.getByRole('region', { name: 'Value' })).toContainText('["pen","ink","mug"]');
+  const current = page.locator('[data-version][data-status=current]');
+  await expect(current).toContainText('pen, ink, mug');
   await expect(value).toHaveValue('["pen","ink","mug"]');
   await press('Put');
-  await expect(page.getByRole('region', { name: 'Value' })).toContainText('D6');
-  await expect(page.getByRole('region', { name: 'Value' })).toContainText('["pen","ink","mug"]');
+  await expect(current).toContainText(/^D6.*pen, ink, mug/);
 });
 
 test('a get leaves the Value field unchanged, and “use its value” fills it with the value that was read', async ({
@@ -95,7 +97,7 @@ test('the client panel shows the causal context at the viewed time, and can put 
   await client(page).getByLabel('Value').fill('beside it');
   await put.click();
   await showTab(page, 'Versions');
-  await expect(page.getByRole('region', { name: 'Siblings' }).getByRole('listitem')).toHaveCount(2);
+  await expect(page.locator('[data-version][data-status=sibling]')).toHaveCount(2);
   await client(page).getByRole('checkbox', { name: 'blind' }).uncheck();
   await expect(client(page)).toContainText('phone has the context of 2 siblings');
   await goToResponse(operations(page).first());

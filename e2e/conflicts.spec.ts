@@ -1,5 +1,5 @@
 // Creating and resolving a conflict by keyboard, including screen reader announcements.
-import { inPage, openQuiet, operations, showTab, showVersions, viewTab } from './support/lab-page';
+import { inPage, openQuiet, operations, showDetails, showTab, showVersions, viewTab } from './support/lab-page';
 import { clippedTexts, interceptedTaps, smallTexts } from './support/readable';
 import { expect, test } from './support/test';
 
@@ -140,7 +140,11 @@ test('the Versions view creates siblings, compares two clocks by keyboard and ju
   await page.getByRole('radiogroup', { name: 'View' }).getByRole('radio', { name: 'Versions' }).click();
   const view = page.locator('[data-stage=versions]');
   await view.getByRole('button', { name: 'Create two siblings' }).click();
-  await expect(view.getByRole('heading', { level: 2 })).toHaveText('cart:alice has 2 siblings');
+  await expect(view.getByRole('heading', { level: 2 })).toHaveText(
+    'cart:alice has 2 siblings: their writes were concurrent',
+  );
+  await expect(view.locator('[data-deciding]')).toHaveCount(2);
+  await showDetails(page);
   await expect(view.locator('[data-status=sibling] [data-differs]')).toHaveText([/^(ink|cup)$/, /^(ink|cup)$/]);
   const comparison = view.getByRole('region', { name: 'Clock comparison' });
   await expect(comparison).toContainText('D2 and D3 are concurrent');
@@ -179,6 +183,7 @@ test('in a laptop’s window, Versions shows the graph, five lanes and Resolve f
     await lab.runFor(1000);
   });
   await showVersions(page);
+  await showDetails(page);
   const view = page.locator('[data-stage=versions]');
   await expect(view.locator('[data-status=sibling] [data-differs]')).toHaveText([/notebook$/, /stapler$/]);
   const parts = view.locator('[data-version], [data-lane]').or(view.getByRole('button', { name: 'Resolve…' }));
@@ -202,9 +207,10 @@ test('siblings that differ only beyond their previews look different, and a clic
   await expect(page.getByRole('region', { name: 'Selected version' })).toContainText('fragile ","qty":3}');
 
   await showTab(page, 'Messages');
+  await showDetails(page);
   const puts = page.locator('[data-item=arrow]', { hasText: 'put order' });
   await expect(puts).toHaveCount(2);
   expect(new Set(await puts.allTextContents()).size).toBe(2);
-  await puts.last().locator('text').click();
+  await puts.last().click();
   await expect(page.getByRole('region', { name: 'Whole value' })).toContainText('fragile ","qty":3}');
 });

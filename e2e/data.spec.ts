@@ -25,7 +25,8 @@ test('an imported table that contains HTML and spreadsheet formulas is shown and
   await expect(preview).toBeHidden();
   expect(await inPage(page, async (lab) => (await lab.get('=1+1')).siblings)).toEqual([{ Name: MARKUP, Preis: 1.5 }]);
   await showTab(page, 'Versions');
-  await expect(page.getByRole('region', { name: 'Value' })).toContainText(JSON.stringify(MARKUP));
+  await page.locator('[data-version]').click();
+  await expect(page.getByRole('region', { name: 'Selected version' })).toContainText(JSON.stringify(MARKUP));
 
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByRole('button', { name: 'Export' }).click();

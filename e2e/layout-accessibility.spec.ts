@@ -13,6 +13,7 @@ import {
   operations,
   ringNode,
   runCommand,
+  showDetails,
   showTab,
   stageView,
   viewTab,
@@ -207,6 +208,7 @@ test('the request and node detail cards are not clipped at 1280×720, and the co
   await responses.scrollIntoViewIfNeeded();
   await expect(responses).toBeInViewport({ ratio: 0.99 });
   await showTab(page, 'Versions');
+  await showDetails(page);
   await stageView(page, 'Versions').getByText('Preference list').scrollIntoViewIfNeeded();
   await expect(page.getByText('Preference list')).toBeInViewport();
 });

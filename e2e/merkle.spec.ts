@@ -17,10 +17,9 @@ test('the Merkle view compares partitioned replicas, then plays the round that r
   await expect(headline(page)).toHaveText('No replica holds a key yet');
   await page.getByRole('button', { name: 'Make two replicas differ' }).click();
   await expect(headline(page)).toHaveText('n1 and n2 differ in 1 of 12 keys');
-  await expect(view(page)).toContainText('n1 lacks the latest write of item:1. The link between n1 and n2 is cut');
-  await expect(view(page)).toContainText('n1 and n3 differ too.');
+  await expect(view(page)).toContainText('The link between n1 and n2 is cut');
   await expect(view(page).locator('[data-key="item:1"]')).toContainText(/n1 is stale.*10 in stock.*9 in stock/);
-  await expect(page.getByRole('treeitem')).toHaveCount(13);
+  await expect(page.getByRole('treeitem', { name: /empty on both/ })).toHaveCount(0);
   const [, staleRoot = ''] = /n1 has (\w{16})/.exec((await root(page).getAttribute('aria-label')) ?? '') ?? [];
 
   // A stopped node's tree is built from its IndexedDB database.
@@ -37,7 +36,7 @@ test('the Merkle view compares partitioned replicas, then plays the round that r
   await expect(page.getByRole('button', { name: 'Make two replicas differ' })).toBeEnabled();
   await expect(view(page).locator('[data-key="item:1"]')).toContainText(/n1 is repaired.*had 10 in stock.*9 in stock/);
   await expect(page.getByRole('treeitem', { name: /^bucket \d+: both have .*repaired$/ })).toBeVisible();
-  await expect(page.getByRole('region', { name: 'Cost' })).toContainText(/13 hashes, 1 key: .*Full copy/);
+  await expect(page.getByRole('button', { name: 'Add 1,000 keys' })).toBeEnabled();
 
   // A replay shows the old hashes, and returns to the present by itself.
   await page.getByRole('button', { name: 'Replay the round' }).click();
@@ -68,7 +67,7 @@ test('after a reload, the Merkle view steps through an earlier anti-entropy roun
     seen.push((await headline(page).textContent()) ?? '');
   }
   expect([...new Set(seen)].slice(-4).join('\n')).toMatch(
-    /exchanging the keys.*\n.*level 1 of 2\n.*their root hashes\nn1 and n3 differ in 1 of 1 key$/,
+    /exchanging the keys.*\n.*level 1 of 2\n.*their root hashes\nn1 and n3 differ in 1 of 1 key: 5 hashes lead to 1 bucket$/,
   );
 });
 
@@ -82,7 +81,7 @@ test('a Merkle tree of 1,024 buckets is readable and works by keyboard, even wit
     await Promise.all(Array.from({ length: 30 }, (_, i) => lab.put('cart', i, { via: 'n1' })));
   });
   await page.getByRole('radio', { name: 'Merkle' }).click();
-  await expect(headline(page)).toHaveText('n1 and n3 differ in 1 of 201 keys');
+  await expect(headline(page)).toHaveText('n1 and n3 differ in 1 of 201 keys: 21 hashes lead to 1 bucket');
   await expect(view(page)).toContainText('Anti-entropy is off in this cluster');
   await expect(view(page).locator('[data-key=cart]')).toContainText(/missing on n3.*30 siblings/);
   await root(page).focus();

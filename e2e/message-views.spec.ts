@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { seriousViolations } from './support/accessibility';
-import { inPage, openQuiet } from './support/lab-page';
+import { inPage, openQuiet, showDetails } from './support/lab-page';
 import { expect, test } from './support/test';
 
 const viewTab = (page: Page, name: string) =>
@@ -24,9 +24,12 @@ test('the Messages view labels a hinted handoff, follows it to the end, and save
     await lab.runFor(3000);
   });
   const diagram = stage.locator('[data-diagram=messages]');
+  await expect(stage.locator('[data-headline]')).toContainText('with the help of a fallback');
+  await expect(diagram.getByText('no response for 100 ms')).toBeVisible();
+  await showDetails(page);
   await expect(diagram.getByText('deletes the hint')).toBeInViewport();
   for (const label of ['store “<b>”', 'hint for n3', 'ack · 3 of 3', 'n3 timed out: 100 ms', 'recovers stale “<b>”'])
-    await expect(diagram.getByText(label, { exact: true }).first()).toBeAttached();
+    await expect(diagram.getByTitle(label, { exact: true }).first()).toBeAttached();
   await expect(diagram.locator('[data-lane]')).toHaveCount(5);
   await expect(diagram.locator('[data-fold]').first()).toContainText(/later; \d+ gossip messages not shown/);
   expect(await seriousViolations(stage, 'all')).toEqual([]);
@@ -43,7 +46,7 @@ test('the Messages view labels a hinted handoff, follows it to the end, and save
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: /Save messages .* as SVG/ }).click();
   const svg = await readFile(await (await download).path(), 'utf8');
-  for (const text of ['>phone<', '>store “<', '>&lt;b&gt;<', '>deletes the hint<']) expect(svg).toContain(text);
+  for (const text of ['>phone<', '>store', '>&lt;b&gt;<', '>deletes the hint<']) expect(svg).toContain(text);
   await page.keyboard.press('Escape');
 
   await page.setViewportSize({ width: 390, height: 800 });
@@ -64,11 +67,11 @@ test('the Gossip view separates the sides of a partition, and no earlier message
   await expect(stage.locator('[data-counter]')).not.toHaveCount(0);
 
   await inPage(page, (lab) => lab.partition([['n1']]));
-  await expect(stage.locator('[data-gap]')).toBeVisible();
+  await expect(stage.locator('[data-gap]')).toHaveCount(1);
   await expect(stage.locator('[data-counter]')).toHaveCount(0);
 
   await inPage(page, (lab) => lab.heal());
-  await expect(stage.locator('[data-gap]')).toBeHidden();
+  await expect(stage.locator('[data-gap]')).toHaveCount(0);
 });
 
 test('the Gossip view draws the counters that a message carries, and the requests to confirm a suspicion', {
@@ -104,14 +107,13 @@ test('the Gossip view draws the counters that a message carries, and the request
   await runUntilNext('NodeSuspected');
   await expect(stage.locator('[data-message=AskSuspicion]').getByText('n3 silent?')).toHaveCount(2);
   const decision = await runUntilNext('NodeDeclaredDown');
-  await expect(stage.locator(`[data-table=${decision?.node}] [data-subject=n3]`)).toContainText('marked down');
+  await expect(stage.locator(`[data-table=${decision?.node}] [data-subject=n3]`)).toHaveAttribute('data-state', 'down');
   await expect(stage.locator('[data-message=AnswerSuspicion]').getByText('confirms').first()).toBeVisible();
   expect(await seriousViolations(stage, 'all')).toEqual([]);
 
-  await stage.getByRole('radio', { name: 'Matrix and plot' }).click();
+  await showDetails(page);
   await expect(stage.locator('td[data-subject=n3]')).toHaveCount(4);
   await expect(stage.getByRole('img', { name: /^Heartbeat of n3/ })).toBeVisible();
-  await stage.getByRole('radio', { name: 'Nodes' }).click();
   await inPage(page, async (lab) => {
     await window.ringside?.create({ nodes: 7 }, { executor: lab.status().executor });
   });

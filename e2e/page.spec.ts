@@ -14,6 +14,7 @@ import {
   putByHand,
   ringLink,
   ringNode,
+  showDetails,
   showTab,
   showVersions,
   stageView,
@@ -21,7 +22,7 @@ import {
 } from './support/lab-page';
 import { expect, test } from './support/test';
 
-test.use({ viewport: { width: 1920, height: 950 } }); // wide enough for the full ring beside another view
+test.use({ viewport: { width: 1920, height: 950 } });
 
 test('after a put and a get by mouse during playback, the result text, the ring and the Versions view agree', async ({
   page,
@@ -40,16 +41,17 @@ test('after a put and a get by mouse during playback, the result text, the ring 
   for (const [i, node] of preference.entries())
     await expect(page.locator(`[data-rank="${i + 1}"] title`)).toHaveText(`${node}: replica ${i + 1} of 3`);
   await showVersions(page);
+  await showDetails(page);
   const holders = page.getByRole('region', { name: 'Versions by node' }).getByRole('listitem');
   await expect(holders).toHaveText(preference.map((node) => new RegExp(`^${node} homeD1 .*current$`)));
-  await expect(page.getByRole('region', { name: 'Value' })).toContainText('D1["pen"]');
+  await expect(page.locator('[data-version][data-status=current]')).toContainText(/^D1.*pen/);
 
   await client(page).getByRole('button', { name: 'Get' }).click();
   await expect(operations(page).last()).toContainText(/get cart:bob .*?ok · 2 replies \(R=2\).*\["pen"\]/);
   await expect(client(page)).toContainText(`phone has context ${preference[0]}:1 from its last get`);
   await client(page).getByLabel('Value').fill('["pen","ink"]');
   await client(page).getByRole('button', { name: 'Put' }).click();
-  await expect(page.getByRole('region', { name: 'Value' })).toContainText('D2["pen","ink"]');
+  await expect(page.locator('[data-version][data-status=current]')).toContainText(/^D2.*pen, ink/);
   await expect(client(page)).toContainText(`phone has context ${preference[0]}:2 from its last put`);
   await expect(holders).toHaveText(preference.map((node) => new RegExp(`^${node} home.*D2 writecurrent$`)));
 });
@@ -68,7 +70,7 @@ test('a put and a get work by keyboard, and Space activates the focused button',
   await page.keyboard.press('Enter');
   await expect(operations(page).last()).toContainText(/put keys .*?ok · 2 acks \(W=2\)/);
   await showVersions(page);
-  await expect(page.getByRole('region', { name: 'Value' })).toContainText('D1"only k? and 1 c"');
+  await expect(page.locator('[data-version][data-status=current]')).toContainText(/^D1.*only k\? and 1 c/);
 
   await client(page).getByRole('button', { name: 'Put' }).focus();
   await page.keyboard.press('Tab');
@@ -110,8 +112,10 @@ test('loading the sample data shows six keys on the ring and in the key list', {
   await stageView(page, 'Versions').getByRole('heading', { level: 2 }).getByRole('button').click();
   await expect(page.getByRole('dialog', { name: 'Keys' }).getByRole('listitem')).toHaveCount(6);
   await page.keyboard.press('Escape');
+  await showTab(page, 'Ring');
   await clickOnRing(page, page.locator('[data-ring] [data-key="session:5678"]'));
-  await expect(page.getByRole('region', { name: 'Value' })).toContainText('"active"');
+  await showTab(page, 'Versions');
+  await expect(page.locator('[data-version][data-status=current]')).toContainText('active');
   await client(page).getByRole('button', { name: 'Get' }).click();
   await expect(operations(page).last()).toContainText(/get session:5678 .*?ok/);
 });
@@ -199,7 +203,7 @@ test('a write that misses its quorum shows which replicas responded and how many
 test('the gossip tab shows who suspects a killed node, who confirmed it, and that it is up again', async ({ page }) => {
   await openQuiet(page);
   await showTab(page, 'Gossip');
-  await page.getByRole('radio', { name: 'Matrix and plot' }).click();
+  await showDetails(page);
   await inPage(page, (lab) => lab.runFor(2000));
   await page.locator('td[data-subject][tabindex="0"]').focus();
   for (const key of ['ArrowRight', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
@@ -224,7 +228,7 @@ test('the gossip tab shows who suspects a killed node, who confirmed it, and tha
   });
   const belief = page.locator(`tr[data-believer=${suspectingNode}] td[data-subject=n3]`);
   await expect(belief).toHaveAttribute('data-state', 'suspected');
-  await expect(belief).toHaveText(/◐/);
+  await expect(belief).toHaveText(/suspected$/);
   await belief.click();
   await expect(page.locator('[data-step=active]')).toContainText(/Confirmed.*1 of 2/);
   await expect(belief).toHaveAccessibleName(
@@ -262,7 +266,8 @@ test('writes on both sides of a lasso-drawn partition create siblings, which the
   await client(page).getByRole('button', { name: 'Get' }).click();
   await expect(operations(page).last()).toContainText(/get cart:alice .*?2 siblings/);
   await showTab(page, 'Versions');
-  await expect(page.getByRole('region', { name: 'Siblings' }).getByRole('listitem')).toHaveCount(2);
+  await showDetails(page);
+  await expect(page.locator('[data-version][data-status=sibling]')).toHaveCount(2);
 
   await operations(page).last().getByRole('button', { name: 'Resolve…' }).click();
   const dialog = page.getByRole('dialog', { name: 'Resolve cart:alice' });
@@ -271,7 +276,9 @@ test('writes on both sides of a lasso-drawn partition create siblings, which the
   expect((JSON.parse(merged) as string[]).toSorted()).toEqual(['left', 'right']);
   await dialog.getByRole('button', { name: 'Put merged value' }).click();
   await expect(dialog).toBeHidden();
-  await expect(page.getByRole('region', { name: 'Value' })).toContainText(`D3${merged}`);
+  await expect(page.locator('[data-version][data-status=current]')).toContainText(
+    new RegExp(`^D3.*${JSON.parse(merged).join(', ')}`),
+  );
   await inPage(page, (lab) => lab.whenIdle());
   const holders = page.getByRole('region', { name: 'Versions by node' }).getByRole('listitem');
   await expect(holders.locator('[data-held=now]')).toHaveText([/^D3/, /^D3/, /^D3/]);

@@ -81,12 +81,12 @@ const CHECKS: Readonly<Record<string, (playback: Playback) => Promise<void>>> = 
     const versions = stage.locator('[data-version]');
     await expect(versions.getByText('D1')).toHaveCount(1);
     await expect(stage.getByText('D1 (D1)')).toHaveCount(0);
-    await expectDrawn(() => matches(versions, /[A-C]:\d/g), key[0]);
+    await expectDrawn(() => matches(versions, /[A-C]:[1-9]/g), key[0]);
 
     for (const i of [1, 2, 3]) {
       await next();
       await expectDrawn(
-        () => matches(versions.filter({ hasText: new RegExp(`^D${i + 1}`) }), /[A-C]:\d/g),
+        () => matches(versions.filter({ hasText: new RegExp(`^D${i + 1}`) }), /[A-C]:[1-9]/g),
         key[2 * i - 1],
       );
       await expectDrawn(
@@ -124,8 +124,8 @@ const CHECKS: Readonly<Record<string, (playback: Playback) => Promise<void>>> = 
 
   async 'merkle-descent'({ key: [compared, exchanged], stage }) {
     const numbers = async (selector: string) =>
-      (await stage.locator(`${selector} text`).allTextContents()).flatMap(
-        (text) => /^(?:box )?(\d\d?)$/.exec(text)?.[1] ?? [],
+      (await stage.locator(`${selector} [data-box]`).allTextContents()).flatMap(
+        (text) => /^(\d\d?)$/.exec(text)?.[1] ?? [],
       );
     await expectDrawn(() => numbers('[data-hash]'), compared);
     await expectDrawn(() => numbers('[data-part="bucket differing"]'), exchanged);
@@ -137,7 +137,7 @@ const CHECKS: Readonly<Record<string, (playback: Playback) => Promise<void>>> = 
       (await attributes(tables(outcome), 'data-table')).map((table) => `T${table}`);
     await expectDrawn(() => names(/Skipped/), skipped);
     await expectDrawn(() => names(/block \d read/), read);
-    await expect(tables(/Found/).locator('[data-entry][data-part~=key]')).toContainText(`${result} `);
+    await expect(tables(/Found/).locator('[data-entry][data-part~=key]')).toContainText(`${result}`);
   },
 };
 

@@ -10,6 +10,7 @@ import {
   operations,
   putByHand,
   ringNode,
+  showDetails,
   showTab,
   showVersions,
   stageView,
@@ -17,7 +18,7 @@ import {
 } from './support/lab-page';
 import { expect, test } from './support/test';
 
-test.use({ viewport: { width: 1920, height: 950 } }); // wide enough for the full ring beside another view
+test.use({ viewport: { width: 1920, height: 950 } });
 
 test('the new cluster form offers every setting, validates while typing, and resets to defaults', {
   tag: '@nightly',
@@ -52,7 +53,7 @@ test('suspicions, confirmations and refutations are described and drawn, also in
 }, async ({ page }) => {
   await openQuiet(page);
   await showTab(page, 'Gossip');
-  await page.getByRole('radio', { name: 'Matrix and plot' }).click();
+  await showDetails(page);
   await page.getByText('All suspicions').click();
   const stories = page.getByRole('region', { name: 'Suspicions' });
   await expect(stories).toContainText('None so far');
@@ -145,7 +146,10 @@ test('a deletion appears as a tombstone with a grace period countdown (rule 28)'
   await expect(tombstone).toContainText(/✝ deleted · (19|20)\.\d s left/);
   await inPage(page, (lab) => lab.runFor(5000));
   await expect(tombstone).toContainText(/✝ deleted · 1[45]\.\d s left/);
-  await expect(page.getByRole('region', { name: 'Value' })).toContainText('once every replica is known to have it');
+  await tombstone.click();
+  await expect(page.getByRole('region', { name: 'Selected version' })).toContainText(
+    'once every replica is known to have it',
+  );
 });
 
 test('purged tombstones are reported, and under “grace-only” a stale node resurrects the value (rule 28)', {
@@ -164,6 +168,7 @@ test('purged tombstones are reported, and under “grace-only” a stale node re
   });
   await operations(page).last().getByRole('button').first().click();
   await showVersions(page);
+  await showDetails(page);
   const story = page.getByRole('region', { name: 'Key history' });
   await expect(story).toContainText(/n\d purged the tombstone D2: its grace period had expired/);
   await expect(page.locator('[data-status=reaped]')).toContainText('✝ deleted · purged');
@@ -200,6 +205,7 @@ test('a three-way merge marks the common ancestor and lists conflicting fields',
   await expect(operations(page).last()).toContainText(/get cart .*?ok · merged 2/);
   await expect(page.locator('[data-merge=merged]')).toContainText('merged by n');
   await expect(page.locator('[data-version]', { hasText: 'ancestor' })).toContainText('D1');
+  await showDetails(page);
   await expect(page.getByRole('region', { name: 'Key history' })).toContainText(/merged D2 and D3 for r\d/);
 
   await openQuiet(page, { conflicts: 'merge' });
@@ -234,6 +240,7 @@ test('under last-write-wins, the page shows a node’s clock skew and marks its 
   });
   await operations(page).last().getByRole('button').first().click();
   await showVersions(page);
+  await showDetails(page);
   const lost = page.locator('[data-status=overruled]');
   await expect(lost).toContainText('late clock');
   await expect(lost).toHaveAttribute('aria-label', /was discarded: D\d has a later timestamp/);

@@ -1,5 +1,5 @@
 // The Storage view shows engine contents, the effect of a crash and the read path. Also covers undo after data loss.
-import { client, inPage, openQuiet, operations, showTab, toast, viewTab } from './support/lab-page';
+import { client, inPage, openQuiet, operations, showDetails, showTab, toast, viewTab } from './support/lab-page';
 import { overlappingTexts } from './support/layout';
 import { expect, test } from './support/test';
 
@@ -10,24 +10,27 @@ test('the Storage view shows memtable flushes, and a kill loses the memtable but
   await showTab(page, 'Storage');
   const engine = page.getByRole('region', { name: 'Engine' });
   await expect(engine).toContainText('no SSTables yet');
+  await inPage(page, (lab) => lab.put('pen', 1, { w: 3 }));
+  await expect(engine).toContainText('of 16.0 KiB');
   await page.getByRole('button', { name: 'Write until the memtables are full' }).click();
   await expect(engine.locator('[data-table]').first()).toBeVisible();
-  await expect(engine).toContainText('of 16.0 KiB');
+  await expect(engine).toContainText('latest flush');
 
   await inPage(page, (lab) => lab.get('filling:001', { via: 'n1' }));
   const view = page.locator('[data-view=storage]');
   await expect(view.locator('[data-headline]')).toContainText('found “filling:001” in');
-  await expect(engine.locator('[data-step]').last()).toContainText('Found');
+  await expect(engine.locator('[data-entry="d/filling:001"]').first()).toBeVisible();
   await page.getByLabel('Node', { exact: true }).selectOption('n1');
   await page.getByLabel('Key to follow').fill('zzz');
   await expect(view.locator('[data-headline]')).toContainText('n1 would not find “zzz”');
 
+  await showDetails(page);
   await page.getByRole('button', { name: 'Crash n1' }).click();
   await expect(engine.locator('[data-place=memtable]')).toContainText('Empty: erased by the crash');
   await expect(view).toContainText('replayed on startup');
   await expect(engine.locator('[data-place=log] [data-entry]').first()).toBeVisible();
   await inPage(page, (lab) => lab.wipe('n1'));
-  await expect(view).toContainText('This disk is empty.');
+  await expect(view).toContainText('its disk is empty');
 });
 
 test('the Storage view shows overwritten keys being compacted, and a read from an SSTable (rule 36)', async ({
@@ -42,7 +45,7 @@ test('the Storage view shows overwritten keys being compacted, and a read from a
     await expect.poll(() => inPage(page, (lab) => lab.events({ kind: 'RequestClosed' }).length)).toBeGreaterThan(puts);
     await inPage(page, (lab) => lab.whenIdle());
   }
-  await engine.getByRole('button', { name: 'Show statistics' }).click();
+  await showDetails(page);
   await expect(engine).toContainText(/last compaction .* obsolete versions? dropped/);
   expect((await inPage(page, (lab) => lab.get('filling:001'))).siblings).toHaveLength(1);
 
@@ -66,12 +69,12 @@ test('the Storage view shows a read’s path without scrolling, and can show the
     await lab.get('order 157');
   });
   const view = page.locator('[data-view=storage]');
-  await expect(view.locator('[data-step]')).toHaveText([/^1Not here/, /^2Skipped/, /^3Skipped/, /^4False positive/]);
-  await expect(view.locator('[data-part=bloom]').last()).toHaveText(/^Bloom filter of block \d+$/);
+  await expect(view.locator('[data-step]')).toHaveText([/^Not here/, /filter: no/, /filter: no/, /filter: maybe/]);
   await expect(view.locator('[data-step=false-positive]')).toBeInViewport({ ratio: 1 });
   expect(await overlappingTexts(page)).toEqual([]);
 
-  await view.getByRole('button', { name: 'Show statistics' }).click();
+  await showDetails(page);
+  await expect(view.locator('[data-part=bloom]').last()).toHaveText(/^Bloom filter of block \d+$/);
   await view.getByText('last flush').getByRole('button').first().click();
   await expect(view.locator('[data-table]')).toHaveCount(2);
   await expect(view.locator('[data-place=immutable] [data-entry]').first()).toBeVisible();
@@ -85,6 +88,9 @@ test('the Storage view stays on one node through a crash, the log’s replay and
   const view = page.locator('[data-view=storage]');
   await client(page).getByLabel('Key').fill('item:6');
   await client(page).getByRole('button', { name: 'Put' }).click();
+  await expect(view.locator('[data-headline]')).toContainText('wrote “item:6” to its log');
+  await view.getByLabel('Node', { exact: true }).selectOption('n1');
+  await showDetails(page);
   await expect(view).toContainText('n1 is not a replica of “item:6”');
   await expect(view.getByLabel('Node', { exact: true })).toHaveValue('n1');
 
@@ -95,20 +101,15 @@ test('the Storage view stays on one node through a crash, the log’s replay and
   await inPage(page, (lab) => lab.runFor(100));
   await expect(view.locator('[data-place=memtable]')).toContainText(/refilled from the log.*cart:alice/);
 
-  const { inputs, outputs } = await inPage(page, async (lab) => {
+  const { inputs } = await inPage(page, async (lab) => {
     for (let i = 0; ; i++) {
       await lab.client('phone').put('cart:alice', `${i} pens`.repeat(20));
       const [event] = lab.events({ kind: 'CompactionEnded', node: 'n1' });
       if (event?.kind === 'CompactionEnded') return event;
     }
   });
-  const tables = (list: readonly { readonly table: number }[]) =>
-    list.map(({ table }) => `SSTable ${table}.*`).join('');
-  await expect(view.locator('[data-part=compaction]')).toHaveText(
-    new RegExp(
-      `Before compaction: ${inputs.length} SSTables, \\d+ entries${tables(inputs)}After: .*${tables(outputs)}dropping`,
-    ),
-  );
+  await expect(view.locator('[data-headline]')).toContainText(`compacted ${inputs.length} SSTables`);
+  await expect(view.locator('[data-place][data-part=compaction]').first()).toContainText('SSTable');
 });
 
 test('the first undo restores a wiped disk, and the second reverts the kill before it', { tag: '@nightly' }, async ({

@@ -11,6 +11,7 @@ import {
   nodeRow,
   openQuiet,
   operations,
+  showDetails,
   showTab,
   stageView,
 } from './support/lab-page';
@@ -56,6 +57,7 @@ test('every step of the documented tour works', { tag: '@nightly' }, async ({ pa
   await advance(4000);
   await expect(nodeRow(page, third)).toContainText('1 key');
   await showTab(page, 'Versions');
+  await showDetails(page);
   await expect(page.locator('[data-held=now]')).toHaveText([/write|handoff/, /write|handoff/, /write|handoff/]);
   await showTab(page, 'Ring');
 
@@ -86,7 +88,7 @@ test('every step of the documented tour works', { tag: '@nightly' }, async ({ pa
   await tourButton(page, 'Resolve…').first().click();
   await page.getByRole('button', { name: 'Put merged value' }).click();
   await showTab(page, 'Versions');
-  await expect(page.getByRole('region', { name: 'Value' })).toContainText('["left","right"]');
+  await expect(page.locator('[data-version][data-status=current]')).toContainText('left, right');
   await showTab(page, 'Ring');
 
   await tourButton(page, 'Add node').click();
@@ -102,7 +104,8 @@ test('every step of the documented tour works', { tag: '@nightly' }, async ({ pa
   await showTab(page, 'Storage');
   const storage = stageView(page, 'Storage');
   await tourButton(storage, 'Write until the memtables are full').click();
-  await expect(storage).toContainText('latest flush');
+  await expect(storage.locator('[data-table]').first()).toBeVisible();
+  await showDetails(page);
   await tourButton(storage, 'Read a key from an SSTable').click();
   await expect(storage).toContainText('Found: Bloom bits');
   await tourButton(storage, 'Disk').click();

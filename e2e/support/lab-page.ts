@@ -91,6 +91,8 @@ export async function showTab(page: Page, name: string): Promise<void> {
   }
   await expect(page.getByRole('tabpanel', { name, exact: true })).not.toBeEmpty();
 }
+/** Turns on the Details of the view on display, and so of all views. */
+export const showDetails = (page: Page): Promise<void> => page.getByRole('checkbox', { name: 'Details' }).check();
 /** Opens Versions without moving the focus. */
 export const showVersions = (page: Page): Promise<void> => viewTab(page, 'Versions').dispatchEvent('click');
 

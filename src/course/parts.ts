@@ -75,7 +75,6 @@ export type ControlPart =
   | 'debug-button';
 
 export type RingPart =
-  | 'second-ring'
   | 'small-ring'
   | 'ring-toolbar'
   | 'small-ring-toolbar'

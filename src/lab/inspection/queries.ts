@@ -1,6 +1,5 @@
 // Re-exports the types of read-only node queries for the layers above the lab.
 export type {
-  ComparedKey,
   Inspected,
   MerkleComparison,
   MerkleQuery,

@@ -1,5 +1,6 @@
 // Describes events in a key's history, such as merges and tombstone purges, and finds the versions they affected.
 
+import { covers } from '../../trace/events/causality';
 import type { KeyNote, KeyView, VersionNode } from '../../trace/views/views';
 import { clockText } from '../format/numbers';
 import { valuePreviewText, vectorClockText } from '../format/values';
@@ -71,3 +72,10 @@ export const findMergeNote = (key: KeyView, siblings: readonly VersionNode[]) =>
 /** Returns the versions that vector clock truncation made look concurrent with their own descendant (rule 14). */
 export const falseSiblingsIn = (key: KeyView): ReadonlySet<string> =>
   new Set([...key.holders.values()].flatMap((holder) => holder.falseSiblings));
+
+/**
+ * Whether two concurrent versions have clocks that look ordered: one clock covers a dot that its writer had not seen.
+ * This happens to siblings from the same coordinator.
+ */
+export const hasMisleadingClockOrder = (versions: readonly VersionNode[]): boolean =>
+  versions.some((a) => versions.some((b) => a !== b && covers(a.clock, b.dot) && !covers(a.context, b.dot)));

@@ -28,10 +28,12 @@ export function describeKeyMovement(settings: Settings, changes: readonly RingCh
   const share = `${formatPercent(movedShareWith(settings))} of the keys change owner`;
   if (change.kind === 'replace') return `${share}.`; // under any placement, a replacement inherits the old ranges
   if (settings.placement === 'modulo') return `${share}: modulo placement moves nearly all keys.`;
-  return `${share}; modulo would move ${formatPercent(movedShareWith(withModuloPlacement(settings)))}.`;
+  return `${share}; modulo would move ${formatPercent(movedShareWith(withModuloPlacement(settings))).toLowerCase()}.`;
 }
 
-const formatPercent = (share: number): string => `${Math.round(share * 100)}\u00a0%`;
+/** The sample is too small to say more about a share below 1 %. */
+const formatPercent = (share: number): string =>
+  share < 0.01 ? 'Under 1\u00a0%' : `${Math.round(share * 100)}\u00a0%`;
 
 export function describeRingChange(change: RingChange, done = false): string {
   switch (change.kind) {

@@ -6,7 +6,6 @@ import { SimulatedPage } from './testing/simulated-page';
 
 const DESK: Viewport = {
   size: 'desk',
-  isDouble: false,
   isEmbed: false,
   stage: 'ring',
   isStageTab: true,
@@ -19,8 +18,8 @@ const DESK: Viewport = {
 
 it.each<[Partial<Viewport>, string, object]>([
   [{ isUntouched: true }, 'laboratory', { welcome: true, guarantees: false }],
-  [{ isDouble: true, stage: 'gossip' }, 'laboratory', { 'second-ring': true, 'small-ring': false }],
-  [{ isDouble: true, stage: 'traffic' }, 'laboratory', { 'second-ring': false, 'small-ring': true }],
+  [{ stage: 'gossip' }, 'laboratory', { 'small-ring': true }],
+  [{ stage: 'traffic' }, 'laboratory', { 'small-ring': true }],
   [{ size: 'phone', stage: 'traffic' }, 'phone', { 'small-ring': true, 'quick-form': false }],
   [{ hidesStudentText: true }, 'ring-only', { 'user-text': false, announcer: false }],
 ])('the main cluster with %o has the %s layout', (viewport, layout, shows) => {

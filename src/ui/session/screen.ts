@@ -21,8 +21,6 @@ export type ScreenSize = 'desk' | 'tablet' | 'phone';
 /** The window, and what the user has chosen to see in it. */
 export interface Viewport {
   readonly size: ScreenSize;
-  /** Wide enough for the full ring beside another view. */
-  readonly isDouble: boolean;
   readonly isEmbed: boolean;
   readonly stage: Stage;
   /** Whether a phone shows the stage rather than the side column. */
@@ -197,12 +195,9 @@ function controlParts(situation: Situation): Record<ControlPart, boolean> {
 function ringParts(situation: Situation, layout: Layout): Record<RingPart, boolean> {
   const { stage, isWatching } = situation;
   const isTraffic = stage === 'traffic';
-  // The time axis of Traffic needs the full width.
-  const hasSecondRing = layout === 'laboratory' && situation.isDouble && stage !== 'ring' && !isTraffic;
 
   return {
-    'second-ring': hasSecondRing,
-    'small-ring': !hasSecondRing && hasRoomForSmallRing(situation, layout),
+    'small-ring': hasRoomForSmallRing(situation, layout),
     'ring-toolbar': !isWatching,
     'small-ring-toolbar': isTraffic,
     'traffic-button': (situation.lesson ?? situation.task) === undefined,

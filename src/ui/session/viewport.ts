@@ -12,9 +12,9 @@ const atLeast = (width: number, height: number): MediaQueryList | undefined =>
   globalThis.matchMedia?.(`(min-width: ${width}px) and (min-height: ${height}px)`);
 
 /** Short or zoomed windows also get the phone layout. */
-const DEFAULT_BREAKPOINTS = { desk: atLeast(1200, 560), tablet: atLeast(640, 560), double: atLeast(1700, 560) };
+const DEFAULT_BREAKPOINTS = { desk: atLeast(1200, 560), tablet: atLeast(640, 560) };
 /** Projector mode needs more room for its larger text, but keeps the desktop layout in a laptop's window. */
-const PROJECTOR_BREAKPOINTS = { desk: atLeast(1280, 600), tablet: atLeast(760, 600), double: atLeast(2000, 600) };
+const PROJECTOR_BREAKPOINTS = { desk: atLeast(1280, 600), tablet: atLeast(760, 600) };
 
 function sizeOf({ desk, tablet }: typeof DEFAULT_BREAKPOINTS): ScreenSize {
   if (desk?.matches) return 'desk';
@@ -29,7 +29,6 @@ export function readViewport(): Viewport {
 
   return {
     size: sizeOf(breakpoints),
-    isDouble: breakpoints.double?.matches === true,
     isEmbed: IS_EMBED,
     stage: ui.stage,
     isStageTab: ui.phoneTab === 'ring',

@@ -95,6 +95,8 @@ interface Preferences {
   readonly showsOptions: boolean;
   /** The timeline's lanes are open below the player. */
   readonly showsLanes: boolean;
+  /** The views add what an engineer needs, such as hashes, clocks and earlier requests. */
+  readonly showsDetails: boolean;
   readonly stride: StepMode;
   /** The lab pauses when all that an action caused has happened, and resumes with the next action. */
   readonly waitsBetweenActions: boolean;
@@ -136,6 +138,7 @@ const preferencesSchema = z
     promptDismissed: z.boolean(),
     showsOptions: z.boolean(),
     showsLanes: z.boolean(),
+    showsDetails: z.boolean(),
     stride: z.enum(['event', 'key', 'message', 'fault', 'decision']),
     waitsBetweenActions: z.boolean(),
     clients: z.array(z.string()).min(1).max(MAX_CLIENTS).refine(areValidClientNames),
@@ -155,6 +158,7 @@ const DEFAULTS: Preferences = {
   promptDismissed: false,
   showsOptions: false,
   showsLanes: false,
+  showsDetails: false,
   stride: 'event',
   waitsBetweenActions: false,
   clients: ['phone', 'laptop'],

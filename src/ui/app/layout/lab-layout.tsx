@@ -28,7 +28,6 @@ const useSizesKey = (): string => `ringside.${useUiStore((ui) => (ui.projector ?
 
 export function LabLayout() {
   const storageKey = useSizesKey();
-  const hasTwoViews = useShows('second-ring');
   const hasSmallRing = useShows('small-ring');
   return (
     // A new `key` remounts the panels, so that they read the sizes saved for that layout.
@@ -48,12 +47,6 @@ export function LabLayout() {
       </ResizablePanel>
       <div className="flex min-w-[360px] flex-1 flex-col">
         <div className="flex min-h-0 flex-1">
-          {hasTwoViews && (
-            <section aria-label="Ring" className="relative w-[52%] border-r border-line bg-stage [container-type:size]">
-              <RingDiagram />
-              <GuaranteeSlot isOverRing />
-            </section>
-          )}
           <StagePanel />
         </div>
         <PlayerWithLanes />

@@ -1,65 +1,129 @@
-// The frame shared by the Traffic, Versions, Gossip, Merkle and Storage views.
+// The frame of every view but the Ring: a headline, one picture, and a row of controls with the Details switch.
 
 import { Loader } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { type ReactNode, useContext } from 'react';
+import type { DiagramPart } from '../../../course/parts';
+import { type Size, useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
 import { useCanAct } from '../../context/page-context';
-import { useShows } from '../../session/use-screen';
-import type { Stage } from '../../state/ui-store';
+import { NO_PARTS } from '../../session/screen';
+import { MainDiagram, useHiddenParts, useShows } from '../../session/use-screen';
+import { type Stage, useUiStore } from '../../state/ui-store';
 
 interface ViewFrameProps {
   /** Identifies the view for image export. */
   readonly name: Stage;
-  /** One sentence that describes the state at the playhead. */
+  /** The picture's conclusion, in one sentence. */
   readonly headline: ReactNode;
   /** Secondary text below the headline: its cause, or how to read the diagram. */
   readonly detail?: ReactNode;
-  /** Pickers and menus, beside the headline where there is room. Left out of exported images. */
+  /** Warnings between the headline and the picture. */
+  readonly notices?: ReactNode;
+  /** The main buttons, beside the headline where there is room. Left out of exported images. */
   readonly controls?: ReactNode;
+  /** What the Details switch adds. Without it, the view has neither the switch nor `footer`. */
+  readonly details?: string | undefined;
+  /** Secondary controls, beside the switch. */
+  readonly footer?: ReactNode;
   /** A button that creates sample data, shown when the view is empty. */
   readonly action?: { readonly label: string; readonly run: () => void } | undefined;
   /** Whether the first picture is still being prepared. */
   readonly isLoading?: boolean;
-  /** The diagram. Its parent is a flex column that takes the remaining height. */
-  readonly children?: ReactNode;
+  /** Set if the picture scrolls below a fixed headline. The picture then marks itself for image export. */
+  readonly hasOwnScrolling?: boolean;
+  /** The diagram. Its parent is a flex column that takes the remaining height. A function gets that room, in px. */
+  readonly children?: ReactNode | ((room: Size) => ReactNode);
 }
 
 /** The frame is a CSS query container. It scrolls if the diagram is too tall. */
-export function ViewFrame({ name, headline, detail, controls, action, isLoading, children }: ViewFrameProps) {
+export function ViewFrame(props: ViewFrameProps) {
+  const { name, headline, detail, notices, controls, details, footer, action, isLoading, children } = props;
   const canAct = useCanAct();
   const hasActions = useShows('view-actions');
+  const [scroller, whole] = useSize<HTMLDivElement>();
+  const [header, top] = useSize<HTMLDivElement>();
+  const room = whole && top && { width: top.width, height: Math.max(0, whole.height - top.height - 1) };
+
+  // The headline of Traffic is a long sentence with figures.
+  const headlineSize =
+    name === 'traffic' ? 'text-sm @2xl:text-lg' : 'text-[clamp(0.9375rem,min(2.1cqw,4.6cqh),2rem)] leading-snug';
   return (
-    <div className="@container flex min-h-0 flex-1 flex-col overflow-y-auto" data-view={name}>
-      <div data-diagram={name} className="flex shrink-0 grow flex-col gap-3 px-3.5 pt-2.5 pb-3 @2xl:px-6">
-        <header className="flex flex-wrap items-start justify-between gap-x-6 gap-y-2">
-          <div data-part="headline" className="min-w-0 flex-1 basis-72">
-            <h2 data-headline="" className="text-sm font-semibold wrap-anywhere @2xl:text-lg">
-              {headline}
-            </h2>
-            {detail !== undefined && <p className="text-ink-2 wrap-anywhere @2xl:text-sm">{detail}</p>}
+    <div className="@container flex min-h-0 min-w-0 flex-1 flex-col" data-view={name}>
+      <div
+        ref={scroller}
+        className="mb-1.5 flex min-h-0 flex-1 flex-col overflow-y-auto @2xl:[scrollbar-gutter:stable]"
+      >
+        <div
+          data-diagram={props.hasOwnScrolling ? undefined : name}
+          className="flex shrink-0 grow flex-col px-3.5 @2xl:px-5"
+        >
+          <div ref={header} className="flex flex-col gap-2 pt-2.5 pb-2">
+            <header className="flex flex-wrap items-start justify-between gap-x-6 gap-y-2">
+              <div data-part="headline" className="min-w-0 flex-1 basis-72">
+                <h2 data-headline="" className={`font-semibold wrap-anywhere ${headlineSize}`}>
+                  {headline}
+                </h2>
+                {detail && <p className="text-ink-2 wrap-anywhere @2xl:text-sm @7xl:text-lg">{detail}</p>}
+              </div>
+              {controls !== undefined && (
+                <div data-controls="" className="flex max-w-full flex-wrap items-center gap-2">
+                  {controls}
+                </div>
+              )}
+            </header>
+            {action !== undefined && hasActions && (
+              <div data-controls="">
+                <Button look="primary" disabled={!canAct} onClick={action.run}>
+                  {action.label}
+                </Button>
+              </div>
+            )}
+            {notices}
           </div>
-          {controls !== undefined && (
-            <div data-controls="" className="flex max-w-full flex-wrap items-center gap-2">
-              {controls}
-            </div>
-          )}
-        </header>
-        {action !== undefined && hasActions && (
-          <div data-controls="">
-            <Button look="primary" disabled={!canAct} onClick={action.run}>
-              {action.label}
-            </Button>
+          <div className="relative flex min-h-0 grow flex-col">
+            {typeof children !== 'function' ? children : room !== undefined && room.width > 0 && children(room)}
+            {isLoading && (
+              <p role="status" className="absolute inset-0 flex items-center justify-center gap-2 text-base text-ink-2">
+                <Loader aria-hidden size="1.25rem" className="motion-safe:animate-spin" /> Loading the diagram…
+              </p>
+            )}
           </div>
-        )}
-        <div className="relative flex min-h-0 grow flex-col">
-          {children}
-          {isLoading && (
-            <p role="status" className="absolute inset-0 flex items-center justify-center gap-2 text-base text-ink-2">
-              <Loader aria-hidden size="1.25rem" className="motion-safe:animate-spin" /> Loading the diagram…
-            </p>
-          )}
         </div>
       </div>
+      {details !== undefined && (
+        <div data-controls="" className="flex shrink-0 items-center gap-2 overflow-x-auto px-3.5 pb-1.5 @2xl:px-5">
+          <DetailsSwitch adds={details} />
+          {footer}
+        </div>
+      )}
     </div>
   );
+}
+
+function DetailsSwitch({ adds }: { readonly adds: string }) {
+  const isOn = useUiStore((ui) => ui.showsDetails);
+  return (
+    <label className="mr-auto flex min-h-7 shrink-0 cursor-pointer items-center gap-1.5 pr-2 text-sm">
+      <input
+        type="checkbox"
+        aria-label="Details"
+        checked={isOn}
+        onChange={({ target }) => useUiStore.getState().choose({ showsDetails: target.checked })}
+      />
+      <span>
+        Details<span className={`text-ink-2 ${isOn ? 'hidden' : '@max-4xl:hidden'}`}>: {adds}</span>
+      </span>
+    </label>
+  );
+}
+
+/**
+ * Returns the parts that a view leaves out. In a lesson, they are those that its step hides. Elsewhere they are the
+ * view's `details`, until the user turns Details on.
+ */
+export function useOmittedParts(details: readonly DiagramPart[]): readonly DiagramPart[] {
+  const hidden = useHiddenParts();
+  const showsDetails = useUiStore((ui) => ui.showsDetails);
+  if (useContext(MainDiagram)) return hidden;
+  return showsDetails ? NO_PARTS : details;
 }

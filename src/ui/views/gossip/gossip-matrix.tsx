@@ -1,11 +1,17 @@
 // Shows every node's membership table. In each cell, a bar shows how close the suspicion timeout is.
 import { type KeyboardEvent, memo, type SyntheticEvent } from 'react';
 import { type NodeId, nodeId, usFromMs } from '../../../base/ids';
+import {
+  type Focus,
+  type GossipState,
+  MAX_FULLY_MONITORED,
+  peerEntriesFor,
+} from '../../../trace/headlines/gossip-focus';
+import { ageText } from '../../../trace/headlines/gossip-headline';
 import type { Exchange } from '../../../trace/log/heartbeat-history';
 import type { NodeView } from '../../../trace/views/views';
 import { NodeName } from '../../components/node-name';
-import { type Focus, type GossipState, MAX_FULLY_MONITORED, peerEntriesFor } from './gossip-focus';
-import { ageText, CELL_SHAPES, type CellState, describeMembership, membershipCellState } from './membership-text';
+import { CELL_SHAPES, type CellState, describeMembership, membershipCellState } from './membership-text';
 
 /**
  * How much detail the membership matrix shows. 'words', 'numbers' and 'symbols' need progressively smaller cells.

@@ -2,8 +2,8 @@
 // message contains, so its counters are reconstructed from the sender's table at the time it was sent.
 import type { LabTime, MessageId, NodeId } from '../../../base/ids';
 import type { EventOf, LabEvent } from '../../../trace/events/event';
+import type { GossipState } from '../../../trace/headlines/gossip-focus';
 import type { GrowingTrace } from '../../../trace/log/trace-log';
-import type { GossipState } from './gossip-focus';
 
 /** A table entry: a heartbeat counter, or the mark that the node is down. */
 export type Counter = number | 'down';
@@ -111,7 +111,7 @@ export function roundToShow(rounds: readonly Round[], narrated: readonly Message
 }
 
 /** Returns the observer's entry for the subject before the trace index, or undefined if none is found. */
-export function counterBefore(trace: GrowingTrace, index: number, observer: NodeId, subject: NodeId) {
+function counterBefore(trace: GrowingTrace, index: number, observer: NodeId, subject: NodeId) {
   for (let i = index - 1; i >= Math.max(trace.firstIndex, index - MAX_EVENTS_READ); i--) {
     const event = trace.eventAt(i);
     if (event === undefined || (event.kind === 'NodeStarted' && event.subject === observer)) break;

@@ -5,9 +5,10 @@ import { describe, expect, it } from 'vitest';
 import { nodeId } from '../../../base/ids';
 import type { ObservableLab } from '../../../lab/api/lab-api';
 import { create } from '../../../lab/node-lab';
+import { resolveFocus } from '../../../trace/headlines/gossip-focus';
+import { gossipDetailText, gossipHeadline, gossipHeadlineText } from '../../../trace/headlines/gossip-headline';
 import { HeartbeatHistory, latestExchange } from '../../../trace/log/heartbeat-history';
 import { nodeStatus } from '../ring/scene/node-status';
-import { resolveFocus, summarizeGossip } from './gossip-focus';
 import { HeartbeatChart } from './heartbeat-chart';
 import { suspicionSteps } from './suspicion-path';
 
@@ -26,8 +27,11 @@ function shown(lab: ObservableLab, subject?: string, observer?: string) {
   const focus = resolveFocus(state, chosen, by);
   if (focus === undefined) throw new Error('the cluster has no nodes');
   const steps = suspicionSteps(state, focus, false);
+  const headline = gossipHeadline(state, focus);
   return {
-    ...summarizeGossip(state, focus),
+    headline: gossipHeadlineText(headline),
+    detail: gossipDetailText(headline, state),
+    isQuiet: headline.kind === 'quiet',
     done: steps.filter((step) => step.state === 'done').map(({ title }) => title),
     captions: steps.map(({ caption }) => caption),
     listed: nodeStatus(focus.subject, view).text,

@@ -1,38 +1,44 @@
-// The gossip view: each node's membership table, drawn beside the node or as a matrix. The matrix comes with a plot of
-// one node's heartbeat and the progress of a suspicion.
+// The Gossip view: each node's card with its membership table. Details adds a plot of one node's heartbeat, the
+// progress of a suspicion, and all tables as a matrix.
 
-import { memo, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { memo, type ReactNode, useContext, useEffect, useMemo, useRef, useState } from 'react';
 import { isLargeCluster } from '../../../base/cluster-size';
 import { type NodeId, nodeId } from '../../../base/ids';
 import type { DiagramPart } from '../../../course/parts';
 import type { ObservableLab } from '../../../lab/api/lab-api';
+import {
+  type Focus,
+  type GossipState,
+  MAX_FULLY_MONITORED,
+  resolveFocus,
+  unreachedBy,
+} from '../../../trace/headlines/gossip-focus';
+import { gossipDetailText, gossipHeadline, gossipHeadlineText } from '../../../trace/headlines/gossip-headline';
 import { type Exchange, HeartbeatHistory, latestExchange } from '../../../trace/log/heartbeat-history';
 import { nodesRemovedBy } from '../../../trace/projections/ring';
 import type { ClusterView } from '../../../trace/views/views';
 import { lazyComponent } from '../../browser/lazy-component';
-import { useSize } from '../../browser/use-size';
+import { type Size, useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
 import { PlainSelect } from '../../components/fields';
 import { GlossaryText } from '../../components/glossary-text';
 import { NodeName } from '../../components/node-name';
-import { SegmentedControl } from '../../components/segmented-control';
 import { useActions, useLab, useStatus, useView } from '../../context/lab-context';
 import { nodesInView, useNodes } from '../../context/nodes';
 import { useCanAct } from '../../context/page-context';
 import { clockText, countText, durationText } from '../../format/numbers';
 import { isResponsive } from '../../selectors/node-conditions';
-import { useHiddenParts, useShows } from '../../session/use-screen';
+import { MainDiagram } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import type { ShownView } from '../../state/view-source';
 import { shownIndexOf } from '../common/shown-index';
 import { useTheme } from '../common/use-theme';
-import { ViewFrame } from '../common/view-frame';
-import { type Focus, type GossipState, MAX_FULLY_MONITORED, resolveFocus, summarizeGossip } from './gossip-focus';
+import { useOmittedParts, ViewFrame } from '../common/view-frame';
+import { MAX_NODES_WITH_LINKS } from '../ring/geometry/ring-geometry';
 import { chooseMatrixDetail, GossipMatrix, type MatrixDetail } from './gossip-matrix';
 import { GossipNetwork } from './gossip-network';
 import { HeartbeatChart } from './heartbeat-chart';
 import { CELL_SHAPES } from './membership-text';
-import { MAX_DRAWN_NODES } from './network-layout';
 import { SuspicionList } from './suspicion-list';
 import { type PathStep, suspicionSteps } from './suspicion-path';
 
@@ -40,55 +46,37 @@ const EpidemicView = lazyComponent(async () => (await import('../grid/epidemic-v
 
 const PLAYING_REFRESH_MS = 500;
 /** Widths are in px at the default font size. */
-const MIN_TWO_COLUMN_WIDTH = 700;
+const MIN_TWO_COLUMN_WIDTH = 860;
+const COLUMN_GAP = 16;
 const LARGE_CHART_WIDTH = 760;
+/** The share of the width that the plot and the suspicion have beside the cards. */
+const COLUMN_SHARE = 0.4;
 const MAX_CHANGES = 4;
 
-type Look = 'nodes' | 'matrix';
-const LOOK_OPTIONS = [
-  { value: 'nodes', label: 'Nodes' },
-  { value: 'matrix', label: 'Matrix and plot' },
-] as const;
+const DETAILS: readonly DiagramPart[] = ['plot', 'detector'];
+const DETAILS_TEXT = 'every silence, one heartbeat’s plot and the steps of a suspicion';
 
 export function GossipView() {
-  const [look, setLook] = useState<Look>('nodes');
   const isLarge = isLargeCluster(useNodes().length);
-  const hidesNodes = useHiddenParts().includes('network');
-  if (!isLarge || hidesNodes || look === 'matrix')
-    return <GossipTables chosenLook={look} setLook={setLook} hasGrid={isLarge} />;
+  const omitted = useOmittedParts(DETAILS);
+  const isLesson = useContext(MainDiagram);
+  const hasGrid = isLesson ? !omitted.includes('network') : omitted === DETAILS;
+  if (isLarge && hasGrid) return <EpidemicView details={DETAILS_TEXT} />;
 
-  return (
-    <EpidemicView
-      lookControl={<SegmentedControl small label="Tables" value={look} options={LOOK_OPTIONS} onChange={setLook} />}
-    />
-  );
+  return <GossipTables omitted={omitted} />;
 }
 
-interface GossipTablesProps {
-  readonly chosenLook: Look;
-  readonly setLook: (look: Look) => void;
-  /** Whether the other look is the grid of a large cluster. */
-  readonly hasGrid: boolean;
-}
-
-function GossipTables({ chosenLook, setLook, hasGrid }: GossipTablesProps) {
+function GossipTables({ omitted }: { readonly omitted: readonly DiagramPart[] }) {
   const lab = useLab();
-  const current = useView();
-  const hidden = useHiddenParts();
-  const canDrawNodes = gossipingNodes(current.view, lab).length <= MAX_DRAWN_NODES && !hidden.includes('network');
-  const look = canDrawNodes ? chosenLook : 'matrix';
-  const shown = useThrottledView(look === 'matrix');
+  const hasCards = gossipingNodes(useView().view, lab).length <= MAX_NODES_WITH_LINKS && !omitted.includes('network');
+  const shown = useThrottledView(!hasCards);
   const selectedNode = useUiStore((ui) => ui.selectedNode);
   const [chosen, setChosen] = useState<Focus>();
   const index = useMemo(() => shownIndexOf(lab.trace, shown), [lab, shown]);
   const observer = chosen?.subject === selectedNode ? chosen?.observer : undefined;
+
   return (
-    <GossipPicture
-      {...{ shown, index, observer, look }}
-      subject={selectedNode}
-      onChoose={setChosen}
-      onLook={canDrawNodes || hasGrid ? setLook : undefined}
-    />
+    <GossipPicture {...{ shown, index, observer, omitted, hasCards }} subject={selectedNode} onChoose={setChosen} />
   );
 }
 
@@ -125,175 +113,160 @@ interface GossipPictureProps {
   readonly subject: NodeId | undefined;
   readonly observer: NodeId | undefined;
   readonly onChoose: (focus: Focus) => void;
-  readonly look: Look;
-  /** Undefined if the cluster is too large to draw as nodes. */
-  readonly onLook: ((look: Look) => void) | undefined;
+  readonly omitted: readonly DiagramPart[];
+  /** If false, the matrix takes the place of the cards. */
+  readonly hasCards: boolean;
 }
 
 const GossipPicture = memo(function GossipPicture(props: GossipPictureProps) {
-  const { shown, index, subject, observer, onChoose, look, onLook } = props;
-  const hasControls = useShows('view-controls');
+  const { shown, index, subject, observer, onChoose, omitted, hasCards } = props;
   const lab = useLab();
   const { view, at } = shown;
   const state = { view, at, nodes: gossipingNodes(view, lab), settings: lab.config };
   const focus = resolveFocus(state, subject, observer);
   if (focus === undefined) return <ViewFrame name="gossip" headline="The cluster has no nodes" />;
-  const { headline, detail, unreached, isQuiet } = summarizeGossip(state, focus);
+
+  const headline = gossipHeadline(state, focus);
   const chooseFocus = (node: NodeId, by: NodeId) => {
     onChoose({ subject: node, observer: by });
     useUiStore.getState().select({ selectedNode: node });
   };
-  const isUnreachable = !isResponsive(view, focus.subject) || unreached.some((node) => node === focus.observer);
   return (
     <ViewFrame
       name="gossip"
-      headline={headline}
-      detail={look === 'matrix' ? <GlossaryText text={detail} /> : undefined}
-      controls={
-        <Controls nodes={state.nodes} shown={focus.subject} selected={subject} {...{ isQuiet, look, onLook }} />
+      headline={gossipHeadlineText(headline)}
+      detail={
+        omitted === DETAILS && hasCards ? (
+          'Each card lists the latest heartbeats that its node has heard of.'
+        ) : (
+          <GlossaryText text={gossipDetailText(headline, state)} />
+        )
       }
-    >
-      {look === 'nodes' && hasControls ? (
-        <GossipNetwork state={state} index={index} />
-      ) : (
-        <GossipPanels {...{ state, focus, index, isUnreachable, look }} onChoose={chooseFocus} />
-      )}
-    </ViewFrame>
-  );
-});
-
-interface ControlsProps extends Pick<GossipPictureProps, 'look' | 'onLook'> {
-  readonly nodes: readonly NodeId[];
-  readonly shown: NodeId;
-  readonly selected: NodeId | undefined;
-  readonly isQuiet: boolean;
-}
-
-function Controls({ nodes, shown, selected, isQuiet, look, onLook }: ControlsProps) {
-  const { killNode, togglePlay } = useActions();
-  const canAct = useCanAct();
-  const lab = useLab();
-  const crashNode = async () => {
-    await killNode(shown);
-    if (lab.status().transport === 'paused') await togglePlay();
-  };
-  return (
-    <div data-optional="" className="flex flex-wrap items-center gap-2">
-      {isQuiet && nodes.length > 1 && (
-        <Button look="primary" size="small" disabled={!canAct} onClick={() => void crashNode()}>
-          Crash {shown} and watch
-        </Button>
-      )}
-      {look === 'matrix' && (
+      controls={headline.kind === 'quiet' ? <CrashButton node={focus.subject} /> : undefined}
+      details={DETAILS_TEXT}
+      footer={
         <PlainSelect
           aria-label="Observed node"
           className="h-7 max-w-40 rounded-md border border-line bg-panel px-1.5 text-xs"
-          value={selected === shown ? shown : ''}
-          options={nodes.map((node) => [node, `Node: ${node}`])}
+          value={subject === focus.subject ? subject : ''}
+          options={state.nodes.map((node) => [node, `Node: ${node}`])}
           onChange={(value) => useUiStore.getState().select({ selectedNode: value === '' ? undefined : nodeId(value) })}
         >
           <option value="">Node: automatic</option>
         </PlainSelect>
-      )}
-      {onLook !== undefined && (
-        <SegmentedControl small label="Tables" value={look} options={LOOK_OPTIONS} onChange={onLook} />
-      )}
-    </div>
+      }
+    >
+      {(room) => <GossipPanels {...{ state, focus, index, omitted, hasCards, room }} onChoose={chooseFocus} />}
+    </ViewFrame>
+  );
+});
+
+function CrashButton({ node }: { readonly node: NodeId }) {
+  const { killNode, togglePlay } = useActions();
+  const canAct = useCanAct();
+  const lab = useLab();
+  const crashNode = async () => {
+    await killNode(node);
+    if (lab.status().transport === 'paused') await togglePlay();
+  };
+  return (
+    <Button look="primary" disabled={!canAct} onClick={() => void crashNode()}>
+      Crash {node} and watch
+    </Button>
   );
 }
 
-interface PanelsProps {
-  readonly look: Look;
+interface PanelsProps extends Pick<GossipPictureProps, 'index' | 'omitted' | 'hasCards'> {
   readonly state: GossipState;
   readonly focus: Focus;
-  readonly index: number;
-  /** The subject's heartbeats cannot reach the observer. */
-  readonly isUnreachable: boolean;
+  readonly room: Size;
   readonly onChoose: (subject: NodeId, observer: NodeId) => void;
 }
 
-function GossipPanels({ state, focus, index, isUnreachable, look, onChoose }: PanelsProps) {
+function GossipPanels(props: PanelsProps) {
+  const { state, focus, index, omitted, hasCards, room, onChoose } = props;
   const { trace } = useLab();
   const { scale } = useTheme();
-  const [whole, wholeSize] = useSize<HTMLDivElement>();
-  const [chart, chartSize] = useSize<HTMLDivElement>();
+  const isLesson = useContext(MainDiagram);
   const [isListOpen, setListOpen] = useState(false);
 
-  const { subject, observer } = focus;
-  const history = useMemo(() => new HeartbeatHistory(trace, subject), [trace, subject]).seek(index);
-  const exchange = useMemo(() => latestExchange(trace, index), [trace, index]);
+  const hasTables = !omitted.includes('matrix');
+  const hasColumn = !omitted.includes('plot') || !omitted.includes('detector');
+  const isSplit = hasTables && hasColumn && room.width >= MIN_TWO_COLUMN_WIDTH * scale;
+  const columnWidth = Math.floor(COLUMN_SHARE * room.width);
+  const hasMatrix = hasTables && (!hasCards || (hasColumn && !isLesson));
+  const exchange = useMemo(() => (hasMatrix ? latestExchange(trace, index) : undefined), [hasMatrix, trace, index]);
 
-  const isWide = (wholeSize?.width ?? 0) / scale >= MIN_TWO_COLUMN_WIDTH;
-  const hidden = useHiddenParts();
-  const [hasMatrix, hasPlot, hasDetector] = (['matrix', 'plot', 'detector'] as const).map(
-    (part) => !hidden.includes(part),
+  const matrix = hasMatrix && (
+    <div className="flex min-w-0 flex-1 flex-col gap-3">
+      <MatrixPanel {...{ state, focus, exchange, onChoose }} marksFocus={!omitted.includes('detector')} grows />
+      {!omitted.includes('exchange') && <LatestExchange exchange={exchange} nodeCount={state.nodes.length} />}
+    </div>
   );
-  // Use two columns only if the matrix and another panel are both visible; a lesson can hide any panel.
-  const isSplit = isWide && hasMatrix && (hasPlot || hasDetector);
-  const isDetectorAlone = !hasMatrix && !hasPlot;
-  const column = isSplit ? 'flex min-w-0 flex-col gap-3' : 'contents';
-
   return (
-    <div
-      ref={whole}
-      className={`grow ${isSplit ? `grid gap-x-8 ${look === 'nodes' ? 'grid-cols-[3fr_2fr]' : 'grid-cols-[43fr_57fr]'}` : 'flex flex-col gap-4'}`}
-    >
-      <div className={column}>
-        {look === 'nodes' ? (
-          <div data-part="matrix network" className="flex grow flex-col gap-1">
-            <GossipNetwork state={state} index={index} />
-          </div>
-        ) : (
-          <MatrixPanel
-            {...{ state, focus, exchange, onChoose }}
-            marksFocus={hasDetector === true}
-            grows={isWide || !(hasPlot || hasDetector)}
+    <>
+      <div className={`flex grow ${isSplit ? '' : 'flex-col'}`} style={{ gap: COLUMN_GAP }}>
+        {hasTables && hasCards && (
+          <GossipNetwork
+            {...{ state, index, omitted }}
+            subject={focus.subject}
+            hasAllBars={omitted !== DETAILS}
+            room={isSplit ? { ...room, width: room.width - columnWidth - COLUMN_GAP } : room}
+            whole={room}
           />
         )}
-        <div className={isWide ? 'empty:hidden' : 'order-1 empty:hidden'}>
-          {look === 'matrix' && !hidden.includes('exchange') && (
-            <LatestExchange exchange={exchange} nodeCount={state.nodes.length} />
-          )}
-        </div>
-      </div>
-      <div className={column}>
-        <TitledPanel name="plot" title={`The heartbeat counter of ${subject}, as each node knows it`} grows={isWide}>
+        {!hasCards && matrix}
+        {hasColumn && (
           <div
-            ref={chart}
-            className={`relative grow overflow-hidden rounded-lg border border-line bg-panel ${isWide ? 'min-h-36' : 'min-h-48'}`}
+            className="flex grow flex-col gap-3"
+            style={isSplit ? { flex: `0 0 ${columnWidth}px`, maxHeight: room.height } : undefined}
           >
-            {chartSize && (
-              <HeartbeatChart
-                {...{ state, focus, history }}
-                size={chartSize}
-                scale={chartSize.width > LARGE_CHART_WIDTH * scale ? 1.2 * scale : scale}
-              />
-            )}
+            {!omitted.includes('plot') && <HeartbeatPanel {...props} />}
+            <SuspicionPanel {...props} isAlone={!hasTables && omitted.includes('plot')} />
           </div>
-        </TitledPanel>
-        {observer !== undefined && (
-          <TitledPanel
-            name="detector"
-            title={`How ${observer} decides whether ${subject} is down`}
-            grows={isDetectorAlone}
-          >
-            <SuspicionSteps
-              steps={suspicionSteps(state, focus, isUnreachable)}
-              look={isDetectorAlone ? 'large' : isWide ? 'row' : 'list'}
-            />
-          </TitledPanel>
         )}
-        <details
-          data-optional=""
-          data-controls=""
-          className="order-2 text-xs"
-          onToggle={(event) => setListOpen(event.currentTarget.open)}
-        >
+      </div>
+      {hasCards && matrix && <div className="mt-4 flex">{matrix}</div>}
+      {omitted !== DETAILS && (
+        <details data-controls="" className="mt-2 text-xs" onToggle={(event) => setListOpen(event.currentTarget.open)}>
           <summary className="content-center text-ink-2">All suspicions</summary>
           {isListOpen && <SuspicionList suspicions={state.view.suspicions} />}
         </details>
+      )}
+    </>
+  );
+}
+
+function HeartbeatPanel({ state, focus, index }: PanelsProps) {
+  const { trace } = useLab();
+  const { scale } = useTheme();
+  const [chart, size] = useSize<HTMLDivElement>();
+  const { subject } = focus;
+  const history = useMemo(() => new HeartbeatHistory(trace, subject), [trace, subject]).seek(index);
+
+  return (
+    <TitledPanel name="plot" title={`The heartbeat counter of ${subject}, as each node knows it`} grows>
+      <div ref={chart} className="relative min-h-44 grow overflow-hidden rounded-lg border border-line bg-panel">
+        {size && (
+          <HeartbeatChart
+            {...{ state, focus, history, size }}
+            scale={size.width > LARGE_CHART_WIDTH * scale ? 1.2 * scale : scale}
+          />
+        )}
       </div>
-    </div>
+    </TitledPanel>
+  );
+}
+
+function SuspicionPanel({ state, focus, isAlone }: PanelsProps & { readonly isAlone: boolean }) {
+  const { subject, observer } = focus;
+  if (observer === undefined) return null;
+
+  const isUnreachable = !isResponsive(state.view, subject) || unreachedBy(state, subject).includes(observer);
+  return (
+    <TitledPanel name="detector" title={`How ${observer} decides whether ${subject} is down`} grows={isAlone}>
+      <SuspicionSteps steps={suspicionSteps(state, focus, isUnreachable)} isLarge={isAlone} />
+    </TitledPanel>
   );
 }
 
@@ -419,22 +392,17 @@ const STATE_WORDS = { done: 'done', active: 'in progress', skipped: 'skipped', a
 
 interface SuspicionStepsProps {
   readonly steps: readonly PathStep[];
-  /** How the steps are arranged. 'large' is a list that is enlarged to fill a lesson's diagram area. */
-  readonly look: 'row' | 'list' | 'large';
+  /** Enlarges the list to fill a lesson's diagram area. */
+  readonly isLarge: boolean;
 }
 
-const LOOKS = {
-  row: 'grid min-h-[4.25rem] grid-cols-5 text-xs',
-  list: 'text-xs',
-  large: 'mx-auto grid grow py-3 text-base @2xl:text-2xl',
-};
-
 /** Draws the stages of a suspicion as connected steps. Clicking a completed step moves the playhead to its time. */
-function SuspicionSteps({ steps, look }: SuspicionStepsProps) {
-  const isRow = look === 'row';
-
+function SuspicionSteps({ steps, isLarge }: SuspicionStepsProps) {
   return (
-    <ol aria-label="Steps of the suspicion" className={LOOKS[look]}>
+    <ol
+      aria-label="Steps of the suspicion"
+      className={isLarge ? 'mx-auto grid grow py-3 text-base @2xl:text-2xl' : '@7xl:text-base'}
+    >
       {steps.map(({ title, caption, state, tone, at }, i) => {
         const { text, border, fill } = TONES[tone];
         const isReached = state === 'done' || state === 'active';
@@ -447,25 +415,18 @@ function SuspicionSteps({ steps, look }: SuspicionStepsProps) {
                 title: 'Go to this moment',
                 onClick: () => useUiStore.getState().goTo({ at }),
               })}
-              className={`flex w-full rounded-md text-left ${isRow ? 'flex-col' : 'items-center gap-[0.67em] py-0.5'} ${at === undefined ? '' : 'hover:bg-raised'}`}
+              className={`flex w-full rounded-md items-center gap-[0.67em] py-0.5 text-left ${at === undefined ? '' : 'hover:bg-raised'}`}
             >
-              <span className={`flex items-center ${isRow ? 'my-1 w-full' : ''}`}>
-                <span
-                  className={`size-[1em] shrink-0 rounded-full border-2 ${isReached ? border : 'border-line-strong'} ${state === 'done' ? fill : ''} ${state === 'skipped' ? 'border-dotted' : ''}`}
-                />
-                {isRow && i < steps.length - 1 && (
-                  <span className={`mx-1 h-0.5 flex-1 ${state === 'done' ? fill : 'bg-line'}`} />
-                )}
-              </span>
               <span
-                className={`shrink-0 font-semibold ${isRow ? '' : 'w-[7.33em]'} ${isReached ? text : 'text-ink-2'}`}
-              >
+                className={`size-[1em] shrink-0 rounded-full border-2 ${isReached ? border : 'border-line-strong'} ${state === 'done' ? fill : ''} ${state === 'skipped' ? 'border-dotted' : ''}`}
+              />
+              <span className={`shrink-0 font-semibold w-[7.33em] ${isReached ? text : 'text-ink-2'}`}>
                 {title}
                 <span className="sr-only"> ({STATE_WORDS[state]}) </span>
               </span>
               <span className="pr-1.5 leading-tight text-ink-2 wrap-anywhere">{caption}</span>
             </Step>
-            {look === 'large' && i < steps.length - 1 && (
+            {isLarge && i < steps.length - 1 && (
               <span
                 className={`ml-[0.5em] w-1 grow -translate-x-1/2 ${steps[i + 1]?.state === 'done' ? fill : 'bg-line'}`}
               />

@@ -1,11 +1,16 @@
 // Plots one node's heartbeat counter over time. Each line shows the latest value that one node knows.
 import { scaleLinear } from 'd3';
 import { type NodeId, usFromMs } from '../../../base/ids';
+import {
+  type Focus,
+  type GossipState,
+  lastSuspicion,
+  MAX_FULLY_MONITORED,
+} from '../../../trace/headlines/gossip-focus';
 import type { FaultPeriod } from '../../../trace/log/fault-history';
 import type { HeartbeatHistory, HeartbeatSample } from '../../../trace/log/heartbeat-history';
 import type { Size } from '../../browser/use-size';
 import { countText, nodeListText } from '../../format/numbers';
-import { type Focus, type GossipState, lastSuspicion, MAX_FULLY_MONITORED } from './gossip-focus';
 
 interface HeartbeatChartProps {
   readonly state: GossipState;

@@ -1,6 +1,7 @@
 // Describes one entry of a node's membership table.
+
+import { ageText } from '../../../trace/headlines/gossip-headline';
 import type { MemberStatusView, NodeView } from '../../../trace/views/views';
-import { durationText } from '../../format/numbers';
 
 export interface MembershipCell {
   readonly believer: string;
@@ -58,7 +59,3 @@ function confirmedText({ confirmers, needed }: MemberStatusView): string {
   if (confirmers.length === 0) return needed > 0 ? `0 of ${needed} confirmations` : 'no confirmations yet';
   return `${confirmers.join(', ')} confirmed: ${confirmers.length} of ${needed}`;
 }
-
-/** Formats a duration in tenths of a second, or in whole seconds from 10 s up, so that the text does not flicker. */
-export const ageText = (us: number): string =>
-  us < 9_950_000 ? `${(Math.max(0, us) / 1_000_000).toFixed(1)} s` : durationText(Math.round(us / 1_000_000) * 1000);

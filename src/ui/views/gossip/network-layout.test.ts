@@ -1,58 +1,27 @@
 import { expect, it } from 'vitest';
-import { type NodeId, nodeId } from '../../../base/ids';
-import { layOutNetwork, MAX_DRAWN_NODES, minNetworkHeight, type Point } from './network-layout';
+import { nodeId } from '../../../base/ids';
+import { randomStream } from '../../../base/random';
+import { layoutProblems, randomRoom } from '../picture/testing/layout-problems';
+import { isBoxInside } from '../ring/geometry/label-placement';
+import { layOutGossip } from './network-layout';
 
-const nodesUpTo = (count: number) => Array.from({ length: count }, (_, i) => nodeId(`n${i + 1}`));
+it('gives every node a card on its side of a partition, without overlap or clipping', { tags: 'long' }, () => {
+  const random = randomStream(1, 'gossip layout');
+  for (let trial = 0; trial < 400; trial++) {
+    const nodes = Array.from({ length: random.integer(1, 12) }, (_, i) => nodeId(`n${i + 1}`));
+    const count = random.integer(1, Math.min(3, nodes.length));
+    const shuffled = random.sample(nodes, nodes.length);
+    const sides = Array.from({ length: count > 1 ? count : 0 }, (_, side) =>
+      shuffled.filter((_, i) => i % count === side),
+    );
 
-function layoutOf(sides: NodeId[][], width = 700) {
-  const nodes = sides.flat().sort();
-  return layOutNetwork(nodes, sides.length > 1 ? sides : [], { width, height: minNetworkHeight(nodes.length) }, 1);
-}
+    const layout = layOutGossip(nodes, sides, randomRoom(random));
+    const cards = nodes.flatMap((node) => layout.cards.get(node) ?? []);
+    expect(cards.filter(({ width }) => width > 100)).toHaveLength(nodes.length);
+    expect(layoutProblems(layout, cards), `trial ${trial}`).toEqual([]);
+    expect(layout.gaps).toHaveLength(count - 1);
 
-/** Every way to divide the nodes into sides, including the one that keeps them together. */
-function divisions([first, ...rest]: NodeId[]): NodeId[][][] {
-  if (first === undefined) return [[]];
-  return divisions(rest).flatMap((sides) => [
-    [[first], ...sides],
-    ...sides.map((side, i) => sides.with(i, [first, ...side])),
-  ]);
-}
-
-const ALL_DIVISIONS = nodesUpTo(MAX_DRAWN_NODES).flatMap((_, i) => divisions(nodesUpTo(i + 1)));
-
-it.each([326, 700, 1600])('the tables of up to six nodes fit %i px without overlapping, in any partition', (width) => {
-  for (const sides of ALL_DIVISIONS) {
-    const { table, places, ...size } = layoutOf(sides, width);
-    const corners = [...places.values()].map((place) => place.table);
-    expect(corners).toHaveLength(sides.flat().length);
-
-    for (const { x, y } of corners) {
-      const margin = Math.min(x, y, size.width - x - table.width, size.height - y - table.height);
-      const overlapping = corners.filter((to) => Math.abs(to.x - x) < table.width && Math.abs(to.y - y) < table.height);
-      expect(margin).toBeGreaterThanOrEqual(0);
-      expect(overlapping).toHaveLength(1);
-    }
+    const sideOf = (i: number) => layout.sides.findIndex((side) => cards[i] && isBoxInside(cards[i], side));
+    expect(nodes.map((_, i) => sideOf(i))).toEqual(nodes.map((node) => sides.findIndex((side) => side.includes(node))));
   }
-});
-
-it('puts a gap between any two nodes on different sides, and none in a connected cluster', () => {
-  const turn = (a: Point, b: Point, c: Point) => Math.round((b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x));
-  const straddles = (a: Point, b: Point, c: Point, d: Point) => turn(a, b, c) * turn(a, b, d) <= 0;
-
-  for (const sides of ALL_DIVISIONS) {
-    const { places, gaps } = layoutOf(sides);
-    expect(gaps.length > 0).toBe(sides.length > 1);
-
-    for (const [one, from] of places)
-      for (const [other, to] of places) {
-        if (sides.some((side) => side.includes(one) && side.includes(other))) continue;
-        const crosses = gaps.some(({ a, b }) => straddles(a, b, from, to) && straddles(from, to, a, b));
-        expect(crosses, `${one} and ${other} in ${sides.join(' | ')}`).toBe(true);
-      }
-  }
-});
-
-it('moves no node if a straight gap already separates the sides', () => {
-  const nodes = nodesUpTo(5);
-  expect(layoutOf([nodes.slice(0, 2), nodes.slice(2)]).places).toEqual(layoutOf([nodes]).places);
 });

@@ -1,31 +1,35 @@
 // Draws one round's messages. They travel with the frame clock, and then rest on their links until the next round.
 import { useEffect, useMemo, useRef } from 'react';
 import type { MessageId, NodeId } from '../../../base/ids';
+import type { GossipState } from '../../../trace/headlines/gossip-focus';
 import { frameClock, useFrame } from '../../browser/frame-clock';
 import { useLab, useViewSelector } from '../../context/lab-context';
 import { truncateMiddle } from '../../format/truncate';
-import { boxAround, countCollisions } from '../ring/geometry/label-placement';
-import { textWidth } from '../ring/geometry/text-fit';
-import type { GossipState } from './gossip-focus';
+import { Arrow, inBox, Lines } from '../picture/picture';
+import { estimateWidth, type Fitted, FONT } from '../picture/picture-layout';
+import { boxAround, centreOf, labelPlacer } from '../ring/geometry/label-placement';
 import { type Counter, countersOf, type Flight, type Round, suspectsOf } from './gossip-rounds';
-import { type LinkPath, linkPath, type NetworkLayout, type Point } from './network-layout';
+import { type GossipLayout, type LinkPath, linkPath, MAX_TABLE_COLUMNS } from './network-layout';
 
 interface RoundMessagesProps {
   readonly round: Round;
   readonly state: GossipState;
-  readonly layout: NetworkLayout;
+  /** The node in question. */
+  readonly subject: NodeId;
+  readonly fitted: Fitted<GossipLayout>;
   /** The caption describes a sample of gossip. */
   readonly isNarrated: boolean;
 }
 
-/** A label starts this far from its sender, in px. */
-const START_DISTANCE = 36;
-/** Questions leave one node together, and would cover each other if they all started there. In px. */
-const MAX_QUESTION_TRAVEL = 60;
+/** A label starts at this share of its link. */
+const START = 0.1;
+const PILL_HEIGHT = 26;
+const TABLE_HEIGHT = 46;
 /** A flight shorter than this in wall time is not animated. */
 const MIN_ANIMATED_US = 100_000;
 
-export function RoundMessages({ round, state, layout, isNarrated }: RoundMessagesProps) {
+export function RoundMessages({ round, state, subject, fitted, isNarrated }: RoundMessagesProps) {
+  const { layout, scale } = fitted;
   const { trace } = useLab();
   const { flights } = round;
   // A response replaces the request on its link. Of several messages on one link, only the last is drawn.
@@ -44,27 +48,32 @@ export function RoundMessages({ round, state, layout, isNarrated }: RoundMessage
   const preferred = isNarrated ? reachable : reachable.toSorted((a, b) => b.path.length - a.path.length);
   const followed = (preferred[0] ?? links[0])?.flight;
   const suspects = round.kind === 'confirmation' ? suspectsOf(state, round) : [];
-  const textOf = (flight: Flight) => (round.kind === 'gossip' ? 'lost' : confirmationText(flight, suspects));
-  const drawn = withRestingPlaces(links, layout, (flight) =>
-    flight === followed && !isLost(flight) && round.kind === 'gossip' ? undefined : textOf(flight),
+  const counters = [...countersOf(trace, state, round)].filter(
+    ([node]) => state.nodes.length <= MAX_TABLE_COLUMNS || node === subject,
   );
+  const drawn = withLabels(links, layout, (flight) => {
+    if (round.kind === 'confirmation') return confirmationText(flight, suspects);
+    if (isLost(flight)) return 'lost';
+    return flight === followed ? counters : undefined;
+  });
 
-  const labels = useRef(new Map<MessageId, SVGGElement>());
+  const labels = useRef(new Map<MessageId, HTMLElement>());
   const pace = useViewSelector(({ live }, status) => (live && status.transport === 'playing' ? status.pace : 0));
   const reducedMotion = useMemo(() => matchMedia('(prefers-reduced-motion: reduce)'), []);
   const draw = (at: number): number => {
     let next = Number.POSITIVE_INFINITY;
-    for (const { flight, path, rest } of drawn) {
+    for (const { flight, path, box } of drawn) {
       const { id, sentAt, due, end } = flight;
       const isAnimated = !reducedMotion.matches && due - sentAt >= MIN_ANIMATED_US * pace;
       const elapsed = Math.max(0, Math.min(1, (at - sentAt) / Math.max(1, (end?.at ?? due) - sentAt)));
       const isMoving = isAnimated && at < (end?.at ?? due);
-      const maxTravel = round.kind === 'confirmation' ? MAX_QUESTION_TRAVEL / path.length : 1;
-      const start = Math.max(Math.min(rest, START_DISTANCE / path.length), rest - maxTravel);
-      const { x, y } = path.at(isMoving ? start + elapsed * (rest - start) : rest);
       const label = labels.current.get(id);
-      const transform = `translate(${x.toFixed(1)} ${y.toFixed(1)})`;
-      if (label?.getAttribute('transform') !== transform) label?.setAttribute('transform', transform);
+      if (box === undefined || label === undefined) continue;
+
+      const start = path.at(START);
+      const left = isMoving ? (1 - elapsed) * scale : 0;
+      const { x, y } = centreOf(box);
+      label.style.translate = left === 0 ? '' : `${left * (start.x - x)}px ${left * (start.y - y)}px`;
       if (isMoving) next = Math.min(next, Math.max(at, sentAt));
     }
     return next;
@@ -73,119 +82,86 @@ export function RoundMessages({ round, state, layout, isNarrated }: RoundMessage
   useEffect(() => void draw(frameClock.now()));
 
   return (
-    <g data-part={partOf(round)} textAnchor="middle" fontWeight="600">
-      {drawn.map(({ flight, path }) => {
-        const tip = path.at(1);
-        const before = path.at(0.97);
-        const degrees = (Math.atan2(tip.y - before.y, tip.x - before.x) * 180) / Math.PI;
-        const colour = `var(--${isLost(flight) ? 'line-strong' : toneOf(flight)})`;
-        const isFaint = round.kind === 'gossip' && flight !== followed;
-        return (
-          <g key={flight.id} opacity={isFaint ? 0.45 : 1}>
-            <path
+    <div data-part={partOf(round)} className="pointer-events-none absolute inset-0">
+      <Lines size={layout}>
+        {drawn.map(({ flight, path }) =>
+          isLost(flight) ? (
+            <path key={flight.id} d={path.d} stroke="var(--bad)" strokeOpacity="0.5" strokeDasharray="4 7" />
+          ) : (
+            <Arrow
+              key={flight.id}
               d={path.d}
-              fill="none"
-              stroke={colour}
-              strokeWidth={isFaint ? 1.5 : 2.5}
-              strokeDasharray={isLost(flight) ? '4 5' : undefined}
+              points={[path.at(0.97), path.at(1)]}
+              colour={`var(--${toneOf(flight)})`}
             />
-            {!isLost(flight) && (
-              <path d="M2 0L-9 -5.5V5.5Z" transform={`translate(${tip.x} ${tip.y}) rotate(${degrees})`} fill={colour} />
-            )}
-          </g>
-        );
-      })}
-      {drawn
-        .toSorted((a, b) => Number(a.flight === followed) - Number(b.flight === followed))
-        .map(({ flight, path }) => (
-          <g
+          ),
+        )}
+      </Lines>
+      {drawn.map(({ flight, content, box }) => {
+        if (box === undefined || content === undefined) return null;
+
+        const tone = isLost(flight) ? 'bad' : toneOf(flight);
+        return (
+          <div
             key={flight.id}
             data-message={flight.type}
             data-link={`${flight.from}>${flight.to}`}
+            style={{ ...inBox(box), color: `var(--${tone})`, background: `var(--${tone}-soft)` }}
+            className="flex items-center justify-evenly rounded-[0.9em] border-[0.12em] border-current text-xs font-semibold"
             ref={(element) => {
               if (element !== null) labels.current.set(flight.id, element);
               return () => void labels.current.delete(flight.id);
             }}
           >
-            {isLost(flight) ? (
-              <Pill text={textOf(flight)} tone="bad" />
-            ) : round.kind === 'confirmation' ? (
-              <Pill text={textOf(flight)} tone={toneOf(flight)} />
-            ) : flight === followed ? (
-              <CounterCard counters={countersOf(trace, state, round)} {...{ layout, path }} changed={flight.changed} />
-            ) : (
-              flight.end === undefined && <circle r="4" fill="var(--accent)" />
-            )}
-          </g>
-        ))}
-    </g>
+            {typeof content === 'string' ? content : <CarriedTable counters={content} changed={flight.changed} />}
+          </div>
+        );
+      })}
+    </div>
   );
 }
 
-interface Link {
-  readonly flight: Flight;
-  readonly path: LinkPath;
-}
+type Counters = readonly (readonly [NodeId, Counter])[];
 
-/**
- * Adds the share of its link at which each label stops: the first that does not cover an earlier label and, if
- * possible, no node or table. Short links choose first. `textOf` returns undefined for the card of counters.
- */
-function withRestingPlaces(
-  links: readonly Link[],
-  { places, table, radius, gaps }: NetworkLayout,
-  textOf: (flight: Flight) => string | undefined,
+/** The shares of its link at which a label may rest, and how far beside the link. */
+const RESTS = [0, -30, 30, -60, 60].flatMap((shift) =>
+  [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2].map((share) => ({ share, shift })),
+);
+
+/** Gives each message's label a box that covers no card and no other label. The table chooses first, then short links. */
+function withLabels(
+  links: readonly { readonly flight: Flight; readonly path: LinkPath }[],
+  layout: GossipLayout,
+  contentOf: (flight: Flight) => string | Counters | undefined,
 ) {
-  const taken: (Point & { readonly width: number })[] = [];
-  const boxes = [...places.values()].flatMap((place) => [
-    boxAround(place, 2 * radius, 2 * radius),
-    { ...place.table, ...table },
-  ]);
+  const place = labelPlacer({ ...layout, x: 0, y: 0 }, [...layout.cards.values()]);
+  const columnWidth = ([node, counter]: Counters[number]) =>
+    8 + Math.max(estimateWidth(truncateMiddle(node, 4), FONT.small), estimateWidth(`${counter}`, 16));
 
   return links
-    .toSorted((a, b) => a.path.length - b.path.length)
+    .map((link) => ({ ...link, content: contentOf(link.flight) }))
+    .sort(
+      (a, b) => Number(Array.isArray(b.content)) - Number(Array.isArray(a.content)) || a.path.length - b.path.length,
+    )
     .map((link) => {
-      const { flight, path } = link;
-      const text = textOf(flight);
-      const farthest = Math.max(0.5, 1 - (text === undefined ? 80 : 52) / path.length);
-      const isDropped = isLost(flight) && flight.end?.how !== 'dead';
-      // Responses converge on one node, so they stop halfway.
-      const preferred = isDropped
-        ? (shareAtGap(path, gaps) ?? 0.3)
-        : flight.type === 'AnswerSuspicion'
-          ? 0.5
-          : farthest;
-      if (text === undefined) return { ...link, rest: preferred };
-      const width = textWidth(text, 600) + 16;
-      const isFree = ({ x, y }: Point) =>
-        taken.every((other) => Math.abs(other.y - y) > 21 || Math.abs(other.x - x) > (width + other.width) / 2);
-      const isClear = (at: Point) => countCollisions(boxAround(at, width, 20), { boxes, band: undefined }) === 0;
-
-      const free = [preferred, 0.4, 0.5, 0.6, 0.3, 0.7, 0.2].filter((share) => isFree(path.at(share)));
-      const rest = free.find((share) => isClear(path.at(share))) ?? free[0] ?? preferred;
-      taken.push({ ...path.at(rest), width });
-      return { ...link, rest };
+      const { path, content = [] } = link;
+      const isText = typeof content === 'string';
+      const width =
+        16 + (isText ? estimateWidth(content, FONT.small) : content.reduce((sum, each) => sum + columnWidth(each), 0));
+      const boxes = RESTS.map(({ share, shift }) => {
+        const { x, y } = path.at(share);
+        return boxAround({ x, y: y + shift }, width, isText ? PILL_HEIGHT : TABLE_HEIGHT);
+      });
+      return { ...link, box: content.length === 0 ? undefined : place(boxes) };
     });
-}
-
-const GAP_SAMPLES = 40;
-
-/** Returns the share of the link at which it first meets a partition's gap, if it does. */
-function shareAtGap(path: LinkPath, gaps: NetworkLayout['gaps']): number | undefined {
-  const step = path.length / GAP_SAMPLES;
-  const isBetween = (value: number, a: number, b: number) =>
-    value > Math.min(a, b) - step && value < Math.max(a, b) + step;
-  const isOnGap = ({ x, y }: Point) => gaps.some(({ a, b }) => isBetween(x, a.x, b.x) && isBetween(y, a.y, b.y));
-
-  return Array.from({ length: GAP_SAMPLES }, (_, i) => i / GAP_SAMPLES).find((share) => isOnGap(path.at(share)));
 }
 
 /** The name by which a lesson highlights or hides the round's messages. */
 export const partOf = ({ kind }: Round) => (kind === 'gossip' ? 'exchange' : 'confirmation');
 
-export const isLost = ({ end }: Flight): boolean => end !== undefined && end.how !== 'delivered';
+const isLost = ({ end }: Flight): boolean => end !== undefined && end.how !== 'delivered';
 
-type Tone = 'accent' | 'ok' | 'warn' | 'bad';
+type Tone = 'accent' | 'ok' | 'warn';
 
 const toneOf = ({ type, confirms }: Flight): Tone => (type === 'Gossip' ? 'accent' : confirms ? 'ok' : 'warn');
 
@@ -200,62 +176,16 @@ function confirmationText(flight: Flight, suspects: readonly NodeId[]): string {
     : `${truncateMiddle(only, 8)} silent?`;
 }
 
-function Pill({ text, tone }: { readonly text: string; readonly tone: Tone }) {
-  const width = textWidth(text, 600) + 14;
-  return (
-    <>
-      <rect
-        x={-width / 2}
-        y="-10"
-        width={width}
-        height="20"
-        rx="10"
-        fill={`var(--${tone}-soft)`}
-        stroke={`var(--${tone})`}
-      />
-      <text y="4" fill={`var(--${tone})`}>
-        {text}
-      </text>
-    </>
-  );
-}
-
-interface CounterCardProps {
-  readonly counters: ReadonlyMap<NodeId, Counter>;
-  readonly changed: ReadonlyMap<NodeId, Counter>;
-  readonly layout: NetworkLayout;
-  readonly path: LinkPath;
-}
-
 /** The sender's table, one column for each node. After arrival, the counters that were news are marked. */
-function CounterCard({ counters, changed, layout, path }: CounterCardProps) {
-  const columns = [...counters].map(([node, counter]) => {
-    const name = truncateMiddle(node, 4);
-    return { node, name, counter, width: Math.max(textWidth(name), textWidth(String(counter), 700)) + 8 };
-  });
-  const total = columns.reduce((sum, { width }) => sum + width, 0);
-  // A card that is wider than its link would cover both nodes, so it moves off the link, towards the centre.
-  const shift = total + 8 > path.length ? (layout.radius + 22) * (path.at(0).y > layout.height / 2 ? -1 : 1) : 0;
-  return (
-    <g transform={`translate(0 ${path.at(0).y === path.at(1).y ? shift : 0})`}>
-      <rect x={-total / 2 - 4} y="-19" width={total + 8} height="38" rx="7" fill="var(--accent)" />
-      {columns.map(({ node, name, counter, width }, i) => {
-        const x = columns.slice(0, i).reduce((sum, column) => sum + column.width, (width - total) / 2);
-        const tone = counter === 'down' ? 'bad' : changed.has(node) ? 'ok' : undefined;
-        return (
-          <g key={node} data-counter={node} fill={`var(--${tone ?? 'accent-ink'})`}>
-            {tone && (
-              <rect x={x - width / 2 + 1} y="-16" width={width - 2} height="32" rx="4" fill={`var(--${tone}-soft)`} />
-            )}
-            <text x={x} y="-4" fontSize="12" fontWeight="500">
-              {name}
-            </text>
-            <text x={x} y="11.5" fontWeight="700">
-              {counter}
-            </text>
-          </g>
-        );
-      })}
-    </g>
-  );
+function CarriedTable({ counters, changed }: { readonly counters: Counters; readonly changed: Flight['changed'] }) {
+  return counters.map(([node, counter]) => (
+    <span
+      key={node}
+      data-counter={node}
+      className={`text-center leading-[1.15] ${counter === 'down' ? 'text-bad' : changed.has(node) ? 'text-ok' : ''}`}
+    >
+      <span className="block font-normal">{truncateMiddle(node, 4)}</span>
+      <b className="text-sm">{counter}</b>
+    </span>
+  ));
 }

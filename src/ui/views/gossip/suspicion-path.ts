@@ -1,9 +1,9 @@
 // The steps of one node's failure detector for one peer: silent, suspected, confirmed, marked down and up again.
 import type { LabTime } from '../../../base/ids';
+import { type Focus, type GossipState, lastSuspicion, recoveryReason } from '../../../trace/headlines/gossip-focus';
+import { ageText } from '../../../trace/headlines/gossip-headline';
 import type { SuspicionView } from '../../../trace/views/views';
 import { durationText, nodeListText } from '../../format/numbers';
-import { type Focus, type GossipState, lastSuspicion, recoveryReason } from './gossip-focus';
-import { ageText } from './membership-text';
 
 export interface PathStep {
   readonly title: string;

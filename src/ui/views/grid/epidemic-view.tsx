@@ -1,6 +1,6 @@
 // The Gossip view of a large cluster: who knows of a failure, how a node heard, and the curve over time.
 
-import { type ReactNode, useMemo, useState } from 'react';
+import { useMemo, useState } from 'react';
 import type { NodeId } from '../../../base/ids';
 import { isResponsive } from '../../../trace/facts/faults';
 import { NewsHistory } from '../../../trace/log/news-history';
@@ -21,8 +21,8 @@ import { SpreadChart } from './spread-chart';
 /** The place of the node that the button offers to crash. The first nodes coordinate ring changes. */
 const VICTIM_PLACE = 6;
 
-/** `lookControl` switches to the view's tables. */
-export function EpidemicView({ lookControl }: { readonly lookControl: ReactNode }) {
+/** `details` says what the Details switch shows instead. */
+export function EpidemicView({ details }: { readonly details: string }) {
   const lab = useLab();
   const shown = useView();
   const { view, at } = shown;
@@ -62,7 +62,6 @@ export function EpidemicView({ lookControl }: { readonly lookControl: ReactNode 
           Crash {victim} and watch
         </Button>
       )}
-      {lookControl}
     </div>
   );
 
@@ -70,7 +69,7 @@ export function EpidemicView({ lookControl }: { readonly lookControl: ReactNode 
     ? `Only nodes that heard after ${clockText(history.since)} are counted. Earlier history is not retained.`
     : picture.detail;
   return (
-    <ViewFrame name="gossip" headline={picture.headline} detail={detail} controls={controls}>
+    <ViewFrame name="gossip" headline={picture.headline} detail={detail} controls={controls} details={details}>
       <div className="grid grow gap-x-8 gap-y-3 @2xl:grid-cols-[minmax(0,3fr)_minmax(0,2fr)]">
         <div className="flex min-h-64 min-w-0 flex-col gap-1">
           <NodeGrid grouping={grouping} picture={picture} note={picture.pathText} />

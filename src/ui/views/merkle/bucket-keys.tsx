@@ -1,173 +1,202 @@
-// Lists the keys of differing buckets, with the versions that each replica holds.
+// The keys of a bucket: one differing key on the cards of both replicas, and a table of all that differ.
 
+import type { CSSProperties } from 'react';
 import type { NodeId } from '../../../base/ids';
-import type { ComparedKey, MerkleComparison, ReplicaSummary } from '../../../lab/inspection/queries';
-import { type OtherValues, shortKey } from '../../../trace/text/short-value';
-import type { MerkleRoundView } from '../../../trace/views/views';
-import { MarkedText } from '../../components/marked-text';
-import { NodeName } from '../../components/node-name';
+import type { MerkleComparison, ReplicaSummary } from '../../../lab/inspection/queries';
+import { shortKey, shortValueText } from '../../../trace/text/short-value';
+import { Button } from '../../components/button';
+import { useViewSelector, useViewSource } from '../../context/lab-context';
 import { countText } from '../../format/numbers';
 import { vectorClockText } from '../../format/values';
 import { useUiStore } from '../../state/ui-store';
-import { HeldValues } from './held-values';
-import { describeKeyDifference } from './merkle-text';
+import { NodeBox } from '../picture/node-box';
+import { type Sibling, SiblingChips } from '../picture/sibling-chips';
+import { heldBy } from './key-repair';
+import { describeKeyDifference, staleReplica } from './merkle-text';
+import { Sign } from './merkle-tree';
+import type { ShownMerkle } from './use-merkle';
 
-interface BucketKeysProps {
-  /** Undefined if the view shows an anti-entropy round whose replicas could not be read. */
-  readonly comparison: MerkleComparison | undefined;
-  /** Limits the list to what this round has found so far. */
-  readonly round: MerkleRoundView | undefined;
-  /** The number of text lines that fit in the panel. */
-  readonly lines: number;
+export const BUCKET_HEIGHT = { plain: 116, detailed: 156 } as const;
+
+interface BucketPanelProps extends Pick<ShownMerkle, 'comparison' | 'transfer'> {
+  readonly pair: readonly [NodeId, NodeId];
+  readonly bucket: number;
+  readonly hasDetails: boolean;
+  /** In a picture's units. */
+  readonly width: number;
+  readonly style: CSSProperties;
 }
 
-const LINES_PER_BUCKET = 3.6;
-const LINES_PER_KEY = 3.4;
-const MAX_NAMED_KEYS = 12;
+export function BucketPanel({ comparison, transfer, pair, bucket, hasDetails, width, style }: BucketPanelProps) {
+  const selectedKey = useUiStore((ui) => ui.selectedKey);
+  const keys = comparison?.listed.find((each) => each.bucket === bucket)?.keys ?? [];
+  const differing = keys.filter(({ differs }) => differs);
+  const row = differing.find(({ key }) => key === selectedKey) ?? differing[0];
+  const key = transfer?.repair.key ?? row?.key;
 
-export function BucketKeys({ comparison, round, lines }: BucketKeysProps) {
-  const { counts, listed = [], pair } = comparison ?? {};
-  const shown: { bucket: number; keys: readonly ComparedKey[] }[] = [];
-  let free = lines;
-  for (const { bucket, keys } of listed) {
-    if (round !== undefined && !round.bucketsListed.includes(bucket)) continue;
-    const differing = keys.filter(({ differs }) => differs);
-    const room = Math.floor((free - LINES_PER_BUCKET) / LINES_PER_KEY);
-    if (shown.length > 0 && (differing.length > 0 ? room < 1 : free < LINES_PER_BUCKET - 1)) break;
-    const fitting = differing.slice(0, Math.max(1, room));
-    free -= LINES_PER_BUCKET + fitting.length * LINES_PER_KEY;
-    shown.push({ bucket, keys: [...fitting, ...keys.filter(({ differs }) => !differs)] });
-  }
-
-  const total = round?.keysDiffering ?? counts?.differing.reduce((sum, count) => sum + count, 0) ?? 0;
-  const differingKeys = (buckets: MerkleComparison['listed']): string[] =>
-    buckets.flatMap(({ keys }) => keys.filter(({ differs }) => differs).map(({ key }) => key));
-  const detailed = differingKeys(shown);
-  const more = total - detailed.length;
-  const others = (round?.differing.map(({ key }) => key) ?? differingKeys(listed)).filter(
-    (key) => !detailed.includes(key),
+  const holder = useViewSelector(
+    ({ view }) => transfer && view.versions.get(key ?? '')?.holders.get(transfer.repair.to),
   );
-  const names = [
-    ...others.slice(0, MAX_NAMED_KEYS),
-    ...(more > Math.min(others.length, MAX_NAMED_KEYS) ? ['…'] : []),
-  ].join(', ');
+  const isRepaired = transfer !== undefined && (holder?.since ?? 0) > transfer.round.startedAt;
+  const { view } = useViewSource().snapshot();
 
-  return (
-    <div data-part="keys" className="space-y-2">
-      {pair !== undefined &&
-        shown.map(({ bucket, keys }) => (
-          <Bucket
-            key={bucket}
-            bucket={bucket}
-            pair={pair}
-            keys={keys}
-            names={detailed}
-            total={counts?.keys[bucket] ?? 0}
-            differing={counts?.differing[bucket] ?? 0}
-          />
-        ))}
-      {more > 0 && (
-        <p className="flex gap-1 text-ink-2">
-          <span className="shrink-0">
-            {countText(more, shown.length > 0 ? 'more differing key' : 'differing key')}:
-          </span>
-          <span className="truncate font-mono" title={names}>
-            {names}
-          </span>
+  const compared = comparison?.pair ?? pair;
+  const recordOf = (node: NodeId) => keys.find((each) => each.key === key)?.versions?.[compared.indexOf(node)];
+  const siblingsOf = (node: NodeId): readonly Sibling[] =>
+    transfer === undefined ? (recordOf(node)?.siblings ?? []) : heldBy(view, transfer.repair.key, node);
+  const stale = transfer?.repair.to ?? (row?.versions && staleReplica(compared, row.versions));
+
+  const difference = row?.versions ? describeKeyDifference(compared, row.versions) : 'a disk is unreadable';
+  const verdict = transfer === undefined ? difference : `${stale} is ${isRepaired ? 'repaired' : 'stale'}`;
+  const total = comparison?.counts?.keys[bucket] ?? keys.length;
+  const count = comparison?.counts?.differing[bucket] ?? differing.length;
+  const same = keys.filter(({ differs }) => !differs).map((each) => each.key);
+  const sameText = `${same.join(', ')}${total > count + same.length ? ` and ${total - count - same.length} more` : ''}`;
+
+  const middle = transfer !== undefined && width > 500 ? 0.26 * width : 40;
+  const cardWidth = (width - middle - 20) / 2;
+  const card = (node: NodeId, name: string) => (
+    <NodeBox
+      node={node}
+      note={node === stale && isRepaired ? formerText(transfer?.repair.before) : 'replica'}
+      className="flex-1 pb-1.5"
+    >
+      <div className="flex">
+        <SiblingChips
+          keyName={name}
+          siblings={siblingsOf(node)}
+          others={pair.flatMap(siblingsOf)}
+          width={cardWidth - 20}
+          isOutdated={node === stale && !isRepaired}
+          word={node === stale && !isRepaired && recordOf(node) && width > 500 ? 'stale' : undefined}
+        />
+      </div>
+      {hasDetails && !isRepaired && (
+        <p className="truncate pt-0.5 text-xs text-ink-2" title={clockOf(recordOf(node))}>
+          {clockOf(recordOf(node))}
         </p>
       )}
-    </div>
+    </NodeBox>
   );
-}
 
-interface BucketProps {
-  readonly bucket: number;
-  readonly pair: readonly [NodeId, NodeId];
-  readonly keys: readonly ComparedKey[];
-  /** The differing keys of all the buckets shown. */
-  readonly names: readonly string[];
-  readonly total: number;
-  readonly differing: number;
-}
-
-function Bucket({ bucket, pair, keys, names, total, differing }: BucketProps) {
-  const same = keys.filter(({ differs }) => !differs).map(({ key }) => key);
-  const unnamed = total - differing - same.length;
-  const sameText = `${same.join(', ')}${unnamed > 0 ? ` and ${unnamed} more` : ''}`;
+  const isSettled = isRepaired || key === undefined;
   return (
     <section
+      data-part="keys"
+      data-key={key}
       aria-label={`Bucket ${bucket}`}
-      className={`space-y-1 rounded-lg border bg-panel px-2.5 py-1.5 ${differing > 0 ? 'border-warn' : 'border-line'}`}
+      style={style}
+      className={`flex flex-col rounded-[0.75em] border-[0.11em] px-2 pb-1.5 ${isSettled ? 'border-ok' : 'border-warn'}`}
     >
-      <h3 className="flex justify-between gap-2">
-        <b className="font-semibold">Bucket {bucket}</b>
-        <span className="text-ink-2">
-          {differing > 0
-            ? `${differing} of ${countText(total, 'key')} ${differing === 1 ? 'differs' : 'differ'}`
-            : countText(total, 'key')}
+      <h3 className="flex h-7.5 shrink-0 items-center gap-3 px-1">
+        {key !== undefined && (
+          <b title={key} className={`truncate ${isSettled ? 'text-ok' : 'text-warn'}`}>
+            {shortKey(key, view.versions.keys(), 24).text}: <span>{verdict}</span>
+          </b>
+        )}
+        <span
+          className={`ml-auto shrink-0 text-xs text-ink-2 ${key !== undefined && (width < 500 || isRepaired) ? 'hidden' : ''}`}
+        >
+          Bucket {bucket}: {count > 0 && `${count} of `}
+          {countText(total, 'key')} {count > 0 && (count === 1 ? 'differs' : 'differ')}
         </span>
       </h3>
-      {keys.map((row) => row.differs && <DifferingKey key={row.key} pair={pair} row={row} names={names} />)}
-      {same.length > 0 && (
-        <p className="truncate text-ink-2" title={sameText}>
-          {differing > 0 && 'Same on both: '}
-          <span className="font-mono">{sameText}</span>
+      {key !== undefined && (
+        <div className="flex">
+          {card(pair[0], key)}
+          <div
+            className="flex shrink-0 flex-col items-center justify-end px-1.5 pb-3"
+            style={{ width: `${middle / 18}em` }}
+          >
+            {transfer === undefined ? (
+              <span className="text-warn">
+                <Sign state="differs" />
+              </span>
+            ) : (
+              <>
+                <div className={width > 500 ? 'flex max-w-full' : 'hidden'}>
+                  <SiblingChips keyName={key} siblings={transfer.repair.sent} width={middle - 12} />
+                </div>
+                <p
+                  aria-hidden
+                  className={`flex w-full items-center text-accent ${stale === pair[0] ? 'rotate-180' : ''}`}
+                >
+                  <span className="h-0.75 grow bg-accent" />
+                  <span className="-ml-1 leading-none">▶</span>
+                </p>
+              </>
+            )}
+          </div>
+          {card(pair[1], key)}
+        </div>
+      )}
+      {(hasDetails || key === undefined) && same.length > 0 && !isRepaired && (
+        <p
+          title={sameText}
+          className={`px-1 pt-0.5 text-xs text-ink-2 ${key === undefined ? 'overflow-auto whitespace-normal' : 'truncate'}`}
+        >
+          Same on both: {sameText}
         </p>
       )}
     </section>
   );
 }
 
-function DifferingKey({
-  pair,
-  names,
-  row: { key, versions },
-}: Pick<BucketProps, 'pair' | 'names'> & { readonly row: ComparedKey }) {
-  const others = versions?.flatMap((held) => held?.siblings.map(({ value }) => value) ?? []) ?? [];
-  return (
-    <div data-key={key} className="-mx-1 rounded-md bg-warn/10 px-1 py-0.5">
-      <div className="flex justify-between gap-2">
-        <button
-          type="button"
-          title={key}
-          className="min-w-0 truncate text-left font-mono font-semibold"
-          onClick={() => useUiStore.getState().select({ selectedKey: key })}
-        >
-          <MarkedText short={shortKey(key, names, 20)} />
-        </button>
-        <span className="shrink-0 font-medium">
-          {versions ? describeKeyDifference(pair, versions) : 'a disk is unreadable'}
-        </span>
-      </div>
-      {versions &&
-        pair.map((node, side) => (
-          <HeldVersions key={node} name={key} node={node} held={versions[side]} others={others} />
-        ))}
-    </div>
+const valuesText = (siblings: readonly Sibling[] = []): string => {
+  const values = siblings.map(({ value }) => value);
+  if (values.length > 2) return `${values.length} siblings`;
+  return values.map((value) => shortValueText(value, 32, values)).join(' | ') || 'no value';
+};
+
+const formerText = (before: readonly Sibling[] | undefined): string => `had ${valuesText(before)}`;
+
+const clockOf = (record: ReplicaSummary | undefined): string =>
+  record ? `clock [${vectorClockText(record.clock)}]` : '';
+
+/** Lists the differing keys that the replicas reported, if the picture does not already show the only one. */
+export function DifferingKeys({ comparison: { pair, listed, counts } }: { readonly comparison: MerkleComparison }) {
+  const rows = listed.flatMap(({ bucket, keys }) =>
+    keys.filter(({ differs }) => differs).map((row) => ({ ...row, bucket })),
   );
-}
+  const unlisted = (counts?.differing.reduce((sum, count) => sum + count, 0) ?? 0) - rows.length;
+  if (rows.length < 2) return null;
 
-interface HeldVersionsProps {
-  readonly name: string;
-  readonly others: OtherValues;
-  readonly node: NodeId;
-  readonly held: ReplicaSummary | undefined;
-}
-
-function HeldVersions({ name, others, node, held }: HeldVersionsProps) {
-  const { siblings = [], clock = [] } = held ?? {};
-  const clockText = `clock ${vectorClockText(clock)}`;
   return (
-    <p className="flex gap-2">
-      <NodeName node={node} className="font-semibold" />
-      <span className="grow font-mono whitespace-nowrap">
-        <HeldValues name={name} values={siblings.map(({ value }) => value)} others={others} />
-      </span>
-      {held && (
-        <span className="max-w-[40%] truncate font-mono" title={clockText}>
-          [{vectorClockText(clock)}]
-        </span>
-      )}
-    </p>
+    <div data-part="details" data-optional="" className="mt-2 wrap-anywhere">
+      <table aria-label="Differing keys" className="w-full text-left [&_:is(td,th)]:pr-3">
+        <thead>
+          <tr>
+            {['Bucket', 'Key', 'Difference', ...pair].map((name) => (
+              <th key={name}>{name}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(({ bucket, key, versions }) => (
+            <tr key={key}>
+              <td>{bucket}</td>
+              <td>
+                <Button look="link" title={key} onClick={() => useUiStore.getState().select({ selectedKey: key })}>
+                  {
+                    shortKey(
+                      key,
+                      rows.map((row) => row.key),
+                    ).text
+                  }
+                </Button>
+              </td>
+              <td>{versions ? describeKeyDifference(pair, versions) : 'a disk is unreadable'}</td>
+              {pair.map((node, side) => (
+                <td key={node}>
+                  {versions && valuesText(versions[side]?.siblings)}{' '}
+                  <span className="text-ink-2">{clockOf(versions?.[side])}</span>
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {unlisted > 0 && <p className="text-ink-2">and {countText(unlisted, 'more differing key')}</p>}
+    </div>
   );
 }

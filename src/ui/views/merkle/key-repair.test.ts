@@ -15,7 +15,13 @@ it('moves a value towards the replica that lacks it, whichever of the two starts
   await phone.put('cart', 'ink', { via: 'n1' });
   await lab.put('new', 'cup', { via: 'n3', w: 1 });
   const view = lab.trace.latest();
-  const update = { key: 'cart', from: N1, to: N3, sent: [{ preview: 'ink' }], before: [{ preview: 'pen' }] };
+  const update = {
+    key: 'cart',
+    from: N1,
+    to: N3,
+    sent: [{ value: { preview: 'ink' } }],
+    before: [{ value: { preview: 'pen' } }],
+  };
   expect(findKeyRepair(view, { node: N1, peer: N3 }, 'cart')).toMatchObject(update);
   expect(findKeyRepair(view, { node: N3, peer: N1 }, 'cart')).toMatchObject(update);
   expect(findKeyRepair(view, { node: N1, peer: N3 }, 'new')).toMatchObject({ from: N3, before: [] });

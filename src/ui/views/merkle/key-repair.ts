@@ -1,17 +1,16 @@
 // Finds the value that an anti-entropy round moves, from what the two replicas held when the round started.
 
 import type { NodeId } from '../../../base/ids';
-import type { OtherValues } from '../../../trace/text/short-value';
-import type { ClusterView, MerkleRoundView } from '../../../trace/views/views';
+import type { ClusterView, MerkleRoundView, VersionNode } from '../../../trace/views/views';
 
 export interface KeyRepair {
   readonly key: string;
   readonly from: NodeId;
   readonly to: NodeId;
-  /** The values that `to` lacks. */
-  readonly sent: OtherValues;
+  /** The versions that `to` lacks. */
+  readonly sent: readonly VersionNode[];
   /** What `to` held before. */
-  readonly before: OtherValues;
+  readonly before: readonly VersionNode[];
 }
 
 export function heldBy({ versions }: ClusterView, key: string, replica: NodeId) {
@@ -37,8 +36,7 @@ export function findKeyRepair(
             own.id === id || own.context.some(({ actor, counter }) => actor === dot.actor && counter >= dot.counter),
         ),
     );
-    if (lacking.length > 0)
-      return { key, from, to, sent: lacking.map(({ value }) => value), before: held.map(({ value }) => value) };
+    if (lacking.length > 0) return { key, from, to, sent: lacking, before: held };
   }
   return undefined;
 }

@@ -1,14 +1,46 @@
-// What the Merkle view's buttons do: create a difference, skip ahead to its repair, and replay a round slowly.
+// What the Merkle view's buttons do: add keys, create a difference, skip ahead to its repair, and replay a round slowly.
 import type { NodeId } from '../../../base/ids';
 import type { ObservableLab } from '../../../lab/api/lab-api';
-import type { ReplicaPair } from '../../../lab/inspection/queries';
+import type { MerkleSurvey, ReplicaPair } from '../../../lab/inspection/queries';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import type { MerkleRoundView } from '../../../trace/views/views';
 import type { Actions } from '../../actions/actions';
 import { toast } from '../../browser/toast';
 import { useUiStore } from '../../state/ui-store';
-import { whyRoundCannotRun } from './merkle-text';
+import { replicasOfRange, whyRoundCannotRun } from './merkle-text';
 import { skipToRepair } from './skip-to-repair';
+
+export type NextStep =
+  | { readonly kind: 'make-difference' }
+  | { readonly kind: 'watch-repair' | 'show-pair'; readonly replicas: ReplicaPair };
+
+/** Returns what the view offers to do. It offers a repair only for the pair on display. */
+export function nextStep({ comparison, differing: [other] }: MerkleSurvey): NextStep {
+  if (comparison !== undefined && comparison.hashes[0][1] !== comparison.hashes[1][1])
+    return { kind: 'watch-repair', replicas: comparison };
+  return other === undefined ? { kind: 'make-difference' } : { kind: 'show-pair', replicas: other };
+}
+
+export const ADDED_KEYS = 1000;
+const MAX_SEARCHED_KEYS = 60_000;
+
+/** Writes new keys into a range. If the range is too narrow to find that many, the rest go elsewhere. */
+export async function addKeys(lab: ObservableLab, range: string): Promise<void> {
+  const { changes } = lab.view('ring');
+  const written = lab.view('versions');
+  const replicas = replicasOfRange(range);
+
+  const inside: string[] = [];
+  const outside: string[] = [];
+  for (let i = 1; i <= MAX_SEARCHED_KEYS && inside.length < ADDED_KEYS; i++) {
+    const key = `product:${i}`;
+    const isInside = preferenceListOf(lab.config, key, changes).every((node) => replicas.includes(node));
+    if (!written.has(key)) (isInside ? inside : outside).push(key);
+  }
+
+  const keys = [...inside, ...outside].slice(0, ADDED_KEYS);
+  await withoutPlayback(lab, Promise.all(keys.map((key) => lab.put(key, `Description of ${key}.`))));
+}
 
 const SAMPLE_KEYS = 12;
 const MAX_TRIED_KEYS = 2000;
@@ -17,14 +49,17 @@ const longValue = (key: string) => `Description of ${key}. `.repeat(20).trim();
 
 /**
  * Makes two replicas differ: writes sample keys to one range, cuts off the range's last replica, and then updates one
- * key on the remaining replicas.
+ * key on the remaining replicas. It prefers the range on display.
  */
-export async function makeReplicasDiffer(lab: ObservableLab, actions: Actions): Promise<void> {
+export async function makeReplicasDiffer(lab: ObservableLab, actions: Actions, range = ''): Promise<void> {
   const { changes } = lab.view('ring');
   const replicasOf = (key: string): NodeId[] => [...preferenceListOf(lab.config, key, changes)].sort();
   const isUp = (node: NodeId): boolean => lab.view('nodes').get(node)?.state === 'live';
   const names = Array.from({ length: MAX_TRIED_KEYS }, (_, i) => `item:${i + 1}`);
-  const key = names.find((name) => replicasOf(name).every(isUp)) ?? 'item:1';
+  const writable = names.filter((name) => replicasOf(name).every(isUp));
+  const shown = replicasOfRange(range);
+  const key =
+    writable.find((name) => replicasOf(name).every((node) => shown.includes(node))) ?? writable[0] ?? 'item:1';
   const keys = names.filter((name) => `${replicasOf(name)}` === `${replicasOf(key)}`).slice(0, SAMPLE_KEYS);
   const contextOf = async (name: string) => {
     const { context } = await lab.get(name);

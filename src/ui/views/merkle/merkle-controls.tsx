@@ -39,7 +39,7 @@ interface MerkleControlsProps {
 export function MerkleControls({ survey, round, choice, onChoose }: MerkleControlsProps) {
   const rounds: Option[] = JSON.parse(useViewSelector(({ view }) => JSON.stringify(roundOptions(view, round))));
   return (
-    <div data-controls="" className="flex flex-wrap items-center gap-x-3 gap-y-1.5">
+    <div data-controls="" className="flex shrink-0 items-center gap-3">
       <Picker
         name="Show"
         value={round?.round ?? NOW}

@@ -1,25 +1,24 @@
 // Compares the cost of anti-entropy with the cost of copying the whole range.
-import type { ReactNode } from 'react';
 import type { MerkleRoundView } from '../../../trace/views/views';
-import { bytesText, countText } from '../../format/numbers';
+import { bytesText, clockText, countText } from '../../format/numbers';
 import { countHashesCompared, sumBucketsUnder, type TreeScene } from './merkle-scene';
 import { hashCountText } from './merkle-text';
 
+export const COST_HEIGHT = 104;
+
 /** Shows what a round has exchanged. Its bytes are known once it has ended. */
-export function RoundCost({ round, title }: { readonly round: MerkleRoundView; readonly title: string }) {
+export function RoundCost({ round }: { readonly round: MerkleRoundView }) {
   const { sentBytes, fullCopyBytes, keysDiffering, levels } = round;
   const compared = levels.reduce((sum, { nodes }) => sum + nodes.length, 0);
   const sent = `${hashCountText(Math.max(round.hashes, compared))}, ${countText(keysDiffering, 'key')}`;
   if (sentBytes === 0)
-    return <CostBars title={`${title} so far`} own={[0, sent]} full={[0, countText(round.keysHere, 'key')]} />;
+    return <CostBars title="Exchanged so far" own={[0, sent]} full={[0, countText(round.keysHere, 'key')]} />;
   return (
     <CostBars
-      title={title}
+      title={`Cost of the round at ${clockText(round.startedAt)}`}
       own={[sentBytes, `${sent}: ${bytesText(sentBytes)}`]}
       full={[fullCopyBytes, bytesText(fullCopyBytes)]}
-    >
-      {sentBytes > fullCopyBytes && 'Merkle trees pay off only if most keys match.'}
-    </CostBars>
+    />
   );
 }
 
@@ -43,28 +42,28 @@ interface BarsProps {
   readonly title: string;
   readonly own: Amount;
   readonly full: Amount;
-  readonly children?: ReactNode;
 }
 
-function CostBars({ title, own, full, children }: BarsProps) {
+function CostBars({ title, own, full }: BarsProps) {
   const renderBar = (name: string, [bytes, text]: Amount, colour: string) => (
     <div>
       <p className="flex justify-between gap-2">
         <span className="shrink-0 text-ink-2">{name}</span>
-        <span>{text}</span>
+        <b className="truncate" title={text}>
+          {text}
+        </b>
       </p>
       <div
-        className={`h-[max(0.5rem,4em-3rem)] min-w-1 rounded-sm forced-color-adjust-none ${bytes === 0 ? '' : colour}`}
+        className={`h-[0.9em] min-w-1 rounded-sm forced-color-adjust-none ${bytes === 0 ? '' : colour}`}
         style={{ width: `${(100 * bytes) / Math.max(1, own[0], full[0])}%` }}
       />
     </div>
   );
   return (
-    <section data-part="cost" aria-label="Cost" className="space-y-[max(0.25rem,2em-1.5rem)]">
+    <section data-part="cost" aria-label="Cost" className="space-y-[0.3em]">
       <h3 className="font-semibold">{title}</h3>
-      {renderBar('With the tree', own, 'bg-accent')}
+      {renderBar('Tree', own, 'bg-accent')}
       {renderBar('Full copy', full, 'bg-line-strong')}
-      {children && <p className="text-ink-2">{children}</p>}
     </section>
   );
 }

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { nodeId } from '../../../base/ids';
 import { randomStream } from '../../../base/random';
-import { layoutTree } from './merkle-layout';
-import { bucketsUnder, countHashesCompared, type TreeScene } from './merkle-scene';
+import { layoutProblems, randomRoom } from '../picture/testing/layout-problems';
+import { layOutMerkle, type MerkleRequest } from './merkle-layout';
+import { bucketsUnder, countHashesCompared, type TreeScene, treeNodeState } from './merkle-scene';
 import { describeTreeNode, shortHashes } from './merkle-text';
 
 /** Builds a scene with `keys` keys per bucket. One key differs in each of the given buckets. */
@@ -20,7 +21,11 @@ function sceneOf(buckets: number, differing: readonly number[], keys = 3): TreeS
   return { pair: [nodeId('n1'), nodeId('n2')], depth, hashes, pending: new Set(), counts };
 }
 
-const STAGE = { width: 620, height: 380 };
+const layOut = (scene: TreeScene, request: Partial<MerkleRequest> = {}, room = { width: 1000, height: 430 }) =>
+  layOutMerkle(
+    { scene, focus: undefined, isOpened: false, hasHashes: false, keysHeight: 0, costHeight: 0, ...request },
+    room,
+  );
 
 describe('the Merkle layout', () => {
   it('omits the number of differing keys from a bucket’s description when `onlyTotals` is set', () => {
@@ -31,7 +36,7 @@ describe('the Merkle layout', () => {
 
   it('descends to the differing bucket and collapses the matching subtrees', () => {
     const scene = sceneOf(4, [3]);
-    expect(layoutTree(scene, STAGE, 3, false).nodes.map(({ id }) => describeTreeNode(scene, id))).toEqual([
+    expect(layOut(scene, { focus: 3 }).nodes.map(({ id }) => describeTreeNode(scene, id))).toEqual([
       'root: n1 has aaaa, n2 has bbbb; 1 key differs',
       'buckets 0–1: both have aaaa; 6 keys skipped',
       'buckets 2–3: n1 has aaaa, n2 has bbbb; 1 key differs',
@@ -42,27 +47,47 @@ describe('the Merkle layout', () => {
   });
 
   it('draws every node of a small tree whose root hashes match, and marks all but the root as unvisited', () => {
-    const { nodes } = layoutTree(sceneOf(4, []), { width: 358, height: 230 }, undefined, false);
-    expect(nodes.map(({ state }) => state)).toEqual(['matches', ...Array.from({ length: 6 }, () => 'unvisited')]);
+    const scene = sceneOf(4, []);
+    const { nodes } = layOut(scene, { hasHashes: true }, { width: 358, height: 230 });
+    expect(nodes.map(({ id }) => treeNodeState(scene, id))).toEqual([
+      'matches',
+      ...Array.from({ length: 6 }, () => 'unvisited'),
+    ]);
   });
 
-  it('always shows the selected bucket, covers each bucket once, and fits its boxes without overlap', () => {
+  it('makes each skipped subtree as wide as its keys', () => {
+    const leaves = layOut(sceneOf(64, [0], 16)).nodes.filter(({ isExpanded }) => !isExpanded);
+    const [eighth = 0, quarter = 0, half = 0] = leaves.slice(-3).map(({ left, right }) => right - left);
+    expect([quarter / eighth, half / eighth].map(Math.round)).toEqual([2, 4]);
+  });
+
+  it('leads straight from the root to the bucket of the only key', () => {
+    const whole = sceneOf(64, [9], 0);
+    const hashes = new Map(
+      [...whole.hashes].map(([id, both]) => [id, both[0] === both[1] ? (['', ''] as const) : both]),
+    );
+    expect(layOut({ ...whole, hashes }, { focus: 9 }).nodes.map(({ id }) => id)).toEqual([1, 64 + 9]);
+  });
+
+  it('always shows the selected bucket, covers each bucket once, and has no overlap or clipping', {
+    tags: 'long',
+  }, () => {
     const random = randomStream(1, 'merkle layout');
-    for (let trial = 0; trial < 150; trial++) {
+    for (let trial = 0; trial < 1000; trial++) {
       const buckets = 2 ** random.integer(2, 10);
       const differing = Array.from({ length: random.integer(0, 3) ** 3 }, () => random.integer(0, buckets - 1));
-      const space = { width: random.integer(356, 1100), height: random.integer(310, 800) };
       const focus = random.integer(0, buckets - 1);
-      const scene = sceneOf(buckets, differing, random.integer(1, 19));
-      const { nodes } = layoutTree(scene, space, focus, true);
+      const scene = sceneOf(buckets, differing, random.integer(2, 19));
+      const request = { focus, isOpened: true, hasHashes: random.chance(0.5), keysHeight: 116, costHeight: 104 };
+
+      const layout = layOut(scene, request, randomRoom(random));
+      const { nodes, captions, keys, cost } = layout;
       expect(nodes.map(({ id }) => id)).toContain(buckets + focus);
       const spans = nodes.filter(({ isExpanded }) => !isExpanded).map(({ id }) => bucketsUnder(id, scene.depth));
       expect([...spans.map(([first]) => first), buckets]).toEqual([0, ...spans.map(([, end]) => end)]);
-      for (const y of new Set(nodes.map((node) => node.y))) {
-        const row = nodes.filter((node) => node.y === y);
-        const edges = [-0.01, ...row.flatMap(({ x, width }) => [x - width / 2, x + width / 2]), space.width + 0.01];
-        expect(edges, `trial ${trial}`).toEqual(edges.toSorted((a, b) => a - b));
-      }
+
+      const boxes = [...[...nodes, ...captions].map(({ box }) => box), keys, cost];
+      expect(layoutProblems(layout, boxes, [layout.stem]), `trial ${trial}`).toEqual([]);
     }
   });
 

@@ -1,205 +1,270 @@
-// Lays out a Merkle tree level by level. Matching subtrees are collapsed, as are differing subtrees that do not fit.
-// The work and the drawing are therefore bounded by the available width, not by the number of buckets.
+// Lays out a Merkle tree above the bucket that it leads to. A subtree that the comparison skips is a triangle as wide as
+// its keys. The work and the drawing are bounded by the room, not by the number of buckets.
+
 import type { Size } from '../../browser/use-size';
-import {
-  bucketsUnder,
-  differsAt,
-  isEmptyAt,
-  levelOf,
-  type NodeState,
-  type TreeScene,
-  treeNodeState,
-} from './merkle-scene';
-import { inlineCaption } from './merkle-text';
+import { bottomOf, estimateWidth, FONT, type PictureLayout } from '../picture/picture-layout';
+import { type Box, boxAround, centreOf, labelPlacer } from '../ring/geometry/label-placement';
+import { clamp, type Point } from '../ring/geometry/ring-geometry';
+import { bucketsUnder, differsAt, isEmptyAt, isSparse, levelOf, sumBucketsUnder, type TreeScene } from './merkle-scene';
+import { captionOf, treeNodeName } from './merkle-text';
+
+/** A node shows only whether its hashes are equal, or both hashes on one line, or a line for each replica. */
+export type NodeShape = 'sign' | 'line' | 'stack';
 
 export interface PlacedNode {
   readonly id: number;
-  /** The centre of the box. */
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
-  readonly state: NodeState;
+  readonly box: Box;
+  readonly parent: PlacedNode | undefined;
   readonly isExpanded: boolean;
-  readonly parent: PlacedNode | undefined;
-  /** In a compact layout, the text beside the hashes of a collapsed node. */
-  readonly caption: string;
-  /** In a roomy layout, the x centre of the triangle that is drawn in place of this node's collapsed subtree. */
-  triangleX?: number;
+  /** The part of the picture's width that its subtree has. */
+  readonly left: number;
+  readonly right: number;
 }
 
-export interface TreeLayout {
+export interface Caption {
+  readonly id: number;
+  readonly box: Box;
+  /** The first line is large if `isLarge`. */
+  readonly lines: readonly string[];
+  readonly isLarge: boolean;
+}
+
+export interface MerkleLayout extends PictureLayout {
+  readonly shape: NodeShape;
+  /** In reading order: each node comes before its subtrees. */
   readonly nodes: readonly PlacedNode[];
-  /** Roomy: two-line boxes with captions below. Compact: one line, with the caption inside. */
-  readonly isRoomy: boolean;
-  readonly boxHeight: number;
-  readonly rowHeight: number;
-  /** The vertical centre of each level. */
-  readonly rows: readonly number[];
+  /** The y of the triangles' bases. */
+  readonly base: number;
+  readonly captions: readonly Caption[];
+  /** The line from the focused bucket to its keys. */
+  readonly stem: readonly Point[];
+  readonly keys: Box;
+  readonly cost: Box;
 }
 
-export const MIN_ROW = { roomy: 72, compact: 28, narrow: 38 } as const;
-/** The room under the last level of a roomy layout, for the buckets' captions. */
-export const CAPTION_HEIGHT = 36;
-const MAX_ROW = 165;
-const ROOMY_BOX = { width: 84, height: 40 } as const;
-const COMPACT_BOX = { width: 94, empty: 52, height: 22 } as const;
-/** Average character width of 12 px text, in px, estimated on the high side. */
-const CHARACTER_WIDTH = 6.3;
-const GAP = 5;
-/** In a compact layout, a child's horizontal offset from its parent. A constant keeps deep paths near the centre. */
-const COMPACT_OFFSET = 92;
-/** When the roots match, this many levels below the root are still drawn. */
-const PREVIEW_LEVELS = 2;
-
-/** Returns the number of tree levels to draw. The path to bucket `opened` is expanded even where the hashes match. */
-export function countVisibleLevels(scene: TreeScene, opened: number | undefined): number {
-  if (differsAt(scene, 1) || scene.pending.size > 0) return scene.depth + 1;
-  if (!scene.hashes.has(2)) return 2;
-  return opened === undefined ? Math.min(scene.depth, PREVIEW_LEVELS + 1) + 1 : scene.depth + 1;
-}
-
-/**
- * Positions the tree's nodes. The path to the `focus` bucket is expanded first. If the user opened that bucket
- * (`isOpened`), the path is expanded even where the hashes match.
- */
-export function layoutTree(scene: TreeScene, space: Size, focus: number | undefined, isOpened: boolean): TreeLayout {
-  const count = countVisibleLevels(scene, isOpened ? focus : undefined);
-  const roomyRow = (space.height - ROOMY_BOX.height - CAPTION_HEIGHT) / (count - 1);
-  const isRoomy = roomyRow >= MIN_ROW.roomy;
-  const boxHeight = isRoomy ? ROOMY_BOX.height : COMPACT_BOX.height;
-  const rowHeight = Math.min(MAX_ROW, isRoomy ? roomyRow : (space.height - boxHeight) / (count - 1));
-  const rows = Array.from({ length: count }, (_, level) => boxHeight / 2 + level * rowHeight);
-  const plan: Plan = { scene, width: space.width, lastLevel: count - 1, isRoomy, focus, isOpened };
-
-  const placed: PlacedNode[] = [];
-  let slots: readonly Slot[] = [{ id: 1, x: space.width / 2, parent: undefined }];
-  for (const [level, y] of rows.entries()) {
-    const { expanded, triangles } = planRow(
-      plan,
-      slots.flatMap(({ id }) => id ?? []),
-    );
-    const boxesWithCaptions = (length: 'long' | 'short') =>
-      slots.map(({ id }) => boxWidthAndCaption(plan, id, id === undefined || expanded.has(id) ? undefined : length));
-    const wordy = boxesWithCaptions('long');
-    const boxes = totalWidth(wordy) <= space.width + GAP ? wordy : boxesWithCaptions('short');
-    const xs = spreadPositions(
-      slots.map(({ x }) => x),
-      boxes.map(({ width }) => width),
-      space.width,
-    );
-
-    const offset = isRoomy ? Math.max(space.width / 2 ** (level + 2), 56) : COMPACT_OFFSET;
-    slots = slots.flatMap(({ id, parent }, i): Slot[] => {
-      const x = xs[i] ?? 0;
-      if (id === undefined) {
-        if (parent !== undefined) parent.triangleX = x;
-        return [];
-      }
-      const isExpanded = expanded.has(id);
-      const node: PlacedNode = { id, x, y, ...(boxes[i] as Box), state: treeNodeState(scene, id), isExpanded, parent };
-      placed.push(node);
-      if (isExpanded) return [-1, 1].map((side, k) => ({ id: 2 * id + k, x: x + side * offset, parent: node }));
-      return triangles.has(id) ? [{ id: undefined, x, parent: node }] : [];
-    });
-  }
-
-  const firstBucket = ({ id }: PlacedNode): number => bucketsUnder(id, scene.depth)[0];
-  const nodes = placed.sort((a, b) => firstBucket(a) - firstBucket(b) || a.id - b.id);
-  return { nodes, isRoomy, boxHeight, rowHeight, rows };
-}
-
-interface Plan {
+export interface MerkleRequest {
   readonly scene: TreeScene;
-  readonly width: number;
-  readonly lastLevel: number;
-  readonly isRoomy: boolean;
+  /** The bucket whose keys are shown. The path to it is expanded first. */
   readonly focus: number | undefined;
+  /** Whether that path is expanded even where the hashes match. */
   readonly isOpened: boolean;
+  readonly hasHashes: boolean;
+  /** The heights of the panels below the tree; 0 for one that is left out. */
+  readonly keysHeight: number;
+  readonly costHeight: number;
 }
 
-/** A position in a row, taken by a tree node or, if `id` is undefined, by the triangle under a collapsed parent. */
-interface Slot {
-  readonly id: number | undefined;
-  readonly x: number;
-  readonly parent: PlacedNode | undefined;
+const SHAPES: Readonly<Record<NodeShape, Size>> = {
+  sign: { width: 26, height: 26 },
+  line: { width: 102, height: 24 },
+  stack: { width: 80, height: 42 },
+};
+const ROOT = { width: 250, height: 34 };
+/** What a box's number adds to its width. */
+const NUMBER_WIDTH = 24;
+const GAP = 3;
+const ROW = { padding: 4, most: 110 };
+const LINE = 20;
+/** A tree of up to this depth is drawn whole while its roots match. */
+const SMALL_DEPTH = 2;
+const PANEL = { gap: 14, keys: 700, cost: 250, sideBySide: 720 };
+
+/** A node that is drawn, and the nodes drawn directly below it. */
+interface Branch {
+  readonly id: number;
+  children: readonly Branch[];
 }
 
-type Box = Pick<PlacedNode, 'width' | 'caption'>;
-
-const totalWidth = (boxes: readonly Box[]): number => boxes.reduce((sum, { width }) => sum + width + GAP, 0);
-
-function boxWidthAndCaption(
-  { scene, isRoomy }: Plan,
-  id: number | undefined,
-  length: 'long' | 'short' | undefined,
-): Box {
-  if (isRoomy || id === undefined) return { width: ROOMY_BOX.width, caption: '' };
-  if (isEmptyAt(scene, id)) return { width: COMPACT_BOX.empty, caption: '' };
-  if (length === undefined || scene.pending.has(id)) return { width: COMPACT_BOX.width, caption: '' };
-  const caption = inlineCaption(scene, id)[length];
-  return { width: COMPACT_BOX.width + 6 + caption.length * CHARACTER_WIDTH, caption };
-}
-
-/** Decides which nodes of a row are expanded and which get a collapsed-subtree triangle, so that the next row fits. */
-function planRow(plan: Plan, ids: readonly number[]) {
-  const { scene, lastLevel, isRoomy, focus, isOpened } = plan;
-  const isOnPathToFocus = (id: number): boolean => {
+/** Expands the tree until it has `limit` leaves: first along the path to the focus, then level by level. */
+function expand({ scene, focus, isOpened }: MerkleRequest, limit: number): Branch {
+  const leadsToFocus = (id: number) => {
     const [first, end] = bucketsUnder(id, scene.depth);
     return focus !== undefined && first <= focus && focus < end;
   };
-  const shouldExpand = (id: number): boolean => {
-    if (!scene.hashes.has(2 * id) && !scene.pending.has(2 * id)) return false;
-    if (differsAt(scene, id)) return true;
-    return isOpened ? isOnPathToFocus(id) : !differsAt(scene, 1) && levelOf(id) < PREVIEW_LEVELS;
+  const isWhole = scene.depth <= SMALL_DEPTH && !isOpened && !differsAt(scene, 1);
+  const omitsEmpty = isSparse(scene);
+  const childrenOf = (id: number): readonly number[] => {
+    const isKnown = scene.hashes.has(2 * id) || scene.pending.has(2 * id);
+    if (!isKnown || !(isWhole || differsAt(scene, id) || (isOpened && leadsToFocus(id)))) return [];
+    return [2 * id, 2 * id + 1].filter((child) => !omitsEmpty || !isEmptyAt(scene, child) || leadsToFocus(child));
   };
-  const inner = ids.filter((id) => levelOf(id) < lastLevel);
-  const triangles = new Set(inner.filter((id) => isRoomy && !scene.pending.has(id) && !isEmptyAt(scene, id)));
-  const expanded = new Set<number>();
-  const triangleWidth = ROOMY_BOX.width + GAP;
-  let free = plan.width + GAP - triangles.size * triangleWidth;
-  for (const id of inner.filter(shouldExpand).sort((a, b) => Number(isOnPathToFocus(b)) - Number(isOnPathToFocus(a)))) {
-    const children = totalWidth([
-      boxWidthAndCaption(plan, 2 * id, 'short'),
-      boxWidthAndCaption(plan, 2 * id + 1, 'short'),
-    ]);
-    const needed = children - (triangles.has(id) ? triangleWidth : 0);
-    if (needed > free && expanded.size > 0) break;
-    free -= needed;
-    expanded.add(id);
-    triangles.delete(id);
+  // Without its empty sibling, a node would only repeat its parent.
+  const skipChain = (id: number): number => {
+    const [only, other] = childrenOf(id);
+    return only !== undefined && other === undefined ? skipChain(only) : id;
+  };
+
+  const root: Branch = { id: 1, children: [] };
+  const queue = [root];
+  let leaves = 1;
+  for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
+    const children = childrenOf(next.id).map((id): Branch => ({ id: skipChain(id), children: [] }));
+    if (children.length === 0 || leaves + children.length - 1 > limit) continue;
+
+    next.children = children;
+    leaves += children.length - 1;
+    for (const child of children) queue.splice(leadsToFocus(child.id) ? 0 : queue.length, 0, child);
   }
-  // Each row expands at least one node, even if its children do not fit. Drop triangles to make room for them.
-  const fitting = triangles.size - Math.ceil(Math.max(0, -free) / triangleWidth);
-  return { expanded, triangles: new Set([...triangles].slice(0, Math.max(0, fitting))) };
+  return root;
 }
 
-/** Moves boxes as little as possible so that they keep their order, do not overlap and stay within `width`. */
-function spreadPositions(ideal: readonly number[], widths: readonly number[], width: number): number[] {
-  // Overlapping neighbours merge into a group that is centred on their mean position.
-  const groups: { count: number; width: number; leftSum: number }[] = [];
-  const leftOf = (group: (typeof groups)[number]): number =>
-    Math.max(0, Math.min(width + GAP - group.width, group.leftSum / group.count));
-  for (const [i, x] of ideal.entries()) {
-    const own = widths[i] ?? 0;
-    let group = { count: 1, width: own + GAP, leftSum: x - own / 2 };
-    for (
-      let last = groups.at(-1);
-      last !== undefined && leftOf(last) + last.width > leftOf(group);
-      last = groups.at(-1)
-    ) {
-      groups.pop();
-      const leftSum = last.leftSum + group.leftSum - group.count * last.width;
-      group = { count: last.count + group.count, width: last.width + group.width, leftSum };
-    }
-    groups.push(group);
+const leavesOf = (branch: Branch): readonly Branch[] =>
+  branch.children.length === 0 ? [branch] : branch.children.flatMap(leavesOf);
+
+const rowsOf = ({ children }: Branch): number => 1 + Math.max(0, ...children.map(rowsOf));
+
+/** Returns the most detailed shape with which the path to a bucket fits. */
+function chooseShape(request: MerkleRequest, room: Size) {
+  const { scene, hasHashes } = request;
+  const sizeOf = (shape: NodeShape) => ({
+    ...SHAPES[shape],
+    width: SHAPES[shape].width + (scene.numbersBoxes && shape !== 'sign' ? NUMBER_WIDTH : 0),
+  });
+  const limitOf = (shape: NodeShape) => Math.floor(room.width / (sizeOf(shape).width + GAP));
+
+  const wanted = expand(request, limitOf('sign'));
+  const needed = Math.min(leavesOf(wanted).length, scene.numbersBoxes ? Number.POSITIVE_INFINITY : scene.depth + 2);
+  const fitsHeight = rowsOf(wanted) * (SHAPES.stack.height + 2 * ROW.padding) + 2 * LINE <= room.height;
+  const shapes: readonly NodeShape[] = !hasHashes
+    ? []
+    : fitsHeight || scene.depth <= SMALL_DEPTH
+      ? ['stack']
+      : ['line'];
+  const shape = shapes.find((each) => needed <= limitOf(each)) ?? 'sign';
+
+  return {
+    shape,
+    size: sizeOf(shape),
+    root: expand(request, limitOf(shape)),
+    isCrowded: hasHashes && shape !== 'stack',
+  };
+}
+
+export function layOutMerkle(request: MerkleRequest, room: Size): MerkleLayout {
+  const { scene, focus, keysHeight, costHeight } = request;
+  const isSideBySide = room.width >= PANEL.sideBySide;
+  const panelsHeight = isSideBySide ? Math.max(keysHeight, costHeight) : keysHeight + costHeight;
+  const free = room.height - panelsHeight - (panelsHeight > 0 ? 4 : 0);
+  const { shape, size, root, isCrowded } = chooseShape(request, { ...room, height: free });
+
+  // The rows do not move while a round descends, so they are spaced for the whole depth.
+  const rows = isSparse(scene) ? Math.max(3, rowsOf(root)) : scene.depth + 1;
+  const top = Math.max(ROOT.height, size.height);
+  const rowHeight = clamp((free - top - LINE - 8) / (rows - 1), size.height + ROW.padding, ROW.most);
+  const base = top + (rows - 1) * rowHeight;
+
+  const spans = spansOf(scene, leavesOf(root), room.width, size.width + GAP);
+  const xOf = ({ id, children }: Branch): number =>
+    children.length === 0
+      ? ((spans.get(id)?.left ?? 0) + (spans.get(id)?.right ?? 0)) / 2
+      : children.reduce((sum, child) => sum + xOf(child), 0) / children.length;
+
+  const place = (branch: Branch, row: number, parent: PlacedNode | undefined): readonly PlacedNode[] => {
+    const { id, children } = branch;
+    const own = row === 0 && shape !== 'stack' ? ROOT : size;
+    const x = clamp(xOf(branch), own.width / 2, room.width - own.width / 2);
+    const bottom = levelOf(id) === scene.depth ? base : top + row * rowHeight;
+    const box = boxAround({ x, y: bottom - own.height / 2 }, own.width, own.height);
+
+    const node = { id, box, parent, isExpanded: children.length > 0, left: x, right: x, ...spans.get(id) };
+    return [node, ...children.flatMap((child) => place(child, row + 1, node))];
+  };
+  const nodes = place(root, 0, undefined);
+
+  const bucket = nodes.find(({ id }) => focus !== undefined && id === 2 ** scene.depth + focus);
+  const x = bucket === undefined ? room.width / 2 : centreOf(bucket.box).x;
+  const y = base + LINE + 12;
+  const stem =
+    bucket !== undefined && keysHeight > 0
+      ? [
+          { x, y: base },
+          { x, y },
+        ]
+      : [];
+
+  return {
+    ...{ shape, nodes, base, stem, isCrowded, width: room.width },
+    ...panelsOf(request, room.width, { x, y }),
+    height: panelsHeight > 0 ? y + panelsHeight : y - 4,
+    captions: captionsOf(scene, nodes, { x: 0, y: 0, width: room.width, height: y }, base, stem),
+  };
+}
+
+/** Shares the width among the leaves: each has room for its node, and the rest goes by the number of their keys. */
+function spansOf(scene: TreeScene, leaves: readonly Branch[], width: number, least: number) {
+  const { counts, depth } = scene;
+  const weights = leaves.map(({ id }) =>
+    counts !== undefined && depth > SMALL_DEPTH ? sumBucketsUnder(counts.keys, id, depth) + 0.01 : 2 ** -levelOf(id),
+  );
+
+  // Leaves whose share is too small get the least width, which leaves less for the others.
+  const total = (list: readonly number[]) => list.reduce((sum, weight) => sum + weight, 0);
+  let unit = width / total(weights);
+  for (const _ of leaves) {
+    const large = weights.filter((weight) => weight * unit > least);
+    unit = large.length === 0 ? 0 : (width - least * (leaves.length - large.length)) / total(large);
   }
-  const xs: number[] = [];
-  for (const group of groups) {
-    for (let k = 0, left = leftOf(group); k < group.count; k++) {
-      const own = widths[xs.length] ?? 0;
-      xs.push(left + own / 2);
-      left += own + GAP;
-    }
+
+  let right = 0;
+  return new Map(
+    leaves.map(({ id }, i) => {
+      const left = right;
+      right += Math.max(least, (weights[i] ?? 0) * unit);
+      return [id, { left, right }];
+    }),
+  );
+}
+
+/** The keys are below their bucket, which is above `at`. The cost is on the side with more room. */
+function panelsOf({ keysHeight, costHeight }: MerkleRequest, width: number, at: Point) {
+  if (width < PANEL.sideBySide) {
+    const keys = { x: 0, y: at.y, width, height: keysHeight };
+    return { keys, cost: { ...keys, y: bottomOf(keys), height: costHeight } };
   }
-  return xs;
+
+  const taken = costHeight > 0 ? PANEL.cost + PANEL.gap : 0;
+  const isCostLeft = at.x > width - taken - PANEL.gap;
+  const keysWidth = Math.min(PANEL.keys, width - taken);
+  const from = isCostLeft ? taken : 0;
+  const x = clamp(at.x - keysWidth / 2, from, from + width - taken - keysWidth);
+  return {
+    keys: { x, y: at.y, width: keysWidth, height: keysHeight },
+    cost: { x: isCostLeft ? 0 : width - PANEL.cost, y: at.y, width: PANEL.cost, height: costHeight },
+  };
+}
+
+/** Writes what each leaf stands for into its triangle or, if that is too narrow, below it. Wide leaves choose first. */
+function captionsOf(scene: TreeScene, nodes: readonly PlacedNode[], bounds: Box, base: number, stem: readonly Point[]) {
+  const line = stem.slice(0, 1).map(({ x, y }) => ({ x: x - 3, y, width: 6, height: 2 * LINE }));
+  const place = labelPlacer(bounds, [...nodes.map(({ box }) => box), ...line]);
+  const leaves = nodes.filter(
+    ({ id, isExpanded }) => !isExpanded && (scene.hashes.has(id) || scene.pair[0] === scene.pair[1]),
+  );
+
+  return leaves
+    .toSorted((a, b) => b.right - b.left - (a.right - a.left))
+    .flatMap(({ id, box, left, right }): Caption | readonly [] => {
+      const [what, verb] = captionOf(scene, id);
+      const x = (left + right) / 2;
+      const isBucket = levelOf(id) === scene.depth;
+      const name = scene.numbersBoxes ? [] : [`${treeNodeName(id, scene)}: ${what}`];
+      const reason = verb === 'skipped' ? 'same hash: skipped' : verb;
+
+      for (const lines of isBucket ? [] : [[what, reason], [what, verb], [what]]) {
+        const width = Math.max(estimateWidth(what, FONT.large), estimateWidth(lines[1] ?? '', FONT.small));
+        const height = lines.length * LINE + 2;
+        const widthAtTop = (right - left) * (1 - (height + 2) / (base - bottomOf(box)));
+        const inside = width <= widthAtTop && place([{ x: x - width / 2, y: base - height - 4, width, height }]);
+        if (inside) return { id, box: inside, lines, isLarge: true };
+      }
+
+      for (const text of [...(isBucket ? name : []), `${what} ${verb}`.trim(), what]) {
+        const width = estimateWidth(text, FONT.small);
+        const starts = stem[0]?.x === centreOf(box).x ? [x + 6, x - 6 - width] : [x - width / 2];
+        const boxes = starts.map((start) => ({ x: start, y: base + 4, width, height: LINE }));
+        const below = place(boxes.filter((each) => each.x >= left - 6 && each.x + width <= right + 6));
+        if (below) return { id, box: below, lines: [text], isLarge: false };
+      }
+      return [];
+    });
 }

@@ -2,6 +2,7 @@
 
 import type { NodeId } from '../../../base/ids';
 import type { MerkleComparison } from '../../../lab/inspection/queries';
+import { pairByName } from '../../../trace/headlines/merkle-headline';
 import { cutsBySender } from '../../../trace/views/cut-matrix';
 import type { ClusterView, MerkleRoundView } from '../../../trace/views/views';
 
@@ -43,6 +44,14 @@ export function differsAt({ hashes }: Pick<TreeScene, 'hashes'>, id: number): bo
 export const isEmptyAt = ({ hashes }: TreeScene, id: number): boolean =>
   hashes.get(id)?.every((hash) => hash === '') === true;
 
+/** A deep tree with fewer keys than this is mostly empty. */
+const FEW_KEYS = 32;
+const SHALLOW_DEPTH = 3;
+
+/** Whether the tree has so few keys that its empty subtrees are left out, and its cost says nothing. */
+export const isSparse = ({ counts, depth, numbersBoxes }: TreeScene): boolean =>
+  counts !== undefined && depth > SHALLOW_DEPTH && !numbersBoxes && sumBucketsUnder(counts.keys, 1, depth) < FEW_KEYS;
+
 /** An `unvisited` node lies below a node whose hashes match, so anti-entropy never compares it. */
 export type NodeState = 'differs' | 'matches' | 'unvisited' | 'pending';
 
@@ -73,9 +82,6 @@ export function sceneOfRound(round: MerkleRoundView, counts: TreeScene['counts']
   const pending = new Set(round.outcome === 'running' ? next : []);
   return { pair: [round.node, round.peer], depth, hashes, pending, counts };
 }
-
-export const pairByName = ([a, b]: TreeScene['pair']): TreeScene['pair'] =>
-  a.localeCompare(b, 'en', { numeric: true }) <= 0 ? [a, b] : [b, a];
 
 /** Lists the two replicas by name, so that their rows do not swap when the other one starts a round. */
 export function inNameOrder(scene: TreeScene): TreeScene {

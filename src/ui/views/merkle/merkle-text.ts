@@ -1,19 +1,9 @@
 // The Merkle view's sentences and captions.
 import type { NodeId } from '../../../base/ids';
 import type { MerkleComparison, MerkleSurvey, ReplicaSummary } from '../../../lab/inspection/queries';
-import { shortKey } from '../../../trace/text/short-value';
 import type { ClusterView, MerkleRoundView } from '../../../trace/views/views';
 import { clockText, countText } from '../../format/numbers';
-import {
-  bucketsUnder,
-  isAboveRepair,
-  isEmptyAt,
-  levelOf,
-  pairByName,
-  sumBucketsUnder,
-  type TreeScene,
-  treeNodeState,
-} from './merkle-scene';
+import { bucketsUnder, isAboveRepair, isEmptyAt, sumBucketsUnder, type TreeScene, treeNodeState } from './merkle-scene';
 
 const numberText = (count: number): string => count.toLocaleString('en');
 
@@ -31,12 +21,6 @@ export function shortHashes([a, b]: readonly [string, string]): readonly [string
   return [shortHash(a) || 'none', shortHash(b) || 'none'];
 }
 
-export function comparisonHeadline({ pair: [a, b], hashes, keys, counts }: MerkleComparison): string {
-  if (hashes[0][1] === hashes[1][1]) return `The roots match: ${a} and ${b} agree on ${countText(keys, 'key')}`;
-  if (counts === undefined) return `${a} and ${b} differ in a range of ${countText(keys, 'key')}`;
-  return `${a} and ${b} differ in ${numberText(sumBucketsUnder(counts.differing, 1, levelOf(counts.keys.length)))} of ${countText(keys, 'key')}`;
-}
-
 /** Returns the reason, if any, why two replicas cannot run a round. */
 export function whyRoundCannotRun(
   { nodes, links }: ClusterView,
@@ -50,35 +34,9 @@ export function whyRoundCannotRun(
   return isCut ? `The link between ${a} and ${b} is cut, so they cannot run anti-entropy.` : undefined;
 }
 
-export function roundHeadline(round: MerkleRoundView): string {
-  const { node, peer, outcome, levels, buckets, keysDiffering } = round;
-  const both = pairByName([node, peer]).join(' and ');
-  const past = `Past round at ${clockText(round.startedAt)}:`;
-  switch (outcome) {
-    case 'running':
-      if (levels.length === 0) return `${node} sends its root hash to ${peer}`;
-      if (levels.length === 1 && buckets > 1) return `${both} have compared their root hashes`;
-      if (2 ** levels.length <= buckets)
-        return `${both} have compared level ${levels.length - 1} of ${Math.log2(buckets)}`;
-      return `${both} are exchanging the keys that differ`;
-    case 'agreed':
-      return `${past} the roots of ${node} and ${peer} matched`;
-    case 'exchanged':
-      if (keysDiffering === 0) return `${past} ${node} and ${peer} found no key to repair`;
-      return `${past} ${node} and ${peer} exchanged ${countText(keysDiffering, 'key')}`;
-    case 'cut-short':
-      return `${past} ${node} went down while comparing with ${peer}`;
-    case 'silent':
-      return `${past} ${peer} did not respond to ${node}`;
-    case 'other-ring':
-      return `${past} ${node} and ${peer} had different ring versions`;
-  }
-}
-
 export function roundDetail({ node, peer, range, outcome, repairedHere, repairedThere }: MerkleRoundView): string {
   const where = `the range stored on ${rangeReplicasText(range)}`;
-  if (outcome === 'running')
-    return `Anti-entropy, a regular background check, is comparing ${where}. Each box has both nodes’ hashes of the keys below it.`;
+  if (outcome === 'running') return `Anti-entropy, a regular background check, is comparing ${where}.`;
   const repairs = [
     [node, repairedHere],
     [peer, repairedThere],
@@ -129,20 +87,6 @@ export function captionOf(scene: TreeScene, id: number): readonly [what: string,
   return [what, keys === 1 ? 'differs' : 'differ'];
 }
 
-export function inlineCaption(scene: TreeScene, id: number): { readonly long: string; readonly short: string } {
-  const [what, verb] = captionOf(scene, id);
-  const long = `${what} ${verb}`.trim();
-  if (treeNodeState(scene, id) !== 'differs') return { long, short: what };
-
-  const keys = captionedKeys(scene, id);
-  const hasDifferingKeys = keys > 0 && countsDifferingKeys(scene, id) && !isAboveRepair(scene, id);
-  if (levelOf(id) < scene.depth)
-    return { long, short: hasDifferingKeys ? `${keys.toLocaleString('en-US')} ${verb}` : what };
-
-  const name = treeNodeName(id, scene);
-  return { long: keys > 0 ? `${name}: ${long}` : name, short: name };
-}
-
 /** A tree node's text alternative and tooltip. */
 export function describeTreeNode(scene: TreeScene, id: number): string {
   const name = treeNodeName(id, scene);
@@ -154,36 +98,24 @@ export function describeTreeNode(scene: TreeScene, id: number): string {
   return hashes[0] === '' ? `${name}: empty on both replicas` : `${name}: both have ${a}; ${caption}`;
 }
 
-/** Says why two replicas of a key differ, e.g. `n2 is stale` or `concurrent`. */
-export function describeKeyDifference(
-  pair: readonly [NodeId, NodeId],
-  versions: readonly [ReplicaSummary | undefined, ReplicaSummary | undefined],
-): string {
-  const [a, b] = versions;
-  if (a === undefined || b === undefined) return `missing on ${pair[a === undefined ? 0 : 1]}`;
-  const descendsFrom = (one: ReplicaSummary, other: ReplicaSummary): boolean =>
-    other.clock.every(({ actor, counter }) => one.clock.some((own) => own.actor === actor && own.counter >= counter));
-  if (descendsFrom(a, b) === descendsFrom(b, a))
-    return descendsFrom(a, b) ? 'equal clocks, data differs' : 'concurrent';
-  return `${pair[descendsFrom(a, b) ? 1 : 0]} is stale`;
-}
+type Records = readonly [ReplicaSummary | undefined, ReplicaSummary | undefined];
 
-/** Gives the cause of the first listed difference, if one replica simply has an older version. */
-export function missedWriteText({ pair, listed }: MerkleComparison): string | undefined {
-  const rows = listed.flatMap(({ keys }) => keys);
-  const row = rows.find(({ differs }) => differs);
-  const difference = row?.versions && describeKeyDifference(pair, row.versions);
-  const stale = pair.find((node) => difference === `${node} is stale`);
-  return (
-    row &&
-    stale &&
-    `${stale} lacks the latest write of ${
-      shortKey(
-        row.key,
-        rows.map(({ key }) => key),
-      ).text
-    }.`
+const descendsFrom = (one: ReplicaSummary | undefined, other: ReplicaSummary | undefined): boolean =>
+  (other?.clock ?? []).every(({ actor, counter }) =>
+    one?.clock.some((own) => own.actor === actor && own.counter >= counter),
   );
+
+/** Returns the replica that only lacks writes of the other, if one does. */
+export const staleReplica = (pair: readonly [NodeId, NodeId], [a, b]: Records): NodeId | undefined =>
+  descendsFrom(a, b) === descendsFrom(b, a) ? undefined : pair[descendsFrom(a, b) ? 1 : 0];
+
+/** Says why two replicas of a key differ, e.g. `n2 is stale` or `concurrent`. */
+export function describeKeyDifference(pair: readonly [NodeId, NodeId], [a, b]: Records): string {
+  if (a === undefined || b === undefined) return `missing on ${pair[a === undefined ? 0 : 1]}`;
+
+  const stale = staleReplica(pair, [a, b]);
+  if (stale !== undefined) return `${stale} is stale`;
+  return descendsFrom(a, b) ? 'equal clocks, data differs' : 'concurrent';
 }
 
 /** Counts the differing pairs besides the displayed one, or names the only one. */

@@ -1,105 +1,44 @@
-// Draws one Merkle tree with both replicas' hashes at each node, above a strip of all buckets.
+// Paints a Merkle tree into a `Picture`. The tree is one tab stop: arrow keys move within it, and Enter opens a bucket.
 
-import { type KeyboardEvent, useContext, useMemo, useState } from 'react';
-import { useSize } from '../../browser/use-size';
-import { MainDiagram, useHiddenParts } from '../../session/use-screen';
-import {
-  CAPTION_HEIGHT,
-  countVisibleLevels,
-  layoutTree,
-  MIN_ROW,
-  type PlacedNode,
-  type TreeLayout,
-} from './merkle-layout';
-import { STATE_COLOURS, TreeNode } from './merkle-node';
-import { bucketsUnder, bucketToSelect, differsAt, levelOf, type TreeScene } from './merkle-scene';
+import { type KeyboardEvent, useState } from 'react';
+import { truncateMiddle } from '../../format/truncate';
+import { inBox, Lines } from '../picture/picture';
+import { bottomOf, pathThrough } from '../picture/picture-layout';
+import { centreOf } from '../ring/geometry/label-placement';
+import type { MerkleLayout, NodeShape, PlacedNode } from './merkle-layout';
+import { bucketToSelect, levelOf, type NodeState, type TreeScene, treeNodeState } from './merkle-scene';
+import { describeTreeNode, shortHashes } from './merkle-text';
 
-/** Lengths are in sixteenths of a rem, so the drawing follows the projector mode's font size. */
-const STRIP_HEIGHT = 46;
-const LABEL_WIDTH = 56;
-const MARGIN = 3;
-/** A tree narrower than this has no level labels. */
-const NARROW_WIDTH = 480;
-const MAX_ZOOM = 1.7;
-/** Trees of up to this many rows get two-line boxes even if the view must then scroll, except in a narrow lesson. */
-const ALWAYS_ROOMY_ROWS = 4;
+/** The signs are paths, because the bundled fonts lack ≠. */
+const EQUALS = 'M-4 -2h8M-4 2h8';
+const LOOKS: Readonly<Record<NodeState, { colour: string; soft: string; sign: string; part: string }>> = {
+  differs: { colour: 'var(--warn)', soft: 'var(--warn-soft)', sign: `${EQUALS}M2.5 -5.5l-5 11`, part: 'differing' },
+  matches: { colour: 'var(--ok)', soft: 'var(--ok-soft)', sign: EQUALS, part: 'skipped' },
+  unvisited: { colour: 'var(--ink-2)', soft: 'var(--panel)', sign: EQUALS, part: '' },
+  pending: { colour: 'var(--accent)', soft: 'var(--panel)', sign: 'M-4 0h8m-3 -3l3 3l-3 3', part: '' },
+};
 
-interface MerkleTreeProps {
-  readonly scene: TreeScene;
-  /** The bucket whose keys are listed first. */
-  readonly focus: number | undefined;
-  /** Whether the user picked the `focus` bucket, rather than the view choosing it. */
-  readonly isOpened: boolean;
-  readonly onOpen: (bucket: number) => void;
-}
-
-export function MerkleTree({ scene: compared, focus, isOpened, onOpen }: MerkleTreeProps) {
-  const numbersBoxes = useHiddenParts().includes('bucket-numbers');
-  const scene = useMemo(() => ({ ...compared, numbersBoxes }), [compared, numbersBoxes]);
-  const [ref, size] = useSize<HTMLDivElement>();
-
-  const rows = countVisibleLevels(scene, isOpened ? focus : undefined);
-  const stripHeight = rows > ALWAYS_ROOMY_ROWS ? STRIP_HEIGHT : 0;
-  const rem = Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
-  const isNarrow = size !== undefined && size.width < NARROW_WIDTH * rem;
-  // A lesson has less height, and its tree must fit without scrolling.
-  const isLarge = useContext(MainDiagram);
-  const compactHeight = rows * (isNarrow && !isLarge ? MIN_ROW.narrow : MIN_ROW.compact);
-  const mayBeCompact = stripHeight > 0 || (isNarrow && isLarge);
-  const treeHeight = mayBeCompact ? compactHeight : (rows - 1) * MIN_ROW.roomy + 42 + CAPTION_HEIGHT;
-  const minHeight = treeHeight + stripHeight + 2 * MARGIN;
-
-  const drawing = useMemo(() => {
-    if (size === undefined || size.width === 0) return undefined;
-    const fit = Math.min(size.width / (stripHeight > 0 ? 720 : 480), size.height / Math.max(340, minHeight));
-    const scale = Math.max(rem, Math.min(MAX_ZOOM * rem, fit));
-    const width = size.width / scale;
-    const height = Math.max(minHeight, size.height / scale);
-    const left = isNarrow ? 1 : LABEL_WIDTH;
-    const space = { width: width - left - 1, height: height - stripHeight - 2 * MARGIN };
-    return { width, height, left, space, layout: layoutTree(scene, space, focus, isOpened) };
-  }, [size, scene, focus, isOpened, minHeight, stripHeight, rem, isNarrow]);
-
+export function Sign({ state }: { readonly state: NodeState }) {
   return (
-    <div ref={ref} className="relative grow" style={{ minHeight: `${minHeight / 16}rem` }}>
-      {drawing && (
-        <svg
-          role="presentation"
-          viewBox={`${-drawing.left} ${-MARGIN} ${drawing.width} ${drawing.height}`}
-          className="absolute inset-0 size-full overflow-visible"
-          fontSize={12}
-        >
-          {drawing.left === LABEL_WIDTH &&
-            drawing.layout.rows.slice(0, deepestLevel(drawing.layout, scene) + 1).map((y, level) => (
-              <text key={y} x={-LABEL_WIDTH} y={y} dominantBaseline="central" fill="var(--ink-2)">
-                {level === 0 ? 'root' : level === scene.depth ? 'buckets' : `level ${level}`}
-              </text>
-            ))}
-          {stripHeight > 0 && <BucketStrip scene={scene} layout={drawing.layout} {...drawing.space} />}
-          <TreeNodes scene={scene} layout={drawing.layout} focus={focus} onOpen={onOpen} />
-        </svg>
-      )}
-    </div>
+    <svg aria-hidden="true" viewBox="-6 -6 12 12" className="size-[1.05em] shrink-0 overflow-visible">
+      <path d={LOOKS[state].sign} fill="none" stroke="currentColor" strokeWidth="1.7" strokeLinecap="round" />
+    </svg>
   );
 }
 
-const deepestLevel = ({ nodes }: TreeLayout, scene: TreeScene): number =>
-  differsAt(scene, 1) || scene.pending.size > 0 ? scene.depth : Math.max(...nodes.map(({ id }) => levelOf(id)));
-
-const curvePath = (x1: number, y1: number, x2: number, y2: number): string =>
-  `M${x1} ${y1}C${x1} ${(y1 + y2) / 2} ${x2} ${(y1 + y2) / 2} ${x2} ${y2}`;
-
-interface NodesProps extends Pick<MerkleTreeProps, 'scene' | 'focus' | 'onOpen'> {
-  readonly layout: TreeLayout;
+interface MerkleTreeProps {
+  readonly scene: TreeScene;
+  readonly layout: MerkleLayout;
+  readonly focus?: number | undefined;
+  readonly onOpen?: (bucket: number) => void;
 }
 
-// The tree is one tab stop. Arrow keys move within it, and Enter lists the keys below a node.
-function TreeNodes({ scene, layout, focus, onOpen }: NodesProps) {
-  const { nodes, boxHeight } = layout;
+export function MerkleTree({ scene, layout, focus, onOpen }: MerkleTreeProps) {
+  const { nodes, captions } = layout;
   const [visited, setVisited] = useState(1);
   const current = nodes.find(({ id }) => id === visited) ?? nodes[0];
 
-  const onKeyDown = (event: KeyboardEvent<SVGGElement>): void => {
+  const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
     if (current === undefined) return;
     const place = nodes.indexOf(current);
     const targets: Readonly<Record<string, PlacedNode | undefined>> = {
@@ -108,96 +47,147 @@ function TreeNodes({ scene, layout, focus, onOpen }: NodesProps) {
       ArrowLeft: current.parent,
       ArrowRight: nodes.find(({ parent }) => parent === current),
     };
-    if (event.key === 'Enter' || event.key === ' ') onOpen(bucketToSelect(scene, current.id));
+    if (event.key === 'Enter' || event.key === ' ') onOpen?.(bucketToSelect(scene, current.id));
     else if (!(event.key in targets)) return;
+
     event.preventDefault();
     event.stopPropagation();
-    event.currentTarget.querySelector<SVGElement>(`[data-hash="${targets[event.key]?.id}"]`)?.focus();
+    event.currentTarget.querySelector<HTMLElement>(`[data-hash="${targets[event.key]?.id}"]`)?.focus();
   };
 
   return (
-    <>
-      <g fill="none">
-        {nodes.map(
-          ({ id, x, y, state, parent }) =>
-            parent && (
-              <path
-                key={id}
-                d={curvePath(parent.x, parent.y + boxHeight / 2, x, y - boxHeight / 2)}
-                stroke={state === 'matches' ? 'var(--field-line)' : STATE_COLOURS[state]}
-                strokeWidth={state === 'differs' ? 2 : 1}
-                strokeDasharray={state === 'pending' || state === 'unvisited' ? '3 3' : undefined}
-              />
-            ),
-        )}
-      </g>
-      <g role="tree" aria-label={`Merkle trees of ${scene.pair.join(' and ')}`} onKeyDown={onKeyDown}>
-        {nodes.map((node) => (
-          <TreeNode
-            key={node.id}
-            scene={scene}
-            layout={layout}
-            node={node}
-            isTabStop={node === current}
-            isSelected={focus !== undefined && node.id === 2 ** scene.depth + focus}
-            onFocus={() => setVisited(node.id)}
-            onOpen={() => onOpen(bucketToSelect(scene, node.id))}
-          />
-        ))}
-      </g>
-    </>
+    <div data-part="tree" style={inBox({ x: 0, y: 0, width: layout.width, height: layout.keys.y })}>
+      <Branches scene={scene} layout={layout} />
+      {captions.map(({ id, box, lines: [first, second], isLarge }) => (
+        <p
+          key={id}
+          style={{ ...inBox(box), color: LOOKS[treeNodeState(scene, id)].colour }}
+          className="text-center text-xs"
+        >
+          <b className={isLarge ? 'block text-[1.286em]' : 'font-semibold'}>{first}</b> {second}
+        </p>
+      ))}
+      <div role="tree" aria-label={`Merkle trees of ${[...new Set(scene.pair)].join(' and ')}`} onKeyDown={onKeyDown}>
+        {nodes.map((node) => {
+          const { id, box, isExpanded } = node;
+          const state = treeNodeState(scene, id);
+          const { colour, soft, part } = LOOKS[state];
+          const isBucket = levelOf(id) === scene.depth;
+          const isSolid = layout.shape === 'sign' && (state === 'differs' || state === 'matches');
+          const label = describeTreeNode(scene, id);
+          return (
+            // biome-ignore lint/a11y/useKeyWithClickEvents: the tree handles the keys
+            <div
+              key={id}
+              role="treeitem"
+              aria-label={label}
+              title={label}
+              aria-level={levelOf(id) + 1}
+              aria-expanded={isBucket ? undefined : isExpanded}
+              aria-selected={isBucket && id - 2 ** scene.depth === focus}
+              tabIndex={node === current ? 0 : -1}
+              data-hash={id}
+              data-state={state}
+              data-part={[id === 1 && 'root', isBucket && 'bucket', part].filter(Boolean).join(' ')}
+              style={{ ...inBox(box), borderColor: colour, background: isSolid ? colour : soft }}
+              className={`flex cursor-pointer items-center justify-center gap-1 border-[0.09em] ${layout.shape === 'stack' ? 'rounded-lg' : 'rounded-full'} ${isSolid ? 'text-panel' : ''} ${state === 'pending' ? 'border-dashed' : ''} ${id === 1 && layout.shape !== 'stack' ? 'font-semibold' : 'text-xs'}`}
+              onFocus={() => setVisited(id)}
+              onClick={() => onOpen?.(bucketToSelect(scene, id))}
+            >
+              <Hashes {...{ scene, id, state }} shape={layout.shape} />
+            </div>
+          );
+        })}
+      </div>
+    </div>
   );
 }
 
-interface BucketStripProps {
-  readonly scene: TreeScene;
-  readonly layout: TreeLayout;
-  readonly width: number;
-  /** The tree's height in px, without the row of buckets below it. */
-  readonly height: number;
-}
-
-/** Draws all buckets of the range as a strip, coloured by whether they match or differ. */
-function BucketStrip({ scene, layout, width, height }: BucketStripProps) {
-  const buckets = 2 ** scene.depth;
-  const top = height + 16;
-  const bar = 12;
-
-  const spans = { matches: '', differs: '' };
-  const collectBucketSpans = (id: number): void => {
-    if (!scene.hashes.has(id)) return;
-    const state = differsAt(scene, id) ? 'differs' : 'matches';
-    if (state === 'differs' && id < buckets) return void [2 * id, 2 * id + 1].map(collectBucketSpans);
-    const [first, end] = bucketsUnder(id, scene.depth);
-    const length = Math.max(state === 'differs' ? 2 : 0.5, ((end - first) * width) / buckets - 1);
-    spans[state] += `M${(first * width) / buckets} ${top}h${length}v${bar}h${-length}z`;
-  };
-  collectBucketSpans(1);
+/** The edges, and a triangle for each subtree that is not expanded. An edge that passes over empty levels is dotted. */
+function Branches({ scene, layout: { nodes, base, stem, width, keys } }: Pick<MerkleTreeProps, 'scene' | 'layout'>) {
+  const isFolded = ({ id, isExpanded }: PlacedNode) => !isExpanded && levelOf(id) < scene.depth && scene.hashes.has(id);
+  const stemState = treeNodeState(
+    scene,
+    nodes.find(({ box }) => bottomOf(box) >= base - 1 && centreOf(box).x === stem[0]?.x)?.id ?? 1,
+  );
 
   return (
-    <g data-part="bucket">
-      <rect y={top} width={width} height={bar} fill="var(--raised)" />
-      <path d={spans.matches} fill="var(--ok)" opacity={0.3} />
-      <path d={spans.differs} fill="var(--warn)" />
-      {layout.nodes
-        .filter(({ id, state }) => id >= buckets && state === 'differs')
-        .map(({ id, x }) => (
+    <Lines size={{ width, height: keys.y }}>
+      {nodes.filter(isFolded).map(({ id, box, left, right }) => {
+        const { colour, soft, part } = LOOKS[treeNodeState(scene, id)];
+        const corners = [
+          { ...centreOf(box), y: bottomOf(box) - 4 },
+          { x: right - 2, y: base },
+          { x: left + 2, y: base },
+        ];
+        return (
           <path
             key={id}
-            d={curvePath(x, height, ((id - buckets + 0.5) * width) / buckets, top)}
-            fill="none"
-            stroke="var(--warn)"
+            data-part={part}
+            d={`${pathThrough(corners)}z`}
+            fill={soft}
+            stroke={colour}
+            strokeWidth="1.5"
           />
-        ))}
-      <g fill="var(--ink-2)">
-        <text y={top + bar + 14}>bucket 0</text>
-        <text x={width / 2} y={top + bar + 14} textAnchor="middle">
-          all buckets, in order
-        </text>
-        <text x={width} y={top + bar + 14} textAnchor="end">
-          bucket {buckets - 1}
-        </text>
-      </g>
-    </g>
+        );
+      })}
+      {nodes.map(({ id, box, parent }) => {
+        if (parent === undefined) return null;
+
+        const state = treeNodeState(scene, id);
+        const isDotted = state === 'pending' || levelOf(id) > levelOf(parent.id) + 1;
+        return (
+          <path
+            key={id}
+            d={pathThrough([centreOf(parent.box), centreOf(box)])}
+            stroke={LOOKS[state].colour}
+            strokeWidth={state === 'differs' ? 4 : 1.5}
+            strokeDasharray={isDotted ? '2 8' : undefined}
+          />
+        );
+      })}
+      {stem.length > 0 && <path d={pathThrough(stem)} stroke={LOOKS[stemState].colour} strokeWidth="4" />}
+    </Lines>
+  );
+}
+
+interface HashesProps {
+  readonly scene: TreeScene;
+  readonly id: number;
+  readonly state: NodeState;
+  readonly shape: NodeShape;
+}
+
+function Hashes({ scene, id, state, shape }: HashesProps) {
+  const known = scene.hashes.get(id);
+  const hashes = known === undefined ? ['····', '····'] : shortHashes(known);
+  const number = scene.numbersBoxes && <b data-box="">{id}</b>;
+  const sign = <Sign state={state} />;
+  if (shape === 'sign' && id > 1) return number || sign;
+
+  // A lesson builds one replica's tree, which has nothing to compare.
+  if (scene.pair[0] === scene.pair[1])
+    return <b className="font-mono text-[1.286em]">{known === undefined ? '?' : hashes[0]}</b>;
+
+  const [first, second] = scene.pair.map((node, side) => (
+    <span key={node} className="block">
+      {(shape === 'stack' || id === 1) && <b>{truncateMiddle(node, shape === 'stack' ? 3 : 5)} </b>}
+      <span className="font-mono tracking-tighter">{hashes[side]}</span>
+    </span>
+  ));
+  return (
+    <>
+      {number}
+      {shape === 'stack' ? (
+        <span className="text-right">
+          {first}
+          {second}
+        </span>
+      ) : (
+        first
+      )}
+      {sign}
+      {shape !== 'stack' && second}
+    </>
   );
 }

@@ -3,6 +3,7 @@ import { useMemo, useState } from 'react';
 import type { NodeId } from '../../../base/ids';
 import { MAX_INSPECTED_NODES, type MerkleComparison, type MerkleSurvey } from '../../../lab/inspection/queries';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
+import { pairByName } from '../../../trace/headlines/merkle-headline';
 import type { ClusterView, MerkleRoundView } from '../../../trace/views/views';
 import { useLab, useViewSelector } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
@@ -10,15 +11,7 @@ import { useInspection } from '../../context/use-inspection';
 import { useUiStore } from '../../state/ui-store';
 import { findKeyRepair, type KeyRepair } from './key-repair';
 import { type MerkleChoice, NOW } from './merkle-controls';
-import {
-  differsAt,
-  latestRepair,
-  pairByName,
-  runningRound,
-  sceneOfComparison,
-  sceneOfRound,
-  type TreeScene,
-} from './merkle-scene';
+import { differsAt, latestRepair, runningRound, sceneOfComparison, sceneOfRound, type TreeScene } from './merkle-scene';
 
 export interface ShownMerkle {
   /** Undefined when the view shows the replicas' current state instead of a round. */

@@ -4,14 +4,14 @@ import { memo, type ReactNode, useEffect, useMemo, useRef, useState } from 'reac
 import type { MessageId } from '../../../base/ids';
 import { frameClock, useFrame } from '../../browser/frame-clock';
 import { Button } from '../../components/button';
-import { MarkedText } from '../../components/marked-text';
 import { WholeValue } from '../../components/whole-value';
-import { versionColours } from '../../format/version-colours';
-import { textWidth, truncateToWidth } from '../ring/geometry/text-fit';
+import { NodeBox } from '../picture/node-box';
+import { inBox, Lines, Picture, scaledStyle } from '../picture/picture';
+import { ValueChip } from '../ring/cards/value-chip';
+import { textWidth } from '../ring/geometry/text-fit';
 import { type Arrow, describeItem, isSpan, type Lane, type QuotedValue, type Sequence, type Tone } from './sequence';
 import {
   AXIS_WIDTH,
-  arrowLabel,
   HEAD_HEIGHT,
   LABEL_HEIGHT,
   layOutSequence,
@@ -29,7 +29,7 @@ interface SequenceDiagramProps {
   /** The space to fill, in px. */
   readonly width: number;
   readonly height: number;
-  /** The minimum text scale. The diagram enlarges its text if it has room. */
+  /** The factor by which its 12 px text is enlarged. */
   readonly scale: number;
   /** The messages of the current beat, and the selected one. */
   readonly emphasised?: readonly MessageId[];
@@ -51,16 +51,11 @@ const FILLS: Readonly<Record<Tone, string>> = {
   plain: 'var(--panel)',
 };
 const BACKGROUND = 'var(--halo, var(--panel))';
-/** Keeps text legible where a line crosses it. */
-const HALO = { stroke: BACKGROUND, strokeWidth: 4, strokeLinejoin: 'round', paintOrder: 'stroke' } as const;
 const WEIGHT = 600;
-const MAX_SCALE = 1.5;
-/** Text grows beyond its default size in a space larger than this. */
-const ROOMY = { width: 680, height: 420 };
+const FONT_SIZE = 12;
 
 export const SequenceDiagram = memo(function SequenceDiagram(props: SequenceDiagramProps) {
-  const { sequence, spacing, showsDisk, width, height, emphasised = [], onSelect } = props;
-  const scale = Math.max(props.scale, Math.min(MAX_SCALE, width / ROOMY.width, height / ROOMY.height));
+  const { sequence, spacing, showsDisk, width, height, scale, emphasised = [], onSelect } = props;
   const layout = useMemo(
     () =>
       layOutSequence(sequence, {
@@ -69,45 +64,45 @@ export const SequenceDiagram = memo(function SequenceDiagram(props: SequenceDiag
       }),
     [sequence, spacing, showsDisk, width, height, scale],
   );
-  const svg = useMessageMotion(layout);
+  const drawing = useMessageMotion(layout);
   const [opened, setOpened] = useState<readonly QuotedValue[]>([]);
 
-  const frame = (rows: number) => ({
-    width: Math.floor(layout.width * scale),
-    height: Math.floor(rows * scale),
-    viewBox: `0 0 ${layout.width} ${rows}`,
-    fontSize: 12,
-    fontWeight: WEIGHT,
-  });
+  const style = scaledStyle(scale, FONT_SIZE);
   const heads = sequence.lanes.map((lane) => <LaneHead key={lane.id} lane={lane} layout={layout} />);
   const parts = layout.placed.map((placed, i) => ({ placed, key: `${placed.item.kind} ${i}` }));
 
   return (
     <>
       {/* A copy of the lane names stays in view while the diagram scrolls. */}
-      <div className="pointer-events-none sticky top-0 z-1 h-0">
-        <svg aria-hidden="true" {...frame(HEAD_HEIGHT)} className="max-w-none" style={{ background: BACKGROUND }}>
-          {heads}
-        </svg>
-      </div>
-      <div data-diagram={props.name} className="w-max">
-        <svg
-          ref={svg}
-          role="img"
-          aria-label={sequence.items.flatMap((item) => (item.kind === 'disk' ? [] : describeItem(item))).join('; ')}
-          {...frame(layout.height)}
-          className="block max-w-none"
-        >
+      {layout.height * scale > height + 1 && (
+        <div aria-hidden className="pointer-events-none sticky top-0 z-1 h-0">
+          <Picture
+            fitted={{ layout: { width: layout.width, height: HEAD_HEIGHT }, scale }}
+            style={{ ...style, background: BACKGROUND }}
+          >
+            {heads}
+          </Picture>
+        </div>
+      )}
+      <Picture
+        ref={drawing}
+        fitted={{ layout, scale }}
+        style={style}
+        data-diagram={props.name}
+        role="img"
+        aria-label={sequence.items.flatMap((item) => (item.kind === 'disk' ? [] : describeItem(item))).join('; ')}
+      >
+        <Lines size={layout}>
+          <Walls layout={layout} />
           {sequence.lanes.map(({ id, name }) => (
             <path
               key={id}
               data-lane={name}
-              d={`M${layout.xOf(id)} ${HEAD_HEIGHT}V${layout.height}`}
+              d={`M${layout.xOf(id)} ${HEAD_HEIGHT - 2}V${layout.height}`}
               stroke="var(--line-strong)"
-              strokeWidth="1.5"
+              strokeWidth="1.25"
             />
           ))}
-          {heads}
           {parts.map(({ placed, key }) => isSpan(placed.item) && <SpanBar key={key} {...placed} />)}
           <TimeAxis layout={layout} />
           {parts.map(({ placed, key }) => {
@@ -116,11 +111,12 @@ export const SequenceDiagram = memo(function SequenceDiagram(props: SequenceDiag
             const isEmphasised = item.id !== undefined && emphasised.includes(item.id);
             return <ArrowLine key={key} {...{ placed, spacing, isEmphasised }} arrow={item} />;
           })}
-          {parts.map(({ placed, key }) => (
-            <ItemLabel key={key} placed={placed} onSelect={onSelect} onOpen={setOpened} />
-          ))}
-        </svg>
-      </div>
+        </Lines>
+        {heads}
+        {parts.map(({ placed, key }) => (
+          <ItemLabel key={key} placed={placed} onSelect={onSelect} onOpen={setOpened} />
+        ))}
+      </Picture>
       {opened.length > 0 && (
         <div className="sticky bottom-2 left-0 z-2 h-0">
           <section
@@ -148,11 +144,11 @@ const STILL_PROGRESS = 0.7;
 
 /** Returns a ref for the drawing. Shortens its arrows to the share of their flight that has passed. */
 function useMessageMotion(layout: SequenceLayout) {
-  const svg = useRef<SVGSVGElement>(null);
+  const drawing = useRef<HTMLDivElement>(null);
   const reducedMotion = useMemo(() => matchMedia('(prefers-reduced-motion: reduce)'), []);
   const draw = (at: number): number => {
     let next = Number.POSITIVE_INFINITY;
-    const groups = svg.current?.querySelectorAll<SVGGElement>('[data-arrow]') ?? [];
+    const groups = drawing.current?.querySelectorAll<SVGGElement>('[data-arrow]') ?? [];
     const arrows = layout.placed.flatMap(({ item }) => (item.kind === 'arrow' ? item : []));
     for (const [i, { start, end, state }] of arrows.entries()) {
       const isMoving = state === 'in-flight' || (at < end.at && start.at < end.at && !reducedMotion.matches);
@@ -172,36 +168,43 @@ function useMessageMotion(layout: SequenceLayout) {
   };
   useFrame(draw);
   useEffect(() => void draw(frameClock.now()));
-  return svg;
+  return drawing;
 }
 
 function LaneHead({ lane, layout }: { readonly lane: Lane; readonly layout: SequenceLayout }) {
-  const x = layout.xOf(lane.id);
-  const name = truncateToWidth(lane.name, layout.laneWidth - 10, WEIGHT);
-  const width = Math.min(layout.laneWidth - 3, textWidth(name, WEIGHT) + 20);
+  const { id, name, role, isClient } = lane;
+  const width = Math.min(layout.laneWidth - 8, Math.max(60, 1.15 * textWidth(name, 700) + 22, textWidth(role) + 14));
   return (
-    <g textAnchor="middle" data-part={lane.isClient ? undefined : `node:${lane.id}`}>
-      <title>{lane.name}</title>
-      <rect
-        {...{ x: x - width / 2, y: 2, width, height: 22, rx: lane.isClient ? 4 : 11 }}
-        fill="var(--panel)"
-        stroke="var(--ink)"
-        strokeWidth="1.25"
-      />
-      <text x={x} y="17.5" fill="var(--ink)">
-        {name}
-      </text>
-      <text x={x} y="36" fontWeight="400" fill="var(--ink-2)">
-        {truncateToWidth(lane.role, layout.laneWidth - 2)}
+    <NodeBox
+      node={name}
+      data-part={isClient ? undefined : `node:${id}`}
+      style={inBox({ x: layout.xOf(id) - width / 2, y: 1, width, height: HEAD_HEIGHT - 3 })}
+      className={`items-center justify-center px-0! *:h-auto! *:max-w-full *:gap-0! ${isClient ? 'bg-accent-soft!' : ''}`}
+    >
+      <p title={role} className="truncate text-[max(12px,0.8em)] leading-[1.15] text-ink-2 empty:hidden">
+        {role}
+      </p>
+    </NodeBox>
+  );
+}
+
+/** Draws each border between two sides of a partition as a wall. */
+function Walls({ layout: { walls, height } }: { readonly layout: SequenceLayout }) {
+  return walls.map((x) => (
+    <g key={x} data-wall="" data-part="sides">
+      <rect x={x - 4} width="8" height={height - LABEL_HEIGHT} fill="var(--bad-soft)" />
+      <path d={`M${x} 0V${height - LABEL_HEIGHT}`} stroke="var(--bad)" strokeDasharray="5 5" />
+      <text x={x} y={height - 5} textAnchor="middle" fontSize={FONT_SIZE} fontWeight={WEIGHT} fill="var(--bad)">
+        partition
       </text>
     </g>
-  );
+  ));
 }
 
 /** The times, and the lines across all lanes. */
 function TimeAxis({ layout: { ticks, folds, width, placed } }: { readonly layout: SequenceLayout }) {
   return (
-    <g fill="var(--ink-2)" fontWeight="400">
+    <g fill="var(--ink-2)" fontSize={FONT_SIZE} strokeWidth="1">
       {ticks.map(({ y, text }) => (
         <text key={y} x={AXIS_WIDTH - 4} y={y + 3.5} textAnchor="end">
           {text}
@@ -234,7 +237,7 @@ function SpanBar({ item, x1, y1, y2 }: Placed) {
   const width = item.kind === 'disk' ? 6 : 10;
   const box = { x: x1 - width / 2, y: y1, width, height: Math.max(3, y2 - y1), rx: 2.5 };
   return (
-    <g data-span={item.kind}>
+    <g data-span={item.kind} strokeWidth="1" pointerEvents="auto">
       <title>{describeItem(item)}</title>
       <rect {...box} fill={(item.kind === 'disk' ? COLOURS : FILLS)[item.tone]} stroke={COLOURS[item.tone]} />
     </g>
@@ -283,50 +286,49 @@ interface ItemLabelProps {
   readonly onOpen: (values: readonly QuotedValue[]) => void;
 }
 
-function ItemLabel({ placed: { item, label }, onSelect, onOpen }: ItemLabelProps) {
+function ItemLabel({ placed: { item, text, label }, onSelect, onOpen }: ItemLabelProps) {
+  if (label === undefined) return null;
+
   const isArrow = item.kind === 'arrow';
-  const colour = COLOURS[isArrow && item.state === 'lost' ? 'bad' : item.tone];
+  const isNote = item.kind === 'note';
   const id = isArrow ? item.id : undefined;
   const { quoted = [] } = item;
   const onClick = () => {
     onOpen(quoted);
     if (id !== undefined) onSelect?.(id);
   };
-  const box = label && { x: label.x, y: label.y - LABEL_HEIGHT / 2, width: label.width, height: LABEL_HEIGHT, rx: 8 };
+
+  const color = COLOURS[isArrow && item.state === 'lost' ? 'bad' : item.tone];
   return (
-    <g
+    <div
       data-item={item.kind}
       data-tone={item.tone}
-      {...(((id && onSelect) || quoted.length > 0) && { onClick, className: 'cursor-pointer' })}
+      title={text}
+      style={{ ...inBox(label), color }}
+      className={`flex items-center justify-center ${item.kind === 'disk' ? '' : 'font-semibold'}`}
+      {...(((id && onSelect) || quoted.length > 0) && { onClick })}
     >
-      {item.kind === 'note' && box && <rect {...box} fill={FILLS[item.tone]} stroke={colour} />}
-      {label && (
-        <text
-          x={label.x + label.width / 2}
-          y={label.y + 4}
-          textAnchor="middle"
-          fill={colour}
-          fontWeight={item.kind === 'disk' ? 400 : undefined}
-          {...(item.kind !== 'note' && HALO)}
-        >
-          {withMarks(isArrow ? arrowLabel(item) : item.text, quoted)}
-        </text>
-      )}
-    </g>
+      <div
+        style={{ background: isNote ? FILLS[item.tone] : BACKGROUND }}
+        className={`flex max-w-full items-center overflow-hidden rounded-[0.5em] leading-[1.15] whitespace-pre ${isNote ? 'h-[1.55em] border border-current px-[0.35em]' : ''} ${quoted.length > 0 ? 'cursor-pointer' : ''}`}
+      >
+        {withChips(text, quoted)}
+      </div>
+    </div>
   );
 }
 
-/** Marks what differs in each of the values that `text` quotes. */
-function withMarks(text: string, [first, ...others]: readonly QuotedValue[]): ReactNode {
-  const start = first === undefined ? 0 : text.indexOf(`“${first.short.text}”`) + 1;
-  if (first === undefined || start === 0) return text;
+/** Draws the values that `text` quotes as chips. */
+function withChips(text: string, [first, ...others]: readonly QuotedValue[]): ReactNode {
+  const quote = `“${first?.short.text}”`;
+  const start = text.indexOf(quote);
+  if (first === undefined || start < 0) return text;
+
   return (
     <>
       {text.slice(0, start)}
-      <tspan fill={first.colour === undefined ? undefined : versionColours(first.colour).ink}>
-        <MarkedText short={first.short} isSvg />
-      </tspan>
-      {withMarks(text.slice(start + first.short.text.length), others)}
+      <ValueChip chip={first} className="h-[1.3em]! rounded-[0.3em]! px-[0.35em]!" />
+      {withChips(text.slice(start + quote.length), others)}
     </>
   );
 }

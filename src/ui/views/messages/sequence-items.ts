@@ -204,7 +204,11 @@ class ItemBuilder {
     if (event.type === 'DeliverHint') this.countHintAttempt(arrow, event.kind === 'MessageLost');
     if (event.kind === 'MessageLost') {
       arrow.state = 'lost';
-      arrow.loss = { text: LOSSES[event.because], isAtReceiver: event.because === 'dead' };
+      arrow.loss = {
+        text: LOSSES[event.because],
+        isAtReceiver: event.because === 'dead',
+        isCut: event.because === 'cut',
+      };
       const wait = this.open.get(`wait ${from} ${request} ${to}`) ?? this.open.get(`wait ${to} ${request} ${from}`);
       if (wait !== undefined && !this.hidden.has(arrow)) this.hidden.delete(wait);
       return;
@@ -259,7 +263,8 @@ class ItemBuilder {
         const silent = event.kind === 'ReplicaTimedOut' ? event.replica : event.asked;
         const wait = this.close(`wait ${node} ${request} ${silent}`);
         if (wait !== undefined) this.hidden.delete(wait);
-        this.note(node, `${silent} timed out: ${durationText(event.afterUs / 1000)}`, 'warn', request);
+        const waitedMs = event.afterUs / 1000;
+        this.note(node, `${silent} timed out: ${durationText(waitedMs)}`, 'warn', request).waitedMs = waitedMs;
         break;
       }
       case 'ReplicaRefused':
@@ -338,7 +343,7 @@ class ItemBuilder {
       case 'HintStored':
         this.note(
           node,
-          this.labels.quote(event.key, event.siblings, '◆ ', ` for ${event.owner}`),
+          this.labels.quote(event.key, event.siblings, 'hint ', ` for ${event.owner}`),
           'warn',
           this.storing.get(`${node} replicated`),
         );

@@ -1,7 +1,8 @@
 // Positions a sequence diagram. Time runs down; it is spaced by order, one row per message, or by lab time. In both,
 // a quiet period is folded into one row. Lengths are in px at the default font size.
 import { countText, durationText } from '../../format/numbers';
-import { type Arrow, type Item, isSpan, type Moment, type Note, type Sequence, type Span } from './sequence';
+import { type Box, labelPlacer } from '../ring/geometry/label-placement';
+import { type Item, isSpan, type Moment, type Note, type Sequence, type Span } from './sequence';
 
 export type Spacing = 'order' | 'time';
 
@@ -14,21 +15,16 @@ export interface LayoutOptions {
   readonly measure: (text: string) => number;
 }
 
-/** A label's left edge and vertical centre. */
-export interface LabelBox {
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
-}
-
 export interface Placed {
   readonly item: Item;
   readonly x1: number;
   readonly y1: number;
   readonly x2: number;
   readonly y2: number;
+  /** What its label says. */
+  readonly text: string;
   /** Undefined if the item has no label, or there is no room for it. */
-  label?: LabelBox | undefined;
+  label?: Box | undefined;
 }
 
 export interface SequenceLayout {
@@ -37,6 +33,8 @@ export interface SequenceLayout {
   readonly laneWidth: number;
   readonly xOf: (lane: string) => number;
   readonly placed: readonly Placed[];
+  /** The x of each border between two sides of a partition. */
+  readonly walls: readonly number[];
   readonly folds: readonly { readonly y: number; readonly text: string }[];
   /** The time axis. Times count from the last request or fold. */
   readonly ticks: readonly { readonly y: number; readonly text: string }[];
@@ -52,6 +50,10 @@ const MAX_LANE_WIDTH = 230;
 export const AXIS_WIDTH = 48;
 const NOTE_MARGIN = 70;
 const NOTE_PADDING = 14;
+/** What a chip's frame adds to the width of a quoted value. */
+const CHIP_PADDING = 2;
+/** Labels this close may touch, because their text does not fill them. */
+const LABEL_SLACK = 2;
 /** A longer period without events is folded, unless a message is in flight. */
 const QUIET_US = 150_000;
 /** Spaced by order, what a node does this soon after its last event stays in that event's row. */
@@ -80,10 +82,15 @@ export function layOutSequence(sequence: Sequence, options: LayoutOptions): Sequ
   const first = left + (width - left - margin - laneWidth * (lanes.length - 1)) / 2;
   const xs = new Map(lanes.map(({ id }, i) => [id, first + i * laneWidth]));
   const xOf = (lane: string) => xs.get(lane) ?? 0;
+  const walls = lanes.flatMap(({ id, side = 0 }, i) =>
+    side > (lanes[i - 1]?.side ?? 0) ? xOf(id) - laneWidth / 2 : [],
+  );
+
   const items = sequence.items.filter(({ kind }) => (kind === 'disk' ? showsDisk : kind !== 'quorum' || left > 0));
   const stops = stopsOf(items, sequence.from);
-  const fitsBeside = ({ text }: Item, lane = '') =>
-    options.measure(text) + NOTE_PADDING + 8 <= Math.min(xOf(lane), width - xOf(lane));
+  const fitsBeside = (note: Item, lane = '') =>
+    labelWidth(note, note.text, options) + 8 <=
+    Math.min(...[0, width, ...walls].map((edge) => Math.abs(edge - xOf(lane))));
   const folds = spacing === 'order' ? spaceByOrder(stops, options, fitsBeside) : spaceByTime(stops, options);
   const bottom = Math.max(HEAD_HEIGHT, ...stops.map(({ y }) => y));
   const height = Math.max(options.height, bottom + FOOT);
@@ -92,18 +99,32 @@ export function layOutSequence(sequence: Sequence, options: LayoutOptions): Sequ
   );
   const placed = items.map((item): Placed => {
     const y1 = starts?.get(item) ?? (isSpan(item) ? HEAD_HEIGHT : (ends?.get(item) ?? 0));
-    if (item.kind === 'banner') return { item, x1: left, x2: width, y1, y2: y1 };
+    const { text } = item;
+    if (item.kind === 'banner') return { item, text, x1: left, x2: width, y1, y2: y1 };
     if (item.kind === 'arrow') {
       const x1 = xOf(item.from);
       const target = xOf(item.to);
+      const y2 = ends?.get(item) ?? y1;
+      const passed = item.loss?.isCut ? walls.filter((wall) => wall > x1 !== wall > target) : [];
+      const wall = target > x1 ? passed[0] : passed.at(-1);
+      if (wall !== undefined) return { item, text: `to ${item.to}: lost`, x1, y1, x2: wall, y2 };
+
       const short = item.loss === undefined ? 0 : item.loss.isAtReceiver ? 13 : laneWidth * 0.3;
-      return { item, x1, y1, x2: target - Math.sign(target - x1) * short, y2: ends?.get(item) ?? y1 };
+      const outcome = item.loss === undefined ? '' : ` · ${item.loss.text}`;
+      return { item, text: `${text}${outcome}`, x1, y1, x2: target - Math.sign(target - x1) * short, y2 };
     }
     const open = item.kind === 'disk' ? y1 : item.kind === 'wait' ? bottom + FOOT / 2 : height;
-    return { item, x1: xOf(item.lane), x2: xOf(item.lane), y1, y2: isSpan(item) ? (ends?.get(item) ?? open) : y1 };
+    return {
+      item,
+      text,
+      x1: xOf(item.lane),
+      x2: xOf(item.lane),
+      y1,
+      y2: isSpan(item) ? (ends?.get(item) ?? open) : y1,
+    };
   });
-  placeLabels(placed, folds, { ...options, width }, left);
-  return { width, height, laneWidth, xOf, placed, folds, ticks: spacing === 'time' ? ticksOf(stops) : [] };
+  placeLabels(placed, { folds, walls }, { ...options, width }, left);
+  return { width, height, laneWidth, xOf, placed, walls, folds, ticks: spacing === 'time' ? ticksOf(stops) : [] };
 }
 
 function stopsOf(items: readonly Item[], from: number): readonly Stop[] {
@@ -198,32 +219,41 @@ function ticksOf(stops: readonly Stop[]): SequenceLayout['ticks'] {
   return ticks;
 }
 
-export const arrowLabel = ({ text, loss }: Arrow): string => (loss === undefined ? text : `${text} · ${loss.text}`);
+const labelWidth = ({ kind, quoted = [] }: Item, text: string, { measure }: LayoutOptions): number =>
+  measure(text) + CHIP_PADDING * quoted.length + (kind === 'note' ? NOTE_PADDING : 6);
 
 /** Gives each label the first of its positions that is free. Client messages choose first, and disk accesses last. */
-function placeLabels(placed: readonly Placed[], folds: Folds, options: LayoutOptions, left: number): void {
-  const taken: LabelBox[] = folds.map(({ y }) => ({ x: 0, y, width: options.width }));
-  const isFree = (box: LabelBox) =>
-    taken.every(
-      ({ x, y, width }) => Math.abs(y - box.y) >= LABEL_HEIGHT - 2 || x >= box.x + box.width || box.x >= x + width,
-    );
+function placeLabels(
+  placed: readonly Placed[],
+  { folds, walls }: Pick<SequenceLayout, 'folds' | 'walls'>,
+  options: LayoutOptions,
+  left: number,
+): void {
+  const height = LABEL_HEIGHT - LABEL_SLACK;
+  const place = labelPlacer({ x: 0, y: 0, width: options.width, height: Number.POSITIVE_INFINITY }, [
+    ...folds.map(({ y }) => ({ x: 0, y: y - height / 2, width: options.width, height })),
+    ...walls.map((x) => ({ x, y: 0, width: 1, height: Number.POSITIVE_INFINITY })),
+  ]);
   const priority = ({ item }: Placed) => (item.kind === 'arrow' ? Number(item.id !== undefined) : isSpan(item) ? 3 : 2);
   for (const each of placed.toSorted((a, b) => priority(a) - priority(b))) {
     const { item } = each;
     if (item.kind === 'disk' && options.spacing === 'time') continue; // its length shows its duration
-    const width =
-      options.measure(item.kind === 'arrow' ? arrowLabel(item) : item.text) + (item.kind === 'note' ? NOTE_PADDING : 4);
+    const width = Math.min(options.width - left - 1, labelWidth(item, each.text, options));
     const positions =
       item.kind === 'arrow'
         ? arrowLabelPositions(each, width, options.spacing)
         : item.kind === 'banner'
           ? [[(options.width - width) / 2, each.y1] as const]
           : laneLabelPositions(each, item, width, placed, options.width);
-    const boxes = positions.map(([x, y]) => ({ x: Math.max(left, Math.min(options.width - width - 1, x)), y, width }));
-    each.label =
-      boxes.find(isFree) ??
-      (item.kind === 'banner' || (options.spacing === 'order' && !isSpan(item)) ? boxes[0] : undefined);
-    if (each.label !== undefined) taken.push(each.label);
+    const boxes = positions.map(([x, y]) => ({
+      x: Math.max(left, Math.min(options.width - width - 1, x)),
+      y: y - height / 2,
+      width,
+      height,
+    }));
+
+    const isNeeded = item.kind === 'banner' || (options.spacing === 'order' && !isSpan(item));
+    each.label = place(boxes) ?? (isNeeded ? boxes[0] : undefined);
   }
 }
 
@@ -256,9 +286,9 @@ function laneLabelPositions(
     if (other.x2 === x1 && Math.abs(other.y2 - y1) < LABEL_HEIGHT) return sum + 3 * Math.sign(other.x1 - x1);
     return other.x1 === x1 && Math.abs(other.y1 - y1) < LABEL_HEIGHT ? sum + Math.sign(other.x2 - x1) : sum;
   }, 0);
-  const sides = pull > 0 ? [x1 - width - 8, x1 + 8] : [x1 + 8, x1 - width - 8];
+  const sides = pull > 0 ? [x1 - width - 8, x1 + 8, x1 + 24] : [x1 + 8, x1 - width - 8, x1 + 24];
   // A note that the edge pushes onto its lane moves down, so that it does not cover an arrowhead.
-  return [0, 8, -8, LABEL_HEIGHT, -LABEL_HEIGHT, 2 * LABEL_HEIGHT].flatMap((offset) =>
+  return [0, 8, -8, LABEL_HEIGHT, -LABEL_HEIGHT, 2 * LABEL_HEIGHT, 12, 25, -25, 3 * LABEL_HEIGHT].flatMap((offset) =>
     sides.map((x): Position => [x, y + offset + (pull !== 0 && (x < -4 || x + width > right + 4) ? 12 : 0)]),
   );
 }

@@ -1,8 +1,10 @@
 // Chooses what a sequence diagram shows, either the recent story or one request, and the lanes that this needs.
 
 import { type NodeId, nodeId, type RequestId } from '../../../base/ids';
+import { sidesOf } from '../../../trace/facts/partition';
 import type { StoryEvent } from '../../../trace/log/story-events';
 import type { FactView, RequestView } from '../../../trace/views/views';
+import { durationText } from '../../format/numbers';
 import { type Item, isOutage, isSpan, type Lane, lanesOf, type Sequence } from './sequence';
 import { type Cited, itemsOf } from './sequence-items';
 
@@ -45,6 +47,46 @@ export function requestSequence(
       : [],
   );
   return withLanes([...own, ...outages], from, view, request);
+}
+
+/**
+ * One request for a first look: the timeouts of one moment are one note, and the nodes stand on their sides of a
+ * partition. `viewAt` returns the cluster before a trace index.
+ */
+export function briefSequence(
+  events: readonly StoryEvent[],
+  view: FactView,
+  request: RequestView,
+  viewAt: (index: number) => FactView,
+): Sequence {
+  const whole = requestSequence(events, view, request);
+  const timeouts = new Set<string>();
+  const items = whole.items.flatMap((item): Item | readonly [] => {
+    if (item.kind !== 'note' || item.waitedMs === undefined) return item;
+
+    const moment = `${item.lane} ${item.start.at}`;
+    if (timeouts.has(moment)) return [];
+    timeouts.add(moment);
+    return { ...item, text: `no response for ${durationText(item.waitedMs)}` };
+  });
+  if (items.length === 0) return whole;
+
+  const arrows = items.filter((item) => item.kind === 'arrow');
+  const then = viewAt(arrows.find(({ loss }) => loss?.isCut)?.start.index ?? whole.from);
+  const sides = sidesOf([...then.nodes.keys()], then);
+  const sideOf = (lane: string) => sides.findIndex((side) => side.some((node) => node === lane));
+  const isCrossed = arrows.some(
+    ({ id, from, to, state }) => id && state === 'delivered' && sideOf(from) !== sideOf(to),
+  );
+
+  const nodes = whole.lanes.filter(({ isClient }) => !isClient);
+  const order = [...new Set(nodes.map(({ id }) => sideOf(id)))];
+  if (order.length < 2 || isCrossed) return { ...whole, items };
+
+  const sided = nodes
+    .map((lane) => ({ ...lane, side: order.indexOf(sideOf(lane.id)) }))
+    .sort((a, b) => a.side - b.side);
+  return { ...whole, items, lanes: [...whole.lanes.filter(({ isClient }) => isClient), ...sided] };
 }
 
 /** True for a crash or pause that has not ended before the trace index. */

@@ -67,7 +67,7 @@ describe('the sequence diagram of a story', () => {
       'n4 → n1: ack · 2 of 3',
       'n1: n3 timed out: 100 ms',
       'n1 → n2: hint for n3',
-      'n2: ◆ “pen, cup” for n3',
+      'n2: hint “pen, cup” for n3',
       'n2 → n1: ack · 3 of 3',
       'n1 → phone: ok',
       expect.stringMatching(/^n2 → n3: deliver the hint \(lost \d times\)$/),

@@ -22,6 +22,8 @@ export interface Lane {
   readonly isClient: boolean;
   /** Such as `coordinator` or `fallback for n3`, after the datacenter if there is one. */
   readonly role: string;
+  /** The index of the node's side, if a partition lasts for the whole diagram. */
+  readonly side?: number;
 }
 
 /** A value that an item's text quotes. */
@@ -52,13 +54,15 @@ export interface Arrow extends Part {
   end: Moment;
   state: 'in-flight' | 'delivered' | 'lost';
   /** Why the message was lost, and whether it got as far as the receiver's lane. */
-  loss?: { readonly text: string; readonly isAtReceiver: boolean };
+  loss?: { readonly text: string; readonly isAtReceiver: boolean; readonly isCut: boolean };
 }
 
 /** Something that happens on one lane. A `quorum` is drawn only when the diagram is spaced by time. */
 export interface Note extends Part {
   readonly kind: 'note' | 'quorum';
   readonly lane: string;
+  /** Set for a timeout: how long the node has waited. */
+  waitedMs?: number;
 }
 
 /** A period on one lane. `end` is undefined while it lasts. */

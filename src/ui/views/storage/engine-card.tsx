@@ -1,149 +1,293 @@
-// Draws a log, memtable or SSTable as a card, including what the displayed read found there.
-import { type ReactNode, useState } from 'react';
+// Paints a log, memtable or SSTable, with what the displayed operation did there.
+
+import { useContext } from 'react';
+import type { DiagramPart } from '../../../course/parts';
+import { type Entry, isClientTombstone, type ReadStep } from '../../../trace/headlines/read-steps';
+import { clientKeyOfRecord, hintOfRecord, rangeText, recordKeyLabel } from '../../../trace/headlines/record-text';
+import { entriesText, type StorageHeadline } from '../../../trace/headlines/storage-headline';
 import { shortKey } from '../../../trace/text/short-value';
 import type { TableSearch } from '../../../trace/views/views';
-import { Button } from '../../components/button';
-import { EntryList, type EntryListProps } from './entry-list';
-import type { FollowedRead, ReadStep } from './read-steps';
-import { rangeText, recordKeyLabel } from './record-text';
-import type { Card } from './storage-picture';
+import { inBox } from '../picture/picture';
+import { SiblingChips } from '../picture/sibling-chips';
+import { EntryList, ListedEntries } from './entry-list';
+import { CARD, type PlacedCard } from './storage-layout';
+import { type Card, entriesOf, type StoragePicture, type TableCard } from './storage-picture';
 import { readStepText } from './storage-text';
 
-interface EngineCardProps {
-  readonly card: Card;
-  readonly place: ReadStep['place'] | 'log';
-  readonly read: FollowedRead | undefined;
-  /** Why the displayed read skipped this log, memtable or table, if it did. */
-  readonly passedOver?: string | undefined;
-  /** A badge for a recent change, such as `latest flush`. */
-  readonly tag?: string | undefined;
-  /** A table's smallest and largest key. */
-  readonly range?: readonly [string, string];
-  /** The entries to list. If they do not fit, the card shows a button that reveals them. */
-  readonly list: EntryListProps;
-  /** Whether the card's Bloom filter is drawn enlarged and with a caption. */
-  readonly isFeatured?: boolean;
-  readonly children?: ReactNode;
+export interface EngineProps {
+  readonly picture: StoragePicture;
+  readonly headline: StorageHeadline;
+  readonly omitted: readonly DiagramPart[];
+  readonly onFollow: (key: string) => void;
 }
 
-const OPENED_LINES = 8;
-/** A card that lists at least this many entries also has room for a large Bloom filter. */
-export const ROOMY_LINES = 4;
+interface EngineCardProps extends EngineProps {
+  readonly placed: PlacedCard;
+  readonly namesLevel: boolean;
+}
 
-const LOOKS: Readonly<Record<ReadStep['outcome'], { frame: string; badge: string; text: string }>> = {
-  miss: { frame: 'border-line-strong', badge: 'bg-ink-2', text: '' },
-  filtered: { frame: 'border-line-strong', badge: 'bg-ink-2', text: '' },
-  'false-positive': { frame: 'border-warn outline-1 outline-warn', badge: 'bg-warn', text: 'text-warn' },
-  found: { frame: 'border-ok outline-1 outline-ok', badge: 'bg-ok', text: 'text-ok' },
-  corrupt: { frame: 'border-bad outline-1 outline-bad', badge: 'bg-bad', text: 'text-bad' },
-  unreadable: { frame: 'border-bad', badge: 'bg-bad', text: 'text-bad' },
-  'over-limit': { frame: 'border-line-strong', badge: 'bg-ink-2', text: '' },
+const PASSED = { frame: 'border-ink-2', badge: 'bg-ink-2', text: '' };
+const FAILED = { frame: 'border-bad ring-1 ring-bad', badge: 'bg-bad', text: 'text-bad' };
+const LOOKS: Readonly<Record<ReadStep['outcome'], typeof PASSED>> = {
+  miss: PASSED,
+  filtered: PASSED,
+  'over-limit': PASSED,
+  'false-positive': { frame: 'border-warn ring-1 ring-warn', badge: 'bg-warn', text: 'text-warn' },
+  found: { frame: 'border-ok ring-2 ring-ok', badge: 'bg-ok', text: 'text-ok' },
+  corrupt: FAILED,
+  unreadable: FAILED,
 };
+const WRITTEN = { frame: 'border-accent ring-1 ring-accent', badge: 'bg-accent', text: '' };
+const FRAME =
+  'flex flex-col rounded-[0.6em] border-[0.08em] px-2.5 py-1 motion-safe:transition-[top,left] duration-700';
+const LINE = 'h-5.25 shrink-0 truncate text-xs leading-5.25';
 
-export function EngineCard({ card, place, read, passedOver, tag, range, list, isFeatured, children }: EngineCardProps) {
-  const [isOpened, setOpened] = useState(false);
-  const isCompact = list.lines === 0;
-  const keys = range && (
-    <p
-      title={`Key range: ${range.map(recordKeyLabel).join(' … ')}`}
-      className={`truncate text-ink-2 ${isCompact ? 'flex-1 basis-[7.5em]' : 'w-full'}`}
-    >
-      {rangeText(...range)
-        .map((end, _, ends) => shortKey(end, ends, 18).text)
-        .join(' … ')}
-    </p>
-  );
+export function EngineCard(props: EngineCardProps) {
+  const { picture, headline, omitted, placed, onFollow } = props;
+  const { place, box, lines } = placed;
+  const { read } = picture;
+  const level = picture.levels.find(({ tables }) => tables.some(({ table }) => table === place));
+  const table = level?.tables.find((each) => each.table === place);
+  const card = typeof place === 'number' ? table : picture[place];
+  if (card === undefined) return <ErasedMemtable {...props} />;
 
-  const index = read?.steps.findIndex((step) => step.place === place) ?? -1;
-  const step = read?.steps[index];
-  const kind = typeof place === 'number' ? 'table' : place === 'log' ? 'log' : 'memtable';
-  const frame = step ? LOOKS[step.outcome].frame : tag ? 'border-accent' : 'border-line-strong';
+  const step = read?.steps.find((each) => each.place === place);
+  const steps = read?.steps.filter((each) => typeof each.place === 'number' || !omitted.includes('memtable'));
+  const order: readonly PlacedCard['place'][] =
+    steps?.map((each) => each.place) ?? (headline.kind === 'put' ? ['log', 'memtable'] : []);
+  const number = order.indexOf(place) + 1;
+  const tag = tagOf(props);
+  const look = step ? LOOKS[step.outcome] : number > 0 || tag ? WRITTEN : undefined;
+
+  const isInput = level?.level === 'inputs';
+  const kind = table ? 'table' : place === 'log' ? 'log' : 'memtable';
+  const parts = [
+    isInput ? 'compaction' : `${kind} level:${table?.level}`,
+    step?.outcome === 'false-positive' && step.outcome,
+  ];
+  const explains = table !== undefined && !omitted.includes('bloom');
+  const title = props.namesLevel && table && !isInput ? `level ${table.level}` : undefined;
 
   return (
     <div
       data-place={place}
-      data-table={kind === 'table' ? place : undefined}
-      data-part={step?.outcome === 'false-positive' ? `${kind} false-positive` : kind}
-      className={`flex min-w-0 flex-col rounded-lg border bg-panel py-1 ${frame} ${isCompact && !step ? 'self-start' : ''}`}
+      data-table={table && !isInput ? place : undefined}
+      data-part={parts.filter(Boolean).join(' ')}
+      style={inBox(box)}
+      className={`${FRAME} ${isInput ? 'border-dashed border-ink-2' : `bg-panel ${look?.frame ?? 'border-line-strong'}`}`}
     >
-      <div className="flex flex-wrap items-baseline gap-x-2 px-2">
-        <h3 className="text-[1.08em] font-semibold">{card.title}</h3>
-        {tag && <span className="text-accent">{tag}</span>}
-        {isCompact && keys}
-        {!(isCompact && keys) && (
-          <span data-optional={tag && ''} className="ml-auto text-ink-2">
-            {card.size}
-          </span>
-        )}
-        {!isCompact && keys}
-        {isCompact && card.listing !== undefined && (
-          <Button
-            look="link"
-            data-optional=""
-            aria-expanded={isOpened}
-            aria-label={`Keys in ${card.title}`}
-            onClick={() => setOpened(!isOpened)}
-          >
-            keys
-          </Button>
-        )}
+      {look && number > 0 && (
+        <b className={`absolute -top-3 -left-3 grid size-7 place-items-center rounded-full text-panel ${look.badge}`}>
+          {number}
+        </b>
+      )}
+      <div className={`flex h-6.5 shrink-0 items-center gap-2 ${number > 0 ? 'pl-2' : ''}`}>
+        <h3 className={`shrink-0 font-bold ${read && !step ? 'text-ink-2' : ''}`}>{card.title}</h3>
+        <span title={card.size} className="ml-auto truncate text-xs text-ink-2">
+          {title ?? (lines > 0 || kind === 'memtable' ? card.size : '')}
+        </span>
       </div>
-      {children}
-      <EntryList {...list} lines={isCompact && isOpened ? OPENED_LINES : list.lines} />
-      <div className={isFeatured && step ? undefined : 'mt-auto'}>
-        {step?.bloom && (
-          <BloomBits
-            bloom={step.bloom}
-            block={step.block}
-            size={isFeatured ? 'featured' : list.lines >= ROOMY_LINES ? 'large' : 'small'}
-          />
+      <Subtitle {...{ card, table, tag }} isLog={place === 'log'} />
+      {table && !omitted.includes('range') && <RangeBar span={table.span} marker={picture.keyAt} />}
+      {lines > 0 && (
+        <EntryList
+          {...{ lines, onFollow }}
+          listing={card.listing}
+          focus={picture.focus}
+          isLog={place === 'log'}
+          isFound={step?.outcome === 'found'}
+        />
+      )}
+      {lines === 0 && place === 'log' && <LogRecords {...props} />}
+      <div className="mt-auto shrink-0">
+        {step?.bloom && explains && <BloomBits bloom={step.bloom} block={step.block} />}
+        {step && (explains || table || lines > 0) && <StepOutcome {...{ step, explains }} hasSlot={lines === 0} />}
+        {read && !step && table && (
+          <p className={`${LINE} text-ink-2`}>{table.coversKey ? 'not needed' : 'key out of range'}</p>
         )}
-        {step && <StepOutcome number={index + 1} step={step} />}
-        {read && !step && passedOver && <p className="px-2 pt-1 text-ink-2 italic">{passedOver}</p>}
+        {lines === 0 && !(explains && step && step.outcome !== 'found') && <KeySlot {...props} {...{ card, step }} />}
       </div>
     </div>
   );
 }
 
-function StepOutcome({ number, step }: { readonly number: number; readonly step: ReadStep }) {
-  const { badge, text } = LOOKS[step.outcome];
-  const [outcome, reason] = readStepText(step);
+/** Says what the headline's change did to a card. */
+function tagOf({ picture, headline, placed: { place } }: EngineCardProps): string | undefined {
+  if (headline.kind === 'down' && place === 'log' && !headline.isEmpty) return 'survived the crash';
+  if (headline.kind === 'replayed' && place === 'memtable') return 'refilled from the log';
+  if (headline.kind === 'flushed' && place === headline.table) return 'latest flush';
+  if (typeof place !== 'number') return undefined;
+
+  if (headline.kind === 'compacting' && picture.compacting.includes(place)) return 'compacting';
+  return picture.compacted.includes(place) ? 'new, from the merge' : undefined;
+}
+
+interface SubtitleProps {
+  readonly card: Card & { readonly share?: number };
+  readonly table: TableCard | undefined;
+  readonly tag: string | undefined;
+  readonly isLog: boolean;
+}
+
+/** A table's key range, how full a memtable is, or what the log is for. */
+function Subtitle({ card, table, tag, isLog }: SubtitleProps) {
+  if (tag !== undefined) return <p className={`${LINE} font-semibold text-accent`}>{tag}</p>;
+  if (isLog) return <p className={`${LINE} text-ink-2`}>only for recovery</p>;
+
+  if (table !== undefined) {
+    const ends = rangeText(table.smallest, table.largest);
+    const title = `Key range: ${recordKeyLabel(table.smallest)} … ${recordKeyLabel(table.largest)}`;
+    return (
+      <p title={title} className={`${LINE} text-ink-2`}>
+        {ends.map((end) => shortKey(end, ends, 18).text).join(' … ')}
+      </p>
+    );
+  }
+
+  if (card.share === undefined) return <p className={`${LINE} text-ink-2`}>full, and awaits its flush</p>;
+  return (
+    <div aria-hidden className="my-1.25 h-2.75 shrink-0 rounded-sm bg-line">
+      <div className="h-full rounded-sm bg-ink-2 forced-color-adjust-none" style={{ width: `${100 * card.share}%` }} />
+    </div>
+  );
+}
+
+function ErasedMemtable({ picture: { log }, placed }: EngineCardProps) {
+  const keys = new Set(entriesOf(log).flatMap(({ key }) => clientKeyOfRecord(key) ?? []));
+  const names = [...keys].sort().join(', ');
+  return (
+    <div data-place="memtable" style={inBox(placed.box)} className={`${FRAME} border-dashed border-bad text-bad`}>
+      <h3 className="font-bold">Memtable</h3>
+      <s title={names} className={`${LINE} font-mono`}>
+        {names}
+      </s>
+      <p className="my-auto font-semibold whitespace-normal">Empty: erased by the crash</p>
+    </div>
+  );
+}
+
+const RECORD_HEIGHT = 12;
+
+/** Draws the log's last records as bars, each as long as its size. */
+function LogRecords({ picture: { log }, placed }: EngineCardProps) {
+  const free = placed.box.height - CARD.frame - CARD.title - CARD.line - CARD.slot;
+  const entries = entriesOf(log);
+  const shown = entries.slice(Math.max(0, entries.length - Math.floor(free / RECORD_HEIGHT)));
+  const sizeOf = ({ key, value }: Entry) => key.length + (value?.bytes ?? 0);
+  const largest = Math.max(...shown.map(sizeOf));
+
+  return shown.map((entry) => (
+    <div
+      key={entry.sequence}
+      title={recordKeyLabel(entry.key)}
+      className="mt-1 h-2 shrink-0 rounded-full bg-line-strong"
+      style={{ width: `${Math.max(10, (100 * sizeOf(entry)) / largest)}%` }}
+    />
+  ));
+}
+
+/** Shows the card's entry of the key in question as a chip, or else says why it has none. */
+function KeySlot(props: EngineCardProps & { readonly card: Card | TableCard; readonly step: ReadStep | undefined }) {
+  const { picture, headline, placed, card, step } = props;
+  const listed = useContext(ListedEntries);
+  const isLog = placed.place === 'log';
+
+  const record = headline.kind === 'put' ? headline.entry.key : picture.focus;
+  const isWritten = headline.kind === 'put' && (isLog || placed.place === 'memtable');
+  const entry = isWritten ? headline.entry : entriesOf(card).findLast(({ key }) => key === record);
+  const slot = 'flex h-8.5 items-center gap-2';
+
+  if (entry !== undefined && !(isLog && picture.read)) {
+    const name = recordKeyLabel(entry.key);
+    const hasRoom = placed.box.width > 300;
+    return (
+      <div data-entry={entry.key} data-part="entry key" title={name} className={slot}>
+        {hasRoom && <span className="max-w-2/5 shrink-0 truncate text-sm">{name}</span>}
+        {entry.value === undefined || isClientTombstone(entry) ? (
+          <b data-part="tombstone">tombstone</b>
+        ) : (
+          <SiblingChips
+            keyName={clientKeyOfRecord(entry.key) ?? hintOfRecord(entry.key)?.key ?? name}
+            siblings={entry.value.siblings}
+            others={listed.get(entry.key)?.flatMap(({ value }) => value?.siblings ?? [])}
+            width={(placed.box.width - 22) * (hasRoom ? 0.6 : 1)}
+            isOutdated={entry.isShadowed === true}
+            word={entry.isShadowed ? 'older' : undefined}
+          />
+        )}
+      </div>
+    );
+  }
+
+  if (step === undefined) {
+    const total = card.listing && 'total' in card.listing ? card.listing.total : undefined;
+    const count = total ?? ('entries' in card ? card.entries : undefined);
+    return <p className={`${slot} text-sm text-ink-2`}>{count === undefined ? card.size : entriesText(count)}</p>;
+  }
   return (
     <p
-      data-part="read"
-      data-step={step.outcome}
-      className="mt-1 flex items-center gap-1.5 border-t border-line px-2 pt-1"
+      data-step={'table' in card ? undefined : step.outcome}
+      className={`${slot} font-bold ${LOOKS[step.outcome].text}`}
     >
-      <span className={`grid size-[1.6em] shrink-0 place-items-center rounded-full font-semibold text-panel ${badge}`}>
-        {number}
-      </span>
-      <span className="leading-tight">
-        <strong className={`font-semibold ${text}`}>{outcome}</strong>
-        {reason !== '' && `: ${reason}`}
-      </span>
+      {readStepText(step)[0]}
     </p>
   );
 }
 
-type Bloom = NonNullable<TableSearch['bloom']>;
+interface StepOutcomeProps {
+  readonly step: ReadStep;
+  /** Whether to give the tested bits and the block. */
+  readonly explains: boolean;
+  /** Whether the card shows the outcome below this. */
+  readonly hasSlot: boolean;
+}
 
-/** The approximate ratio of columns to rows in the Bloom filter's grid of bits, for each display size. */
-const ASPECT = { featured: 3.5, large: 3.5, small: 20 } as const;
-const WIDTHS = {
-  featured: 'mx-auto max-w-[28em] rounded-lg border border-dashed border-accent bg-accent/5',
-  large: 'max-w-[20em]',
-  small: 'max-w-[30em]',
-} as const;
+function StepOutcome({ step, explains, hasSlot }: StepOutcomeProps) {
+  const [outcome, reason] = readStepText(step);
+  const isFiltered = step.outcome === 'filtered';
+  const hasFilter = isFiltered || step.outcome === 'false-positive' || step.outcome === 'found';
+  const verdict = hasFilter && typeof step.place === 'number' ? `Bloom filter: ${isFiltered ? 'no' : 'maybe'}` : '';
+  const text = explains ? reason : verdict;
+
+  return (
+    <p
+      data-part="read"
+      data-step={step.outcome}
+      title={reason}
+      className={explains ? 'h-15.75 pt-1 text-xs whitespace-normal' : `${LINE} font-semibold`}
+    >
+      {(explains || !hasSlot) && <b className={LOOKS[step.outcome].text}>{`${outcome}${text && ': '}`}</b>}
+      {text}
+    </p>
+  );
+}
+
+/** Draws a table's key range on an axis that all tables share, and marks the read's key. */
+function RangeBar({ span: [from, to], marker }: Pick<TableCard, 'span'> & { readonly marker: number | undefined }) {
+  return (
+    <div aria-hidden data-part="range" className="relative my-0.75 h-1 shrink-0 rounded-full bg-line">
+      <div
+        className="absolute h-full min-w-0.5 rounded-full bg-accent/60"
+        style={{ left: `${100 * from}%`, width: `${100 * (to - from)}%` }}
+      />
+      {marker !== undefined && (
+        <div className="absolute -top-0.5 -ml-1 size-2 rounded-full bg-ink" style={{ left: `${100 * marker}%` }} />
+      )}
+    </div>
+  );
+}
+
+/** The approximate ratio of columns to rows in a Bloom filter's grid of bits. */
+const ASPECT = 4;
 
 interface BloomBitsProps {
-  readonly bloom: Bloom;
+  readonly bloom: NonNullable<TableSearch['bloom']>;
   readonly block: number | undefined;
-  readonly size: keyof typeof ASPECT;
 }
 
 /** Draws one block's Bloom filter bits and highlights those that the read tested. */
-function BloomBits({ bloom: { bits, probes }, block, size }: BloomBitsProps) {
-  const columns = 8 * Math.ceil(Math.sqrt(ASPECT[size] * bits.length) / 8);
+function BloomBits({ bloom: { bits, probes }, block }: BloomBitsProps) {
+  const columns = 8 * Math.ceil(Math.sqrt(ASPECT * bits.length) / 8);
   const rows = Math.ceil(bits.length / columns);
   const bitPosition = (bit: number) => [bit % columns, Math.floor(bit / columns)] as const;
   const cellsPath = (value: string) =>
@@ -153,26 +297,16 @@ function BloomBits({ bloom: { bits, probes }, block, size }: BloomBitsProps) {
   const tested = [...new Set(probes)];
 
   return (
-    <div data-part="bloom" data-bits={bits} className={`mt-1 px-2 py-1 ${WIDTHS[size]}`}>
-      {size !== 'featured' ? (
-        <p className="text-ink-2 max-sm:in-[.lesson-stage]:hidden">
-          Bloom filter<span data-part="numbers"> of block {block}</span>
-        </p>
-      ) : (
-        <p className="mb-1 font-semibold">
-          Bloom filter
-          <span data-part="numbers" className="font-normal text-ink-2">
-            {' '}
-            of block {block}
-          </span>
-          <span className="block text-[0.75em] font-normal text-ink-2">solid: 1 · faint: 0 · coloured: tested bit</span>
-        </p>
-      )}
+    <div data-part="bloom" data-bits={bits} className="flex h-15 flex-col pb-1">
+      <p className={`${LINE} text-ink-2`}>
+        Bloom filter<span data-part="numbers"> of block {block}</span>
+      </p>
       <svg
         role="img"
         aria-label={`Bloom filter of ${bits.length} bits, of which ${bits.replaceAll('0', '').length} are 1`}
         viewBox={`0 0 ${columns} ${rows}`}
-        className="block w-full overflow-visible"
+        preserveAspectRatio="xMinYMid"
+        className="min-h-0 w-full flex-1 overflow-visible"
       >
         <path d={cellsPath('0')} fill="var(--line)" />
         <path d={cellsPath('1')} fill="var(--ink-2)" />

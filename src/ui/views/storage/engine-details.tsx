@@ -1,21 +1,22 @@
 // Describes the engine in text: its last read, flush and compaction, its amplification, and all SSTables.
 import type { LabTime } from '../../../base/ids';
 import { spaceAmplification } from '../../../base/space-amplification';
+import { type TracedRead, tracedReadToSteps } from '../../../trace/headlines/read-steps';
+import { rangeText, recordKeyLabel } from '../../../trace/headlines/record-text';
+import { readLocationText } from '../../../trace/headlines/storage-headline';
 import type { StorageView } from '../../../trace/views/views';
 import { Button } from '../../components/button';
 import { GlossaryText } from '../../components/glossary-text';
 import { bytesText, clockText, countText } from '../../format/numbers';
 import { useUiStore } from '../../state/ui-store';
-import { type TracedRead, tracedReadToSteps } from './read-steps';
-import { rangeText, recordKeyLabel } from './record-text';
-import { readLocationText, readStepText } from './storage-text';
+import { readStepText } from './storage-text';
 
 export function EngineDetails({ storage }: { readonly storage: StorageView }) {
   const { lastRead, lastMerge, lastFlush } = storage;
   const cost = writeAmplificationText(storage.written);
   const space = spaceAmplificationText(storage.tables);
   return (
-    <div className="mt-2 space-y-1 text-xs text-ink-2 wrap-anywhere">
+    <div data-part="details" data-optional="" className="mt-2 space-y-1 text-xs text-ink-2 wrap-anywhere">
       {lastRead !== undefined && <LastRead read={lastRead} />}
       {lastFlush !== undefined && (
         <p>

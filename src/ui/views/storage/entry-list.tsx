@@ -1,19 +1,19 @@
 // Lists the entries of a log, memtable or SSTable: as many as fit, centred on the key being inspected.
 
 import { createContext, useContext, useState } from 'react';
+import { type Entry, isClientTombstone } from '../../../trace/headlines/read-steps';
+import { clientKeyOfRecord, hintOfRecord, recordKeyLabel } from '../../../trace/headlines/record-text';
 import { shortKey } from '../../../trace/text/short-value';
 import type { Unlisted } from '../../../trace/views/views';
 import { Button } from '../../components/button';
 import { MarkedText } from '../../components/marked-text';
 import { ValueButton } from '../../components/value-button';
 import { MainDiagram } from '../../session/use-screen';
-import { type Entry, isClientTombstone } from './read-steps';
-import { clientKeyOfRecord, hintOfRecord, recordKeyLabel } from './record-text';
 import type { Card } from './storage-picture';
 
 export interface EntryListProps {
   readonly listing: Card['listing'];
-  /** The lines available, including the "+ N more" line. If 0, only the entry that the read found is listed. */
+  /** The lines available, including the "+ N more" line. An expanded list scrolls. */
   readonly lines: number;
   readonly focus: string | undefined;
   /** True for a write-ahead log, which lists its newest entries with their sequence numbers. */
@@ -40,7 +40,9 @@ export function EntryList({ listing, lines, focus, isLog = false, isFound = fals
   if (listing === undefined) return null;
   if ('unlisted' in listing) {
     return (
-      <p className={`px-2 ${listing.detail === undefined ? 'text-ink-2' : 'text-bad'}`}>
+      <p
+        className={`overflow-auto text-xs whitespace-normal ${listing.detail === undefined ? 'text-ink-2' : 'text-bad'}`}
+      >
         {UNLISTED[listing.unlisted]}
         {listing.detail !== undefined && `: ${listing.detail}`}
       </p>
@@ -48,16 +50,16 @@ export function EntryList({ listing, lines, focus, isLog = false, isFound = fals
   }
 
   const { entries, total, hasEarlier, hasLater } = listing;
-  if (entries.length === 0) return lines === 0 ? null : <p className="px-2 text-ink-2">Empty</p>;
+  if (entries.length === 0) return <p className="text-xs text-ink-2">Empty</p>;
   const isPartial = hasEarlier || hasLater;
   const fitting = Math.min(entries.length, entries.length <= lines && !isPartial ? lines : lines - 1);
-  const count = lines === 0 ? Number(isFound) : isExpanded ? entries.length : fitting;
+  const count = isExpanded ? entries.length : fitting;
   const first = isLog ? entries.length - count : firstVisibleEntryIndex(entries, focus, count);
   const shown = entries.slice(first, first + count);
   const omitted = total === undefined ? 'more entries' : `${total - count} ${isLog ? 'earlier' : 'more'}`;
 
   return (
-    <div className="px-1">
+    <div className={`-mx-1 min-h-0 text-xs leading-5.25 ${isExpanded ? 'overflow-y-auto' : ''}`}>
       <ul>
         {shown.map((entry) => (
           <EntryRow
@@ -69,7 +71,7 @@ export function EntryList({ listing, lines, focus, isLog = false, isFound = fals
           />
         ))}
       </ul>
-      <p hidden={lines === 0} className="flex gap-2 px-1 text-ink-2">
+      <p className="flex gap-2 px-1 text-ink-2">
         {count < entries.length ? (
           <Button look="link" onClick={() => setExpanded(true)}>
             + {omitted}
@@ -118,7 +120,7 @@ function EntryRow({ entry, isLog, look, onFollow }: EntryRowProps) {
     <li
       data-entry={entry.key}
       data-part={`entry${isTombstone ? ' tombstone' : ''}${look === '' ? '' : ' key'}`}
-      className={`flex gap-[0.67em] rounded-sm px-1 whitespace-nowrap ${look}`}
+      className={`@container flex gap-[0.67em] rounded-sm px-1 ${look}`}
     >
       <button
         type="button"
@@ -126,14 +128,14 @@ function EntryRow({ entry, isLog, look, onFollow }: EntryRowProps) {
         disabled={key === undefined}
         title={`${name} (sequence number ${entry.sequence})`}
         onClick={() => key !== undefined && onFollow(key)}
-        className="flex min-h-0! max-w-2/3 min-w-[4.5em]! gap-[0.67em] rounded-sm text-left not-disabled:hover:bg-raised pointer-coarse:pointer-events-none"
+        className="flex min-h-0! max-w-2/3 min-w-[3em]! shrink-0 gap-[0.67em] rounded-sm text-left not-disabled:hover:bg-raised pointer-coarse:pointer-events-none"
       >
         {isLog && (
-          <span data-part="numbers" className="font-mono text-ink-2">
+          <span data-part="numbers" className="text-ink-2">
             #{entry.sequence}
           </span>
         )}
-        <span className={`min-w-[4.5em] truncate font-mono ${key === undefined ? 'text-ink-2' : ''} ${struck}`}>
+        <span className={`min-w-[3em] truncate ${key === undefined ? 'text-ink-2' : ''} ${struck}`}>
           {key === undefined ? name : <MarkedText short={shortKey(name, keys, KEY_CHARACTERS)} />}
         </span>
       </button>
@@ -147,7 +149,7 @@ function EntryRow({ entry, isLog, look, onFollow }: EntryRowProps) {
           />
         )}
       </span>
-      {entry.isShadowed && <span className="ml-auto text-ink-2 italic">shadowed</span>}
+      {entry.isShadowed && <span className="ml-auto text-ink-2 italic @max-[17em]:sr-only">shadowed</span>}
     </li>
   );
 }

@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { type NodeId, nodeId } from '../../../base/ids';
 import { randomStream } from '../../../base/random';
 import { create } from '../../../lab/node-lab';
-import { buildStoragePicture, type Card, type StoragePicture, withoutHiddenParts } from './storage-picture';
+import { storageHeadline, storageHeadlineText } from '../../../trace/headlines/storage-headline';
+import { buildStoragePicture, type Card, entriesOf, type StoragePicture, withoutHiddenParts } from './storage-picture';
 import { currentClientRead, pickNodeToShow } from './storage-subject';
-import { summarizeStorage } from './storage-text';
 import { type FileBlock, type FileEntry, parseLog, parseTable, probesOf } from './testing/leveldb-files';
 
 type Lab = Awaited<ReturnType<typeof create>>;
@@ -17,10 +17,9 @@ async function shown(lab: Lab, node: NodeId, key: string, follows: Parameters<ty
   const storage = lab.view('storage').get(node);
   if (storage === undefined) throw new Error(`${node} has not started`);
   const picture = buildStoragePicture(storage, result, follows);
-  return { picture, ...summarizeStorage(node, storage, picture, []) };
+  const engine = { view: lab.trace.latest(), node, contents: result, read: picture.read, followsPuts: true };
+  return { picture, headline: storageHeadlineText(storageHeadline(engine)) };
 }
-
-const entriesOf = (card: Card | undefined) => (card?.listing && 'entries' in card.listing ? card.listing.entries : []);
 
 async function diskOf(lab: Lab, node: NodeId) {
   const files = Object.entries(unzipSync(await lab.exportDisk(node))).sort(([a], [b]) => (a < b ? -1 : 1));

@@ -2,6 +2,8 @@
 // the node's engine. Until that result is available, the cards show only totals from the trace.
 
 import type { DiagramPart } from '../../../course/parts';
+import { type Entry, type FollowedRead, simulateRead, tracedReadToSteps } from '../../../trace/headlines/read-steps';
+import { isClientRecord } from '../../../trace/headlines/storage-headline';
 import type {
   Listing,
   RecordSummary,
@@ -11,7 +13,6 @@ import type {
   Unlisted,
 } from '../../../trace/views/views';
 import { bytesText } from '../../format/numbers';
-import { type Entry, type FollowedRead, simulateRead, tracedReadToSteps } from './read-steps';
 
 export interface Card {
   readonly title: string;
@@ -21,6 +22,7 @@ export interface Card {
 }
 
 export interface TableCard extends Card, Omit<TableView, 'entries'> {
+  readonly entries?: number | undefined;
   /** Whether the table's key range includes the key of the displayed read. */
   readonly coversKey: boolean;
   /** The start and end of the table's key range, from 0 to 1 on a key axis that all tables share. */
@@ -28,7 +30,8 @@ export interface TableCard extends Card, Omit<TableView, 'entries'> {
 }
 
 export interface Level {
-  readonly level: number;
+  /** `inputs` are the tables that the last compaction merged and deleted. */
+  readonly level: number | 'inputs';
   /** In the order in which a read searches them. */
   readonly tables: readonly TableCard[];
 }
@@ -44,6 +47,10 @@ export interface StoragePicture {
   readonly immutable: Card | undefined;
   readonly levels: readonly Level[];
   readonly read: FollowedRead | undefined;
+  /** The inputs of the running compaction. */
+  readonly compacting: readonly number[];
+  /** The outputs of the compaction whose inputs are shown. */
+  readonly compacted: readonly number[];
 }
 
 /**
@@ -65,8 +72,7 @@ export function buildStoragePicture(
   const cards = tables.map(
     (table): TableCard => ({
       ...table,
-      title: `SSTable ${table.table}`,
-      size: bytesText(table.bytes),
+      ...namesOf(table),
       coversKey:
         'search' in table
           ? table.search !== undefined
@@ -98,13 +104,35 @@ export function buildStoragePicture(
       tables: cards.filter((card) => card.level === level),
     })),
     read,
+    compacting: storage.merging?.inputs.map(({ table }) => table) ?? [],
+    compacted: [],
   };
 }
+
+/** Adds a row with a finished compaction's `inputs`, above its outputs. */
+export function withCompaction(
+  picture: StoragePicture,
+  inputs: readonly TableView[],
+  compacted: readonly number[],
+): StoragePicture {
+  const { levels } = picture;
+  const tables = inputs.map(
+    (table): TableCard => ({ ...table, ...namesOf(table), listing: undefined, coversKey: false, span: [0, 1] }),
+  );
+  const first = levels.findIndex((level) => level.tables.some(({ table }) => compacted.includes(table)));
+  const added = levels.toSpliced(first < 0 ? levels.length : first, 0, { level: 'inputs', tables });
+  return { ...picture, compacted, levels: added };
+}
+
+const namesOf = ({ table, bytes }: Pick<TableView, 'table' | 'bytes'>) => ({
+  title: `SSTable ${table}`,
+  size: bytesText(bytes),
+});
 
 type Bounds = Pick<TableView, 'smallest' | 'largest'>;
 
 /** Places the tables' smallest and largest keys and the read's key evenly from 0 to 1, in key order. */
-export function keyAxis(tables: readonly Bounds[], read: FollowedRead | undefined) {
+function keyAxis(tables: readonly Bounds[], read: FollowedRead | undefined) {
   const bounds = tables.flatMap(({ smallest, largest }) => [smallest, largest]);
   const keys = [...new Set(read ? [...bounds, read.key] : bounds)].sort();
   const ranks = new Map(keys.map((key, rank) => [key, rank / Math.max(1, keys.length - 1)]));
@@ -122,7 +150,7 @@ export function withoutHiddenParts(picture: StoragePicture, hidden: readonly Dia
   const withoutMetadata = <Kind extends Card>(card: Kind): Kind => {
     const { listing } = card;
     if (!hidden.includes('metadata') || listing === undefined || !('entries' in listing)) return card;
-    const entries = listing.entries.filter(({ key }) => /^[dh]\//.test(key));
+    const entries = listing.entries.filter(isClientRecord);
     const total = listing.total && listing.total - (listing.entries.length - entries.length);
     const largest = 'largest' in card && !listing.hasLater && entries.at(-1)?.key;
     const empty = listing.total !== undefined && total === 0 && { size: '', share: 0 };
@@ -152,13 +180,19 @@ export function withoutHiddenParts(picture: StoragePicture, hidden: readonly Dia
   };
 }
 
+export const entriesOf = (card: Card | undefined): readonly Entry[] =>
+  card?.listing && 'entries' in card.listing ? card.listing.entries : [];
+
 export const allListedEntries = ({ log, memtable, immutable, levels }: StoragePicture): Entry[] =>
-  [log, memtable, immutable, ...levels.flatMap(({ tables }) => tables)].flatMap((card) =>
-    card?.listing && 'entries' in card.listing ? card.listing.entries : [],
-  );
+  [log, memtable, immutable, ...levels.flatMap(({ tables }) => tables)].flatMap(entriesOf);
 
 function tablesOf({ isOpen, tables }: StorageView, contents: StorageContents | undefined) {
-  if (contents) return contents.tables.filter(({ isDurable }) => isOpen || isDurable);
+  if (contents) {
+    const counts = new Map(tables.map(({ table, entries }) => [table, entries]));
+    const live = contents.tables.filter(({ isDurable }) => isOpen || isDurable);
+    return live.map((table) => ({ ...table, entries: counts.get(table.table) }));
+  }
+
   const byKey = (a: TableView, b: TableView) => (a.smallest < b.smallest ? -1 : 1);
   return tables
     .toSorted((a, b) => a.level - b.level || (a.level === 0 ? b.table - a.table : byKey(a, b)))

@@ -1,8 +1,8 @@
 // Chooses the node and the read that the Storage view shows.
 import type { NodeId } from '../../../base/ids';
+import type { TracedRead } from '../../../trace/headlines/read-steps';
+import { clientKeyOfRecord } from '../../../trace/headlines/record-text';
 import type { ClusterView } from '../../../trace/views/views';
-import type { TracedRead } from './read-steps';
-import { clientKeyOfRecord } from './record-text';
 
 /** Returns the node's last storage read, but only if it served a client's get and nothing was written since. */
 export function currentClientRead({ storage, requests }: ClusterView, node: NodeId): TracedRead | undefined {

@@ -1,14 +1,14 @@
-// The Storage view: one node's log, memtables and SSTables with their keys, and one read followed through them.
+// The Storage view: one node's memtables, log and SSTables, and the latest operation's way through them.
 
 import { useId, useMemo, useState } from 'react';
-import { groupBy } from '../../../base/collections';
 import type { NodeId } from '../../../base/ids';
+import type { DiagramPart } from '../../../course/parts';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
+import { clientKeyOfRecord } from '../../../trace/headlines/record-text';
+import { storageHeadlineText } from '../../../trace/headlines/storage-headline';
 import { shortKey } from '../../../trace/text/short-value';
-import type { StorageView as EngineView } from '../../../trace/views/views';
 import { MAX_FILLED_BYTES } from '../../actions/sample-data';
 import { ignoreDoubleClick } from '../../browser/single-click';
-import { useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
 import { Input, PlainSelect } from '../../components/fields';
 import { GlossaryText } from '../../components/glossary-text';
@@ -18,48 +18,48 @@ import { useCanAct } from '../../context/page-context';
 import { bytesText, countText } from '../../format/numbers';
 import { useShows } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
-import { useTheme } from '../common/use-theme';
-import { ViewFrame } from '../common/view-frame';
+import { useOmittedParts, ViewFrame } from '../common/view-frame';
+import { nodeTile } from '../picture/node-box';
 import { DiskMenu } from './disk-menu';
 import { DiskNotices } from './disk-notices';
 import { EngineDetails } from './engine-details';
 import { EngineDiagram } from './engine-diagram';
-import { ListedEntries } from './entry-list';
-import { clientKeyOfRecord } from './record-text';
 import { allListedEntries, type StoragePicture } from './storage-picture';
 import { currentClientRead, pickNodeToShow } from './storage-subject';
-import { type Summary, summarizeStorage } from './storage-text';
+import { EXPLANATIONS } from './storage-text';
 import { type EngineSnapshot, useEngineSnapshot } from './use-engine-snapshot';
 
+const DETAILS: readonly DiagramPart[] = ['entries', 'metadata', 'bloom', 'range', 'legend'];
 const FILL_LABEL = 'Write until the memtables are full';
+const MAX_TILES = 5;
 
 export function StorageView() {
+  const { config } = useLab();
   const nodes = useNodes();
   const selected = useUiStore((ui) => nodes.find((node) => node === ui.selectedNode)); // the node may have left the cluster
   const selectedKey = useUiStore((ui) => ui.selectedKey);
-  // Only the user changes the node. A lesson has no node picker, so there the view follows the requests.
+  const changes = useViewSelector(({ view }) => view.ring.changes);
+  const replicas = useMemo(
+    () => (selectedKey === undefined ? [] : preferenceListOf(config, selectedKey, changes)),
+    [config, selectedKey, changes],
+  );
+
+  // Requests do not change the node. A lesson has no node picker, so there the view follows them.
   const hasControls = useShows('view-controls');
   const node = useViewSelector(
-    ({ view }) => selected ?? (hasControls ? nodes[0] : pickNodeToShow(view, nodes, selectedKey)),
+    ({ view }) => selected ?? (hasControls ? (replicas[0] ?? nodes[0]) : pickNodeToShow(view, nodes, selectedKey)),
   );
-  const [ref, size] = useSize<HTMLDivElement>();
-  const rem = 16 * useTheme().scale;
-  return (
-    <div ref={ref} className="flex min-h-0 min-w-0 flex-1 flex-col">
-      {node !== undefined && size !== undefined && (
-        <NodeStorage node={node} nodes={nodes} room={{ width: size.width / rem, height: size.height / rem }} />
-      )}
-    </div>
-  );
+  return node && <NodeStorage {...{ node, nodes, replicas }} />;
 }
 
 interface NodeStorageProps {
   readonly node: NodeId;
   readonly nodes: readonly NodeId[];
-  readonly room: { readonly width: number; readonly height: number };
+  /** The selected key's home replicas. */
+  readonly replicas: readonly NodeId[];
 }
 
-function NodeStorage({ node, nodes, room }: NodeStorageProps) {
+function NodeStorage({ node, nodes, replicas }: NodeStorageProps) {
   const selectedKey = useUiStore((ui) => ui.selectedKey);
   // Remember `selectedKey` along with the key chosen here, so that selecting a key elsewhere overrides this choice.
   const [choice, setChoice] = useState({ key: '', selectedKey });
@@ -68,109 +68,137 @@ function NodeStorage({ node, nodes, room }: NodeStorageProps) {
   const readKey = useViewSelector(({ view }) => clientKeyOfRecord(currentClientRead(view, node)?.key ?? ''));
   const key = chosen || (readKey ?? selectedKey ?? '');
 
-  const { snapshot, isBusy } = useEngineSnapshot({ node, key, isChosen: chosen !== '' });
-  const isLive = useViewSelector(({ view }) => view.nodes.get(node)?.state === 'live');
-  const { headline, detail } = storageHeading(node, isLive, snapshot, useLab().trace.latest().versions.keys());
-  const engine = snapshot?.engine?.storage.imported === undefined ? snapshot?.engine : undefined;
-  const listed = useMemo(() => groupBy(engine ? allListedEntries(engine.picture) : [], (entry) => entry.key), [engine]);
+  const omitted = useOmittedParts(DETAILS);
+  const { snapshot, isBusy } = useEngineSnapshot({ node, key, isChosen: chosen !== '' }, omitted);
+  const imported = snapshot?.engine?.storage.imported;
+  const engine = imported === undefined ? snapshot?.engine : undefined;
+  const explanation = snapshot && omitted !== DETAILS ? EXPLANATIONS[snapshot.headline.kind] : undefined;
 
-  const { fillMemtables, loadSamples } = useActions();
+  const { loadSamples } = useActions();
   const canFill = useLab().config.memtableBytes <= MAX_FILLED_BYTES;
-  const hasKeys = useViewSelector(({ view }) => view.versions.size > 0);
-  const fill = { label: FILL_LABEL, run: () => void fillMemtables() };
-  const samples = hasKeys ? undefined : { label: 'Write sample keys', run: () => void loadSamples() };
+  const needsSamples = useViewSelector(({ view }) => view.versions.size === 0) && snapshot?.headline.kind === 'empty';
 
   return (
     <ViewFrame
       name="storage"
-      headline={headline}
-      detail={detail === '' ? undefined : <GlossaryText text={detail} />}
-      controls={<Controls node={node} nodes={nodes} chosen={chosen} picture={engine?.picture} onFollow={followKey} />}
+      headline={snapshot ? storageHeadlineText(snapshot.headline) : `Reading the storage of ${node}…`}
+      detail={
+        imported
+          ? `Imported: ${countText(imported.records, 'record')} in ${countText(imported.files, 'file')}, ${bytesText(imported.bytes)}.`
+          : explanation && <GlossaryText text={explanation} />
+      }
+      notices={<Notices {...{ node, replicas }} problem={snapshot?.problem} />}
+      controls={<NodeTiles {...{ node, nodes, replicas }} />}
+      details="keys, Bloom bits and statistics"
+      footer={<Tools {...{ node, nodes, chosen, canFill }} engine={engine} onFollow={followKey} />}
       isLoading={snapshot === undefined}
-      action={!isLive || snapshot === undefined ? undefined : canFill ? (engine ? undefined : fill) : samples}
+      action={needsSamples && !canFill ? { label: 'Write sample keys', run: () => void loadSamples() } : undefined}
     >
-      <div aria-busy={isBusy} className="in-[.lesson-stage]:my-auto">
-        <DiskNotices node={node} />
-        <OtherReplicas node={node} />
-        {snapshot?.problem !== undefined && (
-          <p className="mb-2 text-xs text-warn">Keys and Bloom bits are unavailable. {snapshot.problem}</p>
-        )}
-        {snapshot !== undefined && engine !== undefined && (
-          <section aria-label="Engine">
-            <ListedEntries value={listed}>
-              <EngineDiagram node={snapshot.node} at={snapshot.at} {...engine} room={room} onFollow={followKey} />
-            </ListedEntries>
-            <Footer node={snapshot.node} {...engine} canFill={canFill} onRead={() => followKey('')} />
+      {(room) =>
+        snapshot !== undefined &&
+        engine !== undefined && (
+          <section aria-label="Engine" aria-busy={isBusy} className="flex grow flex-col">
+            <EngineDiagram
+              {...{ room, omitted }}
+              picture={engine.picture}
+              headline={snapshot.headline}
+              onFollow={followKey}
+            />
+            {omitted !== DETAILS && <EngineDetails storage={engine.storage} />}
           </section>
-        )}
-      </div>
+        )
+      }
     </ViewFrame>
   );
 }
 
-function storageHeading(
-  wanted: NodeId,
-  isLive: boolean,
-  snapshot: EngineSnapshot | undefined,
-  keys: Iterable<string>,
-): Summary {
-  if (snapshot === undefined) return { headline: `Reading the storage of ${wanted}…`, detail: '' };
-  const { node, engine } = snapshot;
-  if (engine === undefined) {
-    const headline = isLive ? `${node} has not stored anything yet` : `The disk of ${node} is unknown until it starts`;
-    return { headline, detail: '' };
-  }
-  const { imported } = engine.storage;
-  if (imported === undefined) return summarizeStorage(node, engine.storage, engine.picture, keys);
-  return {
-    headline: `${node} reads its imported disk when it starts`,
-    detail: `Imported: ${countText(imported.records, 'record')} in ${countText(imported.files, 'file')}, ${bytesText(imported.bytes)}.`,
-  };
-}
-
-/** Points to the nodes that store the selected key, if `node` does not. */
-function OtherReplicas({ node }: { readonly node: NodeId }) {
+function Notices({ node, replicas, problem }: Omit<NodeStorageProps, 'nodes'> & Pick<EngineSnapshot, 'problem'>) {
   const key = useUiStore((ui) => ui.selectedKey);
-  const { config } = useLab();
-  const changes = useViewSelector(({ view }) => view.ring.changes);
   const name = useViewSelector(({ view }) => key && shortKey(key, view.versions.keys(), 32).text);
-  if (key === undefined) return null;
-  const replicas = preferenceListOf(config, key, changes);
-  if (replicas.includes(node)) return null;
   return (
-    <p data-optional="" className="mb-2 flex flex-wrap gap-x-2 text-xs text-ink-2">
-      {node} is not a replica of “{name}”.
-      {replicas.map((selectedNode) => (
-        <Button key={selectedNode} look="link" onClick={() => useUiStore.getState().select({ selectedNode })}>
-          Show {selectedNode}
-        </Button>
-      ))}
-    </p>
+    <div className="-mb-2 empty:hidden">
+      <DiskNotices node={node} />
+      {key !== undefined && !replicas.includes(node) && (
+        <p data-optional="" className="mb-2 text-ink-2">
+          {node} is not a replica of “{name}”.
+        </p>
+      )}
+      {problem !== undefined && (
+        <p className="mb-2 text-xs text-warn">Keys and Bloom bits are unavailable. {problem}</p>
+      )}
+    </div>
   );
 }
 
-interface ControlsProps extends Omit<NodeStorageProps, 'room'> {
+/** Offers the selected key's replicas, or else the first nodes. */
+function NodeTiles({ node, nodes, replicas }: NodeStorageProps) {
+  const { toggleNode } = useActions();
+  const canAct = useCanAct();
+  const down = useViewSelector(({ view }) => nodes.filter((each) => view.nodes.get(each)?.state !== 'live').join(' '));
+  const isDown = (each: NodeId) => down.split(' ').includes(each);
+  const offered = new Set([...(replicas.length > 0 ? replicas : nodes).slice(0, MAX_TILES), node]);
+
+  return (
+    <>
+      {[...offered].map((each) => (
+        <button
+          key={each}
+          type="button"
+          aria-label={`Show ${each}`}
+          aria-pressed={each === node}
+          className={`h-8 text-base ${nodeTile(isDown(each) ? 'down' : 'bystander')} aria-pressed:text-ink aria-pressed:ring-2 aria-pressed:ring-accent`}
+          onClick={() => useUiStore.getState().select({ selectedNode: each })}
+        >
+          {each}
+        </button>
+      ))}
+      <Button disabled={!canAct} onClick={ignoreDoubleClick(() => void toggleNode(node))}>
+        {isDown(node) ? 'Restart' : 'Crash'} {node}
+      </Button>
+    </>
+  );
+}
+
+interface ToolsProps extends Omit<NodeStorageProps, 'replicas'>, Pick<EngineSnapshot, 'engine'> {
   readonly chosen: string;
-  readonly picture: StoragePicture | undefined;
+  readonly canFill: boolean;
   readonly onFollow: (key: string) => void;
 }
 
-function Controls({ node, nodes, chosen, picture, onFollow }: ControlsProps) {
+function Tools({ node, nodes, engine, chosen, canFill, onFollow }: ToolsProps) {
+  const { get, fillMemtables } = useActions();
   const select = useUiStore((ui) => ui.select);
-  const { toggleNode } = useActions();
   const canAct = useCanAct();
-  const isLive = useViewSelector(({ view }) => view.nodes.get(node)?.state === 'live');
+  const hasActions = useShows('view-actions');
   const list = useId();
+
+  const picture = engine?.storage.isOpen ? engine.picture : undefined;
   const keys = new Set((picture ? allListedEntries(picture) : []).flatMap(({ key }) => clientKeyOfRecord(key) ?? []));
+  const hasTables = picture !== undefined && picture.levels.length > 0;
+  const stored = picture && pickKeyFromOldestTable(picture);
+  const sendGet = (key: string) => {
+    onFollow('');
+    select({ selectedNode: node });
+    void get(undefined, key, { via: node });
+  };
+
   return (
-    <div data-optional="" className="flex flex-wrap items-center gap-2">
-      <PlainSelect
-        aria-label="Node"
-        value={node}
-        options={nodes}
-        onChange={(value) => select({ selectedNode: nodes.find((each) => each === value) })}
-        className="h-7 max-w-28 rounded-md border border-line bg-panel px-1.5 font-mono text-xs"
-      />
+    <>
+      {stored !== undefined && (
+        <Button size="small" disabled={!canAct} onClick={() => sendGet(stored)}>
+          Read a key from an SSTable
+        </Button>
+      )}
+      {canFill && engine?.storage.isOpen !== false && (hasActions || hasTables) && (
+        <Button
+          size="small"
+          look={hasTables ? 'plain' : 'primary'}
+          disabled={!canAct}
+          onClick={() => void fillMemtables()}
+        >
+          {FILL_LABEL}
+        </Button>
+      )}
       <Input
         type="search"
         aria-label="Key to follow"
@@ -179,70 +207,28 @@ function Controls({ node, nodes, chosen, picture, onFollow }: ControlsProps) {
         maxLength={1024}
         value={chosen}
         onChange={onFollow}
-        className="h-7 max-w-36"
+        className="h-7 max-w-36 min-w-36"
       />
       <datalist id={list}>
         {[...keys].sort().map((key) => (
           <option key={key} value={key} />
         ))}
       </datalist>
+      <PlainSelect
+        aria-label="Node"
+        value={node}
+        options={nodes}
+        onChange={(value) => select({ selectedNode: nodes.find((each) => each === value) })}
+        className="h-7 max-w-28 shrink-0 rounded-md border border-line bg-panel px-1.5 text-xs"
+      />
       <DiskMenu node={node} />
-      <Button size="small" disabled={!canAct} onClick={ignoreDoubleClick(() => void toggleNode(node))}>
-        {isLive ? 'Crash' : 'Restart'} {node}
-      </Button>
-    </div>
-  );
-}
-
-interface FooterProps {
-  readonly node: NodeId;
-  readonly storage: EngineView;
-  readonly picture: StoragePicture;
-  readonly canFill: boolean;
-  readonly onRead: () => void;
-}
-
-function Footer({ node, storage, picture, canFill, onRead }: FooterProps) {
-  const { get, fillMemtables } = useActions();
-  const canAct = useCanAct();
-  const hasActions = useShows('view-actions');
-  const [showsDetails, setShowsDetails] = useState(false);
-  const stored = storage.isOpen ? pickKeyFromOldestTable(picture) : undefined;
-  const sendGet = (key: string) => {
-    onRead();
-    useUiStore.getState().select({ selectedNode: node });
-    void get(undefined, key, { via: node });
-  };
-  return (
-    <div data-controls="" data-optional="" className={`bg-stage pt-2 ${showsDetails ? '' : 'sticky bottom-0 pb-1'}`}>
-      <div className="flex flex-wrap gap-2">
-        {stored !== undefined && (
-          <Button size="small" disabled={!canAct} onClick={() => sendGet(stored)}>
-            Read a key from an SSTable
-          </Button>
-        )}
-        {canFill && storage.isOpen && (hasActions || picture.levels.length > 0) && (
-          <Button
-            size="small"
-            look={picture.levels.length > 0 ? 'plain' : 'primary'}
-            disabled={!canAct}
-            onClick={() => void fillMemtables()}
-          >
-            {FILL_LABEL}
-          </Button>
-        )}
-        <Button size="small" look="quiet" aria-expanded={showsDetails} onClick={() => setShowsDetails(!showsDetails)}>
-          {showsDetails ? 'Hide' : 'Show'} statistics
-        </Button>
-      </div>
-      {showsDetails && <EngineDetails storage={storage} />}
-    </div>
+    </>
   );
 }
 
 /** Picks a non-deleted key from the oldest table that has one, so that reading the key also probes the newer tables. */
 function pickKeyFromOldestTable({ levels }: StoragePicture): string | undefined {
-  const tables = levels.flatMap((level) => level.tables).reverse();
+  const tables = levels.flatMap(({ level, tables: own }) => (level === 'inputs' ? [] : own)).reverse();
   const listed = tables.flatMap(({ listing }) => (listing && 'entries' in listing ? listing.entries : []));
   const current = listed.filter(({ isShadowed, value }) => !isShadowed && value !== undefined).map(({ key }) => key);
   return [...current, ...tables.map(({ smallest }) => smallest)]

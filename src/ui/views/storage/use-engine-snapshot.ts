@@ -2,14 +2,17 @@
 // stays on screen until the next is complete, so everything shown is for the same time, node and key.
 
 import { useContext, useEffect, useMemo, useRef, useState } from 'react';
-import type { LabTime, NodeId } from '../../../base/ids';
-import type { StorageView } from '../../../trace/views/views';
+import { addTime, type NodeId } from '../../../base/ids';
+import type { DiagramPart } from '../../../course/parts';
+import type { ObservableLab } from '../../../lab/api/lab-api';
+import { clientKeyOfRecord } from '../../../trace/headlines/record-text';
+import { type StorageHeadline, storageHeadline } from '../../../trace/headlines/storage-headline';
+import type { StorageView, TableView } from '../../../trace/views/views';
 import { useLab, useViewSelector, useViewSource } from '../../context/lab-context';
 import { useInspection } from '../../context/use-inspection';
-import { MainDiagram, useHiddenParts } from '../../session/use-screen';
+import { MainDiagram } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
-import { clientKeyOfRecord } from './record-text';
-import { buildStoragePicture, type StoragePicture, withoutHiddenParts } from './storage-picture';
+import { buildStoragePicture, type StoragePicture, withCompaction, withoutHiddenParts } from './storage-picture';
 import { currentClientRead } from './storage-subject';
 
 /** During playback, the view switches to another read at most this often. */
@@ -24,18 +27,19 @@ export interface Subject {
 }
 
 export interface EngineSnapshot {
-  readonly node: NodeId;
-  readonly at: LabTime;
+  readonly headline: StorageHeadline;
   /** Undefined until the trace has an event about the node's disk. */
   readonly engine: { readonly storage: StorageView; readonly picture: StoragePicture } | undefined;
   /** Why the engine could not be inspected, which leaves the cards without entries and Bloom bits. */
   readonly problem: string | undefined;
 }
 
-export function useEngineSnapshot(wanted: Subject): { snapshot: EngineSnapshot | undefined; isBusy: boolean } {
+export function useEngineSnapshot(
+  wanted: Subject,
+  omitted: readonly DiagramPart[],
+): { snapshot: EngineSnapshot | undefined; isBusy: boolean } {
   const lab = useLab();
   const views = useViewSource();
-  const hidden = useHiddenParts();
   const isMainDiagram = useContext(MainDiagram);
   const [asked, setAsked] = useState(wanted);
   const askedAtMs = useRef(Number.NEGATIVE_INFINITY);
@@ -67,10 +71,35 @@ export function useEngineSnapshot(wanted: Subject): { snapshot: EngineSnapshot |
     const isTraced = read !== undefined && clientKeyOfRecord(read.key) === asked.key;
     const follows = isTraced ? 'traced' : 'nothing';
     const whole = storage && buildStoragePicture(storage, result, asked.isChosen && result ? 'key' : follows);
-    const picture = whole && isMainDiagram ? withoutHiddenParts(whole, hidden) : whole;
-    return { node: asked.node, at, engine: storage && picture && { storage, picture }, problem };
-  }, [inspection, asked, lab, views, hidden, isMainDiagram]);
+
+    const headline = storageHeadline({
+      view,
+      node: asked.node,
+      contents: result,
+      read: omitted.includes('read') ? undefined : whole?.read,
+      followsPuts: !isMainDiagram,
+    });
+    if (storage === undefined || whole === undefined) return { headline, engine: undefined, problem };
+
+    const merge = headline.kind === 'compacted' && !omitted.includes('compaction') ? storage.lastMerge : undefined;
+    const merged = merge ? withCompaction(whole, inputsOf(lab, asked.node, merge), merge.outputs) : whole;
+    return { headline, engine: { storage, picture: withoutHiddenParts(merged, omitted) }, problem };
+  }, [inspection, asked, lab, views, omitted, isMainDiagram]);
   const [kept, keep] = useState(fresh);
   if (fresh !== undefined && fresh !== kept) keep(fresh);
   return { snapshot: fresh ?? kept, isBusy: fresh === undefined || isBehind };
+}
+
+/** Finds the tables that a compaction has deleted in the trace, as far as it reaches back. */
+function inputsOf(lab: ObservableLab, node: NodeId, { at, inputs }: NonNullable<StorageView['lastMerge']>) {
+  const earlier = at > lab.trace.beginsAt ? lab.trace.at(addTime(at, -1)).storage.get(node)?.tables : undefined;
+  // An input may have been written at the same instant.
+  const written = lab
+    .events({ from: at, to: at, node })
+    .flatMap((event): readonly TableView[] =>
+      event.kind === 'CompactionEnded' ? event.outputs : event.kind === 'TableWritten' ? [event] : [],
+    );
+
+  const known = [...(earlier ?? []), ...written];
+  return inputs.flatMap(({ table }) => known.find((each) => each.table === table) ?? []);
 }

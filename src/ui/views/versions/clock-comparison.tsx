@@ -88,7 +88,8 @@ export function ClockComparison({ pair: [a, b], relation }: ClockComparisonProps
   );
 }
 
-const comparisonSign = (left: number, right: number): string => (left === right ? '=' : left < right ? '<' : '>');
+export const comparisonSign = (left: number, right: number): string =>
+  left === right ? '=' : left < right ? '<' : '>';
 
 function ClockEntry({ text, isAhead }: { readonly text: string; readonly isAhead: boolean }) {
   return (

@@ -13,7 +13,7 @@ export function DynamoExampleButton() {
   if (!useShows('view-actions')) return null;
 
   return (
-    <p data-controls="" data-optional="" className="mt-1 text-xs in-[.lesson-stage]:hidden">
+    <p data-controls="" data-optional="" className="shrink-0 text-xs in-[.lesson-stage]:hidden">
       <Button look="link" className="min-h-6" onClick={openDynamoExample}>
         Open Dynamo’s example, D1 to D5
       </Button>

@@ -1,90 +1,58 @@
-// Describes a key's state at the playhead, most surprising fact first.
+// The Versions view's headline, with the line below it that gives its cause.
 import { groupBy } from '../../../base/collections';
 import { joinWithAnd } from '../../../base/text/format-list';
 import { covers } from '../../../trace/events/causality';
+import {
+  type VersionsHeadline,
+  versionsHeadline,
+  versionsHeadlineText,
+} from '../../../trace/headlines/versions-headline';
 import type { VersionNode } from '../../../trace/views/views';
-import { falseSiblingsIn } from '../../selectors/key-notes';
 import { replicaStatus } from '../../selectors/key-summary';
 import type { KeyModel } from './key-model';
-import { latestWriteLostTo } from './relation';
 import { describeFate, labelsWithValue, originText, shortLabels } from './version-text';
 
-/** A placeholder for the key's name in a headline. The view replaces it with the key chooser. */
-export const KEY = '{key}';
-
-export interface Headline {
-  readonly headline: string;
-  readonly detail: string;
+export function keyHeadline(model: KeyModel): { readonly headline: string; readonly detail: string } {
+  const { key, staleRead } = model;
+  const headline = versionsHeadline(
+    model,
+    staleRead?.missed && {
+      returned: labelsWithValue(key, staleRead.returned),
+      missed: labelsWithValue(key, [staleRead.missed.id]),
+      wentBack: staleRead.request.missed === undefined,
+    },
+  );
+  return { headline: versionsHeadlineText(headline), detail: causeText(headline, model).trim() };
 }
 
-export function keyHeadline(model: KeyModel): Headline {
-  const { key, summary, fates, staleRead, home } = model;
+function causeText(headline: VersionsHeadline, model: KeyModel): string {
+  const { key, summary, staleRead, home } = model;
+  const behind = home
+    .map((node) => ({ node, ...replicaStatus(summary, node) }))
+    .filter(({ lacks }) => lacks.length > 0);
+  const lacking = behind.length === 0 ? '' : staleReplicasText(behind, model);
 
-  const [current] = summary.siblings;
-  if (staleRead?.missed !== undefined) {
-    const returned = labelsWithValue(key, staleRead.returned);
-    const missed = labelsWithValue(key, [staleRead.missed.id]);
-    const read = staleRead.request.missed === undefined ? `read of ${KEY} went backwards: it` : `stale read of ${KEY}`;
-    const headline = `A ${read} returned ${returned} and missed ${missed}`;
-    return { headline, detail: `${staleRead.missed.explanation}.` };
+  switch (headline.kind) {
+    case 'stale-read':
+      return `${staleRead?.missed?.explanation}.`;
+    case 'lost':
+    case 'gone':
+    case 'resurrected':
+      return headline.version === undefined ? '' : describeFate(headline.version, model);
+    case 'false-siblings':
+      return 'The stored clock no longer shows which version replaced which.';
+    case 'siblings': {
+      const all = summary.siblings.length === 2 ? 'both' : 'all of them';
+      const cause = `${sameCoordinatorText(summary.siblings) ?? ''} ${lacking}`.trim();
+      return cause || `Every replica holds ${all}, until a put with their context replaces them.`;
+    }
+    case 'discarded':
+      return `${describeFate(headline.version, model)} ${lacking}`;
+    case 'agree':
+      return originText(headline.version, key);
+    case 'stale-replicas':
+      return lacking;
   }
-  const newest = [...key.versions.values()].findLast(
-    (one) => one.acknowledged !== undefined || summary.siblings.includes(one),
-  );
-  if (newest !== undefined && fates.get(newest.id)?.kind === 'lost')
-    return { headline: `An acknowledged write of ${KEY} is lost`, detail: describeFate(newest, model) };
-  if (current === undefined)
-    return {
-      headline: `No node holds a version of ${KEY} any more`,
-      detail: newest ? describeFate(newest, model) : '',
-    };
-  const fate = fates.get(current.id);
-  if (fate?.kind === 'current' && fate.undoes !== undefined)
-    return { headline: `A deleted value of ${KEY} is back`, detail: describeFate(current, model) };
-  const statuses = home.map((node) => ({ node, ...replicaStatus(summary, node) }));
-  const behind = statuses.filter(({ lacks }) => lacks.length > 0);
-  const detail = behind.length === 0 ? '' : staleReplicasText(behind, model);
-  const falseSiblings = [...falseSiblingsIn(key)];
-  if (falseSiblings.length > 0) {
-    const labels =
-      falseSiblings.length === 1
-        ? `${shortLabels(key, falseSiblings)} is a false sibling`
-        : `${falseSiblings.length} versions are false siblings`;
-    return {
-      headline: `${labels} of ${KEY}`,
-      detail: 'The stored clock no longer shows which version replaced which.',
-    };
-  }
-  if (summary.siblings.length > 1) {
-    const all = summary.siblings.length === 2 ? 'both' : 'all of them';
-    const headline = `${KEY} has ${summary.siblings.length} siblings`;
-    const sameNode = sameCoordinatorText(summary.siblings);
-    if (sameNode !== undefined) return { headline, detail: `${sameNode} ${detail}`.trim() };
-    return { headline, detail: detail || `Every replica holds ${all}, until a put with their context replaces them.` };
-  }
-  const lost = latestWriteLostTo(current, model);
-  if (lost !== undefined) {
-    // Say "will discard" only if a replica is stale. A hint may still hold a write that all replicas have discarded.
-    const isPending = summary.losing.includes(lost) && behind.length > 0;
-    const by = model.settings.consistency === 'cp' ? 'The higher counter' : 'Last-write-wins';
-    return {
-      headline: `${by} ${isPending ? 'will discard' : 'discarded'} ${lost.label} of ${KEY}`,
-      detail: `${describeFate(lost, model)} ${detail}`.trim(),
-    };
-  }
-  const version = current.value === undefined ? `the tombstone ${current.label}` : current.label;
-  if (behind.length === 0) {
-    const replicas =
-      home.length === 1 ? 'The only replica' : home.length === 2 ? 'Both replicas' : `All ${home.length} replicas`;
-    return {
-      headline: `${replicas} of ${KEY} ${home.length === 1 ? 'holds' : 'hold'} ${version}`,
-      detail: originText(current, key),
-    };
-  }
-  const isOne = behind.length === 1;
-  const who =
-    behind.length > 3 ? `${behind.length} of ${home.length} nodes` : joinWithAnd(behind.map(({ node }) => node));
-  return { headline: `${who} ${isOne ? 'has a stale replica' : 'have stale replicas'} of ${KEY}`, detail };
 }
 
 /** Explains why a higher counter of one node has not replaced a lower one. Undefined if no two siblings share a node. */

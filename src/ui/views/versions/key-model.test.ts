@@ -6,12 +6,13 @@ import { create } from '../../../lab/node-lab';
 import { versionId } from '../../../trace/events/causality';
 import { laneId } from '../../../trace/log/key-trace';
 import { vectorClockText } from '../../format/values';
+import { hasMisleadingClockOrder } from '../../selectors/key-notes';
 import { explainPair, explainStaleRead } from './causes';
 import { keyHeadline } from './headline';
 import { createModelSelector, type KeyModel, pickKeyToShow } from './key-model';
 import { layoutLanes } from './lane-layout';
 import { compareVersions, pickPairToCompare } from './relation';
-import { describeFate, hasMisleadingClockOrder, shownClock } from './version-text';
+import { describeFate, shownClock } from './version-text';
 
 const QUIET = { nodes: 3, hintedHandoff: false, antiEntropy: false, readRepair: false } as const;
 
@@ -70,7 +71,7 @@ describe('the explanation of a key’s versions', () => {
     await laptop.put('k', ['pen', 'cup'], { via: 'n3' });
     await lab.runFor(50);
     expect(story(model())).toMatchObject({
-      headline: '{key} has 2 siblings',
+      headline: '{key} has 2 siblings: their writes were concurrent',
       relation: {
         kind: 'concurrent',
         rows: [

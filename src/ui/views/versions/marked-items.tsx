@@ -20,10 +20,10 @@ export function MarkedItems({ text, changes: { added, removed, returned, lost } 
 
   return (
     <>
-      <span className="w-full font-mono whitespace-nowrap">
+      <span className="w-full shrink-0 rounded-[0.42em] border-[0.09em] border-current bg-(--version-soft) px-[0.45em] leading-7 font-semibold text-(--version)">
         {text.split(ITEM_SEPARATOR).map((part) => (returned.includes(part) ? mark(part) : part))}
       </span>
-      <span className="flex w-full gap-[0.6em] overflow-hidden font-semibold whitespace-nowrap">
+      <span className="flex h-6.5 w-full shrink-0 items-center gap-[0.6em] overflow-hidden px-0.5 text-xs font-semibold">
         {removed.length > 0 && (
           <span data-part="change" className="text-warn">
             removed <s>{removed.join(', ')}</s>

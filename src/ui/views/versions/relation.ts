@@ -4,6 +4,7 @@ import { joinWithAnd } from '../../../base/text/format-list';
 import { counterOf, covers } from '../../../trace/events/causality';
 import { hasOverwritten } from '../../../trace/facts/overwrite';
 import { outranks } from '../../../trace/facts/replicas';
+import { latestWriteLostTo } from '../../../trace/headlines/versions-headline';
 import { findFalseSiblings } from '../../../trace/projections/version-graph';
 import type { KeyView, VersionNode } from '../../../trace/views/views';
 import { falseSiblingsIn } from '../../selectors/key-notes';
@@ -141,14 +142,6 @@ export function pickVersionToCompare(version: VersionNode, model: KeyModel): Ver
   const rivals = summary.siblings.filter((one) => one !== version);
   const rival = newestOf(rivals.filter(({ dot }) => dot.actor !== version.dot.actor)) ?? newestOf(rivals);
   return rival ?? latestWriteLostTo(version, model) ?? key.versions.get(version.parents.at(-1) ?? '');
-}
-
-/** Returns the latest concurrent write that was discarded, or will be, in favour of `winner`. */
-export function latestWriteLostTo(winner: VersionNode, { fates, summary }: KeyModel): VersionNode | undefined {
-  const discarded = [...fates.values()].flatMap((fate) =>
-    fate.kind === 'discarded' && fate.by === winner ? fate.version : [],
-  );
-  return newestOf([...summary.losing, ...discarded].filter((one) => one !== winner));
 }
 
 const newestOf = (versions: readonly VersionNode[]): VersionNode | undefined =>

@@ -1,72 +1,70 @@
-// One version in the graph: its label and writer, its vector clock, and its value.
+// One version in the graph: its label and writer, its value, its vector clock, and the nodes that hold it.
 
-import type { CSSProperties } from 'react';
+import type { CSSProperties, ReactNode } from 'react';
 import { itemChangesOf } from '../../../trace/facts/item-changes';
 import type { ShortText } from '../../../trace/text/short-value';
 import type { VersionNode } from '../../../trace/views/views';
-import { MarkedText } from '../../components/marked-text';
 import { useViewSelector } from '../../context/lab-context';
 import { clockText } from '../../format/numbers';
 import { valuePreviewText } from '../../format/values';
-import { VERSION_LOOK, versionColourIndex, versionVariables } from '../../format/version-colours';
+import { versionColourIndex, versionVariables } from '../../format/version-colours';
 import { graceLeftUs, graceText } from '../../selectors/tombstones';
 import { useHiddenParts } from '../../session/use-screen';
-import { ClockText } from './clock-text';
+import { nodeTile } from '../picture/node-box';
+import { ValueChip } from '../ring/cards/value-chip';
+import { plainText } from '../ring/scene/value-chips';
 import type { KeyModel } from './key-model';
 import { describeFaultyMerge, isFaultyMerge, MarkedItems } from './marked-items';
 import type { VersionStatus } from './version-status';
-import { describeFate, describeVersion, type ShownClock } from './version-text';
+import { describeFate, describeVersion } from './version-text';
 
-export interface VersionBoxProps {
+interface VersionBoxProps {
   readonly version: VersionNode;
   readonly model: KeyModel;
-  readonly clock: ShownClock | undefined;
+  readonly clock: ReactNode;
+  /** What is special about the clock, such as `shared`. */
+  readonly clockNote: string | undefined;
+  readonly hasHolders: boolean;
   readonly value: ShortText;
   readonly hasTimestamp: boolean;
   /** Whether to mark what the version did to its list of items. */
   readonly hasItems: boolean;
   /** Whether this version is the common ancestor of the last merge. */
   readonly isAncestor: boolean;
-  readonly isCompared: boolean;
   readonly isPicked: boolean;
   readonly place: CSSProperties;
-  readonly characters: number;
+  /** In the picture's units. */
+  readonly width: number;
   readonly onPick: (version: VersionNode) => void;
 }
 
 const LOOKS: Readonly<Record<VersionStatus, string>> = {
-  current: VERSION_LOOK,
-  sibling: VERSION_LOOK,
-  'false-sibling': `border-dashed ${VERSION_LOOK}`,
-  superseded: 'border-line bg-panel',
-  losing: 'border-dashed border-(--version) bg-panel',
-  overruled: 'border-dashed border-bad bg-panel',
-  lost: 'border-bad bg-bad-soft',
-  reaped: 'border-dotted border-line-strong bg-panel',
-  unheld: 'border-dotted border-line-strong bg-panel',
+  current: 'border-(--version)',
+  sibling: 'border-(--version)',
+  'false-sibling': 'border-dashed border-(--version)',
+  superseded: 'border-line-strong',
+  losing: 'border-dashed border-(--version)',
+  overruled: 'border-dashed border-bad',
+  lost: 'border-bad bg-bad-soft!',
+  reaped: 'border-dotted border-line-strong',
+  unheld: 'border-dotted border-line-strong',
 };
 const TAGS: Partial<Readonly<Record<VersionStatus, string>>> = {
+  sibling: 'sibling',
+  superseded: 'replaced',
   'false-sibling': 'false sibling',
   losing: 'losing',
   overruled: 'lost',
   lost: 'lost',
 };
-const SHORT_TAGS: typeof TAGS = { ...TAGS, 'false-sibling': 'false' };
+/** A narrower box names either its writer or its status. */
+const ROOMY_WIDTH = 200;
+const VIA_WIDTH = 240;
+const HOLDER_WIDTH = 38;
 
-export function VersionBox({
-  version,
-  model,
-  clock,
-  value,
-  hasTimestamp,
-  hasItems,
-  isAncestor,
-  isCompared,
-  isPicked,
-  place,
-  characters,
-  onPick,
-}: VersionBoxProps) {
+export function VersionBox(props: VersionBoxProps) {
+  const { version, model, clock, clockNote, value, hasTimestamp, hasItems, hasHolders, isAncestor, isPicked, width } =
+    props;
   const hidden = useHiddenParts();
   const isNeutral = hidden.includes('status');
   const isPlain = hidden.includes('label') && hidden.includes('clock');
@@ -84,8 +82,12 @@ export function VersionBox({
   ]
     .filter(Boolean)
     .join(' ');
-  const tag = isAncestor ? 'ancestor' : (characters < 16 ? SHORT_TAGS : TAGS)[status];
   const isSibling = status === 'sibling' || status === 'false-sibling';
+  const isUsual = status === 'sibling' || status === 'superseded';
+  const statusTag = isUsual && (isNeutral || width < ROOMY_WIDTH) ? undefined : TAGS[status];
+  const tag = isAncestor ? 'ancestor' : (isUsual || status === 'current') && clockNote ? clockNote : statusTag;
+  const via = isPlain || width < VIA_WIDTH || version.request === undefined ? '' : ` via ${version.coordinator}`;
+  const colour = versionColourIndex(version.label);
 
   return (
     <button
@@ -96,37 +98,79 @@ export function VersionBox({
       data-version={version.id}
       data-status={status}
       data-part={`version ${isSibling ? 'sibling' : status}${version.value === undefined ? ' tombstone' : ''}`}
-      style={{ ...place, ...versionVariables(versionColourIndex(version.label)) }}
-      className={`absolute flex flex-col justify-center rounded-lg border-2 px-1.5 text-left text-xs hover:border-ink-2 ${look} ${isPicked ? 'ring-3 ring-accent' : ''}`}
-      onClick={() => onPick(version)}
+      style={{ ...props.place, ...versionVariables(colour) }}
+      className={`flex flex-col justify-center rounded-[0.75em] border-[0.11em] bg-panel px-1.75 text-left hover:bg-raised ${look} ${isPicked ? 'ring-3 ring-accent' : ''}`}
+      onClick={() => props.onPick(version)}
     >
-      <span className="flex w-full items-baseline justify-between gap-2">
-        <span
-          data-part="label"
-          className={`shrink-0 rounded-sm font-semibold ${isCompared ? 'bg-(--version) px-1 text-bg' : 'text-(--version)'}`}
-        >
+      <span className="flex h-6.5 w-full shrink-0 items-baseline gap-2 px-0.5">
+        <b data-part="label" className="text-(--version)">
           {version.label}
-        </span>
-        <span className={`truncate ${tag === undefined ? 'text-ink-2' : 'font-semibold'}`}>
-          {tag ?? version.client}
-        </span>
+        </b>{' '}
+        <span className="truncate text-xs leading-6">{`${version.client ?? ''}${via}`}</span>{' '}
+        <span className={`ml-auto shrink-0 text-xs ${isUsual ? 'text-ink-2' : 'font-semibold'}`}>{tag}</span>{' '}
       </span>
-      {clock !== undefined && <ClockText {...clock} characters={characters} />}
+      {changes ? (
+        <MarkedItems text={value.text} changes={changes} />
+      ) : version.value === undefined ? (
+        <Tombstone version={version} model={model} status={status} />
+      ) : (
+        <ValueChip
+          chip={{
+            colour,
+            short: !hasValue ? plainText('') : hidden.includes('change') ? plainText(value.text) : value,
+          }}
+          isStruck={status === 'overruled'}
+          className={`w-full shrink-0 ${hasValue ? '' : 'invisible'}`}
+        />
+      )}
+      {clock && ' '}
+      {clock}
       {hasTimestamp && version.writtenMs !== undefined && (
-        <span data-part="timestamp" className="w-full truncate font-mono">
-          {characters >= 18 && <span className="font-sans text-ink-2">timestamp </span>}
+        <span data-part="timestamp" className="w-full truncate px-0.5 leading-6.5 font-semibold">
+          {width >= ROOMY_WIDTH && <span className="text-xs font-normal text-ink-2">timestamp </span>}
           {clockText(Math.round(version.writtenMs * 1000))}
         </span>
       )}
-      {changes ? (
-        <MarkedItems text={value.text} changes={changes} />
-      ) : (
-        <span className={`w-full truncate font-mono text-(--version) ${status === 'overruled' ? 'line-through' : ''}`}>
-          {version.value === undefined && <Tombstone version={version} model={model} status={status} />}
-          {hasValue && (hidden.includes('change') ? value.text : <MarkedText short={value} />)}
-        </span>
-      )}
+      {hasHolders && <Holders {...{ version, model }} room={Math.floor((width - 50) / HOLDER_WIDTH)} />}
     </button>
+  );
+}
+
+/** Names the nodes that store the version, and then those that have it in a hint. `room` is the most that fit. */
+function Holders({
+  version: { id },
+  model: { key, summary },
+  room,
+}: Pick<VersionBoxProps, 'version' | 'model'> & { readonly room: number }) {
+  const stored = summary.nodes
+    .filter((node) => key.holders.get(node)?.holds.includes(id))
+    .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+  const hinted = [...new Set(summary.hints.flatMap(({ holder, holds }) => (holds.includes(id) ? holder : [])))];
+  const text = [stored.length > 0 && `on ${stored.join(' ')}`, hinted.length > 0 && `hint on ${hinted.join(' ')}`];
+
+  // A hint's tile is about as wide as two others.
+  const shown = stored.slice(0, stored.length > room ? room - 1 : room);
+  const shownHints = hinted.slice(0, Math.floor((room - shown.length) / 2));
+  const more = stored.length + hinted.length - shown.length - shownHints.length;
+  return (
+    <span
+      data-holders={stored.join(' ')}
+      title={text.filter(Boolean).join(', ')}
+      className="mt-1 flex h-5.5 w-full shrink-0 items-center gap-1 overflow-hidden px-0.5 text-xs"
+    >
+      <span className="text-ink-2">{stored.length + hinted.length === 0 ? 'on no node' : 'on'}</span>
+      {shown.map((node) => (
+        <span key={node} className={`h-full ${nodeTile('plain')}`}>
+          {node}
+        </span>
+      ))}
+      {shownHints.map((node) => (
+        <span key={node} className={`h-full ${nodeTile('plain')} border-warn! bg-warn-soft! text-warn`}>
+          {node} hint
+        </span>
+      ))}
+      {more > 0 && <span className="text-ink-2">+{more}</span>}
+    </span>
   );
 }
 
@@ -141,5 +185,9 @@ function Tombstone({
     const left = graceLeftUs(version, at, model.settings);
     return left > 0 ? ` · ${graceText(left)} left` : ' · grace expired';
   });
-  return <span className="font-sans">✝ deleted{note}</span>;
+  return (
+    <span className="w-full shrink-0 truncate px-0.5 leading-8 font-semibold text-(--version)">
+      ✝ deleted<span className="text-xs">{note}</span>
+    </span>
+  );
 }

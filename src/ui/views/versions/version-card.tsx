@@ -1,7 +1,9 @@
 // The version that the user selected: its whole value, what it replaced, and what became of it.
 import type { VersionNode } from '../../../trace/views/views';
 import { WholeValue } from '../../components/whole-value';
+import { useViewSelector } from '../../context/lab-context';
 import { truncateEnd } from '../../format/truncate';
+import { describeTombstone } from '../../selectors/tombstones';
 import { VersionLink } from './clock-comparison';
 import type { FollowedKey } from './use-key-model';
 import { describeValueChanges } from './value-change';
@@ -20,6 +22,12 @@ export function VersionCard({ version, model, wholeValueOf }: VersionCardProps) 
     return (parent && wholeValueOf(parent)) ?? [];
   });
   const changes = value === undefined ? [] : describeValueChanges(value, parents);
+  const grace = useViewSelector(({ at }) =>
+    version.value === undefined && model.summary.siblings.includes(version)
+      ? describeTombstone(version, at, model.settings)
+      : undefined,
+  );
+
   return (
     <section
       aria-label="Selected version"
@@ -29,7 +37,7 @@ export function VersionCard({ version, model, wholeValueOf }: VersionCardProps) 
         <VersionLink version={version} />
         {describeFate(version, model).slice(version.label.length)}
       </p>
-      <WholeValue name={model.name} value={version.value} />
+      {grace === undefined ? <WholeValue name={model.name} value={version.value} /> : <p>{grace}</p>}
       <p className="text-ink-2">
         {originText(version, model.key)}
         {changes.length > 0 && ` Change: ${truncateEnd(changes.join(', '), MAX_CHANGE_CHARACTERS)}.`}

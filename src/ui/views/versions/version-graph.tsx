@@ -1,314 +1,233 @@
 // Draws a key's latest versions as a graph: their ancestry, the current siblings, lost writes and any merge result.
 
-import { useContext, useLayoutEffect, useState } from 'react';
+import { type CSSProperties, useLayoutEffect, useState } from 'react';
 import type { DiagramPart } from '../../../course/parts';
-import { versionId } from '../../../trace/events/causality';
 import { heldVersionIds } from '../../../trace/projections/version-graph';
-import { type OtherValues, shortValue, shortValueText } from '../../../trace/text/short-value';
+import { type OtherValues, shortValueText } from '../../../trace/text/short-value';
 import type { KeyNote, VersionNode } from '../../../trace/views/views';
-import { useSize } from '../../browser/use-size';
+import { type Size, useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
 import { countText } from '../../format/numbers';
-import { vectorClockText } from '../../format/values';
-import { findMergeNote } from '../../selectors/key-notes';
-import { MainDiagram, useHiddenParts } from '../../session/use-screen';
+import { findMergeNote, hasMisleadingClockOrder } from '../../selectors/key-notes';
+import { useHiddenParts } from '../../session/use-screen';
 import { shownRun, useRuns } from '../../state/runs';
+import { Arrow, inBox, Lines, Picture, useFitted } from '../picture/picture';
+import { estimateWidth, FONT } from '../picture/picture-layout';
 import { useLessonStepScene } from '../ring/scene/use-ring-frame';
-import { ClockText } from './clock-text';
+import { ClockCells } from './clock-cells';
+import { comparisonSign } from './clock-comparison';
+import { BOX, type ClockColumns, type GraphLayout, type GraphRequest, layOutVersions } from './graph-layout';
+import type { Pair, Relation } from './relation';
 import type { FollowedKey } from './use-key-model';
-import { VersionBox, type VersionBoxProps } from './version-box';
-import {
-  type Cell,
-  layoutVersionsThatFit,
-  MAX_VERSIONS,
-  MERGE,
-  type Room,
-  type ShownGraph,
-  tileVersions,
-} from './version-layout';
-import { hasMisleadingClockOrder, mergedClock, scaledTextVariables, shownClock } from './version-text';
+import { shortVersionValue } from './value-change';
+import { VersionBox } from './version-box';
+import { MAX_VERSIONS, MERGE } from './version-layout';
+import { mergedClock, shownClock } from './version-text';
+
+interface Comparison {
+  readonly pair: Pair;
+  readonly relation: Relation;
+}
 
 interface VersionGraphProps extends Pick<FollowedKey, 'model' | 'wholeValueOf'> {
-  /** The available width before scaling; multiply by `unit` to get px. */
-  readonly width: number;
-  readonly unit: number;
-  /** Whether the graph fills the remaining height. Otherwise it is as tall as its content. */
-  readonly fills: boolean;
-  /** Whether time runs to the right instead of down. */
-  readonly isSideways: boolean;
-  readonly compared: readonly VersionNode[];
+  /** The room of the whole view, which decides the text size. The graph fills its parent. */
+  readonly room: Size;
+  /** Whether the graph stands alone. It then says which nodes hold a version, and compares two siblings. */
+  readonly isBrief: boolean;
+  readonly comparison: Comparison | undefined;
   readonly picked: readonly VersionNode[];
   readonly onPick: (version: VersionNode) => void;
 }
 
-const BOX = { frame: 10, line: 16, minWidth: 108, sidewaysWidth: 140, maxWidth: 180 } as const;
-const CHARACTER = 7.25;
-/** If a key's version count and value lengths are within these limits, the boxes widen to show whole values. */
-const SHORT = { versions: 8, characters: 32 } as const;
-const GAP = { rank: 24, track: 8 } as const;
-/** Room for the outline of a selected box. */
-const PAD = 4;
-/** The rows available to a graph that does not fill its container. */
-const DEFAULT_ROWS = 4;
-/** A version box's approximate ratio of width to height. */
-const TILE_ASPECT = 2.5;
-const COMFORTABLE_WIDTH = 165;
-const MAX_ZOOM = { lab: 1.45, lesson: 2.3 } as const;
-const EVERYTHING: Room = { ranks: MAX_VERSIONS, tracks: MAX_VERSIONS };
+const CHARACTER_WIDTH = 8.8;
+const CHIP_FRAME = 22;
+/** The boxes widen for values of up to this length. */
+const MAX_CHARACTERS = 36;
 
-/** Decides which lines of text the version boxes show, and returns the boxes' preferred size. */
-function planVersionBox(
-  { model: { key, settings } }: VersionGraphProps,
-  hidden: readonly DiagramPart[],
-  hasItems: boolean,
-) {
-  const values = key.versions.size > SHORT.versions ? [] : [...key.versions.values()].map(({ value }) => value);
-  const longest = Math.max(0, ...values.map((value) => shortValueText(value, 2 * SHORT.characters, values).length));
-  const isShort = longest <= SHORT.characters;
-  const has = {
-    items: hasItems,
-    clock: !hidden.includes('clock'),
-    timestamp: settings.conflicts === 'last-write-wins' && settings.consistency !== 'cp',
+function requestOf(props: VersionGraphProps, hidden: readonly DiagramPart[], hasItems: boolean, isExpanded: boolean) {
+  const { model, isBrief, comparison, picked } = props;
+  const { key, summary, settings } = model;
+  const held = hidden.includes('ancestry') ? heldVersionIds(key.holders) : undefined;
+  const versions = [...key.versions.values()].filter(({ id }) => held?.has(id) ?? true);
+  const recent = versions.slice(-MAX_VERSIONS);
+
+  const values = recent.slice(-8).map(({ value }) => value);
+  const widths = values.map((value) => estimateWidth(shortValueText(value, MAX_CHARACTERS, values), FONT.large));
+  const hasTimestamp = settings.conflicts === 'last-write-wins' && settings.consistency !== 'cp';
+  const splitsDot = settings.versioning !== 'plain' && hasMisleadingClockOrder(recent);
+  const merge = findMergeNote(key, summary.siblings);
+
+  const request: GraphRequest = {
+    versions,
+    siblings: summary.siblings,
+    compared: held ? [] : (comparison?.pair ?? picked),
+    extent: held ? 'tiles' : isExpanded ? 'whole' : 'fitting',
+    hasMergeBox: !hidden.includes(merge === undefined ? 'next-put' : 'merge'),
+    hasSigns: isBrief,
+    clocks: hidden.includes('clock') ? 'none' : splitsDot ? 'split' : 'whole',
+    extraLines: [hasTimestamp, hasItems, isBrief].filter(Boolean).length,
+    valueWidth: CHIP_FRAME + Math.max(0, ...widths),
   };
-  const recent = [...key.versions.values()].slice(-MAX_VERSIONS);
-  const splitsDot = has.clock && settings.versioning !== 'plain' && hasMisleadingClockOrder(recent);
-  const clocks = splitsDot ? recent.map(({ context, dot }) => `[${vectorClockText(context)}] + ${versionId(dot)}`) : [];
-  const widest = Math.min(SHORT.characters, Math.max(isShort ? longest : 0, ...clocks.map(({ length }) => length)));
-  const width = Math.max(COMFORTABLE_WIDTH, Math.ceil(widest * CHARACTER) + 18);
-  const lines = 2 + Object.values(has).filter(Boolean).length;
-  const gap = hidden.includes('ancestry') ? GAP.track : GAP.rank;
-  return { has, splitsDot, width, gap, height: BOX.frame + lines * BOX.line };
-}
-
-type Box = ReturnType<typeof planVersionBox>;
-
-function layoutShownVersions(
-  { model: { key, summary }, compared }: VersionGraphProps,
-  room: Room,
-  aspect: number,
-  hidden: readonly DiagramPart[],
-) {
-  const all = [...key.versions.values()];
-  if (hidden.includes('ancestry')) {
-    const held = heldVersionIds(key.holders);
-    const stored = all.filter(({ id }) => held.has(id));
-    return tileVersions(
-      stored,
-      Math.min(room.tracks, Math.ceil(Math.sqrt((stored.length * aspect) / TILE_ASPECT)) || 1),
-    );
-  }
-  const mergeBox = findMergeNote(key, summary.siblings) === undefined ? 'next-put' : 'merge';
-  return layoutVersionsThatFit(all, summary.siblings, compared, room, !hidden.includes(mergeBox));
+  return { request, merge, hasTimestamp };
 }
 
 export function VersionGraph(props: VersionGraphProps) {
-  const { model, wholeValueOf, fills, compared, picked } = props;
+  const { model, wholeValueOf, room, isBrief, comparison, picked } = props;
   const { key, name, summary } = model;
-  const hides = useHiddenParts();
-  const isMainDiagram = useContext(MainDiagram);
-  const isSideways = props.isSideways && !hides.includes('ancestry');
+  const hidden = useHiddenParts();
+  const hasItems = useLessonStepScene()?.highlight.includes('items') === true;
   const [isExpanded, setExpanded] = useState(false);
   const [scroller, size] = useSize<HTMLDivElement>();
 
-  const width = props.width - 2 * PAD;
-  const box = planVersionBox(props, hides, useLessonStepScene()?.highlight.includes('items') === true);
-  const height =
-    fills && size !== undefined ? size.height / props.unit - 2 * PAD : DEFAULT_ROWS * (box.height + box.gap);
-  const shown = layoutShownVersions(
-    props,
-    isExpanded ? EVERYTHING : gridCapacity(box, width, height, isSideways),
-    width / Math.max(1, height),
-    hides,
+  const { request, merge, hasTimestamp } = requestOf(props, hidden, hasItems, isExpanded);
+  const fitted = useFitted(
+    size ?? room,
+    (within) => layOutVersions(request, within),
+    room,
+    isBrief ? 'fixed' : 'shrinks',
   );
-  const maxZoom = fills ? MAX_ZOOM[isMainDiagram ? 'lesson' : 'lab'] : 1;
-  const zoom = Math.min(maxZoom, zoomToFill(shown, box, width, height, isSideways));
-  const unit = props.unit * zoom;
-  const grid = gridOf(shown, box, width / zoom, isSideways);
-  const characters = Math.floor((grid.boxWidth - 16) / CHARACTER);
+  const { layout, scale } = fitted;
+  const { versions, boxes, edges, columns, width, height } = layout;
 
   // Scroll to the end of the graph, where the current versions are.
   useLayoutEffect(() => {
-    const along = isSideways ? { left: grid.width * unit } : { top: grid.height * unit };
-    scroller.current?.scrollTo(along);
-  }, [scroller, isSideways, grid.width, grid.height, unit]);
+    scroller.current?.scrollTo(layout.isSideways ? { left: width * scale } : { top: height * scale });
+  }, [scroller, layout.isSideways, width, height, scale]);
 
-  const boxStyleOf = (id: string) => {
-    const { x, y } = grid.corner(shown.cells.get(id));
-    return { left: x * unit, top: y * unit, width: grid.boxWidth * unit, height: box.height * unit };
-  };
+  const parentsOf = ({ parents }: VersionNode) => parents.flatMap((id) => key.versions.get(id) ?? []);
+  const related = new Set([...versions.flatMap(parentsOf), ...versions]);
+  const values = [...[...key.versions.values()].filter((one) => related.has(one)).map(wholeValueOf), merge?.value];
+  const boxWidth = [...boxes.values()][0]?.width ?? 0;
+  const characters = Math.floor((boxWidth - BOX.frame - CHIP_FRAME) / CHARACTER_WIDTH);
+  const placeOf = (id: string) => inBox(boxes.get(id) ?? { x: 0, y: 0, width: 0, height: 0 });
 
-  const merge = findMergeNote(key, summary.siblings);
-  const parents = new Set(shown.versions.flatMap((version) => version.parents));
-  const related = [...key.versions.values()].filter((one) => parents.has(one.id) || shown.versions.includes(one));
-  const values = [...related.map(wholeValueOf), merge?.value];
-  const hidden = hides.includes('ancestry') ? 0 : Math.max(key.seen, key.versions.size) - shown.versions.length;
+  const omitted = request.extent === 'tiles' ? 0 : Math.max(key.seen, key.versions.size) - versions.length;
   const concurrent = summary.siblings.length > 1 ? `, ${summary.siblings.length} concurrent now` : '';
 
   return (
-    <div className={`flex min-h-0 flex-col ${fills ? 'flex-1' : ''}`}>
-      <div
-        ref={scroller}
-        className={`flex min-h-0 overflow-auto ${fills ? 'flex-1' : 'max-h-120'}`}
-        style={{ padding: PAD * props.unit }}
-      >
-        <fieldset
-          aria-label={`History of ${name}: ${countText(shown.versions.length + hidden, 'version')}${concurrent}`}
-          className="relative m-auto shrink-0"
-          style={{ ...scaledTextVariables(unit), width: grid.width * unit, height: grid.height * unit }}
+    <>
+      <div ref={scroller} className="flex min-h-0 flex-1 overflow-auto">
+        <Picture
+          fitted={fitted}
+          role="group"
+          aria-label={`History of ${name}: ${countText(versions.length + omitted, 'version')}${concurrent}`}
         >
-          <Edges isMerged={merge !== undefined} shown={shown} grid={grid} isSideways={isSideways} />
-          {shown.versions.map((version) => (
-            <VersionBox
-              key={version.id}
-              version={version}
-              model={model}
-              clock={box.has.clock ? shownClock(version, model, box.splitsDot) : undefined}
-              value={shortValue(wholeValueOf(version), values, characters)}
-              hasItems={box.has.items}
-              hasTimestamp={box.has.timestamp}
-              isAncestor={merge?.ancestor.includes(version.id) === true}
-              isCompared={compared.includes(version)}
-              isPicked={picked.includes(version)}
-              place={boxStyleOf(version.id)}
-              characters={characters}
-              onPick={props.onPick}
-            />
-          ))}
-          {shown.cells.has(MERGE) && (
-            <MergeBox
-              values={values}
-              place={boxStyleOf(MERGE)}
-              characters={characters}
-              siblings={summary.siblings}
-              merge={merge}
-            />
+          <Lines size={layout}>
+            {edges.map(({ child, d, end }) =>
+              child === MERGE ? (
+                <Arrow
+                  key={d}
+                  d={d}
+                  points={end}
+                  colour="var(--line-strong)"
+                  strokeDasharray="5 7"
+                  data-part={merge ? 'merge' : 'next-put'}
+                />
+              ) : (
+                <Arrow key={d} d={d} points={end} colour="var(--ink-2)" />
+              ),
+            )}
+          </Lines>
+          {versions.map((version) => {
+            const clock =
+              request.clocks === 'none' ? undefined : shownClock(version, model, request.clocks === 'split');
+            const parents = parentsOf(version).map((parent) => ({ label: parent.label, value: wholeValueOf(parent) }));
+            return (
+              <VersionBox
+                key={version.id}
+                {...{ version, model, hasItems, hasTimestamp }}
+                clock={clock && <ClockCells {...clock} {...decidingEntries(version, comparison)} columns={columns} />}
+                clockNote={clock?.note}
+                value={shortVersionValue(
+                  wholeValueOf(version),
+                  hidden.includes('label') ? [] : parents,
+                  values,
+                  characters,
+                )}
+                hasHolders={isBrief}
+                isAncestor={merge?.ancestor.includes(version.id) === true}
+                isPicked={picked.includes(version)}
+                place={placeOf(version.id)}
+                width={boxWidth}
+                onPick={props.onPick}
+              />
+            );
+          })}
+          {comparison && <Signs {...comparison} layout={layout} isSplit={request.clocks === 'split'} />}
+          {boxes.has(MERGE) && (
+            <MergeBox {...{ values, characters, merge, columns }} place={placeOf(MERGE)} siblings={summary.siblings} />
           )}
-        </fieldset>
+        </Picture>
       </div>
-      <p className="flex min-h-4 flex-wrap justify-center gap-x-3 text-xs text-ink-2">
-        {box.splitsDot && (
+      <p className="flex flex-wrap justify-center gap-x-3 text-xs text-ink-2 empty:hidden @2xl:text-sm">
+        {request.clocks === 'split' && (
           <span>
-            [context] + dot: what the writer had seen, plus the ID of its own write.{' '}
-            {model.settings.conflicts === 'last-write-wins'
+            Context + dot: what the writer had seen, plus the ID of its own write.{' '}
+            {hasTimestamp
               ? 'The higher timestamp wins, whatever the context.'
               : 'A version replaces another only if its context includes that version’s dot.'}
           </span>
         )}
-        {shown.versions.length > 1 && !box.splitsDot && (
-          <span data-optional="" data-controls="">
-            Select a version for details, or two to compare.
-          </span>
-        )}
-        {hides.includes('ancestry') && grid.height * zoom > height + 1 && <span>Scroll up for earlier versions.</span>}
-        {(hidden > 0 || isExpanded) && (
+        {(omitted > 0 || isExpanded) && (
           <Button look="link" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
-            {hidden > 0 && `${countText(hidden, 'version')} not shown. `}
+            {omitted > 0 && `${countText(omitted, 'version')} not shown. `}
             {isExpanded ? 'Show fewer' : 'Show more'}
           </Button>
         )}
       </p>
-    </div>
+    </>
   );
 }
 
-function gridCapacity(
-  { height: boxHeight, splitsDot, width: boxWidth }: Box,
-  width: number,
-  height: number,
-  isSideways: boolean,
-): Room {
-  const countFittingBoxes = (length: number, box: number, gap: number) =>
-    Math.max(2, Math.floor((length + gap) / (box + gap)));
-  return isSideways
-    ? {
-        ranks: countFittingBoxes(width, splitsDot ? boxWidth : BOX.sidewaysWidth, GAP.rank),
-        tracks: countFittingBoxes(height, boxHeight, GAP.track),
-      }
-    : {
-        ranks: countFittingBoxes(height, boxHeight, GAP.rank),
-        tracks: countFittingBoxes(width, width > 540 ? BOX.sidewaysWidth : BOX.minWidth, GAP.track),
-      };
+/** Returns what a compared version has that the other lacks: its higher counters, or else its dot. */
+function decidingEntries(version: VersionNode, comparison: Comparison | undefined) {
+  const side = comparison?.pair.indexOf(version) ?? -1;
+  if (comparison === undefined || side < 0) return {};
+
+  const { kind, rows } = comparison.relation;
+  const ahead = rows.filter(({ left, right }) => (side === 0 ? left > right : right > left));
+  const isByCounters = kind === 'concurrent' || kind === 'descends' || kind === 'truncated';
+  return { deciding: isByCounters ? ahead.map(({ actor }) => actor) : [], isDotDeciding: kind === 'dots' };
 }
 
-/** Returns the factor, at least 1, by which a small graph is enlarged to fill the available space. */
-function zoomToFill(shown: ShownGraph, box: Box, width: number, height: number, isSideways: boolean): number {
-  const least = gridOf(shown, box, 0, isSideways);
-  const needed = (least.width * box.width) / least.boxWidth;
-  return Math.max(1, Math.min(width / needed, (0.9 * height) / least.height));
-}
+/** Compares two clocks, which are above and below it, column by column. */
+function Signs({
+  pair,
+  relation,
+  layout,
+  isSplit,
+}: Comparison & { readonly layout: GraphLayout; readonly isSplit: boolean }) {
+  const { signs, boxes, columns } = layout;
+  if (signs === undefined) return null;
 
-type Grid = ReturnType<typeof gridOf>;
-
-function gridOf({ ranks, tracks }: ShownGraph, box: Box, width: number, isSideways: boolean) {
-  const [columns, rows] = isSideways ? [ranks, tracks] : [tracks, ranks];
-  const [gapX, gapY] = isSideways ? [box.gap, GAP.track] : [GAP.track, box.gap];
-  const least = isSideways ? BOX.sidewaysWidth - 16 : BOX.minWidth;
-  const boxWidth = Math.max(
-    least,
-    Math.min(Math.max(BOX.maxWidth, box.width), Math.floor((width + gapX) / columns - gapX)),
-  );
-  const corner = ({ rank, track }: Cell = { rank: 0, track: 0 }) => ({
-    x: (isSideways ? rank : track) * (boxWidth + gapX),
-    y: (isSideways ? track : rank) * (box.height + gapY),
-  });
-  return {
-    boxWidth,
-    boxHeight: box.height,
-    corner,
-    width: columns * (boxWidth + gapX) - gapX,
-    height: rows * (box.height + gapY) - gapY,
+  const isOlderAbove = (boxes.get(pair[0].id)?.y ?? 0) < signs.y;
+  const compare = (actor: string) => {
+    const { left = 0, right = 0 } = relation.rows.find((row) => row.actor === actor) ?? {};
+    const [above, below] = isOlderAbove ? [left, right] : [right, left];
+    return `${above} ${comparisonSign(above, below)} ${below}`;
   };
-}
-
-function Edges({
-  shown,
-  grid,
-  isSideways,
-  isMerged,
-}: {
-  readonly isMerged: boolean;
-  readonly shown: ShownGraph;
-  readonly grid: Grid;
-  readonly isSideways: boolean;
-}) {
-  const [length, breadth] = isSideways ? [grid.boxWidth, grid.boxHeight] : [grid.boxHeight, grid.boxWidth];
-  const pointText = (along: number, across: number) => (isSideways ? `${along} ${across}` : `${across} ${along}`);
-  const entryPoint = (id: string) => {
-    const { x, y } = grid.corner(shown.cells.get(id));
-    return isSideways ? { along: x, across: y + breadth / 2 } : { along: y, across: x + breadth / 2 };
-  };
-
-  const edgePath = (parent: string, child: string) => {
-    const from = entryPoint(parent);
-    const to = entryPoint(child);
-    const start = from.along + length;
-    const bend = start + GAP.rank / 2;
-    const curve = `C${pointText(bend, from.across)} ${pointText(bend, to.across)} ${pointText(start + GAP.rank, to.across)}`;
-    return `M${pointText(start, from.across)}${curve}L${pointText(to.along, to.across)}`;
-  };
-  const joinedEdgePaths = (isMerge: boolean) =>
-    shown.nodes
-      .flatMap(({ id, parents }) => ((id === MERGE) === isMerge ? parents.map((parent) => edgePath(parent, id)) : []))
-      .join('');
-
   return (
-    <svg aria-hidden="true" viewBox={`0 0 ${grid.width} ${grid.height}`} className="absolute inset-0 size-full">
-      <path d={joinedEdgePaths(false)} fill="none" stroke="var(--ink-2)" strokeWidth="1.5" />
-      <path
-        data-part={isMerged ? 'merge' : 'next-put'}
-        d={joinedEdgePaths(true)}
-        fill="none"
-        stroke="var(--line-strong)"
-        strokeWidth="1.5"
-        strokeDasharray="4 4"
-      />
-    </svg>
+    <div data-part="comparison" style={inBox(signs)} className="flex flex-col items-center justify-center px-2">
+      {relation.kind === 'concurrent' && !isSplit && (
+        <p className="flex w-full text-center font-bold" style={{ fontSize: `${columns.fontSize / FONT.large}em` }}>
+          {columns.actors.map((actor) => (
+            <span key={actor} className="flex-1">
+              {compare(actor)}
+            </span>
+          ))}
+        </p>
+      )}
+      <p className="text-sm">{relation.title}</p>
+    </div>
   );
 }
 
 type MergeNote = Extract<KeyNote, { readonly kind: 'merged' }>;
 
-interface MergeBoxProps extends Pick<VersionBoxProps, 'place' | 'characters'> {
+interface MergeBoxProps {
+  readonly place: CSSProperties;
+  readonly characters: number;
+  readonly columns: ClockColumns;
   readonly values: OtherValues;
   readonly siblings: readonly VersionNode[];
   /** The automatic merge of exactly these siblings, if any. */
@@ -316,15 +235,18 @@ interface MergeBoxProps extends Pick<VersionBoxProps, 'place' | 'characters'> {
 }
 
 /** The box after a key's siblings. Shows their merged value, or the context that a put needs to replace them. */
-function MergeBox({ place, characters, values, siblings, merge }: MergeBoxProps) {
+function MergeBox({ place, characters, columns, values, siblings, merge }: MergeBoxProps) {
   const run = useRuns(shownRun);
-  const frame = 'absolute flex flex-col justify-center rounded-lg border border-dashed px-1 text-center text-xs';
+  const frame =
+    'flex flex-col justify-center rounded-[0.75em] border-[0.11em] border-dashed px-1.75 text-center whitespace-normal';
   if (merge === undefined)
     return (
       <div data-merge="open" data-part="next-put" style={place} className={`${frame} border-line-strong text-ink-2`}>
-        <p>To replace {siblings.length === 2 ? 'both' : 'all'},</p>
-        <p>put with context</p>
-        <ClockText clock={mergedClock(siblings.map(({ clock }) => clock))} characters={characters} />
+        <p className="text-sm">
+          To replace {siblings.length === 2 ? 'both' : 'all'},<br />
+          put with context
+        </p>
+        <ClockCells clock={mergedClock(siblings.map(({ clock }) => clock))} columns={columns} />
       </div>
     );
   const isMerged = merge.outcome === 'merged';
@@ -341,14 +263,14 @@ function MergeBox({ place, characters, values, siblings, merge }: MergeBoxProps)
       className={`${frame} ${isWrong ? 'border-bad bg-bad/10' : isMerged ? 'border-accent' : 'border-line-strong'}`}
     >
       {isWrong ? (
-        <p title={marks.join('\n')} className="line-clamp-2 font-semibold wrap-anywhere text-bad">
+        <p title={marks.join('\n')} className="line-clamp-2 text-xs font-semibold wrap-anywhere text-bad">
           ✗ {marks[0]}
           {marks.length > 1 && ` +${marks.length - 1}`}
         </p>
       ) : (
-        <p className="truncate font-semibold">{isMerged ? `merged by ${merge.node}` : 'not merged'}</p>
+        <p className="truncate text-xs font-semibold">{isMerged ? `merged by ${merge.node}` : 'not merged'}</p>
       )}
-      <p className={`line-clamp-2 ${isMerged ? 'font-mono break-all' : 'text-warn'}`}>{result}</p>
+      <p className={`line-clamp-2 ${isMerged ? 'font-semibold wrap-anywhere' : 'text-sm text-warn'}`}>{result}</p>
     </div>
   );
 }

@@ -1,6 +1,5 @@
 // Text for a version's vector clock, value and origin.
 
-import { covers } from '../../../trace/events/causality';
 import { byLabel, fateText } from '../../../trace/story/fate-text';
 import { shortValueText } from '../../../trace/text/short-value';
 import type { KeyView, VersionNode } from '../../../trace/views/views';
@@ -30,13 +29,6 @@ export interface ShownClock {
   readonly dropped?: readonly string[];
   readonly note?: string;
 }
-
-/**
- * Whether two concurrent versions have clocks that look ordered: one clock covers a dot that its writer had not seen.
- * This happens to siblings from the same coordinator.
- */
-export const hasMisleadingClockOrder = (versions: readonly VersionNode[]): boolean =>
-  versions.some((a) => versions.some((b) => a !== b && covers(a.clock, b.dot) && !covers(a.context, b.dot)));
 
 /** Returns a version's clock as the replicas store it or, with `splitsDot`, its context and its dot. */
 export function shownClock(

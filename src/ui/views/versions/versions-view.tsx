@@ -2,6 +2,7 @@
 // a conflict or a stale read.
 
 import type { NodeId } from '../../../base/ids';
+import { KEY } from '../../../trace/headlines/versions-headline';
 import { reportUnlessCancelled, withChunkRetry } from '../../browser/chunk-retry';
 import { Button } from '../../components/button';
 import { NodeName } from '../../components/node-name';
@@ -14,7 +15,7 @@ import { useUiStore } from '../../state/ui-store';
 import { ViewFrame } from '../common/view-frame';
 import { CauseList, useLastClickedCauseList } from './cause-list';
 import { DynamoExampleButton } from './dynamo-example';
-import { KEY, keyHeadline } from './headline';
+import { keyHeadline } from './headline';
 import { KeyChooser } from './key-chooser';
 import type { KeyModel } from './key-model';
 import { KeyVersionsLayout } from './key-picture';
@@ -70,18 +71,27 @@ function KeyVersions({ name }: { readonly name: string }) {
           </>
         ) : undefined
       }
+      notices={!isEmpty && <WallClocks model={model} isLarge={false} />}
+      details={isEmpty ? undefined : 'causes, and what each replica held'}
+      footer={<DynamoExampleButton />}
     >
-      <WallClocks model={model} isLarge={isEmpty} />
-      {!isEmpty && <KeyVersionsLayout key={name} followed={followed} />}
-      {isEmpty &&
-        (visited ? (
-          <CauseList name={name} explanation={visited} />
+      {(room) =>
+        !isEmpty ? (
+          <KeyVersionsLayout key={name} {...{ followed, room }} />
         ) : (
-          <div data-part="details">
-            <PreferenceList model={model} />
-            <DynamoExampleButton />
-          </div>
-        ))}
+          <>
+            <WallClocks model={model} isLarge />
+            {visited ? (
+              <CauseList name={name} explanation={visited} />
+            ) : (
+              <div data-part="details">
+                <PreferenceList model={model} />
+                <DynamoExampleButton />
+              </div>
+            )}
+          </>
+        )
+      }
     </ViewFrame>
   );
 }

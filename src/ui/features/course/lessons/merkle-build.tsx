@@ -3,18 +3,27 @@
 import { useState } from 'react';
 import { controlValue } from '../../../../course/lessons/task-schema';
 import type { MerkleComparison } from '../../../../lab/inspection/queries';
+import type { Size } from '../../../browser/use-size';
 import { useViewSelector } from '../../../context/lab-context';
 import { useNodes } from '../../../context/nodes';
 import { useInspection } from '../../../context/use-inspection';
 import type { ActiveLesson } from '../../../session/active-lesson';
 import { currentAttempt } from '../../../session/lesson-attempt';
 import { useUiStore } from '../../../state/ui-store';
+import { ViewFrame } from '../../../views/common/view-frame';
+import { layOutMerkle } from '../../../views/merkle/merkle-layout';
+import { levelOf, type TreeScene } from '../../../views/merkle/merkle-scene';
+import { MerkleTree } from '../../../views/merkle/merkle-tree';
+import { inBox, Picture, useFitted } from '../../../views/picture/picture';
 
 /** The keys are at height 0, their hashes at 1, and the buckets at 2. */
 const BUCKET_HEIGHT = 2;
 /** Inspection lists the keys of only a few buckets. */
 const MAX_BUCKETS = 4;
 const HASH_DIGITS = 4;
+/** In a picture's units. */
+const KEY_WIDTH = 58;
+const KEY_HEIGHT = 42;
 
 export function MerkleBuild({ lesson }: { readonly lesson: ActiveLesson }) {
   const nodes = useNodes();
@@ -38,90 +47,81 @@ export function MerkleBuild({ lesson }: { readonly lesson: ActiveLesson }) {
 
   const side = node === comparison.pair[1] ? 1 : 0;
   return (
-    <div
-      data-diagram="merkle-build"
-      className="flex min-h-0 flex-1 flex-col overflow-y-auto px-2 py-2 text-[clamp(0.6875rem,min(3.4cqh,2cqw),1.25rem)] @xl:px-6"
-    >
-      <h2 className="font-semibold">The Merkle tree of {comparison.pair[side]}</h2>
-      <Subtree tree={{ comparison, side, buckets, height }} id={1} />
-    </div>
+    <ViewFrame name="merkle" headline={`The Merkle tree of ${comparison.pair[side]}`} detail={stepText(height)}>
+      {(room) => <GrowingTree {...{ comparison, side, height, room }} />}
+    </ViewFrame>
   );
 }
 
-interface Tree {
+function stepText(height: number): string {
+  if (height === 0) return 'Its keys are spread over buckets.';
+  if (height < BUCKET_HEIGHT) return 'Each key has a hash of its stored versions.';
+  return height === BUCKET_HEIGHT
+    ? 'A bucket’s hash combines the hashes of its keys.'
+    : 'Each box above the buckets is the hash of the two below it.';
+}
+
+interface GrowingTreeProps {
   readonly comparison: MerkleComparison;
   readonly side: 0 | 1;
-  readonly buckets: number;
   /** Everything up to this height has been computed. */
   readonly height: number;
+  readonly room: Size;
 }
 
-/** `id` is in heap order: the root is 1, and `id` has the children `2 * id` and `2 * id + 1`. */
-function Subtree({ tree, id }: { readonly tree: Tree; readonly id: number }) {
-  const { comparison, side, buckets, height } = tree;
-  const isBucket = id >= buckets;
-  const own = BUCKET_HEIGHT + Math.log2(buckets) - Math.floor(Math.log2(id));
-  const hashOf = (node: number) => comparison.hashes[side][node]?.slice(0, HASH_DIGITS) || 'none';
+function GrowingTree({ comparison, side, height, room }: GrowingTreeProps) {
+  const { pair, hashes, counts, listed } = comparison;
+  const buckets = hashes[side].length / 2;
+  const depth = Math.log2(buckets);
+  const all = hashes[side].map((hash, id) => [id, [hash, hash] as const] as const).slice(1);
+  const isBuilt = (id: number) => BUCKET_HEIGHT + depth - levelOf(id) <= height;
+  const scene: TreeScene = {
+    pair: [pair[side], pair[side]],
+    depth,
+    hashes: new Map(all.filter(([id]) => isBuilt(id))),
+    pending: new Set(all.flatMap(([id]) => (isBuilt(id) ? [] : id))),
+    counts,
+  };
 
-  const name = isBucket ? `bucket ${id - buckets}` : id === 1 ? 'root' : 'pair';
-  const formula = isBucket ? 'its keys’ hashes' : `hash(${hashOf(2 * id)}, ${hashOf(2 * id + 1)})`;
-  const isBuilt = own <= height;
-  const line = own === height ? 'border-accent' : 'border-ink-2';
-
-  return (
-    <div className="flex min-w-0 flex-1 flex-col items-center">
-      <p
-        data-built={isBuilt}
-        className={`rounded-lg border-2 px-[0.5em] py-[0.2em] text-center leading-tight ${isBuilt ? `bg-panel ${line}` : 'border-dashed border-field-line text-ink-2'}`}
-      >
-        {name}: <strong className="font-mono font-semibold @max-xl:block">{isBuilt ? hashOf(id) : '?'}</strong>
-        <span
-          className={`block text-[0.85em] text-ink-2 ${isBucket ? '@max-xl:hidden' : 'font-mono'} ${isBuilt ? '' : 'invisible'}`}
-        >
-          {isBucket && 'from '}
-          {formula}
-        </span>
-      </p>
-      <div
-        aria-hidden
-        className={`flex w-full shrink-0 flex-col items-center ${isBuilt ? '' : 'opacity-25'} ${isBucket ? 'h-[1.5em]' : 'h-[max(1.6em,8cqh)]'}`}
-      >
-        <span className={`-mb-[0.5em] leading-none ${own === height ? 'text-accent' : 'text-ink-2'}`}>▲</span>
-        <span className={`grow border-l-2 ${line}`} />
-        {!isBucket && <span className={`w-1/2 grow rounded-t-lg border-x-2 border-t-2 ${line}`} />}
-      </div>
-      {isBucket ? (
-        <BucketKeys tree={tree} bucket={id - buckets} />
-      ) : (
-        <div className="flex w-full">
-          <Subtree tree={tree} id={2 * id} />
-          <Subtree tree={tree} id={2 * id + 1} />
-        </div>
-      )}
-    </div>
-  );
-}
-
-function BucketKeys({ tree: { comparison, side, height }, bucket }: { readonly tree: Tree; readonly bucket: number }) {
-  const keys = comparison.listed.find((each) => each.bucket === bucket)?.keys ?? [];
-  const unlisted = (comparison.counts?.keys[bucket] ?? 0) - keys.length;
+  const mostKeys = Math.max(...listed.map(({ keys }) => keys.length));
+  const fitted = useFitted(room, (within) => {
+    const columns = Math.max(1, Math.floor((within.width / buckets - 12) / (KEY_WIDTH + 4)));
+    const keysHeight = Math.ceil(mostKeys / columns) * KEY_HEIGHT + 10;
+    return layOutMerkle(
+      { scene, focus: undefined, isOpened: false, hasHashes: true, keysHeight, costHeight: 0 },
+      within,
+    );
+  });
+  const { nodes, keys: panel } = fitted.layout;
 
   return (
-    <ul
-      aria-label={`Keys of bucket ${bucket}`}
-      className="flex w-[94%] grow flex-wrap content-start justify-center gap-x-[0.6em] gap-y-[0.2em] rounded-lg bg-raised p-[0.3em]"
-    >
-      {keys.map(({ key, hashes }) => (
-        <li key={key} className="max-w-full text-center leading-tight">
-          <strong
-            className={`block rounded-md border bg-panel px-[0.3em] font-mono font-semibold ${height === 1 ? 'border-accent' : 'border-field-line'} ${height < 1 ? 'invisible' : ''}`}
-          >
-            {hashes[side].slice(0, HASH_DIGITS) || 'none'}
-          </strong>
-          <span className="block truncate">{key}</span>
-        </li>
-      ))}
-      {unlisted > 0 && <li className="text-ink-2">and {unlisted} more</li>}
-    </ul>
+    <Picture fitted={fitted}>
+      {nodes.slice(1).map(({ id, left, right }) => {
+        const bucket = id - buckets;
+        const keys = listed.find((each) => each.bucket === bucket)?.keys ?? [];
+        return (
+          bucket >= 0 && (
+            <ul
+              key={id}
+              aria-label={`Keys of bucket ${bucket}`}
+              style={inBox({ ...panel, x: left + 3, width: right - left - 6 })}
+              className="flex flex-wrap content-start justify-center gap-x-1 rounded-lg bg-(--group) py-1 text-center text-xs"
+            >
+              {keys.map(({ key, hashes: own }) => (
+                <li key={key} title={key} className="h-10.5 w-14.5">
+                  <b
+                    className={`block rounded-md border bg-panel font-mono ${height === 1 ? 'border-accent' : 'border-field-line'} ${height < 1 ? 'invisible' : ''}`}
+                  >
+                    {own[side].slice(0, HASH_DIGITS) || 'none'}
+                  </b>
+                  <span className="block truncate">{key}</span>
+                </li>
+              ))}
+            </ul>
+          )
+        );
+      })}
+      <MerkleTree scene={scene} layout={fitted.layout} />
+    </Picture>
   );
 }

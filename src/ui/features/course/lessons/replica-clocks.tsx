@@ -4,7 +4,7 @@ import { shortValue, valuesOfKey } from '../../../../trace/text/short-value';
 import { MarkedText } from '../../../components/marked-text';
 import { useView } from '../../../context/lab-context';
 import { useUiStore } from '../../../state/ui-store';
-import { MAX_STAMP_NODES, VersionStamp } from '../../../views/versions/version-stamp';
+import { MAX_STAMP_NODES, VersionStamp } from '../../../views/ring/cards/version-stamp';
 
 export function ReplicaClocks() {
   const { view } = useView();

@@ -2,7 +2,7 @@
 import { useId } from 'react';
 import { counterIn, sorted, type Values } from '../../../../course/problems/answers';
 import type { PosedWrite } from '../../../../course/problems/problem';
-import { ClockCounters } from '../../../views/versions/clock-counters';
+import { ClockCounters } from '../../../views/common/clock-counters';
 import { layoutGraph } from '../../../views/versions/version-layout';
 import { CURRENT_LOOKS } from '../../../views/versions/version-status';
 

@@ -14,6 +14,9 @@ import { useStoryEvents } from '../../../views/messages/use-story-events';
 /** Extra time after the request closes, to include read repair. */
 export const READ_REPAIR_MARGIN_US = 1_000_000;
 const DEFAULT_HEIGHT = 400;
+const MAX_SCALE = 1.5;
+/** Text grows beyond its default size in a space larger than this. */
+const ROOMY = { width: 680, height: 420 };
 
 /** `room` is the height to fill, in px. */
 export function RequestWaterfall({ request, room }: { readonly request: RequestView; readonly room?: number }) {
@@ -26,19 +29,21 @@ export function RequestWaterfall({ request, room }: { readonly request: RequestV
     () => requestSequence(events, source.snapshot().view, request, omitsLate),
     [events, source, request, omitsLate],
   );
-  const { scale } = useTheme();
+
   const [container, size] = useSize<HTMLDivElement>();
+  const height = room ?? DEFAULT_HEIGHT;
+  const fitting = Math.min(MAX_SCALE, (size?.width ?? 0) / ROOMY.width, height / ROOMY.height);
+  const scale = Math.max(useTheme().scale, fitting);
   return (
     <>
       <div ref={container} className="overflow-x-auto">
         {size !== undefined && (
           <SequenceDiagram
-            {...{ sequence, scale }}
+            {...{ sequence, scale, height }}
             name="request"
             spacing="time"
             showsDisk
             width={size.width}
-            height={room ?? DEFAULT_HEIGHT}
           />
         )}
       </div>

@@ -6,11 +6,11 @@ import { keyStateOf } from '../../../../trace/facts/replicas';
 import { Popover } from '../../../components/popover';
 import { WholeValue } from '../../../components/whole-value';
 import { useView } from '../../../context/lab-context';
-import { VersionStamp } from '../../versions/version-stamp';
 import type { CardContent, LabelledValue } from './card-content';
 import { SMALL_TEXT } from './card-text';
 import { versionsHeld } from './card-values';
 import { ValueChip } from './value-chip';
+import { VersionStamp } from './version-stamp';
 
 const ROWS = '@container/chips flex min-h-0! min-w-0! shrink-0 flex-col gap-[0.3em] text-left';
 

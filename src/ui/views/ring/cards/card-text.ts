@@ -15,6 +15,16 @@ export const smallTextEm = (fontPx: number): number => Math.max(0.85, MIN_FONT_P
 
 export const textEm = (text: string, weight = 600): number => textWidth(text, weight) / LABEL_FONT_PX;
 
+export const CARD_SHAPE = 'flex-col rounded-[0.75em] px-[0.45em]';
+export const TILE_SHAPE = 'items-center justify-center rounded-[0.5em]';
+export const CARD_NAME = 'truncate text-[1.15em] font-bold';
+export const CARD_LOOKS = {
+  plain: 'border-ink-2',
+  acting: 'border-accent ring-[0.1em] ring-accent',
+  bystander: 'border-line-strong text-ink-2',
+  down: 'border-dashed border-bad bg-bad-soft text-bad',
+} as const;
+
 /** Cards glide when a partition regroups them, so that the eye can follow them. */
 export const CARD_FRAME =
   'pointer-events-auto absolute flex leading-tight whitespace-nowrap ease-in-out motion-safe:transition-[top,left] motion-safe:duration-700';

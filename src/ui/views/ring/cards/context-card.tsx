@@ -2,7 +2,7 @@
 import { itemsMissingFrom } from '../../../../trace/facts/item-changes';
 import { lostWrites } from '../../../../trace/facts/write-fate';
 import type { ClusterView } from '../../../../trace/views/views';
-import { ClockCounters } from '../../versions/clock-counters';
+import { ClockCounters } from '../../common/clock-counters';
 import { SMALL_TEXT } from './card-text';
 import { CLIENT_LINE, ClientFrame, type PlacedClient, TONE_COLOURS } from './client-card';
 import { ValueChip } from './value-chip';

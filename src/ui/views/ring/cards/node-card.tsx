@@ -15,7 +15,17 @@ import type { RingScene } from '../scene/use-ring-scene';
 import { LOAD_COLOURS } from '../scene/utilisation';
 import type { CardContent, NodeContent, TileContent } from './card-content';
 import { type CardNote, notesText } from './card-notes';
-import { boxStyle, CARD_FRAME, SMALL_TEXT, smallTextEm, textEm } from './card-text';
+import {
+  boxStyle,
+  CARD_FRAME,
+  CARD_LOOKS,
+  CARD_NAME,
+  CARD_SHAPE,
+  SMALL_TEXT,
+  smallTextEm,
+  TILE_SHAPE,
+  textEm,
+} from './card-text';
 
 const LoadBar = prefetchedComponent(async () => (await import('./load-bar')).LoadBar);
 const CardChips = prefetchedComponent(async () => (await import('./card-chips')).CardChips);
@@ -30,8 +40,7 @@ export const NodeCard = memo(
   function NodeCard({ content, controls }: NodeCardProps) {
     const { node, kind, box, fontPx, state, emphasis, utilisation, loadLevel } = content;
     const isSelected = useUiStore((ui) => ui.selectedNode === node);
-    const shape =
-      kind === 'card' ? 'flex-col rounded-[0.75em] px-[0.45em]' : 'items-center justify-center rounded-[0.5em]';
+    const shape = kind === 'card' ? CARD_SHAPE : TILE_SHAPE;
 
     return (
       <li
@@ -62,12 +71,12 @@ export const NodeCard = memo(
 );
 
 function frameClasses({ state, emphasis, suspicion, paused, isChanging, isActing, colour }: NodeContent): string {
-  if (state !== 'live') return 'border-dashed border-bad bg-bad-soft text-bad';
+  if (state !== 'live') return CARD_LOOKS.down;
 
   const line = `${suspicion !== 'none' || paused || isChanging ? 'border-dashed' : ''} bg-panel hover:bg-raised`;
   if (colour !== undefined) return `${line} border-[0.17em] ${isActing ? 'ring-4 ring-accent/20' : ''}`;
-  if (isActing) return `${line} border-accent ring-[0.1em] ring-accent`;
-  return `${line} ${emphasis === 'bystander' ? 'border-line-strong text-ink-2' : 'border-ink-2'}`;
+  if (isActing) return `${line} ${CARD_LOOKS.acting}`;
+  return `${line} ${CARD_LOOKS[emphasis === 'bystander' ? 'bystander' : 'plain']}`;
 }
 
 function Tile({ content: { node, fontPx, versions, hasHints, paused, state } }: { readonly content: TileContent }) {
@@ -105,10 +114,7 @@ function Card({ content, controls }: { readonly content: CardContent; readonly c
   return (
     <>
       <div className={`${LINE} h-[2.1em]`}>
-        <span
-          title={node}
-          className={`truncate text-[1.15em] font-bold ${heading.length > 0 ? 'max-w-[60%] shrink-0' : ''}`}
-        >
+        <span title={node} className={`${CARD_NAME} ${heading.length > 0 ? 'max-w-[60%] shrink-0' : ''}`}>
           {node}
         </span>
         <Notes notes={heading} />

@@ -129,6 +129,19 @@ export function candidateBoxesAround(
 export const firstFreeBox = (boxes: readonly Box[], obstacles: Obstacles, layout: RingLayout): Box | undefined =>
   boxes.find((box) => isBoxInside(box, diagramBounds(layout)) && countCollisions(box, obstacles) === 0);
 
+/**
+ * Returns a function that places one label after another. Each gets the first of its boxes that is within `bounds` and
+ * covers neither an obstacle nor an earlier label, or undefined if it has no such box.
+ */
+export function labelPlacer(bounds: Box, obstacles: readonly Box[]) {
+  const taken = [...obstacles];
+  return (boxes: readonly Box[]): Box | undefined => {
+    const free = boxes.find((box) => isBoxInside(box, bounds) && !taken.some((other) => boxesOverlap(box, other)));
+    if (free !== undefined) taken.push(free);
+    return free;
+  };
+}
+
 /** Returns boxes within `reach` of a point, nearest first. */
 export const boxesNear = (at: Point, { width, height }: Size, reach: number): readonly Box[] =>
   Array.from({ length: Math.ceil(reach / 8) * 24 }, (_, i) =>

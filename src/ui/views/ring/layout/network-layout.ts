@@ -37,6 +37,8 @@ export interface NetworkRequest extends CardStyle {
   readonly featured: readonly NodeId[];
   /** A compact picture has only tiles, and its panels have no headings. */
   readonly isCompact: boolean;
+  /** The card sizes to try, if not those of the style. */
+  readonly sizes?: ReturnType<typeof cardSizes>;
   readonly clientSlots?: readonly Box[];
 }
 
@@ -62,7 +64,7 @@ export function layoutNetwork(request: NetworkRequest): NetworkLayout {
   };
 
   const variants = variantsFor(request, groups.length);
-  const options = (isCompact ? [] : cardSizes(request))
+  const options = (isCompact ? [] : (request.sizes ?? cardSizes(request)))
     .flatMap(({ size, cost }) => variants.map((variant) => ({ ...variant, card: size, cost: cost + variant.cost })))
     .sort((a, b) => a.cost - b.cost);
   const allCards = nodes.length <= MAX_NODES_WITH_LINKS ? firstFitting(options, undefined, nodes) : undefined;

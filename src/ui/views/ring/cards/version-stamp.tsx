@@ -1,9 +1,9 @@
 // What orders a version among the others: its vector clock or, under last-write-wins, its timestamp.
-import { useLab, useView } from '../../context/lab-context';
-import { clockText } from '../../format/numbers';
-import { ClockCounters } from './clock-counters';
-import { ClockText } from './clock-text';
-import { hasMisleadingClockOrder } from './version-text';
+import { useLab, useView } from '../../../context/lab-context';
+import { clockText } from '../../../format/numbers';
+import { vectorClockText } from '../../../format/values';
+import { hasMisleadingClockOrder } from '../../../selectors/key-notes';
+import { ClockCounters } from '../../common/clock-counters';
 
 export const MAX_STAMP_NODES = 4;
 const MAX_VERSIONS = 40;
@@ -25,6 +25,10 @@ export function VersionStamp({ keyName, id }: { readonly keyName: string; readon
     );
 
   if (hasMisleadingClockOrder([...versions.values()].slice(-MAX_VERSIONS)))
-    return <ClockText clock={context} dot={dot} characters={40} />;
+    return (
+      <span data-part="clock" className="truncate font-mono text-ink">
+        [{context.length === 0 ? '' : vectorClockText(context)}] + <b>{id}</b>
+      </span>
+    );
   return <ClockCounters nodes={[...view.nodes.keys()].slice(0, MAX_STAMP_NODES)} clock={clock} raised={dot.actor} />;
 }

@@ -1,12 +1,5 @@
 // The steps of one read through an engine (rule 35): the memtables, then each table whose range covers the key.
-import type {
-  ListedEntry,
-  RecordSummary,
-  StorageContents,
-  StorageView,
-  TableSearch,
-  Unlisted,
-} from '../../../trace/views/views';
+import type { ListedEntry, RecordSummary, StorageContents, StorageView, TableSearch, Unlisted } from '../views/views';
 
 export type TracedRead = NonNullable<StorageView['lastRead']>;
 export type Entry = ListedEntry<RecordSummary>;

@@ -1,0 +1,129 @@
+// The Versions view's headline: the most surprising fact about one key. Versions are named by their labels.
+
+import { assertUnreachable } from '../../base/assert';
+import type { NodeId } from '../../base/ids';
+import { joinWithAnd } from '../../base/text/format-list';
+import type { Settings } from '../events/event';
+import { type KeyState, replicaStatus } from '../facts/replicas';
+import type { WriteFate } from '../facts/write-fate';
+import type { KeyView, VersionNode } from '../views/views';
+
+/** What a read returned and what it missed, as they are shown. */
+interface StaleRead {
+  readonly returned: string;
+  readonly missed: string;
+  /** Set if it missed no acknowledged write, but a version that an earlier read had returned. */
+  readonly wentBack: boolean;
+}
+
+export type VersionsHeadline =
+  | ({ readonly kind: 'stale-read' } & StaleRead)
+  | { readonly kind: 'lost' | 'resurrected'; readonly version: VersionNode }
+  | { readonly kind: 'gone'; readonly version: VersionNode | undefined }
+  | { readonly kind: 'siblings' | 'false-siblings'; readonly labels: readonly string[] }
+  | {
+      readonly kind: 'discarded';
+      readonly version: VersionNode;
+      readonly byCounter: boolean;
+      readonly isPending: boolean;
+    }
+  | { readonly kind: 'agree'; readonly version: VersionNode; readonly replicas: number }
+  | { readonly kind: 'stale-replicas'; readonly nodes: readonly NodeId[]; readonly replicas: number };
+
+export interface KeyFacts {
+  readonly key: KeyView;
+  readonly summary: KeyState;
+  /** By version id. */
+  readonly fates: ReadonlyMap<string, WriteFate>;
+  /** The preference list. */
+  readonly home: readonly NodeId[];
+  readonly settings: Settings;
+}
+
+export function versionsHeadline(facts: KeyFacts, staleRead?: StaleRead): VersionsHeadline {
+  const { key, summary, fates, home, settings } = facts;
+  if (staleRead !== undefined) return { kind: 'stale-read', ...staleRead };
+
+  const newest = [...key.versions.values()].findLast(
+    (one) => one.acknowledged !== undefined || summary.siblings.includes(one),
+  );
+  if (newest !== undefined && fates.get(newest.id)?.kind === 'lost') return { kind: 'lost', version: newest };
+
+  const [current] = summary.siblings;
+  if (current === undefined) return { kind: 'gone', version: newest };
+  const fate = fates.get(current.id);
+  if (fate?.kind === 'current' && fate.undoes !== undefined) return { kind: 'resurrected', version: current };
+
+  const falseSiblings = new Set([...key.holders.values()].flatMap((holder) => holder.falseSiblings));
+  if (falseSiblings.size > 0)
+    return { kind: 'false-siblings', labels: [...falseSiblings].map((id) => key.versions.get(id)?.label ?? id) };
+  if (summary.siblings.length > 1) return { kind: 'siblings', labels: summary.siblings.map(({ label }) => label) };
+
+  const behind = home.filter((node) => replicaStatus(summary, node).lacks.length > 0);
+  const version = latestWriteLostTo(current, facts);
+  if (version !== undefined) {
+    // A hint may still hold a write that all replicas have discarded.
+    const isPending = summary.losing.includes(version) && behind.length > 0;
+    return { kind: 'discarded', version, byCounter: settings.consistency === 'cp', isPending };
+  }
+
+  return behind.length === 0
+    ? { kind: 'agree', version: current, replicas: home.length }
+    : { kind: 'stale-replicas', nodes: behind, replicas: home.length };
+}
+
+/** Returns the latest concurrent write that was discarded, or will be, in favour of `winner`. */
+export function latestWriteLostTo(winner: VersionNode, { fates, summary }: KeyFacts): VersionNode | undefined {
+  const discarded = [...fates.values()].flatMap((fate) =>
+    fate.kind === 'discarded' && fate.by === winner ? fate.version : [],
+  );
+  return [...summary.losing, ...discarded]
+    .filter((one) => one !== winner)
+    .sort((a, b) => a.mintedAt - b.mintedAt || a.label.localeCompare(b.label, 'en', { numeric: true }))
+    .at(-1);
+}
+
+/** Stands for the key's name, where the view puts its key chooser. */
+export const KEY = '{key}';
+const MAX_NAMED_NODES = 3;
+
+export function versionsHeadlineText(headline: VersionsHeadline): string {
+  switch (headline.kind) {
+    case 'stale-read': {
+      const read = headline.wentBack ? `read of ${KEY} went backwards: it` : `stale read of ${KEY}`;
+      return `A ${read} returned ${headline.returned} and missed ${headline.missed}`;
+    }
+    case 'lost':
+      return `An acknowledged write of ${KEY} is lost`;
+    case 'gone':
+      return `No node holds a version of ${KEY} any more`;
+    case 'resurrected':
+      return `A deleted value of ${KEY} is back`;
+
+    case 'false-siblings': {
+      const { labels } = headline;
+      return `${labels.length === 1 ? `${labels[0]} is a false sibling` : `${labels.length} versions are false siblings`} of ${KEY}`;
+    }
+    case 'siblings':
+      return `${KEY} has ${headline.labels.length} siblings: their writes were concurrent`;
+    case 'discarded': {
+      const { byCounter, isPending, version } = headline;
+      const rule = byCounter ? 'The higher counter' : 'Last-write-wins';
+      return `${rule} ${isPending ? 'will discard' : 'discarded'} ${version.label} of ${KEY}`;
+    }
+
+    case 'agree': {
+      const { replicas, version } = headline;
+      const held = `${version.value === undefined ? 'the tombstone ' : ''}${version.label}`;
+      if (replicas === 1) return `The only replica of ${KEY} holds ${held}`;
+      return `${replicas === 2 ? 'Both' : `All ${replicas}`} replicas of ${KEY} hold ${held}`;
+    }
+    case 'stale-replicas': {
+      const { nodes, replicas } = headline;
+      const who = nodes.length > MAX_NAMED_NODES ? `${nodes.length} of ${replicas} nodes` : joinWithAnd(nodes);
+      return `${who} ${nodes.length === 1 ? 'has a stale replica' : 'have stale replicas'} of ${KEY}`;
+    }
+    default:
+      return assertUnreachable(headline);
+  }
+}

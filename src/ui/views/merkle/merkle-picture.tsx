@@ -1,0 +1,91 @@
+// The Merkle view's picture: the tree, the bucket that it leads to, and what the search costs.
+
+import type { DiagramPart } from '../../../course/parts';
+import type { MerkleRoundView } from '../../../trace/views/views';
+import type { Size } from '../../browser/use-size';
+import { inBox, Picture, useFitted } from '../picture/picture';
+import { BUCKET_HEIGHT, BucketPanel, DifferingKeys } from './bucket-keys';
+import { COST_HEIGHT, PredictedCost, RoundCost } from './merkle-cost';
+import { layOutMerkle } from './merkle-layout';
+import { differsAt, type TreeScene } from './merkle-scene';
+import { MerkleTree, Sign } from './merkle-tree';
+import type { ShownMerkle } from './use-merkle';
+
+interface MerklePictureProps {
+  readonly shown: ShownMerkle;
+  readonly scene: TreeScene;
+  /** The bucket that the user has opened. */
+  readonly opened: number | undefined;
+  /** The round whose cost is shown, or `predicted` for one that would start now. */
+  readonly cost: MerkleRoundView | 'predicted' | undefined;
+  readonly omitted: readonly DiagramPart[];
+  readonly room: Size;
+  readonly onOpen: (bucket: number) => void;
+}
+
+/** In px. */
+const LEGEND_HEIGHT = 22;
+
+export function MerklePicture({ shown, scene, opened, cost, omitted, room, onOpen }: MerklePictureProps) {
+  const { round, comparison, transfer } = shown;
+  const focus = opened ?? bucketToShow(shown, scene);
+  const hasDetails = !omitted.includes('hash');
+
+  // A round that is still descending has not found the bucket. The room for its keys stays free.
+  const isFound = round === undefined || (focus !== undefined && round.bucketsListed.includes(focus));
+  const hasKeys = !omitted.includes('keys') && (focus !== undefined || round !== undefined);
+  const request = {
+    scene,
+    focus,
+    isOpened: (opened ?? scene.repaired?.[0]) !== undefined,
+    hasHashes: hasDetails,
+    keysHeight: hasKeys ? BUCKET_HEIGHT[hasDetails ? 'detailed' : 'plain'] : 0,
+    costHeight: cost === undefined ? 0 : COST_HEIGHT,
+  };
+  const free = { ...room, height: room.height - (hasDetails ? LEGEND_HEIGHT * (room.width < 600 ? 2 : 1) : 0) };
+  const fitted = useFitted(free, (within) => layOutMerkle(request, within), room);
+  const { layout } = fitted;
+
+  const costs = cost === 'predicted' ? <PredictedCost scene={scene} /> : cost && <RoundCost round={cost} />;
+  if (omitted.includes('tree')) return <div className="my-auto text-base @2xl:text-2xl">{costs}</div>;
+
+  return (
+    <>
+      <Picture fitted={fitted}>
+        {hasKeys && isFound && focus !== undefined && (
+          <BucketPanel
+            {...{ comparison, hasDetails }}
+            transfer={opened === undefined ? transfer : undefined}
+            pair={scene.pair}
+            bucket={focus}
+            width={layout.keys.width}
+            style={inBox(layout.keys)}
+          />
+        )}
+        <div style={inBox(layout.cost)} className="flex flex-col justify-end text-xs empty:hidden">
+          {costs}
+        </div>
+        <div>
+          <MerkleTree {...{ scene, focus, onOpen }} layout={isFound ? layout : { ...layout, stem: [] }} />
+        </div>
+      </Picture>
+      {hasDetails && (
+        <p className="flex flex-wrap justify-center gap-x-4 pt-1 text-xs text-ink-2 @2xl:text-sm">
+          <span className="flex items-center gap-1 text-ok">
+            <Sign state="matches" /> all keys below match: skipped
+          </span>
+          <span className="flex items-center gap-1 text-warn">
+            <Sign state="differs" /> a key below differs: compare the children
+          </span>
+        </p>
+      )}
+      {hasDetails && hasKeys && isFound && comparison !== undefined && <DifferingKeys comparison={comparison} />}
+    </>
+  );
+}
+
+/** Returns the bucket of the key that is being repaired, or else the first one that differs. */
+function bucketToShow({ comparison, transfer }: ShownMerkle, scene: TreeScene): number | undefined {
+  const moved = comparison?.listed.find(({ keys }) => keys.some(({ key }) => key === transfer?.repair.key));
+  return moved?.bucket ?? scene.repaired?.[0] ?? (differsAt(scene, 1) ? comparison?.listed[0]?.bucket : undefined);
+}

@@ -1,0 +1,84 @@
+import { expect, it } from 'vitest';
+import { nodeId } from '../../../base/ids';
+import { pick, type RandomStream, randomStream } from '../../../base/random';
+import type { DiagramPart } from '../../../course/parts';
+import type { ReadStep } from '../../../trace/headlines/read-steps';
+import type { StorageHeadline } from '../../../trace/headlines/storage-headline';
+import { layoutProblems, randomRoom } from '../picture/testing/layout-problems';
+import { layOutEngine } from './storage-layout';
+import { type Card, type StoragePicture, type TableCard, withCompaction } from './storage-picture';
+
+const node = nodeId('n1');
+const ENTRY = { key: 'd/cart', sequence: 1, value: undefined, isShadowed: false };
+const PARTS: readonly DiagramPart[] = ['log', 'memtable', 'disk', 'entries', 'table-entries', 'bloom', 'range'];
+
+function randomEngine(random: RandomStream): readonly [StoragePicture, StorageHeadline] {
+  const card = (): Card => {
+    const entries = Array.from({ length: random.integer(0, 16) }, () => ENTRY);
+    return { title: '', size: '', listing: { entries, total: entries.length, hasEarlier: false, hasLater: false } };
+  };
+  let files = 0;
+  const tablesAt = (level: number) =>
+    Array.from({ length: random.integer(1, 7) }, (): TableCard => {
+      const file = { table: ++files, level, bytes: 1, smallest: 'a', largest: 'z' };
+      return { ...card(), ...file, coversKey: true, span: [0, 1] };
+    });
+
+  const levels = Array.from({ length: random.integer(0, 4) }, (_, level) => ({ level, tables: tablesAt(level) }));
+  const memory = { memtable: { ...card(), share: 0.5 }, immutable: random.chance(0.3) ? card() : undefined };
+  const picture = {
+    ...memory,
+    focus: 'd/cart',
+    keyAt: 0,
+    log: card(),
+    levels,
+    read: undefined,
+    compacting: [],
+    compacted: [],
+  };
+  const tables = levels.flatMap((level) => level.tables.map(({ table }) => table));
+
+  const kind = pick(random, ['get', 'get', 'put', 'replayed', 'flushed', 'compacted']);
+  if (kind === 'put') return [picture, { node, kind, name: 'cart', entry: ENTRY }];
+  if (kind === 'flushed' && files > 0) return [picture, { node, kind, table: pick(random, tables) }];
+  if (kind === 'compacted' && files > 0) {
+    const outputs = pick(random, levels)
+      .tables.slice(0, 2)
+      .map(({ table }) => table);
+    const inputs = tablesAt(0).map((table) => ({ ...table, entries: 1 }));
+    return [withCompaction(picture, inputs, outputs), { node, kind, inputs: inputs.length, level: 1, dropped: 0 }];
+  }
+  if (kind !== 'get') return [picture, { node, kind: 'replayed' }];
+
+  const places = [
+    'memtable',
+    ...(memory.immutable ? ['immutable' as const] : []),
+    ...tables.filter(() => random.chance(0.4)),
+  ] as const;
+  const steps = places.map((place): ReadStep => ({ place, outcome: 'miss' }));
+  return [
+    { ...picture, read: { key: 'd/cart', tookPlace: true, steps, isDeleted: false } },
+    { node, kind: 'empty' },
+  ];
+}
+
+it('draws every step of a read, with no card overlapped, clipped or crossed by an arrow', { tags: 'long' }, () => {
+  const random = randomStream(1, 'storage layout');
+  for (let trial = 0; trial < 2000; trial++) {
+    const [picture, headline] = randomEngine(random);
+    const omitted = PARTS.filter(() => random.chance(0.3));
+    const layout = layOutEngine(picture, headline, omitted, randomRoom(random));
+
+    const { cards, levels, label, vacancy, arrows } = layout;
+    const boxes = [...[...cards, ...levels].map(({ box }) => box), label?.box, vacancy].filter(
+      (box) => box !== undefined,
+    );
+    expect(layoutProblems(layout, boxes, arrows), `trial ${trial}: ${headline.kind}`).toEqual([]);
+
+    if (picture.read === undefined || omitted.includes('memtable') || omitted.includes('disk')) continue;
+    expect(cards.map(({ place }) => place)).toEqual(
+      expect.arrayContaining(picture.read.steps.map(({ place }) => place)),
+    );
+    expect(arrows).toHaveLength(picture.read.steps.length);
+  }
+});

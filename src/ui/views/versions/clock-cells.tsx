@@ -1,0 +1,47 @@
+// A vector clock as a row of cells. All clocks of a graph have the same columns, so that their entries line up.
+import { counterOf, versionId } from '../../../trace/events/causality';
+import { vectorClockText } from '../../format/values';
+import { FONT } from '../picture/picture-layout';
+import type { ClockColumns } from './graph-layout';
+import type { ShownClock } from './version-text';
+
+interface ClockCellsProps extends ShownClock {
+  readonly columns: ClockColumns;
+  /** The actors whose entries decide a comparison. */
+  readonly deciding?: readonly string[];
+  readonly isDotDeciding?: boolean;
+}
+
+const CELL = 'min-w-0 flex-1 truncate rounded-md text-center leading-8 font-semibold';
+const DECIDING = 'bg-ink text-bg';
+
+export function ClockCells({ clock, dot, dropped = [], columns, deciding = [], isDotDeciding }: ClockCellsProps) {
+  return (
+    <span
+      data-part="clock"
+      title={`[${vectorClockText(clock)}]${dot ? ` + ${versionId(dot)}` : ''}`}
+      style={{ fontSize: `${columns.fontSize / FONT.large}em` }}
+      className="mt-1 flex w-full shrink-0 items-center gap-1"
+    >
+      {columns.actors.map((actor) => {
+        const counter = counterOf(clock, actor);
+        const look = deciding.includes(actor) ? DECIDING : `bg-raised ${counter === 0 ? 'text-ink-2' : 'text-ink'}`;
+        return (
+          <span
+            key={actor}
+            data-deciding={deciding.includes(actor) ? '' : undefined}
+            className={`${CELL} ${look} ${dropped.includes(actor) ? 'line-through decoration-bad decoration-2' : ''}`}
+          >
+            {`${actor}:${counter} `}
+          </span>
+        );
+      })}
+      {columns.isPartial && <span className="-mx-1 text-xs text-ink-2">…</span>}
+      {dot !== undefined && (
+        <span className={`${CELL} grow-[1.25] ring-1 ring-ink ring-inset ${isDotDeciding ? DECIDING : 'text-ink'}`}>
+          +{versionId(dot)}
+        </span>
+      )}
+    </span>
+  );
+}

@@ -1,0 +1,31 @@
+import { expect, it } from 'vitest';
+import { pick, randomStream } from '../../../base/random';
+import { create } from '../../../lab/node-lab';
+import { summarizeKey } from '../../selectors/key-summary';
+import { layoutProblems, randomRoom } from '../picture/testing/layout-problems';
+import { layOutVersions } from './graph-layout';
+
+it('shows the compared versions of random histories, without overlap or clipping', { tags: 'long' }, async () => {
+  const random = randomStream(1, 'versions layout');
+  const lab = await create({ nodes: 6, n: 6, antiEntropy: false }, { seed: 1 });
+  for (let write = 0; write < 50; write++) {
+    const client = lab.client(pick(random, ['phone', 'laptop', 'tablet', 'watch']));
+    if (random.chance(0.5)) await client.get('cart');
+    await client.put('cart', write, { via: `n${random.integer(1, 6)}` });
+    const { key, siblings } = summarizeKey(lab.trace.latest(), 'cart');
+    const versions = [...(key?.versions.values() ?? [])];
+
+    for (let trial = 0; trial < 20; trial++) {
+      const extent = pick(random, ['fitting', 'fitting', 'whole', 'tiles']);
+      const compared = extent === 'tiles' ? [] : random.sample(siblings, 2);
+      const clocks = pick(random, ['none', 'whole', 'split']);
+      const looks = { hasMergeBox: random.chance(0.5), hasSigns: true, extraLines: random.integer(0, 2) };
+      const request = { ...looks, versions, siblings, compared, extent, clocks, valueWidth: random.integer(40, 400) };
+
+      const layout = layOutVersions(request, randomRoom(random));
+      expect(layoutProblems(layout, [...layout.boxes.values(), ...(layout.signs ? [layout.signs] : [])])).toEqual([]);
+      expect(layout.versions).toEqual(expect.arrayContaining(compared));
+    }
+  }
+  await lab.close();
+});
