@@ -33,7 +33,7 @@ test('two clients create siblings across a partition by mouse, and resolving the
   await clientTab(page, 'laptop').click();
   await press('Get');
   await expect(client(page)).toContainText(/laptop has context n\d:1 from its last get/);
-  await expect(value).toHaveValue('["pen"]');
+  await expect(value).toHaveValue('["pen","cup"]'); // a response never rewrites it
 
   await lasso(page, ['n1', 'n2']);
   await chooseVia('n1');
@@ -65,6 +65,7 @@ test('two clients create siblings across a partition by mouse, and resolving the
   await page.getByRole('button', { name: 'Put merged value' }).click();
   const current = page.locator('[data-version][data-status=current]');
   await expect(current).toContainText('pen, ink, mug');
+  await press('use its value');
   await expect(value).toHaveValue('["pen","ink","mug"]');
   await press('Put');
   await expect(current).toContainText(/^D6.*pen, ink, mug/);

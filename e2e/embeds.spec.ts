@@ -101,8 +101,8 @@ test(
       };
       await expectPageScrolls(clocks.getByRole('button', { name: /^D2 / }));
       await button(clocks, 'Open the lab').click();
-      await clocks.getByRole('radio', { name: 'Timeline' }).click();
-      await expectPageScrolls(clocks.locator('.embed-panel canvas').last());
+      await clocks.getByRole('button', { name: /^Timeline/ }).click();
+      await expectPageScrolls(clocks.locator('[data-diagram=timeline] canvas').last());
     });
 
     await test.step('node names are whole, and the link to the full page follows the step', async () => {
@@ -193,6 +193,8 @@ test('embeds on the same site leave the visitor’s storage unchanged', { tag: '
   const lesson = embedAt(page, 1);
   const exercise = embedAt(page, 2);
   await expect(run.getByRole('heading', { name: '"><b>Week 5' })).toBeVisible();
+  await button(run, 'Play').click();
+  await button(run, 'Story').click();
   await run.getByRole('button', { name: 'Choose a view' }).click();
   await run.getByRole('menuitemcheckbox', { name: 'Gossip' }).click();
   await expect(run.locator('[data-stage=gossip]')).toBeVisible();

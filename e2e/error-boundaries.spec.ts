@@ -178,17 +178,19 @@ test('an embed reports a failed view and a failed page, and keeps its run', { ta
   await page.goto('/?embed#exercise=two-truths');
   await expect(client(page)).toBeVisible();
   await inPage(page, (lab) => lab.play().then(() => lab.put('cart', 'pen').then(() => undefined)));
-  const panel = (name: string) => page.getByRole('radio', { name, exact: true });
+  const lanes = page.getByRole('button', { name: /^Timeline/ });
 
   let removeException = await plantException(page, '[data-diagram=timeline]');
-  await panel('Timeline').click();
-  await expect(failureOf(page, 'The side panel')).toBeVisible();
+  await lanes.click();
+  await expect(failureOf(page, 'The timeline')).toBeVisible();
   await removeException();
-  await panel('Client').click();
+  await lanes.click();
   await expect(client(page)).toBeVisible();
 
-  removeException = await plantException(page, '[role=menu]');
-  await page.getByRole('button', { name: 'Choose a view' }).click();
+  await page.setViewportSize({ width: 500, height: 700 }); // the side column closes
+  await expect(client(page)).toBeHidden();
+  removeException = await plantException(page, '.embed-panel');
+  await page.getByRole('button', { name: 'Client', exact: true }).click();
   await expect(page.getByRole('heading', { name: 'This embed failed' })).toBeVisible();
   await removeException();
   await retry(page);

@@ -274,6 +274,7 @@ test('the ring updates when nodes join and leave, and history shows the earlier 
   await page.getByRole('button', { name: 'add node' }).click();
   const dialog = page.getByRole('dialog', { name: 'Add a node' });
   await expect(dialog).toContainText(/[12]\d\s% of the keys change owner; modulo would move [78]\d\s%/);
+  await dialog.getByText('More options').click();
   await dialog.getByLabel('Capacity').fill('2');
   await dialog.getByRole('button', { name: 'Add the node' }).click();
   await expect(toast(page)).toContainText('n6 is about to join the ring');

@@ -89,6 +89,7 @@ test('a shared run includes history from before a reload', { tag: '@nightly' }, 
   await (await openLanes(page)).press('Home');
   await expect(ringNode(page, 'n5')).toHaveAttribute('data-state', 'live');
   await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByRole('radio', { name: 'At this moment' }).click();
   const link = await page.getByRole('dialog').getByRole('textbox', { name: 'Link' }).inputValue();
   const trace = await inPage(page, (lab) => lab.traceHash());
   const other = await browser.newPage();

@@ -182,6 +182,8 @@ test('a put that is pressed while the history is still loading waits for its con
   await page.reload();
   await putByHand(page, 'cart', 'ink');
   await expect(toast(page)).toContainText('when the history before the reload is restored');
+  await expect(page.getByText('Restoring the history from before the reload')).toBeVisible();
+  await expect(page.locator('[data-stage]')).toHaveCount(0);
   release();
   await expect(operations(page)).toHaveText([/penok/, /inkok/]);
   expect(await inPage(page, async (lab) => (await lab.get('cart', { all: true })).siblings)).toEqual(['ink']);

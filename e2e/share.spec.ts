@@ -44,6 +44,7 @@ async function openLecture(page: Page): Promise<void> {
 async function openShare(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name: 'Share' }).click();
   await dialog(page, 'Share this run').getByRole('textbox', { name: 'Name' }).fill(name);
+  await page.getByRole('radio', { name: 'At this moment' }).click();
 }
 
 /** Shares the run and returns its link. */

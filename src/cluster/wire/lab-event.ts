@@ -150,6 +150,7 @@ export type LoadEvent =
       readonly because: 'paused' | 'down';
       readonly op?: Operation;
       readonly key?: string;
+      readonly client?: string;
     }
   /** No node runs in the datacenter of a load's client, so it sends an attempt to another. `home` is its usual node. */
   | {

@@ -33,8 +33,9 @@ const VERSIONS = {
   mergeModules: 11,
   dcLinks: 11,
   clientRetries: 11,
+  fromStart: 12,
 } as const;
-export const NEWEST_VERSION = VERSIONS.mergeModules;
+export const NEWEST_VERSION = VERSIONS.fromStart;
 /**
  * Increment this when a protocol fix changes the trace of some runs. It is used only to explain why a replay differs.
  * The protocol never reads it, and the trace hash does not cover it.
@@ -75,6 +76,8 @@ export interface RunSelection {
   readonly tab?: string | undefined;
   /** The view in the centre of the page. Default: the ring. */
   readonly stage?: string | undefined;
+  /** The run opens at its beginning, with its title and a Play button. `at` and `index` are then ignored. */
+  readonly fromStart?: true | undefined;
 }
 
 const shownSchema = exactObject('field', {
@@ -85,6 +88,7 @@ const shownSchema = exactObject('field', {
   request: requestName.optional(),
   tab: z.string().max(20).optional(),
   stage: z.string().max(20).optional(),
+  fromStart: z.literal(true).optional(),
 });
 
 const runSchema = exactObject('field', {
@@ -236,6 +240,7 @@ export function runToJson(run: Run): Record<string, unknown> {
 /** Returns the lowest format version that can represent the run, so that older releases can open it where possible. */
 function formatVersionOf({ settings, commands, protocol, shown, sessions = [] }: Run): number {
   const logs = [commands, ...sessions.map((session) => session.commands)];
+  if (shown?.fromStart) return VERSIONS.fromStart;
   if (needsDcLinks(settings)) return VERSIONS.dcLinks;
   if (needsMergeModules(settings)) return VERSIONS.mergeModules;
   if (logs.some((log) => log.some(hasLoadWithLabClients))) return VERSIONS.clientRetries;

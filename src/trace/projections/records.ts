@@ -118,10 +118,10 @@ export function endedRecord({ changes: [change] }: RecordsView): RequestRecord |
 }
 
 function recordStall(state: RecordsState, event: EventOf<'RequestStalled'>): void {
-  const { request, op, key, via, at, because } = event;
+  const { request, op, key, via, at, because, client } = event;
   const before = state.open.get(request);
   const start = before ?? { request, op, key, at, node: via, attempts: 1 };
-  const after = { ...start, via, outcome: 'unanswered', obstacle: because } as const;
+  const after = { ...start, via, outcome: 'unanswered', obstacle: because, ...(client && { client }) } as const;
 
   if (because === 'paused') setBounded(state.open, request, after, MAX_OPEN);
   state.changes = [{ before, after }];

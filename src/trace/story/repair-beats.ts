@@ -84,10 +84,12 @@ export class RepairBeats {
     switch (event.kind) {
       case 'HintStored': {
         setBounded(this.hints, id, { siblings: event.siblings, delivery: hint?.delivery ?? 'waiting' }, MAX_REMEMBERED);
-        const request = this.requests.followed.findLast(
+        const writers = event.siblings.map(({ dot }) => this.facts.write(key, dot)?.request);
+        const candidates = this.requests.followed.filter(
           ({ received, isClosed, targets }) =>
             received.key === key && !isClosed && targets.some((each) => each.node === node),
         );
+        const request = candidates.findLast(({ received }) => writers.includes(received.request)) ?? candidates.at(-1);
         if (request === undefined) return;
 
         const versions = this.facts.names(key, event.siblings);

@@ -14,7 +14,7 @@ import type { AfterTimeout, Surplus } from './statements/request-statements';
 import type { Statement } from './statements/statement';
 import { entryNodes, operationOf, quorumOf, responseTexts, type StoryRequest } from './story-request';
 
-/** At most this many unanswered requests are followed at once. */
+/** At most this many unanswered requests are followed at once, and one more if it is for the selected key. */
 const MAX_FOLLOWED = 2;
 /** Followed requests are kept after their response, because slow replicas and hints come later. */
 const MAX_KEPT = 16;
@@ -67,7 +67,7 @@ export class RequestBeats {
     if (this.open.has(received.request)) return;
     const isInBatch = this.latest?.at === received.at && this.latest.key !== key;
     const isFollowed =
-      this.followed.filter(({ isAnswered }) => !isAnswered).length < MAX_FOLLOWED &&
+      this.followed.filter(({ isAnswered }) => !isAnswered).length <= MAX_FOLLOWED &&
       ((this.open.size < MAX_FOLLOWED && !isInBatch) || this.list.isSelected(key));
     const isFamiliar = (this.timesSeen.get(kindOf(received)) ?? 0) >= TIMES_IN_FULL && this.facts.isHealthy;
     const request: StoryRequest = {

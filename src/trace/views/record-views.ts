@@ -9,6 +9,8 @@ export interface RequestRecord {
   /** Both are undefined until a load's client on a stalled node has chosen its operation. */
   readonly op: Operation | undefined;
   readonly key: string | undefined;
+  /** Set only while a named client's request waits for a paused node to receive it. */
+  readonly client?: string;
   /** When the client meant to send the request. Its latency runs from here, as in wrk2. */
   readonly at: LabTime;
   /** The node that the client tried first; `lab` if a request made by hand reached none. */

@@ -23,10 +23,11 @@ import { clockText } from '../format/numbers';
 import { toValueInput } from '../format/values';
 import { branchFromLesson, shownLesson } from '../session/commands';
 import { useScreen } from '../session/use-screen';
-import { type ClientForm, formAfterDelete, formAfterPut, formAfterRead } from '../state/client-form';
+import { type ClientForm, formAfterPut, withResponse } from '../state/client-form';
 import { automaticVia, changeForm, formOptions } from '../state/clients';
 import { applyUndo, faultHistory, snapshotLinks } from '../state/fault-history';
 import type { HistoryPlayer } from '../state/history-player';
+import { isBusy, sendInTurn } from '../state/request-queue';
 import { resetRequestQuorum } from '../state/request-quorum';
 import { labOf, type OpenRunOptions, openRun, useRuns } from '../state/runs';
 import { asUserAction } from '../state/story-store';
@@ -62,7 +63,7 @@ export const HISTORY_TOAST = 'past';
 
 const createActionRunner =
   (lab: ObservableLab, past: HistoryPlayer): ActionRunner =>
-  async (act) => {
+  async (act, isQueued) => {
     if (useUiStore.getState().viewPosition !== 'live') {
       if (shownLesson() === undefined) notifyViewingHistory(past);
       else notifyLessonActive(lab);
@@ -71,7 +72,7 @@ const createActionRunner =
     keepPause(lab);
     const wasOpen = lab.status().phase === 'open';
     try {
-      return await asUserAction(act);
+      return await asUserAction(act, isQueued);
     } catch (thrown) {
       const closedMeanwhile = wasOpen && lab.status().phase === 'closed'; // then the error no longer matters
       if (!closedMeanwhile) showError(thrown);
@@ -107,20 +108,23 @@ interface ClientRequest {
   readonly client: string | undefined;
   readonly op: Operation;
   readonly key: string;
-  /** Identifies a write by its value and options. A duplicate is not sent while the first write is pending. */
-  readonly dedupeKey?: unknown;
+  /** The value and the options. The same request again within `DOUBLE_CLICK_MS` is not sent. */
+  readonly content: unknown;
   readonly work: (by: Lab | LabClient) => Promise<OperationResult>;
-  readonly follow: (form: ClientForm, result: OperationResult, merged: PlainValue | undefined) => ClientForm;
+  readonly follow?: (form: ClientForm, result: OperationResult) => ClientForm;
 }
 
+const DOUBLE_CLICK_MS = 500;
+
 function requestActions(lab: ObservableLab, run: ActionRunner) {
-  const runWithPauseWarning: ActionRunner = (act) => {
+  const runWithPauseWarning: ActionRunner = (act, isQueued) => {
     if (useUiStore.getState().viewPosition === 'live') notifyIfPaused(lab);
-    return run(act);
+    return run(act, isQueued);
   };
 
-  // Deduplicate pending writes: two identical concurrent puts would create siblings.
   const once = createSingleFlight();
+  const oncePerClick = createSingleFlight(DOUBLE_CLICK_MS);
+
   // Read each existing key first, so that writing the samples again overwrites them instead of creating siblings.
   const writeSamples = async (samples: readonly Sample[]): Promise<void> => {
     const writeSample = async ({ key, value }: Sample) => {
@@ -130,62 +134,55 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
     await runWithPauseWarning(() => once(`${samples[0]?.key}`, () => Promise.all(samples.map(writeSample))));
   };
 
-  const sendRequest = ({ client, op, key, dedupeKey, work, follow }: ClientRequest) => {
-    const sendAndUpdateForm = async () => {
-      const by = client === undefined ? lab : lab.client(client);
+  const sendRequest = ({ client, op, key, content, work, follow }: ClientRequest) => {
+    const by = client === undefined ? lab : lab.client(client);
+    const send = async () => {
       const restoring = op === 'get' ? undefined : pendingContexts(lab);
       if (restoring !== undefined) await waitForContexts(restoring);
-      const result = await work(by);
+      return work(by);
+    };
+
+    const sendAndUpdateForm = async () => {
+      const result = await (client === undefined ? send() : sendInTurn(lab, client, op, send));
       if (client !== undefined) {
         const merged = await mergeSiblingsIfSafe(lab, result);
-        changeForm(client, (form) => follow(form, result, merged));
+        changeForm(client, (form) => withResponse(follow?.(form, result) ?? form, result, merged));
       }
       if ('wait' in by) await waitForReplicas(lab, by, result.request);
       await notifyIfFailed(lab, op, key, result);
       return result;
     };
 
-    return runWithPauseWarning(() =>
-      dedupeKey === undefined
-        ? sendAndUpdateForm()
-        : once(JSON.stringify([client, op, key, dedupeKey]), sendAndUpdateForm),
+    return runWithPauseWarning(
+      () => oncePerClick(JSON.stringify([client, op, key, content]), sendAndUpdateForm),
+      client !== undefined && isBusy(lab, client),
     );
   };
 
+  // A queued request keeps the options that its form had, but `via auto` chooses among the nodes that run when it is sent.
   return {
-    put: (client: string, key: string, value: PlainValue, options: ClientPutOptions) =>
-      sendRequest({
+    put(client: string, key: string, value: PlainValue, given: ClientPutOptions) {
+      const options = { ...formOptions(lab, client, 'put'), ...given };
+      return sendRequest({
         client,
         op: 'put',
         key,
-        dedupeKey: [toValueInput(value), options],
-        work: (by) =>
-          by.put(key, value, { ...automaticVia(lab, client, key), ...formOptions(lab, client, 'put'), ...options }),
-        follow: (form, result, merged) => {
-          const isBlind = lab.view('requests').recent.get(result.request)?.given === undefined;
-          return formAfterPut(form, key, value, result, merged, isBlind);
-        },
-      }),
+        content: [toValueInput(value), options],
+        work: (by) => by.put(key, value, { ...automaticVia(lab, client, key), ...options }),
+        follow: (form, result) => formAfterPut(form, value, result),
+      });
+    },
     /** Reads a key. If `client` is undefined, the read does not update any client's causal context. */
-    get: (client: string | undefined, key: string, options?: GetOptions) =>
-      sendRequest({
-        client,
-        op: 'get',
-        key,
-        work: (by) =>
-          by.get(key, { ...automaticVia(lab, client, key), ...formOptions(lab, client, 'get'), ...options }),
-        follow: (form, result, merged) => formAfterRead(form, key, result, merged),
-      }),
-    remove: (client: string, key: string, options: ClientPutOptions) =>
-      sendRequest({
-        client,
-        op: 'delete',
-        key,
-        dedupeKey: options,
-        work: (by) =>
-          by.delete(key, { ...automaticVia(lab, client, key), ...formOptions(lab, client, 'delete'), ...options }),
-        follow: formAfterDelete,
-      }),
+    get(client: string | undefined, key: string, given?: GetOptions) {
+      const options = { ...formOptions(lab, client, 'get'), ...given };
+      const work: ClientRequest['work'] = (by) => by.get(key, { ...automaticVia(lab, client, key), ...options });
+      return sendRequest({ client, op: 'get', key, content: options, work });
+    },
+    remove(client: string, key: string, given: ClientPutOptions) {
+      const options = { ...formOptions(lab, client, 'delete'), ...given };
+      const work: ClientRequest['work'] = (by) => by.delete(key, { ...automaticVia(lab, client, key), ...options });
+      return sendRequest({ client, op: 'delete', key, content: options, work });
+    },
     loadSamples: () => writeSamples(SAMPLES),
     /** Writes enough data to make every node flush its memtable. A repeated call overwrites the same keys. */
     fillMemtables: async () => void (await runWithPauseWarning(() => once('fill', () => fillMemtables(lab)))),
@@ -274,7 +271,7 @@ function showPartitionTip(): void {
   const { clients, forms, stage } = useUiStore.getState();
   if (stage === 'traffic') return; // generated clients already use every node
   if (useTeaching.getState().isTeaching) return; // in a live class, each student already has a node
-  if (useScreen.getState().size === 'phone') return; // the form below a phone's picture has no “via”
+  if (useScreen.getState().size === 'phone') return; // the tip would cover the picture
   if (clients.some((name) => (forms.get(name)?.via ?? 'auto') !== 'auto')) return;
   toast('Clients can reach both sides. Use “via”, next to Put, to choose which node gets the request.', {
     id: 'partition',
@@ -353,12 +350,15 @@ function linkActions(lab: ObservableLab, run: ActionRunner) {
   };
 }
 
-/** Deduplicates async calls: concurrent callers with the same key share one promise. */
-export function createSingleFlight(): <T>(key: string, start: () => Promise<T>) => Promise<T> {
-  const pending = new Map<string, Promise<unknown>>();
-  return <T>(key: string, start: () => Promise<T>) => {
-    const promise = (pending.get(key) ?? start().finally(() => pending.delete(key))) as Promise<T>;
-    pending.set(key, promise);
+/** Deduplicates async calls: a caller shares the promise of a pending call with the same key, if that began `withinMs`. */
+export function createSingleFlight(withinMs = Number.POSITIVE_INFINITY) {
+  const pending = new Map<string, { readonly promise: Promise<unknown>; readonly atMs: number }>();
+  return <T>(key: string, start: () => Promise<T>): Promise<T> => {
+    const earlier = pending.get(key);
+    if (earlier !== undefined && performance.now() - earlier.atMs < withinMs) return earlier.promise as Promise<T>;
+
+    const promise: Promise<T> = start().finally(() => pending.get(key)?.promise === promise && pending.delete(key));
+    pending.set(key, { promise, atMs: performance.now() });
     return promise;
   };
 }

@@ -1,5 +1,5 @@
 // Node actions (kill, start, pause, wipe, clock and disk faults) and membership actions (add, remove, replace).
-import type { NodeId } from '../../base/ids';
+import { type NodeId, nodeId } from '../../base/ids';
 import { MAX_ZIP_BYTES } from '../../lab/api/arguments';
 import type { AddNodeOptions, DamagedFile, ObservableLab } from '../../lab/api/lab-api';
 import type { DiskLatency } from '../../trace/events/event';
@@ -7,6 +7,7 @@ import { nodesOfDatacenter } from '../../trace/facts/datacenters';
 import { download } from '../browser/download';
 import { toast } from '../browser/toast';
 import { countText, nodeListText } from '../format/numbers';
+import { nextNodeName } from '../selectors/ring-change-summary';
 import { faultHistory, snapshotDisk } from '../state/fault-history';
 import type { ActionRunner } from './action-runner';
 
@@ -118,11 +119,31 @@ function ringActions(lab: ObservableLab, run: ActionRunner) {
       if (isPending && lab.status().transport !== 'playing') toast(text, { id: 'ring' });
     });
   return {
-    addNode: (options: AddNodeOptions) =>
-      announce(async () => `${await lab.addNode(options)} is about to join the ring.`),
+    /** `unreachable` are the nodes on the other sides of a partition. */
+    addNode: (options: AddNodeOptions, unreachable: readonly NodeId[] = []) =>
+      announce(async () => `${await joinOneSide(lab, lab.addNode, options, unreachable)} is about to join the ring.`),
     removeNode: (node: NodeId) =>
       announce(() => lab.removeNode(node).then(() => `${node} is about to leave the ring.`)),
-    replaceNode: (node: NodeId, options: AddNodeOptions) =>
-      announce(async () => `${await lab.replaceNode(node, options)} is about to replace ${node}.`),
+    replaceNode: (node: NodeId, options: AddNodeOptions, unreachable: readonly NodeId[] = []) =>
+      announce(async () => {
+        const added = await joinOneSide(lab, (named) => lab.replaceNode(node, named), options, unreachable);
+        return `${added} is about to replace ${node}.`;
+      }),
   };
+}
+
+/** Starts a node and cuts its links to `unreachable` at the same lab time, so that it never bridges a partition. */
+async function joinOneSide(
+  lab: ObservableLab,
+  join: ObservableLab['addNode'],
+  options: AddNodeOptions,
+  unreachable: readonly NodeId[],
+): Promise<NodeId> {
+  const view = lab.trace.latest();
+  const id = options.id ?? nextNodeName(view);
+  // The lab rejects a name that is in use, and the node that has it must keep its links.
+  if (unreachable.length === 0 || view.nodes.has(nodeId(id))) return join(options);
+
+  const [added] = await Promise.all([join({ ...options, id }), ...unreachable.map((other) => lab.cut(id, other))]);
+  return added;
 }

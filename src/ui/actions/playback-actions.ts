@@ -98,6 +98,11 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
       return withErrorToast(() => lab.speed(speed));
     },
     backToNow: () => player.backToNow(),
+    /** Leaves a recording for the cluster at its end, and lets that run. */
+    takeOver: () => {
+      player.backToNow();
+      return withErrorToast(() => lab.play());
+    },
     /** Pauses the lab and seeks to the start of the retained trace. */
     toStart: () => seekToStart(),
     playFromStart: () => seekToStart(true),

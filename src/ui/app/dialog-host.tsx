@@ -22,6 +22,7 @@ import { NewClusterDialog } from '../features/laboratory/settings/new-cluster-di
 import { SettingsDialog } from '../features/laboratory/settings/settings-dialog';
 import { SwitchExecutorDialog } from '../features/laboratory/settings/switch-executor-dialog';
 import { ShareDialog } from '../features/laboratory/sharing/share-dialog';
+import { SlidesDialog } from '../features/laboratory/slides/slides-dialog';
 import { WhatIfDialog } from '../features/laboratory/what-if/what-if-dialog';
 import { type Dialog, useUiStore } from '../state/ui-store';
 
@@ -32,13 +33,12 @@ const LessonEditorDialog = lazyComponent(
   async () => (await import('../features/teaching/lesson-editor/lesson-editor-dialog')).LessonEditorDialog,
 );
 
-/** The dialogs that need no selected node. */
+/** The dialogs that need only `onClose`. */
 const DIALOGS = {
   help: HelpDialog,
   palette: CommandPalette,
   settings: SettingsDialog,
   'new-cluster': NewClusterDialog,
-  share: ShareDialog,
   runs: SavedRunsDialog,
   data: ImportDialog,
   cut: CutLinkDialog,
@@ -62,6 +62,8 @@ export function DialogHost({ onClose }: { readonly onClose: (() => void) | undef
   const node = useUiStore((ui) => ui.selectedNode);
   if (dialog === undefined || onClose === undefined) return null;
   switch (dialog) {
+    case 'share':
+      return <ShareDialog slidesDialog={(name) => <SlidesDialog name={name} onClose={onClose} />} onClose={onClose} />;
     case 'add-node':
       return <AddNodeDialog replaces={undefined} onClose={onClose} />;
     case 'replace-node':

@@ -11,6 +11,7 @@ import { openSharedRun } from '../features/laboratory/sharing/shared-view-state'
 import { isBuiltInLesson, isLessonFinished } from '../session/active-lesson';
 import { activeLesson, leaveLesson, returnToLesson, startLesson } from '../session/commands';
 import { autoResume } from '../state/auto-pause';
+import { endAwaitingShownRun } from '../state/restoring';
 import { CLUSTER_ROUTE, COURSE_ROUTE, parseLessonRoute, parseStageRoute } from '../state/routes';
 import {
   labOf,
@@ -71,6 +72,7 @@ async function resumeWorkspace(): Promise<void> {
   if (readMainPlayback() === undefined) await firstPaint;
   const workspace = await import('../state/workspace').catch(() => undefined);
   await workspace?.resumeWorkspace();
+  endAwaitingShownRun();
 }
 
 /** Opens the link. If that fails or is cancelled, resets the URL. The next navigation aborts `signal`. */

@@ -1,46 +1,35 @@
-// An embed's compact layout: a caption, the diagram beside one side panel, and a control bar. Where the diagram needs
-// the full width, the visitor switches between it and the panel. Spacing overrides are in embed.css.
+// An embed's layout. The narrated stage fills the frame, and the side column opens beside it, or in its place where the
+// diagram needs the full width. Spacing overrides are in embed.css.
 
-import { EllipsisVertical, Eye } from 'lucide-react';
-import { type ReactNode, useEffect } from 'react';
+import { EllipsisVertical, Eye, RotateCcw } from 'lucide-react';
+import { type ReactNode, useEffect, useSyncExternalStore } from 'react';
 import { Announcer } from '../app/announcer';
 import { trackFocus } from '../app/keyboard/focus';
 import { useShortcuts } from '../app/keyboard/use-shortcuts';
 import { CourseCard } from '../app/layout/course-card';
 import { LessonLayout } from '../app/layout/lesson-layout';
-import { StagePanel, StageSection } from '../app/layout/stage-panel';
+import { NarratedStage } from '../app/layout/narrated-stage';
+import { StagePanel } from '../app/layout/stage-panel';
 import { StatusBanner } from '../app/top-bar/status-banner';
-import { useSize } from '../browser/use-size';
 import { Button } from '../components/button';
-import { ErrorBoundary } from '../components/error-boundary';
 import { IconButton } from '../components/icon-button';
 import { Menu } from '../components/menu';
 import { ClusterActionMenuItem, MenuItem } from '../components/menu-item';
-import { SegmentedControl } from '../components/segmented-control';
 import { useActions, useLab, useViewSelector } from '../context/lab-context';
 import { chapterOf } from '../features/course/lessons/chapter-progress';
-import { LabClock } from '../features/laboratory/playback/lab-clock';
-import { PlaybackControls } from '../features/laboratory/playback/playback-controls';
-import { SpeedControl } from '../features/laboratory/playback/speed-control';
+import { HistoryBanner } from '../features/laboratory/playback/history-banner';
 import { SettingsChip } from '../features/laboratory/settings/settings-chip';
-import { SideColumn, SideTabs } from '../features/laboratory/side-column/side-column';
+import { SideColumn } from '../features/laboratory/side-column/side-column';
 import { useScreen, useShows } from '../session/use-screen';
 import { autoPause, autoResume } from '../state/auto-pause';
 import { shownRun, useRuns } from '../state/runs';
 import { openDialog, type PhoneTab, STAGE_NAMES, STAGES, showTab, useUiStore } from '../state/ui-store';
 import { AccessibleNodeList } from '../views/ring/nodes/accessible-node-list';
-import { TimelineDiagram } from '../views/timeline/timeline-diagram';
 import { EmbedDialogs } from './embed-dialogs';
 import { RunCaption } from './run-caption';
 import { useIsVisible } from './visibility';
 
 const MIN_SPLIT_WIDTH_PX = 600;
-
-const PANELS = [
-  { value: 'client', label: 'Client' },
-  { value: 'inspect', label: 'Story' },
-  { value: 'timeline', label: 'Timeline' },
-] as const;
 
 const showPanel = (phoneTab: PhoneTab): void => useUiStore.getState().choose({ phoneTab });
 
@@ -49,61 +38,98 @@ export function EmbedPage({ link }: { readonly link: ReactNode }) {
   useEffect(trackFocus, []);
   usePauseOffScreen();
 
-  const [frame, size] = useSize<HTMLDivElement>();
-  const run = useRuns(shownRun);
-  const inCourse = useShows('course-card');
-  const isWide = (size?.width ?? window.innerWidth) >= MIN_SPLIT_WIDTH_PX;
-  const stage = useUiStore((ui) => ui.stage);
-  const isSplit = isWide && (stage === 'ring' || inCourse);
-  const defaultPanel = inCourse ? 'client' : 'inspect';
-  const panel = useUiStore(({ phoneTab }) => (isSplit && phoneTab === 'ring' ? defaultPanel : phoneTab));
   const lesson = useScreen(({ guide }) => guide);
 
   return (
-    <div ref={frame} className="embed">
+    <div className="embed">
       <AccessibleNodeList />
       <StatusBanner />
       <main className="flex min-h-0 flex-1 flex-col" tabIndex={-1}>
-        {lesson !== undefined ? (
-          <LessonLayout lesson={lesson} captionClass="embed-caption" />
+        {lesson === undefined ? (
+          <EmbeddedRun link={link} />
         ) : (
-          <>
-            {inCourse ? <CourseCard className="embed-caption" /> : run && <RunCaption run={run} />}
-            <div className="flex min-h-0 flex-1">
-              {(isSplit || panel === 'ring') && (inCourse ? <StagePanel /> : <StageSection stage={stage} />)}
-              {panel !== 'ring' && (
-                <div className="embed-panel">
-                  <ErrorBoundary name="The side panel" resetKey={panel}>
-                    {panel === 'client' && <SideColumn />}
-                    {panel === 'inspect' && <SideTabs />}
-                    {panel === 'timeline' && <TimelineDiagram />}
-                  </ErrorBoundary>
-                </div>
-              )}
-            </div>
-          </>
+          <LessonLayout lesson={lesson} captionClass="embed-caption" />
         )}
       </main>
-      <footer className="embed-bar">
-        {lesson !== undefined ? (
-          chapterOf(lesson) === undefined && <SettingsChip /> // a chapter introduces the settings one at a time
-        ) : (
-          <>
-            <EmbedControls />
-            <SegmentedControl<PhoneTab>
-              label="Panel"
-              value={panel}
-              options={isSplit ? PANELS : [{ value: 'ring', label: STAGE_NAMES[stage] }, ...PANELS]}
-              onChange={showPanel}
-              small={!isWide}
-            />
-          </>
-        )}
-        {link}
-      </footer>
+      {lesson !== undefined && (
+        <footer className="embed-bar">
+          {chapterOf(lesson) === undefined && <SettingsChip /> /* a chapter introduces the settings one at a time */}
+          {link}
+        </footer>
+      )}
       <EmbedDialogs />
       {lesson === undefined && <Announcer />}
     </div>
+  );
+}
+
+function EmbeddedRun({ link }: { readonly link: ReactNode }) {
+  const run = useRuns(shownRun);
+  const inCourse = useShows('course-card');
+  const isWide = useSyncExternalStore(onResize, () => window.innerWidth >= MIN_SPLIT_WIDTH_PX);
+  const isSplit = useUiStore(({ stage }) => isWide && (stage === 'ring' || inCourse));
+  const isChosen = useUiStore(({ phoneTab }) => phoneTab !== 'ring');
+  const isPinned = inCourse && isWide; // an exercise needs its form
+  const hasPanel = isChosen || isPinned;
+
+  const controls = (
+    <div className="flex flex-wrap items-center gap-x-1.5">
+      {(hasPanel || inCourse) && <ViewMenu />}
+      {(hasPanel || inCourse) && <CompactClusterMenu />}
+      {!inCourse && <RecordingControls hasPanel={hasPanel} />}
+      {!isPinned && (
+        <Button size="small" aria-pressed={hasPanel} onClick={() => showPanel(hasPanel ? 'ring' : 'inspect')}>
+          {inCourse ? 'Client' : 'Story'}
+        </Button>
+      )}
+      {link}
+    </div>
+  );
+
+  return (
+    <>
+      {inCourse ? <CourseCard className="embed-caption" /> : run && <RunCaption run={run} hasPanel={hasPanel} />}
+      <NarratedStage controls={controls}>
+        {(isSplit || !hasPanel) && <StagePanel />}
+        {hasPanel && (
+          <div className="embed-panel">
+            <SideColumn>
+              <HistoryBanner />
+            </SideColumn>
+          </div>
+        )}
+      </NarratedStage>
+    </>
+  );
+}
+
+function onResize(listener: () => void): () => void {
+  window.addEventListener('resize', listener);
+  return () => window.removeEventListener('resize', listener);
+}
+
+function RecordingControls({ hasPanel }: { readonly hasPanel: boolean }) {
+  const { playFromStart, takeOver } = useActions();
+  const live = useViewSelector((shown) => shown.live);
+  const openForm = () => {
+    showPanel('client');
+    void takeOver();
+  };
+
+  return (
+    <>
+      <IconButton icon={RotateCcw} label="Play from the beginning" small onClick={() => void playFromStart()} />
+      {!(live && hasPanel) && (
+        <Button
+          size="small"
+          look={live ? 'primary' : 'plain'}
+          title="Go to the end of the run, and continue it"
+          onClick={openForm}
+        >
+          Take over
+        </Button>
+      )}
+    </>
   );
 }
 
@@ -134,25 +160,6 @@ function usePauseOffScreen(): void {
       else if (paused === 'replay') void togglePlay();
     };
   }, [isVisible, lab, togglePlay]);
-}
-
-function EmbedControls() {
-  const { backToNow } = useActions();
-  const live = useViewSelector((shown) => shown.live);
-  return (
-    <div className="flex flex-1 items-center gap-2">
-      <PlaybackControls compact />
-      <SpeedControl compact />
-      <LabClock compact />
-      <ViewMenu />
-      {live && <CompactClusterMenu />}
-      {!live && (
-        <Button title="Actions are disabled while you view the past" onClick={backToNow}>
-          Back to now
-        </Button>
-      )}
-    </div>
-  );
 }
 
 function ViewMenu() {

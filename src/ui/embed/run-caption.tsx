@@ -1,7 +1,6 @@
-// The caption of an embedded run, or of a branch that the visitor has opened from the embed's content.
+// The heading of an embedded run, or of a branch that the visitor has opened from the embed's content.
 
 import { Button } from '../components/button';
-import { useActions } from '../context/lab-context';
 import { SettingsChip } from '../features/laboratory/settings/settings-chip';
 import { activeExercise, activeLesson, returnToLesson } from '../session/commands';
 import { useSession } from '../session/store';
@@ -19,19 +18,19 @@ export function returnToEmbeddedRun(): void {
   for (const { id } of useRuns.getState().runs) if (!kept.includes(id)) closeRun(id);
 }
 
-export function RunCaption({ run }: { readonly run: OpenRun }) {
-  const { playFromStart } = useActions();
+/** The embed's own run leaves the frame to the picture, until the side column is opened. */
+export function RunCaption({ run, hasPanel }: { readonly run: OpenRun; readonly hasPanel: boolean }) {
   const isContent = useRuns(embeddedRunId) === run.id;
   const activity = useSession((session) => session.activity.is);
+  if (isContent && run.isSame && !hasPanel) return null;
+
   return (
-    <section aria-label="Run" className="flex flex-wrap items-center gap-x-3 gap-y-1 border-b border-line px-3 py-1.5">
+    <section aria-label="Run" className="flex flex-wrap items-center gap-x-3 gap-y-1 border-b border-line px-3 py-0.5">
       <h2 className="min-w-0 flex-1 basis-40 truncate text-[0.9375rem] font-semibold" title={run.name}>
         {run.name}
       </h2>
       <SettingsChip />
-      {isContent ? (
-        <Button onClick={() => void playFromStart()}>Play from the beginning</Button>
-      ) : (
+      {!isContent && (
         <Button look="primary" onClick={returnToEmbeddedRun}>
           Back to the {activity === 'laboratory' ? 'run' : activity}
         </Button>

@@ -157,7 +157,7 @@ function frameParts(situation: Situation, layout: Layout): Record<FramePart, boo
     'history-banner': lesson === undefined && !situation.isWatching, // a watched request has its own bar
     'history-label': lesson === undefined,
     'plain-player': layout === 'ring-only',
-    narration: layout !== 'lesson' || !lesson?.beside.length,
+    narration: layout === 'ring-only' || (layout === 'lesson' && !lesson?.beside.length), // other layouts have their own
     announcer: layout !== 'ring-only' && layout !== 'lesson',
   };
 }
@@ -195,10 +195,11 @@ function controlParts(situation: Situation): Record<ControlPart, boolean> {
 function ringParts(situation: Situation, layout: Layout): Record<RingPart, boolean> {
   const { stage, isWatching } = situation;
   const isTraffic = stage === 'traffic';
+  const isPictureOnly = situation.isEmbed && situation.isStageTab && !situation.isCourseRun;
 
   return {
     'small-ring': hasRoomForSmallRing(situation, layout),
-    'ring-toolbar': !isWatching,
+    'ring-toolbar': !isWatching && !isPictureOnly,
     'small-ring-toolbar': isTraffic,
     'traffic-button': (situation.lesson ?? situation.task) === undefined,
     'ring-details': !isTraffic, // messages, keys and suspicions; the plot shows the requests

@@ -23,7 +23,7 @@ export interface ClientForm {
   readonly blind: boolean;
   /** Per-request quorum levels, which override the cluster's R and W. */
   readonly quorum: QuorumOptions;
-  /** The value field has unsaved edits, which responses must not overwrite. */
+  /** The value field has edits that have not been written. Selecting another key then leaves the form alone. */
   readonly typed: boolean;
   /** The last response with its full value. The trace keeps only value previews. */
   readonly given: LastResponse | undefined;
@@ -55,37 +55,14 @@ export const MAX_CLIENTS = 8;
 /** Returns an error message for an invalid client name, otherwise undefined. */
 export const validateClientName = (name: string): string | undefined => errorMessageOf(() => parseClientName(name));
 
-/** Applies a user edit. Editing the value or its type stops responses from overwriting what the user typed. */
 export const applyEdit = (form: ClientForm, change: Partial<ClientForm>): ClientForm => ({
   ...form,
   ...change,
   typed: form.typed || change.text !== undefined || change.type !== undefined,
 });
 
-/** Fills the value field from a get of `key`, unless it has unsaved edits. `merged` is the merge of any siblings. */
-export function formAfterRead(form: ClientForm, key: string, result: OperationResult, merged?: PlainValue): ClientForm {
-  const read = withResponse(form, result, merged);
-  return form.typed || form.key !== key ? read : withValue(read, singleValueOf(result, merged));
-}
-
-/**
- * Shows the stored value after a put, so that the next put neither restores an old value nor undoes a merge. A blind
- * put leaves the field alone, because its client never asked to read the key.
- */
-export function formAfterPut(
-  form: ClientForm,
-  key: string,
-  value: PlainValue,
-  result: OperationResult,
-  merged?: PlainValue,
-  isBlind = false,
-): ClientForm {
-  const answered = withResponse(form, result, merged);
-  if (result.outcome !== 'ok' || form.key !== key || (form.typed && !formHoldsValue(form, value))) return answered;
-  return { ...withValue(answered, isBlind ? value : (singleValueOf(result, merged) ?? value)), typed: false };
-}
-
-export const formAfterDelete = (form: ClientForm, result: OperationResult): ClientForm => withResponse(form, result);
+export const formAfterPut = (form: ClientForm, value: PlainValue, { outcome }: OperationResult): ClientForm =>
+  outcome === 'ok' && formHoldsValue(form, value) ? { ...form, typed: false } : form;
 
 /** Replaces the value field with the value from the last response. */
 export const adoptLastValue = (form: ClientForm): ClientForm => ({
@@ -107,13 +84,15 @@ function formHoldsValue(form: ClientForm, value: PlainValue): boolean {
   return current.text === other.text && current.type === other.type;
 }
 
-const withResponse = (form: ClientForm, result: OperationResult, merged?: PlainValue): ClientForm => {
-  const { request, siblings } = result;
-  return siblings === undefined ? form : { ...form, given: { request, single: singleValueOf(result, merged) } };
-};
-
-const singleValueOf = ({ siblings = [] }: OperationResult, merged: PlainValue | undefined): PlainValue | undefined =>
-  siblings.length > 1 ? merged : siblings[0];
+/** Keeps a response's value for `adoptLastValue`. `merged` is the merge of any siblings. The value field never changes. */
+export function withResponse(
+  form: ClientForm,
+  { request, siblings }: OperationResult,
+  merged?: PlainValue,
+): ClientForm {
+  if (siblings === undefined) return form;
+  return { ...form, given: { request, single: siblings.length > 1 ? merged : siblings[0] } };
+}
 
 export function withValue(form: ClientForm, value: PlainValue | undefined): ClientForm {
   if (value === undefined || formHoldsValue(form, value)) return form;

@@ -6,6 +6,14 @@ import type { LabEvent } from '../../trace/events/event';
 import type { Beat } from '../../trace/story/beat';
 import type { TrafficMark } from '../../trace/views/views';
 
+/** A beat as the page narrates it. `story` names what it belongs to, if several stories are in progress. */
+export interface CaptionedBeat extends Beat {
+  readonly story?: string | undefined;
+}
+
+export const captionText = ({ story, text }: Pick<CaptionedBeat, 'story' | 'text'>): string =>
+  story === undefined ? text : `${story}: ${text}`;
+
 /** Moves through the story. */
 export interface StoryNavigator {
   /** Returns the beat before or after the current one. */
@@ -23,9 +31,9 @@ interface StoryState {
   /** Undefined while nothing is narrated. */
   readonly navigator: StoryNavigator | undefined;
   /** The beats of the displayed run for the selected key and view, oldest first, including any after the playhead. */
-  readonly beats: readonly Beat[];
+  readonly beats: readonly CaptionedBeat[];
   /** The beat whose sentence is the stage's caption. */
-  readonly current: Beat | undefined;
+  readonly current: CaptionedBeat | undefined;
   /** The event that the user has just stepped to. The caption describes it in place of the beat. */
   readonly steppedTo: LabEvent | undefined;
   /** The timing with which history replays at the `auto` speed. */
@@ -49,13 +57,13 @@ export const useStoryStore = create<StoryState>()(() => ({
   actions: { started: 0, pending: 0 },
 }));
 
-/** Runs an action of the user. The story skips ahead to it, and slows the clock for its requests. */
-export async function asUserAction<T>(act: () => Promise<T>): Promise<T> {
+/** Runs an action of the user. The story skips ahead to it, unless it is queued, and slows the clock for its requests. */
+export async function asUserAction<T>(act: () => Promise<T>, isQueued = false): Promise<T> {
   const count = (started: number, pending: number) =>
     useStoryStore.setState(({ actions }) => ({
       actions: { started: actions.started + started, pending: actions.pending + pending },
     }));
-  count(1, 1);
+  count(isQueued ? 0 : 1, 1);
   try {
     return await act();
   } finally {

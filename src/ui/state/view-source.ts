@@ -72,6 +72,7 @@ export class ViewSource {
       useUiStore.subscribe((now, before) => {
         if (now.viewPosition !== before.viewPosition) this.refresh();
       }),
+      useStoryStore.subscribe(({ tempo }, before) => tempo !== before.tempo && this.updateFrameClock()),
     ];
     this.lastStatus = this.lab.status();
     this.refresh();

@@ -16,6 +16,7 @@ import { autoResume, isAutoPaused, markAutoPaused } from './auto-pause';
 import { changeForm } from './clients';
 import { faultHistory } from './fault-history';
 import { openMainLab } from './main-lab';
+import { endAwaitingShownRun } from './restoring';
 import { labOf, MAIN_RUN, type OpenRun, reopenRun, rootRunId, useRuns, waitFor } from './runs';
 import { STAGES, useUiStore } from './ui-store';
 import { keepPause, keepSpeed, userPlayback } from './user-playback';
@@ -144,6 +145,8 @@ async function restore(saved: Workspace, mainLab: ObservableLab): Promise<void> 
     ? saved.view.at !== undefined
     : isSamePage && saved.runs.some(({ id }) => id === saved.shown);
   if (!staysAway && useRuns.getState().shown === MAIN_RUN) autoResume(mainLab);
+  if (showsMain || !staysAway) endAwaitingShownRun();
+
   const texts = readStored(RUNS_KEY, z.array(z.string()), 'sessionStorage') ?? [];
   for (const [i, run] of saved.runs.entries()) {
     const isShown = isSamePage && run.id === saved.shown;
@@ -157,6 +160,7 @@ async function restore(saved: Workspace, mainLab: ObservableLab): Promise<void> 
       if (!(thrown instanceof LabError && thrown.code === 'cancelled'))
         toast.error(`The run “${run.name}” could not be reopened after the reload. ${thrownMessage(thrown)}`);
     }
+    if (isShown) endAwaitingShownRun();
   }
 }
 

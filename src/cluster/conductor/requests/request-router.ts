@@ -214,9 +214,9 @@ export class RequestRouter {
     if (open.isStalled) return;
     open.isStalled = true;
 
-    const { request, op, key } = open.request;
+    const { request, op, key, client } = open.request;
     const event = { kind: 'RequestStalled', request, via: open.via, because: 'paused', op, key } as const;
-    this.#recorder.recordDerivedEvent({ at, node: LAB }, event);
+    this.#recorder.recordDerivedEvent({ at, node: LAB }, client === undefined ? event : { ...event, client });
   }
 
   #traceReceived(request: ClientRequest, via: NodeId | undefined, at: LabTime): void {

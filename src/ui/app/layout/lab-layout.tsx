@@ -1,34 +1,29 @@
 // The laboratory: one side column, the stage and the player. A phone shows the column or the stage, one at a time.
 
-import { useState } from 'react';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { ErrorBoundary } from '../../components/error-boundary';
-import { useViewSelector } from '../../context/lab-context';
+import { useLab, useViewSelector } from '../../context/lab-context';
 import { QuickForm } from '../../features/laboratory/client-panel/request-form';
 import { GuaranteeSlot } from '../../features/laboratory/guarantees/guarantee-slot';
 import { WelcomeCard } from '../../features/laboratory/help/welcome-card';
-import { Player } from '../../features/laboratory/playback/player';
 import { SideColumn } from '../../features/laboratory/side-column/side-column';
-import { useScreen, useShows } from '../../session/use-screen';
+import { useShows } from '../../session/use-screen';
+import { useIsRestoring } from '../../state/restoring';
 import { useUiStore } from '../../state/ui-store';
 import { RingDiagram } from '../../views/ring-diagram';
 import { CourseCard } from './course-card';
-import { ResizablePanel } from './resizable-panel';
+import { NarratedStage } from './narrated-stage';
+import { ResizablePanel, useSizesKey } from './resizable-panel';
 import { StagePanel } from './stage-panel';
 
 const HistoryBanner = prefetchedComponent(
   async () => (await import('../../features/laboratory/playback/history-banner')).HistoryBanner,
 );
-const TimelineDiagram = prefetchedComponent(
-  async () => (await import('../../views/timeline/timeline-diagram')).TimelineDiagram,
-);
-
-/** Projector mode saves its panel sizes separately. */
-const useSizesKey = (): string => `ringside.${useUiStore((ui) => (ui.projector ? 'projector' : 'desk'))}.sizes`;
 
 export function LabLayout() {
   const storageKey = useSizesKey();
-  const hasSmallRing = useShows('small-ring');
+  const isRestoring = useIsRestoring(useLab());
+  const hasSmallRing = useShows('small-ring') && !isRestoring;
   return (
     // A new `key` remounts the panels, so that they read the sizes saved for that layout.
     <div key={storageKey} className="flex h-full">
@@ -45,11 +40,10 @@ export function LabLayout() {
           {hasSmallRing && <SmallRing />}
         </SideColumn>
       </ResizablePanel>
-      <div className="flex min-w-[360px] flex-1 flex-col">
-        <div className="flex min-h-0 flex-1">
+      <div className="flex min-w-[360px] flex-1">
+        <NarratedStage>
           <StagePanel />
-        </div>
-        <PlayerWithLanes />
+        </NarratedStage>
       </div>
     </div>
   );
@@ -61,11 +55,9 @@ export function PhoneLayout() {
   const hasQuickForm = useShows('quick-form');
   const live = useViewSelector((shown) => shown.live);
   const hasWelcome = useShows('welcome');
-  return (
-    <div className="flex h-full flex-col pb-[env(safe-area-inset-bottom)]">
-      <CourseCard className="max-h-[35%] border-b border-line" />
-      {isStage && hasWelcome && <WelcomeCard compact />}
-      <div className="min-h-0 flex-1">{isStage ? <StagePanel /> : <SideColumn />}</div>
+
+  const below = (
+    <>
       {hasSmallRing && (
         <section
           aria-label="Ring"
@@ -77,7 +69,16 @@ export function PhoneLayout() {
       <ErrorBoundary name="The client form" look="bar">
         {live ? hasQuickForm && <QuickForm /> : <HistoryBanner />}
       </ErrorBoundary>
-      <PlayerWithLanes />
+    </>
+  );
+
+  return (
+    <div className="flex h-full flex-col pb-[env(safe-area-inset-bottom)]">
+      <CourseCard className="max-h-[35%] border-b border-line" />
+      {isStage && hasWelcome && <WelcomeCard compact />}
+      <NarratedStage below={below}>
+        <div className="min-w-0 flex-1">{isStage ? <StagePanel /> : <SideColumn />}</div>
+      </NarratedStage>
     </div>
   );
 }
@@ -93,37 +94,5 @@ export function SmallRing({ canShrink = false }: { readonly canShrink?: boolean 
         <RingDiagram compact />
       </section>
     </div>
-  );
-}
-
-/** An exercise decides whether the lanes start open. Elsewhere, the user's choice is remembered. */
-export function PlayerWithLanes() {
-  const storageKey = useSizesKey();
-  const panels = useScreen((screen) => screen.panels);
-  const remembered = useUiStore((ui) => ui.showsLanes);
-  const [inExercise, setInExercise] = useState<boolean>();
-  const isOpen = panels === undefined ? remembered : (inExercise ?? panels.includes('timeline'));
-  const toggle = () =>
-    panels === undefined ? useUiStore.getState().choose({ showsLanes: !isOpen }) : setInExercise(!isOpen);
-  return (
-    <>
-      <ErrorBoundary name="The player" look="bar">
-        <Player areLanesOpen={isOpen} onToggleLanes={toggle} />
-      </ErrorBoundary>
-      {isOpen && (
-        <ResizablePanel
-          storageKey={storageKey}
-          name="timeline"
-          edge="top"
-          label="Resize the timeline"
-          defaultSize="max(22%, 9rem)"
-          className="max-h-[60%] min-h-[5rem]"
-        >
-          <ErrorBoundary name="The timeline">
-            <TimelineDiagram />
-          </ErrorBoundary>
-        </ResizablePanel>
-      )}
-    </>
   );
 }

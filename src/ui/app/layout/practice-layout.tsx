@@ -8,7 +8,8 @@ import { SideColumn } from '../../features/laboratory/side-column/side-column';
 import { useScreen, useShows } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { CourseCard } from './course-card';
-import { PlayerWithLanes, SmallRing } from './lab-layout';
+import { SmallRing } from './lab-layout';
+import { NarratedStage } from './narrated-stage';
 import { StagePanel } from './stage-panel';
 
 export function PracticeLayout() {
@@ -51,13 +52,9 @@ export function PracticeLayout() {
         {hasSmallRing && <SmallRing canShrink />}
       </div>
       <div className="flex min-h-0 min-w-0 flex-1">
-        <div className="flex min-w-0 flex-1 flex-col">
-          <div className="flex min-h-0 flex-1">
-            <StagePanel />
-          </div>
-          <HistoryBanner />
-          <PlayerWithLanes />
-        </div>
+        <NarratedStage below={<HistoryBanner />}>
+          <StagePanel />
+        </NarratedStage>
         {hasSide && !hasColumn && <div className="w-72 shrink-0 border-l border-line">{side}</div>}
       </div>
     </div>

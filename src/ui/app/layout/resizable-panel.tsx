@@ -4,6 +4,7 @@ import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { z } from 'zod';
 import { readStored, writeStored } from '../../browser/local-storage';
 import { useShows } from '../../session/use-screen';
+import { useUiStore } from '../../state/ui-store';
 
 const sizesSchema = z.record(z.string(), z.number().positive());
 
@@ -127,3 +128,6 @@ export function ResizablePanel({
     </>
   );
 }
+
+/** Projector mode saves its panel sizes separately. */
+export const useSizesKey = (): string => `ringside.${useUiStore((ui) => (ui.projector ? 'projector' : 'desk'))}.sizes`;

@@ -1,10 +1,12 @@
 // The stage is the centre of the page. It shows the chosen view, with notices above and below.
 
-import type { ReactNode } from 'react';
+import { Loader } from 'lucide-react';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { ErrorBoundary } from '../../components/error-boundary';
+import { useLab } from '../../context/lab-context';
 import { GuaranteeSlot } from '../../features/laboratory/guarantees/guarantee-slot';
 import { useScreen } from '../../session/use-screen';
+import { useIsRestoring } from '../../state/restoring';
 import { STAGE_NAMES, type Stage, useUiStore } from '../../state/ui-store';
 import { StageView } from '../../views/stage-view';
 
@@ -29,22 +31,15 @@ export function StagePanel({ only }: { readonly only?: Stage }) {
   const stage = useUiStore((ui) => only ?? ui.stage);
   const isPhone = useScreen(({ size }) => size === 'phone'); // its header has the guarantees
   const isRing = stage === 'ring';
-  return (
-    <StageSection stage={stage}>
-      <SlowLoadNotice />
-      {isRing && <RingChangeCard />}
-      <div className="relative flex min-h-0 flex-1 flex-col">
-        <StageView stage={stage} />
-        {isRing && !isPhone && <GuaranteeSlot isOverRing />}
-      </div>
-      {isRing && <OwnershipCard />}
-      {isRing && <UntracedLoadNotice />}
-    </StageSection>
-  );
-}
 
-/** The stage's `<section>`. Without `children` it shows just the diagram. */
-export function StageSection({ stage, children }: { readonly stage: Stage; readonly children?: ReactNode }) {
+  // Without its history, a view would show a cluster with no requests, and would number the versions anew.
+  if (useIsRestoring(useLab()))
+    return (
+      <p role="status" className="flex h-full flex-1 items-center justify-center gap-2 bg-stage p-4 text-ink-2">
+        <Loader aria-hidden size="1rem" /> Restoring the history from before the reload…
+      </p>
+    );
+
   return (
     <section
       aria-label={STAGE_NAMES[stage]}
@@ -53,7 +48,14 @@ export function StageSection({ stage, children }: { readonly stage: Stage; reado
     >
       <ErrorBoundary name="The stage" resetKey={stage}>
         <WatchBar />
-        {children ?? <StageView stage={stage} />}
+        <SlowLoadNotice />
+        {isRing && <RingChangeCard />}
+        <div className="relative flex min-h-0 flex-1 flex-col">
+          <StageView stage={stage} />
+          {isRing && !isPhone && <GuaranteeSlot isOverRing />}
+        </div>
+        {isRing && <OwnershipCard />}
+        {isRing && <UntracedLoadNotice />}
       </ErrorBoundary>
     </section>
   );

@@ -13,7 +13,7 @@ import { leaveLesson, returnToLesson } from '../../session/commands';
 import { lessonOf } from '../../session/session';
 import { useSession } from '../../session/store';
 import { useShows } from '../../session/use-screen';
-import { useIsPlayingRerun } from '../../state/rerun-playback';
+import { useReplay } from '../../state/rerun-playback';
 import { DEBUG_CONFLICT_ROUTE, isDesignRoute, LAST_COMPARISON_ROUTE, parseBackRoute } from '../../state/routes';
 import { closeRun, type Fork, type OpenRun, renameRun, shownRun, useRuns } from '../../state/runs';
 import { ReplayProgress } from './replay-progress';
@@ -73,8 +73,8 @@ function BackgroundLessonStrip({ lesson, isTrial }: BackgroundLessonProps) {
 
 function ShownRunStrip({ run }: { readonly run: OpenRun }) {
   const { showMainRun } = usePage();
-  const { playFromStart, backToNow } = useActions();
-  const isPlayingRerun = useIsPlayingRerun();
+  const { playFromStart, backToNow, takeOver } = useActions();
+  const replay = useReplay();
   const { id, name, fork, isSame, skippedCommands } = run;
   const task = parseBackRoute(run.route ?? '')?.hash;
 
@@ -91,14 +91,24 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
         className="field-sizing-content max-w-72 min-w-16 truncate max-sm:max-w-none max-sm:flex-1 max-sm:basis-2/3 rounded-sm border border-transparent bg-transparent px-1 font-semibold hover:border-line focus:border-accent"
       />
       <p className="min-w-0 flex-1 text-ink-2 max-sm:hidden">
-        {isPlayingRerun ? 'Playing the same faults, write and read again.' : runOriginText(fork)} Your own cluster is
-        not affected.
+        {replay === 'rerun' ? 'Playing the same faults, write and read again.' : runOriginText(fork)} Your own cluster
+        is not affected.
       </p>
-      {isPlayingRerun ? (
+      {replay === 'rerun' && (
         <Button className={SECOND_LINE} onClick={backToNow}>
           Skip to the end
         </Button>
-      ) : (
+      )}
+      {replay === 'recording' && (
+        <Button
+          title="Go to the end of the run, and continue it"
+          className={SECOND_LINE}
+          onClick={() => void takeOver()}
+        >
+          Take over
+        </Button>
+      )}
+      {replay === undefined && (
         <Button
           title="Replay the run slowly enough to follow each message"
           className={SECOND_LINE}

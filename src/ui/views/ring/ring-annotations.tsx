@@ -70,7 +70,11 @@ export function RingAnnotations({ frame, scene, view, network, onEnlarge }: Ring
 
   return (
     <>
-      <ClientLayer {...{ frame, network, view, clients, arrows }} hasQuorums={scene.quorums.length > 0} />
+      <ClientLayer
+        {...{ frame, network, view, clients, arrows }}
+        hasQuorums={scene.quorums.length > 0}
+        narrated={isGuided ? undefined : scene.beat?.request}
+      />
       {frame.regions && <RegionLayer {...{ frame, scene, network, view, clients }} />}
       {!frame.isHeat && (
         <RingLabels

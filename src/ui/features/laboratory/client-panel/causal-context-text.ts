@@ -1,5 +1,7 @@
 // Describes a client's causal context for a key, which determines what its next put supersedes (rule 9).
 import type { Settings } from '../../../../trace/events/event';
+import { quoted } from '../../../../trace/story/statements/wording';
+import type { OtherValues } from '../../../../trace/text/short-value';
 import type { ClientContextView } from '../../../../trace/views/views';
 import { vectorClockText } from '../../../format/values';
 
@@ -16,6 +18,10 @@ interface CausalContextInput {
 /** Counts the siblings that the client saw. An automatic merge counts as one. */
 export const unmergedSiblingCount = ({ siblings, merged }: ClientContextView): number =>
   merged === undefined ? siblings.length : 1;
+
+/** Names two siblings. More are listed by Resolve. */
+export const returnedValuesText = ({ siblings }: ClientContextView, others: OtherValues): string | undefined =>
+  siblings.length === 2 ? siblings.map(({ value }) => quoted(value, others)).join(' and ') : undefined;
 
 export function describeCausalContext({
   client,

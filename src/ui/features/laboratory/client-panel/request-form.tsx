@@ -5,6 +5,7 @@ import type { FormEvent } from 'react';
 import { type NodeId, nodeId } from '../../../../base/ids';
 import { quorumOptionsText } from '../../../../trace/text/shared-text';
 import { prefetchedComponent } from '../../../browser/lazy-component';
+import { ignoreDoubleClick } from '../../../browser/single-click';
 import { Button } from '../../../components/button';
 import { Checkbox, Input, TextArea } from '../../../components/fields';
 import { Menu } from '../../../components/menu';
@@ -16,10 +17,11 @@ import { nodesInView } from '../../../context/nodes';
 import { useCanAct } from '../../../context/page-context';
 import { datacenterNames } from '../../../selectors/datacenters';
 import { useShows } from '../../../session/use-screen';
-import { KEY_INPUT_ID, regionOfClient, viaRegion } from '../../../state/clients';
+import { activateClient, KEY_INPUT_ID, regionOfClient, viaRegion } from '../../../state/clients';
 import { useUiStore } from '../../../state/ui-store';
 import { partitionSides } from '../../../views/ring/scene/partition-sides';
 import { QuorumDisclosure } from '../request-quorum/quorum-disclosure';
+import { RequestQueueLine } from './request-queue-line';
 import { useClient } from './use-client';
 
 const TYPES = [
@@ -62,16 +64,22 @@ export function RequestForm() {
       {form.key !== form.key.trim() && <p className="text-xs text-ink-2">This key begins or ends with whitespace.</p>}
       <ValueField client={client} />
       <div className="flex flex-wrap items-center gap-1.5">
-        <Button look="primary" size="narrow" type="submit" disabled={!canAct || noKey || !read.ok}>
+        <Button
+          look="primary"
+          size="narrow"
+          type="submit"
+          disabled={!canAct || noKey || !read.ok}
+          onClick={ignoreDoubleClick()}
+        >
           Put
         </Button>
-        <Button size="narrow" disabled={!canAct || noKey} onClick={() => void client.get()}>
+        <Button size="narrow" disabled={!canAct || noKey} onClick={ignoreDoubleClick(() => void client.get())}>
           Get
         </Button>
         {!isSimplified && (
           <>
             {hasDelete && (
-              <Button size="narrow" disabled={!canAct || noKey} onClick={() => void client.remove()}>
+              <Button size="narrow" disabled={!canAct || noKey} onClick={ignoreDoubleClick(() => void client.remove())}>
                 Delete
               </Button>
             )}
@@ -82,7 +90,9 @@ export function RequestForm() {
         )}
       </div>
       {!isSimplified && <LevelControl />}
-      {!isSimplified && hasContext && <CausalContextLine client={client} />}
+      <RequestQueueLine client={client.name}>
+        {!isSimplified && hasContext && <CausalContextLine client={client} />}
+      </RequestQueueLine>
       <RequestOptions client={client} />
     </form>
   );
@@ -103,8 +113,10 @@ export function QuickForm() {
     <form
       onSubmit={submit}
       aria-label="Client"
-      className="flex shrink-0 items-center gap-1 border-t border-line px-2 py-1"
+      className="relative flex shrink-0 items-center gap-1 border-t border-line px-2 py-1"
     >
+      <RequestQueueLine client={client.name} isOverPicture />
+      <ClientMenu client={client} />
       <Input {...field} id={KEY_INPUT_ID} aria-label="Key" value={form.key} onChange={(key) => edit({ key })} />
       <Input
         {...field}
@@ -113,10 +125,10 @@ export function QuickForm() {
         value={form.text}
         onChange={(text) => edit({ text })}
       />
-      <Button look="primary" size="narrow" type="submit" disabled={!canSend || !read.ok}>
+      <Button look="primary" size="narrow" type="submit" disabled={!canSend || !read.ok} onClick={ignoreDoubleClick()}>
         Put
       </Button>
-      <Button size="narrow" disabled={!canSend} onClick={() => void client.get()}>
+      <Button size="narrow" disabled={!canSend} onClick={ignoreDoubleClick(() => void client.get())}>
         Get
       </Button>
       <LevelControl isCompact />
@@ -126,6 +138,35 @@ export function QuickForm() {
 
 interface ClientProps {
   readonly client: ReturnType<typeof useClient>;
+}
+
+/** Chooses the client and its node, for which the one-row form has no tabs and no room. */
+function ClientMenu({ client: { name, form, edit } }: ClientProps) {
+  const clients = useUiStore((ui) => ui.clients);
+  if (!useShows('context')) return null;
+
+  return (
+    <Menu
+      align="start"
+      trigger={
+        <Button size="tiny" className="h-8! max-w-20 gap-0.5!" aria-label={`Client: ${name}`}>
+          <span className="truncate">{name}</span>
+          <ChevronDown aria-hidden size="0.75rem" className="shrink-0" />
+        </Button>
+      }
+    >
+      {clients.map((each) => (
+        <MenuItem key={each} checked={each === name} onSelect={() => activateClient(each)}>
+          {each}
+        </MenuItem>
+      ))}
+      <hr className="my-1 border-line" />
+      <MenuItem checked={form.via === 'auto'} onSelect={() => edit({ via: 'auto' })}>
+        via auto
+      </MenuItem>
+      <ViaNodeMenuItems via={form.via} onChange={(via) => edit({ via })} />
+    </Menu>
+  );
 }
 
 function ValueField({ client: { form, read, edit } }: ClientProps) {

@@ -38,19 +38,21 @@ export interface SvgImage {
   readonly height: number;
 }
 
+export const toSvgBlob = ({ svg }: SvgImage): Blob => new Blob([svg], { type: 'image/svg+xml' });
+
 const MARGIN = 12;
 
 /** Controls, and the side panels of Versions and Merkle. */
 const OMITTED = '[data-controls], [data-part="details"], [data-part="tree"] ~ *';
 
-/** The element must be in the document. */
-export async function elementToSvg(part: Element): Promise<SvgImage> {
+/** The element must be in the document. The image is cropped to what is drawn, unless it `keepsSize`. */
+export async function elementToSvg(part: Element, keepsSize = false): Promise<SvgImage> {
   const box = part.getBoundingClientRect();
   const drawing = svgElement('g', {});
   withPaperTheme((recolouring) => new DomConverter(box.left, box.top, recolouring).convertElement(part, drawing));
   setFallbackFonts(drawing);
 
-  const { left, top, width, height } = frameOf(drawing, box);
+  const { left, top, width, height } = keepsSize ? new DOMRect(0, 0, box.width, box.height) : frameOf(drawing, box);
   const root = svgElement('svg', { xmlns: SVG, width, height, viewBox: `0 0 ${width} ${height}` });
   drawing.setAttribute('transform', `translate(${-left} ${-top})`);
   root.append(svgElement('rect', { width, height, fill: PAPER_COLOUR }), drawing);

@@ -5,7 +5,7 @@ import { download } from '../../../browser/download';
 import { toast } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { toFileName } from '../../../format/file-name';
-import { elementToSvg, type SvgImage } from './element-to-svg';
+import { elementToSvg, type SvgImage, toSvgBlob } from './element-to-svg';
 
 interface SaveImageButtonsProps {
   /** The diagram's `data-diagram` attribute. */
@@ -46,8 +46,6 @@ async function saveImage(element: Element, name: string, format: ImageFormat): P
     toast.error(`The diagram could not be exported: ${thrownMessage(thrown)}`);
   }
 }
-
-const toSvgBlob = ({ svg }: SvgImage): Blob => new Blob([svg], { type: 'image/svg+xml' });
 
 async function toPngBlob(svg: SvgImage): Promise<Blob> {
   const url = URL.createObjectURL(toSvgBlob(svg));

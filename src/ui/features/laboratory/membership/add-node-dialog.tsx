@@ -2,6 +2,8 @@
 import { type FormEvent, useState } from 'react';
 import { type NodeId, nodeId } from '../../../../base/ids';
 import type { AddNodeOptions } from '../../../../lab/api/lab-api';
+import { isResponsive } from '../../../../trace/facts/faults';
+import { nodesText } from '../../../../trace/story/statements/wording';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { Input, Labelled, Select } from '../../../components/fields';
@@ -10,6 +12,8 @@ import { useNodes } from '../../../context/nodes';
 import { useCanAct } from '../../../context/page-context';
 import { datacenterNames } from '../../../selectors/datacenters';
 import { describeKeyMovement, nextNodeName } from '../../../selectors/ring-change-summary';
+import { useAllows } from '../../../session/use-screen';
+import { partitionSides } from '../../../views/ring/scene/partition-sides';
 
 interface AddNodeDialogProps {
   readonly replaces: NodeId | undefined;
@@ -22,6 +26,8 @@ interface Fields {
   readonly rack: string;
   readonly dc: string | undefined;
   readonly seed: string;
+  /** The name of the side of a partition, once the user has chosen one. */
+  readonly side?: string;
 }
 
 export function AddNodeDialog({ replaces, onClose }: AddNodeDialogProps) {
@@ -38,11 +44,16 @@ export function AddNodeDialog({ replaces, onClose }: AddNodeDialogProps) {
     seed: '',
   });
 
+  const change = (part: Partial<Fields>) => setFields({ ...fields, ...part });
+  const { sides, side, seeds, unreachable } = useSideToJoin(fields, replaces);
+
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    const options = toAddNodeOptions(fields);
+    const firstOfSide = side && seeds.find((node) => node !== replaces);
+    const seed = seeds.find((node) => node === fields.seed) ?? firstOfSide ?? '';
+    const options = toAddNodeOptions({ ...fields, seed });
     onClose();
-    void (replaces === undefined ? addNode(options) : replaceNode(replaces, options));
+    void (replaces === undefined ? addNode(options, unreachable) : replaceNode(replaces, options, unreachable));
   };
 
   return (
@@ -50,7 +61,7 @@ export function AddNodeDialog({ replaces, onClose }: AddNodeDialogProps) {
       title={replaces === undefined ? 'Add a node' : `Replace ${replaces}`}
       description={
         replaces === undefined
-          ? 'A new node with an empty disk joins through an existing node. It streams in the ranges it will own and accepts writes for them immediately.'
+          ? 'The new node starts with an empty disk, and copies its share of the keys from the other nodes.'
           : `A new node with an empty disk takes over the ranges of ${replaces}, which then leaves the ring. This also works if the old node is down.`
       }
       onClose={onClose}
@@ -64,21 +75,58 @@ export function AddNodeDialog({ replaces, onClose }: AddNodeDialogProps) {
       }
     >
       <form id="add-node" onSubmit={submit} className="space-y-3">
-        <NodeFieldGrid fields={fields} onChange={(part) => setFields({ ...fields, ...part })} />
+        <Labelled label="Name">
+          <Input value={fields.id} placeholder={nextNodeName(view)} maxLength={32} onChange={(id) => change({ id })} />
+        </Labelled>
+        {side !== undefined && (
+          <Labelled label="Side of the partition">
+            <Select value={side.name} options={[]} onChange={(name) => change({ side: name })}>
+              {sides.map(({ name, nodes }) => (
+                <option key={name} value={name}>
+                  {name}: {nodesText(nodes)}
+                </option>
+              ))}
+            </Select>
+          </Labelled>
+        )}
         {fields.dc !== undefined && (
           <Labelled label="Datacenter">
             <Select
               value={fields.dc}
               options={datacenters}
               disabled={replaces !== undefined}
-              onChange={(dc) => setFields({ ...fields, dc })}
+              onChange={(dc) => change({ dc })}
             />
           </Labelled>
         )}
         <KeyMovementLine fields={fields} replaces={replaces} />
+        <details>
+          <summary className="cursor-pointer text-ink-2 hover:text-ink">More options</summary>
+          <RareFields fields={fields} seeds={seeds} onChange={change} />
+        </details>
       </form>
     </DialogFrame>
   );
+}
+
+/** By default, the node joins the side of the node that it replaces, that of its datacenter, or else the largest. */
+function useSideToJoin({ side: chosen, dc }: Fields, replaces: NodeId | undefined) {
+  const { view } = useView();
+  const nodes = useNodes();
+  const sides = useAllows('cut') ? partitionSides(nodes, view) : [];
+
+  const isNeighbour = (node: NodeId) => (replaces === undefined ? view.nodes.get(node)?.dc === dc : node === replaces);
+  const side =
+    sides.find(({ name }) => name === chosen) ??
+    sides.toSorted((a, b) => b.nodes.length - a.nodes.length).find((each) => each.nodes.some(isNeighbour));
+
+  const reachable = side?.nodes ?? nodes;
+  return {
+    sides,
+    side,
+    seeds: reachable.filter((node) => isResponsive(view, node)),
+    unreachable: sides.flatMap((other) => (other === side ? [] : other.nodes)),
+  };
 }
 
 const parseCapacity = ({ capacity }: Fields): number => Math.max(1, Math.floor(Number(capacity)) || 1);
@@ -91,19 +139,15 @@ const toAddNodeOptions = (fields: Fields): AddNodeOptions => ({
   ...(fields.seed === '' ? {} : { seed: fields.seed }),
 });
 
-interface NodeFieldGridProps {
+interface RareFieldsProps {
   readonly fields: Fields;
+  readonly seeds: readonly NodeId[];
   readonly onChange: (part: Partial<Fields>) => void;
 }
 
-function NodeFieldGrid({ fields, onChange }: NodeFieldGridProps) {
-  const { view } = useView();
-  const live = useNodes().filter((node) => view.nodes.get(node)?.state === 'live');
+function RareFields({ fields, seeds, onChange }: RareFieldsProps) {
   return (
-    <div className="grid grid-cols-2 gap-3">
-      <Labelled label="Name">
-        <Input value={fields.id} placeholder={nextNodeName(view)} maxLength={32} onChange={(id) => onChange({ id })} />
-      </Labelled>
+    <div className="mt-2 grid grid-cols-2 gap-3">
       <Labelled label="Capacity, 1 to 64">
         <Input type="number" min={1} max={64} value={fields.capacity} onChange={(capacity) => onChange({ capacity })} />
       </Labelled>
@@ -111,7 +155,7 @@ function NodeFieldGrid({ fields, onChange }: NodeFieldGridProps) {
         <Input value={fields.rack} placeholder="none" maxLength={32} onChange={(rack) => onChange({ rack })} />
       </Labelled>
       <Labelled label="Joins through">
-        <Select options={live} value={fields.seed} onChange={(seed) => onChange({ seed })}>
+        <Select options={seeds} value={fields.seed} onChange={(seed) => onChange({ seed })}>
           <option value="">the first live node</option>
         </Select>
       </Labelled>

@@ -7,13 +7,13 @@ import { Button } from '../../../components/button';
 import { useActions, useLab, useStatus, useView, useViewSelector } from '../../../context/lab-context';
 import { clockText } from '../../../format/numbers';
 import { useShows } from '../../../session/use-screen';
-import { useIsPlayingRerun } from '../../../state/rerun-playback';
+import { useReplay } from '../../../state/rerun-playback';
 
 export function HistoryBanner() {
   const isShown = useShows('history-banner');
   const live = useViewSelector((shown) => shown.live);
-  const isRerun = useIsPlayingRerun(); // the run strip describes it
-  return live || isRerun || !isShown ? null : <HistoryBannerContent />;
+  const isReplay = useReplay() !== undefined; // the run strip describes it
+  return live || isReplay || !isShown ? null : <HistoryBannerContent />;
 }
 
 function HistoryBannerContent() {

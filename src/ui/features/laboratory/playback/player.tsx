@@ -1,7 +1,7 @@
 // The player below the stage: playback buttons, the caption, a scrubber, and the timeline's lanes on request.
 
 import { ChevronDown, ChevronUp } from 'lucide-react';
-import { useLayoutEffect } from 'react';
+import { type ReactNode, useLayoutEffect } from 'react';
 import { prefetchedComponent } from '../../../browser/lazy-component';
 import { Button } from '../../../components/button';
 import { useScreen } from '../../../session/use-screen';
@@ -17,15 +17,17 @@ const Scrubber = prefetchedComponent(async () => (await import('./scrubber')).Sc
 interface PlayerProps {
   readonly areLanesOpen: boolean;
   readonly onToggleLanes: () => void;
+  /** An embed's own buttons. They share a row with the player's, below the caption. */
+  readonly controls?: ReactNode;
 }
 
-export function Player({ areLanesOpen, onToggleLanes }: PlayerProps) {
-  const isPhone = useScreen(({ size }) => size === 'phone');
+export function Player({ areLanesOpen, onToggleLanes, controls }: PlayerProps) {
+  const isPhone = useScreen(({ size }) => size === 'phone') || controls !== undefined;
   const runs = 1 + useRuns(({ runs }) => runs.filter(({ activity }) => activity === undefined).length); // the lanes list them
   const Chevron = areLanesOpen ? ChevronDown : ChevronUp;
 
   const timeRow = (
-    <div className={`flex min-w-0 items-center ${isPhone ? 'flex-1 gap-1' : 'col-span-full gap-3'}`}>
+    <div className={`flex min-w-0 items-center ${isPhone ? 'flex-1 basis-36 gap-1' : 'col-span-full gap-3'}`}>
       <div className="h-6 min-w-0 flex-1 pointer-coarse:h-11">
         <Scrubber />
       </div>
@@ -45,9 +47,10 @@ export function Player({ areLanesOpen, onToggleLanes }: PlayerProps) {
       aria-label="Player"
       className="flex shrink-0 flex-wrap items-center gap-x-2 border-t border-line px-2 py-0.5"
     >
-      <CaptionSlot className="h-13 basis-full low:h-11 low:basis-1/2" />
+      <CaptionSlot className={`h-13 basis-full low:h-11 ${controls === undefined ? 'low:basis-1/2' : ''}`} />
       <PlaybackControls compact />
       {timeRow}
+      {controls}
     </section>
   ) : (
     <section

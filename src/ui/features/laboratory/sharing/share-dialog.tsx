@@ -1,12 +1,11 @@
 // Dialog for sharing the displayed lesson or run as a link, file or embed, or saving the run in this browser.
 
 import { ChevronDown } from 'lucide-react';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { KEY_EXPORT_FORMATS, type KeyExportFormat } from '../../../../interop/data/key-export';
 import { EXPORTERS, type ExportFormat, exportTrace } from '../../../../interop/exporters/exporters';
 import { exportKeysInWorker } from '../../../../interop/files/files-client';
 import { type Run, serialiseRun } from '../../../../lab/runs/run-file';
-import type { ThumbnailData } from '../../../../lab/runs/run-thumbnail';
 import { saveRun } from '../../../../lab/runs/saved-runs';
 import { pageUrl } from '../../../browser/address';
 import { withChunkRetry } from '../../../browser/chunk-retry';
@@ -24,18 +23,26 @@ import { clockText } from '../../../format/numbers';
 import { isBuiltInLesson } from '../../../session/active-lesson';
 import { shownExerciseOf, shownLessonOf } from '../../../session/session';
 import { useSession } from '../../../session/store';
+import { useScreen } from '../../../session/use-screen';
 import { shownRun, useRuns } from '../../../state/runs';
 import { openDialog } from '../../../state/ui-store';
 import { type EmbedContent, EmbedForm, SHARE_FORMATS } from './embed-form';
 import { LessonShareDialog } from './lesson-share-dialog';
 import { LinkField } from './link-field';
 import { defaultRunName, runFileName, runLink } from './run-names-and-links';
-import { useSharedRun } from './use-shared-run';
+import { UnansweredNotice } from './unanswered-notice';
+import { type CapturedRun, useSharedRun } from './use-shared-run';
 
-export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
+interface ShareDialogProps {
+  /** Returns the dialog that saves the named run as slides. It draws the views, which this folder must not import. */
+  readonly slidesDialog: (name: string) => ReactNode;
+  readonly onClose: () => void;
+}
+
+export function ShareDialog({ slidesDialog, onClose }: ShareDialogProps) {
   const lesson = useSession(shownLessonOf);
   const [wantsRun, setWantsRun] = useState(false);
-  if (lesson === undefined || wantsRun) return <RunShareDialog onClose={onClose} />;
+  if (lesson === undefined || wantsRun) return <RunShareDialog {...{ slidesDialog, onClose }} />;
 
   const builtIn = isBuiltInLesson(lesson) ? lesson : undefined;
   return (
@@ -48,9 +55,10 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-function RunShareDialog({ onClose }: { readonly onClose: () => void }) {
-  const shared = useSharedRun();
-  if (shared.is === 'ready') return <SharedRunDialog run={shared.run} sketch={shared.sketch} onClose={onClose} />;
+function RunShareDialog({ slidesDialog, onClose }: ShareDialogProps) {
+  const { shared, runOn } = useSharedRun();
+  if (shared.is === 'ready')
+    return <SharedRunDialog captured={shared} onRunOn={runOn} {...{ slidesDialog, onClose }} />;
   return (
     <DialogFrame title="Share this run" onClose={onClose} footer={<Button onClick={onClose}>Close</Button>}>
       {shared.is === 'failed' ? <p role="alert">{shared.message}</p> : <p className="text-ink-2">Preparing the run…</p>}
@@ -70,13 +78,30 @@ function embedContents(run: Run): [EmbedContent, ...EmbedContent[]] {
   ];
 }
 
-interface SharedRunDialogProps {
-  readonly run: Run;
-  readonly sketch: ThumbnailData;
-  readonly onClose: () => void;
+const STARTS = [
+  { value: 'beginning', label: 'From the beginning' },
+  { value: 'moment', label: 'At this moment' },
+] as const;
+
+/** The key and the view stay selected. A selected node or request would distract from the story. */
+function fromBeginning({ shown: { key, stage } = {}, ...run }: Run): Run {
+  return { ...run, shown: { key, stage, tab: 'story', fromStart: true } };
 }
 
-function SharedRunDialog({ run, sketch, onClose }: SharedRunDialogProps) {
+interface SharedRunDialogProps extends ShareDialogProps {
+  readonly captured: CapturedRun;
+  readonly onRunOn: () => Promise<void>;
+}
+
+function SharedRunDialog({
+  captured: { run, sketch, unanswered },
+  onRunOn,
+  slidesDialog,
+  onClose,
+}: SharedRunDialogProps) {
+  const [start, setStart] = useState<'beginning' | 'moment'>('beginning');
+  const [wantsSlides, setWantsSlides] = useState(false);
+  const isLesson = useScreen(({ guide }) => guide !== undefined); // it has a handout instead
   const [format, setFormat] = useState<'link' | 'embed'>('link');
   const [typed, setTyped] = useState('');
   const [defaultName] = useState(() => shownRun(useRuns.getState())?.name ?? defaultRunName());
@@ -84,27 +109,31 @@ function SharedRunDialog({ run, sketch, onClose }: SharedRunDialogProps) {
   const [isSaving, setSaving] = useState(false);
 
   const name = typed.trim();
-  const named = { ...run, name: name === '' ? defaultName : name };
+  const named = { ...(start === 'beginning' ? fromBeginning(run) : run), name: name === '' ? defaultName : name };
   const saveInBrowser = async () => {
     setSaving(true); // prevent a double click from saving twice
     await saveRun(named, sketch).then(() => setSaved(named.name), showError);
     setSaving(false);
   };
 
+  if (wantsSlides) return slidesDialog(named.name);
+
+  const opening =
+    start === 'beginning'
+      ? 'Recipients press Play, watch the run with its captions, and can then take over.'
+      : `Recipients open the run at ${clockText(sketch.at)} and can continue from there.`;
+
   return (
     <DialogFrame
       title="Share this run"
-      description={
-        format === 'link'
-          ? `Recipients open the run at ${clockText(sketch.at)} and can continue from there.`
-          : 'Paste the code into a course page, a blog post or a slide.'
-      }
+      description={format === 'link' ? opening : 'Paste the code into a course page, a blog post or a slide.'}
       onClose={onClose}
       footer={
         <>
-          <p role="status" className="mr-auto text-xs text-ink-2">
+          <p role="status" className="basis-full text-xs text-ink-2 empty:sr-only">
             {saved !== undefined && 'To reopen it, choose “Open a run…” in the menu.'}
           </p>
+          {!isLesson && <Button onClick={() => setWantsSlides(true)}>Save as slides…</Button>}
           <Button onClick={() => saveJson(serialiseRun(named), runFileName(named.name))}>Download file</Button>
           <Button disabled={isSaving || saved === named.name} onClick={() => void saveInBrowser()}>
             {saved === named.name ? 'Saved' : 'Save in this browser'}
@@ -113,7 +142,11 @@ function SharedRunDialog({ run, sketch, onClose }: SharedRunDialogProps) {
       }
     >
       <div className="space-y-4">
-        <SegmentedControl label="Share as" value={format} options={SHARE_FORMATS} onChange={setFormat} />
+        <UnansweredNotice requests={unanswered} onRunOn={onRunOn} />
+        <div className="flex flex-wrap gap-2">
+          <SegmentedControl label="Share as" value={format} options={SHARE_FORMATS} onChange={setFormat} />
+          <SegmentedControl label="Opens" value={start} options={STARTS} onChange={setStart} />
+        </div>
         <Labelled label="Name">
           <Input value={typed} placeholder={defaultName} maxLength={100} onChange={setTyped} />
         </Labelled>

@@ -1,13 +1,15 @@
 // Restores the view state stored with a shared run: playhead, selection, view and side tab.
+import { pendingHistory } from '../../../../lab/browser-session/restore-history';
 import type { Run } from '../../../../lab/runs/run-file';
 import type { Page } from '../../../context/page-context';
 import { changeForm } from '../../../state/clients';
+import { presentRecording } from '../../../state/rerun-playback';
 import { labOf, useRuns } from '../../../state/runs';
 import { parseSideTab, parseStage, type UiState, useUiStore } from '../../../state/ui-store';
 
 /** Replays a run and restores its view state. Resolves and rejects like `Page.openRun`. */
 export async function openSharedRun(openRun: Page['openRun'], run: Run, name = run.name): Promise<boolean> {
-  const { at, index, key, node, request, tab, stage } = run.shown ?? {};
+  const { at, index, key, node, request, tab, stage, fromStart } = run.shown ?? {};
 
   // A view that the user chooses while the run is being replayed is meant for that run.
   const previousRun = useRuns.getState().shown;
@@ -33,7 +35,18 @@ export async function openSharedRun(openRun: Page['openRun'], run: Run, name = r
     stage: chosenStage ?? parseStage(stage) ?? formerView ?? 'ring',
     ...(sideTab === undefined ? {} : { sideTab }),
   });
+  if (fromStart) await showBeginning();
   return true;
+}
+
+/** The beginning of a run that spans a reload is known only when its history has been restored. */
+async function showBeginning(): Promise<void> {
+  const { shown } = useRuns.getState();
+  const lab = labOf(shown);
+  if (lab === undefined) return;
+
+  await pendingHistory(lab);
+  if (useRuns.getState().shown === shown) presentRecording(lab.trace.beginsAt);
 }
 
 /**

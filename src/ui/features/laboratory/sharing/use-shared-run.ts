@@ -1,25 +1,65 @@
-// Serialises the displayed run once, when the calling dialog opens.
-import { useEffect, useState } from 'react';
+// Serialises the displayed run when the calling dialog opens, and again after it has been run on.
+import { useCallback, useEffect, useState } from 'react';
+import { nodeId } from '../../../../base/ids';
 import { thrownMessage } from '../../../../base/lab-error';
+import { isLoadRequest } from '../../../../base/load-request-ids';
+import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { captureRun, type Run } from '../../../../lab/runs/run-file';
 import { buildThumbnail, type ThumbnailData } from '../../../../lab/runs/run-thumbnail';
+import type { ClusterView, RequestRecord } from '../../../../trace/views/views';
 import { useLab } from '../../../context/lab-context';
 import { captureViewState } from '../../../state/ui-store';
 
-export type SharedRun =
+export interface CapturedRun {
+  readonly run: Run;
+  readonly sketch: ThumbnailData;
+  /** The requests that have no response when the run ends, without those of generated traffic. */
+  readonly unanswered: readonly RequestRecord[];
+}
+
+type SharedRun =
   | { readonly is: 'loading' }
-  | { readonly is: 'ready'; readonly run: Run; readonly sketch: ThumbnailData }
+  | ({ readonly is: 'ready' } & CapturedRun)
   | { readonly is: 'failed'; readonly message: string };
 
-export function useSharedRun(): SharedRun {
+export function useSharedRun() {
   const lab = useLab();
   const [shared, setShared] = useState<SharedRun>({ is: 'loading' });
-  useEffect(() => {
-    const shown = captureViewState();
-    captureRun(lab, undefined, shown).then(
-      (run) => setShared({ is: 'ready', run, sketch: buildThumbnail(lab, shown.at) }),
-      (thrown: unknown) => setShared({ is: 'failed', message: thrownMessage(thrown) }),
-    );
-  }, [lab]);
-  return shared;
+
+  const capture = useCallback(
+    async (prepare?: typeof runUntilAnswered) => {
+      try {
+        await prepare?.(lab);
+        const shown = captureViewState();
+        const run = await captureRun(lab, undefined, shown);
+        const unanswered = unansweredIn(lab.trace.at(run.until ?? lab.now()));
+        setShared({ is: 'ready', run, sketch: buildThumbnail(lab, shown.at), unanswered });
+      } catch (thrown) {
+        setShared({ is: 'failed', message: thrownMessage(thrown) });
+      }
+    },
+    [lab],
+  );
+  useEffect(() => void capture(), [capture]);
+
+  return { shared, runOn: () => capture(runUntilAnswered) };
+}
+
+const unansweredIn = ({ records }: ClusterView): readonly RequestRecord[] =>
+  [...records.open.values()].filter(({ request }) => !isLoadRequest(request));
+
+/** A paused node neither responds nor times out. */
+export const canEnd = ({ via }: RequestRecord, { nodes }: ClusterView): boolean =>
+  nodes.get(nodeId(via))?.paused !== true;
+
+const STEPS_PER_TIMEOUT = 50;
+/** Enough for a client's whole queue to time out. */
+const MAX_STEPS = 20 * STEPS_PER_TIMEOUT;
+
+async function runUntilAnswered(lab: ObservableLab): Promise<void> {
+  const isWaiting = (view: ClusterView) => unansweredIn(view).some((request) => canEnd(request, view));
+  for (let step = 0; step < MAX_STEPS && isWaiting(lab.trace.latest()); step++) {
+    await lab.runFor(lab.config.requestTimeoutMs / STEPS_PER_TIMEOUT);
+    await lab.runFor(0.001); // lets a client that has just got its response send its next request
+  }
 }

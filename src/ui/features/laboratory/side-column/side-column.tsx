@@ -6,7 +6,9 @@ import { navigate } from '../../../browser/address';
 import { prefetchedComponent } from '../../../browser/lazy-component';
 import { Button } from '../../../components/button';
 import { ErrorBoundary } from '../../../components/error-boundary';
+import { useLab } from '../../../context/lab-context';
 import { useScreen, useShows } from '../../../session/use-screen';
+import { useIsRestoring } from '../../../state/restoring';
 import { COURSE_ROUTE, DEMO_ROUTE } from '../../../state/routes';
 import { parseSideTab, SIDE_TABS, type SideTab, useUiStore } from '../../../state/ui-store';
 import { ClientTabs } from '../client-panel/client-tabs';
@@ -55,7 +57,8 @@ export function SideColumn({ children }: { readonly children?: ReactNode }) {
   );
 }
 
-export function SideTabs() {
+function SideTabs() {
+  const isRestoring = useIsRestoring(useLab());
   const tab = useUiStore((ui) => ui.sideTab);
   const choose = useUiStore((ui) => ui.choose);
   const hasLinks = useScreen(({ shows }) => shows['course-links'] && !shows['course-card']);
@@ -91,9 +94,7 @@ export function SideTabs() {
         )}
       </div>
       <Tabs.Content value="story" tabIndex={-1} className="flex min-h-24 flex-1 flex-col data-[state=inactive]:hidden">
-        <ErrorBoundary name="The story">
-          <StoryList />
-        </ErrorBoundary>
+        <ErrorBoundary name="The story">{!isRestoring && <StoryList />}</ErrorBoundary>
       </Tabs.Content>
       <Tabs.Content value="events" tabIndex={-1} className="flex min-h-64 flex-1 flex-col data-[state=inactive]:hidden">
         <ErrorBoundary name="The event log">

@@ -29,6 +29,7 @@ export function Caption() {
             : 'text-sm'
         }`}
       >
+        {event === undefined && beat?.story !== undefined && <span className="text-accent">{beat.story}: </span>}
         {text}
       </p>
     </div>

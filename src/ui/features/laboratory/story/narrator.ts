@@ -7,6 +7,7 @@ import { isAutoSpeed, MESSAGE_SECONDS, messageSecondsOf } from '../../../../lab/
 import type { LabEvent } from '../../../../trace/events/event';
 import type { Beat } from '../../../../trace/story/beat';
 import { currentNodes } from '../../../context/nodes';
+import { useScreen } from '../../../session/use-screen';
 import { type StoryNavigator, useStoryStore } from '../../../state/story-store';
 import { type UiState, useUiStore, type ViewPosition } from '../../../state/ui-store';
 import { pauseAsUser } from '../../../state/user-playback';
@@ -29,7 +30,7 @@ const GOSSIP_KINDS = ['HeartbeatRaised', 'MembershipMerged'] as const;
 /** In a larger cluster, stopping after single events would slow playback too much. */
 const MAX_NODES_WITH_STOPS = 12;
 /** More unanswered requests than this are a crowd, for which the clock does not slow. */
-const MAX_PACED_REQUESTS = 2;
+const MAX_PACED_REQUESTS = 3;
 /** An unread beat is skipped if the lab has moved on by this much, for example in `runFor`. */
 const OUTDATED_US = 20_000;
 /** For this long after a fault or its repair, its effects are awaited at `QUIET_PACE`. */
@@ -170,6 +171,7 @@ export class Narrator implements StoryNavigator {
       if (!(isReplaying(position) && isReplaying(previous)))
         useStoryStore.setState({ steppedTo: undefined, tempo: this.tempoFrom(position) });
       if (position === 'live') this.skipToEnd();
+      else if (!isReplaying(previous) && position.at === this.lab.trace.beginsAt) this.current = undefined; // start over
     } else if (now.stage !== before.stage || now.selectedNode !== before.selectedNode) {
       // Background beats of the new view that are already past must not be narrated now.
       this.refresh(before);
@@ -231,7 +233,8 @@ export class Narrator implements StoryNavigator {
     const { current } = this;
     this.feed.catchUp(selectedKey);
     const node = stage === 'storage' ? (selectedNode ?? currentNodes(this.lab)[0]) : undefined;
-    this.beats = this.feed.beats({ view: stage, node });
+    const isLesson = useScreen.getState().guide !== undefined; // the picture must follow the lesson's own captions
+    this.beats = isLesson ? this.feed.beats({ view: stage, node }) : this.feed.captions({ view: stage, node });
     if (story === this.feed.story) this.current = this.beats.find(({ id }) => id === current?.id) ?? current;
     else {
       // The story was read again, with other ids.
@@ -240,8 +243,9 @@ export class Narrator implements StoryNavigator {
     }
   }
 
+  /** The live lab's beats are read in the order in which they began. */
   private unread(): readonly Beat[] {
-    const unread = this.beats.filter(({ id }) => id > this.shownId);
+    const unread = this.beats.filter(({ id }) => id > this.shownId).sort((a, b) => a.id - b.id);
     const recent = unread.filter(({ at }) => this.lab.now() - at <= OUTDATED_US);
     return recent.length > 0 ? recent : unread.slice(-1);
   }

@@ -2,6 +2,8 @@
 import type { TraceLog } from '../../../../trace/log/trace-log';
 import type { Beat } from '../../../../trace/story/beat';
 import { Story, type StoryFocus } from '../../../../trace/story/story';
+import type { CaptionedBeat } from '../../../state/story-store';
+import { captionsOf } from './captions';
 
 /** The page keeps this many of the latest beats. */
 const MAX_BEATS = 500;
@@ -11,6 +13,7 @@ export class StoryFeed {
   /** The range of trace indexes that the story has read. */
   private read = { from: 0, to: 0 };
   private cached: { readonly id: string; readonly story: Story; readonly beats: readonly Beat[] } | undefined;
+  private captioned: { beats: readonly Beat[]; view: string | undefined; captions: readonly Beat[] } | undefined;
 
   constructor(private readonly trace: TraceLog) {}
 
@@ -28,6 +31,15 @@ export class StoryFeed {
       if (event !== undefined) this.story.add(event, index, trace.eventAt(index + 1));
     }
     this.read.to = length;
+  }
+
+  /** Returns the same array until a beat or the view changes. */
+  captions(focus: StoryFocus): readonly CaptionedBeat[] {
+    const beats = this.beats(focus);
+    const { view } = focus;
+    if (this.captioned?.beats !== beats || this.captioned.view !== view)
+      this.captioned = { beats, view, captions: captionsOf(beats, this.trace.latest().requests.recent, view) };
+    return this.captioned.captions;
   }
 
   /** Returns the same array until one of its beats changes. Beats whose events were dropped are left out. */

@@ -15,7 +15,7 @@ export interface StoryLine {
   readonly title?: string | undefined;
 }
 
-const TITLES: Readonly<Record<BeatTopic, string | undefined>> = {
+export const TOPIC_TITLES: Readonly<Record<BeatTopic, string | undefined>> = {
   fault: undefined,
   request: undefined,
   traffic: undefined,
@@ -55,7 +55,7 @@ export function storyLines(
     // A fault and a request can share an instant. Their beats then give the order.
     placeRequestsWhile((line) => line.at < beat.at || line.beats.length > 0);
     if (isPartOfRequest) continue;
-    const title = TITLES[beat.topic];
+    const title = TOPIC_TITLES[beat.topic];
     const line = work.get(beat.topic) ?? { id: `beat ${beat.id}`, at: beat.at, title, beats: [] };
     if (line.beats.push(beat) === 1) lines.push(line);
     if (title === undefined) work.clear();

@@ -31,7 +31,7 @@ export function StoryList({ requestsOnly = false }: { readonly requestsOnly?: bo
   const shown = hasRequests ? view.requests.recent : NO_REQUESTS;
   const found = beats.findIndex(({ id }) => id === current?.id);
   // The live list ends at the caption, so that it does not give away the beats that wait to be read.
-  const told = live && found !== -1 ? beats.slice(0, found + 1) : beats;
+  const told = live && found !== -1 ? beats.filter(({ id }, i) => i <= found || id < (current?.id ?? 0)) : beats;
   const lines = storyLines(told, live || !hasRequests || beats.length === 0 ? shown : trace.latest().requests.recent);
 
   const currentIndex = lines.findIndex((line) => line.beats.some(({ id }) => id === current?.id));

@@ -7,11 +7,12 @@ import type { Tempo } from '../../../../lab/playback/lesson-tempo';
 import type { TraceLog } from '../../../../trace/log/trace-log';
 import type { Beat } from '../../../../trace/story/beat';
 import { wordCount } from '../../../../trace/story/statements/wording';
+import { type CaptionedBeat, captionText } from '../../../state/story-store';
 
 export const MIN_CAPTION_MS = 1200;
 
-export const readingMs = ({ text }: Pick<Beat, 'text'>): number =>
-  Math.max(MIN_CAPTION_MS, 400 + 200 * wordCount(text));
+export const readingMs = (beat: Pick<CaptionedBeat, 'story' | 'text'>): number =>
+  Math.max(MIN_CAPTION_MS, 400 + 200 * wordCount(captionText(beat)));
 
 /** Returns the flight times of the beat's messages in µs. */
 export function flightTimes(beat: Beat, trace: TraceLog): readonly number[] {

@@ -11,7 +11,7 @@ import { replayWatched } from './watch-request';
 export function WatchBar() {
   const lab = useLab();
   const mark = useStoryStore((story) => story.watched?.mark);
-  const hasPlayer = useStoryStore((story) => story.captions > 0); // an embed has neither a caption nor a narrator
+  const hasPlayer = useStoryStore((story) => story.captions > 0); // an embedded lesson has neither a caption nor a narrator
   if (mark === undefined) return null;
 
   return (

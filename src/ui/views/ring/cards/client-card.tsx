@@ -1,7 +1,7 @@
 // A client's card: its request and value, one slot for each response that R or W needs, and the outcome.
 import { memo, type ReactNode } from 'react';
 import type { Box } from '../geometry/label-placement';
-import type { ClientAnnotation } from '../scene/annotations';
+import type { ClientAnnotation, IntroducedValues } from '../scene/annotations';
 import { type Chip, chipsText } from '../scene/value-chips';
 import { boxStyle, CARD_FRAME, CHIP_FRAME_EM, SMALL_TEXT, smallTextEm, textEm } from './card-text';
 import { ValueChip } from './value-chip';
@@ -10,6 +10,8 @@ export interface PlacedClient {
   readonly client: ClientAnnotation;
   readonly slot: Box;
   readonly fontPx: number;
+  /** Whether the caption is about this client's request. Undefined if it is about no request. */
+  readonly isNarrated?: boolean | undefined;
 }
 
 export const TONE_COLOURS: Readonly<Record<ClientAnnotation['tone'], string>> = {
@@ -27,18 +29,21 @@ export function ClientFrame({
   client: { name, node, request, response, isCurrent },
   slot,
   fontPx,
+  isNarrated,
   suffix,
   children,
 }: PlacedClient & { readonly suffix?: ReactNode; readonly children: ReactNode }) {
   const { height, ...box } = boxStyle(slot, fontPx);
+  const colours = (isNarrated ?? isCurrent) ? 'border-accent bg-accent-soft' : 'border-line-strong bg-stage';
 
   return (
     <li
       data-ring-client={name}
       data-via={node}
       data-part="request"
+      aria-current={isNarrated || undefined}
       title={`${name}: ${request} via ${node}: ${response}`}
-      className={`${CARD_FRAME} flex-col rounded-[1.2em] border-[0.1em] px-[0.7em] pb-[0.15em] ${isCurrent ? 'border-accent bg-accent-soft' : 'border-line-strong bg-stage'}`}
+      className={`${CARD_FRAME} flex-col rounded-[1.2em] border-[0.1em] px-[0.7em] pb-[0.15em] outline-accent aria-[current]:outline-2 ${colours}`}
       style={{ ...box, minHeight: height }}
     >
       <div className={`${CLIENT_LINE} mt-[0.1em]`}>
@@ -53,7 +58,7 @@ export function ClientFrame({
 
 export const ClientCard = memo(function ClientCard(placed: PlacedClient) {
   const { client, slot, fontPx } = placed;
-  const { written, returned, response, tone, quorum } = client;
+  const { written, returned, others, response, tone, quorum } = client;
   const room = slot.width / fontPx - CLIENT_PADDING_EM;
   const small = smallTextEm(fontPx);
 
@@ -62,6 +67,9 @@ export const ClientCard = memo(function ClientCard(placed: PlacedClient) {
       {response}
     </span>
   );
+  const values = returned ?? others;
+  const result = values && <Returned {...{ values, tone, room, small }} isStruck={others?.areReplaced === true} />;
+
   if (written === undefined)
     return (
       <ClientFrame {...placed}>
@@ -70,9 +78,7 @@ export const ClientCard = memo(function ClientCard(placed: PlacedClient) {
             <QuorumSlots {...{ quorum, tone }} room={room / small} />
           </div>
         )}
-        <div className={CLIENT_LINE}>
-          {returned === undefined ? outcome : <Returned {...{ returned, tone, room, small }} />}
-        </div>
+        <div className={CLIENT_LINE}>{result ?? outcome}</div>
       </ClientFrame>
     );
 
@@ -86,28 +92,33 @@ export const ClientCard = memo(function ClientCard(placed: PlacedClient) {
         <ValueChip chip={written} className="flex-1" />
       </div>{' '}
       <div className={CLIENT_LINE}>
-        {hasSlots && <QuorumSlots {...{ quorum, tone }} room={slotsRoom} />} {hasOutcome && outcome}
+        {result ?? (
+          <>
+            {hasSlots && <QuorumSlots {...{ quorum, tone }} room={slotsRoom} />} {hasOutcome && outcome}
+          </>
+        )}
       </div>
     </ClientFrame>
   );
 });
 
 interface ReturnedProps extends Pick<ClientAnnotation, 'tone'> {
-  readonly returned: NonNullable<ClientAnnotation['returned']>;
+  readonly values: IntroducedValues;
+  readonly isStruck: boolean;
   /** In em. */
   readonly room: number;
   readonly small: number;
 }
 
-/** The values that a get returned, after the longest introduction that fits. */
-function Returned({ returned, tone, room, small }: ReturnedProps) {
-  const { leadIns, shortChips } = returned;
+/** The values of a response, after the longest introduction that fits. */
+function Returned({ values, isStruck, tone, room, small }: ReturnedProps) {
+  const { leadIns, shortChips } = values;
   const fittingLeadIn = (shown: readonly Chip[]) => {
     const spare = room - textEm(chipsText(shown)) - shown.length * CHIP_FRAME_EM;
     return leadIns.find((text) => small * textEm(text) <= spare);
   };
 
-  const chips = fittingLeadIn(returned.chips) === undefined ? shortChips : returned.chips;
+  const chips = fittingLeadIn(values.chips) === undefined ? shortChips : values.chips;
   const leadIn = fittingLeadIn(chips) ?? leadIns.at(-1);
 
   return (
@@ -116,7 +127,7 @@ function Returned({ returned, tone, room, small }: ReturnedProps) {
       {chips.map((chip) => (
         <span key={`${chip.colour} ${chip.short.text}`} className="contents">
           {' '}
-          <ValueChip chip={chip} className="flex-auto" />
+          <ValueChip chip={chip} isStruck={isStruck} className="flex-auto" />
         </span>
       ))}
     </>

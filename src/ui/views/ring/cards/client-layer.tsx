@@ -1,6 +1,7 @@
 // The clients' cards, their arrows to the nodes, and the value that a put carries there.
 
 import type { CSSProperties } from 'react';
+import type { RequestId } from '../../../../base/ids';
 import type { ClusterView } from '../../../../trace/views/views';
 import { QUORUM_COLOURS } from '../nodes/node-groups';
 import type { ClientAnnotation } from '../scene/annotations';
@@ -20,6 +21,8 @@ interface ClientLayerProps {
   readonly arrows: readonly RequestArrow[];
   /** Gives a get's arrow the colour of the read quorum. */
   readonly hasQuorums: boolean;
+  /** The request that the caption is about. */
+  readonly narrated: RequestId | undefined;
 }
 
 const TAG =
@@ -32,6 +35,7 @@ export function ClientLayer({
   clients,
   arrows,
   hasQuorums,
+  narrated,
 }: ClientLayerProps) {
   const slots = clientSlots({ stage, sides }, network.boxes, clients);
 
@@ -62,7 +66,7 @@ export function ClientLayer({
 
           const placed = { client, slot, fontPx: stage.clientFontPx };
           if (stage.shape === 'wide') return <ContextCard key={client.name} {...placed} view={view} />;
-          return <ClientCard key={client.name} {...placed} />;
+          return <ClientCard key={client.name} {...placed} isNarrated={narrated && narrated === client.id} />;
         })}
       </ul>
       {arrows.map(

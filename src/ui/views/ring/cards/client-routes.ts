@@ -20,12 +20,17 @@ type Frame = Pick<RingFrame, 'stage' | 'sides'>;
 /** The first slot is preferred by this factor, so that a single client stays in it unless its node is much nearer the other. */
 const FIRST_SLOT_BIAS = 1.6;
 
-/** Returns a slot for each client. Two clients take the slots from which their arrows do not cross. */
+/** Returns a slot for each client: its own, or in a lesson the one from which the arrows do not cross. */
 export function clientSlots(
   { stage: { clientSlots: slots, shape }, sides }: Frame,
   boxes: ReadonlyMap<NodeId, Box>,
   clients: readonly ClientAnnotation[],
-): readonly Box[] {
+): readonly (Box | undefined)[] {
+  if (clients.every(({ place }) => place !== undefined)) {
+    const free = slots.filter((_, i) => !clients.some(({ place }) => place === i));
+    return clients.map(({ place = -1 }) => slots[place] ?? free.shift());
+  }
+
   const travel = (order: readonly Box[]) =>
     clients.reduce((sum, { node }, i) => {
       const [slot, box] = [order[i], boxes.get(node)];

@@ -3,7 +3,8 @@
 import type { NodeId, RequestId } from '../../../../base/ids';
 import { isLoadRequest } from '../../../../base/load-request-ids';
 import type { DiagramPart } from '../../../../course/parts';
-import type { Settings } from '../../../../trace/events/event';
+import { covers, versionId } from '../../../../trace/events/causality';
+import type { Settings, SiblingSummary } from '../../../../trace/events/event';
 import { MIN_CHARACTERS, shortKey, shortValue, valuesOfKey } from '../../../../trace/text/short-value';
 import type { ClusterView, RequestView } from '../../../../trace/views/views';
 import { countText } from '../../../format/numbers';
@@ -13,6 +14,14 @@ import { availabilityLabel, type SideSummary, storedValuesText, summarizeSide } 
 import type { RingFrame } from './use-ring-frame';
 import { CHIP_CHARACTERS, type Chip, chipsText, putChip, siblingChips } from './value-chips';
 
+export interface IntroducedValues {
+  readonly chips: readonly Chip[];
+  /** The same values, for a card that has no room for `chips`. */
+  readonly shortChips: readonly Chip[];
+  /** The words that can introduce the values, longest first. */
+  readonly leadIns: readonly string[];
+}
+
 export interface ClientAnnotation {
   readonly id: RequestId;
   readonly isRead: boolean;
@@ -21,22 +30,21 @@ export interface ClientAnnotation {
   readonly node: NodeId;
   readonly request: string;
   /** The value of a put. */
-  readonly written: Chip | undefined;
+  readonly written?: Chip | undefined;
   /** Whether a put's value has yet to be stored. */
   readonly isSending: boolean;
-  /** The values that a get returned, and the words that can introduce them, longest first. */
-  readonly returned?: {
-    readonly chips: readonly Chip[];
-    /** The same values, for a card that has no room for `chips`. */
-    readonly shortChips: readonly Chip[];
-    readonly leadIns: readonly string[];
-  };
+  /** The values that a get returned. */
+  readonly returned?: IntroducedValues;
+  /** The other values that a write's response returned, or those that it replaced because an earlier one had. */
+  readonly others?: (IntroducedValues & { readonly areReplaced: boolean }) | undefined;
+  /** The slot that the client keeps between requests, or -1. Lessons place a client near its node instead. */
+  readonly place?: number | undefined;
   /** Whether the request is running or the caption describes it. Only then is its arrow drawn. */
   readonly isCurrent: boolean;
   readonly response: string;
   readonly tone: Tone | 'outdated';
   /** The request's R or W, and the nodes that have counted towards it. Undefined until a coordinator has started. */
-  readonly quorum: { readonly name: string; readonly needed: number; readonly nodes: readonly NodeId[] } | undefined;
+  readonly quorum?: { readonly name: string; readonly needed: number; readonly nodes: readonly NodeId[] } | undefined;
 }
 
 interface HintAnnotation {
@@ -102,6 +110,9 @@ export function annotationsOf(
   const key = selectedKey ?? requests.at(-1)?.key;
   const quorumsVary = settings.replicasPerDc !== undefined || requests.some(({ quorum }) => quorum !== undefined);
 
+  const places = clientPlaces(view, clientCount);
+  const stalled = isStill || isAlone || hidden.includes('request') ? [] : stalledCards(view, latest);
+
   let partitionedAt = 0;
   for (const { from, to, since } of view.links.cut.values())
     if (since > partitionedAt && inDifferentGroups(sides, from, to)) partitionedAt = since;
@@ -117,7 +128,8 @@ export function annotationsOf(
           })),
     clients: requests
       .filter(({ startedAt }) => (keepsEarlier || startedAt >= since) && !hidden.includes('request'))
-      .flatMap((request) => {
+      .filter(({ client }) => !stalled.some(({ name }) => name === client))
+      .flatMap((request): ClientAnnotation | [] => {
         const isCurrent =
           (isStill === true && request.startedAt >= since) || request === narrated || request.outcome === 'running';
         const client = clientAnnotationOf(
@@ -132,8 +144,10 @@ export function annotationsOf(
 
         const isEarlier = latest.some((last) => last.client === request.client && last.startedAt > request.startedAt);
         const named = isEarlier ? { ...client, request: `earlier ${client.request}` } : client;
-        return isStill ? withShortfall(named, request) : named;
+        if (isStill) return withShortfall(named, request);
+        return { ...named, place: places.indexOf(named.name), others: otherValuesOf(request, view, characters) };
       })
+      .concat(stalled.map((card) => ({ ...card, place: places.indexOf(card.name) })))
       .filter((_, i, all) => i >= all.length - clientCount)
       .sort((a, b) => (a.name < b.name ? -1 : 1)),
     hints: hidden.includes('hint') ? [] : hintsByHolder(view),
@@ -153,22 +167,78 @@ const clientName = ({ client }: RequestView): string => client ?? 'client';
  * Returns each client's last request, oldest first. The anonymous client usually only sets up data, so it is omitted if
  * a named client made a later request.
  */
-function lastRequestPerClient({ requests, records }: ClusterView): readonly RequestView[] {
+function lastRequestPerClient({ requests }: ClusterView): readonly RequestView[] {
   const last = new Map<string, RequestView>();
   for (const request of [...requests.recent.values()].reverse()) {
     if (last.size === MAX_CLIENTS) break;
     if (isLoadRequest(request.request) || (request.client === undefined && last.size > 0)) continue;
     if (!last.has(clientName(request))) last.set(clientName(request), request);
   }
-
-  // A request that waits at a paused node does not name its client, so an earlier result could be taken for its own.
-  const stalled = [...records.open.values()].findLast(
-    ({ request, obstacle }) => obstacle === 'paused' && !isLoadRequest(request) && !requests.recent.has(request),
-  );
-  return [...last.values()]
-    .filter(({ outcome, startedAt }) => outcome === 'running' || startedAt >= (stalled?.at ?? 0))
-    .reverse();
+  return [...last.values()].reverse();
 }
+
+/** Returns the cards of the requests that a paused node has not received, unless their clients have sent others since. */
+function stalledCards(
+  { records, requests, versions }: ClusterView,
+  latest: readonly RequestView[],
+): ClientAnnotation[] {
+  const cards = new Map<string, ClientAnnotation>();
+
+  for (const { request: id, client: name, op, key = '', at, via } of records.open.values()) {
+    if (name === undefined || via === 'lab' || requests.recent.has(id)) continue;
+    if (latest.some(({ client, startedAt }) => client === name && startedAt > at)) continue;
+
+    const request = `${op} ${shortKey(key, versions.keys(), 16).text}`;
+    const waiting = { response: `waiting: ${via} is paused`, tone: 'warn', isCurrent: true, isSending: false } as const;
+    cards.set(name, { id, isRead: op === 'get', name, node: via, request, ...waiting });
+  }
+  return [...cards.values()];
+}
+
+/** Returns the client of each slot. A client without one takes a free slot, or else that of the longest idle client. */
+function clientPlaces({ requests }: ClusterView, count: number): readonly string[] {
+  const places: string[] = [];
+  let byLastUse: readonly string[] = [];
+
+  for (const { client, request } of requests.recent.values()) {
+    if (client === undefined || isLoadRequest(request)) continue;
+    if (!places.includes(client)) {
+      const idle = byLastUse.at(-count) ?? '';
+      places[places.length < count ? places.length : places.indexOf(idle)] = client;
+    }
+    byLastUse = [...byLastUse.filter((other) => other !== client), client];
+  }
+  return places;
+}
+
+/** A write's response has the key's other values too, so the client's next write replaces them without a get (rule 9). */
+function otherValuesOf(write: RequestView, view: ClusterView, characters: number): ClientAnnotation['others'] {
+  const { op, key, client, outcome, given = [], startedAt, merged } = write;
+  if (op === 'get' || outcome !== 'ok' || client === undefined) return undefined;
+
+  const introduce = (siblings: readonly SiblingSummary[], verb: string) => ({
+    chips: siblingChips(view, key, siblings, characters),
+    shortChips: siblingChips(view, key, siblings, MIN_CHARACTERS),
+    leadIns: [`ok, ${verb}`, verb],
+    areReplaced: verb === 'replaces',
+  });
+
+  const returned = valuesBesideOwn(write);
+  if (returned.length > 0) {
+    const hasOwn = merged === undefined && returned.length < (write.siblings?.length ?? 0);
+    return introduce(returned, hasOwn ? 'also reads' : 'reads');
+  }
+
+  const previous = [...view.requests.recent.values()].findLast(
+    (other) => other.client === client && other.key === key && other.outcome === 'ok' && other.startedAt < startedAt,
+  );
+  if (previous === undefined || previous.op === 'get') return undefined;
+  const replaced = valuesBesideOwn(previous).filter(({ dot }) => covers(given, dot));
+  return replaced.length === 0 ? undefined : introduce(replaced, 'replaces');
+}
+
+const valuesBesideOwn = ({ siblings = [], minted }: RequestView): readonly SiblingSummary[] =>
+  siblings.filter(({ dot, value }) => value !== undefined && versionId(dot) !== (minted && versionId(minted)));
 
 /** A request that no node accepted is drawn at the node that is down, if there is no doubt which one that is. */
 function entryNodeOf({ via }: RequestView, { nodes }: ClusterView): NodeId | undefined {
@@ -263,9 +333,10 @@ function hintsByHolder({ hints }: ClusterView): readonly HintAnnotation[] {
 const describeHints = ({ node, owners, count }: HintAnnotation): string =>
   `${node} holds ${countText(count, 'hint')} for ${owners.join(', ')}.`;
 
-function describeClient({ name, node, request, response, quorum }: ClientAnnotation): string {
+function describeClient({ name, node, request, response, quorum, others }: ClientAnnotation): string {
+  const outcome = others === undefined ? response : `${others.leadIns[0]} ${chipsText(others.chips)}`;
   const slots = quorum && ` (${quorum.name}=${quorum.needed}, responses: ${quorum.nodes.join(', ') || 'none'})`;
-  return `${name} sent ${request} to ${node}: ${response}${slots ?? ''}.`;
+  return `${name} sent ${request} to ${node}: ${outcome}${slots ?? ''}.`;
 }
 
 function describeSide({ name, nodes }: NodeGroup, summary: SideSummary | undefined): string {

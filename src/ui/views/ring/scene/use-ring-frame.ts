@@ -178,13 +178,14 @@ export function useRingFrame(
   const isEnlargedByChoice = lesson === undefined || !isSubject || isEnlarged === true;
 
   const keepsToolbar = useShows('small-ring-toolbar');
+  const hasToolbar = useShows('ring-toolbar') && hasControls(step);
   const request = useStableValue<StageRequest>({
     ...size,
     isCompact,
     ring: isPlacement ? 'large' : hidesBand || isCompact ? 'none' : 'beside',
     isPair: step?.highlight.includes('contexts') === true && nodes.length === 2 && hidesBand,
     hasClients: !isPlacement || !hides('request'),
-    toolbar: !hasControls(step) ? 'none' : isCompact && !keepsToolbar ? 'heal' : 'full',
+    toolbar: !hasToolbar ? 'none' : isCompact && !keepsToolbar ? 'heal' : 'full',
     hasTitle: hidesBand && step?.highlight.includes('contexts') !== true,
     textScale: useTheme().scale,
   });

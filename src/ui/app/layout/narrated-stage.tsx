@@ -1,0 +1,95 @@
+// The stage with its narration, caption and player. Every layout of the page and the embed show a run through this.
+import { Play } from 'lucide-react';
+import { type ReactNode, useState } from 'react';
+import { prefetchedComponent } from '../../browser/lazy-component';
+import { Button } from '../../components/button';
+import { ErrorBoundary } from '../../components/error-boundary';
+import { useActions } from '../../context/lab-context';
+import { Player } from '../../features/laboratory/playback/player';
+import { useScreen } from '../../session/use-screen';
+import { useReplay } from '../../state/rerun-playback';
+import { shownRun, useRuns } from '../../state/runs';
+import { useUiStore } from '../../state/ui-store';
+import { ResizablePanel, useSizesKey } from './resizable-panel';
+
+export const Narration = prefetchedComponent(
+  async () => (await import('../../features/laboratory/story/narration')).Narration,
+);
+const TimelineDiagram = prefetchedComponent(
+  async () => (await import('../../views/timeline/timeline-diagram')).TimelineDiagram,
+);
+
+interface NarratedStageProps {
+  /** A row with the `StagePanel` and whatever stands beside it, or takes its place. */
+  readonly children: ReactNode;
+  /** Goes between that row and the player. */
+  readonly below?: ReactNode;
+  /** More buttons for the player. */
+  readonly controls?: ReactNode;
+}
+
+export function NarratedStage({ children, below, controls }: NarratedStageProps) {
+  const hasTitle = useReplay() === 'title';
+
+  return (
+    <div className="relative flex min-h-0 min-w-0 flex-1 flex-col">
+      <div className={`contents ${hasTitle ? '*:opacity-20' : ''}`} inert={hasTitle}>
+        <div className="flex min-h-0 flex-1">{children}</div>
+        {below}
+      </div>
+      <div className={`contents ${hasTitle ? 'invisible' : ''}`}>
+        <PlayerWithLanes controls={controls} />
+      </div>
+      {hasTitle && <TitleCard />}
+      <ErrorBoundary name="The narration" look="bar">
+        <Narration />
+      </ErrorBoundary>
+    </div>
+  );
+}
+
+function TitleCard() {
+  const name = useRuns((runs) => shownRun(runs)?.name);
+  const { togglePlay } = useActions();
+
+  return (
+    <div className="absolute inset-0 z-10 flex flex-col items-center justify-center gap-5 p-6">
+      <h2 className="line-clamp-3 text-center text-3xl font-semibold text-balance wrap-anywhere">{name}</h2>
+      <Button look="primary" className="h-12! px-6! text-lg" onClick={() => void togglePlay()}>
+        <Play aria-hidden size="1.125rem" /> Play
+      </Button>
+    </div>
+  );
+}
+
+/** An exercise decides whether the lanes start open. Elsewhere, the user's choice is remembered. */
+function PlayerWithLanes({ controls }: Pick<NarratedStageProps, 'controls'>) {
+  const storageKey = useSizesKey();
+  const panels = useScreen((screen) => screen.panels);
+  const remembered = useUiStore((ui) => ui.showsLanes);
+  const [inExercise, setInExercise] = useState<boolean>();
+  const isOpen = panels === undefined ? remembered : (inExercise ?? panels.includes('timeline'));
+  const toggle = () =>
+    panels === undefined ? useUiStore.getState().choose({ showsLanes: !isOpen }) : setInExercise(!isOpen);
+  return (
+    <>
+      <ErrorBoundary name="The player" look="bar">
+        <Player areLanesOpen={isOpen} onToggleLanes={toggle} controls={controls} />
+      </ErrorBoundary>
+      {isOpen && (
+        <ResizablePanel
+          storageKey={storageKey}
+          name="timeline"
+          edge="top"
+          label="Resize the timeline"
+          defaultSize={controls === undefined ? 'max(22%, 9rem)' : '11rem'}
+          className="max-h-[60%] min-h-[5rem]"
+        >
+          <ErrorBoundary name="The timeline">
+            <TimelineDiagram />
+          </ErrorBoundary>
+        </ResizablePanel>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,114 @@
+import { expect, it } from 'vitest';
+import type { ObservableLab } from '../../../../lab/api/lab-api';
+import { create } from '../../../../lab/node-lab';
+import type { Beat } from '../../../../trace/story/beat';
+import { beatsOf } from '../../../../trace/story/story';
+import { captionsOf } from './captions';
+
+async function narrate(act: (lab: ObservableLab) => Promise<unknown>) {
+  const lab = await create({}, { seed: 1 });
+  await act(lab);
+  const beats = beatsOf(lab.events(), { key: 'cart:alice' });
+  const requests = lab.view('requests').recent;
+  await lab.close();
+  return { beats, requests, captions: captionsOf(beats, requests) };
+}
+
+async function putOnBothSides(lab: ObservableLab): Promise<void> {
+  await lab.partition([['n1', 'n2']]);
+  await lab.pause();
+  void lab.client('phone').put('cart:alice', 'ink', { via: 'n1' });
+  await lab.runFor(1);
+  void lab.client('laptop').put('cart:alice', 'cup', { via: 'n3' });
+  await lab.runFor(400);
+}
+
+const switches = (beats: readonly Beat[]) => beats.filter(({ request }, i) => request !== beats[i - 1]?.request).length;
+
+it('names no story while there is only one', async () => {
+  const { captions } = await narrate(async (lab) => {
+    await lab.client('phone').put('cart', 'pen');
+    await lab.runFor(500);
+    await lab.client('laptop').get('cart');
+  });
+  expect(captions.length).toBeGreaterThan(5);
+  expect(captions.flatMap(({ story }) => story ?? [])).toEqual([]);
+});
+
+it('names the client of each caption while two puts overlap', async () => {
+  const { captions, requests } = await narrate(putOnBothSides);
+  const steps = captions.filter(({ request, kind }) => request !== undefined && kind !== 'request-sent');
+  expect(steps.length).toBeGreaterThan(8);
+  for (const { story, request } of steps) expect(story).toBe(`${request && requests.get(request)?.client}’s put`);
+});
+
+it('switches between two puts less often than their events do, and keeps the order of each and of time', async () => {
+  const { beats, captions } = await narrate(putOnBothSides);
+  expect(switches(captions)).toBeLessThan(switches(beats));
+
+  const times = captions.map(({ at }) => at);
+  expect(times).toEqual(times.toSorted((a, b) => a - b));
+  for (const id of ['r1', 'r2']) {
+    const own = (list: readonly Beat[]) => list.filter(({ request }) => request === id).map(({ text }) => text);
+    expect(own(captions)).toEqual(own(beats).filter((text) => own(captions).includes(text)));
+  }
+});
+
+it('gives a hint to the put that it holds, although both puts turn to that fallback', async () => {
+  const { captions } = await narrate(putOnBothSides);
+  const hints = captions.filter(({ kind }) => kind === 'hint-stored');
+  expect(hints.map(({ story, nodes }) => `${story} ${nodes[0]}`)).toEqual(['phone’s put n2', 'laptop’s put n5']);
+});
+
+it('does not return to a finished put for its timeouts', async () => {
+  const { beats, captions } = await narrate(putOnBothSides);
+  const timedOut = (list: readonly Beat[]) =>
+    list.flatMap(({ kind, request }) => (kind === 'timed-out' ? request : []));
+
+  expect(timedOut(beats)).toContain('r2');
+  expect(new Set(timedOut(captions))).toEqual(new Set(['r1'])); // phone is still waiting
+});
+
+it('narrates a hint’s retry only while no request is running', async () => {
+  const { beats, requests, captions } = await narrate((lab) => putOnBothSides(lab).then(() => lab.runFor(2000)));
+  const retries = (list: readonly Beat[]) => list.filter(({ kind }) => kind === 'hint-retried');
+  const running = new Map([...requests].map(([id, request]) => [id, { ...request, answeredAt: undefined }]));
+
+  expect(retries(captions)).not.toEqual([]);
+  expect(retries(captionsOf(beats, running))).toEqual([]);
+});
+
+it('narrates a third request of the selected key', async () => {
+  const { captions } = await narrate((lab) =>
+    Promise.all(['phone', 'laptop', 'tablet'].map((client) => lab.client(client).put('cart:alice', client))),
+  );
+  expect(captions.filter(({ kind }) => kind === 'write-succeeded')).toHaveLength(3);
+});
+
+it('tells a client’s two puts apart', async () => {
+  const { captions } = await narrate(async (lab) => {
+    await lab.kill('n3');
+    for (const value of ['pen', 'ink']) await lab.client('phone').put('cart:alice', value);
+    await lab.runFor(400);
+  });
+  const hints = captions.filter(({ kind }) => kind === 'hint-stored');
+  expect(hints.find(({ request }) => request === 'r1')?.story).toBe('phone’s earlier put');
+});
+
+it('has one caption for detecting a partition and one for its end, unless Gossip is open', {
+  tags: 'long',
+}, async () => {
+  const { beats, requests, captions } = await narrate(async (lab) => {
+    await lab.partition([['n1', 'n2']]);
+    await lab.runFor(9000);
+    await lab.heal();
+    await lab.runFor(5000);
+  });
+  const detection = (list: readonly Beat[]) =>
+    list.filter(({ topic }) => topic === 'failure-detection').map(({ kind }) => kind);
+
+  expect(detection(captions)).toEqual(['marked-down', 'seen-up']);
+  expect(captions.find(({ kind }) => kind === 'marked-down')?.text).toMatch(/no longer hears? from n\d, so n\d marks/);
+  expect(detection(captionsOf(beats, requests, 'gossip'))).toEqual(detection(beats));
+  expect(detection(beats)).toContain('node-suspected');
+});

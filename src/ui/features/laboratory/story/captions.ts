@@ -1,0 +1,143 @@
+// Turns the beats of a run into its captions. Several stories can be in progress at once, such as two clients' puts.
+// The captions stay with one story where they can, and otherwise name the story that they are about.
+import { getOrInsert } from '../../../../base/collections';
+import type { LabTime, NodeId, RequestId } from '../../../../base/ids';
+import { isLoadRequest } from '../../../../base/load-request-ids';
+import type { Beat } from '../../../../trace/story/beat';
+import type { Statement } from '../../../../trace/story/statements/statement';
+import { agree, clientText, nodesText } from '../../../../trace/story/statements/wording';
+import type { RequestView } from '../../../../trace/views/views';
+import type { CaptionedBeat } from '../../../state/story-store';
+import { TOPIC_TITLES } from './story-lines';
+
+type Requests = ReadonlyMap<RequestId, RequestView>;
+
+/** `view` is the view on the stage. The result is in the order of lab time. */
+export function captionsOf(beats: readonly Beat[], requests: Requests, view?: string): readonly CaptionedBeat[] {
+  const told = view === 'gossip' ? beats : withBriefDetection(beats);
+  const byHand = [...requests.values()].filter(({ request }) => !isLoadRequest(request));
+  return withStoryNames(groupByRequest(withoutAsides(told, requests, byHand)), requests, byHand);
+}
+
+/** Keeps one verdict for each fault, and one recovery for each repair. */
+function withBriefDetection(beats: readonly Beat[]): readonly Beat[] {
+  const markedDown = new Set<NodeId | undefined>();
+  let hasVerdict = false;
+  let hasRecovery = false;
+
+  const kept = beats.filter(({ kind, topic, tone, nodes: [, subject] }) => {
+    if (topic === 'fault') {
+      hasRecovery = false;
+      hasVerdict &&= tone === 'success'; // a verdict that follows the repair is still about the same fault
+    } else if (kind === 'marked-down') {
+      markedDown.add(subject);
+      if (hasVerdict) return false;
+      hasVerdict = true;
+      hasRecovery = false;
+    } else if (kind === 'seen-up') {
+      if (!markedDown.delete(subject) || hasRecovery) return false;
+      hasVerdict = false;
+      hasRecovery = true;
+    }
+    return kind !== 'node-suspected' && kind !== 'suspicion-confirmed';
+  });
+  return kept.map(withoutSuspicion);
+}
+
+/** A verdict's own sentence refers to the suspicion before it, which has no caption here. */
+function withoutSuspicion(beat: Beat): Beat {
+  if (beat.statement.kind !== 'marked-down') return beat;
+
+  const { node, of, confirmers } = beat.statement;
+  const witnesses = [...new Set([node, ...confirmers])];
+  const silence = `${nodesText(witnesses)} no longer ${agree(witnesses, 'hears', 'hear')} from ${of}`;
+  return { ...beat, text: `${silence}, so ${node} marks ${of} as down.` };
+}
+
+/** Drops the beats that change no outcome, where they would interrupt another story. */
+function withoutAsides(beats: readonly Beat[], requests: Requests, byHand: readonly RequestView[]): readonly Beat[] {
+  const kept: Beat[] = [];
+
+  const isAside = ({ kind, at, request }: Beat, previous: Beat): boolean => {
+    if (kind === 'hint-retried' || kind === 'read-repair-stored') return isAnyRunning(byHand, at);
+    if (previous.request === request) return false;
+    if (kind === 'write-acknowledged') return previous.request !== undefined;
+
+    const { op, answeredAt = at } = (request && requests.get(request)) ?? {};
+    return answeredAt < at && (kind === 'timed-out' || (kind === 'message-lost' && op === 'get'));
+  };
+
+  for (const beat of beats) if (!isAside(beat, kept.at(-1) ?? beat)) kept.push(beat);
+  return kept;
+}
+
+const isAnyRunning = (requests: readonly RequestView[], at: LabTime): boolean =>
+  requests.some(({ startedAt, answeredAt }) => startedAt < at && (answeredAt ?? at + 1) > at);
+
+/** Less than the fastest message takes by default, so that the picture of a postponed beat still shows its messages. */
+const MAX_POSTPONEMENT_US = 4_000;
+
+/** Lets a request's beat overtake those of other requests, at other nodes, that came just before it. */
+function groupByRequest(beats: readonly Beat[]): readonly Beat[] {
+  const happenedAt = new Map(beats.map(({ id, at }) => [id, at]));
+  const ordered: Beat[] = [];
+
+  for (const beat of beats) {
+    const canWait = ({ id, request, nodes }: Beat) =>
+      request !== undefined &&
+      request !== beat.request &&
+      nodes[0] !== beat.nodes[0] &&
+      beat.at - (happenedAt.get(id) ?? 0) <= MAX_POSTPONEMENT_US;
+    const previous = ordered.findLastIndex((other) => !canWait(other));
+    const continues = beat.request !== undefined && ordered[previous]?.request === beat.request;
+
+    const postponed = continues ? ordered.splice(previous + 1) : [];
+    ordered.push(beat, ...postponed.map((other) => ({ ...other, at: beat.at, index: beat.index })));
+  }
+  return ordered;
+}
+
+/** The sentences of these beats name their story themselves. */
+const SELF_NAMING: readonly Statement['kind'][] = [
+  'request-sent',
+  'request-failed',
+  'request-unknown',
+  'routine-write',
+  'replica-repaired',
+  'siblings-explained',
+];
+
+/** A name depends only on what has happened by its beat, so that a replay has the captions of the live run. */
+function withStoryNames(beats: readonly Beat[], requests: Requests, byHand: readonly RequestView[]): CaptionedBeat[] {
+  const overlapping = new Map<RequestView, readonly RequestView[]>();
+  const begun = new Set<RequestId>();
+  let uninterrupted: RequestId | undefined;
+
+  const requestName = ({ at }: Beat, own: RequestView): string | undefined => {
+    const others = getOrInsert(overlapping, own, () =>
+      byHand.filter((other) => other !== own && (other.closedAt ?? Number.POSITIVE_INFINITY) > own.startedAt),
+    ).filter(({ startedAt }) => startedAt < at);
+    if (others.length === 0 && uninterrupted === own.request) return undefined;
+
+    const { client, op, startedAt } = own;
+    const isEarlier = others.some((other) => other.client === client && other.op === op && other.startedAt > startedAt);
+    return `${client === undefined ? 'The client' : clientText(client)}’s ${isEarlier ? 'earlier ' : ''}${op}`;
+  };
+
+  return beats.map((beat) => {
+    const { request, topic, kind, at } = beat;
+    const own = request && requests.get(request);
+    if (request !== undefined && !begun.has(request)) {
+      begun.add(request);
+      uninterrupted = request;
+    } else if (request !== uninterrupted && (request !== undefined || !REQUEST_TOPICS.includes(topic)))
+      uninterrupted = undefined;
+
+    if (SELF_NAMING.includes(beat.statement.kind)) return beat;
+    if (own !== undefined) return { ...beat, story: requestName(beat, own) };
+    return kind === 'marked-down' || isAnyRunning(byHand, at) ? { ...beat, story: TOPIC_TITLES[topic] } : beat;
+  });
+}
+
+/** A beat of these topics continues a request's story even if it names no request. */
+const REQUEST_TOPICS: readonly Beat['topic'][] = ['request', 'read-repair'];

@@ -1,0 +1,59 @@
+import { expect, it } from 'vitest';
+import type { ObservableLab } from '../../../../lab/api/lab-api';
+import { create } from '../../../../lab/node-lab';
+import { ringOf } from '../../../../lab/settings/ring-queries';
+import { annotationsOf } from '../scene/annotations';
+import { chipsText } from '../scene/value-chips';
+
+const cardsOf = (lab: ObservableLab) =>
+  annotationsOf(lab.trace.latest(), lab.config, { ring: ringOf(lab.config), sides: [] }, 'cart', { clientCount: 2 })
+    .clients;
+
+it('a put’s card shows the sibling that its response returned, and the next one that it replaces it', async () => {
+  const lab = await create({}, { seed: 1 });
+  const putFromLaptop = async (value: string) => {
+    await lab.client('laptop').put('cart', value);
+    const others = cardsOf(lab).find(({ name }) => name === 'laptop')?.others;
+    return others && `${others.leadIns[0]} ${chipsText(others.chips)}`;
+  };
+
+  await lab.client('phone').put('cart', 'ink');
+  expect(await putFromLaptop('cup')).toBe('ok, also reads ink');
+  expect(await putFromLaptop('mug')).toBe('ok, replaces ink');
+  expect(await putFromLaptop('jar')).toBeUndefined();
+  await lab.close();
+});
+
+it('clients keep their places, and a third takes that of the one that has been idle longest', async () => {
+  const lab = await create({}, { seed: 1 });
+  const placesAfter = async (client: string, via: string) => {
+    await lab.client(client).get('cart', { via });
+    return Object.fromEntries(cardsOf(lab).map(({ name, place }) => [name, place]));
+  };
+
+  expect(await placesAfter('phone', 'n4')).toEqual({ phone: 0 });
+  expect(await placesAfter('laptop', 'n1')).toEqual({ phone: 0, laptop: 1 });
+  expect(await placesAfter('phone', 'n2')).toEqual({ phone: 0, laptop: 1 });
+  expect(await placesAfter('tablet', 'n3')).toEqual({ phone: 0, tablet: 1 });
+  expect(await placesAfter('laptop', 'n3')).toEqual({ laptop: 0, tablet: 1 });
+  await lab.close();
+});
+
+it('a request that waits at a paused node has its client’s card, and the other client keeps its own', async () => {
+  const lab = await create({}, { seed: 1 });
+  for (const client of ['phone', 'laptop']) await lab.client(client).get('cart');
+  await lab.pauseNode('n1');
+  await lab.pause();
+  const put = lab.client('phone').put('cart', 'ink', { via: 'n1' });
+  await lab.runFor(10);
+  expect(cardsOf(lab)).toMatchObject([
+    { name: 'laptop', place: 1, response: 'not found' },
+    { name: 'phone', place: 0, request: 'put cart', node: 'n1', response: 'waiting: n1 is paused' },
+  ]);
+
+  await lab.resumeNode('n1');
+  await lab.runFor(200);
+  await put;
+  expect(cardsOf(lab)[1]).toMatchObject({ name: 'phone', response: 'ok' });
+  await lab.close();
+});
