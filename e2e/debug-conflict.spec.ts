@@ -116,6 +116,11 @@ test('an import is ignored or read from the project folder, and an error scrolls
   await expect(button('Copy the command')).toBeVisible();
   await expect(page.getByLabel('Open the project folder')).toHaveCount(0);
 
+  // Code on which the sandbox's engine fails needs Node too.
+  await field('Merge function').fill('eval("with ({}) g?.() ?? 1");');
+  await expect(page.getByRole('alert')).toContainText('not a mistake in the code');
+  await expect(button('Copy the command')).toBeVisible();
+
   await field('Merge function').fill(`export default (a, b) => a.list.concat(b);${'\n//'.repeat(99)}`);
   await expect(verdict).toContainText('because a.list is undefined');
   await expect(page.locator('.cm-lintRange-error').first()).toBeInViewport();

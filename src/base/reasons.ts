@@ -293,7 +293,9 @@ const TEXTS = {
   'merge-nondeterministic': (what: string) => `${what} is unavailable: a merge function must be deterministic`,
   'merge-threw': (value: string) => `it throws ${value}`,
   'merge-outside-variable': (message: string) =>
-    `${message}. The function runs in a sandbox and cannot use outside variables`,
+    message.includes('not defined')
+      ? `${message}. The function runs in a sandbox and cannot use outside variables`
+      : message,
   'merge-steps': (millions: number) => `stopped after ${millions} million steps: check for an infinite loop`,
   'merge-stack': () => 'stack overflow: check for infinite recursion',
   'merge-memory': (mib: number) =>

@@ -1,6 +1,5 @@
 // Decides how a copied test loads the user's file, and which command can run it.
-import { type Program, parse } from 'acorn';
-import { PARSER_OPTIONS, parseFile } from '../../sandbox/modules/parse-source';
+import { parseFile, tryParse } from '../../sandbox/modules/parse-source';
 
 export interface TestedFile {
   /** Undefined if the source was pasted. */
@@ -18,15 +17,6 @@ export interface TestSetup {
   /** The name under which to save the test. */
   readonly testName: string;
   readonly command: string;
-}
-
-/** Returns undefined if the source is not plain JavaScript of that type. */
-function tryParse(source: string, sourceType: 'module' | 'commonjs'): Program | undefined {
-  try {
-    return parse(source, { ...PARSER_OPTIONS, sourceType });
-  } catch {
-    return undefined;
-  }
 }
 
 /** A relative path or an alias, unless it names a JavaScript file in full. */

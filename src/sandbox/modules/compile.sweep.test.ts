@@ -57,8 +57,24 @@ it.each([
   'for await (const line of open()) {}\nawait\nopen();\nawait using file = open();\nexport const f = () => 7;',
   'import { "a b" as c } from "d";\nconst f = () => 7;\nexport { f as "e f" };\nimport\n.meta.url;',
   'function g() { using file = open(); }\nconst f = () => 7;',
+  'function f(n = 0) { a: b: c: while (n < 7) { n++; for (;;) if (n % 2) continue a; else continue b; } return n; }',
+  'function f(n = 0) { const g = (by) => (n += by); try { g(7) = g(1); } catch (e) { return e instanceof ReferenceError && n; } }',
+  'class Job { async; static async; }\nconst f = () => Object.keys(new Job()).join() === "async" && 7;',
+  'async function g() { g(await g())() += 1; g(++g()); (g())--; for (g() of []); }\nexport const f = () => 7;',
 ])('%j runs', async (source) => {
   expect(await resultOf(source, 'f()')).toBe(7);
+});
+
+it.each(['f() &&= 1', '[f()] = [1]', 'f + 1 = 2', 'f + f() = 2', 'f?.() = 1', '(f, f) = 1', 'new f() = 1'])(
+  '%s is a syntax error, as in Node',
+  async (source) => {
+    expect(() => new Function(source)).toThrow(SyntaxError);
+    expect(await resultOf(source)).toMatch(/^line 1: syntax error/);
+  },
+);
+
+it('an assignment to a call fails with the message of Node', async () => {
+  expect(await resultOf('const f = () => (String() = 1);', 'f()')).toBe('line 1: Invalid left-hand side in assignment');
 });
 
 it('a library with hundreds of long functions loads', { tags: 'long' }, async () => {
@@ -77,7 +93,7 @@ it('a rewritten line keeps its number and its words in an error', async () => {
 });
 
 it.each([
-  ['a: b: for (;;) continue a;', '0'],
+  ['eval("with ({}) g?.() ?? 1");', '0'],
   ['', 'eval("with ({}) g?.() ?? 1")'],
 ])('a failure of the engine on %j or %s is not blamed on the code', async (source, call) => {
   expect(await resultOf(source, call)).toMatch(/engine failed .* not a mistake in the code$/);

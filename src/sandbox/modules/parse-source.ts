@@ -16,6 +16,8 @@ export interface SyntaxProblem {
 
 interface ParserError extends Error {
   readonly pos?: number;
+  /** How far acorn had read. */
+  readonly raisedAt?: number;
   readonly loc?: { readonly line: number };
 }
 
@@ -33,6 +35,15 @@ export function nodesIn(root: AnyNode, isLeaf?: (node: AnyNode) => boolean): rea
   return nodes;
 }
 
+/** Returns undefined if the source is not plain JavaScript of that type. */
+export function tryParse(source: string, sourceType: 'module' | 'commonjs'): Program | undefined {
+  try {
+    return parse(source, { ...PARSER_OPTIONS, sourceType });
+  } catch {
+    return undefined;
+  }
+}
+
 /** A parser's message without its position. */
 export const syntaxMessage = ({ message }: Error): string => message.replace(/ \(\d+:\d+\)$/, '');
 
@@ -47,8 +58,29 @@ const IMPORT_META = /^import(\s*)\.(\s*)meta/;
 const AWAIT = /\bawait((?:\s|\/\*.*?\*\/|\/\/.*\n)+)$/;
 const STRING = /^(["'])(?:\\.|.)*?\1/;
 
-/** Rewrites syntax at `position` that a script cannot have. Returns undefined for a real syntax error. */
-function rewriteUnsupported(code: string, position: number): string | undefined {
+const ASSIGNMENT = /^[\s)]*(([-+*/%&|^]|\*\*|<<|>>>?)?=|\+\+|--|in\b|of\b)/;
+const INVALID_TARGET = "[(() => { throw new ReferenceError('Invalid left-hand side in assignment'); })()]";
+
+/** Node compiles an assignment to a call, such as `f() = 1`. If it runs, Node makes the call and then throws. */
+function rewriteCallTarget(code: string, start: number, limit: number): string | undefined {
+  const options = { ...PARSER_OPTIONS, allowSuperOutsideMethod: true, checkPrivateFields: false };
+  const isUpdated = /(\+\+|--)[\s(]*$/.test(code.slice(0, start));
+
+  for (let end = limit; end > start; end--) {
+    if (code[end - 1] !== ')' || !(isUpdated || ASSIGNMENT.test(code.slice(end)))) continue;
+    try {
+      const nodes = nodesIn(parse(`async function* f() { (${code.slice(start, end)}); }`, options));
+      const isCall = nodes.find((node) => node.type === 'ExpressionStatement')?.expression.type === 'CallExpression';
+      return isCall ? code.slice(0, end) + INVALID_TARGET + code.slice(end) : undefined;
+    } catch {} // this parenthesis does not end the call
+  }
+  return undefined;
+}
+
+/** Rewrites the syntax at which a parser stopped, if Node accepts it. Returns undefined for a real syntax error. */
+function rewriteUnsupported(code: string, { message, pos: position = 0, raisedAt = 0 }: ParserError) {
+  if (message.startsWith('Assigning to rvalue')) return rewriteCallTarget(code, position, raisedAt);
+
   const before = code.slice(0, position);
   const rest = code.slice(position);
 
@@ -73,7 +105,7 @@ function withRewrites<T>(text: string, read: (code: string) => T): T {
     try {
       return read(code);
     } catch (thrown) {
-      const rewritten = rewriteUnsupported(code, (thrown as ParserError).pos ?? 0);
+      const rewritten = rewriteUnsupported(code, thrown as ParserError);
       if (rewritten === undefined || rewrites === MAX_REWRITES) throw thrown;
       code = rewritten;
     }

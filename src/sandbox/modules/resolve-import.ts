@@ -3,10 +3,10 @@
 //
 // A path is relative to the folder of the main source, as in `./util/list.ts` or `../node_modules/lodash/merge.js`. A
 // package that the user pasted has its bare name, such as `lodash`.
-import { parse as parseScript } from 'acorn';
 import { parse } from 'jsonc-parser';
 import { z } from 'zod';
 import { type MaybePromise, type Steps, wait } from '../../base/maybe-promise';
+import { tryParse } from './parse-source';
 
 /** Returns a file's text, or undefined if there is no such file. */
 export type ReadFile = (path: string) => MaybePromise<string | undefined>;
@@ -195,15 +195,6 @@ function* resolveInStyle(importer: string, specifier: string, lookup: Lookup): S
   return alias ?? (yield* resolvePackage(importer, specifier, lookup));
 }
 
-function isJavaScript(text: string): boolean {
-  try {
-    parseScript(text, { ecmaVersion: 'latest', sourceType: 'module' });
-    return true;
-  } catch {
-    return false;
-  }
-}
-
 /** The styles that an import may have. A source without a name or types can be JavaScript as well as TypeScript. */
 function stylesOf({ path, text, fileName = path }: Importer, specifier: string): readonly ImportStyle[] {
   const uses = [...text.matchAll(/\b(require|import|from)\s*\(?\s*(['"`])([^'"`\n]+)\2/g)];
@@ -227,7 +218,7 @@ export function* resolveImport(importer: Importer, specifier: string, read: Read
   if (pathsOf(found).length < 2 || SCRIPT_EXTENSION.test(importer.fileName ?? importer.path)) return pathsOf(found);
 
   // Types prove that a source is TypeScript. Without them, `require` is taken for JavaScript.
-  const hasTypes = !isJavaScript(importer.text);
+  const hasTypes = tryParse(importer.text, 'module') === undefined;
   return pathsOf(
     found.filter(({ isRequire, isTypeScript }) => (hasTypes ? isTypeScript : !(isRequire && isTypeScript))),
   );

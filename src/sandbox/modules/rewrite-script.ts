@@ -1,5 +1,5 @@
 // Rewrites a parsed script for the sandbox. Every rewrite keeps the line numbers.
-import { type AnyNode, type ForOfStatement, parse } from 'acorn';
+import { type AnyNode, type ForOfStatement, type LabeledStatement, parse } from 'acorn';
 import { nodesIn, PARSER_OPTIONS, type ParsedSource } from './parse-source';
 
 /** Replaces the code from `start` to `end`. */
@@ -56,6 +56,35 @@ function hoistYields(source: ParsedSource): ParsedSource {
   return hoistYields(applyEdits(source, [opening, [right.start, right.end, '$items'], insertAt(end, ' }')]));
 }
 
+const isFunction = ({ type }: AnyNode): boolean => type.includes('Function');
+
+/** QuickJS can `continue` only to the last label of a loop. */
+function continueAtLastLabel(source: ParsedSource): ParsedSource {
+  const lastLabel = ({ label, body }: LabeledStatement): string =>
+    body.type === 'LabeledStatement' ? lastLabel(body) : label.name;
+
+  const edits = nodesIfMentioned(source, 'continue').flatMap((outer) => {
+    if (outer.type !== 'LabeledStatement' || outer.body.type !== 'LabeledStatement') return [];
+    const isInOtherScope = (node: AnyNode) => isFunction(node) || node.type === 'StaticBlock';
+    return nodesIn(outer, isInOtherScope).flatMap((node): Edit[] =>
+      node.type === 'ContinueStatement' && node.label?.name === outer.label.name
+        ? [[node.label.start, node.label.end, lastLabel(outer)]]
+        : [],
+    );
+  });
+  return applyEdits(source, edits);
+}
+
+/** QuickJS takes a class field that is named `async` for the start of a method. */
+function quoteAsyncFields(source: ParsedSource): ParsedSource {
+  const edits = nodesIfMentioned(source, 'async').flatMap((node): Edit[] => {
+    if (node.type !== 'PropertyDefinition' || node.computed || node.value) return [];
+    const { key } = node;
+    return key.type === 'Identifier' && key.name === 'async' ? [[key.start, key.end, "'async'"]] : [];
+  });
+  return applyEdits(source, edits);
+}
+
 /** QuickJS lacks `using`. As a constant, the resource is never disposed, so a result that needs it gets no verdict. */
 function replaceUsing(source: ParsedSource): ParsedSource {
   const edits = nodesIfMentioned(source, 'using').flatMap((node): Edit[] => {
@@ -69,7 +98,7 @@ function replaceUsing(source: ParsedSource): ParsedSource {
 
 /** A CommonJS file may return early. Its wrapper must still return the function that evaluates code in its scope. */
 function keepEvaluator(source: ParsedSource): ParsedSource {
-  const edits = nodesIn(source.program, ({ type }) => type.includes('Function')).flatMap((node): Edit[] =>
+  const edits = nodesIn(source.program, isFunction).flatMap((node): Edit[] =>
     node.type === 'ReturnStatement'
       ? [
           [node.start, node.start + 'return'.length, node.argument ? '{ 0,' : '{'],
@@ -80,12 +109,14 @@ function keepEvaluator(source: ParsedSource): ParsedSource {
   return applyEdits(source, edits);
 }
 
+const REWRITES = [detachOptionalCalls, hoistYields, continueAtLastLabel, quoteAsyncFields, replaceUsing, keepEvaluator];
+
 /**
  * Rewrites JavaScript that Node runs, but that QuickJS or the wrapper of a module cannot. It adds no steps to code that
  * compiled without it, so saved runs keep their results.
  */
 export const avoidEngineGaps = (source: ParsedSource): ParsedSource =>
-  [detachOptionalCalls, hoistYields, replaceUsing, keepEvaluator].reduce((code, rewrite) => rewrite(code), source);
+  REWRITES.reduce((code, rewrite) => rewrite(code), source);
 
 /** Passes the result of each call that is a whole statement to `$discard`, for INFLUENCE_SCRIPT. */
 export function markDiscardedResults(source: ParsedSource): ParsedSource {

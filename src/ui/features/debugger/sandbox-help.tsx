@@ -65,7 +65,8 @@ export function SandboxHelp({ state }: HelpProps) {
     if (path !== undefined && folder !== undefined) void openFolder(folder, true);
   }, [path]);
 
-  const needsNode = failure?.name === 'ReferenceError' || observed?.results.some(({ unsupported }) => unsupported);
+  const needsNode =
+    failure?.name === 'ReferenceError' || [failure, ...(observed?.results ?? [])].some((one) => one?.unsupported);
   if (state.node !== undefined || (path === undefined && !needsNode)) return null;
 
   const addFile = (name: string) => {
