@@ -186,6 +186,8 @@ describe('a report that starts from the user’s conflict', { tags: 'nightly' },
 });
 
 describe('check-merge --module', { tags: 'long' }, () => {
+  beforeAll(bundleThread);
+
   const folder = mkdtempSync(join(tmpdir(), 'merge-module-'));
   afterAll(() => rmSync(folder, { recursive: true }));
   const write = (name: string, text: string) => {

@@ -71,7 +71,7 @@ async function respond(target: DebugTarget, name: string, body: unknown, signal:
   const { edits, invariant } = (usesFileCode && file?.model) || {};
   const input = { ...values, model: { ...model, edits, invariant }, signature: file?.signature };
   if (name === 'check') {
-    const job = { input: { ...input, conflicts: file?.conflicts }, call, guessesCall: call === undefined };
+    const job = { input: { ...input, conflicts: file?.conflicts }, call, choosesExport: call === undefined };
     const reply = await module.run({ kind: 'check', ...job }, signal);
     return 'value' in reply ? [200, reply.value] : [422, reply.error];
   }

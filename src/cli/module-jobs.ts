@@ -3,7 +3,7 @@ import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { format } from 'node:util';
 import { parentPort } from 'node:worker_threads';
 import type { DebugRun } from '../analysis/merging/calls/debug-run';
-import { chooseExport, findSyntaxError, guessModuleCall, runModuleCall } from '../analysis/merging/calls/module-run';
+import { chooseExport, findSyntaxError, runModuleCall } from '../analysis/merging/calls/module-run';
 import { runMergeCheck } from '../analysis/merging/checker/check-merge';
 import type { CallListener } from '../analysis/merging/checker/module-function';
 import type { MergeReport } from '../analysis/merging/checker/report';
@@ -25,8 +25,8 @@ export interface ModuleJob {
   readonly kind: 'choose' | 'debug' | 'check';
   readonly input?: unknown;
   readonly call?: string | undefined;
-  /** Makes `check` use the call that `debug` guesses. */
-  readonly guessesCall?: boolean;
+  /** Makes `check` use the function that `debug` chooses. */
+  readonly choosesExport?: boolean;
   readonly exportName?: string | undefined;
   readonly page?: string | undefined;
 }
@@ -119,7 +119,7 @@ export function serveJobs({ path, calls, isCancelled }: ThreadData): void {
     return () => void Atomics.add(calls, 0, 1);
   };
 
-  const runJob = async ({ kind, input, call, guessesCall, exportName, page }: ModuleJob): Promise<JobReply> => {
+  const runJob = async ({ kind, input, call, choosesExport, exportName, page }: ModuleJob): Promise<JobReply> => {
     loading ??= load();
     const loaded = await loading;
     if ('error' in loaded) return loaded;
@@ -127,8 +127,7 @@ export function serveJobs({ path, calls, isCancelled }: ThreadData): void {
     const { module, file } = loaded;
     if (kind === 'choose') return { value: chooseExport(module) };
     if (kind === 'check') {
-      const guess = guessesCall ? await guessModuleCall(input, module, onCall) : undefined;
-      const options = { module, export: exportName, call: guess?.call ?? call, page };
+      const options = { module, export: choosesExport ? chooseExport(module) : exportName, call, page };
       return { value: await runMergeCheck(input, options, onCall) };
     }
 

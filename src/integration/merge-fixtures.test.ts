@@ -8,10 +8,11 @@ import { execa } from 'execa';
 import { transform } from 'sucrase';
 import { expect, it, onTestFinished } from 'vitest';
 import { runDebugCall } from '../analysis/merging/calls/debug-run';
+import { runModuleCall } from '../analysis/merging/calls/module-run';
 import { type MergeCheckInput, parseMergeCheck } from '../analysis/merging/checker/check-input';
 import { runMergeCheck } from '../analysis/merging/checker/check-merge';
 import { checkOwnConflict, withReportedVerdict } from '../analysis/merging/checker/own-check';
-import type { Verdict } from '../analysis/merging/checker/verdict';
+import { isDoubtful, type Verdict } from '../analysis/merging/checker/verdict';
 import { IGNORED_IMPORT } from '../analysis/merging/ignored-import';
 import { mentionsJsonParse } from '../analysis/merging/model/json-strings';
 import { ownTestCase, testSource } from '../analysis/merging/test-source';
@@ -38,13 +39,17 @@ const readCase = (name: string) => JSON.parse(readFileSync(fixturePath('merging/
 const pasted = ({ input, modulePath }: Fixture): MergeCheckInput =>
   modulePath === undefined ? input : { ...input, mergeFunction: readFileSync(modulePath, 'utf8') };
 
-/** What the page derives from its form. `own` is undefined if the code cannot run. */
-async function debug(input: MergeCheckInput) {
+const IN_NODE = { call: undefined, onCall: () => () => {}, locate: () => undefined, takeLogs: () => [] };
+
+/** What the page derives from its form, or from the `debug` command's module. `own` is undefined if the code cannot run. */
+async function debug(input: MergeCheckInput, module?: object) {
   const { mergeFunction: source = '', imports = {}, model, expected } = parseMergeCheck(input);
-  const { observed, call = '', doubt, bindings = [] } = await runDebugCall(input);
-  const readsJson = mentionsJsonParse(source, call, ...Object.values(imports));
+  const run = await (module ? runModuleCall(input, { ...IN_NODE, module }) : runDebugCall(input));
+  const { observed, call = '', doubt, bindings = [], failure } = run;
+
+  const readsJson = module !== undefined || mentionsJsonParse(source, call, ...Object.values(imports));
   const own = observed && checkOwnConflict({ ...observed, call, doubt }, { model, expected, readsJson });
-  return { own, expected, code: { source, imports, call, bindings, json: own?.json, fileName: 'merge.mjs' } };
+  return { own, expected, failure, code: { source, imports, call, bindings, json: own?.json, fileName: 'merge.mjs' } };
 }
 
 /** A module reads the real clock. */
@@ -58,19 +63,24 @@ it.each(FIXTURES.map((one) => [one.name, one] as const))('%s', async (_, fixture
   const report = await runMergeCheck({ ...fixture.input, conflicts: 100 }, { module });
   expect(withoutTimes(report.text).replace(/http:\S+/g, 'LINK')).toMatchSnapshot();
 
-  const { own, code } = await debugFixture(fixture);
-  const verdict = own && withReportedVerdict(own, report.own.verdict).verdict;
-  const isSandboxed = verdict === undefined || verdict.kind === 'not-reproduced';
-  if (module !== undefined && isSandboxed) return;
+  const { own, code, failure } = module ? await debug(fixture.input, module) : await debugFixture(fixture);
+  expect(code.call).toBe(report.callText);
+  if (own === undefined) {
+    expect(report.questions[0]).toContain(failure?.error ?? expect.unreachable());
+    return;
+  }
 
-  // Without a call, the checker calls the function as a node would. If the page knows better, the checker only asks.
-  const isSameCall = module !== undefined || report.callText === code.call;
-  if (isSandboxed || !isSameCall) return expect(report.verdict).toBe('inconclusive');
-
+  const { verdict } = withReportedVerdict(own, report.own.verdict);
   const { tone, text } = report.own.verdict;
   expect([tone, withoutTimes(text)]).toEqual([verdict.tone, withoutTimes(verdict.text)]);
-  if (verdict.outcome !== 'passed') expect(report.verdict).not.toBe('passed');
-  if (verdict.kind === 'uncertain-call') expect(report.verdict).toBe('inconclusive');
+
+  const asPasted = (await debugFixture(fixture)).own?.verdict;
+  if (asPasted?.kind !== 'not-reproduced') expect(asPasted?.kind).toBe(own.verdict.kind);
+
+  // The checker also tries other conflicts, so it may find more than the debugger, but never less.
+  if (isDoubtful(verdict)) expect(report.verdict).toBe('inconclusive');
+  else if (own.expectation) expect(report.verdict).toBe(verdict.outcome);
+  else if (verdict.tone === 'bad') expect(report.verdict).not.toBe('passed');
 });
 
 /** Saves the code as the module that its copied test imports, and returns the path of that test. */

@@ -36,7 +36,7 @@ it.each([
 
 it.each([
   ['merge(base, [local, remote])', '(base, list) => Object.assign({}, ...list)'],
-  ['merge(local, remote)', '(...all) => Object.assign({}, ...all.flat())'],
+  ['merge(base, [local, remote])', '(...all) => Object.assign({}, ...all.flat())'],
   [
     'merge(local, remote)',
     'export const merge = (...objects) => Object.assign({}, ...objects);\nmerge.withOptions = (options, ...objects) => merge(...objects);',

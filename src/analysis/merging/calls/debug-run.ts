@@ -1,9 +1,8 @@
 // Runs pasted code on the user's own conflict, for the conflict debugger.
 import { LabError } from '../../../base/lab-error';
-import { expectSync, runSteps } from '../../../base/maybe-promise';
+import { runSteps } from '../../../base/maybe-promise';
 import { fixedTimeFor } from '../../../sandbox/fixed-time';
-import { callFromSignature, parseCall } from '../../../sandbox/modules/call-line';
-import { findDefaultCall } from '../../../sandbox/modules/default-call';
+import { parseCall } from '../../../sandbox/modules/call-line';
 import {
   type Binding,
   type CodeFailure,
@@ -11,11 +10,11 @@ import {
   loadModules,
   NO_FUNCTION,
 } from '../../../sandbox/modules/load-modules';
-import { rankFunctions } from '../../../sandbox/modules/main-function';
-import { type Sandbox, sandbox } from '../../../sandbox/sandbox';
-import { type CallDoubt, findDoubt } from '../checker/call-doubt';
+import { sandbox } from '../../../sandbox/sandbox';
+import type { CallDoubt } from '../checker/call-doubt';
 import { type MergeCheck, type MergeCheckInput, parseMergeCheck } from '../checker/check-input';
-import { guessCalls, trialOf, withEmptyArguments, yieldChangedTarget } from '../checker/guess-call';
+import { chooseSandboxCall } from '../checker/choose-call';
+import { trialOf, yieldChangedTarget } from '../checker/guess-call';
 import { buildReplay, type Replay } from '../checker/replay';
 import {
   type Evaluator,
@@ -45,34 +44,9 @@ export interface DebugRun {
   readonly replay?: Replay;
 }
 
-const evaluatorOf =
-  (modules: LoadedModules, run: Sandbox): Evaluator =>
-  (caller, args) =>
-    modules.evaluate(run, caller, args);
-
-/** Returns the calls to offer, best first, and the doubt about the best one. */
-async function offerCalls(check: MergeCheck, modules: LoadedModules) {
-  const isolated = await sandbox();
-  const functions = rankFunctions(modules.functions);
-  const { signature, mergeFunction = '' } = check;
-  const found = signature === undefined ? undefined : findDefaultCall(isolated, modules, mergeFunction)?.main;
-  const stated = found && signature ? [{ call: callFromSignature(found.callee, signature), found, signature }] : [];
-
-  function* offer(run: Sandbox, triesAll: boolean) {
-    const trial = trialOf(evaluatorOf(modules, run), check);
-    const guesses = [...stated, ...(yield* guessCalls(functions, triesAll ? trial : undefined))];
-    const best = check.call === undefined ? guesses[0] : undefined;
-    const doubt = best && (yield* findDoubt({ ...best, functions, isStated: stated.length > 0 }, trial));
-    const filled = best && doubt?.kind === 'omitted-parameters' ? [yield* withEmptyArguments(best, trial)] : [];
-    return { calls: [...new Set(guesses.map(({ call }) => call).toSpliced(1, 0, ...filled))], doubt };
-  }
-
-  // A batch ends if a call exceeds a limit. Trying every function in isolation would then take too long.
-  return isolated.batch((run) => expectSync(runSteps(offer(run, true)))) ?? runSteps(offer(isolated, false));
-}
-
 async function makeCall(check: MergeCheck, modules: LoadedModules, call: string): Promise<DebugRun> {
-  const evaluate = evaluatorOf(modules, await sandbox());
+  const isolated = await sandbox();
+  const evaluate: Evaluator = (caller, args) => modules.evaluate(isolated, caller, args);
   const ran = await runSteps(observeConflict(evaluate, parseCall(call), check));
   const explain = (result: MergeResult) => ('error' in result ? modules.explain(result) : result);
   const observed = { ...ran, results: [explain(ran.results[0]), explain(ran.results[1])] } as const;
@@ -101,12 +75,12 @@ export async function runDebugCall(input: MergeCheckInput): Promise<DebugRun> {
     const modules = loadModules(await sandbox(), mergeFunction, { imports, nowMs, tracksInfluence: true });
     if ('error' in modules) return { failure: modules };
 
-    const { calls: offers, doubt } = await offerCalls(check, modules);
-    const call = check.call ?? offers[0];
+    const { offers, chosen } = chooseSandboxCall(check, modules, await sandbox());
+    const call = check.call ?? chosen?.call;
     if (call === undefined) return { offers, failure: modules.skipped[0] ?? NO_FUNCTION };
 
     const skipped = modules.skipped.filter(({ isDeferred }) => !isDeferred);
-    loaded = { call, offers, skipped, bindings: modules.bindings, doubt };
+    loaded = { call, offers, skipped, bindings: modules.bindings, doubt: chosen?.doubt };
     return { ...loaded, ...(await makeCall(check, modules, call)) };
   } catch (thrown) {
     if (!(thrown instanceof LabError)) throw thrown;

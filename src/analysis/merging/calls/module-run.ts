@@ -2,14 +2,19 @@
 import { parse } from 'acorn';
 import { LabError } from '../../../base/lab-error';
 import { runSteps } from '../../../base/maybe-promise';
-import { parseParameters } from '../../../base/text/parameters';
-import { callFromSignature, isIdentifier, parseCall } from '../../../sandbox/modules/call-line';
+import { parseCall } from '../../../sandbox/modules/call-line';
 import type { Binding } from '../../../sandbox/modules/load-modules';
 import { PARSER_OPTIONS } from '../../../sandbox/modules/parse-source';
-import { findDoubt } from '../checker/call-doubt';
 import { parseMergeCheck } from '../checker/check-input';
-import { candidateCalls, findWorkingCall, trialOf } from '../checker/guess-call';
-import { type CallListener, exportedFunctions, exposeExports, findModuleFunction } from '../checker/module-function';
+import { chooseModuleCall } from '../checker/choose-call';
+import {
+  type CallListener,
+  calleeOf,
+  defaultName,
+  exportedFunctions,
+  exposeExports,
+  findModuleFunction,
+} from '../checker/module-function';
 import { type Evaluator, observeConflict } from '../checker/run-call';
 import type { DebugRun } from './debug-run';
 
@@ -42,24 +47,6 @@ export function findSyntaxError(path: string, text: string): number | undefined 
   return lineIn('commonjs') && lineIn('module');
 }
 
-/** The name of the default export in a call. */
-function defaultName(module: Readonly<Record<string, unknown>>): string {
-  const main = module.default;
-  const names = typeof main === 'function' ? [main.name, 'merge'] : ['handler'];
-  const isUsable = (name: string) =>
-    isIdentifier(name) && !/(^|_)default$/.test(name) && (module[name] ?? main) === main;
-  return names.find(isUsable) ?? 'defaultExport';
-}
-
-/** Turns the path of a function among the exports into an expression, such as `new Resolver().resolve`. */
-function calleeOf(module: object, path: string): string {
-  const [exportName = '', method] = path.split('.');
-  const exports = { ...module } as Readonly<Record<string, unknown>>;
-  const name = exportName === 'default' ? defaultName(exports) : exportName;
-  if (method === undefined) return name;
-  return method in Object(exports[exportName]) ? `${name}.${method}` : `new ${name}().${method}`;
-}
-
 /** Returns the path of the default export or the only candidate. Throws LabError `bad-arguments` with the candidates. */
 export function chooseExport(module: object): string {
   const paths = exportedFunctions(module);
@@ -78,25 +65,6 @@ export function chooseExport(module: object): string {
   );
 }
 
-/** Guesses the arguments as the page does for pasted code. Rejects with LabError `bad-arguments`. */
-export async function guessModuleCall(input: unknown, module: object, onCall: CallListener) {
-  const check = parseMergeCheck(input);
-  const path = chooseExport(module);
-  const { source, isHandler } = findModuleFunction(module, path);
-  const found = { callee: calleeOf(module, path), parameters: parseParameters(source), source, isHandler };
-  const trial = trialOf(exposeExports(module, onCall).evaluate, check);
-
-  const { signature } = check;
-  const guess =
-    signature === undefined
-      ? ((await runSteps(findWorkingCall(found, trial))) ?? candidateCalls(found)[0])
-      : { call: callFromSignature(found.callee, signature), found, signature };
-  if (guess === undefined) throw new Error('broken invariant: every function has a candidate call');
-
-  const doubt = await runSteps(findDoubt({ ...guess, functions: [], isStated: signature !== undefined }, trial));
-  return { call: guess.call, doubt };
-}
-
 function bindingsOf(module: object): readonly Binding[] {
   const named = Object.keys(module).filter((name) => name !== 'default');
   const main = 'default' in module ? [{ name: defaultName(module), exportedAs: 'default' }] : [];
@@ -108,11 +76,13 @@ export async function runModuleCall(input: unknown, target: ModuleCall): Promise
   const { module, onCall, locate, takeLogs } = target;
   const check = parseMergeCheck(input);
   const { call, doubt } =
-    target.call === undefined ? await guessModuleCall(input, module, onCall) : { call: target.call, doubt: undefined };
+    target.call === undefined
+      ? await runSteps(chooseModuleCall(check, findModuleFunction(module, chooseExport(module), onCall)))
+      : { call: target.call, doubt: undefined };
 
   const bindings = bindingsOf(module);
   let lastThrown: unknown;
-  const { evaluate } = exposeExports(module, () => {
+  const evaluate = exposeExports(module, () => {
     const onReturn = onCall();
     return (thrown) => {
       lastThrown = thrown;

@@ -6,7 +6,8 @@ import { type Field, isPathWithin } from '../model/field';
 import { mirrored, namesPath, parseTitle, type RowTitle, SIDES, titleText } from '../model/intended';
 import { type ModelSpec, typeText } from '../model/model-spec';
 import { hasAssumedType } from '../model/resolve-model';
-import { isLoss, isMergedWhole, type Observation, TIMINGS } from './observations';
+import { isMergedWhole } from './judge';
+import { isLoss, type Observation, TIMINGS } from './observations';
 
 const STATUSES = ['lost', 'failed', 'intended', 'clash', 'declined', 'note', 'kept'] as const;
 

@@ -6,13 +6,21 @@ import { parameterName } from '../../../base/text/parameters';
 import { callFromSignature } from '../../../sandbox/modules/call-line';
 import type { RankedFunction } from '../../../sandbox/modules/main-function';
 import { editedPlaces, showsLoss } from '../model/edit-outcomes';
-import { type Conflict, isObject, isPresent, textOf } from '../model/field';
+import { type Conflict, isObject, textOf } from '../model/field';
 import { plainConflict, toPlain } from '../model/tagged';
-import { findOmittedParameters, otherArgumentOrders, resemblesUserData } from './calling';
+import {
+  equalVersions,
+  findOmittedParameters,
+  otherArgumentOrders,
+  resemblesUserData,
+  signatureFromParameterNames,
+} from './calling';
 import {
   type CallTrial,
+  callAs,
   candidateCalls,
   completeCall,
+  findBestCall,
   type GuessedCall,
   guessCalls,
   isEmptied,
@@ -32,7 +40,7 @@ export type CallDoubt =
   | { readonly kind: 'wrong-function' }
   | { readonly kind: 'candidates'; readonly candidates: readonly Candidate[] };
 
-export interface Guess extends GuessedCall {
+interface Guess extends GuessedCall {
   /** The functions from which it was chosen. Empty if the user named it. */
   readonly functions: readonly RankedFunction[];
   /** True if the user gave the signature, so that only the function is a guess. */
@@ -54,9 +62,7 @@ const isUseless = (result: MergeResult, { conflict }: CallTrial): boolean =>
 
 /** Any merge function can merge a version with itself. If this one can, it fails only because of the conflict. */
 function* mergesEqualVersions(call: string, trial: CallTrial): Steps<boolean> {
-  const { base, siblings } = trial.conflict;
-  const sibling = siblings.find(isPresent);
-  const equal = { base: base ?? sibling, siblings: [sibling, sibling] };
+  const equal = equalVersions(trial.conflict);
   const result = yield* trial.tryCall(call, equal);
   return 'value' in result && !isUseless(result, trial) && !isEmptied(result.value, equal);
 }
@@ -70,7 +76,7 @@ function* findOmitted(guess: Guess, result: MergeResult, trial: CallTrial): Step
       ? loses && !isOptionsParameter(name) && !CALLBACK_PARAMETER.test(name)
       : fails || !isOptionsParameter(name);
 
-  const omitted = findOmittedParameters({ ...found, functionSource: found.source }, signature, isStated);
+  const omitted = findOmittedParameters(found, signature, isStated);
   const names = omitted.filter(matters).map(({ name }) => name);
   if (names.length === 0 || !('error' in result)) return names;
 
@@ -108,10 +114,21 @@ function otherReadings(guess: Guess, conflict: Conflict): readonly string[] {
   return [...diffs, ...orders, ...candidateCalls(found).map(({ call }) => call)];
 }
 
+/** The user's signature stands, unless the parameters allow another one that gets more of the conflict right. */
+function* findBetterSignature({ found, signature }: Guess, trial: CallTrial): Steps<readonly string[]> {
+  const others = [signatureFromParameterNames(signature, found) ?? [], otherArgumentOrders(signature, found)].flat();
+  const calls = [signature, ...others].map((one) => callAs(found, one));
+
+  const best = yield* findBestCall(calls, trial);
+  return best.signature === signature ? [] : [best.call];
+}
+
 /** A reading of the parameters under which every edit is dropped is not one that the author had in mind. */
 function* findOtherReadings(guess: Guess, trial: CallTrial): Steps<readonly string[]> {
+  if (guess.isStated) return yield* findBetterSignature(guess, trial);
+
   const calls: string[] = [];
-  for (const reading of guess.isStated ? [] : otherReadings(guess, trial.conflict)) {
+  for (const reading of otherReadings(guess, trial.conflict)) {
     const call = yield* completeCall(reading, trial);
     const result = yield* trial.tryCall(call);
     if ('error' in result || isUseless(result, trial)) continue;

@@ -93,6 +93,16 @@ describe('a merge module passed to the checker', () => {
     expect((await runMergeCheck(CARD, { module, export: 'merge' })).verdict).toBe('passed');
   });
 
+  it('is not searched twice if its function tells local from remote, and passes', async () => {
+    const countCalls = async (signature: string) => {
+      let calls = 0;
+      const module = (base: Card, a: Card, b: Card) => ++calls && mergeCard(base, a, b);
+      expect((await runMergeCheck({ ...CARD, signature }, { module })).verdict).toBe('passed');
+      return calls;
+    };
+    expect(await countCalls('(base, local, remote)')).toBeLessThan(1.1 * (await countCalls('(base, a, b)')));
+  });
+
   it('cannot be specified in the input file', async () => {
     await expect(runMergeCheck({ ...CARD, module: './merge.js' })).rejects.toThrow('module');
   });
@@ -161,8 +171,11 @@ describe('given a framework’s conflict handler, the checker', () => {
 });
 
 it.each<[string, object, RegExp]>([
-  ['(p, q, w) => p + q - w', { signature: '(base, ours, theirs)' }, /look like \(local, remote, base\)/],
-  ['(base, [a, b]) => ({ merged: a + b - base })', {}, /look like \(base, siblings\) => { merged }/],
+  [
+    '(p, q, w) => p + q - w',
+    { signature: '(base, ours, theirs)' },
+    /merge\(local, remote, base\) gives 9.*Suggestion.*"\(local, remote, base\)"/s,
+  ],
   ['(base, [a, b]) => a.getTime() + b.getTime()', {}, /even for two equal siblings, it failed/],
   ['(base, [a, b]) => (a > b ? "local" : "remote")', {}, /does not look like your data/],
   ['(base, [a, b]) => (a === b ? a : sum(a, b) - base)', {}, /cannot run in the sandbox.*--module/],
@@ -177,6 +190,15 @@ it.each<[string, object, RegExp]>([
     ...input,
   });
   expect([verdict, text]).toEqual(['inconclusive', expect.stringMatching(question)]);
+});
+
+it('the checker makes the debugger’s call, and says so if a cluster would make another', async () => {
+  const mergeFunction = '(base, [a, b]) => ({ merged: a + b - base })';
+  const input = { base: 10, siblings: [7, 12], model: { fields: { $: 'counter' } }, conflicts: 100, mergeFunction };
+  const { verdict, text } = await runMergeCheck(input);
+
+  expect(verdict).toBe('passed');
+  expect(text).toContain('In a cluster, set mergeCall to merge(base, [local, remote]).merged.');
 });
 
 it('the checker lists each violated merge law, data loss first, and omits waived laws', async () => {

@@ -7,7 +7,7 @@ import { isDate, zoneOf } from '../../../base/text/date-text';
 import { serialiseRun } from '../../../lab/runs/run-file';
 import { encodeRunLink } from '../../../lab/runs/run-link';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
-import { rankFunctions } from '../../../sandbox/modules/main-function';
+import { parseCall } from '../../../sandbox/modules/call-line';
 import { diff, locationText } from '../model/diff';
 import { editedPlaces, showsLoss } from '../model/edit-outcomes';
 import { allFields, type Conflict, type Field, isPathWithin, isTimeType } from '../model/field';
@@ -15,33 +15,25 @@ import { mapConflict } from '../model/json-strings';
 import { ALGEBRAIC_LAWS, isModelGiven, typeText } from '../model/model-spec';
 import { plainConflict, tagDates } from '../model/tagged';
 import { behaviourTable } from './behaviour-table';
-import { type CallDoubt, findDoubt } from './call-doubt';
-import {
-  callMerge,
-  detectDateArguments,
-  detectResultWrapper,
-  findOmittedParameters,
-  findSignatureProblem,
-  initialSignature,
-  mayDecline,
-  otherArgumentOrders,
-  signatureFromParameterNames,
-} from './calling';
+import { findOmittedParameters, otherArgumentOrders, signatureFromParameterNames } from './calling';
 import { type MergeCheck, parseMergeCheck } from './check-input';
 import { conflictLink } from './conflict-link';
-import { trialOf } from './guess-call';
+import { callAs, findBestCall, fullSignature, trialOf } from './guess-call';
 import { askForType, type Decision, searchUnderModels } from './model-search';
-import { type CallListener, exposeExports, findModuleFunction } from './module-function';
+import type { CallListener } from './module-function';
 import { isCoupled, isRecomputed, MAX_OBSERVATIONS } from './observations';
 import { checkOwnConflict, excuseOf, type OwnCheck } from './own-check';
 import type { MergeOutcome } from './own-conflict';
 import { buildReplay } from './replay';
 import { type Counterexample, type Finding, type MergedConflict, type MergeReport, reportText } from './report';
-import { type MergeResult, mergePairwise, type ObservedConflict } from './run-call';
+import { type MergeResult, mergePairwise, type ObservedConflict, observeConflict } from './run-call';
 import {
   baseMayBeMissing,
+  callMerge,
   clientsMayDeleteKey,
   findSelfSetFields,
+  findSignatureProblem,
+  mayDecline,
   newTrial,
   observeTrial,
   runTrialRelaxingModel,
@@ -79,9 +71,7 @@ async function loadCheck(input: unknown, options: MergeCheckOptions, onCall: Cal
     );
 
   const given = { ...parsed, call: module === undefined ? (call ?? parsed.call) : call };
-  const direct =
-    module && (call === undefined ? findModuleFunction(module, exportName, onCall) : exposeExports(module, onCall));
-  return { given, code: await loadUserCode(given, direct) };
+  return { given, code: await loadUserCode(given, module && { module, exportName, onCall }) };
 }
 
 /** The same input always gives the same report. Rejects with LabError `bad-arguments` or `bad-config`. */
@@ -93,45 +83,36 @@ export async function runMergeCheck(
   const { page = 'http://localhost:4173/', onProgress } = options;
   const { given, code } = await loadCheck(input, options, onCall);
   const check = mapConflict(plainConflict(given), code.data.parseText);
-  const initial = initialSignature(check, code);
-  const stated: Search = {
-    check,
-    code,
-    signature: initial,
-    skipped: [],
-    selfSet: new Set(),
-    intendedErrors: [],
-    onProgress,
-  };
-  const { search, decision, isCallSuggested } = await code.runTask(() => searchUnderSignatures(stated));
-  const { signature } = search;
+  const { call, signature, doubt } = code;
+  const stated: Search = { check, code, signature, skipped: [], selfSet: new Set(), intendedErrors: [], onProgress };
+  const { search, decision, suggestedSignature } = await code.runTask(() => searchUnderSignatures(stated));
   const { trial } = decision;
   const { root, coverage } = trial;
   const observations = decision.isUncallable ? [] : await code.runTask(() => observeTrial(search, trial));
 
-  const observed = await runSteps(code.observeOwnConflict(signature));
-  const doubt = await code.runTask(() => findCallDoubt(search, given));
+  const observed = await runSteps(observeConflict(code.evaluate, parseCall(call), given));
   const selfSet = [...search.selfSet];
   const own = checkOwnConflict(
-    { ...observed, call: code.callFor(signature), doubt },
+    { ...observed, call, doubt },
     { model: check.model, expected: given.expected, readsJson: code.readsJson, selfSet },
   );
 
   const ownPaths = own.findings.flatMap(({ at, fate }) => (fate === 'overruled' ? [] : at.replace(/\[.*?\]/g, '[]')));
   const table = behaviourTable(observations, check.model, ownPaths, decision.model?.winner);
   const inTable = await code.runTask(() => checkTable(search, decision, observations, table));
-  const { model = isCallSuggested ? check.model : undefined } = inTable;
+  const { model = suggestedSignature === undefined ? undefined : check.model } = inTable;
   const violations: Finding[] = [];
   for (const { law, message, ...conflict } of inTable.violations)
     violations.push({ law, message, ...(await runSteps(mergeConflict(search, conflict))) });
   const [first] = violations;
 
+  const isCallWrong = suggestedSignature !== undefined && !own.expectation?.isMet;
   const found = [
-    ...decision.questions.map((question) => asQuestion(question)),
+    ...decision.questions.map((question) => asQuestion(question, isCallWrong ? 'uncertain-call' : 'question')),
     ...inTable.grounds,
     ...violations.map(({ message }): Ground => ({ kind: 'violation', text: message })),
   ];
-  const omitted = findOmittedParameters(code, signature, check.signature !== undefined);
+  const omitted = findOmittedParameters(code.found, signature, check.signature !== undefined);
   const searched = [...askAboutOmitted(signature, omitted, found), ...found];
   const ownGrounds = [own.verdict, ...(searched.length === 0 ? explainOwnLoss(search, own, omitted) : [])];
   const verdict = decideVerdict([...ownGrounds, ...searched]);
@@ -143,8 +124,9 @@ export async function runMergeCheck(
     verdict: verdict.outcome,
     expected: expectation && { ...expectation, isDecisive },
     call: { name: code.name, signature, isDirect: code.isDirect },
-    callText: code.callFor(signature),
-    conflictLink: code.isDirect ? linkToObserved(page, observed, code.callFor(signature), given.expected) : undefined,
+    callText: call,
+    callOnNodes: code.callOnNodes,
+    conflictLink: code.isDirect ? linkToObserved(page, observed, call, given.expected) : undefined,
     omitted: omitted.map(({ name }) => name),
     skippedStatements: code.modules?.skipped.flatMap(({ error, isDeferred }) => (isDeferred ? [] : error)) ?? [],
     ignored: results[0].ignored ?? [],
@@ -154,7 +136,9 @@ export async function runMergeCheck(
     table: table.map((row) => ({ ...row, conflict: asGiven(code, row.conflict) })),
     selfSet,
     questions: verdict.questions,
-    suggestion: isDecisive ? undefined : model && { model, ...(isCallSuggested && { signature }) },
+    suggestion: isDecisive
+      ? undefined
+      : model && { model, ...(suggestedSignature && { signature: suggestedSignature }) },
     violations,
     counterexample: first && (await toCounterexample(search, first, page)),
     model: allFields(root).map(({ path, spec, source }) => ({ path, spec, source })),
@@ -174,16 +158,6 @@ export async function runMergeCheck(
     ],
   } as const;
   return { ...report, text: reportText(report) };
-}
-
-function* findCallDoubt({ code, signature }: Search, given: MergeCheck): Steps<CallDoubt | undefined> {
-  if (given.call !== undefined) return undefined;
-
-  const { callee, parameters, functionSource: source, isHandler } = code;
-  const guess = { call: code.callFor(signature), found: { callee, parameters, source, isHandler }, signature };
-  const functions = rankFunctions(code.functions);
-  const isStated = given.signature !== undefined;
-  return yield* findDoubt({ ...guess, functions, isStated }, trialOf(code.evaluate, given));
 }
 
 type Omitted = ReturnType<typeof findOmittedParameters>;
@@ -244,52 +218,54 @@ const asGiven = <T extends Conflict & { readonly merged: OptionalJson }>({ data 
 interface CallDecision {
   readonly search: Search;
   readonly decision: Decision;
-  /** True if the checker suggests the signature of `search` instead of the user's or the default signature. */
-  readonly isCallSuggested: boolean;
+  /** A signature that fits the function better than that of `search`. */
+  readonly suggestedSignature?: string;
 }
 
-/**
- * Runs the search, and chooses the signature that it applies to. A violation counts only if the function also fails under
- * every other plausible signature.
- */
+/** A decision for a function that cannot be judged, because it is not called as it should be. */
+const askAboutCall = (search: Search, question: string): Decision => ({
+  trial: newTrial(search),
+  violations: [],
+  questions: [question],
+  isUncallable: true,
+});
+
+function* searchUnderSignature(search: Search): Steps<CallDecision> {
+  const problem = yield* findSignatureProblem(search);
+  const stamped = { ...search, selfSet: yield* findSelfSetFields(search) };
+  const probed = { ...stamped, intendedErrors: yield* findIntendedErrors(stamped) };
+  const decision = problem === undefined ? yield* decideWithoutGuesses(probed) : askAboutCall(search, problem);
+
+  const missing = search.code.missingFeature();
+  return { search: probed, decision: missing === undefined ? decision : askAboutCall(search, missing) };
+}
+
+/** Runs the search. Unless the user wrote the call, a violation counts only if no other signature fits the function. */
 function* searchUnderSignatures(search: Search): Steps<CallDecision> {
   const { check, code } = search;
-  const calledAs = (signature: string): Search => ({ ...search, signature });
-  function* trySignature(call: Search): Steps<CallDecision> {
-    const problem = yield* findSignatureProblem(call);
-    const stamped = { ...call, selfSet: yield* findSelfSetFields(call) };
-    const probed = { ...stamped, intendedErrors: yield* findIntendedErrors(stamped) };
-    const verdict = problem === undefined ? yield* decideWithoutGuesses(probed) : undefined;
-    const question = code.missingFeature() ?? problem;
-    const decision =
-      question === undefined && verdict !== undefined
-        ? verdict
-        : { trial: newTrial(search), violations: [], questions: [question ?? ''], isUncallable: true };
-    return { search: probed, decision, isCallSuggested: false };
-  }
-  const suggestCall = ({ search: call, decision }: CallDecision): CallDecision => {
-    const question = `Specify the signature: the function fails when called as ${search.signature}, and its parameters and result look like ${call.signature}.`;
-    return {
-      search: call,
-      decision: { ...decision, questions: [question, ...decision.questions] },
-      isCallSuggested: true,
-    };
+  if (check.call !== undefined) return yield* searchUnderSignature(search);
+
+  const suggest = ({ search: { signature }, decision: { model } }: CallDecision): CallDecision => {
+    const question = `Specify the signature: the function fails when called as ${search.signature}, and its parameters and result look like ${signature}.`;
+    return { search, decision: { ...askAboutCall(search, question), model }, suggestedSignature: signature };
   };
 
-  if (check.call !== undefined) return yield* trySignature(search);
+  const named = check.signature && signatureFromParameterNames(check.signature, code.found);
+  if (named && (yield* runTrialRelaxingModel(search)).violation !== undefined) {
+    const completed = yield* findBestCall(
+      [callAs(code.found, named)],
+      trialOf(code.evaluate, mapConflict(check, code.data.print)),
+    );
+    return suggest(yield* searchUnderSignature({ ...search, signature: fullSignature(completed) }));
+  }
 
-  const named = signatureFromParameterNames(check, code);
-  const fails = named !== undefined && (yield* runTrialRelaxingModel(search)).violation !== undefined;
-  const withDates = calledAs(yield* detectDateArguments(fails ? calledAs(named) : search));
-  const call = calledAs(yield* detectResultWrapper(withDates));
-  const first = yield* trySignature(call);
-  if (fails || (call.signature !== search.signature && !code.isDirect)) return suggestCall(first);
+  const first = yield* searchUnderSignature(search);
   const { questions, violations, trial } = first.decision;
   const hasFailed = questions.length === 0 ? violations.length > 0 : trial.coverage.conflicts === 0;
-  for (const order of hasFailed ? otherArgumentOrders(call.signature, code).map(calledAs) : []) {
-    const other = yield* trySignature(order);
+  for (const signature of hasFailed ? otherArgumentOrders(search.signature, code.found) : []) {
+    const other = yield* searchUnderSignature({ ...search, signature });
     const { violation, coverage } = other.decision.trial;
-    if (violation === undefined && coverage.valid > 0) return suggestCall(other);
+    if (violation === undefined && coverage.valid > 0) return suggest(other);
   }
   return first;
 }
@@ -397,11 +373,11 @@ function uncheckedAspects(check: MergeCheck, root: Field): readonly string[] {
 }
 
 async function toCounterexample(search: Search, finding: Finding, page: string): Promise<Counterexample> {
-  const { check, code, signature } = search;
+  const { check, code } = search;
   if (code.modules === undefined) return { ...finding, logs: [], runFile: '', link: undefined };
 
   const { mergeFunction, imports: mergeImports } = check;
-  const replay = await buildReplay(finding, { mergeFunction, mergeImports, mergeCall: code.callFor(signature) });
+  const replay = await buildReplay(finding, { mergeFunction, mergeImports, mergeCall: code.call });
   const { logs = [] } = await runSteps(callMerge(search, mapConflict(plainConflict(finding), code.data.parseText)));
   if ('obstacle' in replay) return { ...finding, logs, runFile: '', link: undefined, replayObstacle: replay.obstacle };
 

@@ -27,6 +27,7 @@ import {
   itemId,
   propertyAt,
   ROOT,
+  repeatedIds,
   textOf,
 } from '../model/field';
 import { type RemovalPolicy, typeText } from '../model/model-spec';
@@ -40,7 +41,7 @@ interface Merge<T = OptionalJson> {
   readonly merged: T;
 }
 
-interface FieldError {
+export interface FieldError {
   /** The model path of the field whose rule was broken. */
   readonly path: string;
   readonly message: string;
@@ -313,7 +314,7 @@ function checkEntries(field: Field, at: string, merge: Merge): FieldError | unde
   if (!hasEntries(field, merged)) {
     if (!isList(spec) || !isArray(merged))
       return fieldError(field, at, `is ${valueText(merged)}, but should be ${typeText(spec)}`);
-    const duplicate = merged.map((item) => itemId(spec, item)).find((id, i, ids) => ids.indexOf(id) < i);
+    const [duplicate] = repeatedIds(spec, merged);
     return fieldError(field, at, `contains ${duplicate || 'an item without a key'} more than once`);
   }
 

@@ -1,13 +1,16 @@
-// Proposes a call for each function of a file, by trying a few on the user's conflict. A guess only fills the Call line.
+// Proposes a call for each function of a file, by trying a few on the user's conflict.
 import { tryIgnoringLabError } from '../../../base/lab-error';
 import { type Steps, wait } from '../../../base/maybe-promise';
-import { likelySignature, parseSignature, roleOf, SIGNATURES } from '../../../base/text/merge-signature';
+import { tryParseJson } from '../../../base/text/json-text';
+import { likelySignature, parseSignature, roleOf, SIGNATURES, WITH_DATES } from '../../../base/text/merge-signature';
+import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { callFromSignature, parseCall, withProperty } from '../../../sandbox/modules/call-line';
 import type { RankedFunction } from '../../../sandbox/modules/main-function';
 import { editedPlaces } from '../model/edit-outcomes';
-import { type Conflict, textOf } from '../model/field';
-import { plainConflict, toPlain } from '../model/tagged';
-import { findWrapperName, resemblesUserData } from './calling';
+import { type Conflict, isArray, isObject, textOf } from '../model/field';
+import { mapConflict } from '../model/json-strings';
+import { mapParts, plainConflict, toPlain } from '../model/tagged';
+import { equalVersions, resemblesUserData } from './calling';
 import { asPassed, type Evaluator, type MergeResult, NO_VALUE, runCall } from './run-call';
 
 export interface CallTrial {
@@ -43,13 +46,26 @@ export interface GuessedCall {
   readonly signature: string;
 }
 
+export const callAs = (found: GuessedCall['found'], signature: string): GuessedCall => ({
+  call: callFromSignature(found.callee, signature),
+  found,
+  signature,
+});
+
+/** Adds to the signature what `completeCall` added to the call, as far as a signature can say it. */
+export function fullSignature({ call, signature }: GuessedCall): string {
+  const { wrapper, withDates } = parseCall(call);
+  const args = signature.replace(WITH_DATES, '');
+  const result = wrapper === undefined || args.includes('=>') ? '' : ` => { ${wrapper} }`;
+  return args + result + (withDates ? WITH_DATES : '');
+}
+
 /** The plausible calls of a function, most likely first. */
 export function candidateCalls(found: GuessedCall['found']): readonly GuessedCall[] {
   const { callee, parameters, source, isHandler } = found;
   const inputs = parameters.filter((name, i) => i < 2 || !isOptionsParameter(name));
   const likely = isHandler ? 'rxdb' : likelySignature(inputs, source);
-  const callsAs = (...signatures: string[]) =>
-    signatures.map((signature) => ({ call: callFromSignature(callee, signature), found, signature }));
+  const callsAs = (...signatures: string[]) => signatures.map((signature) => callAs(found, signature));
 
   const [, instance, method] = /^(new .+\(\))\.(.+)$/.exec(callee) ?? [];
   if (instance !== undefined && likely === '(siblings)') {
@@ -90,20 +106,60 @@ export function* yieldChangedTarget(call: string, { conflict, tryCall }: CallTri
   return undefined;
 }
 
+const WRAPPER_NAMES = /^(merged|resolved|result|value|data|doc|document|record|winner|state)/;
+
+/** Returns the property of a result that holds the merged value, if the result is not that value itself. */
+function wrapperNameIn(result: OptionalJson, data: Conflict): string | undefined {
+  if (typeof result !== 'object' || result === null) return undefined;
+  // A function that takes two sides may return the array of siblings as one of them.
+  if (isArray(result) && result.map(textOf).join() === data.siblings.map(textOf).join()) return undefined;
+
+  const known = new Set([data.base, ...data.siblings].filter(isObject).flatMap(Object.keys));
+  // An object has the keys 0 and 1 if a function that takes two sides has copied the array of siblings into it.
+  const isOwn = (name: string) => !known.has(name) && (isArray(result) || !/^\d+$/.test(name));
+  const parts = Object.entries(result).filter(([name, part]) => isOwn(name) && resemblesUserData(part, data));
+  const [name = ''] =
+    parts.find(([key]) => WRAPPER_NAMES.test(key)) ??
+    parts.find(([, part]) => textOf(part) === textOf(data.siblings[0])) ??
+    parts.find(([, part]) => !resemblesUserData(result, data) && Object.keys(part ?? {}).length > 0) ??
+    [];
+  return /^[\w$]+$/.test(name) ? name : undefined;
+}
+
+/** If the whole value is JSON text, the function may return it parsed. */
+const parsedIfText = (value: OptionalJson) =>
+  typeof value === 'string' ? ((tryParseJson(value) as OptionalJson) ?? value) : value;
+
+/** Equal versions come first, because a function may fail on a conflict, or describe it in an extra property. */
+function* findWrapper(call: string, { conflict, tryCall }: CallTrial): Steps<string | undefined> {
+  for (const probe of [equalVersions(conflict), conflict]) {
+    const result = yield* tryCall(call, probe);
+    if ('error' in result) continue;
+
+    const data = mapConflict(plainConflict(probe), parsedIfText);
+    const value = toPlain(result.value) ?? null;
+    if (textOf(value) === textOf(data.siblings[0])) return undefined;
+
+    const name = wrapperNameIn(mapParts(value, parsedIfText), data);
+    if (name !== undefined) return name;
+  }
+  return undefined;
+}
+
 /** Completes a call whose merged value is in a property or an argument, or that needs Date objects. */
 export function* completeCall(call: string, trial: CallTrial): Steps<string> {
+  const withDates: CallTrial = { ...trial, tryCall: (inner, data) => trial.tryCall(`withDates(${inner})`, data) };
+  const [, dated] = /^withDates\((.*)\)$/s.exec(call) ?? [];
   const result = yield* trial.tryCall(call);
-  if ('value' in result) {
-    const data = plainConflict(trial.conflict);
-    const value = toPlain(result.value);
-    const wrapper = findWrapperName(value, data.siblings[0], data);
-    if (wrapper !== undefined) return withProperty(call, wrapper);
-    if (resemblesUserData(value, data)) return call;
-  } else if (result.error !== NO_VALUE) {
-    const withDates = { ...trial, tryCall: (inner: string) => trial.tryCall(`withDates(${inner})`) };
-    return 'value' in (yield* withDates.tryCall(call)) ? `withDates(${yield* completeCall(call, withDates)})` : call;
-  }
-  return (yield* yieldChangedTarget(call, trial)) ?? call;
+  const hasFailed = 'error' in result && result.error !== NO_VALUE;
+  if (dated !== undefined || (hasFailed && 'value' in (yield* withDates.tryCall(call))))
+    return `withDates(${yield* completeCall(dated ?? call, withDates)})`;
+
+  const wrapper = yield* findWrapper(call, trial);
+  if (wrapper !== undefined) return withProperty(call, wrapper);
+
+  const isMerged = 'value' in result && resemblesUserData(toPlain(result.value), plainConflict(trial.conflict));
+  return isMerged || hasFailed ? call : ((yield* yieldChangedTarget(call, trial)) ?? call);
 }
 
 /** A function for other data may find none of its fields, and return an empty object. */
@@ -124,15 +180,15 @@ function* countMistakes(call: string, { conflict, tryCall }: CallTrial): Steps<n
     .length;
 }
 
-/** Returns the call with the fewest mistakes, or undefined if none gives anything like the user's data. */
-export function* findWorkingCall(found: GuessedCall['found'], trial: CallTrial): Steps<GuessedCall | undefined> {
-  let best: GuessedCall | undefined;
-  let fewest = Infinity;
-  for (const guess of candidateCalls(found)) {
+/** Completes the calls, and returns the first one with the fewest mistakes. */
+export function* findBestCall(guesses: readonly GuessedCall[], trial: CallTrial) {
+  let best: (GuessedCall & { readonly mistakes: number }) | undefined;
+  for (const guess of guesses) {
     const call = yield* completeCall(guess.call, trial);
     const mistakes = yield* countMistakes(call, trial);
-    if (mistakes < fewest) [best, fewest] = [{ ...guess, call }, mistakes];
+    if (best === undefined || mistakes < best.mistakes) best = { ...guess, call, mistakes };
   }
+  if (best === undefined) throw new Error('broken invariant: there is a call to try');
   return best;
 }
 
@@ -140,9 +196,10 @@ export function* findWorkingCall(found: GuessedCall['found'], trial: CallTrial):
 export function* guessCalls(functions: readonly RankedFunction[], trial?: CallTrial): Steps<readonly GuessedCall[]> {
   const guesses: (GuessedCall & { readonly score: number })[] = [];
   for (const [i, found] of functions.entries()) {
-    const working = trial && i < MAX_TRIED_FUNCTIONS ? yield* findWorkingCall(found, trial) : undefined;
-    const guess = working ?? candidateCalls(found)[0];
-    if (guess !== undefined) guesses.push({ ...guess, score: found.score + (working ? POINTS_FOR_WORKING : 0) });
+    const tried = trial && i < MAX_TRIED_FUNCTIONS ? yield* findBestCall(candidateCalls(found), trial) : undefined;
+    const guess = tried ?? candidateCalls(found)[0];
+    const works = tried !== undefined && tried.mistakes < Infinity;
+    if (guess !== undefined) guesses.push({ ...guess, score: found.score + (works ? POINTS_FOR_WORKING : 0) });
   }
   return guesses.sort((a, b) => b.score - a.score);
 }

@@ -1,13 +1,12 @@
-// Checks a merge function on one conflict: the field rules, the user's invariant and the algebraic laws.
+// Checks a merge function on one conflict: judges each merge, and adds the user's invariant and the algebraic laws.
 import { type Steps, wait } from '../../../base/maybe-promise';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
-import type { Resolution } from '../../../sandbox/calls/calling-conventions';
 import { type Change, diff, locationText, valueText } from '../model/diff';
-import { type Conflict, type Field, isPathWithin, isPresent, isStamp, ROOT } from '../model/field';
+import { type Conflict, type Field, isPathWithin, isPresent, ROOT } from '../model/field';
 import { isInSituation, type RowTitle } from '../model/intended';
-import { ALGEBRAIC_LAWS, type RemovalPolicy } from '../model/model-spec';
-import { checkResult, fallsBelowMinimum, lowersVersion } from './field-rules';
-import type { UserCode } from './user-code';
+import { ALGEBRAIC_LAWS } from '../model/model-spec';
+import { lowersVersion } from './field-rules';
+import { judgeMerge, type Rules } from './judge';
 
 /** The kinds of violation, most serious first. Reports list violations in this order. */
 export const LAWS = ['model', 'invariant', 'error', ...ALGEBRAIC_LAWS] as const;
@@ -22,10 +21,7 @@ export interface Violation extends Conflict {
   readonly allowedBy?: 'declines' | 'extraFields' | undefined;
 }
 
-export interface Subject {
-  readonly root: Field;
-  readonly code: UserCode;
-  readonly deletes: boolean | RemovalPolicy;
+export interface Subject extends Rules {
   readonly declines: boolean;
   /** True if the function may deliberately treat its two siblings differently, such as client and server. */
   readonly hasSides: boolean;
@@ -77,30 +73,6 @@ function ignoring(field: Field, path: string): Field {
   return { ...field, children, item: field.item && ignoring(field.item, path) };
 }
 
-/** Says why the user's database library would not replicate this result. */
-export function findLibraryProblem(
-  { root, code }: Subject,
-  { base, siblings: [local, remote] }: Conflict,
-  { value, flaw }: Resolution,
-): string | undefined {
-  // RxDB compares these pairs to decide whether to push, whether to report a conflict, and whether to pull.
-  const pairs = [
-    [base, local],
-    [remote, base],
-    [value, remote],
-  ];
-  for (const [a, b] of pairs.slice(base === undefined ? 2 : 0)) {
-    const isEqual = flaw === undefined && (isPresent(a) || isPresent(b)) && code.isEqual(a, b);
-    if (isEqual === 'promise') return 'isEqual must not be async: RxDB takes its promise as true, and pushes nothing';
-    if (!isEqual) continue;
-    if (a === undefined || b === undefined) return 'isEqual ignores _deleted, so RxDB does not replicate a deletion';
-    const change = diff(root, a, b).find(({ field }) => !isStamp(field));
-    if (change !== undefined)
-      return `isEqual is true for states that differ in ${locationText(change.at)}, so RxDB does not replicate the change`;
-  }
-  return flaw;
-}
-
 function* checkSiblings(subject: Subject, { base, siblings }: Conflict): Steps<Outcome> {
   const [a, b, ...rest] = siblings;
   const ab = yield* checkPair(subject, base, a, b);
@@ -112,25 +84,25 @@ function* checkSiblings(subject: Subject, { base, siblings }: Conflict): Steps<O
 }
 
 function* checkMergeCall(subject: Subject, base: OptionalJson, ...siblings: readonly OptionalJson[]): Steps<Outcome> {
-  const { root, code, deletes, declines, skipped } = subject;
+  const { code, declines, skipped } = subject;
   const conflict = { base, siblings };
   const result = yield* wait(code.merge(conflict));
-  const isDeclined = 'error' in result ? result.kind === 'declined' : result.reportsConflict;
+  const { isDeclined, failure, broken, underflowed = false } = judgeMerge(subject, conflict, result);
   if (isDeclined && declines) return { merged: undefined, declined: true };
+
   const allowedBy = isDeclined ? 'declines' : undefined;
   if ('error' in result) {
     if (skipped.has('error')) return { merged: undefined, declined: true };
-    return { ...conflict, law: 'error', allowedBy, message: `The function failed: ${result.error}` };
+    return { ...conflict, law: 'error', allowedBy, message: `The function failed: ${failure}` };
   }
-  const problem = skipped.has('error') ? undefined : findLibraryProblem(subject, conflict, result);
-  if (problem !== undefined) return { ...conflict, law: 'error', message: `The merge is lost: ${problem}` };
-  const underflowed = fallsBelowMinimum(root, [base, ...siblings]);
-  const broken = underflowed ? undefined : checkResult(root, conflict, result.value, deletes);
+  if (failure !== undefined && !skipped.has('error'))
+    return { ...conflict, law: 'error', message: `The merge is lost: ${failure}` };
   if (broken !== undefined && !skipped.has('model')) {
     const message = `After the merge, ${broken.message}`;
     const { path, isExtra } = broken;
     return { ...conflict, law: 'model', path, message, allowedBy: isExtra ? 'extraFields' : allowedBy };
   }
+
   const rejection = code.checkInvariant(result.value, conflict);
   if (rejection !== undefined && !skipped.has('invariant'))
     return { ...conflict, law: 'invariant', message: `The invariant is violated: ${rejection}` };

@@ -7,10 +7,10 @@ import { locationText } from '../model/diff';
 import { allFields, type Field, isPathWithin, isRecord, isTimeType, ROOT } from '../model/field';
 import { ALGEBRAIC_LAWS, type FieldSpec, type ModelSpec, specText, typeText } from '../model/model-spec';
 import { type Assumptions, hasAssumedType } from '../model/resolve-model';
-import { distinguishesSides } from './calling';
 import { LAWS, type Law, type Violation } from './laws';
 import { favouredSide, honoursMost, type Observation } from './observations';
 import {
+  distinguishesSides,
   findLostEdit,
   ORDER_LAWS,
   observeTrial,
@@ -51,10 +51,12 @@ const trialViolations = (trial: Trial): readonly Violation[] =>
   trial.violation === undefined ? [] : [trial.violation];
 
 export function* searchUnderModels(search: Search): Steps<Decision> {
-  // A client-server merge usually prefers one side on purpose, so commutativity and associativity are checked last.
-  const isSided = distinguishesSides(search);
-  const main = { ...search, skipped: isSided ? ORDER_LAWS : [] };
-  const first = yield* runTrialRelaxingModel(main);
+  // A client-server merge usually prefers one side on purpose, so if it fails, the laws about order are checked last.
+  const complete = yield* runTrialRelaxingModel(search);
+  const isSided = complete.violation !== undefined && distinguishesSides(search);
+  const main = isSided ? { ...search, skipped: ORDER_LAWS } : search;
+  const first = isSided ? yield* runTrialRelaxingModel(main) : complete;
+
   let best = yield* tryOtherModels(main, first);
   if (best !== undefined && isAlgebraic(best.violation?.law)) {
     // Search again with the algebraic laws off, so that their violation cannot hide data loss.

@@ -3,9 +3,11 @@ import { getOrInsert } from '../../../base/collections';
 import { LabError, thrownMessage } from '../../../base/lab-error';
 import { isPromise } from '../../../base/maybe-promise';
 import { didYouMean } from '../../../base/text/did-you-mean';
-import { isIdentifier } from '../../../sandbox/modules/call-line';
+import { parseParameters } from '../../../base/text/parameters';
+import { isIdentifier, withProperty } from '../../../sandbox/modules/call-line';
 import type { Evaluated, FoundFunction } from '../../../sandbox/modules/load-modules';
 import { decodeValue, encodeValue } from '../../../sandbox/value-codec';
+import type { GuessedCall } from './guess-call';
 import type { Evaluator } from './run-call';
 
 type Callable = (...args: unknown[]) => unknown;
@@ -16,13 +18,10 @@ export type CallListener = () => (thrown?: unknown) => void;
 export interface ModuleFunction {
   /** The function's path among the module's exports, such as `Resolver.resolve`. */
   readonly name: string;
-  readonly source: string;
-  /** The function's name in the scope of `evaluate`. */
-  readonly callee: string;
-  /** True for a `resolve` method beside an `isEqual`, as in an RxDB conflict handler. */
-  readonly isHandler: boolean;
-  /** If the function was guessed: it and the other exports that are named like merge functions, all in that scope. */
-  readonly functions?: readonly FoundFunction[];
+  /** Its `callee` is in the scope of `evaluate`. */
+  readonly found: GuessedCall['found'];
+  /** If the function was guessed: it and the other exports that are named like merge functions. */
+  readonly functions: readonly FoundFunction[];
   readonly evaluate: Evaluator;
 }
 
@@ -30,6 +29,8 @@ const isClass = (value: unknown): value is new () => object =>
   typeof value === 'function' && /^class\b/.test(String(value));
 const isCallable = (value: unknown): value is Callable => typeof value === 'function' && !isClass(value);
 const memberOf = (owner: unknown, name: string): unknown => (Object(owner) as Record<string, unknown>)[name];
+
+const needsInstance = (owner: unknown, name: string): owner is new () => object => isClass(owner) && !(name in owner);
 
 /** The names of an object's or a class's own and inherited methods. */
 function methodsOf(owner: unknown): readonly string[] {
@@ -45,13 +46,9 @@ export function exportedFunctions(module: object): readonly string[] {
   const paths = Object.entries(module).flatMap(([name, value]) =>
     isCallable(value) ? name : methodsOf(value).map((method) => `${name}.${method}`),
   );
-  // A CommonJS module exposes its exports twice: by name and under `default`.
-  return paths.filter(
-    (path) =>
-      !paths.includes(path.replace(/^(default|module\.exports)\./, '')) ||
-      !path.includes('.') ||
-      !/^(default|module)\./.test(path),
-  );
+  // A CommonJS module also exposes its exports under `default` and `module.exports`.
+  const isRepeated = (path: string) => path.startsWith('default.') && paths.includes(path.slice('default.'.length));
+  return paths.filter((path) => !isRepeated(path) && !path.startsWith('module.exports'));
 }
 
 function chooseMergeExport(paths: readonly string[]): string {
@@ -66,38 +63,87 @@ function chooseMergeExport(paths: readonly string[]): string {
   );
 }
 
+function findPath(exports: object, exportName: string | undefined): string {
+  const paths = [...new Set([...exportedFunctions(exports), ...methodsOf(exports)])];
+  const inner = paths.filter((path) => path.startsWith(`${exportName}.`));
+  if (exportName === undefined || inner.length > 0) return chooseMergeExport(inner.length > 0 ? inner : paths);
+
+  const path = paths.find((one) => one === exportName) ?? paths.find((one) => one.endsWith(`.${exportName}`));
+  if (path !== undefined || isCallable(followPath(exports, exportName).member)) return path ?? exportName;
+  throw new LabError(
+    'bad-arguments',
+    `The module has no function "${exportName}"${didYouMean(exportName, paths)}. It exports: ${paths.join(', ') || 'no function'}.`,
+  );
+}
+
+/** The name of the default export in a call. */
+export function defaultName(module: object): string {
+  const main = memberOf(module, 'default');
+  const names = typeof main === 'function' ? [main.name, 'merge'] : ['handler'];
+  const isUsable = (name: string) =>
+    isIdentifier(name) && !/(^|_)default$/.test(name) && (memberOf(module, name) ?? main) === main;
+  return names.find(isUsable) ?? 'defaultExport';
+}
+
+/** Turns the path of a function among the exports into an expression, such as `new Resolver().resolve`. */
+export function calleeOf(exports: object, path: string): string {
+  const [name = '', ...members] = path.split('.');
+  let callee = name === 'default' ? defaultName(exports) : name.replace(/[^\w$]|^(?=\d)/g, '_');
+  let owner = memberOf(exports, name);
+  for (const member of members) {
+    callee = withProperty(needsInstance(owner, member) ? `new ${callee}()` : callee, member);
+    owner = memberOf(owner, member);
+  }
+  return callee;
+}
+
+function followPath(exports: object, path: string) {
+  let owner: unknown;
+  let member: unknown = exports;
+  for (const part of path.split('.')) {
+    owner = needsInstance(member, part) ? instantiate(member) : member;
+    member = memberOf(owner, part);
+  }
+  return { owner, member };
+}
+
 /** Finds the merge function in a module's exports, an object or a function. Throws LabError `bad-arguments`. */
 export function findModuleFunction(
   module: object,
   exportName: string | undefined,
   onCall?: CallListener,
 ): ModuleFunction {
+  if (isClass(module)) return findModuleFunction({ [module.name]: module }, exportName, onCall);
   if (isCallable(module) && exportName === undefined)
-    return toModuleFunction(module.name || 'default', module, undefined, onCall);
-  const exports = isClass(module) ? { [module.name]: module } : module;
-  const paths = [...new Set([...exportedFunctions(exports), ...methodsOf(exports)])];
-  const inner = paths.filter((path) => path.startsWith(`${exportName}.`));
-  const name =
-    exportName === undefined || inner.length > 0
-      ? chooseMergeExport(inner.length > 0 ? inner : paths)
-      : paths.includes(exportName)
-        ? exportName
-        : (paths.find((path) => path.endsWith(`.${exportName}`)) ?? exportName);
-  let owner: unknown;
-  let member: unknown = exports;
-  for (const part of name.split('.')) {
-    owner = isClass(member) && !(part in member) ? instantiate(member) : member;
-    member = memberOf(owner, part);
-  }
+    return { ...findModuleFunction({ default: module }, 'default', onCall), name: module.name || 'default' };
+
+  const name = findPath(module, exportName);
+  const { owner, member } = followPath(module, name);
+  const merge = member as Callable;
+  const isEqual = merge === memberOf(owner, 'resolve') ? memberOf(owner, 'isEqual') : undefined;
+  const isHandler = isCallable(isEqual) && isEqual !== merge;
+  const callee = calleeOf(module, name);
+  const found = { callee, source: String(merge), parameters: parseParameters(String(merge)), isHandler };
+
   const isGuess = exportName === undefined && name !== 'default';
-  const rivals = Object.entries(isGuess ? exports : {}).filter(
-    ([key, value]) => isIdentifier(key) && /merge|resolve/i.test(key) && isCallable(value) && value !== member,
+  const rivals = Object.entries(isGuess ? module : {}).filter(
+    ([key, value]) => isIdentifier(key) && /merge|resolve/i.test(key) && isCallable(value) && value !== merge,
   );
-  if (isCallable(member)) return toModuleFunction(name, member, owner, onCall, Object.fromEntries(rivals));
-  throw new LabError(
-    'bad-arguments',
-    `The module has no function "${name}"${didYouMean(name, paths)}. It exports: ${paths.join(', ') || 'no function'}.`,
-  );
+  const functions = [...rivals, [callee, merge] as const].map(([key, value]) => ({
+    callee: key,
+    root: key,
+    aliases: [key],
+    source: String(value),
+    isDefault: false,
+    isExported: true,
+    isHandler: isHandler && key === callee,
+  }));
+
+  // The module may itself be an instance or a conflict handler, and a call has no name for it.
+  const [first = '', method] = name.split('.');
+  const bound = Object.assign(merge.bind(owner), isHandler && { isEqual: isEqual.bind(owner) });
+  const root = { [calleeOf(module, first)]: method === undefined ? bound : memberOf(module, first) };
+  return { name, found, functions, evaluate: evaluatorIn({ ...Object.fromEntries(rivals), ...root }, onCall) };
 }
 
 function instantiate(Class: new () => object): object {
@@ -109,38 +155,11 @@ function instantiate(Class: new () => object): object {
   }
 }
 
-function toModuleFunction(
-  name: string,
-  merge: Callable,
-  owner: unknown,
-  onCall: CallListener | undefined,
-  rivals: Readonly<Record<string, Callable>> = {},
-): ModuleFunction {
-  const isEqual = merge === memberOf(owner, 'resolve') ? memberOf(owner, 'isEqual') : undefined;
-  const isHandler = isCallable(isEqual) && isEqual !== merge;
-  const bound = Object.assign(merge.bind(owner), isHandler && { isEqual: isEqual.bind(owner) });
-
-  const lastName = name.slice(name.lastIndexOf('.') + 1);
-  const callee = isIdentifier(lastName) && /merge|resolve/i.test(lastName) ? lastName : 'merge';
-  const functions = Object.entries({ ...rivals, [callee]: merge }).map(([key, value]) => ({
-    callee: key,
-    root: key,
-    aliases: [key],
-    source: String(value),
-    isDefault: false,
-    isExported: true,
-    isHandler: isHandler && key === callee,
-  }));
-  const evaluate = evaluatorIn({ ...rivals, [callee]: bound }, onCall);
-  return { name, callee, source: String(merge), isHandler, functions, evaluate };
-}
-
 /** Puts a module's exports in the scope of the user's own call, under the names that they have in the sandbox. */
-export function exposeExports(module: object, onCall?: CallListener): ModuleFunction {
+export function exposeExports(module: object, onCall?: CallListener): Evaluator {
   const main = memberOf(module, 'default') ?? module;
   const aliases = typeof main === 'function' ? { merge: main, [main.name]: main } : { handler: main, ...main };
-  const scope = { defaultExport: main, ...aliases, ...module };
-  return { name: '', callee: '', source: '', isHandler: false, evaluate: evaluatorIn(scope, onCall) };
+  return evaluatorIn({ defaultExport: main, ...aliases, ...module }, onCall);
 }
 
 const toSuccess = (result: unknown): Evaluated => ({ value: encodeValue(result) });

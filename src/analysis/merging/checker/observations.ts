@@ -3,28 +3,26 @@
 import { type Steps, wait } from '../../../base/maybe-promise';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { ACTIONS, type ActionKind } from '../model/actions';
-import { diff, inSameOrder, valueText } from '../model/diff';
-import { editOutcomeOf, hasTraceOf } from '../model/edit-outcomes';
+import { diff, valueText } from '../model/diff';
+import { type EditedPlace, editedPlacesOf, isLost, type SiblingEdit, typeName } from '../model/edit-outcomes';
 import {
   allFields,
   type Conflict,
   clockPath,
-  entriesOf,
   type Field,
-  isArray,
   isCollection,
   isList,
   isPathWithin,
   isPresent,
   isRecord,
   isStamp,
-  itemId,
+  repeatedIds,
   textOf,
 } from '../model/field';
 import type { RowTitle } from '../model/intended';
 import { mapConflict } from '../model/json-strings';
-import { checkResult } from './field-rules';
-import { findLibraryProblem, type Subject } from './laws';
+import { isMergedWhole, judgeMerge } from './judge';
+import type { Subject } from './laws';
 import { divergenceText } from './own-conflict';
 import { applyEdit, type Edit, listSituations, type Site, type Situation, valueAt } from './situations';
 
@@ -67,64 +65,41 @@ function findDuplicate(
   inner?: string,
 ): { id: string; isEdited: boolean } | undefined {
   const { field, parent } = site;
-  const list = valueAt(site, merged);
-  const ids =
-    isList(field.spec) && !field.spec.repeats && isArray(list) ? list.map((one) => itemId(field.spec, one)) : [];
-  const repeated = ids.filter((id, i) => ids.indexOf(id) < i);
+  const repeated = isList(field.spec) && !field.spec.repeats ? repeatedIds(field.spec, valueAt(site, merged)) : [];
   const id = repeated.find((one) => one === inner) ?? repeated[0];
   return id === undefined ? parent && findDuplicate(parent.site, merged, parent.id) : { id, isEdited: id === inner };
 }
 
-/** Returns the fate of an edit and, if that is a loss, a sentence that says what is wrong with the result. */
-function fateOf(edit: Edit, other: Edit | undefined, base: OptionalJson, merged: OptionalJson): [Fate, string?] {
-  const { site, value } = edit;
-  const { spec, item } = site.field;
-  const before = valueAt(site, base);
-  const after = valueAt(site, merged);
-  if (value === undefined) return after === undefined ? ['kept'] : ['brought back', `${valueText(after)} is back`];
-  if (!isCollection(spec) && !isRecord(spec)) {
-    const values = other?.site === site ? [value, other.value] : [value];
-    const outcome =
-      diff({ ...site.field, spec: { type: 'max' } }, value, after).length === 0
-        ? 'kept'
-        : editOutcomeOf(before, value, values, after);
-    if (outcome === 'kept' || outcome === 'combined') return [outcome];
-    const mayIncludeEdit = outcome === 'unknown' && hasTraceOf(value, after ?? null, before, values);
-    return mayIncludeEdit ? ['changed'] : ['lost', `${valueText(value, before)} is missing`];
-  }
-  const old = entriesOf(spec, before);
-  const edited = entriesOf(spec, value);
-  const now = entriesOf(spec, after);
-  const label = (id: string) => (isArray(value) ? valueText(edited.get(id) ?? old.get(id)) : `"${id}"`);
-  const back = [...old.keys()].find((id) => !edited.has(id) && now.has(id));
-  if (back !== undefined) return ['brought back', `${label(back)} is back`];
-  const [id, added] = [...edited].find(([one]) => !old.has(one)) ?? [];
-  if (id === undefined)
-    return inSameOrder(old, edited) || !inSameOrder(old, now) ? ['kept'] : ['lost', 'the move is undone'];
-  if (!now.has(id)) return ['lost', `${label(id)} is missing`];
-  if (isArray(after) && after.filter((one) => itemId(spec, one) === id).length > 1)
-    return ['duplicated', `${label(id)} appears twice`];
-  const changes = item === undefined ? [] : diff(item, added, now.get(id)).filter((one) => one.before !== undefined);
-  if (changes.length === 0) return ['kept'];
-  return other?.value === value
-    ? ['combined']
-    : ['lost', `${valueText(changes[0]?.before)} is missing from the new item`];
+/** Words the loss of an edit, or the copies of its item. */
+function describeLoss({ steps, base, merged, kind }: EditedPlace, { value }: SiblingEdit): [Fate, string] {
+  const [entry] = steps;
+  const label = entry?.spec.type === 'record' ? `"${entry.id}"` : valueText(value ?? base);
+  if (kind === 'order') return ['lost', 'the move is undone'];
+  if (value === undefined) return ['brought back', `${entry ? label : valueText(merged)} is back`];
+  if (kind === 'duplicated') return ['duplicated', `${label} appears twice`];
+  if (entry === undefined && kind === 'retyped') return ['lost', `it has become ${typeName(merged ?? null)}`];
+  if (entry === undefined) return ['lost', `${valueText(value, base)} is missing`];
+
+  const isItemMissing = steps.length === 1 && merged === undefined;
+  return ['lost', isItemMissing ? `${label} is missing` : `${valueText(value)} is missing from the new item`];
 }
 
-export const isMergedWhole = ({ spec }: Field): boolean =>
-  Boolean(spec.type === 'lww' || spec.atomic || spec.deletedFlag);
+/** Sums up what became of the edit that sibling `side` made at `site`. A loss comes with what is wrong with the result. */
+function fateAt(site: Site, side: number, conflict: Conflict, merged: OptionalJson): [Fate, string?] {
+  const isContainer = isCollection(site.field.spec) || isRecord(site.field.spec);
+  // The table also shows the losses that a field's type excuses, so a scalar is compared as if it had a strict type.
+  const field: Field = isContainer ? site.field : { ...site.field, spec: { type: 'max' } };
+  const values = mapConflict(conflict, (one) => valueAt(site, one));
+  const edits = editedPlacesOf(field, values, valueAt(site, merged)).flatMap((place) =>
+    place.edits.filter(({ sibling }) => sibling === side).map((edit) => ({ place, edit })),
+  );
 
-/** Returns the model with only the rules that concern `path`, so that a bug in another field is not blamed on it. */
-function focusOn(field: Field, path: string): Field {
-  if (!isPathWithin(path, field.path)) return { ...field, spec: { type: 'ignore' } };
-  if (field.path === path || isMergedWhole(field)) return field;
-  const children = new Map([...field.children].map(([name, child]) => [name, focusOn(child, path)]));
-  return {
-    ...field,
-    children,
-    item: field.item && focusOn(field.item, path),
-    rules: { ...field.rules, extraFields: true },
-  };
+  const loss = edits.find(({ place, edit }) => place.kind === 'duplicated' || isLost(place, edit));
+  if (loss !== undefined) return describeLoss(loss.place, loss.edit);
+
+  const outcomes = edits.map(({ edit }) => edit.outcome);
+  if (outcomes.includes('unknown')) return ['changed'];
+  return [outcomes.includes('combined') ? 'combined' : 'kept'];
 }
 
 /** Returns the outermost field around the site that lets one side's value win. */
@@ -136,7 +111,7 @@ function enclosingWinner({ parent, owner }: Site): Field | undefined {
   );
 }
 
-type Judgement = Pick<Observation, 'outcomes' | 'status' | 'problem' | 'excusedBy' | 'sideEffect'> & {
+type Finding = Pick<Observation, 'outcomes' | 'status' | 'problem' | 'excusedBy' | 'sideEffect'> & {
   readonly merged?: OptionalJson;
 };
 
@@ -148,14 +123,16 @@ function* findSideEffect(
   { root, code }: Subject,
   site: Site,
   edits: readonly (Edit | undefined)[],
-  { base, siblings, merged }: Observation['conflict'],
+  conflict: Observation['conflict'],
 ): Steps<SideEffect | undefined> {
+  const { base, siblings, merged } = conflict;
   const side = edits.findIndex((edit) => edit === undefined || edit.action === ACTIONS.elsewhere);
   const other = edits[side];
   if (side < 0 || isDeletedFlag(site)) return undefined;
-  if (other !== undefined && isLoss(fateOf(other, undefined, base, merged)[0])) {
-    const alone = yield* wait(code.merge({ base, siblings: siblings.with(1 - side, base) }));
-    const isKeptAlone = 'value' in alone && !isLoss(fateOf(other, undefined, base, alone.value)[0]);
+  if (other !== undefined && isLoss(fateAt(other.site, side, conflict, merged)[0])) {
+    const uncontested = { base, siblings: siblings.with(1 - side, base) };
+    const alone = yield* wait(code.merge(uncontested));
+    const isKeptAlone = 'value' in alone && !isLoss(fateAt(other.site, side, uncontested, alone.value)[0]);
     if (isKeptAlone) return { kind: 'edit-lost', at: other.site.path };
   }
   const [changes = [], ...others] = siblings.map((one) => diff(root, one, merged));
@@ -175,17 +152,18 @@ function* observe(
   { site, isClash }: Situation,
   edits: readonly (Edit | undefined)[],
   conflict: Conflict,
-): Steps<Judgement | undefined> {
-  const { root, code, declines, deletes } = subject;
+): Steps<Finding | undefined> {
+  const { root, code, declines } = subject;
   const { base } = conflict;
   const ruledOutBy = edits.find((edit) => edit?.ruledOutBy)?.ruledOutBy;
   const isUnknownKey = isRecord(site.field.spec) && edits.some((edit) => edit?.action === ACTIONS.addKey);
 
   const result = yield* wait(code.merge(conflict));
-  const failure = 'error' in result ? result.error : findLibraryProblem(subject, conflict, result);
+  const judgement = judgeMerge(subject, conflict, result, site.path);
+  const { failure } = judgement;
   if ('error' in result || failure !== undefined) {
     if (ruledOutBy !== undefined && !('error' in result)) return undefined;
-    const isDeclined = 'error' in result && result.kind === 'declined';
+    const isDeclined = 'error' in result && judgement.isDeclined;
     const status = isUnknownKey ? 'note' : isDeclined ? 'declined' : 'failed';
     return { outcomes: [], status, problem: failure, excusedBy: isDeclined ? undefined : ruledOutBy };
   }
@@ -194,7 +172,7 @@ function* observe(
   const fates = edits.map((edit, i): [Fate?, string?] => {
     // A soft deletion concerns the other fields of its record too.
     if (edit === undefined || (edit.action === ACTIONS.elsewhere && !isDeletedFlag(site))) return [];
-    const [fate, problem] = fateOf(edit, edits[1 - i], base, merged);
+    const [fate, problem] = fateAt(edit.site, i, conflict, merged);
     const duplicate = findDuplicate(edit.site, merged);
     if (duplicate === undefined || fate === 'duplicated') return problem ? [fate, problem] : [fate];
     const twice = `${duplicate.id} appears twice`;
@@ -204,7 +182,7 @@ function* observe(
   const sideEffect = yield* findSideEffect(subject, site, edits, { ...conflict, merged });
   const outcomes = fates.map(([fate]) => fate);
   const losses = [...new Set(fates.flatMap(([, problem]) => problem ?? []))];
-  const judged = (status: Judgement['status'], excusedBy?: Judgement['excusedBy'], problem = losses.join(' and ')) => ({
+  const judged = (status: Finding['status'], excusedBy?: Finding['excusedBy'], problem = losses.join(' and ')) => ({
     outcomes,
     status,
     problem: problem || undefined,
@@ -213,9 +191,8 @@ function* observe(
     merged,
   });
 
-  const isReported = result.reportsConflict && declines;
-  const broken =
-    ruledOutBy || isReported ? undefined : checkResult(focusOn(root, site.path), conflict, merged, deletes);
+  const isReported = judgement.isDeclined && declines;
+  const broken = ruledOutBy || isReported ? undefined : judgement.broken;
   if (isUnknownKey) return losses.length === 0 ? undefined : judged('note');
   const { spec, source } = allFields(root).find(({ path }) => path === broken?.path) ?? site.field;
   const isGuess =

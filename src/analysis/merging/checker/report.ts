@@ -57,8 +57,10 @@ export interface Suggestion {
 export interface MergeReport {
   readonly verdict: 'passed' | 'counterexample' | 'inconclusive';
   readonly call: { readonly name: string; readonly signature: string; readonly isDirect: boolean };
-  /** The call that was made: the user's, or the translation of the signature. */
+  /** The call that was made: the user's, or else the one that the debugger makes too. */
   readonly callText: string;
+  /** The call that a cluster makes without `mergeCall`, if the input has no call and that is another one. */
+  readonly callOnNodes: string | undefined;
   /** The comparison with the input's `expected`. If it `isDecisive`, the rest of the report is only observations. */
   readonly expected: (Expectation & { readonly isDecisive: boolean }) | undefined;
   /** For a module: a link that draws the user's conflict and its result. Undefined if it would be too long. */
@@ -123,6 +125,8 @@ export function tableRows({ table }: Pick<Findings, 'table'>, isFull = false): r
 export const verdictHeadline = (findings: Findings): string =>
   verdictText(findings) + (findings.diverges ? ' Two devices would end up different.' : '');
 
+const isCallUncertain = ({ own }: Findings): boolean => own.verdict.kind === 'uncertain-call';
+
 function verdictText(findings: Findings): string {
   const { verdict, conflicts, counterexample, call, expected } = findings;
   if (expected?.isDecisive) return expected.headline;
@@ -136,7 +140,7 @@ function verdictText(findings: Findings): string {
     return `Passed: no violation in ${conflicts.toLocaleString('en')} conflicts under this model${intended > 0 ? `, which excuses a loss in ${share(intended)}` : ''}.`;
   const loss =
     lost > 0 &&
-    findings.own.verdict.kind !== 'uncertain-call' &&
+    !isCallUncertain(findings) &&
     `${/^[\w$.]+$/.test(call.name) && call.name !== 'default' ? call.name : 'The function'} ${rows[0]?.outcomes.includes('duplicated') ? 'duplicates or loses' : 'loses'} data in ${share(lost)}`;
   return verdict === 'inconclusive'
     ? `Inconclusive.${loss ? ` ${loss}.` : ''}`
@@ -188,7 +192,8 @@ export function ignoredCallsText(ignored: NonNullable<CallOutput['ignored']>): s
   return `Ignored imports were called, and did nothing: ${calls.join(', ')}.`;
 }
 
-export function noteLines({ table, selfSet, model, skippedStatements, ignored }: Findings): readonly string[] {
+export function noteLines(findings: Findings): readonly string[] {
+  const { table, selfSet, model, skippedStatements, ignored, callText, callOnNodes } = findings;
   // A type that the user gave to such a field is still checked.
   const skipped = model.flatMap(({ path, spec }) =>
     selfSet.includes(path) && /version|ignore/.test(spec.type) ? path : [],
@@ -197,6 +202,9 @@ export function noteLines({ table, selfSet, model, skippedStatements, ignored }:
     ...new Set(table.flatMap(({ status, paths }) => (status === 'note' ? paths.map(locationText) : []))),
   ];
   return [
+    ...(callOnNodes === undefined || isCallUncertain(findings)
+      ? []
+      : [`In a cluster, set mergeCall to ${callText}. Without it, the nodes call ${callOnNodes}.`]),
     ...(ignored.length === 0 ? [] : [ignoredCallsText(ignored)]),
     ...(skippedStatements.length === 0 ? [] : [`Skipped while loading: ${skippedStatements.join('; ')}.`]),
     ...(records.length === 0
@@ -284,7 +292,9 @@ export const isExplainedBySuggestion = ({ suggestion, counterexample, table }: F
 
 function counterexampleLines(findings: Findings): readonly string[] {
   const { counterexample, verdict, table } = findings;
-  if (counterexample === undefined || isExplainedBySuggestion(findings) || findings.expected?.isDecisive) return [];
+  if (counterexample === undefined || isExplainedBySuggestion(findings)) return [];
+  if (findings.expected?.isDecisive || isCallUncertain(findings)) return [];
+
   const { message, siblings, logs, runFile, link, replayObstacle } = counterexample;
   const isOwn = isUserConflict(findings, counterexample);
   const isInTable = isProblem(table[0]) && JSON.stringify(table[0]?.conflict.siblings) === JSON.stringify(siblings);

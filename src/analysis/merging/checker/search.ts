@@ -1,12 +1,14 @@
 // Searches generated conflicts for a violation of the merge laws under one data model.
-import type { Steps } from '../../../base/maybe-promise';
+import { type Steps, wait } from '../../../base/maybe-promise';
+import { isSideName, parseSignature, rolesIn } from '../../../base/text/merge-signature';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import type { Sandbox } from '../../../sandbox/sandbox';
 
 import { isWallTime } from '../model/clock';
-import { diff } from '../model/diff';
+import { diff, valueText } from '../model/diff';
 import {
   allFields,
+  type Conflict,
   compareFieldValues,
   distinct,
   emptyValueOf,
@@ -20,17 +22,23 @@ import {
 import { parseTitle } from '../model/intended';
 import type { ModelSpec } from '../model/model-spec';
 import { type Assumptions, resolveModel } from '../model/resolve-model';
-import { type Call, callMerge, distinguishesSides, mayDecline } from './calling';
+import { equalVersions, resemblesUserData } from './calling';
 import type { MergeCheck } from './check-input';
 import { Coverage } from './coverage';
 import { fallsBelowMinimum } from './field-rules';
 import { playHistory } from './history';
 import { checkConflict, LAWS, type Law, type Subject, type Violation } from './laws';
 import { type Observation, observeSituations } from './observations';
+import type { MergeResult } from './run-call';
+import type { LoadedCode } from './user-code';
 
 const HISTORIES_PER_BATCH = 20;
 
-export interface Search extends Call {
+export interface Search {
+  readonly check: MergeCheck;
+  readonly code: LoadedCode;
+  /** How the function is called. */
+  readonly signature: string;
   /** Laws to leave out, besides those that the model waives. */
   readonly skipped: readonly Law[];
   /** The paths of the fields that the function sets itself. They are assumed to be versions. */
@@ -50,6 +58,43 @@ export interface Trial {
   readonly violation: Violation | undefined;
   /** The fields with an inferred type for which another candidate type might avoid the violation. */
   readonly guesses: readonly Field[];
+}
+
+export const callMerge = ({ code, signature }: Search, conflict: Conflict): Steps<MergeResult> =>
+  wait(code.calledAs(signature).merge(conflict));
+
+/** True if the function treats its two siblings differently, such as a client's and a server's version. */
+export function distinguishesSides({ signature, code }: Search): boolean {
+  const { framework, args = [] } = parseSignature(signature) ?? {};
+  if (framework !== undefined) return framework !== 'pouchdb';
+  return (
+    rolesIn(args).includes('local') && (code.found.parameters.some(isSideName) || /local|remote|server/.test(signature))
+  );
+}
+
+/** Whether the function may leave a conflict unresolved. PouchDB resolvers do so by returning nothing. */
+export const mayDecline = ({ check, signature }: Search): boolean =>
+  check.model.declines ?? parseSignature(signature)?.framework === 'pouchdb';
+
+/** Returns why the function cannot be checked with this signature, or undefined if the call works. */
+export function* findSignatureProblem(search: Search): Steps<string | undefined> {
+  const { check } = search;
+  const own = { base: check.base, siblings: check.siblings.slice(0, 2) };
+  const results = [yield* callMerge(search, equalVersions(check)), yield* callMerge(search, own)];
+  const [trivial, real] = results.map((result) => {
+    if (!('error' in result))
+      return result.value === undefined || resemblesUserData(result.value, check)
+        ? undefined
+        : `it returned ${valueText(result.value)}, which does not look like your data`;
+    return result.kind === 'declined' && mayDecline(search) ? undefined : `it failed (${result.error})`;
+  });
+  if (trivial !== undefined && real !== undefined)
+    return `The function seems to expect other arguments: even for two equal siblings, ${trivial}. Check the call and the form of the data.`;
+  const needsBase = own.base === undefined && check.model.missingBase === undefined && trivial === undefined;
+  const last = results.at(-1);
+  return needsBase && last !== undefined && 'error' in last && last.kind === 'crashed'
+    ? `Without a base, ${real}. Add the siblings' common ancestor as base, or set model.missingBase if siblings may have no ancestor.`
+    : undefined;
 }
 
 export const clientsMayDeleteKey = ({ model, siblings }: MergeCheck) => model.deletes ?? siblings.includes(undefined);
@@ -84,13 +129,13 @@ export const observeTrial = (search: Search, { root, model }: Trial): Steps<read
   observeSituations(buildSubject(withModel(search, model), root), search.check);
 
 /** Finds the fields to which the function gives a new time, or a new number although both siblings are equal. */
-export function* findSelfSetFields(call: Call): Steps<ReadonlySet<string>> {
-  const { check } = call;
+export function* findSelfSetFields(search: Search): Steps<ReadonlySet<string>> {
+  const { check } = search;
   const root = resolveModel(check, {});
   const value = check.siblings.find(isPresent);
   const found = new Set<string>();
   for (const conflict of [{ base: value, siblings: [value, value] }, check]) {
-    const result = yield* callMerge(call, { ...conflict, siblings: conflict.siblings.slice(0, 2) });
+    const result = yield* callMerge(search, { ...conflict, siblings: conflict.siblings.slice(0, 2) });
     for (const { field, before, after } of 'error' in result ? [] : diff(root, value, result.value)) {
       const isNewer = (one: OptionalJson) => isWallTime(one) && compareFieldValues(field.spec, after, one) > 0;
       const isCounted = conflict !== check && isTimeType(field.spec) && Number(after) > Number(before);

@@ -3,18 +3,15 @@
 import { getOrInsert } from '../../../base/collections';
 import { LabError } from '../../../base/lab-error';
 import { expectSync, isPromise, type MaybePromise, runSteps, type Steps } from '../../../base/maybe-promise';
-import { parseParameters } from '../../../base/text/parameters';
 import { formatMergeError } from '../../../protocol/versions/custom-merge';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { callWithJson, type JsonResult } from '../../../sandbox/calls/json-call';
 import { fixedTimeFor, latestTimeIn } from '../../../sandbox/fixed-time';
-import { type CallPlan, callFromSignature, parseCall } from '../../../sandbox/modules/call-line';
-import { findDefaultCall } from '../../../sandbox/modules/default-call';
+import { type CallPlan, parseCall } from '../../../sandbox/modules/call-line';
 import {
   type CallOutput,
   type CodeFailure,
   type Evaluated,
-  type FoundFunction,
   type LoadedModules,
   loadModules,
   NO_FUNCTION,
@@ -26,9 +23,11 @@ import { valueText } from '../model/diff';
 import { type Conflict, isObject } from '../model/field';
 import { mentionsJsonParse } from '../model/json-strings';
 import type { MergeCheck } from './check-input';
-import type { ModuleFunction } from './module-function';
+import { type ChosenCall, chooseModuleCall, chooseSandboxCall } from './choose-call';
+import { callAs, fullSignature } from './guess-call';
+import { type CallListener, exposeExports, findModuleFunction } from './module-function';
 import { type PlainData, plainDataOf } from './plain-data';
-import { asPassed, type Evaluator, type MergeResult, type ObservedConflict, observeConflict } from './run-call';
+import { asPassed, type Evaluator, type MergeResult } from './run-call';
 
 interface EditArguments {
   readonly client: string;
@@ -38,38 +37,28 @@ interface EditArguments {
   readonly seed: number;
 }
 
-export interface LoadedCode {
-  /** Empty for an anonymous function, or if the user wrote the call. */
+export interface LoadedCode extends Pick<ChosenCall, 'found' | 'doubt' | 'callOnNodes'> {
+  /** Empty for an anonymous function, or if no signature describes the call. */
   readonly name: string;
-  readonly parameters: readonly string[];
-  /** For a function in the sandbox, this includes the rest of its file. */
-  readonly source: string;
-  readonly functionSource: string;
+  /** The user's call, or else the chosen one. */
+  readonly call: string;
+  /** The arguments that `call` passes. */
+  readonly signature: string;
   readonly isDirect: boolean;
-  readonly isHandler: boolean;
-  /** How a node calls the function. Undefined if it is called directly, or if the user wrote the call. */
-  readonly signatureOnNodes: string | undefined;
   readonly sandbox: BatchingSandbox;
   /** Undefined for a function that is called directly. */
   readonly modules: LoadedModules | undefined;
   readonly data: PlainData;
   /** False if the code cannot look inside strings that hold JSON text. */
   readonly readsJson: boolean;
-  /** The function's name in a call. */
-  readonly callee: string;
-  /** The functions among which it was chosen. */
-  readonly functions: readonly FoundFunction[];
   readonly evaluate: Evaluator;
-  /** The user's call, or else the translation of the signature. */
-  callFor(signature: string): string;
-  observeOwnConflict(signature: string): Steps<ObservedConflict>;
   /** Runs a task that makes many calls. A long source is compiled only once for it, so its variables keep their values. */
   runTask<T>(task: () => Steps<T>): MaybePromise<T>;
   /** True if calls can be batched: some code runs in the sandbox, and no direct call has returned a promise. */
   canBatch(): boolean;
   /** Returns a message if a call needed a feature that the sandbox lacks. */
   missingFeature(): string | undefined;
-  /** `run` is a batch of the sandbox. By default, each call is isolated. */
+  /** Makes `call`, unless the signature is another one. `run` is a batch of the sandbox; by default, calls are isolated. */
   calledAs(signature: string, run?: Sandbox): UserCode;
 }
 
@@ -129,13 +118,36 @@ function sandboxAdvice({ name, missingImport, unsupported }: CodeFailure): strin
   return name === 'ReferenceError' || unsupported !== undefined ? USE_MODULE : undefined;
 }
 
-interface Target extends Omit<ModuleFunction, 'evaluate'> {
+/** The user's own module. Either the check has a call, or the function is found by its `exportName`. */
+interface DirectModule {
+  readonly module: object;
+  readonly exportName: string | undefined;
+  readonly onCall: CallListener | undefined;
+}
+
+interface Target {
+  readonly name: string;
+  readonly chosen: ChosenCall;
   readonly modules?: LoadedModules;
-  readonly signature?: string | undefined;
   evaluatorFor(run: Sandbox): Evaluator;
 }
 
-function loadInSandbox(check: MergeCheck, isolated: Sandbox): Target {
+/** Nothing is known about the function of a call that the user wrote. */
+function writtenCall(call: string): ChosenCall {
+  const found = { callee: '', parameters: [], source: '', isHandler: false };
+  return { call, found, signature: parseCall(call).signature, doubt: undefined };
+}
+
+async function loadDirectly(check: MergeCheck, { module, exportName, onCall }: DirectModule): Promise<Target> {
+  if (check.call !== undefined) {
+    const evaluate = exposeExports(module, onCall);
+    return { name: '', chosen: writtenCall(check.call), evaluatorFor: () => evaluate };
+  }
+  const main = findModuleFunction(module, exportName, onCall);
+  return { name: main.name, chosen: await runSteps(chooseModuleCall(check, main)), evaluatorFor: () => main.evaluate };
+}
+
+function loadInSandbox(check: MergeCheck, isolated: BatchingSandbox): Target {
   const { mergeFunction, imports, call, base, siblings } = check;
   if (mergeFunction === undefined)
     throw new LabError(
@@ -152,16 +164,15 @@ function loadInSandbox(check: MergeCheck, isolated: Sandbox): Target {
   const modules = loadModules(isolated, mergeFunction, { imports, nowMs, tracksInfluence: true });
   if ('error' in modules) throw rejection(modules);
 
-  const found = call === undefined ? findDefaultCall(isolated, modules, mergeFunction) : undefined;
-  const main = call === undefined ? found?.main : { callee: '', source: '', isHandler: false };
-  if (main === undefined) throw rejection(modules.skipped[0] ?? NO_FUNCTION);
+  const chosen = call === undefined ? chooseSandboxCall(check, modules, isolated).chosen : writtenCall(call);
+  if (chosen === undefined) throw rejection(modules.skipped[0] ?? NO_FUNCTION);
+  const { callee } = chosen.found;
 
   const cache = new Map<string, Evaluated>();
   return {
-    ...main,
-    name: mergeFunction.includes(main.callee.replace(/^.*\./, '')) ? main.callee : '',
+    name: mergeFunction.includes(callee.replace(/^.*\./, '')) ? callee : '',
+    chosen,
     modules,
-    signature: found?.signature,
     evaluatorFor: (run) => (caller, args) => {
       if (run !== isolated) return modules.evaluate(run, caller, args);
       if (cache.size >= MAX_CACHED_CALLS) cache.clear();
@@ -201,19 +212,20 @@ function loadModelCode({ model, base, siblings }: MergeCheck, isolated: Sandbox)
 }
 
 /** Rejects with LabError `bad-arguments` if a source is not a function. */
-export async function loadUserCode(check: MergeCheck, direct: ModuleFunction | undefined): Promise<LoadedCode> {
+export async function loadUserCode(check: MergeCheck, direct: DirectModule | undefined): Promise<LoadedCode> {
   const isolated = await sandbox();
   const isDirect = direct !== undefined;
-  const target: Target = isDirect ? { ...direct, evaluatorFor: () => direct.evaluate } : loadInSandbox(check, isolated);
+  const target = isDirect ? await loadDirectly(check, direct) : loadInSandbox(check, isolated);
   const modelCodeIn = loadModelCode(check, isolated);
-  const source = direct?.source ?? check.mergeFunction ?? '';
 
-  const readsJson = isDirect || mentionsJsonParse(source, check.call, ...Object.values(check.imports ?? {}));
+  const readsJson =
+    isDirect || mentionsJsonParse(check.mergeFunction, check.call, ...Object.values(check.imports ?? {}));
   const data = plainDataOf(check, readsJson);
 
-  const plans = new Map<string, CallPlan>();
-  const callFor = (signature: string) => check.call ?? callFromSignature(target.callee, signature);
-  const planFor = (signature: string) => getOrInsert(plans, signature, () => parseCall(callFor(signature)));
+  const { call, found } = target.chosen;
+  const signature = check.call === undefined ? fullSignature(target.chosen) : target.chosen.signature;
+  const plans = new Map([[signature, parseCall(call)]]);
+  const planFor = (other: string) => getOrInsert(plans, other, () => parseCall(callAs(found, other).call));
 
   let isAsync = false;
   let missingFeature: string | undefined;
@@ -251,25 +263,18 @@ export async function loadUserCode(check: MergeCheck, direct: ModuleFunction | u
 
   const usesSandbox = !isDirect || check.model.invariant !== undefined || check.model.edits !== undefined;
   return {
-    name: target.name,
-    parameters: parseParameters(target.source),
-    source,
-    functionSource: target.source,
+    ...target.chosen,
+    name: callAs(found, signature).call === call ? target.name : '',
+    signature,
     isDirect,
-    isHandler: target.isHandler,
-    signatureOnNodes: target.signature,
     sandbox: isolated,
     modules: target.modules,
     data,
     readsJson,
-    callee: target.callee,
-    functions: target.modules?.functions ?? target.functions ?? [],
     evaluate: (caller, args) => target.evaluatorFor(taskBatch ?? isolated)(caller, args),
-    callFor,
     runTask,
-    observeOwnConflict: (signature) => observeConflict(target.evaluatorFor(isolated), planFor(signature), check),
     canBatch: () => usesSandbox && !isAsync && taskBatch === undefined,
     missingFeature: () => missingFeature,
-    calledAs: (signature, run = isolated) => codeIn(taskBatch ?? run, planFor(signature)),
+    calledAs: (other, run = isolated) => codeIn(taskBatch ?? run, planFor(other)),
   };
 }

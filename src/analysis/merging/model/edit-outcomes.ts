@@ -1,24 +1,29 @@
 // Lists each edit that each sibling made, and whether the merge kept, combined or dropped it. Needs no data model.
 // An edit counts as kept or combined only if the result shows it.
 
+import { tryParseJson } from '../../../base/text/json-text';
 import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 
 import { isTimestampValue } from './clock';
 import { findClocks } from './designs';
-import { inSameOrder } from './diff';
+import { inSameOrder, isEquivalent } from './diff';
 import {
   type Conflict,
   childPath,
   compareFieldValues,
   distinct,
   entriesOf,
+  entryField,
+  type Field,
   isArray,
+  isList,
   isObject,
   isPresent,
   itemId,
   itemPath,
   ROOT,
+  repeatedIds,
   textOf,
 } from './field';
 import { findItemKeyFields } from './infer-type';
@@ -72,6 +77,7 @@ export interface EditedPlace {
 interface Parts extends Conflict, Pick<EditedPlace, 'at' | 'steps' | 'merged'> {
   /** True for the timestamp of a record. */
   readonly isClock?: boolean;
+  readonly field?: Field | undefined;
 }
 
 interface Comparison {
@@ -86,8 +92,15 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
   return placesIn({ at: ROOT, steps: [], base, siblings, merged: result?.value }, comparison);
 }
 
+/**
+ * Like `editedPlaces`, for the values of one field of the data model, in a conflict that has a base. The field says what
+ * identifies a list's items, and which values count as equal.
+ */
+export const editedPlacesOf = (field: Field, { base, siblings }: Conflict, merged: OptionalJson) =>
+  placesIn({ at: ROOT, steps: [], base, siblings, merged, field }, { hasBase: true, hasResult: true });
+
 function placesIn(given: Parts, comparison: Comparison): readonly EditedPlace[] {
-  const { at, base, siblings } = given;
+  const { at, base, siblings, field } = given;
   const { hasBase, hasResult } = comparison;
   const merged = comparableWith([base, ...siblings], given.merged);
   const parts = { ...given, merged };
@@ -99,7 +112,7 @@ function placesIn(given: Parts, comparison: Comparison): readonly EditedPlace[] 
   // Treat an item as a single edit if it was removed, or if only one sibling added it and the merge left it alone.
   const isAddition = holders === 0 || (holders === 1 && (at === ROOT || distinct(present).length < 2));
   const isWhole = (base === undefined ? isAddition : holders < siblings.length) || (hasResult && merged === undefined);
-  const spec = isWhole ? undefined : inferContainerSpec(present, merged);
+  const spec = isWhole ? undefined : inferContainerSpec(present, merged, field);
   if (spec === undefined) return [wholePlace(parts, comparison)];
 
   return [...entryPlaces(parts, spec, comparison), ...orderPlace(parts, spec, comparison)];
@@ -116,7 +129,7 @@ export function typeName(value: Json): string {
 
 /** Compares the values at a location as wholes. */
 function wholePlace(
-  { at, steps, base, siblings, merged, isClock }: Parts,
+  { at, steps, base, siblings, merged, isClock, field }: Parts,
   { hasBase, hasResult }: Comparison,
 ): EditedPlace {
   const isEdit = (value: OptionalJson) =>
@@ -129,6 +142,7 @@ function wholePlace(
   // A record's timestamp covers all of its edits, so the later one stands for both.
   const hasLatestTime = isClock && values.some((value) => textOf(value) === textOf(merged));
   const outcomeOf = (value: OptionalJson): EditOutcome => {
+    if (field !== undefined && value !== undefined && isEquivalent(field, value, merged)) return 'kept';
     if (isRetyped) return 'dropped';
     return hasLatestTime && isLaterTime(merged, value) ? 'combined' : editOutcomeOf(base, value, values, merged);
   };
@@ -148,13 +162,14 @@ function wholePlace(
   };
 }
 
-function entryPlaces({ at, steps, base, siblings, merged }: Parts, spec: FieldSpec, comparison: Comparison) {
+function entryPlaces({ at, steps, base, siblings, merged, field }: Parts, spec: FieldSpec, comparison: Comparison) {
   const old = entriesOf(spec, contentOf(base));
   const sides = siblings.map((side) => entriesOf(spec, contentOf(side)));
   const now = entriesOf(spec, contentOf(merged));
   const ids = new Set([old, ...sides, now].flatMap((one) => [...one.keys()]));
   const [clock] = spec.type === 'record' ? findClocks([plainConflict({ base, siblings })]) : [];
   const tag = tagOf(siblings.find(isPresent));
+  const repeated = repeatedIds(spec, merged);
 
   return [...ids].flatMap((id): readonly EditedPlace[] => {
     const place = {
@@ -163,10 +178,13 @@ function entryPlaces({ at, steps, base, siblings, merged }: Parts, spec: FieldSp
       base: old.get(id),
     };
     const values = sides.map((side) => side.get(id));
-    const copies = isArray(merged) ? merged.filter((item) => itemId(spec, item) === id) : [];
     const isClock = clock?.isLikely === true && clock.path === id;
-    if (copies.length < 2) return placesIn({ ...place, siblings: values, merged: now.get(id), isClock }, comparison);
+    // An item's type cannot say that its absence does not matter.
+    const child = field && (now.has(id) ? entryField(field, id) : field.children.get(id));
+    if (!isArray(merged) || !repeated.includes(id))
+      return placesIn({ ...place, siblings: values, merged: now.get(id), isClock, field: child }, comparison);
 
+    const copies = merged.filter((item) => itemId(spec, item) === id);
     const edits = values.flatMap((value, sibling): SiblingEdit[] => {
       const outcome = copies.map(textOf).includes(textOf(value)) ? 'kept' : 'dropped';
       return textOf(value) === textOf(place.base) ? [] : [{ sibling, value, outcome }];
@@ -182,7 +200,7 @@ function orderPlace({ at, steps, base, siblings, merged }: Parts, spec: FieldSpe
   const old = entriesOf(spec, base);
   const sides = siblings.map((side) => entriesOf(spec, side));
   const now = entriesOf(spec, merged);
-  const itemOrder = (one: ReadonlyMap<string, Json> = old): Json => [...one.keys()].map((id) => JSON.parse(id));
+  const itemOrder = (one: ReadonlyMap<string, Json> = old): Json => [...one.keys()].map(parseId);
 
   const movers = sides.filter((side) => !inSameOrder(old, side));
   const edits = movers.map((side): SiblingEdit => {
@@ -199,19 +217,24 @@ function orderPlace({ at, steps, base, siblings, merged }: Parts, spec: FieldSpe
   return [{ at: place, steps, base: before, edits, merged: itemOrder(now), kind: 'order', list: spec } as const];
 }
 
+/** The id of a repeated item, or of one with several key fields, is not JSON text. */
+const parseId = (id: string): Json => (tryParseJson(id) === undefined ? id : JSON.parse(id));
+
 /** `ids` are JSON texts. */
 function isAscending(ids: readonly string[]): boolean {
   const isSorted = (keys: readonly (string | number)[]) => keys.every((key, i) => (keys[i - 1] ?? key) <= key);
   return isSorted(ids) || isSorted(ids.map((id) => id.toLowerCase())) || isSorted(ids.map(Number));
 }
 
-/** True if the result has nothing of some edit at this place, or changes a value that no side edited. */
-export const showsLoss = ({ base, edits, merged, kind }: EditedPlace): boolean =>
-  (edits.length === 0 && kind !== 'order') ||
-  edits.some(({ value = null, outcome }) => {
-    const values = edits.map((edit) => edit.value);
-    return outcome === 'dropped' || (outcome === 'unknown' && !hasTraceOf(value, merged ?? null, base, values));
-  });
+/** True if the result has nothing of the edit. */
+export function isLost({ base, edits, merged }: EditedPlace, { value = null, outcome }: SiblingEdit): boolean {
+  const values = edits.map((edit) => edit.value);
+  return outcome === 'dropped' || (outcome === 'unknown' && !hasTraceOf(value, merged ?? null, base, values));
+}
+
+/** True if the result has lost an edit at this place, or changes a value that no side edited. */
+export const showsLoss = (place: EditedPlace): boolean =>
+  (place.edits.length === 0 && place.kind !== 'order') || place.edits.some((edit) => isLost(place, edit));
 
 /** An item's id is tagged JSON text, and users know a Date, Map or Set only by its literal. */
 const itemLabel = (id: string): string => (id.includes('"$js"') ? literalText(JSON.parse(id)) : id);
@@ -228,13 +251,15 @@ const isLaterTime = (merged: OptionalJson, value: OptionalJson): boolean =>
   isTimestampValue(toPlain(merged)) && compareFieldValues({ type: 'timestamp' }, toPlain(merged), toPlain(value)) > 0;
 
 /** Infers how to match up the entries of these values. Returns undefined if they can only be compared whole. */
-function inferContainerSpec(values: readonly Json[], merged: OptionalJson): FieldSpec | undefined {
+function inferContainerSpec(values: readonly Json[], merged: OptionalJson, field?: Field): FieldSpec | undefined {
   if (values.every((one) => tagOf(one) === 'Set')) return { type: 'set' };
   if (values.every((one) => tagOf(one) === 'Map')) return { type: 'record' };
   if (values.some(tagOf)) return undefined;
 
   if (values.every(isObject)) return { type: 'record' };
   if (!values.every(isArray)) return undefined;
+  if (field !== undefined && isList(field.spec)) return field.spec;
+
   // The result may have duplicated items, so it has no say in what identifies one, unless that is only a guess.
   const inputs = merged === undefined ? values : values.slice(0, -1);
   const [id] = findItemKeyFields(inputs).filter(NAMES.id);
@@ -244,7 +269,7 @@ function inferContainerSpec(values: readonly Json[], merged: OptionalJson): Fiel
 }
 
 /** `edits` holds the values of all siblings that changed this location, including `value`. */
-export function editOutcomeOf(
+function editOutcomeOf(
   base: OptionalJson,
   value: OptionalJson,
   edits: readonly OptionalJson[],
@@ -272,7 +297,7 @@ const isSumOf = (base: OptionalJson, edits: readonly OptionalJson[], merged: Jso
   Math.abs(Number(merged) - sumOfEdits(base, edits)) < SUM_TOLERANCE;
 
 /** For an `unknown` outcome: tells a value that may include the edit from one that replaces it, such as 0 or "conflict". */
-export function hasTraceOf(value: Json, merged: Json, base: OptionalJson, edits: readonly OptionalJson[]): boolean {
+function hasTraceOf(value: Json, merged: Json, base: OptionalJson, edits: readonly OptionalJson[]): boolean {
   if (tagOf(merged) || tagOf(value)) return edits.length > 1 && isLaterTime(merged, value);
   if (typeof merged === 'object')
     return typeof value === 'object' ? Object.keys(merged ?? {}).length > 0 : textOf(merged).includes(textOf(value));

@@ -84,6 +84,12 @@ const keyOf = (spec: FieldSpec, item: Json): readonly OptionalJson[] =>
   spec.key === undefined ? [item] : keyFields(spec).map((name) => propertyAt(item, name));
 export const itemId = (spec: FieldSpec, item: Json): string => keyOf(spec, item).map(textOf).join();
 
+/** The ids that occur more than once in a list. */
+export function repeatedIds(spec: FieldSpec, list: OptionalJson): readonly string[] {
+  const ids = isArray(list) ? list.map((item) => itemId(spec, item)) : [];
+  return ids.filter((id, i) => ids.indexOf(id) < i);
+}
+
 /** Returns a list's items by identity, or an object's properties by name. Empty for a scalar. */
 export function entriesOf(spec: FieldSpec, value: OptionalJson): Map<string, Json> {
   if (spec.repeats && isArray(value)) {
