@@ -134,13 +134,20 @@ export function unreachedBy({ view, nodes }: GossipState, subject: NodeId): read
 }
 
 /** Returns why a suspicion ended: the subject refuted it, the subject restarted, or a new heartbeat arrived. */
-export function recoveryReason({ view }: GossipState, suspicion: SuspicionView): 'refuted' | 'restarted' | 'heard' {
+export function recoveryReason(
+  { view, settings }: GossipState,
+  suspicion: SuspicionView,
+): 'refuted' | 'restarted' | 'heard' {
   const { subject, since, lastRoseAt, verdict, ended } = suspicion;
   const from = lastRoseAt ?? since;
   const refutation = view.suspicions.refutations.findLast(
     ({ node, incarnation }) => node === subject && incarnation === ended?.incarnation,
   );
   if (refutation !== undefined && (verdict !== undefined || refutation.at >= from)) return 'refuted';
+
+  // A verdict about an earlier incarnation can still spread after the restart.
+  const earliest =
+    verdict === undefined ? from : Math.max(0, from - RECENT_TIMEOUTS * usFromMs(settings.suspectAfterMs));
   const startedAt = view.nodes.get(subject)?.since ?? 0;
-  return verdict !== undefined || (startedAt > from && startedAt <= (ended?.at ?? 0)) ? 'restarted' : 'heard';
+  return startedAt > earliest && startedAt <= (ended?.at ?? 0) ? 'restarted' : 'heard';
 }

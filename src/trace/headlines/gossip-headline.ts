@@ -189,7 +189,7 @@ export function gossipDetailText(headline: GossipHeadline, { settings, nodes }: 
     case 'restarted':
       return `Its heartbeat restarts, but incarnation ${headline.incarnation} overrides older gossip about it.`;
     case 'heard':
-      return `A newer heartbeat reached ${headline.by} before enough peers had confirmed the suspicion.`;
+      return `A newer heartbeat of ${subject} has reached ${headline.by}.`;
     default:
       return assertUnreachable(headline);
   }

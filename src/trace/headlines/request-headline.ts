@@ -30,8 +30,9 @@ export function requestHeadline(request: RequestView, { versions }: FactView): R
   if (outcome !== 'ok') return { ...ended, kind: outcome };
 
   if (op !== 'get') {
+    const quorum = request.counted.slice(0, request.needed); // later acknowledgements did not help
     const fallbacks = request.replicas.filter(
-      ({ node, standsInFor }) => standsInFor !== undefined && request.counted.includes(node),
+      ({ node, standsInFor }) => standsInFor !== undefined && quorum.includes(node),
     );
     return { ...ended, kind: 'written', fallbacks: fallbacks.length };
   }

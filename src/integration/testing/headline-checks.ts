@@ -1,0 +1,322 @@
+// Checks each kind of headline against the faults that a test injected, its clients' results, the nodes' own records
+// and raw events. No check reads a projection.
+import type { NodeId } from '../../base/ids';
+import type { NodeRecords, StorageContents } from '../../cluster/wire/inspection';
+import type { OperationResult } from '../../lab/api/lab-api';
+import { covers, versionId } from '../../trace/events/causality';
+import type { Dot, EventOf, LabEvent } from '../../trace/events/event';
+import type { GossipHeadline } from '../../trace/headlines/gossip-headline';
+import type { MerkleHeadline } from '../../trace/headlines/merkle-headline';
+import type { RequestHeadline } from '../../trace/headlines/request-headline';
+import type { StorageHeadline } from '../../trace/headlines/storage-headline';
+import type { VersionsHeadline } from '../../trace/headlines/versions-headline';
+
+/** Each claim that a headline makes, by name, and whether it is true. */
+export type Claims = Readonly<Record<string, boolean | undefined>>;
+
+/** A headline whose kind has no check counts as false. */
+export type Checks<Headline extends { kind: string }, Truth> = {
+  readonly [Kind in Headline['kind']]?: (headline: Headline & { kind: Kind }, truth: Truth) => Claims;
+};
+
+export interface SentRequest {
+  readonly op: 'get' | 'put' | 'delete';
+  readonly key: string;
+  /** A put's value, which no other put has. */
+  readonly value: string | undefined;
+  readonly sentAt: number;
+  readonly result: OperationResult;
+}
+
+export interface Witness {
+  readonly now: number;
+  readonly states: ReadonlyMap<NodeId, 'running' | 'paused' | 'down'>;
+  /** The side of the partition, or an empty list. */
+  readonly side: readonly NodeId[];
+  /** Oldest first. */
+  readonly requests: readonly SentRequest[];
+  readonly keepsSiblings: boolean;
+  readonly events: <Kind extends LabEvent['kind']>(...kinds: readonly Kind[]) => readonly EventOf<Kind>[];
+}
+
+const areSame = (a: readonly string[], b: readonly string[]): boolean => `${a.toSorted()}` === `${b.toSorted()}`;
+
+const startOf = (w: Witness, node: NodeId): number =>
+  w.events('NodeStarted').findLast(({ subject }) => subject === node)?.at ?? 0;
+
+type RequestTruth = Witness & SentRequest;
+
+const ending = ({ tookUs }: { tookUs: number }, { result, sentAt }: RequestTruth, outcome: string): Claims => ({
+  outcome: result.outcome === outcome,
+  duration: tookUs === result.at - sentAt,
+});
+
+export const REQUEST_CHECKS: Checks<RequestHeadline, RequestTruth> = {
+  running: (_, { now, result }) => ({ hasNoResponse: now <= result.at }),
+  failed: (headline, t) => ending(headline, t, 'failed'),
+  unknown: (headline, t) => ending(headline, t, 'unknown'),
+  written: (headline, t) => {
+    const helpers = t.result.replicas.filter(({ role, state }) => role === 'fallback' && state === 'acknowledged');
+    return { ...ending(headline, t, 'ok'), fallbacks: headline.fallbacks === helpers.length };
+  },
+  read: (headline, t) => {
+    const returned = t.result.siblings ?? [];
+    const writes = t.requests.filter(({ op, key }) => op !== 'get' && key === t.key);
+    const isMissed = (write: SentRequest | undefined) =>
+      write?.result.outcome === 'ok' && !returned.includes(write.value ?? '');
+    const last = writes.at(-1);
+
+    return {
+      ...ending(headline, t, 'ok'),
+      values: headline.values === returned.length,
+      missedAWrite: !headline.isStale || writes.some(isMissed),
+      namesAMissedWrite: headline.isStale || !t.keepsSiblings || last?.op !== 'put' || !isMissed(last),
+    };
+  },
+};
+
+export interface KeyTruth extends Witness {
+  readonly key: string;
+  readonly home: readonly NodeId[];
+  readonly records: readonly NodeRecords[];
+  /** Turns a label, such as `D3`, into its dot. */
+  readonly dotOf: (label: string) => Dot | undefined;
+}
+
+const replicaOn = (records: readonly NodeRecords[], node: NodeId) =>
+  records.find((each) => each.node === node)?.replica;
+
+const dotsOn = (records: readonly NodeRecords[], node: NodeId): string[] =>
+  replicaOn(records, node)?.siblings.map(({ dot }) => versionId(dot)) ?? [];
+
+const setsOf = ({ records }: KeyTruth) =>
+  records.flatMap(({ replica, hints }) => [...(replica ? [replica] : []), ...hints.map(({ set }) => set)]);
+
+const isStored = (t: KeyTruth, id: string): boolean =>
+  setsOf(t).some(({ siblings }) => siblings.some(({ dot }) => versionId(dot) === id));
+
+/** Stored somewhere, and replaced nowhere. */
+const isCurrent = (t: KeyTruth, dot: Dot | undefined): boolean =>
+  dot !== undefined &&
+  isStored(t, versionId(dot)) &&
+  setsOf(t).every(
+    ({ clock, siblings }) => !covers(clock, dot) || siblings.some((each) => versionId(each.dot) === versionId(dot)),
+  );
+
+const writeOf = (t: KeyTruth, id: string): SentRequest | undefined => {
+  const minted = t.events('VersionMinted').find(({ key, dot }) => key === t.key && versionId(dot) === id);
+  return t.requests.find(({ result }) => result.request === minted?.request);
+};
+
+export const VERSIONS_CHECKS: Checks<VersionsHeadline, KeyTruth> = {
+  agree: ({ version, replicas }, { home, records }) => ({
+    replicas: replicas === home.length,
+    allHoldIt: home.every((node) => areSame(dotsOn(records, node), [version.id])),
+  }),
+  'stale-replicas': ({ nodes }, t) => {
+    const stored = setsOf(t).flatMap(({ siblings }) => siblings.map(({ dot }) => versionId(dot)));
+    const [fresh] = t.home.filter((node) => !nodes.includes(node));
+    const newest = fresh === undefined ? stored : dotsOn(t.records, fresh);
+    return { lackAVersion: nodes.every((node) => newest.some((id) => !dotsOn(t.records, node).includes(id))) };
+  },
+  siblings: ({ labels }, t) => {
+    const current = setsOf(t).flatMap(({ siblings }) => siblings.filter(({ dot }) => isCurrent(t, dot)));
+    return {
+      areCurrent: labels.every((label) => isCurrent(t, t.dotOf(label))),
+      count: labels.length === new Set(current.map(({ dot }) => versionId(dot))).size,
+    };
+  },
+  discarded: ({ version, isPending }, t) => ({
+    keepsNoSiblings: !t.keepsSiblings,
+    isStillStored: !isPending || isStored(t, version.id),
+    isGone: isPending || t.home.every((node) => !dotsOn(t.records, node).includes(version.id)),
+  }),
+  lost: ({ version }, t) => ({
+    wasAcknowledged: writeOf(t, version.id)?.result.outcome === 'ok',
+    isNowhere: !isStored(t, version.id),
+  }),
+  gone: (_, t) => ({ isNowhere: setsOf(t).every(({ siblings }) => siblings.length === 0) }),
+  resurrected: ({ version }, t) => ({
+    isStored: isStored(t, version.id),
+    wasDeleted: t.requests.some(({ op, key, sentAt }) => op === 'delete' && key === t.key && sentAt > version.mintedAt),
+  }),
+  // The test gives `missed` as a version's id, and `returned` as the read's.
+  'stale-read': ({ returned, missed, wentBack }, t) => {
+    const write = writeOf(t, missed);
+    const read = t.requests.find(({ result }) => result.request === returned);
+    return {
+      missesIt: read?.result.siblings?.includes(write?.value ?? '') === false,
+      wasAcknowledged: wentBack || (write?.result.outcome === 'ok' && write.result.at <= (read?.sentAt ?? 0)),
+    };
+  },
+};
+
+/** The records of each key in the compared range. */
+type RangeTruth = readonly (readonly NodeRecords[])[];
+
+function rangeClaims({ pair: [a, b] }: MerkleHeadline, range: RangeTruth, keys: number, differing: number): Claims {
+  const held = range.filter((records) => replicaOn(records, a) ?? replicaOn(records, b));
+  const contentOf = (records: readonly NodeRecords[], node: NodeId) => [
+    ...dotsOn(records, node),
+    ...(replicaOn(records, node)?.clock.map((entry) => `clock ${versionId(entry)}`) ?? []),
+  ];
+  const different = held.filter((records) => !areSame(contentOf(records, a), contentOf(records, b)));
+  return { keys: keys === held.length, differing: differing === different.length };
+}
+
+export const COMPARISON_CHECKS: Checks<MerkleHeadline, RangeTruth> = {
+  agree: (headline, range) => rangeClaims(headline, range, headline.keys, 0),
+  differ: (headline, range) => rangeClaims(headline, range, headline.keys, headline.differing),
+};
+
+type RoundTruth = Witness & { readonly round: string };
+
+function progress({ pair: [node] }: MerkleHeadline, t: RoundTruth, levels: (depth: number) => number): Claims {
+  const ofRound = (event: { round: string; node: string }) => event.round === t.round && event.node === node;
+  const buckets = t.events('AntiEntropyStarted').find(ofRound)?.buckets ?? 0;
+  return {
+    levels: t.events('MerkleLevelCompared').filter(ofRound).length === levels(Math.log2(buckets)),
+    isRunning: !t.events('AntiEntropyEnded').some(ofRound) && t.states.get(node) !== 'down',
+  };
+}
+
+export const ROUND_CHECKS: Checks<MerkleHeadline, RoundTruth> = {
+  'root-sent': (headline, t) => progress(headline, t, () => 0),
+  'roots-compared': (headline, t) => progress(headline, t, () => 1),
+  'level-compared': (headline, t) => progress(headline, t, () => headline.level + 1),
+  exchanging: (headline, t) => progress(headline, t, (depth) => depth + 1),
+  ended: ({ pair: [node], outcome, differing, startedAt }, t) => {
+    const end = t.events('AntiEntropyEnded').find(({ round }) => round === t.round);
+    const wasKilled = t.events('NodeKilled').some(({ subject, at }) => subject === node && at >= startedAt);
+    const repaired = (end?.repairedHere ?? 0) + (end?.repairedThere ?? 0);
+    return {
+      outcome: outcome === 'cut-short' ? end === undefined && wasKilled : outcome === end?.outcome,
+      exchangesWhatItRepairs: outcome !== 'exchanged' || repaired <= 2 * differing,
+    };
+  },
+};
+
+export interface EngineTruth extends Witness {
+  readonly contents: StorageContents;
+  /** The node's replica of the key that is read, and whether it has one of any key. */
+  readonly replica: NodeRecords['replica'];
+  readonly hasKeys: boolean;
+}
+
+const lastOn = <Kind extends LabEvent['kind']>(t: Witness, kind: Kind, node: NodeId) =>
+  t.events(kind).findLast((event) => (event as LabEvent).node === node);
+
+export const STORAGE_CHECKS: Checks<StorageHeadline, EngineTruth> = {
+  empty: (_, { hasKeys }) => ({ hasNoKey: !hasKeys }),
+  down: ({ node, isEmpty }, t) => ({ isDown: t.states.get(node) === 'down', isEmpty: !isEmpty || !t.hasKeys }),
+  replayed: ({ node }, t) => ({ replayedRecords: (lastOn(t, 'EngineRecovered', node)?.records ?? 0) > 0 }),
+  found: ({ isDeleted, place }, { replica, contents }) => {
+    const card = typeof place === 'number' ? contents.tables.find(({ table }) => table === place) : contents[place];
+    return {
+      isThere:
+        card !== undefined && 'entries' in card.listing && card.listing.entries.some(({ key }) => key === contents.key),
+      isDeleted: isDeleted === (replica?.siblings ?? []).every(({ value }) => value === undefined),
+    };
+  },
+  'not-found': (_, { replica }) => ({ hasNoReplica: replica === undefined }),
+  put: ({ entry }, { contents: { memtable, immutable } }) => ({
+    isInMemory: [memtable, immutable].some((each) =>
+      each?.listing.entries.some(({ sequence }) => sequence === entry.sequence),
+    ),
+  }),
+  flushed: ({ node, table }, t) => ({
+    isTheLatest: lastOn(t, 'TableWritten', node)?.table === table,
+    exists: t.contents.tables.some((each) => each.table === table),
+  }),
+  compacting: ({ node, inputs }, t) => {
+    const started = lastOn(t, 'CompactionStarted', node);
+    return {
+      inputs: started?.inputs.length === inputs,
+      inputsExist: started?.inputs.every(({ table }) => t.contents.tables.some((each) => each.table === table)),
+    };
+  },
+  compacted: ({ node, inputs, level, dropped }, t) => {
+    const ended = lastOn(t, 'CompactionEnded', node);
+    return {
+      counts: ended?.inputs.length === inputs && ended.outputLevel === level && ended.droppedVersions === dropped,
+      inputsAreGone: ended?.inputs.every(({ table }) => t.contents.tables.every((each) => each.table !== table)),
+    };
+  },
+  contents: ({ tables }, { contents }) => ({ tables: tables === contents.tables.length }),
+};
+
+const BELIEFS = {
+  NodeSuspected: 'suspected',
+  NodeDeclaredDown: 'down',
+  VerdictLearned: 'down',
+  NodeSeenUp: 'up',
+} as const;
+
+function beliefOf(w: Witness, observer: NodeId, subject: NodeId) {
+  const start = startOf(w, observer);
+  const last = w
+    .events('NodeSuspected', 'NodeDeclaredDown', 'VerdictLearned', 'NodeSeenUp')
+    .findLast(({ node, of, at }) => node === observer && of === subject && at >= start);
+  return last === undefined ? 'up' : BELIEFS[last.kind];
+}
+
+/** The nodes that have not crashed, and that believe one of these things about the subject. */
+const believers = (w: Witness, subject: NodeId, ...beliefs: readonly string[]): NodeId[] =>
+  [...w.states].flatMap(([node, state]) =>
+    node !== subject && state !== 'down' && beliefs.includes(beliefOf(w, node, subject)) ? node : [],
+  );
+
+const isTrusted = (w: Witness, subject: NodeId): boolean => believers(w, subject, 'suspected', 'down').length === 0;
+
+function condition(
+  { subject, actual, unreached }: GossipHeadline & { kind: 'unnoticed' | 'suspected' | 'marked-down' },
+  w: Witness,
+): Claims {
+  const isBeyond = (node: NodeId) => w.side.includes(node) !== w.side.includes(subject);
+  const beyond = [...w.states].flatMap(([node, state]) => (state === 'running' && isBeyond(node) ? node : []));
+  return { state: w.states.get(subject) === actual, unreached: areSame(unreached, beyond) };
+}
+
+const recovery = ({ subject, by }: { subject: NodeId; by: NodeId }, w: Witness): Claims => ({
+  isUpAgain: beliefOf(w, by, subject) === 'up' && isTrusted(w, subject),
+});
+
+export const GOSSIP_CHECKS: Checks<GossipHeadline, Witness> = {
+  quiet: ({ nodes }, w) => ({
+    allRun: [...w.states.values()].filter((state) => state === 'running').length === nodes,
+    noneIsSuspected: [...w.states.keys()].every((node) => isTrusted(w, node)),
+  }),
+  unsuspected: ({ subject }, w) => ({ isTrusted: isTrusted(w, subject) }),
+  isolated: ({ subject, suspects }, w) => {
+    const since = lastOn(w, 'SelfDoubted', subject)?.at ?? 0;
+    const suspected = [...w.states.keys()].filter((node) => beliefOf(w, subject, node) === 'suspected');
+    return {
+      hearsNothing: since > 0 && (lastOn(w, 'MembershipMerged', subject)?.at ?? 0) <= since,
+      suspects: suspects === suspected.length,
+    };
+  },
+  unnoticed: (headline, w) => ({ ...condition(headline, w), isTrusted: isTrusted(w, headline.subject) }),
+  suspected: (headline, w) => {
+    const { subject, by, silentUs } = headline;
+    const rise = w
+      .events('MembershipMerged')
+      .findLast(({ node, rose }) => node === by && rose.some(([of]) => of === subject));
+    return {
+      ...condition(headline, w),
+      suspects: beliefOf(w, by, subject) === 'suspected',
+      isSilent: (rise?.at ?? 0) <= w.now - silentUs,
+    };
+  },
+  'marked-down': (headline, w) => ({
+    ...condition(headline, w),
+    by: areSame(headline.by, believers(w, headline.subject, 'down')),
+  }),
+  refuted: (headline, w) => ({
+    ...recovery(headline, w),
+    refuted: w
+      .events('SuspicionRefuted')
+      .some(({ node, incarnation }) => node === headline.subject && incarnation === headline.incarnation),
+  }),
+  restarted: (headline, w) => ({ ...recovery(headline, w), restarted: startOf(w, headline.subject) > 0 }),
+  heard: recovery,
+};
