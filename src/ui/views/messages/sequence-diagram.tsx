@@ -173,7 +173,7 @@ function useMessageMotion(layout: SequenceLayout) {
 
 function LaneHead({ lane, layout }: { readonly lane: Lane; readonly layout: SequenceLayout }) {
   const { id, name, role, isClient } = lane;
-  const width = Math.min(layout.laneWidth - 8, Math.max(60, 1.15 * textWidth(name, 700) + 22, textWidth(role) + 14));
+  const width = Math.min(layout.widthOf(id) - 8, Math.max(60, 1.15 * textWidth(name, 700) + 22, textWidth(role) + 14));
   return (
     <NodeBox
       node={name}

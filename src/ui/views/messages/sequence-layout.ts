@@ -2,7 +2,7 @@
 // a quiet period is folded into one row. Lengths are in px at the default font size.
 import { countText, durationText } from '../../format/numbers';
 import { type Box, labelPlacer } from '../ring/geometry/label-placement';
-import { type Item, isSpan, type Moment, type Note, type Sequence, type Span } from './sequence';
+import { type Item, isSpan, type Lane, type Moment, type Note, type Sequence, type Span } from './sequence';
 
 export type Spacing = 'order' | 'time';
 
@@ -30,7 +30,7 @@ export interface Placed {
 export interface SequenceLayout {
   readonly width: number;
   readonly height: number;
-  readonly laneWidth: number;
+  readonly widthOf: (lane: string) => number;
   readonly xOf: (lane: string) => number;
   readonly placed: readonly Placed[];
   /** The x of each border between two sides of a partition. */
@@ -49,6 +49,8 @@ const MIN_LANE_WIDTH = 44;
 const MAX_LANE_WIDTH = 230;
 export const AXIS_WIDTH = 48;
 const NOTE_MARGIN = 70;
+/** Nothing reaches a lane beyond a wall, so it needs only this much room, for its name. */
+const FAR_LANE_WIDTH = 88;
 const NOTE_PADDING = 14;
 /** What a chip's frame adds to the width of a quoted value. */
 const CHIP_PADDING = 2;
@@ -76,15 +78,7 @@ export function layOutSequence(sequence: Sequence, options: LayoutOptions): Sequ
   const { lanes } = sequence;
   const left = spacing === 'time' ? AXIS_WIDTH : 0;
   const width = Math.max(options.width, left + lanes.length * MIN_LANE_WIDTH);
-  // If there is room, the last node gets a margin for its notes.
-  const margin = lanes.at(-1)?.isClient ? 0 : Math.max(0, Math.min(NOTE_MARGIN, width - left - lanes.length * 110));
-  const laneWidth = Math.min(MAX_LANE_WIDTH, (width - left - margin) / Math.max(1, lanes.length));
-  const first = left + (width - left - margin - laneWidth * (lanes.length - 1)) / 2;
-  const xs = new Map(lanes.map(({ id }, i) => [id, first + i * laneWidth]));
-  const xOf = (lane: string) => xs.get(lane) ?? 0;
-  const walls = lanes.flatMap(({ id, side = 0 }, i) =>
-    side > (lanes[i - 1]?.side ?? 0) ? xOf(id) - laneWidth / 2 : [],
-  );
+  const { xOf, widthOf, walls } = layOutLanes(lanes, left, width - left);
 
   const items = sequence.items.filter(({ kind }) => (kind === 'disk' ? showsDisk : kind !== 'quorum' || left > 0));
   const stops = stopsOf(items, sequence.from);
@@ -109,7 +103,7 @@ export function layOutSequence(sequence: Sequence, options: LayoutOptions): Sequ
       const wall = target > x1 ? passed[0] : passed.at(-1);
       if (wall !== undefined) return { item, text: `to ${item.to}: lost`, x1, y1, x2: wall, y2 };
 
-      const short = item.loss === undefined ? 0 : item.loss.isAtReceiver ? 13 : laneWidth * 0.3;
+      const short = item.loss === undefined ? 0 : item.loss.isAtReceiver ? 13 : widthOf(item.to) * 0.3;
       const outcome = item.loss === undefined ? '' : ` · ${item.loss.text}`;
       return { item, text: `${text}${outcome}`, x1, y1, x2: target - Math.sign(target - x1) * short, y2 };
     }
@@ -124,7 +118,28 @@ export function layOutSequence(sequence: Sequence, options: LayoutOptions): Sequ
     };
   });
   placeLabels(placed, { folds, walls }, { ...options, width }, left);
-  return { width, height, laneWidth, xOf, placed, walls, folds, ticks: spacing === 'time' ? ticksOf(stops) : [] };
+  return { width, height, widthOf, xOf, placed, walls, folds, ticks: spacing === 'time' ? ticksOf(stops) : [] };
+}
+
+function layOutLanes(lanes: readonly Lane[], left: number, room: number) {
+  const far = lanes.filter(({ side = 0 }) => side > 0).length;
+  // If there is room, the last node gets a margin for its notes.
+  const margin = far > 0 || lanes.at(-1)?.isClient ? 0 : Math.max(0, Math.min(NOTE_MARGIN, room - lanes.length * 110));
+  const farWidth = Math.min(FAR_LANE_WIDTH, room / Math.max(1, lanes.length));
+  const nearWidth = Math.min(MAX_LANE_WIDTH, (room - margin - far * farWidth) / Math.max(1, lanes.length - far));
+
+  const places = new Map<string, { readonly x: number; readonly width: number }>();
+  const walls: number[] = [];
+  let edge = left + (room - margin - far * farWidth - (lanes.length - far) * nearWidth) / 2;
+  for (const [i, { id, side = 0 }] of lanes.entries()) {
+    if (side > (lanes[i - 1]?.side ?? 0)) walls.push(edge);
+    const width = side > 0 ? farWidth : nearWidth;
+    places.set(id, { x: edge + width / 2, width });
+    edge += width;
+  }
+
+  const xOf = (lane: string) => places.get(lane)?.x ?? 0;
+  return { xOf, widthOf: (lane: string) => places.get(lane)?.width ?? 0, walls };
 }
 
 function stopsOf(items: readonly Item[], from: number): readonly Stop[] {

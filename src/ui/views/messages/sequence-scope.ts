@@ -50,8 +50,9 @@ export function requestSequence(
 }
 
 /**
- * One request for a first look: the timeouts of one moment are one note, and the nodes stand on their sides of a
- * partition. `viewAt` returns the cluster before a trace index.
+ * One request for a first look: the timeouts of one moment are one note, those after the response are left out, and
+ * the nodes stand on their sides of a partition.
+ * `viewAt` returns the cluster before a trace index.
  */
 export function briefSequence(
   events: readonly StoryEvent[],
@@ -65,7 +66,7 @@ export function briefSequence(
     if (item.kind !== 'note' || item.waitedMs === undefined) return item;
 
     const moment = `${item.lane} ${item.start.at}`;
-    if (timeouts.has(moment)) return [];
+    if (timeouts.has(moment) || item.start.at > (request.answeredAt ?? item.start.at)) return [];
     timeouts.add(moment);
     return { ...item, text: `no response for ${durationText(item.waitedMs)}` };
   });
