@@ -39,7 +39,8 @@ test('a first visit shows a welcome card and at most 37 controls; controls revea
   for (const name of ['Watch the demo', 'Take the course', 'Debug a conflict'])
     await expect(welcome.getByRole('button', { name })).toBeVisible();
   await expect(page.getByRole('img', { name: 'Ring of 5 nodes; all live; no link cut' })).toBeVisible();
-  for (const node of ['n1', 'n2', 'n3', 'n4', 'n5']) await expect(nodeRow(page, node)).toContainText('0 keys');
+  for (const node of ['n1', 'n3', 'n4']) await expect(nodeRow(page, node)).toContainText('no value yet');
+  for (const node of ['n2', 'n5']) await expect(nodeRow(page, node)).toContainText('0 keys');
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
   await expect.poll(() => inPage(page, (lab) => lab.now())).toBeGreaterThan(0);
   const controls = await visibleControls(page);
@@ -65,6 +66,24 @@ test('the welcome card suggests cutting a link that the first put will use, and 
   await client(page).getByRole('button', { name: 'Put' }).click();
   await expect(operations(page).last()).toContainText(/n3replicatimed out.*hint for n3/);
   await expect(welcome).toBeHidden();
+});
+
+test('the ring shows where the typed key belongs, and marks the tokens of a node under the pointer', async ({
+  page,
+}) => {
+  await openQuiet(page);
+  const owners = page.locator('[data-rank] text');
+  await expect(owners).toHaveText(['n1', 'n3', 'n4']);
+  await client(page).getByLabel('Key').fill('cart:bob');
+  await expect(page.locator('[data-selected-key]')).toContainText('cart:bob');
+  const predicted = await owners.allTextContents();
+  await expect(page.getByRole('complementary', { name: 'Welcome' })).toBeVisible();
+
+  await nodeRow(page, 'n2').hover();
+  expect((await page.locator('[data-tokens-of=n2]').getAttribute('d'))?.match(/M/g)).toHaveLength(16);
+
+  const { replicas } = await inPage(page, (lab) => lab.put('cart:bob', 1));
+  expect(replicas.map(({ node }) => node)).toEqual(predicted);
 });
 
 test('the steppers appear after the first fault', async ({ page }) => {

@@ -1,4 +1,5 @@
 // Basic mouse and keyboard interactions, and the feedback the page gives.
+import type { Locator } from '@playwright/test';
 import {
   clickOnRing,
   client,
@@ -271,6 +272,11 @@ test('writes on both sides of a lasso-drawn partition create siblings, which the
 
   await operations(page).last().getByRole('button', { name: 'Resolve…' }).click();
   const dialog = page.getByRole('dialog', { name: 'Resolve cart:alice' });
+  const colourOf = (element: Locator) => element.evaluate((each) => getComputedStyle(each).color);
+  for (const value of ['left', 'right'])
+    expect(await colourOf(dialog.getByRole('listitem').getByText(`["${value}"]`, { exact: true }))).toBe(
+      await colourOf(page.locator(`[data-version] [title=${value}]`)),
+    );
   await expect(dialog.getByRole('listitem')).toHaveCount(2);
   const merged = await dialog.getByRole('textbox').inputValue();
   expect((JSON.parse(merged) as string[]).toSorted()).toEqual(['left', 'right']);

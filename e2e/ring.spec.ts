@@ -113,6 +113,11 @@ test('the hash ring names the key’s owners, and takes the stage on a click and
   await page.getByRole('button', { name: 'Enlarge the hash ring' }).click();
   await expect.poll(() => ringDiameter(page)).toBeGreaterThanOrEqual(400);
   await expect(page.locator('[data-ring] [data-replica]')).toHaveText(['pen', 'pen', 'pen']);
+  const chip = page.locator('[data-ring] [data-replica] [title=pen], [data-ring] [data-replica][title=pen]').first();
+  const colourOf = (element: typeof chip) => element.evaluate((each) => getComputedStyle(each).color);
+  expect(await colourOf(chip), 'beside the nodes’ colours, values have none').toBe(
+    await colourOf(page.locator('body')),
+  );
   await page.getByRole('button', { name: 'Shrink the hash ring' }).click();
   await expect.poll(() => ringDiameter(page)).toBe(small);
 

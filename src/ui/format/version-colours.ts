@@ -12,6 +12,14 @@ export const versionColours = (index: number | undefined): { readonly ink: strin
     ? { ink: 'var(--ink)', soft: 'var(--raised)' }
     : { ink: `var(--version-${index})`, soft: `var(--version-${index}-soft)` };
 
+/** The style of an element in which all versions have the neutral colours. */
+export const NEUTRAL_VERSIONS: Readonly<Record<string, string>> = Object.fromEntries(
+  Array.from({ length: VERSION_COLOURS }, (_, i) => [
+    [`--version-${i}`, 'var(--ink)'],
+    [`--version-${i}-soft`, 'var(--raised)'],
+  ]).flat(),
+);
+
 /** Sets the variables that `VERSION_LOOK` uses. */
 export function versionVariables(index: number | undefined): Readonly<Record<string, string>> {
   const { ink, soft } = versionColours(index);

@@ -11,6 +11,7 @@ import { SegmentedControl } from '../../components/segmented-control';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
 import { type ParsedValue, parseValueInput, toValueInput, type ValueType, vectorClockText } from '../../format/values';
+import { VERSION_LOOK, versionVariables } from '../../format/version-colours';
 import { alternativeProposal, describeProposal, proposeMerge } from '../../selectors/merge-proposal';
 import { useShows } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
@@ -297,9 +298,13 @@ function SiblingChoice({ siblings, origins, base, disabled, onKeep, onEdit }: Si
         const name = `sibling ${index + 1}`;
         const about = [origins?.values[index], changesText(base, value)].filter((text) => text !== undefined);
         return (
-          <li key={name} className="flex items-center gap-2 rounded-md border border-line py-1 pr-1 pl-2.5">
+          <li
+            key={name}
+            style={versionVariables(origins?.colours[index])}
+            className={`flex items-center gap-2 rounded-md border py-1 pr-1 pl-2.5 ${VERSION_LOOK}`}
+          >
             <span className="min-w-0 flex-1 text-xs">
-              <span className="line-clamp-2 font-mono break-all" title={type}>
+              <span className="line-clamp-2 font-mono font-semibold break-all text-(--version)" title={type}>
                 {text}
               </span>
               {about.map((text) => (

@@ -7,6 +7,7 @@ import { covers, versionId } from '../../../trace/events/causality';
 import type { ClusterView, RequestView } from '../../../trace/views/views';
 import { clockText } from '../../format/numbers';
 import { truncateMiddle } from '../../format/truncate';
+import { versionColourIndex } from '../../format/version-colours';
 import { summarizeKey, versionLabelsText } from '../../selectors/key-summary';
 import { isJsonObject } from '../../selectors/sibling-union';
 
@@ -16,6 +17,8 @@ const MAX_NAME_LENGTH = 24;
 export interface SiblingOrigins {
   /** Who wrote each value, in response order. An entry is undefined if the view no longer has that version. */
   readonly values: readonly (string | undefined)[];
+  /** The colour index of each value's version. */
+  readonly colours: readonly (number | undefined)[];
   /** Origins of tombstone siblings, which have no value in the response. */
   readonly deletions: readonly string[];
 }
@@ -30,8 +33,12 @@ export function siblingOrigins(read: RequestView, view: ClusterView): SiblingOri
     if (request === undefined) return `${label}, ${verb} before the trace began`;
     return `${label}, ${verb}${client === undefined ? '' : ` by ${client}`} at ${clockText(mintedAt)} via ${coordinator}`;
   };
+
+  const values = siblings.filter(({ value }) => value !== undefined);
+  const labels = values.map(({ dot }) => key?.versions.get(versionId(dot))?.label);
   return {
-    values: siblings.filter(({ value }) => value !== undefined).map((one) => originText(one, 'written')),
+    values: values.map((one) => originText(one, 'written')),
+    colours: labels.map((label) => (label === undefined ? undefined : versionColourIndex(label))),
     deletions: siblings.filter(({ value }) => value === undefined).flatMap((one) => originText(one, 'deleted') ?? []),
   };
 }

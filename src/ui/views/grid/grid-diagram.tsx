@@ -1,5 +1,5 @@
 // The main picture of a large cluster: a grid of all nodes, beside the cards of those that work on the selected key.
-import { useMemo, useState } from 'react';
+import { useState } from 'react';
 import type { NodeId } from '../../../base/ids';
 import type { ClusterView } from '../../../trace/views/views';
 import type { Size } from '../../browser/use-size';
@@ -22,13 +22,11 @@ const MAX_CARDS = 12;
 const MAX_KEY_CHARACTERS = 24;
 /** The cards stand beside the grid if the stage is at least this much wider than high, and otherwise above it. */
 const MIN_WIDE_RATIO = 1.3;
-const WITHOUT_RING = { isHeat: false, isPlacement: false, hasBand: false };
 
 export function GridDiagram({ size, isCompact }: { readonly size: Size; readonly isCompact: boolean }) {
   const { view } = useView();
   const [showsRing, setShowsRing] = useState(false);
-  const heatFrame = useRingFrame(size, view, isCompact, undefined);
-  const frame = useMemo(() => (showsRing ? heatFrame : { ...heatFrame, ...WITHOUT_RING }), [heatFrame, showsRing]);
+  const frame = useRingFrame(size, view, isCompact, showsRing);
   const scene = useRingScene(frame, view);
   const grouping = useGrouping(view);
   const hasToolbar = useShows('ring-toolbar') && scene.controls !== 'none';

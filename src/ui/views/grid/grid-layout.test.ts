@@ -14,8 +14,20 @@ it.each([65, 1000, 10_000])('gives each of %i nodes its own cell on a phone', (c
 });
 
 it('selects the cells under a drag in any direction', () => {
-  const layout = layoutGrid([{ title: undefined, nodes: named(100) }], { width: 100, height: 100 }, 24);
-  expect(nodesBetween(layout, { x: 25, y: 5 }, { x: 15, y: 15 })).toEqual(['n2', 'n3', 'n12', 'n13']);
+  const layout = layoutGrid([{ title: undefined, nodes: named(100) }], { width: 150, height: 100 }, 24);
+  expect(nodesBetween(layout, { x: 25, y: 5 }, { x: 15, y: 15 })).toEqual(['n2', 'n3', 'n17', 'n18']);
+});
+
+it('gives a node the same row and column in a large grid and a small one', () => {
+  const placeIn = (width: number, height: number) => {
+    const { cells, pitch } = layoutGrid([{ title: undefined, nodes: named(1000) }], { width, height }, 24);
+    const { x = 0, y = 0 } = cells.get(nodeId('n912')) ?? {};
+    return [y / pitch, x / pitch];
+  };
+  expect([placeIn(600, 300), placeIn(240, 180)]).toEqual([
+    [22, 31],
+    [22, 31],
+  ]);
 });
 
 it.each([

@@ -22,17 +22,25 @@ const MAX_PITCH_PX = 44;
 const MIN_WHOLE_PITCH_PX = 6;
 const FINE_STEP_PX = 0.25;
 
-/** Uses the largest cells that fit. Each title takes `headingPx` above its group. */
+/** The grid is about this much wider than high, in a multiple of `COLUMN_STEP` columns. */
+const ASPECT = 1.6;
+const COLUMN_STEP = 5;
+
+/**
+ * Uses the largest cells that fit. Each title takes `headingPx` above its group. The columns depend only on the number
+ * of nodes, so that a node has the same row and column in every grid.
+ */
 export function layoutGrid(groups: readonly CellGroup[], size: Size, headingPx: number): GridLayout {
-  const columnsAt = (pitch: number) => Math.max(1, Math.floor(size.width / pitch));
+  const count = groups.reduce((sum, { nodes }) => sum + nodes.length, 0);
+  const columns = COLUMN_STEP * Math.ceil(Math.sqrt(ASPECT * Math.max(1, count)) / COLUMN_STEP);
   const heightOf = ({ title, nodes }: CellGroup, pitch: number) =>
-    (title === undefined ? 0 : headingPx) + Math.ceil(nodes.length / columnsAt(pitch)) * pitch;
-  const fits = (pitch: number) => groups.reduce((sum, group) => sum + heightOf(group, pitch), 0) <= size.height;
+    (title === undefined ? 0 : headingPx) + Math.ceil(nodes.length / columns) * pitch;
+  const fits = (pitch: number) =>
+    columns * pitch <= size.width && groups.reduce((sum, group) => sum + heightOf(group, pitch), 0) <= size.height;
 
   let pitch = MAX_PITCH_PX;
   while (pitch > FINE_STEP_PX && !fits(pitch)) pitch -= pitch > MIN_WHOLE_PITCH_PX ? 1 : FINE_STEP_PX;
 
-  const columns = columnsAt(pitch);
   const cells = new Map<NodeId, Box>();
   const headings: { title: string; box: Box }[] = [];
   let top = 0;

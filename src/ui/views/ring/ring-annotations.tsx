@@ -49,7 +49,7 @@ export function RingAnnotations({ frame, scene, view, network, onEnlarge }: Ring
     hidden,
     narrated: isGuided ? undefined : scene.request,
     isAlone: !hasOtherRequests,
-    clientCount: frame.isCompact ? 1 : (frame.regions?.panels.length ?? frame.stage.clientSlots.length),
+    clientCount: frame.isCompact ? 1 : (frame.mode === 'regions' ? frame.groups : frame.stage.clientSlots).length,
     characters: network.characters,
     isStill: isGuided,
   });
@@ -58,11 +58,11 @@ export function RingAnnotations({ frame, scene, view, network, onEnlarge }: Ring
 
   const { clients } = annotations;
   const { centre, outer } = frame.layout;
-  const ring = frame.hasBand && !frame.isPlacement ? [boxAround(centre, 1.9 * outer, 1.9 * outer)] : [];
+  const ring = frame.mode === 'beside' ? [boxAround(centre, 1.9 * outer, 1.9 * outer)] : [];
   const owners = scene.selectedKey?.marks?.badges.map(({ box }) => box) ?? [];
   const arrows = requestArrows(
     frame,
-    frame.isHeat ? new Map(network.nodes.map(({ node, box }) => [node, box])) : network.boxes,
+    frame.mode === 'heat' ? new Map(network.nodes.map(({ node, box }) => [node, box])) : network.boxes,
     clients,
     [...ring, ...owners],
     network.panels,
@@ -75,8 +75,8 @@ export function RingAnnotations({ frame, scene, view, network, onEnlarge }: Ring
         hasQuorums={scene.quorums.length > 0}
         narrated={isGuided ? undefined : scene.beat?.request}
       />
-      {frame.regions && <RegionLayer {...{ frame, scene, network, view, clients }} />}
-      {!frame.isHeat && (
+      {frame.mode === 'regions' && <RegionLayer {...{ frame, scene, network, view, clients }} />}
+      {frame.mode !== 'heat' && (
         <RingLabels
           {...{ frame, scene, network, annotations, arrows, hidden, isAlone }}
           isLesson={lesson !== undefined}

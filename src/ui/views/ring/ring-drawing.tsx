@@ -9,6 +9,7 @@ import { RingBand } from './band/ring-band';
 import type { Network } from './cards/use-network';
 import type { StrokeAction } from './controls/ring-stroke';
 import type { Target } from './controls/ring-targets';
+import { ringSizeIn } from './layout/ring-mode';
 import { RingLinks } from './links/ring-links';
 import { ringDescription } from './scene/node-status';
 import type { RingFrame } from './scene/use-ring-frame';
@@ -37,11 +38,12 @@ interface RingDrawingProps {
 export function RingDrawing(props: RingDrawingProps) {
   const { frame, scene, network, view, target, meaning } = props;
   const { layout, nodes } = frame;
+  const hasRing = ringSizeIn(frame.mode) !== 'none';
 
   return (
     <svg
       role="img"
-      aria-label={ringDescription(view, nodes, frame.hasBand)}
+      aria-label={ringDescription(view, nodes, hasRing)}
       width={layout.width}
       height={layout.height}
       className="absolute inset-0 block"
@@ -50,7 +52,7 @@ export function RingDrawing(props: RingDrawingProps) {
       {scene.quorums.length > 0 && (
         <QuorumOutlines quorums={scene.quorums} boxes={network.boxes} fontPx={network.fontPx} />
       )}
-      {frame.hasBand && <HashRing {...props} />}
+      {hasRing && <HashRing {...props} />}
       <RingLinks
         links={network.links}
         hovered={target?.kind === 'link' ? target.link.id : undefined}
@@ -66,7 +68,8 @@ export function RingDrawing(props: RingDrawingProps) {
 
 /** Beside the network, the ring is grey, so that colours there mean versions. A hovered node's ranges stand out. */
 function HashRing({ frame, scene: { heat, dots, joined, selectedKey }, network, view, target }: RingDrawingProps) {
-  const { layout, nodes, arcs, indexOf, isPlacement } = frame;
+  const { layout, nodes, arcs, indexOf } = frame;
+  const isLarge = ringSizeIn(frame.mode) === 'large';
   const hidesOwners = useScreen(({ hidden }) => hidden.includes('owners'));
   const selectedNode = useUiStore((ui) => ui.selectedNode);
   const isLive = (node: NodeId) => view.nodes.get(node)?.state === 'live';
@@ -74,15 +77,15 @@ function HashRing({ frame, scene: { heat, dots, joined, selectedKey }, network, 
   const marked = hoveredNode ?? selectedNode;
 
   return (
-    <g className={isPlacement ? undefined : 'cursor-zoom-in'}>
+    <g className={isLarge ? undefined : 'cursor-zoom-in'}>
       {heat === undefined ? (
         // The band recedes behind the ranges that move.
-        <g opacity={isPlacement && frame.moves.length > 0 && target === undefined ? 0.45 : undefined}>
+        <g opacity={isLarge && frame.moves.length > 0 && target === undefined ? 0.45 : undefined}>
           <RingBand
             {...{ layout, arcs, nodes, indexOf }}
             faded={nodes.filter((node) => !isLive(node)).join(' ')}
             highlighted={hidesOwners ? undefined : (hoveredNode ?? joined)}
-            isGrey={hidesOwners || !isPlacement}
+            isGrey={hidesOwners || !isLarge}
           />
         </g>
       ) : (
@@ -95,11 +98,11 @@ function HashRing({ frame, scene: { heat, dots, joined, selectedKey }, network, 
         </>
       )}
       <MovingRanges frame={frame} view={view} />
-      <TokenMarks frame={frame} />
+      <TokenMarks frame={frame} marked={hidesOwners || heat !== undefined ? undefined : hoveredNode} />
       <KeyDots indexOf={indexOf} dots={dots} hovered={target?.kind === 'key' ? target.key : undefined} />
       {selectedKey?.marks !== undefined && (
         <SelectedKey
-          {...{ layout, isLive, isPlacement }}
+          {...{ layout, isLive, isLarge }}
           marks={selectedKey.marks}
           name={selectedKey.name}
           token={selectedKey.token}

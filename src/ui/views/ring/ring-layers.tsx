@@ -6,6 +6,7 @@ import type { NodeId } from '../../../base/ids';
 import type { ClusterView } from '../../../trace/views/views';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { useActions, useView } from '../../context/lab-context';
+import { NEUTRAL_VERSIONS } from '../../format/version-colours';
 import { useScreen, useShows } from '../../session/use-screen';
 import { selectKeyAndFillForm } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';
@@ -15,6 +16,7 @@ import { useNetwork } from './cards/use-network';
 import { interpretStroke, type Stroke } from './controls/ring-stroke';
 import type { Target } from './controls/ring-targets';
 import { useRingGestures } from './controls/use-ring-gestures';
+import { hasNodeColours } from './layout/ring-mode';
 import { RingDrawing } from './ring-drawing';
 import type { RingFrame } from './scene/use-ring-frame';
 import type { RingScene } from './scene/use-ring-scene';
@@ -55,7 +57,7 @@ export function RingLayers({ frame, scene, view, onEnlarge }: RingLayersProps) {
     selectedNode === menuNode ? undefined : selectedNode,
     hoveredNode ?? selectedNode,
   );
-  const { layout, isPlacement } = frame;
+  const { layout, mode } = frame;
   const { boxes, points, links } = network;
 
   const click = (target: Target | undefined) => {
@@ -74,7 +76,7 @@ export function RingLayers({ frame, scene, view, onEnlarge }: RingLayersProps) {
       void actions.cutLinks(meaning.links.map(({ from, to }) => [from, to]));
   };
   const gestures = useRingGestures({
-    scene: { ...scene, ...network, layout, isPlacement, tokens: frame.ring.tokens },
+    scene: { ...scene, ...network, layout, mode, tokens: frame.ring.tokens },
     canDraw: live,
     click,
     hover: (next) => setHoveredNode(next?.kind === 'node' ? next.node : undefined),
@@ -89,8 +91,11 @@ export function RingLayers({ frame, scene, view, onEnlarge }: RingLayersProps) {
       ? undefined
       : target);
   const tooltipAt = gestures.stroke?.path.at(-1) ?? gestures.hovered?.at;
+
+  // A colour must not mean both a node and a version.
+  const isNeutral = hasNodeColours(mode) && !hidden.includes('owners');
   return (
-    <>
+    <div className="absolute inset-0" style={isNeutral ? NEUTRAL_VERSIONS : undefined}>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: the cards' buttons and the node list serve the keyboard */}
       <div
         {...gestures.handlers}
@@ -118,7 +123,7 @@ export function RingLayers({ frame, scene, view, onEnlarge }: RingLayersProps) {
           frame={frame}
           scene={scene}
           network={network}
-          theme={theme}
+          theme={isNeutral ? { ...theme, versions: [] } : theme}
           selected={selectedMessage}
           stepStart={lesson?.phase === 'playing' ? undefined : stepStart}
           hovered={target?.kind === 'message' ? target.flight.id : undefined}
@@ -140,7 +145,7 @@ export function RingLayers({ frame, scene, view, onEnlarge }: RingLayersProps) {
           onClose={closeMenu}
         />
       )}
-    </>
+    </div>
   );
 }
 

@@ -60,12 +60,8 @@ export function HeatSummary({ frame, view, heat, marked, network }: HeatSummaryP
         <text y="-10" fontSize="12" fill="var(--ink-2)">
           {marked === undefined ? state.join(' · ') : countText(view.nodes.get(marked)?.keys ?? 0, 'key')}
         </text>
-        {!frame.isCompact && (
-          <>
-            <Legend metric="keys" label="outside: keys" peak={peakSliceCount(heat, 'keys')} y={16} />
-            <Legend metric="requests" label="inside: requests" peak={peakSliceCount(heat, 'requests')} y={38} />
-          </>
-        )}
+        <Legend metric="keys" label="outside: keys" peak={peakSliceCount(heat, 'keys')} y={16} />
+        <Legend metric="requests" label="inside: requests" peak={peakSliceCount(heat, 'requests')} y={38} />
       </g>
     </g>
   );

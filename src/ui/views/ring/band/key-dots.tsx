@@ -19,7 +19,7 @@ export function KeyDots({ dots, hovered, indexOf }: KeyDotsProps) {
       cx={at.x}
       cy={at.y}
       r={hovered === key ? 4 : siblings || owner ? 3 : 2}
-      fill={siblings ? 'var(--version-2)' : colourOf(owner)}
+      fill={siblings ? 'var(--warn)' : colourOf(owner)}
       style={{ cursor: 'pointer' }}
     >
       <title>{siblings ? `${key}: has siblings` : key}</title>

@@ -13,25 +13,25 @@ interface SelectedKeyProps {
   readonly token: string;
   /** The replication factor N. Owners with a rank above N are fallbacks. */
   readonly replicaCount: number;
-  /** Whether the band has the nodes' colours. If not, the walk is painted on it. */
-  readonly isPlacement: boolean;
+  /** The walk is painted on a small ring, which is grey. */
+  readonly isLarge: boolean;
   readonly isLive: (node: NodeId) => boolean;
 }
 
 /** The arrow shows the direction even if the walk is shorter than this many px. */
 const MIN_ARROW_PX = 34;
 
-export function SelectedKey({ layout, marks, name, token, replicaCount, isPlacement, isLive }: SelectedKeyProps) {
+export function SelectedKey({ layout, marks, name, token, replicaCount, isLarge, isLive }: SelectedKeyProps) {
   const { centre, inner, outer } = layout;
   const { dot, angle, badges } = marks;
-  const radius = isPlacement ? outer + 3.5 : inner - Math.min(15, inner / 5);
+  const radius = isLarge ? outer + 3.5 : inner - Math.min(15, inner / 5);
   const end = Math.max(badges.at(-1)?.end ?? angle, angle + MIN_ARROW_PX / radius);
   const tip = pointAtAngle({ x: 0, y: 0 }, radius, end);
 
   return (
     <g data-selected-key="" data-part="key">
       <g transform={`translate(${centre.x} ${centre.y})`}>
-        {!isPlacement &&
+        {!isLarge &&
           badges.map((badge) => (
             <path
               key={badge.node}

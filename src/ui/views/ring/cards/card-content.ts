@@ -10,6 +10,7 @@ import { versionColourIndex } from '../../../format/version-colours';
 import { type Box, boxAround, centreOf } from '../geometry/label-placement';
 import { type CardSize, cardHeight } from '../layout/card-sizes';
 import type { NetworkLayout } from '../layout/network-layout';
+import { hasNodeColours } from '../layout/ring-mode';
 import { type KeyLoad, keyLoadOf } from '../scene/key-load';
 import { type NodeStatus, nodeStatus } from '../scene/node-status';
 import { CHIP_CHARACTERS } from '../scene/value-chips';
@@ -52,8 +53,8 @@ export interface CardContent extends NodeLook {
   readonly kind: 'card';
   readonly heading: readonly CardNote[];
   readonly rows: readonly (readonly LabelledValue[])[];
-  /** An outline in place of the value that the node is about to get. */
-  readonly hasEmptySlot: boolean;
+  /** The text of an outline in place of the value that the node is about to get. */
+  readonly emptySlot: string | undefined;
   readonly load: KeyLoad | undefined;
   readonly below: readonly (readonly CardNote[])[];
   readonly heartbeat: 'heading' | 'below' | undefined;
@@ -131,9 +132,8 @@ function lookOf(context: CardContext, node: NodeId, status: NodeStatus, box: Box
     box,
     isMember: frame.nodes.includes(node),
     isChanging: role !== 'member',
-    colour:
-      frame.isPlacement && !frame.isHeat && !hidden.includes('owners') ? nodeColour(frame.indexOf(node)) : undefined,
-    isActing: [...scene.active][0] === node,
+    colour: hasNodeColours(frame.mode) && !hidden.includes('owners') ? nodeColour(frame.indexOf(node)) : undefined,
+    isActing: frame.isPreview ? roleOf(node, config, scene) !== undefined : [...scene.active][0] === node,
     emphasis: scene.active.has(node) ? 'active' : isBystander ? 'bystander' : undefined,
   };
 }
@@ -156,7 +156,9 @@ function cardOf(
   const chips = rows.flat();
   const count = (is: (value: LabelledValue) => boolean) =>
     chips.filter(is).reduce((sum, { stacked = 0 }) => sum + 1 + stacked, 0);
-  const isExpecting = scene.request?.op !== 'get' && scene.request !== undefined && !hidden.includes('replica');
+  const isAwaited = frame.isPreview && status.label === undefined && context.view.nodes.get(node)?.keys === 0;
+  const isExpecting =
+    isAwaited || (scene.request !== undefined && scene.request.op !== 'get' && !hidden.includes('replica'));
   const hasEmptySlot = chips.length === 0 && !hasLoad && isExpecting && roleOf(node, config, scene) !== undefined;
   const used = rows.length + (hasLoad || hasEmptySlot ? 1 : 0);
   const shown = {
@@ -196,8 +198,9 @@ function cardOf(
 
   return {
     ...look,
-    ...{ fontPx, heading, rows, hasEmptySlot, load, heartbeat },
+    ...{ fontPx, heading, rows, load, heartbeat },
     kind: 'card',
+    emptySlot: hasEmptySlot ? (isAwaited ? 'no value yet' : '') : undefined,
     box: boxAround(centreOf(look.box), Math.round(width), height),
     below: filled,
     hasStamps: frame.stage.shape === 'wide',

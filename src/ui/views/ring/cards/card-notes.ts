@@ -6,6 +6,7 @@ import type { Settings } from '../../../../trace/events/event';
 import type { ClusterView } from '../../../../trace/views/views';
 import { countText, nodeListText } from '../../../format/numbers';
 import { clockAndDiskLabels, keyCountText } from '../../../selectors/node-conditions';
+import { ringSizeIn } from '../layout/ring-mode';
 import type { KeyLoad } from '../scene/key-load';
 import type { NodeStatus } from '../scene/node-status';
 import type { RingFrame } from '../scene/use-ring-frame';
@@ -71,7 +72,7 @@ export function cardNotes(
   const { slotOf, tokens } = frame.ring;
   const remainder = slotOf === undefined ? -1 : tokens.findIndex((slot) => slot.node === node);
   const utilisation = utilisationOf(view, node);
-  const isInOwnPanel = frame.inside === undefined && frame.groups.some(({ name }) => name === shown.dc);
+  const isInOwnPanel = frame.mode !== 'tokens' && frame.groups.some(({ name }) => name === shown.dc);
 
   const notes: readonly (CardNote | false | undefined)[] = [
     !isPlain && {
@@ -102,7 +103,7 @@ export function cardNotes(
     isPlain && shown.capacity !== 1 && { text: `cap ${shown.capacity}×`, tone: 'plain' },
     ...(isPlain ? clockAndDiskLabels(shown) : []).map((text): CardNote => ({ text, tone: 'strong' })),
     isPlain &&
-      (values.isEmpty || frame.isPlacement) && {
+      (values.isEmpty || ringSizeIn(frame.mode) === 'large') && {
         text: keyCountText(shown),
         tone: 'plain',
         isOptional: !values.isEmpty,

@@ -126,8 +126,10 @@ function Card({ content, controls }: { readonly content: CardContent; readonly c
         </span>
       </div>
       {rows.length > 0 && <CardChips content={content} />}
-      {content.hasEmptySlot && (
-        <div className="h-[1.75em] shrink-0 rounded-[0.42em] border border-dashed border-line-strong" />
+      {content.emptySlot !== undefined && (
+        <div className="flex h-[1.75em] shrink-0 items-center rounded-[0.42em] border border-dashed border-line-strong px-[0.45em]">
+          <span className={`truncate text-ink-2 ${SMALL_TEXT}`}>{content.emptySlot}</span>
+        </div>
       )}
       {load && <LoadBar {...load} colour={content.colour ?? 'var(--field-line)'} />}
       {below.map((line) => (

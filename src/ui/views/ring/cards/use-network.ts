@@ -46,7 +46,7 @@ export function useNetwork(
 ): Network {
   const { config } = useLab();
   const hidden = useScreen((screen) => screen.hidden);
-  const hasBeliefs = useShows('ring-details') && !frame.isHeat && !hidden.includes('gossip');
+  const hasBeliefs = useShows('ring-details') && frame.mode !== 'heat' && !hidden.includes('gossip');
   const before = useViewAtStepStart(scene.highlights.includes('copies'));
 
   const featured = useStableValue(featuredNodes(frame, scene, view, selected));
@@ -58,22 +58,22 @@ export function useNetwork(
   const geometry = useMemo(() => {
     const boxes = new Map([...heatDots(frame), ...drawn]);
     const points = new Map([...boxes].map(([node, box]) => [node, centreOf(box)]));
-    return { boxes, points, paths: createMessagePaths(boxes, gaps, frame.regions?.panels) };
+    return { boxes, points, paths: createMessagePaths(boxes, gaps, frame.fixed?.panels) };
   }, [frame, drawn, gaps]);
 
   const { sides, datacenters, scale } = frame;
   const links = linksToShow(geometry.paths, view, {
     ...{ focus, datacenters, scale },
-    featured: frame.isHeat ? [] : featured,
-    hasRegions: frame.regions !== undefined,
+    featured: frame.mode === 'heat' ? [] : featured,
+    hasRegions: frame.mode === 'regions',
     sides: gaps.length === 0 ? [] : sides,
-    bounds: frame.inside === undefined ? insetBox(frame.stage.network, -6, -6) : diagramBounds(frame.layout),
+    bounds: frame.mode !== 'tokens' ? insetBox(frame.stage.network, -6, -6) : diagramBounds(frame.layout),
     reserved: layout.panels.map(({ heading }) => heading),
   });
   // Suspicion across a partition or between regions is expected, so it is drawn only for the focused node.
   const suspicions = (hasBeliefs ? suspicionLines(geometry.boxes, view, focus) : []).filter(
     ({ believer, subject }) =>
-      subject === focus || !inDifferentGroups(frame.regions ? datacenters : sides, believer, subject),
+      subject === focus || !inDifferentGroups(frame.mode === 'regions' ? datacenters : sides, believer, subject),
   );
 
   const fontPx = layout.card?.fontPx ?? frame.stage.fontPx;
@@ -94,7 +94,7 @@ function featuredNodes(frame: RingFrame, scene: RingScene, view: ClusterView, se
   const { home = [], fallbacks = [] } = scene.selectedKey?.replicas ?? {};
   const standIns = [...scene.parts].flatMap(([node, { standsInFor }]) => (standsInFor === undefined ? [] : node));
   // A tile shows that its node is down, but a dot cannot name it.
-  const stopped = frame.isHeat ? frame.hosts.filter((node) => view.nodes.get(node)?.state !== 'live') : [];
+  const stopped = frame.mode === 'heat' ? frame.hosts.filter((node) => view.nodes.get(node)?.state !== 'live') : [];
   return [
     ...new Set([
       selected,
@@ -108,8 +108,7 @@ function featuredNodes(frame: RingFrame, scene: RingScene, view: ClusterView, se
 }
 
 function layoutOf(frame: RingFrame, featured: readonly NodeId[]): NetworkLayout {
-  const { inside, regions, stage, hosts, isHeat, isCompact } = frame;
-  const fixed = inside ?? regions;
+  const { mode, fixed, stage, hosts, isCompact } = frame;
   if (fixed !== undefined) return fixed;
 
   // A removed node belongs to no side, and stands with the last.
@@ -117,13 +116,13 @@ function layoutOf(frame: RingFrame, featured: readonly NodeId[]): NetworkLayout 
   const groups = frame.groups.map((group, i, all) =>
     i === all.length - 1 ? { ...group, nodes: [...group.nodes, ...strays] } : group,
   );
-  const nodes = isHeat ? featured.slice(0, MAX_HEAT_CARDS) : hosts;
+  const nodes = mode === 'heat' ? featured.slice(0, MAX_HEAT_CARDS) : hosts;
   return layoutNetwork({ ...stage, area: stage.network, nodes, groups, featured, isCompact });
 }
 
-function heatDots({ isHeat, nodes, layout: { centre, inner } }: RingFrame) {
+function heatDots({ mode, nodes, layout: { centre, inner } }: RingFrame) {
   const orbit = inner - REQUEST_BAND.gap - REQUEST_BAND.thick - 2 * HEAT_DOT_PX;
-  return [...evenAngles(isHeat ? nodes : [])].map(
+  return [...evenAngles(mode === 'heat' ? nodes : [])].map(
     ([node, angle]) => [node, boxAround(pointAtAngle(centre, orbit, angle), HEAT_DOT_PX, HEAT_DOT_PX)] as const,
   );
 }

@@ -7,6 +7,7 @@ import { boxStyle } from '../cards/card-text';
 import { boxAround } from '../geometry/label-placement';
 import { SMALL_RING_PX } from '../geometry/ring-geometry';
 import { LABEL_FONT_PX } from '../geometry/text-fit';
+import { hasNodeColours } from '../layout/ring-mode';
 import type { RingFrame } from '../scene/use-ring-frame';
 import type { RingScene } from '../scene/use-ring-scene';
 
@@ -22,11 +23,12 @@ const MAX_LIST_CHARACTERS = 16;
 
 export function RingButton({ frame, scene, hidden, onEnlarge }: RingButtonProps) {
   const { layout, scale, copies } = frame;
-  if (!frame.hasBand || frame.isHeat || frame.isCompact) return null;
+  if (frame.isCompact) return null;
 
-  if (frame.isPlacement)
+  if (frame.mode !== 'beside')
     return (
-      frame.isEnlargedByChoice && (
+      hasNodeColours(frame.mode) &&
+      frame.canShrink && (
         <div data-controls="" className="absolute bottom-1.5 left-1.5 flex!">
           <Button
             size="small"
@@ -67,7 +69,9 @@ export function RingButton({ frame, scene, hidden, onEnlarge }: RingButtonProps)
           </>
         ) : (
           <>
-            Replicas <b className="font-bold text-accent">{replicas}</b>
+            {frame.isPreview && <b className="font-semibold text-ink">Hash ring</b>}
+            {frame.isPreview ? 'The key belongs on' : 'Replicas'}{' '}
+            <b className={`font-bold text-accent ${frame.isPreview ? 'text-[1.35em]' : ''}`}>{replicas}</b>
             {fallbacks !== '' && <span> then {fallbacks}</span>}
           </>
         ))}

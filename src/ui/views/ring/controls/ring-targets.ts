@@ -5,6 +5,7 @@ import type { Network } from '../cards/use-network';
 import { distanceToBox } from '../geometry/label-placement';
 import { nearestItem, nearestLink } from '../geometry/link-hits';
 import { distance, type Point, rangeAt, type Token, TURN } from '../geometry/ring-geometry';
+import { ringSizeIn } from '../layout/ring-mode';
 import { type LinkIntent, linkClickAction } from '../links/link-intent';
 import { type HeatSlice, sliceAt } from '../scene/heat';
 import type { ShownLink } from '../scene/link-lines';
@@ -24,7 +25,7 @@ export type Target =
   | { readonly kind: 'slice'; readonly slice: HeatSlice };
 
 export interface Scene
-  extends Pick<RingFrame, 'layout' | 'isPlacement'>,
+  extends Pick<RingFrame, 'layout' | 'mode'>,
     Pick<Network, 'boxes' | 'paths' | 'links'>,
     Pick<RingScene, 'dots' | 'heat' | 'selectedKey'> {
   readonly tokens: readonly Token[];
@@ -41,7 +42,11 @@ export function targetAt(scene: Scene, point: Point, oneWay: boolean): Target | 
   const sprite = nearestItem([...scene.paths.drawn.values()], ({ box }) => distanceToBox(box, point), HIT_RADIUS);
   if (sprite !== undefined) return { kind: 'message', flight: sprite.flight };
 
-  const dot = nearestItem(scene.dots, ({ at }) => distance(at, point), scene.isPlacement ? HIT_RADIUS : HIT_RADIUS / 2);
+  const dot = nearestItem(
+    scene.dots,
+    ({ at }) => distance(at, point),
+    scene.mode === 'beside' ? HIT_RADIUS / 2 : HIT_RADIUS,
+  );
   if (dot !== undefined) return { kind: 'key', key: dot.key };
 
   const target = keyMarkAt(scene, point) ?? bandRangeAt(scene, point) ?? linkAt(scene, point, oneWay);
@@ -65,15 +70,12 @@ function keyMarkAt({ selectedKey }: Scene, point: Point): Target | undefined {
   return distance(dot, point) <= HIT_RADIUS ? { kind: 'key', key: selectedKey.name } : undefined;
 }
 
-function bandRangeAt(
-  { layout: { centre, inner, outer }, tokens, heat, isPlacement }: Scene,
-  point: Point,
-): Target | undefined {
-  if (heat !== undefined || inner === outer) return undefined; // no token ranges are drawn
+function bandRangeAt({ layout: { centre, inner, outer }, tokens, mode }: Scene, point: Point): Target | undefined {
+  if (mode === 'heat' || ringSizeIn(mode) === 'none') return undefined; // no token ranges are drawn
   const dx = point.x - centre.x;
   const dy = point.y - centre.y;
   const radius = Math.hypot(dx, dy);
-  if (!isPlacement) return radius <= outer + 2 ? { kind: 'ring' } : undefined;
+  if (mode === 'beside') return radius <= outer + 2 ? { kind: 'ring' } : undefined;
   if (radius < inner || radius > outer + 2) return undefined;
   const range = rangeAt(tokens, (Math.atan2(dx, -dy) + TURN) % TURN);
   const node = tokens[range]?.node;

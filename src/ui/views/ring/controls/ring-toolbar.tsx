@@ -36,7 +36,8 @@ interface RingToolbarProps {
 }
 
 export function RingToolbar({ frame, scene, network, view, onEnlarge }: RingToolbarProps) {
-  const { isCompact, hosts, layout, regions } = frame;
+  const { isCompact, hosts, layout, mode } = frame;
+  const hasRegions = mode === 'regions';
   const lab = useLab();
   const { healAll, undoLastFault } = useActions();
   const disabled = !useCanAct();
@@ -66,32 +67,32 @@ export function RingToolbar({ frame, scene, network, view, onEnlarge }: RingTool
           Heal
         </Button>
       )}
-      {isFull && mayCut && !(regions && isSmall) && (
+      {isFull && mayCut && !(hasRegions && isSmall) && (
         <Button {...look} disabled={disabled} onClick={() => openDialog('partition')}>
           Partition
         </Button>
       )}
-      {isFull && mayChangeRing && !(regions && isSmall) && (
+      {isFull && mayChangeRing && !(hasRegions && isSmall) && (
         <Button {...look} disabled={disabled} onClick={() => openDialog('add-node')}>
           Add node
         </Button>
       )}
-      {isFull && !hasAllCards && regions === undefined && (
+      {isFull && !hasAllCards && !hasRegions && (
         <Menu align="start" trigger={<Button {...look}>All nodes</Button>}>
           <NodeItems nodes={hosts} view={view} />
         </Menu>
       )}
-      {isFull && regions && hasLinks && !isCompact && (
+      {isFull && hasRegions && hasLinks && !isCompact && (
         <Button {...look} onClick={compareLevels}>
           Compare levels
         </Button>
       )}
-      {isFull && (regions || network === undefined) && !isCompact && !frame.isHeat && (
+      {isFull && (hasRegions || network === undefined) && !isCompact && mode !== 'heat' && (
         <Button {...look} aria-label="Show the hash ring" onClick={() => onEnlarge(true)}>
           {isSmall ? 'Ring' : 'Hash ring'}
         </Button>
       )}
-      {frame.isHeat && (
+      {mode === 'heat' && (
         <Button {...look} aria-label="Show the grid" onClick={() => onEnlarge(false)}>
           Grid
         </Button>

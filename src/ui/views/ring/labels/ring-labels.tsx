@@ -17,6 +17,7 @@ import { type Box, boxAround, boxesNear, boxesNearBand, centreOf, firstFreeBox }
 import { angleOf, type Point, pointAtAngle, SMALL_RING_PX, type Token } from '../geometry/ring-geometry';
 import { CENTRED, LABEL_FONT_PX, textWidth, truncateToWidth } from '../geometry/text-fit';
 import { namesTokenOwners } from '../geometry/token-positions';
+import { hasNodeColours, ringSizeIn } from '../layout/ring-mode';
 import { QUORUM_COLOURS } from '../nodes/node-groups';
 import { regionTextBoxes } from '../regions/region-labels';
 import { type Annotations, describeAnnotations } from '../scene/annotations';
@@ -63,7 +64,7 @@ export function RingLabels(props: RingLabelsProps) {
   const { frame, scene, annotations, hidden, isLesson, network } = props;
   const keys = useLab().trace.latest().versions.keys();
   const tokens = tokensToLabel(frame);
-  const ranges = isLesson || !frame.isPlacement ? [] : changedRanges(frame, scene.joined);
+  const ranges = isLesson || !hasNodeColours(frame.mode) ? [] : changedRanges(frame, scene.joined);
   const all = [
     ...keyLabel(props, keys),
     ...tokenLabels(frame),
@@ -91,7 +92,7 @@ export function RingLabels(props: RingLabelsProps) {
   const requests = isLesson || scene.quorums.length > 0 ? arrows : tags;
   const occupied = useStableValue([...occupiedBoxes(frame, scene, network), ...handles, ...requests]);
   const headings = useStableValue(
-    panelHeadings(frame, frame.regions ? [] : network.panels, annotations.summaries, hidden, arrows),
+    panelHeadings(frame, frame.mode === 'regions' ? [] : network.panels, annotations.summaries, hidden, arrows),
   );
   return <LabelLayer {...{ frame, labels, headings, occupied, description }} />;
 }
@@ -137,10 +138,11 @@ const REACH_PX = 200;
 
 const LabelLayer = memo(function LabelLayer({ frame, labels, headings, occupied, description }: LabelLayerProps) {
   const { layout } = frame;
-  const scale = frame.hasBand && layout.outer < SMALL_RING_PX ? 1 : frame.scale;
+  const hasRing = ringSizeIn(frame.mode) !== 'none';
+  const scale = hasRing && layout.outer < SMALL_RING_PX ? 1 : frame.scale;
   const phrases = headings.flatMap((heading) => heading.phrases);
-  const boxes = [...occupied, ...regionTextBoxes(frame.regions?.panels ?? []), ...phrases.map(({ box }) => box)];
-  const obstacles = { boxes, band: frame.hasBand ? layout : undefined };
+  const boxes = [...occupied, ...regionTextBoxes(frame.fixed?.panels ?? []), ...phrases.map(({ box }) => box)];
+  const obstacles = { boxes, band: hasRing ? layout : undefined };
 
   const place = ({ near, angle }: Label, size: Size, zone: (typeof ZONES)[number]) => {
     if (zone === 'point') return near && firstFreeBox(boxesNear(near, size, REACH_PX), obstacles, layout);
@@ -205,7 +207,7 @@ function keyLabel({ frame, scene, hidden, isLesson, isAlone }: RingLabelsProps, 
     const title = hidden.includes('quorum') ? 'Key' : 'Replicas of';
     const texts = [`${title} “${names[0]}”`, `“${names.at(-1)}”`];
     const near = { x: 14 + (textWidth(texts[0] ?? '', 600) * frame.scale) / 2, y: 16 * frame.scale };
-    return isAlone && !frame.hasBand && (isLesson || !frame.regions)
+    return isAlone && (frame.mode === 'network' || (frame.mode === 'regions' && isLesson))
       ? [{ part: 'key', forms: texts.map((text) => [{ text }]), near }]
       : [];
   }
@@ -221,7 +223,8 @@ const tokenName = ({ ring }: RingFrame, { node, token }: Token): string =>
   ring.tokenRange === undefined ? node : `${node} at ${tokenLabel(ring, token)}`;
 
 function tokenLabels(frame: RingFrame): Label[] {
-  const { isAtTokens, indexOf, layout, ring, scale } = frame;
+  const { indexOf, layout, ring, scale } = frame;
+  const isAtTokens = frame.mode === 'tokens';
   const labels = tokensToLabel(frame).map(({ token, node }): Label => {
     const name = truncateToWidth(node, 80);
     const number = tokenLabel(ring, token);

@@ -1,8 +1,9 @@
 // Arranges equal boxes in an area. Each function returns their centres, or undefined if they do not fit.
 import type { Box } from '../geometry/label-placement';
-import { distance, type Point, TURN } from '../geometry/ring-geometry';
+import { distance, interpolatePoint, type Point, TURN } from '../geometry/ring-geometry';
 import { type CardSize, MIN_FONT_PX } from './card-sizes';
 
+const ORIGIN = { x: 0, y: 0 };
 const OVAL_SAMPLES = 240;
 /** Ovals of ever squarer shape. More boxes need more of the area's corners. */
 const OUTLINES = [1, 0.8, 0.6].map((roundness) => {
@@ -51,7 +52,13 @@ export function onOval(count: number, area: Box, size: CardSize, startsAtTop = f
   });
   const spots = Array.from({ length: count }, (_, i) => {
     const wanted = (((i - (startsAtTop ? 0 : 0.5) + count) % count) / count) * length;
-    return outline[lengths.findIndex((each) => each >= wanted - 1e-9)] ?? { x: 0, y: 0 };
+    const next = Math.max(
+      1,
+      lengths.findIndex((each) => each >= wanted),
+    );
+    const [from = 0, to = 0] = lengths.slice(next - 1, next + 1);
+    const [a = ORIGIN, b = ORIGIN] = outline.slice(next - 1, next + 1);
+    return interpolatePoint(a, b, (wanted - from) / (to - from || 1));
   });
 
   const stretch = (axis: 'x' | 'y') => {

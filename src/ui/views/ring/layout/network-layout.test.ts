@@ -108,6 +108,11 @@ describe('the network’s layout', () => {
     }
   });
 
+  it.each([3, 5, 8])('lines up the two halves of an oval of %i cards exactly', (count) => {
+    const tops = [...laidOut({}, count).slots.values()].map(({ y }) => y);
+    for (const [i, top] of tops.entries()) expect(top).toBeCloseTo(tops[(count + 1 - i) % count] ?? Number.NaN);
+  });
+
   it('lays out a container without room', () => {
     expect(laidOut({ width: 0, height: 0 }, 5, 2).slots.size).toBe(5);
   });

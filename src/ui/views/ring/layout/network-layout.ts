@@ -1,6 +1,6 @@
 // The network's layout, a pure function from nodes to boxes. Nodes stand on an oval, or in one panel for each group.
 import type { NodeId } from '../../../../base/ids';
-import { type Box, boxAround, centreOf, insetBox } from '../geometry/label-placement';
+import { type Box, boxAround, boxesOverlap, centreOf, insetBox } from '../geometry/label-placement';
 import type { NodeGroup } from '../geometry/node-groups';
 import { MAX_NODES_WITH_LINKS, type Point } from '../geometry/ring-geometry';
 import { inRows, onNearestOval, onOval, rowsHeight } from './arrangements';
@@ -208,7 +208,8 @@ function placeUngrouped(nodes: readonly NodeId[], area: Box, attempt: Attempt): 
   const inside = insetBox(area, tile.width + OVAL_CORNER * area.width, tile.height + OVAL_CORNER * area.height);
   const featured = nodes.filter((node) => withCards.has(node));
   const cards = placeGroup(featured, inside, { ...attempt, tile: undefined });
-  return cards && [...tiles, ...cards];
+  const isCovered = ([, box]: Slots[number]) => cards?.some(([, other]) => boxesOverlap(box, other));
+  return cards === undefined || tiles.some(isCovered) ? undefined : [...tiles, ...cards];
 }
 
 /** Tiles fill rows below the cards. A node with a card leaves its tile's place empty, so that the others do not move. */

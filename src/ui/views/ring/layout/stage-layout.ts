@@ -128,8 +128,13 @@ function sideBySide(request: StageRequest, area: Box, fontPx: number, corners: r
     return { clientFontPx, clientSlots, network, ring: layoutRing(request, undefined, 0) };
   }
 
-  const count = area.height - 2 * client.height >= MIN_SIDE_RING_PX * request.textScale ? 2 : 1;
-  const between = { ...column, y: area.y + client.height, height: area.height - count * client.height };
+  const fitting = area.height - 2 * client.height >= MIN_SIDE_RING_PX * request.textScale ? 2 : 1;
+  const count = request.hasClients ? fitting : 0;
+  const between = {
+    ...column,
+    y: area.y + Math.min(1, count) * client.height,
+    height: area.height - count * client.height,
+  };
   return {
     clientFontPx,
     clientSlots: [area.y, bottom].slice(0, count).map((y) => slotAt(y)),

@@ -1,6 +1,7 @@
 // Draws messages and timers on a canvas each frame, bypassing React. Positions are a function of the displayed time.
 
 import { useEffect, useMemo, useRef } from 'react';
+import type { DiagramPart } from '../../../../course/parts';
 import type { ClusterView, MessageView } from '../../../../trace/views/views';
 import { frameClock, useFrame } from '../../../browser/frame-clock';
 import { useLab, useStatus } from '../../../context/lab-context';
@@ -55,7 +56,8 @@ export function MessageCanvas(props: MessageCanvasProps) {
   const drawnAt = useRef(Number.NaN);
   const reducedMotion = useMemo(() => matchMedia('(prefers-reduced-motion: reduce)'), []);
 
-  const hasLabels = !frame.isHeat && !frame.isCompact && !hidden.includes('message');
+  const isHeat = frame.mode === 'heat';
+  const hasLabels = !isHeat && !frame.isCompact && !hidden.includes('message');
   const areas = useMemo(
     () => ({ links: messageArea(frame, paths, false), labels: messageArea(frame, paths, true) }),
     [frame, paths],
@@ -68,7 +70,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
     hidesValues: hidesUserText,
     hidesRepairName,
     characters,
-    regionLink: frame.regions && (({ from, to }: MessageView) => regionLinkOf(paths, from, to)),
+    regionLink: frame.mode === 'regions' ? ({ from, to }: MessageView) => regionLinkOf(paths, from, to) : undefined,
   };
   const hasTimers = hasLabels && scene.timed && !hidden.includes('timer');
   // An expired timer explains what is sent instead, and so leaves once the caption reports the success.
@@ -84,13 +86,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
   const copies = keepsCopies ? copyFlows(view, followed, stepStart) : [];
 
   const watched = useStoryStore((story) => story.watched);
-  const isShown = ({ flight }: MessageSprite) => {
-    if (copies.length > 0) return false;
-    if (watched === undefined) return !hidden.includes('gossip') || !BACKGROUND.test(flight.type);
-    return (
-      flight.request === watched.mark.request || watched.beats.some(({ messages }) => messages.includes(flight.id))
-    );
-  };
+  const isShown = ({ flight }: MessageSprite) => copies.length === 0 && isWanted(flight, props, hidden, watched);
 
   const draw = (at: number) => {
     if (canvas.current === null) return;
@@ -135,7 +131,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
     drawAndRecord(canvas.current, context, (on) => {
       on.translate(-area.left, -area.top);
       // Draw gossip first, behind other messages. Omit it in large clusters, where it would hide all other traffic.
-      for (const muted of frame.isHeat ? [false] : [true, false]) {
+      for (const muted of isHeat ? [false] : [true, false]) {
         for (const sprite of sprites) {
           const { id, type } = sprite.flight;
           if (stepStart !== undefined && sprite.phase === 'arrived') continue; // a trail would never fade
@@ -170,6 +166,20 @@ export function MessageCanvas(props: MessageCanvasProps) {
   const hasClearLinks = frame.hosts.length <= MAX_NODES_WITH_CLEAR_LINKS && network.panels.length === 0;
   const zIndex = hasClearLinks || frame.isCompact ? 2 : 0;
   return <canvas ref={canvas} className="pointer-events-none absolute will-change-transform" style={{ zIndex }} />;
+}
+
+/** Whether a message belongs to what the picture shows. Messages between a heat map's dots would cover the map. */
+function isWanted(
+  { id, type, from, to, request }: MessageView,
+  { frame, network }: MessageCanvasProps,
+  hidden: readonly DiagramPart[],
+  watched: ReturnType<typeof useStoryStore.getState>['watched'],
+): boolean {
+  const hasCard = (node: string) => network.nodes.some((card) => card.node === node);
+  if (frame.mode === 'heat' && !(hasCard(from) && hasCard(to))) return false;
+
+  if (watched === undefined) return !hidden.includes('gossip') || !BACKGROUND.test(type);
+  return request === watched.mark.request || watched.beats.some(({ messages }) => messages.includes(id));
 }
 
 /** Returns where the label layer, which is beneath the canvas, has put its labels. */
@@ -242,7 +252,8 @@ function drawSprite(
   const type = isMuted ? 'Gossip' : flight.type;
   const messageStyle = MESSAGE_STYLES[type];
   const colour = messageColour(type, theme);
-  const radius = (props.frame.isCompact || props.frame.isHeat ? 4 : 5 * props.frame.scale) * (flight.copy ? 0.8 : 1);
+  const radius =
+    (props.frame.isCompact || props.frame.mode === 'heat' ? 4 : 5 * props.frame.scale) * (flight.copy ? 0.8 : 1);
   const trail = phase === 'arrived' ? TRAIL * strength : TRAIL;
   const tail = pointOnPath(paths, flight.from, flight.to, Math.max(0, sprite.along - trail));
   context.globalAlpha = (messageStyle.muted ? 0.4 : 0.55) * strength;

@@ -3,6 +3,7 @@ import { useMemo } from 'react';
 import type { ClusterView } from '../../../../trace/views/views';
 import type { Network } from '../cards/use-network';
 import type { ClientAnnotation } from '../scene/annotations';
+import { keysLackedByRegion } from '../scene/keys-held';
 import type { RingFrame } from '../scene/use-ring-frame';
 import type { RingScene } from '../scene/use-ring-scene';
 import { panelLinks } from './region-labels';
@@ -21,7 +22,8 @@ export function RegionLayer({ frame, scene, network, view, clients }: RegionLaye
   const { panels } = network;
   const links = useMemo(() => panelLinks(panels), [panels]);
   const hasControls = scene.controls !== 'none';
-  const hasTiles = frame.regions?.card === undefined;
+  const hasTiles = frame.fixed?.card === undefined;
+  const behind = keysLackedByRegion(view, frame.groups);
   const keyName = scene.hidesUserText ? undefined : scene.selectedKey?.name;
 
   return (
@@ -33,6 +35,7 @@ export function RegionLayer({ frame, scene, network, view, clients }: RegionLaye
         <RegionPanel
           key={panel.group.name}
           {...{ panel, view, hasControls, keyName, hasTiles }}
+          lackedKeys={behind.get(panel.group.name) ?? 0}
           client={clients
             .filter(({ node }) => panel.group.nodes.includes(node))
             .toSorted((a, b) => Number(a.isCurrent) - Number(b.isCurrent))

@@ -28,6 +28,8 @@ interface RegionPanelProps {
   readonly keyName: string | undefined;
   /** Tiles are too small to show values, so the footer lists them. */
   readonly hasTiles: boolean;
+  /** The number of keys of which the region lacks a current version. */
+  readonly lackedKeys: number;
   /** The last request of a client in this region. */
   readonly client: ClientAnnotation | undefined;
 }
@@ -39,7 +41,7 @@ const MAX_VALUES = 2;
 /** The width of a heading's two switches and its gaps. */
 const SWITCHES_EM = 5.5;
 
-export function RegionPanel({ panel, view, hasControls, keyName, hasTiles, client }: RegionPanelProps) {
+export function RegionPanel({ panel, view, hasControls, keyName, hasTiles, lackedKeys, client }: RegionPanelProps) {
   const { config } = useLab();
   const { group, heading, region } = panel;
   if (region === undefined) return null;
@@ -57,7 +59,13 @@ export function RegionPanel({ panel, view, hasControls, keyName, hasTiles, clien
   const replicas = countText(config.replicasPerDc?.[dc] ?? 0, 'replica');
   const freeEm = heading.width / fontPx - NAME_EM * textEm(dc, 700) - SWITCHES_EM;
   const notes = keyName === undefined ? [replicas] : [`${replicas} of ${keyName}`, replicas];
-  const note = (fault ? [fault] : notes).find((text) => smallTextEm(fontPx) * textEm(text, 400) <= freeEm);
+  const keys = countText(lackedKeys, 'key');
+  const lacks = lackedKeys === 0 ? [] : [`lacks writes to ${keys}`, `lacks ${keys}`];
+  const wanted = fault ? [...lacks.map((text) => `${fault} · ${text}`), fault] : [...lacks, ...notes];
+  const note = wanted.find(
+    (text) => smallTextEm(fontPx) * textEm(text, fault || lacks.includes(text) ? 600 : 400) <= freeEm,
+  );
+  const tone = lacks.includes(note ?? '') ? 'font-semibold text-warn' : 'text-ink-2';
 
   const period = view.traffic.periods.at(-1);
   const traffic = period?.conditions.load === undefined ? undefined : period.byDc.get(dc);
@@ -73,9 +81,9 @@ export function RegionPanel({ panel, view, hasControls, keyName, hasTiles, clien
           {dc}
         </b>
         <span
-          className={`${SMALL_TEXT} ${isSmall || note === undefined ? 'sr-only' : ''} ${fault ? 'font-semibold text-bad' : 'text-ink-2'}`}
+          className={`${SMALL_TEXT} ${isSmall || note === undefined ? 'sr-only' : ''} ${fault ? 'font-semibold text-bad' : tone}`}
         >
-          {fault || note}
+          {note ?? fault}
         </span>
         {hasControls && !isSmall && <Switches {...{ dc, isUp, isCutOff }} />}
       </div>
@@ -172,7 +180,7 @@ function Clients({
   view,
   client,
   hasControls,
-}: Omit<RegionPanelProps, 'panel' | 'keyName' | 'hasTiles'> & { readonly dc: string }) {
+}: Omit<RegionPanelProps, 'panel' | 'keyName' | 'hasTiles' | 'lackedKeys'> & { readonly dc: string }) {
   const residents = useUiStore(useShallow((ui) => ui.clients.filter((name) => regionOfClient(ui, name, view) === dc)));
   const hasForm = useShows('requests') && hasControls;
   const link = `pointer-events-auto min-h-0! min-w-0! truncate font-semibold text-accent ${SMALL_TEXT}`;

@@ -18,40 +18,29 @@ import { useScreen, useShows } from '../../../session/use-screen';
 import type { Scene } from '../../../state/lesson-scene';
 import { labOf, useRuns } from '../../../state/runs';
 import { useStoryStore } from '../../../state/story-store';
+import { useUiStore } from '../../../state/ui-store';
 import { useTheme } from '../../common/use-theme';
 import type { NodeGroup } from '../geometry/node-groups';
 import { clamp, type RangeArc, type RingLayout, rangeArcs } from '../geometry/ring-geometry';
 import { hasOneTokenPerNode, nodeAnglesAtTokens } from '../geometry/token-positions';
-import type { NetworkLayout } from '../layout/network-layout';
-import { layoutInsideRing } from '../layout/placement-layout';
-import { layoutRegions, MAX_REGIONS } from '../layout/region-layout';
-import { layoutStage, type StageLayout, type StageRequest } from '../layout/stage-layout';
+import { layOutMode, type ModeLayout } from '../layout/ring-mode';
+import type { StageRequest } from '../layout/stage-layout';
 import { MovableTokenContext } from './movable-token';
 import { arcsMovedByRingChange, type MovingArc, showsRingChange } from './moving-arcs';
 import { partitionSides } from './partition-sides';
 import { useStableValue } from './use-stable-value';
 
-export interface RingFrame {
+export interface RingFrame extends ModeLayout {
   readonly ring: ReturnType<typeof ringOf>;
   readonly nodes: readonly NodeId[];
   /** The nodes that are drawn. They include those removed while down, which can be started to hand off data. */
   readonly hosts: readonly NodeId[];
   /** A node that has left the cluster but is still drawn, because a lesson step shows its range transfers. */
   readonly departed: NodeId | undefined;
-  /** Whether the hash ring has the stage. Only then do ranges and nodes have the nodes' colours. */
-  readonly isPlacement: boolean;
-  /** Whether the user can take the stage away from it again. A lesson on placement decides that. */
-  readonly isEnlargedByChoice: boolean;
-  /** The nodes' places, if they stand inside the ring. */
-  readonly inside: NetworkLayout | undefined;
-  /** The nodes' places, if each region has a panel of its own. A partition then cuts the links between the panels. */
-  readonly regions: NetworkLayout | undefined;
-  /** True if the nodes stand inside the ring, each at its only token. */
-  readonly isAtTokens: boolean;
-  /** Whether to draw the token band and the keys on it. False in lesson steps that are not about key placement. */
-  readonly hasBand: boolean;
-  /** Whether a heat map replaces the nodes, because there are too many to draw. */
-  readonly isHeat: boolean;
+  /** Whether the user can make a large hash ring small again. A lesson on placement decides that. */
+  readonly canShrink: boolean;
+  /** Whether the ring shows where the form's key belongs, because there has been no request and no key is selected. */
+  readonly isPreview: boolean;
   /** Whether the picture is small, e.g. beside another view, and so has only tiles. */
   readonly isCompact: boolean;
   /** Empty unless the network is partitioned. */
@@ -60,7 +49,6 @@ export interface RingFrame {
   readonly datacenters: readonly NodeGroup[];
   /** The groups that are drawn and named: the sides of a partition, or else the datacenters. */
   readonly groups: readonly NodeGroup[];
-  readonly stage: StageLayout;
   readonly layout: RingLayout;
   /** The size of labels relative to `LABEL_FONT_PX`. */
   readonly scale: number;
@@ -75,7 +63,6 @@ export interface RingFrame {
 /** Labels have their default size beside cards with this font size. */
 const BASE_FONT_PX = 14;
 const MAX_LABEL_SCALE = 1.7;
-const MAX_NODES_INSIDE_RING = 8;
 /** A lesson that highlights one of these parts is about placement. */
 const PLACEMENT_PARTS: readonly DiagramPart[] = ['token', 'wrap', 'range', 'ranges', 'slots', 'owners', 'load'];
 
@@ -159,10 +146,10 @@ export function useRingFrame(
   const { nodes, hosts, departed } = useDrawnNodes(view, step);
   const facts = useRingFacts(config, view, departed);
 
-  const isHeat = isLargeCluster(nodes.length);
-  const datacenters = useStableValue(isHeat ? [] : datacenterGroups(config, view));
+  const isLarge = isLargeCluster(nodes.length);
+  const datacenters = useStableValue(isLarge ? [] : datacenterGroups(config, view));
   const sides = useStableValue(
-    isHeat ? [] : partitionSides(nodes, view).map((side) => withDatacenterName(side, datacenters)),
+    isLarge ? [] : partitionSides(nodes, view).map((side) => withDatacenterName(side, datacenters)),
   );
 
   const hides = (part: DiagramPart) => step?.hide?.includes(part) === true;
@@ -174,83 +161,48 @@ export function useRingFrame(
       ? !isCompact && (view.ring.change !== undefined || ringBeat !== undefined)
       : isAtTokens || isAboutPlacement(lesson);
   // A partition needs the network's gap.
-  const isPlacement = isHeat || (!hidesBand && (isEnlarged ?? (isSubject && sides.length === 0)));
-  const isEnlargedByChoice = lesson === undefined || !isSubject || isEnlarged === true;
+  const wantsLargeRing = isLarge
+    ? isEnlarged === true
+    : !hidesBand && (isEnlarged ?? (isSubject && sides.length === 0));
+  const canShrink = lesson === undefined || !isSubject || isEnlarged === true;
+
+  const hasForm = useScreen(({ shows }) => shows.requests && shows['user-text']) && lesson === undefined;
+  const hasSelection = useUiStore((ui) => ui.selectedKey !== undefined);
+  const isUnused = [view.requests.recent, view.records.open, view.versions, view.loads.all].every(
+    ({ size }) => size === 0,
+  );
+  const isPreview = hasForm && isUnused && !hasSelection && !isSubject;
 
   const keepsToolbar = useShows('small-ring-toolbar');
   const hasToolbar = useShows('ring-toolbar') && hasControls(step);
   const request = useStableValue<StageRequest>({
     ...size,
     isCompact,
-    ring: isPlacement ? 'large' : hidesBand || isCompact ? 'none' : 'beside',
+    ring: wantsLargeRing ? 'large' : hidesBand || isCompact || isLarge ? 'none' : 'beside',
     isPair: step?.highlight.includes('contexts') === true && nodes.length === 2 && hidesBand,
-    hasClients: !isPlacement || !hides('request'),
+    hasClients: wantsLargeRing ? !hides('request') : !isPreview,
     toolbar: !hasToolbar ? 'none' : isCompact && !keepsToolbar ? 'heal' : 'full',
     hasTitle: hidesBand && step?.highlight.includes('contexts') !== true,
     textScale: useTheme().scale,
   });
 
   return useMemo(() => {
-    const mayContainNodes = isPlacement && isAtTokens && hosts.length <= MAX_NODES_INSIDE_RING;
-    const around = mayContainNodes ? layoutStage({ ...request, ring: 'around' }) : undefined;
-    const inside =
-      around &&
-      layoutInsideRing(
-        around.ring,
-        nodeAnglesAtTokens(hosts, facts.ring, facts.next ?? facts.previous),
-        around,
-        isCompact,
-      );
-    const isRingless = isCompact && !isHeat;
-    const withRegions = isPlacement ? undefined : regionStage(request, datacenters);
-    const usual = around && inside ? around : layoutStage(isRingless ? { ...request, ring: 'none' } : request);
-    const stage = withRegions?.stage ?? usual;
+    const angles = isAtTokens ? nodeAnglesAtTokens(hosts, facts.ring, facts.next ?? facts.previous) : undefined;
+    const { mode, stage, fixed } = layOutMode(request, { nodeCount: nodes.length, datacenters, angles });
+    const drawnSides = mode === 'regions' ? [] : sides;
 
     return {
       ...facts,
-      ...{ nodes, hosts, departed, datacenters, isHeat, isCompact, inside, stage },
-      regions: withRegions?.regions,
-      sides: withRegions ? [] : sides,
-      isPlacement: isPlacement && stage.ring.outer > 0,
-      isEnlargedByChoice,
-      isAtTokens: inside !== undefined,
-      hasBand: stage.ring.outer > 0,
-      groups: sides.length > 0 && !withRegions ? sides : datacenters,
+      ...{ mode, stage, fixed, nodes, hosts, departed, datacenters, canShrink },
+      isPreview: isPreview && stage.ring.outer > 0 && mode !== 'heat',
+      isCompact: request.isCompact,
+      sides: drawnSides,
+      groups: drawnSides.length > 0 ? drawnSides : datacenters,
       layout: stage.ring,
       scale: clamp(stage.fontPx / BASE_FONT_PX, 1, MAX_LABEL_SCALE),
       indexOf: (node: NodeId) => Math.max(0, colourIndexOf(lab, node)),
     };
-  }, [
-    facts,
-    request,
-    nodes,
-    hosts,
-    departed,
-    datacenters,
-    sides,
-    lab,
-    isHeat,
-    isCompact,
-    isPlacement,
-    isAtTokens,
-    isEnlargedByChoice,
-  ]);
-}
-
-function regionStage(request: StageRequest, groups: readonly NodeGroup[]) {
-  if (groups.length < 2 || groups.length > MAX_REGIONS) return undefined;
-
-  const stage = layoutStage({ ...request, ring: 'none', hasRegions: true });
-  const nodes = groups.flatMap((group) => group.nodes);
-  const regions = layoutRegions({
-    ...stage,
-    area: stage.network,
-    nodes,
-    groups,
-    featured: [],
-    isCompact: request.isCompact,
-  });
-  return regions && { stage, regions };
+  }, [facts, request, nodes, hosts, departed, datacenters, sides, lab, isAtTokens, canShrink, isPreview]);
 }
 
 /** The longest name of a partition side. */

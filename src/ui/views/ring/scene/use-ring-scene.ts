@@ -9,6 +9,7 @@ import { useLab } from '../../../context/lab-context';
 import { truncateMiddle } from '../../../format/truncate';
 import { type ActiveLesson, currentScene } from '../../../session/active-lesson';
 import { useScreen, useShows } from '../../../session/use-screen';
+import { formOf } from '../../../state/clients';
 import type { Scene } from '../../../state/lesson-scene';
 import { labOf, useRuns } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
@@ -17,6 +18,7 @@ import { tokenLabel, walkPreferenceList } from '../geometry/key-walk';
 import { angleOf, type Point, pointAtAngle, SMALL_RING_PX, TURN } from '../geometry/ring-geometry';
 import { LABEL_FONT_PX } from '../geometry/text-fit';
 import { namesTokenOwners } from '../geometry/token-positions';
+import { hasNodeColours, ringSizeIn } from '../layout/ring-mode';
 import type { HeatSlice } from './heat';
 import { listStoredKeys } from './keys-held';
 import { latestQuorums, type Participation, participantsOf, type Quorum, requestInFocus } from './participants';
@@ -84,6 +86,7 @@ const MAX_OWNER_CHARACTERS = 8;
 export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
   const selectedKey = useUiStore((ui) => ui.selectedKey);
   const selectedRequest = useUiStore((ui) => ui.selectedRequest);
+  const typedKey = useUiStore((ui) => (frame.isPreview && formOf(ui, ui.client).key) || undefined);
   const lesson = useScreen(({ guide }) => guide);
   const hidesUserText = !useShows('user-text');
   const isSimplified = !useShows('secondary-controls');
@@ -94,7 +97,7 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
   const isPlain = !useShows('ring-details');
   const { beat, ringBeat } = useShownBeat();
 
-  const followedKey = selectedKey ?? (hidesUserText || lesson !== undefined ? undefined : beat?.key);
+  const followedKey = selectedKey ?? typedKey ?? (hidesUserText || lesson !== undefined ? undefined : beat?.key);
   const subject = lesson?.phase === 'finished' ? currentScene(lesson).request : undefined;
   const inFocus = requestInFocus(view, subject ?? beat?.request ?? selectedRequest, followedKey);
   const stepStart = lesson?.story.steps[lesson.step]?.from ?? 0;
@@ -117,7 +120,7 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
 
   return {
     highlights,
-    dots: isPlain || frame.isHeat || !frame.hasBand ? [] : layoutDots(frame, view),
+    dots: !isPlain && (frame.mode === 'beside' || hasNodeColours(frame.mode)) ? layoutDots(frame, view) : [],
     beat,
     request: followed,
     timed: lesson === undefined ? followed : (request ?? lastRequestSince(view, stepStart)),
@@ -185,10 +188,11 @@ function selectedKeyScene(
     ...fallbacks,
   ]);
   const farthest = order.reduce((last, node, i) => (involvedNodes.has(node) ? i + 1 : last), 0);
+  const hasRing = ringSizeIn(frame.mode) !== 'none';
   // During a question or task about a key that is not stored yet, hide its replicas, which may be the answer.
   const isOpen = lesson?.phase === 'asking' || lesson?.story.steps[lesson.step]?.task !== undefined;
   const stops =
-    isOpen && frame.hasBand && !view.versions.has(name)
+    isOpen && hasRing && !view.versions.has(name)
       ? 0
       : Math.max(frame.copies, Math.min(farthest, frame.copies + MAX_FALLBACK_BADGES));
   const walk = walkPreferenceList(frame.ring.tokens, frame.ring.placeOf(token), order.slice(0, stops));
@@ -196,7 +200,7 @@ function selectedKeyScene(
 
   // Where the tokens have their owners' names already, the walk gives their order.
   const textOf = ({ node, rank }: { node: NodeId; rank: number }) =>
-    frame.isAtTokens || (frame.isPlacement && namesTokenOwners(frame.ring))
+    frame.mode === 'tokens' || (frame.mode === 'placement' && namesTokenOwners(frame.ring))
       ? `${rank}${['st', 'nd', 'rd'][rank - 1] ?? 'th'}`
       : truncateMiddle(node, MAX_OWNER_CHARACTERS);
   const fontPx = LABEL_FONT_PX * (frame.layout.outer < SMALL_RING_PX ? 1 : frame.scale);
@@ -205,7 +209,7 @@ function selectedKeyScene(
     name,
     token: hidden.includes('hash') ? '' : tokenText(frame.ring, token),
     replicas: { home: order.slice(0, Math.min(stops, frame.copies)), fallbacks },
-    marks: frame.hasBand && !frame.isCompact ? layoutKeyMarks(frame.layout, walk, fontPx, textOf) : undefined,
+    marks: hasRing && !frame.isCompact ? layoutKeyMarks(frame.layout, walk, fontPx, textOf) : undefined,
   };
 }
 
