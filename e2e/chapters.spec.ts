@@ -267,6 +267,25 @@ test('on a small phone, a step’s text and what it asks about are in view toget
   await expect(page.locator('[data-table=n4] [data-changed]').first()).toBeVisible();
 });
 
+test('on a phone, chapter 8 shows the nodes while a put travels, and then every version', { tag: '@nightly' }, async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 700 });
+  await page.goto('/#chapter=8/4');
+  await card(page).getByRole('radio').first().click();
+  await button(page, 'Write both').click();
+  await expect(page.locator('[data-stage=ring] [data-card=Y]')).toBeInViewport();
+
+  await expect(card(page)).toContainText('Incorrect.');
+  const oldest = page.locator('[data-version="X:1"]');
+  await expect(oldest).toBeInViewport({ ratio: 0.99 });
+
+  await button(page, 'Next').click();
+  await button(page, 'Phone: put all the items, through X').click();
+  await expect(page.locator('[data-version="X:3"]')).toBeInViewport({ ratio: 0.99 });
+  await expect(oldest).toBeInViewport({ ratio: 0.99 });
+});
+
 test('a node keeps its place between a step with controls and one without', { tag: '@nightly' }, async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await page.goto('/#chapter=5/1');

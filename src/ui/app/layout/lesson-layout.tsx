@@ -29,7 +29,7 @@ const MIN_SPLIT_WIDTH_PX = 600;
 const MIN_STACKED_HEIGHT_PX = 440;
 const NODE_STAGES = ['ring', 'gossip', 'system'];
 /** On a phone, these diagrams would have to scroll. */
-const TALL_STAGES = ['merkle', 'storage'];
+const TALL_STAGES = ['merkle', 'storage', 'versions'];
 /** A ring with named tokens and its nodes' cards do not fit in a low window together, so that picture scrolls. */
 const TALL_RING = 'overflow-y-auto *:has-data-token:min-h-120';
 
@@ -78,15 +78,18 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
   const showsDetails = useUiStore(({ phoneTab }) => isNarrow && hasDetails && phoneTab !== 'ring');
   const isBelowText = hasColumn && scene.tab === undefined; // a second view (`scene.tab`) gets its own column
 
+  // On a phone, a version graph needs the height of the controls once they have been used, or it omits its oldest version.
+  const isGraphOnly = isNarrow && scene.stage === 'versions' && !hasCaptions && task?.isChecked === false;
+  const hidesControls = isGraphOnly && lesson.phase === 'finished' && task?.verdict?.isMet === true;
+
   // Feedback must not move the diagram while the learner is tapping it.
   const isFixed = task && (!task.isChecked || scene.stage === 'ring' || task.controls.some(isTapControl));
-  const isGraphOnly = scene.stage === 'versions' && !hasCaptions && !task?.isChecked; // it needs the height for its oldest version
   const cardHeight =
     isFixed && isNarrow && !isGraphOnly ? 'h-[36%]' : ask !== undefined ? 'max-h-[55%]' : 'max-h-[45%]';
   const roomyClass = hasColumn ? 'course-column' : `${cardHeight} border-b border-line`;
   const cardClass = captionClass ?? (isLow ? 'low-lesson' : roomyClass);
   const columnWidth = isLow ? 'w-[min(42%,24rem)]' : 'w-[24rem] in-data-presents:w-[20rem]';
-  const controls = task !== undefined && (
+  const controls = task !== undefined && !hidesControls && (
     <ErrorBoundary key={lesson.step} name="The task’s controls" look="bar">
       <TaskControls lesson={lesson} task={task} />
     </ErrorBoundary>

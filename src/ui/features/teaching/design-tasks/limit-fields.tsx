@@ -88,7 +88,7 @@ function LimitRow({ limit, regions, onChange }: LimitRowProps) {
       )}
       {regions.length > 0 && (
         <fieldset aria-label={`Regions of ${label}`} className="flex h-8 items-center gap-x-2">
-          {limit.regions === undefined ? 'overall, or in' : 'in each of'}
+          {limit.regions === undefined ? 'overall, or for' : 'for each of'}
           {regions.map((region) => (
             <Checkbox
               key={region}
