@@ -163,8 +163,15 @@ const generalRules = [
     name: 'no-tests-in-the-product',
     comment: 'Product code must not import tests or contract suites.',
     severity: 'error',
-    from: { path: '^src/', pathNot: TESTS },
+    from: { path: '^src/', pathNot: [TESTS, '^src/swarm/run-seed'] }, // the swarm runs the referee
     to: { path: TESTS },
+  },
+  {
+    name: 'independent-referee',
+    comment: 'Only referee.ts may run code that computes statements. The checks must not share its mistakes.',
+    severity: 'error',
+    from: { path: '^src/swarm/testing/referee/', pathNot: 'referee(\\.test)?\\.ts$' },
+    to: { path: '^src/(trace|checks|lab)/', dependencyTypesNot: ['type-only'] },
   },
   {
     name: 'shipped-libraries-only',

@@ -157,6 +157,7 @@ const NIGHTLY = [
   { name: 'differential', title: 'The engine against LevelDB', runArgs: (seed) => ['1000000', `${seed}`] },
   swarmStage('plain', 'Random clusters under random faults', 400),
   swarmStage('quorums', 'The swarm with datacenters', 200, ['--quorums']),
+  swarmStage('statements', 'The referee of the story and of --check', 1000, ['--statements']),
   swarmStage('faults', 'The swarm with lasting faults', 100, ['--scenario', 'all']),
   {
     name: 'soak',

@@ -69,7 +69,10 @@ const TEXTS = {
     unavailable(
       `needs ${needed} of ${among.join(' ')}, reached ${reached.length}${reached.length > 0 ? ` (${reached.join(' ')})` : ''}`,
     ),
-  'unavailable-quorum': (unmet: readonly UnmetCondition[]) => unavailable(unmetConditionsText(unmet, 'reachable')),
+  'unavailable-quorum': (unmet: readonly UnmetCondition[]) => ({
+    ...unavailable(unmetConditionsText(unmet, 'reachable')),
+    clause: unmetConditionsText(unmet, 'believed to be up'),
+  }),
   'unavailable-primary': (primary: string) => {
     const { clause, text } = unavailable(`${primary}, the primary of this key, is unreachable`);
     return { clause, text: `${text}: writes are rejected until it is back` };
@@ -195,7 +198,10 @@ const TEXTS = {
     ),
   'awaiting-majority': (ring: string, late: Names) =>
     detailed(`a majority must adopt ring ${ring} first`, `and ${late.join(', ')} did not confirm it`, WITHOUT_MAJORITY),
-  'awaiting-transfer': (nodes: Names) => `${nodes.join(', ')} must first receive the transferred ranges`,
+  'awaiting-transfer': (nodes: Names) => ({
+    clause: `${nodes.join(', ')} must first get the keys that ${nodes.length === 1 ? 'it takes' : 'they take'} over`,
+    text: `${nodes.join(', ')} must first receive the transferred ranges`,
+  }),
   'awaiting-rebuild': (node: string, sources: Names) =>
     detailed(
       `${node} needs its new ranges from more previous owners`,

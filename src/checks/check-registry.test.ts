@@ -1,7 +1,7 @@
 // Tests which checks are mandatory for a run ('must') and which are only informational ('report').
 import { describe, expect, it } from 'vitest';
 import type { LabEvent, Settings } from '../trace/events/event';
-import { answered, node, nodes, put, req } from '../trace/testing/trace-builder';
+import { answered, node, nodes, put, received, req } from '../trace/testing/trace-builder';
 import { checkRun, failedVerdicts } from './check-registry';
 import { opened } from './testing/run-check';
 import { MAX_VIOLATIONS } from './trace-model/verdict';
@@ -155,10 +155,11 @@ describe('checkRun', () => {
 
   it('keeps only the first 100 violations of a failed check', () => {
     const trace = opened();
-    for (let i = 1; i <= MAX_VIOLATIONS + 1; i++) trace.by('n1', answered(i, 'k'));
-    expect(failedVerdicts(checkRun(trace.events))).toMatchObject([
-      { check: 'acknowledged-writes-present', kind: 'must' },
-    ]);
+    for (let i = 1; i <= MAX_VIOLATIONS + 1; i++) trace.by('n1', received(i, 'k')).by('n1', answered(i, 'k'));
+    expect(failedVerdicts(checkRun(trace.events))[0]).toMatchObject({
+      check: 'acknowledged-writes-present',
+      kind: 'must',
+    });
     expect(failedVerdicts(checkRun(trace.events))[0]?.violations).toHaveLength(100);
   });
 

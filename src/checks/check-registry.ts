@@ -322,8 +322,14 @@ function specificReasons(
   const isDiscarded = timestamps === undefined ? undefined : laterTimestampTest(run);
   const unsettled = definition.onceHealed && run.unsettled;
 
+  const unless =
+    definition.unless?.filter((exemption) => timestamps === undefined || exemption !== lastWriteWins) ?? [];
+  const otherSettings = settingsExemption({ ...definition, unless }, run.settings);
+
   const causeOf = (violation: Violation): CheckReason | undefined =>
-    violation.exemptionData ?? causes.get(violation.request) ?? (isDiscarded?.(violation) ? timestamps : unsettled);
+    violation.exemptionData ??
+    causes.get(violation.request) ??
+    (isDiscarded?.(violation) ? timestamps : unsettled || otherSettings);
   return violations.map((violation) => ({ reason: causeOf(violation) ?? general, violation }));
 }
 

@@ -10,7 +10,7 @@ import { examinedText, failedVerdicts, isGuaranteed, verdictsOf } from './check-
 import { lostWrite } from './exemptions';
 import { writesLostBeyondGuarantee } from './guarantees/acknowledged-writes';
 import { unansweredRequests } from './guarantees/availability';
-import { type CheckReason, GRACE_ONLY_PURGE, reasonText } from './trace-model/check-reasons';
+import { type CheckReason, GRACE_ONLY_PURGE, RETRIED_WRITE, reasonText } from './trace-model/check-reasons';
 import { reasonReplicasMayDiffer } from './trace-model/quiescence';
 import { type Run, runFromTrace } from './trace-model/run';
 import { nodeOf, type Verdict, type Violation } from './trace-model/verdict';
@@ -101,6 +101,9 @@ const GUARANTEES: readonly GuaranteeDefinition[] = [
 /** The checks behind the guarantees. They need only the events that `affectsGuarantees` selects. */
 export const GUARANTEE_CHECKS: readonly string[] = GUARANTEES.flatMap(({ always, settled }) => [...always, ...settled]);
 
+/** The exemptions for which no disk has to be lost. */
+const WITHOUT_LOSS = [GRACE_ONLY_PURGE, RETRIED_WRITE].map(reasonText);
+
 const MAX_SHOWN_VIOLATIONS = 20;
 const MAX_SUPPORTING_EVENTS = 5;
 
@@ -115,8 +118,7 @@ function lossOnly(run: Run): readonly GuaranteeState[] {
   const lost = latestViolations(writesLostBeyondGuarantee(run));
   if (lost.length === 0) return [];
   const { name, meaning } = DURABILITY;
-  const writes = [...run.requests.values()].filter(({ answered }) => answered && DURABILITY.proof(answered));
-  const examined = countOf(writes.length, 'acknowledged write');
+  const examined = countOf(run.acknowledgements.length, 'acknowledged write');
   return [{ name, meaning, state: 'lost', because: lost[0]?.exemption, examined, moments: lost }];
 }
 
@@ -146,9 +148,7 @@ function evaluateGuarantee(
     const causeOf = (violation: Violation) => violation.exemption ?? textOf(lostWrite(run, violation));
     const lost = latestViolations(
       reportsLoss
-        ? now.flatMap(({ violations }) =>
-            violations.filter(({ exemption }) => exemption !== reasonText(GRACE_ONLY_PURGE)),
-          )
+        ? now.flatMap(({ violations }) => violations.filter(({ exemption = '' }) => !WITHOUT_LOSS.includes(exemption)))
         : [],
     );
     if (lost[0] !== undefined && wrong.every(causeOf) && failedVerdicts([...now, ...eventual]).length === 0)

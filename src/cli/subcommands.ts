@@ -121,7 +121,7 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   swarm: {
     summary: 'runs and checks random clusters, workloads and faults, one run per seed',
     synopsis:
-      '[--seeds A..B] [--operations N] [--quorums] [--tokens] [--overload] [--scenario NAME] [--config JSON|file] [--minutes M] [--jobs J] [--minimise SEED|file] [--plan file]',
+      '[--seeds A..B] [--operations N] [--quorums] [--tokens] [--overload] [--scenario NAME] [--statements] [--config JSON|file] [--minutes M] [--jobs J] [--minimise SEED|file] [--plan file]',
     options: {
       '--seeds A..B': 'default 1..200',
       '--operations N': 'requests per seed, default 300',
@@ -129,6 +129,7 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
       '--tokens': 'gives the ring a small range of chosen tokens',
       '--overload': 'gives the nodes a serviceRate near the demand',
       '--scenario NAME': 'adds lasting faults, such as dead-nodes or slow-links; "all" picks one per seed',
+      '--statements': 'instead checks what the story and --check say about short random runs',
       '--config JSON|file': 'fixed settings; the others are random',
       '--minutes M': 'time limit in minutes',
       '--jobs J': 'worker threads, default one per processor',

@@ -4,8 +4,8 @@ import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { LabError } from '../base/lab-error';
 import { type SettingsInput, settingsFrom } from '../protocol/settings';
-import type { PlanOptions } from '../swarm/generate-plan';
 import { type Plan, parsePlan } from '../swarm/plan';
+import type { SeedOptions } from '../swarm/run-seed';
 import { SCENARIO_NAMES } from '../swarm/scenarios';
 import { parseJsonInput, readText } from './files';
 import type { Invocation } from './subcommand';
@@ -14,7 +14,7 @@ const DEFAULT_OPERATIONS = '300';
 const DEFAULT_SEEDS = '1..200';
 const MAX_JOBS = 256;
 
-export interface SwarmArguments extends PlanOptions {
+export interface SwarmArguments extends SeedOptions {
   readonly first: number;
   readonly last: number;
   readonly minutes: number;
@@ -39,6 +39,7 @@ export async function parseSwarmArguments(args: readonly string[], called: Invoc
     tokens: { type: 'boolean' } as const,
     overload: { type: 'boolean' } as const,
     quorums: { type: 'boolean' } as const,
+    statements: { type: 'boolean' } as const,
   };
   const { values } = parseArgs({ args: [...args], options });
 
@@ -62,6 +63,10 @@ export async function parseSwarmArguments(args: readonly string[], called: Invoc
       `all or one of ${SCENARIO_NAMES.join(', ')}, and cannot be combined with --quorums or --tokens`,
     );
 
+  const { statements = false, tokens, overload, quorums } = values;
+  if (statements && (tokens ?? overload ?? quorums ?? scenario ?? values.config ?? values.operations) !== undefined)
+    rejectOption('statements', 'its own plans, so no option that changes a plan applies');
+
   const config = values.config === undefined ? undefined : await readConfig(values.config);
   return {
     first: Number(first),
@@ -71,6 +76,7 @@ export async function parseSwarmArguments(args: readonly string[], called: Invoc
     tokens: values.tokens === true,
     overload: values.overload === true,
     quorums: values.quorums === true,
+    statements,
     scenario,
     minutes,
     jobs,

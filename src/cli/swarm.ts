@@ -4,11 +4,18 @@ import { existsSync } from 'node:fs';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { LabError } from '../base/lab-error';
 import { PROBES, type ProbeName } from '../base/probe';
-import { CHECK_NAMES, type Finding } from '../swarm/finding';
-import { generatePlan, type PlanOptions } from '../swarm/generate-plan';
+import type { Finding } from '../swarm/finding';
 import { minimise } from '../swarm/minimise';
 import type { Plan } from '../swarm/plan';
-import { checkPlan, runAndReport, runSeed, type SeedReport } from '../swarm/run-seed';
+import {
+  checkNamesOf,
+  checkPlan,
+  planOfSeed,
+  runAndReport,
+  runSeed,
+  type SeedOptions,
+  type SeedReport,
+} from '../swarm/run-seed';
 import { writeOutputFile } from './files';
 import type { Invocation, SubcommandMain } from './subcommand';
 import { parseSwarmArguments, parseWholeNumber, readPlanFile, type SwarmArguments } from './swarm-arguments';
@@ -27,8 +34,10 @@ export const run: SubcommandMain = async (args, called) => {
 
 function reproductionCommand(
   seed: number,
-  { called, operations, config, quorums, tokens, overload, scenario }: SwarmArguments,
+  { called, operations, config, quorums, tokens, overload, scenario, statements }: SwarmArguments,
 ): string {
+  if (statements) return `${called.as} --seeds ${seed}..${seed} --statements`;
+
   const settings = config === undefined ? '' : ` --config '${JSON.stringify(config)}'`;
   const kind = `${quorums ? ' --quorums' : ''}${tokens ? ' --tokens' : ''}${overload ? ' --overload' : ''}${scenario === undefined ? '' : ` --scenario ${scenario}`}`;
   return `${called.as} --seeds ${seed}..${seed} --operations ${operations}${kind}${settings}`;
@@ -36,7 +45,7 @@ function reproductionCommand(
 
 /** Distributes seeds over worker threads until the range or the time limit is exhausted. */
 async function runSwarm(given: SwarmArguments): Promise<void> {
-  const report = new SwarmReport();
+  const report = new SwarmReport(given);
   const began = Date.now();
   const elapsedSeconds = (): number => (Date.now() - began) / 1000;
   let next = given.first;
@@ -49,12 +58,13 @@ async function runSwarm(given: SwarmArguments): Promise<void> {
     process.exitCode = 1;
     printFindings(one.findings, `seed ${one.seed}`, reproductionCommand(one.seed, given));
   };
-  const { operations, config, quorums = false, tokens = false, overload = false, scenario } = given;
-  const options: PlanOptions = {
+  const { operations, config, quorums = false, tokens = false, overload = false, statements = false, scenario } = given;
+  const options: SeedOptions = {
     operations,
     quorums,
     tokens,
     overload,
+    statements,
     scenario,
     ...(config === undefined ? {} : { config }),
   };
@@ -64,7 +74,7 @@ async function runSwarm(given: SwarmArguments): Promise<void> {
 }
 
 function runSeedsOnWorker(
-  options: PlanOptions,
+  options: SeedOptions,
   take: () => number | undefined,
   note: (report: SeedReport) => void,
 ): Promise<void> {
@@ -97,7 +107,7 @@ async function minimiseAndWrite(given: SwarmArguments, what: string): Promise<vo
   const seed = parseWholeNumber(what);
   if (Number.isNaN(seed) && !existsSync(what))
     throw new LabError('bad-arguments', `--minimise takes a seed or a plan file; ${what} is neither.`);
-  const plan = existsSync(what) ? await readPlanFile(what) : generatePlan(seed, given);
+  const plan = existsSync(what) ? await readPlanFile(what) : planOfSeed(seed, given);
   const [first] = checkPlan(plan).findings;
   if (first === undefined)
     throw new LabError('no-failure', `Seed ${plan.seed} does not fail: there is nothing to minimise.`);
@@ -135,7 +145,7 @@ async function replayPlanFile(path: string, { as }: Invocation): Promise<void> {
 }
 
 // Worker thread entry point: runs each seed it receives and posts the report.
-parentPort?.on('message', (seed: number) => parentPort?.postMessage(runSeed(seed, workerData as PlanOptions)));
+parentPort?.on('message', (seed: number) => parentPort?.postMessage(runSeed(seed, workerData as SeedOptions)));
 
 class SwarmReport {
   readonly failed: number[] = [];
@@ -148,9 +158,13 @@ class SwarmReport {
   readonly #answered = { ok: 0, failed: 0, unknown: 0 };
   readonly #failureCauses = new Map<string, number>();
   /** For each check, the number of seeds in which it examined something. */
-  readonly #checked = new Map(CHECK_NAMES.map((name) => [name, 0]));
+  readonly #checked: Map<string, number>;
   /** For each coverage probe, the number of seeds that reached it and its total hits. */
   readonly #probes = new Map<ProbeName, { seeds: number; hits: number }>();
+
+  constructor(private readonly options: SeedOptions) {
+    this.#checked = new Map(checkNamesOf(options).map((name) => [name, 0]));
+  }
 
   add(report: SeedReport): void {
     this.#seeds++;
@@ -179,21 +193,29 @@ class SwarmReport {
     const { ok, failed, unknown } = this.#answered;
     const rate = Math.round(this.#requests / Math.max(0.001, seconds));
     const unreached = (Object.keys(PROBES) as ProbeName[]).filter((name) => !this.#probes.has(name));
+    const totals = `${this.#seeds} seeds in ${seconds.toFixed(1)} s: ${this.#requests} requests (${rate}/s), ${this.#events} events, ${(this.#labUs / 1e6).toFixed(0)} s of lab time`;
+    const checks = [
+      'seeds in which each check examined something:',
+      ...[...this.#checked].map(
+        ([name, seeds]) => `  ${String(seeds).padStart(6)}  ${name}${seeds === 0 ? ': not checked' : ''}`,
+      ),
+    ];
+    const result =
+      this.failed.length === 0 ? 'No seed failed.' : `${this.failed.length} failed: ${this.failed.join(', ')}`;
+    if (this.options.statements) return [totals, ...checks, result];
+
     return [
-      `${this.#seeds} seeds in ${seconds.toFixed(1)} s: ${this.#requests} requests (${rate}/s), ${this.#events} events, ${(this.#labUs / 1e6).toFixed(0)} s of lab time`,
+      totals,
       `responses: ${ok} ok, ${failed} failed, ${unknown} unknown; ${this.#staleReads} stale reads in ap; ${this.#undecided} keys undecided in cp`,
       'requests that did not succeed, by cause (rule 46):',
       ...[...this.#failureCauses]
         .sort(([, a], [, b]) => b - a)
         .map(([cause, count]) => `  ${String(count).padStart(6)}  ${cause}`),
-      'seeds in which each check examined something:',
-      ...[...this.#checked].map(
-        ([name, seeds]) => `  ${String(seeds).padStart(6)}  ${name}${seeds === 0 ? ': not checked' : ''}`,
-      ),
+      ...checks,
       `probes: ${Object.keys(PROBES).length - unreached.length} of ${Object.keys(PROBES).length} reached`,
       ...this.#probeLines(),
       ...unreached.map((name) => `  never   ${name}: ${PROBES[name]}`),
-      this.failed.length === 0 ? 'No seed failed.' : `${this.failed.length} failed: ${this.failed.join(', ')}`,
+      result,
     ];
   }
 

@@ -37,6 +37,8 @@ export interface Plan {
   readonly staysDown?: readonly NodeId[] | undefined;
   /** Lowers every node's internal size limits, so that a short run reaches them. */
   readonly limits?: Partial<Limits> | undefined;
+  /** The referee checks what Ringside says about this run. The run ends at `healAt`, without being healed. */
+  readonly isRefereed?: boolean | undefined;
   /** Sorted by time. */
   readonly steps: readonly PlanStep[];
   /** When all faults are healed. The cluster must then converge. */
@@ -72,6 +74,7 @@ const planSchema = exactObject('field', {
   gone: z.array(node).default([]),
   staysDown: z.array(node).optional(),
   limits: z.partialRecord(z.enum(['purgedKeys', 'unownedKeys', 'scanRecords']), z.int().min(1)).optional(),
+  isRefereed: z.boolean().optional(),
   steps: z.array(z.looseObject({})).max(1_000_000),
   healAt: at,
 });

@@ -13,7 +13,7 @@ import { ClusterRun } from '../cluster/conductor/run/cluster-run';
 import { newClusterOptions } from '../cluster/conductor/run/cluster-state';
 import { InProcessExecutor } from '../cluster/executors/in-process-executor';
 import type { LabEvent } from '../cluster/wire/lab-event';
-import { prepareBoot } from '../protocol/boot';
+import { type BootSpec, type PreparedBoot, prepareBoot } from '../protocol/boot';
 import type { ClientReply } from '../protocol/outputs';
 import { type Settings, settingsFrom } from '../protocol/settings';
 import type { Clock } from '../protocol/versions/clock';
@@ -38,6 +38,13 @@ export interface PlanOutcome {
   readonly executor: InProcessExecutor;
   /** Violations detected during the run. */
   readonly findings: readonly Finding[];
+}
+
+/** Sees a run's commands before they take effect, and boots its nodes. */
+export interface PlanObserver {
+  boot(spec: BootSpec): PreparedBoot;
+  onCommand(command: Command, at: LabTime): void;
+  onEvent(event: LabEvent): void;
 }
 
 /** A node may crash only with these disk errors. Any other crash is a bug. */
@@ -73,6 +80,13 @@ export function runPlan(plan: Plan): PlanOutcome {
   return run;
 }
 
+/** Runs only a plan's own steps, so that it may end with faults in force. */
+export function observePlan(plan: Plan, observer: PlanObserver): PlanOutcome {
+  const run = new PlanRun(plan, observer);
+  run.injectFaults();
+  return run;
+}
+
 /** How often the final reads are repeated if a late crash or handoff keeps the checks from counting them. */
 const MAX_FINAL_ROUNDS = 3;
 const READ_BATCH_SIZE = 25;
@@ -88,6 +102,7 @@ class PlanRun implements PlanOutcome {
   readonly rejected = new Set<RequestId>();
   readonly executor: InProcessExecutor;
   readonly #plan: Plan;
+  readonly #observer: PlanObserver | undefined;
   readonly #run: ClusterRun;
   readonly #membership = new MembershipMonitor();
   readonly #convergence = new ConvergenceMonitor();
@@ -100,12 +115,13 @@ class PlanRun implements PlanOutcome {
   readonly #contexts = new Map<string, Clock>();
   #extra = 0;
 
-  constructor(plan: Plan) {
+  constructor(plan: Plan, observer?: PlanObserver) {
     this.#plan = plan;
+    this.#observer = observer;
     this.settings = settingsFrom(plan.config);
     this.#ring = new RingMonitor(this.settings);
     const executor = new InProcessExecutor({
-      boot: (spec) => prepareBoot({ ...spec, limits: plan.limits }),
+      boot: (spec) => observer?.boot(spec) ?? prepareBoot({ ...spec, limits: plan.limits }),
       diskOf: (node) => this.#diskOf(node),
     });
     this.executor = executor;
@@ -361,13 +377,13 @@ class PlanRun implements PlanOutcome {
     return getOrInsert(this.#disks, node, () => faultyDisk(memoryDisk()));
   }
 
-  // A plan cannot predict which ring changes succeed, so a command may be invalid by the time it is due.
+  // A plan cannot predict which ring changes succeed or which messages are sent, so a command may be invalid by the time it is due.
   #isValidNow(command: Command): boolean {
     try {
       expectSync(this.#run.checkCanApply([command]));
       return true;
     } catch (thrown) {
-      if (isMembershipError(thrown)) return false;
+      if (isMembershipError(thrown) || command.kind === 'Message') return false;
       if (command.kind !== 'Request' || !isQuorumError(thrown)) throw thrown;
       this.rejected.add(command.request.request);
       return false;
@@ -386,6 +402,7 @@ class PlanRun implements PlanOutcome {
 
   #apply(commands: readonly Command[]): void {
     expectSync(this.#run.checkCanApply(commands));
+    for (const command of commands) this.#observer?.onCommand(command, this.now);
     expectSync(this.#run.apply(commands));
     for (const command of commands) this.#ring.recordCommand(command);
     this.#collectEvents();
@@ -405,6 +422,7 @@ class PlanRun implements PlanOutcome {
   #collectEvents(): void {
     for (const event of this.#run.takeEvents()) {
       this.events.push(event);
+      this.#observer?.onEvent(event);
       this.#membership.apply(event);
       this.#convergence.apply(event);
       this.#ring.apply(event);

@@ -3,8 +3,10 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { validateScript } from '../../lab/scripts/script';
 import type { Figures } from '../../trace/traffic/figures';
-import { comparedValue, figureText, rangeText } from './metrics';
+import { comparedValue, figureText, type Metric, rangeText } from './metrics';
 import { type DesignSummary, type Summary, summarise } from './report';
+import { verdictOf } from './trade-off';
+import type { VerdictStatement } from './verdict-statements';
 
 const scenario = validateScript({ steps: [{ load: {} }] });
 const rarely = (max: number) => fc.oneof({ arbitrary: fc.constant(0), weight: 3 }, fc.integer({ min: 0, max }));
@@ -54,34 +56,53 @@ const someSummary = fc
   .filter((results) => results.some(({ samples }) => samples.some(({ offered }) => offered > 0)))
   .map((results) => summarise({ scenario, designs: results.map((_, i) => ({ name: `D${i}` })) }, results));
 
-function expectAlarmsStated({ designs, columns, tradeOff = '', noise = '' }: Summary) {
-  for (const { name, samples, violations = {} } of designs) {
-    const losing = samples.filter(({ lostWrites }) => lostWrites).length;
-    const loss = samples.length === 1 ? `${samples[0]?.lostWrites} of` : `acknowledged writes on ${losing} of`;
-    expect(tradeOff.includes(`“${name}” lost ${loss}`)).toBe(losing > 0);
-    if (losing > 0) expect(columns.map((metric) => metric.name)).toContain('lostWrites');
+const designOf = ({ designs }: Summary, name: string) => designs.find((each) => each.name === name) as DesignSummary;
 
-    expect(new RegExp(`“${name}” left (?!none)`).test(tradeOff)).toBe(samples.some(({ unanswered }) => unanswered));
-    expect(tradeOff.includes(`“${name}” violated`)).toBe('linearizability' in violations);
+const seedsWith = ({ samples }: DesignSummary, figure: keyof Figures) => samples.filter((each) => each[figure]).length;
+
+const shownOf = ({ figures, samples }: DesignSummary, metric: Metric) =>
+  `${figures && figureText(metric, figures)} ${rangeText(metric, samples)}`;
+
+const differingIn = ({ designs, metrics }: Summary) =>
+  metrics.filter((metric) => new Set(designs.map((design) => shownOf(design, metric))).size > 1);
+
+type Check<Kind> = (statement: Extract<VerdictStatement, { kind: Kind }>, summary: Summary) => void;
+
+const CHECKS: { [Kind in VerdictStatement['kind']]: Check<Kind> } = {
+  'nothing-measured': (_, { designs }) => expect(designs.filter((design) => seedsWith(design, 'offered'))).toEqual([]),
+  'guarantee-violated': ({ name, violations }, summary) =>
+    expect(violations).toEqual(designOf(summary, name).violations),
+  alarm: ({ metric, affected, clean }, summary) => {
+    for (const { name, on } of affected) expect(seedsWith(designOf(summary, name), metric.name)).toBe(on);
+    for (const name of clean) expect(seedsWith(designOf(summary, name), metric.name)).toBe(0);
+    expect(summary.columns).toContain(metric);
+  },
+  'trade-off': ({ one, other, gain, cost }, { columns }) => {
+    for (const metric of [gain, cost ?? []].flat()) {
+      const difference = Number(comparedValue(metric, other.figures)) - Number(comparedValue(metric, one.figures));
+      expect(Math.sign(difference)).toBe(metric === gain ? 1 : -1);
+      expect(figureText(metric, one.figures)).not.toBe(figureText(metric, other.figures));
+      expect(columns).toContain(metric);
+    }
+  },
+  'no-difference': ({ besides }, summary) => expect(besides).toEqual(expect.arrayContaining(differingIn(summary))),
+  'small-differences': ({ metrics }, summary) =>
+    expect(differingIn(summary)).toEqual(expect.arrayContaining([...metrics])),
+};
+
+/** Lost writes, unanswered requests and violated guarantees must be stated, and first. */
+function expectAlarmsStated(statements: readonly VerdictStatement[], { designs }: Summary) {
+  const alarms = statements.flatMap((each) =>
+    each.kind === 'alarm' ? each.affected.map(({ name }) => `${name} ${each.metric.name}`) : [],
+  );
+  const violators = statements.flatMap((each) => (each.kind === 'guarantee-violated' ? each.name : []));
+
+  for (const design of designs) {
+    for (const figure of ['lostWrites', 'unanswered'] as const)
+      expect(alarms.includes(`${design.name} ${figure}`)).toBe(seedsWith(design, figure) > 0);
+    expect(violators.includes(design.name)).toBe('linearizability' in (design.violations ?? {}));
   }
-
-  expect(tradeOff).not.toMatch(/latency.*(lost|violated)/);
-  expect(noise).not.toContain('lost writes');
-}
-
-function expectClaimsHold({ designs, metrics, columns, tradeOff = '' }: Summary) {
-  const [, first, gain = '', second, cost] =
-    /“(D\d)” had (.+?) than “(D\d)” \(.*?\)(?:, but (.+?) \()?/.exec(tradeOff) ?? [];
-  const [one, other] = [first, second].map((wanted) => designs.find(({ name }) => name === wanted)?.figures);
-  if (one === undefined || other === undefined) return;
-
-  for (const metric of metrics.filter(({ less, more }) => less === gain || more === cost)) {
-    const difference = Number(comparedValue(metric, other)) - Number(comparedValue(metric, one));
-    expect(Math.sign(difference)).toBe(metric.less === gain ? 1 : -1);
-    expect(figureText(metric, one)).not.toBe(figureText(metric, other));
-    expect(columns).toContain(metric);
-  }
-  expect(metrics.some(({ less }) => less === gain)).toBe(true);
+  expect(statements.slice(0, -1).map(({ kind }) => kind)).not.toContain('trade-off');
 }
 
 test('no verdict contradicts its figures', { tags: 'long' }, () => {
@@ -89,17 +110,22 @@ test('no verdict contradicts its figures', { tags: 'long' }, () => {
 
   fc.assert(
     fc.property(someSummary, (summary) => {
-      const { designs, metrics, tradeOff = '', noise = '' } = summary;
-      expectAlarmsStated(summary);
-      expectClaimsHold(summary);
+      const { designs, metrics, tradeOff, noise = '' } = summary;
+      const contenders = designs.map(({ violations = {}, ...design }) => ({
+        ...design,
+        violations,
+        seeds: design.samples.length,
+      }));
+      const { statements, text } = verdictOf(contenders as Parameters<typeof verdictOf>[0], metrics);
+      expect(text).toBe(tradeOff);
 
-      const shown = ({ figures, samples }: DesignSummary) =>
-        metrics.map((metric) => [figures && figureText(metric, figures), rangeText(metric, samples)]).join();
-      if (tradeOff.includes('No figure differs')) expect(new Set(designs.map(shown)).size).toBe(1);
+      for (const statement of statements) {
+        (CHECKS[statement.kind] as Check<typeof statement.kind>)(statement, summary);
+        seen.add(statement.kind);
+      }
+      expectAlarmsStated(statements, summary);
+      expect(noise).not.toContain('lost writes');
       expect(noise.includes('one run')).toBe(designs[0]?.samples.length === 1);
-
-      for (const kind of ['No figure', 'too small', 'but', 'lost none', 'violated'])
-        if (tradeOff.includes(kind)) seen.add(kind);
     }),
     { seed: 1, numRuns: 150 },
   );

@@ -1,7 +1,16 @@
 // An acknowledged write must always be on some disk, and on all home replicas once the cluster has healed.
 import { describe, expect, it } from 'vitest';
 import type { EventBody } from '../../trace/events/event';
-import { answered, node, nodes, put, sibling, stored, type TraceBuilder } from '../../trace/testing/trace-builder';
+import {
+  answered,
+  node,
+  nodes,
+  put,
+  received,
+  sibling,
+  stored,
+  type TraceBuilder,
+} from '../../trace/testing/trace-builder';
 import { opened, violationMessages, violationsIn, written } from '../testing/run-check';
 import { checkAcknowledgedWritesKept, checkAcknowledgedWritesPresent } from './acknowledged-writes';
 
@@ -61,11 +70,19 @@ describe('checkAcknowledgedWritesPresent', () => {
   });
 
   it('catches an acknowledged write that created no version, and ignores unacknowledged writes', () => {
-    expect(violationMessages(opened().by('n1', answered(1, 'k')), checkAcknowledgedWritesPresent)[0]).toContain(
-      'no version was ever created',
-    );
     expect(
-      violationMessages(opened().by('n1', answered(1, 'k', { outcome: 'unknown' })), checkAcknowledgedWritesPresent),
+      violationMessages(
+        opened().by('n1', received(1, 'k')).by('n1', answered(1, 'k')),
+        checkAcknowledgedWritesPresent,
+      )[0],
+    ).toContain('no version was ever created');
+    expect(
+      violationMessages(
+        opened()
+          .by('n1', received(1, 'k'))
+          .by('n1', answered(1, 'k', { outcome: 'unknown' })),
+        checkAcknowledgedWritesPresent,
+      ),
     ).toEqual([]);
   });
 });

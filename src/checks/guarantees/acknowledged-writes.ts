@@ -1,9 +1,9 @@
 // The two durability checks: an acknowledged write stays on some disk, and eventually reaches all its home replicas.
 
 import { getOrInsert } from '../../base/collections';
-import type { NodeId, RequestId } from '../../base/ids';
+import type { NodeId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
-import type { Dot, LabEvent, ResponseEvent } from '../../trace/events/event';
+import type { Dot, ResponseEvent } from '../../trace/events/event';
 import { exemptionFields } from '../trace-model/check-reasons';
 import { describeReplica, type KeyHistory, versionCoverageTest } from '../trace-model/key-history';
 import { ReplicaTracker } from '../trace-model/replica-tracker';
@@ -19,7 +19,7 @@ import { lostWriteReason } from '../trace-model/write-durability';
 export function checkAcknowledgedWritesKept(run: Run): CheckResult {
   const copies = finalCopies(run);
   const has = new Map<string, (dot: Dot) => boolean>();
-  const examined = [...acknowledgedResponses(run.events).values()];
+  const examined = run.acknowledgements;
   const violations = examined.flatMap(({ key, request, op, at }) => {
     const history = run.histories.get(key);
     const versions = history?.byRequest.get(request);
@@ -84,7 +84,7 @@ export function laterTimestampTest(run: Run): (write: Violation) => boolean {
  */
 export function checkAcknowledgedWritesPresent(run: Run): CheckResult {
   const has = new Map<KeyHistory, ReadonlyMap<NodeId, (dot: Dot) => boolean>>();
-  const examined = [...acknowledgedResponses(run.events).values()];
+  const examined = run.acknowledgements;
   const violations = examined.flatMap((response) => {
     const history = run.histories.get(response.key);
     if (history === undefined) return [missingVersionViolation(response)];
@@ -92,16 +92,6 @@ export function checkAcknowledgedWritesPresent(run: Run): CheckResult {
     return missingWriteViolations(response, history, known);
   });
   return { examined, violations };
-}
-
-// Returns the first `ok` response to each write, even one that never reached the client.
-export function acknowledgedResponses(events: readonly LabEvent[]): ReadonlyMap<RequestId, ResponseEvent> {
-  const responses = new Map<RequestId, ResponseEvent>();
-  for (const event of events) {
-    if (event.kind !== 'RequestAnswered' || event.op === 'get' || event.outcome !== 'ok') continue;
-    if (!responses.has(event.request)) responses.set(event.request, event);
-  }
-  return responses;
 }
 
 const coverageByHomeReplica = (run: Run, history: KeyHistory): ReadonlyMap<NodeId, (dot: Dot) => boolean> =>

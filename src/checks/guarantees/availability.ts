@@ -11,14 +11,22 @@ import type { Run } from '../trace-model/run';
 import { type Check, nodeOf, type Violation } from '../trace-model/verdict';
 
 export const checkAvailability: Check = (run) => {
-  const served = [...run.requests.values()].flatMap(({ answered }) => (answered?.outcome === 'ok' ? answered : []));
+  const served = run.operations.flatMap(({ answered }) => (answered?.outcome === 'ok' ? answered : []));
   const isOwed = ({ cause, quorum }: FailedRequest) => quorum !== undefined || cause === 'unexplained';
   const failures = failedRequests(run);
   const violations = failures.filter(isOwed).map(violationOf);
 
+  // A node owes its service to every attempt, but a request is left out only once, for the way in which it ended.
+  const byAttempt = new Map(failures.map((failure) => [failure.received.request, failure]));
+  const unsuccessful = run.operations.flatMap(({ received, answered }) => {
+    const failure = byAttempt.get((answered ?? received).request);
+    if (answered?.outcome === 'ok' || (failure !== undefined && isOwed(failure))) return [];
+    return failure === undefined ? (answered?.reason ?? []) : failureText(failure);
+  });
+
   const leftOut = [
     ...unansweredRequests(run).map((record) => `no response came, because ${obstacleText(record)}`),
-    ...failures.filter((failure) => !isOwed(failure)).map(failureText),
+    ...unsuccessful,
   ];
   return { examined: [...served, ...violations], leftOut, violations };
 };

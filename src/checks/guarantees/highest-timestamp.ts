@@ -9,7 +9,7 @@ import { type Creation, creationsIn, deletesPurgedBefore } from '../trace-model/
 import { versionKey } from '../trace-model/key-history';
 import type { Run } from '../trace-model/run';
 import type { CheckResult, Violation } from '../trace-model/verdict';
-import { acknowledgedResponses, finalCopies } from './acknowledged-writes';
+import { finalCopies } from './acknowledged-writes';
 
 export function checkHighestTimestamp(run: Run): CheckResult {
   const copies = finalCopies(run);
@@ -17,7 +17,7 @@ export function checkHighestTimestamp(run: Run): CheckResult {
   const purgedBefore = deletesPurgedBefore(run);
   const graceUs = usFromMs(run.settings.tombstoneGraceMs);
 
-  const examined = [...acknowledgedResponses(run.events).values()];
+  const examined = run.acknowledgements;
   const violations = examined.flatMap(({ key, request, op, at }): Violation[] => {
     const { byRequest, reaped = [] } = run.histories.get(key) ?? {};
     const creationOf = (dot: Dot) => creations.get(versionKey(key, dot));

@@ -4,13 +4,14 @@
 //
 // This check is part of the client oracle: its input is requests, responses and injected faults.
 
+import { firstAttemptOf } from '../../base/attempts';
 import { groupBy } from '../../base/collections';
 import { labTime } from '../../base/ids';
 import type { LabEvent } from '../../trace/events/event';
 import { historyOf, type Operation } from '../linearization/history';
 import { type SearchResult, searchLinearization } from '../linearization/search';
 import { allowingResurrections, readsExposedToLoss } from '../oracle/register-exemptions';
-import { exemptionFields, GRACE_ONLY_PURGE } from '../trace-model/check-reasons';
+import { exemptionFields, GRACE_ONLY_PURGE, RETRIED_WRITE } from '../trace-model/check-reasons';
 import { type Run, runFromTrace } from '../trace-model/run';
 import type { CheckResult, Subject, Violation } from '../trace-model/verdict';
 
@@ -33,6 +34,7 @@ export function checkLinearizability(run: Run): CheckResult {
   const stepLimit = run.settings.consistency === 'cp' ? STEP_LIMIT : INFORMATIONAL_STEP_LIMIT;
   const examined: Subject[] = [];
   const violations: Violation[] = [];
+  const retried = keysWithRetriedWrites(run);
   for (const [key, observed] of registerHistories(run)) {
     const operations = allowingResurrections(run.settings, observed);
     const exposed = readsExposedToLoss(run, key, operations);
@@ -46,12 +48,22 @@ export function checkLinearizability(run: Run): CheckResult {
       };
     }
     if (operations.some((one, i) => one !== observed[i])) violation ??= resurrectedRead(run, key, observed);
-    if (violation !== undefined) violations.push(violation);
+    const retry = retried.has(key) ? RETRIED_WRITE : undefined;
+    if (violation !== undefined) violations.push({ ...exemptionFields(retry), ...violation });
     if (violation?.undecided) continue;
     for (const read of operations.filter(({ input }) => input.kind === 'get'))
-      examined.push({ at: labTime(read.returnedAt ?? 0), key, ...exemptionFields(exposed.get(read)) });
+      examined.push({ at: labTime(read.returnedAt ?? 0), key, ...exemptionFields(exposed.get(read) ?? retry) });
   }
   return { examined, violations };
+}
+
+/** Each attempt of a write can take effect, so a retried write is not one operation on the register. */
+function keysWithRetriedWrites({ events, settings }: Run): ReadonlySet<string> {
+  const retries = events.flatMap((event) => {
+    const isAttempt = event.kind === 'RequestReceived' || event.kind === 'ClientTimedOut';
+    return isAttempt && event.op !== 'get' && firstAttemptOf(event.request) !== event.request ? event.key : [];
+  });
+  return new Set(settings.consistency === 'cp' ? retries : []);
 }
 
 /** Finds the violation in a history that is linearizable only because deleted values may return (rule 28). */
@@ -70,8 +82,8 @@ export function linearizabilityOfKeys(events: readonly LabEvent[], stepLimit = S
   );
 }
 
-const registerHistories = ({ events }: Run): (readonly [string, readonly Operation[]])[] => [
-  ...groupBy(historyOf(events), ({ key }) => key),
+const registerHistories = ({ operations }: Run): (readonly [string, readonly Operation[]])[] => [
+  ...groupBy(historyOf(operations), ({ key }) => key),
 ];
 
 const checkTracedKey = (run: Run, key: string, operations: readonly Operation[], stepLimit: number): KeyVerdict =>

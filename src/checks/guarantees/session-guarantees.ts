@@ -36,9 +36,10 @@ function checkSessionGuarantee(
   const clients: Clients = { known: new Map(), atCall: new Map() };
   const violations: Violation[] = [];
   const examined: Subject[] = [];
+  const abandoned = new Set(events.flatMap((event) => (event.kind === 'ClientTimedOut' ? event.request : [])));
   for (const event of events) {
     if (event.kind === 'RequestReceived') recordRequestStart(clients, event);
-    if (event.kind !== 'RequestAnswered' || event.outcome !== 'ok') continue;
+    if (event.kind !== 'RequestAnswered' || event.outcome !== 'ok' || abandoned.has(event.request)) continue;
     const called = clients.atCall.get(event.request);
     clients.atCall.delete(event.request);
     if (called === undefined || !called.client.startsWith(`${event.node} `)) continue;

@@ -1,6 +1,7 @@
 // Tests how the history of client operations is extracted from a trace.
 import { describe, expect, it } from 'vitest';
 import type { EventBody } from '../../trace/events/event';
+import { collectOperations } from '../../trace/projections/client-operations';
 import { answered, clock, node, req, sibling, TraceBuilder, value } from '../../trace/testing/trace-builder';
 import { historyOf } from './history';
 
@@ -17,7 +18,7 @@ const asked = (request: number, op: 'put' | 'get' | 'delete', text?: string): Ev
 /** One request through n1, called at 1 ms and answered at 2 ms. */
 const historyOfOneRequest = (call: EventBody, answer: EventBody | undefined, by = 'n1') => {
   const trace = new TraceBuilder().at(1).by('n1', call).at(2);
-  return historyOf((answer === undefined ? trace : trace.by(by, answer)).events);
+  return historyOf(collectOperations((answer === undefined ? trace : trace.by(by, answer)).events));
 };
 
 describe('historyOf', () => {

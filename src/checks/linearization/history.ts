@@ -1,8 +1,9 @@
 // Extracts the client history from a trace: calls and returns on registers, one register per key.
 
 import type { NodeId } from '../../base/ids';
-import { type EventOf, LAB, type LabEvent, type ValueSummary } from '../../trace/events/event';
-import { collectRequests, responseValues, type TracedRequest } from '../../trace/events/traced-requests';
+import { type EventOf, LAB, type ValueSummary } from '../../trace/events/event';
+import { responseValues, type TracedRequest } from '../../trace/events/traced-requests';
+import { isUnreceivedPut } from '../../trace/projections/client-operations';
 
 /** A value's digest; undefined for an empty register. */
 export type RegisterValue = string | undefined;
@@ -42,8 +43,8 @@ export interface Operation {
  * Returns the operations in call order. A delete becomes a put of no value. A failed request stored nothing (rule 16),
  * but counts as a get if its response shows a version. Omits gets without a result. REQUIRES: a complete trace.
  */
-export function historyOf(events: readonly LabEvent[]): Operation[] {
-  return collectRequests(events).flatMap((traced) => operationOf(traced) ?? []);
+export function historyOf(operations: readonly TracedRequest[]): Operation[] {
+  return operations.flatMap((traced) => (isUnreceivedPut(traced) ? [] : (operationOf(traced) ?? [])));
 }
 
 function operationOf({ received: call, answered: response }: TracedRequest): Operation | undefined {

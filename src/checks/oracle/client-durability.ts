@@ -41,6 +41,7 @@ export function checkClientDurability(run: Run): CheckResult {
   if (run.settings.consistency === 'cp') return { examined, violations };
   const isComplete = completeReadTest(run);
   const purgedBefore = deletesPurgedBefore(run);
+  const acknowledged = new Set(run.acknowledgements.map(({ request }) => request));
   for (const [key, requests] of groupBy([...run.requests.values()], ({ received }) => received.key)) {
     const { received: call, answered: read } = requests.findLast(isComplete) ?? {};
     if (call === undefined || read === undefined) continue;
@@ -60,7 +61,7 @@ export function checkClientDurability(run: Run): CheckResult {
         ? siblingTest({ ...run.settings, tombstoneReap: 'confirmed' }, evidence)
         : undefined;
 
-    for (const write of writes.filter(({ acknowledgedAt }) => acknowledgedAt < call.at)) {
+    for (const write of writes.filter((each) => each.acknowledgedAt < call.at && acknowledged.has(each.request))) {
       const { op, request } = write;
       examined.push({ at: read.at, key, request });
       const problem = problemOf(write);

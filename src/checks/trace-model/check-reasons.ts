@@ -14,6 +14,8 @@ export type LostDisks = { readonly removed: Nodes; readonly abandoned: Nodes; re
 export type ActiveFaults = {
   readonly down: Nodes;
   readonly paused: Nodes;
+  /** In `cp`: the nodes that run, but that the others ignore. */
+  readonly abandoned: Nodes;
   readonly sides: readonly Nodes[];
   readonly cut: readonly Link[];
   readonly lossy: readonly Link[];
@@ -25,7 +27,7 @@ const MAX_NAMED = 4;
 /** Failures about which the guarantee of availability says nothing. */
 const UNSERVABLE = {
   'entry-down': 'the entry node was down, paused or not a member',
-  'no-quorum': 'the entry node could not reach enough working nodes',
+  'no-quorum': 'too few working nodes could exchange messages with the entry node',
   conflict: 'the key had changed since the client read it',
 } as const;
 
@@ -72,6 +74,7 @@ const WORDINGS = {
     `the vector clock of ${key} was truncated to clockLimit, so superseded versions can return as false siblings`,
   'disk-damaged': ({ node }: { node: NodeId }) => `the disk of ${node} was damaged, so it may differ from the trace`,
   'grace-only-purge': (_: object) => "tombstoneReap 'grace-only' purged a tombstone while a node still held the value",
+  'retried-write': (_: object) => 'a client retried a write, and each attempt can take effect',
   'request-excused': ({ cause }: { request: RequestId; cause: FailureCause }) => FAILURE_CAUSES[cause],
 
   // Why replicas may still differ, or the trace cannot show whether they do.
@@ -94,6 +97,7 @@ export const exemptionFields = (reason: CheckReason | undefined) =>
   reason && { exemption: reasonText(reason), exemptionData: reason };
 
 export const GRACE_ONLY_PURGE: CheckReason = { kind: 'grace-only-purge' };
+export const RETRIED_WRITE: CheckReason = { kind: 'retried-write' };
 
 function lostDisksText({ removed, abandoned, damaged }: LostDisks): string {
   const named = (nodes: Nodes, what: string) =>
@@ -104,7 +108,7 @@ function lostDisksText({ removed, abandoned, damaged }: LostDisks): string {
 }
 
 /** Names every side of a partition but the largest, and then the cuts within a side. */
-function activeFaultsText({ down, paused, sides, cut, lossy }: ActiveFaults): string {
+function activeFaultsText({ down, paused, abandoned, sides, cut, lossy }: ActiveFaults): string {
   const arrows = (links: readonly Link[]) => links.map((link) => link.join(' → '));
   const cutOff =
     sides.length > MAX_NAMED
@@ -114,6 +118,7 @@ function activeFaultsText({ down, paused, sides, cut, lossy }: ActiveFaults): st
   return [
     ...inState(down, 'nodes', 'down'),
     ...inState(paused, 'nodes', 'paused'),
+    ...inState(abandoned, 'nodes', 'abandoned'),
     ...cutOff,
     ...inState(arrows(cut), 'one-way links', 'cut'),
     ...inState(arrows(lossy), 'one-way links', 'lossy'),

@@ -175,10 +175,11 @@ export function activeFaultsReason(
   }
 
   // In `cp`, the others ignore an abandoned node even if it runs (rule 33).
-  if (consistency === 'cp') for (const node of ring?.extras?.abandoned ?? []) down.add(node);
-  for (const node of removedNodes(ring)) if (down.has(node)) forget(node);
+  const ignored = consistency === 'cp' ? (ring?.extras?.abandoned ?? []) : [];
+  for (const node of removedNodes(ring)) if (down.has(node) || ignored.includes(node)) forget(node);
+  const abandoned = ignored.filter((node) => present.has(node) && !down.has(node));
 
-  if (down.size + paused.size + cut.size + lossy.size === 0) return undefined;
+  if (abandoned.length + down.size + paused.size + cut.size + lossy.size === 0) return undefined;
 
   const sides = sidesBetween([...present], cut, () => true).toSorted((a, b) => a.length - b.length);
   const sideOf = new Map(sides.flatMap((side) => side.map((node) => [node, side])));
@@ -187,6 +188,7 @@ export function activeFaultsReason(
     kind: 'faults-active',
     down: [...down],
     paused: [...paused],
+    abandoned,
     sides,
     cut: withinSides,
     lossy: [...lossy].map(endsOf),

@@ -2,8 +2,9 @@
 
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
-import type { LabEvent, Settings } from '../../trace/events/event';
-import { collectRequests, type TracedRequest } from '../../trace/events/traced-requests';
+import type { LabEvent, ResponseEvent, Settings } from '../../trace/events/event';
+import { collectAttempts, type TracedRequest } from '../../trace/events/traced-requests';
+import { collectOperations } from '../../trace/projections/client-operations';
 import type { CheckReason } from './check-reasons';
 import { diskLossesIn, KeyLosses } from './disk-losses';
 import { type KeyHistory, keyHistories } from './key-history';
@@ -18,7 +19,11 @@ export interface Run {
   /** True if the lab was reloaded, so that the disks may hold data written before the trace began. */
   readonly olderThanTrace: boolean;
   readonly histories: ReadonlyMap<string, KeyHistory>;
-  /** The requests and the responses that their clients received, in call order. */
+  /** What the clients sent and were told, in call order. A retried request is one operation. */
+  readonly operations: readonly TracedRequest[];
+  /** The acknowledgements of writes that reached their clients. */
+  readonly acknowledgements: readonly ResponseEvent[];
+  /** Each attempt that a node received, with that node's response. */
   readonly requests: ReadonlyMap<RequestId, TracedRequest>;
   /** The nodes whose data has left the cluster with them, so that their disks are not copies. */
   readonly lostNodes: ReadonlySet<NodeId>;
@@ -58,13 +63,18 @@ export function runFromTrace(events: readonly LabEvent[], damagedAt: Run['damage
   const injected = losses.filter(({ isInjected }) => isInjected);
   const keyLosses = new KeyLosses(events, settings, histories, losses);
   const truncations = events.filter((event) => event.kind === 'ClockTruncated');
+  const operations = collectOperations(events);
   return {
     events,
     settings,
     datacenters: datacentersIn(settings, events),
     olderThanTrace: session > 1,
     histories,
-    requests: new Map(collectRequests(events).map((traced) => [traced.received.request, traced])),
+    operations,
+    acknowledgements: operations
+      .flatMap(({ answered }) => (answered?.outcome === 'ok' && answered.op !== 'get' ? answered : []))
+      .sort((a, b) => a.at - b.at),
+    requests: new Map(collectAttempts(events).map((traced) => [traced.received.request, traced])),
     lostNodes: new Set(lostNodesIn(events, settings).map(({ node }) => node)),
     losses: keyLosses,
     injectedLosses:

@@ -100,8 +100,8 @@ describe('a waiting ring change', () => {
   it('names the dead source, and not the node that is being replaced', { tags: 'long' }, async () => {
     const { lab, warnings } = await play('ring-wait-hides-cause');
 
-    expect(storyOf(lab)).toContain('The ring change is blocked because n4 is down.');
-    expect(warnings.at(-1)).toContain('The ring change is blocked because n4 is down.');
+    expect(storyOf(lab)).toContain('The ring change is delayed because n4 is down.');
+    expect(warnings.at(-1)).toContain('The ring change is delayed because n4 is down.');
   });
 
   it.each<[string, (lab: ObservableLab) => Promise<unknown>]>([
@@ -114,7 +114,7 @@ describe('a waiting ring change', () => {
     await injectFault(lab);
     await lab.runFor(4000);
 
-    expect(storyOf(lab)).toContain(`The ring change is blocked because ${cause}.`);
+    expect(storyOf(lab)).toContain(`The ring change is delayed because ${cause}.`);
   });
 });
 

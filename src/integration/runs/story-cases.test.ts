@@ -56,11 +56,14 @@ const CASES: Cases = {
   'cp-conflict': { says: ['a majority already has it', 'bob’s put is rejected'], never: /before it responds/ },
   'cp-minority': { says: ['cp mode never uses fallbacks'], never: /no fallback to try/ },
   pw: {
-    says: ['1 of the 2 home replicas for PW responded', 'Fallbacks do not count towards PW', 'for PW is reachable'],
+    says: ['1 of the 2 home replicas for PW responded', 'Fallbacks do not count towards PW', 'for PW is up'],
     never: /: P?W=2\./,
   },
   'dc-each-quorum': {
-    says: ['east already has its majority', 'west has 1 of the 2 replicas needed, so ann’s put fails.'],
+    says: [
+      'east already has its majority',
+      'n1 believes that only 1 of the 2 replicas needed in west is up, so ann’s put fails.',
+    ],
     never: /each_quorum/,
   },
   'one-way-cut': {

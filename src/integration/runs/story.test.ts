@@ -203,13 +203,13 @@ it('tells an unknown outcome from a rejection', async () => {
   expect(outcomes(await narrate(play))).toMatchInlineSnapshot(`
     [
       "Only 1 of the 2 replicas needed responded in time, so the client’s put may or may not take effect.",
-      "n5 can reach 1 of the 2 replicas that it needs, so it rejects the client’s put.",
+      "n5 believes that 1 of the 2 replicas needed is up, so it rejects the client’s put.",
     ]
   `);
   expect(outcomes(await narrate(play, { settings: { consistency: 'cp' } }))).toMatchInlineSnapshot(`
     [
-      "The client’s put is rejected: it reached 1 of the 2 replicas that a majority needs.",
-      "n5 can reach 1 of the 2 replicas that it needs, so it rejects the client’s put.",
+      "The client’s put fails: it reached 1 of the 2 replicas that a majority needs.",
+      "n5 believes that 1 of the 2 replicas needed is up, so it rejects the client’s put.",
     ]
   `);
 });
@@ -325,7 +325,7 @@ it('finishes the sentence when a read repairs all three replicas', async () => {
     },
     { settings: { w: 1, hintedHandoff: false, antiEntropy: false } },
   );
-  expect(story.filter((text) => text.includes('each lack a sibling'))).toEqual([
+  expect(story.filter((text) => text.includes('were behind'))).toEqual([
     expect.stringMatching(/sends them the missing versions \(read repair\)\.$/),
   ]);
 });

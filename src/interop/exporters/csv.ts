@@ -1,7 +1,8 @@
 // Exports a run's requests as CSV.
 import { stringify } from 'csv-stringify/browser/esm/sync';
 import type { LabEvent } from '../../trace/events/event';
-import { collectRequests, responsePreviews, type TracedRequest } from '../../trace/events/traced-requests';
+import { responsePreviews, type TracedRequest } from '../../trace/events/traced-requests';
+import { collectOperations } from '../../trace/projections/client-operations';
 
 const COLUMNS = [
   'request',
@@ -19,7 +20,7 @@ const COLUMNS = [
 
 export const exportCsv = (events: readonly LabEvent[]): string =>
   stringify(
-    collectRequests(events).map((traced) => requestRow(traced)),
+    collectOperations(events).map((traced) => requestRow(traced)),
     { header: true, columns: COLUMNS, escape_formulas: true, bom: true },
   );
 

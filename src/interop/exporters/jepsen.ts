@@ -2,13 +2,15 @@
 
 import { type EDNVal, toEDNString, toKeyword } from 'edn-data';
 import { zipSync } from 'fflate';
+import { firstAttemptOf } from '../../base/attempts';
 import { utf8 } from '../../base/bytes';
 import { groupBy } from '../../base/collections';
 import { LabError } from '../../base/lab-error';
 import { PREVIEW_CHARACTERS, type ValueSummary } from '../../protocol/value';
 import { dotText } from '../../protocol/versions/clock';
 import type { LabEvent } from '../../trace/events/event';
-import { collectRequests, responseValues, type TracedRequest } from '../../trace/events/traced-requests';
+import { responseValues, type TracedRequest } from '../../trace/events/traced-requests';
+import { collectOperations, isUnreceivedPut } from '../../trace/projections/client-operations';
 
 interface Line {
   readonly at: number;
@@ -18,9 +20,12 @@ interface Line {
 /** Returns an operation's Jepsen name (`:f`), its value at invocation and its value at completion. */
 type Encoder = (traced: TracedRequest) => readonly [f: string, invoked: EDNVal, completed: EDNVal];
 
+const operationsIn = (events: readonly LabEvent[]): readonly TracedRequest[] =>
+  collectOperations(events).filter((operation) => !isUnreceivedPut(operation));
+
 /** Exports all keys in one history. Each operation's value is a [key value] pair. */
 export const exportJepsen = (events: readonly LabEvent[]): string =>
-  historyText(collectRequests(events), (traced) => {
+  historyText(operationsIn(events), (traced) => {
     const [f, invoked, completed] = toRegisterOperation(traced, null);
     return [f, [traced.received.key, invoked], [traced.received.key, completed]];
   });
@@ -32,7 +37,7 @@ const MAX_ZIP_FILES = 65_535;
 
 /** A zip with one history per key, because Knossos checks a single register. Throws LabError `not-written`. */
 export function exportKnossos(events: readonly LabEvent[]): Uint8Array<ArrayBuffer> {
-  const byKey = groupBy(collectRequests(events), ({ received }) => received.key);
+  const byKey = groupBy(operationsIn(events), ({ received }) => received.key);
   if (byKey.size > MAX_ZIP_FILES)
     throw new LabError('not-written', `A Knossos export holds at most ${MAX_ZIP_FILES} keys. Export a shorter run.`);
   const setup = ['invoke', 'ok'].map((type) => ({
@@ -53,12 +58,12 @@ export function exportKnossos(events: readonly LabEvent[]): Uint8Array<ArrayBuff
  * number of the request that wrote it, or by its dot if that write is not in the trace.
  */
 export function exportElle(events: readonly LabEvent[]): string {
-  const requests = collectRequests(events);
+  const requests = operationsIn(events);
   const numbers = new Map(requests.map(({ received }, i) => [received.request, i + 1]));
   const writers = new Map(
     events.flatMap((event) =>
       event.kind === 'VersionMinted'
-        ? [[`${dotText(event.dot)} ${event.key}`, numbers.get(event.request)] as const]
+        ? [[`${dotText(event.dot)} ${event.key}`, numbers.get(firstAttemptOf(event.request))] as const]
         : [],
     ),
   );

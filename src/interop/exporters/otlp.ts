@@ -1,10 +1,13 @@
 // Exports requests as OpenTelemetry spans in OTLP JSON: one trace per request, with a child span per replica.
 // Timestamps are shifted so that the run ends at export time, because collectors discard old spans.
+
 import { sha256 } from '@noble/hashes/sha2.js';
+import { firstAttemptOf } from '../../base/attempts';
 import { hexOf, utf8 } from '../../base/bytes';
 import type { MessageId, RequestId } from '../../base/ids';
 import type { EventOf, LabEvent } from '../../trace/events/event';
-import { collectRequests, responsePreviews, type TracedRequest } from '../../trace/events/traced-requests';
+import { responsePreviews, type TracedRequest } from '../../trace/events/traced-requests';
+import { collectOperations } from '../../trace/projections/client-operations';
 
 interface Span {
   readonly node: string;
@@ -24,7 +27,7 @@ const ERROR = 2;
 export function exportOtlp(events: readonly LabEvent[], endsAtEpochMs: number): string {
   const end = events.at(-1)?.at ?? 0;
   const nanosOf = (at: number): string => String(BigInt(Math.round(endsAtEpochMs * 1000 + at - end)) * 1000n);
-  const roots = collectRequests(events).map((source) => rootSpan(source, end));
+  const roots = collectOperations(events).map((source) => rootSpan(source, end));
   const numbers = new Map(roots.map(({ request }, i) => [request, i + 1]));
   const all = [...roots, ...replicaSpans(events, new Set(numbers.keys()))];
   // Collectors merge spans that share a trace id, so derive ids that differ for each run and each export.
@@ -92,7 +95,7 @@ function replicaSpans(events: readonly LabEvent[], known: ReadonlySet<RequestId>
       open.set(`${event.request} ${event.to}`, event);
     if (event.kind !== 'ReplicaAnswered' && event.kind !== 'ReplicaTimedOut') continue;
     const source = open.get(`${event.request} ${event.replica}`);
-    if (source === undefined || !known.has(event.request)) continue;
+    if (source === undefined || !known.has(firstAttemptOf(event.request))) continue;
     open.delete(`${event.request} ${event.replica}`);
     const failed =
       event.kind === 'ReplicaAnswered'
@@ -103,7 +106,7 @@ function replicaSpans(events: readonly LabEvent[], known: ReadonlySet<RequestId>
     const attributes = { replica: event.replica, message: source.id };
     spans.push({
       node: event.node,
-      request: event.request,
+      request: firstAttemptOf(event.request),
       name: `ask ${event.replica}`,
       from: source.at,
       to: event.at,

@@ -4,7 +4,8 @@
 import { getOrInsert } from '../../base/collections';
 import type { LabEvent } from '../../trace/events/event';
 import { classOf } from '../../trace/events/event-class';
-import { collectRequests, responsePreviews, type TracedRequest } from '../../trace/events/traced-requests';
+import { responsePreviews, type TracedRequest } from '../../trace/events/traced-requests';
+import { collectOperations } from '../../trace/projections/client-operations';
 import { describeEvent } from '../../trace/text/describe-event';
 import { MESSAGE_NAMES } from '../../trace/text/message-names';
 
@@ -23,7 +24,7 @@ export function exportPerfetto(events: readonly LabEvent[]): string {
   const numbers = new Map<string, number>();
   const pidOf = (node: string): number => getOrInsert(numbers, node, () => numbers.size + 1);
   const end = events.at(-1)?.at ?? 0;
-  const slices = collectRequests(events).flatMap((traced) => requestSlice(traced, pidOf(traced.received.node), end));
+  const slices = collectOperations(events).flatMap((traced) => requestSlice(traced, pidOf(traced.received.node), end));
   const others = [
     ...events.flatMap((event) => faultEntries(event, pidOf(event.node))),
     ...messageEntries(events, pidOf),

@@ -93,8 +93,9 @@ describe('the report gives the reason that applied', () => {
     await lab.put('other', 'v', { via: 'n3' });
     await lab.get('other', { via: 'n3', r: 2 });
 
-    expect((await reportOf(lab)).split('\n').slice(-3)).toEqual([
-      'Rejected: put r3 of other and 1 other request: the entry node could not reach enough working nodes. 1 write may still have taken effect.',
+    expect((await reportOf(lab)).split('\n').slice(-4)).toEqual([
+      'Unknown: put r3 of other: too few working nodes could exchange messages with the entry node. It took effect, and is stored on n3.',
+      'Rejected: get r4 of other: too few working nodes could exchange messages with the entry node.',
       expect.stringContaining('Stale: get r2 of k. R + W ≤ N: n3 had not received “v”'),
       'No guarantee that applies to these settings and faults was violated.',
     ]);

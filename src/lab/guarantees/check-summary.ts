@@ -7,10 +7,12 @@ import type { Run } from '../../checks/trace-model/run';
 import type { Verdict, Violation } from '../../checks/trace-model/verdict';
 import { LAB } from '../../trace/events/event';
 import { diagnoseRead } from '../../trace/facts/read-diagnosis';
-import { lostWrites } from '../../trace/facts/write-fate';
+import { fateOfWrite, lostWrites } from '../../trace/facts/write-fate';
 import { recordsIn } from '../../trace/projections/all-records';
+import { endedRecord } from '../../trace/projections/records';
 import { missOf, obstacleText } from '../../trace/story/anomaly-text';
-import { byValue, lostWriteOf } from '../../trace/story/fate-text';
+import { byValue, lateAttemptOf, lostWriteOf } from '../../trace/story/fate-text';
+import type { LateAttempt } from '../../trace/story/statements/fate-statements';
 import { failureOf } from '../../trace/story/statements/wording';
 import type { FactView, RequestRecord } from '../../trace/views/views';
 import {
@@ -41,9 +43,16 @@ export function summariseChecks(
   // A read is diagnosed when it returns, because the views keep only recent requests.
   const stale: StaleRead[] = [];
   const events = sessions.flatMap((session) => session.events);
-  const { records, view } = recordsIn(events, (record, current) => {
-    if (record.missed !== undefined) stale.push(staleReadOf(record, current));
+  const late: (LateAttempt & { key: string })[] = [];
+  const { records, view } = recordsIn(events, (event, current) => {
+    const record = endedRecord(current.records);
+    if (record?.missed !== undefined) stale.push(staleReadOf(record, current));
+    if (event.kind !== 'VersionMinted') return;
+
+    const attempt = lateAttemptOf(current, event);
+    if (attempt !== undefined) late.push({ ...attempt, key: event.key });
   });
+  const attempts = late.toSorted((a, b) => Number(b.isRepeat) - Number(a.isRepeat));
 
   const writes = lossesOf(view, lost);
   const keys = [...new Set(findResurrections(events).map(({ key }) => key))];
@@ -52,9 +61,10 @@ export function summariseChecks(
   );
   const findings: SummaryStatement[] = [
     ...ifAny(writes, { kind: 'writes-lost', writes }),
+    ...ifAny(attempts, { kind: 'attempts-late', attempts }),
     ...ifAny(keys, { kind: 'values-resurrected', keys }),
     ...unansweredGroups(records),
-    ...unsuccessfulGroups(sessions, records),
+    ...unsuccessfulGroups(sessions, records, view),
     ...ifAny(stale, { kind: 'reads-stale', reads: stale }),
     ...ifAny(backward, { kind: 'reads-backward', reads: backward }),
   ];
@@ -100,7 +110,11 @@ function unansweredGroups(records: readonly RequestRecord[]): readonly SummarySt
   }));
 }
 
-function unsuccessfulGroups(sessions: readonly Run[], records: readonly RequestRecord[]): readonly SummaryStatement[] {
+function unsuccessfulGroups(
+  sessions: readonly Run[],
+  records: readonly RequestRecord[],
+  view: FactView,
+): readonly SummaryStatement[] {
   const failures = sessions.flatMap((session) => failedRequests(session));
   const causes = new Map(failures.map(({ received, cause }) => [received.request, cause]));
   const endOf = ({ request, end }: RequestRecord): EndCause => {
@@ -109,10 +123,23 @@ function unsuccessfulGroups(sessions: readonly Run[], records: readonly RequestR
   };
 
   const unsuccessful = records.filter(({ outcome }) => outcome === 'failed' || outcome === 'unknown');
-  return [...groupBy(unsuccessful, (record) => endText(endOf(record))).values()].map((group) => {
+  const groups = groupBy(unsuccessful, (record) => `${labelOf(record)} ${endText(endOf(record))}`);
+  return [...groups.values()].map((group) => {
     const first = group[0] as RequestRecord;
-    const label = first.end?.kind === 'ClientTimedOut' ? 'Timed out' : first.isInterrupted ? 'Cut short' : 'Rejected';
     const unknown = group.filter(({ outcome }) => outcome === 'unknown').length;
-    return { kind: 'requests-unsuccessful', requests: group.map(nameOf), label, end: endOf(first), unknown };
+    const fate = group.length === 1 ? fateOfWrite(view, first.key ?? '', first.request) : undefined;
+    const ending = {
+      label: labelOf(first),
+      end: endOf(first),
+      unknown,
+      storedOn: fate?.holders.toSorted() ?? [],
+    } as const;
+    return { kind: 'requests-unsuccessful', requests: group.map(nameOf), ...ending };
   });
+}
+
+function labelOf({ end, isInterrupted, outcome }: RequestRecord) {
+  if (end?.kind === 'ClientTimedOut') return 'Timed out';
+  if (isInterrupted) return 'Cut short';
+  return outcome === 'unknown' ? 'Unknown' : 'Rejected';
 }

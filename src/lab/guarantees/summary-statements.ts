@@ -1,5 +1,5 @@
 // The statements in the closing lines of `--check`, and their texts.
-import type { RequestId } from '../../base/ids';
+import type { NodeId, RequestId } from '../../base/ids';
 import { countOf } from '../../base/text/count-of';
 import {
   type CheckReason,
@@ -9,10 +9,15 @@ import {
   reasonText,
 } from '../../checks/trace-model/check-reasons';
 import { obstacleText } from '../../trace/story/anomaly-text';
-import { type LostWrite, lostWriteText } from '../../trace/story/statements/fate-statements';
+import {
+  type LateAttempt,
+  type LostWrite,
+  lateAttemptText,
+  lostWriteText,
+} from '../../trace/story/statements/fate-statements';
 import { type Miss, missText } from '../../trace/story/statements/response-statements';
 import type { StatementOf, Wording } from '../../trace/story/statements/terms';
-import { type Failure, shortReason } from '../../trace/story/statements/wording';
+import { type Failure, nodesText, shortReason } from '../../trace/story/statements/wording';
 import type { RequestRecord } from '../../trace/views/views';
 
 const MAX_EXAMPLES = 3;
@@ -41,6 +46,8 @@ const WORDINGS = {
         ? `${write.key}: write ${write.request} is lost: ${reasonText(write.reason)}.`
         : `${write.key}: ${lostWriteText(write)}`,
     ),
+  'attempts-late': ({ attempts }: { attempts: readonly (LateAttempt & { readonly key: string })[] }) =>
+    examples('Late', attempts, (attempt) => `${attempt.key}: an attempt to write ${lateAttemptText(attempt, 'took')}.`),
   'values-resurrected': ({ keys }: { keys: readonly string[] }) =>
     examples(
       'Resurrected',
@@ -66,11 +73,14 @@ const WORDINGS = {
   }) => `Unanswered: ${groupText(group.requests)}: ${group.cause ? obstacleText(group.cause) : 'the run ended first'}.`,
   'requests-unsuccessful': (group: {
     requests: readonly RequestName[];
-    label: 'Timed out' | 'Cut short' | 'Rejected';
+    label: 'Timed out' | 'Cut short' | 'Unknown' | 'Rejected';
     end: EndCause;
     unknown: number;
+    /** For a single write: the nodes that store it at the end. */
+    storedOn: readonly NodeId[];
   }) => {
-    const note = group.unknown > 0 ? ` ${countOf(group.unknown, 'write')} may still have taken effect.` : '';
+    const doubt = group.unknown > 0 ? ` ${countOf(group.unknown, 'write')} may still have taken effect.` : '';
+    const note = group.storedOn.length > 0 ? ` It took effect, and is stored on ${nodesText(group.storedOn)}.` : doubt;
     return `${group.label}: ${groupText(group.requests)}: ${endText(group.end)}.${note}`;
   },
 

@@ -72,7 +72,7 @@ const changeKey = (change: RingChange): string =>
 /** Returns a sentence to append to a warning, if a fault blocks a ring change. */
 export function ringWaitNote(view: ClusterView): string {
   const cause = ringWaitCause(view);
-  return cause === undefined ? '' : ` The ring change is blocked because ${ringWaitCauseText(cause)}.`;
+  return cause === undefined ? '' : ` The ring change is delayed because ${ringWaitCauseText(cause)}.`;
 }
 
 /** Warns when adding or removing a node is blocked. The API call has already returned, so it cannot report this. */

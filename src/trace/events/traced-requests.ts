@@ -1,16 +1,16 @@
-// Extracts all requests from a trace, unlike the `requests` projection, which keeps only the most recent ones.
+// Extracts every attempt that a node received from a trace. client-operations.ts has the same from the clients' side.
 import type { RequestId } from '../../base/ids';
 import type { ValueSummary } from '../../protocol/value';
 import { type EventOf, LAB, type LabEvent } from './event';
 
 export interface TracedRequest {
   readonly received: EventOf<'RequestReceived'>;
-  /** The response that the client received; undefined while pending. */
+  /** Undefined while pending. */
   readonly answered: EventOf<'RequestAnswered'> | undefined;
 }
 
-/** Returns the requests in the order they were received. */
-export function collectRequests(events: readonly LabEvent[]): readonly TracedRequest[] {
+/** Returns the attempts in the order they were received. A client that has given up ignores the response. */
+export function collectAttempts(events: readonly LabEvent[]): readonly TracedRequest[] {
   const all = new Map<RequestId, TracedRequest>();
   for (const event of events) {
     if (event.kind === 'RequestReceived' && !all.has(event.request))

@@ -1,9 +1,11 @@
-// Facts about whole datacenters: their nodes, the links between two of them, and which of them are cut off.
+// Facts about whole datacenters: their nodes, the links between them, which are cut off, and what they lack.
 import { defaultLink } from '../../base/default-link';
 import type { NodeId } from '../../base/ids';
+import { covers } from '../events/causality';
 import type { LinkSettings } from '../events/event';
-import type { FactView } from '../views/views';
+import type { FactView, VersionNode } from '../views/views';
 import { isCut, isDown, isGone } from './faults';
+import { descendsFrom } from './overwrite';
 
 type Cluster = Pick<FactView, 'cluster' | 'nodes' | 'links' | 'ring'>;
 
@@ -48,3 +50,35 @@ export function directionBetween(view: Cluster, fromDc: string, toDc: string): D
 }
 
 export const isFullyCut = ({ links, cut }: Direction): boolean => cut > 0 && cut === links;
+
+/** Whether none of the datacenter's nodes runs, or it is cut off from another in at least one direction. */
+export function isUnreachable(view: Cluster, dc: string): boolean {
+  const others = Object.keys(view.cluster.settings?.replicasPerDc ?? {}).filter((other) => other !== dc);
+  const isCutFrom = (other: string) =>
+    isFullyCut(directionBetween(view, dc, other)) || isFullyCut(directionBetween(view, other, dc));
+  return !hasLiveNode(view, dc) || others.some(isCutFrom);
+}
+
+/** Whether one of the key's replicas in the datacenter lacks an acknowledged write that still matters. */
+export function lacksWrites(
+  view: Cluster & Pick<FactView, 'versions'>,
+  dc: string,
+  key: string,
+  isOnItsWay: (write: VersionNode, node: NodeId) => boolean = () => false,
+): boolean {
+  const { holders, versions } = view.versions.get(key) ?? {};
+  if (holders === undefined || versions === undefined) return false;
+
+  const nodes = nodesOfDatacenter(view, dc).filter((node) => !isGone(view, node));
+  const heldBy = (node: NodeId) => holders.get(node)?.holds.flatMap((id) => versions.get(id) ?? []) ?? [];
+  const purged = [...versions.values()].filter(({ purge, acknowledged }) => purge && acknowledged);
+  const isDeleted = (version: VersionNode) => purged.some((tombstone) => descendsFrom(tombstone, version));
+  if (nodes.some((node) => heldBy(node).some(isDeleted))) return true;
+
+  const replicas = view.cluster.settings?.replicasPerDc?.[dc] ?? 0;
+  const has = (write: VersionNode, node: NodeId) =>
+    covers(holders.get(node)?.clock ?? [], write.dot) || isOnItsWay(write, node);
+  return [...new Set([...holders.keys()].flatMap(heldBy))]
+    .filter((write) => write.acknowledged && !write.purge && !isDeleted(write))
+    .some((write) => nodes.filter((node) => has(write, node)).length < replicas);
+}

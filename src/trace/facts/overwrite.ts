@@ -1,5 +1,6 @@
 // Under last-write-wins, a write without a context replaces the version that its coordinator held. That is no loss,
 // although the coordinator reports it with WriteOverruled like any other decision by timestamp.
+import { firstAttemptOf } from '../../base/attempts';
 import { covers, versionId } from '../events/causality';
 import type { Dot, EventOf, Settings } from '../events/event';
 import type { VersionNode, VersionsView } from '../views/version-views';
@@ -8,6 +9,18 @@ import { outranks } from './replicas';
 /** Returns the versions that a write replaced without a context. There are none in the other modes. */
 export const overwrittenDots = ({ context, replaced }: EventOf<'VersionMinted'>): readonly Dot[] =>
   context.length === 0 ? replaced : [];
+
+type Written = Pick<VersionNode, 'request'> | undefined;
+
+/** Whether both versions come from one request, in the same attempt or in different ones. */
+export const isSameWrite = (one: Written, other: Written): boolean =>
+  one?.request !== undefined &&
+  other?.request !== undefined &&
+  firstAttemptOf(one.request) === firstAttemptOf(other.request);
+
+/** Whether `one` is a late repeat of a write that was acknowledged before `other` began. No client wanted that order. */
+export const isLateRepeatOver = ({ late }: VersionNode, other: VersionNode): boolean =>
+  (late?.repeats?.acknowledgedAt ?? Number.POSITIVE_INFINITY) < (other.acknowledged?.startedAt ?? 0);
 
 /** Whether `one` was written to replace `other`: its context covers that version, or it overwrote it. */
 export const descendsFrom = (one: VersionNode, other: VersionNode): boolean =>

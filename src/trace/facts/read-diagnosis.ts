@@ -3,12 +3,15 @@
 import type { NodeId } from '../../base/ids';
 import { versionId } from '../events/causality';
 import type { FactView, ReplicaView, RequestView, VersionNode } from '../views/views';
+import { isLateRepeatOver } from './overwrite';
 import { answeredInTime } from './replicas';
 import { fateOfVersion, type WriteFate } from './write-fate';
 
 export type MissCause =
   /** No node had the write any more, so no quorum could have returned it. */
   | { readonly kind: 'lost'; readonly fate: WriteFate }
+  /** An abandoned attempt of an older write took effect after it. */
+  | { readonly kind: 'late-attempt' }
   /** These nodes had stored the write, and responded without it. */
   | { readonly kind: 'forgotten'; readonly nodes: readonly NodeId[]; readonly isWithDisk: boolean }
   /** These fallbacks had acknowledged the write, and then delivered and deleted their hints. */
@@ -41,7 +44,9 @@ export function diagnoseRead(view: FactView, read: RequestView): ReadDiagnosis |
   const missed = versions?.get(versionId(read.missed.dot));
   const isConcurrent = (read.siblings ?? []).some(({ dot }) => {
     const returned = versions?.get(versionId(dot));
-    return returned?.request !== undefined && missed !== undefined && returned.mintedAt > missed.mintedAt;
+    return (
+      returned?.request !== undefined && missed !== undefined && !returned.late && returned.mintedAt > missed.mintedAt
+    );
   });
   return { missed, isConcurrent, cause: missed && findCause(view, read, missed) };
 }
@@ -74,6 +79,8 @@ function findCause(view: FactView, read: RequestView, missed: VersionNode): Miss
   if (fate?.kind === 'lost' && isBeforeRead(fate.loss?.at ?? 0)) return { kind: 'lost', fate };
   if (fate?.kind === 'discarded' && fate.holders.length === 0 && isBeforeRead(missed.removal?.at))
     return { kind: 'lost', fate };
+  if (fate?.kind === 'discarded' && fate.by !== undefined && isLateRepeatOver(fate.by, missed))
+    return { kind: 'late-attempt' };
 
   const responders = respondersOf(read);
   const removalOn = (node: NodeId) =>

@@ -10,6 +10,7 @@ import {
   recordAcknowledgedWrite,
 } from '../views/acknowledged-writes';
 import type { FactView, RequestRecord } from '../views/views';
+import { isLateRepeatOver } from './overwrite';
 
 /** What clients have been told of each key. */
 export interface KnownVersions {
@@ -42,7 +43,7 @@ export function judgeRead(
 ): Pick<RequestRecord, 'missed' | 'wentBack'> {
   const { request, key, context, at, siblings = [] } = response;
   const newestMissed = (versions: readonly AcknowledgedWrite[]) =>
-    newestMissedWrite(context, withoutOutdated(versions, response, view));
+    newestMissedWrite(context, withoutOutdated(versions, response, view)) ?? undoneWrite(versions, response, view);
 
   for (const { dot } of siblings) {
     const isKnown = returned.get(key)?.some((seen) => seen.dot.actor === dot.actor && seen.dot.counter >= dot.counter);
@@ -72,6 +73,22 @@ export function noteAcknowledgedWrite(
   const winner = requests.recent.get(request)?.overruledBy?.dot;
   if (winner?.actor !== dot.actor || winner.counter > dot.counter)
     recordAcknowledgedWrite(known.acknowledged, key, { request, dot, at });
+}
+
+/** Returns a write whose place the read's result has taken, as a late repeat of an older write. */
+function undoneWrite(
+  writes: readonly AcknowledgedWrite[],
+  { key, siblings = [] }: ResponseEvent,
+  { versions }: FactView,
+): AcknowledgedWrite | undefined {
+  const known = versions.get(key)?.versions;
+  const [result, ...others] = siblings.map(({ dot }) => known?.get(versionId(dot)));
+  if (result?.late === undefined || others.length > 0) return undefined;
+
+  return writes.findLast(({ dot }) => {
+    const write = known?.get(versionId(dot));
+    return write !== undefined && isLateRepeatOver(result, write);
+  });
 }
 
 /** Under last-write-wins, a read need not return a write with a lower timestamp that is also older or discarded. */

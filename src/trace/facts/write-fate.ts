@@ -1,13 +1,12 @@
 // What became of each write, with the events that prove it. A fate is derived from a view, so it is the fate at that
 // view's time and can change: a restart can bring back a version that was lost with a removed node.
 
-import { firstAttemptOf } from '../../base/attempts';
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { covers, versionId } from '../events/causality';
 import type { LabEvent } from '../events/event';
 import type { FactView, HintView, KeyView, Removal, VersionNode } from '../views/views';
 import { isGone, isResponsive } from './faults';
-import { descendsFrom } from './overwrite';
+import { descendsFrom, isLateRepeatOver, isSameWrite } from './overwrite';
 import { type KeyState, keyStateOf, outranks } from './replicas';
 
 /** Identifies a trace event. */
@@ -61,7 +60,8 @@ export function fateOfWrite(view: FactView, key: string, request: RequestId): Wr
   const fates = new KeyFates(view, key);
   // A retry can give one request two versions. The write survives if either does.
   const all = fates.versions.flatMap((version) => (version.request === request && fates.of(version)) || []);
-  const isKept = (fate: WriteFate) => !isLoss(fate) && !(fate.kind === 'replaced' && fate.by.request === request);
+  const isKept = (fate: WriteFate) =>
+    !isLoss(fate) && !(fate.kind === 'replaced' && isSameWrite(fate.by, fate.version));
   return all.find(isKept) ?? all.find(isLoss) ?? all[0];
 }
 
@@ -75,7 +75,7 @@ export function fateOfVersion(view: FactView, key: string, id: string, asOf?: La
 export function sawOnlyDuplicate(view: FactView, key: string, other: VersionNode, version: VersionNode): boolean {
   if (version.request === undefined || covers(other.context, version.dot)) return false;
   const versions = [...(view.versions.get(key)?.versions.values() ?? [])];
-  return versions.some(({ request, dot }) => request === version.request && covers(other.context, dot));
+  return versions.some((twin) => isSameWrite(twin, version) && covers(other.context, twin.dot));
 }
 
 /** Whether the version is a sibling of a delete that was made after its write. */
@@ -170,11 +170,10 @@ export class KeyFates {
     return fate;
   }
 
-  hasSurvivingDuplicate({ id, request }: VersionNode): boolean {
+  hasSurvivingDuplicate(version: VersionNode): boolean {
     return this.versions.some((other) => {
-      const isSameRequest = (other.request && firstAttemptOf(other.request)) === (request && firstAttemptOf(request));
-      const fate = isSameRequest && other.id !== id ? this.of(other) : undefined;
-      return fate !== undefined && !isLoss(fate) && !(fate.kind === 'replaced' && fate.by.id === id);
+      const fate = other.id !== version.id && isSameWrite(other, version) ? this.of(other) : undefined;
+      return fate !== undefined && !isLoss(fate) && !(fate.kind === 'replaced' && isSameWrite(fate.by, version));
     });
   }
 
@@ -222,6 +221,7 @@ export class KeyFates {
     if (purge !== undefined && !isHeld) return { kind: 'purged', proof: [purge] };
 
     const by = this.successorOf(version);
+    if (by !== undefined && isLateRepeatOver(by, version)) return this.asOutranked(version, by);
     if (by !== undefined) return { kind: 'replaced', by, hadSeen: true, proof: creationOf(by) };
     if (overruled === undefined) return undefined;
     return this.asOutranked(version, this.key?.versions.get(versionId(overruled.winner.dot)), [overruled]);
@@ -251,7 +251,8 @@ export class KeyFates {
     const proof = [...creationOf(by), ...events];
     const isCp = this.view.cluster.settings?.consistency === 'cp';
     const endedBefore = (by.acknowledged?.at ?? Number.POSITIVE_INFINITY) < (version.acknowledged?.startedAt ?? 0);
-    if (isCp ? !endedBefore : by.request === version.request) return { kind: 'replaced', by, hadSeen: false, proof };
+    const isInOrder = isCp && !endedBefore && !isLateRepeatOver(by, version);
+    if (isInOrder || isSameWrite(by, version)) return { kind: 'replaced', by, hadSeen: false, proof };
     const trueTimeOf = ({ writtenMs = 0, skewMs = 0 }: VersionNode) => writtenMs - skewMs;
     const isReversed = !isCp && by.writtenMs !== undefined && trueTimeOf(by) < trueTimeOf(version);
     const culprit = (by.skewMs ?? 0) >= -(version.skewMs ?? 0) ? by : version;

@@ -11,10 +11,10 @@ export interface RecordedRun {
   readonly view: FactView;
 }
 
-/** `onEnd` is called as each request ends, while the views still have its details. */
+/** `onEvent` is called after each event, while the views still have the details of its request. */
 export function recordsIn(
   events: readonly LabEvent[],
-  onEnd?: (record: RequestRecord, view: FactView) => void,
+  onEvent?: (event: LabEvent, view: FactView) => void,
 ): RecordedRun {
   const tracker = new FactTracker();
   const records = new Map<string, RequestRecord>();
@@ -23,10 +23,8 @@ export function recordsIn(
     if (event.kind === 'MessageSent' || event.kind === 'MessageDelivered') continue;
     tracker.apply(event);
 
-    for (const { after } of tracker.view.records.changes) {
-      records.set(firstAttemptOf(after.request), after);
-      if (after.end !== undefined) onEnd?.(after, tracker.view);
-    }
+    for (const { after } of tracker.view.records.changes) records.set(firstAttemptOf(after.request), after);
+    onEvent?.(event, tracker.view);
   }
 
   return { records: [...records.values()], view: tracker.view };

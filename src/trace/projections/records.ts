@@ -18,6 +18,7 @@ import type { Projection } from './projection';
 
 /** The conductor's limit for open requests. */
 const MAX_OPEN = 100_000;
+const MAX_GIVEN_UP = 10_000;
 const NO_CHANGES: readonly RecordChange[] = [];
 
 interface OpenRecord extends RequestRecord {
@@ -36,6 +37,7 @@ export interface RecordsState extends RecordsView, KnownVersions {
   readonly retries: Map<RequestId, number>;
   /** Attempts that timed out before a paused node received them. It still does when it resumes. */
   readonly abandoned: Map<RequestId, true>;
+  readonly givenUp: Map<RequestId, LabTime>;
 }
 
 export const recordsProjection: Projection<RecordsState> = {
@@ -44,19 +46,21 @@ export const recordsProjection: Projection<RecordsState> = {
     changes: NO_CHANGES,
     retries: new Map(),
     abandoned: new Map(),
+    givenUp: new Map(),
     acknowledged: new Map(),
     returned: new Map(),
   }),
-  copy: ({ open, changes, retries, abandoned, acknowledged, returned }) => ({
+  copy: ({ open, changes, retries, abandoned, givenUp, acknowledged, returned }) => ({
     open: new Map(open),
     changes,
     retries: new Map(retries),
     abandoned: new Map(abandoned),
+    givenUp: new Map(givenUp),
     acknowledged: new Map(acknowledged),
     returned: new Map(returned),
   }),
-  weight: ({ open, abandoned, acknowledged, returned }) =>
-    open.size + abandoned.size + acknowledged.size + returned.size,
+  weight: ({ open, abandoned, givenUp, acknowledged, returned }) =>
+    open.size + abandoned.size + givenUp.size + acknowledged.size + returned.size,
   apply(state: RecordsState, event: LabEvent, whole: FactView): void {
     state.changes = NO_CHANGES;
 
@@ -162,10 +166,10 @@ function endAttempt(state: RecordsState, end: EventOf<'RequestAnswered' | 'Clien
   const { request, op, key, at, node, via, attempts, earlier, receivedAt, expected, dot, oneWayUs } = before;
   if (end.kind === 'ClientTimedOut' && receivedAt === undefined && via !== LAB)
     setBounded(state.abandoned, request, true, MAX_OPEN);
-  const outcome = outcomeAfterAttempt(
-    earlier,
-    end.kind === 'ClientTimedOut' ? outcomeWithoutResponse(end.op) : end.outcome,
-  );
+
+  const latest = end.kind === 'ClientTimedOut' ? outcomeWithoutResponse(end.op) : end.outcome;
+  if (latest === 'unknown') setBounded(state.givenUp, request, end.at, MAX_GIVEN_UP);
+  const outcome = outcomeAfterAttempt(earlier, latest);
 
   const retries = isLabClientRequest(request) ? (state.retries.get(loadOf(request)) ?? 0) : 0;
   if (outcome !== 'ok' && attempts <= retries) {

@@ -4,7 +4,7 @@ import type { NodeId } from '../../base/ids';
 import { MAX_TRACED_KEYS_AT_START } from '../../base/trace-limits';
 import { covers, versionId } from '../events/causality';
 import type { Clock, EventOf, LabEvent } from '../events/event';
-import { findReplacedVersion, isOverwrite, overwrittenDots } from '../facts/overwrite';
+import { findReplacedVersion, isOverwrite, isSameWrite, overwrittenDots } from '../facts/overwrite';
 import { setBounded } from '../views/bounded';
 import type { ClusterView, HolderView, KeyNote, KeyView, Removal, VersionNode } from '../views/views';
 import { hintKey } from './hints';
@@ -234,7 +234,7 @@ function internClock(clock: Clock, known: Clock = []): Clock {
 function applyVersionCreated(
   view: KeyView,
   event: EventOf<'VersionMinted'>,
-  { requests, nodes, cluster }: ClusterView,
+  { requests, records, nodes, cluster }: ClusterView,
   limit: number,
 ): KeyView {
   const { dot, value, request, at, writtenMs } = event;
@@ -243,7 +243,8 @@ function applyVersionCreated(
   const id = versionId(dot);
   const seen = view.seen + 1;
   const skew = nodes.get(event.node as NodeId)?.clock;
-  const isOtherWrite = (other: string): boolean => view.versions.get(other)?.request !== request;
+  const isOtherWrite = (other: string): boolean => !isSameWrite(view.versions.get(other), event);
+  const since = records.givenUp.get(request);
   const overwrote = overwrittenDots(event).map(versionId).filter(isOtherWrite);
   const version: VersionNode = {
     id,
@@ -259,6 +260,7 @@ function applyVersionCreated(
     coordinator: event.node as NodeId,
     request,
     client: requests.recent.get(request)?.client,
+    ...(since !== undefined && { late: { since, repeats: earlierEffectOf(event, view) } }),
     ...(skew && { skewMs: skew.offsetMs + (skew.driftPpm * (at - skew.setAt)) / 1e9 }),
   };
   const versions = new Map(view.versions);
@@ -271,6 +273,11 @@ function applyVersionCreated(
   evictVersionsOverLimit(versions, view.holders, Math.max(limit, needed) - 1);
   versions.set(id, version);
   return { ...view, seen, versions };
+}
+
+function earlierEffectOf(attempt: EventOf<'VersionMinted'>, { versions }: KeyView) {
+  const twins = [...versions.values()].filter((version) => isSameWrite(version, attempt));
+  return twins.length === 0 ? undefined : { acknowledgedAt: twins.find((twin) => twin.acknowledged)?.acknowledged?.at };
 }
 
 function applyVersionStored(view: KeyView, event: EventOf<'VersionStored'>, limit: number): KeyView {

@@ -1,19 +1,19 @@
 // Beats for what a datacenter missed while it was unreachable, and for how it caught up. It gets no hints (rule 42).
-import type { LabTime, NodeId } from '../../base/ids';
-import { covers } from '../events/causality';
-import type { Dot, LabEvent, StoreCause } from '../events/event';
-import { directionBetween, hasLiveNode, isFullyCut, nodesOfDatacenter } from '../facts/datacenters';
-import { changesFaults } from '../facts/faults';
-import type { KeyView } from '../views/views';
+import type { LabTime, MessageId, NodeId } from '../../base/ids';
+import type { LabEvent, StoreCause } from '../events/event';
+import { isUnreachable, lacksWrites, nodesOfDatacenter } from '../facts/datacenters';
+import { changesFaults, obstacleBetween } from '../facts/faults';
+import type { VersionNode } from '../views/views';
 import type { BeatList } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
 import type { Mechanism } from './statements/repair-statements';
 
+/** A datacenter that has come back. */
 interface CatchUp {
   readonly since: LabTime;
-  readonly nodes: readonly NodeId[];
-  /** For each key, the versions that some of the datacenter's replicas still lack. */
-  readonly missed: Map<string, readonly Dot[]>;
+  /** The writes that were on their way to it then. What it has missed is known once they have arrived or are lost. */
+  awaited: readonly MessageId[] | undefined;
+  readonly missed: Set<string>;
   /** The number of keys that each mechanism has completed. */
   readonly by: Map<Mechanism, number>;
 }
@@ -26,8 +26,11 @@ const MECHANISMS: Partial<Record<StoreCause, Mechanism>> = {
 };
 
 export class DatacenterBeats {
-  private wasSeparated = false;
+  /** Since when each datacenter has been unreachable. */
+  private readonly unreachable = new Map<string, LabTime>();
   private readonly catchUps = new Map<string, CatchUp>();
+  /** The writes that a replica has neither lost nor responded to. */
+  private readonly travelling = new Map<MessageId, NodeEvent<'MessageSent'>>();
 
   constructor(
     private readonly list: BeatList,
@@ -39,79 +42,95 @@ export class DatacenterBeats {
     const names = Object.keys(this.facts.settings?.replicasPerDc ?? {});
     if (names.length < 2 || !this.facts.isFullyTraced) return;
 
+    this.trackWrites(event);
     if (event.kind === 'VersionStored') this.noteStored(event);
-    const isLastOfBatch = next?.kind !== event.kind || next.at !== event.at;
-    if (!changesFaults(event) || !isLastOfBatch) return;
 
-    const { view } = this.facts;
-    const isSeparated = names.some(
-      (dc) =>
-        !hasLiveNode(view, dc) || names.some((other) => other !== dc && isFullyCut(directionBetween(view, dc, other))),
-    );
-    if (isSeparated) this.catchUps.clear();
-    else if (this.wasSeparated) this.reconnect(names, event.at);
-    this.wasSeparated = isSeparated;
+    const isLastOfBatch = next?.kind !== event.kind || next.at !== event.at;
+    if (changesFaults(event) && isLastOfBatch) for (const dc of names) this.updateReachability(dc, event.at);
+    if (this.catchUps.size > 0) this.announceMissed();
   }
 
-  private reconnect(names: readonly string[], since: LabTime): void {
-    for (const dc of names) {
-      const nodes = nodesOfDatacenter(this.facts.view, dc);
-      const missed = new Map<string, readonly Dot[]>();
-      for (const key of this.facts.view.versions.values()) {
-        const dots = acknowledgedDots(key).filter((dot) => countHolders(key, nodes, [dot]) === 0);
-        if (dots.length > 0) missed.set(key.key, dots);
-      }
-      if (missed.size > 0) this.catchUps.set(dc, { since, nodes, missed, by: new Map() });
+  private trackWrites(event: NodeEvent): void {
+    const forget = (matches: (write: NodeEvent<'MessageSent'>) => boolean) => {
+      for (const write of this.travelling.values()) if (matches(write)) this.travelling.delete(write.id);
+    };
+
+    if (event.kind === 'LabOpened') this.travelling.clear();
+    else if (event.kind === 'MessageLost') this.travelling.delete(event.id);
+    else if (event.kind === 'NodeKilled' || event.kind === 'NodeCrashed')
+      forget(({ to, due }) => to === event.subject && due <= event.at);
+    else if (event.kind === 'MessageSent' && event.type === 'ReplicatePut') this.travelling.set(event.id, event);
+    else if (event.kind === 'MessageSent' && event.request !== undefined && event.type !== 'ExtendTimeout')
+      forget(({ to, request }) => to === event.node && request === event.request);
+  }
+
+  private updateReachability(dc: string, since: LabTime): void {
+    const { view } = this.facts;
+    const lostAt = this.unreachable.get(dc);
+    if (isUnreachable(view, dc)) {
+      this.unreachable.set(dc, lostAt ?? since);
+      return;
     }
 
-    const behind = [...this.catchUps].sort(([, a], [, b]) => b.missed.size - a.missed.size);
-    if (behind.length === 0) return;
+    this.unreachable.delete(dc);
+    if (lostAt === undefined || lostAt === since) return; // a restart that takes no time, as after a wipe, is no outage
 
-    const regions = behind.map(([dc, { missed }]) => ({ dc, keys: [...missed.keys()] }));
-    const details = [{ kind: 'datacenter-repair', by: ['read repair', 'anti-entropy'] }] as const;
+    const nodes = nodesOfDatacenter(view, dc);
+    const awaited = [...this.travelling.values()].flatMap(({ id, to }) => (nodes.includes(to) ? id : []));
+    this.catchUps.set(dc, { since, awaited, missed: new Set(), by: new Map() });
+  }
+
+  private announceMissed(): void {
+    const regions: { dc: string; keys: readonly string[] }[] = [];
+    for (const [dc, catchUp] of this.catchUps) {
+      if (this.unreachable.has(dc) || (catchUp.awaited?.some((id) => this.travelling.has(id)) ?? true)) continue;
+
+      catchUp.awaited = undefined;
+      const keys = this.findMissed(dc, catchUp);
+      if (keys.length > 0) regions.push({ dc, keys });
+      else this.catchUps.delete(dc);
+    }
+    if (regions.length === 0) return;
+
+    const { readRepair, antiEntropy } = this.facts.settings ?? {};
+    const by = [...(readRepair ? ['read repair' as const] : []), ...(antiEntropy ? ['anti-entropy' as const] : [])];
     this.list.add({
-      statement: { kind: 'datacenter-behind', regions },
-      details,
+      statement: { kind: 'datacenter-behind', regions: regions.sort((a, b) => b.keys.length - a.keys.length) },
+      details: [{ kind: 'datacenter-repair', by }],
       topic: 'anti-entropy',
       tone: 'waiting',
       nodes: [],
     });
   }
 
+  private findMissed(dc: string, { missed }: CatchUp): readonly string[] {
+    for (const key of this.facts.view.versions.keys()) if (this.lacks(dc, key)) missed.add(key);
+    return [...missed];
+  }
+
+  private lacks(dc: string, key: string): boolean {
+    const { view } = this.facts;
+    const isOnItsWay = ({ request }: VersionNode, node: NodeId) =>
+      [...this.travelling.values()].some(
+        (write) => write.request === request && write.to === node && !obstacleBetween(view, write.node, node),
+      );
+    return lacksWrites(view, dc, key, isOnItsWay);
+  }
+
   private noteStored({ node, key, cause, at }: NodeEvent<'VersionStored'>): void {
-    const { nodes, versions, cluster } = this.facts.view;
-    const dc = nodes.get(node)?.dc ?? '';
+    const dc = this.facts.view.nodes.get(node)?.dc ?? '';
     const catchUp = this.catchUps.get(dc);
-    const dots = catchUp?.missed.get(key);
-    const stored = versions.get(key);
-    if (catchUp === undefined || dots === undefined || stored === undefined) return;
-    if (countHolders(stored, catchUp.nodes, dots) < (cluster.settings?.replicasPerDc?.[dc] ?? 0)) return;
+    if (catchUp === undefined || !catchUp.missed.has(key) || this.lacks(dc, key)) return;
 
     const mechanism = MECHANISMS[cause] ?? 'other transfers';
     catchUp.by.set(mechanism, (catchUp.by.get(mechanism) ?? 0) + 1);
     catchUp.missed.delete(key);
-    if (catchUp.missed.size > 0) return;
+    // A datacenter that returns node by node may have missed more writes since.
+    if (catchUp.missed.size > 0 || this.findMissed(dc, catchUp).length > 0) return;
 
     this.catchUps.delete(dc);
-    const statement = {
-      kind: 'datacenter-caught-up',
-      dc,
-      afterUs: at - catchUp.since,
-      keysBy: [...catchUp.by],
-    } as const;
+    const afterUs = at - catchUp.since;
+    const statement = { kind: 'datacenter-caught-up', dc, afterUs, keysBy: [...catchUp.by] } as const;
     this.list.add({ statement, topic: 'anti-entropy', tone: 'success', nodes: [] });
   }
 }
-
-/** The acknowledged versions that some node still stores. */
-function acknowledgedDots({ holders, versions }: KeyView): readonly Dot[] {
-  const held = new Set([...holders.values()].flatMap(({ holds }) => holds));
-  return [...held].flatMap((id) => {
-    const version = versions.get(id);
-    return version?.acknowledged === undefined ? [] : version.dot;
-  });
-}
-
-/** Counts the nodes that have seen all of these versions. */
-const countHolders = ({ holders }: KeyView, nodes: readonly NodeId[], dots: readonly Dot[]): number =>
-  nodes.filter((node) => dots.every((dot) => covers(holders.get(node)?.clock ?? [], dot))).length;

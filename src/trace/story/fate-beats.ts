@@ -181,7 +181,7 @@ export class FateBeats {
 
     const { key, undoes } = fate;
     const holders = fate.holders.filter((node) => isResponsive(this.facts.view, node));
-    if (undoes !== undefined) {
+    if (undoes !== undefined && this.facts.isFullyTraced) {
       if (before === 'resurrected' || !this.hasRoom(event, key, 'resurrections-summarised')) return 'resurrected';
 
       const value = { key: this.facts.keyName(key), version: this.facts.name(key, version), holders };

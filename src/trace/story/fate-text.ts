@@ -1,10 +1,20 @@
 // One sentence for what became of a write.
 
 import { assertUnreachable } from '../../base/assert';
+import { versionId } from '../events/causality';
+import type { EventOf } from '../events/event';
+import { isSameWrite } from '../facts/overwrite';
 import { isLoss, type LossFate, type WriteFate } from '../facts/write-fate';
 import { valuesOfKey } from '../text/short-value';
 import type { FactView, VersionNode } from '../views/views';
-import { type LostWrite, lostWriteText, type Skew, type Undone, undoneText } from './statements/fate-statements';
+import {
+  type LateAttempt,
+  type LostWrite,
+  lostWriteText,
+  type Skew,
+  type Undone,
+  undoneText,
+} from './statements/fate-statements';
 import type { Named } from './statements/terms';
 import { agree, nodesText, quoted } from './statements/wording';
 
@@ -36,7 +46,18 @@ export function lostWriteOf(fate: LossFate, name: Namer): LostWrite {
   if (fate.kind === 'lost') return { version, fate: 'lost', loss: fate.loss };
 
   const { by, skewed } = fate;
-  return { version, fate: 'discarded', by: by && namedBy(name, by), skew: skewed && skewOf(skewed) };
+  const lateOn = by?.late !== undefined && by.late.since < fate.version.mintedAt ? by.coordinator : undefined;
+  return { version, fate: 'discarded', by: by && namedBy(name, by), skew: skewed && skewOf(skewed), lateOn };
+}
+
+/** Returns undefined unless the event creates a version for an attempt whose client has given up. */
+export function lateAttemptOf(view: FactView, { key, dot }: EventOf<'VersionMinted'>): LateAttempt | undefined {
+  const version = view.versions.get(key)?.versions.get(versionId(dot));
+  if (version?.late === undefined) return undefined;
+
+  const { since, repeats } = version.late;
+  const named = namedBy(byValue(view, key), version);
+  return { version: named, lateUs: version.mintedAt - since, isRepeat: repeats !== undefined };
 }
 
 function predicateOf(fate: Exclude<WriteFate, LossFate>, name: Namer): string {
@@ -55,8 +76,7 @@ function predicateOf(fate: Exclude<WriteFate, LossFate>, name: Namer): string {
         : `is a sibling of ${others}, stored on ${on}`;
     }
     case 'replaced':
-      if (fate.by.request === fate.version.request && !fate.hadSeen)
-        return 'was replaced by a retry of the same request';
+      if (isSameWrite(fate.by, fate.version)) return 'was replaced by a retry of the same request';
       if (!fate.hadSeen) return `was replaced by ${name(fate.by)}, which cp ordered after it`;
       if (fate.by.overwrote !== undefined) return `was replaced by ${name(fate.by)}, which came later`;
       return fate.by.value === undefined

@@ -2,9 +2,9 @@
 // that they bring to light.
 import type { NodeId } from '../../base/ids';
 import { covers, versionId } from '../events/causality';
-import type { SiblingSummary } from '../events/event';
 import { obstacleBetween } from '../facts/faults';
 import { type ReplicaStatus, responseStatus } from '../facts/replicas';
+import { hintKey } from '../projections/hints';
 import { setBounded } from '../views/bounded';
 import type { Beat } from './beat';
 import type { BeatList, Draft } from './beat-list';
@@ -33,14 +33,9 @@ const FINDINGS: Readonly<Record<ReplicaStatus['status'], Finding>> = {
   empty: 'differs',
 };
 
-interface Hint {
-  readonly siblings: readonly SiblingSummary[] | undefined;
-  /** `failed`: an attempt that could not arrive has been narrated. `sent`: so has one that could. */
-  readonly delivery: 'waiting' | 'failed' | 'sent';
-}
-
 export class RepairBeats {
-  private readonly hints = new Map<string, Hint>();
+  /** How the latest delivery of each hint began. Only a change is narrated. */
+  private readonly deliveries = new Map<string, 'sent' | 'failed'>();
   /** Conflicts that have had a beat. Every replica meets the same conflict, and only the first is narrated. */
   private readonly conflicts = new Map<string, true>();
   /** The followed read repairs, as `n1 cart`. */
@@ -77,13 +72,11 @@ export class RepairBeats {
     if (!('owner' in event)) return;
     const { node, owner, key } = event;
     const id = `${node} ${owner} ${key}`;
-    const hint = this.hints.get(id);
     const say = (statement: Statement, tone: Beat['tone'], request?: Draft['request']) =>
       void this.list.add({ statement, topic: 'hint', tone, nodes: [node, owner], key, request });
 
     switch (event.kind) {
       case 'HintStored': {
-        setBounded(this.hints, id, { siblings: event.siblings, delivery: hint?.delivery ?? 'waiting' }, MAX_REMEMBERED);
         const writers = event.siblings.map(({ dot }) => this.facts.write(key, dot)?.request);
         const candidates = this.requests.followed.filter(
           ({ received, isClosed, targets }) =>
@@ -103,28 +96,31 @@ export class RepairBeats {
         const obstacle = obstacleBetween(view, node, owner) ?? (isFull ? 'full' : undefined);
 
         const delivery = obstacle === undefined ? 'sent' : 'failed';
-        if (hint?.delivery === delivery) return;
-        setBounded(this.hints, id, { siblings: hint?.siblings, delivery }, MAX_REMEMBERED);
+        if (this.deliveries.get(id) === delivery) return;
+        setBounded(this.deliveries, id, delivery, MAX_REMEMBERED);
         if (!this.list.follows('hints', key)) return;
         if (obstacle !== undefined) {
           say({ kind: 'hint-retried', node, owner, obstacle }, 'waiting');
           return;
         }
 
-        const versions = hint?.siblings && this.facts.names(key, hint.siblings);
+        const { holds = [] } = view.hints.held.get(hintKey(node, owner, key)) ?? {};
+        const kept = holds.flatMap((version) => view.versions.get(key)?.versions.get(version) ?? []);
+        const isKnown = this.facts.isFullyTraced && kept.length > 0 && kept.length === holds.length;
+        const versions = isKnown ? this.facts.names(key, kept) : undefined;
         say({ kind: 'hint-sent', node, owner, key: this.facts.keyName(key), versions }, 'neutral');
         return;
       }
 
       case 'HintDeleted':
-        this.hints.delete(id);
+        this.deliveries.delete(id);
         if (this.list.follows('hints', key)) say({ kind: 'hint-deleted', node, owner }, 'success');
         else this.list.summarise('hints-summarised', 'hint');
         return;
 
       case 'HintExpired':
       case 'HintLost': {
-        this.hints.delete(id);
+        this.deliveries.delete(id);
         const because = event.kind === 'HintLost' ? 'unreadable' : 'expired';
         if (this.list.follows('dropped hints', key))
           say({ kind: 'hint-dropped', node, owner, key: this.facts.keyName(key), because }, 'failure');

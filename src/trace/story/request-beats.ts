@@ -312,12 +312,13 @@ export class RequestBeats {
   }
 
   private afterTimeout(
-    { received: { op }, isAnswered }: StoryRequest,
+    { received: { op, request } }: StoryRequest,
     hasFallback: boolean,
     isOver: boolean,
   ): AfterTimeout {
     const { consistency = 'ap', hintedHandoff = true } = this.facts.settings ?? {};
-    if (!hasFallback && isAnswered && op === 'get') return 'read-done';
+    const hasResult = this.facts.view.requests.recent.get(request)?.outcome === 'ok';
+    if (!hasFallback && hasResult && op === 'get') return 'read-done';
     if (consistency !== 'ap') return consistency;
     if (!hintedHandoff) return 'no-handoff';
     if (!hasFallback) return 'no-fallback';

@@ -3,6 +3,7 @@ import type { NodeId } from '../../base/ids';
 import { overloadedNodesOf, type UnmetCondition } from '../../base/reasons';
 import { covers, versionId } from '../events/causality';
 import { LAB, type SiblingSummary } from '../events/event';
+import { isSameWrite } from '../facts/overwrite';
 import { diagnoseRead, findBackwardRead, revealsUnknownWrite } from '../facts/read-diagnosis';
 import { fateOfVersion, sawOnlyDuplicate, survivesDelete } from '../facts/write-fate';
 import { missOf } from './anomaly-text';
@@ -88,7 +89,7 @@ function describeRead(request: StoryRequest, response: Response, facts: ClusterF
 
   const [only] = valuesOf(response);
   const fate = only && fateOfVersion(facts.view, key, versionId(only.dot));
-  if ((fate?.kind === 'current' || fate?.kind === 'sibling') && fate.undoes !== undefined)
+  if ((fate?.kind === 'current' || fate?.kind === 'sibling') && fate.undoes !== undefined && facts.isFullyTraced)
     return [caution({ kind: 'read-resurrected', ...result, tombstone: tombstoneFate(fate.undoes) }, nodes)];
 
   if (fate !== undefined && siblings.length > 1 && survivesDelete(facts.view, fate))
@@ -133,12 +134,12 @@ export function explainSiblings(
     .flatMap(({ dot }) => facts.write(key, dot) ?? [])
     .sort((a, b) => b.mintedAt - a.mintedAt);
   const concurrent = earlier.filter(({ dot }) => later !== undefined && !covers(later.context, dot));
-  const ofOthers = concurrent.filter(({ request }) => request !== later?.request);
+  const ofOthers = concurrent.filter((other) => !isSameWrite(other, later));
   const unseen = ofOthers.find(({ value }) => value !== undefined) ?? ofOthers[0] ?? concurrent[0];
   if (later === undefined || unseen === undefined) return [];
 
   const { client } = later;
-  if (unseen.request === later.request)
+  if (isSameWrite(unseen, later))
     return [
       caution({ kind: 'siblings-from-retry', client, coordinators: [unseen.coordinator, later.coordinator] }, nodes),
     ];
@@ -220,8 +221,12 @@ function failureCauseOf({ refusal }: StoryRequest, response: Response): FailureC
 
   if (refusal !== undefined && refusal.reached.length < refusal.needed)
     return { kind: 'too-few-up', node: refusal.node, count: refusal.reached.length, needed: refusal.needed };
-  if (code === 'unavailable-majority' && Array.isArray(reasonData?.args[2]))
-    return { kind: 'no-majority', count: reasonData.args[2].length, needed: Number(reasonData.args[0]) };
+  if (reasonData?.code === 'unavailable-majority') {
+    // During a ring change, a node that responded may belong only to the other ring.
+    const [majority, among, reached] = reasonData.args as [number, NodeId[], NodeId[]];
+    const count = reached.filter((replica) => among.includes(replica)).length;
+    if (count < majority) return { kind: 'no-majority', count, needed: majority };
+  }
 
   if (code === 'conflict') return { kind: 'conflict' };
   return code === 'quorum-not-met' && answered < needed

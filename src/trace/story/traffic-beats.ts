@@ -3,6 +3,8 @@
 import type { LabTime, RequestId } from '../../base/ids';
 import { isLoadRequest } from '../../base/load-request-ids';
 import type { EventOf } from '../events/event';
+import { hasLiveNode } from '../facts/datacenters';
+import { isCut } from '../facts/faults';
 import { diagnoseRead } from '../facts/read-diagnosis';
 import { fateOfWrite, isLoss } from '../facts/write-fate';
 import { hasManySiblings, offeredIn, totalsOfRecord, worstResponse } from '../traffic/outcomes';
@@ -13,7 +15,7 @@ import { missOf, writersOf } from './anomaly-text';
 import type { Beat } from './beat';
 import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
-import { byValue, lostWriteOf } from './fate-text';
+import { byValue, lateAttemptOf, lostWriteOf } from './fate-text';
 import { beatKindOf, type Statement } from './statements/statement';
 import type { AttemptEnd } from './statements/traffic-statements';
 import { bottleneckOf, periodInContext, slowdownOf } from './statements/traffic-text';
@@ -101,6 +103,10 @@ export class TrafficBeats {
     const details: Statement[] = [{ kind: 'period-counts', period }];
     if (slowdown !== undefined) details.push({ kind: 'period-slowdown', ...slowdown });
     this.say({ kind: 'traffic-period', ...periodInContext(view, period) }, toneOf(period), { details });
+
+    const { requests, retries } = period.counts;
+    if (retries > 0 && bottleneckOf(period) !== undefined)
+      this.say({ kind: 'retries-add-load', requests, retries }, 'failure');
   }
 
   private narrate(event: NodeEvent, period: TrafficPeriod): void {
@@ -127,9 +133,13 @@ export class TrafficBeats {
           if (isLoadRequest(after.request)) this.narrateRecord(after, event, period);
         return;
 
+      case 'VersionMinted':
+        this.explainLateAttempt(event);
+        return;
+
       case 'ClientFailedOver': {
-        if (this.said.has('traffic-failover')) return;
         const [from = '', to = ''] = [event.home, event.via].map((each) => this.facts.view.nodes.get(each)?.dc);
+        if (this.said.has('traffic-failover') || hasLiveNode(this.facts.view, from)) return;
         this.say({ kind: 'traffic-failover', from, to, addedUs: 2 * event.oneWayUs }, 'waiting');
         return;
       }
@@ -145,7 +155,7 @@ export class TrafficBeats {
 
       case 'NodeDeclaredDown': {
         if (!this.absorbs(event) || this.said.has('marked-down')) return;
-        const isPartition = period.conditions.sides.length > 0;
+        const isPartition = period.conditions.sides.length > 0 && isCut(this.facts.view, event.of, node);
         this.say({ kind: 'gossip-marked-down', node, of: event.of, isPartition }, 'neutral', {
           nodes: [node, event.of],
         });
@@ -167,6 +177,17 @@ export class TrafficBeats {
   private explainUnanswered({ request, via, obstacle }: RequestRecord): void {
     if (this.said.has('traffic-unanswered') || via === 'lab') return;
     this.say({ kind: 'traffic-unanswered', via, isPaused: obstacle === 'paused' }, 'failure', { request });
+  }
+
+  /** A period has at most one example of an attempt that is only late, and one of an attempt that repeats a write. */
+  private explainLateAttempt(event: NodeEvent<'VersionMinted'>): void {
+    const { key, request } = event;
+    const attempt = isLoadRequest(request) ? lateAttemptOf(this.facts.view, event) : undefined;
+    if (attempt === undefined || this.said.has(attempt.isRepeat ? 'late-repeat' : 'late-attempt')) return;
+
+    if (attempt.isRepeat) this.said.add('late-repeat');
+    const details = attempt.isRepeat ? ([{ kind: 'repeat-explained' }] as const) : [];
+    this.say({ kind: 'late-attempt', ...attempt }, 'waiting', { key, request, details });
   }
 
   private explainRetry(end: EndEvent): void {

@@ -162,3 +162,13 @@ export const answered = (request: number, key: string, more: Partial<Answer> = {
 });
 
 type Answer = Extract<EventBody, { readonly kind: 'RequestAnswered' }>;
+
+export const received = (request: number, key: string): EventBody => ({
+  kind: 'RequestReceived',
+  request: req(request),
+  op: 'put',
+  key,
+  token: '0',
+  value: value('v'),
+  context: undefined,
+});

@@ -32,7 +32,7 @@ export interface KeyReview {
   /** The keys that have changed since the last review. With `isAllChanged`, any key may have. */
   readonly changed: Set<string>;
   isAllChanged: boolean;
-  /** Whether a copy has ever been removed other than by a merge. Until then only last-write-wins can lose a write. */
+  /** Until a copy is removed other than by a merge, or an attempt is late, only last-write-wins can lose a write. */
   hasRemovals: boolean;
   readonly differing: Map<string, true>;
   readonly reviewed: Map<string, Reviewed>;
@@ -54,10 +54,13 @@ export const copyReview = (review: KeyReview): KeyReview => ({
 });
 
 /** Notes the keys whose replicas or fates the event may have changed. */
-export function noteChanges(review: KeyReview, event: LabEvent, { ring }: FactView): void {
+export function noteChanges(review: KeyReview, event: LabEvent, { ring, records }: FactView): void {
   switch (event.kind) {
     case 'RequestAnswered':
       if (event.op !== 'get') review.changed.add(event.key);
+      return;
+    case 'VersionMinted':
+      review.hasRemovals ||= records.givenUp.has(event.request);
       return;
     case 'VersionStored':
     case 'WriteOverruled':

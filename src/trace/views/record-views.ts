@@ -50,4 +50,6 @@ export interface RecordsView {
   readonly open: ReadonlyMap<RequestId, RequestRecord>;
   /** What the latest event changed. */
   readonly changes: readonly RecordChange[];
+  /** When each recent attempt of a write ended with an unknown outcome. It may still take effect. */
+  readonly givenUp: ReadonlyMap<RequestId, LabTime>;
 }

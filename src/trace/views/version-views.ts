@@ -47,6 +47,14 @@ export interface VersionNode {
   readonly client: string | undefined;
   /** How far the coordinator's clock was ahead of lab time. Absent if it was not skewed. */
   readonly skewMs?: number;
+  /**
+   * Set if the client had given up on the attempt before this version was created. `repeats` is set if another attempt
+   * had already made a version, with the time at which the client was told that it succeeded, if it was.
+   */
+  readonly late?: {
+    readonly since: LabTime;
+    readonly repeats: { readonly acknowledgedAt?: LabTime | undefined } | undefined;
+  };
   /** Set once the client has been told that the write succeeded. `by` lists the nodes that counted towards W. */
   readonly acknowledged?: {
     readonly startedAt: LabTime;

@@ -175,7 +175,7 @@ export function* applyCommand(state: ClusterState, command: Command, at: LabTime
   }
 }
 
-function beginLoad({ roster, recorder, loads, balancer }: ClusterState, plan: LoadPlan, at: LabTime): void {
+function beginLoad({ roster, ring, recorder, loads, balancer }: ClusterState, plan: LoadPlan, at: LabTime): void {
   recorder.recordLabEvent(at, { kind: 'LoadStarted', ...plan });
   if (plan.failover || hasLabClients(plan)) {
     loads.startLoad(plan, [], at);
@@ -183,7 +183,8 @@ function beginLoad({ roster, recorder, loads, balancer }: ClusterState, plan: Lo
     return;
   }
 
-  const nodes = plan.via ?? roster.records.flatMap(({ node, state }) => (state === 'left' ? [] : node));
+  const remaining = roster.records.filter(({ node, state }) => state !== 'left' && !ring.isRemovedFromRing(node));
+  const nodes = plan.via ?? remaining.map(({ node }) => node);
   for (const [node, load] of loads.startLoad(plan, nodes, at))
     roster.enqueue(roster.recordOf(node), { kind: 'Load', at, load });
 }

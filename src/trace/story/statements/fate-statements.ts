@@ -23,10 +23,21 @@ type AcknowledgedWrite = {
   readonly version: Named;
 };
 
-/** An acknowledged write that no disk holds, or that lost to another's timestamp. */
+/** An attempt that made a version `lateUs` after its client had given up on it. `isRepeat`: another attempt had made one. */
+export type LateAttempt = { readonly version: Named; readonly lateUs: number; readonly isRepeat: boolean };
+
+/**
+ * An acknowledged write that no disk holds, or that lost to another's timestamp. `lateOn` is the node that stamped the
+ * winner, if its client had given up before the loser was written.
+ */
 export type LostWrite = { readonly version: Named } & (
   | { readonly fate: 'lost'; readonly loss: Loss | undefined }
-  | { readonly fate: 'discarded'; readonly by: Named | undefined; readonly skew: Skew | undefined }
+  | {
+      readonly fate: 'discarded';
+      readonly by: Named | undefined;
+      readonly skew: Skew | undefined;
+      readonly lateOn: NodeId | undefined;
+    }
 );
 
 export const FATE_WORDINGS = {
@@ -52,6 +63,8 @@ export const FATE_WORDINGS = {
   'write-duplicated': (write: { client: string | undefined; op: 'put' | 'delete'; coordinators: Nodes }) =>
     `The retry has duplicated ${clientText(write.client)}’s ${write.op}: ${write.coordinators.join(' and ')} have each made a version of it.`,
 
+  'late-attempt': (attempt: LateAttempt) => `An abandoned attempt to write ${lateAttemptText(attempt, 'takes')}.`,
+
   'tombstone-purged': purgeText,
   'key-resurrected': (value: { key: KeyName; version: Named; holders: Nodes; tombstone: Undone }) => [
     `The deleted ${value.version.text} returns as the value of ${value.key.text} on ${nodesText(value.holders)}, because ${undoneText(value.tombstone)}.`,
@@ -75,6 +88,9 @@ const operationText = ({ key, version }: AcknowledgedWrite): string =>
 const ownText = (write: AcknowledgedWrite): string =>
   `${clientText(write.client)}’s acknowledged ${write.version.digest === undefined ? operationText(write) : write.version.text}`;
 
+export const lateAttemptText = ({ version, lateUs, isRepeat }: LateAttempt, verb: string): string =>
+  `${version.text} ${verb} effect${isRepeat ? ' again' : ''}, ${timeSpanText(lateUs)} after its client gave up`;
+
 const winnerText = (by: Named | undefined): string => (by === undefined ? 'another write' : writeText(by));
 
 export const undoneText = (tombstone: Undone): string => `its tombstone was ${tombstone}`;
@@ -87,7 +103,9 @@ export function lostWriteText(write: LostWrite): string {
   const name = write.version.text.replace(/^the /, 'The ');
   if (write.fate === 'lost') return `${name} is lost: ${lossText(write.loss)}.`;
 
-  const because = write.skew === undefined ? '' : `, because ${skewText(write.skew)}`;
+  const { skew, lateOn } = write;
+  const late = lateOn === undefined ? '' : `, because ${lateOn} stamped it after its client had given up`;
+  const because = skew === undefined ? late : `, because ${skewText(skew)}`;
   return `${name} was discarded: ${write.by?.text ?? 'another write'} has a later timestamp${because}.`;
 }
 

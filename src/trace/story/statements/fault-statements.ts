@@ -20,6 +20,9 @@ type ChangedLinks = {
   readonly isBothWays: boolean;
 };
 
+/** This many links change over several frames of the page, so a count would be only that of a part. */
+const MANY_LINKS = 2_000;
+
 export const FAULT_WORDINGS = {
   reloaded: (_: object) => 'The page was reloaded, so the running nodes restart from their disks.',
   'node-crashed': ({ nodes, reported }: { nodes: Nodes; reported?: Failure }) => {
@@ -64,6 +67,7 @@ export const FAULT_WORDINGS = {
 };
 
 function linksText({ pairs, from, to, isBothWays }: ChangedLinks): string {
+  if (pairs >= MANY_LINKS) return 'Thousands of links are';
   if (pairs > 1) return `${countText(pairs, 'link')} are`;
   return `The link ${isBothWays ? `between ${to} and ${from}` : `from ${from} to ${to}`} is`;
 }
@@ -85,6 +89,7 @@ function linkCutText(
   const plain = `${linksText(cut)} cut.`;
 
   if (sides.length > 2) return `The network splits into ${sides.length} sides that cannot reach each other.`;
+  if (few.length === 1 && rest.length === 1) return [`${few[0]} and ${rest[0]} are cut off from each other.`, plain];
   if (regions !== undefined)
     return [`${joinWithAnd(few)} ${agree(few, 'is', 'are')} cut off from ${joinWithAnd(rest)}.`, plain];
   if (sides.length === 2)

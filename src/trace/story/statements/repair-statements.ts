@@ -86,7 +86,9 @@ export const REPAIR_WORDINGS = {
     return [`${joinWithAnd(clauses)}.`, `${clauses[0]}.`];
   },
   'datacenter-repair': ({ by }: { by: readonly ('read repair' | 'anti-entropy')[] }) =>
-    `No hints are kept for another datacenter, so it catches up by ${joinWithAnd(by)}.`,
+    by.length === 0
+      ? 'No hints are kept for another datacenter, and read repair and anti-entropy are off, so nothing repairs it.'
+      : `No hints are kept for another datacenter, so it catches up by ${joinWithAnd(by)}.`,
   'datacenter-caught-up': (region: {
     dc: string;
     afterUs: number;
@@ -121,7 +123,7 @@ function readRepairText(repair: {
     ...(areEmpty ? [`The read found that ${nodesText(to)} ${agree(to, 'has', 'have')} no value, ${action}`] : []),
     ...(held === undefined ? [] : [`The read found that ${found}, with only ${versionsText(held)}, ${action}`]),
     `The read found that ${found}, ${action}`,
-    `${found}, ${action}`,
+    `${nodesText(to)} ${finding === 'unknown' ? 'may have been' : agree(to, 'was', 'were')} behind, ${action}`,
   ];
 }
 

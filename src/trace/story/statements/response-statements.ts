@@ -176,6 +176,8 @@ function staleReadCaption({ cause, readers, r, writers, w }: Miss & { cause: Mis
   switch (cause.kind) {
     case 'lost':
       return `That write is lost: ${lossText(lossOf(cause.fate))}.`;
+    case 'late-attempt':
+      return 'An abandoned attempt of an older write has taken effect since, and replaced that write.';
     case 'forgotten':
       return `${nodesText(cause.nodes)} had stored that write, but ${forgottenText(cause)}.`;
     case 'hints-delivered': {
@@ -213,6 +215,8 @@ export function missText({ missed, acknowledgedAt, readers, r, w, cause }: Miss)
       return `The response lacks ${acknowledged}`;
     case 'lost':
       return `${acknowledged.replace(/^the /, 'The ')}, is lost: ${lossText(lossOf(cause.fate))}`;
+    case 'late-attempt':
+      return `An abandoned attempt of an older write replaced ${acknowledged}`;
     case 'forgotten':
       return `${cause.nodes.join(' and ')} had stored ${acknowledged}, but ${forgottenText(cause)}`;
     case 'hints-delivered':
@@ -266,20 +270,20 @@ function failureTexts({ client, op, reported, cause }: UnsuccessfulRequest, endi
     case 'condition': {
       const { dc, count, needed, isHomeOnly, option } = cause.unmet;
       const share = `${count} of the ${needed} ${isHomeOnly ? 'home ' : ''}replicas`;
-      const state = cause.isUpFront ? `${count === 1 ? 'is' : 'are'} reachable` : 'responded';
-      const lack = dc === null ? `Only ${share} for ${option.toUpperCase()} ${state}` : `${dc} has ${share} needed`;
-      return [`${lack}, so ${result}.`, ...plain];
+      const isAre = count === 1 ? 'is' : 'are';
+      const where = dc === null ? `for ${option.toUpperCase()}` : `needed in ${dc}`;
+      const lack = cause.isUpFront
+        ? `${cause.node} believes that only ${share} ${where} ${isAre} up`
+        : `Only ${share} ${where} responded`;
+      return [`${lack}, so ${result}.`, `${lack}.`];
     }
     case 'too-few-up':
       return [
-        `${cause.node} can reach ${cause.count} of the ${cause.needed} replicas that it needs, so it rejects ${own}.`,
+        `${cause.node} believes that ${cause.count} of the ${cause.needed} replicas needed ${cause.count === 1 ? 'is' : 'are'} up, so it rejects ${own}.`,
         ...plain,
       ];
     case 'no-majority':
-      return [
-        `${own} is rejected: it reached ${cause.count} of the ${cause.needed} replicas that a majority needs.`,
-        ...plain,
-      ];
+      return [`${result}: it reached ${cause.count} of the ${cause.needed} replicas that a majority needs.`, ...plain];
     case 'conflict':
       return [`${own} is rejected: it would overwrite a version that ${clientText(client)} has not read.`, ...plain];
     case 'too-few-responses':

@@ -30,8 +30,8 @@ export const RING_WORDINGS = {
     `The ring change waits at ${node}.`,
   ],
   'ring-change-blocked': (cause: RingWaitCause) => [
-    `The ring change is blocked because ${ringWaitCauseText(cause)}.`,
-    `Blocked: ${ringWaitCauseText(cause)}.`,
+    `The ring change is delayed because ${ringWaitCauseText(cause)}.`,
+    `Delayed: ${ringWaitCauseText(cause)}.`,
   ],
   'claimant-appointed': ({ node, because }: OfNode & { because: 'abandoned' | 'votes-lost' }) => {
     const why = because === 'abandoned' ? 'without the abandoned nodes' : 'because too few nodes can still vote';

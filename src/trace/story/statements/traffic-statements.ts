@@ -73,6 +73,9 @@ export const TRAFFIC_WORDINGS = {
     `A retried put of key ${key.text} took effect more than once, so its value is now its own sibling.`,
   'duplicate-explained': (_: object) =>
     'An attempt that gets no response may still succeed, and the retry has the same context.',
+  'repeat-explained': (_: object) => 'This is why clients that retry need idempotent writes.',
+  'retries-add-load': ({ requests, retries }: { requests: number; retries: number }) =>
+    `Retries add to the overload: the clients made ${requests + retries} attempts for ${countText(requests, 'request')}.`,
   'traffic-failover': ({ from, to, addedUs }: { from: string; to: string; addedUs: number }) =>
     `No node runs in ${from}, so its clients go to ${to}, which adds ${timeSpanText(addedUs)} to each request.`,
 

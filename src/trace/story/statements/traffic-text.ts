@@ -157,13 +157,14 @@ const were = (count: number): string => (count === 1 ? 'was' : 'were');
 
 /** Words each kind of anomaly, the worst first. `worse` are clauses that go before them. */
 function countClauses(counts: TrafficCounts, worse: readonly string[] = []): string[] {
-  const { requests, unanswered, failed, reads, stale, backward, writes, lost, siblings } = counts;
+  const { requests, unanswered, failed, unknown, reads, stale, backward, writes, lost, siblings } = counts;
   const offered = countText(offeredIn(counts), 'request');
 
   const clauses = [...worse];
   if (lost > 0) clauses.push(`${lost} of ${countText(writes, 'acknowledged write')} ${were(lost)} later lost`);
   if (unanswered > 0) clauses.push(`${unanswered} of ${offered} got no response`);
-  if (failed > 0) clauses.push(`${failed} of ${offered} failed`);
+  if (failed > unknown) clauses.push(`${failed - unknown} of ${offered} failed`);
+  if (unknown > 0) clauses.push(`${unknown} of ${offered} had an unknown outcome`);
 
   const withSiblings = `${siblings} of ${countText(requests - failed, 'response')} had siblings`;
   const areSiblingsFirst = hasManySiblings(counts) && siblings > stale;

@@ -76,7 +76,7 @@ export async function compareLevels(id: string): Promise<void> {
   }
 
   const designs = REGION_LEVELS.map((level) => ({ name: level, quorum: level }));
-  openComparison({ title: 'The same requests and faults at three consistency levels', scenario, designs });
+  openComparison({ title: 'The same workload and faults at three consistency levels', scenario, designs });
 }
 
 async function findComparison(hash: string): Promise<Comparison | undefined> {

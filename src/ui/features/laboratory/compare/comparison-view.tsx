@@ -43,7 +43,7 @@ export function ComparisonView({ comparison, results, onChange, onOpenRun, child
   const summary = summarise(comparison, results.rows);
   const isFinished = results.status === 'finished';
   const isTable = !hasLoad(scenario) && results.rows.every(({ drawn }) => !drawn || drawn.outcomes !== undefined);
-  const title = comparison.title ?? `The same requests and faults under ${countText(designs.length, 'design')}`;
+  const title = comparison.title ?? `The same workload and faults under ${countText(designs.length, 'design')}`;
 
   const replaceDesign = (index: number, ...by: readonly Design[]) =>
     onChange({ ...comparison, designs: designs.toSpliced(index, 1, ...by) });

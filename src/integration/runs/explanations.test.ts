@@ -1,0 +1,86 @@
+// Runs in which the nodes behave correctly, but which the story, `--check` or an export once described falsely.
+// @module-tag long
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { exportCsv } from '../../interop/exporters/csv';
+import { exportJepsen } from '../../interop/exporters/jepsen';
+import { checkLab, formatCheckReport } from '../../lab/guarantees/check-report';
+import { create } from '../../lab/node-lab';
+import { parseScript, runScript } from '../../lab/scripts/script';
+import { beatsOf } from '../../trace/story/story';
+
+async function play(name: string) {
+  const { script } = parseScript(
+    readFileSync(new URL(`../fixtures/explanations/${name}.json`, import.meta.url), 'utf8'),
+  );
+  const lab = await create(script.config, { seed: script.seed ?? 1 });
+  await runScript(lab, script);
+  const events = lab.events();
+  const report = checkLab(lab);
+  await lab.close();
+
+  const story = beatsOf(events).flatMap(({ text, detail }) => [text, detail ?? []].flat());
+  return { events, report, text: [...story, ...formatCheckReport(report)].join('\n') };
+}
+
+it.each([
+  [
+    'late-attempt-cp',
+    [
+      '“v1-3” takes effect again',
+      'need idempotent writes',
+      'linearizability (rule 18): does not hold (not guaranteed: a client retried a write',
+      '“v1-14” was discarded',
+      'Stale: ',
+    ],
+    /No lost write/,
+  ],
+  [
+    'late-attempt-lww-cause',
+    ['n2 stamped it after its client had given up', 'examined 11 acknowledged'],
+    /examined 15 ack/,
+  ],
+  ['discarded-by-itself', ['“v1-4” took effect again'], /“(v1-\d+)” was discarded: “\1”/],
+  ['rejected-but-stored', ['Unknown: put r1', 'is stored on n1, n2 and n3'], /Rejected|could not reach/],
+  ['reachable', ['n3 believes that only 2 of the 3 replicas for R are up'], /are reachable/],
+  ['load-uses-removed-node', ['requests succeeded'], /no response/],
+  ['replace-blocked', ['is delayed because n3 is down', 'n6 has taken its place'], /blocked/],
+  [
+    'lww-excuse',
+    ['present (rules 10, 26, 30): does not hold (not guaranteed: nothing repairs'],
+    /does not hold.*timestamps/,
+  ],
+  ['caught-up-early', ['west has missed writes', 'That misses “2”'], /caught up/],
+  ['healthy-region-missed', ['c has missed writes'], /\bb (has missed|has caught|to \d)/],
+  [
+    'wrong-region-missed-delete',
+    ['west has missed writes', 'The deleted “v” returns'],
+    /east has (missed|caught)|west has caught/,
+  ],
+  ['catch-up-time-reset', ['dr has caught up after 30.1 s'], /has missed[\s\S]*has missed/],
+  ['catches-up-with-repair-off', ['west has missed writes', 'so nothing repairs it'], /catches up/],
+  ['no-node-runs-after-restart', ['No node runs in b'], /n2 restarts[\s\S]*No node runs/],
+])('%s is described as it happened', async (name, says, never) => {
+  const { text, report } = await play(name);
+
+  for (const sentence of says) expect(text).toContain(sentence);
+  expect(text).not.toMatch(never);
+  expect(report.passed).toBe(true);
+});
+
+it('exports a request as its client saw it, and not as a node answered it later', async () => {
+  const { events } = await play('csv-says-ok');
+  const rows = exportCsv(events)
+    .trim()
+    .split('\n')
+    .slice(1)
+    .map((row) => row.split(','));
+
+  expect(rows.map((row) => row[8])).toEqual(['unknown', 'unknown', 'unknown']);
+  expect(Math.max(...rows.map((row) => Number(row[6])))).toBeLessThan(1000);
+  expect(
+    exportJepsen(events)
+      .match(/:type :\w+/g)
+      ?.sort(),
+  ).toEqual([...Array(3).fill(':type :info'), ...Array(3).fill(':type :invoke')]);
+});

@@ -1,0 +1,31 @@
+// The check of every kind of statement. The compiler rejects a kind that has none.
+import type { CheckReason } from '../../../checks/trace-model/check-reasons';
+import type { SummaryStatement } from '../../../lab/guarantees/summary-statements';
+import type { Statement } from '../../../trace/story/statements/statement';
+import { MEMBERSHIP_CHECKS, RING_CHECKS } from './cluster-checks';
+import { FATE_CHECKS } from './fate-checks';
+import { FAULT_CHECKS, STORAGE_CHECKS } from './fault-checks';
+import type { Checks } from './moment';
+import { REPAIR_CHECKS } from './repair-checks';
+import { REASON_CHECKS, SUMMARY_CHECKS } from './report-checks';
+import { REQUEST_CHECKS } from './request-checks';
+import { RESPONSE_CHECKS } from './response-checks';
+import { TRAFFIC_CHECKS } from './traffic-checks';
+
+export type Said = Statement | CheckReason | SummaryStatement;
+
+export const CHECKS: Checks<Said> = {
+  ...REQUEST_CHECKS,
+  ...RESPONSE_CHECKS,
+  ...FAULT_CHECKS,
+  ...STORAGE_CHECKS,
+  ...FATE_CHECKS,
+  ...REPAIR_CHECKS,
+  ...MEMBERSHIP_CHECKS,
+  ...RING_CHECKS,
+  ...TRAFFIC_CHECKS,
+  ...REASON_CHECKS,
+  ...SUMMARY_CHECKS,
+};
+
+export const STATEMENT_KINDS: readonly string[] = Object.keys(CHECKS);

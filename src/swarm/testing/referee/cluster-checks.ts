@@ -1,0 +1,142 @@
+// Checks the statements about failure detection and ring changes against each node's membership table and ring.
+import type { NodeId } from '../../../base/ids';
+import type { RingChange } from '../../../protocol/ring/configuration';
+import type { MEMBERSHIP_WORDINGS } from '../../../trace/story/statements/membership-statements';
+import type { RING_WORDINGS } from '../../../trace/story/statements/ring-statements';
+import type { StatementOf } from '../../../trace/story/statements/terms';
+import { areSame, type Checks, type Moment } from './moment';
+
+const hasConfirmed = (m: Moment, by: NodeId, node: NodeId, of: NodeId): boolean =>
+  m.received('AnswerSuspicion', by, node).some(({ message }) => message.suspect === of && message.confirms);
+
+const runningBesides = (m: Moment, of: NodeId) => m.nodes.filter((node) => node !== of && m.runs(node));
+
+export const MEMBERSHIP_CHECKS: Checks<StatementOf<typeof MEMBERSHIP_WORDINGS>> = {
+  'node-suspected': ({ node, of, silenceUs }, m) => ({
+    suspectsAfterThatSilence: m.witness
+      .belief(node, of)
+      .during(m.at)
+      .some(({ status, lastHeartbeatAt }) => status !== 'up' && m.at - lastHeartbeatAt === silenceUs),
+  }),
+  'suspicion-confirmed': ({ node, of, by, needed }, m) => ({
+    hasConfirmed: hasConfirmed(m, by, node, of),
+    needsThatMany: needed <= m.settings.confirmations,
+  }),
+  'marked-down': ({ node, of, confirmers }, m) => ({
+    isItsBelief: m.believes(node, of, 'down'),
+    haveConfirmed: confirmers.length > 0 && confirmers.every((by) => hasConfirmed(m, by, node, of)),
+  }),
+  'seen-up': ({ node, of, isDown }, m) => ({
+    isItsBelief: m.believes(node, of, 'up'),
+    isTrue: isDown ? m.is(of, 'down') : m.runs(of),
+  }),
+
+  'gossip-sent': ({ node, heartbeat, to }, m) => ({
+    isSent: to.every((peer) =>
+      m
+        .sent('Gossip', node, peer)
+        .some(({ at, message }) => at === m.at && message.table.some((row) => row.heartbeat === heartbeat)),
+    ),
+  }),
+  'gossip-merged': ({ node, from, risen, silent }, m) => ({
+    thoseHaveRisen: m.witness.merges.some(
+      (merge) => merge.at === m.at && merge.to === node && merge.from === from && areSame(merge.risen, risen),
+    ),
+    isDown: silent === undefined || m.is(silent, 'down'),
+  }),
+
+  'news-spreading': ({ of, isMostlyKnown }, m) => {
+    const audience = runningBesides(m, of);
+    const informed = audience.filter((node) => m.believes(node, of, 'down'));
+    return { thatManyKnow: informed.length > (isMostlyKnown ? audience.length / 2 : 0) };
+  },
+  'news-complete': ({ of, running, afterUs }, m) => ({
+    allKnow: runningBesides(m, of).every((node) => m.believes(node, of, 'down')),
+    countsTheRunning: runningBesides(m, of).length === running,
+    countsFromTheFirst: m.nodes.some((node) => m.witness.belief(node, of).changeTimes.includes(m.at - afterUs)),
+  }),
+  'more-marked-down': ({ count }, m) => ({
+    thatManyAreMarked: new Set(m.events('NodeDeclaredDown', 0).map(({ of }) => of)).size > count,
+  }),
+};
+
+const isSame = (a: RingChange | undefined, b: RingChange): boolean => JSON.stringify(a) === JSON.stringify(b);
+
+const isChanging = (m: Moment): boolean => m.nodes.some((node) => m.knowledge(node).some(({ nextRing }) => nextRing));
+
+/** Whether some ring change that the user asked for is unfinished. */
+const isRequested = (m: Moment): boolean =>
+  m.commands('AddNode', 0).length + m.commands('RemoveNode', 0).length > m.newestRing.configuration.changes.length;
+
+export const RING_CHECKS: Checks<StatementOf<typeof RING_WORDINGS>> = {
+  'node-added': ({ node, seed, replaces }, m) => ({
+    isCommanded: m
+      .commands('AddNode')
+      .some((add) => add.member.id === node && add.seed === seed && add.replaces === replaces),
+  }),
+  'removal-proposed': ({ leaving }, m) => ({
+    isCommanded: m.commands('RemoveNode', 0).some(({ node }) => node === leaving),
+  }),
+  'ring-change-begun': ({ node, change, moduloShare }, m) => ({
+    hasBegun: m.knowledge(node).some(({ configuration }) => isSame(configuration.joint?.change, change)),
+    usesModulo: moduloShare === undefined || m.settings.placement === 'modulo',
+  }),
+  'ring-change-rejected': ({ node, reported }, m) => ({
+    isItsReason: m.eventsOf(node, 'RingChangeRefused').some(({ reason }) => reason === reported.reason),
+  }),
+
+  'ring-change-waits': ({ node, reported }, m) => ({
+    isUnfinished: isRequested(m),
+    isItsReason: m.events('RingChangeWaits', 0).some((wait) => wait.node === node && wait.reason === reported.reason),
+  }),
+  'ring-change-blocked': ({ down, paused, cut }, m) => ({
+    isUnfinished: isRequested(m),
+    areInForce:
+      down.every((node) => m.is(node, 'down')) &&
+      paused.every((node) => m.is(node, 'paused')) &&
+      cut.every(([a, b]) => m.wasCut(a, b) || m.wasCut(b, a)),
+  }),
+  'claimant-appointed': ({ node }, m) => ({ isAppointed: m.eventsOf(node, 'ClaimantAppointed').length > 0 }),
+  'node-abandoned': ({ nodes }, m) => ({
+    areInARing: m.nodes.some((each) =>
+      m.knowledge(each).some(({ configuration }) => nodes.every((node) => configuration.abandoned?.includes(node))),
+    ),
+  }),
+
+  'stream-started': ({ node }, m) => ({
+    asks: m.sent('StreamRange', node).at(-1)?.at === m.at,
+    isChanging: isChanging(m),
+  }),
+  'keys-sent': ({ to }, m) => ({ isSent: m.sent('SendRange', undefined, to).length > 0 }),
+  'key-copied': ({ node }, m) => ({
+    isOnItsDisk: m.replica(node).some((set) => set !== undefined),
+    isInItsRanges: m
+      .knowledge(node)
+      .some((known) => m.homeReplicas({ ...known, ring: known.nextRing ?? known.ring }).includes(node)),
+  }),
+  'key-handed-off': ({ node, to }, m) => ({
+    isDeleted: m.replica(node).includes(undefined),
+    areItsHome: m.knowledge(node).some((known) => m.homeReplicas(known).every((home) => to.includes(home))),
+    isNotItsOwn: !to.includes(node),
+  }),
+
+  'ring-changed': ({ change, copied }, m) => {
+    const begun = m.events('RingChangeBegun', 0).findLast((event) => isSame(event.change, change));
+    const batches = m.received('SendRange').filter(({ at }) => at >= (begun?.at ?? 0));
+    const keys = new Set(batches.flatMap(({ message }) => message.records.map(({ key }) => key)));
+    return {
+      isFinished: m.newestRing.configuration.changes.some((done) => isSame(done, change)),
+      thatManyWereSent: (copied ?? 0) <= keys.size,
+    };
+  },
+  'data-left-behind': ({ node, reported }, m) => ({
+    isRemoved: m.isRemoved(node),
+    isItsReason: m.eventsOf(node, 'CopiesLeftBehind').some(({ reason }) => reason === reported.reason),
+  }),
+  'node-left': ({ node, hasHandedOff }, m) => {
+    const kept = [...m.witness.records.values()].filter(
+      (record) => record.node === node && record.contents.after(m.at - 1) && record.contents.during(m.at).length < 2,
+    );
+    return { stops: m.runs(node) && m.is(node, 'down'), keptNothing: !hasHandedOff || kept.length === 0 };
+  },
+};

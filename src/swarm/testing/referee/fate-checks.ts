@@ -1,0 +1,162 @@
+// Checks the statements about lost, discarded and resurrected writes against the nodes' disks.
+import type { Loss } from '../../../trace/facts/write-fate';
+import type { FATE_WORDINGS, LateAttempt, LostWrite, Skew } from '../../../trace/story/statements/fate-statements';
+import type { Named, StatementOf } from '../../../trace/story/statements/terms';
+import { hasSeen } from './client-history';
+import { type Checks, type Claims, idsIn, type Moment } from './moment';
+import { isDuplicated, isLate, resurrectionClaims } from './response-checks';
+
+const isAcknowledged = (m: Moment, { id }: Named): boolean => m.acknowledged.some((write) => write.id === id);
+
+function lossClaims(version: Named, loss: Loss | undefined, m: Moment): Claims {
+  const since = m.version(version)?.created.at ?? 0;
+  const { how, nodes = [] } = loss ?? {};
+  const commanded = (kind: 'Wipe' | 'ImportDisk' | 'FlipBit') =>
+    nodes.every((node) => m.commands(kind, 0).some((command) => command.node === node));
+  const causes: Readonly<Record<Loss['how'], () => boolean>> = {
+    wiped: () => commanded('Wipe'),
+    imported: () => commanded('ImportDisk'),
+    'corrupt-disk': () => commanded('FlipBit'),
+    corrupt: () => commanded('FlipBit'),
+    'not-recovered': () => m.witness.boots.some(({ at, node }) => at > since && nodes.includes(node)),
+    left: () => nodes.every((node) => m.isRemoved(node)),
+    removed: () => nodes.every((node) => m.isGone(node)),
+    'not-kept': () => nodes.every((node) => !m.holders(version).includes(node)),
+  };
+
+  return {
+    wasAcknowledged: isAcknowledged(m, version),
+    noNodeHasIt: m.holders(version).length === 0,
+    theyHadIt: nodes.every((node) => m.holds(node, version, since)),
+    hasThatCause: how === undefined || causes[how](),
+  };
+}
+
+function discardClaims(version: Named, by: Named | undefined, m: Moment): Claims {
+  const [loser, winner] = [m.version(version), m.version(by)];
+  const claims = { wasAcknowledged: isAcknowledged(m, version) };
+  if (loser === undefined || winner === undefined) return { ...claims, exist: by === undefined };
+
+  const isCp = m.settings.consistency === 'cp';
+  return {
+    ...claims,
+    winnerIsLater: isCp
+      ? winner.created.dot.counter >= loser.created.dot.counter
+      : winner.created.writtenMs >= loser.created.writtenMs,
+    winnerIsAnotherOperation: winner.operation !== loser.operation,
+  };
+}
+
+function skewClaims(version: Named, by: Named | undefined, { node, ms }: Skew, m: Moment): Claims {
+  const [loser, winner] = [m.version(version)?.created, m.version(by)?.created];
+  const stamped = [loser, winner].filter((created) => created?.node === node);
+  const offsetOf = (at = 0) =>
+    m
+      .with({ at })
+      .commands('SetClock', 0)
+      .findLast((set) => set.node === node)?.offsetMs;
+  return {
+    wasWrittenLater: loser !== undefined && winner !== undefined && loser.at >= winner.at,
+    clockWasOff: stamped.some((created) => Math.abs((offsetOf(created?.at) ?? 0) - ms) < 1),
+  };
+}
+
+export function lostWriteClaims(write: LostWrite, m: Moment): Claims {
+  if (write.fate === 'lost') return lossClaims(write.version, write.loss, m);
+
+  const { version, by, skew, lateOn } = write;
+  const winner = m.version(by);
+  const wasStampedLate = winner !== undefined && isLate(winner) && winner.created.node === lateOn;
+  return {
+    ...discardClaims(version, by, m),
+    ...(skew && skewClaims(version, by, skew, m)),
+    ...(lateOn && { wasStampedLate }),
+  };
+}
+
+export function lateAttemptClaims({ version, lateUs, isRepeat }: LateAttempt, m: Moment): Claims {
+  const { created, attempt, operation } = m.version(version) ?? {};
+  return {
+    isThatLate: created !== undefined && created.at - lateUs === attempt?.end?.at,
+    repeatsAnEarlierOne: !isRepeat || operation?.versions[0]?.created !== created,
+  };
+}
+
+const allVersions = (m: Moment) =>
+  [...m.truth.clients.versions.keys()].flatMap((key) =>
+    m.with({ key }).versions.map((version) => ({ version, holders: m.with({ key }).holders(version) })),
+  );
+
+export const FATE_CHECKS: Checks<StatementOf<typeof FATE_WORDINGS>> = {
+  'write-lost': ({ version, loss }, m) => lossClaims(version, loss, m),
+  'write-discarded': ({ version, by, isCp }, m) => ({
+    ...discardClaims(version, by, m),
+    isThatRule: isCp ? m.settings.consistency === 'cp' : m.settings.conflicts === 'last-write-wins',
+  }),
+  'discard-explained': ({ version, by, skew }, m) => skewClaims(version, by, skew, m),
+  'loss-explained': lostWriteClaims,
+  'write-recovered': ({ version, holders }, m) => ({
+    theyHaveIt: holders.length > 0 && holders.every((node) => m.holds(node, version)),
+  }),
+  'write-duplicated': ({ coordinators }, m) => ({ isDuplicated: isDuplicated(m, coordinators) }),
+
+  'late-attempt': lateAttemptClaims,
+
+  'tombstone-purged': ({ node, isConfirmed, behind }, m) => {
+    const tombstones = m.replica(node).flatMap((set) => idsIn(set).flatMap((id) => m.version({ id }) ?? []));
+    const hasValue = (peer: typeof node) => m.replica(peer).some((set) => set?.siblings.some(({ value }) => value));
+    const graceUs = 1000 * (m.settings.tombstoneGraceMs - 1);
+    return {
+      isDeleted: m.replica(node).includes(undefined),
+      graceIsOver: tombstones.some(({ created }) => created.value === undefined && created.at + graceUs <= m.at),
+      everyReplicaHadIt:
+        !isConfirmed ||
+        m
+          .knowledge(node)
+          .some((known) => m.homeReplicas(known).every((peer) => tombstones.some((each) => m.hasSeen(peer, each, 0)))),
+      theyHaveAValue: behind.every(hasValue),
+    };
+  },
+  'key-resurrected': ({ version, holders, tombstone }, m) => ({
+    ...resurrectionClaims(version, tombstone, m),
+    theyHaveIt: holders.length > 0 && holders.every((node) => m.holds(node, version)),
+  }),
+  'hint-destroyed': ({ node, cause, count, owners }, m) => {
+    const since = cause === 'import' ? (m.witness.commands.findLast(isImport(m))?.at ?? 0) : m.at;
+    const hints = [...m.witness.records.values()].filter(
+      ({ node: holder, owner, contents }) =>
+        holder === node && owner !== undefined && contents.during(since)[0] && !contents.after(m.at),
+    );
+    return {
+      heldThatMany: hints.length === count,
+      wereForThoseOwners: owners.every((owner) => hints.some((hint) => hint.owner === owner)),
+    };
+  },
+
+  'losses-summarised': ({ count }, m) => ({
+    thatManyAreGoneOrLosing:
+      count <=
+      allVersions(m).filter(
+        ({ version, holders }) =>
+          version.operation.outcome === 'ok' && (holders.length === 0 || m.settings.conflicts === 'last-write-wins'),
+      ).length,
+  }),
+  'resurrections-summarised': ({ count }, m) => {
+    const deletes = allVersions(m).flatMap(({ version: { created } }) => (created.value === undefined ? created : []));
+    const deleted = allVersions(m).filter(({ version: { created } }) =>
+      deletes.some(({ key, context, at }) => key === created.key && (hasSeen(context, created.dot) || at > created.at)),
+    );
+    return { thatManyWereDeleted: count <= deleted.length };
+  },
+  'recoveries-summarised': ({ count }, m) => ({
+    thatManyAreStored: count <= allVersions(m).filter(({ version }) => version.operation.outcome === 'ok').length,
+  }),
+  'purges-summarised': ({ count }, m) => ({
+    countsThePurges: m.subject.events?.filter(({ kind }) => kind === 'TombstoneReaped').length === count,
+  }),
+};
+
+const isImport =
+  (m: Moment) =>
+  ({ at, command }: Moment['witness']['commands'][number]): boolean =>
+    at <= m.at && command.kind === 'ImportDisk';

@@ -1,0 +1,46 @@
+// @module-tag long
+import { afterEach, expect, it, vi } from 'vitest';
+import { sweep } from '../../../base/testing/sweep';
+import * as datacenters from '../../../trace/facts/datacenters';
+import * as overwrite from '../../../trace/facts/overwrite';
+import { minimise } from '../../minimise';
+import { parsePlan } from '../../plan';
+import { checkPlan } from '../../run-seed';
+import { generateStoryPlan } from './generate-story-plan';
+import { refereePlan } from './referee';
+
+afterEach(() => vi.restoreAllMocks());
+
+const falseClaimsOf = (seed: number) => refereePlan(generateStoryPlan(seed)).findings.map(({ check }) => check);
+
+it('finds no false statement in random runs', () => {
+  const checked = new Set<string>();
+  for (const seed of sweep({ whole: 300, sample: 12 })) {
+    const ruling = refereePlan(generateStoryPlan(seed));
+    expect(ruling.findings, `seed ${seed}`).toEqual([]);
+    for (const kind of ruling.checked) checked.add(kind);
+  }
+  expect(checked.size).toBeGreaterThan(50);
+}, 600_000);
+
+// Each of these seeds exposed a false statement.
+it.each([667, 796])('finds no false statement with seed %i', (seed) => {
+  expect(falseClaimsOf(seed)).toEqual([]);
+});
+
+it('finds a region that is falsely said to be behind, and minimises the plan', () => {
+  vi.spyOn(datacenters, 'lacksWrites').mockReturnValue(true);
+  const plan = generateStoryPlan(39);
+  const fails = (smaller: typeof plan) =>
+    checkPlan(smaller).findings.some(({ check }) => check === 'datacenter-behind: lacksThoseKeys');
+  expect(fails(plan)).toBe(true);
+
+  const smallest = minimise(plan, { fails, shouldContinue: ({ steps }) => steps.length === plan.steps.length });
+  expect(smallest.steps.length).toBeLessThan(plan.steps.length);
+  expect(fails(parsePlan(JSON.parse(JSON.stringify(smallest))))).toBe(true);
+}, 60_000);
+
+it('notices that a write which a late attempt replaced is not stated', () => {
+  vi.spyOn(overwrite, 'isLateRepeatOver').mockReturnValue(false);
+  expect(falseClaimsOf(165)).toContain('silence: statesBackwardReads');
+});

@@ -1,0 +1,184 @@
+// Checks the statements about hints, read repair, anti-entropy and regions that catch up.
+import type { NodeId } from '../../../base/ids';
+import type { REPAIR_WORDINGS } from '../../../trace/story/statements/repair-statements';
+import type { StatementOf } from '../../../trace/story/statements/terms';
+import { hasSeen, type Version } from './client-history';
+import { areSame, type Checks, idsIn, idsOf, type Moment } from './moment';
+
+type Pair = { readonly node: NodeId; readonly peer: NodeId };
+
+const SOURCES = {
+  'hint-delivery': ['DeliverHint'],
+  'read-repair': ['RepairReplica', 'ReturnReplica'],
+  'anti-entropy': ['ExchangeCopies', 'ReturnCopies'],
+} as const;
+
+const hintStates = (m: Moment, node: NodeId, owner: NodeId) =>
+  m.records.find((record) => record.node === node && record.owner === owner)?.contents.during(m.at) ?? [];
+
+const latestAnswer = ({ node, peer }: Pair, m: Moment) => m.received('AnswerMerkle', peer, node).at(-1)?.message;
+
+const countOf = (m: Moment, kind: string) => m.subject.events?.filter((event) => event.kind === kind).length;
+
+/** Whether a copy of the write that was sent before now is still to arrive, or to become durable. */
+function isOnItsWay(write: Version, node: NodeId, m: Moment): boolean {
+  const soon = m.with({ at: m.at + 1000 * m.settings.requestTimeoutMs, request: write.attempt.id });
+  const isSent = m.with({ request: write.attempt.id }).sent('ReplicatePut', undefined, node).length > 0;
+  const arrivals = soon.received('ReplicatePut', undefined, node);
+  const lostSince = m.at - 1000 * m.settings.replicaTimeoutMs;
+  return (
+    isSent &&
+    (arrivals.some(({ at }) => at >= lostSince) ||
+      (!m.wasObstructed(write.created.node as NodeId, node, write.created.at) && write.created.at >= lostSince))
+  );
+}
+
+/** The acknowledged writes of the key that a home replica in the region lacks, and that are not on their way to it. */
+function lackedIn(dc: string, m: Moment): readonly Version[] {
+  const { acknowledged } = m;
+  const replicas = m.homeReplicas().filter((node) => m.dcOf(node) === dc && !m.isGone(node));
+  const isReplaced = ({ created }: Version) =>
+    acknowledged.some((other) => hasSeen(other.created.context, created.dot));
+  const isPurgedOn = (node: NodeId, { created }: Version) =>
+    m.events('TombstoneReaped', created.at).some((purge) => purge.node === node && purge.key === m.key);
+
+  return acknowledged.filter(
+    (write) =>
+      !(isReplaced(write) && m.holders(write).length === 0) &&
+      replicas.some((node) => !m.hasSeen(node, write) && !isPurgedOn(node, write) && !isOnItsWay(write, node, m)),
+  );
+}
+
+/** Whether none of the region's nodes runs, or all its links to or from another region are cut. */
+function isOut(dc: string, m: Moment): boolean {
+  const own = m.nodesIn(dc).filter((node) => !m.isGone(node));
+  const others = [...new Set(m.nodes.map((node) => m.dcOf(node) ?? ''))].filter((other) => other !== dc);
+  const isCutFrom = (other: string) =>
+    own.every((a) => m.nodesIn(other).every((b) => m.isGone(b) || m.endsCut(a, b) || m.endsCut(b, a)));
+  return own.every((node) => m.witness.state(node).after(m.at) === 'down') || others.some(isCutFrom);
+}
+
+/** The times at which the region came back. */
+function returnsOf(dc: string, m: Moment): readonly number[] {
+  const times = new Set([...m.witness.states.values(), ...m.witness.cuts.values()].flatMap((each) => each.changeTimes));
+  return [...times]
+    .sort((a, b) => a - b)
+    .filter((at) => at <= m.at && isOut(dc, m.with({ at: at - 1 })) && !isOut(dc, m.with({ at })));
+}
+
+export const REPAIR_CHECKS: Checks<StatementOf<typeof REPAIR_WORDINGS>> = {
+  'hint-stored': ({ node, owner, versions }, m) => ({
+    isOnItsDisk: hintStates(m, node, owner).some((set) => areSame(idsIn(set), idsOf(versions))),
+  }),
+  'hint-retried': ({ node, owner, obstacle }, m) => ({
+    tries: m.sent('DeliverHint', node, owner).at(-1)?.at === m.at,
+    hasThatObstacle: {
+      down: m.is(owner, 'down'),
+      paused: m.is(owner, 'paused'),
+      cut: m.wasCut(node, owner),
+      full: m.knowledge(owner).some(({ isFull }) => isFull),
+    }[obstacle],
+  }),
+  'hint-sent': ({ node, owner, key, versions }, m) => {
+    const sent = m
+      .sent('DeliverHint', node, owner)
+      .filter(({ at, message }) => at === m.at && message.key === key.name);
+    return {
+      canReachIt: !m.wasObstructed(node, owner) || m.is(owner, 'up'),
+      hasThoseVersions: sent.some(({ message }) => !versions || areSame(idsIn(message.set), idsOf(versions))),
+    };
+  },
+  'hint-deleted': ({ node, owner }, m) => ({
+    isAcknowledged: m.received('AcknowledgeHint', owner, node).some(({ message }) => message.key === m.key),
+    isDeleted: hintStates(m, node, owner).includes(undefined),
+  }),
+  'hint-dropped': ({ node, owner, because }, m) => ({
+    isDeleted: because === 'unreadable' || hintStates(m, node, owner).includes(undefined),
+    hasThatCause:
+      because === 'expired'
+        ? m.at >= 1000 * Math.min(m.settings.hintWindowMs, m.settings.tombstoneGraceMs)
+        : m.commands('FlipBit', 0).length > 0,
+  }),
+  'hints-summarised': ({ count }, m) => ({ countsTheDeliveries: countOf(m, 'HintDeleted') === count }),
+
+  'read-repair-sent': ({ node, to, areEmpty, held }, m) => {
+    const peers = to.filter((peer) => peer !== node);
+    const responseOf = (peer: NodeId) => m.received('ReturnReplica', peer, node).map(({ message }) => message.set);
+    return {
+      isEnabled: m.settings.readRepair || m.settings.consistency === 'cp',
+      isSent: peers.every((peer) => m.sent('RepairReplica', node, peer).at(-1)?.at === m.at),
+      hadNoValue: !areEmpty || peers.every((peer) => responseOf(peer).some((set) => idsIn(set).length === 0)),
+      hadOnlyThose: !held || peers.every((peer) => responseOf(peer).some((set) => areSame(idsIn(set), idsOf(held)))),
+    };
+  },
+  'replica-repaired': ({ node, by, versions, isUnchanged, replaced, missed }, m) => {
+    const states = m.replica(node).map(idsIn);
+    const write = m.version(versions[0]);
+    const from = write?.created.node as NodeId;
+    const then = m.with({ at: write?.created.at ?? 0 });
+    return {
+      hasThoseVersions: states.some((ids) => areSame(ids, idsOf(versions))),
+      cameThatWay: SOURCES[by].some((kind) => m.received(kind, undefined, node).length > 0),
+      hadThemBefore: !isUnchanged || states.filter((ids) => areSame(ids, idsOf(versions))).length >= states.length - 1,
+      hadTheReplaced: replaced === undefined || states.some((ids) => areSame(ids, idsOf(replaced))),
+      hadThatFault:
+        missed === undefined ||
+        missed === 'unknown' ||
+        (missed === 'cut' ? then.wasCut(from, node) : then.is(node, missed)),
+    };
+  },
+  'siblings-stored': ({ node, versions }, m) => ({
+    hasThoseVersions: versions.length > 1 && m.replica(node).some((set) => areSame(idsIn(set), idsOf(versions))),
+  }),
+
+  'merkle-roots-agree': (pair, m) => ({ agree: latestAnswer(pair, m)?.differing?.length === 0 }),
+  'merkle-roots-differ': (pair, m) => ({ differ: (latestAnswer(pair, m)?.differing?.length ?? 0) > 0 }),
+  'merkle-level': ({ level, differing, compared }, m) => ({
+    isThatAnswer: m.received('AnswerMerkle').some(({ at, from, to, message }) => {
+      if (at !== m.at || message.differing?.length !== differing) return false;
+      const asked = m
+        .sent('CompareMerkle', to, from)
+        .findLast((each) => each.message.round === message.round && each.message.step === message.step)?.message;
+      return asked?.level === level && asked.nodes.length === compared;
+    }),
+  }),
+  'merkle-keys-found': ({ node, peer, example, count }, m) => {
+    const answers = m.received('AnswerBucket', peer, node).map(({ message }) => message);
+    const ofRound = answers.filter(({ round }) => round === answers.at(-1)?.round);
+    const keys = ofRound.flatMap(({ differing = [] }) => differing.map(({ key }) => key));
+    return { differs: keys.includes(example.name), countsTheKeys: count === undefined || count === keys.length };
+  },
+  'merkle-repaired': ({ node, peer, repairs, hashes }, m) => {
+    const asked = m.sent('CompareMerkle', node, peer).map(({ message }) => message);
+    const end = m.eventsOf(node, 'AntiEntropyEnded').find((each) => each.peer === peer);
+    const ofRound = [
+      ...new Map(asked.filter(({ round }) => round === end?.round).map((each) => [each.level, each])).values(),
+    ];
+    return {
+      countsTheHashes: ofRound.reduce((sum, { nodes }) => sum + nodes.length, 0) === hashes,
+      countsTheRepairs: end !== undefined && end.repairedHere + end.repairedThere === repairs,
+    };
+  },
+  'merkle-abandoned': ({ node, peer }, m) => ({
+    isSilent: m.eventsOf(node, 'AntiEntropyEnded').some((end) => end.peer === peer && end.outcome === 'silent'),
+  }),
+  'repairs-summarised': ({ count }, m) => ({ countsTheRounds: countOf(m, 'AntiEntropyEnded') === count }),
+
+  'datacenter-behind': ({ regions }, m) => ({
+    hasBeenOut: regions.every(({ dc }) => returnsOf(dc, m).length > 0),
+    lacksThoseKeys: regions.every(({ dc, keys }) => keys.every((key) => lackedIn(dc, m.with({ key })).length > 0)),
+  }),
+  'datacenter-repair': ({ by }, m) => ({
+    areTheEnabledRepairs: areSame(by, [
+      ...(m.settings.readRepair ? ['read repair'] : []),
+      ...(m.settings.antiEntropy ? ['anti-entropy'] : []),
+    ]),
+  }),
+  'datacenter-caught-up': ({ dc, afterUs }, m) => {
+    const keys = [...m.truth.clients.versions.keys()].map((key) => m.with({ key }));
+    return {
+      lacksNothing: keys.every((each) => lackedIn(dc, each).every((write) => each.holders(write).length === 0)),
+      countsFromItsReturn: returnsOf(dc, m).at(-1) === m.at - afterUs,
+    };
+  },
+};

@@ -1,0 +1,195 @@
+// Checks the reasons and the summary of `--check`. Their moment is the end of the run.
+import type { NodeId } from '../../../base/ids';
+import type { CheckReason, FailureCause, LostDisks } from '../../../checks/trace-model/check-reasons';
+import type { EndCause, RequestName, SummaryStatement } from '../../../lab/guarantees/summary-statements';
+import type { Operation } from './client-history';
+import { lateAttemptClaims, lostWriteClaims } from './fate-checks';
+import { areSeparate } from './fault-checks';
+import type { Checks, Claims, Moment } from './moment';
+import { goesBackwards, isStale, missClaims } from './response-checks';
+import { atEndOf } from './traffic-checks';
+
+const operationOf = ({ request }: Pick<RequestName, 'request'>, m: Moment) =>
+  m.with({ request }).operation as Operation;
+
+/** Merges the claims about several items. A claim is false if it is false of any. */
+function ofAll<Item>(items: readonly Item[], claimsOf: (item: Item) => Claims): Claims {
+  const all = items.flatMap((item) => Object.entries(claimsOf(item)));
+  return Object.fromEntries(all.toSorted(([, a], [, b]) => Number(b === true) - Number(a === true)));
+}
+
+function lostDisksClaims({ removed, abandoned, damaged }: LostDisks, m: Moment): Claims {
+  const harmed = (['Wipe', 'FlipBit', 'ImportDisk'] as const).flatMap((kind) => m.commands(kind, 0));
+  const asked = [
+    ...m.commands('RemoveNode', 0).map(({ node }) => node),
+    ...m.commands('AddNode', 0).map((add) => add.replaces),
+  ];
+  return {
+    wereRemoved: [...removed, ...abandoned].every((node) => asked.includes(node)),
+    wereDamaged: damaged.every((node) => harmed.some((command) => command.node === node)),
+    someWereLost: removed.length + abandoned.length + damaged.length > 0,
+  };
+}
+
+/** Whether this was true at some time during the attempt. */
+function hasCause(cause: FailureCause, end: Moment): boolean {
+  const { via, received } = end.attempt ?? {};
+  const nodeResponse = end.events('RequestAnswered', 0).findLast(({ request }) => request === end.subject.request);
+  const m = end.with({ at: nodeResponse?.at ?? end.at });
+  const since = received?.at ?? 0;
+  const entry = via as NodeId;
+  const hasFaultSince = (from: number) => m.nodes.some((a) => m.nodes.some((b) => m.wasObstructed(a, b, from)));
+  const isImpaired = m.nodes.some((node) =>
+    m.knowledge(node, since).some((known) => known.isFull || known.isRebuilding),
+  );
+  const isChanging = m.commands('AddNode', 0).length + m.commands('RemoveNode', 0).length > 0;
+  const isDoubted = m.nodes.some((a) =>
+    m.nodes.some((b) =>
+      m.witness
+        .belief(a, b)
+        .during(since, m.at)
+        .some(({ status }) => status !== 'up'),
+    ),
+  );
+
+  const causes: Readonly<Record<FailureCause, boolean>> = {
+    'entry-down': via === 'lab' || m.was(entry, 'down', since) || m.was(entry, 'paused', since) || isChanging,
+    'no-quorum': hasFaultSince(since) || isImpaired || isChanging,
+    conflict: m.settings.consistency !== 'ap',
+    'coordinator-lost': hasFaultSince(since) && m.sent('CoordinateWrite').length > 0,
+    'coordinator-unreachable': m
+      .sent('CoordinateWrite')
+      .some(({ from, to }) => m.wasObstructed(from, to, since) || m.wasCut(to, from, since)),
+    'partial-partition': m.nodes.some((a) => m.nodes.some((b) => m.wasCut(a, b, since))),
+    'ring-change': isChanging,
+    'slow-or-lossy':
+      m.commands('SetLink', 0).length + m.commands('SetDisk', 0).length + m.commands('Message', 0).length > 0 ||
+      m.settings.replicasPerDc !== undefined,
+    recovery: isDoubted && hasFaultSince(0),
+    'false-suspicion': isDoubted,
+    overload: m.settings.serviceRate !== null,
+    deadline: m.at - since >= 1000 * m.settings.requestTimeoutMs - 1000 * m.settings.replicaTimeoutMs,
+    unexplained: false,
+  };
+  return causes[cause];
+}
+
+function endedSo(end: EndCause, m: Moment): boolean {
+  const real = m.attempt?.end;
+  if ('gaveUpAfterMs' in end) return real?.kind === 'ClientTimedOut' && real.afterMs === end.gaveUpAfterMs;
+  return 'reported' in end ? real?.node === 'lab' : hasCause(end.cause, m);
+}
+
+export const REASON_CHECKS: Checks<CheckReason> = {
+  'no-repair': (_, { settings }) => ({ areOff: !settings.readRepair && !settings.antiEntropy }),
+  'no-full-repair': (_, { settings }) => ({ isOff: settings.consistency === 'cp' && !settings.antiEntropy }),
+  'not-cp': ({ consistency }, { settings }) => ({
+    isTheMode: consistency === settings.consistency && consistency !== 'cp',
+  }),
+  'plain-clocks': (_, { settings }) => ({ arePlain: settings.versioning === 'plain' }),
+  'last-write-wins': (_, m) => {
+    const [write] = m.operation?.versions ?? [];
+    const rivals = m.versions.filter(
+      (other) => other !== write && other.created.writtenMs >= (write?.created.writtenMs ?? 0),
+    );
+    return {
+      isTheRule: m.settings.conflicts === 'last-write-wins',
+      hasARival: write === undefined || rivals.length > 0,
+    };
+  },
+  'no-timestamps': (_, { settings }) => ({ isAnotherRule: settings.conflicts !== 'last-write-wins' }),
+  register: (_, { settings }) => ({ isCp: settings.consistency === 'cp' }),
+  'custom-routing': ({ name }, { settings }) => ({ isThatFunction: settings.customFunction?.name === name }),
+
+  'disks-lost': lostDisksClaims,
+  'register-lost': lostDisksClaims,
+  'clock-truncated': ({ key }, m) => ({
+    wasTruncated: m.events('ClockTruncated', 0).some((event) => event.key === key),
+  }),
+  'disk-damaged': ({ node }, m) => ({ wasDamaged: m.commands('FlipBit', 0).some((flip) => flip.node === node) }),
+  'grace-only-purge': (_, m) => ({
+    hasPurged: m
+      .events('TombstoneReaped', 0)
+      .some(({ key, because }) => because === 'grace-only' && (m.key || key) === key),
+  }),
+  'retried-write': (_, m) => ({
+    wasRetried: m.operations.some(
+      ({ op, key, attempts }) => op !== 'get' && (m.key || key) === key && attempts.length > 1,
+    ),
+  }),
+  'request-excused': ({ request, cause }, m) => ({ [`${cause} was true`]: hasCause(cause, m.with({ request })) }),
+
+  'faults-active': ({ down, paused, abandoned, sides, cut, lossy }, m) => ({
+    areStopped: down.every((node) => m.is(node, 'down')) && paused.every((node) => m.is(node, 'paused')),
+    areAbandoned: abandoned.every((node) => m.commands('RemoveNode', 0).some((remove) => remove.node === node)),
+    areCut: areSeparate(sides, m) && cut.every(([from, to]) => m.wasCut(from, to)),
+    areLossy: lossy.every(([from, to]) => m.wasLossy(from, to)),
+  }),
+  'repair-not-due': ({ quietMs, neededMs }, m) => {
+    const changes = [...m.witness.states.values(), ...m.witness.cuts.values()].flatMap((each) => each.changeTimes);
+    return {
+      isTooEarly: quietMs < neededMs,
+      hasBeenQuietThatLong: quietMs <= (m.at - Math.max(...changes)) / 1000 + 1,
+    };
+  },
+  'key-unread': (_, { settings }) => ({ onlyReadsRepair: !settings.antiEntropy }),
+  'repair-in-flight': ({ key, to }, m) => ({
+    wasSent: m.events('ReadRepairSent', 0).some((repair) => repair.key === key && repair.to === to),
+  }),
+  untraced: ({ loads }, m) => ({
+    areUntraced: loads.every((load) =>
+      m.commands('Load', 0).some(({ plan }) => plan.load === load && plan.trace !== 'all'),
+    ),
+  }),
+};
+
+const isClean = (m: Moment): boolean => m.operations.every(({ outcome }) => outcome === 'ok');
+
+export const SUMMARY_CHECKS: Checks<SummaryStatement> = {
+  'writes-lost': ({ writes }, m) =>
+    ofAll(writes, (write) =>
+      write.fate === 'beyond-guarantee'
+        ? { wasAcknowledged: m.with({ request: write.request }).operation?.outcome === 'ok' }
+        : lostWriteClaims(write, m.with({ key: write.key })),
+    ),
+  'attempts-late': ({ attempts }, m) =>
+    ofAll(attempts, (attempt) => lateAttemptClaims(attempt, m.with({ key: attempt.key }))),
+  'values-resurrected': ({ keys }, m) =>
+    ofAll(keys, (key) => REASON_CHECKS['grace-only-purge']({ kind: 'grace-only-purge' }, m.with({ key }))),
+  'reads-stale': ({ reads }, m) =>
+    ofAll(reads, (read) => {
+      const end = atEndOf(operationOf(read, m), m);
+      return read.miss === undefined ? { isStale: isStale(end) } : missClaims(read.miss, end);
+    }),
+  'reads-backward': ({ reads }, m) =>
+    ofAll(reads, (read) => ({ goesBackwards: goesBackwards(atEndOf(operationOf(read, m), m)) })),
+
+  'requests-unanswered': ({ requests, cause }, m) => ({
+    ...ofAll(requests, (request) => ({ hasNoAnswer: operationOf(request, m)?.outcome === undefined })),
+    hadThatFault: !cause?.obstacle || cause.obstacle === 'reload' || m.was(cause.via as NodeId, cause.obstacle, 0),
+  }),
+  'requests-unsuccessful': ({ requests, label, end, unknown, storedOn }, m) => {
+    const outcomes = requests.map((request) => operationOf(request, m).outcome);
+    return {
+      ...ofAll(requests, ({ request }) => ({ endedSo: endedSo(end, m.with({ request })) })),
+      isStoredThere: storedOn.every((node) =>
+        operationOf(requests[0] as RequestName, m).versions.some((version) =>
+          m.with({ key: version.created.key }).holds(node, version),
+        ),
+      ),
+      countsTheUnknown: outcomes.filter((outcome) => outcome === 'unknown').length === unknown,
+      rejectedHaveFailed: label !== 'Rejected' || outcomes.every((outcome) => outcome === 'failed'),
+    };
+  },
+
+  // The nodes follow their rules in every plan, so a violated guarantee is a false accusation.
+  'check-failed': ({ isUndecided }) => ({ isOnlyUndecided: isUndecided }),
+  'not-checkable': ({ reason }, m) =>
+    reason.kind === 'untraced' ? REASON_CHECKS.untraced(reason, m) : { isUntraced: false },
+  'responses-missing': ({ unanswered, requests }, m) => ({
+    countsTheRequests: requests === m.operations.length,
+    countsTheUnanswered: unanswered === m.operations.filter(({ outcome }) => outcome === undefined).length,
+  }),
+  'no-violation': (_, m) => ({ allAreAnswered: m.operations.every(({ outcome }) => outcome !== undefined) }),
+  'nothing-found': (_, m) => ({ allSucceeded: isClean(m) }),
+};

@@ -1,0 +1,182 @@
+// Checks the statements about the steps of a request against the messages that nodes sent and received.
+import type { NodeId } from '../../../base/ids';
+import type { Message } from '../../../protocol/messages';
+import { digestOf } from '../../../protocol/value';
+import type { ClientOperation, REQUEST_WORDINGS } from '../../../trace/story/statements/request-statements';
+import type { Quorum, StatementOf } from '../../../trace/story/statements/terms';
+import { hasSeen, outcomeOf } from './client-history';
+import { areSame, type Checks, type Claims, idsIn, idsOf, type Moment } from './moment';
+
+const REJECTIONS: Readonly<Record<string, Message['kind']>> = {
+  'disk-full': 'RefuseWrite',
+  'no-hint': 'RefuseHint',
+  overloaded: 'RejectOverloaded',
+  rebuilding: 'RefuseRead',
+  'newer-ring': 'RefuseOutdated',
+};
+
+const commandOf = (m: Moment) =>
+  m.commands('Request', 0).find(({ request }) => request.request === m.subject.request)?.request;
+
+export function operationClaims({ client, op, key, value }: ClientOperation, m: Moment): Claims {
+  const request = commandOf(m);
+  return {
+    isWhatTheClientSent: request?.op === op && request.key === key.name && request.client === client,
+    hasItsValue: value?.digest === (request?.op === 'put' ? digestOf(request.value) : undefined),
+  };
+}
+
+/** A ring change adds to what a strict quorum needs, so only a stable ring's quorum is compared. */
+export function isQuorumRight({ name, needed, level, homeLevel }: Quorum, m: Moment): boolean {
+  const { consistency, n, r, w } = m.settings;
+  const asked = commandOf(m)?.quorum?.[name === 'R' ? 'r' : 'w'];
+  if (asked !== undefined) return level === asked && (typeof asked !== 'number' || needed === asked);
+  if (consistency === 'ap') return needed === Math.max(name === 'R' ? r : w, Number(homeLevel ?? 0));
+  return consistency === 'ca' || needed > n / 2;
+}
+
+const requestsTo = (m: Moment, from: NodeId, to: NodeId) => [
+  ...m.sent('ReplicatePut', from, to),
+  ...m.sent('ReadReplica', from, to),
+];
+
+/** Whether the node has sent the request to `to`, or does so once its own write is durable. */
+const turnsTo = (m: Moment, node: NodeId, to: NodeId): boolean =>
+  to === node || requestsTo(m.with({ at: m.at + 1000 * m.settings.requestTimeoutMs }), node, to).length > 0;
+
+export const REQUEST_CHECKS: Checks<StatementOf<typeof REQUEST_WORDINGS>> = {
+  'request-sent': (sent, m) => ({
+    ...operationClaims(sent, m),
+    reachesItsNode:
+      sent.via === undefined ||
+      sent.via === m.witness.clientInputs.find(({ request }) => request === m.subject.request)?.node,
+  }),
+  'request-forwarded': ({ node, to }, m) => ({ isSent: m.sent('CoordinateWrite', node, to).length > 0 }),
+  'request-queued': ({ node, waitUs }, m) => ({
+    hasLimitedCapacity: m.settings.serviceRate !== null,
+    waitsThatLong: m.eventsOf(node, 'RequestQueued').some((queued) => queued.waitUs === waitUs),
+  }),
+
+  'write-stored': ({ node, value, keeps, to, quorum }, m) => {
+    const carries = (peer: NodeId) =>
+      m.sent('ReplicatePut', node, peer).some(({ message }) => idsIn(message.set).includes((keeps ?? value).id ?? ''));
+    const timestampOf = (named: typeof keeps) => m.version(named)?.created.writtenMs ?? Number.NaN;
+    return {
+      isTheRequestsVersion: m.version(value)?.attempt === m.attempt,
+      isOnItsDisk: m.holds(node, keeps ?? value, m.version(value)?.created.at),
+      isSent: to.every(carries),
+      keepsALaterTimestamp: keeps === undefined || timestampOf(keeps) >= timestampOf(value),
+      needsThatQuorum: isQuorumRight(quorum, m),
+    };
+  },
+  'version-created': ({ node, version, clock, replaced }, m) => {
+    const created = m.version(version)?.created;
+    if (created === undefined) return { exists: false };
+
+    const after = m.with({ at: created.at }).stored(node).map(idsIn);
+    return {
+      isItsCoordinator: created.node === node,
+      clockCoversIt: hasSeen(clock, created.dot),
+      replacedAreGone: after.some((ids) => replaced.every(({ id }) => !ids.includes(id ?? ''))),
+    };
+  },
+  'write-acknowledged': ({ node, replica, answered, surplus, dc }, m) => ({
+    isReceived: m.received('AcknowledgePut', replica, node).length > 0,
+    isInThatDatacenter: dc === m.dcOf(replica),
+    countsNoMoreThanArrived:
+      m.settings.consistency === 'cp' || answered <= m.received('AcknowledgePut', undefined, node).length + 1,
+    isRemote: surplus !== 'remote' || m.dcOf(replica) !== m.dcOf(m.attempt?.via ?? ''),
+    isAFallback: surplus !== 'fallback' || m.sent('ReplicatePut', node, replica).some(({ message }) => message.hintFor),
+  }),
+
+  'read-sent': ({ node, to, key }, m) => ({
+    isSent: to.every((peer) => m.sent('ReadReplica', node, peer).some(({ message }) => message.key === key.name)),
+  }),
+  'read-answered': ({ node, replica, versions, isHint }, m) => {
+    const since = m.operation?.sentAt ?? 0;
+    const responses = m.received('ReturnReplica', replica, node).map(({ message }) => idsIn(message.set));
+    const isOwn = replica === node;
+    const ids = versions && idsOf(versions);
+    const holdsThem = versions?.length === 0 ? m.replica(node, since).includes(undefined) : undefined;
+    return {
+      isReceived: isOwn || responses.length > 0,
+      hasThoseVersions:
+        ids === undefined ||
+        (isOwn
+          ? (holdsThem ?? ids.every((id) => m.holds(node, { id }, since)))
+          : responses.some((each) => areSame(each, ids))),
+      hasNoReplica: !isHint || m.replica(replica, since).includes(undefined),
+    };
+  },
+  'newest-sent': ({ node, to, hasMajority }, m) => {
+    const [newest] = idsIn(m.sent('ReplicatePut', node, to[0]).at(-1)?.message.set);
+    const holders = m.nodes.filter((each) => m.holds(each, { id: newest }, m.operation?.sentAt));
+    return {
+      isSent: to.every((peer) => m.sent('ReplicatePut', node, peer).length > 0),
+      aMajorityHasIt: !hasMajority || holders.length > m.settings.n / 2,
+    };
+  },
+
+  'node-skipped': ({ node, skipped, fallbacks }, m) => ({
+    isItsBelief: skipped.every((peer) => m.believes(node, peer, 'suspected', 'down')),
+    fallbacksAreNotHome: m.knowledge(node).some((known) => !fallbacks.some((id) => m.homeReplicas(known).includes(id))),
+  }),
+  'timed-out': ({ node, silent, afterUs, fallbacks, next }, m) => {
+    const isSilent = (peer: NodeId) => {
+      const isUnanswered = (asked: readonly { at: number }[], responses: readonly { at: number }[]) =>
+        asked.some(({ at }) => at <= m.at - afterUs && !responses.some((each) => at < each.at && each.at < m.at));
+      return (
+        peer === node ||
+        isUnanswered(m.sent('ReplicatePut', node, peer), m.received('AcknowledgePut', peer, node)) ||
+        isUnanswered(m.sent('ReadReplica', node, peer), m.received('ReturnReplica', peer, node))
+      );
+    };
+    return {
+      haveBeenSilentThatLong: silent.every(isSilent),
+      turnsToTheFallbacks: fallbacks.every((peer) => turnsTo(m, node, peer)),
+      isThatMode: (next !== 'cp' && next !== 'ca') || m.settings.consistency === next,
+      handoffIsOff: next !== 'no-handoff' || !m.settings.hintedHandoff,
+      hasItsResult: next !== 'read-done' || m.operation?.outcome === 'ok',
+    };
+  },
+  'coordinator-silent': ({ node, asked, hasAccepted, afterUs, next }, m) => ({
+    wasAskedThatLongAgo: m.sent('CoordinateWrite', node, asked).some(({ at }) => at <= m.at - afterUs),
+    acceptanceIsRight: m.received('AcceptWrite', asked, node).length > 0 === hasAccepted,
+    turnsToTheNext: next === undefined || next === node || m.sent('CoordinateWrite', node, next).length > 0,
+  }),
+  'replica-rejected': ({ node, replica, because }, m) => ({
+    isReceived:
+      replica === node ||
+      [REJECTIONS[because] as Message['kind'], 'ReportWrite' as const].some(
+        (kind) => m.received(kind, replica, node).length > 0,
+      ),
+    diskIsFull: because !== 'disk-full' || m.knowledge(replica, m.operation?.sentAt).some(({ isFull }) => isFull),
+    isRebuilding:
+      because !== 'rebuilding' || m.knowledge(replica, m.operation?.sentAt).some(({ isRebuilding }) => isRebuilding),
+  }),
+  'message-lost': ({ from, to, type, because, isLastWriteWins }, m) => {
+    const since = m.operation?.sentAt ?? 0;
+    const hasCause = {
+      cut: (peer: NodeId) => m.wasCut(from, peer, since),
+      dead: (peer: NodeId) => m.was(peer, 'down', since),
+      loss: (peer: NodeId) => m.wasLossy(from, peer, since),
+    };
+    const stores = () => m.operation?.versions.some((version) => m.hasSeen(from, version, since));
+    return {
+      wasSent: to.every((peer) => m.sent(type, from, peer).length > 0),
+      hasThatCause: to.every(hasCause[because]),
+      hasStoredTheWrite:
+        type !== 'AcknowledgePut' || isLastWriteWins || m.operation?.versions.length === 0 || stores() === true,
+    };
+  },
+
+  'requests-summarised': ({ count, failures }, m) => {
+    const attempts = (m.subject.events ?? []).flatMap(
+      (event) => ('request' in event && m.with({ request: event.request }).attempt) || [],
+    );
+    return {
+      countsTheResponses: new Set(attempts.filter(({ end }) => end !== undefined)).size === count,
+      countsTheFailures: attempts.filter((attempt) => outcomeOf(attempt) !== 'ok').length === failures,
+    };
+  },
+};

@@ -1,0 +1,72 @@
+// Finds what a report should have said and did not, and where its verdicts or exports leave the clients' view.
+import type { CheckReport } from '../../../lab/guarantees/check-report';
+import type { TracedRequest } from '../../../trace/events/traced-requests';
+import type { Operation, Version } from './client-history';
+import type { Claims, Moment } from './moment';
+import { isLate, returnedBy } from './response-checks';
+import { atEndOf } from './traffic-checks';
+
+/** Whether every version is of a write whose client had stopped waiting for it before `write` was first sent. */
+const areAllOlder = (versions: readonly Version[], write: Operation): boolean =>
+  versions.length > 0 &&
+  versions.every(({ operation }) => operation.outcome === 'ok' && operation.endedAt < write.sentAt);
+
+/** An acknowledged write of which no disk knows, or which has given way to writes that ended before it began. */
+function isLost(write: Version, m: Moment): boolean {
+  const nodes = m.nodes.filter((node) => !m.isGone(node));
+  const isPurged = m.events('TombstoneReaped', write.created.at).some(({ key }) => key === m.key);
+  const isUnread = nodes.some((node) => m.is(node, 'down') && m.commands('ImportDisk', 0).length > 0);
+  if (isPurged || isUnread || write.operation.versions.some((version) => m.holders(version).length > 0)) return false;
+
+  const stored = m.versions.filter((version) => m.holders(version).length > 0);
+  const isOrdered = m.settings.consistency === 'cp' || m.settings.conflicts === 'last-write-wins';
+  if (isOrdered) return stored.length === 0 || areAllOlder(stored, write.operation);
+  return !nodes.some((node) => m.hasSeen(node, write)) && m.events('ClockTruncated', 0).length === 0;
+}
+
+/** A read that shows only writes which ended before one began that an earlier read had shown. */
+function wentBackwards(read: Operation, end: Moment): boolean {
+  const m = atEndOf(read, end);
+  const earlier = m.operations.filter(({ op, key, endedAt }) => op === 'get' && key === m.key && endedAt < read.sentAt);
+  const seen = earlier.flatMap((each) => returnedBy(each, m));
+  return seen.some(({ operation }) => operation.outcome === 'ok' && areAllOlder(returnedBy(read, m), operation));
+}
+
+export function silenceClaims(
+  { statements, verdicts }: CheckReport,
+  exported: readonly TracedRequest[],
+  m: Moment,
+): Claims {
+  const losses = statements.flatMap((statement) => (statement.kind === 'writes-lost' ? statement.writes : []));
+  const reads = statements.flatMap((statement) =>
+    statement.kind === 'reads-stale' || statement.kind === 'reads-backward' ? [...statement.reads] : [],
+  );
+  const late = statements.flatMap((statement) => (statement.kind === 'attempts-late' ? statement.attempts : []));
+  const resurrected = statements.flatMap((statement) =>
+    statement.kind === 'values-resurrected' ? statement.keys : [],
+  );
+
+  const keys = [...m.truth.clients.versions.keys()].map((key) => m.with({ key }));
+  const lostKeys = keys.filter((each) => each.acknowledged.some((write) => isLost(write, each)));
+  const backward = m.operations.filter((read) => read.op === 'get' && read.outcome === 'ok' && wentBackwards(read, m));
+  const isStated = (read: Operation) =>
+    reads.some(({ request }) => m.with({ request }).operation === read) ||
+    losses.some(({ key }) => key === read.key) ||
+    resurrected.includes(read.key ?? '');
+
+  const verdictOf = (name: string) => verdicts.find(({ check }) => check === name);
+  const acknowledged = m.operations.filter(({ op, outcome }) => op !== 'get' && outcome === 'ok');
+  const isAsTheClientSawIt = ({ received, answered }: TracedRequest) => {
+    const { operation } = m.with({ request: received.request });
+    return received.at === operation?.sentAt && answered?.outcome === operation.outcome;
+  };
+
+  return {
+    statesLostWrites: lostKeys.every(({ key }) => losses.some((loss) => loss.key === key)),
+    statesLateAttempts: keys.flatMap(({ versions }) => versions.filter(isLate)).length <= late.length,
+    statesBackwardReads: backward.every(isStated),
+    isNotCalledLinearizable: backward.length === 0 || verdictOf('linearizability')?.ok === false,
+    countsOnlyAcknowledgedWrites: (verdictOf('acknowledged-writes-kept')?.examined ?? 0) <= acknowledged.length,
+    exportsTheClientsView: exported.every(isAsTheClientSawIt),
+  };
+}

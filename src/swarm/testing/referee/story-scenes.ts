@@ -1,0 +1,263 @@
+// Scenes for what random steps seldom reach, such as a resurrection. A scene fixes the order of its steps. The seed
+// chooses the nodes, the times and the number of keys.
+import { type NodeId, requestId } from '../../../base/ids';
+import { pick, type RandomStream } from '../../../base/random';
+import type { SettingsInput } from '../../../protocol/settings';
+import { valueFrom } from '../../../protocol/value';
+import type { PlanStep } from '../../plan';
+import { CLIENTS, type Context, cut, linksBetween, step } from './story-faults';
+
+interface Scene {
+  readonly config: (random: RandomStream) => SettingsInput;
+  readonly steps: (context: Context) => readonly PlanStep[];
+}
+
+/** Times are in milliseconds. */
+class Script {
+  readonly steps: PlanStep[] = [];
+  readonly nodes: readonly [NodeId, NodeId, NodeId, ...NodeId[]];
+  readonly #keys: readonly string[];
+
+  constructor(
+    readonly context: Context,
+    mostKeys: number,
+  ) {
+    const { random, nodes } = context;
+    this.nodes = random.sample(nodes, nodes.length) as [NodeId, NodeId, NodeId];
+    this.#keys = Array.from({ length: pick(random, [1, mostKeys]) }, (_, i) => `k${i + 1}`);
+  }
+
+  /** Sends the request for each key. A put writes one field of an object. */
+  send(ms: number, op: 'get' | 'put' | 'delete', via: NodeId, client = 'ann', field = client): void {
+    for (const [i, key] of this.#keys.entries()) {
+      const request = requestId(`r${this.steps.length + 1}`);
+      const common = { request, key, client };
+      const write = { ...common, context: undefined };
+      const value = valueFrom({ [field]: request });
+      const sent = op === 'get' ? { ...common, op } : op === 'put' ? { ...write, op, value } : { ...write, op };
+      const command = { kind: 'Request', request: sent, via, meanwhile: true } as const;
+      this.steps.push({ at: 1000 * ms + 500 * i, command, client: CLIENTS.indexOf(client) });
+    }
+  }
+
+  apply(
+    ms: number,
+    kind: 'Kill' | 'Start' | 'Wipe' | 'PauseNode' | 'ResumeNode' | 'RemoveNode',
+    ...nodes: NodeId[]
+  ): void {
+    this.steps.push(...nodes.map((node) => step(1000 * ms, { kind, node })));
+  }
+
+  isolate(node: NodeId, fromMs: number, untilMs: number): void {
+    this.steps.push(...cut(linksBetween([node], this.nodes), 1000 * fromMs, 1000 * untilMs));
+  }
+}
+
+function scene(
+  config: Scene['config'],
+  mostKeys: number,
+  write: (script: Script, random: RandomStream) => void,
+): Scene {
+  return {
+    config: (random) => ({
+      nodes: 3,
+      antiEntropyIntervalMs: 400,
+      merkleBuckets: 8,
+      tokensPerNode: 2,
+      ...config(random),
+    }),
+    steps: (context) => {
+      const script = new Script(context, mostKeys);
+      write(script, context.random);
+      return script.steps;
+    },
+  };
+}
+
+const TWO_REGIONS = {
+  nodes: ['east', 'west', 'east', 'west'].map((dc, i) => ({ id: `n${i + 1}`, dc })),
+  replicasPerDc: { east: 2, west: 2 },
+};
+
+export const SCENES: readonly Scene[] = [
+  // A node or region misses a delete for longer than the grace period.
+  scene(
+    (random) => ({
+      tombstoneReap: 'grace-only',
+      tombstoneGraceMs: 300,
+      requestTimeoutMs: 250,
+      hintedHandoff: false,
+      ...(random.chance(0.3) && TWO_REGIONS),
+    }),
+    12,
+    (script) => {
+      const [a, ...others] = script.nodes;
+      const dcOf = (id: NodeId) => script.context.settings.nodes.find((node) => node.id === id)?.dc ?? id;
+      const via = others.find((node) => dcOf(node) !== dcOf(a)) as NodeId;
+      script.send(10, 'put', via);
+      const away = script.nodes.filter((node) => dcOf(node) === dcOf(a));
+      script.steps.push(...cut(linksBetween(away, script.nodes), 300_000, 3_500_000));
+      script.send(400, 'delete', via);
+      script.send(5200, 'get', a);
+    },
+  ),
+
+  // Every copy is wiped, and a backup brings the writes back.
+  scene(
+    (random) => ({ consistency: pick(random, ['ap', 'ap', 'cp']) }),
+    12,
+    (script) => {
+      const [a, b] = script.nodes;
+      script.send(10, 'put', a);
+      script.steps.push({ at: 500_000, node: a, backup: 'take' }, { at: 2_500_000, node: a, backup: 'put back' });
+      script.apply(1000, 'Wipe', ...script.nodes);
+      script.send(1500, 'get', b);
+      script.send(2000, 'put', b, 'ben');
+      script.send(4000, 'get', b);
+    },
+  ),
+
+  // The coordinator's replies to the entry node are lost, so the write is forwarded again.
+  scene(
+    () => ({ nodes: 5, r: 3 }),
+    1,
+    (script, random) => {
+      const [a, b, c] = script.nodes;
+      script.steps.push(
+        ...cut(
+          [b, c].map((from) => ({ from, to: a })),
+          1000,
+          400_000,
+        ),
+      );
+      script.send(10, 'put', a);
+      if (random.chance(0.7)) script.send(300, pick(random, ['put', 'delete']), a);
+      script.send(2000, 'get', c, 'ben');
+    },
+  ),
+
+  // A write reaches one replica only, and reads of one replica take turns.
+  scene(
+    () => ({ r: 1, w: 3, readRepair: false, antiEntropy: false }),
+    1,
+    (script) => {
+      const [a, b] = script.nodes;
+      script.isolate(a, 1, 600);
+      script.send(10, 'put', a);
+      script.send(700, 'get', a);
+      script.send(900, 'get', b);
+    },
+  ),
+
+  // A replica misses an acknowledged write, and a read asks only that one.
+  scene(
+    (random) => ({ nodes: pick(random, [3, 5]), r: 1, w: pick(random, [1, 2]), antiEntropy: false }),
+    1,
+    (script) => {
+      const [a, b] = script.nodes;
+      script.isolate(a, 1, 600);
+      script.send(10, 'put', b);
+      script.send(500, 'get', a);
+      script.send(700, 'get', a);
+    },
+  ),
+
+  // Both sides of a partition write, and one has a wrong clock.
+  scene(
+    (random) => ({ w: 1, r: 3, conflicts: pick(random, ['merge', 'last-write-wins']) }),
+    1,
+    (script, random) => {
+      const [a, b] = script.nodes;
+      script.steps.push(step(1, { kind: 'SetClock', node: a, offsetMs: 3000, driftPpm: 0 }));
+      script.isolate(a, 200, 900);
+      script.send(300, 'put', a);
+      script.send(600, 'put', b, 'ben', pick(random, ['ann', 'ben']));
+      script.send(1000, 'get', b);
+    },
+  ),
+
+  // Hints pile up, and their holders lose them.
+  scene(
+    (random) => ({ nodes: 4, hintLimit: pick(random, [1, 1, 100]), hintWindowMs: pick(random, [500, 60_000]) }),
+    6,
+    (script, random) => {
+      const [a, b, ...others] = script.nodes;
+      script.apply(1, 'Kill', a);
+      script.send(10, 'put', b);
+      if (random.chance(0.6)) script.apply(1500, 'Wipe', b, ...others.slice(1));
+      else script.apply(400, 'Start', a);
+      if (random.chance(0.5))
+        script.steps.push(step(2_000_000, { kind: 'Load', plan: { ...RETRYING_LOAD, keys: 4, retries: 0 } }));
+    },
+  ),
+
+  // Clients retry while a node is paused. It handles their first attempts when it resumes.
+  ...(['cp', 'last-write-wins', 'siblings'] as const).map((mode) =>
+    scene(
+      () => (mode === 'cp' ? { nodes: 5, consistency: mode } : { nodes: 5, conflicts: mode }),
+      1,
+      (script, random) => {
+        const reads = pick(random, [0, 0.6, 0.6]);
+        const failover = random.chance(0.3) && { failover: true as const };
+        script.steps.push(
+          step(1000, {
+            kind: 'Load',
+            plan: { ...RETRYING_LOAD, ...failover, reads, blind: mode !== 'siblings' && random.chance(0.7) },
+          }),
+        );
+        script.apply(random.integer(200, 600), 'PauseNode', script.nodes[0]);
+        script.apply(random.integer(2000, 3000), 'ResumeNode', script.nodes[0]);
+      },
+    ),
+  ),
+
+  // More nodes are removed than the cluster can do without.
+  scene(
+    (random) => ({
+      nodes: pick(random, [4, 5]),
+      w: 1,
+      r: 1,
+      ...(random.chance(0.4) && { consistency: 'cp', r: 2, w: 2 }),
+    }),
+    6,
+    (script, random) => {
+      const [a, b, c] = script.nodes;
+      script.send(10, 'put', a);
+      script.apply(300, 'Kill', a, ...(random.chance(0.5) ? [b] : []));
+      script.apply(400, 'RemoveNode', a);
+      script.apply(401, 'RemoveNode', b);
+      script.apply(2000, 'RemoveNode', a);
+      script.apply(3500, 'Start', a);
+      script.send(4000, 'get', c);
+    },
+  ),
+
+  // A node stops in the middle of a Merkle comparison.
+  scene(
+    () => ({ antiEntropyIntervalMs: 200, readRepair: false, merkleBuckets: 1024 }),
+    1,
+    (script, random) => {
+      const [a, b] = script.nodes;
+      script.isolate(a, 1, 400);
+      script.send(10, 'put', b);
+      script.isolate(a, random.integer(550, 700), 2000);
+    },
+  ),
+];
+
+const RETRYING_LOAD = {
+  load: requestId('load1'),
+  clients: undefined,
+  perSecond: 7,
+  durationMs: 3600,
+  reads: 0,
+  blind: true,
+  keys: 1,
+  prefix: 'k',
+  skew: 'uniform',
+  valueBytes: 1,
+  via: undefined,
+  trace: 'all',
+  timeoutMs: 80,
+  retries: 3,
+} as const;

@@ -1,0 +1,170 @@
+// Checks the statements about generated traffic against the clients' own history.
+import type { NodeId } from '../../../base/ids';
+import type { StatementOf } from '../../../trace/story/statements/terms';
+import type { AttemptEnd, TRAFFIC_WORDINGS } from '../../../trace/story/statements/traffic-statements';
+import type { TrafficPeriod } from '../../../trace/views/views';
+import type { Operation } from './client-history';
+import { areRegions, areSeparate } from './fault-checks';
+import { type Checks, type Claims, idsIn, type Moment } from './moment';
+import { goesBackwards, isStale } from './response-checks';
+
+/** Looks at an operation as it ended. */
+export const atEndOf = ({ attempts, key, endedAt }: Operation, m: Moment): Moment =>
+  m.with({ at: endedAt, key, request: attempts.at(-1)?.id });
+
+/** A request that ends at the very start or end of the period may count on either side. */
+function countClaims({ from, counts }: TrafficPeriod, m: Moment): Claims {
+  if (m.commands('Load', 0).some(({ plan }) => plan.trace !== 'all')) return { isTraced: counts.unchecked >= 0 };
+
+  const ended = m.operations.filter(({ endedAt }) => from <= endedAt && endedAt <= m.at);
+  const inside = ended.filter(({ endedAt }) => from < endedAt && endedAt < m.at);
+  const isCountOf = (count: number, matches: (operation: Operation) => boolean) =>
+    inside.filter(matches).length <= count && count <= ended.filter(matches).length;
+  const isRead = ({ op, outcome }: Operation) => op === 'get' && outcome === 'ok';
+
+  return {
+    requests: isCountOf(counts.requests, () => true),
+    failed: isCountOf(counts.failed - counts.unknown, ({ outcome }) => outcome === 'failed'),
+    unknown: isCountOf(counts.unknown, ({ outcome }) => outcome === 'unknown'),
+    reads: isCountOf(counts.reads, isRead),
+    writes: isCountOf(counts.writes + counts.unchecked, ({ op, outcome }) => op !== 'get' && outcome === 'ok'),
+    stale: counts.stale <= ended.filter((read) => isRead(read) && isStale(atEndOf(read, m))).length,
+    backward: counts.backward <= ended.filter((read) => isRead(read) && goesBackwards(atEndOf(read, m))).length,
+    retries: counts.retries <= ended.reduce((sum, { attempts }) => sum + attempts.length - 1, 0),
+  };
+}
+
+/** Whether the node was removed after the load had put clients on it. */
+const isLostHost = (node: NodeId, m: Moment): boolean =>
+  m.isRemoved(node) && !m.with({ at: m.events('LoadStarted', 0).at(-1)?.at ?? 0 }).isRemoved(node);
+
+function conditionClaims({ from, conditions, counts }: TrafficPeriod, m: Moment): Claims {
+  const start = m.with({ at: from });
+  const stateOf = (node: NodeId) => m.witness.state(node).after(from);
+  const named = (state: string) => conditions.faults.flatMap(({ node, kind }) => (kind === state ? node : []));
+  const stopped = start.nodes.filter((node) => stateOf(node) !== 'up' && !start.isGone(node));
+  const isFaultFree = conditions.faults.length + conditions.cutLinks + conditions.changedLinks === 0;
+
+  return {
+    namedAreStopped: ['down', 'paused'].every((state) => named(state).every((node) => stateOf(node) === state)),
+    stoppedAreNamed: stopped.every((node) => named(stateOf(node)).includes(node)),
+    sidesAreSeparate: areSeparate(conditions.sides, start),
+    regionsAreDown: conditions.downDcs === undefined || areRegions(conditions.downDcs, named('down'), start),
+    silenceHasAFault: counts.unanswered === 0 || !isFaultFree || start.nodes.some((node) => isLostHost(node, start)),
+  };
+}
+
+function endedSo(end: AttemptEnd, m: Moment): boolean {
+  const real = m.attempt?.end;
+  if (real?.kind === 'ClientTimedOut') return 'gaveUpAfterMs' in end && end.gaveUpAfterMs === real.afterMs;
+  return 'reported' in end && end.reported.reason === real?.reason;
+}
+
+const hintsOn = (m: Moment) =>
+  [...m.witness.records.values()].filter(
+    ({ node, owner, contents }) => owner && contents.after(m.at) && !m.isGone(node),
+  );
+
+/** The keys of which two nodes that count have different replicas throughout the instant. */
+const differingKeys = (m: Moment) =>
+  [...m.truth.recordsByKey.keys()].filter((key) => {
+    const ofKey = m.with({ key });
+    const replicas = ofKey.homeReplicas().filter((node) => !m.isGone(node));
+    const [first = [], ...others] = replicas.map((node) => ofKey.replica(node).map((set) => idsIn(set).join()));
+    return !first.some((state) => others.every((states) => states.includes(state)));
+  });
+
+export const TRAFFIC_CHECKS: Checks<StatementOf<typeof TRAFFIC_WORDINGS>> = {
+  'load-started': ({ plan }, m) => ({
+    isCommanded: m
+      .commands('Load')
+      .some((load) => (['perSecond', 'clients', 'keys'] as const).every((field) => load.plan[field] === plan[field])),
+  }),
+  'load-ended': (_, m) => {
+    const next = m.witness.commands.find(({ at, command }) => at >= m.at && command.kind === 'Load')?.at;
+    const all = [...m.truth.clients.operations.values()].filter(({ id }) => id.startsWith('load'));
+    return { sendsNoMore: !all.some(({ sentAt }) => sentAt > m.at && sentAt < (next ?? Number.POSITIVE_INFINITY)) };
+  },
+
+  'traffic-period': ({ period }, m) => ({ ...conditionClaims(period, m), ...countClaims(period, m) }),
+  'period-counts': ({ period }, m) => ({
+    ...countClaims(period, m),
+    partsAddUp: [period.bySide, [...period.byDc.values()].map(({ counts }) => counts)].every(
+      (parts) => parts.reduce((sum, { requests }) => sum + requests, 0) <= period.counts.requests,
+    ),
+  }),
+  'period-slowdown': ({ delayed, p99Us = 0 }, m) => {
+    const ended = m.operations.filter(({ endedAt }) => endedAt <= m.at);
+    const slowestUs = Math.max(...ended.map(({ sentAt, endedAt }) => endedAt - sentAt));
+    const returnTripUs = m.events('ClientFailedOver', 0).at(-1)?.oneWayUs ?? 0;
+    return {
+      someRequestTookThatLong:
+        m.commands('Load', 0).some(({ plan }) => plan.trace !== 'all') || p99Us <= 1.1 * (slowestUs + returnTripUs),
+      someNodeWasPaused: delayed === 0 || m.commands('PauseNode', 0).length > 0,
+    };
+  },
+  'traffic-bottleneck': ({ nodes }, m) => ({
+    haveRejectedWork: nodes.every((node) =>
+      m.events('UtilisationReported', 0).some((report) => report.node === node && report.rejected > 0),
+    ),
+  }),
+
+  'traffic-failed': ({ isUnknown, end }, m) => ({
+    hasThatOutcome: m.operation?.outcome === (isUnknown ? 'unknown' : 'failed'),
+    neverTakesEffect: isUnknown || m.operation?.versions.length === 0,
+    endedSo: endedSo(end, m),
+  }),
+  'traffic-unanswered': ({ via, isPaused }, m) => ({
+    isStopped: m.is(via, isPaused ? 'paused' : 'down'),
+    wasAMemberWhenTheLoadBegan: !m.isRemoved(via) || isLostHost(via, m),
+  }),
+  'traffic-stale': (_, m) => ({ isStale: isStale(m) }),
+  'traffic-backward': (_, m) => ({ goesBackwards: goesBackwards(m) }),
+  'traffic-siblings': ({ count }, m) => ({ returnsThatMany: m.operation?.response?.siblings?.length === count }),
+  'traffic-lost': (_, m) => ({ wasAcknowledged: m.operation?.outcome === 'ok' }),
+
+  'traffic-retry': ({ end }, m) => ({
+    endedSo: endedSo(end, m),
+    isSentAgain: m.operation?.attempts.at(-1) !== m.attempt || m.operation?.outcome === undefined,
+  }),
+  'traffic-duplicate': (_, m) => {
+    const end = m.attempt?.end;
+    const writers = idsIn(end?.kind === 'RequestAnswered' ? end : undefined).map((id) => m.version({ id })?.operation);
+    return { returnsOneWriteTwice: new Set(writers).size < writers.length };
+  },
+  'duplicate-explained': (_, m) => {
+    const contextsOf = ({ versions }: Operation) => versions.map(({ created }) => JSON.stringify(created.context));
+    const twice = m.versions.filter(({ operation }) => operation.versions.length > 1);
+    return { hasTheSameContext: twice.some(({ operation }) => new Set(contextsOf(operation)).size === 1) };
+  },
+  'repeat-explained': (_, m) => ({ tookEffectTwice: (m.operation?.versions.length ?? 0) > 1 }),
+  'retries-add-load': ({ requests, retries }, m) => {
+    const ended = m.operations.filter(({ endedAt }) => endedAt <= m.at);
+    const isUntraced = m.commands('Load', 0).some(({ plan }) => plan.trace !== 'all');
+    return {
+      isOverloaded: m.events('UtilisationReported', 0).some(({ rejected }) => rejected > 0),
+      madeThatMany: isUntraced || requests + retries <= ended.reduce((sum, { attempts }) => sum + attempts.length, 0),
+    };
+  },
+  'traffic-failover': ({ from, to }, m) => ({
+    noNodeRuns: m.nodesIn(from).every((node) => m.is(node, 'down')),
+    goesThere: m.events('ClientFailedOver').some(({ via }) => m.dcOf(via) === to),
+  }),
+
+  'traffic-hints': ({ node, owner }, m) => ({
+    isOnItsDisk: hintsOn(m).some((hint) => hint.node === node && hint.owner === owner),
+  }),
+  'hint-limit': ({ node, limit }, m) => ({
+    isTheLimit: limit === m.settings.hintLimit,
+    rejects: m.eventsOf(node, 'HintRefused').length > 0,
+  }),
+  'gossip-marked-down': ({ node, of, isPartition }, m) => ({
+    isItsBelief: m.believes(node, of, 'down'),
+    isUnreachable: !isPartition || m.wasObstructed(of, node) || m.wasObstructed(node, of),
+  }),
+  'traffic-hints-drained': ({ differ }, m) => ({
+    noHintWaits: hintsOn(m).every(({ contents }) => contents.during(m.at).includes(undefined)),
+    replicasDiffer: !differ || differingKeys(m).length > 0,
+  }),
+  'traffic-converged': (_, m) => ({ replicasAgree: differingKeys(m).length === 0 }),
+};
