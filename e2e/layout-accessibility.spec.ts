@@ -75,7 +75,8 @@ const selectTornKey = async (page: Page): Promise<void> => {
 
 const CROWDED_SCREENS = [
   { nodes: 5, sizes: [SIZES[1], SIZES[4]], where: 'on a laptop or a phone' },
-  ...[3, 5, 12, 32].map((nodes) => ({ nodes, sizes: SIZES, where: 'at any viewport size' })),
+  // Node tests check the layouts of other clusters.
+  ...[5, 32].map((nodes) => ({ nodes, sizes: SIZES, where: 'at any viewport size' })),
 ];
 
 for (const { nodes, sizes, where } of CROWDED_SCREENS) {

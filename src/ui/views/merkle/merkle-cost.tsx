@@ -1,7 +1,8 @@
 // Compares the cost of anti-entropy with the cost of copying the whole range.
+import type { MerkleComparison } from '../../../lab/inspection/queries';
+import { comparisonHeadline } from '../../../trace/headlines/merkle-headline';
 import type { MerkleRoundView } from '../../../trace/views/views';
 import { bytesText, clockText, countText } from '../../format/numbers';
-import { countHashesCompared, sumBucketsUnder, type TreeScene } from './merkle-scene';
 import { hashCountText } from './merkle-text';
 
 export const COST_HEIGHT = 104;
@@ -23,14 +24,14 @@ export function RoundCost({ round }: { readonly round: MerkleRoundView }) {
 }
 
 /** Shows what a round would cost if it started now. Lessons hide this, because they ask the student to work it out. */
-export function PredictedCost({ scene }: { readonly scene: TreeScene }) {
-  if (scene.counts === undefined) return null;
-  const differing = sumBucketsUnder(scene.counts.differing, 1, scene.depth);
-  const all = sumBucketsUnder(scene.counts.keys, 1, scene.depth);
-  const sent = `${hashCountText(countHashesCompared(scene))}, ${countText(differing, 'key')}`;
+export function PredictedCost({ comparison }: { readonly comparison: MerkleComparison | undefined }) {
+  const found = comparison && comparisonHeadline(comparison, true);
+  if (found?.kind !== 'differ' || found.search === undefined) return null;
+
+  const sent = `${hashCountText(found.search.hashes)}, ${countText(found.differing, 'key')}`;
   return (
     <div data-optional="">
-      <CostBars title="A round now would exchange" own={[0, sent]} full={[0, countText(all, 'key')]} />
+      <CostBars title="A round now would exchange" own={[0, sent]} full={[0, countText(found.keys, 'key')]} />
     </div>
   );
 }

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { nodeId } from '../../../base/ids';
 import { randomStream } from '../../../base/random';
+import { comparisonHeadline } from '../../../trace/headlines/merkle-headline';
 import { layoutProblems, randomRoom } from '../picture/testing/layout-problems';
 import { layOutMerkle, type MerkleRequest } from './merkle-layout';
-import { bucketsUnder, countHashesCompared, type TreeScene, treeNodeState } from './merkle-scene';
+import { bucketsUnder, type TreeScene, treeNodeState } from './merkle-scene';
 import { describeTreeNode, shortHashes } from './merkle-text';
 
 /** Builds a scene with `keys` keys per bucket. One key differs in each of the given buckets. */
@@ -43,7 +44,17 @@ describe('the Merkle layout', () => {
       'bucket 2: both have aaaa; 3 keys skipped',
       'bucket 3: n1 has aaaa, n2 has bbbb; 1 key differs',
     ]);
-    expect([4, 64, 1024].map((buckets) => countHashesCompared(sceneOf(buckets, [1])))).toEqual([5, 13, 21]);
+  });
+
+  it.each([
+    [4, 5],
+    [64, 13],
+    [1024, 21],
+  ])('a search of %i buckets for one key compares %i hashes', (buckets, compared) => {
+    const { pair, hashes, counts } = sceneOf(buckets, [1]);
+    const treeOf = (side: 0 | 1) => ['', ...[...hashes.values()].map((both) => both[side])];
+    const comparison = { pair, counts, hashes: [treeOf(0), treeOf(1)], range: '', keys: 0, listed: [] } as const;
+    expect(comparisonHeadline(comparison, true)).toMatchObject({ search: { hashes: compared, buckets: 1 } });
   });
 
   it('draws every node of a small tree whose root hashes match, and marks all but the root as unvisited', () => {

@@ -46,7 +46,7 @@ export function MerklePicture({ shown, scene, opened, cost, omitted, room, onOpe
   const fitted = useFitted(free, (within) => layOutMerkle(request, within), room);
   const { layout } = fitted;
 
-  const costs = cost === 'predicted' ? <PredictedCost scene={scene} /> : cost && <RoundCost round={cost} />;
+  const costs = cost === 'predicted' ? <PredictedCost comparison={comparison} /> : cost && <RoundCost round={cost} />;
   if (omitted.includes('tree')) return <div className="my-auto text-base @2xl:text-2xl">{costs}</div>;
 
   return (

@@ -94,12 +94,6 @@ export function inNameOrder(scene: TreeScene): TreeScene {
   };
 }
 
-/** The number of hashes that a round compares: the root, and both children of every inner node that differs. */
-export function countHashesCompared(scene: TreeScene, id = 1): number {
-  if (!differsAt(scene, id) || levelOf(id) === scene.depth) return 1;
-  return 1 + countHashesCompared(scene, 2 * id) + countHashesCompared(scene, 2 * id + 1);
-}
-
 /** Returns the first bucket under tree node `id` that differs, or else the first one that has keys. */
 export function bucketToSelect(scene: TreeScene, id: number): number {
   if (levelOf(id) === scene.depth) return id - 2 ** scene.depth;

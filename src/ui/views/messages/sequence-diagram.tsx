@@ -310,7 +310,7 @@ function ItemLabel({ placed: { item, text, label }, onSelect, onOpen }: ItemLabe
     >
       <div
         style={{ background: isNote ? FILLS[item.tone] : BACKGROUND }}
-        className={`flex max-w-full items-center overflow-hidden rounded-[0.5em] leading-[1.15] whitespace-pre ${isNote ? 'h-[1.55em] border border-current px-[0.35em]' : ''} ${quoted.length > 0 ? 'cursor-pointer' : ''}`}
+        className={`flex max-w-full items-center overflow-hidden leading-[1.15] whitespace-pre ${isNote ? 'h-[1.55em] rounded-[0.5em] border border-current px-[0.35em]' : ''} ${quoted.length > 0 ? 'cursor-pointer' : ''}`}
       >
         {withChips(text, quoted)}
       </div>

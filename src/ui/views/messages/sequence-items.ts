@@ -340,14 +340,12 @@ class ItemBuilder {
         this.note(node, label, label.tone, request);
         break;
       }
-      case 'HintStored':
-        this.note(
-          node,
-          this.labels.quote(event.key, event.siblings, 'hint ', ` for ${event.owner}`),
-          'warn',
-          this.storing.get(`${node} replicated`),
-        );
+      case 'HintStored': {
+        const label = this.labels.quote(event.key, event.siblings, 'hint ', ` for ${event.owner}`);
+        const note = this.note(node, label, 'warn', this.storing.get(`${node} replicated`));
+        note.brief = this.labels.quote(event.key, event.siblings, 'hint ').text; // its arrow names the owner
         break;
+      }
       case 'HintDeleted':
         this.note(node, 'deletes the hint', 'plain');
         break;

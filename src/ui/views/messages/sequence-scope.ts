@@ -63,7 +63,8 @@ export function briefSequence(
   const whole = requestSequence(events, view, request);
   const timeouts = new Set<string>();
   const items = whole.items.flatMap((item): Item | readonly [] => {
-    if (item.kind !== 'note' || item.waitedMs === undefined) return item;
+    if (item.kind !== 'note') return item;
+    if (item.waitedMs === undefined) return { ...item, text: item.brief ?? item.text };
 
     const moment = `${item.lane} ${item.start.at}`;
     if (timeouts.has(moment) || item.start.at > (request.answeredAt ?? item.start.at)) return [];

@@ -63,6 +63,8 @@ export interface Note extends Part {
   readonly lane: string;
   /** Set for a timeout: how long the node has waited. */
   waitedMs?: number;
+  /** A shorter text, for a diagram of one request. */
+  brief?: string;
 }
 
 /** A period on one lane. `end` is undefined while it lasts. */

@@ -29,7 +29,7 @@ export function EngineDiagram({ room, ...engine }: EngineProps & { readonly room
           <p
             data-part={omitted.includes('disk') ? undefined : 'disk'}
             style={inBox(disk)}
-            className="rounded-[0.7em] bg-(--group) px-3.5 py-1.5"
+            className="rounded-[0.7em] bg-(--group) px-3.5 py-0.5"
           >
             <b>Disk</b> {isWide && <span className="text-xs text-ink-2">survives a crash</span>}
           </p>
