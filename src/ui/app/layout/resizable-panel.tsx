@@ -49,7 +49,7 @@ export function ResizablePanel({
 
   const sizeAlongResizeAxis = (element: Element | null | undefined): number =>
     element?.getBoundingClientRect()[isHorizontal ? 'height' : 'width'] ?? 0;
-  const containerSize = () => sizeAlongResizeAxis(panel.current?.parentElement);
+  const containerSize = () => sizeAlongResizeAxis(panel.current?.parentElement?.closest(':not(.contents)'));
   const [percent, setPercent] = useState(0);
   const updatePercent = () => setPercent(Math.round((100 * sizeAlongResizeAxis(panel.current)) / containerSize()));
   useEffect(updatePercent);
