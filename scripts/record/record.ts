@@ -32,6 +32,7 @@ async function screenshotViews(browser: Browser, address: string, folder: string
   const saveScreenshot = async (name: string) => {
     await page.locator(`[data-stage=${name}] [data-diagram]`).waitFor();
     await page.waitForTimeout(1000); // the view starts fetching node data only after its first render
+    await page.getByText('Loading the diagram…').waitFor({ state: 'detached' });
     await page.locator('[data-stage] [aria-busy=true]').waitFor({ state: 'detached' });
     await page.locator('[data-stage]').screenshot({ path: join(folder, `${name}.png`) });
   };
