@@ -9,7 +9,7 @@ import { isPromise, type MaybePromise, runSteps, type Steps, wait } from '../../
 import { probe } from '../../base/probe';
 import type { RandomStream } from '../../base/random';
 import type { Reason } from '../../base/reasons';
-import type { StorageResult } from '../../protocol/inputs';
+import type { StorageResult, StoredRecord } from '../../protocol/inputs';
 import type { StorageCommand, WriteEntry } from '../../protocol/outputs';
 import type { DiskLatency } from '../../protocol/settings';
 import { isDiskFull } from '../../storage/disk/disk';
@@ -21,11 +21,6 @@ import type { StorageEvent } from '../../storage/storage-event';
 
 /** Opens the node's storage engine. A read emits a ReadServed event only if `tracesReads` returns true. */
 export type OpenEngine = (onEvent: (event: StorageEvent) => void, tracesReads: () => boolean) => MaybePromise<Engine>;
-
-export interface StoredRecord {
-  readonly key: string;
-  readonly value: Uint8Array;
-}
 
 type ScanRange = Pick<Extract<StorageCommand, { readonly kind: 'Scan' }>, 'prefix' | 'after' | 'count' | 'bytes'>;
 type Scanned = Extract<StorageResult, { readonly kind: 'Scanned' }>;

@@ -1,17 +1,10 @@
 // Projects the cluster's settings, seed, session and node numbering.
 import type { NodeId } from '../../base/ids';
-import type { LabEvent, Settings } from '../events/event';
-import type { ClusterView } from '../views/views';
-import type { Projection } from './projection';
+import type { LabEvent } from '../events/event';
+import type { ClusterInfoView, ClusterView } from '../views/views';
+import type { Mutable, Projection } from './projection';
 
-export interface ClusterState {
-  settings: Settings | undefined;
-  seed: number;
-  session: number;
-  firstSession: number;
-  everyNode: readonly NodeId[];
-  numbers: ReadonlyMap<NodeId, number>;
-}
+export type ClusterState = Mutable<ClusterInfoView>;
 
 /** The number of distinct node colours. A departed node's colour is reused only after all have been assigned. */
 export const DISTINCT_NUMBERS = 12;

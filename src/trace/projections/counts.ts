@@ -1,16 +1,9 @@
 // Projects cluster-wide totals since the trace began.
 import type { LabEvent } from '../events/event';
-import type { Projection } from './projection';
+import type { CountsView } from '../views/views';
+import type { Mutable, Projection } from './projection';
 
-export interface CountsState {
-  events: number;
-  messagesSent: number;
-  messagesDelivered: number;
-  messagesLost: number;
-  foreignIgnored: number;
-  readRepairs: number;
-  readRepairsSent: number;
-}
+export type CountsState = Mutable<CountsView>;
 
 export const countsProjection: Projection<CountsState> = {
   initial: () => ({

@@ -3,25 +3,17 @@
 import type { LabTime, NodeId } from '../../base/ids';
 import { type DifferingKey, type EventOf, LAB, type LabEvent } from '../events/event';
 import { setBounded } from '../views/bounded';
-import type { MerkleRoundView } from '../views/views';
-import type { Projection } from './projection';
+import type { MerkleRoundView, MerkleView } from '../views/views';
+import type { Mutable, Projection } from './projection';
 
 /** Limit on the (node, peer, range) entries in `latest`. The least recently active entry is evicted. */
 const MAX_PAIRS = 1000;
 export const MAX_DIFFERED = 100;
 const MAX_NAMED_KEYS = 200;
 
-export interface MerkleState {
+export interface MerkleState extends Mutable<MerkleView> {
   readonly latest: Map<string, MerkleRoundView>;
   readonly differed: Map<string, MerkleRoundView>;
-  rounds: number;
-  agreed: number;
-  walked: number;
-  repaired: number;
-  hashes: number;
-  sentBytes: number;
-  fullCopyBytes: number;
-  tombstonesReaped: number;
 }
 
 type RoundEvent = EventOf<'MerkleLevelCompared' | 'BucketsExchanged' | 'AntiEntropyEnded'>;

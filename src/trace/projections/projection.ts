@@ -14,3 +14,6 @@ export interface Projection<State> {
   /** Number of entries in the state, as an estimate of a checkpoint's size. */
   weight(state: State): number;
 }
+
+/** A view whose fields can be assigned. */
+export type Mutable<View> = { -readonly [Field in keyof View]: View[Field] };

@@ -4,9 +4,7 @@ import { dcField } from '../../base/dc-field';
 import type { NodeId } from '../../base/ids';
 import type { EventOf, LabEvent, NodeSettings, RingChange } from '../events/event';
 import type { AddedHost, ClusterView, RingView } from '../views/views';
-import type { Projection } from './projection';
-
-type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
+import type { Mutable, Projection } from './projection';
 
 export interface RingState extends Mutable<Omit<RingView, 'followed'>> {
   /** The initial members, from the settings. */
