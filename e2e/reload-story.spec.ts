@@ -180,6 +180,8 @@ test('a put that is pressed while the history is still loading waits for its con
   });
   await page.route('**/history.worker*', (route) => released.then(() => route.continue()));
   await page.reload();
+  await expect(client(page)).toBeVisible();
+  expect(await client(page).textContent()).not.toContain('no context');
   await putByHand(page, 'cart', 'ink');
   await expect(toast(page)).toContainText('when the history before the reload is restored');
   await expect(page.getByText('Restoring the history from before the reload')).toBeVisible();

@@ -118,9 +118,9 @@ export class FaultBeats {
       }
 
       case 'RequestStalled': {
-        const { request, via, op, key } = event;
+        const { request, via, op, key, client } = event;
         if (isLoadRequest(request) || op === undefined || key === undefined) return; // the beats of traffic cover a load
-        this.say({ kind: 'request-stalled', op, key: this.facts.keyName(key), via }, 'waiting', [via]);
+        this.say({ kind: 'request-stalled', client, op, key: this.facts.keyName(key), via }, 'waiting', [via]);
         return;
       }
 

@@ -155,6 +155,8 @@ export class RequestBeats {
 
   private narrate(request: StoryRequest, event: NodeEvent): void {
     const { node } = event;
+    if (!request.isAnswered && !this.facts.isHealthy && request.detail === 'brief') markUnusual(request); // a fault came
+
     switch (event.kind) {
       case 'RequestForwarded': {
         const isRetry = ({ kind, request }: Beat) =>

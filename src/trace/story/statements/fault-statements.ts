@@ -7,7 +7,7 @@ import { describeEvent } from '../../text/describe-event';
 import { MESSAGE_NAMES } from '../../text/message-names';
 import { countText } from '../../text/units';
 import type { KeyName, Wording } from './terms';
-import { agree, type Failure, nodesText, shortReason } from './wording';
+import { agree, clientText, type Failure, nodesText, shortReason } from './wording';
 
 type Nodes = readonly NodeId[];
 type OfNode = { readonly node: NodeId };
@@ -35,8 +35,18 @@ export const FAULT_WORDINGS = {
   },
   'node-paused': ({ node }: OfNode) => `${node} is paused: it handles no message until it resumes.`,
   'node-resumed': ({ node }: OfNode) => `${node} resumes and handles the messages that were waiting.`,
-  'request-stalled': ({ op, key, via }: { op: Operation; key: KeyName; via: NodeId }) =>
-    `The ${op} of ${key.text} gets no response, because ${via} is paused. It waits until ${via} resumes.`,
+  'request-stalled': ({
+    client,
+    op,
+    key,
+    via,
+  }: {
+    client: string | undefined;
+    op: Operation;
+    key: KeyName;
+    via: NodeId;
+  }) =>
+    `${client === undefined ? 'The' : `${clientText(client)}’s`} ${op} of ${key.text} gets no response, because ${via} is paused. It waits until ${via} resumes.`,
   'conditions-changed': ({ change }: { change: EventOf<'DiskChanged' | 'NodeClockSet'> }) =>
     `${describeEvent(change)}.`,
 

@@ -6,6 +6,7 @@ import { useLab, useViewSelector } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
 import { adoptLastValue, canAdoptLastValue } from '../../../state/client-form';
 import { changeForm } from '../../../state/clients';
+import { useIsRestoring } from '../../../state/restoring';
 import { openDialog } from '../../../state/ui-store';
 import { describeCausalContext, returnedValuesText, unmergedSiblingCount } from './causal-context-text';
 import type { useClient } from './use-client';
@@ -16,6 +17,8 @@ export function CausalContextLine({ client }: { readonly client: ReturnType<type
   const values = useViewSelector(({ view }) => known && returnedValuesText(known, valuesOfKey(view, form.key)));
   const reloaded = useViewSelector(({ view }) => view.cluster.firstSession > 1);
   const canAct = useCanAct();
+  if (useIsRestoring(useLab())) return null; // the contexts come back with the history
+
   const hasSiblings = !form.blind && known !== undefined && unmergedSiblingCount(known) > 1;
   const hasRead = known !== undefined && form.given?.request === known.request;
   const openResolveDialog = () => openDialog('resolve', { selectedKey: form.key });

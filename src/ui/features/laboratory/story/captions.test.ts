@@ -78,6 +78,30 @@ it('narrates a hint’s retry only while no request is running', async () => {
   expect(retries(captionsOf(beats, running))).toEqual([]);
 });
 
+it('names every recipient of a familiar put that a partition interrupts', async () => {
+  const { captions } = await narrate(async (lab) => {
+    for (const value of ['pen', 'cup']) await lab.client('phone').put('cart:alice', value);
+    await lab.pause();
+    void lab.client('phone').put('cart:alice', 'ink', { via: 'n1' });
+    await lab.runFor(0.1);
+    await lab.partition([['n1', 'n2']]);
+    await lab.runFor(400);
+  });
+  expect(captions.findLast(({ kind }) => kind === 'write-stored')?.text).toContain('“ink” and sends it to n3 and n4');
+});
+
+it('names the client whose request waits at a paused node', async () => {
+  const { captions } = await narrate(async (lab) => {
+    await lab.pauseNode('n1');
+    await lab.pause();
+    void lab.client('phone').put('cart:alice', 'ink', { via: 'n1' });
+    await lab.runFor(10);
+    await lab.resumeNode('n1');
+    await lab.runFor(200);
+  });
+  expect(captions[1]?.text).toMatch(/^phone’s put of cart:alice gets no response/);
+});
+
 it('narrates a third request of the selected key', async () => {
   const { captions } = await narrate((lab) =>
     Promise.all(['phone', 'laptop', 'tablet'].map((client) => lab.client(client).put('cart:alice', client))),

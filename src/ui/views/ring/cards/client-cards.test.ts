@@ -3,6 +3,7 @@ import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { create } from '../../../../lab/node-lab';
 import { ringOf } from '../../../../lab/settings/ring-queries';
 import { annotationsOf } from '../scene/annotations';
+import { partitionSides } from '../scene/partition-sides';
 import { chipsText } from '../scene/value-chips';
 
 const cardsOf = (lab: ObservableLab) =>
@@ -55,5 +56,20 @@ it('a request that waits at a paused node has its client’s card, and the other
   await lab.runFor(200);
   await put;
   expect(cardsOf(lab)[1]).toMatchObject({ name: 'phone', response: 'ok' });
+  await lab.close();
+});
+
+it('a put that succeeded during a partition is not dated before it when a node joins one side', async () => {
+  const lab = await create({}, { seed: 1 });
+  await lab.partition([['n1', 'n2']]);
+  await lab.client('laptop').put('cart', 'cup', { via: 'n4' });
+  await lab.runFor(1);
+  await Promise.all([lab.addNode({ id: 'n6', seed: 'n3' }), lab.cut('n6', 'n1'), lab.cut('n6', 'n2')]);
+  await lab.runFor(10);
+
+  const view = lab.trace.latest();
+  const frame = { ring: ringOf(lab.config), sides: partitionSides([...view.nodes.keys()], view) };
+  expect(frame.sides).toHaveLength(2);
+  expect(annotationsOf(view, lab.config, frame, 'cart').clients).toMatchObject([{ response: 'ok' }]);
   await lab.close();
 });

@@ -113,9 +113,7 @@ export function annotationsOf(
   const places = clientPlaces(view, clientCount);
   const stalled = isStill || isAlone || hidden.includes('request') ? [] : stalledCards(view, latest);
 
-  let partitionedAt = 0;
-  for (const { from, to, since } of view.links.cut.values())
-    if (since > partitionedAt && inDifferentGroups(sides, from, to)) partitionedAt = since;
+  const partitionedAt = partitionStart(view, settings, sides);
 
   return {
     summaries:
@@ -152,6 +150,14 @@ export function annotationsOf(
       .sort((a, b) => (a.name < b.name ? -1 : 1)),
     hints: hidden.includes('hint') ? [] : hintsByHolder(view),
   };
+}
+
+/** A node that joins one side later has its links cut then, which does not begin another partition. */
+function partitionStart({ links }: ClusterView, { nodes }: Settings, sides: RingFrame['sides']): number {
+  const original = new Set(nodes.map(({ id }) => id));
+  const cuts = [...links.cut.values()].filter(({ from, to }) => inDifferentGroups(sides, from, to));
+  const amongOriginal = cuts.filter(({ from, to }) => original.has(from) && original.has(to));
+  return (amongOriginal.length > 0 ? amongOriginal : cuts).reduce((latest, { since }) => Math.max(latest, since), 0);
 }
 
 /** Removes the text that students typed: drops the client labels and masks the stored values. */
