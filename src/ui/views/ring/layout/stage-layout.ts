@@ -154,7 +154,7 @@ function stacked(request: StageRequest, area: Box, fontPx: number) {
 
   if (ring === 'large' || ring === 'beside') {
     const isLarge = ring === 'large';
-    const fitsTwo = !isLarge && 2 * height + gap <= 0.4 * area.height;
+    const fitsTwo = !isLarge && 2 * height + gap <= 0.43 * area.height;
     const column = fitsTwo ? 2 * height + gap : height;
     const row = isLarge ? largeRingHeight(area) : clamp(0.3 * area.height, column, 15 * fontPx);
     const network = restFrom(area.y + row + (isLarge ? 0 : gap));
