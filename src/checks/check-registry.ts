@@ -48,7 +48,7 @@ import { checkNoResurrection } from './guarantees/resurrection';
 import { checkRingAgreement } from './guarantees/ring-agreement';
 import { checkMonotonicReads, checkReadYourWrites } from './guarantees/session-guarantees';
 import { checkClientDurability } from './oracle/client-durability';
-import { type CheckReason, reasonText } from './trace-model/check-reasons';
+import { type CheckReason, GRACE_ONLY_PURGE, reasonText } from './trace-model/check-reasons';
 import { type Run, runFromTrace } from './trace-model/run';
 import {
   type Check,
@@ -326,10 +326,14 @@ function specificReasons(
     definition.unless?.filter((exemption) => timestamps === undefined || exemption !== lastWriteWins) ?? [];
   const otherSettings = settingsExemption({ ...definition, unless }, run.settings);
 
+  const wasPurged = ({ key = '' }: Violation) =>
+    run.settings.tombstoneReap === 'grace-only' && (run.histories.get(key)?.reaped.length ?? 0) > 0;
+  const faultOf = (violation: Violation) =>
+    timestamps && (faultExemption(definition, run, violation) ?? (wasPurged(violation) ? GRACE_ONLY_PURGE : undefined));
   const causeOf = (violation: Violation): CheckReason | undefined =>
     violation.exemptionData ??
     causes.get(violation.request) ??
-    (isDiscarded?.(violation) ? timestamps : unsettled || otherSettings);
+    (isDiscarded?.(violation) ? timestamps : unsettled || (otherSettings ?? faultOf(violation)));
   return violations.map((violation) => ({ reason: causeOf(violation) ?? general, violation }));
 }
 

@@ -81,7 +81,7 @@ export function runPlan(plan: Plan): PlanOutcome {
 }
 
 /** Runs only a plan's own steps, so that it may end with faults in force. */
-export function observePlan(plan: Plan, observer: PlanObserver): PlanOutcome {
+export function observePlan(plan: Plan, observer: PlanObserver): PlanOutcome & { readonly isIdle: boolean } {
   const run = new PlanRun(plan, observer);
   run.injectFaults();
   return run;
@@ -131,6 +131,10 @@ class PlanRun implements PlanOutcome {
 
   get now(): LabTime {
     return this.#run.now;
+  }
+
+  get isIdle(): boolean {
+    return this.#run.idle;
   }
 
   injectFaults(): void {

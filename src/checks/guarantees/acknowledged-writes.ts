@@ -71,7 +71,7 @@ export function laterTimestampTest(run: Run): (write: Violation) => boolean {
     const versions = (request && byRequest?.get(request)) ?? [];
     const isOwn = (dot: Dot) => versions.some((version) => versionId(version.dot) === versionId(dot));
 
-    const purged = reaped.map((dot) => ({ dot, value: undefined }));
+    const purged = reaped.filter((dot) => !isOwn(dot)).map((dot) => ({ dot, value: undefined }));
     const stored = [...copies.versionsByDisk(key).values()].flat().filter(({ dot }) => !isOwn(dot));
     const siblings = [...stored, ...purged];
     return versions.some(({ dot }) => coverage.isCoveredByReplica(key, { siblings, clock: [] }, dot));

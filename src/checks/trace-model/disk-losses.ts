@@ -28,7 +28,9 @@ export function diskLossesIn(events: readonly LabEvent[], settings: Settings): r
     if (event.kind === 'BitFlipped') corrupted.add(event.subject);
     if (event.kind === 'DiskWiped' || event.kind === 'DiskImported')
       return { node: event.subject, event, isInjected: true };
-    if (event.node === 'lab' || !reportsLoss(event)) return [];
+    if (event.node === 'lab') return [];
+    // A flipped bit takes its block's records with it, long before a request finds them unreadable.
+    if (!reportsLoss(event) && !(event.kind === 'CorruptionFound' && corrupted.has(event.node))) return [];
     if (event.kind === 'CopiesLeftBehind' && lostNodes.some(({ node }) => node === event.node)) return [];
     const loss = { node: event.node, event, isInjected: corrupted.has(event.node) };
     return event.kind === 'RecordUnreadable' && event.what !== 'copy-behind' ? { ...loss, key: event.key } : loss;

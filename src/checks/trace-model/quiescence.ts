@@ -78,6 +78,8 @@ const disturbsConvergence = ({ kind }: LabEvent): boolean =>
   kind === 'NodeStarted' ||
   kind === 'NodeResumed' ||
   kind === 'DiskWiped' ||
+  kind === 'DiskFull' ||
+  kind === 'DiskHasRoom' ||
   kind === 'LinkCut' ||
   kind === 'LinkHealed' ||
   kind === 'LinkChanged' ||

@@ -75,8 +75,10 @@ it('the story says what a region missed, and how it caught up', async () => {
 
   expect(storyOf(lab).filter((text) => text.startsWith('asia'))).toEqual([
     'asia is cut off from us and eu.',
-    'asia has missed writes to 2 keys.',
-    expect.stringMatching(/^asia has caught up after [\d.]+ s: 1 key by read repair and 1 key by anti-entropy\.$/),
+    'asia lacks acknowledged writes to 2 keys.',
+    expect.stringMatching(
+      /^asia has every acknowledged write after [\d.]+ s: 1 key by read repair and 1 key by anti-entropy\.$/,
+    ),
   ]);
 });
 

@@ -50,15 +50,15 @@ it.each([
     ['present (rules 10, 26, 30): does not hold (not guaranteed: nothing repairs'],
     /does not hold.*timestamps/,
   ],
-  ['caught-up-early', ['west has missed writes', 'That misses “2”'], /caught up/],
-  ['healthy-region-missed', ['c has missed writes'], /\bb (has missed|has caught|to \d)/],
+  ['caught-up-early', ['west lacks acknowledged writes', 'That misses “2”'], /has every/],
+  ['healthy-region-missed', ['c lacks acknowledged writes'], /\bb (lacks|has every|to \d)/],
+  ['wrong-region-missed-delete', ['west lacks acknowledged writes', 'The deleted “v” returns'], /east lacks|has every/],
+  ['catch-up-time-reset', ['dr has every acknowledged write after 30.1 s'], /dr lacks[\s\S]*dr lacks/],
   [
-    'wrong-region-missed-delete',
-    ['west has missed writes', 'The deleted “v” returns'],
-    /east has (missed|caught)|west has caught/,
+    'catches-up-with-repair-off',
+    ['west lacks acknowledged writes', 'so nothing repairs these keys'],
+    /leaves the repair/,
   ],
-  ['catch-up-time-reset', ['dr has caught up after 30.1 s'], /has missed[\s\S]*has missed/],
-  ['catches-up-with-repair-off', ['west has missed writes', 'so nothing repairs it'], /catches up/],
   ['no-node-runs-after-restart', ['No node runs in b'], /n2 restarts[\s\S]*No node runs/],
 ])('%s is described as it happened', async (name, says, never) => {
   const { text, report } = await play(name);
@@ -83,4 +83,19 @@ it('exports a request as its client saw it, and not as a node answered it later'
       .match(/:type :\w+/g)
       ?.sort(),
   ).toEqual([...Array(3).fill(':type :info'), ...Array(3).fill(':type :invoke')]);
+});
+
+it('says which side a new node is on, and not that the network splits again', async () => {
+  const lab = await create({ nodes: 4 }, { seed: 1 });
+  await lab.partition([
+    ['n1', 'n2'],
+    ['n3', 'n4'],
+  ]);
+  await lab.runFor(10);
+  await Promise.all([lab.addNode({ id: 'n5', seed: 'n1' }), lab.cut('n5', 'n3'), lab.cut('n5', 'n4')]);
+  const story = beatsOf(lab.events()).map(({ text }) => text);
+  await lab.close();
+
+  expect(story).toContain('n5 is on the side of n1 and n2, so it cannot reach the other nodes.');
+  expect(story.filter((text) => text.includes('splits'))).toHaveLength(1);
 });

@@ -262,7 +262,7 @@ it('states one total for the keys that a join moves', async () => {
   expect(story).toContainEqual(
     expect.stringMatching(/^key\d+ belongs on the next 3 range owners clockwise, now .*n6.* so n\d deletes/),
   );
-  expect(story).toContain('The current owners send n6 copies of only the keys in its new ranges.');
+  expect(story).toContain('The current owners send n6 only the keys in its new ranges, if there are any.');
   expect(story).toContain(
     `n6 now has the keys of its ranges, so it has joined the ring. In all, ${moved} keys were copied.`,
   );

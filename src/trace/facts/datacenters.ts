@@ -71,14 +71,14 @@ export function lacksWrites(
 
   const nodes = nodesOfDatacenter(view, dc).filter((node) => !isGone(view, node));
   const heldBy = (node: NodeId) => holders.get(node)?.holds.flatMap((id) => versions.get(id) ?? []) ?? [];
-  const purged = [...versions.values()].filter(({ purge, acknowledged }) => purge && acknowledged);
-  const isDeleted = (version: VersionNode) => purged.some((tombstone) => descendsFrom(tombstone, version));
-  if (nodes.some((node) => heldBy(node).some(isDeleted))) return true;
+  const purged = [...versions.values()].filter(({ purge }) => purge);
+  const deleteOf = (version: VersionNode) => purged.find((tombstone) => descendsFrom(tombstone, version));
+  if (nodes.some((node) => heldBy(node).some((version) => deleteOf(version)?.acknowledged))) return true;
 
   const replicas = view.cluster.settings?.replicasPerDc?.[dc] ?? 0;
   const has = (write: VersionNode, node: NodeId) =>
     covers(holders.get(node)?.clock ?? [], write.dot) || isOnItsWay(write, node);
   return [...new Set([...holders.keys()].flatMap(heldBy))]
-    .filter((write) => write.acknowledged && !write.purge && !isDeleted(write))
+    .filter((write) => write.acknowledged && !write.purge && !deleteOf(write))
     .some((write) => nodes.filter((node) => has(write, node)).length < replicas);
 }

@@ -10,7 +10,7 @@ import {
   recordAcknowledgedWrite,
 } from '../views/acknowledged-writes';
 import type { FactView, RequestRecord } from '../views/views';
-import { isLateRepeatOver } from './overwrite';
+import { isLateRepeatOver, isSameWrite } from './overwrite';
 
 /** What clients have been told of each key. */
 export interface KnownVersions {
@@ -42,8 +42,14 @@ export function judgeRead(
   view: FactView,
 ): Pick<RequestRecord, 'missed' | 'wentBack'> {
   const { request, key, context, at, siblings = [] } = response;
-  const newestMissed = (versions: readonly AcknowledgedWrite[]) =>
-    newestMissedWrite(context, withoutOutdated(versions, response, view)) ?? undoneWrite(versions, response, view);
+  const versionOf = ({ dot }: { readonly dot: Dot }) => view.versions.get(key)?.versions.get(versionId(dot));
+  const newestMissed = (all: readonly AcknowledgedWrite[]) => {
+    // To a client, the version that another attempt of a write made is that write.
+    const writes = all.filter(
+      (write) => !siblings.some((sibling) => isSameWrite(versionOf(sibling), versionOf(write))),
+    );
+    return newestMissedWrite(context, withoutOutdated(writes, response, view)) ?? undoneWrite(writes, response, view);
+  };
 
   for (const { dot } of siblings) {
     const isKnown = returned.get(key)?.some((seen) => seen.dot.actor === dot.actor && seen.dot.counter >= dot.counter);
@@ -91,19 +97,25 @@ function undoneWrite(
   });
 }
 
-/** Under last-write-wins, a read need not return a write with a lower timestamp that is also older or discarded. */
+/**
+ * Under last-write-wins, a read need not return a write with a lower timestamp that is also older or discarded. In `cp`,
+ * a later version supersedes a write even if its clock has been truncated.
+ */
 function withoutOutdated(
   writes: readonly AcknowledgedWrite[],
   { key, siblings: [result] = [] }: ResponseEvent,
   { cluster, versions }: FactView,
 ): readonly AcknowledgedWrite[] {
-  if (cluster.settings?.conflicts !== 'last-write-wins' || result === undefined) return writes;
+  const isRegister = cluster.settings?.consistency === 'cp';
+  if (result === undefined || (!isRegister && cluster.settings?.conflicts !== 'last-write-wins')) return writes;
 
   const known = versions.get(key)?.versions;
   const returned = known?.get(versionId(result.dot));
   return writes.filter(({ dot }) => {
     const write = known?.get(versionId(dot));
     if (write?.writtenMs === undefined || returned?.writtenMs === undefined) return true;
+    if (isRegister) return write.mintedAt >= returned.mintedAt || dot.counter >= returned.dot.counter;
+
     const isOutdated = write.mintedAt < returned.mintedAt || write.overruled !== undefined;
     return !isOutdated || write.writtenMs >= returned.writtenMs;
   });

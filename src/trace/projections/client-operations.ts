@@ -1,7 +1,7 @@
 // The clients' view of a whole trace, for checks and exports. A retried request is one operation, from its first sending
 // to the answer that its client got.
 import { firstAttemptOf } from '../../base/attempts';
-import type { RequestId } from '../../base/ids';
+import { addTime, type RequestId } from '../../base/ids';
 import { type EventOf, LAB, type LabEvent, type ResponseEvent } from '../events/event';
 import type { TracedRequest } from '../events/traced-requests';
 import type { RequestRecord } from '../views/views';
@@ -43,9 +43,10 @@ function receiptOfUnreceived({ end, node }: RequestRecord): EventOf<'RequestRece
 export const isUnreceivedPut = ({ received }: TracedRequest): boolean =>
   received.op === 'put' && received.value === undefined;
 
-function answerOf({ end, outcome }: RequestRecord): ResponseEvent | undefined {
+/** A response from another datacenter still has to travel to its client. */
+function answerOf({ end, outcome, oneWayUs = 0 }: RequestRecord): ResponseEvent | undefined {
   if (end === undefined || outcome === 'pending' || outcome === 'unanswered') return undefined;
-  if (end.kind === 'RequestAnswered') return end.outcome === outcome ? end : { ...end, outcome };
+  if (end.kind === 'RequestAnswered') return { ...end, outcome, at: addTime(end.at, oneWayUs) };
 
   const { request, op, key, at, seq, afterMs } = end;
   const reason = `the client gave up after ${afterMs} ms`;

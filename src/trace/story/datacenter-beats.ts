@@ -31,6 +31,7 @@ export class DatacenterBeats {
   private readonly catchUps = new Map<string, CatchUp>();
   /** The writes that a replica has neither lost nor responded to. */
   private readonly travelling = new Map<MessageId, NodeEvent<'MessageSent'>>();
+  private isRecovering = false;
 
   constructor(
     private readonly list: BeatList,
@@ -47,7 +48,11 @@ export class DatacenterBeats {
 
     const isLastOfBatch = next?.kind !== event.kind || next.at !== event.at;
     if (changesFaults(event) && isLastOfBatch) for (const dc of names) this.updateReachability(dc, event.at);
-    if (this.catchUps.size > 0) this.announceMissed();
+
+    // What a node has recovered from its disk is known only at the last event of its start.
+    if (event.kind === 'NodeStarted') this.isRecovering = true;
+    if (event.kind === 'HintsRecovered' || event.kind === 'NodeCrashed') this.isRecovering = false;
+    if (this.catchUps.size > 0 && !this.isRecovering) this.announceMissed();
   }
 
   private trackWrites(event: NodeEvent): void {

@@ -36,6 +36,8 @@ const FINDINGS: Readonly<Record<ReplicaStatus['status'], Finding>> = {
 export class RepairBeats {
   /** How the latest delivery of each hint began. Only a change is narrated. */
   private readonly deliveries = new Map<string, 'sent' | 'failed'>();
+  /** The peer from which each node last received copies. A node can take part in several exchanges at once. */
+  private readonly copiesFrom = new Map<NodeId, NodeId>();
   /** Conflicts that have had a beat. Every replica meets the same conflict, and only the first is narrated. */
   private readonly conflicts = new Map<string, true>();
   /** The followed read repairs, as `n1 cart`. */
@@ -64,6 +66,8 @@ export class RepairBeats {
     if (endsFault || ('round' in event && !this.facts.isHealthy)) this.faultyAt = event.at;
     if (event.kind.startsWith('Hint')) this.handOff(event);
     else if ('round' in event) this.compare(event);
+    else if (event.kind === 'MessageDelivered' && event.type.endsWith('Copies'))
+      this.copiesFrom.set(event.node, event.from);
     else if (event.kind === 'VersionStored') this.store(event);
     else if (event.kind === 'ReadRepairSent') this.sendRepair(event);
   }
@@ -162,7 +166,10 @@ export class RepairBeats {
     if (cause === 'recovered' || cause === 'coordinated') return;
 
     const before = this.facts.stored(node, key);
-    const isInRound = this.round?.nodes.includes(node) === true && at - this.round.at < ROUND_TIMEOUT_US;
+    const isInRound =
+      this.round !== undefined &&
+      [node, this.copiesFrom.get(node)].every((each) => each && this.round?.nodes.includes(each)) &&
+      at - this.round.at < ROUND_TIMEOUT_US;
     const [topic, by, isFollowed] =
       cause === 'hint-delivery'
         ? (['hint', cause, this.list.follows('hints', key)] as const)

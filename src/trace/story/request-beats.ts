@@ -250,7 +250,17 @@ export class RequestBeats {
       return { kind: 'newest-sent', node, to, key: this.facts.keyName(received.key), hasMajority: counted >= needed };
 
     const { created, keeps } = write;
-    return { kind: 'write-stored', node, value: created.version, keeps, to, quorum: quorumOf(request, needed) };
+    const { settings, isFullyTraced } = this.facts;
+    const isUncertain = settings?.conflicts === 'last-write-wins' && !isFullyTraced && created.replaced.length === 0;
+    return {
+      kind: 'write-stored',
+      node,
+      value: created.version,
+      keeps,
+      isUncertain,
+      to,
+      quorum: quorumOf(request, needed),
+    };
   }
 
   private recordRead({ returned, readFromHint, statuses, received: { key } }: StoryRequest, node: NodeId): void {

@@ -3,7 +3,7 @@
 import { isLargeCluster } from '../../base/cluster-size';
 import { type NodeId, usFromMs } from '../../base/ids';
 import type { RingChange } from '../events/event';
-import { obstacleBetween } from '../facts/faults';
+import { changesFaults, obstacleBetween } from '../facts/faults';
 import { ringWaitCause } from '../facts/ring-wait';
 import { ringWaitOf } from '../projections/ring';
 import { MAX_KEYS } from '../projections/versions';
@@ -44,6 +44,8 @@ export class RingBeats {
 
   /** A healthy change may also wait, so a wait is narrated only if it outlasts a gossip interval. */
   private newWait: Wait | undefined;
+  /** The wait that was narrated last. When the faults change, it may have another cause. */
+  private lastWait: Wait | undefined;
 
   constructor(
     private readonly list: BeatList,
@@ -58,6 +60,8 @@ export class RingBeats {
     const { node } = event;
     const { progress } = this;
     this.sayIfStillWaiting(event);
+    if (this.lastWait !== undefined && changesFaults(event)) this.newWait = { ...this.lastWait, at: event.at };
+    if (event.kind === 'RingAdopted' && node === this.lastWait?.node) this.lastWait = undefined;
     if (event.kind === 'NodeAdded' || event.kind === 'RingChangeProposed') this.isRequested = true;
     if (event.kind === 'RingChangeBegun' || event.kind === 'RingChangeRefused') this.isRequested = false;
 
@@ -147,6 +151,7 @@ export class RingBeats {
     this.newWait = undefined;
     if (isOver || !this.isChanging) return;
 
+    this.lastWait = wait;
     this.sayReason(wait);
     this.sayCause(wait);
   }

@@ -4,7 +4,7 @@ import type { RingChange } from '../../../protocol/ring/configuration';
 import type { MEMBERSHIP_WORDINGS } from '../../../trace/story/statements/membership-statements';
 import type { RING_WORDINGS } from '../../../trace/story/statements/ring-statements';
 import type { StatementOf } from '../../../trace/story/statements/terms';
-import { areSame, type Checks, type Moment } from './moment';
+import type { Checks, Moment } from './moment';
 
 const hasConfirmed = (m: Moment, by: NodeId, node: NodeId, of: NodeId): boolean =>
   m.received('AnswerSuspicion', by, node).some(({ message }) => message.suspect === of && message.confirms);
@@ -40,7 +40,11 @@ export const MEMBERSHIP_CHECKS: Checks<StatementOf<typeof MEMBERSHIP_WORDINGS>> 
   }),
   'gossip-merged': ({ node, from, risen, silent }, m) => ({
     thoseHaveRisen: m.witness.merges.some(
-      (merge) => merge.at === m.at && merge.to === node && merge.from === from && areSame(merge.risen, risen),
+      (merge) =>
+        merge.at === m.at &&
+        merge.to === node &&
+        merge.from === from &&
+        risen.every((each) => merge.risen.includes(each)),
     ),
     isDown: silent === undefined || m.is(silent, 'down'),
   }),

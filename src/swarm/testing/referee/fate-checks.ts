@@ -2,9 +2,13 @@
 import type { Loss } from '../../../trace/facts/write-fate';
 import type { FATE_WORDINGS, LateAttempt, LostWrite, Skew } from '../../../trace/story/statements/fate-statements';
 import type { Named, StatementOf } from '../../../trace/story/statements/terms';
-import { hasSeen } from './client-history';
+import { hasSeen, type Raw } from './client-history';
 import { type Checks, type Claims, idsIn, type Moment } from './moment';
 import { isDuplicated, isLate, resurrectionClaims } from './response-checks';
+
+/** A version is stamped before it is durable. */
+const stampedAt = ({ clock, dot }: Raw<'VersionMinted'>): number =>
+  1000 * (clock.find(({ actor }) => actor === dot.actor)?.timeMs ?? 0);
 
 const isAcknowledged = (m: Moment, { id }: Named): boolean => m.acknowledged.some((write) => write.id === id);
 
@@ -108,7 +112,9 @@ export const FATE_CHECKS: Checks<StatementOf<typeof FATE_WORDINGS>> = {
     const graceUs = 1000 * (m.settings.tombstoneGraceMs - 1);
     return {
       isDeleted: m.replica(node).includes(undefined),
-      graceIsOver: tombstones.some(({ created }) => created.value === undefined && created.at + graceUs <= m.at),
+      graceIsOver: tombstones.some(
+        ({ created }) => created.value === undefined && stampedAt(created) + graceUs <= m.at,
+      ),
       everyReplicaHadIt:
         !isConfirmed ||
         m

@@ -21,10 +21,13 @@ function changedPairs(m: Moment, toCut: boolean): number {
   return new Set(pairs).size;
 }
 
-export const areSeparate = (sides: Sides, m: Moment): boolean =>
-  sides.every((side) =>
-    sides.every((other) => other === side || side.every((from) => other.every((to) => m.endsCut(from, to)))),
+/** A node that is down joins no sides. */
+export function areSeparate(sides: Sides, m: Moment): boolean {
+  const running = sides.map((side) => side.filter((node) => m.witness.state(node).after(m.at) !== 'down'));
+  return running.every((side) =>
+    running.every((other) => other === side || side.every((from) => other.every((to) => m.endsCut(from, to)))),
   );
+}
 
 /** Whether the nodes are all those of these datacenters, apart from any that have left. */
 export const areRegions = (regions: readonly string[], nodes: readonly NodeId[], m: Moment): boolean =>
@@ -47,9 +50,11 @@ export const FAULT_CHECKS: Checks<StatementOf<typeof FAULT_WORDINGS>> = {
   },
   'node-paused': ({ node }, m) => ({ isPaused: isCommanded(m, 'PauseNode', node) && m.is(node, 'paused') }),
   'node-resumed': ({ node }, m) => ({ resumes: isCommanded(m, 'ResumeNode', node) && m.is(node, 'paused') }),
-  'request-stalled': ({ op, key, via }, m) => ({
+  'request-stalled': ({ client, op, key, via }, m) => ({
     isPaused: m.is(via, 'paused'),
-    isSent: m.commands('Request', 0).some(({ request }) => request.op === op && request.key === key.name),
+    isSent: m
+      .commands('Request', 0)
+      .some(({ request }) => request.client === client && request.op === op && request.key === key.name),
   }),
   'conditions-changed': ({ change }, m) => ({
     isCommanded:
@@ -76,10 +81,11 @@ export const FAULT_CHECKS: Checks<StatementOf<typeof FAULT_WORDINGS>> = {
     hasCompared: isCp || m.sent('CompareMerkle', node).length + m.sent('AnswerMerkle', node).length > 0,
   }),
 
-  'link-cut': ({ pairs, from, to, isBothWays, sides, regions, oneWay }, m) => ({
+  'link-cut': ({ pairs, from, to, isBothWays, sides, joiner, regions, oneWay }, m) => ({
     countsThePairs: changedPairs(m, true) === pairs,
     isCut: m.endsCut(from, to) && (!isBothWays || m.endsCut(to, from)),
     sidesAreSeparate: areSeparate(sides, m),
+    isNew: joiner === undefined || m.commands('AddNode').some(({ member }) => member.id === joiner),
     sidesAreRegions: regions?.every((names, i) => areRegions(names, sides[i] ?? [], m)) ?? true,
     isOneWay: oneWay?.from.every((a) => oneWay.to.every((b) => m.endsCut(a, b) && !m.endsCut(b, a))) ?? true,
   }),
@@ -97,10 +103,9 @@ export const FAULT_CHECKS: Checks<StatementOf<typeof FAULT_WORDINGS>> = {
     };
   },
   'message-changed': ({ from, to, type, fate }, m) => {
-    const [command] = m.commands('Message');
-    const expected =
-      command?.fate === 'drop' ? 'dropped' : command?.fate === 'duplicate' ? 'duplicated' : 'rescheduled';
-    return { isCommanded: command !== undefined && fate === expected, wasSent: m.sent(type, from, to).length > 0 };
+    const fates = m.commands('Message').map((command) => (typeof command.fate === 'string' ? command.fate : 'deliver'));
+    const wanted = { dropped: 'drop', duplicated: 'duplicate', rescheduled: 'deliver' } as const;
+    return { isCommanded: fates.includes(wanted[fate]), wasSent: m.sent(type, from, to).length > 0 };
   },
 };
 
@@ -111,7 +116,9 @@ export const STORAGE_CHECKS: Checks<StatementOf<typeof STORAGE_WORDINGS>> = {
   'memtable-full': ({ node }, m) => ({ isRotated: m.eventsOf(node, 'MemtableRotated').length > 0 }),
   'memtable-flushed': ({ node, entries, table }, m) => ({
     isWritten: m.eventsOf(node, 'TableWritten').some((each) => each.table === table && each.entries === entries),
-    isNoCompaction: !m.events('CompactionEnded', 0).some((end) => end.node === node && tablesOf(end).includes(table)),
+    isNoCompaction: !m
+      .events('CompactionEnded', m.witness.boots.findLast((boot) => boot.node === node && boot.at <= m.at)?.at)
+      .some((end) => end.node === node && tablesOf(end).includes(table)),
   }),
   'compaction-started': ({ node, level, inputs }, m) => ({
     starts: m.eventsOf(node, 'CompactionStarted').some((each) => each.level === level && each.inputs.length === inputs),

@@ -147,7 +147,7 @@ function traffic(context: Context): PlanStep[] {
     keys: pick(random, [1, 1, 4]),
     prefix: 'k',
     skew: 'uniform',
-    valueBytes: 1,
+    valueBytes: 24, // long enough for the values to differ
     via: undefined,
     trace: random.chance(0.07) ? 'counts' : 'all',
     ...(level && { quorum: { r: level, w: level } }),

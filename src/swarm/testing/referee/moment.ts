@@ -42,6 +42,8 @@ export class Truth {
     readonly settings: Settings,
     readonly events: readonly LabEvent[],
     readonly witness: Witness,
+    /** Whether the run ended with no work in progress. */
+    readonly endsIdle: boolean,
   ) {
     this.clients = new ClientHistory(events);
     this.eventsByKind = groupBy(events, ({ kind }) => kind);

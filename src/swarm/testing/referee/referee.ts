@@ -32,7 +32,7 @@ export function refereePlan(plan: Plan): Ruling {
   const witness = new Witness();
   const outcome = observePlan(plan, witness);
   const { settings, events } = outcome;
-  const truth = new Truth(settings, events, witness);
+  const truth = new Truth(settings, events, witness, outcome.isIdle);
 
   const findings: Finding[] = [];
   const checked = new Set<string>();

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../base/ids';
 import type { REPAIR_WORDINGS } from '../../../trace/story/statements/repair-statements';
 import type { StatementOf } from '../../../trace/story/statements/terms';
-import { hasSeen, type Version } from './client-history';
+import { hasSeen, idOf, type Version } from './client-history';
 import { areSame, type Checks, idsIn, idsOf, type Moment } from './moment';
 
 type Pair = { readonly node: NodeId; readonly peer: NodeId };
@@ -22,15 +22,13 @@ const countOf = (m: Moment, kind: string) => m.subject.events?.filter((event) =>
 
 /** Whether a copy of the write that was sent before now is still to arrive, or to become durable. */
 function isOnItsWay(write: Version, node: NodeId, m: Moment): boolean {
-  const soon = m.with({ at: m.at + 1000 * m.settings.requestTimeoutMs, request: write.attempt.id });
-  const isSent = m.with({ request: write.attempt.id }).sent('ReplicatePut', undefined, node).length > 0;
-  const arrivals = soon.received('ReplicatePut', undefined, node);
-  const lostSince = m.at - 1000 * m.settings.replicaTimeoutMs;
-  return (
-    isSent &&
-    (arrivals.some(({ at }) => at >= lostSince) ||
-      (!m.wasObstructed(write.created.node as NodeId, node, write.created.at) && write.created.at >= lostSince))
-  );
+  const now = m.with({ request: write.attempt.id });
+  const copy = now.sent('ReplicatePut', undefined, node).at(-1);
+  if (copy === undefined || now.sent('AcknowledgePut', node).length > 0) return false;
+
+  const arrival = now.with({ at: Number.POSITIVE_INFINITY }).received('ReplicatePut', undefined, node).at(-1);
+  if (arrival !== undefined) return !m.was(node, 'down', Math.min(arrival.at, m.at));
+  return !m.wasObstructed(copy.from, node, copy.at) && copy.at >= m.at - 1000 * m.settings.replicaTimeoutMs;
 }
 
 /** The acknowledged writes of the key that a home replica in the region lacks, and that are not on their way to it. */
@@ -48,6 +46,9 @@ function lackedIn(dc: string, m: Moment): readonly Version[] {
       replicas.some((node) => !m.hasSeen(node, write) && !isPurgedOn(node, write) && !isOnItsWay(write, node, m)),
   );
 }
+
+const isPurged = ({ id }: Version, m: Moment): boolean =>
+  m.events('TombstoneReaped', 0).some(({ key, dots }) => key === m.key && dots.map(idOf).includes(id));
 
 /** Whether none of the region's nodes runs, or all its links to or from another region are cut. */
 function isOut(dc: string, m: Moment): boolean {
@@ -118,7 +119,9 @@ export const REPAIR_CHECKS: Checks<StatementOf<typeof REPAIR_WORDINGS>> = {
     const then = m.with({ at: write?.created.at ?? 0 });
     return {
       hasThoseVersions: states.some((ids) => areSame(ids, idsOf(versions))),
-      cameThatWay: SOURCES[by].some((kind) => m.received(kind, undefined, node).length > 0),
+      cameThatWay:
+        SOURCES[by].some((kind) => m.received(kind, undefined, node).length > 0) ||
+        (by === 'hint-delivery' && m.records.some((record) => record.node === node && record.owner !== undefined)),
       hadThemBefore: !isUnchanged || states.filter((ids) => areSame(ids, idsOf(versions))).length >= states.length - 1,
       hadTheReplaced: replaced === undefined || states.some((ids) => areSame(ids, idsOf(replaced))),
       hadThatFault:
@@ -177,7 +180,9 @@ export const REPAIR_CHECKS: Checks<StatementOf<typeof REPAIR_WORDINGS>> = {
   'datacenter-caught-up': ({ dc, afterUs }, m) => {
     const keys = [...m.truth.clients.versions.keys()].map((key) => m.with({ key }));
     return {
-      lacksNothing: keys.every((each) => lackedIn(dc, each).every((write) => each.holders(write).length === 0)),
+      lacksNothing: keys.every((each) =>
+        lackedIn(dc, each).every((write) => each.holders(write).length === 0 || isPurged(write, each)),
+      ),
       countsFromItsReturn: returnsOf(dc, m).at(-1) === m.at - afterUs,
     };
   },

@@ -143,6 +143,9 @@ export const REASON_CHECKS: Checks<CheckReason> = {
   }),
 };
 
+/** `--check` waits until the cluster is idle, which a plan does not. */
+const NEED_AN_IDLE_RUN = ['acknowledged-writes-present', 'convergence', 'hint-accounting', 'resurrection'];
+
 const isClean = (m: Moment): boolean => m.operations.every(({ outcome }) => outcome === 'ok');
 
 export const SUMMARY_CHECKS: Checks<SummaryStatement> = {
@@ -183,7 +186,9 @@ export const SUMMARY_CHECKS: Checks<SummaryStatement> = {
   },
 
   // The nodes follow their rules in every plan, so a violated guarantee is a false accusation.
-  'check-failed': ({ isUndecided }) => ({ isOnlyUndecided: isUndecided }),
+  'check-failed': ({ check, isUndecided }, m) => ({
+    isNoAccusation: isUndecided || (NEED_AN_IDLE_RUN.includes(check) && !m.truth.endsIdle),
+  }),
   'not-checkable': ({ reason }, m) =>
     reason.kind === 'untraced' ? REASON_CHECKS.untraced(reason, m) : { isUntraced: false },
   'responses-missing': ({ unanswered, requests }, m) => ({

@@ -57,13 +57,15 @@ export const REQUEST_CHECKS: Checks<StatementOf<typeof REQUEST_WORDINGS>> = {
     waitsThatLong: m.eventsOf(node, 'RequestQueued').some((queued) => queued.waitUs === waitUs),
   }),
 
-  'write-stored': ({ node, value, keeps, to, quorum }, m) => {
+  'write-stored': ({ node, value, keeps, isUncertain, to, quorum }, m) => {
     const carries = (peer: NodeId) =>
-      m.sent('ReplicatePut', node, peer).some(({ message }) => idsIn(message.set).includes((keeps ?? value).id ?? ''));
+      m
+        .sent('ReplicatePut', node, peer)
+        .some(({ message }) => isUncertain || idsIn(message.set).includes((keeps ?? value).id ?? ''));
     const timestampOf = (named: typeof keeps) => m.version(named)?.created.writtenMs ?? Number.NaN;
     return {
       isTheRequestsVersion: m.version(value)?.attempt === m.attempt,
-      isOnItsDisk: m.holds(node, keeps ?? value, m.version(value)?.created.at),
+      isOnItsDisk: isUncertain || m.holds(node, keeps ?? value, m.version(value)?.created.at),
       isSent: to.every(carries),
       keepsALaterTimestamp: keeps === undefined || timestampOf(keeps) >= timestampOf(value),
       needsThatQuorum: isQuorumRight(quorum, m),

@@ -26,7 +26,10 @@ function misses(read: Operation | undefined, write: Version | undefined, m: Mome
 
   const returned = returnedBy(read, m);
   if (returned.some(({ operation }) => operation === write.operation)) return false;
-  if (!hasSeen(read.response.context, write.created.dot)) return true;
+  const isNewerRegister =
+    m.settings.consistency === 'cp' &&
+    returned.some(({ created }) => created.dot.counter > write.created.dot.counter && created.at > write.created.at);
+  if (!hasSeen(read.response.context, write.created.dot) && !isNewerRegister) return true;
   return returned.length > 0 && returned.every(({ attempt }) => (attempt.end?.at ?? m.at) < write.operation.sentAt);
 }
 
@@ -231,7 +234,7 @@ export const RESPONSE_CHECKS: Checks<StatementOf<typeof RESPONSE_WORDINGS>> = {
   }),
   'request-unknown': ({ cause }, m) => ({
     isUnknown: m.operation?.outcome === 'unknown',
-    isNotCalledRejected: cause?.kind !== 'too-few-up' && cause?.kind !== 'conflict',
+    isNotCalledRejected: cause?.kind !== 'conflict',
     ...causeClaims(cause, m),
   }),
   'quorum-explained': ({ option }, m) => ({ wasAskedFor: option in (m.attempt?.received?.quorum ?? {}) }),

@@ -255,7 +255,7 @@ const RETRYING_LOAD = {
   keys: 1,
   prefix: 'k',
   skew: 'uniform',
-  valueBytes: 1,
+  valueBytes: 24,
   via: undefined,
   trace: 'all',
   timeoutMs: 80,

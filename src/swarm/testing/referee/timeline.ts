@@ -1,7 +1,7 @@
 // A value that changes over lab time. Nodes run in windows, so the order of changes within one instant is not known.
 
 export class Timeline<Value> {
-  readonly #changes: { readonly at: number; readonly value: Value }[];
+  #changes: { readonly at: number; readonly value: Value }[];
 
   constructor(initial: Value) {
     this.#changes = [{ at: Number.NEGATIVE_INFINITY, value: initial }];
@@ -14,6 +14,11 @@ export class Timeline<Value> {
   /** REQUIRES: `at` does not decrease. */
   set(at: number, value: Value): void {
     if (value !== this.latest) this.#changes.push({ at, value });
+  }
+
+  /** Forgets the changes from `from` until just before `to`. */
+  undo(from: number, to: number): void {
+    this.#changes = this.#changes.filter(({ at }) => at < from || at >= to);
   }
 
   /** Returns the value at the end of the instant. */

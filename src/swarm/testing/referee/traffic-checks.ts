@@ -12,9 +12,12 @@ import { goesBackwards, isStale } from './response-checks';
 export const atEndOf = ({ attempts, key, endedAt }: Operation, m: Moment): Moment =>
   m.with({ at: endedAt, key, request: attempts.at(-1)?.id });
 
+/** The referee does not know the requests of a load that records only its counts. */
+const isUntraced = (m: Moment): boolean => m.commands('Load', 0).some(({ plan }) => plan.trace !== 'all');
+
 /** A request that ends at the very start or end of the period may count on either side. */
 function countClaims({ from, counts }: TrafficPeriod, m: Moment): Claims {
-  if (m.commands('Load', 0).some(({ plan }) => plan.trace !== 'all')) return { isTraced: counts.unchecked >= 0 };
+  if (isUntraced(m)) return {};
 
   const ended = m.operations.filter(({ endedAt }) => from <= endedAt && endedAt <= m.at);
   const inside = ended.filter(({ endedAt }) => from < endedAt && endedAt < m.at);
@@ -50,7 +53,8 @@ function conditionClaims({ from, conditions, counts }: TrafficPeriod, m: Moment)
     stoppedAreNamed: stopped.every((node) => named(stateOf(node)).includes(node)),
     sidesAreSeparate: areSeparate(conditions.sides, start),
     regionsAreDown: conditions.downDcs === undefined || areRegions(conditions.downDcs, named('down'), start),
-    silenceHasAFault: counts.unanswered === 0 || !isFaultFree || start.nodes.some((node) => isLostHost(node, start)),
+    silenceHasAFault:
+      counts.unanswered === 0 || isUntraced(m) || !isFaultFree || start.nodes.some((node) => isLostHost(node, start)),
   };
 }
 
@@ -65,11 +69,14 @@ const hintsOn = (m: Moment) =>
     ({ node, owner, contents }) => owner && contents.after(m.at) && !m.isGone(node),
   );
 
-/** The keys of which two nodes that count have different replicas throughout the instant. */
-const differingKeys = (m: Moment) =>
+/** The keys whose replicas differ throughout the instant. `withFormer` counts a copy that is still to be handed off. */
+const differingKeys = (m: Moment, withFormer = false) =>
   [...m.truth.recordsByKey.keys()].filter((key) => {
     const ofKey = m.with({ key });
-    const replicas = ofKey.homeReplicas().filter((node) => !m.isGone(node));
+    const replicas = m.nodes.filter(
+      (node) =>
+        !m.isGone(node) && (ofKey.homeReplicas().includes(node) || (withFormer && ofKey.replica(node).some(Boolean))),
+    );
     const [first = [], ...others] = replicas.map((node) => ofKey.replica(node).map((set) => idsIn(set).join()));
     return !first.some((state) => others.every((states) => states.includes(state)));
   });
@@ -98,8 +105,7 @@ export const TRAFFIC_CHECKS: Checks<StatementOf<typeof TRAFFIC_WORDINGS>> = {
     const slowestUs = Math.max(...ended.map(({ sentAt, endedAt }) => endedAt - sentAt));
     const returnTripUs = m.events('ClientFailedOver', 0).at(-1)?.oneWayUs ?? 0;
     return {
-      someRequestTookThatLong:
-        m.commands('Load', 0).some(({ plan }) => plan.trace !== 'all') || p99Us <= 1.1 * (slowestUs + returnTripUs),
+      someRequestTookThatLong: isUntraced(m) || p99Us <= 1.1 * (slowestUs + returnTripUs),
       someNodeWasPaused: delayed === 0 || m.commands('PauseNode', 0).length > 0,
     };
   },
@@ -140,10 +146,10 @@ export const TRAFFIC_CHECKS: Checks<StatementOf<typeof TRAFFIC_WORDINGS>> = {
   'repeat-explained': (_, m) => ({ tookEffectTwice: (m.operation?.versions.length ?? 0) > 1 }),
   'retries-add-load': ({ requests, retries }, m) => {
     const ended = m.operations.filter(({ endedAt }) => endedAt <= m.at);
-    const isUntraced = m.commands('Load', 0).some(({ plan }) => plan.trace !== 'all');
     return {
       isOverloaded: m.events('UtilisationReported', 0).some(({ rejected }) => rejected > 0),
-      madeThatMany: isUntraced || requests + retries <= ended.reduce((sum, { attempts }) => sum + attempts.length, 0),
+      madeThatMany:
+        isUntraced(m) || requests + retries <= ended.reduce((sum, { attempts }) => sum + attempts.length, 0),
     };
   },
   'traffic-failover': ({ from, to }, m) => ({
@@ -164,7 +170,7 @@ export const TRAFFIC_CHECKS: Checks<StatementOf<typeof TRAFFIC_WORDINGS>> = {
   }),
   'traffic-hints-drained': ({ differ }, m) => ({
     noHintWaits: hintsOn(m).every(({ contents }) => contents.during(m.at).includes(undefined)),
-    replicasDiffer: !differ || differingKeys(m).length > 0,
+    replicasDiffer: !differ || differingKeys(m, true).length > 0,
   }),
   'traffic-converged': (_, m) => ({ replicasAgree: differingKeys(m).length === 0 }),
 };

@@ -41,6 +41,8 @@ export interface DiskRecord {
   readonly contents: Timeline<VersionSet | undefined>;
 }
 
+const CARRY_HEARTBEATS = ['Gossip', 'AskSuspicion', 'AnswerSuspicion'];
+
 const UP: Belief = { status: 'up', lastHeartbeatAt: 0 as Belief['lastHeartbeatAt'] };
 
 export class Witness implements PlanObserver {
@@ -49,7 +51,7 @@ export class Witness implements PlanObserver {
   readonly sent = new Map<string, Transmission[]>();
   readonly received = new Map<string, Transmission[]>();
   readonly clientInputs: { readonly at: number; readonly node: NodeId; readonly request: string }[] = [];
-  /** For each gossip message that a node has handled, the nodes whose heartbeat rose in its table. */
+  /** For each message with heartbeats that a node has handled, the nodes whose heartbeat or incarnation rose. */
   readonly merges: (Pick<Transmission, 'at' | 'from' | 'to'> & { readonly risen: readonly NodeId[] })[] = [];
   readonly boots: { readonly at: number; readonly node: NodeId; readonly records: number }[] = [];
   readonly records = new Map<string, DiskRecord>();
@@ -95,11 +97,15 @@ export class Witness implements PlanObserver {
 
   /** Takes from the trace only what no command or state machine shows: a host that stops, and a damaged disk. */
   onEvent(event: LabEvent): void {
+    if (event.kind === 'NodeCrashed') this.#undoWindow(event.subject, event.at);
     if (event.kind === 'NodeCrashed' || event.kind === 'NodeLeft') this.state(event.subject).set(event.at, 'down');
     if (event.kind === 'NodeStarted') this.state(event.subject).set(event.at, 'up'); // after a crash of the same instant
     if (event.kind === 'NodeLeft' || event.kind === 'DiskPutAside') this.#replaceDisk(event.subject, [], event.at);
-    if (event.kind === 'RecordUnreadable' && event.what === 'copy')
-      this.records.get(`${event.node} d/${event.key}`)?.contents.set(event.at, undefined);
+    if (event.kind !== 'RecordUnreadable' || event.what !== 'copy') return;
+
+    const contents = this.records.get(`${event.node} d/${event.key}`)?.contents;
+    const isRewritten = contents?.changeTimes.some((at) => at >= event.at);
+    if (!isRewritten) contents?.set(event.at, undefined);
   }
 
   boot(spec: BootSpec): PreparedBoot {
@@ -159,14 +165,12 @@ export class Witness implements PlanObserver {
 
     const { from, message } = input;
     add(this.received, { at, from, to, message });
-    if (message.kind !== 'Gossip' || core.members.isLarge) return undefined;
+    if (!CARRY_HEARTBEATS.includes(message.kind) || core.members.isLarge) return undefined;
 
     const stampOf = ({ incarnation, heartbeat }: MembershipRow) => `${incarnation} ${heartbeat}`;
     const before = new Map([...core.members.rows()].map((row) => [row.node, stampOf(row)]));
     return () => {
-      const rows = [...core.members.rows()].filter(
-        (row) => before.get(row.node) !== stampOf(row) && row.lastHeartbeatAt === at,
-      );
+      const rows = [...core.members.rows()].filter((row) => before.get(row.node) !== stampOf(row));
       this.merges.push({ at, from, to, risen: rows.map((row) => row.node) });
     };
   }
@@ -187,6 +191,12 @@ export class Witness implements PlanObserver {
     };
     const fields = Object.keys(now) as (keyof Knowledge)[];
     if (fields.some((field) => knowledge.latest?.[field] !== now[field])) knowledge.set(at, now);
+  }
+
+  /** If a commit fails, the host crashes at the start of its window, and what the node did afterwards never happened. */
+  #undoWindow(node: NodeId, at: number): void {
+    const restart = this.boots.find((boot) => boot.node === node && boot.at >= at)?.at ?? Number.POSITIVE_INFINITY;
+    for (const record of this.records.values()) if (record.node === node) record.contents.undo(at, restart);
   }
 
   #replaceDisk(node: NodeId, entries: readonly WriteEntry[], at: number): void {

@@ -89,14 +89,19 @@ function linksText({ pairs, from, to, isBothWays }: ChangedLinks): string {
 function linkCutText(
   cut: ChangedLinks & {
     sides: Sides;
+    /** The new node whose links these are, if one has just been added. */
+    joiner: NodeId | undefined;
     regions: readonly (readonly string[])[] | undefined;
     oneWay: { readonly from: Nodes; readonly to: Nodes } | undefined;
   },
 ): Wording {
-  const { sides, regions, oneWay } = cut;
+  const { sides, joiner, regions, oneWay } = cut;
   const [smaller = [], larger = []] = sides;
   const [few = [], rest = []] = regions ?? [];
   const plain = `${linksText(cut)} cut.`;
+
+  const peers = sides.find((side) => joiner && side.includes(joiner))?.filter((node) => node !== joiner) ?? [];
+  if (peers.length > 0) return `${joiner} is on the side of ${nodesText(peers)}, so it cannot reach the other nodes.`;
 
   if (sides.length > 2) return `The network splits into ${sides.length} sides that cannot reach each other.`;
   if (few.length === 1 && rest.length === 1) return [`${few[0]} and ${rest[0]} are cut off from each other.`, plain];

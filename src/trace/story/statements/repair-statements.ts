@@ -81,20 +81,20 @@ export const REPAIR_WORDINGS = {
     regions: readonly { readonly dc: string; readonly keys: readonly string[] }[];
   }) => {
     const clauses = regions.map(({ dc, keys }, i) =>
-      i === 0 ? `${dc} has missed writes to ${countText(keys.length, 'key')}` : `${dc} to ${keys.length}`,
+      i === 0 ? `${dc} lacks acknowledged writes to ${countText(keys.length, 'key')}` : `${dc} to ${keys.length}`,
     );
     return [`${joinWithAnd(clauses)}.`, `${clauses[0]}.`];
   },
   'datacenter-repair': ({ by }: { by: readonly ('read repair' | 'anti-entropy')[] }) =>
     by.length === 0
-      ? 'No hints are kept for another datacenter, and read repair and anti-entropy are off, so nothing repairs it.'
-      : `No hints are kept for another datacenter, so it catches up by ${joinWithAnd(by)}.`,
+      ? 'No hints are kept for another datacenter, and read repair and anti-entropy are off, so nothing repairs these keys.'
+      : `No hints are kept for another datacenter, which leaves the repair to ${joinWithAnd(by)}.`,
   'datacenter-caught-up': (region: {
     dc: string;
     afterUs: number;
     keysBy: readonly (readonly [Mechanism, number])[];
   }) => {
-    const took = `${region.dc} has caught up after ${timeSpanText(region.afterUs)}`;
+    const took = `${region.dc} has every acknowledged write after ${timeSpanText(region.afterUs)}`;
     const how = region.keysBy.map(([mechanism, count]) => `${countText(count, 'key')} by ${mechanism}`);
     return [`${took}: ${joinWithAnd(how)}.`, `${took}.`];
   },

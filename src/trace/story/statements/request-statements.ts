@@ -100,16 +100,23 @@ export const REQUEST_WORDINGS = {
       : `Of ${countText(count, 'other request')}, ${countText(failures, 'fails or times', 'fail or time')} out.`,
 };
 
-/** `keeps`: under last-write-wins, the coordinator's own version, if it wins against the new one. */
+/**
+ * `keeps`: under last-write-wins, the coordinator's own version, if it wins against the new one.
+ * `isUncertain`: it may have such a version from a load that is not traced.
+ */
 function writeStoredText(write: {
   node: NodeId;
   value: Named;
   keeps: Named | undefined;
+  isUncertain: boolean;
   to: Nodes;
   quorum: Quorum;
 }): Wording {
   const { node, value, keeps, to, quorum } = write;
   const others = nodesText(to);
+  if (write.isUncertain)
+    return `${node} stamps ${value.text}, and ${to.length === 0 ? 'keeps' : `sends ${others}`} its version with the latest timestamp.`;
+
   if (keeps !== undefined) {
     const kept = `${node} keeps ${keeps.text}, which has a later timestamp than ${value.text}`;
     if (to.length === 0) return `${kept}.`;

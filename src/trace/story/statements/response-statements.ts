@@ -279,7 +279,7 @@ function failureTexts({ client, op, reported, cause }: UnsuccessfulRequest, endi
     }
     case 'too-few-up':
       return [
-        `${cause.node} believes that ${cause.count} of the ${cause.needed} replicas needed ${cause.count === 1 ? 'is' : 'are'} up, so it rejects ${own}.`,
+        `${cause.node} believes that ${cause.count} of the ${cause.needed} replicas needed ${cause.count === 1 ? 'is' : 'are'} up, so ${ending === 'fails' ? `it rejects ${own}` : result}.`,
         ...plain,
       ];
     case 'no-majority':

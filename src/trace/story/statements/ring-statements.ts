@@ -42,7 +42,8 @@ export const RING_WORDINGS = {
 
   'stream-started': ({ node }: OfNode) =>
     `${node} needs the keys in its new ranges, so it asks the nodes that store them now.`,
-  'keys-sent': ({ to }: { to: NodeId }) => `The current owners send ${to} copies of only the keys in its new ranges.`,
+  'keys-sent': ({ to }: { to: NodeId }) =>
+    `The current owners send ${to} only the keys in its new ranges, if there are any.`,
   'key-copied': ({ node, key }: OfNode & { key: KeyName }) =>
     `${node} now stores ${key.text}, which lies in its new ranges.`,
   'key-handed-off': ({ node, key, to, isClockwise }: OfNode & { key: KeyName; to: Nodes; isClockwise: boolean }) => [
