@@ -45,7 +45,7 @@ test('two clicks after a partition show the put that differs, and each cell open
   // More visits than the limit of open runs.
   for (let visit = 0; visit < 5; visit++) {
     await put.getByRole('button', { name: /rejected/ }).click();
-    await expect(page.locator('[data-caption]')).toContainText('phone’s put is rejected');
+    await expect(page.locator('[data-caption]')).toContainText('phone’s put fails: it reached 1 of the 2');
     await (visit % 2 === 0 ? page.goBack() : press(page, 'Back to the comparison'));
   }
 

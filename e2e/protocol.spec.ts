@@ -227,8 +227,7 @@ test('under last-write-wins, the page shows a node’s clock skew and marks its 
   await dialog.getByLabel('to (ms)').fill('12');
   await dialog.getByRole('button', { name: 'Set the disk latency' }).click();
   await page.keyboard.press('Escape');
-  for (const note of ['clock −2 s', 'disk 1–12 ms'])
-    await expect(nodeRow(page, 'n4').getByText(note, { exact: true })).toBeVisible();
+  await expect(nodeRow(page, 'n4').getByText('clock −2 s · disk 1–12 ms', { exact: true })).toBeVisible();
   await expect(ringNode(page, 'n4')).toContainText('−2 s');
   await inPage(page, async (lab) => {
     await lab.runFor(3000);

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { transform } from 'sucrase';
-import { expect, it, onTestFinished } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { runDebugCall } from '../analysis/merging/calls/debug-run';
 import { runModuleCall } from '../analysis/merging/calls/module-run';
 import { type MergeCheckInput, parseMergeCheck } from '../analysis/merging/checker/check-input';
@@ -52,7 +52,12 @@ async function debug(input: MergeCheckInput, module?: object) {
   return { own, expected, failure, code: { source, imports, call, bindings, json: own?.json, fileName: 'merge.mjs' } };
 }
 
-/** A module reads the real clock. */
+// A module reads the real clock. Its report would depend on which of its calls fall in the same millisecond.
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['Date'] });
+  return () => vi.useRealTimers();
+});
+
 const withoutTimes = (text: string) => text.replace(/\b\d{13}\b/g, 'TIME');
 
 const debugged = new Map<Fixture, ReturnType<typeof debug>>();

@@ -66,7 +66,7 @@ export const METRICS: readonly Metric[] = [
     ...counted('failed requests'),
     ...share('offered'),
     definition:
-      'Rejected, timed out or with an unknown outcome. An update whose read fails sends no write, so the totals differ.',
+      'Rejected, timed out or with an unknown outcome. An update whose read fails sends no write, so designs can differ in their number of requests.',
     mark: 'failed',
     weight: 8,
   },
@@ -131,13 +131,13 @@ export const METRICS: readonly Metric[] = [
   {
     name: 'p50Ms',
     ...latency('median latency'),
-    definition: 'Half of the successful requests were faster, counted from when each was due.',
+    definition: 'Half of the successful requests were faster, counted from when their clients wanted to send them.',
     weight: 4,
   },
   {
     name: 'p99Ms',
     ...latency('p99 latency'),
-    definition: '99 % of the successful requests were faster, counted from when each was due.',
+    definition: '99 % of the successful requests were faster, counted from when their clients wanted to send them.',
     weight: 3,
   },
   {

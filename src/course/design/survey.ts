@@ -66,7 +66,7 @@ export function taskWarnings(task: DesignTask, tried: readonly TriedDesign[], is
   if (lucky.length > names.length) names.push(`${lucky.length - names.length} more`);
   if (lucky.length > 0)
     warnings.push(
-      `Luck decides the result of ${joinWithAnd(names)}: it changes on other seeds. Move the limits away from these figures, or use more seeds.`,
+      `Luck decides the result of ${joinWithAnd(names)}: it changes on other seeds. Its figures are close to a limit. Loosen or tighten that limit, or use more seeds.`,
     );
   return warnings;
 }
@@ -91,7 +91,9 @@ function farWorseWarnings(task: DesignTask, tried: readonly TriedDesign[], passi
     if (value < bound) return [];
 
     const { label, format } = metricOf({ figure });
-    const amount = isShare ? `${Math.round(value)} % ${label}` : `a ${label} of ${format(value)}`;
+    const amount = isShare
+      ? `${Math.round(value)} % ${label.includes(' that ') ? 'of ' : ''}${label}`
+      : `a ${label} of ${format(value)}`;
     return `${designName(task, choices)} passes with ${amount}. Add a limit?`;
   });
 }

@@ -136,18 +136,18 @@ it.each<Row>([
     [isolate('n1'), put('a'), get({ via: 'n2' })],
     { kind: 'small-quorums', isPerRequest: false },
   ],
-  ['R + W = N', {}, [...ONLY_ON_N1, get({ via: 'n2' })], { kind: 'small-quorums', w: 1, n: 3, isPerRequest: true }],
+  ['R + W = N', {}, [...ONLY_ON_N1, get({ via: 'n2' })], { kind: 'small-quorums', n: 3, isPerRequest: true }],
   [
     'a fallback in the read, with R + W = N + 1',
     SLOPPY,
     [isolate('n3', 'n5'), put('a', { pw: 2 }), get({ via: 'n3' })],
-    { kind: 'read-fallback', fallbacks: [{ node: 'n5' }] },
+    { kind: 'read-fallback', nodes: ['n5'] },
   ],
   [
     'a fallback in the write',
     SLOPPY,
     [isolate('n1', 'n4'), put('a'), get({ via: 'n2' })],
-    { kind: 'write-fallback', fallbacks: [{ node: 'n4' }] },
+    { kind: 'write-fallback', nodes: ['n4'] },
   ],
   [
     'small quorums, although a later write lost to it',

@@ -11,6 +11,7 @@ import {
 } from '../views/acknowledged-writes';
 import type { FactView, RequestRecord } from '../views/views';
 import { isLateRepeatOver, isSameWrite } from './overwrite';
+import { outranks } from './replicas';
 
 /** What clients have been told of each key. */
 export interface KnownVersions {
@@ -99,7 +100,7 @@ function undoneWrite(
 
 /**
  * Under last-write-wins, a read need not return a write with a lower timestamp that is also older or discarded. In `cp`,
- * a later version supersedes a write even if its clock has been truncated.
+ * a version that wins against a write, and had not ended before it, supersedes it even if its clock is truncated.
  */
 function withoutOutdated(
   writes: readonly AcknowledgedWrite[],
@@ -114,7 +115,10 @@ function withoutOutdated(
   return writes.filter(({ dot }) => {
     const write = known?.get(versionId(dot));
     if (write?.writtenMs === undefined || returned?.writtenMs === undefined) return true;
-    if (isRegister) return write.mintedAt >= returned.mintedAt || dot.counter >= returned.dot.counter;
+    if (isRegister) {
+      const endedBefore = (returned.acknowledged?.at ?? returned.mintedAt) < (write.acknowledged?.startedAt ?? 0);
+      return endedBefore || !outranks(returned, write, cluster.settings);
+    }
 
     const isOutdated = write.mintedAt < returned.mintedAt || write.overruled !== undefined;
     return !isOutdated || write.writtenMs >= returned.writtenMs;

@@ -107,9 +107,11 @@ export class RequestBeats {
     if (event.kind === 'CoordinationStarted') {
       request.coordinator = event.node;
       request.needed = event.needed;
-      request.responders = [];
       request.counted = 0;
       request.targets.push(...event.targets);
+      // The quorum of an earlier coordinator stands, although its report is still on its way.
+      request.isDecided ||= request.write !== undefined && request.responders.length >= event.needed;
+      if (!request.isDecided) request.responders = [];
     } else if (event.kind === 'StorePhaseStarted') {
       request.responders = [...event.held];
       request.counted = event.held.length;

@@ -68,9 +68,10 @@ const isSame = (a: RingChange | undefined, b: RingChange): boolean => JSON.strin
 
 const isChanging = (m: Moment): boolean => m.nodes.some((node) => m.knowledge(node).some(({ nextRing }) => nextRing));
 
-/** Whether some ring change that the user asked for is unfinished. */
+/** Whether some ring change that the user asked for was unfinished when the instant began. */
 const isRequested = (m: Moment): boolean =>
-  m.commands('AddNode', 0).length + m.commands('RemoveNode', 0).length > m.newestRing.configuration.changes.length;
+  m.commands('AddNode', 0).length + m.commands('RemoveNode', 0).length >
+  m.with({ at: m.at - 1 }).newestRing.configuration.changes.length;
 
 export const RING_CHECKS: Checks<StatementOf<typeof RING_WORDINGS>> = {
   'node-added': ({ node, seed, replaces }, m) => ({

@@ -8,19 +8,18 @@ import { type SettingsInput, settingsFrom } from '../../../protocol/settings';
 import { valueFrom } from '../../../protocol/value';
 import type { Plan, PlanStep } from '../../plan';
 import { CLIENTS, type Context, FAULTS, REGION_FAULTS, RING_CHANGES, SECOND_US, step } from './story-faults';
-import { SCENES } from './story-scenes';
+import { sceneOf } from './story-scenes';
 
 /** Requests and faults begin within this time. */
 const ACTIVE_US = 4 * SECOND_US;
 /** One plan in this many has a large cluster, whose story follows the news of a failure. */
 const LARGE_EVERY = 130;
 const LARGE_NODES = 66;
-const SCENE_EVERY = 3;
 
 export function generateStoryPlan(seed: number): Plan {
   const random = randomStream(seed, 'story plan');
   const isLarge = seed % LARGE_EVERY === 0;
-  const scene = !isLarge && seed % SCENE_EVERY === 0 ? pick(random, SCENES) : undefined;
+  const scene = isLarge ? undefined : sceneOf(seed, random);
   const config = {
     ...QUICK_GOSSIP,
     ...(isLarge ? { nodes: LARGE_NODES, antiEntropy: false } : (scene?.config(random) ?? generateConfig(random))),

@@ -24,7 +24,7 @@ it('finds no false statement in random runs', () => {
 }, 600_000);
 
 // Each of these seeds exposed a false statement.
-it.each([667, 796, 1024, 2022, 2036, 2140, 2327, 3176, 3362, 3424, 3458])(
+it.each([667, 796, 1024, 2022, 2036, 2140, 2327, 3176, 3362, 3424, 3458, 5806, 6376])(
   'finds no false statement with seed %i',
   (seed) => {
     expect(falseClaimsOf(seed)).toEqual([]);

@@ -24,7 +24,10 @@ const countOf = (m: Moment, kind: string) => m.subject.events?.filter((event) =>
 function isOnItsWay(write: Version, node: NodeId, m: Moment): boolean {
   const now = m.with({ request: write.attempt.id });
   const copy = now.sent('ReplicatePut', undefined, node).at(-1);
-  if (copy === undefined || now.sent('AcknowledgePut', node).length > 0) return false;
+  const responses = (['AcknowledgePut', 'RejectOverloaded', 'RefuseWrite'] as const).flatMap((kind) =>
+    now.sent(kind, node),
+  );
+  if (copy === undefined || responses.length > 0) return false;
 
   const arrival = now.with({ at: Number.POSITIVE_INFINITY }).received('ReplicatePut', undefined, node).at(-1);
   if (arrival !== undefined) return !m.was(node, 'down', Math.min(arrival.at, m.at));
@@ -169,7 +172,9 @@ export const REPAIR_CHECKS: Checks<StatementOf<typeof REPAIR_WORDINGS>> = {
 
   'datacenter-behind': ({ regions }, m) => ({
     hasBeenOut: regions.every(({ dc }) => returnsOf(dc, m).length > 0),
-    lacksThoseKeys: regions.every(({ dc, keys }) => keys.every((key) => lackedIn(dc, m.with({ key })).length > 0)),
+    lacksThoseKeys: regions.every(({ dc, keys }) =>
+      keys.every((key) => [m.at, m.at + 1].some((at) => lackedIn(dc, m.with({ key, at })).length > 0)),
+    ),
   }),
   'datacenter-repair': ({ by }, m) => ({
     areTheEnabledRepairs: areSame(by, [

@@ -26,9 +26,10 @@ function misses(read: Operation | undefined, write: Version | undefined, m: Mome
 
   const returned = returnedBy(read, m);
   if (returned.some(({ operation }) => operation === write.operation)) return false;
+  const { counter, actor } = write.created.dot;
   const isNewerRegister =
     m.settings.consistency === 'cp' &&
-    returned.some(({ created }) => created.dot.counter > write.created.dot.counter && created.at > write.created.at);
+    returned.some(({ created: { dot } }) => dot.counter > counter || (dot.counter === counter && dot.actor > actor));
   if (!hasSeen(read.response.context, write.created.dot) && !isNewerRegister) return true;
   return returned.length > 0 && returned.every(({ attempt }) => (attempt.end?.at ?? m.at) < write.operation.sentAt);
 }
@@ -63,14 +64,20 @@ function readClaims({ node, values }: ReadResult, m: Moment): Claims {
 
 function writeClaims(by: Nodes, m: Moment): Claims {
   const { versions = [], sentAt = 0, outcome, endedAt } = m.operation ?? {};
+  // A register acknowledges a write also if it has a newer one.
+  const hasNewer = (node: NodeId) => m.settings.consistency === 'cp' && m.sent('AcknowledgePut', node).length > 0;
   return {
     isAcknowledged: outcome === 'ok' && endedAt === m.at,
-    theyStoredIt: by.every((node) => versions.some((version) => m.hasSeen(node, version, sentAt))),
+    theyStoredIt: by.every((node) => versions.some((version) => m.hasSeen(node, version, sentAt)) || hasNewer(node)),
   };
 }
 
 const haveResponded = (by: Nodes, m: Moment): boolean =>
-  by.every((node) => node === m.attempt?.via || m.received('ReturnReplica', node).length > 0);
+  by.every(
+    (node) =>
+      node === m.attempt?.via ||
+      m.received('ReturnReplica', node).length + m.received('AcknowledgePut', node).length > 0,
+  );
 
 const isFallback = (m: Moment, node: NodeId, since: number): boolean =>
   m.nodes.some((each) => m.knowledge(each, since).some((known) => !m.homeReplicas(known).includes(node)));

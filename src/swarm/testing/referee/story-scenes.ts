@@ -2,6 +2,7 @@
 // chooses the nodes, the times and the number of keys.
 import { type NodeId, requestId } from '../../../base/ids';
 import { pick, type RandomStream } from '../../../base/random';
+import { sharedRing } from '../../../protocol/ring/shared-ring';
 import type { SettingsInput } from '../../../protocol/settings';
 import { valueFrom } from '../../../protocol/value';
 import type { PlanStep } from '../../plan';
@@ -79,7 +80,12 @@ const TWO_REGIONS = {
   replicasPerDc: { east: 2, west: 2 },
 };
 
-export const SCENES: readonly Scene[] = [
+export function sceneOf(seed: number, random: RandomStream): Scene | undefined {
+  if (seed % 3 === 0) return pick(random, SCENES);
+  return seed % 10 === 1 ? pick(random, DELICATE_SCENES) : undefined;
+}
+
+const SCENES: readonly Scene[] = [
   // A node or region misses a delete for longer than the grace period.
   scene(
     (random) => ({
@@ -244,6 +250,74 @@ export const SCENES: readonly Scene[] = [
     },
   ),
 ];
+
+/** These reach their aim only with some nodes and times, so they get seeds of their own. */
+const DELICATE_SCENES: readonly Scene[] = [
+  // The entry node hears nothing from the first coordinator of a write, so a second one makes a version too.
+  ...[false, true].map((isOverwritten) =>
+    scene(
+      () => ({ nodes: 4, r: 3, w: 1, readRepair: false, antiEntropy: false }),
+      1,
+      (script) => {
+        const { nodes } = script;
+        const [first, ...others] = homeReplicasOf(script.context, 'k1');
+        const entry = nodes.find((node) => node !== first && !others.includes(node)) as NodeId;
+        script.steps.push(...cut(linksBetween([first as NodeId], nodes, false), 1000, 600_000));
+        script.send(10, 'put', entry);
+        if (isOverwritten) script.send(400, 'put', others[0] as NodeId);
+        script.send(2500, 'get', entry, 'ben');
+      },
+    ),
+  ),
+
+  // A region's clients fail over to another.
+  scene(
+    () => TWO_REGIONS,
+    1,
+    (script, random) => {
+      const quorum = { r: 'local_quorum', w: 'local_quorum' } as const;
+      script.steps.push(
+        step(1000, { kind: 'Load', plan: { ...RETRYING_LOAD, timeoutMs: 400, failover: true, dc: ['west'], quorum } }),
+      );
+      const west = script.context.settings.nodes.flatMap(({ id, dc }) => (dc === 'west' ? id : []));
+      script.apply(random.integer(200, 900), 'Kill', ...west);
+      for (const node of west) script.apply(random.integer(1500, 3000), 'Start', node);
+    },
+  ),
+
+  // Under traffic, a fallback reaches its limit of hints.
+  scene(
+    () => ({ nodes: 4, hintLimit: 1 }),
+    1,
+    (script) => {
+      script.apply(1, 'Kill', script.nodes[0]);
+      script.steps.push(
+        step(2000, {
+          kind: 'Load',
+          plan: { ...RETRYING_LOAD, blind: false, keys: 6, failover: true, durationMs: 2000 },
+        }),
+      );
+    },
+  ),
+
+  // A removed node returns after its data has become too old to hand off.
+  scene(
+    () => ({ nodes: 4, tombstoneGraceMs: 300, requestTimeoutMs: 250 }),
+    6,
+    (script) => {
+      const [a, b] = script.nodes;
+      script.send(10, 'put', b);
+      script.apply(200, 'Kill', a);
+      script.apply(210, 'RemoveNode', a);
+      script.apply(4500, 'Start', a);
+    },
+  ),
+];
+
+function homeReplicasOf({ settings }: Context, key: string): readonly NodeId[] {
+  const ring = sharedRing(settings);
+  return ring.preference(ring.tokenOf(key), settings.n);
+}
 
 const RETRYING_LOAD = {
   load: requestId('load1'),

@@ -193,10 +193,10 @@ export class Witness implements PlanObserver {
     if (fields.some((field) => knowledge.latest?.[field] !== now[field])) knowledge.set(at, now);
   }
 
-  /** If a commit fails, the host crashes at the start of its window, and what the node did afterwards never happened. */
+  /** If a commit fails, the host crashes 1 µs after that write, and what the node did from then on never happened. */
   #undoWindow(node: NodeId, at: number): void {
     const restart = this.boots.find((boot) => boot.node === node && boot.at >= at)?.at ?? Number.POSITIVE_INFINITY;
-    for (const record of this.records.values()) if (record.node === node) record.contents.undo(at, restart);
+    for (const record of this.records.values()) if (record.node === node) record.contents.undo(at - 1, restart);
   }
 
   #replaceDisk(node: NodeId, entries: readonly WriteEntry[], at: number): void {

@@ -137,7 +137,7 @@ const GossipPicture = memo(function GossipPicture(props: GossipPictureProps) {
       headline={gossipHeadlineText(headline)}
       detail={
         omitted === DETAILS && hasCards ? (
-          'Each card lists the latest heartbeats that its node has heard of.'
+          'Each card lists the heartbeats that its node knows now, and a message those known when it was sent.'
         ) : (
           <GlossaryText text={gossipDetailText(headline, state)} />
         )

@@ -258,7 +258,10 @@ function captionsOf(scene: TreeScene, nodes: readonly PlacedNode[], bounds: Box,
         if (inside) return { id, box: inside, lines, isLarge: true };
       }
 
-      for (const text of [...(isBucket ? name : []), `${what} ${verb}`.trim(), what]) {
+      // Beside the sizes of the skipped subtrees, a bare count of differing keys would read as a size.
+      const isDifference = verb.startsWith('differ');
+      const named = isBucket && !isDifference ? name : [];
+      for (const text of [...named, `${what} ${verb}`.trim(), isDifference ? verb : what]) {
         const width = estimateWidth(text, FONT.small);
         const starts = stem[0]?.x === centreOf(box).x ? [x + 6, x - 6 - width] : [x - width / 2];
         const boxes = starts.map((start) => ({ x: start, y: base + 4, width, height: LINE }));

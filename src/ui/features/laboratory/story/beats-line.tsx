@@ -114,7 +114,7 @@ interface BeatButtonProps {
 /** These sentences can fit on one line, which would repeat the whole caption. A heading stands in while one is current. */
 const FAULT_HEADINGS: Readonly<Record<string, string>> = {
   'link-cut': 'Network fault',
-  'link-healed': 'Network repair',
+  'link-healed': 'Network healed',
   'node-crashed': 'Crash',
   'node-restarted': 'Restart',
 };
