@@ -137,14 +137,15 @@ describe.each(Object.entries(MODES))('in the mode %s', (_name, config) => {
 
     const periods = beatsOf(events).filter(({ kind }) => kind === 'traffic-period');
     const story = periods.map(({ text, detail = '' }) => `${text} ${detail.replace(/Via .*/, '')}`);
-    expect(sumOf(story, /(\d+) of \d+ requests? failed/g)).toBe(notOk);
+    expect(sumOf(story, /(\d+) of \d+ requests? failed/g)).toBe(notOk - unknown);
+    expect(sumOf(story, /(\d+) of \d+ requests? had an unknown outcome/g)).toBe(unknown);
     expect(sumOf(story, /(\d+) of \d+ requests? got no response/g)).toBeGreaterThanOrEqual(unanswered);
 
     const { summary } = checkLab(lab);
     const group = (match: RegExpMatchArray) => 1 + Number(match[1] ?? 0);
-    expect(sumOf(summary, /^(?:Rejected|Timed out|Cut short): \w+ \S+ of \S+(?: and (\d+) other)?/g, group)).toBe(
-      notOk,
-    );
+    expect(
+      sumOf(summary, /^(?:Rejected|Unknown|Timed out|Cut short): \w+ \S+ of \S+(?: and (\d+) other)?/g, group),
+    ).toBe(notOk);
     expect(sumOf(summary, /^Unanswered: \w+ \S+(?: of \S+)?(?: and (\d+) other)?/g, group)).toBe(unanswered);
     if (unanswered > 0) expect(summary.at(-1)).toMatch(`Inconclusive: ${unanswered} of ${offered} request`);
 
