@@ -32,7 +32,7 @@ export function StagePanel({ only }: { readonly only?: Stage }) {
   const isPhone = useScreen(({ size }) => size === 'phone'); // its header has the guarantees
   const isRing = stage === 'ring';
 
-  // Without its history, a view would show a cluster with no requests, and would number the versions anew.
+  // Without its history, a view would show a cluster with no requests, and would renumber the versions.
   if (useIsRestoring(useLab()))
     return (
       <p role="status" className="flex h-full flex-1 items-center justify-center gap-2 bg-stage p-4 text-ink-2">
