@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { textOf, utf8 } from '../../base/bytes';
 import { type Engine, openEngine } from '../engine/engine';
 import type { StorageEvent } from '../storage-event';
-import { describeDisk } from './disk-contract';
+import { describeDisk } from '../testing/disk-contract';
 import { type DiskFault, type FaultyDisk, faultyDisk } from './faulty-disk';
 import { memoryDisk } from './memory-disk';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import { describeDisk } from '../testing/disk-contract';
 import { expectSync } from '../testing/engine-helpers';
 import type { DiskWrite } from './disk';
-import { describeDisk } from './disk-contract';
 import { memoryDisk } from './memory-disk';
 
 describeDisk('memory', memoryDisk);

@@ -1,4 +1,4 @@
-import { describeDisk } from '../disk/disk-contract';
+import { describeDisk } from '../testing/disk-contract';
 import { indexedDbDisk } from './indexeddb-disk';
 import { startTimer } from './testing/timers';
 

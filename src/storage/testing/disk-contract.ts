@@ -2,10 +2,10 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { hexOf, utf8 } from '../../base/bytes';
 import { randomStream } from '../../base/random';
+import { type Disk, type DiskSession, type DiskWrite, type FileStore, MAX_CHUNK_BYTES } from '../disk/disk';
+import { memoryDisk } from '../disk/memory-disk';
 import { openEngine } from '../engine/engine';
 import type { StorageEvent } from '../storage-event';
-import { type Disk, type DiskSession, type DiskWrite, type FileStore, MAX_CHUNK_BYTES } from './disk';
-import { memoryDisk } from './memory-disk';
 
 const chunk = (store: FileStore, file: number, n: number, text: string): DiskWrite => ({
   kind: 'PutChunk',
