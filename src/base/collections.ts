@@ -85,3 +85,7 @@ export function dropOldest<K>(
     collection.delete(oldest);
   }
 }
+
+/** True for any object but an array. */
+export const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);

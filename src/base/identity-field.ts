@@ -1,5 +1,7 @@
 // Finds the field that identifies the objects of an array, so that a merge can match two versions of the same object.
 
+import { isRecord } from './collections';
+
 /** Candidate field names, most reliable first. Matched case-insensitively. */
 const IDENTITY_FIELDS = ['id', '_id', 'uuid', 'key', 'sku', 'isbn', 'ean', 'code', 'slug', 'name'];
 
@@ -12,7 +14,7 @@ type Fields = Readonly<Record<string, unknown>>;
  */
 export function findIdentityField(arrays: readonly Items[]): string | undefined {
   const items = arrays.flat();
-  if (!items.every(isPlainObject)) return undefined;
+  if (!items.every(isRecord)) return undefined;
   return Object.keys(items[0] ?? {})
     .filter((field) => identityFieldRank(field) >= 0)
     .sort((a, b) => identityFieldRank(a) - identityFieldRank(b) || (a < b ? -1 : 1))
@@ -26,9 +28,6 @@ export function findIdentityField(arrays: readonly Items[]): string | undefined 
 export const itemIdOf = (item: unknown, field: string): string => String((item as Fields)[field]);
 
 const identityFieldRank = (field: string): number => IDENTITY_FIELDS.indexOf(field.toLowerCase());
-
-const isPlainObject = (item: unknown): item is Fields =>
-  typeof item === 'object' && item !== null && !Array.isArray(item);
 
 const hasUsableId = (item: Fields, field: string): boolean =>
   Object.hasOwn(item, field) &&

@@ -58,17 +58,7 @@ async function runSwarm(given: SwarmArguments): Promise<void> {
     process.exitCode = 1;
     printFindings(one.findings, `seed ${one.seed}`, reproductionCommand(one.seed, given));
   };
-  const { operations, config, quorums = false, tokens = false, overload = false, statements = false, scenario } = given;
-  const options: SeedOptions = {
-    operations,
-    quorums,
-    tokens,
-    overload,
-    statements,
-    scenario,
-    ...(config === undefined ? {} : { config }),
-  };
-  await Promise.all(Array.from({ length: given.jobs }, () => runSeedsOnWorker(options, nextSeed, recordOutcome)));
+  await Promise.all(Array.from({ length: given.jobs }, () => runSeedsOnWorker(given, nextSeed, recordOutcome)));
   clearInterval(timer);
   for (const line of report.summaryLines(elapsedSeconds())) console.log(line);
 }

@@ -1,5 +1,6 @@
 // Turns a design into settings, names designs by what differs between them, and suggests one that contrasts.
 
+import { isRecord } from '../../base/collections';
 import { checkSettings, type SettingsCheck } from '../../lab/settings/validate-settings';
 import { type Settings, settingsFrom } from '../../protocol/settings';
 import { designName } from '../../trace/text/shared-text';
@@ -7,9 +8,6 @@ import { countText } from '../../trace/text/units';
 import { type Comparison, type Design, hasOwnQuorums, type Scenario } from './comparison';
 
 type Fields = Readonly<Record<string, unknown>>;
-
-const isFields = (value: unknown): value is Fields =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 export const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
 
@@ -38,7 +36,7 @@ export function checkDesign(scenario: Scenario, { config: changes = {} }: Design
 function withValueAt(given: unknown, defaults: unknown, [name, ...rest]: readonly string[], value: unknown): unknown {
   if (name === undefined) return value;
 
-  const fields: Fields = { ...(isFields(defaults) && defaults), ...(isFields(given) && given) };
+  const fields: Fields = { ...(isRecord(defaults) && defaults), ...(isRecord(given) && given) };
   return { ...fields, [name]: withValueAt(fields[name], undefined, rest, value) };
 }
 
@@ -117,7 +115,7 @@ export function labelDesigns({ scenario, designs }: Comparison): readonly Design
 function flattenSettings({ nodes, consistency, hintedHandoff, ...settings }: Settings): ReadonlyMap<string, unknown> {
   const entriesOf = (fields: Fields, prefix: string): [string, unknown][] =>
     Object.entries(fields).flatMap(([name, value]) =>
-      isFields(value) ? entriesOf(value, `${prefix}${name}.`) : [[prefix + name, value]],
+      isRecord(value) ? entriesOf(value, `${prefix}${name}.`) : [[prefix + name, value]],
     );
 
   return new Map([

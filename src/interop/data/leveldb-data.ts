@@ -63,6 +63,5 @@ function decodePlainRecords(records: readonly KeyValue[]): readonly Entry[] {
 /** Decodes UTF-8 text. Returns undefined for invalid UTF-8 or control characters other than whitespace. */
 function printableText(bytes: Uint8Array): string | undefined {
   const text = tryTextOf(bytes);
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters indicate binary data
-  return /[\0-\x08\x0e-\x1f]/.test(text ?? '') ? undefined : text;
+  return /(?![\s\x7f-\x9f])\p{Cc}/u.test(text ?? '') ? undefined : text;
 }

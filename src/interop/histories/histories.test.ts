@@ -1,13 +1,14 @@
 // Tests parsing and checking Jepsen histories and ShiViz logs, including Ringside's own exports.
+
 import { existsSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { fixturePath, thirdPartyPath } from '../../base/testing/fixtures';
 import type { Lab } from '../../lab/api/lab-api';
 import { create } from '../../lab/node-lab';
 import { exportTrace } from '../exporters/exporters';
-import { filterRows } from './filter-rows';
 import { detectHistoryFormat, parseHistory } from './history-file';
 import { runMinimisation } from './minimisation';
+import { filterRows } from './space-time';
 
 const parse = (text: string) =>
   parseHistory({ format: detectHistoryFormat(text) ?? expect.unreachable('not a history'), text });

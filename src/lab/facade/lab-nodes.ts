@@ -1,6 +1,6 @@
 // Tracks the node names that API calls may use: initial and added nodes that have not left.
 
-import { omitUndefined } from '../../base/collections';
+import { isRecord, omitUndefined } from '../../base/collections';
 import { dcField } from '../../base/dc-field';
 import type { NodeId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
@@ -147,6 +147,6 @@ const badNodeError = (why: string): LabError =>
 
 function requireObject(given: unknown): Record<string, unknown> {
   if (given === undefined) return {};
-  if (typeof given !== 'object' || given === null || Array.isArray(given)) throw badNodeError('expected an object');
-  return omitUndefined(given as Record<string, unknown>);
+  if (!isRecord(given)) throw badNodeError('expected an object');
+  return omitUndefined(given);
 }

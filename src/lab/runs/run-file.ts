@@ -1,7 +1,7 @@
 // The run file format. Settings, seed and timed commands determine a run; the trace hash lets a replay verify it.
 
 import { z } from 'zod';
-import { omitUndefined } from '../../base/collections';
+import { isRecord, omitUndefined } from '../../base/collections';
 import { type LabTime, labTime, type NodeId, nodeId, type RequestId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import { exactObject } from '../../base/text/exact-object';
@@ -152,9 +152,6 @@ const isStepList = (given: unknown): boolean =>
   Array.isArray(given) &&
   given.length > 0 &&
   given.every((one) => isRecord(one) && !('at' in one) && !('command' in one));
-
-const isRecord = (given: unknown): given is object =>
-  typeof given === 'object' && given !== null && !Array.isArray(given);
 
 export const endOfRun = ({ until, commands }: Run): LabTime => until ?? labTime((commands.at(-1)?.at ?? 0) + 1);
 

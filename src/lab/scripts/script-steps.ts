@@ -1,7 +1,8 @@
 // The schema and usage text of each script step.
 
 import { z } from 'zod';
-import { thrownMessage } from '../../base/lab-error';
+import { isRecord } from '../../base/collections';
+import { errorMessageOf } from '../../base/lab-error';
 import { didYouMean } from '../../base/text/did-you-mean';
 import { exactObject } from '../../base/text/exact-object';
 import { type RejectAt, validate } from '../../base/text/parse-file';
@@ -38,11 +39,8 @@ const as = z.string().optional();
 /** Wraps a Lab API validator as a schema, so that invalid arguments are rejected before the script runs. */
 const validatedBy = (check: (given: unknown) => unknown) =>
   z.unknown().superRefine((given, reject) => {
-    try {
-      check(given);
-    } catch (thrown) {
-      reject.addIssue({ code: 'custom', message: thrownMessage(thrown).replace(/\.$/, '') });
-    }
+    const message = errorMessageOf(() => check(given));
+    if (message !== undefined) reject.addIssue({ code: 'custom', message: message.replace(/\.$/, '') });
   });
 
 /** The named client that sends the request. It writes with its last context unless `blind` is set. */
@@ -135,8 +133,7 @@ const USAGE: Readonly<Record<StepKeyword, string>> = {
 const KEYWORDS = Object.keys(STEPS) as StepKeyword[];
 
 export function readStep(given: unknown, reject: RejectAt): ScriptStep {
-  if (typeof given !== 'object' || given === null || Array.isArray(given))
-    return reject([], 'a step must be an object, such as {"kill": "n1"}');
+  if (!isRecord(given)) return reject([], 'a step must be an object, such as {"kill": "n1"}');
   const fields = Object.keys(given);
   const words = KEYWORDS.filter((word) => fields.includes(word));
   const [word, second] = words;

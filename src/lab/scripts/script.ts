@@ -3,7 +3,7 @@
 import { z } from 'zod';
 import { fromBase64 } from '../../base/base64';
 import { omitUndefined } from '../../base/collections';
-import { LabError, thrownMessage } from '../../base/lab-error';
+import { errorMessageOf, LabError } from '../../base/lab-error';
 import { didYouMean } from '../../base/text/did-you-mean';
 import { exactObject } from '../../base/text/exact-object';
 import { parseJsonFile } from '../../base/text/json-text';
@@ -37,11 +37,8 @@ export function parseScript(text: string): { readonly script: Script; readonly w
   const script = validateScript(value, where);
   const settings = settingsFrom(script.config, 'in-process', (path) => where(['config', ...path]));
   for (const [i, step] of script.steps.entries()) {
-    try {
-      checkQuorum(settings, quorumOptionsOf(step));
-    } catch (thrown) {
-      scriptErrorThrower(where)(['steps', i], thrownMessage(thrown).replace(/\.$/, ''));
-    }
+    const error = errorMessageOf(() => checkQuorum(settings, quorumOptionsOf(step)));
+    if (error !== undefined) scriptErrorThrower(where)(['steps', i], error.replace(/\.$/, ''));
   }
   return { script, where };
 }

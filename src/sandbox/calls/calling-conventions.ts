@@ -1,6 +1,7 @@
 // Adapts a merge to the user's function signature: builds the arguments and interprets the result. The calling
 // conventions of frameworks follow their source code: rxdb 17 (replication-protocol/conflicts.ts), WatermelonDB 0.28
 // (sync/impl/helpers.js) and pouch-resolve-conflicts 1.2.
+import { isRecord } from '../../base/collections';
 import { type Argument, parseSignature, type Signature } from '../../base/text/merge-signature';
 import type { Json } from '../../protocol/value';
 import type { OptionalJson } from '../../protocol/versions/three-way';
@@ -31,9 +32,7 @@ export interface PreparedCall {
   read(result: OptionalJson): Resolution;
 }
 
-const isPlainObject = (value: unknown): value is Fields =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-const fieldsOf = (value: OptionalJson): Fields => (isPlainObject(value) ? value : {});
+const fieldsOf = (value: OptionalJson): Fields => (isRecord(value) ? value : {});
 const isSameJson = (a: OptionalJson, b: OptionalJson): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 let last: { readonly text: string; readonly signature: Signature | undefined } | undefined;
@@ -114,7 +113,7 @@ export const FRAMEWORK_FIELDS = {
 
 /** Strips a framework's metadata fields (`names`) from the result, except those that the user's own data also has. */
 function stripMetadataFields(names: readonly string[], result: OptionalJson, { local, remote }: Inputs): Resolution {
-  if (!isPlainObject(result)) return { value: result || undefined, isDeclined: !result };
+  if (!isRecord(result)) return { value: result || undefined, isDeclined: !result };
   const own = { ...fieldsOf(local), ...fieldsOf(remote) };
   if (result._deleted === true && !('_deleted' in own)) return { value: undefined };
   return { value: Object.fromEntries(Object.entries(result).filter(([name]) => name in own || !names.includes(name))) };

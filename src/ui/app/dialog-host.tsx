@@ -8,7 +8,7 @@ import { CommandPalette } from '../features/laboratory/command-palette/command-p
 import { ClockAndDiskDialog } from '../features/laboratory/faults/clock-and-disk-dialog';
 import { CutLinkDialog } from '../features/laboratory/faults/cut-link-dialog';
 import { PartitionDialog } from '../features/laboratory/faults/partition-dialog';
-import { GuaranteesDialog } from '../features/laboratory/guarantees/guarantees-dialog';
+import { GuaranteesDialog } from '../features/laboratory/guarantees/guarantee-list';
 import { GlossaryDialog } from '../features/laboratory/help/glossary-dialog';
 import { HelpDialog } from '../features/laboratory/help/help-dialog';
 import { SaveImageDialog } from '../features/laboratory/image-export/save-image-dialog';

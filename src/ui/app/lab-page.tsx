@@ -7,16 +7,16 @@ import { lazyComponent, prefetchedComponent } from '../browser/lazy-component';
 import { usePageTitle } from '../browser/use-page-title';
 import { useRemovePlaceholder } from '../browser/use-remove-shell';
 import { ErrorBoundary } from '../components/error-boundary';
-import { useLab } from '../context/lab-context';
-import { useEndFirstScreenOnAction } from '../context/use-first-screen';
+import { useLab, useViewSelector } from '../context/lab-context';
 import { chapterOf } from '../features/course/lessons/chapter-progress';
 import { PlainPlayer } from '../features/laboratory/playback/player';
 import { isLessonFinished } from '../session/active-lesson';
 import { shownExerciseOf, shownLessonOf } from '../session/session';
 import { useSession } from '../session/store';
 import { useScreen } from '../session/use-screen';
+import { useLastFault } from '../state/fault-history';
 import { parseDialogRoute } from '../state/routes';
-import { shownRun, useRuns } from '../state/runs';
+import { MAIN_RUN, shownRun, useRuns } from '../state/runs';
 import { useTeaching } from '../state/teaching';
 import { STAGE_NAMES, useUiStore } from '../state/ui-store';
 import { AccessibleNodeList } from '../views/ring/nodes/accessible-node-list';
@@ -122,4 +122,20 @@ function useDialogRoute(): void {
     openRoutedDialog();
     return onHashChange(openRoutedDialog);
   }, []);
+}
+
+/**
+ * Ends the simplified screen of a first visit when the user acts. A single cut link does not count as an action,
+ * because the welcome card asks for a put after it.
+ */
+function useEndFirstScreenOnAction(): void {
+  const isMainRun = useRuns(({ shown }) => shown === MAIN_RUN);
+  const hasFault = useLastFault(useLab()) !== undefined;
+  const hasActed = useViewSelector(
+    ({ view: { requests, ring, links } }) =>
+      requests.recent.size > 0 || ring.change !== undefined || (hasFault && links.cut.size !== 2),
+  );
+  useEffect(() => {
+    if (isMainRun && hasActed) useUiStore.getState().choose({ promptDismissed: true });
+  }, [isMainRun, hasActed]);
 }

@@ -7,7 +7,7 @@ import { withChunkRetry } from '../browser/chunk-retry';
 import { toast } from '../browser/toast';
 import type { Page } from '../context/page-context';
 import { openMainLab, resetMainLab } from '../state/main-lab';
-import { MAIN_RUN, type OpenRun, openRun, setMainLab, shownRun, showRun, useRuns } from '../state/runs';
+import { MAIN_RUN, type OpenRun, setMainLab, shownRun, showRun, useRuns } from '../state/runs';
 
 type LockedLab = Extract<PageLab, { state: 'taken' }>;
 
@@ -108,7 +108,6 @@ export function usePageState() {
       watching: watching !== undefined,
       replacing,
       create,
-      openRun,
       showMainRun: () => showRun(MAIN_RUN),
       takeOver: watching === undefined ? undefined : () => join(watching, 'takeOver'),
     }),

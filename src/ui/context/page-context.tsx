@@ -3,8 +3,6 @@
 import { createContext, useContext } from 'react';
 import type { CreateOptions, RingsideGlobal } from '../../lab/api/lab-api';
 import type { StartControl } from '../../lab/conductor-client/worker-conductor';
-import type { Run } from '../../lab/runs/run-file';
-import type { OpenRunOptions } from '../state/runs';
 import { useViewSelector } from './lab-context';
 
 export type ConfigInput = NonNullable<Parameters<RingsideGlobal['create']>[0]>;
@@ -16,11 +14,6 @@ export interface Page {
   readonly replacing: boolean;
   /** Replaces the cluster. Rejects with a LabError if the config is invalid or `control` aborts; the old one stays. */
   create(config: ConfigInput, options: CreateOptions, control?: StartControl): Promise<void>;
-  /**
-   * Replays a run alongside the main cluster and displays it. Works even if the main cluster is not open. Resolves to
-   * false if the user cancels. Rejects with a LabError on failure.
-   */
-  openRun(run: Run, options?: OpenRunOptions): Promise<boolean>;
   showMainRun(): void;
   /** Takes the lab over from the tab that owns it. */
   takeOver: (() => Promise<void>) | undefined;

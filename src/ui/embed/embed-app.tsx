@@ -35,7 +35,6 @@ const PAGE: Page = {
   watching: false,
   replacing: false,
   create: () => Promise.reject(new Error(UNAVAILABLE)),
-  openRun,
   showMainRun: returnToEmbeddedRun,
   takeOver: undefined,
 };

@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { nodeId } from '../../base/ids';
 import { create } from '../../lab/node-lab';
 import type { Settings } from '../../trace/events/event';
-import { replicaStatus, summarizeKey } from './key-summary';
+import { keyStateOf } from '../../trace/facts/replicas';
+import { replicaStatus } from './key-summary';
 
 /** Writes the same key on both sides of a partition, one second apart. */
 async function writeAcrossPartition(conflicts: Settings['conflicts']) {
@@ -11,7 +12,7 @@ async function writeAcrossPartition(conflicts: Settings['conflicts']) {
   await lab.put('k', 'earlier', { via: 'n1' });
   await lab.runFor(1000);
   await lab.put('k', 'later', { via: 'n2' });
-  const { siblings, losing } = summarizeKey(lab.trace.latest(), 'k');
+  const { siblings, losing } = keyStateOf(lab.trace.latest(), 'k');
   await lab.close();
   return { siblings: siblings.map(({ label }) => label), losing: losing.map(({ label }) => label) };
 }
@@ -30,7 +31,7 @@ describe('the status of a replica', () => {
   const open = async (settings: Partial<Pick<Settings, 'conflicts'>> = {}) => {
     const lab = await create({ nodes: 3, r: 1, w: 1, ...settings }, { seed: 1 });
     const statuses = () => {
-      const summary = summarizeKey(lab.trace.latest(), 'k');
+      const summary = keyStateOf(lab.trace.latest(), 'k');
       return ['n1', 'n2', 'n3'].map((node) => replicaStatus(summary, nodeId(node)).status).join(' ');
     };
     return { lab, statuses };

@@ -1,8 +1,9 @@
 // Diagnoses a missed quorum: which replicas were unreachable, and how to fix that in the current cluster state.
+
 import type { NodeId } from '../../base/ids';
+import { countsOnlyHomeReplicas, resolveQuorum } from '../../lab/settings/quorum-queries';
 import { isCut } from '../../trace/facts/faults';
 import type { ClusterView, RequestView } from '../../trace/views/views';
-import { isConditionMetBy, quorumConditionsOf } from './quorum-conditions';
 import { rejectionText } from './request-summary';
 
 export interface Shortfall {
@@ -100,3 +101,29 @@ const isDiskFull = (view: ClusterView, node: NodeId): boolean => view.nodes.get(
 const isLinkCut = (view: ClusterView, a: NodeId, b: NodeId): boolean => isCut(view, a, b) || isCut(view, b, a);
 
 const toSentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+
+interface Condition {
+  readonly needed: number;
+  /** Whether a response from this node counts towards `needed`. */
+  readonly counts: (node: NodeId) => boolean;
+}
+
+/**
+ * Returns the conditions that the request must meet, from its own quorum levels or the cluster's. The node `via`
+ * determines the local datacenter.
+ */
+function quorumConditionsOf(request: RequestView, view: ClusterView, via = request.via): readonly Condition[] {
+  const { op, quorum, preference } = request;
+  const { settings } = view.cluster;
+  if (quorum === undefined || settings === undefined || via === 'lab')
+    return [{ needed: request.needed, counts: () => true }];
+  const dcOf = (node: NodeId) => view.nodes.get(node)?.dc;
+  return resolveQuorum(settings, op, quorum, dcOf(via)).conditions.map(({ needed, dc, option }) => ({
+    needed,
+    counts: (node) =>
+      (dc === undefined || dcOf(node) === dc) && (!countsOnlyHomeReplicas(option) || preference.includes(node)),
+  }));
+}
+
+const isConditionMetBy = ({ needed, counts }: Condition, nodes: Iterable<NodeId>): boolean =>
+  [...nodes].filter(counts).length >= needed;

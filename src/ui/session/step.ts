@@ -1,6 +1,6 @@
 // The session's step function. It is pure: effects.ts performs what it returns.
 
-import { shouldWriteAddress } from './address-rules';
+import type { RouteChange } from '../state/runs';
 import { saveExercise, stepExercise, withLoad } from './exercise-transition';
 import { LessonTransition } from './lesson-transition';
 import type { Effect, Input, InputOf, OpenedLesson, Transition } from './messages';
@@ -107,4 +107,19 @@ function followRuns(session: Session, open: readonly string[], coding: readonly 
   if (activity.is === 'lesson' && !isOpen(activity.experimentRun))
     return update(session, { ...activity, experimentRun: undefined });
   return { session, effects: [] };
+}
+
+/**
+ * Keeps the address pointing to the displayed run. An address other than the previous route belongs to another page, or
+ * to a link that is still opening.
+ */
+function shouldWriteAddress({ cause, from, to, address }: RouteChange): boolean {
+  switch (cause) {
+    case 'shown':
+      return to !== '' || address === from;
+    case 'moved':
+      return address === from;
+    case 'link-failed':
+      return true;
+  }
 }

@@ -94,12 +94,6 @@ export class ClusterRun {
     return describePendingWork(this.#state);
   }
 
-  /** True if the page has activity to show: an open request, or an in-flight message other than gossip. */
-  get showing(): boolean {
-    const { router, inFlight } = this.#state;
-    return router.openCount > 0 || inFlight.work > 0;
-  }
-
   /** The current activity, which sets the playback speed. Omits work for paused nodes, because it may never finish. */
   get scene(): Scene {
     const { roster, inFlight, router, links, loads } = this.#state;

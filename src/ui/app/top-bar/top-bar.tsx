@@ -17,7 +17,6 @@ import { useScreen, useShows } from '../../session/use-screen';
 import { COURSE_ROUTE } from '../../state/routes';
 import { openDialog, parseStage, STAGE_NAMES, type Stage, showTab, useUiStore } from '../../state/ui-store';
 import { HelpMenu } from './appearance-menu';
-import { ClusterMenu } from './cluster-menu';
 
 const QuorumSteppers = prefetchedComponent(
   async () => (await import('../../features/laboratory/request-quorum/quorum-steppers')).QuorumSteppers,
@@ -130,6 +129,23 @@ function MoreViews({ stages, shown }: { readonly stages: readonly Stage[]; reado
           {STAGE_NAMES[stage]}
         </MenuItem>
       ))}
+    </Menu>
+  );
+}
+
+const ClusterMenuItems = prefetchedComponent(async () => (await import('./cluster-menu-items')).ClusterMenuItems);
+
+/** The Cluster menu's button. Its items load after the first paint. */
+function ClusterMenu({ compact = false }: { readonly compact?: boolean }) {
+  const trigger = (
+    <Button className={compact ? 'max-sm:px-1.5! max-sm:text-xs max-sm:tracking-tight' : ''}>
+      Cluster {!compact && <ChevronDown aria-hidden size="0.875rem" />}
+    </Button>
+  );
+
+  return (
+    <Menu trigger={trigger}>
+      <ClusterMenuItems compact={compact} />
     </Menu>
   );
 }

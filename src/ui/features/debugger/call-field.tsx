@@ -1,9 +1,10 @@
 // The Call line. It shows the best guess until the user edits it or picks another function.
+
 import { useId } from 'react';
 import type { DebugRun } from '../../../analysis/merging/calls/debug-run';
 import { Button } from '../../components/button';
-import { Select, TextArea } from '../../components/fields';
-import { fitToContent } from './fit-to-content';
+import { Select } from '../../components/fields';
+import { CodeField } from './code-field';
 
 interface CallFieldProps {
   readonly run: Pick<DebugRun, 'call' | 'offers' | 'targetCall'>;
@@ -45,11 +46,8 @@ export function CallField({ run, typed, onChange: setCall }: CallFieldProps) {
           </div>
         )}
       </div>
-      <TextArea
+      <CodeField
         id={id}
-        ref={(box) => fitToContent(box)}
-        rows={1}
-        spellCheck={false}
         value={text}
         placeholder={run.call ?? 'merge(base, local, remote)'}
         onChange={setCall}

@@ -1,4 +1,5 @@
 // Below the debugger's diagram: the rest of the user's conflict, and what the checker found in other situations.
+
 import { isProblem } from '../../../analysis/merging/checker/behaviour-table';
 import type { OwnCheck } from '../../../analysis/merging/checker/own-check';
 import { findingsAsGiven, readJsonText } from '../../../analysis/merging/checker/own-conflict';
@@ -8,6 +9,7 @@ import { valueText } from '../../../analysis/merging/model/diff';
 import { isModelGiven } from '../../../analysis/merging/model/model-spec';
 import { ownTestCase } from '../../../analysis/merging/test-source';
 import { countOf } from '../../../base/text/count-of';
+import { Alert } from '../../components/alert';
 import type { ResultProps } from './conflict-diagram';
 import { CopyTestButton } from './copy-test-button';
 import { MergeVerdict } from './merge-verdict';
@@ -82,11 +84,7 @@ export function ConflictDetails({ state, selected, onSelect }: ResultProps) {
               <progress aria-label="Conflicts checked" value={progress || undefined} className="h-1.5 w-20" />
             )}
           </div>
-          {error !== undefined && (
-            <p role="alert" className="text-bad">
-              {error}
-            </p>
-          )}
+          <Alert text={error} className="text-bad" />
           <div className={`space-y-1.5 ${isStale ? 'grayscale' : ''}`}>
             <p role="status" aria-label="Other situations" aria-busy={progress !== undefined}>
               {checked && isStale && <strong className="font-semibold">Out of date: </strong>}

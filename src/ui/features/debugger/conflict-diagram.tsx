@@ -1,11 +1,14 @@
 // The part of the debugger that stays in view: the headline about the user's conflict, and the selected situation.
+
 import type { Candidate } from '../../../analysis/merging/checker/call-doubt';
 import { type MergeOutcome, readJsonText } from '../../../analysis/merging/checker/own-conflict';
 import { ignoredCallsText, outcomeOf, outcomeOfRow, tableRows } from '../../../analysis/merging/checker/report';
 import { isDoubtful } from '../../../analysis/merging/checker/verdict';
 import { valueText } from '../../../analysis/merging/model/diff';
 import type { Conflict } from '../../../analysis/merging/model/field';
+import { Alert } from '../../components/alert';
 import { Button } from '../../components/button';
+import { ScrollRegion } from '../../components/scroll-region';
 import { SegmentedControl } from '../../components/segmented-control';
 import { rowKey } from './behaviour-table';
 import { editForm, modelText, showFile } from './conflict-form';
@@ -124,20 +127,14 @@ export function ConflictDiagram({ state, selected, onSelect }: ResultProps) {
     other ?? (own && { title: 'Your conflict', conflict: own.conflict, result: own.results[isSwapped ? 1 : 0] });
 
   return (
-    <section
-      aria-label="Diagram"
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard
-      tabIndex={0}
+    <ScrollRegion
+      label="Diagram"
       className="@container flex min-h-0 shrink-0 flex-col gap-1 overflow-auto border-b border-line bg-stage px-3 py-2 max-lg:max-h-[56%] lg:col-start-3"
     >
       {/* The graph shrinks first. If that is not enough, these notes scroll. */}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard */}
       <div tabIndex={0} className="flex min-h-5 flex-col gap-1 overflow-y-auto">
-        {problem !== undefined && (
-          <p role="alert" className="shrink-0 font-semibold wrap-anywhere text-bad">
-            {problem}
-          </p>
-        )}
+        <Alert text={problem} className="shrink-0 font-semibold wrap-anywhere text-bad" />
         <SandboxHelp state={state} />
         <p
           role="status"
@@ -175,6 +172,6 @@ export function ConflictDiagram({ state, selected, onSelect }: ResultProps) {
           )}
         </ConflictGraph>
       )}
-    </section>
+    </ScrollRegion>
   );
 }

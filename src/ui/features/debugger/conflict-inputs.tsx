@@ -6,8 +6,11 @@ import { EXAMPLES } from '../../../analysis/merging/examples';
 import { sideName } from '../../../analysis/merging/model/intended';
 import { LabError, thrownMessage } from '../../../base/lab-error';
 import { decodeText } from '../../../base/text/decode-text';
+import { Alert } from '../../components/alert';
 import { Button } from '../../components/button';
-import { FileButton, Select, TextArea } from '../../components/fields';
+import { FileButton, Select } from '../../components/fields';
+import { getDroppedItems } from '../laboratory/file-import/dropped-items';
+import { CodeField } from './code-field';
 import {
   editForm,
   editImport,
@@ -19,8 +22,7 @@ import {
   restoreForm,
   useConflictForm,
 } from './conflict-form';
-import { droppedDirectory, droppedFolder, SOURCE_FILE } from './dropped-folder';
-import { fitToContent } from './fit-to-content';
+import { droppedFolder, SOURCE_FILE } from './dropped-folder';
 
 const MAX_FILE_MIB = 4;
 
@@ -70,11 +72,8 @@ function ExpectedField({ result }: ConflictInputsProps) {
           Fill from the result
         </Button>
       </p>
-      <TextArea
+      <CodeField
         aria-label="Expected"
-        ref={(box) => fitToContent(box)}
-        rows={1}
-        spellCheck={false}
         value={expected}
         placeholder="The correct result (optional)"
         onChange={(typed) => editForm({ expected: typed })}
@@ -101,7 +100,7 @@ export function ConflictInputs({ result }: ConflictInputsProps) {
       if (event.type !== 'drop') return;
 
       const field = event.target instanceof HTMLElement ? event.target.dataset.field : undefined;
-      const directory = droppedDirectory(event.dataTransfer);
+      const directory = getDroppedItems(event.dataTransfer).find((item) => 'isDirectory' in item);
       if (directory !== undefined) reportFailure(droppedFolder(directory).then(openFolder));
       else reportFailure(loadFiles([...event.dataTransfer.files], field === undefined ? undefined : Number(field)));
     };
@@ -147,12 +146,9 @@ export function ConflictInputs({ result }: ConflictInputsProps) {
         {fields.map(({ text, label }, i) => (
           <label key={label} className="block text-xs leading-5 font-medium *:font-normal">
             {label}
-            <TextArea
+            <CodeField
               aria-label={label}
               data-field={i}
-              ref={(box) => fitToContent(box)}
-              rows={1}
-              spellCheck={false}
               value={text}
               placeholder={i === 0 ? 'The common ancestor, if known' : 'A value, or the word deleted'}
               onChange={(typed) => onInput(i, typed)}
@@ -162,11 +158,7 @@ export function ConflictInputs({ result }: ConflictInputsProps) {
         ))}
         <ExpectedField result={result} />
       </div>
-      {importError !== undefined && (
-        <p role="alert" className="text-xs break-words text-bad">
-          {importError}
-        </p>
-      )}
+      <Alert text={importError} className="text-xs break-words text-bad" />
       <div className="flex flex-wrap items-center gap-1.5 text-xs">
         <Button size="tiny" onClick={() => setField(fields.length, '')}>
           Add a sibling

@@ -1,9 +1,11 @@
 // Gives access to a folder that the user dropped or chose. Its files are read on demand, and never leave the browser.
+
 import type { ProjectFolder, ProjectImports } from '../../../analysis/merging/project-folder';
 import { LabError } from '../../../base/lab-error';
 import { countOf } from '../../../base/text/count-of';
 import { decodeText } from '../../../base/text/decode-text';
 import { withChunkRetry } from '../../browser/chunk-retry';
+import { listDirectory } from '../laboratory/file-import/dropped-items';
 
 export const SOURCE_FILE = /\.[cm]?[jt]sx?$/;
 const MAX_FILE_BYTES = 16 * 2 ** 20;
@@ -31,22 +33,6 @@ export function chosenFolder(files: readonly File[]): ProjectFolder {
   };
 }
 
-/** Call this in the drop handler, because the items are gone after it. */
-export function droppedDirectory({ items }: DataTransfer): FileSystemDirectoryEntry | undefined {
-  const entries = [...items].map((item) => item.webkitGetAsEntry());
-  return entries.find((entry): entry is FileSystemDirectoryEntry => entry?.isDirectory === true);
-}
-
-async function entriesIn(directory: FileSystemDirectoryEntry): Promise<readonly FileSystemEntry[]> {
-  const reader = directory.createReader();
-  const entries: FileSystemEntry[] = [];
-  for (;;) {
-    const batch = await new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject));
-    if (batch.length === 0) return entries;
-    entries.push(...batch);
-  }
-}
-
 /** Resolves to undefined if there is no such file. */
 const fileAt = (root: FileSystemDirectoryEntry, path: string) =>
   new Promise<File | undefined>((resolve) => {
@@ -61,7 +47,7 @@ export async function droppedFolder(root: FileSystemDirectoryEntry): Promise<Pro
   let count = 0;
 
   for (const directory of directories)
-    for (const entry of (await entriesIn(directory)).filter(({ name }) => isListed(name))) {
+    for (const entry of (await listDirectory(directory)).filter(({ name }) => isListed(name))) {
       if (++count > MAX_LISTED_ENTRIES)
         throw new LabError('bad-data', `${root.name} has too many files. Drop only the folder of your project.`);
 

@@ -10,8 +10,8 @@ import { normalisePath, resolveModel } from '../../../analysis/merging/model/res
 import { thrownMessage } from '../../../base/lab-error';
 import { parseJsonFile } from '../../../base/text/json-text';
 import { Button } from '../../components/button';
-import { Checkbox, Select, TextArea } from '../../components/fields';
-import { fitToContent } from './fit-to-content';
+import { Checkbox, Select } from '../../components/fields';
+import { CodeField } from './code-field';
 
 const JSON_PLACEHOLDER = `{
   "waive": ["associativity"],
@@ -79,11 +79,9 @@ export function ModelEditor({ state }: { readonly state: ModelState }) {
           <summary className="cursor-pointer py-1 text-ink-2">
             Edit as JSON: options, custom edits and an invariant
           </summary>
-          <TextArea
+          <CodeField
             aria-label="Data model as JSON"
-            ref={(box) => fitToContent(box)}
             rows={5}
-            spellCheck={false}
             value={text}
             placeholder={JSON_PLACEHOLDER}
             aria-invalid={error !== undefined}

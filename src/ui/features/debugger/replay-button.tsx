@@ -9,9 +9,8 @@ import type { Run } from '../../../lab/runs/run-file';
 import { navigate } from '../../browser/address';
 import { toast } from '../../browser/toast';
 import { Button } from '../../components/button';
-import { usePage } from '../../context/page-context';
 import { DEBUG_CONFLICT_ROUTE } from '../../state/routes';
-import { closeRun, useRuns } from '../../state/runs';
+import { closeRun, openRun, useRuns } from '../../state/runs';
 import { useUiStore } from '../../state/ui-store';
 
 interface ReplayButtonProps {
@@ -30,8 +29,6 @@ function marksOf(conflict: Conflict, result: MergeOutcome): readonly string[] {
 }
 
 export function ReplayButton({ replay, conclusion, conflict, result }: ReplayButtonProps) {
-  const { openRun } = usePage();
-
   const open = async (run: Run) => {
     // Only a few runs can be open, so a replay replaces the previous one.
     closeRun(...useRuns.getState().runs.flatMap(({ id, mergeConclusion }) => (mergeConclusion ? id : [])));

@@ -4,11 +4,12 @@ import { findIdentityField, itemIdOf } from '../../../base/identity-field';
 import { joinWithAnd } from '../../../base/text/format-list';
 import type { PlainValue } from '../../../lab/api/lab-api';
 import { covers, versionId } from '../../../trace/events/causality';
+import { keyStateOf } from '../../../trace/facts/replicas';
 import type { ClusterView, RequestView } from '../../../trace/views/views';
 import { clockText } from '../../format/numbers';
 import { truncateMiddle } from '../../format/truncate';
 import { versionColourIndex } from '../../format/version-colours';
-import { summarizeKey, versionLabelsText } from '../../selectors/key-summary';
+import { versionLabelsText } from '../../selectors/key-summary';
 import { isJsonObject } from '../../selectors/sibling-union';
 
 const MAX_NAMED_ITEMS = 4;
@@ -49,7 +50,7 @@ export function siblingOrigins(read: RequestView, view: ClusterView): SiblingOri
  */
 export function describeUnseenVersions(read: RequestView, view: ClusterView): string | undefined {
   const unreachable = read.replicas.filter(({ state }) => state !== 'acknowledged').map(({ node }) => node);
-  const { key, siblings } = summarizeKey(view, read.key);
+  const { key, siblings } = keyStateOf(view, read.key);
   const unseen = siblings.filter(({ dot }) => !covers(read.context, dot)).map(({ id }) => id);
   const names = unreachable.join(', ');
   if (key === undefined || unseen.length === 0)

@@ -1,12 +1,13 @@
 // Checks the merge function in a worker after each edit, and says what the edit changed.
+
 import { useEffect, useState } from 'react';
+import { isProblem } from '../../../analysis/merging/checker/behaviour-table';
 import type { SharedConflict } from '../../../analysis/merging/checker/conflict-link';
-import type { MergeReport } from '../../../analysis/merging/checker/report';
+import { type MergeReport, tableRows } from '../../../analysis/merging/checker/report';
 import { checkInWorker } from '../../../analysis/merging/checker-client';
 import type { ModelSpec } from '../../../analysis/merging/model/model-spec';
 import { thrownMessage } from '../../../base/lab-error';
 import { checkInNode, type NodeModule } from './node-module';
-import { describeChange } from './report-change';
 
 interface CheckRequest {
   readonly input: SharedConflict & { readonly model: ModelSpec };
@@ -54,4 +55,29 @@ export function useMergeCheck(request: CheckRequest | undefined) {
   const error = failure?.request === request ? failure?.message : undefined;
   const isPending = request !== undefined && checked?.request !== request && error === undefined;
   return { checked, error, isStale: checked?.request !== request, progress: isPending ? progress : undefined };
+}
+
+/** Returns one entry for each problem that the page lists, with the names of the findings that it stands for. */
+function problemsOf(report: MergeReport): readonly (readonly string[])[] {
+  const { findings, divergence } = report.own;
+  const rows = tableRows(report).filter(isProblem);
+  const listed = [
+    ...findings.map(({ fate, at }) => [`${fate} ${at}`]),
+    ...(divergence === undefined ? [] : [['divergence']]),
+    ...rows.map(({ members }) => members.map(({ situation }) => situation.replace(/ \([^()]*\)$/, ''))),
+  ];
+  // A violated law is a problem of its own only if no row shows it.
+  return listed.length > 0 || report.verdict !== 'counterexample' ? listed : report.violations.map(({ law }) => [law]);
+}
+
+/**
+ * Compares two reports on successive versions of a merge function or its data. Returns text such as `2 fixed, 1 new`. A
+ * problem that remains in part is neither.
+ */
+function describeChange(before: MergeReport, after: MergeReport): string {
+  const countMissing = (from: MergeReport, other: MergeReport) => {
+    const names = new Set(problemsOf(other).flat());
+    return problemsOf(from).filter((problem) => !problem.some((name) => names.has(name))).length;
+  };
+  return `${countMissing(before, after)} fixed, ${countMissing(after, before)} new`;
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { pick, randomStream } from '../../../base/random';
 import { create } from '../../../lab/node-lab';
-import { summarizeKey } from '../../selectors/key-summary';
+import { keyStateOf } from '../../../trace/facts/replicas';
 import { layoutProblems, randomRoom } from '../picture/testing/layout-problems';
 import { layOutVersions } from './graph-layout';
 
@@ -12,7 +12,7 @@ it('shows the compared versions of random histories, without overlap or clipping
     const client = lab.client(pick(random, ['phone', 'laptop', 'tablet', 'watch']));
     if (random.chance(0.5)) await client.get('cart');
     await client.put('cart', write, { via: `n${random.integer(1, 6)}` });
-    const { key, siblings } = summarizeKey(lab.trace.latest(), 'cart');
+    const { key, siblings } = keyStateOf(lab.trace.latest(), 'cart');
     const versions = [...(key?.versions.values() ?? [])];
 
     for (let trial = 0; trial < 20; trial++) {

@@ -2,12 +2,12 @@
 
 import { ChevronDown } from 'lucide-react';
 import { useState } from 'react';
+import { keyStateOf } from '../../../trace/facts/replicas';
 import { shortKey } from '../../../trace/text/short-value';
 import { Input } from '../../components/fields';
 import { MarkedText } from '../../components/marked-text';
 import { Popover } from '../../components/popover';
 import { useView, useViewSelector } from '../../context/lab-context';
-import { summarizeKey } from '../../selectors/key-summary';
 import { selectKeyAndFillForm } from '../../state/clients';
 
 const MAX_KEYS = 100;
@@ -61,7 +61,7 @@ function KeyList({ onChosen }: { readonly onChosen: () => void }) {
       />
       <ul className="max-h-64 overflow-y-auto">
         {listed.map((key) => {
-          const { siblings } = summarizeKey(view, key);
+          const { siblings } = keyStateOf(view, key);
           return (
             <li key={key}>
               <button

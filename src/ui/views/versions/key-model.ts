@@ -9,13 +9,13 @@ import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import { versionId } from '../../../trace/events/causality';
 import type { RingChange, Settings } from '../../../trace/events/event';
 import { diagnoseRead, respondersOf } from '../../../trace/facts/read-diagnosis';
+import { type KeyState, keyStateOf } from '../../../trace/facts/replicas';
 import { KeyFates, type WriteFate } from '../../../trace/facts/write-fate';
 import { type Frame, type Holding, type KeyPast, KeyTrace, laneId, sameIds } from '../../../trace/log/key-trace';
 import { anomalyOf } from '../../../trace/story/anomaly-text';
 import { byLabel } from '../../../trace/story/fate-text';
 import type { ClusterView, KeyView, RequestView, VersionNode } from '../../../trace/views/views';
 import { falseSiblingsIn } from '../../selectors/key-notes';
-import { type KeySummary, summarizeKey } from '../../selectors/key-summary';
 import { statusOfFate, type VersionStatus } from './version-status';
 
 export interface Read {
@@ -46,7 +46,7 @@ export interface Step extends Pick<Frame, 'index' | 'at' | 'lanes' | 'cut' | 'st
 export interface KeyModel {
   readonly name: string;
   readonly key: KeyView;
-  readonly summary: KeySummary;
+  readonly summary: KeyState;
   /** What became of each version, by id. A version is absent while the trace does not show that. */
   readonly fates: ReadonlyMap<string, WriteFate>;
   readonly statusOf: (version: VersionNode) => VersionStatus;
@@ -105,7 +105,7 @@ function buildModel(
   past: KeyPast,
   selected: RequestId | undefined,
 ): KeyModel {
-  const summary = summarizeKey(view, name);
+  const summary = keyStateOf(view, name);
   const key = summary.key ?? { key: name, seen: 0, versions: new Map(), holders: new Map(), notes: [] };
   const ringChanges = view.ring.changes;
   const home = preferenceListOf(settings, name, ringChanges);
@@ -210,7 +210,7 @@ function findMissedPreviouslyReadVersion(
 }
 
 /** Appends a step for the current state if the replicas or hints have changed since the last traced step. */
-function withCurrentState(steps: readonly Step[], key: KeyView, { hints }: KeySummary): readonly Step[] {
+function withCurrentState(steps: readonly Step[], key: KeyView, { hints }: KeyState): readonly Step[] {
   const last = steps.at(-1);
   const present = new Map<string, Holding>();
   for (const [node, { holds, since }] of key.holders)

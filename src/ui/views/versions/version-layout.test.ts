@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { create } from '../../../lab/node-lab';
-import { summarizeKey } from '../../selectors/key-summary';
+import { keyStateOf } from '../../../trace/facts/replicas';
 import { layoutGraph, layoutVersionsThatFit, MERGE } from './version-layout';
 import { mergedClock } from './version-text';
 
@@ -31,7 +31,7 @@ describe('the version graph layout', () => {
   it('prioritises the compared versions, then the newest siblings, then recent history if space is short', async () => {
     const lab = await create({ nodes: 3 }, { seed: 1 });
     const labels = (pinned: number) => {
-      const { key, siblings } = summarizeKey(lab.trace.latest(), 'k');
+      const { key, siblings } = keyStateOf(lab.trace.latest(), 'k');
       const all = [...(key?.versions.values() ?? [])];
       const { versions, cells } = layoutVersionsThatFit(all, siblings, all.slice(0, pinned), { ranks: 3, tracks: 3 });
       return [...versions.map(({ label }) => label), ...(cells.has(MERGE) ? [MERGE] : [])].join(' ');

@@ -4,10 +4,9 @@ import type { RingChange } from '../../../../protocol/ring/configuration';
 import { createRing } from '../../../../protocol/ring/ring';
 import { type SettingsInput, settingsFrom } from '../../../../protocol/settings';
 import { answerText, pair, sorted } from '../../answers';
-import { CLOCKWISE_RULE, ringConfig, ringFigure } from '../../clusters';
+import { CLOCKWISE_RULE, clockwiseFrom, ringConfig, ringFigure } from '../../clusters';
 import { checkNames, KEYS_FIELD, N_FIELD, NODES_FIELD, RANGE_FIELD, type RingNode, wordsOf } from '../../form-fields';
 import { type Choices, check, defineKind, type FormField, type Part, type Problem } from '../../problem';
-import { movedRanges } from './moved-ranges';
 import { allNodes, generate, generateVersion1, isJoin, type Numbers, nodesAfter } from './numbers';
 
 /** The `keys` stage draws no more nodes than this. */
@@ -145,3 +144,42 @@ export const MOVED_KEYS = defineKind<Numbers>({
   pose,
   form: { range: RANGE_FIELD, nodes: NODES_FIELD, keys: KEYS_FIELD, change: CHANGE_FIELD, n: N_FIELD },
 });
+
+/**
+ * Asks for the ranges whose owner changes (rule 5). Returns, for each token of the node that joins or leaves, two parts
+ * and a sentence with their answers.
+ */
+function movedRanges(numbers: Numbers): readonly { readonly parts: readonly Part[]; readonly text: string }[] {
+  const { range, change } = numbers;
+  const ring = ringFigure({ ...numbers, nodes: allNodes(numbers) });
+  const own = ring.tokens.filter(({ node }) => node === change.id);
+  const direction = isJoin(numbers) ? 'from' : 'to';
+
+  return own.map(({ token }) => {
+    const order = clockwiseFrom(ring, token);
+    const previous = order.at(-1)?.token ?? token;
+    const first = previous === range[1] ? range[0] : previous + 1;
+    const neighbour = order.find(({ node }) => node !== change.id)?.node ?? '';
+    const which = own.length > 1 ? ` (token ${token})` : '';
+    const text = `The range ${first} to ${token} moves ${direction} ${neighbour}.`;
+
+    const parts: Part[] = [
+      {
+        topic: 'range',
+        label: `First and last hash of the range whose owner changes${which}`,
+        format: { type: 'range', range },
+        expected: [String(first), String(token)],
+        explain: () =>
+          `${change.id}’s range starts just after the previous token, ${previous}, and includes its own token: ${first} to ${token}.`,
+      },
+      {
+        topic: 'range',
+        label: `That range${which} moves ${direction}`,
+        format: { type: 'choice', names: sorted(ring.tokens.flatMap(({ node }) => (node === change.id ? [] : node))) },
+        expected: [neighbour],
+        explain: () => `Without ${change.id}, the first token clockwise from ${token} is ${neighbour}’s. ${text}`,
+      },
+    ];
+    return { parts, text };
+  });
+}

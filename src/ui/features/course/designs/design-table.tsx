@@ -1,7 +1,9 @@
 // Designs with their figure for each limit: all of a task's in the builder, and a student's tries.
+
 import { metricOf, regionsText } from '../../../../analysis/comparison/limits';
 import type { DesignTry } from '../../../../course/design/design-answer';
 import type { DesignTask } from '../../../../course/design/design-task';
+import { ScrollRegion } from '../../../components/scroll-region';
 import { LimitMark } from './limit-mark';
 
 interface DesignTableProps {
@@ -17,12 +19,7 @@ export function DesignTable({ title, task: { settings, limits, seeds }, rows }: 
   ];
 
   return (
-    <section
-      aria-label={title}
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the table
-      tabIndex={0}
-      className="relative max-h-80 overflow-auto rounded-lg border border-line bg-panel"
-    >
+    <ScrollRegion label={title} className="relative max-h-80 overflow-auto rounded-lg border border-line bg-panel">
       <table className="w-full text-left text-xs">
         <caption className="px-2 pt-1.5 text-left text-ink-2">
           <strong className="font-semibold text-ink">{title}.</strong>{' '}
@@ -53,6 +50,6 @@ export function DesignTable({ title, task: { settings, limits, seeds }, rows }: 
           ))}
         </tbody>
       </table>
-    </section>
+    </ScrollRegion>
   );
 }

@@ -7,9 +7,9 @@ import { GRADED_SEEDS, isPassed, type Miss } from '../../../../course/grading/gr
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { useLab, useViewSelector } from '../../../context/lab-context';
-import { usePage } from '../../../context/page-context';
 import { clockText } from '../../../format/numbers';
 import type { Check, OpenExercise } from '../../../session/open-exercise';
+import { openRun } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
 import { captureStudentWork } from './check-work';
 import { HandInOrReturnLink } from './submission-form';
@@ -112,7 +112,6 @@ function SeekToFindingLink({ finding: { at, request, node } }: { readonly findin
 }
 
 function FailingSeedNotice({ miss: { seed, finding }, work }: { readonly miss: Miss; readonly work: StudentWork }) {
-  const { openRun } = usePage();
   const openFailingRun = async (): Promise<void> => {
     const run = buildAttemptRun(work, seed);
     const options = { name: `${run.name}, seed ${seed}`, ...(finding.at === undefined ? {} : { at: finding.at }) };

@@ -11,7 +11,6 @@ import { mayMoveFocus } from '../../../browser/embedding';
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { useLab, useViewSelector } from '../../../context/lab-context';
-import { usePage } from '../../../context/page-context';
 import { countText } from '../../../format/numbers';
 import { changeExercise } from '../../../session/commands';
 import type { OpenExercise, Solution } from '../../../session/open-exercise';
@@ -19,7 +18,7 @@ import { shownExerciseOf } from '../../../session/session';
 import { useSession } from '../../../session/store';
 import { useShows } from '../../../session/use-screen';
 import { assignmentRoute, COURSE_ROUTE } from '../../../state/routes';
-import { closeRun, useRuns } from '../../../state/runs';
+import { closeRun, openRun, useRuns } from '../../../state/runs';
 import { CheckOutcome } from './check-outcome';
 import { captureStudentWork, checkExercise } from './check-work';
 import { restartExercise } from './open-exercise';
@@ -167,7 +166,6 @@ function ExerciseButtons({ open }: OpenExerciseProps) {
 
 /** A solution from an earlier attempt, which can still be reopened and handed in. */
 function SavedSolution({ work, grade }: Solution) {
-  const { openRun } = usePage();
   const replay = (): Promise<boolean> =>
     openRun(buildAttemptRun(work, buildSetupRun(work).seed), { name: `${work.task.exercise.title}, solution` });
   return (

@@ -3,8 +3,10 @@
 import { ChevronLeft, Presentation } from 'lucide-react';
 import { type ComponentProps, useEffect, useRef, useState } from 'react';
 import { answerLetter } from '../../../../course/lessons/lesson-text';
+import type { PreparedLesson } from '../../../../course/lessons/narration-client';
 import { lazyComponent } from '../../../browser/lazy-component';
 import { Button } from '../../../components/button';
+import { Checkbox } from '../../../components/fields';
 import { GlossaryText, LinkedText } from '../../../components/glossary-text';
 import { IconButton } from '../../../components/icon-button';
 import { useActions } from '../../../context/lab-context';
@@ -22,6 +24,7 @@ import {
   leaveToOrigin,
   replayStep,
   selectAnswer,
+  setAutoplay,
   setPresenting,
   showSolution,
   toggleSlowPlayback,
@@ -30,12 +33,10 @@ import { currentAttempt } from '../../../session/lesson-attempt';
 import { useSession } from '../../../session/store';
 import { useScreen, useShows } from '../../../session/use-screen';
 import { DEMO_ROUTE, parseBackRoute } from '../../../state/routes';
-import { openDialog } from '../../../state/ui-store';
-import { AutoplaySwitch } from './autoplay-switch';
+import { openDialog, useUiStore } from '../../../state/ui-store';
 import { chapterOf } from './chapter-progress';
 import { LessonEnd } from './lesson-end';
 import { LessonFooter } from './lesson-footer';
-import { LessonObjective } from './lesson-objective';
 import { leavePresentation } from './lesson-shortcuts';
 import { AnswerChoices, AnswerFeedback } from './question';
 import { useStageState, useVerdict } from './stage-state';
@@ -323,5 +324,39 @@ function StepFooter({ lesson, narration, hintCount, onHint }: StepContentProps &
         <MainButton lesson={lesson} narration={narration} />
       </div>
     </LessonFooter>
+  );
+}
+
+/** How long the result of a step stays on screen. */
+const HOLD_MS = 3500;
+
+/** Automatically advances the demo after each step. A checkbox turns this off. */
+function AutoplaySwitch({ lesson: { autoplay, phase, step, story } }: { readonly lesson: ActiveLesson }) {
+  // Autoplay advances only while no dialog is open and the playhead is at the end of the step.
+  const isAtRest = useUiStore(
+    ({ dialog, viewPosition }) =>
+      dialog === undefined && viewPosition !== 'live' && viewPosition.at === story.steps[step]?.to,
+  );
+  const advances = autoplay && phase === 'finished' && isAtRest;
+  useEffect(() => {
+    if (!advances) return;
+    const timer = setTimeout(continueLesson, HOLD_MS);
+    return () => clearTimeout(timer);
+  }, [advances]);
+  return (
+    <Checkbox className="gap-1.5 text-xs text-ink-2" checked={autoplay} onChange={setAutoplay}>
+      Advance automatically
+    </Checkbox>
+  );
+}
+
+/** The objective and the terms of a lesson, shown with its first step. */
+function LessonObjective({ story: { about, terms } }: { readonly story: PreparedLesson }) {
+  const spans = terms.flatMap((term, i) => [{ text: i === 0 ? ' Terms: ' : ', ' }, { text: term, term }]);
+  return (
+    <p className="mt-1.5 text-ink-2">
+      Objective: {about}
+      <LinkedText spans={spans} />
+    </p>
   );
 }

@@ -1,22 +1,29 @@
 // Draws a lesson step's diagram once for each compared cluster, and highlights the parts that the text mentions.
 
+import { sum } from 'd3';
 import { useState } from 'react';
+import { quorumOptionsText } from '../../../../trace/text/shared-text';
+import { shortValue, valuesOfKey } from '../../../../trace/text/short-value';
 import { lazyComponent } from '../../../browser/lazy-component';
-import { LabProvider, useLab, useViewSelector } from '../../../context/lab-context';
+import { useSize } from '../../../browser/use-size';
+import { MarkedText } from '../../../components/marked-text';
+import { LabProvider, useLab, useView, useViewSelector } from '../../../context/lab-context';
+import { countText } from '../../../format/numbers';
 import { summarizeSettings } from '../../../format/settings-summary';
+import { verdictOf } from '../../../selectors/request-summary';
 import { type ActiveLesson, visibleComparisonRuns } from '../../../session/active-lesson';
 import { currentAttempt } from '../../../session/lesson-attempt';
 import { MainDiagram } from '../../../session/use-screen';
 import { LESSON_STAGE_NAMES, type Scene } from '../../../state/lesson-scene';
 import { labOf, runName, useRuns } from '../../../state/runs';
-import { parseStage } from '../../../state/ui-store';
+import { parseStage, useUiStore } from '../../../state/ui-store';
+import { MAX_STAMP_NODES, VersionStamp } from '../../../views/ring/cards/version-stamp';
 import { MovableTokenContext } from '../../../views/ring/scene/movable-token';
 import { StageView } from '../../../views/stage-view';
+import { RequestWaterfall } from '../../laboratory/request-details/request-waterfall';
+import { TONE_CLASSES } from '../../laboratory/request-details/tone-classes';
 import { DiskShares } from './disk-shares';
-import { MovedKeys } from './moved-keys';
-import { ReplicaClocks } from './replica-clocks';
-import { RequestHistory } from './request-history';
-import { LessonWaterfall } from './request-timing';
+import { RequestHistory, requestValueText } from './request-history';
 import { StoredKeys } from './stored-keys';
 import { TapTargets } from './tap-targets';
 import { isTapControl } from './task-controls';
@@ -162,4 +169,99 @@ function highlightAndHideCss({ highlight, hide = [] }: Scene): string {
     .lesson-stage ${partSelector(highlight)}:not(svg *, span) { outline: var(--highlight-outline); outline-offset: 2px; z-index: 1; border-radius: 0.375rem }
     .lesson-stage span${partSelector(highlight)} { background: var(--highlight-marker); border-radius: 0.25rem }
     .lesson-stage ${partSelector(hide)} { display: none }`;
+}
+
+/** Shows how many keys the latest membership change moved, and to which nodes. */
+function MovedKeys() {
+  const { transfers, ring } = useView().view;
+  const isReplicated = useLab().config.n > 1; // with N > 1, a key counts once for each replica sent
+  const all = [...transfers.values()];
+  const total = sum(all, ({ keys }) => keys);
+  const change = ring.change ?? ring.changes.at(-1);
+  const joiner = change === undefined || change.kind === 'remove' ? undefined : change.member.id;
+  const gainers = new Set(all.flatMap(({ gainer, keys }) => (keys > 0 ? gainer : [])));
+  const toJoiner = sum(all, ({ gainer, keys }) => (gainer === joiner ? keys : 0));
+  const where =
+    gainers.size === 1
+      ? `all to ${[...gainers].join()}`
+      : joiner === undefined
+        ? `to ${gainers.size} nodes`
+        : `${toJoiner} to ${joiner}, ${total - toJoiner} between the other nodes`;
+  return (
+    <p
+      className={`shrink-0 px-3.5 pt-1 text-center sm:pt-3 sm:text-lg low:pt-1 low:text-sm ${total === 0 ? 'invisible' : ''}`}
+    >
+      <strong className="font-semibold sm:block sm:text-2xl low:inline low:text-sm">
+        {isReplicated ? `${total} ${total === 1 ? 'copy' : 'copies'} sent` : `${countText(total, 'key')} moved`}
+      </strong>
+      <span className="sm:hidden low:inline">:</span> {where}
+    </p>
+  );
+}
+
+/**
+ * Shows the versions of the selected key that each node stores, with their vector clocks as a row of counters. Under
+ * last-write-wins it shows their timestamps instead.
+ */
+function ReplicaClocks() {
+  const { view } = useView();
+  const key = view.versions.get(useUiStore((ui) => ui.selectedKey) ?? '');
+  const nodes = [...view.nodes.keys()].slice(0, MAX_STAMP_NODES);
+  return (
+    <div className="flex shrink-0 justify-center gap-2 px-2 pt-2 sm:gap-6">
+      {nodes.map((node) => (
+        <section
+          key={node}
+          aria-label={`Versions on ${node}`}
+          className="min-h-[min(7.5rem,14vh)] max-w-96 min-w-0 flex-1 rounded-xl border border-line bg-panel px-2 py-1 sm:px-3 sm:text-[clamp(0.8125rem,2.3vh,1.125rem)]"
+        >
+          <h3 className="text-[0.85em] text-ink-2">
+            <strong className="font-semibold text-ink">{node}</strong> stores
+          </h3>
+          {key?.holders.get(node)?.holds.map((id) => {
+            const { value } = key.versions.get(id) ?? {};
+            return (
+              <p key={id} className="flex flex-wrap items-center justify-between gap-x-2 py-0.5">
+                <span className="truncate font-medium">
+                  <MarkedText short={shortValue(value, valuesOfKey(view, key.key), 28)} />
+                </span>
+                <VersionStamp keyName={key.key} id={id} />
+              </p>
+            );
+          })}
+        </section>
+      ))}
+    </div>
+  );
+}
+
+/** The height of the title, legend and padding, in px. */
+const TEXT_HEIGHT = 80;
+
+/** A full-size waterfall diagram of the selected request, and of the previous one if the step highlights 'earlier'. */
+function LessonWaterfall({ hasEarlier }: { readonly hasEarlier: boolean }) {
+  const { recent } = useView().view.requests;
+  const [frame, { height } = { height: 0 }] = useSize<HTMLDivElement>();
+  const id = useUiStore((ui) => ui.selectedRequest);
+  const all = [...recent.values()];
+  const shown = all.slice(0, all.findIndex(({ request }) => request === id) + 1).slice(hasEarlier ? -2 : -1);
+  const room = height / Math.max(1, shown.length) - TEXT_HEIGHT;
+  return (
+    <div ref={frame} className="flex min-h-0 flex-1 flex-col overflow-y-auto [--halo:var(--stage)]">
+      {shown.length === 0 && <p className="m-auto text-ink-2">The request has not started yet.</p>}
+      {shown.map((request) => {
+        const { text, tone } = verdictOf(request);
+        return (
+          <div key={request.request} className="my-auto px-3.5 py-2 @2xl:px-6">
+            <h3 className="mb-1 font-semibold wrap-anywhere @2xl:text-xl">
+              {request.client ?? 'client'}: {request.op} <span className="font-mono">{request.key}</span>
+              {quorumOptionsText(request.quorum)} <span className="font-mono">{requestValueText(request)}</span> ·{' '}
+              <span className={TONE_CLASSES[tone]}>{text}</span>
+            </h3>
+            <RequestWaterfall request={request} room={room} />
+          </div>
+        );
+      })}
+    </div>
+  );
 }

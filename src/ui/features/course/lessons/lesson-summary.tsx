@@ -1,17 +1,18 @@
 // The end of a lesson that stays on its last picture: the takeaway, a review question and links to further work.
 
 import { CircleCheck } from 'lucide-react';
-import { CHAPTERS } from '../../../../course/content/lessons/chapters';
+import { EXPERIMENTS } from '../../../../analysis/comparison/experiments';
+import { CHAPTERS, type Chapter } from '../../../../course/content/lessons/chapters';
 import { Button } from '../../../components/button';
 import { useActions } from '../../../context/lab-context';
 import { type ActiveLesson, isBuiltInLesson } from '../../../session/active-lesson';
 import { branchFromLesson } from '../../../session/commands';
 import { useShows } from '../../../session/use-screen';
 import { useProgress } from '../../../state/course-progress';
+import { experimentRoute } from '../../../state/routes';
 import { ChapterExtras } from './chapter-extras';
 import { chapterOf } from './chapter-progress';
 import { ClosingNotes } from './closing-notes';
-import { ExperimentLink } from './experiment-link';
 import { Review } from './review';
 
 export function LessonSummary({ lesson }: { readonly lesson: ActiveLesson }) {
@@ -59,5 +60,18 @@ function CourseCompletion() {
         {doneCount} of {CHAPTERS.length} chapters done
       </p>
     </div>
+  );
+}
+
+/** Links a chapter to the ready comparison that measures its trade-off. */
+function ExperimentLink({ chapter: { experiment } }: { readonly chapter: Chapter }) {
+  if (experiment === undefined) return null;
+  return (
+    <a
+      href={experimentRoute(experiment)}
+      className="underline decoration-line-strong underline-offset-2 hover:text-ink"
+    >
+      Experiment: {EXPERIMENTS.get(experiment)?.title}
+    </a>
   );
 }

@@ -1,4 +1,5 @@
 // The page of a problem: `#problem=KIND` with a `seed`, a teacher's numbers or an assignment's item, or its worksheet.
+
 import { useState } from 'react';
 import { thrownMessage } from '../../../../base/lab-error';
 import type { AssignedProblem } from '../../../../course/assignments/assigned-problem';
@@ -6,17 +7,19 @@ import { parseAssignmentLink } from '../../../../course/assignments/assignment-f
 import { getProblemKind } from '../../../../course/problems/kinds/index';
 import { parseAddressFields } from '../../../../course/problems/kinds/parse-address';
 import { answerKey } from '../../../../course/problems/marking';
-import { check, type Problem, type ProblemKind } from '../../../../course/problems/problem';
+import { check, type Figure, type Problem, type ProblemKind } from '../../../../course/problems/problem';
 import { addressFields, type ProblemSource, problemFrom } from '../../../../course/problems/problem-address';
 import { navigate } from '../../../browser/address';
 import { useRemovePlaceholder } from '../../../browser/use-remove-shell';
 import { Button } from '../../../components/button';
+import { DialogFrame } from '../../../components/dialog-frame';
 import { NoticePage } from '../../../components/notice-page';
 import { findEnrolment } from '../../../state/enrolments';
 import { COURSE_ROUTE, problemRoute } from '../../../state/routes';
+import { SaveImageButtons } from '../../laboratory/image-export/save-image-buttons';
 import { AssignedProblemPage } from './assigned-problem-page';
-import { FigureDialog } from './figure-dialog';
 import { ProblemDialog } from './problem-dialog';
+import { StaticFigure } from './problem-figure';
 import { ProblemSheet } from './problem-sheet';
 import { markProblemSolved, solvedCount } from './solved-problems';
 import { useDraftAnswers } from './use-draft-answers';
@@ -174,5 +177,28 @@ function PracticePage({ kind, problem, source, hash }: Practice & { readonly has
         <FigureDialog figure={problem.figure} name={kind.title.toLowerCase()} onClose={() => setSavingFigure(false)} />
       )}
     </>
+  );
+}
+
+interface FigureDialogProps {
+  readonly figure: Figure;
+  readonly name: string;
+  readonly onClose: () => void;
+}
+
+/** Saves a problem's figure as an image, for slides and exams. */
+function FigureDialog({ figure, name, onClose }: FigureDialogProps) {
+  return (
+    <DialogFrame
+      wide
+      readOnly
+      title="Save the figure"
+      onClose={onClose}
+      footer={<SaveImageButtons diagram="figure" name={name} />}
+    >
+      <div data-diagram="figure" className={`mx-auto ${figure.kind === 'ring' ? 'max-w-lg' : ''}`}>
+        <StaticFigure figure={figure} />
+      </div>
+    </DialogFrame>
   );
 }

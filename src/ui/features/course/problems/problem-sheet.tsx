@@ -16,7 +16,6 @@ import { CLUSTER_ROUTE, withBackRoute } from '../../../state/routes';
 import { AnswerField } from './answer-field';
 import { MarkedAnswer } from './marked-answer';
 import { ProblemFigure } from './problem-figure';
-import { RecordedAnswers } from './recorded-answers';
 
 interface ProblemBodyProps {
   readonly kind: ProblemKind;
@@ -203,6 +202,35 @@ function Feedback({ kind, problem, typed, next, watch: look }: ProblemBodyProps)
         )}
         {next}
       </div>
+    </section>
+  );
+}
+
+interface RecordedAnswersProps {
+  readonly problem: Problem;
+  readonly typed: readonly string[];
+  readonly next: ReactNode;
+}
+
+/** A student's committed answers to a problem whose right answers the teacher withholds. */
+function RecordedAnswers({ problem, typed, next }: RecordedAnswersProps) {
+  const status = useRef<HTMLParagraphElement>(null);
+  useEffect(() => status.current?.focus(), []);
+
+  return (
+    <section aria-label="Your answers" className="space-y-3">
+      {problem.parts.map(({ label }, i) => (
+        <div key={label}>
+          <p className="mb-1 font-medium">{label}</p>
+          <p className="w-fit max-w-full rounded-lg border-2 border-line px-3 py-1 text-base font-semibold">
+            {typed[i]}
+          </p>
+        </div>
+      ))}
+      <p ref={status} role="status" tabIndex={-1} className="scroll-my-16 text-[0.9375rem] outline-none">
+        Your answers are recorded.
+      </p>
+      <div className="flex flex-wrap gap-2 pt-1">{next}</div>
     </section>
   );
 }

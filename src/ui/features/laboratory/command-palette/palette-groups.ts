@@ -3,13 +3,13 @@
 import { EXERCISES } from '../../../../course/content/exercises';
 import { lessonKeywords } from '../../../../course/lessons/lesson-text';
 import type { Speed } from '../../../../lab/api/lab-api';
+import { keyStateOf } from '../../../../trace/facts/replicas';
 import { MESSAGE_ACTIONS } from '../../../actions/message-actions';
 import { MAX_FILLED_BYTES } from '../../../actions/sample-data';
 import { navigate } from '../../../browser/address';
 import { TERMS } from '../../../components/glossary/terms';
 import { speedText } from '../../../format/numbers';
 import { truncateMiddle } from '../../../format/truncate';
-import { summarizeKey } from '../../../selectors/key-summary';
 import { MAX_CLIENTS } from '../../../state/client-form';
 import { activateClient, addClient, focusClientForm, formOf } from '../../../state/clients';
 import { COMPARE_ROUTE, COURSE_ROUTE, DEBUG_CONFLICT_ROUTE, exerciseRoute, lessonRoute } from '../../../state/routes';
@@ -207,7 +207,7 @@ const CONFLICT_KEYWORDS = ['conflict', 'siblings', 'merge'];
 const keyItems = ({ view, actions, canAct, search }: PaletteContext): readonly PaletteItem[] =>
   keysForSearch([...view.versions.keys()], search).flatMap((key) => {
     const disabled = !canAct;
-    const count = summarizeKey(view, key).siblings.length;
+    const count = keyStateOf(view, key).siblings.length;
     const { client } = useUiStore.getState();
     return [
       { label: `Select ${key}`, run: () => useUiStore.getState().select({ selectedKey: key }) },

@@ -1,11 +1,9 @@
 // Opens files dropped on the page.
 import { useEffect, useState } from 'react';
-import { usePage } from '../../../context/page-context';
 import { getDroppedItems } from './dropped-items';
 import { openDropped } from './open-dropped';
 
 export function DropHandler() {
-  const { openRun } = usePage();
   const [isOver, setOver] = useState(false);
   useEffect(() => {
     const onDragOver = (event: DragEvent): void => {
@@ -21,7 +19,7 @@ export function DropHandler() {
       const dropped = event.dataTransfer === null ? [] : getDroppedItems(event.dataTransfer);
       if (dropped.length === 0) return;
       event.preventDefault();
-      void openDropped(dropped, openRun);
+      void openDropped(dropped);
     };
     const listening = new AbortController();
     const { signal } = listening;
@@ -29,7 +27,7 @@ export function DropHandler() {
     window.addEventListener('dragleave', onDragLeave, { signal });
     window.addEventListener('drop', onDrop, { signal });
     return () => listening.abort();
-  }, [openRun]);
+  }, []);
   if (!isOver) return null;
   return (
     <div className="pointer-events-none fixed inset-3 z-50 grid place-items-center rounded-xl border-2 border-dashed border-accent bg-stage/85">

@@ -1,6 +1,6 @@
 // Recursively reads the files of a dropped folder.
 import { checkFileSize } from '../../../../interop/data/data-file';
-import type { DroppedItems } from './dropped-items';
+import { type DroppedItems, listDirectory } from './dropped-items';
 
 type NamedFile = [path: string, bytes: Uint8Array];
 
@@ -29,14 +29,3 @@ export async function readDroppedFiles(dropped: DroppedItems): Promise<NamedFile
 
 const fileOf = (entry: FileSystemFileEntry): Promise<File> =>
   new Promise((resolve, reject) => entry.file(resolve, reject));
-
-/** `readEntries` returns batches of up to 100 and ends with an empty batch. */
-async function listDirectory(folder: FileSystemDirectoryEntry): Promise<readonly FileSystemEntry[]> {
-  const reader = folder.createReader();
-  const all: FileSystemEntry[] = [];
-  for (;;) {
-    const more = await new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject));
-    if (more.length === 0) return all;
-    all.push(...more);
-  }
-}

@@ -1,16 +1,14 @@
 // Reopens the selected file in a format that the user chooses.
 import { INPUT_FORMATS, type InputFormat } from '../../../../interop/files/input-formats';
 import { Labelled, Select } from '../../../components/fields';
-import { usePage } from '../../../context/page-context';
 import { reopenFile } from './open-files';
 import { useSelectedFile } from './selected-file';
 
 export function FormatField() {
-  const { openRun } = usePage();
   const { file } = useSelectedFile();
   if (file === undefined || !(file.content instanceof Uint8Array)) return null;
   const reopen = (value: string) =>
-    void reopenFile(file, { format: value === '' ? undefined : (value as InputFormat) }, openRun);
+    void reopenFile(file, { format: value === '' ? undefined : (value as InputFormat) });
   return (
     <Labelled small label="Format" className="min-w-32">
       <Select value={file.options.format ?? ''} options={Object.entries(INPUT_FORMATS)} onChange={reopen}>

@@ -4,7 +4,6 @@ import { thrownMessage } from '../../../../base/lab-error';
 import { countOf } from '../../../../base/text/count-of';
 import { checkHistoryInWorker, minimiseInWorker } from '../../../../interop/files/files-client';
 import type { HistoryVerdict } from '../../../../interop/histories/check-history';
-import { filterRows } from '../../../../interop/histories/filter-rows';
 import type { HistoryFile } from '../../../../interop/histories/history-file';
 import {
   DEFAULT_BUDGET_SECONDS,
@@ -12,7 +11,7 @@ import {
   type Minimisation,
   runMinimisation,
 } from '../../../../interop/histories/minimisation';
-import type { SpaceTime } from '../../../../interop/histories/space-time';
+import { filterRows, type SpaceTime } from '../../../../interop/histories/space-time';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { Checkbox, Input, Labelled, Select } from '../../../components/fields';

@@ -1,17 +1,17 @@
 // The import dialog. Asks for a file, and for its encoding if needed, then shows a preview.
+
 import { useEffect, useState } from 'react';
 import { MAX_DATA_MIB, MAX_ENTRIES } from '../../../../interop/data/data-file';
 import { terminateFileWorker } from '../../../../interop/files/files-client';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { FileButton, Labelled, Select } from '../../../components/fields';
-import { usePage } from '../../../context/page-context';
 import { DataPreview } from './data-preview';
 import { FormatField } from './format-field';
 import { HistoryDialog } from './history-dialog';
+import { openDropped } from './open-dropped';
 import { reopenFile } from './open-files';
 import { type SelectedFile, useSelectedFile } from './selected-file';
-import { useOpenRun } from './use-open-run';
 
 export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
   const { file, count } = useSelectedFile();
@@ -30,7 +30,6 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }) {
 }
 
 function ChooseFileDialog({ onClose }: { readonly onClose: () => void }) {
-  const { openFile } = useOpenRun();
   return (
     <DialogFrame
       title="Import data"
@@ -39,7 +38,7 @@ function ChooseFileDialog({ onClose }: { readonly onClose: () => void }) {
       footer={
         <>
           <p className="mr-auto text-xs text-ink-2 max-sm:hidden">You can also drop a file anywhere on the page.</p>
-          <FileButton look="primary" label="Data file" onFiles={([file]) => void openFile(file)}>
+          <FileButton look="primary" label="Data file" onFiles={([file]) => void openDropped([file])}>
             Choose a file…
           </FileButton>
         </>
@@ -67,7 +66,6 @@ const ENCODINGS = {
 } as const;
 
 function OpenedFileDialog({ file, onClose }: { readonly file: SelectedFile; readonly onClose: () => void }) {
-  const { openRun } = usePage();
   const [encoding, setEncoding] = useState('');
   const { name, opened } = file;
   if ('is' in opened && opened.is === 'data')
@@ -76,7 +74,7 @@ function OpenedFileDialog({ file, onClose }: { readonly file: SelectedFile; read
     return <HistoryDialog name={name} file={opened.history} isCheckable={opened.isCheckable} onClose={onClose} />;
   const chooseEncoding = (chosen: string): void => {
     setEncoding(chosen);
-    void reopenFile(file, { encoding: chosen }, openRun);
+    void reopenFile(file, { encoding: chosen });
   };
   return (
     <DialogFrame title={name} onClose={onClose} footer={<Button onClick={onClose}>Close</Button>}>

@@ -11,28 +11,24 @@ import { parseRun } from '../../../../lab/runs/run-file';
 import { currentHash, navigate } from '../../../browser/address';
 import { withChunkRetry } from '../../../browser/chunk-retry';
 import { toast } from '../../../browser/toast';
-import type { Page } from '../../../context/page-context';
 import { startLesson } from '../../../session/commands';
 import { importProgress } from '../../../state/course-progress';
 import { CLUSTER_ROUTE, COURSE_ROUTE, isCompareRoute } from '../../../state/routes';
+import { openRun } from '../../../state/runs';
 import { openDialog, useUiStore } from '../../../state/ui-store';
 import { openSharedRun } from '../sharing/shared-view-state';
 import type { DroppedItems } from './dropped-items';
 import { readDroppedFiles } from './folder-files';
 import { type SelectedFile, useSelectedFile } from './selected-file';
 
-export async function openFiles(dropped: DroppedItems, openRun: Page['openRun']): Promise<void> {
+export async function openFiles(dropped: DroppedItems): Promise<void> {
   const [{ name } = { name: '' }] = dropped;
-  await withErrorToast(name, async () => openContent(name, await readDroppedContent(dropped), openRun));
+  await withErrorToast(name, async () => openContent(name, await readDroppedContent(dropped)));
 }
 
 /** Opens a file again with the encoding or format that the user selected. */
-export async function reopenFile(
-  { name, content, options }: SelectedFile,
-  change: OpenOptions,
-  openRun: Page['openRun'],
-): Promise<void> {
-  await withErrorToast(name, () => openContent(name, content, openRun, { ...options, ...change }));
+export async function reopenFile({ name, content, options }: SelectedFile, change: OpenOptions): Promise<void> {
+  await withErrorToast(name, () => openContent(name, content, { ...options, ...change }));
 }
 
 async function withErrorToast(name: string, work: () => Promise<void>): Promise<void> {
@@ -67,12 +63,7 @@ async function playScript(text: string) {
 }
 
 /** `options` is undefined the first time a file is opened. */
-async function openContent(
-  name: string,
-  content: FileContent,
-  openRun: Page['openRun'],
-  options?: OpenOptions,
-): Promise<void> {
+async function openContent(name: string, content: FileContent, options?: OpenOptions): Promise<void> {
   const opened = await withChunkRetry(() => openFileInWorker(name, content, options ?? {})).catch((thrown: unknown) => {
     if (!(thrown instanceof LabError) || !['bad-encoding', 'bad-data'].includes(thrown.code)) throw thrown;
     return { problem: thrown.message.replace(/\.$/, ''), asksEncoding: thrown.code === 'bad-encoding' };

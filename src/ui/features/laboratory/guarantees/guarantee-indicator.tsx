@@ -1,8 +1,11 @@
 // One indicator for all guarantees. It states the most important thing, and opens each guarantee with its evidence.
+
+import type { GuaranteeState } from '../../../../checks/guarantee-status';
+import type { WriteFate } from '../../../../trace/facts/write-fate';
 import { Popover } from '../../../components/popover';
 import { useGuarantees, useViewSelector } from '../../../context/lab-context';
+import { countText } from '../../../format/numbers';
 import { sendingLoads } from '../../../state/workload';
-import { guaranteeHeadline } from './guarantee-headline';
 import { GuaranteeList, STYLES, useLosses } from './guarantee-list';
 
 export function GuaranteeIndicator() {
@@ -40,4 +43,40 @@ export function GuaranteeIndicator() {
       </p>
     </section>
   );
+}
+
+interface Headline {
+  readonly state: GuaranteeState['state'];
+  readonly text: string;
+}
+
+/**
+ * Chooses the one thing that the guarantees indicator says. A loss is named whether or not the settings guarantee
+ * anything against it. Under traffic the checks lag and replicas agree only for moments, so the headline leaves the
+ * figures to the Traffic view.
+ */
+function guaranteeHeadline(
+  guarantees: readonly GuaranteeState[],
+  losses: readonly WriteFate[],
+  hasTraffic = false,
+): Headline {
+  const first = (wanted: Headline['state']) => guarantees.find(({ state }) => state === wanted)?.name;
+  const broken = first('broken');
+  const undecided = first('undecided');
+  if (losses.length > 0) {
+    const fate = losses.every(({ kind }) => kind === 'discarded') ? 'discarded' : 'lost';
+    const writes = hasTraffic ? 'Acknowledged writes' : countText(losses.length, 'acknowledged write');
+    return { state: broken ? 'broken' : 'lost', text: `${writes} ${fate}` };
+  }
+  if (broken !== undefined) return { state: 'broken', text: `Violated: ${broken}` };
+  if (first('lost') !== undefined) return { state: 'lost', text: 'Acknowledged data was lost' };
+  if (!hasTraffic && first('not-yet') !== undefined) return { state: 'not-yet', text: 'Replicas differ' };
+  if (first('exempt') !== undefined) return { state: 'exempt', text: 'A guarantee did not apply' };
+  if (undecided !== undefined) return { state: 'undecided', text: `Inconclusive: ${undecided}` };
+  if (first('holds') === undefined) return { state: 'not-checked', text: 'Guarantees not checked' };
+  if (hasTraffic) return { state: 'holds', text: 'No write lost' };
+  return {
+    state: 'holds',
+    text: first('not-checked') === undefined ? 'All guarantees hold' : 'Checked guarantees hold',
+  };
 }

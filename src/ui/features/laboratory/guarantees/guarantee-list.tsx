@@ -1,10 +1,12 @@
 // The state of each guarantee with its evidence, and the writes that were lost.
+
 import { Check, CircleDashed, CircleHelp, Hourglass, type LucideIcon, TriangleAlert, X } from 'lucide-react';
 import { useMemo } from 'react';
 import type { GuaranteeState } from '../../../../checks/guarantee-status';
 import { lostWrites, type WriteFate } from '../../../../trace/facts/write-fate';
 import { byValue, fateText } from '../../../../trace/story/fate-text';
 import { shortKey } from '../../../../trace/text/short-value';
+import { DialogFrame } from '../../../components/dialog-frame';
 import { useGuarantees, useLab, useViewSelector, useViewSource } from '../../../context/lab-context';
 import { clockText } from '../../../format/numbers';
 import { showTab, useUiStore } from '../../../state/ui-store';
@@ -146,3 +148,14 @@ function RelatedEvents({ moments, onGo }: Pick<GuaranteeState, 'moments'> & { re
     </ul>
   );
 }
+
+/** Shows what was checked. The palette opens it, because the indicator is hidden while it has nothing to report. */
+export const GuaranteesDialog = ({ onClose }: { readonly onClose: () => void }) => (
+  <DialogFrame
+    title="Guarantees in detail"
+    description="What these settings guarantee, checked against this run. Click a guarantee to read what it means."
+    onClose={onClose}
+  >
+    <GuaranteeList onGo={onClose} />
+  </DialogFrame>
+);

@@ -1,7 +1,9 @@
 // Selects the R, W, PR and PW of requests, and shows why the cluster would reject a choice.
+
 import { errorMessageOf } from '../../../../base/lab-error';
 import { checkQuorum, QUORUM_NAMES, quorumField } from '../../../../lab/settings/quorum-queries';
 import type { QuorumLevel, QuorumOptions, Settings } from '../../../../trace/events/event';
+import { Alert } from '../../../components/alert';
 import { Select } from '../../../components/fields';
 import { useLab } from '../../../context/lab-context';
 
@@ -43,11 +45,7 @@ export function QuorumLevelFields({ quorum, onChange }: LevelFieldsProps) {
           </label>
         );
       })}
-      {error !== undefined && (
-        <p role="alert" className="col-span-2 text-bad">
-          {error}
-        </p>
-      )}
+      <Alert text={error} className="col-span-2 text-bad" />
     </div>
   );
 }

@@ -1,18 +1,21 @@
 // Dialog for opening a run saved in this browser or in a file.
+import { loadSavedRun, type SavedRun } from '../../../../lab/runs/saved-runs';
+import { withErrorToast } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { FileButton } from '../../../components/fields';
-import { useOpenRun } from '../file-import/use-open-run';
+import { openRun } from '../../../state/runs';
+import { openDropped } from '../file-import/open-dropped';
+import { openSharedRun } from '../sharing/shared-view-state';
 import { SavedRunRow } from './saved-run-row';
 import { useSavedRuns } from './use-saved-runs';
 
 export function SavedRunsDialog({ onClose }: { readonly onClose: () => void }) {
   const { runs, problem, deleted, actions } = useSavedRuns();
-  const { openFile, openSavedRun } = useOpenRun();
 
   const chooseFile = ([file]: readonly [File, ...File[]]) => {
     onClose();
-    void openFile(file);
+    void openDropped([file]);
   };
 
   return (
@@ -60,3 +63,6 @@ export function SavedRunsDialog({ onClose }: { readonly onClose: () => void }) {
     </DialogFrame>
   );
 }
+
+const openSavedRun = ({ id, about }: SavedRun) =>
+  withErrorToast(async () => openSharedRun(openRun, await loadSavedRun(id), about?.name));

@@ -1,4 +1,5 @@
 // Searches in the background for a seed that produces a chosen anomaly, then opens a minimised run that shows it.
+
 import { useEffect, useRef, useState } from 'react';
 import type { Anomaly } from '../../../../analysis/seed-search/anomalies';
 import { findSeed } from '../../../../analysis/seed-search/find-seed';
@@ -9,7 +10,7 @@ import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { SegmentedControl } from '../../../components/segmented-control';
 import { useLab } from '../../../context/lab-context';
-import { usePage } from '../../../context/page-context';
+import { openRun } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
 
 interface GoalText {
@@ -59,7 +60,6 @@ const MAX_SEEDS = 2000;
 
 export function FindSeedDialog({ onClose }: { readonly onClose: () => void }) {
   const { config } = useLab();
-  const { openRun } = usePage();
   const [anomaly, setAnomaly] = useState<Anomaly>('stale-read');
   const [r, setR] = useState(String(config.r));
   const [w, setW] = useState(String(config.w));

@@ -1,19 +1,21 @@
 // The form for the settings of a new cluster or a design. The main trade-offs come first, and the rest is folded away.
 
-import type { ReactNode } from 'react';
+import { type ReactNode, useId } from 'react';
 import { MAX_CLUSTER_NODES } from '../../../../base/cluster-size';
 import type { SettingsCheck } from '../../../../lab/settings/validate-settings';
-import { Input, Select } from '../../../components/fields';
+import { Button } from '../../../components/button';
+import { Input, Select, TextArea } from '../../../components/fields';
 import { Heading } from '../../../components/heading';
+import { useMergeFunctionDraft } from '../../../state/merge-function-draft';
 import {
   type ClusterForm,
   datacentersInForm,
   dcLinksInForm,
   type FormValues,
+  mergeCodeFormValues,
   type NodeFormValues,
   resizedNodes,
 } from './cluster-form';
-import { MergeFunctionField } from './merge-function-field';
 import { isInRange, type NumberSetting, type Setting } from './setting';
 import { SettingField } from './setting-field';
 import { NODE_COUNT, REPLICAS_PREFIX, settingGroupsFor } from './settings-catalogue';
@@ -145,9 +147,6 @@ const CAPACITY: NumberSetting = {
 function NodeFields({ nodes, datacenters, onChange }: NodeFieldsProps) {
   if (nodes.length === 0 || nodes.length > MAX_NODES) return null;
 
-  const changeNode = (index: number, part: Partial<NodeFormValues>) =>
-    onChange(nodes.map((node, i) => (i === index ? { ...node, ...part } : node)));
-
   return (
     <div className="col-span-full">
       <p className="mb-1 text-ink-2">
@@ -155,52 +154,34 @@ function NodeFields({ nodes, datacenters, onChange }: NodeFieldsProps) {
         node
       </p>
       <div className="flex flex-wrap gap-x-12 gap-y-2">
-        {nodes.map(({ id: name, capacity, rack, dc, tokens = '' }, index) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: the name is being edited, and rows never move
-          <div key={index} className="flex items-center gap-1.5 font-mono text-xs">
-            <Input
-              value={name}
-              maxLength={32}
-              aria-label={`Name of node ${index + 1}`}
-              onChange={(typed) => changeNode(index, { id: typed })}
-              className="h-7 max-w-16"
-            />
-            <Input
-              type="number"
-              min={CAPACITY.min}
-              max={CAPACITY.max}
-              value={capacity}
-              aria-label={`Capacity of ${name}`}
-              aria-invalid={!isInRange(CAPACITY, capacity)}
-              onChange={(typed) => changeNode(index, { capacity: typed })}
-              className="h-7 max-w-16"
-            />
-            {dc !== undefined && (
-              <Select
-                value={dc}
-                aria-label={`Datacenter of ${name}`}
-                options={datacenters}
-                onChange={(chosen) => changeNode(index, { dc: chosen })}
-                className="h-7 max-w-24"
+        {nodes.map((node, index) => {
+          const { id: name, capacity, dc } = node;
+          const field = (part: keyof NodeFormValues, label: string, width: string) => ({
+            value: node[part] ?? '',
+            'aria-label': label,
+            onChange: (typed: string) => onChange(nodes.with(index, { ...node, [part]: typed })),
+            className: `h-7 ${width}`,
+          });
+
+          return (
+            // biome-ignore lint/suspicious/noArrayIndexKey: the name is being edited, and rows never move
+            <div key={index} className="flex items-center gap-1.5 font-mono text-xs">
+              <Input {...field('id', `Name of node ${index + 1}`, 'max-w-16')} maxLength={32} />
+              <Input
+                {...field('capacity', `Capacity of ${name}`, 'max-w-16')}
+                type="number"
+                min={CAPACITY.min}
+                max={CAPACITY.max}
+                aria-invalid={!isInRange(CAPACITY, capacity)}
               />
-            )}
-            <Input
-              value={rack}
-              maxLength={32}
-              placeholder="rack"
-              aria-label={`Rack of ${name}`}
-              onChange={(typed) => changeNode(index, { rack: typed })}
-              className="h-7 max-w-20"
-            />
-            <Input
-              value={tokens}
-              placeholder="positions"
-              aria-label={`Positions of ${name}`}
-              onChange={(typed) => changeNode(index, { tokens: typed })}
-              className="h-7 max-w-24"
-            />
-          </div>
-        ))}
+              {dc !== undefined && (
+                <Select {...field('dc', `Datacenter of ${name}`, 'max-w-24')} options={datacenters} />
+              )}
+              <Input {...field('rack', `Rack of ${name}`, 'max-w-20')} maxLength={32} placeholder="rack" />
+              <Input {...field('tokens', `Positions of ${name}`, 'max-w-24')} placeholder="positions" />
+            </div>
+          );
+        })}
       </div>
     </div>
   );
@@ -230,4 +211,57 @@ function DistanceFields({
       </div>
     );
   });
+}
+
+interface MergeFunctionFieldProps {
+  readonly values: FormValues;
+  readonly onChange: (changed: FormValues) => void;
+}
+
+/** Input for a custom merge function, shown only when `conflicts` is `merge`. */
+function MergeFunctionField({ values, onChange }: MergeFunctionFieldProps) {
+  const id = useId();
+  const { text: draft, options } = useMergeFunctionDraft();
+  const text = String(values.mergeFunction ?? '');
+  if (values.conflicts !== 'merge') return null;
+
+  const applyDraft = () => onChange(mergeCodeFormValues({ mergeFunction: draft, ...options }));
+  return (
+    <div className="col-span-full">
+      <label htmlFor={id} className="mb-1 block">
+        Merge function
+      </label>
+      <TextArea
+        id={id}
+        rows={text === '' ? 1 : 6}
+        value={text}
+        placeholder="(base, siblings) => …"
+        spellCheck={false}
+        aria-describedby={`${id}description`}
+        onChange={(mergeFunction) => onChange({ mergeFunction })}
+        className="block resize-y py-1.5"
+      />
+      <p id={`${id}description`} className="mt-1 text-xs text-ink-2">
+        Replaces the built-in three-way merge. Leave empty to use the built-in merge.{' '}
+        {draft !== undefined && draft !== text && (
+          <Button look="link" onClick={applyDraft}>
+            Use the function you wrote
+          </Button>
+        )}
+      </p>
+      {text.trim() !== '' && (
+        <label className="mt-2 block">
+          Call
+          <TextArea
+            rows={1}
+            value={String(values.mergeCall ?? '')}
+            placeholder="Optional, such as merge(local, remote).value"
+            spellCheck={false}
+            onChange={(mergeCall) => onChange({ mergeCall })}
+            className="mt-1 block resize-y py-1.5"
+          />
+        </label>
+      )}
+    </div>
+  );
 }

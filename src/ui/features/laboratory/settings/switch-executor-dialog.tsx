@@ -1,6 +1,8 @@
 // Confirms an executor switch, which creates a new cluster with the same settings.
+
 import { useState } from 'react';
 import { thrownMessage } from '../../../../base/lab-error';
+import { Alert } from '../../../components/alert';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { useLab } from '../../../context/lab-context';
@@ -47,11 +49,7 @@ export function SwitchExecutorDialog({ onClose }: { readonly onClose: () => void
           ? 'All nodes run in one thread with in-memory disks. The same commands give the same trace, but the cluster is lost on reload.'
           : 'Each node runs in a Web Worker with its own IndexedDB database, so its data survives a reload.'}
       </p>
-      {problem !== undefined && (
-        <p role="alert" className="mt-3 text-bad">
-          {problem}
-        </p>
-      )}
+      <Alert text={problem} className="mt-3 text-bad" />
     </DialogFrame>
   );
 }

@@ -1,5 +1,7 @@
 // Live validation of the settings form: shows the errors, or a summary of the resulting cluster.
+
 import type { SettingsCheck } from '../../../../lab/settings/validate-settings';
+import { ScrollRegion } from '../../../components/scroll-region';
 import { summarizeSettings } from '../../../format/settings-summary';
 import { withFormLabels } from './validation-text';
 
@@ -22,12 +24,10 @@ export function ValidationSummary({ check, problem }: ValidationSummaryProps) {
 
 /** Scrolls, also by keyboard, so that many errors cannot push the form off screen. */
 const ErrorList = ({ role, error }: { readonly role: 'alert' | 'status'; readonly error: string }) => (
-  <section
-    aria-label="Invalid settings"
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard scrolls it
-    tabIndex={0}
+  <ScrollRegion
+    label="Invalid settings"
     className="max-h-24 min-w-0 basis-full overflow-auto break-words text-bad max-sm:max-h-20"
   >
     <span role={role}>{error}</span>
-  </section>
+  </ScrollRegion>
 );

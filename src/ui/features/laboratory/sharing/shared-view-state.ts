@@ -1,14 +1,13 @@
 // Restores the view state stored with a shared run: playhead, selection, view and side tab.
 import { pendingHistory } from '../../../../lab/browser-session/restore-history';
 import type { Run } from '../../../../lab/runs/run-file';
-import type { Page } from '../../../context/page-context';
 import { changeForm } from '../../../state/clients';
 import { presentRecording } from '../../../state/rerun-playback';
-import { labOf, useRuns } from '../../../state/runs';
+import { labOf, type openRun, useRuns } from '../../../state/runs';
 import { parseSideTab, parseStage, type UiState, useUiStore } from '../../../state/ui-store';
 
-/** Replays a run and restores its view state. Resolves and rejects like `Page.openRun`. */
-export async function openSharedRun(openRun: Page['openRun'], run: Run, name = run.name): Promise<boolean> {
+/** Replays a run and restores its view state. Resolves and rejects like `openRun`. */
+export async function openSharedRun(open: typeof openRun, run: Run, name = run.name): Promise<boolean> {
   const { at, index, key, node, request, tab, stage, fromStart } = run.shown ?? {};
 
   // A view that the user chooses while the run is being replayed is meant for that run.
@@ -17,7 +16,7 @@ export async function openSharedRun(openRun: Page['openRun'], run: Run, name = r
   const unsubscribe = useUiStore.subscribe((now, before) => {
     if (now.stage !== before.stage && useRuns.getState().shown === previousRun) chosenStage = now.stage;
   });
-  const isOpen = await openRun(run, {
+  const isOpen = await open(run, {
     ...(at === undefined ? {} : { at }),
     ...(name === undefined ? {} : { name }),
   }).finally(unsubscribe);

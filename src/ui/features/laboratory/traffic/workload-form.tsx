@@ -1,5 +1,5 @@
 // The options of generated traffic, other than its rate.
-import { type FormEvent, useState } from 'react';
+import { type ComponentProps, type FormEvent, useState } from 'react';
 import { nodeId } from '../../../../base/ids';
 import { LOAD_LIMITS } from '../../../../lab/api/load-options';
 import { Button } from '../../../components/button';
@@ -40,52 +40,25 @@ export function WorkloadForm({ workload, onApply }: WorkloadFormProps) {
         Each operation reads a key. The operations that are not read-only then write it.
       </p>
       <div className="grid grid-cols-2 gap-x-3 gap-y-2">
-        <Labelled small label="Keys">
-          <Input name="keys" type="number" required min={1} max={LOAD_LIMITS.keys} defaultValue={workload.keys} />
-        </Labelled>
+        <NumberField label="Keys" name="keys" min={1} max={LOAD_LIMITS.keys} defaultValue={workload.keys} />
         <Labelled small label="Key distribution">
           <Select name="skew" options={SKEWS} defaultValue={workload.skew} />
         </Labelled>
-        <Labelled small label="Read-only, %">
-          <Input
-            name="reads"
-            type="number"
-            required
-            min={0}
-            max={100}
-            defaultValue={Math.round(workload.reads * 100)}
-          />
-        </Labelled>
-        <Labelled small label="Pad values to, bytes">
-          <Input
-            name="valueBytes"
-            type="number"
-            required
-            min={0}
-            max={LOAD_LIMITS.valueBytes}
-            defaultValue={workload.valueBytes}
-          />
-        </Labelled>
-        <Labelled small label="Client timeout, ms">
-          <Input
-            name="timeoutMs"
-            type="number"
-            required
-            min={1}
-            max={LOAD_LIMITS.timeoutMs}
-            defaultValue={timeoutOf(workload, config)}
-          />
-        </Labelled>
-        <Labelled small label="Retries">
-          <Input
-            name="retries"
-            type="number"
-            required
-            min={0}
-            max={LOAD_LIMITS.retries}
-            defaultValue={workload.retries ?? 0}
-          />
-        </Labelled>
+        <NumberField label="Read-only, %" name="reads" max={100} defaultValue={Math.round(workload.reads * 100)} />
+        <NumberField
+          label="Pad values to, bytes"
+          name="valueBytes"
+          max={LOAD_LIMITS.valueBytes}
+          defaultValue={workload.valueBytes}
+        />
+        <NumberField
+          label="Client timeout, ms"
+          name="timeoutMs"
+          min={1}
+          max={LOAD_LIMITS.timeoutMs}
+          defaultValue={timeoutOf(workload, config)}
+        />
+        <NumberField label="Retries" name="retries" max={LOAD_LIMITS.retries} defaultValue={workload.retries ?? 0} />
         <Labelled small label="Via">
           <Select name="via" options={[['', 'all nodes'], ...nodes]} defaultValue={workload.via?.[0] ?? ''} />
         </Labelled>
@@ -103,6 +76,12 @@ export function WorkloadForm({ workload, onApply }: WorkloadFormProps) {
     </form>
   );
 }
+
+const NumberField = ({ label, ...input }: ComponentProps<typeof Input> & { readonly label: string }) => (
+  <Labelled small label={label}>
+    <Input type="number" required min={0} {...input} />
+  </Labelled>
+);
 
 /** REQUIRES: the browser has validated the form. */
 function readFields(fields: FormData): Partial<Workload> {

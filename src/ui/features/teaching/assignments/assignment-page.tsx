@@ -13,6 +13,7 @@ import { isFramed, reportIfFormsBlocked, whenDownloadStarts } from '../../../bro
 import { lazyComponent } from '../../../browser/lazy-component';
 import { openTextFile, saveTextFile } from '../../../browser/text-files';
 import { showError } from '../../../browser/toast';
+import { Alert } from '../../../components/alert';
 import { Button } from '../../../components/button';
 import { FileButton, Input } from '../../../components/fields';
 import { LoadingPage } from '../../../components/loading-page';
@@ -89,11 +90,7 @@ function AssignmentOverview({ hash }: { readonly hash: string }) {
   const input = { required: true, pattern: '.*\\S.*', maxLength: 200 };
   return (
     <PageFrame title={assignment?.title ?? 'Assignment'} onDrop={({ files }) => restoreFromFile(files)}>
-      {error !== undefined && (
-        <p role="alert" className="text-warn">
-          {error}
-        </p>
-      )}
+      <Alert text={error} className="text-warn" />
       {assignment !== undefined && isFramed() && <OwnTabOffer assignment={assignment} />}
       {assignment !== undefined && isEditing && (
         <form onSubmit={startAssignment} className={PANEL_CLASS}>

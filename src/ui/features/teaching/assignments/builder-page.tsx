@@ -3,6 +3,7 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
 import { tryParseJson } from '../../../../base/text/json-text';
+import { problemOfRound } from '../../../../course/assignments/assigned-problem';
 import {
   type Assignment,
   CATALOGUE,
@@ -27,10 +28,10 @@ import { Checkbox, FileButton, Input, Select } from '../../../components/fields'
 import { IconButton } from '../../../components/icon-button';
 import { clearTaskSource, useTaskSource } from '../../../state/design-task-source';
 import { GRADING_ROUTE } from '../../../state/routes';
+import { Worksheet } from '../../course/problems/worksheet';
 import { LinkField } from '../../laboratory/sharing/link-field';
 import { localhostWarning } from '../../laboratory/sharing/run-names-and-links';
 import { DesignTaskDialog } from '../design-tasks/design-task-dialog';
-import { AssignmentWorksheet } from './assignment-worksheet';
 import { CustomExerciseDialog } from './custom-exercise-dialog';
 import { addItem, changeDraft, randomId, replaceDraft, useDraft } from './draft';
 import { Field, HEADING_CLASS, LINK_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
@@ -277,5 +278,32 @@ function PublishPanel({ draft }: { readonly draft: Assignment }) {
         Save assignment file
       </Button>
     </section>
+  );
+}
+
+interface AssignmentWorksheetProps {
+  readonly assignment: Assignment;
+  readonly onBack: () => void;
+}
+
+/** An assignment's problems on paper. Variant 3 has the numbers of the first try of the student id “variant 3”. */
+function AssignmentWorksheet({ assignment, onBack }: AssignmentWorksheetProps) {
+  const items = assignment.items.filter((item) => item.kind === 'problem');
+  const variantOf = (number: number) => ({
+    problems: items.map((item) => ({
+      name: item.name,
+      points: item.points,
+      problem: problemOfRound({ assignment, item, studentId: `variant ${number}` }, 0),
+    })),
+  });
+
+  return (
+    <Worksheet
+      title={assignment.title.trim() || 'Problems'}
+      varies={items.some(({ numbers }) => numbers === undefined)}
+      variantOf={variantOf}
+      origin="assignment"
+      onBack={onBack}
+    />
   );
 }

@@ -1,4 +1,5 @@
 // A student's page for a design task: they choose settings, run them, and see which limits the design meets.
+
 import { Circle } from 'lucide-react';
 import { type FormEvent, useEffect, useMemo, useState } from 'react';
 import type { Scenario } from '../../../../analysis/comparison/comparison';
@@ -7,15 +8,17 @@ import type { Limit } from '../../../../analysis/comparison/limit-schema';
 import { type LimitResult, limitText, metricOf } from '../../../../analysis/comparison/limits';
 import { summarise } from '../../../../analysis/comparison/report';
 import type { Measurement } from '../../../../analysis/comparison/run-design';
-import { type DesignWork, MAX_REASON_CHARACTERS } from '../../../../course/design/design-answer';
+import { type DesignWork, MAX_REASON_CHARACTERS, mergeDesignWork } from '../../../../course/design/design-answer';
+import { jobsFor } from '../../../../course/design/design-pool';
 import {
   type Choices,
   canComplete,
   choicesText,
   type DesignTask,
+  designOf,
   validateDesignTask,
 } from '../../../../course/design/design-task';
-import { verdictText } from '../../../../course/design/design-verdict';
+import { taskSeeds, verdictOf, verdictText } from '../../../../course/design/design-verdict';
 import { fixedSettingsText } from '../../../../course/design/task-text';
 import { currentHash } from '../../../browser/address';
 import { showError } from '../../../browser/toast';
@@ -24,9 +27,9 @@ import { Labelled, Select, TextArea } from '../../../components/fields';
 import { countText } from '../../../format/numbers';
 import { assignmentRoute, DESIGN_ROUTE, withBackRoute } from '../../../state/routes';
 import { DesignTable } from '../../course/designs/design-table';
-import { type AssignedDesign, readDesignWork } from '../../course/designs/design-work';
+import { type AssignedDesign, addDesignWork, readDesignWork } from '../../course/designs/design-work';
 import { LimitMark } from '../../course/designs/limit-mark';
-import { useDesignWork } from '../../course/designs/use-design-work';
+import { useDesignRuns } from '../../course/designs/use-design-runs';
 import { DesignRows } from '../../laboratory/compare/design-rows';
 import { openInLaboratory, runShowing, type Target } from '../../laboratory/compare/open-design';
 import type { Results } from '../../laboratory/compare/use-results';
@@ -205,4 +208,38 @@ function RunPicture({ scenario, drawn }: { readonly scenario: Scenario; readonly
       <DesignRows summary={summary} results={results} onOpen={(_, target) => openRequest(drawn, target)} />
     </section>
   );
+}
+
+/**
+ * Runs the design that a student chose last on all of the task's seeds, and saves the result with their work. `tried`
+ * is the design to run. REQUIRES: the task allows it.
+ */
+function useDesignWork(assigned: AssignedDesign, scenario: Scenario, stored: DesignWork, tried: Choices | undefined) {
+  const { task } = assigned.item;
+  const jobs = useMemo(() => jobsFor(scenario), [scenario]);
+  const design = tried && designOf(task, scenario, tried);
+  const [measurements, runs] = useDesignRuns((stateOf) =>
+    taskSeeds(task, scenario).flatMap(
+      (seed) => (design && stateOf(jobs.drawn(design, seed, task.limits)).result) ?? [],
+    ),
+  );
+  const verdict = tried && measurements.length === task.seeds ? verdictOf(task, tried, measurements) : undefined;
+
+  const [work, setWork] = useState(stored);
+  const addWork = (added: DesignWork) => {
+    const merged = mergeDesignWork(work, added);
+    setWork(merged);
+    addDesignWork(assigned, merged).catch(showError);
+  };
+
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the choices determine the verdict
+  useEffect(() => {
+    if (verdict === undefined) return;
+
+    const { choices, isPassed } = verdict;
+    const tries = [{ choices, isPassed, limits: verdict.limits.map(({ isMet, text }) => ({ isMet, text })) }];
+    addWork({ attempt: { choices, tries }, solution: isPassed ? { choices } : undefined });
+  }, [verdict?.choices]);
+
+  return { work, addWork, verdict, measurements, runs };
 }

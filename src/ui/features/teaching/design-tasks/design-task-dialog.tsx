@@ -1,6 +1,6 @@
 // Writes a design task: the teacher picks a scenario, the settings that students may change, and the limits.
 
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import {
   type Comparison,
   type Scenario,
@@ -9,14 +9,19 @@ import {
 } from '../../../../analysis/comparison/comparison';
 import { LabError } from '../../../../base/lab-error';
 import type { DesignItem } from '../../../../course/assignments/assignment';
+import { jobsFor } from '../../../../course/design/design-pool';
 import {
+  countDesigns,
   DEFAULT_TASK_SEEDS,
   type DesignTask,
+  designsToTry,
   designTaskSchema,
   MAX_BRIEF_CHARACTERS,
   MAX_TASK_SEEDS,
+  MAX_TRIED_DESIGNS,
   regionsOf,
 } from '../../../../course/design/design-task';
+import { surveyDesigns, taskWarnings } from '../../../../course/design/survey';
 import { readyTasks, withDrainedEnd } from '../../../../course/design/task-scenarios';
 import { draftBrief, fixedSettingsText } from '../../../../course/design/task-text';
 import { scrollIntoViewRef } from '../../../browser/reveal';
@@ -27,11 +32,11 @@ import { DialogFrame } from '../../../components/dialog-frame';
 import { FileButton, Input, Labelled, Select, TextArea } from '../../../components/fields';
 import { useRuns } from '../../../state/runs';
 import { DesignTable } from '../../course/designs/design-table';
+import { useDesignRuns } from '../../course/designs/use-design-runs';
 import { comparisonOfFile, comparisonOfRun } from '../../laboratory/compare/comparison-source';
 import { LimitFields } from './limit-fields';
 import { initialSettings } from './offered-settings';
 import { SettingFields } from './setting-fields';
-import { useSurvey } from './use-survey';
 
 type Saved = Pick<DesignItem, 'task' | 'solution'>;
 
@@ -217,4 +222,37 @@ function mistakeText({ title, settings, limits }: DesignTask): string {
   if (title.trim() === '') return 'Enter a title.';
   if (settings.length === 0) return 'Add a setting that students may change.';
   return limits.length === 0 ? 'Add a limit.' : 'Correct the marked setting or limit.';
+}
+
+/**
+ * Tries a task's designs. The figures are kept, so that changing a limit runs few designs again. REQUIRES: the task is
+ * valid while `isOn`.
+ */
+function useSurvey(task: DesignTask, scenario: Scenario, isOn: boolean) {
+  const { settings } = task;
+  const jobs = useMemo(() => jobsFor(scenario), [scenario]);
+  const designs = useMemo(() => (isOn ? designsToTry({ settings }, scenario) : []), [isOn, settings, scenario]);
+  const [finished, runs] = useDesignRuns((stateOf) =>
+    surveyDesigns(task, scenario, designs, (design, seed) => stateOf(jobs.counted(design, seed)).result),
+  );
+
+  const tried = finished.filter(({ error }) => error === undefined);
+  const passing = tried.filter(({ isPassed }) => isPassed);
+  const isComplete = finished.length === designs.length;
+  const warnings = runs.status === 'running' ? [] : taskWarnings(task, tried, isComplete);
+
+  const isSample = !isComplete || countDesigns(task) > MAX_TRIED_DESIGNS;
+  const all = `${isSample ? 'a sample of' : 'the'} ${tried.length} possible designs`;
+  let text = `${passing.length} of ${all} ${passing.length === 1 ? 'passes' : 'pass'}. Warnings: ${warnings.length || 'none'}.`;
+  if (passing.length === 0) text = `None of ${all} passes. Relax a limit, or allow other settings.`;
+  if (runs.status === 'running') text = `Trying design ${finished.length + 1} of ${designs.length}…`;
+
+  return {
+    ...runs,
+    done: finished.length / Math.max(1, designs.length),
+    text: runs.error ?? text,
+    warnings,
+    rows: [...passing, ...tried.filter(({ isPassed }) => !isPassed)],
+    solution: (passing.find(({ passesAgain }) => passesAgain) ?? passing[0])?.choices,
+  };
 }

@@ -2,6 +2,7 @@
 
 import { useState } from 'react';
 import { type Assignment, type Item, sumPoints } from '../../../../course/assignments/assignment';
+import type { MarkedTry, ProblemGrade } from '../../../../course/assignments/problem-tries';
 import {
   type Choices,
   choicesText,
@@ -10,7 +11,8 @@ import {
   validateDesignTask,
 } from '../../../../course/design/design-task';
 import { runFromResultFile } from '../../../../course/grading/grading-job';
-import { answersText } from '../../../../interop/gradebook/answers-report';
+import { unbroken } from '../../../../course/problems/answers';
+import { answerRows, answersText, tryHeading } from '../../../../interop/gradebook/answers-report';
 import {
   type Gradebook,
   type ItemGrade,
@@ -24,9 +26,9 @@ import { showError, toast } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { CLUSTER_ROUTE, GRADING_ROUTE } from '../../../state/routes';
 import { closeRun, openRun, useRuns } from '../../../state/runs';
+import { CompactProblem } from '../../course/problems/compact-problem';
 import { openComparison } from '../../laboratory/compare/comparison-source';
 import { HEADING_CLASS, PANEL_CLASS } from '../assignments/page-frame';
-import { MarkedTries } from './marked-tries';
 
 export function ClassResults({ gradebook }: { readonly gradebook: Gradebook }) {
   const { assignment, students, files } = gradebook;
@@ -175,5 +177,46 @@ function StudentRow({ student, assignment }: { readonly student: StudentGrade; r
         <li className="text-xs text-ink-2">{file}</li>
       </ul>
     </details>
+  );
+}
+
+/** A student's tries at one problem: each question, the typed answers and the right ones. The counted try is open. */
+function MarkedTries({ grade }: { readonly grade: ProblemGrade }) {
+  return grade.tries.map((marked) => (
+    <details
+      key={marked.round}
+      open={marked === grade.counted}
+      className="my-1.5 rounded-lg border border-line px-3 open:pb-2"
+    >
+      <summary className="cursor-pointer py-1.5">{tryHeading(grade, marked)}</summary>
+      <CompactProblem problem={marked.problem}>
+        <AnswerTable marked={marked} />
+      </CompactProblem>
+    </details>
+  ));
+}
+
+function AnswerTable({ marked }: { readonly marked: MarkedTry }) {
+  return (
+    <table className="mt-2 w-full table-fixed text-left">
+      <thead>
+        <tr className="text-xs text-ink-2 *:font-medium">
+          <th className="w-1/3">Part</th>
+          <th>Typed</th>
+          <th>Right answer</th>
+          <th className="w-12">Mark</th>
+        </tr>
+      </thead>
+      <tbody>
+        {answerRows(marked).map(({ label, typed, right, mark }) => (
+          <tr key={label} className="border-t border-line align-top *:py-1 *:not-last:pr-2">
+            <td>{label}</td>
+            <td className="font-medium whitespace-pre-wrap">{typed}</td>
+            <td>{unbroken(right)}</td>
+            <td className={mark === 'right' ? 'text-ok' : 'font-semibold text-bad'}>{mark}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
   );
 }

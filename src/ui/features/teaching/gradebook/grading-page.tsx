@@ -8,6 +8,7 @@ import { reconcileWithSheet } from '../../../../interop/gradebook/match-rows';
 import type { Sheet } from '../../../../interop/gradebook/sheet';
 import { saveTextFile } from '../../../browser/text-files';
 import { showError } from '../../../browser/toast';
+import { Alert } from '../../../components/alert';
 import { Button } from '../../../components/button';
 import { Checkbox, FileButton, Select } from '../../../components/fields';
 import { getDroppedItems } from '../../laboratory/file-import/dropped-items';
@@ -63,11 +64,7 @@ export function GradingPage() {
           <Button onClick={() => changeGradingInputs({ uploads: [] })}>Cancel</Button>
         </p>
       )}
-      {error !== undefined && (
-        <p role="alert" className="whitespace-pre-line text-warn">
-          {error}
-        </p>
-      )}
+      <Alert text={error} className="whitespace-pre-line text-warn" />
       {gradebook !== undefined && sheet !== undefined && (
         <GradeSheetPanel key={sheet.content.text} {...sheet} gradebook={gradebook} />
       )}

@@ -1,6 +1,6 @@
 // Editor for one lesson step: its place, prediction, text, view and length.
 
-import { ArrowDown, ArrowUp, Merge, Play, Trash2 } from 'lucide-react';
+import { ArrowDown, ArrowUp, type LucideIcon, Merge, Play, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import {
   deleteStep,
@@ -88,30 +88,10 @@ export function DraftStep({ steps, step, index, played, onPreview }: DraftStepPr
           disabled={!onPreview}
           onClick={() => onPreview?.(index)}
         />
-        <IconButton
-          icon={Merge}
-          small
-          label={`Join ${name} with the previous step`}
-          {...editButton(joinWithPrevious(steps, index), 'Joined two steps.')}
-        />
-        <IconButton
-          icon={ArrowUp}
-          small
-          label={`Move ${name} up`}
-          {...editButton(swapWithNext(steps, index - 1), `Moved ${name} up.`)}
-        />
-        <IconButton
-          icon={ArrowDown}
-          small
-          label={`Move ${name} down`}
-          {...editButton(swapWithNext(steps, index), `Moved ${name} down.`)}
-        />
-        <IconButton
-          icon={Trash2}
-          small
-          label={`Delete ${name}`}
-          {...editButton(deleteStep(steps, index), `Deleted ${name}.`)}
-        />
+        {renderEdit(Merge, `Join ${name} with the previous step`, joinWithPrevious(steps, index), 'Joined two steps.')}
+        {renderEdit(ArrowUp, `Move ${name} up`, swapWithNext(steps, index - 1), `Moved ${name} up.`)}
+        {renderEdit(ArrowDown, `Move ${name} down`, swapWithNext(steps, index), `Moved ${name} down.`)}
+        {renderEdit(Trash2, `Delete ${name}`, deleteStep(steps, index), `Deleted ${name}.`)}
       </div>
       {/* The line is reserved, so that the fields stay in place while the draft is played again. */}
       <p className="-mt-2 min-h-4 text-xs wrap-anywhere text-ink-2 max-sm:mt-0 sm:pl-7">
@@ -192,6 +172,10 @@ export function DraftStep({ steps, step, index, played, onPreview }: DraftStepPr
     </li>
   );
 }
+
+const renderEdit = (icon: LucideIcon, label: string, edited: readonly StepFile[] | undefined, what: string) => (
+  <IconButton icon={icon} small label={label} {...editButton(edited, what)} />
+);
 
 /** Returns the props of a button that inserts a text step at `index`. */
 export function textStepButton(steps: readonly StepFile[], index: number) {

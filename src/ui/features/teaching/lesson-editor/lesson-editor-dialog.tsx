@@ -7,6 +7,7 @@ import type { Recording } from '../../../../course/lessons/lesson-from-run';
 import { LESSON_STAGES } from '../../../../course/lessons/lesson-schema';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { captureRun, hasInitialDiskData } from '../../../../lab/runs/run-file';
+import { Alert } from '../../../components/alert';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { useLab } from '../../../context/lab-context';
@@ -41,11 +42,7 @@ export function LessonEditorDialog({ onClose }: { readonly onClose: () => void }
   const header = (
     <>
       <LessonSources recording={opened.recording} />
-      {note !== undefined && (
-        <p role="alert" className="mt-3 rounded-md bg-raised px-3 py-2">
-          {note}
-        </p>
-      )}
+      <Alert text={note} className="mt-3 rounded-md bg-raised px-3 py-2" />
     </>
   );
 

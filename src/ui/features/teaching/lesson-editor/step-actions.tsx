@@ -1,12 +1,13 @@
 // Lists what a draft step does, and lets the teacher correct an action or split the step before it.
 
-import { useRef, useState } from 'react';
-import { actionFields, withActionFields } from '../../../../course/lessons/editing/action-edits';
+import { type FormEvent, useRef, useState } from 'react';
+import { type ActionFields, actionFields, withActionFields } from '../../../../course/lessons/editing/action-edits';
 import { isPassive, splitStep, waitMsOf } from '../../../../course/lessons/editing/step-edits';
 import { usesFormulas } from '../../../../course/lessons/editing/text-edits';
 import type { StepFile } from '../../../../course/lessons/lesson-schema';
 import { Button } from '../../../components/button';
-import { ActionForm } from './action-form';
+import { Input, Labelled } from '../../../components/fields';
+import { parseValueInput } from '../../../format/values';
 import { editButton, setStep } from './draft-store';
 
 const FOLDED_COUNT = 6;
@@ -101,3 +102,52 @@ function actionText(action: unknown, showsName: boolean): string {
 }
 
 const argumentText = (part: unknown): string => (typeof part === 'string' ? part : JSON.stringify(part));
+
+interface ActionFormProps {
+  readonly fields: ActionFields;
+  readonly onApply: (fields: ActionFields) => void;
+  readonly onClose: () => void;
+}
+
+/** Corrects the key, the value or the node of one of a step's actions. */
+function ActionForm({ fields, onApply, onClose }: ActionFormProps) {
+  const isRequest = fields.key !== undefined;
+  const isText = typeof fields.value === 'string';
+  const [key, setKey] = useState(fields.key ?? '');
+  const [node, setNode] = useState(fields.node ?? '');
+  const [typed, setTyped] = useState(isText ? String(fields.value) : (JSON.stringify(fields.value) ?? ''));
+
+  // A value keeps its type, so that a typing mistake cannot turn JSON into text.
+  const parsed = fields.value === undefined ? undefined : parseValueInput(typed, isText ? 'string' : 'json');
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    if (parsed?.ok === false) return;
+
+    const value = parsed && (parsed.value as ActionFields['value']);
+    onApply({ node: node.trim(), ...(isRequest && { key }), ...(value !== undefined && { value }) });
+    onClose();
+  };
+
+  return (
+    <form aria-label="Action" onSubmit={submit} className="my-1 flex flex-wrap items-end gap-2">
+      {isRequest && (
+        <Labelled small label="Key" className="min-w-24 flex-1">
+          <Input autoFocus required value={key} onChange={setKey} />
+        </Labelled>
+      )}
+      {parsed !== undefined && (
+        <Labelled small label={isText ? 'Value' : 'Value (JSON)'} className="min-w-32 flex-2">
+          <Input aria-invalid={!parsed.ok} value={typed} onChange={setTyped} />
+        </Labelled>
+      )}
+      <Labelled small label={isRequest ? 'Via node' : 'Node'} className="w-20">
+        <Input autoFocus={!isRequest} required={!isRequest} placeholder="any" value={node} onChange={setNode} />
+      </Labelled>
+      <Button type="submit">Apply</Button>
+      <Button onClick={onClose}>Cancel</Button>
+      <p role="alert" className="basis-full text-bad empty:hidden">
+        {parsed?.ok === false && parsed.problem}
+      </p>
+    </form>
+  );
+}

@@ -5,6 +5,7 @@ import { type ReactNode, useState } from 'react';
 import { assignedSideAndNode, CART_KEY } from '../../../../classroom/wire/cart';
 import { REJECTIONS, type Rejection } from '../../../../classroom/wire/rejections';
 import { answerLetter } from '../../../../course/lessons/lesson-text';
+import { keyStateOf } from '../../../../trace/facts/replicas';
 import { navigate } from '../../../browser/address';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
@@ -12,7 +13,6 @@ import { useActions, useLab, useViewSelector } from '../../../context/lab-contex
 import { currentNodes } from '../../../context/nodes';
 import { useCanAct } from '../../../context/page-context';
 import { countText } from '../../../format/numbers';
-import { summarizeKey } from '../../../selectors/key-summary';
 import type { ActiveLesson } from '../../../session/active-lesson';
 import { replayStep } from '../../../session/commands';
 import { shownLessonOf } from '../../../session/session';
@@ -155,7 +155,7 @@ function ActiveCartControls({ live }: { readonly live: LiveClass }) {
   const canAct = useCanAct();
   const [isHealing, setHealing] = useState(false);
   const isCut = useViewSelector(({ view }) => view.links.cut.size > 0);
-  const siblings = useViewSelector(({ view }) => summarizeKey(view, CART_KEY).siblings.length);
+  const siblings = useViewSelector(({ view }) => keyStateOf(view, CART_KEY).siblings.length);
   const isPaused = useViewSelector((_, { transport }) => transport === 'paused');
 
   const sides = state?.activity.kind === 'cart' ? state.activity.sides : [];

@@ -1,9 +1,10 @@
 // The label of a followed message: what it is, and the value that it carries.
+
 import type { NodeId } from '../../../../base/ids';
+import { keyStateOf } from '../../../../trace/facts/replicas';
 import { MESSAGE_NAMES } from '../../../../trace/text/message-names';
 import type { ClusterView, MessageView, VersionNode } from '../../../../trace/views/views';
 import { truncateMiddle } from '../../../format/truncate';
-import { summarizeKey } from '../../../selectors/key-summary';
 import { type Chip, neutralChip, putChip, siblingChips } from '../scene/value-chips';
 
 export interface MessageLabel {
@@ -65,7 +66,7 @@ function valueHeldAtSend(
   characters: number,
 ) {
   if (key === undefined) return undefined;
-  const held = summarizeKey(view, key, (node) => nodes.includes(node));
+  const held = keyStateOf(view, key, (node) => nodes.includes(node));
   const isUnchanged = (node: NodeId) => {
     const { since = 0, cause } = held.key?.holders.get(node) ?? {};
     // A replica that has already been repaired holds what the repair carries.

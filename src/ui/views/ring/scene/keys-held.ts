@@ -2,7 +2,6 @@
 import { groupBy } from '../../../../base/collections';
 import { keyStateOf } from '../../../../trace/facts/replicas';
 import type { ClusterView } from '../../../../trace/views/views';
-import { summarizeKey } from '../../../selectors/key-summary';
 import type { NodeGroup } from '../geometry/node-groups';
 
 export interface HeldKey {
@@ -21,7 +20,7 @@ export function listStoredKeys(view: ClusterView): readonly HeldKey[] {
   return [...view.versions.values()].flatMap(({ key, holders }) => {
     const held = new Set([...[...holders.values()].flatMap(({ holds }) => holds), ...(hinted.get(key) ?? [])]);
     // Most keys have one version and can skip the vector clock comparison.
-    return held.size === 0 ? [] : [{ key, siblings: held.size > 1 && summarizeKey(view, key).siblings.length > 1 }];
+    return held.size === 0 ? [] : [{ key, siblings: held.size > 1 && keyStateOf(view, key).siblings.length > 1 }];
   });
 }
 

@@ -4,9 +4,9 @@ import { RequestModel } from '../../../../analysis/what-if/request-model';
 import { configuredLinks } from '../../../../base/default-link';
 import type { NodeId } from '../../../../base/ids';
 import type { LinkSettings, Settings } from '../../../../trace/events/event';
+import { keyStateOf } from '../../../../trace/facts/replicas';
 import { shortValueText, valuesOfKey } from '../../../../trace/text/short-value';
 import type { ClusterView } from '../../../../trace/views/views';
-import { summarizeKey } from '../../../selectors/key-summary';
 import { isResponsive } from '../../../selectors/node-conditions';
 import type { RingFrame } from './use-ring-frame';
 
@@ -52,7 +52,7 @@ export function summarizeSide(
     if (!outcomes.includes(true)) return 'no';
     return outcomes.includes(false) || hasUnmodelledFault(view, settings, responsive) ? 'maybe' : 'yes';
   };
-  const stored = summarizeKey(view, key, (node) => side.includes(node));
+  const stored = keyStateOf(view, key, (node) => side.includes(node));
   const isUnknown = stored.siblings.length === 0 && side.some((node) => view.nodes.get(node)?.hasMoreKeys);
   const values = isUnknown
     ? undefined
