@@ -11,7 +11,7 @@ const MAY_IMPORT = {
   storage: ['base'],
   sandbox: ['base', 'types of protocol'],
   cluster: ['base', 'protocol', 'storage', 'sandbox'],
-  trace: ['base', 'types of protocol', 'types of storage', 'types of cluster'],
+  trace: ['base', 'protocol/ring', 'types of protocol', 'types of storage', 'types of cluster'],
   checks: ['base', 'protocol/ring', 'trace'],
   lab: ENGINE,
   analysis: [...ENGINE, 'lab'],
@@ -98,7 +98,8 @@ const library = (names) => `(^|node_modules/)${anyOf(names)}(/|$)`;
 
 const layerRules = Object.entries(MAY_IMPORT).flatMap(([folder, allowed]) => {
   const typesOf = allowed.filter((name) => name.startsWith(TYPES_OF)).map((name) => name.slice(TYPES_OF.length));
-  const reachable = [folder, ...allowed.filter((name) => !name.startsWith(TYPES_OF)), ...typesOf];
+  const valuesOf = [folder, ...allowed.filter((name) => !name.startsWith(TYPES_OF))];
+  const reachable = [...valuesOf, ...typesOf];
   const beyond = {
     name: `${folder}-imports`,
     comment: `src/${folder} may import ${allowed.join(', ') || 'no other folder'}.`,
@@ -111,7 +112,7 @@ const layerRules = Object.entries(MAY_IMPORT).flatMap(([folder, allowed]) => {
     comment: `src/${folder} may import only types of ${typesOf.join(', ')}: write \`import type\`.`,
     severity: 'error',
     from: { path: inside(folder) },
-    to: { path: inside(anyOf(typesOf)), dependencyTypesNot: TYPE_ONLY },
+    to: { path: inside(anyOf(typesOf)), pathNot: inside(anyOf(valuesOf)), dependencyTypesNot: TYPE_ONLY },
   };
   return typesOf.length === 0 ? [beyond] : [beyond, valuesOfTypes];
 });

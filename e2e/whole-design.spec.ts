@@ -71,8 +71,10 @@ test('the course ends on the two designs that met their goals, even after a late
   await expect(page).toHaveURL(/\/6$/);
   await page.reload();
   await expect(page.locator('[data-design]')).toHaveText([
-    new RegExp(`^Your cart design.*W = 1.*keep siblings.*failed requests 0 % 0 of .*stale reads \\d+ % ${stale} of `),
-    new RegExp(`^Your price design.*W = 3.*failed requests \\d+ % ${failed} of .*stale reads 0 % 0 of `),
+    new RegExp(
+      `^Your cart design.*W = 1.*keep siblings.*unsuccessful requests 0 % 0 of .*stale reads \\d+ % ${stale} of `,
+    ),
+    new RegExp(`^Your price design.*W = 3.*unsuccessful requests \\d+ % ${failed} of .*stale reads 0 % 0 of `),
   ]);
 
   await button(page, 'Next').click();

@@ -6,14 +6,13 @@ import { labTime } from '../base/ids';
 import type { LabEvent, Settings } from '../trace/events/event';
 import {
   customRouting,
-  damagedDisk,
   type FaultExemption,
+  hasHiddenDamage,
   lastWriteWins,
   lostRegister,
   lostWrite,
   noFullRepair,
   noRepair,
-  noTimestamps,
   notLinearizable,
   plainClocks,
   registers,
@@ -70,6 +69,8 @@ interface CheckDefinition {
   readonly onceHealed?: true;
   /** Set if the check ignores request events, and so also works when generated load is left out of the trace. */
   readonly withoutRequests?: true;
+  /** Set if the check infers a disk's contents from the trace, and so skips a disk with hidden damage. */
+  readonly followsDisks?: true;
   /** Set if the check runs only in some clusters. */
   readonly onlyIf?: (run: Run) => boolean;
   /** Settings under which the guarantee does not apply at all. */
@@ -103,7 +104,8 @@ const CHECKS: readonly CheckDefinition[] = [
     check: checkCausalMaxima,
     unit: 'sibling set',
     unless: [lastWriteWins, plainClocks],
-    except: [truncatedClock, damagedDisk],
+    except: [truncatedClock],
+    followsDisks: true,
   },
   {
     name: 'client-durability',
@@ -164,17 +166,16 @@ const CHECKS: readonly CheckDefinition[] = [
     check: checkHighestTimestamp,
     unit: 'acknowledged write',
     onlyIf: ({ settings }) => settings.conflicts === 'last-write-wins',
-    unless: [noTimestamps],
     except: [lostWrite],
   },
-  { name: 'hint-accounting', rules: [26], check: checkHintAccounting, unit: 'hint event', except: [damagedDisk] },
+  { name: 'hint-accounting', rules: [26], check: checkHintAccounting, unit: 'hint event', followsDisks: true },
   { name: 'linearizability', rules: [18], check: checkLinearizability, unit: 'read', unless: [notLinearizable] },
   {
     name: 'merkle-agreement',
     rules: [29],
     check: checkMerkleAgreement,
     unit: 'root comparison',
-    except: [damagedDisk],
+    followsDisks: true,
   },
   {
     name: 'monotonic-reads',
@@ -191,7 +192,7 @@ const CHECKS: readonly CheckDefinition[] = [
     check: checkPutReplacesCovered,
     unit: 'write',
     unless: [lastWriteWins],
-    except: [damagedDisk],
+    followsDisks: true,
   },
   {
     name: 'quorum-accounting',
@@ -251,13 +252,13 @@ export const requiredVerdicts = (run: Run, names = CHECK_NAMES): readonly Verdic
     .filter(({ withoutRequests }) => withoutRequests || run.untracedReason === undefined)
     .map((definition) => guaranteedVerdict(definition, run, definition.check(run)));
 
-/** Runs the named checks. REQUIRES: every name is registered. */
-export const verdictsOf = (names: readonly string[], run: Run): readonly Verdict[] =>
-  names.map((name) => explainedVerdict(findCheck(name), run).verdict);
-
-/** True if the settings guarantee the check. Faults may still exempt some keys. */
-export const isGuaranteed = (check: string, settings: Settings): boolean =>
-  settingsExemption(findCheck(check), settings) === undefined;
+/** Runs those of the named checks that apply and that the settings guarantee. Faults may still exempt some keys. */
+export const guaranteedVerdicts = (names: readonly string[], run: Run): readonly Verdict[] =>
+  names
+    .map(findCheck)
+    .filter((definition) => applicableChecks(run).includes(definition))
+    .filter((definition) => settingsExemption(definition, run.settings) === undefined)
+    .map((definition) => explainedVerdict(definition, run).verdict);
 
 function findCheck(name: string): CheckDefinition {
   const definition = CHECKS.find((one) => one.name === name);
@@ -346,7 +347,9 @@ function listReasons(reasons: readonly Blame[]): string {
 }
 
 function guaranteedVerdict(definition: CheckDefinition, run: Run, result: CheckResult): Verdict {
-  const isCovered = (subject: Subject): boolean => faultExemption(definition, run, subject) === undefined;
+  const isCovered = (subject: Subject): boolean =>
+    faultExemption(definition, run, subject) === undefined &&
+    !(definition.followsDisks && hasHiddenDamage(run, subject));
   const { examined, violations } = result;
   const exempt = result.leftOut && examined.flatMap((subject) => faultExemption(definition, run, subject) ?? []);
 

@@ -2,16 +2,16 @@
 import { describe, expect, it } from 'vitest';
 import type { EventBody, Settings } from '../trace/events/event';
 import { answered, node, nodes, put, req, sibling, stored, type TraceBuilder } from '../trace/testing/trace-builder';
-import { verdictsOf } from './check-registry';
+import { checkRun } from './check-registry';
 import { ClientTrace } from './testing/client-trace';
 import { opened, written } from './testing/run-check';
-import { runFromTrace } from './trace-model/run';
 
 const A = sibling('n1:1', 'a');
 const HOLDS_A = stored('k', 'n1:1', [A]);
 /** A bug: the node deletes its replica. */
 const DROPS: EventBody = { kind: 'KeyHandedOff', key: 'k', to: [], hintFor: undefined };
-const verdictOf = (check: string, { events }: TraceBuilder) => verdictsOf([check], runFromTrace(events))[0];
+const verdictOf = (check: string, { events }: TraceBuilder) =>
+  checkRun(events).find((verdict) => verdict.check === check);
 
 function wipe(trace: TraceBuilder, names: string): TraceBuilder {
   for (const subject of nodes(names)) trace.by('lab', { kind: 'DiskWiped', subject });

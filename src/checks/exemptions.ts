@@ -26,9 +26,6 @@ export const plainClocks: SettingsExemption = ({ versioning, consistency }) =>
 export const lastWriteWins: SettingsExemption = ({ conflicts }) =>
   conflicts === 'last-write-wins' ? { kind: 'last-write-wins' } : undefined;
 
-export const noTimestamps: SettingsExemption = ({ conflicts }) =>
-  conflicts === 'last-write-wins' ? undefined : { kind: 'no-timestamps' };
-
 export const registers: SettingsExemption = ({ consistency }) =>
   consistency === 'cp' ? { kind: 'register' } : undefined;
 
@@ -60,7 +57,6 @@ export const truncatedSiblingClock: FaultExemption = (run, subject) =>
     ? undefined
     : truncatedClock(run, subject);
 
-export const damagedDisk: FaultExemption = ({ damagedAt }, { node, peer, at }) => {
-  const damaged = [node, peer].find((one) => at >= (damagedAt.get(one ?? '') ?? Number.POSITIVE_INFINITY));
-  return damaged === undefined || damaged === 'lab' ? undefined : { kind: 'disk-damaged', node: damaged };
-};
+/** Whether the swarm has damaged a disk of the item in a way that the trace does not show. */
+export const hasHiddenDamage = ({ damagedAt }: Run, { node, peer, at }: Subject): boolean =>
+  [node, peer].some((one) => at >= (damagedAt.get(one ?? '') ?? Number.POSITIVE_INFINITY));

@@ -2,11 +2,11 @@
 // between replicas is not a violation while repair can still fix it.
 
 import { countOf } from '../base/text/count-of';
-import type { LabEvent, Settings } from '../trace/events/event';
+import type { LabEvent } from '../trace/events/event';
 import { obstacleText } from '../trace/story/anomaly-text';
 import { describeEvent } from '../trace/text/describe-event';
 import type { RequestRecord } from '../trace/views/views';
-import { examinedText, failedVerdicts, isGuaranteed, verdictsOf } from './check-registry';
+import { examinedText, failedVerdicts, guaranteedVerdicts } from './check-registry';
 import { lostWrite } from './exemptions';
 import { writesLostBeyondGuarantee } from './guarantees/acknowledged-writes';
 import { unansweredRequests } from './guarantees/availability';
@@ -126,9 +126,8 @@ function evaluateGuarantee(
   { name, meaning, always, settled, awaits, reportsLoss, proof }: GuaranteeDefinition,
   run: Run,
 ): GuaranteeState | undefined {
-  const guaranteedVerdicts = (checks: readonly string[]) => verdictsOf(guaranteedChecks(checks, run.settings), run);
-  const now = guaranteedVerdicts(always);
-  const eventual = guaranteedVerdicts(settled);
+  const now = guaranteedVerdicts(always, run);
+  const eventual = guaranteedVerdicts(settled, run);
   const [main] = [...now, ...eventual];
   if (main === undefined) return undefined;
 
@@ -185,9 +184,6 @@ function stateOfViolations(violations: readonly Violation[]): GuaranteeState['st
   if (violations.every(({ undecided }) => undecided)) return 'undecided';
   return violations.every(({ exemption }) => exemption !== undefined) ? 'exempt' : 'broken';
 }
-
-const guaranteedChecks = (checks: readonly string[], settings: Settings): readonly string[] =>
-  checks.filter((check) => isGuaranteed(check, settings));
 
 /** Returns why a violation may be temporary, such as a write in progress, or undefined if it is final. */
 const pendingReason = ({ key = '', at }: Violation, { events, settings, unsettled }: Run): string | undefined =>

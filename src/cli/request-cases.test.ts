@@ -45,7 +45,7 @@ test('requests that hang for ever are counted, and the verdict is not clean', { 
 
 test('designs are compared by their shares of failures', { tags: 'long' }, async () => {
   const output = await outputOf('share-vs-count', '--vary', 'consistency=ca,cp');
-  expect(output).toMatch(/“linearizable.*fewer failed requests than “all replicas.*\(32 % against 100 %\)/);
+  expect(output).toMatch(/“linearizable.*fewer unsuccessful requests than “all replicas.*\(32 % against 100 %\)/);
   expect(output).toContain('This is one run of each design');
 });
 

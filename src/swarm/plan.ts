@@ -39,6 +39,8 @@ export interface Plan {
   readonly limits?: Partial<Limits> | undefined;
   /** The referee checks what Ringside says about this run. The run ends at `healAt`, without being healed. */
   readonly isRefereed?: boolean | undefined;
+  /** When the page is reloaded: all nodes stop, and a new session opens on their disks. */
+  readonly reloadAt?: number | undefined;
   /** Sorted by time. */
   readonly steps: readonly PlanStep[];
   /** When all faults are healed. The cluster must then converge. */
@@ -75,6 +77,7 @@ const planSchema = exactObject('field', {
   staysDown: z.array(node).optional(),
   limits: z.partialRecord(z.enum(['purgedKeys', 'unownedKeys', 'scanRecords']), z.int().min(1)).optional(),
   isRefereed: z.boolean().optional(),
+  reloadAt: at.optional(),
   steps: z.array(z.looseObject({})).max(1_000_000),
   healAt: at,
 });

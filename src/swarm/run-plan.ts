@@ -103,7 +103,7 @@ class PlanRun implements PlanOutcome {
   readonly executor: InProcessExecutor;
   readonly #plan: Plan;
   readonly #observer: PlanObserver | undefined;
-  readonly #run: ClusterRun;
+  #run: ClusterRun;
   readonly #membership = new MembershipMonitor();
   readonly #convergence = new ConvergenceMonitor();
   readonly #ring: RingMonitor;
@@ -414,6 +414,12 @@ class PlanRun implements PlanOutcome {
 
   /** Advances to `time`. Returns true if the cluster was idle, apart from gossip, at some point. */
   #runTo(time: number): boolean {
+    const { reloadAt = 0 } = this.#plan;
+    if (this.now < reloadAt && reloadAt < time) {
+      this.#runTo(reloadAt);
+      this.#reload();
+    }
+
     let wasIdle = !this.#run.working;
     while (expectSync(this.#run.advance(labTime(time)))) {
       this.#collectEvents();
@@ -421,6 +427,13 @@ class PlanRun implements PlanOutcome {
     }
     this.#collectEvents();
     return wasIdle;
+  }
+
+  #reload(): void {
+    for (const node of this.#ring.hosts) this.executor.kill(node);
+    const options = { ...newClusterOptions(this.settings, this.#plan.seed, false), standing: this.#run.snapshot };
+    this.#run = new ClusterRun(options, this.executor);
+    expectSync(this.#run.open());
   }
 
   #collectEvents(): void {

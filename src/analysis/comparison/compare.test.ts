@@ -66,7 +66,7 @@ test('a hand-made run differs in the put on the minority side, and in what the k
 
   const results = rows.map(({ figures }) => ({ samples: [figures], skipped: [] }));
   expect(summarise({ scenario, designs }, results).tradeOff).toBe(
-    '“sloppy quorum” had fewer failed requests than “linearizable” (0 of 4 against 1 of 4), but more keys left with siblings (1 of 1 against 0 of 1).',
+    '“sloppy quorum” had fewer unsuccessful requests than “linearizable” (0 of 4 against 1 of 4), but more keys left with siblings (1 of 1 against 0 of 1).',
   );
 });
 
@@ -207,11 +207,11 @@ test('a difference that holds on 13 of 20 seeds is within the noise, and one on 
     ]);
 
   expect(summaryOf(13)).toMatchObject({
-    noise: 'Within the noise: failed requests.',
-    tradeOff: expect.stringMatching(/^The differences in failed requests are too small or too uncertain/),
+    noise: 'Within the noise: unsuccessful requests.',
+    tradeOff: expect.stringMatching(/^The differences in unsuccessful requests are too small or too uncertain/),
   });
   expect(summaryOf(19)).toMatchObject({
-    noise: 'Larger than the noise: failed requests.',
+    noise: 'Larger than the noise: unsuccessful requests.',
     tradeOff: expect.stringMatching(/^“A” had fewer/),
   });
 });

@@ -13,7 +13,7 @@ const SEEDS = sweepSize({ whole: 20, sample: 8 });
 
 const CONCLUSIONS: Record<string, { sentence: RegExp; check: (...rows: Row[]) => void }> = {
   partition: {
-    sentence: /^“Sloppy quorum” had fewer failed requests.*but more stale reads/,
+    sentence: /^“Sloppy quorum” had fewer unsuccessful requests.*but more stale reads/,
     check(sloppy, strict, cp) {
       expect([sloppy.failed, strict.staleReads, cp.staleReads, cp.siblings]).toEqual([0, 0, 0, 0]);
       expect(Math.min(sloppy.staleReads, strict.failed, cp.failed)).toBeGreaterThan(20);
@@ -55,7 +55,7 @@ const CONCLUSIONS: Record<string, { sentence: RegExp; check: (...rows: Row[]) =>
     },
   },
   overload: {
-    sentence: /^“12 nodes” had fewer failed requests than “3 nodes”.*; “12 nodes, hot key” had \d\d/,
+    sentence: /^“12 nodes” had fewer unsuccessful requests than “3 nodes”.*; “12 nodes, hot key” had \d\d/,
     check(three, six, twelve, hot) {
       expect(three.failed).toBeGreaterThan(six.failed);
       expect(six.failed).toBeGreaterThanOrEqual(twelve.failed);
@@ -64,7 +64,7 @@ const CONCLUSIONS: Record<string, { sentence: RegExp; check: (...rows: Row[]) =>
     },
   },
   regions: {
-    sentence: /^“Local quorum” had fewer failed requests.*but more stale reads/,
+    sentence: /^“Local quorum” had fewer unsuccessful requests.*but more stale reads/,
     check(local, global) {
       expect([local.failed, global.staleReads]).toEqual([0, 0]);
       expect(Math.min(local.staleReads, global.failed)).toBeGreaterThan(20);

@@ -51,7 +51,7 @@ export function metricOf({ figure }: Pick<Limit, 'figure'>): Metric {
 export const regionsText = ({ regions }: Limit): string =>
   regions === undefined ? '' : ` in ${regions.length > 1 ? 'each of ' : ''}${joinWithAnd(regions)}`;
 
-/** `p99 latency of at most 200 ms`, `No lost writes in asia`, `At most 5 % failed requests` */
+/** `p99 latency of at most 200 ms`, `No lost writes in asia`, `At most 5 % unsuccessful requests` */
 export function limitText(limit: Limit): string {
   const { max, percent } = limit;
   const { name, label, format } = metricOf(limit);

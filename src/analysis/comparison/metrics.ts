@@ -63,7 +63,7 @@ export const METRICS: readonly Metric[] = [
   },
   {
     name: 'failed',
-    ...counted('failed requests'),
+    ...counted('unsuccessful requests'),
     ...share('offered'),
     definition:
       'Rejected, timed out or with an unknown outcome. An update whose read fails sends no write, so designs can differ in their number of requests.',

@@ -70,18 +70,15 @@ function alarmText({ metric: { name, of = 'offered' }, affected, clean }: Alarm)
 }
 
 function tradeOffText({ one, other, gain, cost, rest }: TradeOff): string {
-  const hasUnknown = one.figures.unknown + other.figures.unknown > 0;
-  const compared = (metric: Metric, way: 'less' | 'more') =>
-    metric.name === 'failed' && hasUnknown ? metric[way].replace('failed', 'unsuccessful') : metric[way];
   const both = (metric: Metric) => `(${amountText(metric, one)} against ${amountText(metric, other)})`;
-  const price = cost === undefined ? '' : `, but ${compared(cost, 'more')} ${both(cost)}`;
+  const price = cost === undefined ? '' : `, but ${cost.more} ${both(cost)}`;
 
   // One of the other designs may have the gain without the cost.
   const others = (rest.length > MAX_DESIGNS - 2 ? [] : rest).map((design) => {
     const values = [gain, cost ?? []].flat().map((metric) => amountText(metric, design));
     return values.includes(undefined) ? '' : `; “${design.name}” had ${values.join(' and ')}`;
   });
-  return `“${one.name}” had ${compared(gain, 'less')} than “${other.name}” ${both(gain)}${price}${others.join('')}.`;
+  return `“${one.name}” had ${gain.less} than “${other.name}” ${both(gain)}${price}${others.join('')}.`;
 }
 
 /** A share of a handful reads better as `1 of 3`. */

@@ -85,7 +85,9 @@ function checkSiblingsAfterPut(
     ...(sameClock(created, context)
       ? []
       : [`was based on [${clockText(created)}], but its client sent [${clockText(context)}]`]),
-    ...difference(expected, have).map((id) => `lost ${id}, which its context does not cover`),
+    ...difference(expected, have).map((id) =>
+      id === versionId(dot) ? 'was not stored by its coordinator' : `lost ${id}, which its context does not cover`,
+    ),
     ...difference(have, expected).map((id) =>
       overwrites ? `did not replace ${id}` : `kept ${id} as a sibling, although its context covers that version`,
     ),

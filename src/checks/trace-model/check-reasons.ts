@@ -62,7 +62,6 @@ const WORDINGS = {
   'not-cp': ({ consistency }: { consistency: string }) => `'${consistency}' does not guarantee it`,
   'plain-clocks': (_: object) => 'plain vector clocks cannot tell which sibling a context covers',
   'last-write-wins': (_: object) => 'last-write-wins orders writes only by node timestamps',
-  'no-timestamps': (_: object) => 'only last-write-wins orders writes by timestamp',
   register: (_: object) => 'a cp register keeps only its newest version',
   'custom-routing': ({ name }: { name: string }) => `the custom function ${name} chooses the replicas`,
 
@@ -72,7 +71,6 @@ const WORDINGS = {
   'register-lost': (loss: LostDisks) => `${lostDisksText(loss)}, more than a register tolerates`,
   'clock-truncated': ({ key }: { key: string }) =>
     `the vector clock of ${key} was truncated to clockLimit, so superseded versions can return as false siblings`,
-  'disk-damaged': ({ node }: { node: NodeId }) => `the disk of ${node} was damaged, so it may differ from the trace`,
   'grace-only-purge': (_: object) => "tombstoneReap 'grace-only' purged a tombstone while a node still held the value",
   'retried-write': (_: object) => 'a client retried a write, and each attempt can take effect',
   'request-excused': ({ cause }: { request: RequestId; cause: FailureCause }) => FAILURE_CAUSES[cause],

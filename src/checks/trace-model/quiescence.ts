@@ -26,7 +26,8 @@ export function reasonReplicasMayDiffer(
 ): CheckReason | undefined {
   const reason = activeFaultsReason(events, settings);
   if (reason !== undefined) return reason;
-  const since = Math.max(changedAt, lastFaultAt(events));
+  const lastRejection = events.findLast((event) => event.kind === 'ReplicaRefused' && event.because === 'overloaded');
+  const since = Math.max(changedAt, lastFaultAt(events), lastRejection?.at ?? 0);
   if (!settings.antiEntropy && !settings.readRepair) return undefined;
   if (!settings.antiEntropy) return unreadKeyReason(events, keys, since) ?? pendingRepairReason(events, settings);
 

@@ -14,7 +14,7 @@ const DRAIN_MS = 5000;
 
 /**
  * Stops the traffic at the scenario's end and waits for the last responses. Otherwise the requests that happen to be in
- * progress would count as unanswered, and no design could meet a limit on failed requests.
+ * progress would count as unanswered, and no design could meet a limit on unsuccessful requests.
  */
 export function withDrainedEnd(scenario: Scenario): Scenario {
   if ('steps' in scenario) {

@@ -83,7 +83,7 @@ it('a design is replayed with the teacher’s task, whatever the submission clai
   const gradebook = await grade(files, assignment);
   expect(gradebook.students.map(({ points }) => points)).toEqual([5, 0, 0, 0]);
   expect(answersText(gradebook)).toMatch(
-    /W = 3\. This design breaks 1 of 1 limit, and fails on all 2 seeds\. No failed requests: not met, \d+ of \d+/,
+    /W = 3\. This design breaks 1 of 1 limit, and fails on all 2 seeds\. No unsuccessful requests: not met, \d+ of \d+/,
   );
 });
 

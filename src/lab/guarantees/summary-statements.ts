@@ -79,7 +79,8 @@ const WORDINGS = {
     /** For a single write: the nodes that store it at the end. */
     storedOn: readonly NodeId[];
   }) => {
-    const doubt = group.unknown > 0 ? ` ${countOf(group.unknown, 'write')} may still have taken effect.` : '';
+    const doubt =
+      group.unknown > 0 ? ` For ${countOf(group.unknown, 'write')}, the client cannot know the outcome.` : '';
     const note = group.storedOn.length > 0 ? ` It took effect, and is stored on ${nodesText(group.storedOn)}.` : doubt;
     return `${group.label}: ${groupText(group.requests)}: ${endText(group.end)}.${note}`;
   },

@@ -35,7 +35,7 @@ import { sameSets, type VersionSet } from '../versions/version-set';
 import { purgeRecordFrom } from './purge-record';
 import { expiredCountNeededToPurge, purgeRecordOf } from './purged-keys';
 import type { AcknowledgeReap, AnswerTombstone, ConfirmTombstone, ReapTombstone } from './repair-messages';
-import { isTombstone } from './tombstone';
+import { earliestPurgeTime, isTombstone } from './tombstone';
 import type { Purge } from './tombstone-purge-state';
 import { treatUnreadableAsAbsent } from './unreadable-records';
 
@@ -223,7 +223,7 @@ function finishPurge(core: Core, { key, set }: Purge): void {
   purgeLocally(core, key, set, () => core.purges.inProgress.delete(key));
 }
 
-/** Deletes the key if it holds the `expected` tombstone, or any tombstone if `expected` is undefined. */
+/** Deletes the key if it holds the `expected` tombstone, or any tombstone that is due if that is undefined. */
 function purgeLocally(core: Core, key: string, expected: VersionSet | undefined, then: (gone: boolean) => void): void {
   const purgeUnderLock = (lock: LockedKey): void => {
     const finish = (gone: boolean): void => lock.afterRelease(() => then(gone));
@@ -235,7 +235,10 @@ function purgeLocally(core: Core, key: string, expected: VersionSet | undefined,
       }
       const [bytes] = result.values;
       const own = bytes === undefined ? undefined : decodeSet(bytes);
-      if (own === undefined || !isTombstone(own) || (expected !== undefined && !sameSets(own, expected))) {
+      // Another delete may have replaced the tombstone while this purge waited for the lock.
+      const isExpected = (set: VersionSet) =>
+        expected === undefined ? earliestPurgeTime(core, set) <= core.now : sameSets(set, expected);
+      if (own === undefined || !isTombstone(own) || !isExpected(own)) {
         finish(own === undefined);
         return;
       }

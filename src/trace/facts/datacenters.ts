@@ -51,11 +51,12 @@ export function directionBetween(view: Cluster, fromDc: string, toDc: string): D
 
 export const isFullyCut = ({ links, cut }: Direction): boolean => cut > 0 && cut === links;
 
-/** Whether none of the datacenter's nodes runs, or it is cut off from another in at least one direction. */
+/** Whether none of the datacenter's nodes runs, or no link to some other datacenter works in both directions. */
 export function isUnreachable(view: Cluster, dc: string): boolean {
   const others = Object.keys(view.cluster.settings?.replicasPerDc ?? {}).filter((other) => other !== dc);
+  const membersOf = (name: string) => nodesOfDatacenter(view, name).filter((node) => !isGone(view, node));
   const isCutFrom = (other: string) =>
-    isFullyCut(directionBetween(view, dc, other)) || isFullyCut(directionBetween(view, other, dc));
+    membersOf(dc).every((a) => membersOf(other).every((b) => isCut(view, a, b) || isCut(view, b, a)));
   return !hasLiveNode(view, dc) || others.some(isCutFrom);
 }
 

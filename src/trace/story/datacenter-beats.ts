@@ -2,7 +2,7 @@
 import type { LabTime, MessageId, NodeId } from '../../base/ids';
 import type { LabEvent, StoreCause } from '../events/event';
 import { isUnreachable, lacksWrites, nodesOfDatacenter } from '../facts/datacenters';
-import { changesFaults, obstacleBetween } from '../facts/faults';
+import { changesFaults, isDown, obstacleBetween } from '../facts/faults';
 import type { VersionNode } from '../views/views';
 import type { BeatList } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
@@ -62,10 +62,11 @@ export class DatacenterBeats {
 
     if (event.kind === 'LabOpened') this.travelling.clear();
     else if (event.kind === 'MessageLost') this.travelling.delete(event.id);
-    else if (event.kind === 'NodeKilled' || event.kind === 'NodeCrashed')
-      forget(({ to, due }) => to === event.subject && due <= event.at);
-    else if (event.kind === 'MessageSent' && event.type === 'ReplicatePut') this.travelling.set(event.id, event);
-    else if (event.kind === 'MessageSent' && event.request !== undefined && event.type !== 'ExtendTimeout')
+    else if (event.kind === 'NodeKilled' || event.kind === 'NodeCrashed') forget(({ to }) => to === event.subject);
+    else if (event.kind === 'MessageSent' && event.type === 'ReplicatePut') {
+      // A message to a node that is down is lost, even if the node restarts before it arrives.
+      if (!isDown(this.facts.view, event.to)) this.travelling.set(event.id, event);
+    } else if (event.kind === 'MessageSent' && event.request !== undefined && event.type !== 'ExtendTimeout')
       forget(({ to, request }) => to === event.node && request === event.request);
   }
 

@@ -176,6 +176,8 @@ export class FateBeats {
       if (this.hasRoom(event, fate.key, 'losses-summarised')) this.lose(event, fate);
       return 'lost';
     }
+    // Anti-entropy can pass a purged tombstone back and forth. The value that it hides meanwhile returns only once.
+    if (fate.kind === 'replaced' && fate.by.purge !== undefined && before === 'resurrected') return before;
     if (fate.kind === 'replaced') return fate.hadSeen && fate.by.acknowledged && before !== 'lost' ? 'settled' : before;
     if (fate.kind !== 'current' && (fate.kind !== 'sibling' || fate.isLosing)) return before;
 

@@ -2,7 +2,7 @@
 import type { NodeId, RequestId } from '../../base/ids';
 import { covers, versionId } from '../events/causality';
 import { LAB } from '../events/event';
-import { isCut, obstacleBetween } from '../facts/faults';
+import { isCut, isDown, obstacleBetween } from '../facts/faults';
 import { overwrittenDots } from '../facts/overwrite';
 import { outranks, responseStatus } from '../facts/replicas';
 import { pushBounded, setBounded } from '../views/bounded';
@@ -312,8 +312,11 @@ export class RequestBeats {
   }
 
   private timeOut(request: StoryRequest, { node, replica, replacement, afterUs }: NodeEvent<'ReplicaTimedOut'>): void {
+    const { view } = this.facts;
+    if (view.ring.discarding.has(replica) && !isDown(view, replica)) return; // it may have responded, and been ignored
+
     const isFallback = request.targets.some((target) => target.node === replica && target.standsInFor !== undefined);
-    const obstacle = replacement && obstacleBetween(this.facts.view, node, replacement);
+    const obstacle = replacement && obstacleBetween(view, node, replacement);
     const isFutile = obstacle === 'down' || obstacle === 'cut';
     // After the user has moved on to another request, only a write's hint is worth a beat.
     const isOver = request.isAnswered && this.followed.at(-1) !== request;
@@ -369,7 +372,8 @@ export class RequestBeats {
     markUnusual(request);
     const wasCut = because === 'cut';
     const earlier = this.list.current(
-      (each) => each.kind === 'message-lost' && each.request === request.received.request && each.nodes[0] === from,
+      ({ statement: said, request: about }) =>
+        said.kind === 'message-lost' && said.from === from && said.type === type && about === request.received.request,
     );
     if (
       earlier !== undefined &&

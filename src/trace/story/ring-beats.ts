@@ -203,6 +203,7 @@ export class RingBeats {
     if (keys === undefined || keys.has(key) || keys.size > MAX_COUNTED_KEYS) return;
     keys.add(key);
     if (!this.list.isSelected(key)) return; // the ring chooses a few other keys to draw
+    if (this.facts.view.ring.change === undefined) return; // the change was suspended while the key travelled
     this.say({ kind: 'key-copied', node, key: this.facts.keyName(key) }, [node], 'neutral', key);
   }
 

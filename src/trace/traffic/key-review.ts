@@ -1,6 +1,7 @@
 // Follows which keys have differing replicas and which acknowledged writes are lost. Only the keys that have changed are
 // examined, in batches, so the cost does not grow with the length of the run.
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
+import { sharedRing } from '../../protocol/ring/shared-ring';
 import type { LabEvent } from '../events/event';
 import { isGone } from '../facts/faults';
 import { isLoss, KeyFates, type WriteFate } from '../facts/write-fate';
@@ -85,6 +86,7 @@ export function noteChanges(review: KeyReview, event: LabEvent, { ring, records 
     case 'RingAdopted':
     case 'NodeKilled':
     case 'NodeCrashed':
+      review.isAllChanged ||= event.kind === 'RingAdopted'; // a key may have a new home replica
       if (ring.removed.size === 0) return; // the disk of a removed node stops counting when that node is down
       review.isAllChanged = true;
       review.hasRemovals = true;
@@ -108,14 +110,20 @@ export function reviewKeys(review: KeyReview, view: FactView): readonly LossChan
   return [...KeyFates.ofKeys(view, keys)].flatMap((fates) => reviewWrites(review, fates));
 }
 
-/** Whether fewer than N nodes store the key, or two store different versions. Hints are not replicas. */
+/** Whether a replica lacks the key, or two store different versions. Hints are not replicas. */
 function replicasDiffer(view: FactView, key: string): boolean {
   const contents: string[] = [];
   for (const [node, { holds }] of view.versions.get(key)?.holders ?? [])
     if (!isGone(view, node)) contents.push(holds.toSorted().join());
 
   if (contents.length === 0) return false;
-  return contents.length < (view.cluster.settings?.n ?? 0) || contents.some((each) => each !== contents[0]);
+  if (contents.length < (view.cluster.settings?.n ?? 0) || contents.some((each) => each !== contents[0])) return true;
+
+  // After a ring change, a former replica may make up the number while a new one has nothing.
+  const { settings } = view.cluster;
+  if (settings === undefined || view.ring.changes.length === 0) return false;
+  const ring = sharedRing(settings, view.ring.changes);
+  return ring.preference(ring.tokenOf(key), settings.n).some((node) => !view.versions.get(key)?.holders.has(node));
 }
 
 function reviewWrites({ reviewed }: KeyReview, fates: KeyFates): readonly LossChange[] {

@@ -9,7 +9,7 @@ export const MARK_NAMES: Readonly<Record<MarkKind, string>> = {
   siblings: 'siblings',
   stale: 'stale read',
   backward: 'went backwards',
-  failed: 'failed',
+  failed: 'failed or unknown',
   unanswered: 'unanswered',
   lost: 'lost write',
 };

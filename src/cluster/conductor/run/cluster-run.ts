@@ -25,7 +25,7 @@ import { inspectCluster } from '../inspection/inspect-cluster';
 import type { ClusterSnapshot, HostSnapshot } from '../journal/cluster-snapshot';
 import { type LoggedSession, readLog } from '../journal/journal-pages';
 import { applyCommand, checkArguments, checkCommands } from './apply-command';
-import { ClusterState, type RunOptions } from './cluster-state';
+import { ClusterState, captureSnapshot, type RunOptions } from './cluster-state';
 import { runScheduledRestart, startNodes } from './lifecycle';
 import { describePendingWork, hasPendingWork, isIdle } from './pending-work';
 import { emitNodeAdded } from './ring-changes';
@@ -69,6 +69,11 @@ export class ClusterRun {
 
   get now(): LabTime {
     return this.#now;
+  }
+
+  /** The state from which another session would resume. */
+  get snapshot(): ClusterSnapshot {
+    return captureSnapshot(this.#state, this.#now);
   }
 
   get log(): readonly LoggedCommand[] {

@@ -299,7 +299,7 @@ export class ClusterState {
   }
 }
 
-function captureSnapshot(state: ClusterState, at: LabTime): ClusterSnapshot {
+export function captureSnapshot(state: ClusterState, at: LabTime): ClusterSnapshot {
   const { options, session, roster, links, ring, flips } = state;
   const named = new Set(options.settings.nodes.map(({ id }) => id));
   const hosts = roster.records.filter((record) => record.state !== 'left' || named.has(record.node));

@@ -7,6 +7,7 @@ import type { QuorumOptions } from '../../../protocol/quorum-levels';
 import { type SettingsInput, settingsFrom } from '../../../protocol/settings';
 import { valueFrom } from '../../../protocol/value';
 import type { Plan, PlanStep } from '../../plan';
+import { exactSceneOf } from './exact-scenes';
 import { CLIENTS, type Context, FAULTS, REGION_FAULTS, RING_CHANGES, SECOND_US, step } from './story-faults';
 import { sceneOf } from './story-scenes';
 
@@ -19,7 +20,8 @@ const LARGE_NODES = 66;
 export function generateStoryPlan(seed: number): Plan {
   const random = randomStream(seed, 'story plan');
   const isLarge = seed % LARGE_EVERY === 0;
-  const scene = isLarge ? undefined : sceneOf(seed, random);
+  const exact = exactSceneOf(seed);
+  const scene = isLarge ? undefined : (exact ?? sceneOf(seed, random));
   const config = {
     ...QUICK_GOSSIP,
     ...(isLarge ? { nodes: LARGE_NODES, antiEntropy: false } : (scene?.config(random) ?? generateConfig(random))),
@@ -29,14 +31,16 @@ export function generateStoryPlan(seed: number): Plan {
   const context = { random, settings, nodes, regions: Object.keys(settings.replicasPerDc ?? {}) };
 
   const steps = isLarge ? random.sample(nodes, 2).map((node) => step(SECOND_US / 2, { kind: 'Kill', node })) : [];
-  if (scene !== undefined) steps.push(...scene.steps(context), ...(random.chance(0.3) ? faults(context) : []));
+  if (scene !== undefined)
+    steps.push(...scene.steps(context), ...(!exact && random.chance(0.3) ? faults(context) : []));
   else if (!isLarge) {
     const hasTraffic = random.chance(settings.serviceRate === null ? 0.45 : 0.8);
     steps.push(...(hasTraffic ? traffic(context) : []), ...requests(context, hasTraffic ? 3 : 16), ...faults(context));
   }
 
   const healAt = ACTIVE_US + random.integer(2, isLarge || scene ? 2 : 4) * SECOND_US;
-  return { seed, config, mayLose: [], gone: [], isRefereed: true, steps: steps.sort((a, b) => a.at - b.at), healAt };
+  steps.sort((a, b) => a.at - b.at);
+  return { seed, config, mayLose: [], gone: [], isRefereed: true, reloadAt: scene?.reloadAt, steps, healAt };
 }
 
 const QUICK_GOSSIP = { gossipIntervalMs: 400, suspectAfterMs: 1200, fanout: 2 };

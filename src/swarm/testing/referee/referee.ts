@@ -1,5 +1,6 @@
 // The referee runs a plan, and checks every statement of its story and its `--check` report against what happened. It
 // gets the statements from the product, but none of the facts.
+import { loadOverrides } from '../../../cluster/node/custom-function/load';
 import type { LabEvent } from '../../../cluster/wire/lab-event';
 import { checkLab } from '../../../lab/guarantees/check-report';
 import { collectOperations } from '../../../trace/projections/client-operations';
@@ -12,6 +13,9 @@ import { CHECKS, type Said } from './all-checks';
 import { type Claims, Moment, Truth } from './moment';
 import { silenceClaims } from './silence';
 import { Witness } from './witness';
+
+// A plan runs synchronously, so the sandbox for custom functions must be ready.
+await loadOverrides();
 
 /** The key that the story follows. */
 const SELECTED_KEY = 'k1';

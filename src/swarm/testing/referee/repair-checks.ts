@@ -40,8 +40,13 @@ function lackedIn(dc: string, m: Moment): readonly Version[] {
   const replicas = m.homeReplicas().filter((node) => m.dcOf(node) === dc && !m.isGone(node));
   const isReplaced = ({ created }: Version) =>
     acknowledged.some((other) => hasSeen(other.created.context, created.dot));
-  const isPurgedOn = (node: NodeId, { created }: Version) =>
-    m.events('TombstoneReaped', created.at).some((purge) => purge.node === node && purge.key === m.key);
+  const isPurgedOn = (node: NodeId, write: Version) =>
+    m
+      .events('TombstoneReaped', write.created.at)
+      .filter((purge) => purge.node === node && purge.key === m.key)
+      .some(({ at, dots }) => m.with({ at }).hasSeen(node, write) || dots.some((dot) => isWrittenAfter(dot, write)));
+  const isWrittenAfter = (dot: Version['created']['dot'], { created }: Version) =>
+    (m.version({ id: idOf(dot) })?.created.writtenMs ?? 0) >= created.writtenMs;
 
   return acknowledged.filter(
     (write) =>
@@ -177,6 +182,9 @@ export const REPAIR_CHECKS: Checks<StatementOf<typeof REPAIR_WORDINGS>> = {
     ),
   }),
   'datacenter-repair': ({ by }, m) => ({
+    hintsStayInTheirDatacenter: [...m.witness.records.values()].every(
+      ({ node, owner = node }) => m.dcOf(node) === m.dcOf(owner),
+    ),
     areTheEnabledRepairs: areSame(by, [
       ...(m.settings.readRepair ? ['read repair'] : []),
       ...(m.settings.antiEntropy ? ['anti-entropy'] : []),

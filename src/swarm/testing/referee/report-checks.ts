@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../base/ids';
 import type { CheckReason, FailureCause, LostDisks } from '../../../checks/trace-model/check-reasons';
 import type { EndCause, RequestName, SummaryStatement } from '../../../lab/guarantees/summary-statements';
-import type { Operation } from './client-history';
+import { hasSeen, type Operation } from './client-history';
 import { lateAttemptClaims, lostWriteClaims } from './fate-checks';
 import { areSeparate } from './fault-checks';
 import type { Checks, Claims, Moment } from './moment';
@@ -80,6 +80,13 @@ function endedSo(end: EndCause, m: Moment): boolean {
   return 'reported' in end ? real?.node === 'lab' : hasCause(end.cause, m);
 }
 
+/** Whether an acknowledged write is on no disk, although no other writer had seen it. */
+const hasDroppedWrite = (m: Moment): boolean =>
+  m.acknowledged.some(
+    (write) =>
+      m.holders(write).length === 0 && !m.versions.some(({ created }) => hasSeen(created.context, write.created.dot)),
+  );
+
 export const REASON_CHECKS: Checks<CheckReason> = {
   'no-repair': (_, { settings }) => ({ areOff: !settings.readRepair && !settings.antiEntropy }),
   'no-full-repair': (_, { settings }) => ({ isOff: settings.consistency === 'cp' && !settings.antiEntropy }),
@@ -97,7 +104,6 @@ export const REASON_CHECKS: Checks<CheckReason> = {
       hasARival: write === undefined || rivals.length > 0,
     };
   },
-  'no-timestamps': (_, { settings }) => ({ isAnotherRule: settings.conflicts !== 'last-write-wins' }),
   register: (_, { settings }) => ({ isCp: settings.consistency === 'cp' }),
   'custom-routing': ({ name }, { settings }) => ({ isThatFunction: settings.customFunction?.name === name }),
 
@@ -106,7 +112,6 @@ export const REASON_CHECKS: Checks<CheckReason> = {
   'clock-truncated': ({ key }, m) => ({
     wasTruncated: m.events('ClockTruncated', 0).some((event) => event.key === key),
   }),
-  'disk-damaged': ({ node }, m) => ({ wasDamaged: m.commands('FlipBit', 0).some((flip) => flip.node === node) }),
   'grace-only-purge': (_, m) => ({
     hasPurged: m
       .events('TombstoneReaped', 0)
@@ -185,10 +190,11 @@ export const SUMMARY_CHECKS: Checks<SummaryStatement> = {
     };
   },
 
-  // The nodes follow their rules in every plan, so a violated guarantee is a false accusation.
-  'check-failed': ({ check, isUndecided }, m) => ({
-    isNoAccusation: isUndecided || (NEED_AN_IDLE_RUN.includes(check) && !m.truth.endsIdle),
-  }),
+  // The built-in algorithms keep the guarantees, so without a custom function a violation is a false accusation.
+  'check-failed': ({ check, isUndecided }, m) =>
+    m.settings.customFunction === undefined
+      ? { isNoAccusation: isUndecided || (NEED_AN_IDLE_RUN.includes(check) && !m.truth.endsIdle) }
+      : { aWriteWasDropped: [...m.truth.recordsByKey.keys()].some((key) => hasDroppedWrite(m.with({ key }))) },
   'not-checkable': ({ reason }, m) =>
     reason.kind === 'untraced' ? REASON_CHECKS.untraced(reason, m) : { isUntraced: false },
   'responses-missing': ({ unanswered, requests }, m) => ({

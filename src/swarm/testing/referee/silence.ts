@@ -21,7 +21,8 @@ function isLost(write: Version, m: Moment): boolean {
   const stored = m.versions.filter((version) => m.holders(version).length > 0);
   const isOrdered = m.settings.consistency === 'cp' || m.settings.conflicts === 'last-write-wins';
   if (isOrdered) return stored.length === 0 || areAllOlder(stored, write.operation);
-  return !nodes.some((node) => m.hasSeen(node, write)) && m.events('ClockTruncated', 0).length === 0;
+  const isSeen = write.operation.versions.some((version) => nodes.some((node) => m.hasSeen(node, version)));
+  return !isSeen && m.events('ClockTruncated', 0).length === 0;
 }
 
 /** A read that shows only writes which ended before one began that an earlier read had shown. */

@@ -87,8 +87,8 @@ export const REPAIR_WORDINGS = {
   },
   'datacenter-repair': ({ by }: { by: readonly ('read repair' | 'anti-entropy')[] }) =>
     by.length === 0
-      ? 'No hints are kept for another datacenter, and read repair and anti-entropy are off, so nothing repairs these keys.'
-      : `No hints are kept for another datacenter, which leaves the repair to ${joinWithAnd(by)}.`,
+      ? 'A datacenter’s hints are stored only on its own nodes. Read repair and anti-entropy are off, so nothing repairs these keys.'
+      : `A datacenter’s hints are stored only on its own nodes, which leaves these keys to ${joinWithAnd(by)}.`,
   'datacenter-caught-up': (region: {
     dc: string;
     afterUs: number;

@@ -61,13 +61,14 @@ const isZero = (text: string): boolean => Number.parseInt(text, 10) === 0;
 
 function countTexts(counts: TrafficCounts, postponed: number, room: number): readonly string[] {
   if (offeredIn(counts) + postponed === 0) return [];
-  const { lost, unanswered, failed, stale, siblings, reads } = counts;
+  const { lost, unanswered, failed, unknown, stale, siblings, reads } = counts;
 
   const texts = [
     lost > 0 && `${lost} lost`,
     unanswered > 0 && `${unanswered} unanswered`,
     postponed > 0 && `${postponed} waited`,
-    `${failed} failed`,
+    `${failed - unknown} failed`,
+    unknown > 0 && `${unknown} unknown`,
     reads > 0 && `${stale} stale`,
     siblings > 1 && hasManySiblings(counts) && `${siblings} siblings`,
   ];

@@ -103,7 +103,7 @@ function drawLane(context: Context, { left, right, lane }: PlotScene, theme: Res
 
   context.textAlign = 'right';
   context.fillStyle = theme.bad;
-  context.fillText('failed', left - 6, (lane.top + lane.bottom) / 2);
+  context.fillText('not ok', left - 6, (lane.top + lane.bottom) / 2);
 }
 
 function drawFaultNames(context: Context, { bands, x, right, latency }: PlotScene, theme: ResolvedTheme): void {

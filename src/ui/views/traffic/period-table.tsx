@@ -9,6 +9,7 @@ const COLUMNS = [
   'From',
   'Requests',
   'Failed',
+  'Unknown',
   'Unanswered',
   'Stale reads',
   'With siblings',
@@ -50,14 +51,15 @@ export function PeriodTable({ data }: { readonly data: PlotData }) {
 }
 
 function cellsOf({ period, from, to }: Band, { backlog }: PlotData): readonly (string | number | undefined)[] {
-  const { requests, failed, unanswered, stale, reads, siblings, lost, writes, unchecked } = period.counts;
+  const { requests, failed, unknown, unanswered, stale, reads, siblings, lost, writes, unchecked } = period.counts;
   const share = (part: number, whole: number) => (whole === 0 && unchecked > 0 ? undefined : `${part} of ${whole}`);
   const levels = backlog.filter(({ at }, i) => at <= to && (backlog[i + 1]?.at ?? to) >= from);
 
   return [
     labTimeText(period.from),
     requests + unanswered,
-    failed,
+    failed - unknown,
+    unknown,
     unanswered,
     share(stale, reads),
     siblings,

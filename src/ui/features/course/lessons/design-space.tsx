@@ -1,4 +1,4 @@
-// Plots every design of the latest task with briefs by its failed requests and stale reads, and ticks it against each brief.
+// Plots every design of the latest task with briefs by its unsuccessful requests and stale reads, and ticks it against each brief.
 
 import { scaleLinear } from 'd3';
 import { useEffect, useMemo, useState } from 'react';
@@ -98,7 +98,7 @@ function AllDesigns({
                 {[
                   ...briefs.map(({ title }) => title),
                   ...controls.map(({ label }) => label),
-                  'Failed',
+                  'Unsuccessful',
                   'Lost',
                   'Stale',
                 ].map((name) => (
@@ -165,7 +165,7 @@ const Legend = ({ titles }: { readonly titles: readonly string[] }) => (
       <svg aria-hidden viewBox="-9 -9 18 18" className="size-4">
         <circle r={7} {...CORNER_MARK} />
       </svg>
-      the corner: no failed request and no stale read
+      the corner: all succeed, and no read is stale
     </li>
   </ul>
 );
@@ -190,7 +190,7 @@ function Plot({ points, pointed, onPoint }: PlotProps) {
   // Designs with equal figures share a mark, which is that of the one that meets a brief.
   const places = [...groupBy(points, ({ failed, stale }) => `${failed} ${stale}`).values()];
   const isCornerEmpty = points.every(({ failed, stale }) => failed + stale > 0);
-  const label = `${points.length} designs by failed requests and stale reads. ${isCornerEmpty ? 'None has' : 'Some have'} zero of both.`;
+  const label = `${points.length} designs by unsuccessful requests and stale reads. ${isCornerEmpty ? 'None has' : 'Some have'} zero of both.`;
 
   return (
     <div ref={frame} className="relative min-h-56 min-w-0 flex-1 low:min-h-44">
@@ -216,7 +216,7 @@ function Plot({ points, pointed, onPoint }: PlotProps) {
           ))}
           <g fill="var(--ink)" fontWeight={600} textAnchor="middle">
             <text x={(MARGIN.left + width) / 2} y={height - 4}>
-              Failed requests
+              Unsuccessful requests
             </text>
             <text transform={`translate(12 ${bottom / 2}) rotate(-90)`}>Stale reads</text>
           </g>

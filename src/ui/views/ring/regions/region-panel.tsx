@@ -159,7 +159,7 @@ function Values({ view, panel, name }: { readonly view: ClusterView; readonly pa
 
 /** What the region's clients have seen in the current period of traffic. */
 function Figures({ totals }: { readonly totals: TrafficTotals }) {
-  const { failed, unanswered, stale } = totals.counts;
+  const { failed, unknown, unanswered, stale } = totals.counts;
   const unserved = failed + unanswered;
 
   return (
@@ -168,7 +168,7 @@ function Figures({ totals }: { readonly totals: TrafficTotals }) {
         {latencyText(totals, 0.5) ?? '–'}
       </b>{' '}
       <span className={unserved > 0 ? 'font-semibold text-bad' : ''}>
-        {unserved} of {offeredIn(totals.counts)} {unanswered > 0 ? 'not served' : 'failed'}
+        {unserved} of {offeredIn(totals.counts)} {unknown + unanswered > 0 ? 'not ok' : 'failed'}
       </span>{' '}
       <span className={stale > 0 ? 'font-semibold text-warn' : ''}>{countText(stale, 'stale read')}</span>
     </div>
