@@ -1,5 +1,6 @@
 // Beats for injected faults, their repair, and the life cycle of nodes.
 
+import { getOrInsert } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
 import { isLoadRequest } from '../../base/load-request-ids';
 import type { EventOf, LabEvent } from '../events/event';
@@ -23,6 +24,7 @@ export class FaultBeats {
   private links = { changed: new CutMatrix(), pairs: 0 };
   /** The latest beat that further nodes can join. */
   private groupId = 0;
+  private readonly downSince = new Map<NodeId, number>();
 
   constructor(
     private readonly list: BeatList,
@@ -42,12 +44,17 @@ export class FaultBeats {
 
     switch (event.kind) {
       case 'NodeKilled':
+        this.downSince.set(node, event.at);
         this.group('node-crashed', node);
         return;
-      case 'NodeCrashed':
-        say({ kind: 'node-crashed', nodes: [node], reported: failureOf(event) }, 'failure');
+      case 'NodeCrashed': {
+        // The lab also reports a failed start, wipe or import of a stopped node as a crash.
+        const wasDown = getOrInsert(this.downSince, node, () => event.at) < event.at;
+        say({ kind: 'node-crashed', nodes: [node], reported: failureOf(event), wasDown }, 'failure');
         return;
+      }
       case 'NodeStarted': {
+        this.downSince.delete(node);
         if (event.incarnation === 1 && event.freshDisk) return; // a new node is announced by NodeAdded
         const disk = this.facts.view.nodes.get(node)?.hasUnreadImport ? 'imported' : 'empty';
         if (event.freshDisk) say({ kind: 'node-restarted', nodes: [node], disk }, 'waiting');

@@ -15,12 +15,21 @@ const GOSSIP_GAP_US = { healthy: 2_000_000, faulty: 4_000_000 };
 /** After one suspicion or recovery is narrated in full, others within this lab time are not. */
 const EPISODE_US = 3_000_000;
 
+interface GossipSample {
+  readonly from: NodeId;
+  readonly heartbeat: number;
+  readonly at: number;
+  to?: NodeId;
+  /** The node has begun another round. After a pause, it can do so at the same instant. */
+  isOver?: boolean;
+}
+
 export class MembershipBeats {
   /** What has been narrated about each node since it was last seen up. */
   private readonly verdicts = new Map<NodeId, 'suspected' | 'down'>();
   private suspicion: { readonly by: NodeId; readonly of: NodeId; readonly at: number } | undefined;
   private recovery = { at: Number.NEGATIVE_INFINITY, wasDown: false };
-  private gossip: { readonly from: NodeId; readonly heartbeat: number; readonly at: number; to?: NodeId } | undefined;
+  private gossip: GossipSample | undefined;
   private readonly news: NewsBeats;
 
   constructor(
@@ -102,8 +111,9 @@ export class MembershipBeats {
     if (event.kind === 'HeartbeatRaised') {
       const gap = GOSSIP_GAP_US[this.facts.isHealthy ? 'healthy' : 'faulty'];
       if (gossip === undefined || at - gossip.at >= gap) this.gossip = { from: node, heartbeat: event.heartbeat, at };
+      else if (gossip.from === node) gossip.isOver = true;
     } else if (event.kind === 'MessageSent' && event.type === 'Gossip') {
-      if (gossip?.from !== node || gossip.at !== at) return;
+      if (gossip?.from !== node || gossip.at !== at || gossip.isOver) return;
       if (obstacleBetween(view, node, event.to) === undefined) gossip.to ??= event.to;
       const earlier = this.list.current(({ kind, nodes }) => kind === 'gossip-sent' && nodes[0] === node);
       const nodes = [...new Set([node, ...(earlier?.nodes ?? []), event.to])];

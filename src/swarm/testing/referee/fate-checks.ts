@@ -53,6 +53,7 @@ function discardClaims(version: Named, by: Named | undefined, m: Moment): Claims
 
 function skewClaims(version: Named, by: Named | undefined, { node, ms }: Skew, m: Moment): Claims {
   const [loser, winner] = [m.version(version)?.created, m.version(by)?.created];
+  const [loserSentAt = 0, winnerSentAt = 0] = [version, by].map((each) => m.version(each)?.operation.sentAt);
   const stamped = [loser, winner].filter((created) => created?.node === node);
   const offsetOf = (at = 0) =>
     m
@@ -60,7 +61,8 @@ function skewClaims(version: Named, by: Named | undefined, { node, ms }: Skew, m
       .commands('SetClock', 0)
       .findLast((set) => set.node === node)?.offsetMs;
   return {
-    wasWrittenLater: loser !== undefined && winner !== undefined && loser.at >= winner.at,
+    // A paused coordinator creates its version long after the write that it stands for.
+    wasWrittenLater: loser && winner && (loser.at >= winner.at || loserSentAt > winnerSentAt),
     clockWasOff: stamped.some((created) => Math.abs((offsetOf(created?.at) ?? 0) - ms) < 1),
   };
 }

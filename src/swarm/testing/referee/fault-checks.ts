@@ -36,8 +36,10 @@ export const areRegions = (regions: readonly string[], nodes: readonly NodeId[],
 
 export const FAULT_CHECKS: Checks<StatementOf<typeof FAULT_WORDINGS>> = {
   reloaded: (_, m) => ({ isANewSession: m.events('LabOpened').some(({ session }) => session > 1) }),
-  'node-crashed': ({ nodes }, m) => ({
-    stop: nodes.every((node) => m.is(node, 'down') && (m.runs(node) || m.commands('Start').length > 0)),
+  'node-crashed': ({ nodes, wasDown = false }, m) => ({
+    areDown: nodes.every((node) => m.is(node, 'down')),
+    wereRunning: wasDown || nodes.every((node) => m.runs(node) || m.commands('Start').length > 0),
+    wereDown: !wasDown || nodes.every((node) => m.with({ at: m.at - 1 }).is(node, 'down')),
   }),
   'node-restarted': ({ nodes, disk }, m) => {
     const boots = m.witness.boots.filter(({ at, node }) => at === m.at && nodes.includes(node));

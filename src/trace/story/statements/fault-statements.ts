@@ -25,8 +25,8 @@ const MANY_LINKS = 2_000;
 
 export const FAULT_WORDINGS = {
   reloaded: (_: object) => 'The page was reloaded, so the running nodes restart from their disks.',
-  'node-crashed': ({ nodes, reported }: { nodes: Nodes; reported?: Failure }) => {
-    const crashes = `${nodesText(nodes)} ${agree(nodes, 'crashes', 'crash')}`;
+  'node-crashed': ({ nodes, reported, wasDown }: { nodes: Nodes; reported?: Failure; wasDown?: boolean }) => {
+    const crashes = `${nodesText(nodes)} ${wasDown ? 'stays down' : agree(nodes, 'crashes', 'crash')}`;
     return reported === undefined ? `${crashes}.` : [`${crashes}: ${shortReason(reported)}.`, `${crashes}.`];
   },
   'node-restarted': ({ nodes, disk }: { nodes: Nodes; disk: 'own' | 'empty' | 'imported' }) => {
