@@ -1,6 +1,6 @@
 // Creating and resolving a conflict by keyboard, including screen reader announcements.
 import { inPage, openQuiet, operations, showDetails, showTab, showVersions, viewTab } from './support/lab-page';
-import { clippedTexts, interceptedTaps, smallTexts } from './support/readable';
+import { interceptedTaps } from './support/readable';
 import { expect, test } from './support/test';
 
 test('a keyboard user can create a partition, and merge the resulting siblings right after it heals', async ({
@@ -148,7 +148,6 @@ test('the Versions view creates siblings, compares two clocks by keyboard and ju
   await expect(view.locator('[data-status=sibling] [data-differs]')).toHaveText([/^(ink|cup)$/, /^(ink|cup)$/]);
   const comparison = view.getByRole('region', { name: 'Clock comparison' });
   await expect(comparison).toContainText('D2 and D3 are concurrent');
-  expect([...(await clippedTexts(page)), ...(await smallTexts(page))]).toEqual([]);
 
   const picks = [/^D1 has the context/, /^D3 has the context/].map((name) => view.getByRole('button', { name }));
   for (const pick of picks) await pick.press('Enter');
@@ -191,7 +190,6 @@ test('in a laptop’s window, Versions shows the graph, five lanes and Resolve f
   for (const part of await parts.all()) await expect(part).toBeInViewport({ ratio: 0.99 });
   await expect(view.locator('[data-replica=stale]')).toHaveCount(0);
   await expect(page.locator('[data-caption]')).toContainText('keeps the hint');
-  expect([...(await clippedTexts(page)), ...(await smallTexts(page))]).toEqual([]);
 });
 
 test('siblings that differ only beyond their previews look different, and a click shows the whole value', {

@@ -73,7 +73,7 @@ test('a node with a corrupt log is rebuilt from other replicas, and its damaged 
   });
   const before = await inPage(page, (lab) => lab.view('nodes').get('n1' as never)?.keys);
   await showTab(page, 'Storage');
-  await page.getByLabel('Node', { exact: true }).selectOption('n1');
+  await page.getByRole('button', { name: 'Show n1' }).click();
   await page.getByRole('button', { name: 'Disk', exact: true }).click();
   await page.getByRole('menuitem', { name: 'Flip a bit in the log' }).click();
   await expect(page.getByText(/Disk corruption was detected at [\d.]+ s: log \d+ is damaged/)).toBeVisible();

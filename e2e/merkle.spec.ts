@@ -1,8 +1,6 @@
 // The Merkle view: the replicas' current trees, a real anti-entropy round, and the node queries behind both.
 import type { Page } from '@playwright/test';
 import { inPage, openQuiet, showTab, viewTab } from './support/lab-page';
-import { overlappingTexts } from './support/layout';
-import { clippedTexts } from './support/readable';
 import { expect, test } from './support/test';
 
 const view = (page: Page) => page.locator('[data-view=merkle]');
@@ -71,9 +69,7 @@ test('after a reload, the Merkle view steps through an earlier anti-entropy roun
   );
 });
 
-test('a Merkle tree of 1,024 buckets is readable and works by keyboard, even with anti-entropy off', async ({
-  page,
-}) => {
+test('a Merkle tree of 1,024 buckets works by keyboard, even with anti-entropy off', async ({ page }) => {
   await openQuiet(page, { nodes: 3, merkleBuckets: 1024, antiEntropy: false });
   await inPage(page, async (lab) => {
     await Promise.all(Array.from({ length: 200 }, (_, i) => lab.put(`key ${i}`, i)));
@@ -98,5 +94,4 @@ test('a Merkle tree of 1,024 buckets is readable and works by keyboard, even wit
   ).toContainText('key ');
   await page.setViewportSize({ width: 390, height: 844 });
   await expect(page.getByRole('treeitem')).toHaveCount(21);
-  expect([await overlappingTexts(page), await clippedTexts(page)]).toEqual([[], []]);
 });

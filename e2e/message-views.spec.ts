@@ -112,10 +112,10 @@ test('the Gossip view draws the counters that a message carries, and the request
   expect(await seriousViolations(stage, 'all')).toEqual([]);
 
   await showDetails(page);
-  await expect(stage.locator('td[data-subject=n3]')).toHaveCount(4);
+  await expect(stage.locator('[data-subject=n3]')).toHaveCount(3);
   await expect(stage.getByRole('img', { name: /^Heartbeat of n3/ })).toBeVisible();
   await inPage(page, async (lab) => {
     await window.ringside?.create({ nodes: 7 }, { executor: lab.status().executor });
   });
-  await expect(stage.locator('td[data-subject=n7]')).toHaveCount(7);
+  await expect(stage.locator('td [data-subject=n7]')).toHaveCount(7);
 });

@@ -206,12 +206,11 @@ test('the gossip tab shows who suspects a killed node, who confirmed it, and tha
   await showTab(page, 'Gossip');
   await showDetails(page);
   await inPage(page, (lab) => lab.runFor(2000));
-  await page.locator('td[data-subject][tabindex="0"]').focus();
-  for (const key of ['ArrowRight', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
+  await page.locator('[data-observer=n1][data-subject=n3]').press('Enter');
   await page.getByRole('button', { name: 'Crash n3 and watch' }).click();
   await expect(page.getByRole('heading', { name: 'n3 is down, but no peer suspects it yet' })).toBeVisible();
   await inPage(page, (lab) => lab.runFor(2000));
-  const ofN3 = page.locator('td[data-subject=n3]');
+  const ofN3 = page.locator('[data-subject=n3]');
   await expect(nodeRow(page, 'n3')).toContainText('down'); // the list shows the real state before peers detect it
   await expect(ofN3.and(page.locator('[data-state=up]'))).toHaveCount(4);
 
@@ -227,9 +226,9 @@ test('the gossip tab shows who suspects a killed node, who confirmed it, and tha
     }
     return undefined;
   });
-  const belief = page.locator(`tr[data-believer=${suspectingNode}] td[data-subject=n3]`);
+  const belief = page.locator(`[data-observer=${suspectingNode}][data-subject=n3]`);
   await expect(belief).toHaveAttribute('data-state', 'suspected');
-  await expect(belief).toHaveText(/suspected$/);
+  await expect(page.locator(`[data-view=gossip] [data-node=${suspectingNode}]`)).toContainText('suspects n3');
   await belief.click();
   await expect(page.locator('[data-step=active]')).toContainText(/Confirmed.*1 of 2/);
   await expect(belief).toHaveAccessibleName(

@@ -86,3 +86,52 @@ for (const [i, [name, config]] of Object.entries(CLUSTERS).entries())
     }
     expect(beat).toBeGreaterThan(5 * WINDOW_SIZES.length);
   });
+
+// Node tests lay these views out on random states, with estimated glyphs. This is the pass with the real fonts.
+test('no text of the five pictures overlaps, is clipped or is too small, with or without Details', {
+  tag: '@nightly',
+}, async ({ page }) => {
+  await openQuiet(page, { memtableBytes: 512, antiEntropy: false });
+  await inPage(page, async (lab) => {
+    for (let i = 0; i < 24; i++) await lab.put(`user ${i}`, 'A value that soon fills a memtable'.repeat(2));
+    await lab.client('phone').put('cart:alice', ['pen'], { via: 'n1', w: 3 });
+    await lab.client('laptop').get('cart:alice', { r: 3 });
+    await lab.partition([['n1', 'n2']]);
+    await lab.client('laptop').put('cart:alice', ['pen', 'cup'], { via: 'n4' });
+    await lab.client('phone').put('cart:alice', ['pen', 'ink'], { via: 'n1' });
+    await lab.runFor(7000);
+  });
+
+  const details = page.getByRole('checkbox', { name: 'Details', exact: true });
+  for (const [width, height, leastPx] of [
+    [1366, 650, 13],
+    [1920, 950, 13],
+    [390, 700, 12],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    for (const name of ['messages', 'versions', 'gossip', 'merkle', 'storage']) {
+      const view = `[data-view=${name}]`;
+      await page.goto(`/#stage=${name}`);
+      await expect(
+        page.locator(view).locator('[data-lane], [data-version], [data-table], [data-hash], [data-place]'),
+      ).not.toHaveCount(0);
+
+      for (const hasDetails of [false, true]) {
+        await details.setChecked(hasDetails);
+        const problems = async () => {
+          // Scrolled labels pass beneath the lanes' names.
+          for (const scroller of await page.getByRole('region', { name: 'Sequence diagram' }).all())
+            await scroller.evaluate((element) => element.scrollTo(0, 0));
+          return [
+            ...(await overlappingTexts(page, view)),
+            ...(await clippedTexts(page, view)),
+            ...(await smallTexts(page, hasDetails ? 12 : leastPx, `${view} [data-diagram]`)),
+          ];
+        };
+        await expect
+          .poll(problems, { message: `${name} at ${width} px, Details ${hasDetails}`, timeout: 20_000 })
+          .toEqual([]);
+      }
+    }
+  }
+});

@@ -48,7 +48,9 @@ test('every step of the documented tour works', { tag: '@nightly' }, async ({ pa
   await expect(operations(page).last()).toContainText(`hint for ${third}`);
   await advance(8000);
   await showTab(page, 'Gossip');
-  await expect(page.getByRole('heading', { name: `${third} is down, and 4 nodes have marked it down` })).toBeVisible();
+  await expect(
+    page.getByRole('heading', { name: `${third} crashed and its heartbeat stopped: 4 nodes have marked it down` }),
+  ).toBeVisible();
   await showTab(page, 'Ring');
 
   await nodeRow(page, third)

@@ -127,7 +127,8 @@ export function gossipHeadlineText(headline: GossipHeadline): string {
     case 'marked-down': {
       const { actual, by } = headline;
       const marked = `${nodesText(by)} ${by.length === 1 ? 'has' : 'have'} marked it down`;
-      return `${subject} is ${actual}, ${actual === 'down' ? 'and' : 'but'} ${marked}`;
+      if (actual === 'down') return `${subject} crashed and its heartbeat stopped: ${marked}`;
+      return `${subject} is ${actual}, but ${marked}`;
     }
 
     case 'refuted':

@@ -1,4 +1,4 @@
-// Reads from the trace how one node's heartbeat spread to its peers, and what the latest gossip exchange changed.
+// Reads from the trace how one node's heartbeat spread to its peers.
 import type { LabTime, NodeId } from '../../base/ids';
 import type { LabEvent } from '../events/event';
 import { FaultHistory, type FaultPeriod } from './fault-history';
@@ -80,49 +80,4 @@ export class HeartbeatHistory {
     if (samples.length > MAX_SAMPLES) samples.shift();
     this.samples.set(observer, samples);
   }
-}
-
-export interface ExchangeChange {
-  readonly node: NodeId;
-  /** The receiver's previous heartbeat value for this node, if the search of the trace found one. */
-  readonly before: number | undefined;
-  /** The new heartbeat, or `down` if the receiver adopted the sender's down status. */
-  readonly after: number | 'down';
-}
-
-export interface Exchange {
-  readonly from: NodeId;
-  readonly to: NodeId;
-  readonly at: LabTime;
-  readonly changes: readonly ExchangeChange[];
-}
-
-/** Returns the last message before `index` that changed its receiver's membership table. */
-export function latestExchange(trace: GrowingTrace, index: number): Exchange | undefined {
-  let exchange: Omit<Exchange, 'changes'> | undefined;
-  const changes = new Map<NodeId, ExchangeChange>();
-  const withoutBefore = new Set<NodeId>();
-  for (let i = index - 1; i >= Math.max(trace.firstIndex, index - MAX_EVENTS_READ); i--) {
-    const event = trace.eventAt(i);
-    if (event === undefined) break;
-    if (exchange !== undefined && event.at < exchange.at && withoutBefore.size === 0) break;
-    if (event.kind === 'NodeStarted' && event.subject === exchange?.to) break;
-    if ((event.kind !== 'MembershipMerged' && event.kind !== 'VerdictLearned') || event.node === 'lab') continue;
-    exchange ??= { from: event.from, to: event.node, at: event.at };
-    if (event.node !== exchange.to) continue;
-    const isPart = event.at === exchange.at && event.from === exchange.from;
-    if (event.kind === 'VerdictLearned') {
-      if (isPart) changes.set(event.of, { node: event.of, before: undefined, after: 'down' });
-      continue;
-    }
-    for (const [node, , heartbeat] of event.rose) {
-      const change = changes.get(node);
-      if (change === undefined && isPart) {
-        changes.set(node, { node, before: undefined, after: heartbeat });
-        withoutBefore.add(node);
-      } else if (change !== undefined && withoutBefore.delete(node))
-        changes.set(node, { ...change, before: heartbeat });
-    }
-  }
-  return exchange && { ...exchange, changes: [...changes.values()] };
 }

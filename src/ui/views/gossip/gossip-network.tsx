@@ -6,7 +6,6 @@ import { joinWithAnd } from '../../../base/text/format-list';
 import type { DiagramPart } from '../../../course/parts';
 import { type Sides, sidesOf } from '../../../trace/facts/partition';
 import type { GossipState } from '../../../trace/headlines/gossip-focus';
-import type { ClusterView } from '../../../trace/views/views';
 import type { Size } from '../../browser/use-size';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
@@ -15,7 +14,7 @@ import { useStoryStore } from '../../state/story-store';
 import { inBox, Lines, Picture, useFitted } from '../picture/picture';
 import { useStableValue } from '../ring/scene/use-stable-value';
 import { GossipCard } from './gossip-card';
-import { type Round, recentRounds, roundToShow } from './gossip-rounds';
+import { changedAt, recentRounds, roundToShow } from './gossip-rounds';
 import { type GossipLayout, layOutGossip, linkPath, MAX_TABLE_COLUMNS } from './network-layout';
 import { partOf, RoundMessages } from './round-messages';
 
@@ -57,7 +56,7 @@ export function GossipNetwork({ state, subject, index, omitted, hasAllBars, room
 
   return (
     <div data-part="matrix network" className="flex min-w-0 grow flex-col">
-      <Picture fitted={fitted} role="img" aria-label={describeTables(state)}>
+      <Picture fitted={fitted} role="group" aria-label={describeTables(state)}>
         {layout.sides.map((box) => (
           <div key={`${box.x} ${box.y}`} style={inBox(box)} className="rounded-[0.7em] bg-(--group)" />
         ))}
@@ -81,16 +80,6 @@ export function GossipNetwork({ state, subject, index, omitted, hasAllBars, room
       )}
     </div>
   );
-}
-
-/** Returns the observer's entries that the round changed, unless a later message has changed them again. */
-function changedAt(observer: NodeId, round: Round | undefined, { membership }: ClusterView): ReadonlySet<NodeId> {
-  const changes = round?.flights.flatMap(({ to, changed }) => (to === observer ? [...changed] : [])) ?? [];
-  const current = changes.filter(([node, counter]) => {
-    const entry = membership.get(observer)?.get(node);
-    return counter === (entry?.status === 'down' ? 'down' : entry?.heartbeat);
-  });
-  return new Set(current.map(([node]) => node));
 }
 
 function describeVerdict({ view }: GossipState): string | undefined {
@@ -145,7 +134,12 @@ const Links = memo(function Links({ layout, nodes, sides, cut }: LinksProps) {
         data-cut={isCut ? `${a}-${b}` : undefined}
         stroke={`var(--${isMarked ? 'bad' : 'line-strong'})`}
       >
-        <path d={path.d} strokeWidth={isMarked ? 2 : 1} strokeDasharray={isCut ? '3 6' : undefined} />
+        <path
+          d={path.d}
+          strokeWidth={isMarked ? 2 : 1}
+          strokeDasharray={isCut ? '3 6' : undefined}
+          opacity={isMarked ? 1 : 0.6}
+        />
         {isMarked && <path d={`M${x - 7} ${y - 7}l14 14m0 -14l-14 14`} strokeWidth="3" />}
         {canCut && (
           // biome-ignore lint/a11y/noStaticElementInteractions: the ring's node list cuts links by keyboard

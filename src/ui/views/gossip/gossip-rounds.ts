@@ -4,6 +4,7 @@ import type { LabTime, MessageId, NodeId } from '../../../base/ids';
 import type { EventOf, LabEvent } from '../../../trace/events/event';
 import type { GossipState } from '../../../trace/headlines/gossip-focus';
 import type { GrowingTrace } from '../../../trace/log/trace-log';
+import type { ClusterView } from '../../../trace/views/views';
 
 /** A table entry: a heartbeat counter, or the mark that the node is down. */
 export type Counter = number | 'down';
@@ -145,3 +146,17 @@ export const suspectsOf = ({ view }: GossipState, { sender, at }: Round): readon
       ? subject
       : [],
   );
+
+/** Returns the observer's entries that the round changed, unless a later message has changed them again. */
+export function changedAt(
+  observer: NodeId,
+  round: Round | undefined,
+  { membership }: ClusterView,
+): ReadonlySet<NodeId> {
+  const changes = round?.flights.flatMap(({ to, changed }) => (to === observer ? [...changed] : [])) ?? [];
+  const current = changes.filter(([node, counter]) => {
+    const entry = membership.get(observer)?.get(node);
+    return counter === (entry?.status === 'down' ? 'down' : entry?.heartbeat);
+  });
+  return new Set(current.map(([node]) => node));
+}

@@ -7,7 +7,7 @@ import type { ObservableLab } from '../../../lab/api/lab-api';
 import { create } from '../../../lab/node-lab';
 import { resolveFocus } from '../../../trace/headlines/gossip-focus';
 import { gossipDetailText, gossipHeadline, gossipHeadlineText } from '../../../trace/headlines/gossip-headline';
-import { HeartbeatHistory, latestExchange } from '../../../trace/log/heartbeat-history';
+import { HeartbeatHistory } from '../../../trace/log/heartbeat-history';
 import { nodeStatus } from '../ring/scene/node-status';
 import { HeartbeatChart } from './heartbeat-chart';
 import { suspicionSteps } from './suspicion-path';
@@ -50,7 +50,10 @@ describe('the gossip view’s headline and suspicion timeline', () => {
     expect(shown(lab).done).toEqual(['Silent', 'Suspected']);
     expect(shown(lab).captions[2]).toMatch(/^1 of 2: n\d/);
     await lab.runFor(3000);
-    expect(shown(lab)).toMatchObject({ headline: 'n3 is down, and 4 nodes have marked it down', listed: 'down' });
+    expect(shown(lab)).toMatchObject({
+      headline: 'n3 crashed and its heartbeat stopped: 4 nodes have marked it down',
+      listed: 'down',
+    });
     expect(shown(lab).done).toEqual(['Silent', 'Suspected', 'Confirmed', 'Marked down']);
     const learner = lab.events({ kind: 'VerdictLearned' }).at(-1)?.node;
     expect(shown(lab, 'n3', learner).captions[3]).toMatch(/^learned from n\d$/);
@@ -89,7 +92,7 @@ describe('the gossip view’s headline and suspicion timeline', () => {
   });
 });
 
-it('the plotted heartbeats and gossip exchanges match the membership tables at any playback position', {
+it('the plotted heartbeats match the membership tables at any playback position', {
   tags: 'long',
 }, async () => {
   const lab = await started();
@@ -102,16 +105,9 @@ it('the plotted heartbeats and gossip exchanges match the membership tables at a
   await lab.runFor(2000);
   const { trace } = lab;
   const history = new HeartbeatHistory(trace, n3);
-  const merges = trace.events().flatMap((event, i) => (event.kind === 'MembershipMerged' ? [{ event, i }] : []));
+  const merges = trace.events().flatMap((event, i) => (event.kind === 'MembershipMerged' ? i : []));
   expect(merges.length).toBeGreaterThan(50);
-  for (const { event, i } of [...merges, ...merges.toReversed()]) {
-    const before = trace.atIndex(i).membership.get(nodeId(event.node));
-    const changes = event.rose.map(([node, , after]) => ({ node, before: before?.get(node)?.heartbeat, after }));
-    expect(latestExchange(trace, i + 1)).toMatchObject({
-      from: event.from,
-      to: event.node,
-      changes: expect.arrayContaining(changes),
-    });
+  for (const i of [...merges, ...merges.toReversed()]) {
     const { membership, nodes } = trace.atIndex(i + 1);
     for (const [node, { state }] of nodes) {
       const known = state === 'live' ? membership.get(node)?.get(n3)?.heartbeat : undefined;

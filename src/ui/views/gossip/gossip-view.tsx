@@ -1,20 +1,14 @@
-// The Gossip view: each node's card with its membership table. Details adds a plot of one node's heartbeat, the
-// progress of a suspicion, and all tables as a matrix.
+// The Gossip view: each node's card with its membership table. Details adds a plot of one node's heartbeat and
+// the progress of a suspicion.
 
-import { memo, type ReactNode, useContext, useEffect, useMemo, useRef, useState } from 'react';
+import { type MouseEvent, memo, type ReactNode, useContext, useEffect, useMemo, useRef, useState } from 'react';
 import { isLargeCluster } from '../../../base/cluster-size';
 import { type NodeId, nodeId } from '../../../base/ids';
 import type { DiagramPart } from '../../../course/parts';
 import type { ObservableLab } from '../../../lab/api/lab-api';
-import {
-  type Focus,
-  type GossipState,
-  MAX_FULLY_MONITORED,
-  resolveFocus,
-  unreachedBy,
-} from '../../../trace/headlines/gossip-focus';
+import { type Focus, type GossipState, resolveFocus, unreachedBy } from '../../../trace/headlines/gossip-focus';
 import { gossipDetailText, gossipHeadline, gossipHeadlineText } from '../../../trace/headlines/gossip-headline';
-import { type Exchange, HeartbeatHistory, latestExchange } from '../../../trace/log/heartbeat-history';
+import { HeartbeatHistory } from '../../../trace/log/heartbeat-history';
 import { nodesRemovedBy } from '../../../trace/projections/ring';
 import type { ClusterView } from '../../../trace/views/views';
 import { lazyComponent } from '../../browser/lazy-component';
@@ -22,11 +16,10 @@ import { type Size, useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
 import { PlainSelect } from '../../components/fields';
 import { GlossaryText } from '../../components/glossary-text';
-import { NodeName } from '../../components/node-name';
 import { useActions, useLab, useStatus, useView } from '../../context/lab-context';
 import { nodesInView, useNodes } from '../../context/nodes';
 import { useCanAct } from '../../context/page-context';
-import { clockText, countText, durationText } from '../../format/numbers';
+import { durationText } from '../../format/numbers';
 import { isResponsive } from '../../selectors/node-conditions';
 import { MainDiagram } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
@@ -35,10 +28,10 @@ import { shownIndexOf } from '../common/shown-index';
 import { useTheme } from '../common/use-theme';
 import { useOmittedParts, ViewFrame } from '../common/view-frame';
 import { MAX_NODES_WITH_LINKS } from '../ring/geometry/ring-geometry';
-import { chooseMatrixDetail, GossipMatrix, type MatrixDetail } from './gossip-matrix';
+import { GossipMatrix } from './gossip-matrix';
 import { GossipNetwork } from './gossip-network';
 import { HeartbeatChart } from './heartbeat-chart';
-import { CELL_SHAPES } from './membership-text';
+import { MAX_TABLE_COLUMNS } from './network-layout';
 import { SuspicionList } from './suspicion-list';
 import { type PathStep, suspicionSteps } from './suspicion-path';
 
@@ -48,10 +41,10 @@ const PLAYING_REFRESH_MS = 500;
 /** Widths are in px at the default font size. */
 const MIN_TWO_COLUMN_WIDTH = 860;
 const COLUMN_GAP = 16;
-const LARGE_CHART_WIDTH = 760;
+/** How much the plot's 12 px text is enlarged, unless the window is narrow. */
+const CHART_ZOOM = 14 / 12;
 /** The share of the width that the plot and the suspicion have beside the cards. */
-const COLUMN_SHARE = 0.4;
-const MAX_CHANGES = 4;
+const COLUMN_SHARE = 0.35;
 
 const DETAILS: readonly DiagramPart[] = ['plot', 'detector'];
 const DETAILS_TEXT = 'every silence, one heartbeat’s plot and the steps of a suspicion';
@@ -68,7 +61,9 @@ export function GossipView() {
 
 function GossipTables({ omitted }: { readonly omitted: readonly DiagramPart[] }) {
   const lab = useLab();
-  const hasCards = gossipingNodes(useView().view, lab).length <= MAX_NODES_WITH_LINKS && !omitted.includes('network');
+  // Details shows whole tables, for which the cards of a larger cluster have no room.
+  const maxCards = useContext(MainDiagram) || omitted === DETAILS ? MAX_NODES_WITH_LINKS : MAX_TABLE_COLUMNS;
+  const hasCards = gossipingNodes(useView().view, lab).length <= maxCards && !omitted.includes('network');
   const shown = useThrottledView(!hasCards);
   const selectedNode = useUiStore((ui) => ui.selectedNode);
   const [chosen, setChosen] = useState<Focus>();
@@ -131,29 +126,35 @@ const GossipPicture = memo(function GossipPicture(props: GossipPictureProps) {
     onChoose({ subject: node, observer: by });
     useUiStore.getState().select({ selectedNode: node });
   };
+  const legend = (
+    <>
+      Numbers: heartbeat counters. <b className="text-accent">Blue: gossip, and the entries it updated.</b> Bars:
+      silence, suspicious after {durationText(lab.config.suspectAfterMs)}.
+    </>
+  );
+
   return (
     <ViewFrame
       name="gossip"
       headline={gossipHeadlineText(headline)}
-      detail={
-        omitted === DETAILS && hasCards ? (
-          'Each card lists the heartbeats that its node knows now, and a message those known when it was sent.'
-        ) : (
-          <GlossaryText text={gossipDetailText(headline, state)} />
-        )
-      }
+      detail={omitted === DETAILS ? legend : <GlossaryText text={gossipDetailText(headline, state)} />}
       controls={headline.kind === 'quiet' ? <CrashButton node={focus.subject} /> : undefined}
       details={DETAILS_TEXT}
       footer={
-        <PlainSelect
-          aria-label="Observed node"
-          className="h-7 max-w-40 rounded-md border border-line bg-panel px-1.5 text-xs"
-          value={subject === focus.subject ? subject : ''}
-          options={state.nodes.map((node) => [node, `Node: ${node}`])}
-          onChange={(value) => useUiStore.getState().select({ selectedNode: value === '' ? undefined : nodeId(value) })}
-        >
-          <option value="">Node: automatic</option>
-        </PlainSelect>
+        <>
+          {omitted !== DETAILS && <p className="text-sm text-ink-2 @max-4xl:hidden">{legend}</p>}
+          <PlainSelect
+            aria-label="Observed node"
+            className="h-7 max-w-40 rounded-md border border-line bg-panel px-1.5 text-xs"
+            value={subject === focus.subject ? subject : ''}
+            options={state.nodes.map((node) => [node, `Node: ${node}`])}
+            onChange={(value) =>
+              useUiStore.getState().select({ selectedNode: value === '' ? undefined : nodeId(value) })
+            }
+          >
+            <option value="">Node: automatic</option>
+          </PlainSelect>
+        </>
       }
     >
       {(room) => <GossipPanels {...{ state, focus, index, omitted, hasCards, room }} onChoose={chooseFocus} />}
@@ -185,40 +186,45 @@ interface PanelsProps extends Pick<GossipPictureProps, 'index' | 'omitted' | 'ha
 
 function GossipPanels(props: PanelsProps) {
   const { state, focus, index, omitted, hasCards, room, onChoose } = props;
-  const { trace } = useLab();
   const { scale } = useTheme();
-  const isLesson = useContext(MainDiagram);
   const [isListOpen, setListOpen] = useState(false);
 
   const hasTables = !omitted.includes('matrix');
   const hasColumn = !omitted.includes('plot') || !omitted.includes('detector');
   const isSplit = hasTables && hasColumn && room.width >= MIN_TWO_COLUMN_WIDTH * scale;
   const columnWidth = Math.floor(COLUMN_SHARE * room.width);
-  const hasMatrix = hasTables && (!hasCards || (hasColumn && !isLesson));
-  const exchange = useMemo(() => (hasMatrix ? latestExchange(trace, index) : undefined), [hasMatrix, trace, index]);
+  const width = isSplit ? room.width - columnWidth - COLUMN_GAP : room.width;
 
-  const matrix = hasMatrix && (
-    <div className="flex min-w-0 flex-1 flex-col gap-3">
-      <MatrixPanel {...{ state, focus, exchange, onChoose }} marksFocus={!omitted.includes('detector')} grows />
-      {!omitted.includes('exchange') && <LatestExchange exchange={exchange} nodeCount={state.nodes.length} />}
-    </div>
-  );
+  const chooseEntry = ({ target }: MouseEvent) => {
+    const entry = target instanceof Element ? target.closest<HTMLElement>('[data-subject]') : undefined;
+    const { subject, observer } = entry?.dataset ?? {};
+    if (subject !== undefined && observer !== undefined) onChoose(nodeId(subject), nodeId(observer));
+  };
+
   return (
     <>
-      <div className={`flex grow ${isSplit ? '' : 'flex-col'}`} style={{ gap: COLUMN_GAP }}>
+      <div
+        className={`flex grow ${isSplit ? '' : 'flex-col'}`}
+        style={{ gap: COLUMN_GAP }}
+        onClickCapture={chooseEntry}
+      >
         {hasTables && hasCards && (
           <GossipNetwork
             {...{ state, index, omitted }}
             subject={focus.subject}
             hasAllBars={omitted !== DETAILS}
-            room={isSplit ? { ...room, width: room.width - columnWidth - COLUMN_GAP } : room}
+            room={{ ...room, width }}
             whole={room}
           />
         )}
-        {!hasCards && matrix}
+        {hasTables && !hasCards && (
+          <div data-part="matrix" className="flex min-w-0 flex-1 flex-col gap-1">
+            <GossipMatrix {...{ state, index }} subject={focus.subject} width={width / scale} />
+          </div>
+        )}
         {hasColumn && (
           <div
-            className="flex grow flex-col gap-3"
+            className="flex grow flex-col gap-2 @2xl:text-sm @7xl:text-lg"
             style={isSplit ? { flex: `0 0 ${columnWidth}px`, maxHeight: room.height } : undefined}
           >
             {!omitted.includes('plot') && <HeartbeatPanel {...props} />}
@@ -226,7 +232,6 @@ function GossipPanels(props: PanelsProps) {
           </div>
         )}
       </div>
-      {hasCards && matrix && <div className="mt-4 flex">{matrix}</div>}
       {omitted !== DETAILS && (
         <details data-controls="" className="mt-2 text-xs" onToggle={(event) => setListOpen(event.currentTarget.open)}>
           <summary className="content-center text-ink-2">All suspicions</summary>
@@ -237,20 +242,25 @@ function GossipPanels(props: PanelsProps) {
   );
 }
 
-function HeartbeatPanel({ state, focus, index }: PanelsProps) {
+function HeartbeatPanel({ state, focus, index, room }: PanelsProps) {
   const { trace } = useLab();
   const { scale } = useTheme();
   const [chart, size] = useSize<HTMLDivElement>();
-  const { subject } = focus;
+  const { subject, observer } = focus;
   const history = useMemo(() => new HeartbeatHistory(trace, subject), [trace, subject]).seek(index);
 
   return (
-    <TitledPanel name="plot" title={`The heartbeat counter of ${subject}, as each node knows it`} grows>
+    <TitledPanel name="plot" title={`The heartbeat counter of ${subject} over time`} grows>
+      <p className="flex flex-wrap gap-x-3 text-ink-2">
+        <span className="font-semibold text-accent">━ at {subject} itself</span>
+        {observer !== undefined && <span className="font-semibold text-ink">━ at {observer}</span>}
+        <span>─ at other peers</span>
+      </p>
       <div ref={chart} className="relative min-h-44 grow overflow-hidden rounded-lg border border-line bg-panel">
         {size && (
           <HeartbeatChart
             {...{ state, focus, history, size }}
-            scale={size.width > LARGE_CHART_WIDTH * scale ? 1.2 * scale : scale}
+            scale={room.width < MIN_TWO_COLUMN_WIDTH ? scale : CHART_ZOOM * scale}
           />
         )}
       </div>
@@ -266,32 +276,6 @@ function SuspicionPanel({ state, focus, isAlone }: PanelsProps & { readonly isAl
   return (
     <TitledPanel name="detector" title={`How ${observer} decides whether ${subject} is down`} grows={isAlone}>
       <SuspicionSteps steps={suspicionSteps(state, focus, isUnreachable)} isLarge={isAlone} />
-    </TitledPanel>
-  );
-}
-
-interface MatrixPanelProps extends Pick<PanelsProps, 'state' | 'focus' | 'onChoose'> {
-  readonly exchange: Exchange | undefined;
-  readonly marksFocus: boolean;
-  readonly grows: boolean;
-}
-
-function MatrixPanel({ grows, ...props }: MatrixPanelProps) {
-  const { scale } = useTheme();
-  const [matrix, size] = useSize<HTMLDivElement>();
-  const { state, focus } = props;
-  const width = (size?.width ?? 0) / scale;
-  const detail = chooseMatrixDetail(state.nodes, width);
-  const title =
-    detail === 'column'
-      ? `What each peer believes about ${focus.subject}`
-      : 'What each node (row) has heard from each peer';
-  return (
-    <TitledPanel name="matrix" title={title} grows={grows}>
-      <div ref={matrix} className="@container grid grow">
-        {size && <GossipMatrix {...props} detail={detail} width={width} />}
-      </div>
-      <MatrixLegend subject={focus.subject} detail={detail} state={state} />
     </TitledPanel>
   );
 }
@@ -313,76 +297,6 @@ function TitledPanel({ name, title, grows = false, children }: PartProps) {
   );
 }
 
-interface MatrixLegendProps {
-  readonly detail: MatrixDetail;
-  readonly state: GossipState;
-  readonly subject: NodeId;
-}
-
-function MatrixLegend({ detail, state: { settings, nodes, view }, subject }: MatrixLegendProps) {
-  const hasBars =
-    detail !== 'column' ||
-    nodes.some((node) => {
-      const status = view.membership.get(node)?.get(subject)?.status;
-      return node !== subject && isResponsive(view, node) && (status === 'up' || status === 'suspected');
-    });
-  const [suspected, down] =
-    detail === 'column' ? [`suspects ${subject}`, `has marked ${subject} down`] : ['suspected', 'marked down'];
-  return (
-    <p className="flex flex-wrap gap-x-2.5 text-xs text-ink-2 in-[.lesson-stage]:@2xl:text-sm">
-      {(detail === 'words' || detail === 'numbers') && <span>Number: last heartbeat.</span>}
-      {hasBars && <span>Bar: silence, up to the {durationText(settings.suspectAfterMs)} suspicion timeout.</span>}
-      {nodes.length > MAX_FULLY_MONITORED && (
-        <span>
-          Shows up to {MAX_FULLY_MONITORED} peers that track {subject}.
-        </span>
-      )}
-      {detail !== 'words' && (
-        <span>
-          <span className="mr-2.5 text-warn">{`${CELL_SHAPES.suspected} ${suspected}`}</span>{' '}
-          <span className="text-bad">{`${CELL_SHAPES.down} ${down}`}</span>
-        </span>
-      )}
-    </p>
-  );
-}
-
-function LatestExchange({
-  exchange,
-  nodeCount,
-}: {
-  readonly exchange: Exchange | undefined;
-  readonly nodeCount: number;
-}) {
-  if (exchange === undefined) return <p className="min-h-12 text-xs text-ink-2">No gossip has arrived yet.</p>;
-  const { from, to, at, changes } = exchange;
-  const hidden = changes.length - MAX_CHANGES;
-  const unchanged = nodeCount - 1 - changes.length;
-  const title = (
-    <>
-      Latest update: <NodeName node={from} /> gossiped to <NodeName node={to} />{' '}
-      <span className="text-xs font-normal text-ink-2 tabular-nums">at {clockText(at)}</span>
-    </>
-  );
-  return (
-    <TitledPanel name="exchange" title={title}>
-      <ul className="flex min-h-6 flex-wrap items-center gap-1 text-xs">
-        {changes.slice(0, MAX_CHANGES).map(({ node, before, after }) => (
-          <li key={node} className="rounded-md border border-line bg-panel px-1.5 py-0.5 tabular-nums">
-            <NodeName node={node} /> {after === 'down' ? '' : (before ?? '–')} →{' '}
-            <b className={after === 'down' ? 'text-bad' : 'text-accent'}>{after}</b>
-          </li>
-        ))}
-        <li className="px-0.5 text-ink-2">
-          {[hidden > 0 && `${hidden} more`, unchanged > 0 && `${countText(unchanged, 'other')} unchanged`]
-            .filter(Boolean)
-            .join(', ')}
-        </li>
-      </ul>
-    </TitledPanel>
-  );
-}
-
 const TONES = {
   warn: { text: 'text-warn', border: 'border-warn', fill: 'bg-warn' },
   bad: { text: 'text-bad', border: 'border-bad', fill: 'bg-bad' },
@@ -399,10 +313,7 @@ interface SuspicionStepsProps {
 /** Draws the stages of a suspicion as connected steps. Clicking a completed step moves the playhead to its time. */
 function SuspicionSteps({ steps, isLarge }: SuspicionStepsProps) {
   return (
-    <ol
-      aria-label="Steps of the suspicion"
-      className={isLarge ? 'mx-auto grid grow py-3 text-base @2xl:text-2xl' : '@7xl:text-base'}
-    >
+    <ol aria-label="Steps of the suspicion" className={isLarge ? 'mx-auto grid grow py-3 text-base @2xl:text-2xl' : ''}>
       {steps.map(({ title, caption, state, tone, at }, i) => {
         const { text, border, fill } = TONES[tone];
         const isReached = state === 'done' || state === 'active';

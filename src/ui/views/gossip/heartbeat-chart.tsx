@@ -11,6 +11,7 @@ import type { FaultPeriod } from '../../../trace/log/fault-history';
 import type { HeartbeatHistory, HeartbeatSample } from '../../../trace/log/heartbeat-history';
 import type { Size } from '../../browser/use-size';
 import { countText, nodeListText } from '../../format/numbers';
+import { boxAround, centreOf, labelPlacer } from '../ring/geometry/label-placement';
 
 interface HeartbeatChartProps {
   readonly state: GossipState;
@@ -27,8 +28,9 @@ interface Series {
 }
 
 /** All lengths are in px at the default font size. */
-const MARGIN = { top: 26, right: 108, bottom: 24, left: 12 };
-const LINE_HEIGHT = 15;
+const MARGIN = { top: 26, right: 84, bottom: 24, left: 12 };
+const LINE_HEIGHT = 14;
+const LABEL_SHIFTS = [0, 5, 10, 15, 20, 25, 30];
 const CHARACTER_WIDTH = 7.3;
 /** Space below the lowest line, reserved for the label that marks a suspicion. */
 const FLOOR = 28;
@@ -62,10 +64,7 @@ export function HeartbeatChart({ state, focus, history, size, scale }: Heartbeat
     node === subject ? 'var(--accent)' : node === observer ? 'var(--ink)' : undefined;
 
   const groups = groupByValue(series);
-  const labelYs = spreadLabels(
-    groups.map(({ heartbeat }) => y(heartbeat)),
-    bottom,
-  );
+  const place = labelPlacer({ x: 0, y: 0, width: 1, height: bottom }, []);
   const description = groups.map(({ heartbeat, nodes }) => `${heartbeat} at ${nodeListText(nodes)}`).join('; ');
 
   return (
@@ -115,11 +114,14 @@ export function HeartbeatChart({ state, focus, history, size, scale }: Heartbeat
         );
       })}
       <SuspicionMark {...{ state, focus, series, x, yOf }} />
-      {groups.slice(0, labelYs.length).map(({ heartbeat, nodes }, i) => {
-        const room = (MARGIN.right - 12) / 6.4 - `${heartbeat} at `.length;
+      {groups.map(({ heartbeat, nodes }) => {
+        const box = place(LABEL_SHIFTS.map((shift) => boxAround({ x: 0.5, y: y(heartbeat) + shift }, 1, LINE_HEIGHT)));
+        if (box === undefined) return null;
+
+        const room = (MARGIN.right - 8) / 6.4 - `${heartbeat} at `.length;
         const named = nodes.join(' ').length <= room ? nodes : [];
         return (
-          <text key={heartbeat} x={x(state.at) + 8} y={labelYs[i]} dy="0.35em">
+          <text key={heartbeat} x={x(state.at) + 8} y={centreOf(box).y} dy="0.35em">
             <tspan fill="var(--ink)" fontWeight="700">
               {heartbeat}
             </tspan>
@@ -190,16 +192,6 @@ function groupByValue(series: readonly Series[]) {
     if (heartbeat !== undefined) groups.set(heartbeat, [...(groups.get(heartbeat) ?? []), node]);
   }
   return [...groups].map(([heartbeat, nodes]) => ({ heartbeat, nodes })).sort((a, b) => b.heartbeat - a.heartbeat);
-}
-
-/** Spreads ascending y positions at least one text line apart. Drops labels that do not fit above `bottom`. */
-function spreadLabels(wanted: readonly number[], bottom: number): readonly number[] {
-  const fitting = wanted.slice(0, Math.floor((bottom - MARGIN.top) / LINE_HEIGHT));
-  let previous = Number.NEGATIVE_INFINITY;
-  return fitting.map((y, i) => {
-    previous = Math.min(Math.max(y, previous + LINE_HEIGHT), bottom - (fitting.length - i) * LINE_HEIGHT + 7);
-    return previous;
-  });
 }
 
 interface FaultBandsProps {

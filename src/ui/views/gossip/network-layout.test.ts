@@ -7,7 +7,7 @@ import { layOutGossip } from './network-layout';
 
 it('gives every node a card on its side of a partition, without overlap or clipping', { tags: 'long' }, () => {
   const random = randomStream(1, 'gossip layout');
-  for (let trial = 0; trial < 400; trial++) {
+  for (let trial = 0; trial < 1000; trial++) {
     const nodes = Array.from({ length: random.integer(1, 12) }, (_, i) => nodeId(`n${i + 1}`));
     const count = random.integer(1, Math.min(3, nodes.length));
     const shuffled = random.sample(nodes, nodes.length);

@@ -25,6 +25,7 @@ interface RoundMessagesProps {
 const START = 0.1;
 const PILL_HEIGHT = 26;
 const TABLE_HEIGHT = 46;
+const TABLE_NAME_WIDTH = 50;
 /** A flight shorter than this in wall time is not animated. */
 const MIN_ANIMATED_US = 100_000;
 
@@ -98,7 +99,7 @@ export function RoundMessages({ round, state, subject, fitted, isNarrated }: Rou
         )}
       </Lines>
       {drawn.map(({ flight, content, box }) => {
-        if (box === undefined || content === undefined) return null;
+        if (box === undefined) return null;
 
         const tone = isLost(flight) ? 'bad' : toneOf(flight);
         return (
@@ -113,7 +114,7 @@ export function RoundMessages({ round, state, subject, fitted, isNarrated }: Rou
               return () => void labels.current.delete(flight.id);
             }}
           >
-            {typeof content === 'string' ? content : <CarriedTable counters={content} changed={flight.changed} />}
+            {typeof content === 'string' ? content : <CarriedTable counters={content} />}
           </div>
         );
       })}
@@ -138,21 +139,27 @@ function withLabels(
   const columnWidth = ([node, counter]: Counters[number]) =>
     8 + Math.max(estimateWidth(truncateMiddle(node, 4), FONT.small), estimateWidth(`${counter}`, 16));
 
+  const labelOn = (path: LinkPath, content: string | Counters) => {
+    const isText = typeof content === 'string';
+    const width = isText
+      ? 16 + estimateWidth(content, FONT.small)
+      : content.reduce((sum, each) => sum + columnWidth(each), 16 + TABLE_NAME_WIDTH);
+    const boxes = RESTS.map(({ share, shift }) => {
+      const { x, y } = path.at(share);
+      return boxAround({ x, y: y + shift }, width, isText ? PILL_HEIGHT : TABLE_HEIGHT);
+    });
+    return { content, box: content.length === 0 ? undefined : place(boxes) };
+  };
+
   return links
     .map((link) => ({ ...link, content: contentOf(link.flight) }))
     .sort(
       (a, b) => Number(Array.isArray(b.content)) - Number(Array.isArray(a.content)) || a.path.length - b.path.length,
     )
-    .map((link) => {
-      const { path, content = [] } = link;
-      const isText = typeof content === 'string';
-      const width =
-        16 + (isText ? estimateWidth(content, FONT.small) : content.reduce((sum, each) => sum + columnWidth(each), 0));
-      const boxes = RESTS.map(({ share, shift }) => {
-        const { x, y } = path.at(share);
-        return boxAround({ x, y: y + shift }, width, isText ? PILL_HEIGHT : TABLE_HEIGHT);
-      });
-      return { ...link, box: content.length === 0 ? undefined : place(boxes) };
+    .map(({ flight, path, content }) => {
+      const label = labelOn(path, content ?? '');
+      const lacksRoom = label.box === undefined && Array.isArray(content);
+      return { flight, path, ...(lacksRoom ? labelOn(path, 'gossip') : label) };
     });
 }
 
@@ -176,16 +183,21 @@ function confirmationText(flight: Flight, suspects: readonly NodeId[]): string {
     : `${truncateMiddle(only, 8)} silent?`;
 }
 
-/** The sender's table, one column for each node. After arrival, the counters that were news are marked. */
-function CarriedTable({ counters, changed }: { readonly counters: Counters; readonly changed: Flight['changed'] }) {
-  return counters.map(([node, counter]) => (
-    <span
-      key={node}
-      data-counter={node}
-      className={`text-center leading-[1.15] ${counter === 'down' ? 'text-bad' : changed.has(node) ? 'text-ok' : ''}`}
-    >
-      <span className="block font-normal">{truncateMiddle(node, 4)}</span>
-      <b className="text-sm">{counter}</b>
-    </span>
-  ));
+/** The sender's table, one column for each node. */
+function CarriedTable({ counters }: { readonly counters: Counters }) {
+  return (
+    <>
+      gossip
+      {counters.map(([node, counter]) => (
+        <span
+          key={node}
+          data-counter={node}
+          className={`text-center leading-[1.15] ${counter === 'down' ? 'text-bad' : ''}`}
+        >
+          <span className="block font-normal">{truncateMiddle(node, 4)}</span>
+          <b className="text-sm">{counter}</b>
+        </span>
+      ))}
+    </>
+  );
 }

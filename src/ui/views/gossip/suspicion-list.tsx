@@ -2,10 +2,9 @@
 import type { SuspicionsView } from '../../../trace/views/views';
 import { GlossaryText } from '../../components/glossary-text';
 import { NodeName } from '../../components/node-name';
-import { clockText } from '../../format/numbers';
-import { useUiStore } from '../../state/ui-store';
+import { goToNode, MomentRow } from '../common/moment-row';
 import { CELL_COLOURS, CELL_SHAPES } from './membership-text';
-import { type EpisodeLine, type SuspicionEpisode, suspicionEpisodes } from './suspicion-episodes';
+import { type SuspicionEpisode, suspicionEpisodes } from './suspicion-episodes';
 
 const MAX_LINES = 6;
 
@@ -38,33 +37,15 @@ function Episode({ episode }: { readonly episode: SuspicionEpisode }) {
         </span>
         <NodeName node={episode.subject} className="font-semibold" />
         <span className={episode.state === 'up' ? 'text-ink-2' : CELL_COLOURS[episode.state]}>{episode.summary}</span>
-        <span className="ml-auto font-mono text-xs text-ink-2">{clockText(episode.since)}</span>
       </p>
       <ul className="mt-0.5">
-        {episode.lines.slice(0, MAX_LINES).map((line) => (
-          <EpisodeLineItem key={line.id} line={line} />
+        {episode.lines.slice(0, MAX_LINES).map(({ id, node, at, text }) => (
+          <MomentRow key={id} at={at} onClick={() => goToNode(node, at)}>
+            <NodeName node={node} /> {text}
+          </MomentRow>
         ))}
         {more > 0 && <li className="pl-4 text-xs text-ink-2">and {more} more</li>}
       </ul>
-    </li>
-  );
-}
-
-function EpisodeLineItem({ line }: { readonly line: EpisodeLine }) {
-  const { select, goTo } = useUiStore.getState();
-  return (
-    <li>
-      <button
-        type="button"
-        title="Go to this moment"
-        className="w-full rounded-md py-px pl-4 text-left text-xs break-words text-ink-2 hover:bg-raised hover:text-ink"
-        onClick={() => {
-          select({ selectedNode: line.node });
-          goTo({ at: line.at });
-        }}
-      >
-        <NodeName node={line.node} /> {line.text}
-      </button>
     </li>
   );
 }

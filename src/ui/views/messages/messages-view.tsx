@@ -17,8 +17,8 @@ import { useOmittedParts, ViewFrame } from '../common/view-frame';
 import { scalesFor } from '../picture/picture-layout';
 import type { Sequence } from './sequence';
 import { SequenceDiagram } from './sequence-diagram';
-import type { Spacing } from './sequence-layout';
-import { briefSequence, storySequence } from './sequence-scope';
+import { FONT_SIZE, type Spacing } from './sequence-layout';
+import { briefSequence, storySequence, withSides } from './sequence-scope';
 import { useStoryEvents } from './use-story-events';
 
 const DETAILS: readonly DiagramPart[] = ['earlier'];
@@ -30,8 +30,8 @@ const SPACINGS = [
 const MAX_BEATS = 60;
 /** The view follows new messages unless the user has scrolled further than this from the end, in px. */
 const FOLLOW_DISTANCE = 40;
-/** How much a diagram's 12 px text is enlarged in a laptop's window. */
-const ENLARGEMENT = { brief: 18 / 12, story: 14 / 12 };
+/** The font sizes to try in a laptop's window, in px. A long request gives up size before it scrolls. */
+const FONT_SIZES = { brief: [18, 17, 16, 15, 14], story: [14] };
 /** The px that a lane needs for each step of enlargement. */
 const LANE_WIDTH = 70;
 
@@ -95,8 +95,11 @@ function ScrollingDiagram({ sequence, room, isBrief, spacing, showsDisk }: Scrol
 
   const { scale: least } = useTheme();
   const [fitting = 1] = scalesFor(room, least, 'fixed');
-  const wanted = fitting * ENLARGEMENT[isBrief ? 'brief' : 'story'];
-  const scale = Math.max(least, Math.min(wanted, room.width / (LANE_WIDTH * sequence.lanes.length)));
+  const scales = useMemo(() => {
+    const most = room.width / (LANE_WIDTH * sequence.lanes.length);
+    const sizes = FONT_SIZES[isBrief ? 'brief' : 'story'];
+    return [...new Set(sizes.map((size) => Math.max(least, Math.min(most, (fitting * size) / FONT_SIZE))))];
+  }, [room.width, sequence.lanes.length, isBrief, least, fitting]);
 
   const follows = useRef(true);
   const drawn = useMemo(() => ({ sequence, spacing, showsDisk, size }), [sequence, spacing, showsDisk, size]);
@@ -117,7 +120,7 @@ function ScrollingDiagram({ sequence, room, isBrief, spacing, showsDisk }: Scrol
     >
       {size !== undefined && (
         <SequenceDiagram
-          {...{ sequence, spacing, showsDisk, scale, emphasised, ...size }}
+          {...{ sequence, spacing, showsDisk, scales, emphasised, ...size }}
           name="messages"
           onSelect={selectMessage}
         />
@@ -151,17 +154,17 @@ function useSequence(isBrief: boolean) {
   const hinted = past.findLast((beat) => beat.request !== undefined || beat.topic === 'hint')?.key;
   const otherKey = isBrief ? undefined : [hinted, selectedKey].find((each) => each !== undefined && each !== key);
   const events = useStoryEvents(index, key, otherKey);
-  const only = isBrief ? request : undefined;
   const sequence = useMemo(() => {
     const { view } = source.snapshot();
-    if (only !== undefined) return briefSequence(events, view, only, (at) => trace.atIndex(at));
-
-    const messages = new Set(past.flatMap((beat) => beat.messages));
-    return storySequence(isBrief ? [] : events, view, {
-      messages,
+    const cited = {
+      messages: new Set(past.flatMap((beat) => beat.messages)),
       events: new Set(past.flatMap((beat) => beat.events)),
-    });
-  }, [events, past, source, trace, only, isBrief]);
+    };
+    if (request === undefined) return storySequence(isBrief ? [] : events, view, cited);
+
+    const unsided = isBrief ? briefSequence(events, view, request) : storySequence(events, view, cited, request);
+    return withSides(unsided, request.request, (at) => trace.atIndex(at));
+  }, [events, past, source, trace, request, isBrief]);
 
   return { sequence, headline: request && requestHeadlineText(requestHeadline(request, shown.view)) };
 }

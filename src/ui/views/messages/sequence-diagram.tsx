@@ -7,11 +7,14 @@ import { Button } from '../../components/button';
 import { WholeValue } from '../../components/whole-value';
 import { NodeBox } from '../picture/node-box';
 import { inBox, Lines, Picture, scaledStyle } from '../picture/picture';
+import { fitLayout } from '../picture/picture-layout';
 import { ValueChip } from '../ring/cards/value-chip';
+import { centreOf } from '../ring/geometry/label-placement';
 import { textWidth } from '../ring/geometry/text-fit';
 import { type Arrow, describeItem, isSpan, type Lane, type QuotedValue, type Sequence, type Tone } from './sequence';
 import {
   AXIS_WIDTH,
+  FONT_SIZE,
   HEAD_HEIGHT,
   LABEL_HEIGHT,
   layOutSequence,
@@ -29,8 +32,8 @@ interface SequenceDiagramProps {
   /** The space to fill, in px. */
   readonly width: number;
   readonly height: number;
-  /** The factor by which its 12 px text is enlarged. */
-  readonly scale: number;
+  /** The factors by which to enlarge it. The first at which it fits is used, or else the last. */
+  readonly scales: readonly number[];
   /** The messages of the current beat, and the selected one. */
   readonly emphasised?: readonly MessageId[];
   readonly onSelect?: (message: MessageId) => void;
@@ -52,17 +55,15 @@ const FILLS: Readonly<Record<Tone, string>> = {
 };
 const BACKGROUND = 'var(--halo, var(--panel))';
 const WEIGHT = 600;
-const FONT_SIZE = 12;
 
 export const SequenceDiagram = memo(function SequenceDiagram(props: SequenceDiagramProps) {
-  const { sequence, spacing, showsDisk, width, height, scale, emphasised = [], onSelect } = props;
-  const layout = useMemo(
+  const { sequence, spacing, showsDisk, width, height, scales, emphasised = [], onSelect } = props;
+  const { layout, scale } = useMemo(
     () =>
-      layOutSequence(sequence, {
-        ...{ spacing, showsDisk, width: width / scale, height: height / scale },
-        measure: (text) => textWidth(text, WEIGHT),
-      }),
-    [sequence, spacing, showsDisk, width, height, scale],
+      fitLayout({ width, height }, scales, (room) =>
+        layOutSequence(sequence, { ...room, spacing, showsDisk, measure: (text) => textWidth(text, WEIGHT) }),
+      ),
+    [sequence, spacing, showsDisk, width, height, scales],
   );
   const drawing = useMessageMotion(layout);
   const [opened, setOpened] = useState<readonly QuotedValue[]>([]);
@@ -78,7 +79,7 @@ export const SequenceDiagram = memo(function SequenceDiagram(props: SequenceDiag
         <div aria-hidden className="pointer-events-none sticky top-0 z-1 h-0">
           <Picture
             fitted={{ layout: { width: layout.width, height: HEAD_HEIGHT }, scale }}
-            style={{ ...style, background: BACKGROUND }}
+            style={{ ...style, background: BACKGROUND, boxShadow: `0 1px 0 ${BACKGROUND}, 0 2px 0 var(--line)` }}
           >
             {heads}
           </Picture>
@@ -93,7 +94,6 @@ export const SequenceDiagram = memo(function SequenceDiagram(props: SequenceDiag
         aria-label={sequence.items.flatMap((item) => (item.kind === 'disk' ? [] : describeItem(item))).join('; ')}
       >
         <Lines size={layout}>
-          <Walls layout={layout} />
           {sequence.lanes.map(({ id, name }) => (
             <path
               key={id}
@@ -105,8 +105,10 @@ export const SequenceDiagram = memo(function SequenceDiagram(props: SequenceDiag
           ))}
           {parts.map(({ placed, key }) => isSpan(placed.item) && <SpanBar key={key} {...placed} />)}
           <TimeAxis layout={layout} />
+          <Walls layout={layout} />
           {parts.map(({ placed, key }) => {
             const { item } = placed;
+            if (item.kind === 'note') return <NotePin key={key} {...placed} />;
             if (item.kind !== 'arrow') return null;
             const isEmphasised = item.id !== undefined && emphasised.includes(item.id);
             return <ArrowLine key={key} {...{ placed, spacing, isEmphasised }} arrow={item} />;
@@ -181,7 +183,7 @@ function LaneHead({ lane, layout }: { readonly lane: Lane; readonly layout: Sequ
       style={inBox({ x: layout.xOf(id) - width / 2, y: 1, width, height: HEAD_HEIGHT - 3 })}
       className={`items-center justify-center px-0! *:h-auto! *:max-w-full *:gap-0! ${isClient ? 'bg-accent-soft!' : ''}`}
     >
-      <p title={role} className="truncate text-[max(12px,0.8em)] leading-[1.15] text-ink-2 empty:hidden">
+      <p title={role} className="truncate text-[max(0.8em,min(14px,1em))] leading-[1.15] text-ink-2 empty:hidden">
         {role}
       </p>
     </NodeBox>
@@ -189,16 +191,28 @@ function LaneHead({ lane, layout }: { readonly lane: Lane; readonly layout: Sequ
 }
 
 /** Draws each border between two sides of a partition as a wall. */
-function Walls({ layout: { walls, height } }: { readonly layout: SequenceLayout }) {
-  return walls.map((x) => (
+function Walls({ layout: { walls } }: { readonly layout: SequenceLayout }) {
+  return walls.map(({ x, top, bottom, isNamed }) => (
     <g key={x} data-wall="" data-part="sides">
-      <rect x={x - 4} width="8" height={height - LABEL_HEIGHT} fill="var(--bad-soft)" />
-      <path d={`M${x} 0V${height - LABEL_HEIGHT}`} stroke="var(--bad)" strokeDasharray="5 5" />
-      <text x={x} y={height - 5} textAnchor="middle" fontSize={FONT_SIZE} fontWeight={WEIGHT} fill="var(--bad)">
-        partition
+      <path
+        d={`M${x} ${top}V${bottom - (isNamed ? LABEL_HEIGHT : 0)}`}
+        strokeWidth="2.5"
+        stroke="var(--bad)"
+        strokeDasharray="5 5"
+      />
+      <text x={x} y={bottom - 5} textAnchor="middle" fontSize={FONT_SIZE} fontWeight={WEIGHT} fill="var(--bad)">
+        {isNamed && 'partition'}
       </text>
     </g>
   ));
+}
+
+/** Joins a note to its lane. */
+function NotePin({ item, x1, label }: Placed) {
+  if (label === undefined) return null;
+
+  const { x, y } = centreOf(label);
+  return <path d={`M${x1} ${y}H${x}`} stroke={COLOURS[item.tone]} strokeWidth="1.25" />;
 }
 
 /** The times, and the lines across all lanes. */

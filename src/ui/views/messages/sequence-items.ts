@@ -19,7 +19,7 @@ export interface Cited {
   readonly events: ReadonlySet<number>;
 }
 
-type Label = Pick<Arrow, 'text' | 'tone' | 'quoted'>;
+type Label = Pick<Arrow, 'text' | 'tone' | 'quoted' | 'brief'>;
 
 const FIXED_LABELS: Partial<Readonly<Record<MessageKind, Label>>> = {
   CoordinateWrite: { text: 'forward', tone: 'request' },
@@ -167,7 +167,7 @@ class ItemBuilder {
       const owner = request.replicas.find(({ node }) => node === to)?.standsInFor;
       if (owner !== undefined) return { text: `hint for ${owner}`, tone: 'request' };
       if (request.op === 'get') return { text: 'write back', tone: 'request' };
-      return { ...this.labels.quote(request.key, [request], 'store '), tone: 'request' };
+      return { ...this.labels.quote(request.key, [request], 'store '), tone: 'request', brief: 'store' };
     }
     if (type === 'ReturnReplica' && request !== undefined) return this.readLabel(from, request);
     return { text: MESSAGE_NAMES[type], tone: type.startsWith('Acknowledge') ? 'ok' : 'plain' };
@@ -274,7 +274,12 @@ class ItemBuilder {
         if (event.replica === node) this.note(node, 'rejects the request', 'bad', request);
         break;
       case 'NodeSkipped':
-        this.note(node, `skips ${event.skipped}: ${event.because}`, 'warn', request);
+        this.note(
+          node,
+          `skips ${event.skipped}: ${event.because === 'down' ? 'marked down' : event.because}`,
+          'warn',
+          request,
+        );
         break;
       case 'RequestRefused':
         this.note(node, `reaches ${event.reached.length}, needs ${event.needed}`, 'bad', request);

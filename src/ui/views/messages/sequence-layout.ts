@@ -2,7 +2,17 @@
 // a quiet period is folded into one row. Lengths are in px at the default font size.
 import { countText, durationText } from '../../format/numbers';
 import { type Box, labelPlacer } from '../ring/geometry/label-placement';
-import { type Item, isSpan, type Lane, type Moment, type Note, type Sequence, type Span } from './sequence';
+import {
+  type Arrow,
+  type Item,
+  isOutage,
+  isSpan,
+  lanesOf,
+  type Moment,
+  type Note,
+  type Sequence,
+  type Span,
+} from './sequence';
 
 export type Spacing = 'order' | 'time';
 
@@ -33,25 +43,30 @@ export interface SequenceLayout {
   readonly widthOf: (lane: string) => number;
   readonly xOf: (lane: string) => number;
   readonly placed: readonly Placed[];
-  /** The x of each border between two sides of a partition. */
-  readonly walls: readonly number[];
+  /** The borders between the sides of a partition. One that lasts to the end has its name at the bottom. */
+  readonly walls: readonly { x: number; top: number; bottom: number; isNamed: boolean }[];
   readonly folds: readonly { readonly y: number; readonly text: string }[];
   /** The time axis. Times count from the last request or fold. */
   readonly ticks: readonly { readonly y: number; readonly text: string }[];
 }
 
+export const FONT_SIZE = 12;
 export const HEAD_HEIGHT = 40;
 export const LABEL_HEIGHT = 17;
-const ROW = { min: 23, max: 32 };
+const ROW = { min: 22, max: 32 };
 const FOLD_HEIGHT = 34;
 const FOOT = 20;
 const MIN_LANE_WIDTH = 44;
 const MAX_LANE_WIDTH = 230;
 export const AXIS_WIDTH = 48;
 const NOTE_MARGIN = 70;
-/** Nothing reaches a lane beyond a wall, so it needs only this much room, for its name. */
-const FAR_LANE_WIDTH = 88;
+/** A lane beyond a wall on which nothing happens needs only this much room, for its name. */
+const FAR_LANE_WIDTH = 100;
 const NOTE_PADDING = 14;
+/** The distance of a note from its lane, and the least from anything else. */
+const NOTE_GAP = 9;
+/** How far a note that is centred on its row reaches into the labels of the next. */
+const NOTE_OVERHANG = 3;
 /** What a chip's frame adds to the width of a quoted value. */
 const CHIP_PADDING = 2;
 /** Labels this close may touch, because their text does not fill them. */
@@ -75,71 +90,108 @@ interface Stop {
 
 export function layOutSequence(sequence: Sequence, options: LayoutOptions): SequenceLayout {
   const { spacing, showsDisk } = options;
-  const { lanes } = sequence;
+  const { lanes, partition } = sequence;
   const left = spacing === 'time' ? AXIS_WIDTH : 0;
   const width = Math.max(options.width, left + lanes.length * MIN_LANE_WIDTH);
-  const { xOf, widthOf, walls } = layOutLanes(lanes, left, width - left);
+  const columns = layOutLanes(sequence, left, width - left);
+  const { xOf, widthOf, borders } = columns;
 
   const items = sequence.items.filter(({ kind }) => (kind === 'disk' ? showsDisk : kind !== 'quorum' || left > 0));
   const stops = stopsOf(items, sequence.from);
-  const fitsBeside = (note: Item, lane = '') =>
-    labelWidth(note, note.text, options) + 8 <=
-    Math.min(...[0, width, ...walls].map((edge) => Math.abs(edge - xOf(lane))));
-  const folds = spacing === 'order' ? spaceByOrder(stops, options, fitsBeside) : spaceByTime(stops, options);
+  const courses = new Map(
+    items.flatMap((item) =>
+      item.kind === 'arrow' ? [[item, courseOf(item, columns, partition, options)] as const] : [],
+    ),
+  );
+
+  const beside = new Map<Item, number>();
+  const edges = [left, width + NOTE_GAP / 2, ...borders, ...lanes.map(({ id }) => xOf(id))];
+  // A note beside its lane must reach neither another lane nor the label of the arrow that arrives in its row.
+  const putBeside = (note: Item, arrived: Arrow) => {
+    const { x1 = 0, x2: x = 0, width: taken = 0 } = courses.get(arrived) ?? {};
+    const direction = Math.sign(x - x1);
+    const room = Math.min(...edges.map((edge) => direction * (edge - x)).filter((distance) => distance > 0));
+    const own = labelWidth(note, note.text, options);
+    if (own + 1.5 * NOTE_GAP > room || taken > (direction > 0 ? x - left : width - x)) return false;
+
+    beside.set(note, direction > 0 ? x + NOTE_GAP : x - NOTE_GAP - own);
+    return true;
+  };
+
+  const folds = spacing === 'order' ? spaceByOrder(stops, options, putBeside) : spaceByTime(stops, options);
   const bottom = Math.max(HEAD_HEIGHT, ...stops.map(({ y }) => y));
   const height = Math.max(options.height, bottom + FOOT);
   const [starts, ends] = [false, true].map(
     (isEnd) => new Map(stops.filter((stop) => stop.isEnd === isEnd).map(({ item, y }) => [item, y])),
   );
+
   const placed = items.map((item): Placed => {
     const y1 = starts?.get(item) ?? (isSpan(item) ? HEAD_HEIGHT : (ends?.get(item) ?? 0));
-    const { text } = item;
-    if (item.kind === 'banner') return { item, text, x1: left, x2: width, y1, y2: y1 };
-    if (item.kind === 'arrow') {
-      const x1 = xOf(item.from);
-      const target = xOf(item.to);
-      const y2 = ends?.get(item) ?? y1;
-      const passed = item.loss?.isCut ? walls.filter((wall) => wall > x1 !== wall > target) : [];
-      const wall = target > x1 ? passed[0] : passed.at(-1);
-      if (wall !== undefined) return { item, text: `to ${item.to}: lost`, x1, y1, x2: wall, y2 };
+    const open = item.kind === 'wait' ? bottom + FOOT / 2 : isOutage(item) ? height : y1;
+    const y2 = ends?.get(item) ?? open;
+    if (item.kind === 'banner') return { item, text: item.text, x1: left, x2: width, y1, y2 };
 
-      const short = item.loss === undefined ? 0 : item.loss.isAtReceiver ? 13 : widthOf(item.to) * 0.3;
-      const outcome = item.loss === undefined ? '' : ` · ${item.loss.text}`;
-      return { item, text: `${text}${outcome}`, x1, y1, x2: target - Math.sign(target - x1) * short, y2 };
-    }
-    const open = item.kind === 'disk' ? y1 : item.kind === 'wait' ? bottom + FOOT / 2 : height;
-    return {
-      item,
-      text,
-      x1: xOf(item.lane),
-      x2: xOf(item.lane),
-      y1,
-      y2: isSpan(item) ? (ends?.get(item) ?? open) : y1,
-    };
+    const x = item.kind === 'arrow' ? 0 : xOf(item.lane);
+    return { item, text: item.text, x1: x, x2: x, y1, y2, ...(item.kind === 'arrow' && courses.get(item)) };
   });
-  placeLabels(placed, { folds, walls }, { ...options, width }, left);
+
+  const bannerAt = (index: number | undefined) =>
+    placed.find(({ item }) => item.kind === 'banner' && item.start.index === index)?.y1;
+  const top = (bannerAt(partition?.from) ?? -LABEL_HEIGHT / 2) + LABEL_HEIGHT / 2;
+  const end = (bannerAt(partition?.to) ?? height + LABEL_HEIGHT / 2) - LABEL_HEIGHT / 2;
+  const walls = borders.map((x) => ({ x, top, bottom: end, isNamed: end === height }));
+
+  placeLabels(placed, folds, { beside, borders }, { ...options, width, height }, left);
   return { width, height, widthOf, xOf, placed, walls, folds, ticks: spacing === 'time' ? ticksOf(stops) : [] };
 }
 
-function layOutLanes(lanes: readonly Lane[], left: number, room: number) {
-  const far = lanes.filter(({ side = 0 }) => side > 0).length;
+function layOutLanes({ lanes, items }: Sequence, left: number, room: number) {
+  const used = new Set(
+    items.flatMap((item) => (item.kind === 'arrow' && item.loss?.isCut ? item.from : lanesOf(item))),
+  );
+  const isFar = ({ id, side = 0 }: Sequence['lanes'][number]) => side > 0 && !used.has(id);
+  const far = lanes.filter(isFar).length;
   // If there is room, the last node gets a margin for its notes.
   const margin = far > 0 || lanes.at(-1)?.isClient ? 0 : Math.max(0, Math.min(NOTE_MARGIN, room - lanes.length * 110));
   const farWidth = Math.min(FAR_LANE_WIDTH, room / Math.max(1, lanes.length));
   const nearWidth = Math.min(MAX_LANE_WIDTH, (room - margin - far * farWidth) / Math.max(1, lanes.length - far));
 
   const places = new Map<string, { readonly x: number; readonly width: number }>();
-  const walls: number[] = [];
+  const borders: number[] = [];
   let edge = left + (room - margin - far * farWidth - (lanes.length - far) * nearWidth) / 2;
-  for (const [i, { id, side = 0 }] of lanes.entries()) {
-    if (side > (lanes[i - 1]?.side ?? 0)) walls.push(edge);
-    const width = side > 0 ? farWidth : nearWidth;
-    places.set(id, { x: edge + width / 2, width });
+  for (const [i, lane] of lanes.entries()) {
+    if ((lane.side ?? 0) > (lanes[i - 1]?.side ?? 0)) borders.push(edge);
+    const width = isFar(lane) ? farWidth : nearWidth;
+    places.set(lane.id, { x: edge + width / 2, width });
     edge += width;
   }
 
   const xOf = (lane: string) => places.get(lane)?.x ?? 0;
-  return { xOf, widthOf: (lane: string) => places.get(lane)?.width ?? 0, walls };
+  return { xOf, widthOf: (lane: string) => places.get(lane)?.width ?? 0, borders };
+}
+
+/** Returns where an arrow starts and ends, and its label. A lost message ends at the wall, or before its receiver. */
+function courseOf(
+  arrow: Arrow,
+  { xOf, widthOf, borders }: ReturnType<typeof layOutLanes>,
+  partition: Sequence['partition'],
+  options: LayoutOptions,
+) {
+  const { from, to, loss, end, brief = arrow.text } = arrow;
+  const x1 = xOf(from);
+  const target = xOf(to);
+  const meetsWall = loss?.isCut && partition !== undefined && partition.from < end.index && end.index < partition.to;
+  const passed = meetsWall ? borders.filter((x) => x > x1 !== x > target) : [];
+  const wall = target > x1 ? passed[0] : passed.at(-1);
+  const short = loss === undefined ? 0 : loss.isAtReceiver ? 13 : widthOf(to) * 0.3;
+  const x2 = wall ?? target - Math.sign(target - x1) * short;
+
+  const outcome = loss === undefined ? '' : ` · ${loss.text}`;
+  const [before, after] = wall === undefined ? ['', outcome] : [`to ${to}: `, outcome.replace(': link cut', '')];
+  const whole = `${before}${arrow.text}${after}`;
+  const fits = labelWidth(arrow, whole, options) + 2 * NOTE_GAP <= Math.abs(x2 - x1);
+  const text = fits ? whole : `${before}${brief}${after}`;
+  return { x1, x2, text, width: labelWidth(arrow, text, options) };
 }
 
 function stopsOf(items: readonly Item[], from: number): readonly Stop[] {
@@ -172,15 +224,15 @@ function stopsOf(items: readonly Item[], from: number): readonly Stop[] {
 
 type Folds = SequenceLayout['folds'];
 
-/** A note shares its lane's last row only if it `fitsBeside` the lane. */
+/** A note shares the row of the arrow that caused it if `putBeside` finds room for it there. */
 function spaceByOrder(
   stops: readonly Stop[],
   { height }: LayoutOptions,
-  fitsBeside: (note: Item, lane?: string) => boolean,
+  putBeside: (note: Item, arrived: Arrow) => boolean,
 ): Folds {
   const arrange = (row: number) => {
     const folds: Folds[number][] = [];
-    const latest = new Map<string | undefined, { y: number; at: number; hasNote: boolean }>();
+    const latest = new Map<string | undefined, { y: number; at: number; arrived: Arrow | undefined }>();
     let bottom = HEAD_HEIGHT;
     for (const stop of stops) {
       const { moment, lane, needs, item, fold } = stop;
@@ -192,12 +244,15 @@ function spaceByOrder(
       const last = latest.get(lane);
       const isDiskEnd = item.kind === 'disk' && stop.isEnd;
       const isRecent = last !== undefined && (moment.at - last.at <= SAME_ROW_US || isDiskEnd);
-      const sharesRow =
-        isRecent && (needs === 'attached' || (needs === 'note' && !last.hasNote && fitsBeside(item, lane)));
+      const isBeside = needs === 'note' && isRecent && last.arrived !== undefined && putBeside(item, last.arrived);
+      const sharesRow = isRecent && (needs === 'attached' || isBeside);
       stop.y = sharesRow ? last.y + (isDiskEnd ? LABEL_HEIGHT : 0) : bottom + (needs === 'attached' ? row / 2 : row);
-      bottom = Math.max(bottom, stop.y + (needs === 'note' ? 3 : 0)); // the next arrow's label clears a note
-      const hasNote = needs === 'note' || (sharesRow && last.hasNote && !isDiskEnd);
-      latest.set(lane, { y: stop.y, at: moment.at, hasNote });
+
+      const isCentred = item.kind === 'banner' || (needs === 'note' && !isBeside);
+      bottom = Math.max(bottom, stop.y + (isCentred ? NOTE_OVERHANG : 0));
+      const arrived = item.kind === 'arrow' && stop.isEnd && item.state !== 'lost' ? item : undefined;
+      const keepsRow = sharesRow && needs === 'attached' && !isDiskEnd;
+      latest.set(lane, { y: stop.y, at: moment.at, arrived: keepsRow ? last.arrived : arrived });
     }
     return { folds, bottom };
   };
@@ -235,31 +290,32 @@ function ticksOf(stops: readonly Stop[]): SequenceLayout['ticks'] {
 }
 
 const labelWidth = ({ kind, quoted = [] }: Item, text: string, { measure }: LayoutOptions): number =>
-  measure(text) + CHIP_PADDING * quoted.length + (kind === 'note' ? NOTE_PADDING : 6);
+  measure(text) + CHIP_PADDING * (text.includes('“') ? quoted.length : 0) + (kind === 'note' ? NOTE_PADDING : 6);
 
 /** Gives each label the first of its positions that is free. Client messages choose first, and disk accesses last. */
 function placeLabels(
   placed: readonly Placed[],
-  { folds, walls }: Pick<SequenceLayout, 'folds' | 'walls'>,
+  folds: Folds,
+  { beside, borders }: { beside: ReadonlyMap<Item, number>; borders: readonly number[] },
   options: LayoutOptions,
   left: number,
 ): void {
   const height = LABEL_HEIGHT - LABEL_SLACK;
-  const place = labelPlacer({ x: 0, y: 0, width: options.width, height: Number.POSITIVE_INFINITY }, [
+  const place = labelPlacer({ x: 0, y: 0, width: options.width, height: options.height }, [
     ...folds.map(({ y }) => ({ x: 0, y: y - height / 2, width: options.width, height })),
-    ...walls.map((x) => ({ x, y: 0, width: 1, height: Number.POSITIVE_INFINITY })),
   ]);
   const priority = ({ item }: Placed) => (item.kind === 'arrow' ? Number(item.id !== undefined) : isSpan(item) ? 3 : 2);
   for (const each of placed.toSorted((a, b) => priority(a) - priority(b))) {
     const { item } = each;
     if (item.kind === 'disk' && options.spacing === 'time') continue; // its length shows its duration
     const width = Math.min(options.width - left - 1, labelWidth(item, each.text, options));
-    const positions =
-      item.kind === 'arrow'
-        ? arrowLabelPositions(each, width, options.spacing)
-        : item.kind === 'banner'
-          ? [[(options.width - width) / 2, each.y1] as const]
-          : laneLabelPositions(each, item, width, placed, options.width);
+    let positions: readonly Position[];
+    if (item.kind === 'arrow') positions = arrowLabelPositions(each, width, options.spacing);
+    else if (item.kind === 'banner') positions = [[(options.width - width) / 2, each.y1]];
+    else if (item.kind === 'note' && options.spacing === 'order')
+      positions = [notePosition(each, width, beside.get(item), borders)];
+    else positions = laneLabelPositions(each, item, width);
+
     const boxes = positions.map(([x, y]) => ({
       x: Math.max(left, Math.min(options.width - width - 1, x)),
       y: y - height / 2,
@@ -278,32 +334,34 @@ function arrowLabelPositions({ x1, y1, x2, y2 }: Placed, width: number, spacing:
   const direction = Math.sign(x2 - x1);
   const nearHead = x2 - direction * (width / 2 + 11);
   const above = LABEL_HEIGHT / 2 + 1;
-  if (spacing === 'order') return [-above, 0, above].map((offset) => [nearHead - width / 2, y2 + offset]);
+  if (spacing === 'order') return [[nearHead - width / 2, y2 - above]];
   const along = [Math.max(0.5, (nearHead - x1) / (x2 - x1)), 0.5, 0.75, 0.3, 0.9, 0.15];
   return [-above, 0, above, 3 * above, -3 * above].flatMap((offset) =>
     along.map((share): Position => [x1 + share * (x2 - x1) - width / 2, y1 + share * (y2 - y1) + offset]),
   );
 }
 
-/** A note sits beside its lane, on the side that the arrows of its row leave free. */
-function laneLabelPositions(
-  { x1, y1, y2 }: Placed,
-  item: Note | Span,
+/** A note that is not beside its lane covers it, and keeps to its side of a wall if it can. */
+function notePosition(
+  { x1, y1 }: Placed,
   width: number,
-  all: readonly Placed[],
-  right: number,
-) {
+  beside: number | undefined,
+  borders: readonly number[],
+): Position {
+  if (beside !== undefined) return [beside, y1 - NOTE_OVERHANG];
+
+  const from = (borders.findLast((x) => x < x1) ?? -width) + 4;
+  const to = (borders.find((x) => x > x1) ?? Number.POSITIVE_INFINITY) - 4;
+  return [Math.max(from, Math.min(to - width, x1 - width / 2)), y1];
+}
+
+/** The label of a span, or of a note that is spaced by time, is beside its lane and near its time. */
+function laneLabelPositions({ x1, y1, y2 }: Placed, item: Note | Span, width: number): readonly Position[] {
   if (isSpan(item) && item.kind !== 'disk' && (item.kind === 'wait' ? item.end !== undefined : y1 > HEAD_HEIGHT))
     return []; // a note names it
-  const y = item.kind === 'disk' ? (y1 + y2) / 2 : item.kind === 'wait' ? y2 - 6 : isSpan(item) ? y1 + 12 : y1;
-  const pull = all.reduce((sum, other) => {
-    if (other.item.kind !== 'arrow') return sum;
-    if (other.x2 === x1 && Math.abs(other.y2 - y1) < LABEL_HEIGHT) return sum + 3 * Math.sign(other.x1 - x1);
-    return other.x1 === x1 && Math.abs(other.y1 - y1) < LABEL_HEIGHT ? sum + Math.sign(other.x2 - x1) : sum;
-  }, 0);
-  const sides = pull > 0 ? [x1 - width - 8, x1 + 8, x1 + 24] : [x1 + 8, x1 - width - 8, x1 + 24];
-  // A note that the edge pushes onto its lane moves down, so that it does not cover an arrowhead.
+
+  const y = item.kind === 'disk' ? (y1 + y2) / 2 : item.kind === 'wait' ? y2 + 1 : isSpan(item) ? y1 + 12 : y1;
   return [0, 8, -8, LABEL_HEIGHT, -LABEL_HEIGHT, 2 * LABEL_HEIGHT, 12, 25, -25, 3 * LABEL_HEIGHT].flatMap((offset) =>
-    sides.map((x): Position => [x, y + offset + (pull !== 0 && (x < -4 || x + width > right + 4) ? 12 : 0)]),
+    [x1 + 8, x1 - width - 8, x1 + 24].map((x): Position => [x, y + offset]),
   );
 }

@@ -16,7 +16,13 @@ const MAX_IDLE_LANES = 8;
 
 const NOTHING_CITED: Cited = { messages: new Set(), events: new Set() };
 
-export function storySequence(events: readonly StoryEvent[], view: FactView, cited = NOTHING_CITED): Sequence {
+/** The lanes name their nodes' roles in the `subject`. */
+export function storySequence(
+  events: readonly StoryEvent[],
+  view: FactView,
+  cited = NOTHING_CITED,
+  subject?: RequestView,
+): Sequence {
   const all = itemsOf(events, view, cited);
   const starts = events.filter(({ event }) => event.kind === 'RequestReceived');
   const from = Math.max(
@@ -24,7 +30,7 @@ export function storySequence(events: readonly StoryEvent[], view: FactView, cit
     all.at(-MAX_ITEMS)?.start.index ?? Number.NEGATIVE_INFINITY,
   );
   const items = all.filter((item) => item.start.index >= from || isOutageAt(item, from));
-  return withLanes(items, from, view, undefined);
+  return withLanes(items, from, view, subject);
 }
 
 /** With `omitsLate`, messages sent after the response are left out, as is whatever they cause. */
@@ -49,53 +55,79 @@ export function requestSequence(
   return withLanes([...own, ...outages], from, view, request);
 }
 
-/**
- * One request for a first look: the timeouts of one moment are one note, those after the response are left out, and
- * the nodes stand on their sides of a partition.
- * `viewAt` returns the cluster before a trace index.
- */
-export function briefSequence(
-  events: readonly StoryEvent[],
-  view: FactView,
-  request: RequestView,
-  viewAt: (index: number) => FactView,
-): Sequence {
+/** One request for a first look: the timeouts of one moment are one note, and waits that outlast it are left out. */
+export function briefSequence(events: readonly StoryEvent[], view: FactView, request: RequestView): Sequence {
   const whole = requestSequence(events, view, request);
+  const { answeredAt = Number.POSITIVE_INFINITY } = request;
   const timeouts = new Set<string>();
   const items = whole.items.flatMap((item): Item | readonly [] => {
+    if (item.kind === 'wait' && (item.end?.at ?? Number.MAX_VALUE) > answeredAt) return [];
     if (item.kind !== 'note') return item;
     if (item.waitedMs === undefined) return { ...item, text: item.brief ?? item.text };
 
     const moment = `${item.lane} ${item.start.at}`;
-    if (timeouts.has(moment) || item.start.at > (request.answeredAt ?? item.start.at)) return [];
+    if (timeouts.has(moment) || item.start.at > answeredAt) return [];
     timeouts.add(moment);
     return { ...item, text: `no response for ${durationText(item.waitedMs)}` };
   });
-  if (items.length === 0) return whole;
+  return { ...whole, items };
+}
 
+/**
+ * Puts the nodes on their sides of the partition that the request met, if there was one. It lasts from one change of
+ * the links to the next. `viewAt` returns the cluster before a trace index.
+ */
+export function withSides(sequence: Sequence, request: RequestId, viewAt: (index: number) => FactView): Sequence {
+  const { items, lanes } = sequence;
   const arrows = items.filter((item) => item.kind === 'arrow');
-  const then = viewAt(arrows.find(({ loss }) => loss?.isCut)?.start.index ?? whole.from);
+  const own = arrows.filter((arrow) => arrow.request === request);
+  const index = (own.find(({ loss }) => loss?.isCut) ?? own[0])?.start.index;
+  if (index === undefined) return sequence;
+
+  const then = viewAt(index);
   const sides = sidesOf([...then.nodes.keys()], then);
   const sideOf = (lane: string) => sides.findIndex((side) => side.some((node) => node === lane));
+  const changes = items.flatMap(({ kind, start }) => (kind === 'banner' ? start.index : []));
+  const partition = {
+    from: changes.findLast((change) => change < index) ?? Number.NEGATIVE_INFINITY,
+    to: changes.find((change) => change > index) ?? Number.POSITIVE_INFINITY,
+  };
   const isCrossed = arrows.some(
-    ({ id, from, to, state }) => id && state === 'delivered' && sideOf(from) !== sideOf(to),
+    ({ id, from, to, state, end }) =>
+      id &&
+      state === 'delivered' &&
+      sideOf(from) !== sideOf(to) &&
+      partition.from < end.index &&
+      end.index < partition.to,
   );
 
-  const nodes = whole.lanes.filter(({ isClient }) => !isClient);
-  const order = [...new Set(nodes.map(({ id }) => sideOf(id)))];
-  if (order.length < 2 || isCrossed) return { ...whole, items };
+  const nodes = lanes.filter(({ isClient }) => !isClient);
+  const order = [...new Set([...own.flatMap(lanesOf), ...nodes.map(({ id }) => id)].map(sideOf))].filter((side) =>
+    nodes.some(({ id }) => side >= 0 && sideOf(id) === side),
+  );
+  if (order.length < 2 || isCrossed) return sequence;
 
-  const sided = nodes
-    .map((lane) => ({ ...lane, side: order.indexOf(sideOf(lane.id)) }))
-    .sort((a, b) => a.side - b.side);
-  return { ...whole, items, lanes: [...whole.lanes.filter(({ isClient }) => isClient), ...sided] };
+  const sided = nodes.map((lane) => ({ ...lane, side: Math.max(0, order.indexOf(sideOf(lane.id))) }));
+  return {
+    ...sequence,
+    partition,
+    lanes: withClients(
+      lanes,
+      sided.sort((a, b) => a.side - b.side),
+    ),
+  };
+}
+
+/** The first client is on the left and later ones are on the right, near the nodes that they involved. */
+function withClients(lanes: readonly Lane[], nodes: readonly Lane[]): readonly Lane[] {
+  const clients = lanes.filter(({ isClient }) => isClient);
+  return [...clients.slice(0, 1), ...nodes, ...clients.slice(1)];
 }
 
 /** True for a crash or pause that has not ended before the trace index. */
 const isOutageAt = (item: Item, index: number): boolean => isOutage(item) && (item.end?.index ?? index) >= index;
 
-/** The first client is on the left and later ones are on the right, near the nodes that they involved. */
-function withLanes(items: readonly Item[], from: number, view: FactView, only: RequestView | undefined): Sequence {
+function withLanes(items: readonly Item[], from: number, view: FactView, subject: RequestView | undefined): Sequence {
   const requestOf = (id: RequestId | undefined) => id && view.requests.recent.get(id);
   const ids = new Set<string>();
   let latest: RequestView | undefined;
@@ -108,29 +140,27 @@ function withLanes(items: readonly Item[], from: number, view: FactView, only: R
   const lanes = [...ids].map((id): Lane => {
     const [, client] = /^client (.*)$/s.exec(id) ?? [];
     if (client !== undefined) return { id, name: client, isClient: true, role: '' };
-    const role = [view.nodes.get(nodeId(id))?.dc, latest && roleOf(nodeId(id), latest, view, only !== undefined)];
+    const role = [view.nodes.get(nodeId(id))?.dc, subject && roleOf(nodeId(id), subject, view)];
     return { id, name: id, isClient: false, role: role.filter(Boolean).join(' · ') };
   });
-  const clients = lanes.filter(({ isClient }) => isClient);
   const nodes = lanes.filter(({ isClient }) => !isClient);
   const dcOf = ({ id }: Lane) => view.nodes.get(nodeId(id))?.dc;
   const dcs = nodes.map(dcOf);
   nodes.sort((a, b) => dcs.indexOf(dcOf(a)) - dcs.indexOf(dcOf(b)));
   return {
-    lanes: [...clients.slice(0, 1), ...nodes, ...clients.slice(1)],
+    lanes: withClients(lanes, nodes),
     items: items.filter((item) => lanesOf(item).every((lane) => ids.has(lane))),
     from,
   };
 }
 
-/** Roles that differ from request to request are named only in the diagram of one request. */
-function roleOf(node: NodeId, request: RequestView, { cluster }: FactView, isOnlyRequest: boolean): string {
+function roleOf(node: NodeId, request: RequestView, { cluster }: FactView): string {
   const { coordinator, via, replicas, preference } = request;
   const isReplica = preference.includes(node);
   if (isReplica && cluster.settings?.replication === 'primary-secondary')
     return node === preference[0] ? 'primary' : 'secondary';
-  if (isOnlyRequest && node === coordinator) return 'coordinator';
-  if (isReplica || !isOnlyRequest) return isReplica ? 'replica' : '';
+  if (node === coordinator) return 'coordinator';
+  if (isReplica) return 'replica';
   const standsInFor = replicas.find((each) => each.node === node)?.standsInFor;
   return standsInFor === undefined ? (node === via ? 'entry node' : '') : `fallback for ${standsInFor}`;
 }

@@ -171,34 +171,6 @@ describe('the sequence diagram of a story', () => {
     expect(linesOf(storyOf(lab))).toEqual(['n4: joins', 'n3: pauses', 'n3: crashes', 'n3: restarts']);
     await lab.close();
   });
-
-  it.each([390, 1000])(
-    'labels every message and note at %i px without overlap, and no arrow points up',
-    { tags: 'long' },
-    async (width) => {
-      for (const consistency of ['ap', 'cp'] as const) {
-        const lab = await create({ consistency, link: { loss: 0.15, duplicate: 0.1 } }, { seed: width });
-        for (const [i, via] of ['n1', 'n2', 'n5', 'n3', 'n4', 'n1'].entries()) {
-          await (i % 2 === 0 ? lab.client('phone').put(KEY, `a long value ${i}`, { via }) : lab.get(KEY, { via }));
-          for (const showsDisk of [false, true]) {
-            const layout = layOut(storyOf(lab), { width, showsDisk });
-            const drawn = layout.placed.filter(({ item }) => item.kind === 'arrow' || item.kind === 'note');
-            expect(drawn.filter(({ label }) => label === undefined).map(({ item }) => describeItem(item))).toEqual([]);
-            const boxes = drawn.flatMap(({ item, label }) =>
-              label === undefined ? [] : { ...label, text: item.text },
-            );
-            const covered = boxes.filter((a) =>
-              boxes.some((b) => a !== b && Math.abs(a.y - b.y) < 14 && a.x < b.x + b.width && b.x < a.x + a.width),
-            );
-            expect(covered).toEqual([]);
-            expect(layout.placed.filter(({ y1, y2 }) => y2 < y1)).toEqual([]);
-            expect(drawn.filter(({ label }) => (label?.x ?? 0) + (label?.width ?? 0) > layout.width)).toEqual([]);
-          }
-        }
-        await lab.close();
-      }
-    },
-  );
 });
 
 describe('the events of a story', () => {

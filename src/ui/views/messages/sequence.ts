@@ -22,7 +22,7 @@ export interface Lane {
   readonly isClient: boolean;
   /** Such as `coordinator` or `fallback for n3`, after the datacenter if there is one. */
   readonly role: string;
-  /** The index of the node's side, if a partition lasts for the whole diagram. */
+  /** The index of the node's side of the diagram's partition. */
   readonly side?: number;
 }
 
@@ -53,6 +53,8 @@ export interface Arrow extends Part {
   readonly to: string;
   end: Moment;
   state: 'in-flight' | 'delivered' | 'lost';
+  /** A shorter text, without the value. */
+  readonly brief?: string;
   /** Why the message was lost, and whether it got as far as the receiver's lane. */
   loss?: { readonly text: string; readonly isAtReceiver: boolean; readonly isCut: boolean };
 }
@@ -86,6 +88,8 @@ export interface Sequence {
   readonly items: readonly Item[];
   /** Where the diagram begins. Only a span can start earlier. */
   readonly from: number;
+  /** The trace indexes between which the lanes' sides are cut off from each other. */
+  readonly partition?: { readonly from: number; readonly to: number };
 }
 
 /** Node names contain no spaces, so a client may have the name of a node. */

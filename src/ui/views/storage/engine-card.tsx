@@ -2,17 +2,16 @@
 
 import { useContext } from 'react';
 import type { DiagramPart } from '../../../course/parts';
-import { type Entry, isClientTombstone, type ReadStep } from '../../../trace/headlines/read-steps';
-import { clientKeyOfRecord, hintOfRecord, rangeText, recordKeyLabel } from '../../../trace/headlines/record-text';
+import { isClientTombstone, type ReadStep } from '../../../trace/headlines/read-steps';
+import { clientKeyOfRecord, hintOfRecord, recordKeyLabel } from '../../../trace/headlines/record-text';
 import { entriesText, type StorageHeadline } from '../../../trace/headlines/storage-headline';
-import { shortKey } from '../../../trace/text/short-value';
 import type { TableSearch } from '../../../trace/views/views';
 import { inBox } from '../picture/picture';
 import { SiblingChips } from '../picture/sibling-chips';
 import { EntryList, ListedEntries } from './entry-list';
 import { CARD, type PlacedCard } from './storage-layout';
 import { type Card, entriesOf, type StoragePicture, type TableCard } from './storage-picture';
-import { readStepText } from './storage-text';
+import { keyRangeText, readStepText } from './storage-text';
 
 export interface EngineProps {
   readonly picture: StoragePicture;
@@ -135,11 +134,10 @@ function Subtitle({ card, table, tag, isLog }: SubtitleProps) {
   if (isLog) return <p className={`${LINE} text-ink-2`}>only for recovery</p>;
 
   if (table !== undefined) {
-    const ends = rangeText(table.smallest, table.largest);
     const title = `Key range: ${recordKeyLabel(table.smallest)} … ${recordKeyLabel(table.largest)}`;
     return (
       <p title={title} className={`${LINE} text-ink-2`}>
-        {ends.map((end) => shortKey(end, ends, 18).text).join(' … ')}
+        {keyRangeText(table)}
       </p>
     );
   }
@@ -166,24 +164,18 @@ function ErasedMemtable({ picture: { log }, placed }: EngineCardProps) {
   );
 }
 
-const RECORD_HEIGHT = 12;
-
-/** Draws the log's last records as bars, each as long as its size. */
+/** Names the log's last records, if it has room for more than one. */
 function LogRecords({ picture: { log }, placed }: EngineCardProps) {
-  const free = placed.box.height - CARD.frame - CARD.title - CARD.line - CARD.slot;
-  const entries = entriesOf(log);
-  const shown = entries.slice(Math.max(0, entries.length - Math.floor(free / RECORD_HEIGHT)));
-  const sizeOf = ({ key, value }: Entry) => key.length + (value?.bytes ?? 0);
-  const largest = Math.max(...shown.map(sizeOf));
+  const count = Math.floor((placed.box.height - CARD.frame - CARD.title - CARD.line - CARD.slot) / CARD.line);
+  if (count < 2) return null;
 
-  return shown.map((entry) => (
-    <div
-      key={entry.sequence}
-      title={recordKeyLabel(entry.key)}
-      className="mt-1 h-2 shrink-0 rounded-full bg-line-strong"
-      style={{ width: `${Math.max(10, (100 * sizeOf(entry)) / largest)}%` }}
-    />
-  ));
+  return entriesOf(log)
+    .slice(-count)
+    .map(({ sequence, key }) => (
+      <p key={sequence} title={recordKeyLabel(key)} className={`${LINE} border-l-[0.2em] border-line-strong pl-1.5`}>
+        {recordKeyLabel(key)}
+      </p>
+    ));
 }
 
 /** Shows the card's entry of the key in question as a chip, or else says why it has none. */
@@ -254,7 +246,7 @@ function StepOutcome({ step, explains, hasSlot }: StepOutcomeProps) {
       data-part="read"
       data-step={step.outcome}
       title={reason}
-      className={explains ? 'h-15.75 pt-1 text-xs whitespace-normal' : `${LINE} font-semibold`}
+      className={explains ? 'text-xs whitespace-normal' : `${LINE} font-semibold`}
     >
       {(explains || !hasSlot) && <b className={LOOKS[step.outcome].text}>{`${outcome}${text && ': '}`}</b>}
       {text}

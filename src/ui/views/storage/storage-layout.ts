@@ -36,9 +36,20 @@ export interface EngineLayout extends PictureLayout {
 
 /** The heights of a card's parts. */
 export const CARD = { frame: 12, title: 26, line: 21, slot: 34, range: 10, bloom: 60 } as const;
-/** The lines that explain a step of a read. */
-const REASON_LINES = 3;
-const WIDTH = { wide: 660, level: 84, log: 180, plain: 160, listing: 205, table: 290, memtable: 420 } as const;
+/** The lines that explain a step of a read, in a card that is narrower than `WIDTH.reason` and in a wider one. */
+const REASON_LINES = { narrow: 3, wide: 2 } as const;
+/** The most that a row grows to fill the room. */
+const MAX_STRETCH = 30;
+const WIDTH = {
+  wide: 660,
+  level: 84,
+  log: 180,
+  plain: 160,
+  listing: 205,
+  reason: 270,
+  table: 290,
+  memtable: 420,
+} as const;
 const ZONE = { padding: 10, gap: 12, heading: 34 } as const;
 const GAP = { column: 22, row: 34 } as const;
 /** An arrow turns this far below a card, in the gap between two rows. */
@@ -52,10 +63,16 @@ export function layOutEngine(
   omitted: readonly DiagramPart[],
   room: Size,
 ): EngineLayout {
-  let lines: number = LINES.most;
-  let layout = arrange({ picture, headline, omitted, room, lines });
-  while (layout.height > room.height && lines > LINES.least)
-    layout = arrange({ picture, headline, omitted, room, lines: --lines });
+  const request = { picture, headline, omitted, room, lines: LINES.most as number, stretch: 0 };
+  let layout = arrange(request);
+  while (layout.height > room.height && request.lines > LINES.least) {
+    request.lines--;
+    layout = arrange(request);
+  }
+
+  const rows = new Set(layout.cards.map(({ row }) => row)).size;
+  const stretch = Math.floor(Math.min(MAX_STRETCH, (room.height - layout.height) / rows));
+  if (stretch > 0 && layout.isWide && omitted.includes('entries')) layout = arrange({ ...request, stretch });
 
   return { ...layout, ...arrowsOf(layout, picture, headline) };
 }
@@ -67,6 +84,8 @@ interface Request {
   readonly room: Size;
   /** The most lines of entries in a card. */
   readonly lines: number;
+  /** The height that each row gets beyond what it needs. */
+  readonly stretch: number;
 }
 
 type Arrangement = Omit<EngineLayout, 'arrows' | 'label'>;
@@ -75,7 +94,7 @@ type Arrangement = Omit<EngineLayout, 'arrows' | 'label'>;
 function columnsOf({ picture, omitted, room }: Request, levels: readonly Level[]) {
   const isWide = room.width >= WIDTH.wide;
   const listsEntries = !omitted.includes('entries');
-  const logWidth = !listsEntries ? WIDTH.log : levels.length === 0 ? 0.45 * room.width : WIDTH.listing + 20;
+  const logWidth = !listsEntries ? WIDTH.log : levels.length === 0 ? 0.45 * room.width : WIDTH.listing + 30;
   const beside = (omitted.includes('log') ? 0 : logWidth + ZONE.gap) + (levels.length === 0 ? 0 : WIDTH.level);
   const left = ZONE.padding + (isWide ? beside : 4);
   const width = room.width - ZONE.padding - left;
@@ -92,8 +111,9 @@ function columnsOf({ picture, omitted, room }: Request, levels: readonly Level[]
 
 /** Returns the lines of entries and the height that the tallest of these cards needs. */
 function rowSize(
-  { picture: { read }, headline, omitted, lines }: Request,
+  { picture: { read }, headline, omitted, lines, stretch }: Request,
   cards: readonly (Card | TableCard | undefined)[],
+  width: number,
 ) {
   const tables = cards.filter((card) => card !== undefined && 'table' in card);
   const lists = !omitted.includes('entries') && !(tables.length > 0 && omitted.includes('table-entries'));
@@ -105,10 +125,10 @@ function rowSize(
   const explains = steps.length > 0 && !omitted.includes('bloom');
   const hasSlot = !explains || steps.some(({ outcome }) => outcome === 'found');
   const parts = [
-    CARD.frame + CARD.title + CARD.line,
+    CARD.frame + CARD.title + CARD.line + stretch,
     tables.length > 0 && !omitted.includes('range') ? CARD.range : 0,
     lists ? listed * CARD.line : hasSlot ? CARD.slot : 0,
-    explains ? CARD.bloom + REASON_LINES * CARD.line : 0,
+    explains ? CARD.bloom + REASON_LINES[width < WIDTH.reason ? 'narrow' : 'wide'] * CARD.line : 0,
     read !== undefined && !explains && (tables.length > 0 || lists) ? CARD.line : 0,
   ];
   return {
@@ -135,6 +155,7 @@ function arrange(request: Request): Arrangement {
     const { lines, height, isCut } = rowSize(
       request,
       members.map(([place, card]) => (place === 'memtable' ? (card ?? picture.log) : card)),
+      cardWidth,
     );
     for (const [i, [place]] of members.entries())
       cards.push({ place, row, lines, box: { x: x + i * (cardWidth + GAP.column), y, width: cardWidth, height } });
@@ -182,7 +203,7 @@ function arrange(request: Request): Arrangement {
 
   if (hasLog && !isWide && !isLogFirst) addRow([['log', picture.log]], left, width);
   if (hasLog && isWide) {
-    const needs = rowSize(request, [picture.log]);
+    const needs = rowSize(request, [picture.log], columns.logWidth);
     const wanted =
       allLevels.length > 0 ? 0 : needs.lines > 0 ? needs.height : Math.min(240, room.height - y - ZONE.padding);
     const height = Math.max(y - GAP.row - first.y, wanted, CARD.frame + CARD.title + 3 * CARD.line);

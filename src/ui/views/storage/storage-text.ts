@@ -1,6 +1,9 @@
 // The Storage view's explanations: of its headline, and of each step of a read.
 import type { ReadStep } from '../../../trace/headlines/read-steps';
+import { clientKeyOfRecord, rangeText } from '../../../trace/headlines/record-text';
 import type { StorageHeadline } from '../../../trace/headlines/storage-headline';
+import { shortKey } from '../../../trace/text/short-value';
+import { entriesOf, type TableCard } from './storage-picture';
 
 const READ_ORDER = 'A read checks memory first, then SSTables from newest to oldest.';
 const WRITE_PATH = 'Each write goes to the write-ahead log and the memtable. A full memtable is flushed to an SSTable.';
@@ -39,4 +42,17 @@ export function readStepText({ place, outcome, block, cache, bloom }: ReadStep):
     case 'unreadable':
       return ['Unknown', 'the disk cannot be read'];
   }
+}
+
+/** Names a table's first and last client key. Hints and metadata sort after them, so the last one may be unknown. */
+export function keyRangeText(table: TableCard): string {
+  const { smallest, largest, listing } = table;
+  const isClientKey = (key: string) => clientKeyOfRecord(key) !== undefined;
+  const listed = listing && 'entries' in listing && !listing.hasLater ? entriesOf(table).map(({ key }) => key) : [];
+  const last = [...listed, largest].findLast(isClientKey);
+
+  const ends = rangeText(smallest, last ?? largest);
+  const [from, to] = ends.map((end) => shortKey(end, ends, 18).text);
+  if (last === undefined && isClientKey(smallest)) return `keys from ${from}`;
+  return `${last === undefined ? '' : 'keys '}${from} … ${to}`;
 }

@@ -90,7 +90,7 @@ function NodeStorage({ node, nodes, replicas }: NodeStorageProps) {
       notices={<Notices {...{ node, replicas }} problem={snapshot?.problem} />}
       controls={<NodeTiles {...{ node, nodes, replicas }} />}
       details="keys, Bloom bits and statistics"
-      footer={<Tools {...{ node, nodes, chosen, canFill }} engine={engine} onFollow={followKey} />}
+      footer={<Tools {...{ node, chosen, canFill }} engine={engine} onFollow={followKey} />}
       isLoading={snapshot === undefined}
       action={needsSamples && !canFill ? { label: 'Write sample keys', run: () => void loadSamples() } : undefined}
     >
@@ -130,13 +130,16 @@ function Notices({ node, replicas, problem }: Omit<NodeStorageProps, 'nodes'> & 
   );
 }
 
-/** Offers the selected key's replicas, or else the first nodes. */
+/** Offers every node of a small cluster. Otherwise the selected key's replicas have tiles, and the rest are in a list. */
 function NodeTiles({ node, nodes, replicas }: NodeStorageProps) {
   const { toggleNode } = useActions();
   const canAct = useCanAct();
   const down = useViewSelector(({ view }) => nodes.filter((each) => view.nodes.get(each)?.state !== 'live').join(' '));
   const isDown = (each: NodeId) => down.split(' ').includes(each);
-  const offered = new Set([...(replicas.length > 0 ? replicas : nodes).slice(0, MAX_TILES), node]);
+  const select = (selectedNode: NodeId | undefined) => useUiStore.getState().select({ selectedNode });
+  const first = nodes.length > MAX_TILES && replicas.length > 0 ? replicas : nodes;
+  const offered = new Set([...first.slice(0, MAX_TILES), node]);
+  const others = nodes.filter((each) => !offered.has(each));
 
   return (
     <>
@@ -147,11 +150,22 @@ function NodeTiles({ node, nodes, replicas }: NodeStorageProps) {
           aria-label={`Show ${each}`}
           aria-pressed={each === node}
           className={`h-8 text-base ${nodeTile(isDown(each) ? 'down' : 'bystander')} aria-pressed:text-ink aria-pressed:ring-2 aria-pressed:ring-accent`}
-          onClick={() => useUiStore.getState().select({ selectedNode: each })}
+          onClick={() => select(each)}
         >
           {each}
         </button>
       ))}
+      {others.length > 0 && (
+        <PlainSelect
+          aria-label="Other node"
+          value=""
+          options={others}
+          onChange={(value) => select(others.find((each) => each === value))}
+          className="h-8 w-22 rounded-md border border-line bg-panel px-1.5"
+        >
+          <option value="">Other…</option>
+        </PlainSelect>
+      )}
       <Button disabled={!canAct} onClick={ignoreDoubleClick(() => void toggleNode(node))}>
         {isDown(node) ? 'Restart' : 'Crash'} {node}
       </Button>
@@ -159,13 +173,13 @@ function NodeTiles({ node, nodes, replicas }: NodeStorageProps) {
   );
 }
 
-interface ToolsProps extends Omit<NodeStorageProps, 'replicas'>, Pick<EngineSnapshot, 'engine'> {
+interface ToolsProps extends Pick<NodeStorageProps, 'node'>, Pick<EngineSnapshot, 'engine'> {
   readonly chosen: string;
   readonly canFill: boolean;
   readonly onFollow: (key: string) => void;
 }
 
-function Tools({ node, nodes, engine, chosen, canFill, onFollow }: ToolsProps) {
+function Tools({ node, engine, chosen, canFill, onFollow }: ToolsProps) {
   const { get, fillMemtables } = useActions();
   const select = useUiStore((ui) => ui.select);
   const canAct = useCanAct();
@@ -214,13 +228,6 @@ function Tools({ node, nodes, engine, chosen, canFill, onFollow }: ToolsProps) {
           <option key={key} value={key} />
         ))}
       </datalist>
-      <PlainSelect
-        aria-label="Node"
-        value={node}
-        options={nodes}
-        onChange={(value) => select({ selectedNode: nodes.find((each) => each === value) })}
-        className="h-7 max-w-28 shrink-0 rounded-md border border-line bg-panel px-1.5 text-xs"
-      />
       <DiskMenu node={node} />
     </>
   );

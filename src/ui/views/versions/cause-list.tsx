@@ -1,7 +1,8 @@
 // Lists the events that caused a sibling, an overwritten write or a stale read. Clicking one seeks to it.
 import { create } from 'zustand';
-import { clockText } from '../../format/numbers';
+import type { LabTime, RequestId } from '../../../base/ids';
 import { useUiStore, type ViewPosition } from '../../state/ui-store';
+import { MomentRow } from '../common/moment-row';
 import type { Explanation } from './causes';
 
 const useVisit = create<{ name?: string; explanation?: Explanation; position?: ViewPosition }>(() => ({}));
@@ -18,29 +19,22 @@ export function CauseList({ name, explanation }: { readonly name: string; readon
   const visitedAt = useUiStore(({ viewPosition: now }) =>
     now !== 'live' && now === useVisit.getState().position ? now.at : undefined,
   );
-  const { select, goTo } = useUiStore.getState();
+  const visit = (at: LabTime, selectedRequest: RequestId | undefined) => {
+    const { select, goTo } = useUiStore.getState();
+    const position = { at };
+    useVisit.setState({ name, explanation, position });
+    select({ selectedKey: name, selectedRequest });
+    goTo(position);
+  };
+
   return (
     <section aria-label="Causes" data-part="causes">
       <h3 className="font-semibold">{title}</h3>
       <ol className="mt-0.5">
         {causes.map(({ at, text, request }) => (
-          <li key={text}>
-            <button
-              type="button"
-              title="Go to this moment"
-              aria-current={at === visitedAt}
-              className="flex w-full items-baseline gap-2 rounded-md py-0.5 text-left text-xs hover:bg-raised aria-[current=true]:font-semibold"
-              onClick={() => {
-                const position = { at };
-                useVisit.setState({ name, explanation, position });
-                select({ selectedKey: name, selectedRequest: request });
-                goTo(position);
-              }}
-            >
-              <span className="min-w-13 shrink-0 text-right text-accent tabular-nums">{clockText(at)}</span>
-              <span className="min-w-0 wrap-anywhere">{text}</span>
-            </button>
-          </li>
+          <MomentRow key={text} at={at} aria-current={at === visitedAt} onClick={() => visit(at, request)}>
+            {text}
+          </MomentRow>
         ))}
       </ol>
     </section>

@@ -23,6 +23,11 @@ export function ClockCells({ clock, dot, dropped = [], columns, deciding = [], i
       style={{ fontSize: `${columns.fontSize / FONT.large}em` }}
       className="mt-1 flex w-full shrink-0 items-center gap-1"
     >
+      {columns.labelWidth > 0 && (
+        <span aria-hidden className="w-11.5 shrink-0 text-right text-xs leading-4 whitespace-normal text-ink-2">
+          vector clock
+        </span>
+      )}
       {columns.actors.map((actor) => {
         const counter = counterOf(clock, actor);
         const look = deciding.includes(actor) ? DECIDING : `bg-raised ${counter === 0 ? 'text-ink-2' : 'text-ink'}`;

@@ -1,6 +1,5 @@
 // Compares the clocks of two versions entry by entry and names their relation.
 import type { VersionNode } from '../../../trace/views/views';
-import { NodeName } from '../../components/node-name';
 import { clockText } from '../../format/numbers';
 import { versionColourIndex, versionColours } from '../../format/version-colours';
 import { useUiStore } from '../../state/ui-store';
@@ -22,6 +21,18 @@ export function ClockComparison({ pair: [a, b], relation }: ClockComparisonProps
   const byDots = relation.kind === 'dots';
   const byTime = relation.kind === 'timestamps';
 
+  // A deciding row marks its higher side, or both if it has no sign.
+  const row = (name: string, left: string, sign: string, right: string, decides: boolean) => (
+    <tr key={name}>
+      <th scope="row" className="text-left font-sans font-normal wrap-anywhere">
+        {name}
+      </th>
+      <ClockEntry text={left} isAhead={decides && (sign === '>' || sign === '')} />
+      <td className="text-ink-2">{sign}</td>
+      <ClockEntry text={right} isAhead={decides && (sign === '<' || sign === '')} />
+    </tr>
+  );
+
   return (
     <section
       aria-label="Clock comparison"
@@ -34,7 +45,7 @@ export function ClockComparison({ pair: [a, b], relation }: ClockComparisonProps
         <thead>
           <tr>
             <th scope="col" className="text-left font-sans font-normal text-ink-2">
-              {byDots ? 'context' : 'entry'}
+              {byDots ? 'context' : 'vector clock'}
             </th>
             <th scope="col">
               <VersionLink version={a} />
@@ -46,36 +57,12 @@ export function ClockComparison({ pair: [a, b], relation }: ClockComparisonProps
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ actor, left, right }) => (
-            <tr key={actor}>
-              <th scope="row" className="text-left font-normal wrap-anywhere">
-                <NodeName node={actor} />
-              </th>
-              <ClockEntry text={String(left)} isAhead={!byTime && !byDots && left > right} />
-              <td className="text-ink-2">{!byDots && comparisonSign(left, right)}</td>
-              <ClockEntry text={String(right)} isAhead={!byTime && !byDots && right > left} />
-            </tr>
-          ))}
-          {byDots && (
-            <tr className="border-t border-line">
-              <th scope="row" className="text-left font-sans font-normal text-ink-2">
-                + dot
-              </th>
-              <ClockEntry text={a.id} isAhead />
-              <td />
-              <ClockEntry text={b.id} isAhead />
-            </tr>
+          {rows.map(({ actor, left, right }) =>
+            row(actor, `${left}`, byDots ? '' : comparisonSign(left, right), `${right}`, !byTime && !byDots),
           )}
-          {byTime && (
-            <tr>
-              <th scope="row" className="text-left font-sans font-normal">
-                time
-              </th>
-              <ClockEntry text={clockText(timeA, decimals)} isAhead={relation.loser === b} />
-              <td className="text-ink-2">{comparisonSign(timeA, timeB)}</td>
-              <ClockEntry text={clockText(timeB, decimals)} isAhead={relation.loser === a} />
-            </tr>
-          )}
+          {byDots && row('+ dot', a.id, '', b.id, true)}
+          {byTime &&
+            row('time', clockText(timeA, decimals), comparisonSign(timeA, timeB), clockText(timeB, decimals), true)}
         </tbody>
       </table>
       <p className="text-xs text-ink-2 wrap-anywhere">

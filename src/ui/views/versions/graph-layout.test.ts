@@ -19,7 +19,7 @@ it('shows the compared versions of random histories, without overlap or clipping
       const extent = pick(random, ['fitting', 'fitting', 'whole', 'tiles']);
       const compared = extent === 'tiles' ? [] : random.sample(siblings, 2);
       const clocks = pick(random, ['none', 'whole', 'split']);
-      const looks = { hasMergeBox: random.chance(0.5), hasSigns: true, extraLines: random.integer(0, 2) };
+      const looks = { hasMergeBox: random.chance(0.5), hasSigns: random.chance(0.5), extraLines: random.integer(0, 2) };
       const request = { ...looks, versions, siblings, compared, extent, clocks, valueWidth: random.integer(40, 400) };
 
       const layout = layOutVersions(request, randomRoom(random));

@@ -32,6 +32,8 @@ export interface ClockColumns {
   /** Whether other actors had no room. */
   readonly isPartial: boolean;
   readonly fontSize: number;
+  /** The width of the words “vector clock” before the cells, or 0 if they have no room. */
+  readonly labelWidth: number;
 }
 
 export interface Edge {
@@ -58,6 +60,7 @@ const WIDTH = { least: 150, sideways: 176, usual: 250, most: 380, tile: 128 } as
 const GAP = { rank: 40, mostRank: 130, track: 10, signs: 62 } as const;
 const CELL_FRAME = 12;
 const MAX_CELLS = 6;
+const CLOCK_LABEL_WIDTH = 50;
 /** Room for the outline of a selected box. */
 const MARGIN = 4;
 
@@ -83,7 +86,7 @@ export function layOutVersions(request: GraphRequest, room: Size): GraphLayout {
   const shown = gridThatFits(request, { width, height }, { width: least, height: boxHeight }, isSideways);
   const [columns, rows] = isSideways ? [shown.ranks, shown.tracks] : [shown.tracks, shown.ranks];
   const leastGap = isSideways ? GAP.rank : GAP.track;
-  const needed = BOX.frame + Math.max(valueWidth, clockWidth(shown.versions, FONT.large));
+  const needed = BOX.frame + Math.max(valueWidth, CLOCK_LABEL_WIDTH + clockWidth(shown.versions, FONT.large));
   const wanted = clamp(needed, extent === 'tiles' ? least : WIDTH.usual, WIDTH.most);
   const boxWidth = Math.max(least, Math.min(wanted, (width + leastGap) / columns - leastGap));
 
@@ -150,10 +153,12 @@ function columnsOf(shown: readonly VersionNode[], { compared, clocks }: GraphReq
 
   const fontSize = [FONT.large, 16].find((font) => capacity(font) >= ranked.length) ?? FONT.small;
   const actors = ranked.slice(0, Math.max(1, capacity(fontSize)));
+  const hasLabel = clocks === 'whole' && width - ranked.length * cellWidth(shown, fontSize) >= CLOCK_LABEL_WIDTH;
   return {
     actors: actors.sort((a, b) => a.localeCompare(b, 'en', { numeric: true })),
     isPartial: actors.length < ranked.length,
     fontSize,
+    labelWidth: hasLabel ? CLOCK_LABEL_WIDTH : 0,
   };
 }
 

@@ -11,6 +11,7 @@ import { versionColourIndex, versionVariables } from '../../format/version-colou
 import { graceLeftUs, graceText } from '../../selectors/tombstones';
 import { useHiddenParts } from '../../session/use-screen';
 import { nodeTile } from '../picture/node-box';
+import { estimateWidth, FONT } from '../picture/picture-layout';
 import { ValueChip } from '../ring/cards/value-chip';
 import { plainText } from '../ring/scene/value-chips';
 import type { KeyModel } from './key-model';
@@ -58,9 +59,10 @@ const TAGS: Partial<Readonly<Record<VersionStatus, string>>> = {
   lost: 'lost',
 };
 /** A narrower box names either its writer or its status. */
-const ROOMY_WIDTH = 200;
+const ROOMY_WIDTH = 180;
 const VIA_WIDTH = 240;
 const HOLDER_WIDTH = 38;
+const HOLDERS_FRAME = 32;
 
 export function VersionBox(props: VersionBoxProps) {
   const { version, model, clock, clockNote, value, hasTimestamp, hasItems, hasHolders, isAncestor, isPicked, width } =
@@ -131,22 +133,25 @@ export function VersionBox(props: VersionBoxProps) {
           {clockText(Math.round(version.writtenMs * 1000))}
         </span>
       )}
-      {hasHolders && <Holders {...{ version, model }} room={Math.floor((width - 50) / HOLDER_WIDTH)} />}
+      {hasHolders && <Holders {...{ version, model, width }} />}
     </button>
   );
 }
 
-/** Names the nodes that store the version, and then those that have it in a hint. `room` is the most that fit. */
+/** Names the nodes that store the version, and then those that have it in a hint. */
 function Holders({
   version: { id },
   model: { key, summary },
-  room,
-}: Pick<VersionBoxProps, 'version' | 'model'> & { readonly room: number }) {
+  width,
+}: Pick<VersionBoxProps, 'version' | 'model' | 'width'>) {
   const stored = summary.nodes
     .filter((node) => key.holders.get(node)?.holds.includes(id))
     .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
   const hinted = [...new Set(summary.hints.flatMap(({ holder, holds }) => (holds.includes(id) ? holder : [])))];
   const text = [stored.length > 0 && `on ${stored.join(' ')}`, hinted.length > 0 && `hint on ${hinted.join(' ')}`];
+
+  const verb = width < VIA_WIDTH ? 'on' : 'stored on';
+  const room = Math.floor((width - HOLDERS_FRAME - estimateWidth(verb, FONT.small)) / HOLDER_WIDTH);
 
   // A hint's tile is about as wide as two others.
   const shown = stored.slice(0, stored.length > room ? room - 1 : room);
@@ -158,7 +163,7 @@ function Holders({
       title={text.filter(Boolean).join(', ')}
       className="mt-1 flex h-5.5 w-full shrink-0 items-center gap-1 overflow-hidden px-0.5 text-xs"
     >
-      <span className="text-ink-2">{stored.length + hinted.length === 0 ? 'on no node' : 'on'}</span>
+      <span className="text-ink-2">{stored.length + hinted.length === 0 ? 'no node stores it' : verb}</span>
       {shown.map((node) => (
         <span key={node} className={`h-full ${nodeTile('plain')}`}>
           {node}

@@ -209,7 +209,10 @@ function Signs({
   return (
     <div data-part="comparison" style={inBox(signs)} className="flex flex-col items-center justify-center px-2">
       {relation.kind === 'concurrent' && !isSplit && (
-        <p className="flex w-full text-center font-bold" style={{ fontSize: `${columns.fontSize / FONT.large}em` }}>
+        <p
+          className={`flex w-full text-center font-bold ${columns.labelWidth > 0 ? 'pl-12.5' : ''}`}
+          style={{ fontSize: `${columns.fontSize / FONT.large}em` }}
+        >
           {columns.actors.map((actor) => (
             <span key={actor} className="flex-1">
               {compare(actor)}

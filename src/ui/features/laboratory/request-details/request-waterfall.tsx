@@ -39,7 +39,8 @@ export function RequestWaterfall({ request, room }: { readonly request: RequestV
       <div ref={container} className="overflow-x-auto">
         {size !== undefined && (
           <SequenceDiagram
-            {...{ sequence, scale, height }}
+            {...{ sequence, height }}
+            scales={[scale]}
             name="request"
             spacing="time"
             showsDisk

@@ -1,0 +1,81 @@
+// One entry of a node's membership table, as the cards and the matrix draw it.
+
+import { memo } from 'react';
+import { type NodeId, usFromMs } from '../../../base/ids';
+import type { GossipState } from '../../../trace/headlines/gossip-focus';
+import type { MemberStatusView } from '../../../trace/views/views';
+import { CELL_SHAPES, type CellState, describeMembership, membershipCellState } from './membership-text';
+
+const TONES: Readonly<Record<CellState, string>> = {
+  own: 'font-bold',
+  unknown: 'bg-raised',
+  up: 'bg-raised',
+  suspected: 'bg-warn-soft font-bold text-warn',
+  down: 'bg-bad-soft font-bold text-bad',
+};
+
+/** The time since the counter last rose, as a percentage of the suspicion timeout. */
+export const silencePercent = ({ at, settings }: GossipState, { roseAt }: MemberStatusView): number =>
+  Math.round(Math.min(100, (100 * (at - roseAt)) / usFromMs(settings.suspectAfterMs)));
+
+/** Only an entry with details changes as time passes. */
+export function entryOf(state: GossipState, observer: NodeId, subject: NodeId, hasDetails: boolean) {
+  const { view, at } = state;
+  const belief = view.membership.get(observer)?.get(subject);
+  const believerState = view.nodes.get(observer)?.state ?? 'dead';
+  const cell = { believer: observer, subject, belief, believerState, at };
+  const kind = membershipCellState(cell);
+
+  const hasBar = hasDetails && kind === 'up' && believerState === 'live';
+  return {
+    ...{ observer, subject, kind, heartbeat: belief?.heartbeat },
+    description: hasDetails ? describeMembership(cell) : undefined,
+    percent: hasBar && belief ? silencePercent(state, belief) : undefined,
+  };
+}
+
+interface EntryProps extends ReturnType<typeof entryOf> {
+  /** The small texts before and after the counter. */
+  readonly name?: string | undefined;
+  readonly note?: string | undefined;
+  /** Whether it is about the node in question. Only those entries are tab stops. */
+  readonly isInQuestion: boolean;
+  /** Whether the drawn round of gossip changed it. */
+  readonly isChanged: boolean;
+  readonly className: string;
+}
+
+/** An ancestor handles its clicks. */
+export const MembershipEntry = memo(function MembershipEntry(props: EntryProps) {
+  const { observer, subject, kind, heartbeat, description, percent, name, note, isInQuestion, isChanged } = props;
+  const isDoubted = kind === 'suspected' || kind === 'down';
+  const part = isDoubted ? kind : 'heartbeat';
+  const isNews = isChanged && kind === 'up';
+
+  return (
+    <button
+      type="button"
+      title={description ?? subject}
+      aria-label={description}
+      tabIndex={isInQuestion ? 0 : -1}
+      data-observer={observer}
+      data-subject={subject}
+      data-state={kind}
+      data-changed={isChanged ? '' : undefined}
+      data-part={kind === 'own' ? part : `${part} of:${subject} by:${observer}`}
+      className={`relative flex min-h-0! min-w-0! items-center rounded-md border-[0.09em] leading-tight tabular-nums ${props.className} ${isNews ? 'bg-accent-soft font-bold text-accent' : TONES[kind]} ${isInQuestion ? 'border-current' : 'border-transparent'}`}
+    >
+      {name !== undefined && <span className="max-w-full truncate text-xs">{name}</span>}
+      <span className={(heartbeat ?? 0) > 999 ? 'max-w-full truncate text-xs' : 'text-[1.1em]'}>
+        {isDoubted && (name ?? note) === undefined && `${CELL_SHAPES[kind]} `}
+        {heartbeat || '–'}
+      </span>
+      {note !== undefined && <span className="max-w-full truncate text-[0.85em] font-normal">{note}</span>}
+      {percent !== undefined && (
+        <span data-part="silence" className="absolute inset-x-1 bottom-0.5 h-1 rounded-full bg-line">
+          <span className="block h-full rounded-full bg-ink-2" style={{ width: `${percent}%` }} />
+        </span>
+      )}
+    </button>
+  );
+});
