@@ -2,7 +2,7 @@
 // @module-tag long
 import { expect, it } from 'vitest';
 import { getOrInsert } from '../../base/collections';
-import type { NodeId } from '../../base/ids';
+import { type NodeId, nodeId } from '../../base/ids';
 import { pick, type RandomStream, randomStream } from '../../base/random';
 import { sweep } from '../../base/testing/sweep';
 import type { ObservableLab, OperationResult } from '../../lab/api/lab-api';
@@ -14,19 +14,23 @@ import { gossipHeadline } from '../../trace/headlines/gossip-headline';
 import { comparisonHeadline, roundHeadline } from '../../trace/headlines/merkle-headline';
 import { simulateRead } from '../../trace/headlines/read-steps';
 import { type RequestHeadline, requestHeadline } from '../../trace/headlines/request-headline';
-import { storageHeadline } from '../../trace/headlines/storage-headline';
+import { spreadHeadline } from '../../trace/headlines/spread-headline';
+import { type Engine, storageHeadline } from '../../trace/headlines/storage-headline';
 import { versionsHeadline } from '../../trace/headlines/versions-headline';
+import { NewsHistory } from '../../trace/log/news-history';
 import { replicasOfRange } from '../../ui/views/merkle/merkle-text';
 import { createModelSelector } from '../../ui/views/versions/key-model';
 import {
   type Checks,
   type Claims,
   COMPARISON_CHECKS,
+  type EngineTruth,
   GOSSIP_CHECKS,
   type KeyTruth,
   REQUEST_CHECKS,
   ROUND_CHECKS,
   type SentRequest,
+  SPREAD_CHECKS,
   STORAGE_CHECKS,
   VERSIONS_CHECKS,
   type Witness,
@@ -36,6 +40,20 @@ const KEYS = ['a', 'b', 'c'];
 const STEPS = 70;
 const TICK_MS = 40;
 
+const CHECKS = {
+  messages: REQUEST_CHECKS,
+  versions: VERSIONS_CHECKS,
+  merkle: COMPARISON_CHECKS,
+  round: ROUND_CHECKS,
+  storage: STORAGE_CHECKS,
+  gossip: GOSSIP_CHECKS,
+  spread: SPREAD_CHECKS,
+};
+
+/** The first headline of each view and kind, and the kinds whose check has rejected it at some other moment. */
+const samples = new Map<string, { readonly kind: string }>();
+const rejected = new Set<string>();
+
 class CheckedRun implements Witness {
   readonly states = new Map<NodeId, 'running' | 'paused' | 'down'>();
   side: readonly NodeId[] = [];
@@ -43,12 +61,13 @@ class CheckedRun implements Witness {
   readonly keepsSiblings: boolean;
   readonly findings = new Set<string>();
   readonly checked = new Set<string>();
+  private readonly news = new Map<NodeId, NewsHistory>();
   private readonly nodes: readonly NodeId[];
   private readonly all: LabEvent[] = [];
   private readonly byKind = new Map<string, LabEvent[]>();
 
   constructor(
-    private readonly lab: ObservableLab,
+    readonly lab: ObservableLab,
     private readonly random: RandomStream,
   ) {
     this.nodes = lab.config.nodes.map(({ id }) => id);
@@ -77,16 +96,24 @@ class CheckedRun implements Witness {
   }
 
   private judge<Headline extends { kind: string }, Truth>(
-    view: string,
+    view: keyof typeof CHECKS,
     checks: Checks<Headline, Truth>,
-    headline: Headline,
+    headline: { readonly kind: string },
     truth: Truth,
   ): void {
-    const check = checks[headline.kind as Headline['kind']] as ((said: Headline, truth: Truth) => Claims) | undefined;
-    this.checked.add(`${view} ${headline.kind}`);
-    for (const [claim, isTrue] of Object.entries(check?.(headline, truth) ?? { hasACheck: false }))
-      if (isTrue !== true && this.findings.size < 5)
+    const falseClaims = (said: { kind: string }) => {
+      const check = checks[said.kind as Headline['kind']] as (said: unknown, truth: Truth) => Claims;
+      return Object.entries(check(said, truth)).flatMap(([claim, isTrue]) => (isTrue === true ? [] : claim));
+    };
+
+    this.checked.add(view);
+    for (const claim of falseClaims(headline))
+      if (this.findings.size < 5)
         this.findings.add(`${view} ${claim} at ${this.now}: ${JSON.stringify(headline).slice(0, 240)}`);
+
+    getOrInsert(samples, `${view} ${headline.kind}`, () => headline);
+    for (const [name, sample] of samples)
+      if (name.startsWith(view) && !rejected.has(name) && falseClaims(sample).length > 0) rejected.add(name);
   }
 
   private witness(): Witness {
@@ -158,7 +185,7 @@ class CheckedRun implements Witness {
   }
 
   /** Lets time pass, and checks the headlines that need no inspection. */
-  private async advance(ms: number): Promise<void> {
+  async advance(ms: number): Promise<void> {
     const { lab, nodes } = this;
     await lab.runFor(ms);
     this.all.push(...lab.events().slice(this.all.length));
@@ -170,13 +197,19 @@ class CheckedRun implements Witness {
       const focus = resolveFocus(state, subject);
       if (focus !== undefined) this.judge('gossip', GOSSIP_CHECKS, gossipHeadline(state, focus), this);
     }
+
+    const silent = nodes.find((node) => this.states.get(node) !== 'running') ?? this.side[0];
+    const subject = silent ?? (nodes[this.all.length % nodes.length] as NodeId);
+    const spread = getOrInsert(this.news, subject, () => new NewsHistory(lab.trace, subject)).seek(lab.trace.length);
+    this.judge('spread', SPREAD_CHECKS, spreadHeadline({ ...state, spread, isSilent: silent !== undefined }), this);
+
     for (const round of view.merkle.latest.values())
       if ((round.endedAt ?? this.now) >= this.now - 1000 * ms)
         this.judge('round', ROUND_CHECKS, roundHeadline(round), { ...this.witness(), round: round.round });
   }
 
-  private async checkStoredData(): Promise<void> {
-    const { lab, nodes, random } = this;
+  async checkStoredData(node = pick(this.random, this.nodes), key = pick(this.random, KEYS)): Promise<void> {
+    const { lab, nodes } = this;
     const view = lab.trace.latest();
     const stored: Pick<KeyTruth, 'key' | 'records' | 'home'>[] = [];
     for (const key of KEYS) {
@@ -184,7 +217,8 @@ class CheckedRun implements Witness {
       stored.push({ key, records: result.nodes, home: preferenceListOf(lab.config, key, []) });
     }
 
-    for (const truth of stored.filter(({ key }) => view.versions.has(key))) {
+    const readable = stored.filter(({ records }) => records.every(({ problem }) => problem === undefined));
+    for (const truth of readable.filter(({ key }) => view.versions.has(key))) {
       const model = createModelSelector(lab, truth.key)(view, undefined);
       const { request, missed } = model.staleRead ?? {};
       const staleRead = request &&
@@ -203,21 +237,47 @@ class CheckedRun implements Witness {
       const range = stored.flatMap(({ home, records }) =>
         home.every((node) => replicas.includes(node)) ? [records] : [],
       );
-      this.judge('merkle', COMPARISON_CHECKS, comparisonHeadline(comparison, true), range);
+      // The keys of a very large range are not counted.
+      const { counts } = comparison;
+      for (const compared of [comparison, { ...comparison, counts: undefined }])
+        this.judge('merkle', COMPARISON_CHECKS, comparisonHeadline(compared, true), { range, counts });
     }
 
-    const node = pick(random, nodes);
-    const key = pick(random, KEYS);
     const own = stored.map((each) => each.records.find((records) => records.node === node)?.replica);
     const { result: contents } = await lab.inspect({ kind: 'Engine', node, key: `d/${key}` });
-    const truth = { ...this.witness(), contents, replica: own[KEYS.indexOf(key)], hasKeys: own.some(Boolean) };
-    for (const read of this.states.get(node) === 'down' ? [undefined] : [undefined, simulateRead(contents, undefined)])
-      this.judge('storage', STORAGE_CHECKS, storageHeadline({ view, node, contents, read, followsPuts: true }), truth);
+    const truth = {
+      ...this.witness(),
+      contents,
+      replica: own[KEYS.indexOf(key)],
+      hasKeys: own.some(Boolean),
+      memtableLimitBytes: lab.config.memtableBytes,
+    };
+    const judgeEngine = (engine: Partial<Engine>, facts: Partial<EngineTruth> = {}) => {
+      const headline = storageHeadline({ view, node, contents, read: undefined, followsPuts: true, ...engine });
+      this.judge('storage', STORAGE_CHECKS, headline, { ...truth, ...facts });
+    };
+
+    judgeEngine({});
+    judgeEngine({ followsPuts: false });
+    judgeEngine({ view: lab.trace.earliestView() }, { events: () => [] });
+    if (this.states.get(node) === 'down') return;
+
+    for (const traced of [undefined, view.storage.get(node)?.lastRead])
+      judgeEngine({ read: simulateRead(contents, traced) });
+    // The tables of a very large disk are not all read.
+    const tables = contents.tables.map((table) => ({ ...table, search: { unlisted: 'over-limit' as const } }));
+    const partial = { ...contents, tables };
+    if (tables.length > 0) judgeEngine({ read: simulateRead(partial, undefined) }, { contents: partial });
   }
 }
 
+async function openRun(settings: Parameters<typeof create>[0], seed = 1): Promise<CheckedRun> {
+  const lab = (await create(settings, { seed })) as ObservableLab;
+  await lab.pause();
+  return new CheckedRun(lab, randomStream(seed, 'headlines'));
+}
+
 async function checkRun(seed: number): Promise<CheckedRun> {
-  const random = randomStream(seed, 'headlines');
   const settings = {
     nodes: 4,
     conflicts: seed % 3 === 0 ? 'last-write-wins' : 'siblings',
@@ -228,19 +288,17 @@ async function checkRun(seed: number): Promise<CheckedRun> {
     suspectAfterMs: 1250,
     tombstoneGraceMs: 2000,
   } as const;
-  const lab = (await create(settings, { seed })) as ObservableLab;
-  await lab.pause();
 
-  const run = new CheckedRun(lab, random);
+  const run = await openRun(settings, seed);
   for (let step = 0; step < STEPS; step++) await run.step();
-  await lab.close();
+  await run.lab.close();
   return run;
 }
 
 it.each(sweep({ whole: 40, sample: 1 }))('every headline is true: seed %i', async (seed) => {
   const { findings, checked } = await checkRun(seed);
   expect([...findings]).toEqual([]);
-  expect(new Set([...checked].map((kind) => kind.split(' ')[0])).size).toBe(6);
+  expect(checked.size).toBe(Object.keys(CHECKS).length);
 });
 
 it.each([
@@ -248,4 +306,92 @@ it.each([
   ['a node that a peer hears of again has not always restarted', 6],
 ])('%s', { tags: 'nightly' }, async (_, seed) => {
   expect([...(await checkRun(seed)).findings]).toEqual([]);
+});
+
+const n1 = nodeId('n1');
+
+/** Sends a request, and lets the paused lab run until it has ended. */
+async function settled<Result>(run: CheckedRun, request: Promise<Result>): Promise<Result> {
+  await run.advance(500);
+  return request;
+}
+
+/** States that random faults do not reach. */
+const SCENES: readonly (readonly [Parameters<typeof create>[0], (run: CheckedRun) => Promise<void>])[] = [
+  [
+    { nodes: 1, n: 1, r: 1, w: 1 },
+    async (run) => {
+      await run.advance(100);
+      await run.checkStoredData();
+      await run.lab.kill(n1);
+      run.states.set(n1, 'down');
+      await run.lab.importDisk(n1, await run.lab.exportDisk(n1));
+      await run.advance(100);
+    },
+  ],
+  [
+    { nodes: 3, r: 3, clockLimit: 1, antiEntropy: false, hintedHandoff: false },
+    async (run) => {
+      const { lab } = run;
+      await settled(run, lab.client('phone').put('a', 'pen', { via: 'n1' }));
+      await lab.partition([[n1]]);
+      run.side = [n1];
+      await settled(run, lab.client('phone').put('a', 'ink', { via: 'n2' }));
+      await lab.heal();
+      run.side = [];
+      await settled(run, lab.get('a'));
+    },
+  ],
+  [
+    { nodes: 1, n: 1, r: 1, w: 1, memtableBytes: 512, antiEntropy: false },
+    async (run) => {
+      await settled(run, run.lab.put('a', 'pen'.repeat(2000)));
+      while (run.events('TableWritten').length === 0) await settled(run, run.lab.put('b', 'ink'));
+      await run.lab.flipBit(n1, 'table');
+      await run.advance(100);
+    },
+  ],
+  [
+    { nodes: 1, n: 1, r: 1, w: 1, memtableBytes: 32_768, antiEntropy: false },
+    async (run) => {
+      for (let i = 0; run.events('CompactionStarted').length === 0; i++)
+        await settled(run, run.lab.put(`key ${i % 25} ${i}`, 'pen'.repeat(500)));
+    },
+  ],
+  [
+    { nodes: 3, tombstoneReap: 'grace-only', tombstoneGraceMs: 1000, antiEntropyIntervalMs: 500, hintedHandoff: false },
+    async (run) => {
+      const phone = run.lab.client('phone');
+      await settled(run, phone.put('a', 'pen', { via: 'n2' }));
+      await run.lab.kill(n1);
+      run.states.set(n1, 'down');
+      const sentAt = run.now;
+      const result = await settled(run, phone.delete('a', { via: 'n2' }));
+      run.requests.push({ op: 'delete', key: 'a', value: undefined, sentAt, result });
+      await run.advance(5000);
+      await run.lab.start(n1);
+      run.states.set(n1, 'running');
+      await run.advance(3000);
+    },
+  ],
+];
+
+it('reaches every kind of headline, and each check rejects its headline at another moment', {
+  tags: 'nightly',
+  timeout: 300_000,
+}, async () => {
+  for (const [settings, play] of SCENES) {
+    const run = await openRun(settings);
+    await play(run);
+    await run.checkStoredData(n1, 'a');
+    expect([...run.findings]).toEqual([]);
+    await run.lab.close();
+  }
+  for (const seed of [2, 3, 4, 6]) expect([...(await checkRun(seed)).findings]).toEqual([]);
+
+  const kinds = Object.entries(CHECKS).flatMap(([view, checks]) =>
+    Object.keys(checks).map((kind) => `${view} ${kind}`),
+  );
+  expect(kinds.filter((kind) => !samples.has(kind))).toEqual([]);
+  expect(kinds.filter((kind) => !rejected.has(kind))).toEqual([]);
 });

@@ -1,22 +1,23 @@
 // Checks each kind of headline against the faults that a test injected, its clients' results, the nodes' own records
 // and raw events. No check reads a projection.
 import type { NodeId } from '../../base/ids';
-import type { NodeRecords, StorageContents } from '../../cluster/wire/inspection';
+import type { MerkleComparison, NodeRecords, StorageContents } from '../../cluster/wire/inspection';
 import type { OperationResult } from '../../lab/api/lab-api';
 import { covers, versionId } from '../../trace/events/causality';
 import type { Dot, EventOf, LabEvent } from '../../trace/events/event';
 import type { GossipHeadline } from '../../trace/headlines/gossip-headline';
 import type { MerkleHeadline } from '../../trace/headlines/merkle-headline';
 import type { RequestHeadline } from '../../trace/headlines/request-headline';
+import type { SpreadHeadline } from '../../trace/headlines/spread-headline';
 import type { StorageHeadline } from '../../trace/headlines/storage-headline';
 import type { VersionsHeadline } from '../../trace/headlines/versions-headline';
 
 /** Each claim that a headline makes, by name, and whether it is true. */
 export type Claims = Readonly<Record<string, boolean | undefined>>;
 
-/** A headline whose kind has no check counts as false. */
+/** The compiler rejects a kind that has no check. */
 export type Checks<Headline extends { kind: string }, Truth> = {
-  readonly [Kind in Headline['kind']]?: (headline: Headline & { kind: Kind }, truth: Truth) => Claims;
+  readonly [Kind in Headline['kind']]: (headline: Headline & { kind: Kind }, truth: Truth) => Claims;
 };
 
 export interface SentRequest {
@@ -126,6 +127,14 @@ export const VERSIONS_CHECKS: Checks<VersionsHeadline, KeyTruth> = {
       count: labels.length === new Set(current.map(({ dot }) => versionId(dot))).size,
     };
   },
+  'false-siblings': ({ labels }, t) => {
+    const stored = t.events('VersionMinted').filter(({ key, dot }) => key === t.key && isStored(t, versionId(dot)));
+    const dots = labels.map(t.dotOf);
+    return {
+      areStored: dots.every((dot) => dot !== undefined && isStored(t, versionId(dot))),
+      wereReplaced: dots.every((dot) => dot !== undefined && stored.some(({ context }) => covers(context, dot))),
+    };
+  },
   discarded: ({ version, isPending }, t) => ({
     keepsNoSiblings: !t.keepsSiblings,
     isStillStored: !isPending || isStored(t, version.id),
@@ -151,22 +160,47 @@ export const VERSIONS_CHECKS: Checks<VersionsHeadline, KeyTruth> = {
   },
 };
 
-/** The records of each key in the compared range. */
-type RangeTruth = readonly (readonly NodeRecords[])[];
+export interface RangeTruth {
+  /** The records of each key in the compared range. */
+  readonly range: readonly (readonly NodeRecords[])[];
+  /** The differing keys of each bucket, counted from the keys and not from the trees. */
+  readonly counts: MerkleComparison['counts'];
+}
 
-function rangeClaims({ pair: [a, b] }: MerkleHeadline, range: RangeTruth, keys: number, differing: number): Claims {
+function countKeys({ pair: [a, b] }: MerkleHeadline, { range }: RangeTruth) {
   const held = range.filter((records) => replicaOn(records, a) ?? replicaOn(records, b));
   const contentOf = (records: readonly NodeRecords[], node: NodeId) => [
     ...dotsOn(records, node),
     ...(replicaOn(records, node)?.clock.map((entry) => `clock ${versionId(entry)}`) ?? []),
   ];
   const different = held.filter((records) => !areSame(contentOf(records, a), contentOf(records, b)));
-  return { keys: keys === held.length, differing: differing === different.length };
+  return { keys: held.length, differing: different.length };
 }
 
-export const COMPARISON_CHECKS: Checks<MerkleHeadline, RangeTruth> = {
-  agree: (headline, range) => rangeClaims(headline, range, headline.keys, 0),
-  differ: (headline, range) => rangeClaims(headline, range, headline.keys, headline.differing),
+type ComparisonHeadline = MerkleHeadline & { kind: 'agree' | 'differ' | 'differ-uncounted' };
+
+export const COMPARISON_CHECKS: Checks<ComparisonHeadline, RangeTruth> = {
+  agree: (headline, t) => {
+    const { keys, differing } = countKeys(headline, t);
+    return { keys: headline.keys === keys, noneDiffers: differing === 0 };
+  },
+  'differ-uncounted': (headline, t) => {
+    const { keys, differing } = countKeys(headline, t);
+    return { keys: headline.keys <= keys, oneDiffers: differing > 0 };
+  },
+  differ: (headline, t) => {
+    const { keys, differing } = countKeys(headline, t);
+    const buckets = t.counts?.differing.flatMap((count, i, { length }) => (count > 0 ? length + i : [])) ?? [];
+    const ancestors = new Set<number>();
+    for (const bucket of buckets) for (let id = bucket >> 1; id > 0; id >>= 1) ancestors.add(id);
+
+    return {
+      keys: headline.keys === keys,
+      differing: headline.differing === differing,
+      buckets: headline.search?.buckets === buckets.length,
+      hashes: headline.search?.hashes === 1 + 2 * ancestors.size,
+    };
+  },
 };
 
 type RoundTruth = Witness & { readonly round: string };
@@ -180,7 +214,10 @@ function progress({ pair: [node] }: MerkleHeadline, t: RoundTruth, levels: (dept
   };
 }
 
-export const ROUND_CHECKS: Checks<MerkleHeadline, RoundTruth> = {
+export const ROUND_CHECKS: Checks<
+  MerkleHeadline & { kind: Exclude<MerkleHeadline['kind'], ComparisonHeadline['kind']> },
+  RoundTruth
+> = {
   'root-sent': (headline, t) => progress(headline, t, () => 0),
   'roots-compared': (headline, t) => progress(headline, t, () => 1),
   'level-compared': (headline, t) => progress(headline, t, () => headline.level + 1),
@@ -201,24 +238,65 @@ export interface EngineTruth extends Witness {
   /** The node's replica of the key that is read, and whether it has one of any key. */
   readonly replica: NodeRecords['replica'];
   readonly hasKeys: boolean;
+  readonly memtableLimitBytes: number;
 }
 
 const lastOn = <Kind extends LabEvent['kind']>(t: Witness, kind: Kind, node: NodeId) =>
   t.events(kind).findLast((event) => (event as LabEvent).node === node);
 
+/** A read that took place is compared with the engine's report, and any other with the tables' own filters. */
+function cost(headline: StorageHeadline & { kind: 'found' | 'not-found' }, t: EngineTruth): Claims {
+  const { node, tookPlace, blocks, cached } = headline;
+  if (tookPlace) {
+    const { key, tables = [] } = lastOn(t, 'ReadServed', node) ?? {};
+    return {
+      wasServed: key === t.contents.key,
+      blocks: blocks === tables.filter(({ bloom }) => bloom === 'maybe').length,
+      cached: cached === tables.filter(({ cache }) => cache === 'hit').length,
+    };
+  }
+
+  const place = headline.kind === 'found' ? headline.place : undefined;
+  const { tables } = t.contents;
+  const searched = tables.slice(0, place && tables.findIndex(({ table }) => table === place) + 1);
+  const read = searched.filter(({ search }) => search && 'outcome' in search && search.outcome !== 'filtered');
+  return { blocks: blocks === read.length, cached: cached === 0 };
+}
+
 export const STORAGE_CHECKS: Checks<StorageHeadline, EngineTruth> = {
+  unknown: ({ node }, t) => ({ hasNotStarted: t.events('NodeStarted').every(({ subject }) => subject !== node) }),
+  imported: ({ node }, t) => {
+    const last = t.events('DiskImported', 'NodeStarted', 'DiskWiped').findLast(({ subject }) => subject === node);
+    return { hasNotStartedSince: last?.kind === 'DiskImported' };
+  },
+  corrupt: ({ node, place }, t) => ({
+    wasDamaged: t
+      .events('BitFlipped')
+      .some(({ subject, file }) => subject === node && Number(/\d+/.exec(file)) === place),
+  }),
+  untraceable: ({ place }, { contents }) => {
+    const search = contents.tables.find(({ table }) => table === place)?.search;
+    return { wasNotRead: search !== undefined && 'unlisted' in search && search.unlisted !== 'corrupt' };
+  },
   empty: (_, { hasKeys }) => ({ hasNoKey: !hasKeys }),
   down: ({ node, isEmpty }, t) => ({ isDown: t.states.get(node) === 'down', isEmpty: !isEmpty || !t.hasKeys }),
   replayed: ({ node }, t) => ({ replayedRecords: (lastOn(t, 'EngineRecovered', node)?.records ?? 0) > 0 }),
-  found: ({ isDeleted, place }, { replica, contents }) => {
+  found: (headline, t) => {
+    const { isDeleted, place } = headline;
+    const { replica, contents } = t;
     const card = typeof place === 'number' ? contents.tables.find(({ table }) => table === place) : contents[place];
     return {
+      ...cost(headline, t),
       isThere:
         card !== undefined && 'entries' in card.listing && card.listing.entries.some(({ key }) => key === contents.key),
       isDeleted: isDeleted === (replica?.siblings ?? []).every(({ value }) => value === undefined),
     };
   },
-  'not-found': (_, { replica }) => ({ hasNoReplica: replica === undefined }),
+  'not-found': (headline, t) => ({
+    ...cost(headline, t),
+    hasNoReplica: t.replica === undefined,
+    falsePositives: headline.falsePositives === headline.blocks,
+  }),
   put: ({ entry }, { contents: { memtable, immutable } }) => ({
     isInMemory: [memtable, immutable].some((each) =>
       each?.listing.entries.some(({ sequence }) => sequence === entry.sequence),
@@ -242,7 +320,10 @@ export const STORAGE_CHECKS: Checks<StorageHeadline, EngineTruth> = {
       inputsAreGone: ended?.inputs.every(({ table }) => t.contents.tables.every((each) => each.table !== table)),
     };
   },
-  contents: ({ tables }, { contents }) => ({ tables: tables === contents.tables.length }),
+  contents: ({ tables, percentFull }, { contents, memtableLimitBytes }) => ({
+    tables: tables === contents.tables.length,
+    isThatFull: Math.abs(percentFull - Math.min(100, (100 * contents.memtable.bytes) / memtableLimitBytes)) <= 0.5,
+  }),
 };
 
 const BELIEFS = {
@@ -282,6 +363,7 @@ const recovery = ({ subject, by }: { subject: NodeId; by: NodeId }, w: Witness):
 });
 
 export const GOSSIP_CHECKS: Checks<GossipHeadline, Witness> = {
+  alone: (_, { states }) => ({ hasNoPeer: states.size === 1 }),
   quiet: ({ nodes }, w) => ({
     allRun: [...w.states.values()].filter((state) => state === 'running').length === nodes,
     noneIsSuspected: [...w.states.keys()].every((node) => isTrusted(w, node)),
@@ -319,4 +401,36 @@ export const GOSSIP_CHECKS: Checks<GossipHeadline, Witness> = {
   }),
   restarted: (headline, w) => ({ ...recovery(headline, w), restarted: startOf(w, headline.subject) > 0 }),
   heard: recovery,
+};
+
+const isReachable = (w: Witness, node: NodeId): boolean => w.states.get(node) === 'running' && !w.side.includes(node);
+
+function informed(
+  headline: SpreadHeadline & { kind: 'known-down' | 'believed-down' | 'still-marked' },
+  w: Witness,
+): Claims {
+  const { subject } = headline;
+  const audience = [...w.states].filter(([node, state]) => node !== subject && state !== 'down');
+  return {
+    informed: headline.informed === believers(w, subject, 'down').length,
+    audience: headline.audience === audience.length,
+  };
+}
+
+export const SPREAD_CHECKS: Checks<SpreadHeadline, Witness> = {
+  'all-running': ({ nodes }, w) => ({
+    allRun: [...w.states.values()].filter((state) => state === 'running').length === nodes,
+  }),
+  'crash-unnoticed': ({ subject, agoUs }, w) => ({
+    isDown: w.states.get(subject) === 'down',
+    crashedThen: w.events('NodeKilled').findLast((kill) => kill.subject === subject)?.at === w.now - agoUs,
+    isNotMarked: believers(w, subject, 'down').length === 0,
+  }),
+  'silence-unnoticed': ({ subject }, w) => ({
+    isUnreachable: !isReachable(w, subject),
+    isNotMarked: believers(w, subject, 'down').length === 0,
+  }),
+  'known-down': (headline, w) => ({ ...informed(headline, w), isDown: w.states.get(headline.subject) === 'down' }),
+  'believed-down': informed,
+  'still-marked': (headline, w) => ({ ...informed(headline, w), isRunning: isReachable(w, headline.subject) }),
 };

@@ -67,7 +67,7 @@ export function merkleHeadlineText(headline: MerkleHeadline): string {
     case 'agree':
       return `The roots match: ${both} agree on ${countOf(headline.keys, 'key')}`;
     case 'differ-uncounted':
-      return `${both} differ in a range of ${countOf(headline.keys, 'key')}`;
+      return `${both} differ in a range of at least ${countOf(headline.keys, 'key')}`;
     case 'differ': {
       const { differing, keys, search } = headline;
       const difference = `${both} differ in ${differing.toLocaleString('en')} of ${countOf(keys, 'key')}`;

@@ -3,10 +3,9 @@
 import { monitorsOf } from '../../../analysis/epidemic/monitors';
 import type { ReferenceSpread } from '../../../analysis/epidemic/reference-spread';
 import { type NodeId, usFromMs } from '../../../base/ids';
-import { isDown } from '../../../trace/facts/faults';
 import type { NewsSpread } from '../../../trace/facts/news-spread';
-import { labTimeText, timeSpanText } from '../../../trace/text/units';
-import type { ClusterView } from '../../../trace/views/views';
+import { type SpreadState, spreadHeadline, spreadHeadlineText } from '../../../trace/headlines/spread-headline';
+import { timeSpanText } from '../../../trace/text/units';
 import { countText, nodeListText } from '../../format/numbers';
 import { classify, type GridPicture } from './grid-picture';
 
@@ -17,13 +16,8 @@ export interface EpidemicPicture extends GridPicture {
   readonly pathText: string;
 }
 
-export interface EpidemicState {
+export interface EpidemicState extends SpreadState {
   readonly nodes: readonly NodeId[];
-  readonly view: ClusterView;
-  readonly at: number;
-  readonly spread: NewsSpread;
-  /** Whether the subject is down, paused or cut off. */
-  readonly isSilent: boolean;
   /** The node whose path is drawn. Once all know, the default is the last that the first verdict reached. */
   readonly selected: NodeId | undefined;
 }
@@ -65,7 +59,8 @@ export function epidemicPicture(state: EpidemicState): EpidemicPicture {
   const circled = { label: `monitors of ${subject}`, nodes: [...monitors] };
 
   const pathText = traced === undefined || informed.size === 0 ? '' : describePath(spread, traced, arrows);
-  return { ...summaryOf(state), classes, named, circled, arrows, pathText };
+  const headline = spreadHeadlineText(spreadHeadline(state));
+  return { headline, detail: detailText(state), classes, named, circled, arrows, pathText };
 }
 
 function describePath({ subject, informed }: NewsSpread, node: NodeId, arrows: GridPicture['arrows']): string {
@@ -78,39 +73,18 @@ function describePath({ subject, informed }: NewsSpread, node: NodeId, arrows: G
   return `Arrows: ${node} heard in ${countText(arrows.length, 'hop')} from ${origin}, ${role} ${subject} down.`;
 }
 
-function summaryOf({ view, at, spread, isSilent }: EpidemicState): Pick<EpidemicPicture, 'headline' | 'detail'> {
-  const { subject, informed, suspecting, audience } = spread;
+function detailText({ view, spread: { informed, suspecting }, isSilent }: EpidemicState): string {
   const { fanout = 0, suspectAfterMs = 0 } = view.cluster.settings ?? {};
-  const isDead = isDown(view, subject);
-  const count = `${informed.size.toLocaleString('en')} of ${countText(audience.size, 'running node')}`;
-
-  if (informed.size > 0 && !isSilent)
-    return {
-      headline: `${subject} is running, but is still marked down by ${count}`,
-      detail: 'The news that it is up spreads by gossip too.',
-    };
   if (informed.size > 0)
-    return {
-      headline: isDead
-        ? `${count} ${informed.size === 1 ? 'knows' : 'know'} that ${subject} is down`
-        : `${subject} is marked down by ${count}`,
-      detail: `Each node that has heard gossips the news to its monitors and to ${countText(fanout, 'random node')}.`,
-    };
+    return isSilent
+      ? `Each node that has heard gossips the news to its monitors and to ${countText(fanout, 'random node')}.`
+      : 'The news that it is up spreads by gossip too.';
   if (!isSilent)
-    return {
-      headline: `All ${countText(audience.size + 1, 'node')} are running`,
-      detail:
-        'Each cell is a node. A few monitors follow each node’s heartbeat, and the rest hear of a crash by gossip.',
-    };
+    return 'Each cell is a node. A few monitors follow each node’s heartbeat, and the rest hear of a crash by gossip.';
 
-  const since = view.nodes.get(subject)?.since ?? at;
-  return {
-    headline: `${subject} ${isDead ? `crashed ${labTimeText(at - since)} ago` : 'is unreachable'}, and no node has marked it down`,
-    detail:
-      suspecting.size > 0
-        ? `It is suspected by ${nodeListText([...suspecting])}. Its other monitors must confirm the silence.`
-        : `Only its few monitors follow its heartbeat. They suspect it after ${timeSpanText(usFromMs(suspectAfterMs))} of silence.`,
-  };
+  return suspecting.size > 0
+    ? `It is suspected by ${nodeListText([...suspecting])}. Its other monitors must confirm the silence.`
+    : `Only its few monitors follow its heartbeat. They suspect it after ${timeSpanText(usFromMs(suspectAfterMs))} of silence.`;
 }
 
 /** Compares the cluster's time with that of the smallest reference run. Undefined until all know in both. */
