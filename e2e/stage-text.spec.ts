@@ -118,16 +118,12 @@ test('no text of the five pictures overlaps, is clipped or is too small, with or
 
       for (const hasDetails of [false, true]) {
         await details.setChecked(hasDetails);
-        const problems = async () => {
-          // Scrolled labels pass beneath the lanes' names.
-          for (const scroller of await page.getByRole('region', { name: 'Sequence diagram' }).all())
-            await scroller.evaluate((element) => element.scrollTo(0, 0));
-          return [
-            ...(await overlappingTexts(page, view)),
-            ...(await clippedTexts(page, view)),
-            ...(await smallTexts(page, hasDetails ? 12 : leastPx, `${view} [data-diagram]`)),
-          ];
-        };
+        // Scrolled labels pass beneath a sticky copy of the lanes' names.
+        const problems = async () => [
+          ...(await overlappingTexts(page, view, '.sticky')),
+          ...(await clippedTexts(page, view)),
+          ...(await smallTexts(page, hasDetails ? 12 : leastPx, `${view} [data-diagram]`)),
+        ];
         await expect
           .poll(problems, { message: `${name} at ${width} px, Details ${hasDetails}`, timeout: 20_000 })
           .toEqual([]);

@@ -98,7 +98,7 @@ export function RoundMessages({ round, state, subject, fitted, isNarrated }: Rou
           ),
         )}
       </Lines>
-      {drawn.map(({ flight, content, box }) => {
+      {drawn.map(({ flight, content, isNamed, box }) => {
         if (box === undefined) return null;
 
         const tone = isLost(flight) ? 'bad' : toneOf(flight);
@@ -114,6 +114,7 @@ export function RoundMessages({ round, state, subject, fitted, isNarrated }: Rou
               return () => void labels.current.delete(flight.id);
             }}
           >
+            {isNamed && typeof content !== 'string' && 'gossip'}
             {typeof content === 'string' ? content : <CarriedTable counters={content} />}
           </div>
         );
@@ -139,16 +140,16 @@ function withLabels(
   const columnWidth = ([node, counter]: Counters[number]) =>
     8 + Math.max(estimateWidth(truncateMiddle(node, 4), FONT.small), estimateWidth(`${counter}`, 16));
 
-  const labelOn = (path: LinkPath, content: string | Counters) => {
+  const labelOn = (path: LinkPath, content: string | Counters, isNamed = false) => {
     const isText = typeof content === 'string';
     const width = isText
       ? 16 + estimateWidth(content, FONT.small)
-      : content.reduce((sum, each) => sum + columnWidth(each), 16 + TABLE_NAME_WIDTH);
+      : content.reduce((sum, each) => sum + columnWidth(each), isNamed ? 16 + TABLE_NAME_WIDTH : 16);
     const boxes = RESTS.map(({ share, shift }) => {
       const { x, y } = path.at(share);
       return boxAround({ x, y: y + shift }, width, isText ? PILL_HEIGHT : TABLE_HEIGHT);
     });
-    return { content, box: content.length === 0 ? undefined : place(boxes) };
+    return { content, isNamed, box: content.length === 0 ? undefined : place(boxes) };
   };
 
   return links
@@ -157,9 +158,11 @@ function withLabels(
       (a, b) => Number(Array.isArray(b.content)) - Number(Array.isArray(a.content)) || a.path.length - b.path.length,
     )
     .map(({ flight, path, content }) => {
-      const label = labelOn(path, content ?? '');
-      const lacksRoom = label.box === undefined && Array.isArray(content);
-      return { flight, path, ...(lacksRoom ? labelOn(path, 'gossip') : label) };
+      // A table that lacks room gives up its name, and then its counters.
+      let label = labelOn(path, content ?? '', true);
+      for (const smaller of Array.isArray(content) ? [content, 'gossip'] : [])
+        if (label.box === undefined) label = labelOn(path, smaller);
+      return { flight, path, ...label };
     });
 }
 
@@ -185,19 +188,14 @@ function confirmationText(flight: Flight, suspects: readonly NodeId[]): string {
 
 /** The sender's table, one column for each node. */
 function CarriedTable({ counters }: { readonly counters: Counters }) {
-  return (
-    <>
-      gossip
-      {counters.map(([node, counter]) => (
-        <span
-          key={node}
-          data-counter={node}
-          className={`text-center leading-[1.15] ${counter === 'down' ? 'text-bad' : ''}`}
-        >
-          <span className="block font-normal">{truncateMiddle(node, 4)}</span>
-          <b className="text-sm">{counter}</b>
-        </span>
-      ))}
-    </>
-  );
+  return counters.map(([node, counter]) => (
+    <span
+      key={node}
+      data-counter={node}
+      className={`text-center leading-[1.15] ${counter === 'down' ? 'text-bad' : ''}`}
+    >
+      <span className="block font-normal">{truncateMiddle(node, 4)}</span>
+      <b className="text-sm">{counter}</b>
+    </span>
+  ));
 }
