@@ -28,8 +28,8 @@ interface GossipCardProps {
 
 /** Cards glide when a partition regroups them, as in the Ring view. */
 const GLIDE = 'ease-in-out contain-layout motion-safe:transition-[top,left] motion-safe:duration-700';
-/** A narrower card leaves the suspicion timeout out of its bar. */
-const ROOMY_WIDTH = 200;
+/** A narrower card leaves out the suspicion timeout and the confirmations. */
+const ROOMY_WIDTH = 215;
 
 const STATUS_LOOKS = {
   up: { text: '', bar: 'bg-ink-2/35' },
@@ -60,7 +60,8 @@ export function GossipCard({ node, state, box, subject, changed, isActing, hasAl
   const belief = node === subject ? undefined : entries?.get(subject);
   const condition = own?.paused ? 'paused' : isIsolated(view, node) ? 'isolated' : undefined;
   const isLearned = lastSuspicion(state, { subject, observer: node })?.verdict?.from !== undefined;
-  const verdict = belief && <Verdict {...{ subject, belief, isLearned }} />;
+  const isRoomy = box.width > ROOMY_WIDTH;
+  const verdict = belief && <Verdict {...{ subject, belief, isLearned, isRoomy }} />;
 
   return (
     <NodeBox
@@ -83,7 +84,7 @@ export function GossipCard({ node, state, box, subject, changed, isActing, hasAl
           />
         ))}
       </div>
-      {belief !== undefined && <Silence {...{ state, subject, belief }} isRoomy={box.width > ROOMY_WIDTH} />}
+      {belief !== undefined && <Silence {...{ state, subject, belief, isRoomy }} />}
     </NodeBox>
   );
 }
@@ -91,10 +92,11 @@ export function GossipCard({ node, state, box, subject, changed, isActing, hasAl
 interface BeliefProps {
   readonly subject: NodeId;
   readonly belief: MemberStatusView;
+  readonly isRoomy: boolean;
 }
 
 /** A bar that fills until the silence becomes a suspicion. */
-function Silence({ state, subject, belief, isRoomy }: BeliefProps & { state: GossipState; isRoomy: boolean }) {
+function Silence({ state, subject, belief, isRoomy }: BeliefProps & { readonly state: GossipState }) {
   const { status, roseAt } = belief;
   const limit = status === 'up' && isRoomy ? ` of ${durationText(state.settings.suspectAfterMs)}` : '';
   const text = `${subject} silent for ${ageText(state.at - roseAt)}${limit}`;
@@ -118,15 +120,15 @@ function Silence({ state, subject, belief, isRoomy }: BeliefProps & { state: Gos
 }
 
 /** `isLearned` is set if gossip brought the news, and not the node's own suspicion. */
-function Verdict({ subject, belief, isLearned }: BeliefProps & { readonly isLearned: boolean }) {
+function Verdict({ subject, belief, isRoomy, isLearned }: BeliefProps & { readonly isLearned: boolean }) {
   const { status, confirmers, needed } = belief;
   if (status === 'up') return null;
 
-  const confirmed = confirmers.length === 0 ? '' : `: ${confirmers.length} of ${needed} confirm`;
+  const confirmed = confirmers.length === 0 || !isRoomy ? '' : `: ${confirmers.length} of ${needed} confirm`;
   const verdict = isLearned ? `heard ${subject} is down` : `marked ${subject} down`;
   const text = status === 'down' ? verdict : `suspects ${subject}${confirmed}`;
   return (
-    <span title={text} className={STATUS_LOOKS[status].text}>
+    <span title={text} className={`block truncate ${STATUS_LOOKS[status].text}`}>
       {text}
     </span>
   );
