@@ -19,7 +19,7 @@ const transport = (page: Page) => inPage(page, (lab) => lab.status().transport);
 const PUT = [
   'phone asks n2 to put cart = “pen”.',
   'n2 stores “pen” and sends it to n1 and n5. It needs W=2 copies stored.',
-  /^n2 and n\d have acknowledged \(W=2\), so n2 tells phone that the put succeeded\.$/,
+  /^n2 and n\d have acknowledged \(W=2\), so n2 tells phone that the put succeeded, without waiting for n\d\.$/,
 ] as const;
 
 async function openPlaying(page: Page): Promise<void> {

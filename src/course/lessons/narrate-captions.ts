@@ -12,6 +12,9 @@ import type { Render } from './narrate-task';
  */
 export type CaptionRules = Readonly<Record<string, string | boolean>>;
 
+/** A lesson explains these in its own words, when it has introduced contexts. */
+const ON_REQUEST = ['write-replaces', 'outdated-stored'];
+
 interface Focus {
   readonly key?: string | undefined;
   readonly node?: NodeId | undefined;
@@ -34,7 +37,7 @@ export function narrateCaptions(
     .filter(({ kind }) => typeof rules[kind] === 'string')
     .map((event) => ({ ...event, tone: 'neutral' as const, text: '' }));
   for (const beat of [...beats, ...captionedEvents].sort((a, b) => a.at - b.at)) {
-    const rule = rules[beat.kind] ?? rules['*'] ?? true;
+    const rule = rules[beat.kind] ?? (ON_REQUEST.includes(beat.kind) ? false : (rules['*'] ?? true));
     if (beat.at <= from || rule === false) continue;
     const names = new Map(scope.names).set('beat', { kind: 'value', value: beat });
     const text = rule === true ? beat.text : render(rule, { ...scope, names });

@@ -121,7 +121,7 @@ const FURTHER_CASES: Cases = {
     never: /(stale:|misses) “early”/,
   },
   'dc-siblings': {
-    says: ['returns both “b” and “c”', 'sends them the missing versions'],
+    says: ['returns both “b” and “c”', 'sends them “b” and “c”'],
     never: /are stale|newest version/,
   },
   'restore-older': {
@@ -136,7 +136,7 @@ const FURTHER_CASES: Cases = {
   },
   'delete-unseen': { says: ['phone asks n2 to get', 'it survives a delete that had not seen it'], never: /stale/ },
   'blind-deletes': {
-    says: ['c deleted cart without a context, so it does not replace “a”'],
+    says: ['c deleted cart without a context (a record of what it has seen), so it does not replace “a”'],
     never: /replace the delete/,
   },
   'lost-delete': {

@@ -34,6 +34,7 @@ it('tells a hinted handoff from the crash to the deleted hint', async () => {
     [
       "n5 crashes.",
       "phone asks n2 to put cart = “pen, cup”.",
+      "phone wrote “pen” itself, so “pen, cup” replaces it.",
       "n2 stores “pen, cup” and sends it to n1 and n5. It needs W=2 copies stored.",
       "n2’s write does not reach n5, because n5 is down.",
       "n2 and n1 have acknowledged (W=2), so n2 tells phone that the put succeeded.",
@@ -232,13 +233,15 @@ it('gives a third routine request one beat, and a request after a fault all of t
   expect(story).toMatchInlineSnapshot(`
     [
       "phone asks n2 to put cart = “ink”.",
+      "phone wrote “pen” itself, so “ink” replaces it.",
       "n2 stores “ink” and sends it to n1 and n5. It needs W=2 copies stored.",
-      "n2 and n1 have acknowledged (W=2), so n2 tells phone that the put succeeded.",
+      "n2 and n1 have acknowledged (W=2), so n2 tells phone that the put succeeded, without waiting for n5.",
       "n2 and n1 acknowledge phone’s put cart = “cup”.",
       "n4 crashes.",
       "phone asks n2 to put cart = “mug”.",
+      "phone wrote “cup” itself, so “mug” replaces it.",
       "n2 stores “mug” and sends it to n1 and n5. It needs W=2 copies stored.",
-      "n2 and n5 have acknowledged (W=2), so n2 tells phone that the put succeeded.",
+      "n2 and n5 have acknowledged (W=2), so n2 tells phone that the put succeeded, without waiting for n1.",
     ]
   `);
 });
@@ -325,8 +328,8 @@ it('finishes the sentence when a read repairs all three replicas', async () => {
     },
     { settings: { w: 1, hintedHandoff: false, antiEntropy: false } },
   );
-  expect(story.filter((text) => text.includes('were behind'))).toEqual([
-    expect.stringMatching(/sends them the missing versions \(read repair\)\.$/),
+  expect(story.filter((text) => text.includes('(read repair)'))).toEqual([
+    expect.stringMatching(/sends them 4 siblings \(read repair\)\.$/),
   ]);
 });
 

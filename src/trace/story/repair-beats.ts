@@ -3,7 +3,8 @@
 import type { NodeId } from '../../base/ids';
 import { covers, versionId } from '../events/causality';
 import { obstacleBetween } from '../facts/faults';
-import { type ReplicaStatus, responseStatus } from '../facts/replicas';
+import { outranks, type ReplicaStatus, responseStatus } from '../facts/replicas';
+import { fateOfVersion } from '../facts/write-fate';
 import { hintKey } from '../projections/hints';
 import { setBounded } from '../views/bounded';
 import type { Beat } from './beat';
@@ -13,7 +14,7 @@ import type { RequestBeats } from './request-beats';
 import { explainSiblings } from './response-beats';
 import type { Finding } from './statements/repair-statements';
 import type { Statement } from './statements/statement';
-import { versionsText } from './statements/terms';
+import { type Named, versionsText } from './statements/terms';
 
 const MAX_REMEMBERED = 2_000;
 /** The Merkle view narrates at most one round without a difference in this much lab time. */
@@ -156,13 +157,47 @@ export class RepairBeats {
     const [status = 'current', ...others] = new Set(listed.map(statusOf));
 
     const finding = had === undefined ? 'unknown' : FINDINGS[others.length === 0 ? status : 'current'];
-    const isLastWriteWins = this.facts.settings?.conflicts === 'last-write-wins';
-    const statement = { kind: 'read-repair-sent', node, to: stale, finding, areEmpty, held, isLastWriteWins } as const;
+    const sent = read.hasRaced ? undefined : this.mergedResult(event, read.returned);
+    const statement = { kind: 'read-repair-sent', node, to: stale, finding, areEmpty, held, sent } as const;
     const nodes = [...new Set([node, ...stale])];
     this.list.extend(earlier, { statement, topic: 'read-repair', tone: 'waiting', nodes, key, request });
   }
 
-  private store({ node, key, cause, siblings, at }: NodeEvent<'VersionStored'>): void {
+  /** Returns the versions that remain when the responses of a read are merged. */
+  private mergedResult({ request, key }: NodeEvent<'ReadRepairSent'>, returned: ReadonlyMap<NodeId, readonly Named[]>) {
+    const { view, settings, isFullyTraced } = this.facts;
+    const { replicas = [] } = view.requests.recent.get(request) ?? {};
+    const responses = replicas.flatMap(({ node, state }) => (state === 'acknowledged' && returned.get(node)) || []);
+    const known = [...(view.versions.get(key)?.versions.values() ?? [])];
+    const all = known.filter(({ id }) => responses.some((version) => version.id === id));
+
+    const merged = all.filter(
+      (version) => !all.some((other) => outranks(other, version, settings) ?? covers(other.context, version.dot)),
+    );
+    return isFullyTraced && merged.length > 0 ? this.facts.names(key, merged) : undefined;
+  }
+
+  /** Explains a value that the node stores although a write has replaced it. Returns false if there is none. */
+  private explainOutdated({ node, key, siblings, clock }: NodeEvent<'VersionStored'>, topic: Beat['topic']): boolean {
+    const { facts } = this;
+    if (!facts.isFullyTraced || facts.settings?.conflicts === 'last-write-wins') return false;
+
+    for (const { dot, value } of siblings) {
+      const fate = value && fateOfVersion(facts.view, key, versionId(dot));
+      if (fate?.kind !== 'replaced' || !covers(fate.by.context, dot) || covers(clock, fate.by.dot)) continue;
+
+      const isNew = facts.stored(node, key)?.some(({ id }) => id === fate.version.id) !== true;
+      const versions = { version: facts.name(key, fate.version), by: facts.name(key, fate.by) };
+      const statement = { kind: 'outdated-stored', node, ...versions, isNew } as const;
+      this.list.add({ statement, topic, tone: 'waiting', nodes: [node], key });
+      return true;
+    }
+    return false;
+  }
+
+  private store(event: NodeEvent<'VersionStored'>): void {
+    const { node, key, cause, siblings, at } = event;
+    if (cause === 'streamed' && this.list.isSelected(key) && this.explainOutdated(event, 'ring')) return;
     if (cause === 'recovered' || cause === 'coordinated') return;
 
     const before = this.facts.stored(node, key);
@@ -188,6 +223,8 @@ export class RepairBeats {
     const isConflict = siblings.length > 1 && siblings.length > (before?.length ?? 0);
     if (isConflict && this.isNewConflict(ids.join(), key, by === undefined)) {
       for (const { dot } of siblings) this.requests.narrateInFull(this.facts.write(key, dot)?.request);
+      if (this.explainOutdated(event, topic)) return;
+
       const statement = { kind: 'siblings-stored', node, versions: this.facts.names(key, siblings) } as const;
       this.list.add({ statement, topic, tone: 'waiting', nodes: [node], key });
       for (const why of explainSiblings(key, siblings, this.facts, [node])) this.list.add({ ...why, topic, key });
@@ -208,6 +245,7 @@ export class RepairBeats {
     const repair = { node, key: facts.keyName(key), by, versions, isUnchanged, replaced, missed } as const;
     const tone = isUnchanged ? 'neutral' : 'success';
     this.list.add({ statement: { kind: 'replica-repaired', ...repair }, topic, tone, nodes: [node], key });
+    if (!isUnchanged) this.explainOutdated(event, topic);
   }
 
   /** A conflict that a write meets at its own coordinator is explained with the response, and not again here. */

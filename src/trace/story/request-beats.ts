@@ -9,7 +9,7 @@ import { pushBounded, setBounded } from '../views/bounded';
 import type { Beat } from './beat';
 import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
-import { describeResponse, describeRoutineRequest, type Sentence } from './response-beats';
+import { describeResponse, describeRoutineRequest, explainReplacement, type Sentence } from './response-beats';
 import type { AfterTimeout, Surplus } from './statements/request-statements';
 import type { Statement } from './statements/statement';
 import { entryNodes, operationOf, quorumOf, responseTexts, type StoryRequest } from './story-request';
@@ -26,6 +26,8 @@ export class RequestBeats {
   readonly open = new Map<RequestId, StoryRequest>();
   readonly followed: StoryRequest[] = [];
   private readonly timesSeen = new Map<string, number>();
+  /** The request that last waited at a paused node, for each client. */
+  private readonly stalled = new Map<string | undefined, RequestId>();
   private latest: NodeEvent<'RequestReceived'> | undefined;
   /** The followed request of each message in flight. */
   private readonly messages = new Map<string, StoryRequest>();
@@ -40,11 +42,9 @@ export class RequestBeats {
   ) {}
 
   add(event: NodeEvent): void {
-    if (event.kind === 'LabOpened') {
-      this.open.clear();
-      this.followed.length = 0;
-      this.messages.clear(); // a new session uses the same message ids again
-    } else if (event.kind === 'RequestReceived') this.receive(event);
+    if (event.kind === 'LabOpened') this.endSession();
+    else if (event.kind === 'RequestStalled') setBounded(this.stalled, event.client, event.request, MAX_KEPT);
+    else if (event.kind === 'RequestReceived') this.receive(event);
     else if (event.kind === 'MessageLost') this.loseMessage(event);
     else if ('request' in event && event.request !== undefined) {
       const request =
@@ -60,6 +60,18 @@ export class RequestBeats {
   narrateInFull(id: RequestId | undefined): void {
     const request = this.followed.find(({ received }) => received.request === id);
     if (request !== undefined) markUnusual(request);
+  }
+
+  private endSession(): void {
+    for (const request of this.followed.splice(0)) {
+      if (request.isAnswered || request.received.op === 'get') continue;
+      const statement = { kind: 'write-interrupted', ...operationOf(request, this.facts) } as const;
+      this.list.add(draftOf(request, { statement, tone: 'waiting', nodes: [] }));
+    }
+
+    this.open.clear();
+    this.stalled.clear();
+    this.messages.clear(); // a new session uses the same message ids again
   }
 
   private receive(received: NodeEvent<'RequestReceived'>): void {
@@ -81,6 +93,7 @@ export class RequestBeats {
       replacements: new Set(),
       responders: [],
       returned: new Map(),
+      hasRaced: false,
       readFromHint: new Set(),
       statuses: new Map(),
       counted: 0,
@@ -98,7 +111,8 @@ export class RequestBeats {
     if (!isFollowed) return;
     pushBounded(this.followed, request, MAX_KEPT);
     const nodes = entryNodes(request);
-    const statement = { kind: 'request-sent', ...operationOf(request, this.facts), via: nodes[0] } as const;
+    const wasStalled = nodes.length > 0 && this.stalled.get(received.client) === received.request;
+    const statement = { kind: 'request-sent', ...operationOf(request, this.facts), via: nodes[0], wasStalled } as const;
     request.opening = this.list.add(draftOf(request, { statement, nodes }));
   }
 
@@ -175,7 +189,11 @@ export class RequestBeats {
           this.facts.settings?.conflicts === 'last-write-wins' &&
           overwrittenDots(event).length === 0 &&
           event.replaced.some((dot) => !covers(event.context, dot));
-        if (discards || write.keeps !== undefined) markUnusual(request);
+        const reason = request.isClockGiven ? undefined : explainReplacement(request, event, this.facts);
+        const isUnread = reason !== undefined && reason.seenIn !== 'get' && !reason.isOwn;
+        if (discards || isUnread || write.keeps !== undefined) markUnusual(request);
+        if (reason !== undefined) this.step(request, { statement: reason, nodes: [node] });
+
         const statement = this.sending(request, 'ReplicatePut', node, []);
         this.step(request, { statement, nodes: [node], details: [write.created] });
         request.isClockGiven = request.detail === 'full';
@@ -265,10 +283,13 @@ export class RequestBeats {
     };
   }
 
-  private recordRead({ returned, readFromHint, statuses, received: { key } }: StoryRequest, node: NodeId): void {
+  private recordRead(request: StoryRequest, node: NodeId): void {
+    const { returned, readFromHint, statuses } = request;
+    const { key, at } = request.received;
     const { view, isFullyTraced } = this.facts;
     if (!isFullyTraced || returned.has(node)) return;
 
+    request.hasRaced ||= (view.versions.get(key)?.holders.get(node)?.since ?? at) > at;
     const { holds, status } = responseStatus(view, key, node);
     const versions = holds.flatMap((id) => view.versions.get(key)?.versions.get(id) ?? []);
     if (versions.length === 0) return;
@@ -283,6 +304,7 @@ export class RequestBeats {
     const { all = false } = request.received;
     const counts = answered > request.counted;
     request.counted = answered;
+    if (replica === node && found !== undefined) this.recordRead(request, node);
     if (request.isDecided || (answered > needed && !all) || (replica === node && found === undefined)) return;
     const nodes = [...new Set([replica, node])];
     const dc = this.facts.view.nodes.get(replica)?.dc;
@@ -293,7 +315,6 @@ export class RequestBeats {
       return;
     }
 
-    if (replica === node) this.recordRead(request, node);
     const versions = found ? request.returned.get(replica) : [];
     const isHint = request.readFromHint.has(replica);
     this.step(request, {

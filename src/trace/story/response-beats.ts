@@ -3,6 +3,7 @@ import type { NodeId } from '../../base/ids';
 import { overloadedNodesOf, type UnmetCondition } from '../../base/reasons';
 import { covers, versionId } from '../events/causality';
 import { LAB, type SiblingSummary } from '../events/event';
+import { obstacleBetween } from '../facts/faults';
 import { isSameWrite } from '../facts/overwrite';
 import { diagnoseRead, findBackwardRead, revealsUnknownWrite } from '../facts/read-diagnosis';
 import { fateOfVersion, sawOnlyDuplicate, survivesDelete } from '../facts/write-fate';
@@ -11,7 +12,7 @@ import type { Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
 import { tombstoneFate } from './fate-text';
 import type { FailureCause, ReadResult } from './statements/response-statements';
-import type { Statement } from './statements/statement';
+import type { Statement, StatementOfKind } from './statements/statement';
 import { failureOf } from './statements/wording';
 import { entryNodes, operationOf, quorumOf, responseTexts, type StoryRequest } from './story-request';
 
@@ -46,8 +47,17 @@ const nodesOf = ({ received, responders }: StoryRequest): readonly NodeId[] => [
   ...new Set([received.node, ...responders]),
 ];
 
-const valuesOf = ({ siblings = [] }: Response): readonly SiblingSummary[] =>
+const valuesOf = ({ siblings = [] }: Pick<Response, 'siblings'>): readonly SiblingSummary[] =>
   siblings.filter(({ value }) => value !== undefined);
+
+/** The replicas that can still respond. Their messages are in the picture while the caption names the others. */
+function stragglersOf({ request, node }: Response, { view, settings }: ClusterFacts): readonly NodeId[] {
+  const { coordinator, replicas = [] } = view.requests.recent.get(request) ?? {};
+  if (coordinator !== node || settings?.consistency !== 'ap') return [];
+
+  const waiting = replicas.flatMap((replica) => (replica.state === 'waiting' ? replica.node : []));
+  return waiting.filter((replica) => replica !== node && obstacleBetween(view, node, replica) === undefined);
+}
 
 const caution = (statement: Statement, nodes: readonly NodeId[]): Sentence => ({ statement, tone: 'waiting', nodes });
 
@@ -101,9 +111,8 @@ function describeRead(request: StoryRequest, response: Response, facts: ClusterF
   const differ = new Set(responseTexts(request).filter((text) => text !== undefined)).size > 1;
   const best = facts.settings?.conflicts === 'last-write-wins' ? 'latest-timestamp' : 'newest';
   const choice = differ && result.values.length > 0 ? best : undefined;
-  return [
-    { statement: { kind: 'read-returned', ...result, by: request.responders, quorum, choice }, tone: 'success', nodes },
-  ];
+  const responses = { by: request.responders, stragglers: stragglersOf(response, facts), quorum };
+  return [{ statement: { kind: 'read-returned', ...result, ...responses, choice }, tone: 'success', nodes }];
 }
 
 // A read that missed an acknowledged write is explained as stale instead.
@@ -161,6 +170,31 @@ export function explainSiblings(
   return [caution({ kind: 'siblings-explained', ...conflict, isBlind: later.context.length === 0 }, nodes)];
 }
 
+/** Names the values that a write replaces because its client's previous response had them (rule 9). */
+export function explainReplacement(
+  { received: { client, at } }: StoryRequest,
+  minted: NodeEvent<'VersionMinted'>,
+  facts: ClusterFacts,
+): StatementOfKind<'write-replaces'> | undefined {
+  const { key, context } = minted;
+  const { consistency, conflicts } = facts.settings ?? {};
+  if (client === undefined || consistency !== 'ap' || conflicts === 'last-write-wins') return undefined;
+
+  const previous = [...facts.view.requests.recent.values()].findLast(
+    (other) => other.client === client && other.key === key && other.outcome === 'ok' && (other.answeredAt ?? at) <= at,
+  );
+  if (previous === undefined || previous.merged !== undefined) return undefined;
+
+  const replaced = facts.names(
+    key,
+    valuesOf(previous).filter(({ dot }) => covers(context, dot)),
+  );
+  if (replaced.length === 0) return undefined;
+
+  const isOwn = replaced.every(({ id }) => id === (previous.minted && versionId(previous.minted)));
+  return { kind: 'write-replaces', client, value: facts.name(key, minted), replaced, seenIn: previous.op, isOwn };
+}
+
 function describeWrite(request: StoryRequest, response: Response, facts: ClusterFacts): [Sentence, ...Sentence[]] {
   const { node, op, key, needed, siblings = [] } = response;
   const write = {
@@ -168,6 +202,7 @@ function describeWrite(request: StoryRequest, response: Response, facts: Cluster
     client: request.received.client,
     op,
     by: request.responders,
+    stragglers: stragglersOf(response, facts),
     quorum: quorumOf(request, needed),
   };
   const success: Sentence = {

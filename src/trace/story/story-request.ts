@@ -25,6 +25,8 @@ export interface StoryRequest {
   responders: NodeId[];
   /** What each replica held when it responded to a read. */
   readonly returned: Map<NodeId, readonly Named[]>;
+  /** A replica changed while the read was under way, so it may have read its disk before that. */
+  hasRaced: boolean;
   /** The nodes that held those versions only as hints. */
   readonly readFromHint: Set<NodeId>;
   /** How those versions compared with the key's current ones at that moment. */

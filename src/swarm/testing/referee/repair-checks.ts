@@ -110,12 +110,17 @@ export const REPAIR_CHECKS: Checks<StatementOf<typeof REPAIR_WORDINGS>> = {
   }),
   'hints-summarised': ({ count }, m) => ({ countsTheDeliveries: countOf(m, 'HintDeleted') === count }),
 
-  'read-repair-sent': ({ node, to, areEmpty, held }, m) => {
+  'read-repair-sent': ({ node, to, areEmpty, held, sent }, m) => {
     const peers = to.filter((peer) => peer !== node);
     const responseOf = (peer: NodeId) => m.received('ReturnReplica', peer, node).map(({ message }) => message.set);
     return {
       isEnabled: m.settings.readRepair || m.settings.consistency === 'cp',
       isSent: peers.every((peer) => m.sent('RepairReplica', node, peer).at(-1)?.at === m.at),
+      sendsThose:
+        !sent ||
+        peers.every((peer) =>
+          m.sent('RepairReplica', node, peer).some(({ message }) => areSame(idsIn(message.set), idsOf(sent))),
+        ),
       hadNoValue: !areEmpty || peers.every((peer) => responseOf(peer).some((set) => idsIn(set).length === 0)),
       hadOnlyThose: !held || peers.every((peer) => responseOf(peer).some((set) => areSame(idsIn(set), idsOf(held)))),
     };
@@ -141,6 +146,17 @@ export const REPAIR_CHECKS: Checks<StatementOf<typeof REPAIR_WORDINGS>> = {
   'siblings-stored': ({ node, versions }, m) => ({
     hasThoseVersions: versions.length > 1 && m.replica(node).some((set) => areSame(idsIn(set), idsOf(versions))),
   }),
+  'outdated-stored': ({ node, version, by, isNew }, m) => {
+    const [old, write] = [m.version(version), m.version(by)];
+    if (old === undefined || write === undefined) return { exist: false };
+
+    const states = m.replica(node);
+    return {
+      wasReplaced: hasSeen(write.created.context, old.created.dot),
+      lacksTheWrite: states.some((set) => idsIn(set).includes(old.id) && !hasSeen(set?.clock ?? [], write.created.dot)),
+      isNew: !isNew || states.some((set) => !idsIn(set).includes(old.id)),
+    };
+  },
 
   'merkle-roots-agree': (pair, m) => ({ agree: latestAnswer(pair, m)?.differing?.length === 0 }),
   'merkle-roots-differ': (pair, m) => ({ differ: (latestAnswer(pair, m)?.differing?.length ?? 0) > 0 }),

@@ -50,6 +50,12 @@ export const REQUEST_CHECKS: Checks<StatementOf<typeof REQUEST_WORDINGS>> = {
     reachesItsNode:
       sent.via === undefined ||
       sent.via === m.witness.clientInputs.find(({ request }) => request === m.subject.request)?.node,
+    waitedAtAPausedNode: !sent.wasStalled || m.was(sent.via as NodeId, 'paused', m.operation?.sentAt ?? m.at),
+  }),
+  'write-interrupted': (write, m) => ({
+    ...operationClaims(write, m),
+    isAReload: m.events('LabOpened').some(({ session }) => session > 1),
+    hasNoResponse: m.attempt?.end === undefined,
   }),
   'request-forwarded': ({ node, to }, m) => ({ isSent: m.sent('CoordinateWrite', node, to).length > 0 }),
   'request-queued': ({ node, waitUs }, m) => ({
@@ -57,6 +63,26 @@ export const REQUEST_CHECKS: Checks<StatementOf<typeof REQUEST_WORDINGS>> = {
     waitsThatLong: m.eventsOf(node, 'RequestQueued').some((queued) => queued.waitUs === waitUs),
   }),
 
+  'write-replaces': ({ client, value, replaced, seenIn, isOwn }, m) => {
+    const { created, attempt } = m.version(value) ?? {};
+    const earlier = m.operations.filter(
+      ({ op, key, endedAt, attempts }) =>
+        op === seenIn &&
+        key === m.key &&
+        endedAt <= m.at &&
+        attempts.some(({ received }) => received?.client === client),
+    );
+    const areAmong = (ids: readonly unknown[]) => replaced.every(({ id }) => ids.includes(id));
+    return {
+      isTheRequestsVersion: attempt === m.attempt && attempt?.received?.client === client,
+      replacesThem: replaced.every((old) => {
+        const dot = m.version(old)?.created.dot;
+        return dot !== undefined && hasSeen(created?.context ?? [], dot);
+      }),
+      hasSeenThem: earlier.some(({ response }) => areAmong(idsIn(response))),
+      wroteIt: !isOwn || earlier.some(({ versions }) => areAmong(idsOf(versions))),
+    };
+  },
   'write-stored': ({ node, value, keeps, isUncertain, to, quorum }, m) => {
     const carries = (peer: NodeId) =>
       m

@@ -79,6 +79,13 @@ const haveResponded = (by: Nodes, m: Moment): boolean =>
       m.received('ReturnReplica', node).length + m.received('AcknowledgePut', node).length > 0,
   );
 
+const areOutstanding = (stragglers: Nodes, m: Moment): boolean =>
+  stragglers.every(
+    (node) =>
+      m.sent('ReplicatePut', undefined, node).length + m.sent('ReadReplica', undefined, node).length > 0 &&
+      !haveResponded([node], m.with({ at: m.at - 1 })),
+  );
+
 const isFallback = (m: Moment, node: NodeId, since: number): boolean =>
   m.nodes.some((each) => m.knowledge(each, since).some((known) => !m.homeReplicas(known).includes(node)));
 
@@ -161,8 +168,9 @@ function causeClaims(cause: FailureCause | undefined, m: Moment): Claims {
 }
 
 export const RESPONSE_CHECKS: Checks<StatementOf<typeof RESPONSE_WORDINGS>> = {
-  'write-succeeded': ({ node, by, quorum }, m) => ({
+  'write-succeeded': ({ node, by, stragglers, quorum }, m) => ({
     ...writeClaims(by, m),
+    areOutstanding: areOutstanding(stragglers, m),
     isTheEntryNode: m.attempt?.via === node,
     isThatQuorum: isQuorumRight(quorum, m) && (by.length === 0 || by.length >= quorum.needed),
   }),
@@ -172,6 +180,7 @@ export const RESPONSE_CHECKS: Checks<StatementOf<typeof RESPONSE_WORDINGS>> = {
   'read-returned': (read, m) => ({
     ...readClaims(read, m),
     haveResponded: haveResponded(read.by, m),
+    areOutstanding: areOutstanding(read.stragglers, m),
     isThatQuorum: isQuorumRight(read.quorum, m),
     usesTimestamps: read.choice !== 'latest-timestamp' || m.settings.conflicts === 'last-write-wins',
   }),

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../base/ids';
 import { joinWithAnd } from '../../../base/text/format-list';
 import { countText, sizeText, timeSpanText } from '../../text/units';
-import { type KeyName, type Named, versionsText, type Wording } from './terms';
+import { type KeyName, type Named, versionsText, type Wording, writeText } from './terms';
 import { agree, nodesText } from './wording';
 
 type Nodes = readonly NodeId[];
@@ -58,6 +58,13 @@ export const REPAIR_WORDINGS = {
     [versionsText(versions), `${versions.length} versions`].map(
       (what) => `${node} now has ${what}. It keeps ${versions.length > 2 ? 'them all' : 'both as siblings'}.`,
     ),
+  'outdated-stored': ({ node, version, by, isNew }: { node: NodeId; version: Named; by: Named; isNew: boolean }) => {
+    const has = `${node} ${isNew ? 'receives' : 'still has'} an outdated`;
+    return [
+      `${has} copy, ${version.text}: ${writeText(by)} replaced it, but ${node} lacks that write.`,
+      `${has} value, and lacks the write that replaced it.`,
+    ];
+  },
 
   'merkle-roots-agree': (pair: Pair) =>
     `${pairText(pair)} have equal root hashes for one range, so it needs no repair.`,
@@ -100,31 +107,25 @@ export const REPAIR_WORDINGS = {
   },
 };
 
-/** `held` is what a single stale replica responded with. */
+/** `held` is what a single stale replica responded with, and `sent` is the merged result, if the trace shows it. */
 function readRepairText(repair: {
   node: NodeId;
   to: Nodes;
   finding: Finding;
   areEmpty: boolean;
   held: Versions | undefined;
-  isLastWriteWins: boolean;
+  sent: Versions | undefined;
 }): Wording {
-  const { node, to, finding, areEmpty, held, isLastWriteWins } = repair;
-  const versions = isLastWriteWins
-    ? 'the winning version'
-    : finding === 'stale'
-      ? 'the newest version'
-      : 'the missing versions';
-  const sends = `sends ${agree(to, 'it', 'them')} ${areEmpty ? 'what it read' : versions}`;
-  const action = `so ${node} ${to.length === 1 && to[0] === node ? 'updates itself' : sends} (read repair).`;
-  const found = `${nodesText(to)} ${FINDINGS[finding][to.length === 1 ? 0 : 1]}`;
+  const { node, to, finding, areEmpty, held, sent } = repair;
+  const action = (what: string) =>
+    `so ${node} ${to.length === 1 && to[0] === node ? 'updates itself' : `sends ${agree(to, 'it', 'them')} ${what}`} (read repair).`;
+  const found = `${nodesText(to)} ${areEmpty ? `${agree(to, 'has', 'have')} no value` : FINDINGS[finding][to.length === 1 ? 0 : 1]}`;
 
-  return [
-    ...(areEmpty ? [`The read found that ${nodesText(to)} ${agree(to, 'has', 'have')} no value, ${action}`] : []),
-    ...(held === undefined ? [] : [`The read found that ${found}, with only ${versionsText(held)}, ${action}`]),
-    `The read found that ${found}, ${action}`,
-    `${nodesText(to)} ${finding === 'unknown' ? 'may have been' : agree(to, 'was', 'were')} behind, ${action}`,
-  ];
+  return [...(sent === undefined ? [] : [versionsText(sent)]), 'what it read'].flatMap((what) => [
+    ...(held === undefined ? [] : [`The read found that ${found}, with only ${versionsText(held)}, ${action(what)}`]),
+    `The read found that ${found}, ${action(what)}`,
+    `${nodesText(to)} ${finding === 'unknown' ? 'may have been' : agree(to, 'was', 'were')} behind, ${action(what)}`,
+  ]);
 }
 
 /**

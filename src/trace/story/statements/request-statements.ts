@@ -4,7 +4,7 @@ import { joinWithAnd } from '../../../base/text/format-list';
 import type { Clock, MessageKind, Operation } from '../../events/event';
 import { clockText } from '../../text/shared-text';
 import { countText, timeSpanText } from '../../text/units';
-import { type KeyName, type Named, type Quorum, quorumText, versionsText, type Wording } from './terms';
+import { type KeyName, type Named, type Quorum, quorumText, versionsText, type Wording, writeText } from './terms';
 import { agree, clientText, nodesText } from './wording';
 
 type Nodes = readonly NodeId[];
@@ -49,13 +49,20 @@ const LOST_MESSAGES: Partial<Record<MessageKind, string>> = {
 };
 
 export const REQUEST_WORDINGS = {
-  'request-sent': (sent: ClientOperation & { via: NodeId | undefined }) =>
-    `${clientText(sent.client)} ${sent.via === undefined ? 'tries' : `asks ${sent.via}`} to ${operationText(sent)}.`,
+  'request-sent': (sent: ClientOperation & { via: NodeId | undefined; wasStalled: boolean }) =>
+    sent.wasStalled
+      ? `${sent.via} now receives ${clientText(sent.client)}’s ${operationText(sent)}, which waited while it was paused.`
+      : `${clientText(sent.client)} ${sent.via === undefined ? 'tries' : `asks ${sent.via}`} to ${operationText(sent)}.`,
+  'write-interrupted': ({ client, op, value }: ClientOperation) =>
+    [value === undefined ? op : `${op} of ${value.text}`, op].map(
+      (what) => `The reload interrupted ${clientText(client)}’s ${what}, so it may or may not have taken effect.`,
+    ),
   'request-forwarded': ({ node, to }: { node: NodeId; to: NodeId }) =>
     `${node} forwards the write to ${to} and asks it to be the coordinator.`,
   'request-queued': ({ node, waitUs }: { node: NodeId; waitUs: number }) =>
     `${node} is busy, so the request waits ${timeSpanText(waitUs)} in its queue.`,
 
+  'write-replaces': writeReplacesText,
   'write-stored': writeStoredText,
   'version-created': versionCreatedText,
   'write-acknowledged': (response: ReplicaResponse) => {
@@ -99,6 +106,30 @@ export const REQUEST_WORDINGS = {
       ? `${countText(count, 'other request succeeds', 'other requests succeed')}.`
       : `Of ${countText(count, 'other request')}, ${countText(failures, 'fails or times', 'fail or time')} out.`,
 };
+
+/** `seenIn` is the client's last request for the key, whose response had the versions. `isOwn`: it wrote the only one. */
+function writeReplacesText(write: {
+  client: string;
+  value: Named;
+  replaced: readonly Named[];
+  seenIn: Operation;
+  isOwn: boolean;
+}): Wording {
+  const { value, replaced, seenIn, isOwn } = write;
+  const client = clientText(write.client);
+  const seen = (what: string) => {
+    if (isOwn) return `${client} wrote ${what} itself`;
+    return seenIn === 'get'
+      ? `${client} has read ${what}`
+      : `${client} saw ${what} in the response to its last ${seenIn}`;
+  };
+
+  const them = ['it', 'both'][replaced.length - 1] ?? 'them all';
+  return [
+    `${seen(versionsText(replaced))}, so ${writeText(value)} replaces ${them}.`,
+    `${seen(agree(replaced, 'the old value', 'the siblings'))}, so this write replaces ${them}.`,
+  ];
+}
 
 /**
  * `keeps`: under last-write-wins, the coordinator's own version, if it wins against the new one.

@@ -31,6 +31,9 @@ export interface Miss {
   readonly cause: MissCause | undefined;
 }
 
+/** `by` made the quorum. `stragglers` were asked too, and can still respond. */
+type Responses = { readonly by: Nodes; readonly stragglers: Nodes; readonly quorum: Quorum };
+
 export type FailureCause =
   | { readonly kind: 'overloaded'; readonly nodes: Nodes }
   /** `isUpFront`: the coordinator rejected the request without contacting a replica. */
@@ -47,18 +50,12 @@ type UnsuccessfulRequest = {
 };
 
 export const RESPONSE_WORDINGS = {
-  'write-succeeded': (write: {
-    node: NodeId;
-    client: string | undefined;
-    op: Operation;
-    by: Nodes;
-    quorum: Quorum;
-  }) => {
-    const { node, client, op, by, quorum } = write;
-    const reports = `${node} tells ${clientText(client)} that the ${op} succeeded.`;
-    const stored = `${nodesText(by)} ${agree(by, 'has', 'have')} acknowledged (${quorumText(quorum)}), so ${reports}`;
-    return by.length === 0 ? reports : [stored, reports];
-  },
+  'write-succeeded': (write: Responses & { node: NodeId; client: string | undefined; op: Operation }) =>
+    quorumTexts(
+      write,
+      'acknowledged',
+      `${write.node} tells ${clientText(write.client)} that the ${write.op} succeeded`,
+    ),
   'routine-write': (write: ClientOperation & { by: Nodes }) =>
     [operationText(write), write.op].map(
       (what) =>
@@ -113,19 +110,25 @@ const valuesText = ({ values }: ReadResult): string => (values.length === 0 ? 'n
 const returnsTexts = (read: ReadResult, end: string): Wording =>
   [valuesText(read), 'a value'].map((what) => `${read.node} returns ${what} to ${clientText(read.client)}${end}`);
 
+function quorumTexts({ by, stragglers, quorum }: Responses, verb: string, result: string): readonly string[] {
+  if (by.length === 0) return [`${result}.`];
+
+  const reached = `${nodesText(by)} ${agree(by, 'has', 'have')} ${verb} (${quorumText(quorum)}), so ${result}`;
+  const early = stragglers.length === 0 ? [] : [`${reached}, without waiting for ${nodesText(stragglers)}.`];
+  return [...early, `${reached}.`, `${result}.`];
+}
+
 /** `choice` is set if the replicas responded with different versions. */
 function readReturnedText(
-  read: ReadResult & { by: Nodes; quorum: Quorum; choice: 'latest-timestamp' | 'newest' | undefined },
+  read: ReadResult & Responses & { choice: 'latest-timestamp' | 'newest' | undefined },
 ): Wording {
-  const { node, by, quorum, choice } = read;
+  const { node, choice } = read;
   const client = clientText(read.client);
-  const returns = `${node} returns ${valuesText(read)} to ${client}.`;
-  const best = choice === 'newest' ? 'the newest of these values' : 'the value with the latest timestamp';
+  const best = choice === 'newest' ? 'the newest value that it found' : 'the value with the latest timestamp';
 
   return [
     ...(choice === undefined ? [] : [`${node} returns ${best}, ${valuesText(read)}, to ${client}.`]),
-    `${nodesText(by)} ${agree(by, 'has', 'have')} responded (${quorumText(quorum)}), so ${returns}`,
-    returns,
+    ...quorumTexts(read, 'responded', `${node} returns ${valuesText(read)} to ${client}`),
   ];
 }
 
@@ -248,11 +251,15 @@ function siblingsExplainedText(conflict: {
   const { key, later, unseen, isBlind } = conflict;
   const client = clientText(conflict.client);
   const wrote = later.digest === undefined ? `deleted ${key.text}` : `wrote ${later.text}`;
-  const why = isBlind
-    ? `without a context, so it does not replace ${writeText(unseen)}`
-    : `without having read ${writeText(unseen)}, so neither replaces the other`;
+  const blind = 'without a context (a record of what it has seen)';
+  if (isBlind)
+    return [
+      `${client} ${wrote} ${blind}, so it does not replace ${writeText(unseen)}.`,
+      `${client} wrote ${blind}, so it replaces nothing.`,
+    ];
+
   return [
-    `${client} ${wrote} ${why}.`,
+    `${client} ${wrote} without having read ${writeText(unseen)}, so neither replaces the other.`,
     `${client}’s write had not seen the other version, so neither replaces the other.`,
   ];
 }

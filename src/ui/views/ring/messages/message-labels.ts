@@ -47,7 +47,7 @@ export function messageLabel(message: MessageView, view: ClusterView, characters
       const sources = read?.replicas.flatMap(({ node, state }) => (state === 'acknowledged' ? node : [])) ?? [];
       return {
         name: 'read repair',
-        value: sources.length > 0 ? valueHeldAtSend(message, view, sources, characters) : undefined,
+        value: read && valueHeldAtSend({ ...message, sentAt: read.startedAt }, view, sources, characters),
       };
     }
     case 'DeliverHint':
