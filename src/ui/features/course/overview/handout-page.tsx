@@ -28,7 +28,7 @@ export function HandoutPage({ name }: { readonly name: string }) {
           Print
         </Button>
       </header>
-      <main className="mx-auto max-w-2xl px-6 py-8 text-[0.9375rem] leading-relaxed print:max-w-none print:p-0">
+      <main className="paper mx-auto max-w-2xl px-6 py-8 text-[0.9375rem] leading-relaxed print:max-w-none print:p-0">
         {typeof loaded === 'string' ? <p role="status">{loaded}</p> : <Handout story={loaded} />}
       </main>
     </div>

@@ -1,6 +1,6 @@
 // Printable problems: one sheet for each variant, and the answer key on a page of its own.
 
-import { type CSSProperties, useMemo, useState } from 'react';
+import { useMemo, useState } from 'react';
 import { answerKey } from '../../../../course/problems/marking';
 import type { Problem } from '../../../../course/problems/problem';
 import { usePageTitle } from '../../../browser/use-page-title';
@@ -10,18 +10,6 @@ import { CompactProblem } from './compact-problem';
 
 const CONTENTS = { both: 'Sheets and key', sheets: 'Sheets only', key: 'Key only' };
 const VARIANT_COUNTS = ['1', '2', '4', '8', '16', '32'];
-
-/** Paper is white in both themes. */
-const PAPER = {
-  '--ink': '#151922',
-  '--ink-2': '#444c5c',
-  '--panel': '#fff',
-  '--raised': '#fff',
-  '--line': '#b4bccb',
-  '--line-strong': '#868fa1',
-  '--accent': '#868fa1',
-  '--bad': '#c02b22',
-} as CSSProperties;
 
 interface Variant {
   /** Named in the key, so that the teacher can open the variant again. */
@@ -51,11 +39,7 @@ export function Worksheet({ title, varies, variantOf, origin, onBack }: Workshee
 
   return (
     <div className="relative h-full overflow-auto print:h-auto print:overflow-visible">
-      <style>
-        {
-          '@page { margin: 12mm } @media print { html, body { color-scheme: light !important; background: white !important } }'
-        }
-      </style>
+      <style>{'@page { margin: 12mm }'}</style>
       <header className="flex flex-wrap items-center gap-3 border-b border-line bg-bg px-5 py-2 print:hidden">
         <Button look="link" className="mr-auto" onClick={onBack}>
           Back to the {origin}
@@ -80,10 +64,7 @@ export function Worksheet({ title, varies, variantOf, origin, onBack }: Workshee
           Print
         </Button>
       </header>
-      <main
-        style={PAPER}
-        className="bg-white text-xs leading-snug break-words text-ink *:mx-auto *:max-w-3xl *:px-6 *:py-8 print:*:max-w-none print:*:p-0"
-      >
+      <main className="paper text-xs leading-snug break-words *:mx-auto *:max-w-3xl *:px-6 *:py-8 print:*:max-w-none print:*:p-0">
         <h1 className="sr-only">Worksheet: {title}</h1>
         {contents !== 'key' &&
           variants.map(({ name, problems }) => <Sheet key={name} title={`${title} · ${name}`} problems={problems} />)}

@@ -70,7 +70,7 @@ export function SlidesDialog({ name, onClose }: { readonly name: string; readonl
               <h2 className="flex h-[4.5rem] items-center justify-center text-center text-[1.75rem] leading-tight font-semibold text-balance">
                 {captionText(beat)}
               </h2>
-              <p className="flex justify-between text-sm text-black/60">
+              <p className="flex justify-between text-sm text-ink-2">
                 <span className="truncate">{name}</span> {i + 1}
               </p>
             </section>
@@ -85,8 +85,7 @@ export function SlidesDialog({ name, onClose }: { readonly name: string; readonl
 /** The pictures are drawn off screen, so that they do not depend on the window's size. */
 const CANVAS_CLASS =
   'fixed top-0 right-full flex h-[540px] w-[1120px] flex-col bg-stage [container-type:size] **:animate-none! **:transition-none!';
-const SLIDE_CLASS =
-  'hidden h-screen flex-col px-10 py-4 text-[#151922] [page:slide] not-last:break-after-page print:flex';
+const SLIDE_CLASS = 'paper hidden h-screen flex-col px-10 py-4 [page:slide] not-last:break-after-page print:flex';
 
 const nextFrame = () => new Promise(requestAnimationFrame);
 
