@@ -43,6 +43,9 @@ async function stepThrough(page: Page): Promise<readonly string[]> {
   return captions;
 }
 
+/** Shorter than any caption. Skipping the wall clock ahead saves minutes of playing. */
+const PLAY_STEP_MS = 600;
+
 /** Like `stepThrough`, but only presses Play. */
 async function playThrough(page: Page): Promise<readonly string[]> {
   const shown = await caption(page).evaluateHandle((element) => {
@@ -52,7 +55,9 @@ async function playThrough(page: Page): Promise<readonly string[]> {
     return texts;
   });
   await button(page, 'Play').click();
-  await expect(page.getByRole('slider')).toHaveAttribute('aria-valuetext', 'now', { timeout: 300_000 });
+
+  const position = page.getByRole('slider', { name: 'Position in the story' });
+  while ((await position.getAttribute('aria-valuetext')) !== 'now') await page.clock.fastForward(PLAY_STEP_MS);
   return shown.jsonValue();
 }
 
@@ -63,43 +68,48 @@ async function printedCaptions(page: Page): Promise<readonly string[]> {
   return page.locator('[data-slides] section:has(img) h2').allTextContents();
 }
 
-for (const [how, captionsOf, tag] of [
-  ['Next', stepThrough, []],
-  ['Play', playThrough, ['@nightly']],
-] as const)
-  test(`with ${how}, a run has the same captions on the page, in an embed and as slides`, { tag: [...tag] }, async ({
-    page,
-  }) => {
-    await recordConflict(page);
-    await button(page, 'Share').click();
-    await page.getByRole('textbox', { name: 'Name' }).fill('Two carts');
-    await expect(page.getByRole('note')).toContainText('no response yet');
-    await button(page, 'Run on').click();
-    await expect(page.getByRole('note')).toBeHidden();
-    const link = await page.getByRole('textbox', { name: 'Link' }).inputValue();
+test.describe(() => {
+  test.use({ ownPage: true }); // a context keeps its installed clock
 
-    await button(page, 'Save as slides…').click();
-    const slides = await printedCaptions(page);
-    expect(slides[0]).toContain('network splits');
-    expect(slides).toContainEqual(expect.stringMatching(/^laptop’s put: /));
-    expect(slides).toContainEqual(expect.stringContaining('siblings'));
-    expect((await page.pdf({ preferCSSPageSize: true })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(
-      slides.length,
-    );
-    await page.getByRole('dialog').getByRole('checkbox').first().uncheck();
-    if (how === 'Play') expect(await printedCaptions(page)).toEqual(slides.slice(1));
+  for (const [how, captionsOf, tag] of [
+    ['Next', stepThrough, ['@nightly']],
+    ['Play', playThrough, []],
+  ] as const)
+    test(`with ${how}, a run has the same captions on the page, in an embed and as slides`, { tag: [...tag] }, async ({
+      page,
+    }) => {
+      await recordConflict(page);
+      await button(page, 'Share').click();
+      await page.getByRole('textbox', { name: 'Name' }).fill('Two carts');
+      await expect(page.getByRole('note')).toContainText('no response yet');
+      await button(page, 'Run on').click();
+      await expect(page.getByRole('note')).toBeHidden();
+      const link = await page.getByRole('textbox', { name: 'Link' }).inputValue();
 
-    for (const address of [link, link.replace('#', '?embed#')]) {
-      await page.goto('about:blank');
-      if (address !== link) await page.setViewportSize({ width: 800, height: 450 });
-      await page.goto(address);
-      await expect(page.getByRole('heading', { name: 'Two carts' })).toBeVisible();
-      expect(await captionsOf(page)).toEqual(slides);
-    }
+      await button(page, 'Save as slides…').click();
+      const slides = await printedCaptions(page);
+      expect(slides[0]).toContain('network splits');
+      expect(slides).toContainEqual(expect.stringMatching(/^laptop’s put: /));
+      expect(slides).toContainEqual(expect.stringContaining('siblings'));
+      expect((await page.pdf({ preferCSSPageSize: true })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(
+        slides.length,
+      );
+      await page.getByRole('dialog').getByRole('checkbox').first().uncheck();
+      if (how === 'Next') expect(await printedCaptions(page)).toEqual(slides.slice(1));
 
-    await button(page, 'Take over').click();
-    await expect(button(client(page), 'Put')).toBeEnabled();
-  });
+      if (how === 'Play') await page.clock.install();
+      for (const address of [link, link.replace('#', '?embed#')]) {
+        await page.goto('about:blank');
+        if (address !== link) await page.setViewportSize({ width: 800, height: 450 });
+        await page.goto(address);
+        await expect(page.getByRole('heading', { name: 'Two carts' })).toBeVisible();
+        expect(await captionsOf(page)).toEqual(slides);
+      }
+
+      await button(page, 'Take over').click();
+      await expect(button(client(page), 'Put')).toBeEnabled();
+    });
+});
 
 test('a client’s put waits for its get, a double click sends one, and Give up frees the client', async ({ page }) => {
   await openPaused(page);

@@ -3,6 +3,7 @@ import { labTime } from '../../base/ids';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { frameClock } from '../browser/frame-clock';
 import { autoPause, autoResume } from './auto-pause';
+import { useStoryStore } from './story-store';
 import { type PlaybackSegment, useUiStore, type ViewPosition } from './ui-store';
 
 /** How often the view updates during replay. */
@@ -68,8 +69,10 @@ export class HistoryPlayer {
     const at = frameClock.now();
     const { viewPosition, goTo } = useUiStore.getState();
     const { stretch } = playbackSegmentOf(viewPosition);
+    const hasMoreCaptions = useStoryStore.getState().navigator?.neighbour(1) !== undefined; // the last instant can have several
+
     if (stretch !== undefined && at >= stretch.to) goTo({ at: stretch.to });
-    else if (at >= this.lab.now()) this.backToNow();
+    else if (at >= this.lab.now() && !hasMoreCaptions) this.backToNow();
     else goTo({ ...playbackSegmentOf(viewPosition), at: labTime(at), playing: true });
   }
 }

@@ -57,7 +57,7 @@ export const useStoryStore = create<StoryState>()(() => ({
   actions: { started: 0, pending: 0 },
 }));
 
-/** Runs an action of the user. The story skips ahead to it, unless it is queued, and slows the clock for its requests. */
+/** Runs an action of the user. The story hurries to it, unless it is queued, and slows the clock for its requests. */
 export async function asUserAction<T>(act: () => Promise<T>, isQueued = false): Promise<T> {
   const count = (started: number, pending: number) =>
     useStoryStore.setState(({ actions }) => ({

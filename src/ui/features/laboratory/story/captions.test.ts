@@ -100,6 +100,7 @@ it('names the client whose request waits at a paused node', async () => {
     await lab.runFor(200);
   });
   expect(captions[1]?.text).toMatch(/^phone’s put of cart:alice gets no response/);
+  expect(captions[3]?.text).toBe('n1 now receives phone’s put cart:alice = “ink”, which waited while it was paused.');
 });
 
 it('narrates a third request of the selected key', async () => {
@@ -135,4 +136,38 @@ it('has one caption for detecting a partition and one for its end, unless Gossip
   expect(captions.find(({ kind }) => kind === 'marked-down')?.text).toMatch(/no longer hears? from n\d, so n\d marks/);
   expect(detection(captionsOf(beats, requests, 'gossip'))).toEqual(detection(beats));
   expect(detection(beats)).toContain('node-suspected');
+});
+
+it('says why a put replaces values, whether its client wrote them, read them or was sent them', async () => {
+  const { captions } = await narrate(async (lab) => {
+    await lab.kill('n5'); // no request is routine
+    await lab.client('phone').put('cart:alice', 'pen');
+    for (const value of ['cup', 'mug', 'tea']) await lab.client('laptop').put('cart:alice', value);
+    await lab.client('phone').get('cart:alice');
+    await lab.client('phone').put('cart:alice', 'ink');
+  });
+  expect(captions.flatMap(({ text }) => (text.includes(' replace') ? text : []))).toEqual([
+    'laptop wrote “cup” without a context (a record of what it has seen), so it does not replace “pen”.',
+    'laptop saw “pen” and “cup” in the response to its last put, so “mug” replaces both.',
+    'laptop wrote “mug” itself, so “tea” replaces it.',
+    'phone has read “tea”, so “ink” replaces it.',
+  ]);
+});
+
+it('says that a hint brings a value that has already been replaced', async () => {
+  const { captions } = await narrate(async (lab) => {
+    await lab.kill('n3');
+    await lab.client('phone').put('cart:alice', 'tea');
+    await lab.runFor(200);
+    await lab.kill('n2'); // which holds the hint
+    await lab.kill('n5');
+    await lab.client('phone').put('cart:alice', 'jam');
+    await lab.runFor(500);
+    await lab.start('n3');
+    await lab.start('n2');
+    await lab.runFor(2500);
+  });
+  expect(captions.map(({ text }) => text)).toContain(
+    'n3 receives an outdated copy, “tea”: “jam” replaced it, but n3 lacks that write.',
+  );
 });

@@ -54,14 +54,29 @@ function withoutSuspicion(beat: Beat): Beat {
   return { ...beat, text: `${silence}, so ${node} marks ${of} as down.` };
 }
 
+/** Steps that the next caption of their own story, or the picture, makes up for. */
+const MINOR_STEPS: readonly Statement['kind'][] = [
+  'read-sent',
+  'read-answered',
+  'write-acknowledged',
+  'message-lost',
+  'read-repair-sent',
+  'hint-deleted',
+  'log-replayed',
+  'stream-started',
+  'keys-sent',
+];
+
 /** Drops the beats that change no outcome, where they would interrupt another story. */
 function withoutAsides(beats: readonly Beat[], requests: Requests, byHand: readonly RequestView[]): readonly Beat[] {
   const kept: Beat[] = [];
 
-  const isAside = ({ kind, at, request }: Beat, previous: Beat): boolean => {
+  const isAside = ({ kind, statement, at, request }: Beat, previous: Beat): boolean => {
     if (kind === 'hint-retried' || kind === 'read-repair-stored') return isAnyRunning(byHand, at);
     if (previous.request === request) return false;
-    if (kind === 'write-acknowledged') return previous.request !== undefined;
+
+    const interrupted = previous.request && requests.get(previous.request);
+    if (interrupted && isAnyRunning([interrupted], at) && MINOR_STEPS.includes(statement.kind)) return true;
 
     const { op, answeredAt = at } = (request && requests.get(request)) ?? {};
     return answeredAt < at && (kind === 'timed-out' || (kind === 'message-lost' && op === 'get'));
@@ -75,7 +90,7 @@ const isAnyRunning = (requests: readonly RequestView[], at: LabTime): boolean =>
   requests.some(({ startedAt, answeredAt }) => startedAt < at && (answeredAt ?? at + 1) > at);
 
 /** Less than the fastest message takes by default, so that the picture of a postponed beat still shows its messages. */
-const MAX_POSTPONEMENT_US = 4_000;
+export const MAX_POSTPONEMENT_US = 4_000;
 
 /** Lets a request's beat overtake those of other requests, at other nodes, that came just before it. */
 function groupByRequest(beats: readonly Beat[]): readonly Beat[] {
@@ -102,6 +117,8 @@ const SELF_NAMING: readonly Statement['kind'][] = [
   'request-sent',
   'request-failed',
   'request-unknown',
+  'write-interrupted',
+  'write-replaces',
   'routine-write',
   'replica-repaired',
   'siblings-explained',

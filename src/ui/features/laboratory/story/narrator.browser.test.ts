@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { create } from '../../../../lab/node-lab';
-import { useStoryStore } from '../../../state/story-store';
+import { asUserAction, useStoryStore } from '../../../state/story-store';
 import { useUiStore } from '../../../state/ui-store';
 import { Narrator } from './narrator';
 
@@ -31,6 +31,24 @@ it('shows the latest caption if the view changes before the story has read the l
   useUiStore.setState({ stage: 'versions' });
   expect(useStoryStore.getState().current?.text).toContain('The network splits');
 
+  disconnect();
+  await lab.close();
+});
+
+it('shows a get’s result although the user acts before its caption', async () => {
+  const lab = await create({}, { seed: 1 });
+  await lab.speed('auto');
+  await lab.pause();
+  vi.spyOn(lab, 'status').mockReturnValue({ ...lab.status(), transport: 'playing' });
+  const disconnect = new Narrator(lab).connect();
+
+  const isAnswered = () => lab.events({ kind: 'RequestAnswered' }).length > 0;
+  const reading = asUserAction(() => lab.client('phone').get('cart'));
+  while (!isAnswered()) await lab.step();
+  await reading;
+  await asUserAction(() => lab.kill('n4'));
+
+  await expect.poll(() => useStoryStore.getState().current?.kind, { timeout: 20_000 }).toBe('read-returned');
   disconnect();
   await lab.close();
 });

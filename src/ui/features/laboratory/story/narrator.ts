@@ -12,6 +12,7 @@ import { type StoryNavigator, useStoryStore } from '../../../state/story-store';
 import { type UiState, useUiStore, type ViewPosition } from '../../../state/ui-store';
 import { pauseAsUser } from '../../../state/user-playback';
 import { mainEventBefore, traceIndexOf } from '../../../state/view-at';
+import { MAX_POSTPONEMENT_US } from './captions';
 import { StoryFeed } from './story-feed';
 import { flightTimes, followMessages, MIN_CAPTION_MS, readingMs, storyTempo } from './story-pace';
 
@@ -45,6 +46,10 @@ const PAUSE_MARGIN_MS = 300;
 const PACING_CHOICES = ['selectedKey', 'waitsBetweenActions', 'dialog'] as const;
 /** In a large cluster these replace the caption at once, because the grid already shows what they describe. */
 const NEWS_KINDS = ['marked-down', 'news-spreading', 'news-complete'];
+/** The pace while a caption is postponed, and the interval at which the narrator looks at the clock. */
+const POSTPONING = { pace: 0.01, pollMs: 100 };
+/** A replay that is further ahead of its caption has jumped. */
+const MAX_LATE_CAPTIONS = 8;
 const NOT_FOLLOWING = { until: labTime(0), pace: 0 };
 
 const isReplaying = (position: ViewPosition): boolean => position !== 'live' && position.playing === true;
@@ -56,11 +61,13 @@ export class Narrator implements StoryNavigator {
   private readonly feed: StoryFeed;
   private beats: readonly Beat[] = [];
   private current: Beat | undefined;
-  /** Beats up to this id have been shown or skipped. */
-  private shownId = 0;
+  /** The ids of the beats that have been shown or skipped. */
+  private readIds: ReadonlySet<number> = new Set();
   private shownAtMs = Number.NEGATIVE_INFINITY;
   /** The wall-clock time until which the current caption holds the clock. */
   private readAtMs = 0;
+  /** The length of the trace at the user's last action. */
+  private hurriedLength = 0;
   private follow = NOT_FOLLOWING;
   /** What must end before the narrator pauses the lab: the current beat, or all that an action caused. */
   private pauseAfter: { readonly what: 'beat' | 'action'; readonly since: number } | undefined;
@@ -175,11 +182,11 @@ export class Narrator implements StoryNavigator {
     } else if (now.stage !== before.stage || now.selectedNode !== before.selectedNode) {
       // Background beats of the new view that are already past must not be narrated now.
       this.refresh(before);
-      const unread = this.unread()[0];
+      const unread = new Set(this.unread().map(({ id }) => id));
       this.refresh();
+      this.markRead(({ id }) => !unread.has(id));
       if (!this.beats.some(({ id }) => id === this.current?.id))
-        this.current = this.beats.findLast(({ id }) => id <= this.shownId);
-      this.shownId = unread === undefined ? Math.max(this.shownId, ...this.beats.map(({ id }) => id)) : unread.id - 1;
+        this.current = this.beats.findLast(({ id }) => this.readIds.has(id));
     } else if (PACING_CHOICES.every((choice) => now[choice] === before[choice])) return;
     this.update();
   }
@@ -205,8 +212,8 @@ export class Narrator implements StoryNavigator {
 
   private onAction(): void {
     const { waitsBetweenActions } = useUiStore.getState();
-    this.skipToEnd();
-    this.shownAtMs = Number.NEGATIVE_INFINITY;
+    if (this.lastSent !== undefined && this.lab.status().transport === 'playing') this.hurry();
+    else this.skipToEnd();
     this.pauseAfter = waitsBetweenActions ? { what: 'action', since: this.lab.now() } : undefined;
     useStoryStore.setState({ steppedTo: undefined });
     // Resume only after the action's command is queued, so that no lab time passes before it.
@@ -214,11 +221,23 @@ export class Narrator implements StoryNavigator {
     this.update();
   }
 
+  /** Shortens the captions of what has already happened. Skipping them would leave gaps, such as a request's result. */
+  private hurry(): void {
+    this.hurriedLength = this.lab.trace.length;
+    this.readAtMs = Math.min(this.readAtMs, this.shownAtMs + MIN_CAPTION_MS);
+  }
+
+  private markRead(isRead: (beat: Beat, position: number) => boolean): void {
+    const read = this.beats.filter((beat, position) => this.readIds.has(beat.id) || isRead(beat, position));
+    this.readIds = new Set(read.map(({ id }) => id));
+  }
+
   private skipToEnd(): void {
     this.refresh();
     this.current = this.beats.at(-1);
-    this.shownId = Math.max(0, ...this.beats.map(({ id }) => id));
+    this.markRead(() => true);
     this.readAtMs = 0;
+    this.shownAtMs = Number.NEGATIVE_INFINITY;
     this.isStepping = false;
   }
 
@@ -230,31 +249,49 @@ export class Narrator implements StoryNavigator {
     }
 
     const { story } = this.feed;
-    const { current } = this;
+    const { current, beats } = this;
     this.feed.catchUp(selectedKey);
     const node = stage === 'storage' ? (selectedNode ?? currentNodes(this.lab)[0]) : undefined;
     const isLesson = useScreen.getState().guide !== undefined; // the picture must follow the lesson's own captions
     this.beats = isLesson ? this.feed.beats({ view: stage, node }) : this.feed.captions({ view: stage, node });
     if (story === this.feed.story) this.current = this.beats.find(({ id }) => id === current?.id) ?? current;
     else {
-      // The story was read again, with other ids.
+      // The story was read again, with other ids. If the history before a reload has arrived, its last writes are news.
+      const reload = this.beats.findLast(({ kind }) => kind === 'reloaded');
+      const isNews = ({ kind, at }: Beat) =>
+        kind === 'write-interrupted' && at === reload?.at && !beats.some((old) => old.kind === kind && old.at === at);
       this.current = this.beats.findLast(({ index }) => index <= (current?.index ?? Number.POSITIVE_INFINITY));
-      this.shownId = Math.max(0, ...this.beats.filter(({ at }) => at <= (this.current?.at ?? 0)).map(({ id }) => id));
+      this.readIds = new Set();
+      this.markRead((beat) => beat.at <= (this.current?.at ?? 0) && !isNews(beat));
     }
   }
 
-  /** The live lab's beats are read in the order in which they began. */
   private unread(): readonly Beat[] {
-    const unread = this.beats.filter(({ id }) => id > this.shownId).sort((a, b) => a.id - b.id);
-    const recent = unread.filter(({ at }) => this.lab.now() - at <= OUTDATED_US);
+    const unread = this.beats.filter(({ id }) => !this.readIds.has(id));
+    const recent = unread.filter(({ kind, at }) => this.lab.now() - at <= OUTDATED_US || kind === 'write-interrupted');
     return recent.length > 0 ? recent : unread.slice(-1);
   }
 
+  /** Whether the next caption is another request's, and should wait in case the current one's continues first. */
+  private isPostponing(): boolean {
+    const [next] = this.unread();
+    const request = this.current?.request;
+    if (request === undefined || next?.request === undefined || next.request === request) return false;
+    if (next.kind === 'request-sent' || !this.feed.story.unansweredRequests.has(request) || this.isStepping)
+      return false;
+
+    const happenedAt = this.lab.trace.eventAt(next.events.at(-1) ?? 0)?.at ?? 0;
+    return this.lab.now() - happenedAt < MAX_POSTPONEMENT_US;
+  }
+
   private show(beat: Beat): void {
+    const shown = this.beats.indexOf(beat);
     this.current = beat;
-    this.shownId = Math.max(this.shownId, beat.id);
+    this.markRead((_, position) => position <= shown);
     this.shownAtMs = performance.now();
-    this.readAtMs = this.shownAtMs + (beat.kind === 'news-spreading' ? MIN_CAPTION_MS : readingMs(beat));
+    const isHurried = beat.index <= this.hurriedLength && useUiStore.getState().viewPosition === 'live';
+    const neededMs = isHurried ? Math.max(MIN_CAPTION_MS, readingMs(beat) / 2) : readingMs(beat);
+    this.readAtMs = this.shownAtMs + (beat.kind === 'news-spreading' ? MIN_CAPTION_MS : neededMs);
     this.follow = followMessages(beat, this.lab.trace, this.messageSeconds()) ?? this.follow;
   }
 
@@ -308,9 +345,12 @@ export class Narrator implements StoryNavigator {
     const dueMs = !isPlaying || isNews ? 0 : isPaced ? this.readAtMs : this.shownAtMs + MIN_CAPTION_MS;
     // A pause keeps the caption that is being read, unless the lab is then moved by other means.
     const isKept = this.isStepping || (transport === 'paused' && beat?.at === this.pausedAt());
-    if (beat !== undefined && !isKept && performance.now() >= dueMs) this.show(beat);
+    const isPostponed = isPaced && isPlaying && this.isPostponing();
+    if (beat !== undefined && !isKept && !isPostponed && performance.now() >= dueMs) this.show(beat);
+
     const nextMs = (isPaced ? this.readAtMs : this.shownAtMs + MIN_CAPTION_MS) - performance.now();
     if (nextMs > 0) this.wakeIn(nextMs + 1);
+    else if (isPostponed) this.wakeIn(POSTPONING.pollMs);
   }
 
   private pausedAt(): number | undefined {
@@ -327,8 +367,15 @@ export class Narrator implements StoryNavigator {
     if (useStoryStore.getState().steppedTo !== steppedTo) useStoryStore.setState({ steppedTo });
     if (pinned?.position === position) this.current = beats.find(({ id }) => id === pinned.id);
     else if (position.playing !== true || latest === undefined) this.current = latest;
+    else if (this.isBehind(latest)) this.show(this.neighbour(1) ?? latest);
     else if (current?.at !== latest.at) this.show(beats.find(({ at }) => at === latest.at) ?? latest);
     else if (current !== latest && performance.now() >= this.readAtMs) this.show(this.neighbour(1) ?? latest);
+  }
+
+  /** Whether a narrated replay has passed the instant of its caption. Even after a late frame, it skips no caption. */
+  private isBehind(latest: Beat): boolean {
+    const passed = this.beats.filter(({ at }) => (this.current?.at ?? latest.at) < at && at <= latest.at).length;
+    return isAutoSpeed(this.lab.status().speed) && passed > 0 && passed <= MAX_LATE_CAPTIONS;
   }
 
   private isActionOver(): boolean {
@@ -362,7 +409,9 @@ export class Narrator implements StoryNavigator {
   private narration(): Narration {
     const { lab, pauseAfter } = this;
     const hasStops = lab.config.nodes.length <= MAX_NODES_WITH_STOPS;
-    const isQueued = this.unread().length > 0;
+    const [next] = this.unread();
+    const isPostponing = next !== undefined && performance.now() >= this.readAtMs && this.isPostponing();
+    const isQueued = next !== undefined && !isPostponing;
     const endsInPause = pauseAfter !== undefined && (pauseAfter.what === 'beat' || this.isActionOver());
     // Without stops, a caption that held the clock would freeze an epidemic just after the moment that it describes.
     const holds = this.current?.kind !== 'news-spreading';
@@ -372,7 +421,7 @@ export class Narrator implements StoryNavigator {
       passes: hasStops ? passingKinds() : undefined,
       holdMs: leftMs + (isQueued || endsInPause ? PAUSE_MARGIN_MS : 0),
       glides: !isQueued,
-      follow: this.follow,
+      follow: isPostponing ? { until: labTime(next.at + OUTDATED_US), pace: POSTPONING.pace } : this.follow,
       minPace: hasStops ? this.quietPace() : 0,
     };
   }
