@@ -3,8 +3,8 @@ import { defaultLink } from '../../base/default-link';
 import type { NodeId } from '../../base/ids';
 import { covers } from '../events/causality';
 import type { LinkSettings } from '../events/event';
-import type { FactView, VersionNode } from '../views/views';
-import { isCut, isDown, isGone } from './faults';
+import type { ClusterView, FactView, MessageView, VersionNode } from '../views/views';
+import { isCut, isDown, isGone, obstacleBetween } from './faults';
 import { descendsFrom } from './overwrite';
 
 type Cluster = Pick<FactView, 'cluster' | 'nodes' | 'links' | 'ring'>;
@@ -60,12 +60,18 @@ export function isUnreachable(view: Cluster, dc: string): boolean {
   return !hasLiveNode(view, dc) || others.some(isCutFrom);
 }
 
-/** Whether one of the key's replicas in the datacenter lacks an acknowledged write that still matters. */
+/** A `ReplicatePut` that is not lost, and to which its replica has not responded. */
+export type TravellingWrite = Pick<MessageView, 'request' | 'from' | 'to'>;
+
+/**
+ * Whether one of the key's replicas in the datacenter lacks an acknowledged write that still matters and is not on its
+ * way there.
+ */
 export function lacksWrites(
   view: Cluster & Pick<FactView, 'versions'>,
   dc: string,
   key: string,
-  isOnItsWay: (write: VersionNode, node: NodeId) => boolean = () => false,
+  travelling: readonly TravellingWrite[],
 ): boolean {
   const { holders, versions } = view.versions.get(key) ?? {};
   if (holders === undefined || versions === undefined) return false;
@@ -77,9 +83,43 @@ export function lacksWrites(
   if (nodes.some((node) => heldBy(node).some((version) => deleteOf(version)?.acknowledged))) return true;
 
   const replicas = view.cluster.settings?.replicasPerDc?.[dc] ?? 0;
+  const isOnItsWay = (write: VersionNode, node: NodeId) =>
+    travelling.some(
+      ({ request, from, to }) => request === write.request && to === node && !obstacleBetween(view, from, to),
+    );
   const has = (write: VersionNode, node: NodeId) =>
     covers(holders.get(node)?.clock ?? [], write.dot) || isOnItsWay(write, node);
   return [...new Set([...holders.keys()].flatMap(heldBy))]
     .filter((write) => write.acknowledged && !write.purge && !deleteOf(write))
     .some((write) => nodes.filter((node) => has(write, node)).length < replicas);
+}
+
+const MAX_COMPARED_KEYS = 2000;
+
+/** Counts the keys for which each datacenter `lacksWrites`. Empty if the trace may lack writes, or has too many keys. */
+export function countLackedKeys(view: ClusterView, dcs: readonly string[]): ReadonlyMap<string, number> {
+  const { versions, loads, nodes } = view;
+  const isUntraced =
+    [...loads.all.values()].some(({ plan }) => plan.trace !== 'all') ||
+    [...nodes.values()].some(({ hasMoreKeys }) => hasMoreKeys);
+  if (isUntraced || versions.size > MAX_COMPARED_KEYS) return new Map();
+
+  const travelling = travellingWrites(view);
+  const keys = [...versions.keys()];
+  return new Map(dcs.map((dc) => [dc, keys.filter((key) => lacksWrites(view, dc, key, travelling)).length]));
+}
+
+function travellingWrites({ messages: { inFlight, ended }, nodes }: ClusterView): readonly TravellingWrite[] {
+  // A write that was sent before its replica last stopped or started is lost.
+  const isAlive = ({ to, sentAt, end }: MessageView) =>
+    (end === undefined || end.how === 'delivered') && sentAt >= (nodes.get(to)?.since ?? 0);
+
+  // A response ends after the write that it answers, so each write is met before its response.
+  const writes = new Map<string, MessageView>();
+  for (const message of [...ended, ...inFlight.values()]) {
+    const { type, request, from, to } = message;
+    if (type === 'ReplicatePut' && isAlive(message)) writes.set(`${request} ${to}`, message);
+    else if (request !== undefined && type !== 'ExtendTimeout') writes.delete(`${request} ${from}`);
+  }
+  return [...writes.values()];
 }

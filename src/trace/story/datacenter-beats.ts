@@ -1,9 +1,8 @@
 // Beats for what a datacenter missed while it was unreachable, and for how it caught up. It gets no hints (rule 42).
-import type { LabTime, MessageId, NodeId } from '../../base/ids';
+import type { LabTime, MessageId } from '../../base/ids';
 import type { LabEvent, StoreCause } from '../events/event';
 import { isUnreachable, lacksWrites, nodesOfDatacenter } from '../facts/datacenters';
-import { changesFaults, isDown, obstacleBetween } from '../facts/faults';
-import type { VersionNode } from '../views/views';
+import { changesFaults, isDown } from '../facts/faults';
 import type { BeatList } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
 import type { Mechanism } from './statements/repair-statements';
@@ -115,12 +114,8 @@ export class DatacenterBeats {
   }
 
   private lacks(dc: string, key: string): boolean {
-    const { view } = this.facts;
-    const isOnItsWay = ({ request }: VersionNode, node: NodeId) =>
-      [...this.travelling.values()].some(
-        (write) => write.request === request && write.to === node && !obstacleBetween(view, write.node, node),
-      );
-    return lacksWrites(view, dc, key, isOnItsWay);
+    const writes = [...this.travelling.values()].map(({ request, node, to }) => ({ request, from: node, to }));
+    return lacksWrites(this.facts.view, dc, key, writes);
   }
 
   private noteStored({ node, key, cause, at }: NodeEvent<'VersionStored'>): void {

@@ -1,9 +1,9 @@
 // What a cluster with regions adds to the picture: each panel's heading and footer, and the links between the panels.
 import { useMemo } from 'react';
+import { countLackedKeys } from '../../../../trace/facts/datacenters';
 import type { ClusterView } from '../../../../trace/views/views';
 import type { Network } from '../cards/use-network';
 import type { ClientAnnotation } from '../scene/annotations';
-import { keysLackedByRegion } from '../scene/keys-held';
 import type { RingFrame } from '../scene/use-ring-frame';
 import type { RingScene } from '../scene/use-ring-scene';
 import { panelLinks } from './region-labels';
@@ -23,7 +23,10 @@ export function RegionLayer({ frame, scene, network, view, clients }: RegionLaye
   const links = useMemo(() => panelLinks(panels), [panels]);
   const hasControls = scene.controls !== 'none';
   const hasTiles = frame.fixed?.card === undefined;
-  const behind = keysLackedByRegion(view, frame.groups);
+  const lacked = countLackedKeys(
+    view,
+    frame.groups.map(({ name }) => name),
+  );
   const keyName = scene.hidesUserText ? undefined : scene.selectedKey?.name;
 
   return (
@@ -35,7 +38,7 @@ export function RegionLayer({ frame, scene, network, view, clients }: RegionLaye
         <RegionPanel
           key={panel.group.name}
           {...{ panel, view, hasControls, keyName, hasTiles }}
-          lackedKeys={behind.get(panel.group.name) ?? 0}
+          lackedKeys={lacked.get(panel.group.name) ?? 0}
           client={clients
             .filter(({ node }) => panel.group.nodes.includes(node))
             .toSorted((a, b) => Number(a.isCurrent) - Number(b.isCurrent))

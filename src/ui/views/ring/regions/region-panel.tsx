@@ -28,7 +28,7 @@ interface RegionPanelProps {
   readonly keyName: string | undefined;
   /** Tiles are too small to show values, so the footer lists them. */
   readonly hasTiles: boolean;
-  /** The number of keys of which the region lacks a current version. */
+  /** The number of keys to which the region lacks an acknowledged write. */
   readonly lackedKeys: number;
   /** The last request of a client in this region. */
   readonly client: ClientAnnotation | undefined;
@@ -39,7 +39,7 @@ const SWITCH =
 const LINE = 'flex min-w-0 leading-[1.15] items-center gap-x-[0.6em] whitespace-nowrap';
 const MAX_VALUES = 2;
 /** The width of a heading's two switches and its gaps. */
-const SWITCHES_EM = 5.5;
+const SWITCHES_EM = 5.2;
 
 export function RegionPanel({ panel, view, hasControls, keyName, hasTiles, lackedKeys, client }: RegionPanelProps) {
   const { config } = useLab();
@@ -60,8 +60,8 @@ export function RegionPanel({ panel, view, hasControls, keyName, hasTiles, lacke
   const freeEm = heading.width / fontPx - NAME_EM * textEm(dc, 700) - SWITCHES_EM;
   const notes = keyName === undefined ? [replicas] : [`${replicas} of ${keyName}`, replicas];
   const keys = countText(lackedKeys, 'key');
-  const lacks = lackedKeys === 0 ? [] : [`lacks writes to ${keys}`, `lacks ${keys}`];
-  const wanted = fault ? [...lacks.map((text) => `${fault} · ${text}`), fault] : [...lacks, ...notes];
+  const lacks = lackedKeys === 0 ? [] : [`lacks writes to ${keys}`, `lacks ${keys}`, `lacks ${lackedKeys}`];
+  const wanted = fault ? [...lacks.map((text) => `${fault} · ${text}`), ...lacks, fault] : [...lacks, ...notes];
   const note = wanted.find(
     (text) => smallTextEm(fontPx) * textEm(text, fault || lacks.includes(text) ? 600 : 400) <= freeEm,
   );
