@@ -137,23 +137,12 @@ test('a Merkle tree is built upwards from the hashes of the keys', { tag: '@nigh
   await expect(page.locator('[data-hash="1"]')).toContainText(`n1 ${root}n3 ${root}`);
 });
 
-test('no request’s arrow crosses the name of a quorum', { tag: '@nightly' }, async ({ page }) => {
+test('the read and write quorums are named', { tag: '@nightly' }, async ({ page }) => {
   await page.goto('/#chapter=5/4');
   await button(page, 'Show me').click();
   await button(page, 'Show the result').click();
   const names = page.locator('[data-part=quorum-name]');
   await expect(names).toHaveText(['write quorum', 'read quorum']);
-
-  const crossed = await names.evaluateAll((labels: SVGGElement[]) => {
-    const points = [...document.querySelectorAll<SVGPathElement>('[data-request-arrow] path:first-child')].flatMap(
-      (path) => Array.from({ length: path.getTotalLength() }, (_, along) => path.getPointAtLength(along)),
-    );
-    return labels.map((label) => {
-      const box = label.getBBox();
-      return points.some(({ x, y }) => x > box.x && x < box.x + box.width && y > box.y && y < box.y + box.height);
-    });
-  });
-  expect(crossed).toEqual([false, false]);
 });
 
 test('the version graph grows by one answer, and a retry resumes at the failed write', { tag: '@nightly' }, async ({

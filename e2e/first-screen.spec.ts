@@ -165,7 +165,7 @@ test('with a write on each side of a partition, a laptop shows large cards and a
   await putByHand(page, 'cart:alice', '["pen","ink","cup","stapler"]');
   await expect(operations(page).last()).toContainText(/stapler.*1 hint/);
   await expect(guaranteeIndicator(page)).toHaveText('Replicas differ');
-  expect(await cardFontPx(page)).toBeGreaterThanOrEqual(15);
+  expect(await cardFontPx(page)).toBeGreaterThanOrEqual(18);
   const controls = await visibleControls(page);
   expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(60);
 });

@@ -109,6 +109,9 @@ test('the hash ring names the key’s owners, and takes the stage on a click and
   await putByHand(page, 'cart:alice', 'pen');
   await expect(page.locator('[data-rank] text')).toHaveText(['n1', 'n3', 'n4']);
   const small = await ringDiameter(page);
+  const settings = page.getByTitle('All settings of this cluster').locator('.truncate');
+  await expect(page.getByRole('button', { name: 'Lower R' })).toBeVisible();
+  expect(await settings.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth), 'clipped').toBe(0);
 
   await page.getByRole('button', { name: 'Enlarge the hash ring' }).click();
   await expect.poll(() => ringDiameter(page)).toBeGreaterThanOrEqual(400);

@@ -39,7 +39,7 @@ export function TopBar({ screen, hasViews }: { readonly screen: ScreenSize; read
         <Logo nameClass={isSimplified && !isDesk ? '' : '@max-[76rem]:sr-only'} />
       </h1>
       {/* A fixed width keeps the tabs in place when the steppers appear. */}
-      <div className={`flex min-h-11 min-w-0 items-center gap-1 ${isDesk ? 'w-[min(27rem,32%)]' : 'flex-1'}`}>
+      <div className={`flex min-h-11 min-w-0 items-center gap-1 ${isDesk ? 'w-[min(29.5rem,35.5%)]' : 'flex-1'}`}>
         <SettingsChip hasSteppers={hasSteppers} />
         {hasSteppers && <QuorumSteppers />}
         {isPhoneStage && hasViews && <GuaranteeSlot />}

@@ -1,7 +1,7 @@
 // Draws a grid's cells, headings, arrows and names on a canvas.
 import type { NodeId } from '../../../base/ids';
 import type { ResolvedTheme } from '../common/use-theme';
-import { type Box, boxesOverlap, centreOf, insetBox, isBoxInside } from '../ring/geometry/label-placement';
+import { type Box, centreOf, insetBox, labelPlacer } from '../ring/geometry/label-placement';
 import { clamp } from '../ring/geometry/ring-geometry';
 import type { GridLayout } from './grid-layout';
 import type { CellClass, CellTone, GridPicture } from './grid-picture';
@@ -134,8 +134,8 @@ function drawArrows(context: Context, { layout, picture, theme }: GridDrawing): 
 function drawNames(context: Context, { layout, picture, theme }: GridDrawing): void {
   const height = 1.35 * FONT_PX * theme.scale;
   const padding = 4;
-  const bounds = { x: 0, y: 0, width: layout.width, height: layout.height };
   const taken = [...boxesOf(picture.named, layout), ...layout.headings.map(({ box }) => box)];
+  const place = labelPlacer({ ...layout, x: 0, y: 0 }, taken);
 
   for (const node of new Set(picture.named)) {
     const cell = layout.cells.get(node);
@@ -143,12 +143,9 @@ function drawNames(context: Context, { layout, picture, theme }: GridDrawing): v
 
     const width = context.measureText(node).width + 2 * padding;
     const x = clamp(centreOf(cell).x - width / 2, 0, layout.width - width);
-    const box = [cell.y - height - 1, cell.y + cell.height + 1]
-      .map((y) => ({ x, y, width, height }))
-      .find((each) => isBoxInside(each, bounds) && !taken.some((other) => boxesOverlap(each, other)));
+    const box = place([cell.y - height - 1, cell.y + cell.height + 1].map((y) => ({ x, y, width, height })));
     if (box === undefined) continue;
 
-    taken.push(box);
     context.fillStyle = theme.bg;
     context.fillRect(box.x, box.y, width, height);
     context.fillStyle = theme.ink;

@@ -32,7 +32,7 @@ function SizedCards({ size, hosts, frame, scene, view }: KeyCardsProps & { reado
   const cardsFrame = useMemo((): RingFrame => {
     const parts = { ring: 'none', toolbar: 'none', hasClients: true, hasTitle: false } as const;
     const stage = layoutStage({ ...size, ...parts, textScale, isPair: false, isCompact: false });
-    return { ...frame, hosts, stage, layout: stage.ring };
+    return { ...frame, hosts, stage: { ...stage, fontPx: frame.stage.fontPx }, layout: stage.ring };
   }, [frame, hosts, size, textScale]);
 
   // The grid shows the transfers, and its headline names the key.

@@ -1,5 +1,6 @@
-// What surrounds the nodes: the labels, the clients, the toolbar and the hash ring's button.
+// What surrounds the nodes: the labels, the clients, the messages, the toolbar and the hash ring's button.
 
+import { useContext } from 'react';
 import type { ClusterView } from '../../../trace/views/views';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { useLab } from '../../context/lab-context';
@@ -8,15 +9,23 @@ import { shownLessonOf } from '../../session/session';
 import { useSession } from '../../session/store';
 import { useScreen, useShows } from '../../session/use-screen';
 import { useRequestSettings } from '../../state/request-quorum';
+import { useUiStore } from '../../state/ui-store';
+import type { ResolvedTheme } from '../common/use-theme';
+import { tokensToLabel } from './band/token-marks';
 import { ClientLayer } from './cards/client-layer';
 import { requestArrows } from './cards/client-routes';
 import type { Network } from './cards/use-network';
 import { RingButton } from './controls/ring-button';
 import { RingToolbar } from './controls/ring-toolbar';
 import { TokenHandle } from './controls/token-handle';
+import { tokenLabel } from './geometry/key-walk';
 import { boxAround } from './geometry/label-placement';
-import { RingLabels } from './labels/ring-labels';
-import { annotationsOf, withoutUserText } from './scene/annotations';
+import { LabelLayer } from './labels/label-layer';
+import { type LabelContext, layOutLabels, rangesToLabel } from './labels/ring-labels';
+import { MessageCanvas } from './messages/message-canvas';
+import { transferArrows } from './messages/transfer-lines';
+import { type Annotations, annotationsOf, describeAnnotations, withoutUserText } from './scene/annotations';
+import { MovableTokenContext } from './scene/movable-token';
 import type { RingFrame } from './scene/use-ring-frame';
 import type { RingScene } from './scene/use-ring-scene';
 import { useStableValue } from './scene/use-stable-value';
@@ -28,17 +37,24 @@ interface RingAnnotationsProps {
   readonly scene: RingScene;
   readonly view: ClusterView;
   readonly network: Network;
+  readonly theme: ResolvedTheme;
+  /** The id of the message under the pointer. */
+  readonly hovered: string | undefined;
   /** Gives the hash ring the stage, or takes it away. */
   readonly onEnlarge: ((isEnlarged: boolean) => void) | undefined;
 }
 
-export function RingAnnotations({ frame, scene, view, network, onEnlarge }: RingAnnotationsProps) {
-  const config = useRequestSettings(useLab().config);
+export function RingAnnotations({ frame, scene, view, network, theme, hovered, onEnlarge }: RingAnnotationsProps) {
+  const lab = useLab();
+  const config = useRequestSettings(lab.config);
+  const hasMessages = useShows('ring-details');
+  const selected = useUiStore((ui) => ui.selectedMessage);
   const hidesAvailability = !useShows('availability');
   const hasOtherRequests = useShows('other-requests');
   const hasToolbar = useShows('ring-toolbar');
   const lesson = useSession(shownLessonOf);
-  const isGuided = useScreen(({ guide }) => guide) !== undefined;
+  const guide = useScreen((screen) => screen.guide);
+  const isGuided = guide !== undefined;
   // The clients' last requests would distract from the keys that a ring change moves.
   const isMovingKeys = (scene.transfers === 'keys' || scene.beat?.topic === 'ring') && scene.request === undefined;
   const hidden = [...useScreen((screen) => screen.hidden), ...(isMovingKeys ? ['request' as const] : [])];
@@ -54,7 +70,6 @@ export function RingAnnotations({ frame, scene, view, network, onEnlarge }: Ring
     isStill: isGuided,
   });
   const annotations = useStableValue(scene.hidesUserText ? withoutUserText(shown) : shown);
-  const isAlone = lesson === undefined || visibleComparisonRuns(lesson).length === 0;
 
   const { clients } = annotations;
   const { centre, outer } = frame.layout;
@@ -68,6 +83,17 @@ export function RingAnnotations({ frame, scene, view, network, onEnlarge }: Ring
     network.panels,
   );
 
+  const context: LabelContext = {
+    ...{ frame, scene, network, hidden, arrows },
+    setting: lesson === undefined ? 'laboratory' : visibleComparisonRuns(lesson).length === 0 ? 'lesson' : 'compared',
+    keys: () => lab.trace.latest().versions.keys(),
+    summaries: annotations.summaries,
+    transfers: scene.transfers === 'arrows' ? transferArrows({ view, frame, network }) : [],
+    movable: useContext(MovableTokenContext)?.node,
+  };
+  const placed = useStableValue(layOutLabels(context));
+  const stepStart = hidden.includes('message') ? Number.POSITIVE_INFINITY : guide?.story.steps[guide.step]?.from;
+
   return (
     <>
       <ClientLayer
@@ -76,17 +102,43 @@ export function RingAnnotations({ frame, scene, view, network, onEnlarge }: Ring
         narrated={isGuided ? undefined : scene.beat?.request}
       />
       {frame.mode === 'regions' && <RegionLayer {...{ frame, scene, network, view, clients }} />}
-      {frame.mode !== 'heat' && (
-        <RingLabels
-          {...{ frame, scene, network, annotations, arrows, hidden, isAlone }}
-          isLesson={lesson !== undefined}
-        />
-      )}
+      <LabelLayer placed={placed} description={describeLabels(context, annotations)} />
       {scene.controls !== 'none' && hasToolbar && onEnlarge && (
         <RingToolbar {...{ frame, scene, network, view, onEnlarge }} />
       )}
-      {onEnlarge && <RingButton {...{ frame, scene, hidden, onEnlarge }} />}
+      {onEnlarge && <RingButton {...{ frame, onEnlarge }} />}
       <TokenHandle frame={frame} />
+      {hasMessages && (
+        <MessageCanvas
+          {...{ view, frame, scene, network, theme, selected, hovered }}
+          taken={placed.taken}
+          stepStart={guide?.phase === 'playing' ? undefined : stepStart}
+        />
+      )}
     </>
   );
+}
+
+/** The text alternative for all labels, without truncation. */
+function describeLabels(context: LabelContext, annotations: Annotations): string {
+  const { frame, scene, hidden } = context;
+  const { ring } = frame;
+  const { selectedKey: key } = scene;
+  const replicas = frame.mode === 'beside' && !hidden.includes('preference-list') ? (key?.replicas.home ?? []) : [];
+  const tokens = tokensToLabel(frame).map(({ node, token }) =>
+    ring.tokenRange === undefined ? node : `${node} at ${tokenLabel(ring, token)}`,
+  );
+  const listed = (name: string, items: readonly string[]) =>
+    items.length === 0 ? '' : `${name}: ${items.join(', ')}.`;
+
+  return [
+    key?.isNamed ? `Key ${key.name}.` : '',
+    listed('Replicas', replicas),
+    describeAnnotations(frame, annotations),
+    ...scene.quorums.map(({ op, nodes }) => `The ${op} quorum is ${nodes.join(', ')}.`),
+    listed('Ranges', [...new Set(rangesToLabel(context).map(({ text }) => text))]),
+    listed('Tokens, clockwise', tokens),
+  ]
+    .filter((part) => part !== '')
+    .join(' ');
 }

@@ -21,7 +21,7 @@ const RingSuspicions = prefetchedComponent(async () => (await import('./ring-ove
 const KeyDots = prefetchedComponent(async () => (await import('./band/key-dots')).KeyDots);
 const GroupPanels = prefetchedComponent(async () => (await import('./nodes/node-groups')).GroupPanels);
 const QuorumOutlines = prefetchedComponent(async () => (await import('./nodes/node-groups')).QuorumOutlines);
-const SelectedKey = prefetchedComponent(async () => (await import('./band/selected-key')).SelectedKey);
+const KeyWalkMarks = prefetchedComponent(async () => (await import('./band/key-walk-marks')).KeyWalkMarks);
 const TransferLines = prefetchedComponent(async () => (await import('./messages/transfer-lines')).TransferLines);
 const HeatSummary = prefetchedComponent(async () => (await import('./band/heat-summary')).HeatSummary);
 const HeatBand = prefetchedComponent(async () => (await import('./band/heat-band')).HeatBand);
@@ -60,7 +60,7 @@ export function RingDrawing(props: RingDrawingProps) {
         threatened={new Set((meaning?.links ?? []).map((link) => link.id))}
         scale={frame.scale}
       />
-      {scene.transfers === 'arrows' && <TransferLines view={view} frame={frame} boxes={network.boxes} />}
+      {scene.transfers === 'arrows' && <TransferLines {...{ view, frame, network }} />}
       <RingSuspicions suspicions={network.suspicions} />
     </svg>
   );
@@ -82,10 +82,10 @@ function HashRing({ frame, scene: { heat, dots, joined, selectedKey }, network, 
         // The band recedes behind the ranges that move.
         <g opacity={isLarge && frame.moves.length > 0 && target === undefined ? 0.45 : undefined}>
           <RingBand
-            {...{ layout, arcs, nodes, indexOf }}
+            {...{ layout, arcs, nodes }}
             faded={nodes.filter((node) => !isLive(node)).join(' ')}
             highlighted={hidesOwners ? undefined : (hoveredNode ?? joined)}
-            isGrey={hidesOwners || !isLarge}
+            indexOf={hidesOwners || !isLarge ? undefined : indexOf}
           />
         </g>
       ) : (
@@ -101,13 +101,7 @@ function HashRing({ frame, scene: { heat, dots, joined, selectedKey }, network, 
       <TokenMarks frame={frame} marked={hidesOwners || heat !== undefined ? undefined : hoveredNode} />
       <KeyDots indexOf={indexOf} dots={dots} hovered={target?.kind === 'key' ? target.key : undefined} />
       {selectedKey?.marks !== undefined && (
-        <SelectedKey
-          {...{ layout, isLive, isLarge }}
-          marks={selectedKey.marks}
-          name={selectedKey.name}
-          token={selectedKey.token}
-          replicaCount={frame.copies}
-        />
+        <KeyWalkMarks band={layout} marks={selectedKey.marks} title={`${selectedKey.name} ${selectedKey.token}`} />
       )}
     </g>
   );

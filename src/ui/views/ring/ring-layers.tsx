@@ -7,7 +7,7 @@ import type { ClusterView } from '../../../trace/views/views';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { useActions, useView } from '../../context/lab-context';
 import { NEUTRAL_VERSIONS } from '../../format/version-colours';
-import { useScreen, useShows } from '../../session/use-screen';
+import { useScreen } from '../../session/use-screen';
 import { selectKeyAndFillForm } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';
 import { useTheme } from '../common/use-theme';
@@ -21,7 +21,6 @@ import { RingDrawing } from './ring-drawing';
 import type { RingFrame } from './scene/use-ring-frame';
 import type { RingScene } from './scene/use-ring-scene';
 
-const MessageCanvas = prefetchedComponent(async () => (await import('./messages/message-canvas')).MessageCanvas);
 const GestureStroke = prefetchedComponent(async () => (await import('./ring-overlays')).GestureStroke);
 const RingTooltip = prefetchedComponent(async () => (await import('./controls/ring-tooltip')).RingTooltip);
 const NodeContextMenu = prefetchedComponent(async () => (await import('./controls/node-context-menu')).NodeContextMenu);
@@ -39,11 +38,8 @@ export function RingLayers({ frame, scene, view, onEnlarge }: RingLayersProps) {
   const { live } = useView();
   const theme = useTheme();
   const actions = useActions();
-  const selectedMessage = useUiStore((ui) => ui.selectedMessage);
-  const hasMessages = useShows('ring-details');
   const lesson = useScreen(({ guide }) => guide);
   const hidden = useScreen((screen) => screen.hidden);
-  const stepStart = hidden.includes('message') ? Number.POSITIVE_INFINITY : lesson?.story.steps[lesson.step]?.from;
   const [menuNode, setMenuNode] = useState<NodeId>();
   const closeMenu = useCallback(() => setMenuNode(undefined), []);
   const [hoveredNode, setHoveredNode] = useState<NodeId>();
@@ -115,20 +111,12 @@ export function RingLayers({ frame, scene, view, onEnlarge }: RingLayersProps) {
           </ul>
         </section>
       </div>
-      <RingAnnotations {...{ frame, scene, network, view }} onEnlarge={onEnlarge} />
+      <RingAnnotations
+        {...{ frame, scene, network, view, onEnlarge }}
+        theme={isNeutral ? { ...theme, versions: [] } : theme}
+        hovered={target?.kind === 'message' ? target.flight.id : undefined}
+      />
       {gestures.stroke !== undefined && <GestureStroke stroke={gestures.stroke} loop={meaning?.kind === 'lasso'} />}
-      {hasMessages && (
-        <MessageCanvas
-          view={view}
-          frame={frame}
-          scene={scene}
-          network={network}
-          theme={isNeutral ? { ...theme, versions: [] } : theme}
-          selected={selectedMessage}
-          stepStart={lesson?.phase === 'playing' ? undefined : stepStart}
-          hovered={target?.kind === 'message' ? target.flight.id : undefined}
-        />
-      )}
       {tooltip !== undefined && tooltipAt !== undefined && (
         <RingTooltip about={tooltip} at={tooltipAt} layout={layout} boxes={boxes} scale={theme.scale} />
       )}

@@ -1,6 +1,7 @@
 // Marks that come and go: the line of a drag, the ranges that a ring change moves, and suspicions.
 import type { ClusterView } from '../../../trace/views/views';
 import { nodeColour } from '../../format/node-colours';
+import { Arrow } from '../picture/picture';
 import type { Stroke } from './controls/ring-stroke';
 import { bandPath } from './geometry/band-path';
 import type { SuspicionLine } from './scene/suspicion-lines';
@@ -62,27 +63,18 @@ export function MovingRanges({
 /** Draws an arrow from each observer to the node it suspects (dotted) or has marked down (dashed). */
 export function RingSuspicions({ suspicions }: { readonly suspicions: readonly SuspicionLine[] }) {
   return (
-    <g fill="none" stroke="var(--ink-2)" strokeWidth="1.8" strokeLinecap="round" pointerEvents="none">
+    <g fill="none" strokeLinecap="round" pointerEvents="none">
       {suspicions.map(({ believer, subject, kind, a, b }) => (
-        <g
+        <Arrow
           key={`${believer} ${subject}`}
           data-doubt={`${believer}>${subject}`}
           data-kind={kind}
-          stroke={kind === 'down' ? 'var(--bad)' : undefined}
-        >
-          <path d={`M${a.x} ${a.y}L${b.x} ${b.y}`} strokeDasharray={kind === 'down' ? '6 5' : '0.1 5'} />
-          <path d={arrowheadPath(a, b)} strokeLinejoin="round" />
-        </g>
+          points={[a, b]}
+          colour={kind === 'down' ? 'var(--bad)' : 'var(--ink-2)'}
+          strokeWidth="1.8"
+          strokeDasharray={kind === 'down' ? '6 5' : '0.1 5'}
+        />
       ))}
     </g>
   );
-}
-
-const HEAD = 7;
-
-function arrowheadPath(a: SuspicionLine['a'], b: SuspicionLine['b']): string {
-  const angle = Math.atan2(b.y - a.y, b.x - a.x);
-  const arrowheadPoint = (turn: number) =>
-    `${b.x - HEAD * Math.cos(angle + turn)} ${b.y - HEAD * Math.sin(angle + turn)}`;
-  return `M${arrowheadPoint(0.5)}L${b.x} ${b.y}L${arrowheadPoint(-0.5)}`;
 }

@@ -9,7 +9,7 @@ import { useLab, useView } from '../../../context/lab-context';
 import { useShows } from '../../../session/use-screen';
 import { chapterRoute } from '../../../state/routes';
 import { useUiStore } from '../../../state/ui-store';
-import { SystemRing } from './system-ring';
+import { SystemRequest } from './system-request';
 
 const MIDDLE = ['detection', 'conflicts', 'replication', 'repair'] as const;
 
@@ -44,7 +44,7 @@ export function SystemPicture() {
       data-roomy={isRoomy || undefined}
       className={`m-auto flex size-full max-h-[32rem] max-w-5xl px-2 pt-1 data-roomy:px-4 data-roomy:pt-3 ${isNarrow ? 'flex-col' : ''}`}
     >
-      <SystemRing
+      <SystemRequest
         opened={node}
         keyName={request?.key ?? selectedKey}
         {...{ request, isNarrow }}
@@ -52,7 +52,7 @@ export function SystemPicture() {
       >
         <strong className="font-semibold text-ink in-data-roomy:text-[0.9375rem]">Ring</strong>
         <ChapterLinks topics={{ 3: 'hashing' }} isBrief />
-      </SystemRing>
+      </SystemRequest>
       <section
         aria-label={`Inside ${node}`}
         className={`flex min-w-0 flex-col rounded-xl border-2 border-accent/50 bg-panel p-1.5 in-data-roomy:p-3 ${isNarrow ? '' : 'flex-[3]'}`}

@@ -1,7 +1,7 @@
 // Draws the givens of a problem.
 import { assertUnreachable } from '../../../../base/assert';
 import type { Figure, TreeFigure } from '../../../../course/problems/problem';
-import { NumberedRing } from './numbered-ring';
+import { ProblemRing } from './problem-ring';
 
 interface ProblemFigureProps {
   readonly figure: Figure;
@@ -24,7 +24,7 @@ export const StaticFigure = ({ figure }: { readonly figure: Figure }) => (
 export function ProblemFigure({ figure, ...props }: ProblemFigureProps) {
   switch (figure.kind) {
     case 'ring':
-      return <NumberedRing figure={figure} isSolved={props.isSolved} onTap={props.onTap} />;
+      return <ProblemRing givens={figure} isSolved={props.isSolved} onTap={props.onTap} />;
     case 'tree':
       return <Tree figure={figure} {...props} />;
 

@@ -4,9 +4,13 @@ import { clockwiseFrom } from '../../../../course/problems/clusters';
 import type { RingFigure } from '../../../../course/problems/problem';
 import { type PlacedReplica, replicaPlacement } from '../../../../course/problems/replica-placement';
 import { useLab, useView } from '../../../context/lab-context';
-import { arcPath, NumberedRing, pointAt, RADIUS } from './numbered-ring';
+import { arcPath } from '../../../views/ring/geometry/band-path';
+import { pointAtAngle, TURN } from '../../../views/ring/geometry/ring-geometry';
+import { CENTRED } from '../../../views/ring/geometry/text-fit';
+import { ProblemRing } from './problem-ring';
+import { numberScale, RING } from './problem-ring-layout';
 
-const OUTER_LANE = RADIUS - 40;
+const OUTER_LANE = RING.inner - 34;
 const LANE_WIDTH = 27;
 const ALL_LANES_WIDTH = 125;
 
@@ -30,12 +34,9 @@ export function ReplicaRing() {
     >
       {figure !== undefined && (
         <div className="flex size-full min-h-0 max-w-4xl min-w-0 flex-1 justify-center">
-          <NumberedRing
-            figure={figure}
-            isSolved={false}
-            onTap={undefined}
-            inside={(turnOf) => <Lanes figure={figure} replicas={replicas} turnOf={turnOf} />}
-          />
+          <ProblemRing givens={figure}>
+            <Lanes figure={figure} replicas={replicas} />
+          </ProblemRing>
         </div>
       )}
       <div className="max-h-full overflow-y-auto text-xs sm:w-1/3 sm:max-w-sm lg:text-base">
@@ -68,11 +69,12 @@ export function ReplicaRing() {
 interface LanesProps {
   readonly figure: RingFigure;
   readonly replicas: readonly PlacedReplica[];
-  readonly turnOf: (number: number) => number;
 }
 
 /** Each key has a line that runs clockwise from its hash, with a disc at each node that stores it. */
-function Lanes({ figure, replicas, turnOf }: LanesProps) {
+function Lanes({ figure, replicas }: LanesProps) {
+  const { angleOf } = numberScale(figure);
+  const pointAt = (angle: number, radius: number) => pointAtAngle({ x: 0, y: 0 }, radius, angle);
   const width = Math.min(LANE_WIDTH, ALL_LANES_WIDTH / figure.keys.length);
   const lanes = figure.keys.map(({ name, token }, i) => {
     const order = clockwiseFrom(figure, token).filter(
@@ -81,24 +83,24 @@ function Lanes({ figure, replicas, turnOf }: LanesProps) {
     const stops = order.flatMap((place) =>
       replicas
         .filter(({ key, node }) => key === name && node === place.node)
-        .map((replica) => ({ ...replica, turn: turnOf(place.token) })),
+        .map((replica) => ({ ...replica, angle: angleOf(place.token) })),
     );
-    return { name, start: turnOf(token), radius: OUTER_LANE - (figure.keys.length - 1 - i) * width, stops };
+    return { name, start: angleOf(token), radius: OUTER_LANE - (figure.keys.length - 1 - i) * width, stops };
   });
 
   return (
-    <>
+    <g transform={`translate(${RING.centre.x} ${RING.centre.y})`} {...CENTRED}>
       {lanes.map(({ name, start, radius, stops }) => {
-        const { x, y } = pointAt(start, RADIUS);
-        const arc = arcPath(start, stops.at(-1)?.turn ?? start, radius);
+        const { x, y } = pointAt(start, RING.inner);
+        const arc = arcPath(radius, { start, end: start + (((stops.at(-1)?.angle ?? start) - start + TURN) % TURN) });
         const colour = stops.some(({ state }) => state === 'new') ? 'stroke-accent' : 'stroke-line-strong';
         return (
           <path key={name} d={`M${x} ${y}${arc.replace('M', 'L')}`} fill="none" strokeWidth={2.5} className={colour} />
         );
       })}
       {lanes.flatMap(({ radius, stops }) =>
-        stops.map(({ key, node, state, turn }) => {
-          const { x, y } = pointAt(turn, radius);
+        stops.map(({ key, node, state, angle }) => {
+          const { x, y } = pointAt(angle, radius);
           return (
             <g
               key={`${key} ${node}`}
@@ -114,6 +116,6 @@ function Lanes({ figure, replicas, turnOf }: LanesProps) {
           );
         }),
       )}
-    </>
+    </g>
   );
 }

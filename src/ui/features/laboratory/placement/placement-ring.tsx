@@ -32,14 +32,7 @@ export function PlacementRing({ facts, everyNode, label }: PlacementRingProps) {
   return (
     <svg role="img" aria-label={label} viewBox={`0 0 ${SIDE} ${SIDE}`} className="block w-full">
       {ring.slotOf === undefined ? (
-        <RingBand
-          layout={LAYOUT}
-          arcs={rangeArcs(ring.tokens)}
-          nodes={ring.nodes}
-          indexOf={colourIndexOfNode}
-          faded=""
-          highlighted={undefined}
-        />
+        <RingBand layout={LAYOUT} arcs={rangeArcs(ring.tokens)} nodes={ring.nodes} indexOf={colourIndexOfNode} />
       ) : (
         ring.nodes.map((node) => (
           <path

@@ -19,6 +19,7 @@ export function SettingsChip({ hasSteppers = false }: { readonly hasSteppers?: b
   const regions = datacenterNames(lab.config).length;
   // With regions, a consistency level takes the place of R and W, and N alone would be obscure.
   const isSimplified = !useShows('secondary-controls') || regions > 1;
+  const isSimulation = isMainRun && lab.executor === 'in-process';
   const brief = summarizeSettings(lab.config);
   if (isHidden) return <span className="min-w-0 truncate px-1 text-ink-2">settings hidden</span>;
   return (
@@ -29,12 +30,12 @@ export function SettingsChip({ hasSteppers = false }: { readonly hasSteppers?: b
       className="flex min-w-12 items-center gap-[0.3em] rounded-full bg-raised px-3 py-1 text-ink-2 hover:text-ink"
     >
       <span className="truncate">
-        <span className={isSimplified && regions < 2 ? '' : 'max-sm:hidden'}>
+        <span className={isSimplified && regions < 2 && !isSimulation ? '' : 'max-sm:hidden'}>
           {regions > 1 && `${regions} regions · `}
           {countText(nodes.length, 'node')} ·{' '}
         </span>
         {isSimplified ? `${countText(lab.config.n, 'replica')} per key` : hasMode && brief.mode}
-        {isMainRun && lab.executor === 'in-process' && ' · Simulation'}
+        {isSimulation && ' · Simulation'}
         {!isSimplified && hasMode && ' ·'}
       </span>{' '}
       {!isSimplified && (

@@ -19,9 +19,9 @@ export const ALL_SHADES = Array.from({ length: SHADES + 1 }, (_, shade) => shade
 export type HeatMetric = 'keys' | 'requests';
 const COLOURS = { keys: 'var(--accent)', requests: 'var(--warn)' } as const;
 
-/** Blends from the background colour at shade 0 to the metric's full colour. */
+/** Blends from grey at shade 0 to the metric's full colour. */
 export const shadeColour = (metric: HeatMetric, shade: number): string =>
-  `color-mix(in srgb, ${COLOURS[metric]} ${shade === 0 ? 0 : 15 + (85 * shade) / SHADES}%, var(--raised))`;
+  `color-mix(in srgb, ${COLOURS[metric]} ${shade === 0 ? 0 : 15 + (85 * shade) / SHADES}%, var(--line))`;
 
 export const peakSliceCount = (heat: readonly HeatSlice[], metric: HeatMetric): number =>
   Math.max(...heat.map((each) => each[metric]));

@@ -4,18 +4,16 @@ import type { NodeId } from '../../../../base/ids';
 import { nodeColour, nodePattern } from '../../../format/node-colours';
 import { bandPath } from '../geometry/band-path';
 import type { RangeArc, RingLayout } from '../geometry/ring-geometry';
-import { NodePatterns } from './node-patterns';
 
 interface RingBandProps {
   readonly layout: RingLayout;
   readonly arcs: readonly RangeArc[];
   readonly nodes: readonly NodeId[];
-  readonly indexOf: (node: NodeId) => number;
+  /** The index of a node's colour. Without it, the ranges are grey. */
+  readonly indexOf?: ((node: NodeId) => number) | undefined;
   /** Space-separated ids of the nodes that are down. */
-  readonly faded: string;
-  readonly highlighted: NodeId | undefined;
-  /** Draws the ranges in grey, to hide their owners. */
-  readonly isGrey?: boolean;
+  readonly faded?: string;
+  readonly highlighted?: NodeId | undefined;
 }
 
 export const RingBand = memo(function RingBand({
@@ -23,9 +21,8 @@ export const RingBand = memo(function RingBand({
   arcs,
   nodes,
   indexOf,
-  faded,
+  faded = '',
   highlighted,
-  isGrey,
 }: RingBandProps) {
   const patterns = useId();
   const paths = bandPaths(layout, arcs);
@@ -33,13 +30,24 @@ export const RingBand = memo(function RingBand({
   const separator = arcs.length > 400 ? 0 : 1.2;
   return (
     <g transform={`translate(${layout.centre.x} ${layout.centre.y})`}>
-      <NodePatterns id={patterns} />
+      <pattern
+        id={`${patterns}striped`}
+        width="5"
+        height="5"
+        patternUnits="userSpaceOnUse"
+        patternTransform="rotate(45)"
+      >
+        <line x1="0" y1="0" x2="0" y2="5" stroke="var(--stage)" strokeWidth="2.2" />
+      </pattern>
+      <pattern id={`${patterns}dotted`} width="5" height="5" patternUnits="userSpaceOnUse">
+        <circle cx="2.5" cy="2.5" r="1.2" fill="var(--stage)" />
+      </pattern>
       {nodes.map((node) => {
         const path = paths.get(node);
         if (path === undefined) return null;
-        const fill = isGrey ? 'color-mix(in srgb, var(--line-strong) 65%, var(--stage))' : nodeColour(indexOf(node));
-        const pattern = isGrey ? 'solid' : nodePattern(indexOf(node));
-        const muted = fadedNodes.has(node) && !isGrey;
+        const fill = indexOf ? nodeColour(indexOf(node)) : 'color-mix(in srgb, var(--line-strong) 65%, var(--stage))';
+        const pattern = indexOf ? nodePattern(indexOf(node)) : 'solid';
+        const muted = fadedNodes.has(node) && indexOf !== undefined;
         const dimmed = highlighted !== undefined && highlighted !== node;
         return (
           <g key={node} opacity={dimmed ? 0.35 : 1} data-band={node}>

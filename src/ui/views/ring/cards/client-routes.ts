@@ -1,13 +1,13 @@
 // Gives each client a slot, and routes its arrow to the node that received its request.
-import { least, range } from 'd3';
+import { least, range, sort } from 'd3';
 import type { NodeId } from '../../../../base/ids';
 import {
   type Box,
-  boxesOverlap,
   centreOf,
   diagramBounds,
   distanceToBox,
   insetBox,
+  labelPlacer,
   nearestOnEdge,
 } from '../geometry/label-placement';
 import { distance, interpolatePoint, type Point } from '../geometry/ring-geometry';
@@ -98,10 +98,8 @@ function placeTag(name: string, fontPx: number, target: Box, panel: Panel, other
   const { box: area } = panel;
   const xs = range(area.x, area.x + area.width - size.width, fontPx);
   const ys = range(area.y, area.y + area.height - size.height, fontPx / 2);
-  const free = xs
-    .flatMap((x) => ys.map((y) => ({ ...size, x, y })))
-    .filter((box) => !taken.some((other) => boxesOverlap(box, other)));
-  return least(free, (box) => distance(centreOf(box), centreOf(target)));
+  const places = xs.flatMap((x) => ys.map((y) => ({ ...size, x, y })));
+  return labelPlacer(area, taken)(sort(places, (box) => distance(centreOf(box), centreOf(target))));
 }
 
 /** Returns a straight arrow, or a bent one if that passes behind fewer of `others`. */

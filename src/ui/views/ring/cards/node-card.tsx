@@ -40,6 +40,7 @@ export const NodeCard = memo(
   function NodeCard({ content, controls }: NodeCardProps) {
     const { node, kind, box, fontPx, state, emphasis, utilisation, loadLevel } = content;
     const isSelected = useUiStore((ui) => ui.selectedNode === node);
+    const isAwaited = content.kind === 'card' && Boolean(content.emptySlot) && content.colour === undefined;
     const shape = kind === 'card' ? CARD_SHAPE : TILE_SHAPE;
 
     return (
@@ -50,7 +51,7 @@ export const NodeCard = memo(
         data-state={state}
         data-emphasis={emphasis}
         aria-current={isSelected || undefined}
-        className={`${CARD_FRAME} group isolate cursor-pointer border-[0.1em] ${shape} ${frameClasses(content)} ${isSelected ? 'outline-2 outline-offset-3 outline-accent/70' : ''}`}
+        className={`${CARD_FRAME} group isolate cursor-pointer border-[0.1em] ${shape} ${frameClasses(content)} ${isAwaited ? 'bg-accent-soft!' : ''} ${isSelected ? 'outline-2 outline-offset-3 outline-accent/70' : ''}`}
         style={{ ...boxStyle(box, fontPx || 10), borderColor: state === 'live' ? content.colour : undefined }}
       >
         {utilisation > 0 && (
@@ -104,7 +105,7 @@ function Tile({ content: { node, fontPx, versions, hasHints, paused, state } }: 
 }
 
 /** The width of a line's padding, its gaps and the heartbeat's mark. */
-const HEARTBEAT_FRAME_EM = 3.5;
+const HEARTBEAT_FRAME_EM = 3.25;
 const LINE = 'flex shrink-0 items-center gap-[0.45em] pl-[0.2em]';
 
 function Card({ content, controls }: { readonly content: CardContent; readonly controls: NodeCardProps['controls'] }) {

@@ -5,7 +5,7 @@ import type { NodeId } from '../../../../base/ids';
 import type { ClusterView } from '../../../../trace/views/views';
 import { useLab } from '../../../context/lab-context';
 import { useScreen, useShows } from '../../../session/use-screen';
-import { type Box, boxAround, centreOf, diagramBounds, insetBox } from '../geometry/label-placement';
+import { type Box, boxAround, centreOf } from '../geometry/label-placement';
 import { createMessagePaths, type Gap, type MessagePaths } from '../geometry/message-paths';
 import { inDifferentGroups } from '../geometry/node-groups';
 import { evenAngles, type Point, pointAtAngle } from '../geometry/ring-geometry';
@@ -61,13 +61,13 @@ export function useNetwork(
     return { boxes, points, paths: createMessagePaths(boxes, gaps, frame.fixed?.panels) };
   }, [frame, drawn, gaps]);
 
-  const { sides, datacenters, scale } = frame;
+  const { sides, datacenters } = frame;
   const links = linksToShow(geometry.paths, view, {
-    ...{ focus, datacenters, scale },
+    focus,
+    datacenters,
     featured: frame.mode === 'heat' ? [] : featured,
     hasRegions: frame.mode === 'regions',
     sides: gaps.length === 0 ? [] : sides,
-    bounds: frame.mode !== 'tokens' ? insetBox(frame.stage.network, -6, -6) : diagramBounds(frame.layout),
     reserved: layout.panels.map(({ heading }) => heading),
   });
   // Suspicion across a partition or between regions is expected, so it is drawn only for the focused node.

@@ -2,14 +2,7 @@
 import { useEffect, useRef } from 'react';
 import type { NodeId } from '../../../../base/ids';
 import { useActions } from '../../../context/lab-context';
-import {
-  type Box,
-  candidateBoxesAround,
-  centreOf,
-  choosePosition,
-  diagramBounds,
-  insetBox,
-} from '../geometry/label-placement';
+import { type Box, insetBox, placeOverlay } from '../geometry/label-placement';
 import type { RingLayout } from '../geometry/ring-geometry';
 import type { NodeStatus } from '../scene/node-status';
 
@@ -58,17 +51,24 @@ export function NodeContextMenu({ node, state, paused, cutOff, layout, boxes, sc
   ];
   const at = boxes.get(node);
   if (at === undefined) return null;
-  const { box, columns } = placeMenu(at, layout, boxes, (count) => ({
+
+  const sizes = COLUMNS.map((count) => ({
     width: count * WIDTH * scale,
     height: (Math.ceil(choices.length / count) * ROW + 10) * scale,
   }));
+  const box = placeOverlay(layout, insetBox(at, -6, -6), boxes.values(), sizes) ?? { ...sizes[0], x: 2, y: 2 };
   return (
     <div
       ref={menuRef}
       role="menu"
       aria-label={`Actions for ${node}`}
       className="absolute z-10 grid rounded-lg border border-line bg-panel p-1 shadow-raised"
-      style={{ left: box.x, top: box.y, width: box.width, gridTemplateColumns: `repeat(${columns}, 1fr)` }}
+      style={{
+        left: box.x,
+        top: box.y,
+        width: box.width,
+        gridTemplateColumns: `repeat(auto-fit, minmax(${(WIDTH - 10) * scale}px, 1fr))`,
+      }}
     >
       {choices.map(([label, act], i) => (
         <button
@@ -89,26 +89,6 @@ export function NodeContextMenu({ node, state, paused, cutOff, layout, boxes, sc
       ))}
     </div>
   );
-}
-
-function placeMenu(
-  at: Box,
-  layout: RingLayout,
-  boxes: NodeContextMenuProps['boxes'],
-  sizeOf: (columns: number) => { readonly width: number; readonly height: number },
-): { readonly box: Box; readonly columns: number } {
-  const obstacles = { boxes: [...boxes.values()], band: undefined };
-  const candidates = COLUMNS.flatMap((columns) => {
-    const { width, height } = sizeOf(columns);
-    return candidateBoxesAround(centreOf(at), insetBox(at, -8, -8), width, height).map(({ box }) => ({ box, columns }));
-  });
-  const found = choosePosition(candidates, obstacles, diagramBounds(layout));
-  if (found !== undefined) return found;
-  const [columns = 1] = COLUMNS;
-  const { width, height } = sizeOf(columns);
-  const x = Math.max(2, layout.centre.x - width / 2);
-  const y = Math.max(2, layout.centre.y - height / 2);
-  return { box: { x, y, width, height }, columns };
 }
 
 function onMenuKeyDown(event: React.KeyboardEvent<HTMLButtonElement>, onClose: () => void): void {

@@ -66,7 +66,7 @@ function keyMarkAt({ selectedKey }: Scene, point: Point): Target | undefined {
   if (selectedKey?.marks === undefined) return undefined;
   const { badges, dot } = selectedKey.marks;
   const badge = nearestItem(badges, ({ box }) => distanceToBox(box, point), 4);
-  if (badge !== undefined) return { kind: 'badge', node: badge.node, rank: badge.rank };
+  if (badge !== undefined) return { kind: 'badge', node: badge.stop.node, rank: badge.stop.rank };
   return distance(dot, point) <= HIT_RADIUS ? { kind: 'key', key: selectedKey.name } : undefined;
 }
 

@@ -7,7 +7,7 @@ import { useView } from '../../../context/lab-context';
 import { countText } from '../../../format/numbers';
 import { useScreen } from '../../../session/use-screen';
 import { describeMessage } from '../../common/message-text';
-import { type Box, candidateBoxesAround, choosePosition, diagramBounds } from '../geometry/label-placement';
+import { type Box, boxAround, placeOverlay } from '../geometry/label-placement';
 import type { Point, RingLayout } from '../geometry/ring-geometry';
 import { nodeStatus } from '../scene/node-status';
 import type { Target } from './ring-targets';
@@ -28,8 +28,8 @@ export function RingTooltip({ about, at, layout, boxes, scale }: RingTooltipProp
 
   const width = Math.min(layout.width - 8, (text.length * 6.6 + 18) * scale);
   const height = 24 * scale;
-  const candidates = candidateBoxesAround(at, { width: 32, height: 32 }, width, height);
-  const box = choosePosition(candidates, { boxes: [...boxes.values()], band: undefined }, diagramBounds(layout))?.box;
+  const pointer = boxAround(at, 32, 32);
+  const box = placeOverlay(layout, pointer, boxes.values(), [{ width, height }]);
   if (box === undefined) return null;
   return (
     <div

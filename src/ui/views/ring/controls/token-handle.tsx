@@ -5,10 +5,8 @@ import { nodeId } from '../../../../base/ids';
 import { useLab } from '../../../context/lab-context';
 import { nodeColour } from '../../../format/node-colours';
 import { pointAtAngle, TURN } from '../geometry/ring-geometry';
-import { MovableTokenContext } from '../scene/movable-token';
+import { HANDLE_PX, MovableTokenContext } from '../scene/movable-token';
 import type { RingFrame } from '../scene/use-ring-frame';
-
-export const HANDLE_PX = 32;
 
 const KEY_STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1 };
 

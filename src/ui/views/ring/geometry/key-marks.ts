@@ -1,63 +1,72 @@
-// Positions the selected key's dot, the ranges of its clockwise walk, and the names of their owners.
-import type { NodeId } from '../../../../base/ids';
-import { type KeyWalk, spreadAnglesAfter } from './key-walk';
-import { type Box, boxAround } from './label-placement';
-import { type Point, pointAtAngle, type RingLayout, TURN } from './ring-geometry';
+// Positions a key's dot, its clockwise walk, and a badge for each token at which the walk stops.
+import { type Label, labelSize, type NodeLook, type PlacedLabel, placeLabel } from '../labels/label';
+import { spreadAnglesAfter } from './key-walk';
+import { around, type Band, besideBand, type LabelPlacer, radiusBeside } from './label-placement';
+import { type Point, pointAtAngle, TURN } from './ring-geometry';
 
-export interface KeyBadge {
-  readonly node: NodeId;
-  readonly rank: number;
+export interface MarkedStop extends NodeLook, Pick<Label, 'title' | 'data'> {
+  readonly angle: number;
+  /** Empty for no badge. */
   readonly text: string;
-  readonly box: Box;
-  /** The token's exact position on the ring's outer edge. */
-  readonly foot: Point;
-  /** The part of the walk that leads from the previous owner's token to this one. */
-  readonly start: number;
-  readonly end: number;
+  /** The colour of the band between the previous stop and this one. */
+  readonly paint?: string | undefined;
 }
 
-export interface KeyMarks {
+export interface KeyMarks<Stop extends MarkedStop = MarkedStop> {
   readonly angle: number;
   readonly dot: Point;
-  readonly badges: readonly KeyBadge[];
+  readonly arrow: { readonly radius: number; readonly start: number; readonly end: number } | undefined;
+  readonly stops: readonly (Stop & { readonly start: number })[];
+  readonly badges: readonly (PlacedLabel & { readonly stop: Stop })[];
 }
 
-/** The distance between the band and a name, in px. */
-const NAME_GAP_PX = 7;
-const CHARACTER_EM = 0.64;
+export interface WalkStyle {
+  readonly fontPx: number;
+  /** The distances from the band, in px. A negative one is inside it. Without the first, there is no arrow. */
+  readonly arrowGap: number | undefined;
+  readonly badgeGap: number;
+}
 
-/** Names that would run around the ring and reach the key again are left out. */
-export function layoutKeyMarks(
-  { centre, inner, outer }: RingLayout,
-  walk: KeyWalk,
-  fontPx: number,
-  textOf: (stop: KeyWalk['stops'][number]) => string,
-): KeyMarks {
-  const widthOf = (text: string) => (text.length * CHARACTER_EM + 0.2) * fontPx;
-  const widest = Math.max(fontPx, ...walk.stops.map((stop) => widthOf(textOf(stop))));
-  const spacing = (widest + 0.3 * fontPx) / (outer + NAME_GAP_PX + fontPx / 2);
+/** The arrow shows the direction even if the walk is shorter than this. It leaves the key's place free. */
+const ARROW_EM = { least: 3.2, start: 0.7 };
+/** The gaps at which a badge stands if it has no room at its own. */
+const OTHER_GAPS = [3, -6, -24];
+
+/** `stops` are in clockwise order from `angle`. Badges beyond those that fit around the ring are left out. */
+export function layoutKeyMarks<Stop extends MarkedStop>(
+  band: Band,
+  angle: number,
+  stops: readonly Stop[],
+  { fontPx, arrowGap, badgeGap }: WalkStyle,
+  place: LabelPlacer,
+): KeyMarks<Stop> {
+  const named = stops.filter(({ text }) => text !== '');
+  const diagonals = named.map((stop) => Math.hypot(...Object.values(labelSize([stop], fontPx, true))));
+  const badgeRadius = radiusBeside(band, badgeGap + Math.sign(badgeGap) * fontPx);
+  const spacing = Math.min(TURN / 4, Math.max(0, ...diagonals) / badgeRadius);
   const angles = spreadAnglesAfter(
-    walk.start - spacing / 2,
-    walk.stops.map((stop) => stop.angle),
+    angle - 0.8 * spacing,
+    named.map((stop) => stop.angle),
     spacing,
   );
 
-  const badges = walk.stops.flatMap((stop, i) => {
-    const angle = angles[i] ?? stop.angle;
-    if (angle > (angles[0] ?? 0) + TURN - spacing) return [];
-
-    const text = textOf(stop);
-    const width = widthOf(text);
-    const half = (Math.abs(Math.sin(angle)) * width + Math.abs(Math.cos(angle)) * fontPx) / 2;
-    return {
-      node: stop.node,
-      rank: stop.rank,
-      text,
-      box: boxAround(pointAtAngle(centre, outer + NAME_GAP_PX + half, angle), width, fontPx),
-      foot: pointAtAngle(centre, outer, stop.angle),
-      start: walk.stops[i - 1]?.angle ?? walk.start,
-      end: stop.angle,
-    };
+  const badges = named.slice(0, TURN / spacing).flatMap((stop, i) => {
+    const { text, ink, frame, title = '', data = {} } = stop;
+    const at = angles[i] ?? stop.angle;
+    const subject = pointAtAngle(band.centre, badgeGap > 0 ? band.outer : band.inner, stop.angle);
+    const zones = [besideBand(band, at, [badgeGap, ...OTHER_GAPS]), around(subject)];
+    const look = { part: 'preference-list', fontPx, frame, title, data, subject };
+    const badge = placeLabel({ ...look, forms: [[{ text, fill: ink, weight: 700 }]], zones }, place);
+    return badge === undefined ? [] : { ...badge, stop };
   });
-  return { angle: walk.start, dot: pointAtAngle(centre, (inner + outer) / 2, walk.start), badges };
+
+  const radius = radiusBeside(band, arrowGap ?? 0);
+  const end = Math.max(stops.at(-1)?.angle ?? angle, angle + (ARROW_EM.least * fontPx) / radius);
+  return {
+    angle,
+    dot: pointAtAngle(band.centre, (band.inner + band.outer) / 2, angle),
+    arrow: arrowGap === undefined ? undefined : { radius, start: angle + (ARROW_EM.start * fontPx) / radius, end },
+    stops: stops.map((stop, i) => ({ ...stop, start: stops[i - 1]?.angle ?? angle })),
+    badges,
+  };
 }

@@ -11,7 +11,7 @@ export interface WalkStop {
   readonly angle: number;
 }
 
-export interface KeyWalk {
+interface KeyWalk {
   readonly start: number;
   /** Sorted by angle. With rack awareness this may differ from rank order. */
   readonly stops: readonly WalkStop[];
@@ -60,6 +60,8 @@ export function spreadAnglesAfter(start: number, angles: readonly number[], gap:
     return before;
   });
 }
+
+export const ordinal = (rank: number): string => `${rank}${['st', 'nd', 'rd'][rank - 1] ?? 'th'}`;
 
 /** Returns a token's chosen number, or its abbreviation if the ring has none. */
 export const tokenLabel = (ring: Pick<Ring, 'tokenRange' | 'displayed'>, token: bigint): string =>

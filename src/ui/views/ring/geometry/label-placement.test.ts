@@ -1,24 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { boxAround, choosePosition, countCollisions } from './label-placement';
+import { boxAround, labelPlacer } from './label-placement';
 
 const bounds = { x: 0, y: 0, width: 100, height: 100 };
-const nothing = { boxes: [], band: undefined };
+const at = (x: number, side = 4) => boxAround({ x, y: 50 }, side, side);
 
-describe('label placement on the ring', () => {
-  it('takes the first unobstructed position inside the bounds', () => {
-    const outside = { box: boxAround({ x: 0, y: 50 }, 20, 20) };
-    const taken = { box: boxAround({ x: 50, y: 50 }, 20, 20) };
-    const free = { box: boxAround({ x: 80, y: 50 }, 20, 20) };
-    const obstacles = { ...nothing, boxes: [boxAround({ x: 50, y: 50 }, 10, 10)] };
-    expect(choosePosition([outside, taken, free], obstacles, bounds)).toBe(free);
-    expect(choosePosition([outside, taken], obstacles, bounds)).toBe(taken);
-    expect(choosePosition([outside], obstacles, bounds)).toBeUndefined();
+describe('placing labels', () => {
+  it('takes the first place inside the bounds that no obstacle or earlier label has', () => {
+    const places = [at(0), at(50), at(80)];
+    const place = labelPlacer(bounds, [at(50, 10)]);
+    expect(place(places)).toBe(places[2]);
+    expect(place(places)).toBeUndefined();
   });
 
-  it('detects a collision anywhere between the inner and outer edge of the ring', () => {
-    const band = { centre: { x: 50, y: 50 }, inner: 30, outer: 40 };
-    expect(countCollisions(boxAround({ x: 50, y: 50 }, 20, 20), { ...nothing, band })).toBe(0);
-    expect(countCollisions(boxAround({ x: 85, y: 50 }, 4, 4), { ...nothing, band })).toBe(1);
-    expect(countCollisions(boxAround({ x: 95, y: 50 }, 4, 4), { ...nothing, band })).toBe(0);
+  it('keeps off the band of the hash ring, but not off its inside', () => {
+    const place = labelPlacer(bounds, [], { centre: { x: 50, y: 50 }, inner: 30, outer: 40 });
+    expect([50, 85, 95].map((x) => place([at(x)]) !== undefined)).toEqual([true, false, true]);
   });
 });

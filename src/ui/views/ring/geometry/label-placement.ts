@@ -1,4 +1,4 @@
-// Positions labels and menus within given bounds while avoiding obstacles.
+// Boxes, and the one way to place a label, a tooltip or a menu: it takes the first of its places that is free.
 import type { Size } from '../../../browser/use-size';
 import { clamp, type Point, pointAtAngle, type RingLayout, TURN } from './ring-geometry';
 
@@ -9,10 +9,7 @@ export interface Box {
   readonly height: number;
 }
 
-export interface Obstacles {
-  readonly boxes: readonly Box[];
-  readonly band: Pick<RingLayout, 'centre' | 'inner' | 'outer'> | undefined;
-}
+export type Band = Pick<RingLayout, 'centre' | 'inner' | 'outer'>;
 
 export const boxAround = (centre: Point, width: number, height: number): Box => ({
   x: centre.x - width / 2,
@@ -68,106 +65,82 @@ function distanceToFarthestCorner(box: Box, point: Point): number {
   return Math.hypot(dx, dy);
 }
 
-export function countCollisions(box: Box, obstacles: Obstacles): number {
-  const band = obstacles.band;
-  const overBand =
-    band !== undefined &&
-    distanceToBox(box, band.centre) < band.outer &&
-    distanceToFarthestCorner(box, band.centre) > band.inner;
-  return obstacles.boxes.filter((other) => boxesOverlap(box, other)).length + (overBand ? 1 : 0);
-}
+const coversBand = (box: Box, { centre, inner, outer }: Band): boolean =>
+  distanceToBox(box, centre) < outer && distanceToFarthestCorner(box, centre) > inner;
 
-/** Returns the first in-bounds candidate with the fewest collisions, or undefined if none is in bounds. */
-export function choosePosition<Candidate extends { readonly box: Box }>(
-  candidates: readonly Candidate[],
-  obstacles: Obstacles,
-  bounds: Box,
-): Candidate | undefined {
-  let best: Candidate | undefined;
-  let fewest = Number.POSITIVE_INFINITY;
-  for (const candidate of candidates) {
-    if (!isBoxInside(candidate.box, bounds)) continue;
-    const touched = countCollisions(candidate.box, obstacles);
-    if (touched === 0) return candidate;
-    if (touched < fewest) {
-      best = candidate;
-      fewest = touched;
-    }
-  }
-  return best;
-}
-
-/** Returns candidate boxes around an area of size `clear` at a point, nearest first, in the order below, above, right, left, diagonal. */
-export function candidateBoxesAround(
-  point: Point,
-  clear: Size,
-  width: number,
-  height: number,
-): readonly { readonly box: Box }[] {
-  return [0, 16, 36, 64, 100].flatMap((further) => {
-    const dx = clear.width / 2 + further + width / 2;
-    const dy = clear.height / 2 + further + height / 2;
-    const around: readonly (readonly [number, number])[] = [
-      [0, dy],
-      [0, -dy],
-      [dx, 0],
-      [-dx, 0],
-      [dx, dy],
-      [-dx, dy],
-      [dx, -dy],
-      [-dx, -dy],
-      [width / 2, dy],
-      [-width / 2, dy],
-      [width / 2, -dy],
-      [-width / 2, -dy],
-    ];
-    return around.map(([x, y]) => ({ box: boxAround({ x: point.x + x, y: point.y + y }, width, height) }));
-  });
-}
-
-/** Returns the first box that is inside the diagram and covers no obstacle. */
-export const firstFreeBox = (boxes: readonly Box[], obstacles: Obstacles, layout: RingLayout): Box | undefined =>
-  boxes.find((box) => isBoxInside(box, diagramBounds(layout)) && countCollisions(box, obstacles) === 0);
+export type LabelPlacer = (boxes: Iterable<Box>) => Box | undefined;
 
 /**
  * Returns a function that places one label after another. Each gets the first of its boxes that is within `bounds` and
- * covers neither an obstacle nor an earlier label, or undefined if it has no such box.
+ * covers neither an obstacle, the hash ring's `band` nor an earlier label, or undefined if it has no such box.
  */
-export function labelPlacer(bounds: Box, obstacles: readonly Box[]) {
+export function labelPlacer(bounds: Box, obstacles: Iterable<Box>, band?: Band): LabelPlacer {
   const taken = [...obstacles];
-  return (boxes: readonly Box[]): Box | undefined => {
-    const free = boxes.find((box) => isBoxInside(box, bounds) && !taken.some((other) => boxesOverlap(box, other)));
-    if (free !== undefined) taken.push(free);
-    return free;
+  return (boxes) => {
+    for (const box of boxes) {
+      if (!isBoxInside(box, bounds) || (band && coversBand(box, band))) continue;
+      if (taken.some((other) => boxesOverlap(box, other))) continue;
+
+      taken.push(box);
+      return box;
+    }
+    return undefined;
   };
 }
 
-/** Returns boxes within `reach` of a point, nearest first. */
-export const boxesNear = (at: Point, { width, height }: Size, reach: number): readonly Box[] =>
-  Array.from({ length: Math.ceil(reach / 8) * 24 }, (_, i) =>
-    boxAround(pointAtAngle(at, 8 * Math.floor(i / 24), (i * TURN) / 24), width, height),
+const LINE_BOXES = { count: 48, sizePx: 6 };
+
+/** Covers a line with obstacles. `pointAt` goes along it from 0 to 1. */
+export const boxesAlong = (pointAt: (fraction: number) => Point): readonly Box[] =>
+  Array.from({ length: LINE_BOXES.count }, (_, i) =>
+    boxAround(pointAt(i / LINE_BOXES.count), LINE_BOXES.sizePx, LINE_BOXES.sizePx),
   );
 
-/** Returns boxes beside the token band: outside it and close to `angle` or, if `isFar`, inside it and further along. */
-export function boxesNearBand(
-  { centre, inner, outer }: RingLayout,
-  angle: number,
-  { width, height }: Size,
-  isFar: boolean,
-): Box[] {
-  const boxesAt = (turns: readonly number[], gaps: readonly number[]) =>
+export const centredAt =
+  (at: Point) =>
+  ({ width, height }: Size): readonly Box[] => [boxAround(at, width, height)];
+
+const AROUND = { directions: 24, stepPx: 8, reachPx: 200 };
+
+/** The places within `reach` of a point, nearest first. */
+export const around = (at: Point, reach = AROUND.reachPx) =>
+  function* ({ width, height }: Size): Iterable<Box> {
+    for (let away = 0; away < reach; away += AROUND.stepPx)
+      for (let i = 0; i < AROUND.directions; i++)
+        yield boxAround(pointAtAngle(at, away, (i * TURN) / AROUND.directions), width, height);
+  };
+
+/** Places a tooltip or a menu beside `subject`, in the first of its sizes that covers no node, or else in any that fits. */
+export function placeOverlay(layout: RingLayout, subject: Box, nodes: Iterable<Box>, sizes: readonly Size[]) {
+  const zone = around(centreOf(subject), AROUND.reachPx + subject.width / 2);
+  const places = sizes.flatMap((size) => [...zone(size)]);
+  const bounds = diagramBounds(layout);
+  return labelPlacer(bounds, [subject, ...nodes])(places) ?? labelPlacer(bounds, [subject])(places);
+}
+
+/** The radius at a distance from the band, in px. A negative distance is inside it. */
+export const radiusBeside = ({ inner, outer }: Band, gap: number): number => (gap > 0 ? outer : inner) + gap;
+
+const NEAR_TURNS = [0, -0.07, 0.07, -0.14, 0.14, -0.21, 0.21];
+
+/** The places at each of these distances from the band, at `angle` plus each of the `turns`. */
+export const besideBand =
+  (band: Band, angle: number, gaps: readonly number[], turns = NEAR_TURNS) =>
+  ({ width, height }: Size): readonly Box[] =>
     gaps.flatMap((gap) =>
       turns.map((turn) => {
         const half = (Math.abs(Math.sin(angle + turn)) * width + Math.abs(Math.cos(angle + turn)) * height) / 2;
-        const radius = gap > 0 ? outer + gap + half : inner + gap - half;
-        return boxAround(pointAtAngle(centre, radius, angle + turn), width, height);
+        const radius = radiusBeside(band, gap) + Math.sign(gap) * half;
+        return boxAround(pointAtAngle(band.centre, radius, angle + turn), width, height);
       }),
     );
-  return isFar
-    ? [
-        ...boxesAt([-0.3, 0.3], [4, 17]),
-        ...boxesAt([0, -0.1, 0.1], [-12, -22]),
-        ...boxesAt([-0.45, 0.45, -0.65, 0.65, -0.9, 0.9], [2, 8, 27]),
-      ]
-    : boxesAt([0, -0.07, 0.07, -0.14, 0.14, -0.21, 0.21], [8, 17, 27, 4]);
-}
+
+/** The zones for a label of something on the band: outside and close to it, or else inside or further along. */
+export const alongBand = (band: Band, angle: number) => [
+  besideBand(band, angle, [8, 17, 27, 4]),
+  (size: Size) => [
+    ...besideBand(band, angle, [4, 17], [-0.3, 0.3])(size),
+    ...besideBand(band, angle, [-12, -22], [0, -0.1, 0.1])(size),
+    ...besideBand(band, angle, [2, 8, 27], [-0.45, 0.45, -0.65, 0.65, -0.9, 0.9])(size),
+  ],
+];

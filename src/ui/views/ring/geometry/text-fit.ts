@@ -1,5 +1,4 @@
-// Measures and shortens SVG text, which has no `text-overflow`.
-import { truncateMiddle } from '../../../format/truncate';
+// Measures the cards' text in the browser's font.
 
 export const LABEL_FONT_PX = 12;
 export const CENTRED = { textAnchor: 'middle', dominantBaseline: 'central' } as const;
@@ -27,11 +26,4 @@ export function textWidth(text: string, weight = 500): number {
   if (widths.size >= MAX_CACHED_WIDTHS) widths.clear();
   if (document.fonts.status === 'loaded') widths.set(name, width);
   return width;
-}
-
-export function truncateToWidth(text: string, width: number, weight?: number): string {
-  let length = Math.min(text.length, Math.ceil(width / 3));
-  let shown = truncateMiddle(text, length);
-  while (length > 2 && textWidth(shown, weight) > width) shown = truncateMiddle(shown, --length);
-  return shown;
 }

@@ -3,6 +3,7 @@ import type { Size } from '../../../browser/use-size';
 
 const CARD_EM = { heading: 2.2, line: 2.05, bottom: 0.3 } as const;
 export const MIN_FONT_PX = 12;
+export const LAPTOP_FONT_PX = 18;
 
 /** The space that each card may fill. A card with less to show is drawn smaller, around the same centre. */
 export interface CardSize extends Size {
@@ -45,6 +46,8 @@ const GAPS = [
   { widthEm: 0.7, heightEm: 0.45, cost: 0.4 },
 ];
 const FONT_STEP = 0.94;
+/** The least sizes of values on a small, a laptop's and a desktop's screen. Going below one has a cost of its own. */
+const READABLE = { fontsPx: [14, LAPTOP_FONT_PX, 24], cost: 0.25 };
 /** On a projector, the text shrinks last. */
 const LARGE_TYPE_WEIGHT = 12;
 
@@ -61,10 +64,15 @@ export function cardSizes({ fontPx: preferred, isLargeType, shape }: CardStyle) 
   const fonts = [preferred];
   for (let font = preferred; font > MIN_FONT_PX; fonts.push(font)) font = Math.max(MIN_FONT_PX, font * FONT_STEP);
 
+  const costOf = (fontPx: number) => {
+    const missed = READABLE.fontsPx.filter((px) => fontPx < px && px <= preferred && preferred >= LAPTOP_FONT_PX);
+    return (1 - fontPx / preferred) * (isLargeType ? LARGE_TYPE_WEIGHT : 1) + missed.length * READABLE.cost;
+  };
+
   const options = fonts.flatMap((fontPx) =>
     SHAPES[shape].flatMap(([widthEm, lines, shapeCost]) =>
       GAPS.map((gap) => ({
-        cost: (1 - fontPx / preferred) * (isLargeType ? LARGE_TYPE_WEIGHT : 1) + shapeCost + gap.cost,
+        cost: costOf(fontPx) + shapeCost + gap.cost,
         size: {
           fontPx,
           lines,

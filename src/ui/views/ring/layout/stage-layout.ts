@@ -3,7 +3,7 @@
 import type { Size } from '../../../browser/use-size';
 import { type Box, distanceToBox, insetBox } from '../geometry/label-placement';
 import { clamp, layoutRing, type RingLayout } from '../geometry/ring-geometry';
-import { type CardStyle, cardHeight } from './card-sizes';
+import { type CardStyle, cardHeight, LAPTOP_FONT_PX } from './card-sizes';
 
 export interface StageLayout extends CardStyle {
   /** Its radii are 0 if it is not drawn. */
@@ -32,15 +32,19 @@ export interface StageRequest extends Size {
   readonly textScale: number;
 }
 
-const FONT_PX = { least: 13, most: 23, largeType: 20, client: 20 };
+const FONT_PX = { least: 13, most: 25, largeType: 20, client: 20 };
 /** The font grows by 1 px for this many px of the stage's mean side. */
 const STAGE_PX_PER_FONT_PX = 46;
+/** A stage with at least this mean side, in px, has a laptop's font. */
+const LAPTOP_SIDE_PX = 700;
 /** In px at the default text size. */
 const TOOLBAR = { height: 48, smallHeight: 34, width: 500, indicatorWidth: 300 };
 const TOOLBAR_COLUMNS = { none: 0, heal: 42, full: 80 };
 const TITLE_EM = 2.2;
 const MIN_WIDE = { widthEm: 41, largeRingWidthEm: 56, ratio: 1.2 };
 const MIN_SIDE_RING_PX = 170;
+/** If the ring between the clients keeps this height, their text is as large as the cards'. */
+const ROOMY_SIDE_RING_PX = 220;
 const MIN_LARGE_RING_PX = 130;
 /** In a lower area, five cards would stand in rows, where a link passes behind the card between its ends. */
 const MIN_OVAL_PX = 160;
@@ -54,7 +58,11 @@ export function layoutStage(request: StageRequest): StageLayout {
   const hasToolbar = request.toolbar !== 'none';
   const isLargeType = textScale > 1 && !isCompact;
   const least = isLargeType && width > 500 ? FONT_PX.largeType : FONT_PX.least;
-  const grown = (Math.sqrt(width * height) / STAGE_PX_PER_FONT_PX) * (isPair ? 1.25 : 1);
+  const side = Math.sqrt(width * height);
+  const grown = Math.max(
+    (side / STAGE_PX_PER_FONT_PX) * (isPair ? 1.25 : 1),
+    side < LAPTOP_SIDE_PX ? 0 : LAPTOP_FONT_PX,
+  );
   const fontPx = clamp(grown, least, FONT_PX.most * textScale);
   const style = { fontPx, isLargeType, shape: isPair ? 'wide' : 'plain' } as const;
   if (isCompact) return { ...style, ...layoutCompact(request), clientSlots: [], clientFontPx: fontPx, corners: [] };
@@ -91,7 +99,8 @@ function layoutCompact(request: StageRequest) {
 
 /** The ring stands between two clients in a column, and the network has the rest. */
 function sideBySide(request: StageRequest, area: Box, fontPx: number, corners: readonly Box[]) {
-  const clientFontPx = Math.max(FONT_PX.least, 0.92 * fontPx);
+  const isRoomy = area.height - 2 * cardHeight(CLIENT_LINES, fontPx) >= ROOMY_SIDE_RING_PX;
+  const clientFontPx = isRoomy ? fontPx : Math.max(FONT_PX.least, 0.92 * fontPx);
   const column = { ...area, width: Math.round(0.3 * area.width) };
   const client = { width: Math.min(column.width, 16 * clientFontPx), height: cardHeight(CLIENT_LINES, clientFontPx) };
   const slotAt = (y: number, x = column.x + (column.width - client.width) / 2) => ({ ...client, x, y });
@@ -209,4 +218,4 @@ function withClientAbove({ hasClients }: StageRequest, area: Box, client: Size) 
 }
 
 /** The margin around the ring for the names of the key and its owners. */
-const ringLabelsPx = (fontPx: number): number => 1.75 * fontPx;
+const ringLabelsPx = (fontPx: number): number => 1.3 * fontPx + 6;

@@ -1,4 +1,4 @@
-// Draws the links between nodes. Cut links are dashed red with a marker, and modified links have a label.
+// Draws the links between nodes. Cut links are dashed red with a marker.
 
 import type { ShownLink } from '../scene/link-lines';
 import type { LinkIntent } from './link-intent';
@@ -46,7 +46,7 @@ export function RingLinks({ links, hovered, intent, threatened, scale }: RingLin
             ((marks && !link.crossesPartition && lengthOf(link) > MIN_MARKED_LENGTH) || hovered === link.id) && (
               <CutMark link={link} scale={scale} />
             )}
-          {link.label !== undefined && <LinkOverrideLabel link={link} scale={scale} />}
+          {link.label !== undefined && <title>{link.label}</title>}
         </g>
       ))}
     </g>
@@ -155,35 +155,4 @@ function Arrowheads({ link, intent }: { readonly link: ShownLink; readonly inten
       />
     );
   });
-}
-
-function LinkOverrideLabel({ link, scale }: { readonly link: ShownLink; readonly scale: number }) {
-  const { labelAt, labelFrom } = link;
-  if (labelAt === undefined) return <title>{link.label}</title>;
-
-  return (
-    <>
-      {labelFrom !== undefined && (
-        <path
-          d={`M${labelFrom.x} ${labelFrom.y}L${labelAt.x} ${labelAt.y}`}
-          stroke="var(--ink-2)"
-          strokeOpacity="0.6"
-        />
-      )}
-      <text
-        x={labelAt.x}
-        y={labelAt.y}
-        textAnchor="middle"
-        dominantBaseline="central"
-        fontSize={12 * scale}
-        fill="var(--ink-2)"
-        stroke="var(--stage)"
-        strokeWidth={6 * scale}
-        strokeLinejoin="round"
-        paintOrder="stroke"
-      >
-        {link.label}
-      </text>
-    </>
-  );
 }

@@ -1,7 +1,7 @@
 // Draws flows on the message canvas: an arrow along the link, and a label that keeps clear of the cards and other labels.
 import { drawLostMarks } from '../../common/message-styles';
 import type { ResolvedTheme } from '../../common/use-theme';
-import { type Box, boxAround, boxesOverlap, centreOf, distanceToBox, isBoxInside } from '../geometry/label-placement';
+import { type Box, boxAround, centreOf, distanceToBox, labelPlacer } from '../geometry/label-placement';
 import { endsOf, linkSegment, type MessagePaths, pointOnPath } from '../geometry/message-paths';
 import { interpolatePoint, type Point, pointAtAngle, TURN } from '../geometry/ring-geometry';
 import { type FlowLabel, flowLabels } from './flow-labels';
@@ -30,6 +30,15 @@ const DETOURS = offsets(8, 8)
   .flatMap((along) => offsets(16, 5).map((across) => ({ along, across })))
   .sort((a, b) => Math.hypot(1.5 * a.along, a.across - 2) - Math.hypot(1.5 * b.along, b.across - 2));
 
+function* detoursFrom(at: Point, angle: number, scale: number, { width, height }: FlowLabel): Iterable<Box> {
+  for (const { along, across } of DETOURS)
+    yield boxAround(
+      pointAtAngle(pointAtAngle(at, along * scale, angle + TURN / 4), -across * scale, angle),
+      width,
+      height,
+    );
+}
+
 /** A label without room takes a smaller form, and is left out if none fits. */
 export function drawFlows(canvas: FlowCanvas, flows: readonly Flow[]): void {
   const { context, paths, fixed, bounds, marked } = canvas;
@@ -38,7 +47,7 @@ export function drawFlows(canvas: FlowCanvas, flows: readonly Flow[]): void {
     const cross = lostAt === undefined ? undefined : pointOnPath(paths, from, to, lostAt);
     return cross === undefined ? [] : boxAround(cross, 14 * scale, 14 * scale);
   });
-  const obstacles = [...fixed, ...paths.boxes.values(), ...crosses];
+  const place = labelPlacer(bounds, [...fixed, ...paths.boxes.values(), ...crosses]);
   const placed: { readonly flow: Flow; readonly label: FlowLabel; readonly box: Box }[] = [];
 
   context.globalAlpha = 1;
@@ -52,19 +61,10 @@ export function drawFlows(canvas: FlowCanvas, flows: readonly Flow[]): void {
 
     for (const label of flowLabels(canvas, flow)) {
       const at = placeOnLink(paths, flow, label) ?? interpolatePoint(a, b, 0.5);
-      const boxAt = ({ along, across }: (typeof DETOURS)[number]) =>
-        boxAround(
-          pointAtAngle(pointAtAngle(at, along * scale, angle + TURN / 4), -across * scale, angle),
-          label.width,
-          label.height,
-        );
-      const isFree = (box: Box) => isBoxInside(box, bounds) && !obstacles.some((other) => boxesOverlap(box, other));
-      const detour = DETOURS.find((each) => isFree(boxAt(each)));
-      if (detour === undefined) continue;
+      const box = place(detoursFrom(at, angle, scale, label));
+      if (box === undefined) continue;
 
-      const box = boxAt(detour);
       placed.push({ flow, label, box });
-      obstacles.push(box);
       // A line joins a displaced label to its place on the link.
       context.strokeStyle = canvas.theme[flow.tone];
       if (distanceToBox(box, at) > 2 * CLEARANCE_PX) strokeThrough(context, 1, [at, centreOf(box)]);

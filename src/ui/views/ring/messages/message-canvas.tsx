@@ -28,6 +28,8 @@ interface MessageCanvasProps {
   readonly scene: RingScene;
   readonly network: Network;
   readonly theme: ResolvedTheme;
+  /** The boxes that its labels keep clear of. */
+  readonly taken: readonly Box[];
   readonly selected: string | undefined;
   readonly hovered: string | undefined;
   /** The start time of the current lesson step, whose messages are drawn as a still image. Undefined while it plays. */
@@ -127,7 +129,6 @@ export function MessageCanvas(props: MessageCanvasProps) {
     blank.current = isBlank;
     if (context === undefined) return;
 
-    const beneath = flows.length === 0 ? undefined : labelsBeneath(canvas.current);
     drawAndRecord(canvas.current, context, (on) => {
       on.translate(-area.left, -area.top);
       // Draw gossip first, behind other messages. Omit it in large clusters, where it would hide all other traffic.
@@ -144,11 +145,11 @@ export function MessageCanvas(props: MessageCanvasProps) {
           else drawSprite(on, sprite, muted, props);
         }
       }
-      if (beneath === undefined) return;
+      if (flows.length === 0) return;
 
       const bounds = { ...area, x: area.left, y: area.top };
       drawFlows(
-        { context: on, theme, fontPx, paths, bounds, fixed: beneath, marked: props.hovered ?? selected },
+        { context: on, theme, fontPx, paths, bounds, fixed: props.taken, marked: props.hovered ?? selected },
         flows,
       );
     });
@@ -180,12 +181,6 @@ function isWanted(
 
   if (watched === undefined) return !hidden.includes('gossip') || !BACKGROUND.test(type);
   return request === watched.mark.request || watched.beats.some(({ messages }) => messages.includes(id));
-}
-
-/** Returns where the label layer, which is beneath the canvas, has put its labels. */
-function labelsBeneath({ parentElement }: HTMLCanvasElement): readonly Box[] {
-  const json = parentElement?.querySelector('[data-keep-clear]')?.getAttribute('data-keep-clear');
-  return json ? JSON.parse(json) : [];
 }
 
 /** Returns the canvas bounds. They cover only the space between the nodes, because a larger canvas draws slower. */

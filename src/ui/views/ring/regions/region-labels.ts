@@ -1,5 +1,5 @@
 // Where the labels of the links between regions stand. The links draw them, and the messages keep clear of them.
-import { type Box, boxAround, boxesOverlap } from '../geometry/label-placement';
+import { type Box, boxAround, centreOf, labelPlacer } from '../geometry/label-placement';
 import { distanceToSegment } from '../geometry/link-hits';
 import { linkSegment, type Segment } from '../geometry/message-paths';
 import { interpolatePoint, type Point } from '../geometry/ring-geometry';
@@ -35,21 +35,21 @@ export function panelLinks(panels: readonly Panel[]): readonly PanelLink[] {
   if (panels.length <= 3) return links.map((link) => ({ ...link, labelAt: pointBeside(link, panels.length) }));
 
   const fontPx = panels[0]?.region?.fontPx ?? 0;
-  const labelBox = (at: Point) => boxAround(at, LATENCY_WIDTH_EM * fontPx, SIZE_EM.height * fontPx);
-  const taken = panels.map(({ box }) => box);
+  const everywhere = boxAround({ x: 0, y: 0 }, Number.MAX_VALUE, Number.MAX_VALUE);
+  const place = labelPlacer(
+    everywhere,
+    panels.map(({ box }) => box),
+  );
 
   return links.map((link) => {
     const others = links.filter((other) => other !== link);
-    const scoreOf = (at: Point) => {
-      const distances = others.map(({ segment: { a, b } }) => distanceToSegment(at, a, b).distance / fontPx);
-      const isCovered = taken.some((box) => boxesOverlap(box, labelBox(at)));
-      return isCovered ? -1 : Math.min(CLEARANCE_EM, ...distances);
-    };
+    const clearance = (at: Point) =>
+      Math.min(CLEARANCE_EM, ...others.map(({ segment: { a, b } }) => distanceToSegment(at, a, b).distance / fontPx));
 
     const spots = SPOTS.map((fraction) => interpolatePoint(link.segment.a, link.segment.b, fraction));
-    const labelAt = spots.reduce((best, at) => (scoreOf(at) > scoreOf(best) ? at : best));
-    taken.push(labelBox(labelAt));
-    return { ...link, labelAt };
+    const clearest = spots.toSorted((a, b) => clearance(b) - clearance(a));
+    const box = place(clearest.map((at) => boxAround(at, LATENCY_WIDTH_EM * fontPx, SIZE_EM.height * fontPx)));
+    return { ...link, labelAt: box ? centreOf(box) : interpolatePoint(link.segment.a, link.segment.b, 0.5) };
   });
 }
 

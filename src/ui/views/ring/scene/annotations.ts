@@ -352,7 +352,6 @@ function describeSide({ name, nodes }: NodeGroup, summary: SideSummary | undefin
   return `${members}. ${key}: ${availabilityLabel('read', summary)}, ${availabilityLabel('write', summary)}, ${storedValuesText(summary)}.`;
 }
 
-/** The text alternative for all labels, without truncation. */
 export const describeAnnotations = (
   { sides, groups }: Pick<RingFrame, 'sides' | 'groups'>,
   { summaries, clients, hints }: Annotations,

@@ -39,9 +39,7 @@ describe('the markers on cut links', () => {
         ['n2', 'n5'],
       ] as const)
         trace.by('lab', { kind: 'LinkCut', from: nodeId(from), to: nodeId(to) });
-      const cuts = linksToShow({ boxes, gaps: [] }, foldOf(trace.events), { bounds: AREA, scale: 1 }).filter(
-        ({ cut }) => cut !== 'no',
-      );
+      const cuts = linksToShow({ boxes, gaps: [] }, foldOf(trace.events), {}).filter(({ cut }) => cut !== 'no');
       expect(cuts.map(({ id }) => id)).toEqual(['n1-n3', 'n2-n5']);
       for (const { id, mark } of cuts)
         for (const [node, box] of boxes)
@@ -58,7 +56,7 @@ it('links only the featured nodes if there are too many links to draw', () => {
   const links = linksToShow(
     { boxes, gaps: [] },
     { ...foldOf([]), nodes: new Map(nodes.map((node) => [node, { state: 'live' } as never])) },
-    { featured, bounds: AREA, scale: 1 },
+    { featured },
   );
 
   expect(links.map(({ id }) => id).sort()).toEqual(['n16-n26', 'n16-n29', 'n26-n29']);

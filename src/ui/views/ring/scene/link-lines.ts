@@ -2,7 +2,7 @@
 import { isLargeCluster } from '../../../../base/cluster-size';
 import type { NodeId } from '../../../../base/ids';
 import type { ClusterView, LinksView } from '../../../../trace/views/views';
-import { type Box, boxAround, boxesOverlap, centreOf, distanceToBox, isBoxInside } from '../geometry/label-placement';
+import { type Box, distanceToBox } from '../geometry/label-placement';
 import type { LinkLine } from '../geometry/link-hits';
 import { gapCrossing, linkSegment, type MessagePaths } from '../geometry/message-paths';
 import { inDifferentGroups, type NodeGroup } from '../geometry/node-groups';
@@ -19,10 +19,6 @@ export interface ShownLink extends LinkLine {
   readonly label: string | undefined;
   /** Position of the cut marker: the midpoint unless it is obstructed. */
   readonly mark: Point;
-  /** Undefined if the label has no room. */
-  readonly labelAt: Point | undefined;
-  /** If the label is far from the link, the point on the link where the line to the label starts. */
-  readonly labelFrom: Point | undefined;
 }
 
 interface LinkOptions {
@@ -34,11 +30,8 @@ interface LinkOptions {
   readonly datacenters?: readonly NodeGroup[];
   /** Regions have one link for each pair of them, and their nodes stand too close for any but the faulty ones. */
   readonly hasRegions?: boolean;
-  /** The area that the links' labels stay in. */
-  readonly bounds: Box;
-  /** Areas that they keep off, besides the nodes. */
+  /** Areas that the cuts' markers keep off, besides the nodes. */
   readonly reserved?: readonly Box[];
-  readonly scale: number;
 }
 
 /**
@@ -48,7 +41,7 @@ interface LinkOptions {
 export function linksToShow(
   { boxes, gaps }: Pick<MessagePaths, 'boxes' | 'gaps'>,
   view: ClusterView,
-  { focus, featured = [], sides = [], datacenters = [], hasRegions, bounds, reserved = [], scale }: LinkOptions,
+  { focus, featured = [], sides = [], datacenters = [], hasRegions, reserved = [] }: LinkOptions,
 ): readonly ShownLink[] {
   const nodes = [...boxes.keys()];
   const linked = nodes.length <= MAX_NODES_WITH_LINKS ? nodes : featured.slice(0, MAX_NODES_WITH_LINKS);
@@ -79,7 +72,16 @@ export function linksToShow(
   const kept = shown.filter(
     (link) => !(isCrowded && link.crossesPartition) || link.from === focus || link.to === focus,
   );
-  return placeMarkersAndLabels(kept, [...boxes.values(), ...reserved], gaps, bounds, scale);
+
+  const marks: Point[] = [];
+  return kept.map((link) => {
+    if (link.cut === 'no' || link.crossesPartition)
+      return { ...link, mark: interpolatePoint(link.a, link.b, gapCrossing(link, gaps) ?? 0.5) };
+
+    const mark = findMarkerPosition(link.a, link.b, marks, [...boxes.values(), ...reserved]);
+    marks.push(mark);
+    return { ...link, mark };
+  });
 }
 
 /** If more links than this cross the partition, only the focused node's are drawn. */
@@ -87,56 +89,6 @@ const MAX_LINKS_ACROSS_PARTITION = 10;
 /** Above this many nodes, the focused node's links are hidden too, because they would fill the whole circle. */
 const MAX_NODES_FOR_FOCUS_LINKS = 1000;
 const NO_LINKS: LinksView = { cut: new Map(), changed: new Map() };
-
-type BareLink = Omit<ShownLink, 'mark' | 'labelAt' | 'labelFrom'>;
-
-/** Positions the cut markers and then the labels, so that they do not cover nodes or each other. */
-function placeMarkersAndLabels(
-  links: readonly BareLink[],
-  nodes: readonly Box[],
-  gaps: MessagePaths['gaps'],
-  bounds: Box,
-  scale: number,
-): readonly ShownLink[] {
-  const taken: Point[] = [];
-  const marked = links.map((link) => {
-    const middle = interpolatePoint(link.a, link.b, gapCrossing(link, gaps) ?? 0.5);
-    if (link.cut === 'no' || link.crossesPartition) return { ...link, mark: middle };
-    const mark = findMarkerPosition(link.a, link.b, taken, nodes);
-    taken.push(mark);
-    return { ...link, mark };
-  });
-  const labels: Box[] = [];
-  return marked.map((link) => {
-    if (link.label === undefined) return { ...link, labelAt: undefined, labelFrom: undefined };
-    const boxes = [...taken.map((mark) => boxAround(mark, MARK_GAP, MARK_GAP)), ...labels, ...nodes];
-    const isFree = (box: Box) => isBoxInside(box, bounds) && !boxes.some((other) => boxesOverlap(box, other));
-    const spot = labelCandidates(link, link.label, scale).find(({ box }) => isFree(box));
-    const labelAt = spot && centreOf(spot.box);
-    if (spot !== undefined) labels.push(spot.box);
-    return { ...link, labelAt, labelFrom: spot?.beside === true ? spot.on : undefined };
-  });
-}
-
-export const linkLabelBox = (at: Point, label: string, scale: number): Box =>
-  boxAround(at, (label.length * LABEL_CHARACTER + 6) * scale, LABEL_HEIGHT * scale);
-
-/** Candidate label positions, ever further from the line. The line itself is left to the messages. */
-function labelCandidates({ a, b }: BareLink, label: string, scale: number) {
-  const length = distance(a, b) || 1;
-  const across = { x: -(b.y - a.y) / length, y: (b.x - a.x) / length };
-  const { width, height } = linkLabelBox(a, label, scale);
-  const clear = (Math.abs(across.x) * width + Math.abs(across.y) * height) / 2;
-
-  return LABEL_OFFSETS.flatMap((offset) =>
-    SPOTS.map((fraction) => {
-      const on = interpolatePoint(a, b, fraction);
-      const away = offset + Math.sign(offset) * clear;
-      const at = { x: on.x + across.x * away, y: on.y + across.y * away };
-      return { box: linkLabelBox(at, label, scale), on, beside: Math.abs(offset) > BESIDE_PX };
-    }),
-  );
-}
 
 function nodePairsToDraw(
   nodes: readonly NodeId[],
@@ -180,15 +132,12 @@ function linkOverrideLabel(links: LinksView, from: NodeId, to: NodeId): string |
 
 const percent = (probability: number): string => `${Math.round(probability * 100)}%`;
 
-const SPOTS = [0.5, 0.4, 0.6, 0.33, 0.67, 0.27, 0.73];
-/** Positions to try for a cut marker, as fractions of the link. The last few help if a node covers the middle. */
-const MARK_SPOTS = [...SPOTS, 0.2, 0.8, 0.15, 0.85];
+/** The places along a link to try for a label, as fractions of it. */
+export const LINK_SPOTS = [0.5, 0.4, 0.6, 0.33, 0.67, 0.27, 0.73];
+/** A cut's marker has a few more, which help if a node covers the middle. */
+const MARK_SPOTS = [...LINK_SPOTS, 0.2, 0.8, 0.15, 0.85];
 const MARK_GAP = 22;
 const MARK_RADIUS = 8.5;
-const BESIDE_PX = 5;
-const LABEL_OFFSETS = [BESIDE_PX, 20, 40, 64].flatMap((offset) => [-offset, offset]);
-const LABEL_CHARACTER = 7.3;
-const LABEL_HEIGHT = 15;
 
 /** Returns a point on the link that is clear of nodes and other markers, or else the best available point. */
 function findMarkerPosition(a: Point, b: Point, taken: readonly Point[], nodes: readonly Box[]): Point {

@@ -6,25 +6,19 @@ import type { DiagramPart } from '../../../../course/parts';
 import type { Beat } from '../../../../trace/story/beat';
 import type { ClusterView, RequestView } from '../../../../trace/views/views';
 import { useLab } from '../../../context/lab-context';
-import { truncateMiddle } from '../../../format/truncate';
-import { type ActiveLesson, currentScene } from '../../../session/active-lesson';
+import { currentScene } from '../../../session/active-lesson';
 import { useScreen, useShows } from '../../../session/use-screen';
 import { formOf } from '../../../state/clients';
 import type { Scene } from '../../../state/lesson-scene';
 import { labOf, useRuns } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
-import { type KeyMarks, layoutKeyMarks } from '../geometry/key-marks';
-import { tokenLabel, walkPreferenceList } from '../geometry/key-walk';
-import { angleOf, type Point, pointAtAngle, SMALL_RING_PX, TURN } from '../geometry/ring-geometry';
-import { LABEL_FONT_PX } from '../geometry/text-fit';
-import { namesTokenOwners } from '../geometry/token-positions';
+import { angleOf, type Point, pointAtAngle, TURN } from '../geometry/ring-geometry';
 import { hasNodeColours, ringSizeIn } from '../layout/ring-mode';
 import type { HeatSlice } from './heat';
 import { listStoredKeys } from './keys-held';
 import { latestQuorums, type Participation, participantsOf, type Quorum, requestInFocus } from './participants';
+import { type KeyPlacement, keyPlacement } from './selected-key';
 import { hasControls, type RingFrame, useShownBeat } from './use-ring-frame';
-
-type Ring = RingFrame['ring'];
 
 export interface KeyDot {
   readonly key: string;
@@ -32,22 +26,6 @@ export interface KeyDot {
   readonly siblings: boolean;
   /** Set if a lesson step highlights the nodes' load. */
   readonly owner?: NodeId | undefined;
-}
-
-interface KeyReplicas {
-  readonly home: readonly NodeId[];
-  /** The nodes that hold a hint for the key. */
-  readonly fallbacks: readonly NodeId[];
-}
-
-interface SelectedKeyScene {
-  readonly name: string;
-  /** False if a student may have typed the name and it must stay hidden. */
-  readonly isNamed: boolean;
-  readonly token: string;
-  /** The positions of the key's dot and replica badges. Undefined if the ring is compact or has no band. */
-  readonly marks: KeyMarks | undefined;
-  readonly replicas: KeyReplicas;
 }
 
 export interface RingScene {
@@ -73,15 +51,14 @@ export interface RingScene {
   readonly controls: 'none' | 'power' | 'all';
   /** The read and write quorums to highlight. Empty unless a lesson step asks for them. */
   readonly quorums: readonly Quorum[];
-  readonly selectedKey: SelectedKeyScene | undefined;
+  /** It is not named if a student may have typed its name and that must stay hidden. */
+  readonly selectedKey: (KeyPlacement & { readonly isNamed: boolean }) | undefined;
   /** The heat map that a large cluster draws as its hash ring. */
   readonly heat?: readonly HeatSlice[] | undefined;
 }
 
 const MAX_KEY_DOTS = 400;
-const MAX_FALLBACK_BADGES = 3;
 const MAX_TRANSFER_ARROWS = 6;
-const MAX_OWNER_CHARACTERS = 8;
 
 export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
   const selectedKey = useUiStore((ui) => ui.selectedKey);
@@ -113,8 +90,17 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
   const followed = request?.closedAt === undefined || beat?.request === request.request ? request : undefined;
   const parts = participantsOf(request);
   const isNamed = !hidesUserText || namedKey !== undefined;
-  const key =
-    shownKey === undefined ? undefined : { ...selectedKeyScene(frame, shownKey, request, view, lesson), isNamed };
+  // During a question or task about a key that is not stored yet, hide its replicas, which may be the answer.
+  const isOpen = lesson?.phase === 'asking' || lesson?.story.steps[lesson.step]?.task !== undefined;
+  const placementOf = (name: string) =>
+    keyPlacement(frame, {
+      name,
+      hintHolders: [...view.hints.held.values()].flatMap(({ key, holder }) => (key === name ? holder : [])),
+      targets: request?.key === name ? request.targets.map(({ node }) => node) : [],
+      isLive: (node) => view.nodes.get(node)?.state === 'live',
+      hidesReplicas: isOpen && ringSizeIn(frame.mode) !== 'none' && !view.versions.has(name),
+      hidden: step?.hide ?? [],
+    });
   const highlights = step?.highlight ?? [];
   const layoutDots = highlights.includes('load') ? layoutOwnedKeyDots : layoutKeyDots;
 
@@ -135,7 +121,7 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
     hidesUserText,
     controls: !hasControls(step) ? 'none' : isSimplified || !isShown ? 'power' : 'all',
     quorums: highlights.includes('quorum') ? latestQuorums(view, shownKey) : [],
-    selectedKey: key,
+    selectedKey: shownKey === undefined ? undefined : { ...placementOf(shownKey), isNamed },
   };
 }
 
@@ -172,49 +158,3 @@ function layoutOwnedKeyDots({ ring, layout }: RingFrame, view: ClusterView): rea
     return { key, siblings, at, owner: ring.preference(token, 1)[0] };
   });
 }
-
-function selectedKeyScene(
-  frame: RingFrame,
-  name: string,
-  request: RequestView | undefined,
-  view: ClusterView,
-  lesson: ActiveLesson | undefined,
-): Omit<SelectedKeyScene, 'isNamed'> {
-  const token = frame.ring.tokenOf(name);
-  const order = frame.ring.walk(token);
-  const fallbacks = [...view.hints.held.values()].filter((hint) => hint.key === name).map((hint) => hint.holder);
-  const involvedNodes = new Set<NodeId>([
-    ...(request?.key === name ? request.targets.map((target) => target.node) : []),
-    ...fallbacks,
-  ]);
-  const farthest = order.reduce((last, node, i) => (involvedNodes.has(node) ? i + 1 : last), 0);
-  const hasRing = ringSizeIn(frame.mode) !== 'none';
-  // During a question or task about a key that is not stored yet, hide its replicas, which may be the answer.
-  const isOpen = lesson?.phase === 'asking' || lesson?.story.steps[lesson.step]?.task !== undefined;
-  const stops =
-    isOpen && hasRing && !view.versions.has(name)
-      ? 0
-      : Math.max(frame.copies, Math.min(farthest, frame.copies + MAX_FALLBACK_BADGES));
-  const walk = walkPreferenceList(frame.ring.tokens, frame.ring.placeOf(token), order.slice(0, stops));
-  const hidden = (lesson && currentScene(lesson).hide) ?? [];
-
-  // Where the tokens have their owners' names already, the walk gives their order.
-  const textOf = ({ node, rank }: { node: NodeId; rank: number }) =>
-    frame.mode === 'tokens' || (frame.mode === 'placement' && namesTokenOwners(frame.ring))
-      ? `${rank}${['st', 'nd', 'rd'][rank - 1] ?? 'th'}`
-      : truncateMiddle(node, MAX_OWNER_CHARACTERS);
-  const fontPx = LABEL_FONT_PX * (frame.layout.outer < SMALL_RING_PX ? 1 : frame.scale);
-
-  return {
-    name,
-    token: hidden.includes('hash') ? '' : tokenText(frame.ring, token),
-    replicas: { home: order.slice(0, Math.min(stops, frame.copies)), fallbacks },
-    marks: hasRing && !frame.isCompact ? layoutKeyMarks(frame.layout, walk, fontPx, textOf) : undefined,
-  };
-}
-
-/** Formats the key's token, or its remainder under `modulo` placement. */
-const tokenText = (ring: Ring, token: bigint): string =>
-  ring.slotOf === undefined
-    ? tokenLabel(ring, token)
-    : `${ring.tokenRange === undefined ? '' : `${token} `}mod ${ring.tokens.length} = ${ring.slotOf(token)}`;

@@ -1,10 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { nodeId } from '../../../../base/ids';
 import { truncateMiddle } from '../../../format/truncate';
-import { layoutKeyMarks } from './key-marks';
 import { shortToken, spreadAngles, spreadAnglesAfter, walkPreferenceList } from './key-walk';
-import { boxesNearBand, boxesOverlap, firstFreeBox } from './label-placement';
-import { layoutRing, TURN } from './ring-geometry';
+import { TURN } from './ring-geometry';
 
 const a = nodeId('a');
 const b = nodeId('b');
@@ -61,35 +59,6 @@ describe('spreading replica rank badges around the ring', () => {
 });
 
 describe("the selected key's label", () => {
-  it('avoids the ring, the badges and the container’s edges for any key position', () => {
-    for (const [width, height] of [
-      [735, 640],
-      [390, 640],
-      [360, 360],
-      [1000, 520],
-    ] as const) {
-      const layout = layoutRing({ width, height }, { x: 0, y: 0, width, height }, 26);
-      for (let i = 0; i < 48; i++) {
-        const start = (i / 48) * TURN;
-        const stops = [0.01, 0.05, 0.4].map((ahead, rank) => ({
-          node: nodeId(`n${rank}`),
-          rank: rank + 1,
-          angle: start + ahead,
-        }));
-        const { badges, angle } = layoutKeyMarks(layout, { start, stops }, 12, ({ node }) => node);
-        const boxes = badges.map(({ box }) => box);
-        const candidates = [false, true].flatMap((isFar) =>
-          boxesNearBand(layout, angle, { width: 120, height: 15 }, isFar),
-        );
-        const box = firstFreeBox(candidates, { boxes, band: layout }, layout);
-        if (box === undefined) throw new Error(`no place at ${width}×${height}, ${i}/48`);
-        expect(box.x >= 0 && box.y >= 0 && box.x + box.width <= width && box.y + box.height <= height).toBe(true);
-        const all = [box, ...boxes];
-        expect(all.filter((one) => all.some((other) => other !== one && boxesOverlap(one, other)))).toEqual([]);
-      }
-    }
-  });
-
   it('truncates a long name in the middle and abbreviates a token to its first and last digits', () => {
     expect(truncateMiddle('cart:alice', 26)).toBe('cart:alice');
     expect(truncateMiddle('abcdefghijklmnop', 8)).toBe('abcde…op');

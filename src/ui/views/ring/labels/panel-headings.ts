@@ -1,7 +1,8 @@
 // The heading of each panel: a datacenter's name, or a side's name and whether it can read and write.
 import type { DiagramPart } from '../../../../course/parts';
+import { estimateWidth } from '../../picture/picture-layout';
 import { type Box, boxesOverlap } from '../geometry/label-placement';
-import { LABEL_FONT_PX, textWidth } from '../geometry/text-fit';
+import { LABEL_FONT_PX } from '../geometry/text-fit';
 import type { Panel } from '../layout/network-layout';
 import { availabilityLabel, type SideSummary } from '../scene/side-summary';
 import type { RingFrame } from '../scene/use-ring-frame';
@@ -22,7 +23,7 @@ export interface PanelHeading {
 
 const AVAILABILITY_MARKS = { hidden: '?', yes: '✓', no: '✕', maybe: '?' };
 const AVAILABILITY_COLOURS = { hidden: 'var(--ink-2)', yes: 'var(--ink-2)', no: 'var(--bad)', maybe: 'var(--ink)' };
-const PHRASE_GAP_EM = 0.9;
+const PHRASE_GAP_EM = 0.6;
 /** How many of a heading's phrases stand at the left, in order of preference. The others end at the right. */
 const LEFT_PHRASES = [0, 3, 1, 2];
 
@@ -50,13 +51,13 @@ export function panelHeadings(
     const [long, short] = [availabilityPhrases(summary, false), availabilityPhrases(summary, true)];
 
     const fontPx = Math.max(LABEL_FONT_PX, Math.min(LABEL_FONT_PX * scale, heading.height / 1.5));
-    const widthOf = ({ text, weight }: Phrase) => (textWidth(text, weight) / LABEL_FONT_PX + PHRASE_GAP_EM) * fontPx;
+    const widthOf = ({ text }: Phrase) => estimateWidth(text, fontPx) + PHRASE_GAP_EM * fontPx;
     const totalOf = (form: readonly Phrase[]) => form.reduce((sum, phrase) => sum + widthOf(phrase), 0);
     const forms = [...titles.map((title) => [...title, ...long]), long, short, ...titles];
     const placements = forms
       .filter((form) => form.length > 0 && totalOf(form) <= heading.width + fontPx / 2)
       .flatMap((form) => {
-        const spare = heading.width - totalOf(form) + (PHRASE_GAP_EM - 0.3) * fontPx;
+        const spare = heading.width - totalOf(form) + PHRASE_GAP_EM * fontPx;
         return LEFT_PHRASES.map((count) =>
           form.map((phrase, i) => {
             const x = heading.x + totalOf(form.slice(0, i)) + (i < count ? 0 : spare);
@@ -72,23 +73,4 @@ export function panelHeadings(
 
     return { name, isSide: sides.length > 0 && !hidden.includes('sides'), fontPx, phrases };
   });
-}
-
-export function PanelHeadings({ headings }: { readonly headings: readonly PanelHeading[] }) {
-  return headings.map(({ name, isSide, fontPx, phrases }) => (
-    <g key={name} data-part="side" data-side={isSide ? name : undefined} fontSize={fontPx}>
-      {phrases.map(({ text, box, fill, weight }) => (
-        <text
-          key={text}
-          x={box.x}
-          y={box.y + 0.55 * box.height}
-          dominantBaseline="central"
-          fill={fill}
-          fontWeight={weight}
-        >
-          {text}
-        </text>
-      ))}
-    </g>
-  ));
 }

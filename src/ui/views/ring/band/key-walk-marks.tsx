@@ -1,0 +1,57 @@
+// Draws a key on the ring, its clockwise walk, and the tokens at which the walk stops.
+import { Arrow } from '../../picture/picture';
+import { arcPath, bandPath } from '../geometry/band-path';
+import type { KeyMarks } from '../geometry/key-marks';
+import type { Band } from '../geometry/label-placement';
+import { pointAtAngle } from '../geometry/ring-geometry';
+import { LabelMarks } from '../labels/label-marks';
+
+interface KeyWalkMarksProps {
+  readonly band: Band;
+  readonly marks: KeyMarks;
+  readonly title: string;
+}
+
+const ORIGIN = { x: 0, y: 0 };
+const ARROWHEAD_PX = 9;
+
+export function KeyWalkMarks({ band: { centre, inner, outer }, marks, title }: KeyWalkMarksProps) {
+  const { dot, arrow, stops, badges } = marks;
+  const painted = stops.filter(({ paint }) => paint !== undefined);
+  const half = (outer - inner) / 2;
+
+  return (
+    <g data-selected-key="" data-part="key">
+      <g transform={`translate(${centre.x} ${centre.y})`} fill="none">
+        {painted.map(({ start, angle, paint, text }) => (
+          <path key={`${text} ${angle}`} d={bandPath(inner, outer, { start, end: angle })} fill={paint} />
+        ))}
+        {painted.map(({ angle, text }) => {
+          const { x, y } = pointAtAngle(ORIGIN, inner + half, angle);
+          return (
+            <circle
+              key={`${text} ${angle}`}
+              cx={x}
+              cy={y}
+              r={half}
+              fill="var(--panel)"
+              stroke="var(--accent)"
+              strokeWidth="2.5"
+            />
+          );
+        })}
+        {arrow && <WalkArrow {...arrow} colour={painted.length > 0 ? 'var(--accent)' : 'var(--ink-2)'} />}
+      </g>
+      <LabelMarks labels={badges} />
+      <circle cx={dot.x} cy={dot.y} r={half + 3} fill="var(--ink)" stroke="var(--stage)" strokeWidth="1.5">
+        <title>{title}</title>
+      </circle>
+    </g>
+  );
+}
+
+function WalkArrow({ radius, start, end, colour }: NonNullable<KeyMarks['arrow']> & { readonly colour: string }) {
+  const neck = end - ARROWHEAD_PX / radius;
+  const points = [neck, end].map((angle) => pointAtAngle(ORIGIN, radius, angle));
+  return <Arrow d={arcPath(radius, { start, end: neck })} points={points} colour={colour} />;
+}

@@ -1,0 +1,38 @@
+// Paints the Ring's labels and the headings of its panels.
+import { memo } from 'react';
+import { LabelMarks } from './label-marks';
+import type { RingLabels } from './ring-labels';
+
+export const LabelLayer = memo(function LabelLayer({
+  placed,
+  description,
+}: {
+  readonly placed: RingLabels;
+  readonly description: string;
+}) {
+  return (
+    <svg
+      role="img"
+      aria-label={description}
+      aria-hidden={description === ''}
+      className="pointer-events-none absolute inset-0 size-full"
+    >
+      {placed.headings.map(({ name, isSide, fontPx, phrases }) => (
+        <g
+          key={name}
+          data-part="side"
+          data-side={isSide ? name : undefined}
+          fontSize={fontPx}
+          dominantBaseline="central"
+        >
+          {phrases.map(({ text, box, fill, weight }) => (
+            <text key={text} x={box.x} y={box.y + 0.55 * box.height} fill={fill} fontWeight={weight}>
+              {text}
+            </text>
+          ))}
+        </g>
+      ))}
+      <LabelMarks labels={placed.labels} />
+    </svg>
+  );
+});

@@ -1,0 +1,172 @@
+import { expect, it } from 'vitest';
+import { nodeId } from '../../../../base/ids';
+import { pick, type RandomStream, randomStream } from '../../../../base/random';
+import { ringOf } from '../../../../lab/settings/ring-queries';
+import { type SettingsInput, settingsFrom } from '../../../../protocol/settings';
+import type { Size } from '../../../browser/use-size';
+import { layoutProblems } from '../../picture/testing/layout-problems';
+import { pointOnArrow, requestArrows } from '../cards/client-routes';
+import { centreOf, distanceToBox, insetBox, labelPlacer } from '../geometry/label-placement';
+import { linkSegment } from '../geometry/message-paths';
+import { rangeArcs } from '../geometry/ring-geometry';
+import { hasOneTokenPerNode, nodeAnglesAtTokens } from '../geometry/token-positions';
+import { layoutNetwork } from '../layout/network-layout';
+import { layOutMode } from '../layout/ring-mode';
+import type { ClientAnnotation } from '../scene/annotations';
+import { keyPlacement } from '../scene/selected-key';
+import type { RingFrame } from '../scene/use-ring-frame';
+import { layOutLabels } from './ring-labels';
+
+/** The stage in windows of 1366×650 and 1920×950. */
+const LAPTOP = { width: 1066, height: 527 };
+const DESKTOP = { width: 1620, height: 827 };
+
+interface State {
+  readonly size: Size;
+  readonly config: SettingsInput;
+  readonly key: string;
+  readonly ring: 'none' | 'beside' | 'large';
+  readonly isPreview: boolean;
+  readonly setting?: 'laboratory' | 'lesson';
+  readonly sideCount?: number;
+}
+
+function pictureOf({ size, config, key, ring: wanted, isPreview, setting = 'laboratory', sideCount = 0 }: State) {
+  const settings = settingsFrom(config);
+  const ring = ringOf(settings, []);
+  const { nodes } = ring;
+  const looks = { isPair: false, isCompact: false, hasTitle: false, textScale: 1, toolbar: 'full' } as const;
+  const angles = hasOneTokenPerNode(ring) ? nodeAnglesAtTokens(nodes, ring) : undefined;
+  const shape = { nodeCount: nodes.length, datacenters: [], angles };
+  const { mode, stage, fixed } = layOutMode({ ...size, ...looks, ring: wanted, hasClients: !isPreview }, shape);
+  const sides = Array.from({ length: fixed ? 0 : sideCount }, (_, side) => ({
+    name: `Side ${side}`,
+    shortName: `${side}`,
+    nodes: nodes.filter((_, i) => i % sideCount === side),
+  }));
+  const frame: RingFrame = {
+    ...{ mode, stage, fixed, ring, nodes, sides, hosts: nodes, groups: sides, datacenters: [], departed: undefined },
+    ...{ isPreview: isPreview && stage.ring.outer > 0, isCompact: false, canShrink: true, layout: stage.ring },
+    ...{ scale: Math.max(1, stage.fontPx / 14), arcs: rangeArcs(ring.tokens), moves: [], copies: settings.n },
+    indexOf: (node) => nodes.indexOf(node),
+  };
+
+  const state = { name: key, hintHolders: [], targets: [], isLive: () => true, hidesReplicas: false, hidden: [] };
+  const selectedKey = { ...keyPlacement(frame, state), isNamed: true };
+  const { home } = selectedKey.replicas;
+  const { slots, panels, card } =
+    fixed ?? layoutNetwork({ ...stage, area: stage.network, nodes, groups: sides, featured: home, isCompact: false });
+  const [from = nodeId(''), to = nodeId('')] = nodes;
+  const [first, second] = [slots.get(from), slots.get(to)];
+  const segment = first && second && linkSegment(first, second);
+  const link = { id: 'slow', from, to, cut: 'no', crossesPartition: false, label: '20–80 ms −10%' } as const;
+
+  const client = { name: 'phone', node: to, isCurrent: true } as ClientAnnotation;
+  const arrows = setting === 'lesson' ? requestArrows(frame, slots, [client], [], panels) : [];
+
+  const placed = layOutLabels({
+    ...{ frame, setting, arrows, hidden: [], transfers: [], movable: undefined, keys: () => [key] },
+    scene: { selectedKey, joined: undefined, quorums: setting === 'lesson' ? [{ op: 'write', nodes: home }] : [] },
+    summaries: sides.map(() => ({ key, read: 'maybe', write: 'no', values: [] })),
+    network: {
+      panels,
+      nodes: [...slots.values()].map((box) => ({ box })),
+      points: new Map([...slots].map(([node, box]) => [node, centreOf(box)])),
+      links: segment ? [{ ...link, ...segment, mark: segment.a }] : [],
+    },
+  });
+  const badges = selectedKey.marks?.badges ?? [];
+  const texts = placed.labels.map(({ lines }) => lines.map(({ text }) => text).join(' '));
+  return { ...placed, arrows, frame, home, card, badges, texts, cards: [...slots.values()] };
+}
+
+function randomState(random: RandomStream): State {
+  const prefix = pick(random, ['n', 'n', 'frankfurt-']);
+  const nodes = Array.from({ length: random.integer(3, 9) }, (_, i) => ({ id: `${prefix}${i + 1}` }));
+  const isPreview = random.chance(0.3);
+  return {
+    size: { width: random.integer(390, 1700), height: random.integer(440, 900) },
+    config: { nodes, tokensPerNode: pick(random, [1, 2, 16]) },
+    key: `${pick(random, ['', 'cart:', 'tenant:7f3a/region:eu-west-1/user:'])}${random.integer(0, 9999)}`,
+    ring: pick(random, ['none', 'beside', 'beside', 'large', 'large'] as const),
+    isPreview,
+    setting: isPreview || random.chance(0.6) ? 'laboratory' : 'lesson',
+    sideCount: pick(random, [0, 0, 2, 3]),
+  };
+}
+
+function expectClearLabels(seed: number, count: number): void {
+  const random = randomStream(seed, 'ring labels');
+  for (let i = 0; i < count; i++) {
+    const state = randomState(random);
+    const { frame, labels, headings, badges, cards, arrows } = pictureOf(state);
+    const boxes = [...labels, ...badges, ...headings.flatMap(({ phrases }) => phrases)].map(({ box }) => box);
+    const about = JSON.stringify(state);
+
+    const clients = frame.isPreview ? [] : frame.stage.clientSlots;
+    expect(layoutProblems(state.size, [...boxes, ...cards, ...clients]), about).toEqual([]);
+    const points = arrows.flatMap((arrow) => Array.from({ length: 48 }, (_, step) => pointOnArrow(arrow, step / 48)));
+    expect(
+      labels.filter(({ box }) => points.some((at) => distanceToBox(box, at) === 0)),
+      about,
+    ).toEqual([]);
+    if (frame.mode === 'network') continue;
+
+    const offBand = labelPlacer({ ...state.size, x: 0, y: 0 }, [], frame.layout);
+    expect(
+      boxes.filter((box) => offBand([insetBox(box, 1, 1)]) === undefined),
+      about,
+    ).toEqual([]);
+    expect(badges, about).toHaveLength(3);
+    expect(
+      labels.map(({ part }) => part),
+      about,
+    ).toContain('key');
+  }
+}
+
+it('no label is clipped or covers another, a card, a lesson’s arrow or the hash ring', { tags: 'long' }, () =>
+  expectClearLabels(1, 150),
+);
+it('labels stay clear in thousands of states', { tags: 'nightly', timeout: 300_000 }, () => expectClearLabels(2, 2000));
+
+it.each([
+  [LAPTOP, 18],
+  [DESKTOP, 24],
+])('the first screen leads from any key to its replicas, in large type, at %o', (size, fontPx) => {
+  for (let i = 0; i < 40; i++) {
+    const key = `cart:${i}`;
+    const { home, badges, texts, labels, card } = pictureOf({ size, config: {}, key, ring: 'beside', isPreview: true });
+
+    expect(badges.map(({ stop }) => stop.text)).toEqual(home);
+    expect(labels.find(({ part }) => part === 'key')?.hasArrow).toBe(true);
+    expect(texts).toContain(`${key} belongs on ${home[0]}, ${home[1]} and ${home[2]}`);
+    expect(texts.join()).toContain('clockwise to the next 3 nodes.');
+    expect(Math.min(card?.fontPx ?? 0, ...badges.map((badge) => badge.fontPx))).toBeGreaterThanOrEqual(fontPx);
+  }
+});
+
+it('the first screen says so if racks make the walk skip a node', () => {
+  const nodes = ['a', 'a', 'a', 'a', 'b', 'c'].map((rack, i) => ({ id: `n${i + 1}`, rack }));
+  for (let i = 0; i < 40; i++) {
+    const state = { size: LAPTOP, config: { nodes }, key: `k${i}`, ring: 'beside', isPreview: true } as const;
+    const { frame, home, texts } = pictureOf(state);
+    const { tokens, tokenOf } = frame.ring;
+    const start = Math.max(
+      0,
+      tokens.findIndex(({ token }) => token >= tokenOf(state.key)),
+    );
+    const next = [...new Set([...tokens.slice(start), ...tokens].map(({ node }) => node))].slice(0, 3);
+
+    expect(texts.join()).toContain(next.every((node) => home.includes(node)) ? 'the next 3 nodes' : 'skipping some');
+  }
+});
+
+it('a badge on the enlarged ring has its node’s colour', () => {
+  const { badges } = pictureOf({ size: LAPTOP, config: {}, key: 'cart:alice', ring: 'large', isPreview: true });
+  expect(badges.map(({ stop, frame }) => [stop.node, frame?.stroke])).toEqual([
+    ['n1', 'var(--node-0)'],
+    ['n3', 'var(--node-2)'],
+    ['n4', 'var(--node-3)'],
+  ]);
+});

@@ -1,0 +1,182 @@
+// Places all of the Ring's labels, as a pure function of what it shows.
+import { mean } from 'd3';
+import { nodeTextColour } from '../../../format/node-colours';
+import { countText } from '../../../format/numbers';
+import { truncateMiddle } from '../../../format/truncate';
+import { tokensToLabel } from '../band/token-marks';
+import { pointOnArrow, type RequestArrow } from '../cards/client-routes';
+import type { Network } from '../cards/use-network';
+import { tokenLabel } from '../geometry/key-walk';
+import {
+  alongBand,
+  around,
+  type Box,
+  boxAround,
+  boxesAlong,
+  diagramBounds,
+  labelPlacer,
+} from '../geometry/label-placement';
+import type { Segment } from '../geometry/message-paths';
+import { angleOf, distance, interpolatePoint, pointAtAngle } from '../geometry/ring-geometry';
+import { LABEL_FONT_PX } from '../geometry/text-fit';
+import { namesTokenOwners } from '../geometry/token-positions';
+import { hasNodeColours, ringSizeIn } from '../layout/ring-mode';
+import type { TransferArrow } from '../messages/transfer-lines';
+import { QUORUM_COLOURS } from '../nodes/node-groups';
+import { regionTextBoxes } from '../regions/region-labels';
+import { LINK_SPOTS } from '../scene/link-lines';
+import { HANDLE_PX } from '../scene/movable-token';
+import { ringFontPx } from '../scene/selected-key';
+import type { SideSummary } from '../scene/side-summary';
+import type { RingFrame } from '../scene/use-ring-frame';
+import type { RingScene } from '../scene/use-ring-scene';
+import { changedRanges } from './changed-ranges';
+import { type KeyLabelContext, keyLabels } from './key-labels';
+import { type Label, type PlacedLabel, placeLabels } from './label';
+import { type PanelHeading, panelHeadings } from './panel-headings';
+
+export interface LabelContext extends KeyLabelContext {
+  readonly scene: Pick<RingScene, 'selectedKey' | 'quorums' | 'joined'>;
+  readonly network: Pick<Network, 'points' | 'links' | 'panels'> & { readonly nodes: readonly { readonly box: Box }[] };
+  readonly summaries: readonly SideSummary[];
+  readonly arrows: readonly RequestArrow[];
+  readonly transfers: readonly TransferArrow[];
+  /** The node whose token has a handle. */
+  readonly movable: string | undefined;
+}
+
+export interface RingLabels {
+  readonly headings: readonly PanelHeading[];
+  readonly labels: readonly PlacedLabel[];
+  /** Everything that the messages' labels must keep clear of. */
+  readonly taken: readonly Box[];
+}
+
+const CUT_MARK_PX = 22;
+const MAX_NAME_CHARACTERS = 12;
+
+export function layOutLabels(context: LabelContext): RingLabels {
+  const { frame, scene, network, hidden, setting } = context;
+  const tags = context.arrows.flatMap(({ tag }) => tag ?? []);
+  const arrows = context.arrows.flatMap((arrow) => boxesAlong((t) => pointOnArrow(arrow, t)));
+  const panels = frame.mode === 'regions' ? [] : network.panels;
+  const headings = panelHeadings(frame, panels, context.summaries, hidden, [...tags, ...arrows]);
+
+  const occupied = [
+    ...occupiedBoxes(context),
+    ...tags,
+    // A name on an arrow would seem to label that request.
+    ...(setting === 'laboratory' && scene.quorums.length === 0 ? [] : arrows),
+    ...headings.flatMap(({ phrases }) => phrases.map(({ box }) => box)),
+  ];
+  const hasRing = ringSizeIn(frame.mode) !== 'none';
+  const place = labelPlacer(diagramBounds(frame.layout), occupied, hasRing ? frame.layout : undefined);
+
+  const onRing = frame.isCompact ? [] : [...keyLabels(context), ...tokenLabels(frame), ...rangeLabels(context)];
+  const labels = placeLabels([...linkLabels(context), ...onRing, ...quorumLabels(context)], place);
+  return { headings, labels, taken: [...occupied, ...labels.map(({ box }) => box)] };
+}
+
+function occupiedBoxes({ frame, scene, network, transfers, movable }: LabelContext): readonly Box[] {
+  const { stage, layout } = frame;
+  const cuts = network.links.filter(({ cut, crossesPartition }) => cut !== 'no' && !crossesPartition);
+  const handles = tokensToLabel(frame).filter(({ node }) => node === movable);
+
+  return [
+    ...stage.corners,
+    ...(frame.isPreview ? [] : stage.clientSlots),
+    ...network.nodes.map(({ box }) => box),
+    ...(scene.selectedKey?.marks?.badges.map(({ box }) => box) ?? []),
+    ...cuts.map(({ mark }) => boxAround(mark, CUT_MARK_PX, CUT_MARK_PX)),
+    ...transfers.map(({ b }) => boxAround(b, LABEL_FONT_PX, LABEL_FONT_PX)),
+    ...handles.map(({ token }) =>
+      boxAround(pointAtAngle(layout.centre, layout.outer, angleOf(token)), HANDLE_PX, HANDLE_PX),
+    ),
+    ...regionTextBoxes(frame.fixed?.panels ?? []),
+  ];
+}
+
+/** The places at these distances from a line, in px, or on it for 0. */
+const besideLine =
+  ({ a, b }: Segment, gaps: readonly number[]): Label['zones'][number] =>
+  ({ width, height }) => {
+    const length = distance(a, b) || 1;
+    const across = { x: (a.y - b.y) / length, y: (b.x - a.x) / length };
+    const half = (Math.abs(across.x) * width + Math.abs(across.y) * height) / 2;
+
+    return gaps.flatMap((gap) =>
+      LINK_SPOTS.map((fraction) => {
+        const { x, y } = interpolatePoint(a, b, fraction);
+        const away = gap + Math.sign(gap) * half;
+        return boxAround({ x: x + across.x * away, y: y + across.y * away }, width, height);
+      }),
+    );
+  };
+
+/** A changed link's settings stand beside it, which leaves the line to the messages. A transfer's size is on its arrow. */
+function linkLabels({ frame, network, transfers }: LabelContext): Label[] {
+  const look = { fontPx: LABEL_FONT_PX * frame.scale, frame: { fill: 'var(--stage)', stroke: 'var(--line)' } };
+  const settings = network.links.flatMap(({ label: text, id, a, b }) => {
+    if (text === undefined) return [];
+
+    const zones = [besideLine({ a, b }, [-5, 5, -20, 20, -40, 40, -64, 64])];
+    const subject = interpolatePoint(a, b, 0.5);
+    return {
+      ...look,
+      forms: [[{ text, fill: 'var(--ink-2)', weight: 500 }]],
+      zones,
+      subject,
+      data: { 'data-link-label': id },
+    };
+  });
+  const sizes = transfers.map((arrow) => ({
+    ...look,
+    forms: [[{ text: countText(arrow.keys, 'key') }]],
+    zones: [besideLine(arrow, [0, -8, 8])],
+  }));
+  return [...settings, ...sizes];
+}
+
+function tokenLabels(frame: RingFrame): Label[] {
+  const { indexOf, layout, ring, scale } = frame;
+  const fontPx = ringFontPx(frame);
+  const isAtTokens = frame.mode === 'tokens';
+  const labels = tokensToLabel(frame).map(({ token, node }): Label => {
+    const name = truncateMiddle(node, MAX_NAME_CHARACTERS);
+    const number = tokenLabel(ring, token);
+    const named = isAtTokens ? [[`${name}’s token`], [`${name}’s`, 'token'], [name]] : [[name]];
+    const numbered = namesTokenOwners(ring) ? [[`${name} at ${number}`], [name, `at ${number}`], [name]] : [[number]];
+    const fill = nodeTextColour(indexOf(node));
+    const forms = (ring.tokenRange === undefined ? named : numbered).map((lines) =>
+      lines.map((text) => ({ text, fill })),
+    );
+    return { part: 'token', fontPx, forms, zones: alongBand(layout, angleOf(token)) };
+  });
+
+  const forms = [[{ text: 'hash wraps around', fill: 'var(--ink-2)' }]];
+  const zones = [around(pointAtAngle(layout.centre, layout.inner - 18 * scale, 0.16))];
+  return isAtTokens && labels.length > 0 ? [...labels, { part: 'wrap', fontPx, forms, zones }] : labels;
+}
+
+export const rangesToLabel = ({ frame, scene, setting }: Pick<LabelContext, 'frame' | 'scene' | 'setting'>) =>
+  setting === 'laboratory' && hasNodeColours(frame.mode) ? changedRanges(frame, scene.joined) : [];
+
+const rangeLabels = (context: LabelContext): Label[] =>
+  rangesToLabel(context).map(({ angle, text }) => ({
+    part: 'range',
+    fontPx: ringFontPx(context.frame),
+    forms: [[{ text }]],
+    zones: alongBand(context.frame.layout, angle),
+  }));
+
+const quorumLabels = ({ frame, network, scene, hidden }: LabelContext): Label[] =>
+  scene.quorums.map(({ op, nodes }) => {
+    const spots = nodes.flatMap((node) => network.points.get(node) ?? []);
+    const text = hidden.includes('quorum') ? { read: 'read', write: 'written' }[op] : `${op} quorum`;
+    return {
+      part: 'quorum-name',
+      fontPx: ringFontPx(frame),
+      forms: [[{ text, fill: QUORUM_COLOURS[op] }]],
+      zones: [around({ x: mean(spots, (at) => at.x) ?? 0, y: mean(spots, (at) => at.y) ?? 0 })],
+    };
+  });

@@ -1,0 +1,95 @@
+// Where the selected key belongs: its token, its replicas and fallbacks, and their marks on the hash ring.
+import type { NodeId } from '../../../../base/ids';
+import type { DiagramPart } from '../../../../course/parts';
+import { nodeColour } from '../../../format/node-colours';
+import { truncateMiddle } from '../../../format/truncate';
+import { type KeyMarks, layoutKeyMarks, type MarkedStop } from '../geometry/key-marks';
+import { ordinal, tokenLabel, type WalkStop, walkPreferenceList } from '../geometry/key-walk';
+import { diagramBounds, labelPlacer } from '../geometry/label-placement';
+import { SMALL_RING_PX } from '../geometry/ring-geometry';
+import { LABEL_FONT_PX } from '../geometry/text-fit';
+import { namesTokenOwners } from '../geometry/token-positions';
+import { colouredLook, NODE_LOOKS } from '../labels/label';
+import { hasNodeColours, ringSizeIn } from '../layout/ring-mode';
+import type { RingFrame } from './use-ring-frame';
+
+export interface KeyPlacement {
+  readonly name: string;
+  readonly token: string;
+  /** The positions of the key's dot and replica badges. Undefined if the ring is compact or has no band. */
+  readonly marks: KeyMarks<MarkedStop & WalkStop> | undefined;
+  /** `fallbacks` are the nodes that hold a hint for the key. */
+  readonly replicas: { readonly home: readonly NodeId[]; readonly fallbacks: readonly NodeId[] };
+}
+
+interface KeyState {
+  readonly name: string;
+  readonly hintHolders: readonly NodeId[];
+  /** The nodes that the key's request was sent to. */
+  readonly targets: readonly NodeId[];
+  readonly isLive: (node: NodeId) => boolean;
+  readonly hidesReplicas: boolean;
+  readonly hidden: readonly DiagramPart[];
+}
+
+const MAX_FALLBACK_BADGES = 3;
+const MAX_OWNER_CHARACTERS = 8;
+const PAINTS = { replica: 'var(--accent)', fallback: 'color-mix(in srgb, var(--accent) 40%, var(--stage))' };
+
+/** The font size of the labels around the hash ring. */
+export function ringFontPx({ layout: { outer }, scale, stage, isPreview }: RingFrame): number {
+  if (outer > 0 && outer < SMALL_RING_PX) return LABEL_FONT_PX;
+  return isPreview ? stage.fontPx : LABEL_FONT_PX * scale;
+}
+
+export function keyPlacement(frame: RingFrame, key: KeyState): KeyPlacement {
+  const { ring, copies, layout, mode, stage } = frame;
+  const { name, hintHolders, targets, hidden } = key;
+  const token = ring.tokenOf(name);
+  const order = ring.walk(token);
+  const farthest = 1 + order.findLastIndex((node) => targets.includes(node) || hintHolders.includes(node));
+  const count = key.hidesReplicas ? 0 : Math.max(copies, Math.min(farthest, copies + MAX_FALLBACK_BADGES));
+  const placement = {
+    name,
+    token: hidden.includes('hash') ? '' : tokenText(ring, token),
+    replicas: { home: order.slice(0, Math.min(count, copies)), fallbacks: hintHolders },
+  };
+  if (ringSizeIn(mode) === 'none' || frame.isCompact) return { ...placement, marks: undefined };
+
+  const { start, stops } = walkPreferenceList(ring.tokens, ring.placeOf(token), order.slice(0, count));
+  const fontPx = ringFontPx(frame);
+  // Inside a large ring, the arrow would cross the keys' dots and the ranges that move.
+  const gaps =
+    mode === 'beside'
+      ? { arrowGap: -Math.min(17, layout.inner / 4), badgeGap: fontPx / 2 }
+      : { arrowGap: 8, badgeGap: 16 };
+  const taken = [...stage.clientSlots, ...(frame.fixed?.slots.values() ?? [stage.network])];
+  const place = labelPlacer(diagramBounds(layout), taken, layout);
+  const marked = stops.map((stop) => ({ ...stop, ...markOf(frame, key, stop) }));
+  return { ...placement, marks: layoutKeyMarks(layout, start, marked, { fontPx, ...gaps }, place) };
+}
+
+function markOf({ ring, mode, copies, indexOf }: RingFrame, { isLive, hidden }: KeyState, { node, rank }: WalkStop) {
+  const isFallback = rank > copies;
+  const role = isFallback ? `fallback ${rank - copies}` : `replica ${rank} of ${copies}`;
+  const isColoured = hasNodeColours(mode) && !hidden.includes('owners');
+  const look = isColoured
+    ? colouredLook(nodeColour(indexOf(node)), isFallback)
+    : NODE_LOOKS[isFallback ? 'fallback' : 'acting'];
+  // Where the tokens have their owners' names already, the walk gives their order.
+  const isNamed = mode === 'tokens' || (mode === 'placement' && namesTokenOwners(ring));
+
+  return {
+    ...(isLive(node) ? look : NODE_LOOKS.down),
+    text: isNamed ? ordinal(rank) : truncateMiddle(node, MAX_OWNER_CHARACTERS),
+    paint: mode === 'beside' ? PAINTS[isFallback ? 'fallback' : 'replica'] : undefined,
+    title: `${node}: ${role}${isLive(node) ? '' : ', down'}`,
+    data: { 'data-rank': rank },
+  };
+}
+
+/** Formats the key's token, or its remainder under `modulo` placement. */
+const tokenText = (ring: RingFrame['ring'], token: bigint): string =>
+  ring.slotOf === undefined
+    ? tokenLabel(ring, token)
+    : `${ring.tokenRange === undefined ? '' : `${token} `}mod ${ring.tokens.length} = ${ring.slotOf(token)}`;
