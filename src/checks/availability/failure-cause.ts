@@ -151,7 +151,9 @@ function responseException(failure: Failure, sender: NodeId, node: NodeId): Exce
   if (rejections.get(node) === 'outdated-ring') return 'ring-change';
 
   const foundNoCoordinator = COORDINATOR_REJECTIONS.includes(answered.reasonData?.code ?? '');
-  const late = foundNoCoordinator ? silentCoordinators : timedOut;
+  // An entry node that coordinates stands in for the first silent replica, and the two then count as one.
+  const replaced = sender === failure.entry ? silentCoordinators.slice(0, 1) : [];
+  const late = foundNoCoordinator ? silentCoordinators : [...timedOut, ...replaced];
   if (!late.includes(node) && !ranOutOfTime(failure)) return undefined;
 
   if (isSlowOrLossy(failure, sender, node, failure.received.at)) return 'slow-or-lossy';

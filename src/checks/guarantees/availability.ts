@@ -1,5 +1,7 @@
 // Checks that a request succeeds if its entry node can reach enough working nodes (rule 46).
+import { firstAttemptOf } from '../../base/attempts';
 import { getOrInsert } from '../../base/collections';
+import type { RequestId } from '../../base/ids';
 import { LAB } from '../../trace/events/event';
 import { recordsIn } from '../../trace/projections/all-records';
 import { obstacleText } from '../../trace/story/anomaly-text';
@@ -16,11 +18,12 @@ export const checkAvailability: Check = (run) => {
   const failures = failedRequests(run);
   const violations = failures.filter(isOwed).map(violationOf);
 
-  // A node owes its service to every attempt, but a request is left out only once, for the way in which it ended.
+  // A node owes its service to every attempt, but each request is counted once.
+  const examined = new Map([...violations, ...served].map((each) => [firstAttemptOf(each.request as RequestId), each]));
   const byAttempt = new Map(failures.map((failure) => [failure.received.request, failure]));
   const unsuccessful = run.operations.flatMap(({ received, answered }) => {
+    if (examined.has(firstAttemptOf(received.request))) return [];
     const failure = byAttempt.get((answered ?? received).request);
-    if (answered?.outcome === 'ok' || (failure !== undefined && isOwed(failure))) return [];
     return failure === undefined ? (answered?.reason ?? []) : failureText(failure);
   });
 
@@ -28,7 +31,7 @@ export const checkAvailability: Check = (run) => {
     ...unansweredRequests(run).map((record) => `no response came, because ${obstacleText(record)}`),
     ...unsuccessful,
   ];
-  return { examined: [...served, ...violations], leftOut, violations };
+  return { examined: [...examined.values()], leftOut, violations };
 };
 
 /** Gives the cause of a failure. If the entry node was at fault, its response says in which way. */

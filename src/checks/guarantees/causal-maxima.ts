@@ -130,7 +130,7 @@ function checkSiblings(
     else if ((seen.get(dot.actor) ?? 0) >= dot.counter && !isSupersededOnlyByPurged(dot)) {
       wrong.push({
         dot,
-        what: `shows ${id} beside ${otherSiblingsText(siblings, dot)}, though a known version supersedes it`,
+        what: `shows ${id}${otherSiblingsText(siblings, dot)}, though a known version supersedes it`,
       });
     }
   }
@@ -148,7 +148,7 @@ function checkSiblings(
 
 function otherSiblingsText(siblings: readonly SiblingSummary[], dot: Dot): string {
   const others = siblings.map((other) => versionId(other.dot)).filter((id) => id !== versionId(dot));
-  return others.length === 0 ? 'nothing' : others.join(', ');
+  return others.length === 0 ? '' : ` beside ${others.join(', ')}`;
 }
 
 function checkRegister({ ancestry }: KeyHistory, { clock, siblings }: ObservedSiblings): readonly SiblingError[] {

@@ -89,7 +89,9 @@ function checkSiblingsAfterPut(
       id === versionId(dot) ? 'was not stored by its coordinator' : `lost ${id}, which its context does not cover`,
     ),
     ...difference(have, expected).map((id) =>
-      overwrites ? `did not replace ${id}` : `kept ${id} as a sibling, although its context covers that version`,
+      conflicts === 'last-write-wins'
+        ? `did not replace ${id}`
+        : `kept ${id} as a sibling, although its context covers that version`,
     ),
     ...difference(new Set(gone), shouldGo).map(
       (id) => `claims to replace ${id}, which was not stored or not covered by its context`,

@@ -27,7 +27,9 @@ it('clients whose region is down go to the nearest one, pay the round trip, and 
   expect(away.p50Ms).toBeGreaterThanOrEqual(180);
   expect(away.p99Ms).toBeLessThan(220);
   expect(totalsByRegion(lab).map(([dc]) => dc)).toEqual(['asia']);
-  expect(storyOf(lab)).toContain('No node runs in asia, so its clients go to us, which adds 180 ms to each request.');
+  expect(storyOf(lab)).toContain(
+    'No node runs in asia, so its clients go elsewhere. The first goes to us, which adds 180 ms.',
+  );
 
   const pinned = await lab.load({ ...LOAD, dc: 'asia' });
   expect(pinned).toMatchObject({ ok: 0, refused: pinned.offered });

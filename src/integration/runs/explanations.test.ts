@@ -56,7 +56,7 @@ it.each([
   ['catch-up-time-reset', ['dr has every acknowledged write after 30.1 s'], /dr lacks[\s\S]*dr lacks/],
   [
     'catches-up-with-repair-off',
-    ['west lacks acknowledged writes', 'so nothing repairs these keys'],
+    ['west lacks acknowledged writes', 'Read repair and anti-entropy are off'],
     /leaves the repair/,
   ],
   ['no-node-runs-after-restart', ['No node runs in b'], /n2 restarts[\s\S]*No node runs/],

@@ -123,7 +123,10 @@ function unsuccessfulGroups(
   };
 
   const unsuccessful = records.filter(({ outcome }) => outcome === 'failed' || outcome === 'unknown');
-  const groups = groupBy(unsuccessful, (record) => `${labelOf(record)} ${endText(endOf(record))}`);
+  const groups = groupBy(
+    unsuccessful,
+    (record) => `${labelOf(record)} ${isLastRejected(record)} ${endText(endOf(record))}`,
+  );
   return [...groups.values()].map((group) => {
     const first = group[0] as RequestRecord;
     const unknown = group.filter(({ outcome }) => outcome === 'unknown').length;
@@ -131,12 +134,17 @@ function unsuccessfulGroups(
     const ending = {
       label: labelOf(first),
       end: endOf(first),
+      isLastRejected: isLastRejected(first),
       unknown,
       storedOn: fate?.holders.toSorted() ?? [],
     } as const;
     return { kind: 'requests-unsuccessful', requests: group.map(nameOf), ...ending };
   });
 }
+
+/** Whether the outcome is unknown only because of an earlier attempt. */
+const isLastRejected = ({ outcome, end }: RequestRecord): boolean =>
+  outcome === 'unknown' && end?.kind === 'RequestAnswered' && end.outcome === 'failed';
 
 function labelOf({ end, isInterrupted, outcome }: RequestRecord) {
   if (end?.kind === 'ClientTimedOut') return 'Timed out';

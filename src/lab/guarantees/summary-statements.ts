@@ -75,6 +75,7 @@ const WORDINGS = {
     requests: readonly RequestName[];
     label: 'Timed out' | 'Cut short' | 'Unknown' | 'Rejected';
     end: EndCause;
+    isLastRejected: boolean;
     unknown: number;
     /** For a single write: the nodes that store it at the end. */
     storedOn: readonly NodeId[];
@@ -82,7 +83,8 @@ const WORDINGS = {
     const doubt =
       group.unknown > 0 ? ` For ${countOf(group.unknown, 'write')}, the client cannot know the outcome.` : '';
     const note = group.storedOn.length > 0 ? ` It took effect, and is stored on ${nodesText(group.storedOn)}.` : doubt;
-    return `${group.label}: ${groupText(group.requests)}: ${endText(group.end)}.${note}`;
+    const earlier = group.isLastRejected ? 'an earlier attempt had an unknown outcome, and the last one failed: ' : '';
+    return `${group.label}: ${groupText(group.requests)}: ${earlier}${endText(group.end)}.${note}`;
   },
 
   'check-failed': ({ check, isUndecided }: { check: string; isUndecided: boolean }) =>

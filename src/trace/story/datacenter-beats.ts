@@ -51,7 +51,7 @@ export class DatacenterBeats {
     // What a node has recovered from its disk is known only at the last event of its start.
     if (event.kind === 'NodeStarted') this.isRecovering = true;
     if (event.kind === 'HintsRecovered' || event.kind === 'NodeCrashed') this.isRecovering = false;
-    if (this.catchUps.size > 0 && !this.isRecovering) this.announceMissed();
+    if (this.catchUps.size > 0 && !this.isRecovering && next?.at !== event.at) this.announceMissed();
   }
 
   private trackWrites(event: NodeEvent): void {

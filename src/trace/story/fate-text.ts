@@ -1,6 +1,7 @@
 // One sentence for what became of a write.
 
 import { assertUnreachable } from '../../base/assert';
+import { firstAttemptOf } from '../../base/attempts';
 import { versionId } from '../events/causality';
 import type { EventOf } from '../events/event';
 import { isSameWrite } from '../facts/overwrite';
@@ -47,7 +48,9 @@ export function lostWriteOf(fate: LossFate, name: Namer): LostWrite {
 
   const { by, skewed } = fate;
   const lateOn = by?.late !== undefined && by.late.since < fate.version.mintedAt ? by.coordinator : undefined;
-  return { version, fate: 'discarded', by: by && namedBy(name, by), skew: skewed && skewOf(skewed), lateOn };
+  const isRetry = by?.request !== undefined && by.request !== firstAttemptOf(by.request);
+  const skew = skewed && skewOf(skewed);
+  return { version, fate: 'discarded', by: by && namedBy(name, by), skew, lateOn, isRetry };
 }
 
 /** Returns undefined unless the event creates a version for an attempt whose client has given up. */

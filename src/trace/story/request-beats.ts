@@ -389,6 +389,7 @@ export class RequestBeats {
     const request = this.messages.get(id);
     const isMissedAck = type === 'AcknowledgePut' && request?.isDecided === false;
     if (request === undefined || because === 'hand' || ((request.lostAt ?? at) !== at && !isMissedAck)) return;
+    if (request.isAnswered && this.followed.at(-1) !== request) return; // it would seem to belong to the next request
     request.lostAt = at;
     markUnusual(request);
     const wasCut = because === 'cut';

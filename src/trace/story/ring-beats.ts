@@ -3,7 +3,7 @@
 import { isLargeCluster } from '../../base/cluster-size';
 import { type NodeId, usFromMs } from '../../base/ids';
 import type { RingChange } from '../events/event';
-import { changesFaults, obstacleBetween } from '../facts/faults';
+import { changesFaults, isDown, isResponsive, obstacleBetween } from '../facts/faults';
 import { ringWaitCause } from '../facts/ring-wait';
 import { ringWaitOf } from '../projections/ring';
 import { MAX_KEYS } from '../projections/versions';
@@ -34,6 +34,8 @@ export class RingBeats {
   private progress: Progress | undefined;
   /** A change has been asked for, and has been neither begun nor rejected. */
   private isRequested = false;
+  /** When it was proposed, until the story has had time to say whether it waits for the claimant. */
+  private proposedAt: number | undefined;
   private hasAddedRack = false;
   private readonly abandoned = new Set<NodeId>();
   /** The nodes that leave without handing off all their data. */
@@ -64,6 +66,8 @@ export class RingBeats {
     if (event.kind === 'RingAdopted' && node === this.lastWait?.node) this.lastWait = undefined;
     if (event.kind === 'NodeAdded' || event.kind === 'RingChangeProposed') this.isRequested = true;
     if (event.kind === 'RingChangeBegun' || event.kind === 'RingChangeRefused') this.isRequested = false;
+    if (event.kind === 'RingChangeProposed') this.proposedAt ??= event.at;
+    this.sayIfClaimantIsAway(event);
 
     switch (event.kind) {
       case 'NodeAdded': {
@@ -154,6 +158,19 @@ export class RingBeats {
     this.lastWait = wait;
     this.sayReason(wait);
     this.sayCause(wait);
+  }
+
+  /** No node reports this wait, because only the claimant can begin a change. */
+  private sayIfClaimantIsAway({ at }: NodeEvent): void {
+    if (at - (this.proposedAt ?? at) <= usFromMs(this.facts.settings?.gossipIntervalMs ?? 0)) return;
+    this.proposedAt = undefined;
+
+    const { view } = this.facts;
+    const { claimant } = view.ring;
+    if (!this.isRequested || this.progress !== undefined || claimant === undefined || isResponsive(view, claimant))
+      return;
+    const statement = { kind: 'claimant-awaited', node: claimant, isPaused: !isDown(view, claimant) } as const;
+    this.say(statement, [claimant], 'waiting');
   }
 
   private sayReason(wait: Wait): void {

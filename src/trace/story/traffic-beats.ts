@@ -140,7 +140,9 @@ export class TrafficBeats {
       case 'ClientFailedOver': {
         const [from = '', to = ''] = [event.home, event.via].map((each) => this.facts.view.nodes.get(each)?.dc);
         if (this.said.has('traffic-failover') || hasLiveNode(this.facts.view, from)) return;
-        this.say({ kind: 'traffic-failover', from, to, addedUs: 2 * event.oneWayUs }, 'waiting');
+
+        const isOnlyOther = Object.keys(this.facts.settings?.replicasPerDc ?? {}).length === 2;
+        this.say({ kind: 'traffic-failover', from, to, isOnlyOther, addedUs: 2 * event.oneWayUs }, 'waiting');
         return;
       }
 

@@ -101,6 +101,13 @@ export const RING_CHECKS: Checks<StatementOf<typeof RING_WORDINGS>> = {
       paused.every((node) => m.is(node, 'paused')) &&
       cut.every(([a, b]) => m.wasCut(a, b) || m.wasCut(b, a)),
   }),
+  'claimant-awaited': ({ node, isPaused }, m) => ({
+    isUnfinished: isRequested(m),
+    isTheClaimant: m.nodes.some((each) =>
+      m.knowledge(each).some(({ configuration }) => configuration.claimant === node),
+    ),
+    isStopped: m.is(node, isPaused ? 'paused' : 'down'),
+  }),
   'claimant-appointed': ({ node }, m) => ({ isAppointed: m.eventsOf(node, 'ClaimantAppointed').length > 0 }),
   'node-abandoned': ({ nodes }, m) => ({
     areInARing: m.nodes.some((each) =>

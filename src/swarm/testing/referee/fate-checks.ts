@@ -70,13 +70,14 @@ function skewClaims(version: Named, by: Named | undefined, { node, ms }: Skew, m
 export function lostWriteClaims(write: LostWrite, m: Moment): Claims {
   if (write.fate === 'lost') return lossClaims(write.version, write.loss, m);
 
-  const { version, by, skew, lateOn } = write;
+  const { version, by, skew, lateOn, isRetry } = write;
   const winner = m.version(by);
   const wasStampedLate = winner !== undefined && isLate(winner) && winner.created.node === lateOn;
   return {
     ...discardClaims(version, by, m),
     ...(skew && skewClaims(version, by, skew, m)),
     ...(lateOn && { wasStampedLate }),
+    ...(isRetry && { isOfARetry: winner !== undefined && winner.attempt !== winner.operation.attempts[0] }),
   };
 }
 

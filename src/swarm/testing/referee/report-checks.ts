@@ -176,7 +176,7 @@ export const SUMMARY_CHECKS: Checks<SummaryStatement> = {
     ...ofAll(requests, (request) => ({ hasNoAnswer: operationOf(request, m)?.outcome === undefined })),
     hadThatFault: !cause?.obstacle || cause.obstacle === 'reload' || m.was(cause.via as NodeId, cause.obstacle, 0),
   }),
-  'requests-unsuccessful': ({ requests, label, end, unknown, storedOn }, m) => {
+  'requests-unsuccessful': ({ requests, label, end, isLastRejected, unknown, storedOn }, m) => {
     const outcomes = requests.map((request) => operationOf(request, m).outcome);
     return {
       ...ofAll(requests, ({ request }) => ({ endedSo: endedSo(end, m.with({ request })) })),
@@ -185,6 +185,7 @@ export const SUMMARY_CHECKS: Checks<SummaryStatement> = {
           m.with({ key: version.created.key }).holds(node, version),
         ),
       ),
+      wereRetried: !isLastRejected || requests.every((request) => operationOf(request, m).attempts.length > 1),
       countsTheUnknown: outcomes.filter((outcome) => outcome === 'unknown').length === unknown,
       rejectedHaveFailed: label !== 'Rejected' || outcomes.every((outcome) => outcome === 'failed'),
     };

@@ -68,6 +68,7 @@ export function silenceClaims(
     statesBackwardReads: backward.every(isStated),
     isNotCalledLinearizable: backward.length === 0 || verdictOf('linearizability')?.ok === false,
     countsOnlyAcknowledgedWrites: (verdictOf('acknowledged-writes-kept')?.examined ?? 0) <= acknowledged.length,
+    countsEachRequestOnce: (verdictOf('availability')?.examined ?? 0) <= m.operations.length,
     exportsTheClientsView: exported.every(isAsTheClientSawIt),
   };
 }

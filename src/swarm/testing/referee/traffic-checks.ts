@@ -152,8 +152,9 @@ export const TRAFFIC_CHECKS: Checks<StatementOf<typeof TRAFFIC_WORDINGS>> = {
         isUntraced(m) || requests + retries <= ended.reduce((sum, { attempts }) => sum + attempts.length, 0),
     };
   },
-  'traffic-failover': ({ from, to }, m) => ({
+  'traffic-failover': ({ from, to, isOnlyOther }, m) => ({
     noNodeRuns: m.nodesIn(from).every((node) => m.is(node, 'down')),
+    hasNoOtherChoice: !isOnlyOther || m.nodes.every((node) => [from, to].includes(m.dcOf(node) ?? '')),
     goesThere: m.events('ClientFailedOver').some(({ via }) => m.dcOf(via) === to),
   }),
 

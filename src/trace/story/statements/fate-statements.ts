@@ -28,7 +28,8 @@ export type LateAttempt = { readonly version: Named; readonly lateUs: number; re
 
 /**
  * An acknowledged write that no disk holds, or that lost to another's timestamp. `lateOn` is the node that stamped the
- * winner, if its client had given up before the loser was written.
+ * winner, if its client had given up before the loser was written. `isRetry`: the winner is not its client's first
+ * attempt.
  */
 export type LostWrite = { readonly version: Named } & (
   | { readonly fate: 'lost'; readonly loss: Loss | undefined }
@@ -37,6 +38,7 @@ export type LostWrite = { readonly version: Named } & (
       readonly by: Named | undefined;
       readonly skew: Skew | undefined;
       readonly lateOn: NodeId | undefined;
+      readonly isRetry: boolean;
     }
 );
 
@@ -103,8 +105,9 @@ export function lostWriteText(write: LostWrite): string {
   const name = write.version.text.replace(/^the /, 'The ');
   if (write.fate === 'lost') return `${name} is lost: ${lossText(write.loss)}.`;
 
-  const { skew, lateOn } = write;
-  const late = lateOn === undefined ? '' : `, because ${lateOn} stamped it after its client had given up`;
+  const { skew, lateOn, isRetry } = write;
+  const retry = isRetry ? ', which it got when its client retried' : '';
+  const late = lateOn === undefined ? retry : `, because ${lateOn} stamped it after its client had given up`;
   const because = skew === undefined ? late : `, because ${skewText(skew)}`;
   return `${name} was discarded: ${write.by?.text ?? 'another write'} has a later timestamp${because}.`;
 }

@@ -94,7 +94,7 @@ export const REPAIR_WORDINGS = {
   },
   'datacenter-repair': ({ by }: { by: readonly ('read repair' | 'anti-entropy')[] }) =>
     by.length === 0
-      ? 'A datacenter’s hints are stored only on its own nodes. Read repair and anti-entropy are off, so nothing repairs these keys.'
+      ? 'A datacenter’s hints are stored only on its own nodes. Read repair and anti-entropy are off.'
       : `A datacenter’s hints are stored only on its own nodes, which leaves these keys to ${joinWithAnd(by)}.`,
   'datacenter-caught-up': (region: {
     dc: string;

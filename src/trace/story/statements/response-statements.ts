@@ -62,8 +62,8 @@ export const RESPONSE_WORDINGS = {
         `${nodesText(write.by)} ${agree(write.by, 'acknowledges', 'acknowledge')} ${clientText(write.client)}’s ${what}.`,
     ),
   'routine-read': (read: ReadResult & { key: KeyName; by: Nodes }) => {
-    const gets = `${clientText(read.client)} gets ${read.key.text} from ${nodesText(read.by)}`;
-    return [`${gets}: ${valuesText(read)}.`, `${gets}.`];
+    const responds = `${nodesText(read.by)} ${agree(read.by, 'responds', 'respond')} to ${clientText(read.client)}’s get of ${read.key.text}`;
+    return [`${responds}, which returns ${valuesText(read)}.`, `${responds}.`];
   },
 
   'read-returned': readReturnedText,

@@ -76,8 +76,12 @@ export const TRAFFIC_WORDINGS = {
   'repeat-explained': (_: object) => 'This is why clients that retry need idempotent writes.',
   'retries-add-load': ({ requests, retries }: { requests: number; retries: number }) =>
     `Retries add to the overload: the clients made ${requests + retries} attempts for ${countText(requests, 'request')}.`,
-  'traffic-failover': ({ from, to, addedUs }: { from: string; to: string; addedUs: number }) =>
-    `No node runs in ${from}, so its clients go to ${to}, which adds ${timeSpanText(addedUs)} to each request.`,
+  'traffic-failover': (failover: { from: string; to: string; isOnlyOther: boolean; addedUs: number }) => {
+    const { from, to, isOnlyOther, addedUs } = failover;
+    return isOnlyOther
+      ? `No node runs in ${from}, so its clients go to ${to}, which adds ${timeSpanText(addedUs)} to each request.`
+      : `No node runs in ${from}, so its clients go elsewhere. The first goes to ${to}, which adds ${timeSpanText(addedUs)}.`;
+  },
 
   'traffic-hints': ({ node, owner }: { node: NodeId; owner: NodeId }) =>
     `Writes that miss a replica wait as hints: ${node} keeps one for ${owner}.`,
