@@ -20,8 +20,14 @@ const snapshotView = (page: Page): Promise<string> =>
       JSON.stringify({ ...part.dataset, keepClear: undefined }),
     );
     const parts = 'main section:not([aria-label=Timeline]), main [role=tabpanel], [data-testid=lab-clock]';
-    const texts = [...document.querySelectorAll(parts)];
-    return [...texts.map((part) => part.textContent.replace(/ · \d runs$/, '')), ...ring].join('\n');
+    const texts = [...document.querySelectorAll(parts)].map((part) => part.cloneNode(true) as HTMLElement);
+
+    // For the same reason, the labels of messages are in another order: those on shorter links come first.
+    const labels = texts.flatMap((part) => [...part.querySelectorAll<HTMLElement>('[data-message]')]);
+    const messages = labels.map((label) => `${label.dataset.link} ${label.textContent}`).sort();
+    for (const label of labels) label.remove();
+
+    return [...texts.map((part) => part.textContent.replace(/ · \d runs$/, '')), ...messages, ...ring].join('\n');
   });
 
 const hash = (page: Page): Promise<string> => inPage(page, (lab) => lab.traceHash());
