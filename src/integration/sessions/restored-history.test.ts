@@ -138,6 +138,9 @@ it('the report on a saved run includes the requests before a reload', async () =
     ]
   `);
   await replayed.close();
+  expect(beatsOf(lab.trace.events({ from: 0 })).map(({ text }) => text)).toContain(
+    'The reload interrupted the client’s put of “ink”, so it may or may not have taken effect.',
+  );
 });
 
 it('a merge of siblings from before the reload does not bring back a removed item', async () => {

@@ -102,6 +102,7 @@ export class RequestBeats {
       merge: undefined,
       refusal: undefined,
       lostAt: undefined,
+      cutOff: new Set(),
       isDecided: false,
       isAnswered: false,
       isClosed: false,
@@ -345,7 +346,8 @@ export class RequestBeats {
     if (isFallback && isFutile) return; // of a series of unreachable fallbacks, only the first and the last are narrated
     this.listNodes(request, 'timed-out', node, [replica, replacement], (silent, fallbacks) => {
       const next = this.afterTimeout(request, fallbacks.length > 0, isOver);
-      return { kind: 'timed-out', node, silent, afterUs, fallbacks, next };
+      const wereCutOff = this.facts.isHealthy && silent.every((each) => each !== node && request.cutOff.has(each));
+      return { kind: 'timed-out', node, silent, wereCutOff, afterUs, fallbacks, next };
     });
   }
 
@@ -387,6 +389,8 @@ export class RequestBeats {
 
   private loseMessage({ id, from, to, type, because, at }: NodeEvent<'MessageLost'>): void {
     const request = this.messages.get(id);
+    if (because === 'cut') request?.cutOff.add(from).add(to);
+
     const isMissedAck = type === 'AcknowledgePut' && request?.isDecided === false;
     if (request === undefined || because === 'hand' || ((request.lostAt ?? at) !== at && !isMissedAck)) return;
     if (request.isAnswered && this.followed.at(-1) !== request) return; // it would seem to belong to the next request

@@ -6,6 +6,7 @@ import { LAB, type SiblingSummary } from '../events/event';
 import { obstacleBetween } from '../facts/faults';
 import { isSameWrite } from '../facts/overwrite';
 import { diagnoseRead, findBackwardRead, revealsUnknownWrite } from '../facts/read-diagnosis';
+import { keyStateOf } from '../facts/replicas';
 import { fateOfVersion, sawOnlyDuplicate, survivesDelete } from '../facts/write-fate';
 import { missOf } from './anomaly-text';
 import type { Draft } from './beat-list';
@@ -13,6 +14,7 @@ import type { ClusterFacts, NodeEvent } from './cluster-facts';
 import { tombstoneFate } from './fate-text';
 import type { FailureCause, ReadResult } from './statements/response-statements';
 import type { Statement, StatementOfKind } from './statements/statement';
+import { MAX_NAMED_VERSIONS } from './statements/terms';
 import { failureOf } from './statements/wording';
 import { entryNodes, operationOf, quorumOf, responseTexts, type StoryRequest } from './story-request';
 
@@ -192,7 +194,13 @@ export function explainReplacement(
   if (replaced.length === 0) return undefined;
 
   const isOwn = replaced.every(({ id }) => id === (previous.minted && versionId(previous.minted)));
-  return { kind: 'write-replaces', client, value: facts.name(key, minted), replaced, seenIn: previous.op, isOwn };
+  const others = keyStateOf(facts.view, key).siblings.filter(
+    ({ dot, value, request }) => value !== undefined && request !== minted.request && !covers(context, dot),
+  );
+  const concurrent = facts.names(key, others.length > MAX_NAMED_VERSIONS ? [] : others);
+
+  const value = facts.name(key, minted);
+  return { kind: 'write-replaces', client, value, replaced, concurrent, seenIn: previous.op, isOwn };
 }
 
 function describeWrite(request: StoryRequest, response: Response, facts: ClusterFacts): [Sentence, ...Sentence[]] {

@@ -3,6 +3,7 @@
 
 import { labTime, type MessageId, type NodeId, type RequestId } from '../../base/ids';
 import { LabError, thrownMessage } from '../../base/lab-error';
+import { truncateMiddle } from '../../base/text/truncate';
 import type {
   ClientPutOptions,
   GetOptions,
@@ -107,6 +108,8 @@ function notifyIfPaused(lab: ObservableLab): void {
 interface ClientRequest {
   readonly client: string | undefined;
   readonly op: Operation;
+  /** What the form calls the request while it waits. By default, its operation. */
+  readonly name?: string;
   readonly key: string;
   /** The value and the options. The same request again within `DOUBLE_CLICK_MS` is not sent. */
   readonly content: unknown;
@@ -115,6 +118,7 @@ interface ClientRequest {
 }
 
 const DOUBLE_CLICK_MS = 500;
+const MAX_NAMED_CHARACTERS = 20;
 
 function requestActions(lab: ObservableLab, run: ActionRunner) {
   const runWithPauseWarning: ActionRunner = (act, isQueued) => {
@@ -134,7 +138,7 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
     await runWithPauseWarning(() => once(`${samples[0]?.key}`, () => Promise.all(samples.map(writeSample))));
   };
 
-  const sendRequest = ({ client, op, key, content, work, follow }: ClientRequest) => {
+  const sendRequest = ({ client, op, name = op, key, content, work, follow }: ClientRequest) => {
     const by = client === undefined ? lab : lab.client(client);
     const send = async () => {
       const restoring = op === 'get' ? undefined : pendingContexts(lab);
@@ -143,7 +147,7 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
     };
 
     const sendAndUpdateForm = async () => {
-      const result = await (client === undefined ? send() : sendInTurn(lab, client, op, send));
+      const result = await (client === undefined ? send() : sendInTurn(lab, client, name, send));
       if (client !== undefined) {
         const merged = await mergeSiblingsIfSafe(lab, result);
         changeForm(client, (form) => withResponse(follow?.(form, result) ?? form, result, merged));
@@ -166,6 +170,7 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
       return sendRequest({
         client,
         op: 'put',
+        name: `put of “${truncateMiddle(toValueInput(value).text, MAX_NAMED_CHARACTERS)}”`,
         key,
         content: [toValueInput(value), options],
         work: (by) => by.put(key, value, { ...automaticVia(lab, client, key), ...options }),

@@ -8,7 +8,7 @@ async function pausedLab() {
   await lab.pause();
   const put = (client: string, value: string, via = 'n1') =>
     sendInTurn(lab, client, 'put', () => lab.client(client).put('seat', value, { via }));
-  const states = (client: string) => pendingRequests(lab, client).map(({ op, state }) => `${op} ${state}`);
+  const states = (client: string) => pendingRequests(lab, client).map(({ name, state }) => `${name} ${state}`);
   return { lab, put, states };
 }
 

@@ -4,11 +4,11 @@ import { create } from 'zustand';
 import type { RequestId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import type { ObservableLab } from '../../lab/api/lab-api';
-import type { Operation } from '../../trace/events/event';
 
 export interface PendingRequest {
   readonly client: string;
-  readonly op: Operation;
+  /** Such as `get` or `put of “ink”`. */
+  readonly name: string;
   /** A client has at most one `sent` request. One that was given up stays listed until its response arrives. */
   state: 'queued' | 'sent' | 'given-up';
   readonly send: () => void;
@@ -27,6 +27,9 @@ const allOf = (lab: ObservableLab) => pending.get(lab) ?? NONE;
 export const pendingRequests = (lab: ObservableLab, client: string): readonly PendingRequest[] =>
   allOf(lab).filter((request) => request.client === client);
 
+export const queuedRequests = (lab: ObservableLab): readonly PendingRequest[] =>
+  allOf(lab).filter(({ state }) => state === 'queued');
+
 export function usePendingRequests(lab: ObservableLab, client: string): readonly PendingRequest[] {
   useChanges();
   return pendingRequests(lab, client);
@@ -37,7 +40,7 @@ export const isBusy = (lab: ObservableLab, client: string): boolean =>
   pendingRequests(lab, client).some(({ state }) => state === 'sent') || inheritedRequest(lab, client) !== undefined;
 
 /** Calls `send` when the client's earlier requests have ended or been given up. Throws LabError `too-many-requests`. */
-export function sendInTurn<T>(lab: ObservableLab, client: string, op: Operation, send: () => Promise<T>): Promise<T> {
+export function sendInTurn<T>(lab: ObservableLab, client: string, name: string, send: () => Promise<T>): Promise<T> {
   if (pendingRequests(lab, client).filter(({ state }) => state !== 'given-up').length >= MAX_REQUESTS_PER_CLIENT)
     throw new LabError(
       'too-many-requests',
@@ -46,7 +49,7 @@ export function sendInTurn<T>(lab: ObservableLab, client: string, op: Operation,
 
   const inherited = inheritedRequest(lab, client);
   if (inherited !== undefined) void enqueue(lab, client, inherited.op, () => untilAnswered(lab, inherited.request));
-  return enqueue(lab, client, op, send);
+  return enqueue(lab, client, name, send);
 }
 
 /** Stops waiting for the client's request in flight, which may still take effect, and sends its next one. */
@@ -55,7 +58,7 @@ export function giveUp(lab: ObservableLab, client: string): void {
   sendNext(lab, client);
 }
 
-function enqueue<T>(lab: ObservableLab, client: string, op: Operation, send: () => Promise<T>): Promise<T> {
+function enqueue<T>(lab: ObservableLab, client: string, name: string, send: () => Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     const remove = () => {
       const others = allOf(lab).filter((other) => other !== request);
@@ -64,7 +67,7 @@ function enqueue<T>(lab: ObservableLab, client: string, op: Operation, send: () 
     };
     const request: PendingRequest = {
       client,
-      op,
+      name,
       state: 'queued',
       send: () => send().then(resolve, reject).then(remove),
     };

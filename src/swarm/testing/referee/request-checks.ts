@@ -63,7 +63,7 @@ export const REQUEST_CHECKS: Checks<StatementOf<typeof REQUEST_WORDINGS>> = {
     waitsThatLong: m.eventsOf(node, 'RequestQueued').some((queued) => queued.waitUs === waitUs),
   }),
 
-  'write-replaces': ({ client, value, replaced, seenIn, isOwn }, m) => {
+  'write-replaces': ({ client, value, replaced, concurrent, seenIn, isOwn }, m) => {
     const { created, attempt } = m.version(value) ?? {};
     const earlier = m.operations.filter(
       ({ op, key, endedAt, attempts }) =>
@@ -78,6 +78,10 @@ export const REQUEST_CHECKS: Checks<StatementOf<typeof REQUEST_WORDINGS>> = {
       replacesThem: replaced.every((old) => {
         const dot = m.version(old)?.created.dot;
         return dot !== undefined && hasSeen(created?.context ?? [], dot);
+      }),
+      keepsTheConcurrent: concurrent.every((other) => {
+        const dot = m.version(other)?.created.dot;
+        return dot !== undefined && !hasSeen(created?.context ?? [], dot);
       }),
       hasSeenThem: earlier.some(({ response }) => areAmong(idsIn(response))),
       wroteIt: !isOwn || earlier.some(({ versions }) => areAmong(idsOf(versions))),
@@ -149,7 +153,7 @@ export const REQUEST_CHECKS: Checks<StatementOf<typeof REQUEST_WORDINGS>> = {
     isItsBelief: skipped.every((peer) => m.believes(node, peer, 'suspected', 'down')),
     fallbacksAreNotHome: m.knowledge(node).some((known) => !fallbacks.some((id) => m.homeReplicas(known).includes(id))),
   }),
-  'timed-out': ({ node, silent, afterUs, fallbacks, next }, m) => {
+  'timed-out': ({ node, silent, wereCutOff, afterUs, fallbacks, next }, m) => {
     const isSilent = (peer: NodeId) => {
       const isUnanswered = (asked: readonly { at: number }[], responses: readonly { at: number }[]) =>
         asked.some(({ at }) => at <= m.at - afterUs && !responses.some((each) => at < each.at && each.at < m.at));
@@ -161,6 +165,9 @@ export const REQUEST_CHECKS: Checks<StatementOf<typeof REQUEST_WORDINGS>> = {
     };
     return {
       haveBeenSilentThatLong: silent.every(isSilent),
+      wereCutOff:
+        !wereCutOff ||
+        silent.every((peer) => m.wasCut(node, peer, m.operation?.sentAt) || m.wasCut(peer, node, m.operation?.sentAt)),
       turnsToTheFallbacks: fallbacks.every((peer) => turnsTo(m, node, peer)),
       isThatMode: (next !== 'cp' && next !== 'ca') || m.settings.consistency === next,
       handoffIsOff: next !== 'no-handoff' || !m.settings.hintedHandoff,

@@ -120,9 +120,11 @@ function readRepairText(repair: {
   const action = (what: string) =>
     `so ${node} ${to.length === 1 && to[0] === node ? 'updates itself' : `sends ${agree(to, 'it', 'them')} ${what}`} (read repair).`;
   const found = `${nodesText(to)} ${areEmpty ? `${agree(to, 'has', 'have')} no value` : FINDINGS[finding][to.length === 1 ? 0 : 1]}`;
+  const heldText = (versions: Versions) =>
+    `${finding === 'sibling' ? `${to[0]} has` : `${found}, with`} only ${versionsText(versions)}`;
 
   return [...(sent === undefined ? [] : [versionsText(sent)]), 'what it read'].flatMap((what) => [
-    ...(held === undefined ? [] : [`The read found that ${found}, with only ${versionsText(held)}, ${action(what)}`]),
+    ...(held === undefined ? [] : [`The read found that ${heldText(held)}, ${action(what)}`]),
     `The read found that ${found}, ${action(what)}`,
     `${nodesText(to)} ${finding === 'unknown' ? 'may have been' : agree(to, 'was', 'were')} behind, ${action(what)}`,
   ]);

@@ -107,15 +107,19 @@ export const REQUEST_WORDINGS = {
       : `Of ${countText(count, 'other request')}, ${countText(failures, 'fails or times', 'fail or time')} out.`,
 };
 
-/** `seenIn` is the client's last request for the key, whose response had the versions. `isOwn`: it wrote the only one. */
+/**
+ * `seenIn` is the client's last request for the key, whose response had the versions. `isOwn`: it wrote the only one.
+ * `concurrent` are the key's other current values.
+ */
 function writeReplacesText(write: {
   client: string;
   value: Named;
   replaced: readonly Named[];
+  concurrent: readonly Named[];
   seenIn: Operation;
   isOwn: boolean;
 }): Wording {
-  const { value, replaced, seenIn, isOwn } = write;
+  const { value, replaced, concurrent, seenIn, isOwn } = write;
   const client = clientText(write.client);
   const seen = (what: string) => {
     if (isOwn) return `${client} wrote ${what} itself`;
@@ -125,8 +129,10 @@ function writeReplacesText(write: {
   };
 
   const them = ['it', 'both'][replaced.length - 1] ?? 'them all';
+  const replaces = `${seen(versionsText(replaced))}, so ${writeText(value)} replaces ${them}`;
   return [
-    `${seen(versionsText(replaced))}, so ${writeText(value)} replaces ${them}.`,
+    ...(concurrent.length === 0 ? [] : [`${replaces}, but not the concurrent ${versionsText(concurrent)}.`]),
+    `${replaces}.`,
     `${seen(agree(replaced, 'the old value', 'the siblings'))}, so this write replaces ${them}.`,
   ];
 }
@@ -208,15 +214,19 @@ function readAnsweredText(
   ].map((start) => `${start}${surplusText(response, 'R') ?? `: ${count}`}.`);
 }
 
+/** `wereCutOff`: a cut that has since healed stopped a message to or from each of the silent nodes. */
 function timedOutText(timeout: {
   node: NodeId;
   silent: Nodes;
+  wereCutOff: boolean;
   afterUs: number;
   fallbacks: Nodes;
   next: AfterTimeout;
 }): Wording {
   const { node, silent, afterUs, fallbacks, next } = timeout;
-  const waited = `${nodesText(silent)} ${agree(silent, 'has', 'have')} not responded in ${timeSpanText(afterUs)}`;
+  const waited = timeout.wereCutOff
+    ? `${nodesText(silent)} ${agree(silent, 'was', 'were')} cut off earlier and never responded`
+    : `${nodesText(silent)} ${agree(silent, 'has', 'have')} not responded in ${timeSpanText(afterUs)}`;
   const tries = `${waited}, so ${node} tries ${nodesText(fallbacks.map((each) => (each === node ? 'itself' : each)))} instead.`;
 
   return {

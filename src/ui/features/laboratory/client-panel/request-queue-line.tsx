@@ -1,10 +1,10 @@
-// Says what the active client is waiting for and what it will send next, and offers to give up.
+// Says what the active client is waiting for and which requests are queued, and offers to give up.
 import type { ReactNode } from 'react';
 import { ignoreDoubleClick } from '../../../browser/single-click';
 import { Button } from '../../../components/button';
 import { useLab, useViewSelector } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
-import { giveUp, usePendingRequests } from '../../../state/request-queue';
+import { giveUp, queuedRequests, usePendingRequests } from '../../../state/request-queue';
 
 interface RequestQueueLineProps {
   readonly client: string;
@@ -24,15 +24,17 @@ export function RequestQueueLine({ client, isOverPicture = false, children }: Re
 
   const sent = requests.find(({ state }) => state === 'sent');
   const givenUp = requests.findLast(({ state }) => state === 'given-up');
-  const queued = requests.filter(({ state }) => state === 'queued').map(({ op }) => op);
+  const queued = queuedRequests(lab).map((each) =>
+    each.client === client ? each.name : `${each.client}’s ${each.name}`,
+  );
   const isRoutine = isOverPicture && queued.length === 0 && !hasPausedNode;
-  if (!canAct || requests.length === 0 || isRoutine) return children;
+  if (!canAct || requests.length + queued.length === 0 || isRoutine) return children;
 
   return (
     <>
       <p data-testid="queue" className={`text-xs break-words text-ink-2 ${isOverPicture ? OVER_PICTURE : ''}`}>
-        {givenUp && `${client} gave up on a ${givenUp.op}, so its outcome is unknown. `}
-        {sent && `${client} is waiting for the response to its ${sent.op}. `}
+        {givenUp && `${client} gave up on its ${givenUp.name}, so the outcome is unknown. `}
+        {sent && `${client} is waiting for the response to its ${sent.name}. `}
         {queued.length > 0 && <strong className="font-semibold text-ink">Queued: {queued.join(', ')}. </strong>}
         {sent && (
           <Button look="link" onClick={ignoreDoubleClick(() => giveUp(lab, client))}>

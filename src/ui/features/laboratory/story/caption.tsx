@@ -2,6 +2,8 @@
 
 import type { Beat } from '../../../../trace/story/beat';
 import { describeEvent } from '../../../../trace/text/describe-event';
+import { useLab } from '../../../context/lab-context';
+import { useIsRestoring } from '../../../state/restoring';
 import { useStoryStore } from '../../../state/story-store';
 
 const TONES: Readonly<Record<Beat['tone'], string>> = {
@@ -13,7 +15,8 @@ const TONES: Readonly<Record<Beat['tone'], string>> = {
 
 /** Fills its parent, which must have a fixed height so that the diagram does not move. */
 export function Caption() {
-  const beat = useStoryStore((story) => story.current);
+  const isRestoring = useIsRestoring(useLab());
+  const beat = useStoryStore((story) => (isRestoring ? undefined : story.current));
   const event = useStoryStore((story) => story.steppedTo);
   const text = event === undefined ? beat?.text : describeEvent(event);
   return (

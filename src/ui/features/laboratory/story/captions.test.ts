@@ -117,7 +117,7 @@ it('tells a client’s two puts apart', async () => {
     await lab.runFor(400);
   });
   const hints = captions.filter(({ kind }) => kind === 'hint-stored');
-  expect(hints.find(({ request }) => request === 'r1')?.story).toBe('phone’s earlier put');
+  expect(hints.find(({ request }) => request === 'r1')?.story).toBe('phone’s put of “pen”');
 });
 
 it('has one caption for detecting a partition and one for its end, unless Gossip is open', {
@@ -170,4 +170,31 @@ it('says that a hint brings a value that has already been replaced', async () =>
   expect(captions.map(({ text }) => text)).toContain(
     'n3 receives an outdated copy, “tea”: “jam” replaced it, but n3 lacks that write.',
   );
+});
+
+it('names the concurrent value that a put leaves, and explains each conflict once', async () => {
+  const { captions } = await narrate(async (lab) => {
+    await lab.client('phone').put('cart:alice', 'pen');
+    await lab.client('laptop').get('cart:alice');
+    await lab.kill('n5'); // no request is routine
+    await lab.client('phone').put('cart:alice', 'ink');
+    await lab.client('laptop').put('cart:alice', 'cup');
+    await lab.client('phone').get('cart:alice');
+  });
+  expect(captions.map(({ text }) => text)).toContain(
+    'laptop has read “pen”, so “cup” replaces it, but not the concurrent “ink”.',
+  );
+  expect(captions.filter(({ kind }) => kind === 'siblings-explained')).toHaveLength(1);
+});
+
+it('recalls the partition when its lost messages time out after it has healed', async () => {
+  const { captions } = await narrate(async (lab) => {
+    await lab.partition([['n1', 'n2']]);
+    await lab.pause();
+    void lab.client('phone').put('cart:alice', 'ink', { via: 'n1' });
+    await lab.runFor(50);
+    await lab.heal();
+    await lab.runFor(200);
+  });
+  expect(captions.find(({ kind }) => kind === 'timed-out')?.text).toMatch(/^n3 and n4 were cut off earlier/);
 });

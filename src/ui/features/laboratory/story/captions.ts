@@ -5,7 +5,7 @@ import type { LabTime, NodeId, RequestId } from '../../../../base/ids';
 import { isLoadRequest } from '../../../../base/load-request-ids';
 import type { Beat } from '../../../../trace/story/beat';
 import type { Statement } from '../../../../trace/story/statements/statement';
-import { agree, clientText, nodesText } from '../../../../trace/story/statements/wording';
+import { agree, clientText, nodesText, quoted } from '../../../../trace/story/statements/wording';
 import type { RequestView } from '../../../../trace/views/views';
 import type { CaptionedBeat } from '../../../state/story-store';
 import { TOPIC_TITLES } from './story-lines';
@@ -57,7 +57,6 @@ function withoutSuspicion(beat: Beat): Beat {
 /** Steps that the next caption of their own story, or the picture, makes up for. */
 const MINOR_STEPS: readonly Statement['kind'][] = [
   'read-sent',
-  'read-answered',
   'write-acknowledged',
   'message-lost',
   'read-repair-sent',
@@ -67,16 +66,24 @@ const MINOR_STEPS: readonly Statement['kind'][] = [
   'keys-sent',
 ];
 
-/** Drops the beats that change no outcome, where they would interrupt another story. */
+/** Drops the beats that change no outcome, where they would interrupt another story, and repeated explanations. */
 function withoutAsides(beats: readonly Beat[], requests: Requests, byHand: readonly RequestView[]): readonly Beat[] {
   const kept: Beat[] = [];
+  const explained = new Set<string>();
 
-  const isAside = ({ kind, statement, at, request }: Beat, previous: Beat): boolean => {
+  const isAside = ({ kind, statement, at, key, request }: Beat, previous: Beat): boolean => {
     if (kind === 'hint-retried' || kind === 'read-repair-stored') return isAnyRunning(byHand, at);
+    if (statement.kind === 'siblings-explained') {
+      const conflict = `${statement.later.id} ${statement.unseen.id} ${key}`;
+      if (explained.has(conflict)) return true;
+      explained.add(conflict);
+    }
     if (previous.request === request) return false;
 
     const interrupted = previous.request && requests.get(previous.request);
-    if (interrupted && isAnyRunning([interrupted], at) && MINOR_STEPS.includes(statement.kind)) return true;
+    const isOwnResponse = statement.kind === 'read-answered' && statement.replica === statement.node;
+    const isMinor = isOwnResponse || MINOR_STEPS.includes(statement.kind);
+    if (isMinor && interrupted && isAnyRunning([interrupted], at)) return true;
 
     const { op, answeredAt = at } = (request && requests.get(request)) ?? {};
     return answeredAt < at && (kind === 'timed-out' || (kind === 'message-lost' && op === 'get'));
@@ -136,9 +143,10 @@ function withStoryNames(beats: readonly Beat[], requests: Requests, byHand: read
     ).filter(({ startedAt }) => startedAt < at);
     if (others.length === 0 && uninterrupted === own.request) return undefined;
 
-    const { client, op, startedAt } = own;
+    const { client, op, value, startedAt } = own;
     const isEarlier = others.some((other) => other.client === client && other.op === op && other.startedAt > startedAt);
-    return `${client === undefined ? 'The client' : clientText(client)}’s ${isEarlier ? 'earlier ' : ''}${op}`;
+    const earlier = value === undefined ? `earlier ${op}` : `${op} of ${quoted(value, [])}`;
+    return `${client === undefined ? 'The client' : clientText(client)}’s ${isEarlier ? earlier : op}`;
   };
 
   return beats.map((beat) => {

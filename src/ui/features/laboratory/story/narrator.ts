@@ -8,6 +8,7 @@ import type { LabEvent } from '../../../../trace/events/event';
 import type { Beat } from '../../../../trace/story/beat';
 import { currentNodes } from '../../../context/nodes';
 import { useScreen } from '../../../session/use-screen';
+import { queuedRequests } from '../../../state/request-queue';
 import { type StoryNavigator, useStoryStore } from '../../../state/story-store';
 import { type UiState, useUiStore, type ViewPosition } from '../../../state/ui-store';
 import { pauseAsUser } from '../../../state/user-playback';
@@ -50,6 +51,8 @@ const NEWS_KINDS = ['marked-down', 'news-spreading', 'news-complete'];
 const POSTPONING = { pace: 0.01, pollMs: 100 };
 /** A replay that is further ahead of its caption has jumped. */
 const MAX_LATE_CAPTIONS = 8;
+/** While a later action waits for its turn, a caption and its messages get this share of their time. */
+const HURRIED_SHARE = 0.6;
 const NOT_FOLLOWING = { until: labTime(0), pace: 0 };
 
 const isReplaying = (position: ViewPosition): boolean => position !== 'live' && position.playing === true;
@@ -289,10 +292,11 @@ export class Narrator implements StoryNavigator {
     this.current = beat;
     this.markRead((_, position) => position <= shown);
     this.shownAtMs = performance.now();
-    const isHurried = beat.index <= this.hurriedLength && useUiStore.getState().viewPosition === 'live';
-    const neededMs = isHurried ? Math.max(MIN_CAPTION_MS, readingMs(beat) / 2) : readingMs(beat);
+    const isAwaited = beat.index <= this.hurriedLength || queuedRequests(this.lab).length > 0;
+    const share = isAwaited && useUiStore.getState().viewPosition === 'live' ? HURRIED_SHARE : 1;
+    const neededMs = Math.max(MIN_CAPTION_MS, share * readingMs(beat));
     this.readAtMs = this.shownAtMs + (beat.kind === 'news-spreading' ? MIN_CAPTION_MS : neededMs);
-    this.follow = followMessages(beat, this.lab.trace, this.messageSeconds()) ?? this.follow;
+    this.follow = followMessages(beat, this.lab.trace, share * this.messageSeconds()) ?? this.follow;
   }
 
   private updateSoon(): void {

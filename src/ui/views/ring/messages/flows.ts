@@ -59,6 +59,12 @@ const MIDDLE = 0.5;
 /** The messages of a ring change. `keyFlows` stands for them. */
 export const isTransfer = (type: MessageKind): boolean => /Range|Ring|HandOff/.test(type);
 
+const RESPONSE_BEATS = ['write-acknowledged', 'write-succeeded', 'read-answered', 'read-returned', 'read-siblings'];
+
+/** A caption names the responses that have arrived. A label on a later one would seem to contradict it. */
+const isOtherResponse = ({ type }: MessageView, beat: Followed['beat']): boolean =>
+  (type === 'AcknowledgePut' || type === 'ReturnReplica') && RESPONSE_BEATS.includes(beat?.kind ?? '');
+
 /** Labels one message per link: those of the beat, the followed key's requests and repairs, and hint deliveries. */
 export function messageFlows(sprites: readonly MessageSprite[], view: ClusterView, followed: Followed): Flow[] {
   const inStory = ({ id }: MessageView) => id === followed.selected || followed.beat?.messages.includes(id) === true;
@@ -75,7 +81,7 @@ export function messageFlows(sprites: readonly MessageSprite[], view: ClusterVie
     // Without a story, a hint passes too quickly to be read, so its label stays a little longer.
     const lingers = isHint && phase === 'arrived' && followed.beat === undefined;
     if (isTransfer(flight.type) || (phase !== 'flying' && !lingers)) continue;
-    if (!inStory(flight) && !isHint && !isOfKey(flight)) continue;
+    if (!inStory(flight) && !isHint && (!isOfKey(flight) || isOtherResponse(flight, followed.beat))) continue;
     const link = followed.regionLink?.(flight) ?? `${flight.from}>${flight.to}`;
     together.set(`${link} ${flight.type}`, (together.get(`${link} ${flight.type}`) ?? 0) + 1);
     if (!byLink.has(link) || inStory(flight) || (isHint && flight.key === followed.key)) byLink.set(link, sprite);

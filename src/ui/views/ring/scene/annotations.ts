@@ -239,8 +239,10 @@ function otherValuesOf(write: RequestView, view: ClusterView, characters: number
     (other) => other.client === client && other.key === key && other.outcome === 'ok' && other.startedAt < startedAt,
   );
   if (previous === undefined || previous.op === 'get') return undefined;
-  const replaced = valuesBesideOwn(previous).filter(({ dot }) => covers(given, dot));
-  return replaced.length === 0 ? undefined : introduce(replaced, 'replaces');
+  const replaced = (previous.siblings ?? []).filter(({ dot, value }) => value !== undefined && covers(given, dot));
+  return valuesBesideOwn(previous).some((other) => replaced.includes(other))
+    ? introduce(replaced, 'replaces')
+    : undefined;
 }
 
 const valuesBesideOwn = ({ siblings = [], minted }: RequestView): readonly SiblingSummary[] =>
