@@ -56,7 +56,7 @@ export function GossipCard({ node, state, box, subject, changed, isActing, hasAl
   }
 
   const columns = nodes.length > MAX_TABLE_COLUMNS ? [subject] : nodes;
-  const shape = columns.length === 1 ? 'h-7.5 justify-between px-2' : 'h-13.5 flex-col justify-center';
+  const shape = columns.length === 1 ? 'h-6.5 justify-between px-2' : 'h-13.5 flex-col justify-center';
   const belief = node === subject ? undefined : entries?.get(subject);
   const condition = own?.paused ? 'paused' : isIsolated(view, node) ? 'isolated' : undefined;
   const isLearned = lastSuspicion(state, { subject, observer: node })?.verdict?.from !== undefined;

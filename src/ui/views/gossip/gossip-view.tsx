@@ -41,8 +41,8 @@ const PLAYING_REFRESH_MS = 500;
 /** Widths are in px at the default font size. */
 const MIN_TWO_COLUMN_WIDTH = 860;
 const COLUMN_GAP = 16;
-/** How much the plot's 12 px text is enlarged, unless the window is narrow. */
-const CHART_ZOOM = 14 / 12;
+/** The plot's 12 px text grows with the room's width beyond two columns, by up to this factor. */
+const MAX_CHART_ZOOM = 1.5;
 /** The share of the width that the plot and the suspicion have beside the cards. */
 const COLUMN_SHARE = 0.35;
 
@@ -116,12 +116,17 @@ interface GossipPictureProps {
 const GossipPicture = memo(function GossipPicture(props: GossipPictureProps) {
   const { shown, index, subject, observer, onChoose, omitted, hasCards } = props;
   const lab = useLab();
+  const isLesson = useContext(MainDiagram);
   const { view, at } = shown;
   const state = { view, at, nodes: gossipingNodes(view, lab), settings: lab.config };
-  const focus = resolveFocus(state, subject, observer);
-  if (focus === undefined) return <ViewFrame name="gossip" headline="The cluster has no nodes" />;
+  const wanted = resolveFocus(state, subject, observer);
+  if (wanted === undefined) return <ViewFrame name="gossip" headline="The cluster has no nodes" />;
 
-  const headline = gossipHeadline(state, focus);
+  // An isolated observer becomes the subject of the headline, and so of the picture.
+  const headline = gossipHeadline(state, wanted);
+  const follows = subject === undefined && !isLesson && headline.subject !== wanted.subject;
+  const focus = (follows && resolveFocus(state, headline.subject)) || wanted;
+
   const chooseFocus = (node: NodeId, by: NodeId) => {
     onChoose({ subject: node, observer: by });
     useUiStore.getState().select({ selectedNode: node });
@@ -260,7 +265,7 @@ function HeartbeatPanel({ state, focus, index, room }: PanelsProps) {
         {size && (
           <HeartbeatChart
             {...{ state, focus, history, size }}
-            scale={room.width < MIN_TWO_COLUMN_WIDTH ? scale : CHART_ZOOM * scale}
+            scale={Math.max(scale, Math.min(MAX_CHART_ZOOM, room.width / MIN_TWO_COLUMN_WIDTH))}
           />
         )}
       </div>

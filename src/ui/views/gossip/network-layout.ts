@@ -18,7 +18,7 @@ export interface GossipLayout extends PictureLayout {
   readonly gaps: readonly string[];
 }
 
-const CARD = { height: 124, brief: 96, padding: 20, narrowest: 158 } as const;
+const CARD = { height: 124, brief: 88, padding: 20, narrowest: 158 } as const;
 const CELL_WIDTHS = [50, 44, 38, 32, 24];
 /** The room between two cards: for a table that travels, for an arrow, or only to tell them apart. */
 const GAPS = [

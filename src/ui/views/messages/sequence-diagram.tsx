@@ -104,8 +104,8 @@ export const SequenceDiagram = memo(function SequenceDiagram(props: SequenceDiag
             />
           ))}
           {parts.map(({ placed, key }) => isSpan(placed.item) && <SpanBar key={key} {...placed} />)}
-          <TimeAxis layout={layout} />
           <Walls layout={layout} />
+          <TimeAxis layout={layout} />
           {parts.map(({ placed, key }) => {
             const { item } = placed;
             if (item.kind === 'note') return <NotePin key={key} {...placed} />;

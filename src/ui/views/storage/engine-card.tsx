@@ -246,7 +246,7 @@ function StepOutcome({ step, explains, hasSlot }: StepOutcomeProps) {
       data-part="read"
       data-step={step.outcome}
       title={reason}
-      className={explains ? 'text-xs whitespace-normal' : `${LINE} font-semibold`}
+      className={explains ? 'pt-1 text-xs whitespace-normal' : `${LINE} font-semibold`}
     >
       {(explains || !hasSlot) && <b className={LOOKS[step.outcome].text}>{`${outcome}${text && ': '}`}</b>}
       {text}

@@ -36,8 +36,8 @@ export interface EngineLayout extends PictureLayout {
 
 /** The heights of a card's parts. */
 export const CARD = { frame: 12, title: 26, line: 21, slot: 34, range: 10, bloom: 60 } as const;
-/** The lines that explain a step of a read, in a card that is narrower than `WIDTH.reason` and in a wider one. */
-const REASON_LINES = { narrow: 3, wide: 2 } as const;
+/** The lines that explain a step of a read. A list of set bits needs more in a card narrower than `WIDTH.reason`. */
+const REASON_LINES = { short: 2, long: 3 } as const;
 /** The most that a row grows to fill the room. */
 const MAX_STRETCH = 30;
 const WIDTH = {
@@ -123,12 +123,13 @@ function rowSize(
 
   const steps = read?.steps.filter(({ place }) => tables.some(({ table }) => table === place)) ?? [];
   const explains = steps.length > 0 && !omitted.includes('bloom');
+  const isLong = width < WIDTH.reason && steps.some(({ outcome }) => outcome !== 'filtered');
   const hasSlot = !explains || steps.some(({ outcome }) => outcome === 'found');
   const parts = [
     CARD.frame + CARD.title + CARD.line + stretch,
     tables.length > 0 && !omitted.includes('range') ? CARD.range : 0,
     lists ? listed * CARD.line : hasSlot ? CARD.slot : 0,
-    explains ? CARD.bloom + REASON_LINES[width < WIDTH.reason ? 'narrow' : 'wide'] * CARD.line : 0,
+    explains ? CARD.bloom + REASON_LINES[isLong ? 'long' : 'short'] * CARD.line : 0,
     read !== undefined && !explains && (tables.length > 0 || lists) ? CARD.line : 0,
   ];
   return {

@@ -137,8 +137,7 @@ function NodeTiles({ node, nodes, replicas }: NodeStorageProps) {
   const down = useViewSelector(({ view }) => nodes.filter((each) => view.nodes.get(each)?.state !== 'live').join(' '));
   const isDown = (each: NodeId) => down.split(' ').includes(each);
   const select = (selectedNode: NodeId | undefined) => useUiStore.getState().select({ selectedNode });
-  const first = nodes.length > MAX_TILES && replicas.length > 0 ? replicas : nodes;
-  const offered = new Set([...first.slice(0, MAX_TILES), node]);
+  const offered = new Set(nodes.length > MAX_TILES ? [...replicas.slice(0, MAX_TILES), node] : nodes);
   const others = nodes.filter((each) => !offered.has(each));
 
   return (
