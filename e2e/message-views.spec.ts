@@ -111,6 +111,9 @@ test('the Gossip view draws the counters that a message carries, and the request
   await expect(stage.locator('[data-message=AnswerSuspicion]').getByText('confirms').first()).toBeVisible();
   expect(await seriousViolations(stage, 'all')).toEqual([]);
 
+  await inPage(page, (lab) => lab.runFor(100));
+  await expect(stage.locator('[data-message=Gossip]').getByText('n3 is down').first()).toBeVisible();
+
   await showDetails(page);
   await expect(stage.locator('[data-subject=n3]')).toHaveCount(3);
   await expect(stage.getByRole('img', { name: /^Heartbeat of n3/ })).toBeVisible();

@@ -68,7 +68,12 @@ test('the Storage view shows a read’s path without scrolling, and can show the
     await lab.get('order 157');
   });
   const view = page.locator('[data-view=storage]');
-  await expect(view.locator('[data-step]')).toHaveText([/^Not here/, /filter: no/, /filter: no/, /filter: maybe/]);
+  await expect(view.locator('[data-step]')).toHaveText([
+    /^Not here/,
+    /filter: absent/,
+    /filter: absent/,
+    /filter: maybe/,
+  ]);
   await expect(view.locator('[data-step=false-positive]')).toBeInViewport({ ratio: 1 });
 
   await showDetails(page);

@@ -1,11 +1,11 @@
 // A node's card in the Gossip view: its membership table, and how long the node in question has been silent.
 
 import type { NodeId } from '../../../base/ids';
-import { type GossipState, lastSuspicion } from '../../../trace/headlines/gossip-focus';
+import { type Focus, type GossipState, lastSuspicion } from '../../../trace/headlines/gossip-focus';
 import { ageText } from '../../../trace/headlines/gossip-headline';
 import type { MemberStatusView } from '../../../trace/views/views';
 import { durationText } from '../../format/numbers';
-import { isIsolated } from '../../selectors/node-conditions';
+import { isIsolated, isResponsive } from '../../selectors/node-conditions';
 import { useHiddenParts } from '../../session/use-screen';
 import { NodeBox } from '../picture/node-box';
 import { inBox } from '../picture/picture';
@@ -30,12 +30,10 @@ interface GossipCardProps {
 const GLIDE = 'ease-in-out contain-layout motion-safe:transition-[top,left] motion-safe:duration-700';
 /** A narrower card leaves out the suspicion timeout and the confirmations. */
 const ROOMY_WIDTH = 215;
+/** A narrower card does not say how its node came to a verdict. */
+const VERDICT_WIDTH = 180;
 
-const STATUS_LOOKS = {
-  up: { text: '', bar: 'bg-ink-2/35' },
-  suspected: { text: 'font-semibold text-warn', bar: 'bg-warn font-semibold text-panel' },
-  down: { text: 'font-semibold text-bad', bar: 'bg-bad font-semibold text-panel' },
-};
+const BARS = { up: 'bg-ink-2/35', suspected: 'bg-warn/30', down: 'bg-bad/25' };
 
 export function GossipCard({ node, state, box, subject, changed, isActing, hasAllBars }: GossipCardProps) {
   const { view, nodes } = state;
@@ -59,15 +57,27 @@ export function GossipCard({ node, state, box, subject, changed, isActing, hasAl
   const shape = columns.length === 1 ? 'h-6.5 justify-between px-2' : 'h-13.5 flex-col justify-center';
   const belief = node === subject ? undefined : entries?.get(subject);
   const condition = own?.paused ? 'paused' : isIsolated(view, node) ? 'isolated' : undefined;
-  const isLearned = lastSuspicion(state, { subject, observer: node })?.verdict?.from !== undefined;
-  const isRoomy = box.width > ROOMY_WIDTH;
-  const verdict = belief && <Verdict {...{ subject, belief, isLearned, isRoomy }} />;
+  const verdict = belief && verdictText(state, { subject, observer: node }, belief, box.width);
+
+  // Once the node in question has failed or is doubted, its entry stands out from the rest of the table.
+  const isSpotlit =
+    !hasAllBars && columns.length > 1 && (!isResponsive(view, subject) || (belief?.status ?? 'up') !== 'up');
 
   return (
     <NodeBox
       {...frame}
       look={isActing ? 'acting' : 'plain'}
-      note={condition ? <b className="text-warn">{condition}</b> : verdict}
+      note={
+        condition ? (
+          <b className="text-warn">{condition}</b>
+        ) : (
+          verdict && (
+            <b title={verdict} className="block truncate font-semibold text-ink">
+              {verdict}
+            </b>
+          )
+        )
+      }
     >
       <div
         data-table={node}
@@ -80,56 +90,57 @@ export function GossipCard({ node, state, box, subject, changed, isActing, hasAl
             name={peer}
             isInQuestion={peer === subject && hasSilence}
             isChanged={changed.has(peer)}
-            className={`flex-1 ${shape}`}
+            isFaded={isSpotlit && peer !== subject}
+            className={`${isSpotlit && peer === subject ? 'flex-2 text-[1.2em]' : 'flex-1'} ${shape}`}
           />
         ))}
       </div>
-      {belief !== undefined && <Silence {...{ state, subject, belief, isRoomy }} />}
+      {belief !== undefined && <Silence {...{ state, subject, belief }} isRoomy={box.width > ROOMY_WIDTH} />}
     </NodeBox>
   );
 }
 
-interface BeliefProps {
-  readonly subject: NodeId;
+interface SilenceProps extends Pick<GossipCardProps, 'state' | 'subject'> {
   readonly belief: MemberStatusView;
   readonly isRoomy: boolean;
 }
 
 /** A bar that fills until the silence becomes a suspicion. */
-function Silence({ state, subject, belief, isRoomy }: BeliefProps & { readonly state: GossipState }) {
-  const { status, roseAt } = belief;
+function Silence({ state, subject, belief, isRoomy }: SilenceProps) {
+  const { status, roseAt, heartbeat } = belief;
   const limit = status === 'up' && isRoomy ? ` of ${durationText(state.settings.suspectAfterMs)}` : '';
-  const text = `${subject} silent for ${ageText(state.at - roseAt)}${limit}`;
+  // A verdict can be the first that a node hears of the subject. The entry is then younger than the silence.
+  const isUnheard = status === 'down' && heartbeat === 0;
+  const text = isUnheard ? `${subject} never heard` : `${subject} silent for ${ageText(state.at - roseAt)}${limit}`;
+  const percent = isUnheard ? 100 : silencePercent(state, belief);
 
   return (
-    <div
-      data-part="silence"
-      className={`relative my-auto h-5.5 overflow-hidden rounded-md ${status === 'up' ? 'bg-raised' : STATUS_LOOKS[status].bar}`}
-    >
-      {status === 'up' && (
-        <div
-          className={`absolute h-full forced-color-adjust-none ${STATUS_LOOKS.up.bar}`}
-          style={{ width: `${silencePercent(state, belief)}%` }}
-        />
-      )}
-      <p title={text} className="relative truncate text-center text-xs leading-5.5 tabular-nums">
+    <div data-part="silence" className="relative my-auto h-5.5 overflow-hidden rounded-md bg-raised">
+      <div className={`absolute h-full forced-color-adjust-none ${BARS[status]}`} style={{ width: `${percent}%` }} />
+      <p
+        title={text}
+        className={`relative truncate text-center leading-5.5 tabular-nums ${isRoomy ? 'text-sm' : 'text-xs'}`}
+      >
         {text}
       </p>
     </div>
   );
 }
 
-/** `isLearned` is set if gossip brought the news, and not the node's own suspicion. */
-function Verdict({ subject, belief, isRoomy, isLearned }: BeliefProps & { readonly isLearned: boolean }) {
-  const { status, confirmers, needed } = belief;
-  if (status === 'up') return null;
+function verdictText(
+  state: GossipState,
+  focus: Focus,
+  { status, confirmers, needed }: MemberStatusView,
+  width: number,
+) {
+  const { subject } = focus;
+  if (status === 'up') return undefined;
+  if (status === 'suspected') {
+    const isCounted = confirmers.length > 0 && width > ROOMY_WIDTH;
+    return `suspects ${subject}${isCounted ? `: ${confirmers.length} of ${needed} confirm` : ''}`;
+  }
 
-  const confirmed = confirmers.length === 0 || !isRoomy ? '' : `: ${confirmers.length} of ${needed} confirm`;
-  const verdict = isLearned ? `heard ${subject} is down` : `marked ${subject} down`;
-  const text = status === 'down' ? verdict : `suspects ${subject}${confirmed}`;
-  return (
-    <span title={text} className={`block truncate ${STATUS_LOOKS[status].text}`}>
-      {text}
-    </span>
-  );
+  if (width < VERDICT_WIDTH) return `${subject} is down`;
+  const isLearned = lastSuspicion(state, focus)?.verdict?.from !== undefined;
+  return isLearned ? `heard ${subject} is down` : `marked ${subject} down`;
 }

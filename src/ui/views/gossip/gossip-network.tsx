@@ -70,7 +70,12 @@ export function GossipNetwork({ state, subject, index, omitted, hasAllBars, room
           />
         ))}
         {round !== undefined && !omitted.includes(partOf(round)) && (
-          <RoundMessages {...{ round, state, subject }} fitted={fitted} isNarrated={beat?.onlyIn === 'gossip'} />
+          <RoundMessages
+            {...{ round, state, subject }}
+            fitted={fitted}
+            isNarrated={beat?.onlyIn === 'gossip'}
+            isBrief={!hasAllBars}
+          />
         )}
       </Picture>
       {hasVerdict && (
@@ -82,8 +87,11 @@ export function GossipNetwork({ state, subject, index, omitted, hasAllBars, room
   );
 }
 
-function describeVerdict({ view }: GossipState): string | undefined {
-  const found = view.suspicions.suspicions.find(({ verdict, ended }) => verdict && !verdict.from && !ended);
+/** Says who confirmed an open verdict, about `only` if that is given. */
+export function describeVerdict({ view }: GossipState, only?: NodeId): string | undefined {
+  const found = view.suspicions.suspicions.find(
+    ({ subject, verdict, ended }) => verdict && !verdict.from && !ended && subject === (only ?? subject),
+  );
   if (found === undefined || found.confirmed.length === 0) return undefined;
 
   const { believer, subject, confirmed } = found;

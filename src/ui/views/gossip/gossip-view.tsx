@@ -29,7 +29,7 @@ import { useTheme } from '../common/use-theme';
 import { useOmittedParts, ViewFrame } from '../common/view-frame';
 import { MAX_NODES_WITH_LINKS } from '../ring/geometry/ring-geometry';
 import { GossipMatrix } from './gossip-matrix';
-import { GossipNetwork } from './gossip-network';
+import { describeVerdict, GossipNetwork } from './gossip-network';
 import { HeartbeatChart } from './heartbeat-chart';
 import { MAX_TABLE_COLUMNS } from './network-layout';
 import { SuspicionList } from './suspicion-list';
@@ -137,12 +137,21 @@ const GossipPicture = memo(function GossipPicture(props: GossipPictureProps) {
       silence, suspicious after {durationText(lab.config.suspectAfterMs)}.
     </>
   );
+  const verdict = headline.kind === 'marked-down' ? describeVerdict(state, focus.subject) : undefined;
+  const summary =
+    verdict === undefined ? legend : `${verdict} Numbers are heartbeat counters, and arrows are messages.`;
 
   return (
     <ViewFrame
       name="gossip"
       headline={gossipHeadlineText(headline)}
-      detail={omitted === DETAILS ? legend : <GlossaryText text={gossipDetailText(headline, state)} />}
+      detail={
+        omitted === DETAILS ? (
+          <span className="@4xl:text-base @7xl:text-xl">{summary}</span>
+        ) : (
+          <GlossaryText text={gossipDetailText(headline, state)} />
+        )
+      }
       controls={headline.kind === 'quiet' ? <CrashButton node={focus.subject} /> : undefined}
       details={DETAILS_TEXT}
       footer={

@@ -232,11 +232,11 @@ interface SuspicionMarkProps extends Pick<HeartbeatChartProps, 'state' | 'focus'
 function SuspicionMark({ state, focus, series, x, yOf }: SuspicionMarkProps) {
   const suspicion = lastSuspicion(state, focus);
   if (suspicion === undefined) return null;
-  const { believer, subject, verdict, since } = suspicion;
+  const { believer, verdict, since } = suspicion;
   const when = verdict?.at ?? since;
   const heartbeat = series.find(({ node }) => node === believer)?.samples.findLast(({ at }) => at <= when)?.heartbeat;
   if (heartbeat === undefined || x(when) === x(0)) return null;
-  const label = verdict === undefined ? `${believer} suspects ${subject}` : `${believer} marks ${subject} down`;
+  const label = verdict === undefined ? 'suspected' : 'marked down';
   const y = yOf(believer, heartbeat);
   return (
     <g

@@ -42,6 +42,7 @@ interface EntryProps extends ReturnType<typeof entryOf> {
   readonly isInQuestion: boolean;
   /** Whether the drawn round of gossip changed it. */
   readonly isChanged: boolean;
+  readonly isFaded?: boolean;
   readonly className: string;
 }
 
@@ -50,7 +51,9 @@ export const MembershipEntry = memo(function MembershipEntry(props: EntryProps) 
   const { observer, subject, kind, heartbeat, description, percent, name, note, isInQuestion, isChanged } = props;
   const isDoubted = kind === 'suspected' || kind === 'down';
   const part = isDoubted ? kind : 'heartbeat';
-  const isNews = isChanged && kind === 'up';
+  let look = TONES[kind];
+  if (props.isFaded && !isDoubted) look = 'text-xs text-ink-2';
+  else if (isChanged && kind === 'up') look = 'bg-accent-soft font-bold text-accent';
 
   return (
     <button
@@ -63,7 +66,7 @@ export const MembershipEntry = memo(function MembershipEntry(props: EntryProps) 
       data-state={kind}
       data-changed={isChanged ? '' : undefined}
       data-part={kind === 'own' ? part : `${part} of:${subject} by:${observer}`}
-      className={`relative flex min-h-0! min-w-0! items-center rounded-md border-[0.09em] leading-tight tabular-nums ${props.className} ${isNews ? 'bg-accent-soft font-bold text-accent' : TONES[kind]} ${isInQuestion ? 'border-current' : 'border-transparent'}`}
+      className={`relative flex min-h-0! min-w-0! items-center rounded-md border-[0.09em] leading-tight tabular-nums ${props.className} ${look} ${isInQuestion ? 'border-current' : 'border-transparent'}`}
     >
       {name !== undefined && <span className="max-w-full truncate text-xs">{name}</span>}
       <span className={(heartbeat ?? 0) > 999 ? 'max-w-full truncate text-xs' : 'text-[1.1em]'}>

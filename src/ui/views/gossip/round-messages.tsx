@@ -7,7 +7,7 @@ import { useLab, useViewSelector } from '../../context/lab-context';
 import { truncateMiddle } from '../../format/truncate';
 import { Arrow, inBox, Lines } from '../picture/picture';
 import { estimateWidth, type Fitted, FONT } from '../picture/picture-layout';
-import { boxAround, centreOf, labelPlacer } from '../ring/geometry/label-placement';
+import { boxAround, centreOf, insetBox, labelPlacer } from '../ring/geometry/label-placement';
 import { type Counter, countersOf, type Flight, type Round, suspectsOf } from './gossip-rounds';
 import { type GossipLayout, type LinkPath, linkPath, MAX_TABLE_COLUMNS } from './network-layout';
 
@@ -19,6 +19,8 @@ interface RoundMessagesProps {
   readonly fitted: Fitted<GossipLayout>;
   /** The caption describes a sample of gossip. */
   readonly isNarrated: boolean;
+  /** Whether a table that marks the subject down is reduced to that news. */
+  readonly isBrief: boolean;
 }
 
 /** A label starts at this share of its link. */
@@ -29,7 +31,7 @@ const TABLE_NAME_WIDTH = 50;
 /** A flight shorter than this in wall time is not animated. */
 const MIN_ANIMATED_US = 100_000;
 
-export function RoundMessages({ round, state, subject, fitted, isNarrated }: RoundMessagesProps) {
+export function RoundMessages({ round, state, subject, fitted, isNarrated, isBrief }: RoundMessagesProps) {
   const { layout, scale } = fitted;
   const { trace } = useLab();
   const { flights } = round;
@@ -52,9 +54,11 @@ export function RoundMessages({ round, state, subject, fitted, isNarrated }: Rou
   const counters = [...countersOf(trace, state, round)].filter(
     ([node]) => state.nodes.length <= MAX_TABLE_COLUMNS || node === subject,
   );
+  const isNews = isBrief && counters.some(([node, counter]) => node === subject && counter === 'down');
   const drawn = withLabels(links, layout, (flight) => {
     if (round.kind === 'confirmation') return confirmationText(flight, suspects);
     if (isLost(flight)) return 'lost';
+    if (isNews) return `${truncateMiddle(subject, 8)} is down`;
     return flight === followed ? counters : undefined;
   });
 
@@ -136,7 +140,10 @@ function withLabels(
   layout: GossipLayout,
   contentOf: (flight: Flight) => string | Counters | undefined,
 ) {
-  const place = labelPlacer({ ...layout, x: 0, y: 0 }, [...layout.cards.values()]);
+  const place = labelPlacer(
+    { ...layout, x: 0, y: 0 },
+    [...layout.cards.values()].map((box) => insetBox(box, -3, -3)),
+  );
   const columnWidth = ([node, counter]: Counters[number]) =>
     8 + Math.max(estimateWidth(truncateMiddle(node, 4), FONT.small), estimateWidth(`${counter}`, 16));
 

@@ -49,7 +49,12 @@ export function suspicionSteps(state: GossipState, focus: Focus, isUnreachable: 
     lastRoseAt !== undefined && suspectedAt !== undefined
       ? [
           { title: 'Silent', caption: `last heard at ${secondsText(lastRoseAt)}`, ...done, at: lastRoseAt },
-          { title: 'Suspected', caption: `after ${ageText(suspectedAt - lastRoseAt)}`, ...done, at: suspectedAt },
+          {
+            title: 'Suspected',
+            caption: `after ${ageText(suspectedAt - lastRoseAt)} of silence`,
+            ...done,
+            at: suspectedAt,
+          },
           confirmationStep(state, suspicion),
         ]
       : [

@@ -161,7 +161,7 @@ function useDetailText({ round, survey, comparison, scene, problem }: ShownMerkl
   return [
     hasDetails && `The range stored on ${rangeReplicasText(comparison.range)}.`,
     obstacle,
-    !config.antiEntropy && 'Anti-entropy is off in this cluster, so the nodes never compare these trees.',
+    !config.antiEntropy && 'Anti-entropy is off in this cluster, so this is what a comparison would find.',
     hasDetails && hasControls && otherPairsText(survey, comparison),
     comparison.counts === undefined && 'The range is too large to list its keys.',
     survey.problems[0],

@@ -115,9 +115,12 @@ export const SequenceDiagram = memo(function SequenceDiagram(props: SequenceDiag
           })}
         </Lines>
         {heads}
-        {parts.map(({ placed, key }) => (
-          <ItemLabel key={key} placed={placed} onSelect={onSelect} onOpen={setOpened} />
-        ))}
+        {/* Notes come last, so that no label's background covers their frames. */}
+        {parts
+          .toSorted((a, b) => Number(a.placed.item.kind === 'note') - Number(b.placed.item.kind === 'note'))
+          .map(({ placed, key }) => (
+            <ItemLabel key={key} placed={placed} onSelect={onSelect} onOpen={setOpened} />
+          ))}
       </Picture>
       {opened.length > 0 && (
         <div className="sticky bottom-2 left-0 z-2 h-0">

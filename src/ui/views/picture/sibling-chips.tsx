@@ -2,7 +2,6 @@
 
 import { versionId } from '../../../trace/events/causality';
 import type { SiblingSummary } from '../../../trace/events/event';
-import { shortValue } from '../../../trace/text/short-value';
 import { Popover } from '../../components/popover';
 import { WholeValue } from '../../components/whole-value';
 import { useViewSelector } from '../../context/lab-context';
@@ -10,6 +9,7 @@ import { versionColourIndex } from '../../format/version-colours';
 import { ValueChip } from '../ring/cards/value-chip';
 import { neutralChip } from '../ring/scene/value-chips';
 import { estimateWidth, FONT } from './picture-layout';
+import { shortVersionValue } from './value-change';
 
 export type Sibling = Pick<SiblingSummary, 'dot' | 'value'>;
 
@@ -36,7 +36,10 @@ export function SiblingChips({ keyName, siblings, others = [], width, isOutdated
 
   const chips = siblings.map(({ dot, value }) => {
     const label = history?.versions.get(versionId(dot))?.label;
-    return { short: shortValue(value, values, characters), colour: label ? versionColourIndex(label) : undefined };
+    return {
+      short: shortVersionValue(value, [], values, characters),
+      colour: label ? versionColourIndex(label) : undefined,
+    };
   });
   const summary = siblings.length === 0 ? 'no value' : `${siblings.length} siblings`;
   const shown = chips.length === 0 || chips.length > MAX_CHIPS ? [neutralChip(summary)] : chips;

@@ -191,7 +191,7 @@ function KeySlot(props: EngineCardProps & { readonly card: Card | TableCard; rea
 
   if (entry !== undefined && !(isLog && picture.read)) {
     const name = recordKeyLabel(entry.key);
-    const hasRoom = placed.box.width > 300;
+    const hasRoom = placed.box.width > 300 && (entry.value?.siblings.length ?? 0) < 2;
     return (
       <div data-entry={entry.key} data-part="entry key" title={name} className={slot}>
         {hasRoom && <span className="max-w-2/5 shrink-0 truncate text-sm">{name}</span>}
@@ -238,7 +238,7 @@ function StepOutcome({ step, explains, hasSlot }: StepOutcomeProps) {
   const [outcome, reason] = readStepText(step);
   const isFiltered = step.outcome === 'filtered';
   const hasFilter = isFiltered || step.outcome === 'false-positive' || step.outcome === 'found';
-  const verdict = hasFilter && typeof step.place === 'number' ? `Bloom filter: ${isFiltered ? 'no' : 'maybe'}` : '';
+  const verdict = hasFilter && typeof step.place === 'number' ? `Bloom filter: ${isFiltered ? 'absent' : 'maybe'}` : '';
   const text = explains ? reason : verdict;
 
   return (

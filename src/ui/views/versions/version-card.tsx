@@ -4,9 +4,9 @@ import { WholeValue } from '../../components/whole-value';
 import { useViewSelector } from '../../context/lab-context';
 import { truncateEnd } from '../../format/truncate';
 import { describeTombstone } from '../../selectors/tombstones';
+import { describeValueChanges } from '../picture/value-change';
 import { VersionLink } from './clock-comparison';
 import type { FollowedKey } from './use-key-model';
-import { describeValueChanges } from './value-change';
 import { describeFate, originText } from './version-text';
 
 const MAX_CHANGE_CHARACTERS = 160;
