@@ -89,7 +89,11 @@ export function lacksWrites(
     );
   const has = (write: VersionNode, node: NodeId) =>
     covers(holders.get(node)?.clock ?? [], write.dot) || isOnItsWay(write, node);
-  return [...new Set([...holders.keys()].flatMap(heldBy))]
+
+  // An acknowledged write still matters if only an unacknowledged one has replaced it.
+  const held = [...new Set([...holders.keys()].flatMap(heldBy))];
+  const replaced = held.flatMap(({ acknowledged, parents }) => (acknowledged ? [] : parents));
+  return [...held, ...replaced.flatMap((id) => versions.get(id) ?? [])]
     .filter((write) => write.acknowledged && !write.purge && !deleteOf(write))
     .some((write) => nodes.filter((node) => has(write, node)).length < replicas);
 }

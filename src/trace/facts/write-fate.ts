@@ -173,7 +173,8 @@ export class KeyFates {
   hasSurvivingDuplicate(version: VersionNode): boolean {
     return this.versions.some((other) => {
       const fate = other.id !== version.id && isSameWrite(other, version) ? this.of(other) : undefined;
-      return fate !== undefined && !isLoss(fate) && !(fate.kind === 'replaced' && isSameWrite(fate.by, version));
+      if (fate?.kind !== 'replaced') return fate !== undefined && !isLoss(fate);
+      return !isSameWrite(fate.by, version) && !isLateRepeatOver(fate.by, version);
     });
   }
 
@@ -222,6 +223,12 @@ export class KeyFates {
 
     const by = this.successorOf(version);
     if (by !== undefined && isLateRepeatOver(by, version)) return this.asOutranked(version, by);
+
+    // A write that its own late attempt has replaced shares the fate of that attempt.
+    const next = by !== undefined && isSameWrite(by, version) ? this.successorOf(by) : undefined;
+    if (next !== undefined && !isSameWrite(next, version) && isLateRepeatOver(next, version))
+      return this.asOutranked(version, next);
+
     if (by !== undefined) return { kind: 'replaced', by, hadSeen: true, proof: creationOf(by) };
     if (overruled === undefined) return undefined;
     return this.asOutranked(version, this.key?.versions.get(versionId(overruled.winner.dot)), [overruled]);

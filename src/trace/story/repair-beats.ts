@@ -169,8 +169,12 @@ export class RepairBeats {
     const { replicas = [] } = view.requests.recent.get(request) ?? {};
     const responses = replicas.flatMap(({ node, state }) => (state === 'acknowledged' && returned.get(node)) || []);
     const known = [...(view.versions.get(key)?.versions.values() ?? [])];
-    const all = known.filter(({ id }) => responses.some((version) => version.id === id));
 
+    // Plain or truncated clocks can keep superseded versions, so the versions alone do not show the result.
+    const actors = new Set(known.map(({ dot }) => dot.actor));
+    if (settings?.versioning === 'plain' || actors.size > (settings?.clockLimit ?? 0)) return undefined;
+
+    const all = known.filter(({ id }) => responses.some((version) => version.id === id));
     const merged = all.filter(
       (version) => !all.some((other) => outranks(other, version, settings) ?? covers(other.context, version.dot)),
     );

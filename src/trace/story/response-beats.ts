@@ -180,7 +180,8 @@ export function explainReplacement(
 ): StatementOfKind<'write-replaces'> | undefined {
   const { key, context } = minted;
   const { consistency, conflicts } = facts.settings ?? {};
-  if (client === undefined || consistency !== 'ap' || conflicts === 'last-write-wins') return undefined;
+  if (client === undefined || !facts.isFullyTraced) return undefined;
+  if (consistency !== 'ap' || conflicts === 'last-write-wins') return undefined;
 
   const previous = [...facts.view.requests.recent.values()].findLast(
     (other) => other.client === client && other.key === key && other.outcome === 'ok' && (other.answeredAt ?? at) <= at,

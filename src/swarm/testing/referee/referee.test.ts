@@ -26,7 +26,7 @@ it('finds no false statement in random runs', () => {
 // Each of these seeds exposed a false statement.
 it.each([
   127, 667, 796, 1024, 2022, 2036, 2140, 2327, 3176, 3362, 3424, 3458, 5806, 6376, 6610, 10315, 10325, 10477, 10592,
-  10696, 10802, 10856, 12327, 12510, 12931, 15235, 15407, 15564, 18260, 18788,
+  10696, 10802, 10856, 12327, 12510, 12931, 15235, 15407, 15564, 18260, 18788, 19504, 20440, 21195, 21560, 21668, 21938,
 ])('finds no false statement with seed %i', (seed) => {
   expect(falseClaimsOf(seed)).toEqual([]);
 });

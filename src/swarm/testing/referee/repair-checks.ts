@@ -34,6 +34,16 @@ function isOnItsWay(write: Version, node: NodeId, m: Moment): boolean {
   return !m.wasObstructed(copy.from, node, copy.at) && copy.at >= m.at - 1000 * m.settings.replicaTimeoutMs;
 }
 
+const purgesOn = (node: NodeId, { created }: Version, m: Moment) =>
+  m.events('TombstoneReaped', created.at).filter((purge) => purge.node === node && purge.key === m.key);
+
+/** Whether a node of the region has purged a delete with a later timestamp. */
+const isDeletedIn = (dc: string, write: Version, m: Moment): boolean =>
+  m
+    .nodesIn(dc)
+    .flatMap((node) => purgesOn(node, write, m).flatMap(({ dots }) => dots))
+    .some((dot) => (m.version({ id: idOf(dot) })?.created.writtenMs ?? 0) >= write.created.writtenMs);
+
 /** The acknowledged writes of the key that a home replica in the region lacks, and that are not on their way to it. */
 function lackedIn(dc: string, m: Moment): readonly Version[] {
   const { acknowledged } = m;
@@ -41,12 +51,7 @@ function lackedIn(dc: string, m: Moment): readonly Version[] {
   const isReplaced = ({ created }: Version) =>
     acknowledged.some((other) => hasSeen(other.created.context, created.dot));
   const isPurgedOn = (node: NodeId, write: Version) =>
-    m
-      .events('TombstoneReaped', write.created.at)
-      .filter((purge) => purge.node === node && purge.key === m.key)
-      .some(({ at, dots }) => m.with({ at }).hasSeen(node, write) || dots.some((dot) => isWrittenAfter(dot, write)));
-  const isWrittenAfter = (dot: Version['created']['dot'], { created }: Version) =>
-    (m.version({ id: idOf(dot) })?.created.writtenMs ?? 0) >= created.writtenMs;
+    purgesOn(node, write, m).some(({ at }) => m.with({ at }).hasSeen(node, write));
 
   return acknowledged.filter(
     (write) =>
@@ -210,7 +215,9 @@ export const REPAIR_CHECKS: Checks<StatementOf<typeof REPAIR_WORDINGS>> = {
     const keys = [...m.truth.clients.versions.keys()].map((key) => m.with({ key }));
     return {
       lacksNothing: keys.every((each) =>
-        lackedIn(dc, each).every((write) => each.holders(write).length === 0 || isPurged(write, each)),
+        lackedIn(dc, each).every(
+          (write) => each.holders(write).length === 0 || isPurged(write, each) || isDeletedIn(dc, write, each),
+        ),
       ),
       countsFromItsReturn: returnsOf(dc, m).at(-1) === m.at - afterUs,
     };

@@ -171,7 +171,7 @@ export const TRAFFIC_CHECKS: Checks<StatementOf<typeof TRAFFIC_WORDINGS>> = {
   }),
   'traffic-hints-drained': ({ differ }, m) => ({
     noHintWaits: hintsOn(m).every(({ contents }) => contents.during(m.at).includes(undefined)),
-    replicasDiffer: !differ || [m, m.with({ at: m.at - 1 })].some((moment) => differingKeys(moment, true).length > 0),
+    replicasDiffer: !differ || [m.at - 1, m.at, m.at + 1].some((at) => differingKeys(m.with({ at }), true).length > 0),
   }),
   'traffic-converged': (_, m) => ({ replicasAgree: differingKeys(m).length === 0 }),
 };
