@@ -155,6 +155,19 @@ test('the two clients start with different values and replicas, and each card ha
   await expect.poll(() => cardFontPx(page)).toBeGreaterThanOrEqual(20);
 });
 
+test('on a phone, a card keeps a key count of three digits beside its heartbeat', { tag: '@nightly' }, async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 700 });
+  await openQuiet(page);
+  await inPage(page, async (lab) => {
+    await Promise.all(Array.from({ length: 400 }, (_, i) => lab.put(`k${i}`, i)));
+    await lab.client('phone').put('cart:alice', 'pen');
+    await lab.client('laptop').get('cart:alice');
+  });
+  await expect(nodeRow(page, 'n2').getByText(/^\d{3} keys$/)).toBeVisible();
+});
+
 test('of 16 nodes, the key’s replicas have cards, and the keyboard gives any other node one', {
   tag: '@nightly',
 }, async ({ page }) => {

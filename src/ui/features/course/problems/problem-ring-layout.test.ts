@@ -33,3 +33,10 @@ it('a problem’s ring shows every given, and its feedback every stop, without o
     }
   expect(rings).toBeGreaterThan(250);
 });
+
+it('a teacher’s crowded ring loses no given', () => {
+  const tokens = Array.from({ length: 24 }, (_, i) => ({ node: `n${i % 8}`, token: 10_000 + 7 * i }));
+  const keys = Array.from({ length: 8 }, (_, i) => ({ name: `shopping-cart-of-${i}`, token: 10_003 + i }));
+  const { labels } = layOutProblemRing({ kind: 'ring', range: [0, 65_535], tokens, keys }, false, false).figure;
+  expect(labels).toHaveLength(2 * tokens.length + keys.length);
+});

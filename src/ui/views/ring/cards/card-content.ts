@@ -74,7 +74,7 @@ export interface CardContext extends NoteContext {
 const WIDTHS = {
   power: 1.75,
   heart: 1.25,
-  heartbeat: 3.6,
+  heartbeat: 2.2,
   envelope: 0.6,
   icon: 1.2,
   stamp: 5,

@@ -140,7 +140,7 @@ export const alongBand = (band: Band, angle: number) => [
   besideBand(band, angle, [8, 17, 27, 4]),
   (size: Size) => [
     ...besideBand(band, angle, [4, 17], [-0.3, 0.3])(size),
-    ...besideBand(band, angle, [-12, -22], [0, -0.1, 0.1])(size),
+    ...besideBand(band, angle, [-18, -26], [0, -0.1, 0.1])(size),
     ...besideBand(band, angle, [2, 8, 27], [-0.45, 0.45, -0.65, 0.65, -0.9, 0.9])(size),
   ],
 ];

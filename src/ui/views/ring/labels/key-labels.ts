@@ -3,7 +3,15 @@ import type { DiagramPart } from '../../../../course/parts';
 import { shortKey } from '../../../../trace/text/short-value';
 import { countText, nodeListText } from '../../../format/numbers';
 import type { KeyMarks } from '../geometry/key-marks';
-import { alongBand, around, besideBand, boxAround, boxesOverlap, centredAt } from '../geometry/label-placement';
+import {
+  alongBand,
+  around,
+  besideBand,
+  boxAround,
+  boxesOverlap,
+  centredAt,
+  centreOf,
+} from '../geometry/label-placement';
 import { angleOf, pointAtAngle, SMALL_RING_PX, TURN } from '../geometry/ring-geometry';
 import { LABEL_FONT_PX } from '../geometry/text-fit';
 import { ringFontPx } from '../scene/selected-key';
@@ -25,6 +33,7 @@ type SelectedKey = NonNullable<RingScene['selectedKey']>;
 
 const QUIET = { fill: 'var(--ink-2)', weight: 400 };
 const REPLICAS = { fill: 'var(--accent)', weight: 700 };
+const MAX_FALLBACKS = 3;
 const NAME_LENGTHS = [24, 16, 10];
 /** The least length of the arrow from a key to its hash, in px. */
 const MIN_ARROW_PX = 20;
@@ -40,7 +49,7 @@ export function keyLabels(context: KeyLabelContext): Label[] {
   const names = [...new Set(NAME_LENGTHS.map((length) => shortKey(key.name, others, length).text))];
   if (key.marks === undefined) return cornerTitle(context, names);
 
-  const isIntroduced = frame.isPreview && frame.mode === 'beside';
+  const isIntroduced = frame.isPreview && (frame.mode === 'beside' || frame.mode === 'placement');
   const hasMiddle = isIntroduced || (frame.mode === 'placement' && setting === 'laboratory');
   const middle = hasMiddle ? nameInMiddle(frame, key, names, key.marks) : undefined;
   const hasHash = (setting !== 'laboratory' || frame.ring.tokenRange !== undefined) && key.token !== '';
@@ -65,10 +74,13 @@ function nameInMiddle(
 ): Label | undefined {
   const { centre, inner } = frame.layout;
   const fontPx = ringFontPx(frame);
-  const details =
-    frame.mode === 'placement'
-      ? [{ text: key.token, ...QUIET }, { text: `Replicas: ${nodeListText(key.replicas.home)}` }]
-      : [];
+  const { home } = key.replicas;
+  const next = frame.ring.walk(frame.ring.tokenOf(key.name)).slice(home.length, home.length + MAX_FALLBACKS);
+  const placement = [
+    { text: key.token, ...QUIET },
+    { text: `Replicas: ${nodeListText(home)}` },
+    ...(next.length === 0 ? [] : [{ text: `Next on the ring: ${next.join(', ')}`, ...QUIET }]),
+  ];
   const fits = (lines: readonly Line[]) => {
     const { width, height } = labelSize(lines, fontPx, true);
     const isFree = !marks.badges.some(({ box }) => boxesOverlap(box, boxAround(centre, width, height)));
@@ -76,7 +88,7 @@ function nameInMiddle(
   };
   const forms = names
     .flatMap((name) => [[{ text: `hash(${name})` }], [{ text: 'hash of', ...QUIET }, { text: name }]])
-    .map((lines) => [...lines, ...details])
+    .map((lines) => (frame.mode === 'placement' ? [...lines, ...placement] : lines))
     .filter(fits);
   if (forms.length === 0) return undefined;
 
@@ -118,8 +130,9 @@ function introduction(frame: RingFrame, key: SelectedKey, names: readonly string
     ({ node, token }) => !home.includes(node) && (angleOf(token) - start + TURN) % TURN < length,
   );
 
-  const nodes = home.length === 1 ? 'node' : `${home.length} nodes`;
-  const walk = skipsNodes ? `${countText(home.length, 'node')}, skipping some` : `the next ${nodes}`;
+  const walk = skipsNodes
+    ? `${countText(home.length, 'node')}, skipping some`
+    : countText(home.length, 'distinct node');
   const stepsIn = (first: readonly string[], second: readonly string[]): Line[] => [
     ...first.map((text) => ({ text })),
     ...second.map((text) => ({ text, fill: REPLICAS.fill })),
@@ -132,16 +145,24 @@ function introduction(frame: RingFrame, key: SelectedKey, names: readonly string
     { text: `${name} belongs on`, em: 1.1 },
     { text: nodeListText(home), ...REPLICAS, em: 1.4 },
   ]);
-  const name = [
-    { text: 'Hash ring', ...QUIET },
-    { text: countText(ring.tokens.length, ring.slotOf ? 'slot' : 'token'), ...QUIET },
-  ];
+  const smallPx = Math.max(LABEL_FONT_PX, 0.9 * fontPx);
 
+  // Beside the enlarged ring, the text takes the place of the first client.
+  if (frame.mode === 'placement') {
+    const colours = { text: 'Each range has the colour of its node.', ...QUIET };
+    const forms = names.map((name) => [
+      { text: `${name} belongs on ${nodeListText(home)}`, weight: 700, em: 1.35 },
+      ...(steps[0] ?? []),
+      colours,
+    ]);
+    return frame.stage.clientSlots.map((slot) => ({ fontPx: smallPx, forms, zones: [centredAt(centreOf(slot))] }));
+  }
+
+  const name = ['Hash ring, shared', `by ${countText(ring.nodes.length, 'node')}`].map((text) => ({ text, ...QUIET }));
   const gaps = BADGES_EM.map((em) => em * fontPx);
   const zonesAt = (turns: readonly number[]) => turns.map((turn) => besideBand(layout, turn * TURN, gaps, [0]));
   const awayFromArrow = pointAtAngle(layout.centre, layout.inner / 2, Math.cos(start) > 0 ? TURN / 2 : 0);
   const below = pointAtAngle(layout.centre, layout.outer + 4 * fontPx, TURN / 2);
-  const smallPx = Math.max(LABEL_FONT_PX, 0.9 * fontPx);
   return [
     { fontPx, forms: headlines, zones: zonesAt([0, 0.75, 0.25]) },
     { fontPx: smallPx, forms: steps, zones: [...zonesAt([0.5, 0.25, 0.75]), around(below, 4 * fontPx)] },

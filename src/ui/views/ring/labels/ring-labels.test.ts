@@ -38,7 +38,10 @@ function pictureOf({ size, config, key, ring: wanted, isPreview, setting = 'labo
   const looks = { isPair: false, isCompact: false, hasTitle: false, textScale: 1, toolbar: 'full' } as const;
   const angles = hasOneTokenPerNode(ring) ? nodeAnglesAtTokens(nodes, ring) : undefined;
   const shape = { nodeCount: nodes.length, datacenters: [], angles };
-  const { mode, stage, fixed } = layOutMode({ ...size, ...looks, ring: wanted, hasClients: !isPreview }, shape);
+  const { mode, stage, fixed } = layOutMode(
+    { ...size, ...looks, ring: wanted, hasClients: wanted === 'large' || !isPreview },
+    shape,
+  );
   const sides = Array.from({ length: fixed ? 0 : sideCount }, (_, side) => ({
     name: `Side ${side}`,
     shortName: `${side}`,
@@ -141,7 +144,7 @@ it.each([
     expect(badges.map(({ stop }) => stop.text)).toEqual(home);
     expect(labels.find(({ part }) => part === 'key')?.hasArrow).toBe(true);
     expect(texts).toContain(`${key} belongs on ${home[0]}, ${home[1]} and ${home[2]}`);
-    expect(texts.join()).toContain('clockwise to the next 3 nodes.');
+    expect(texts.join()).toContain('clockwise to 3 distinct nodes.');
     expect(Math.min(card?.fontPx ?? 0, ...badges.map((badge) => badge.fontPx))).toBeGreaterThanOrEqual(fontPx);
   }
 });
@@ -158,12 +161,13 @@ it('the first screen says so if racks make the walk skip a node', () => {
     );
     const next = [...new Set([...tokens.slice(start), ...tokens].map(({ node }) => node))].slice(0, 3);
 
-    expect(texts.join()).toContain(next.every((node) => home.includes(node)) ? 'the next 3 nodes' : 'skipping some');
+    expect(texts.join()).toContain(next.every((node) => home.includes(node)) ? '3 distinct nodes' : 'skipping some');
   }
 });
 
-it('a badge on the enlarged ring has its node’s colour', () => {
-  const { badges } = pictureOf({ size: LAPTOP, config: {}, key: 'cart:alice', ring: 'large', isPreview: true });
+it('the enlarged ring states the rule, and a badge has its node’s colour', () => {
+  const { badges, texts } = pictureOf({ size: LAPTOP, config: {}, key: 'cart:alice', ring: 'large', isPreview: true });
+  expect(texts.join()).toMatch(/Next on the ring: n2, n5.*Walk clockwise/);
   expect(badges.map(({ stop, frame }) => [stop.node, frame?.stroke])).toEqual([
     ['n1', 'var(--node-0)'],
     ['n3', 'var(--node-2)'],

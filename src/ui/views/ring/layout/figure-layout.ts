@@ -1,7 +1,7 @@
 // Lays out a hash ring whose tokens and keys are given by their angles.
 import { nodeId } from '../../../../base/ids';
 import { type KeyMarks, layoutKeyMarks, type MarkedStop } from '../geometry/key-marks';
-import { type Box, besideBand, boxAround, diagramBounds, labelPlacer } from '../geometry/label-placement';
+import { around, type Box, besideBand, boxAround, diagramBounds, labelPlacer } from '../geometry/label-placement';
 import { type Point, pointAtAngle, type RangeArc, type RingLayout, TURN } from '../geometry/ring-geometry';
 import { type Label, type Line, labelSize, type NodeLook, type PlacedLabel, placeLabels } from '../labels/label';
 
@@ -69,7 +69,11 @@ export function layOutFigure(
   const hasBadges = walk.some(({ text }) => text !== '');
   const style = { fontPx: 0.85 * fontPx, arrowGap: hasBadges ? -1.15 * fontPx : undefined, badgeGap: -1.7 * fontPx };
   const marks = keys[0] && walk.length > 0 ? layoutKeyMarks(layout, keys[0].angle, walk, style, place) : undefined;
-  const keyNotes = keys.flatMap((key) => notesOf(key).map((note) => ({ ...note, subject: onBand(key.angle) })));
+  // A key's note has a line to its dot, and so can stand anywhere.
+  const keyNotes = keys.flatMap((key) => {
+    const subject = pointAtAngle(layout.centre, layout.outer + 2, key.angle);
+    return notesOf(key).map((note) => ({ ...note, subject, zones: [...note.zones, around(subject, layout.width)] }));
+  });
   const notes = placeLabels([...tokens.flatMap(notesOf), ...keyNotes], place);
 
   return {

@@ -58,11 +58,11 @@ export function keyPlacement(frame: RingFrame, key: KeyState): KeyPlacement {
 
   const { start, stops } = walkPreferenceList(ring.tokens, ring.placeOf(token), order.slice(0, count));
   const fontPx = ringFontPx(frame);
-  // Inside a large ring, the arrow would cross the keys' dots and the ranges that move.
+  // The arrow is outside if cards or a second band fill the ring. Inside a large ring, it clears the ranges that move.
   const gaps =
-    mode === 'beside'
-      ? { arrowGap: -Math.min(17, layout.inner / 4), badgeGap: fontPx / 2 }
-      : { arrowGap: 8, badgeGap: 16 };
+    mode === 'beside' || mode === 'placement'
+      ? { arrowGap: -Math.min(mode === 'beside' ? 17 : 24, layout.inner / 4), badgeGap: 0.35 * fontPx }
+      : { arrowGap: 4.5, badgeGap: 11 };
   const taken = [...stage.clientSlots, ...(frame.fixed?.slots.values() ?? [stage.network])];
   const place = labelPlacer(diagramBounds(layout), taken, layout);
   const marked = stops.map((stop) => ({ ...stop, ...markOf(frame, key, stop) }));
