@@ -12,22 +12,7 @@ export interface PictureLayout extends Size {
   readonly isCrowded?: boolean;
 }
 
-/** Upper estimates of Inter's semibold glyphs, in em. Any other character may be as wide as it is high. */
-const GLYPH_WIDTHS: readonly (readonly [RegExp, number])[] = [
-  [/[ ijlI.,:;'’|!·]/, 0.29],
-  [/[frt()[\]/-]/, 0.41],
-  [/[mwMW@%]/, 0.98],
-  [/[a-z]/, 0.6],
-  [/[A-Z]/, 0.73],
-  [/[!-~“”]/, 0.66],
-];
-
-/** Estimates a text's width without a browser. */
-export function estimateWidth(text: string, fontSize: number): number {
-  let em = 0;
-  for (const character of text) em += GLYPH_WIDTHS.find(([glyphs]) => glyphs.test(character))?.[1] ?? 1;
-  return Math.ceil(em * fontSize);
-}
+export { estimateWidth } from '../ring/geometry/text-fit';
 
 export const rightOf = ({ x, width }: Box): number => x + width;
 export const bottomOf = ({ y, height }: Box): number => y + height;

@@ -3,9 +3,9 @@ import { sorted } from '../../../../course/problems/answers';
 import type { RingFigure } from '../../../../course/problems/problem';
 import { nodeColour } from '../../../format/node-colours';
 import { ordinal } from '../../../views/ring/geometry/key-walk';
+import { colouredLook, NODE_LOOKS } from '../../../views/ring/geometry/label';
 import { boxAround } from '../../../views/ring/geometry/label-placement';
 import { TURN } from '../../../views/ring/geometry/ring-geometry';
-import { colouredLook, NODE_LOOKS } from '../../../views/ring/labels/label';
 import { layOutFigure } from '../../../views/ring/layout/figure-layout';
 
 export const RING = { width: 690, height: 584, centre: { x: 345, y: 292 }, outer: 216, inner: 204 };

@@ -3,15 +3,9 @@ import { memo } from 'react';
 import type { NodeId } from '../../../../base/ids';
 import { nodeColour } from '../../../format/node-colours';
 import { centreOf } from '../geometry/label-placement';
-import { angleOf, pointAtAngle, type Token } from '../geometry/ring-geometry';
-import { hasNodeColours } from '../layout/ring-mode';
+import { angleOf, pointAtAngle } from '../geometry/ring-geometry';
+import { tokensToLabel } from '../layout/ring-mode';
 import type { RingFrame } from '../scene/use-ring-frame';
-
-const MAX_NAMED_TOKENS = 24;
-
-/** Empty if there are too many tokens to label, or under `modulo` placement, which has slots instead. */
-export const tokensToLabel = ({ ring: { tokens, slotOf }, mode }: RingFrame): readonly Token[] =>
-  hasNodeColours(mode) && slotOf === undefined && tokens.length <= MAX_NAMED_TOKENS ? tokens : [];
 
 interface TokenMarksProps {
   readonly frame: RingFrame;

@@ -1,6 +1,7 @@
 // Positions a key's dot, its clockwise walk, and a badge for each token at which the walk stops.
-import { type Label, labelSize, type NodeLook, type PlacedLabel, placeLabel } from '../labels/label';
+
 import { spreadAnglesAfter } from './key-walk';
+import { type Label, labelSize, type NodeLook, type PlacedLabel, placeLabel } from './label';
 import { around, type Band, besideBand, type LabelPlacer, radiusBeside } from './label-placement';
 import { type Point, pointAtAngle, TURN } from './ring-geometry';
 

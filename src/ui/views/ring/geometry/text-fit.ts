@@ -1,4 +1,4 @@
-// Measures the cards' text in the browser's font.
+// Measures text in the browser's font, or estimates its width for a pure layout.
 
 export const LABEL_FONT_PX = 12;
 export const CENTRED = { textAnchor: 'middle', dominantBaseline: 'central' } as const;
@@ -26,4 +26,21 @@ export function textWidth(text: string, weight = 500): number {
   if (widths.size >= MAX_CACHED_WIDTHS) widths.clear();
   if (document.fonts.status === 'loaded') widths.set(name, width);
   return width;
+}
+
+/** Upper estimates of Inter's semibold glyphs, in em. Any other character may be as wide as it is high. */
+const GLYPH_WIDTHS: readonly (readonly [RegExp, number])[] = [
+  [/[ ijlI.,:;'’|!·]/, 0.29],
+  [/[frt()[\]/-]/, 0.41],
+  [/[mwMW@%]/, 0.98],
+  [/[a-z]/, 0.6],
+  [/[A-Z]/, 0.73],
+  [/[!-~“”]/, 0.66],
+];
+
+/** Estimates a text's width without a browser. */
+export function estimateWidth(text: string, fontSize: number): number {
+  let em = 0;
+  for (const character of text) em += GLYPH_WIDTHS.find(([glyphs]) => glyphs.test(character))?.[1] ?? 1;
+  return Math.ceil(em * fontSize);
 }

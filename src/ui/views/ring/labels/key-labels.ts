@@ -3,6 +3,7 @@ import type { DiagramPart } from '../../../../course/parts';
 import { shortKey } from '../../../../trace/text/short-value';
 import { countText, nodeListText } from '../../../format/numbers';
 import type { KeyMarks } from '../geometry/key-marks';
+import { type Label, type Line, labelSize, NODE_LOOKS } from '../geometry/label';
 import {
   alongBand,
   around,
@@ -17,7 +18,6 @@ import { LABEL_FONT_PX } from '../geometry/text-fit';
 import { ringFontPx } from '../scene/selected-key';
 import type { RingFrame } from '../scene/use-ring-frame';
 import type { RingScene } from '../scene/use-ring-scene';
-import { type Label, type Line, labelSize, NODE_LOOKS } from './label';
 
 export interface KeyLabelContext {
   readonly frame: RingFrame;

@@ -1,9 +1,9 @@
 // Paints placed labels into an SVG.
 import { Arrow } from '../../picture/picture';
+import { LINE_EM, type PlacedLabel } from '../geometry/label';
 import { boxAround, centreOf } from '../geometry/label-placement';
 import { linkSegment } from '../geometry/message-paths';
 import { CENTRED } from '../geometry/text-fit';
-import { LINE_EM, type PlacedLabel } from './label';
 
 export function LabelMarks({ labels }: { readonly labels: readonly PlacedLabel[] }) {
   return labels.map(({ lines, box, fontPx, frame, subject, hasArrow, title, part, data }) => {

@@ -1,8 +1,7 @@
 // The heading of each panel: a datacenter's name, or a side's name and whether it can read and write.
 import type { DiagramPart } from '../../../../course/parts';
-import { estimateWidth } from '../../picture/picture-layout';
 import { type Box, boxesOverlap } from '../geometry/label-placement';
-import { LABEL_FONT_PX } from '../geometry/text-fit';
+import { estimateWidth, LABEL_FONT_PX } from '../geometry/text-fit';
 import type { Panel } from '../layout/network-layout';
 import { availabilityLabel, type SideSummary } from '../scene/side-summary';
 import type { RingFrame } from '../scene/use-ring-frame';

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { nodeId } from '../../../../base/ids';
 import { pick, type RandomStream, randomStream } from '../../../../base/random';
 import { ringOf } from '../../../../lab/settings/ring-queries';
-import { type SettingsInput, settingsFrom } from '../../../../protocol/settings';
+import { defaultSettings } from '../../../../lab/settings/validate-settings';
 import type { Size } from '../../../browser/use-size';
 import { layoutProblems } from '../../picture/testing/layout-problems';
 import { pointOnArrow, requestArrows } from '../cards/client-routes';
@@ -23,7 +23,7 @@ const DESKTOP = { width: 1620, height: 827 };
 
 interface State {
   readonly size: Size;
-  readonly config: SettingsInput;
+  readonly config: Parameters<typeof defaultSettings>[0];
   readonly key: string;
   readonly ring: 'none' | 'beside' | 'large';
   readonly isPreview: boolean;
@@ -32,7 +32,7 @@ interface State {
 }
 
 function pictureOf({ size, config, key, ring: wanted, isPreview, setting = 'laboratory', sideCount = 0 }: State) {
-  const settings = settingsFrom(config);
+  const settings = defaultSettings(config);
   const ring = ringOf(settings, []);
   const { nodes } = ring;
   const looks = { isPair: false, isCompact: false, hasTitle: false, textScale: 1, toolbar: 'full' } as const;

@@ -3,10 +3,10 @@ import { mean } from 'd3';
 import { nodeTextColour } from '../../../format/node-colours';
 import { countText } from '../../../format/numbers';
 import { truncateMiddle } from '../../../format/truncate';
-import { tokensToLabel } from '../band/token-marks';
 import { pointOnArrow, type RequestArrow } from '../cards/client-routes';
 import type { Network } from '../cards/use-network';
 import { tokenLabel } from '../geometry/key-walk';
+import { type Label, type PlacedLabel, placeLabels } from '../geometry/label';
 import {
   alongBand,
   around,
@@ -20,7 +20,7 @@ import type { Segment } from '../geometry/message-paths';
 import { angleOf, distance, interpolatePoint, pointAtAngle } from '../geometry/ring-geometry';
 import { LABEL_FONT_PX } from '../geometry/text-fit';
 import { namesTokenOwners } from '../geometry/token-positions';
-import { hasNodeColours, ringSizeIn } from '../layout/ring-mode';
+import { hasNodeColours, ringSizeIn, tokensToLabel } from '../layout/ring-mode';
 import type { TransferArrow } from '../messages/transfer-lines';
 import { QUORUM_COLOURS } from '../nodes/node-groups';
 import { regionTextBoxes } from '../regions/region-labels';
@@ -32,7 +32,6 @@ import type { RingFrame } from '../scene/use-ring-frame';
 import type { RingScene } from '../scene/use-ring-scene';
 import { changedRanges } from './changed-ranges';
 import { type KeyLabelContext, keyLabels } from './key-labels';
-import { type Label, type PlacedLabel, placeLabels } from './label';
 import { type PanelHeading, panelHeadings } from './panel-headings';
 
 export interface LabelContext extends KeyLabelContext {

@@ -1,9 +1,10 @@
 // Lays out a hash ring whose tokens and keys are given by their angles.
 import { nodeId } from '../../../../base/ids';
 import { type KeyMarks, layoutKeyMarks, type MarkedStop } from '../geometry/key-marks';
+import { type Label, type Line, labelSize, type NodeLook, type PlacedLabel, placeLabel } from '../geometry/label';
 import { around, type Box, besideBand, boxAround, diagramBounds, labelPlacer } from '../geometry/label-placement';
 import { type Point, pointAtAngle, type RangeArc, type RingLayout, TURN } from '../geometry/ring-geometry';
-import { type Label, type Line, labelSize, type NodeLook, type PlacedLabel, placeLabels } from '../labels/label';
+import { MIN_FONT_PX } from './card-sizes';
 
 /** A text that stands beside a token or a key. */
 interface Note extends Line {
@@ -69,12 +70,19 @@ export function layOutFigure(
   const hasBadges = walk.some(({ text }) => text !== '');
   const style = { fontPx: 0.85 * fontPx, arrowGap: hasBadges ? -1.15 * fontPx : undefined, badgeGap: -1.7 * fontPx };
   const marks = keys[0] && walk.length > 0 ? layoutKeyMarks(layout, keys[0].angle, walk, style, place) : undefined;
-  // A key's note has a line to its dot, and so can stand anywhere.
-  const keyNotes = keys.flatMap((key) => {
-    const subject = pointAtAngle(layout.centre, layout.outer + 2, key.angle);
-    return notesOf(key).map((note) => ({ ...note, subject, zones: [...note.zones, around(subject, layout.width)] }));
+  // A note without room beside its mark stands anywhere, smaller and on a line. A key's note always has one.
+  const notes = [...tokens, ...keys].flatMap((mark) => {
+    const subject = pointAtAngle(layout.centre, layout.outer + 2, mark.angle);
+    return notesOf(mark).flatMap(
+      (note) =>
+        placeLabel(keys.includes(mark) ? { ...note, subject } : note, place) ??
+        placeLabel(
+          { ...note, subject, fontPx: Math.max(MIN_FONT_PX, 0.7 * fontPx), zones: [around(subject, layout.width)] },
+          place,
+        ) ??
+        [],
+    );
   });
-  const notes = placeLabels([...tokens.flatMap(notesOf), ...keyNotes], place);
 
   return {
     layout,

@@ -1,6 +1,7 @@
 // Decides the Ring view's mode and divides its stage, as a pure function of the cluster's shape and the stage's size.
 import { isLargeCluster } from '../../../../base/cluster-size';
 import type { NodeId } from '../../../../base/ids';
+import type { Ring } from '../../../../lab/settings/ring-queries';
 import type { NodeGroup } from '../geometry/node-groups';
 import type { NetworkLayout } from './network-layout';
 import { layoutInsideRing } from './placement-layout';
@@ -27,6 +28,12 @@ export type RingMode = keyof typeof RINGS;
 
 export const ringSizeIn = (mode: RingMode) => RINGS[mode];
 export const hasNodeColours = (mode: RingMode): boolean => mode === 'placement' || mode === 'tokens';
+
+const MAX_NAMED_TOKENS = 24;
+
+/** Empty if there are too many tokens to label, or under `modulo` placement, which has slots instead. */
+export const tokensToLabel = ({ ring: { tokens, slotOf }, mode }: { readonly ring: Ring; readonly mode: RingMode }) =>
+  hasNodeColours(mode) && slotOf === undefined && tokens.length <= MAX_NAMED_TOKENS ? tokens : [];
 
 export interface ModeLayout {
   readonly mode: RingMode;

@@ -5,11 +5,11 @@ import { nodeColour } from '../../../format/node-colours';
 import { truncateMiddle } from '../../../format/truncate';
 import { type KeyMarks, layoutKeyMarks, type MarkedStop } from '../geometry/key-marks';
 import { ordinal, tokenLabel, type WalkStop, walkPreferenceList } from '../geometry/key-walk';
+import { colouredLook, NODE_LOOKS } from '../geometry/label';
 import { diagramBounds, labelPlacer } from '../geometry/label-placement';
 import { SMALL_RING_PX } from '../geometry/ring-geometry';
 import { LABEL_FONT_PX } from '../geometry/text-fit';
 import { namesTokenOwners } from '../geometry/token-positions';
-import { colouredLook, NODE_LOOKS } from '../labels/label';
 import { hasNodeColours, ringSizeIn } from '../layout/ring-mode';
 import type { RingFrame } from './use-ring-frame';
 

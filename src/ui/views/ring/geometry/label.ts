@@ -1,8 +1,8 @@
 // A label: lines of text that take the first free place near their subject, and are left out if there is none.
 import type { Size } from '../../../browser/use-size';
-import { estimateWidth } from '../../picture/picture-layout';
-import type { Box, LabelPlacer } from '../geometry/label-placement';
-import type { Point } from '../geometry/ring-geometry';
+import type { Box, LabelPlacer } from './label-placement';
+import type { Point } from './ring-geometry';
+import { estimateWidth } from './text-fit';
 
 export interface Line {
   readonly text: string;
