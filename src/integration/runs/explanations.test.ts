@@ -57,8 +57,9 @@ it.each([
   [
     'catches-up-with-repair-off',
     ['west lacks acknowledged writes', 'Read repair and anti-entropy are off'],
-    /leaves the repair/,
+    /leaves these keys/,
   ],
+  ['replaced-by-unknown-write', ['west lacks acknowledged writes', 'west has every acknowledged write'], /BROKEN/],
   ['no-node-runs-after-restart', ['No node runs in b'], /n2 restarts[\s\S]*No node runs/],
 ])('%s is described as it happened', async (name, says, never) => {
   const { text, report } = await play(name);

@@ -6,6 +6,7 @@ import type { LinkSettings } from '../events/event';
 import type { ClusterView, FactView, MessageView, VersionNode } from '../views/views';
 import { isCut, isDown, isGone, obstacleBetween } from './faults';
 import { descendsFrom } from './overwrite';
+import { outranks } from './replicas';
 
 type Cluster = Pick<FactView, 'cluster' | 'nodes' | 'links' | 'ring'>;
 
@@ -79,7 +80,8 @@ export function lacksWrites(
   const nodes = nodesOfDatacenter(view, dc).filter((node) => !isGone(view, node));
   const heldBy = (node: NodeId) => holders.get(node)?.holds.flatMap((id) => versions.get(id) ?? []) ?? [];
   const purged = [...versions.values()].filter(({ purge }) => purge);
-  const deleteOf = (version: VersionNode) => purged.find((tombstone) => descendsFrom(tombstone, version));
+  const deleteOf = (version: VersionNode) =>
+    purged.find((tombstone) => outranks(tombstone, version, view.cluster.settings) ?? descendsFrom(tombstone, version));
   if (nodes.some((node) => heldBy(node).some((version) => deleteOf(version)?.acknowledged))) return true;
 
   const replicas = view.cluster.settings?.replicasPerDc?.[dc] ?? 0;
@@ -90,9 +92,10 @@ export function lacksWrites(
   const has = (write: VersionNode, node: NodeId) =>
     covers(holders.get(node)?.clock ?? [], write.dot) || isOnItsWay(write, node);
 
-  // An acknowledged write still matters if only an unacknowledged one has replaced it.
+  // An acknowledged write still matters if an unacknowledged one has replaced it. After a purge, clocks no longer show
+  // who has had it.
   const held = [...new Set([...holders.keys()].flatMap(heldBy))];
-  const replaced = held.flatMap(({ acknowledged, parents }) => (acknowledged ? [] : parents));
+  const replaced = purged.length > 0 ? [] : held.flatMap(({ acknowledged, parents }) => (acknowledged ? [] : parents));
   return [...held, ...replaced.flatMap((id) => versions.get(id) ?? [])]
     .filter((write) => write.acknowledged && !write.purge && !deleteOf(write))
     .some((write) => nodes.filter((node) => has(write, node)).length < replicas);
