@@ -120,7 +120,9 @@ test('a client’s put waits for its get, a double click sends one, and Give up 
   await button(client(page), 'Get').click();
   await client(page).getByLabel('Value').fill('Bob');
   await button(client(page), 'Put').dblclick();
-  await expect(queue(page)).toContainText('laptop is waiting for the response to its get. Queued: put of “Bob”.');
+  await expect(queue(page)).toContainText(
+    'laptop is waiting for the response to its get. Queued: laptop’s put of “Bob”.',
+  );
   await runFor(page, 200);
   await expect(client(page)).toContainText(/laptop has context .* from its last put/);
   await expect(page.locator('[data-replica]')).toHaveText(['Bob', 'Bob', 'Bob']);

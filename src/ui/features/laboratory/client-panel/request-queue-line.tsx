@@ -24,9 +24,7 @@ export function RequestQueueLine({ client, isOverPicture = false, children }: Re
 
   const sent = requests.find(({ state }) => state === 'sent');
   const givenUp = requests.findLast(({ state }) => state === 'given-up');
-  const queued = queuedRequests(lab).map((each) =>
-    each.client === client ? each.name : `${each.client}’s ${each.name}`,
-  );
+  const queued = queuedRequests(lab).map((each) => `${each.client}’s ${each.name}`);
   const isRoutine = isOverPicture && queued.length === 0 && !hasPausedNode;
   if (!canAct || requests.length + queued.length === 0 || isRoutine) return children;
 

@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest';
+import { addTime } from '../../../../base/ids';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { create } from '../../../../lab/node-lab';
 import type { Beat } from '../../../../trace/story/beat';
 import { beatsOf } from '../../../../trace/story/story';
 import { captionsOf } from './captions';
+import { storyLines } from './story-lines';
 
 async function narrate(act: (lab: ObservableLab) => Promise<unknown>) {
   const lab = await create({}, { seed: 1 });
@@ -197,4 +199,10 @@ it('recalls the partition when its lost messages time out after it has healed', 
     await lab.runFor(200);
   });
   expect(captions.find(({ kind }) => kind === 'timed-out')?.text).toMatch(/^n3 and n4 were cut off earlier/);
+});
+
+it('keeps a postponed response on the line of its request', async () => {
+  const { captions, requests } = await narrate((lab) => lab.client('phone').put('cart:alice', 'pen', { w: 3 }));
+  const postponed = captions.map((beat) => ({ ...beat, at: addTime(beat.at, 3_000) }));
+  expect(storyLines(postponed, requests)).toHaveLength(1);
 });

@@ -9,6 +9,7 @@ import { agree, clientText, nodesText, quoted } from '../../../../trace/story/st
 import type { RequestView } from '../../../../trace/views/views';
 import type { CaptionedBeat } from '../../../state/story-store';
 import { TOPIC_TITLES } from './story-lines';
+import { MAX_POSTPONEMENT_US } from './story-pace';
 
 type Requests = ReadonlyMap<RequestId, RequestView>;
 
@@ -95,9 +96,6 @@ function withoutAsides(beats: readonly Beat[], requests: Requests, byHand: reado
 
 const isAnyRunning = (requests: readonly RequestView[], at: LabTime): boolean =>
   requests.some(({ startedAt, answeredAt }) => startedAt < at && (answeredAt ?? at + 1) > at);
-
-/** Less than the fastest message takes by default, so that the picture of a postponed beat still shows its messages. */
-export const MAX_POSTPONEMENT_US = 4_000;
 
 /** Lets a request's beat overtake those of other requests, at other nodes, that came just before it. */
 function groupByRequest(beats: readonly Beat[]): readonly Beat[] {

@@ -13,9 +13,8 @@ import { type StoryNavigator, useStoryStore } from '../../../state/story-store';
 import { type UiState, useUiStore, type ViewPosition } from '../../../state/ui-store';
 import { pauseAsUser } from '../../../state/user-playback';
 import { mainEventBefore, traceIndexOf } from '../../../state/view-at';
-import { MAX_POSTPONEMENT_US } from './captions';
 import { StoryFeed } from './story-feed';
-import { flightTimes, followMessages, MIN_CAPTION_MS, readingMs, storyTempo } from './story-pace';
+import { flightTimes, followMessages, MAX_POSTPONEMENT_US, MIN_CAPTION_MS, readingMs, storyTempo } from './story-pace';
 
 type Narration = NonNullable<Parameters<NonNullable<ObservableLab['narrate']>>[0]>;
 

@@ -4,6 +4,7 @@ import type { LabTime, RequestId } from '../../../../base/ids';
 import { isLoadRequest } from '../../../../base/load-request-ids';
 import type { Beat, BeatTopic } from '../../../../trace/story/beat';
 import type { RequestView } from '../../../../trace/views/views';
+import { MAX_POSTPONEMENT_US } from './story-pace';
 
 export interface StoryLine {
   /** Stays the same while the line gains beats. */
@@ -68,4 +69,4 @@ export function storyLines(
 /** Storing a hint is part of a write. Its delivery, and any later loss, come after the request has closed. */
 const belongsTo = ({ topic, at }: Beat, { closedAt, answeredAt }: RequestView): boolean =>
   (topic === 'request' || topic === 'hint') &&
-  (closedAt === undefined || answeredAt === undefined || at <= Math.max(closedAt, answeredAt));
+  (closedAt === undefined || answeredAt === undefined || at <= Math.max(closedAt, answeredAt) + MAX_POSTPONEMENT_US);

@@ -11,6 +11,9 @@ import { type CaptionedBeat, captionText } from '../../../state/story-store';
 
 export const MIN_CAPTION_MS = 1200;
 
+/** Less than the fastest message takes by default, so that the picture of a postponed beat still shows its messages. */
+export const MAX_POSTPONEMENT_US = 4_000;
+
 export const readingMs = (beat: Pick<CaptionedBeat, 'story' | 'text'>): number =>
   Math.max(MIN_CAPTION_MS, 400 + 200 * wordCount(captionText(beat)));
 
