@@ -298,7 +298,7 @@ function collectLoadResults(lab: Pick<Lab, 'view' | 'now'>): readonly LoadResult
 const loadLines = ({ load, ms, nodes, lostWrites, note, ...all }: LoadResult): readonly string[] => [
   `${load}: ${all.offered} requests in ${timeSpanText(ms * 1000)}, ${loadFiguresText(all)}${lostWrites ? `, ${lostWrites} lost writes` : ''}`,
   ...Object.entries(nodes).map(
-    ([node, figures]) => `  ${node}: ${figures.offered} requests, ${loadFiguresText(figures)}`,
+    ([node, figures]) => `  clients of ${node}: ${figures.offered} requests, ${loadFiguresText(figures)}`,
   ),
   ...(note === undefined ? [] : [`  ${note}`]),
 ];

@@ -59,7 +59,7 @@ it.each([
     ['west lacks acknowledged writes', 'Read repair and anti-entropy are off'],
     /leaves these keys/,
   ],
-  ['replaced-by-unknown-write', ['west lacks acknowledged writes', 'west has every acknowledged write'], /BROKEN/],
+  ['replaced-by-unknown-write', ['and west to 1', 'west has every acknowledged write'], /BROKEN/],
   ['no-node-runs-after-restart', ['No node runs in b'], /n2 restarts[\s\S]*No node runs/],
 ])('%s is described as it happened', async (name, says, never) => {
   const { text, report } = await play(name);

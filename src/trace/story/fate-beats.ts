@@ -205,7 +205,9 @@ export class FateBeats {
     const { key, version } = fate;
     const write = { client: version.client, key: facts.keyName(key), version: facts.name(key, version) };
     if (fate.kind === 'lost') {
-      this.say(fate, { kind: 'write-lost', ...write, loss: fate.loss }, 'failure', fate.loss?.nodes ?? []);
+      const { loss } = fate;
+      const isKeyNamed = version.value !== undefined && facts.view.versions.size > 1;
+      this.say(fate, { kind: 'write-lost', ...write, loss, isKeyNamed }, 'failure', loss?.nodes ?? []);
       return;
     }
 

@@ -3,7 +3,7 @@
 import { isLargeCluster } from '../../base/cluster-size';
 import { type NodeId, usFromMs } from '../../base/ids';
 import type { RingChange } from '../events/event';
-import { changesFaults, isDown, isResponsive, obstacleBetween } from '../facts/faults';
+import { changesFaults, obstacleBetween } from '../facts/faults';
 import { ringWaitCause } from '../facts/ring-wait';
 import { ringWaitOf } from '../projections/ring';
 import { MAX_KEYS } from '../projections/versions';
@@ -34,8 +34,8 @@ export class RingBeats {
   private progress: Progress | undefined;
   /** A change has been asked for, and has been neither begun nor rejected. */
   private isRequested = false;
-  /** When it was proposed, until the story has had time to say whether it waits for the claimant. */
-  private proposedAt: number | undefined;
+  /** Its proposal, until the story has had time to say whether it waits for the claimant. */
+  private proposal: NodeEvent<'RingChangeProposed'> | undefined;
   private hasAddedRack = false;
   private readonly abandoned = new Set<NodeId>();
   /** The nodes that leave without handing off all their data. */
@@ -66,7 +66,7 @@ export class RingBeats {
     if (event.kind === 'RingAdopted' && node === this.lastWait?.node) this.lastWait = undefined;
     if (event.kind === 'NodeAdded' || event.kind === 'RingChangeProposed') this.isRequested = true;
     if (event.kind === 'RingChangeBegun' || event.kind === 'RingChangeRefused') this.isRequested = false;
-    if (event.kind === 'RingChangeProposed') this.proposedAt ??= event.at;
+    if (event.kind === 'RingChangeProposed') this.proposal ??= event;
     this.sayIfClaimantIsAway(event);
 
     switch (event.kind) {
@@ -162,15 +162,19 @@ export class RingBeats {
 
   /** No node reports this wait, because only the claimant can begin a change. */
   private sayIfClaimantIsAway({ at }: NodeEvent): void {
-    if (at - (this.proposedAt ?? at) <= usFromMs(this.facts.settings?.gossipIntervalMs ?? 0)) return;
-    this.proposedAt = undefined;
+    const { proposal } = this;
+    if (proposal === undefined || at - proposal.at <= usFromMs(this.facts.settings?.gossipIntervalMs ?? 0)) return;
+    this.proposal = undefined;
 
     const { view } = this.facts;
-    const { claimant } = view.ring;
-    if (!this.isRequested || this.progress !== undefined || claimant === undefined || isResponsive(view, claimant))
-      return;
-    const statement = { kind: 'claimant-awaited', node: claimant, isPaused: !isDown(view, claimant) } as const;
-    this.say(statement, [claimant], 'waiting');
+    const { claimant, added } = view.ring;
+    if (!this.isRequested || this.progress !== undefined || claimant === undefined) return;
+
+    // A new node's proposal goes through its seed node.
+    const from = added.find(({ member }) => member.id === proposal.node)?.seed ?? proposal.node;
+    const obstacle = obstacleBetween(view, from, claimant);
+    if (obstacle !== undefined)
+      this.say({ kind: 'claimant-awaited', node: claimant, from, obstacle }, [claimant], 'waiting');
   }
 
   private sayReason(wait: Wait): void {

@@ -101,12 +101,12 @@ export const RING_CHECKS: Checks<StatementOf<typeof RING_WORDINGS>> = {
       paused.every((node) => m.is(node, 'paused')) &&
       cut.every(([a, b]) => m.wasCut(a, b) || m.wasCut(b, a)),
   }),
-  'claimant-awaited': ({ node, isPaused }, m) => ({
+  'claimant-awaited': ({ node, from, obstacle }, m) => ({
     isUnfinished: isRequested(m),
     isTheClaimant: m.nodes.some((each) =>
       m.knowledge(each).some(({ configuration }) => configuration.claimant === node),
     ),
-    isStopped: m.is(node, isPaused ? 'paused' : 'down'),
+    isOutOfReach: obstacle === 'cut' ? m.wasCut(from, node) : m.is(node, obstacle),
   }),
   'claimant-appointed': ({ node }, m) => ({ isAppointed: m.eventsOf(node, 'ClaimantAppointed').length > 0 }),
   'node-abandoned': ({ nodes }, m) => ({

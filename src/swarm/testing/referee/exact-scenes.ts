@@ -31,6 +31,7 @@ const SCENES: readonly Scene[] = [
         script.isolate(a, 1, 2000);
         script.send(10, 'put', a);
         script.send(300, 'put', b, 'ben');
+        script.send(999, 'put', b);
         script.send(1500, 'get', b);
         script.send(4000, 'get', a);
       },
@@ -96,6 +97,19 @@ const SCENES: readonly Scene[] = [
       script.isolate(script.nodes[0], 1, 3000);
       const plan = { ...RETRYING_LOAD, reads: 0.7, perSecond: 12, timeoutMs: 400, retries: 0 };
       script.steps.push(step(2000, { kind: 'Load', plan }));
+    },
+  ),
+
+  // A wiped node is repaired by a replica that has missed the latest write.
+  scene(
+    () => ({ w: 1 }),
+    1,
+    (script) => {
+      const [a, b] = script.nodes;
+      script.send(10, 'put', a);
+      script.isolate(a, 300, 4000);
+      script.send(400, 'put', a);
+      script.apply(700, 'Wipe', b);
     },
   ),
 

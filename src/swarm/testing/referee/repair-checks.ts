@@ -202,7 +202,8 @@ export const REPAIR_CHECKS: Checks<StatementOf<typeof REPAIR_WORDINGS>> = {
       keys.every((key) => [m.at, m.at + 1].some((at) => lackedIn(dc, m.with({ key, at })).length > 0)),
     ),
   }),
-  'datacenter-repair': ({ by }, m) => ({
+  'datacenter-repair': ({ by, hasHints }, m) => ({
+    isTheSetting: hasHints === m.settings.hintedHandoff,
     hintsStayInTheirDatacenter: [...m.witness.records.values()].every(
       ({ node, owner = node }) => m.dcOf(node) === m.dcOf(owner),
     ),

@@ -43,7 +43,8 @@ export type LostWrite = { readonly version: Named } & (
 );
 
 export const FATE_WORDINGS = {
-  'write-lost': (write: AcknowledgedWrite & { loss: Loss | undefined }) => [
+  'write-lost': (write: AcknowledgedWrite & { loss: Loss | undefined; isKeyNamed: boolean }) => [
+    ...(write.isKeyNamed ? [`${ownText(write)} for ${write.key.text} is lost: ${lossText(write.loss)}.`] : []),
     `${ownText(write)} is lost: ${lossText(write.loss)}.`,
     `An acknowledged write is lost: ${lossText(write.loss)}.`,
     `${ownText(write)} is lost.`,
@@ -63,7 +64,7 @@ export const FATE_WORDINGS = {
   'write-recovered': ({ version, holders }: { version: Named; holders: Nodes }) =>
     `A copy on ${nodesText(holders)} brings back ${writeText(version)} after all.`,
   'write-duplicated': (write: { client: string | undefined; op: 'put' | 'delete'; coordinators: Nodes }) =>
-    `The retry has duplicated ${clientText(write.client)}’s ${write.op}: ${write.coordinators.join(' and ')} have each made a version of it.`,
+    `The retry has duplicated ${clientText(write.client)}’s ${write.op}: ${duplicatesText(write.coordinators)}.`,
 
   'late-attempt': (attempt: LateAttempt) => `An abandoned attempt to write ${lateAttemptText(attempt, 'takes')}.`,
 
@@ -83,6 +84,11 @@ export const FATE_WORDINGS = {
   'purges-summarised': ({ count }: Counted) =>
     `${countText(count, 'other tombstone is', 'other tombstones are')} purged.`,
 };
+
+const duplicatesText = (coordinators: Nodes): string =>
+  new Set(coordinators).size === 1
+    ? `${coordinators[0]} has made another version of it`
+    : `${coordinators.join(' and ')} have each made a version of it`;
 
 const operationText = ({ key, version }: AcknowledgedWrite): string =>
   `${version.digest === undefined ? 'delete' : 'put'} of ${key.text}`;

@@ -92,10 +92,12 @@ export const REPAIR_WORDINGS = {
     );
     return [`${joinWithAnd(clauses)}.`, `${clauses[0]}.`];
   },
-  'datacenter-repair': ({ by }: { by: readonly ('read repair' | 'anti-entropy')[] }) =>
-    by.length === 0
-      ? 'A datacenter’s hints are stored only on its own nodes. Read repair and anti-entropy are off.'
-      : `A datacenter’s hints are stored only on its own nodes, which leaves these keys to ${joinWithAnd(by)}.`,
+  'datacenter-repair': ({ by, hasHints }: { by: readonly ('read repair' | 'anti-entropy')[]; hasHints: boolean }) => {
+    const hints = hasHints ? 'A datacenter’s hints are stored only on its own nodes' : 'Hinted handoff is off';
+    return by.length === 0
+      ? `${hints}. Read repair and anti-entropy are off.`
+      : `${hints}, which leaves these keys to ${joinWithAnd(by)}.`;
+  },
   'datacenter-caught-up': (region: {
     dc: string;
     afterUs: number;

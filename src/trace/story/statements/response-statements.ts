@@ -93,7 +93,7 @@ export const RESPONSE_WORDINGS = {
 
   'siblings-explained': siblingsExplainedText,
   'siblings-from-retry': ({ client, coordinators }: { client: string | undefined; coordinators: Nodes }) =>
-    `These siblings are one write by ${clientText(client)}, which a retry made ${coordinators.join(' and ')} both coordinate.`,
+    `These siblings are one write by ${clientText(client)}: a retry made it take effect more than once, on ${nodesText([...new Set(coordinators)])}.`,
   'duplicate-survives': ({ duplicate, write }: { duplicate: Named; write: Named }) => [
     `A retry stored ${writeText(duplicate)} twice, and ${writeText(write)} replaced only one of the two versions.`,
     'A retry stored a write twice, and the next write replaced only one of the two versions.',

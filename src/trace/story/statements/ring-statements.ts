@@ -29,8 +29,8 @@ export const RING_WORDINGS = {
     `The ring change waits: ${briefReason(reported)}.`,
     `The ring change waits at ${node}.`,
   ],
-  'claimant-awaited': ({ node, isPaused }: OfNode & { isPaused: boolean }) =>
-    `The ring change waits: only the claimant can begin it, and the claimant, ${node}, is ${isPaused ? 'paused' : 'down'}.`,
+  'claimant-awaited': ({ node, from, obstacle }: OfNode & { from: NodeId; obstacle: 'down' | 'paused' | 'cut' }) =>
+    `The ring change waits: the claimant, ${node}, which begins each change, is ${obstacle === 'cut' ? `cut off from ${from}` : obstacle}.`,
   'ring-change-blocked': (cause: RingWaitCause) => [
     `The ring change is delayed because ${ringWaitCauseText(cause)}.`,
     `Delayed: ${ringWaitCauseText(cause)}.`,
