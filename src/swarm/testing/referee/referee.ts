@@ -54,7 +54,8 @@ export function refereePlan(plan: Plan): Ruling {
   }
 
   const end = new Moment(truth, plan.healAt);
-  const report = checkLab({ events: () => events });
+  const session = events.slice(events.findLastIndex(({ kind }) => kind === 'LabOpened'));
+  const report = checkLab({ events: (filter) => (filter?.from === 0 ? events : session) });
   for (const { verdict, reasons } of report.explained) {
     for (const { reason, violation } of reasons) {
       const moment = end.with({ key: violation?.key, request: violation?.request });
