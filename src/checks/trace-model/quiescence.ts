@@ -90,19 +90,28 @@ const disturbsConvergence = ({ kind }: LabEvent): boolean =>
 
 const lastFaultAt = (events: readonly LabEvent[]): number => events.findLast(disturbsConvergence)?.at ?? 0;
 
-/** Reports a key that has not been read from all its home replicas after `since`. */
+/** Reports a key that has not been read from all its home replicas after `since`, or after a write that missed one. */
 function unreadKeyReason(events: readonly LabEvent[], keys: readonly string[], since: number): CheckReason | undefined {
   const gets = new Map<string, string>();
   const read = new Set<string>();
+  /** The key of each write that has not reached all home replicas. */
+  const incomplete = new Map<string, string>();
+
   for (const event of events) {
     if (event.at < since) continue;
     if (event.kind === 'CoordinationStarted' && event.op === 'get') gets.set(event.request, event.key);
+    if (event.kind === 'VersionMinted') incomplete.set(event.request, event.key);
     if (event.kind !== 'RequestClosed') continue;
+    if (!event.replicas.every(({ state, role }) => role === 'primary' && state === 'acknowledged')) continue;
+
+    incomplete.delete(event.request);
     const key = gets.get(event.request);
-    const answered = event.replicas.filter(({ state, role }) => role === 'primary' && state === 'acknowledged').length;
-    if (key !== undefined && answered === event.replicas.length) read.add(key);
+    if (key === undefined) continue;
+    read.add(key);
+    for (const [write, written] of incomplete) if (written === key) incomplete.delete(write);
   }
-  const key = keys.find((each) => !read.has(each));
+
+  const key = keys.find((each) => !read.has(each) || [...incomplete.values()].includes(each));
   return key === undefined ? undefined : { kind: 'key-unread', key };
 }
 
