@@ -101,6 +101,11 @@ function unreadKeyReason(events: readonly LabEvent[], keys: readonly string[], s
     if (event.at < since) continue;
     if (event.kind === 'CoordinationStarted' && event.op === 'get') gets.set(event.request, event.key);
     if (event.kind === 'VersionMinted') incomplete.set(event.request, event.key);
+    if (event.kind === 'ClockTruncated') {
+      // A replica may now keep a false sibling, which only a later read finds.
+      read.delete(event.key);
+      for (const [get, key] of gets) if (key === event.key) gets.delete(get);
+    }
     if (event.kind !== 'RequestClosed') continue;
     if (!event.replicas.every(({ state, role }) => role === 'primary' && state === 'acknowledged')) continue;
 

@@ -363,7 +363,8 @@ export class RequestBeats {
     if (!hintedHandoff) return 'no-handoff';
     if (!hasFallback) return 'no-fallback';
     if (op === 'get') return 'read';
-    return isOver ? 'earlier-write' : 'hint';
+    if (isOver) return 'earlier-write';
+    return hasResult ? 'write-done' : 'hint';
   }
 
   /** Adds an unresponsive replica and its fallback to the request's beat of this kind at this instant. */

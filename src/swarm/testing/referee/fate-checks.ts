@@ -39,7 +39,9 @@ function lossClaims(version: Named, loss: Loss | undefined, m: Moment): Claims {
 function discardClaims(version: Named, by: Named | undefined, m: Moment): Claims {
   const [loser, winner] = [m.version(version), m.version(by)];
   const claims = { wasAcknowledged: isAcknowledged(m, version) };
-  if (loser === undefined || winner === undefined) return { ...claims, exist: by === undefined };
+  // A version from a load that is not traced is known only from the disks.
+  if (loser === undefined || winner === undefined)
+    return { ...claims, exist: by === undefined || m.nodes.some((node) => m.holds(node, by, 0)) };
 
   const isCp = m.settings.consistency === 'cp';
   return {

@@ -171,7 +171,7 @@ export const REQUEST_CHECKS: Checks<StatementOf<typeof REQUEST_WORDINGS>> = {
       turnsToTheFallbacks: fallbacks.every((peer) => turnsTo(m, node, peer)),
       isThatMode: (next !== 'cp' && next !== 'ca') || m.settings.consistency === next,
       handoffIsOff: next !== 'no-handoff' || !m.settings.hintedHandoff,
-      hasItsResult: next !== 'read-done' || m.operation?.outcome === 'ok',
+      hasItsResult: (next !== 'read-done' && next !== 'write-done') || m.operation?.outcome === 'ok',
     };
   },
   'coordinator-silent': ({ node, asked, hasAccepted, afterUs, next }, m) => ({

@@ -33,7 +33,16 @@ type ReplicaResponse = {
 };
 
 /** What a coordinator does, or why it does nothing, when replicas time out. */
-export type AfterTimeout = 'read-done' | 'cp' | 'ca' | 'no-handoff' | 'no-fallback' | 'read' | 'earlier-write' | 'hint';
+export type AfterTimeout =
+  | 'read-done'
+  | 'cp'
+  | 'ca'
+  | 'no-handoff'
+  | 'no-fallback'
+  | 'read'
+  | 'earlier-write'
+  | 'write-done'
+  | 'hint';
 
 const REJECTIONS = {
   'disk-full': 'the write because its disk is full',
@@ -228,6 +237,7 @@ function timedOutText(timeout: {
     ? `${nodesText(silent)} ${agree(silent, 'was', 'were')} cut off earlier and never responded`
     : `${nodesText(silent)} ${agree(silent, 'has', 'have')} not responded in ${timeSpanText(afterUs)}`;
   const tries = `${waited}, so ${node} tries ${nodesText(fallbacks.map((each) => (each === node ? 'itself' : each)))} instead.`;
+  const hints = `${waited}, so ${node} sends the write to ${nodesText(fallbacks)} as a hint.`;
 
   return {
     'read-done': `${waited}, but the read already has its result.`,
@@ -237,7 +247,12 @@ function timedOutText(timeout: {
     'no-fallback': `${waited}, and ${node} has no fallback to try.`,
     read: tries,
     'earlier-write': [`${waited} to the earlier write, so ${node} sends it to ${nodesText(fallbacks)}.`, tries],
-    hint: [`${waited}, so ${node} sends the write to ${nodesText(fallbacks)} as a hint.`, tries],
+    'write-done': [
+      `The write has succeeded, but ${waited}, so ${node} sends ${nodesText(fallbacks)} a hint.`,
+      hints,
+      tries,
+    ],
+    hint: [hints, tries],
   }[next];
 }
 
