@@ -120,6 +120,7 @@ export class RequestBeats {
   /** Records what the response's beat needs, for summarised requests too. */
   private track(request: StoryRequest, event: NodeEvent): void {
     if (event.kind === 'CoordinationStarted') {
+      if (request.coordinator !== undefined) request.laterResponders = [];
       request.coordinator = event.node;
       request.needed = event.needed;
       request.counted = 0;
@@ -130,9 +131,18 @@ export class RequestBeats {
     } else if (event.kind === 'StorePhaseStarted') {
       request.responders = [...event.held];
       request.counted = event.held.length;
-    } else if (event.kind === 'ReplicaAnswered' && !request.isDecided) request.responders.push(event.replica);
-    else if (event.kind === 'RequestAnswered') request.isDecided = true;
-    else if ((event.kind === 'ReplicaTimedOut' || event.kind === 'ReplicaRefused') && event.replacement !== undefined) {
+    } else if (event.kind === 'ReplicaAnswered') {
+      if (!request.isDecided) request.responders.push(event.replica);
+      if (event.node === request.coordinator) request.laterResponders?.push(event.replica);
+    } else if (event.kind === 'RequestAnswered') {
+      const { laterResponders = [], coordinator } = request;
+      const isOwnQuorum = event.node === coordinator && laterResponders.length >= Math.max(1, event.needed);
+      if (isOwnQuorum && event.op !== 'get') request.responders = laterResponders.slice();
+      request.isDecided = true;
+    } else if (
+      (event.kind === 'ReplicaTimedOut' || event.kind === 'ReplicaRefused') &&
+      event.replacement !== undefined
+    ) {
       request.targets.push({ node: event.replacement, standsInFor: event.replica });
       request.replacements.add(event.replacement);
     } else if (event.kind === 'VersionMinted') request.write = request.opening && this.describeVersion(event);

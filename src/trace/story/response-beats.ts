@@ -211,7 +211,7 @@ function describeWrite(request: StoryRequest, response: Response, facts: Cluster
     client: request.received.client,
     op,
     by: request.responders,
-    stragglers: stragglersOf(response, facts),
+    stragglers: request.laterResponders === undefined ? stragglersOf(response, facts) : [],
     quorum: quorumOf(request, needed),
   };
   const success: Sentence = {

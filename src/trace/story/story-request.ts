@@ -23,6 +23,8 @@ export interface StoryRequest {
   readonly replacements: Set<NodeId>;
   /** The replicas that have responded in the current phase. */
   responders: NodeId[];
+  /** Those that have responded to the latest coordinator, if the request has had several. */
+  laterResponders?: NodeId[];
   /** What each replica held when it responded to a read. */
   readonly returned: Map<NodeId, readonly Named[]>;
   /** A replica changed while the read was under way, so it may have read its disk before that. */
