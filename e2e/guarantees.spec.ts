@@ -47,7 +47,7 @@ test('the indicator says that replicas differ, and that a write is lost once all
   await expect(page.getByRole('region', { name: 'Guarantees' }).locator('[aria-live=polite]')).toContainText('lost');
   await indicator.click();
   await details(page)
-    .getByRole('button', { name: /no disk has it any more/ })
+    .getByRole('button', { name: /no member’s disk has it any more/ })
     .first()
     .click();
   await expect(page.getByText('You are viewing the past')).toBeVisible();

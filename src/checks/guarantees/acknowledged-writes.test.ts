@@ -121,7 +121,7 @@ describe('checkAcknowledgedWritesKept', () => {
         at: 2000,
         key: 'k',
         request: 'r1',
-        sentence: 'put r1 of k (n1:1) was acknowledged, but no disk has it any more',
+        sentence: 'put r1 of k (n1:1) was acknowledged, but no member’s disk has it any more',
       },
     ]);
   });

@@ -34,7 +34,7 @@ export function checkAcknowledgedWritesKept(run: Run): CheckResult {
         at,
         key,
         request,
-        sentence: `${op} ${request} of ${key} (${ids}) was acknowledged, but no disk has it any more`,
+        sentence: `${op} ${request} of ${key} (${ids}) was acknowledged, but no member’s disk has it any more`,
       },
     ];
   });

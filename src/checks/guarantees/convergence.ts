@@ -11,6 +11,9 @@ import type { CheckResult, Subject, Violation } from '../trace-model/verdict';
 export function checkConvergence(run: Run): CheckResult {
   const partiallyTraced = partiallyTracedNodes(run);
   const started = new Set(run.events.filter((event) => event.kind === 'NodeStarted').map(({ subject }) => subject));
+  // A wipe or a ring change can make replicas differ long after their last write.
+  const changedAt = run.events.findLast(({ kind }) => kind === 'DiskWiped' || kind === 'RingAdopted')?.at ?? 0;
+
   const examined: Subject[] = [];
   const violations = [...run.histories.values()].flatMap((history): readonly Violation[] => {
     const { key, primaries } = history;
@@ -19,7 +22,7 @@ export function checkConvergence(run: Run): CheckResult {
       (node) => history.held(node) !== undefined || !(partiallyTraced.has(node) || unread.includes(node)),
     );
     const held = known.flatMap((node) => history.held(node) ?? []);
-    const at = labTime(Math.max(0, ...held.map(({ since }) => since)));
+    const at = labTime(Math.max(changedAt, ...held.map(({ since }) => since)));
     if (held.length > 0) examined.push({ at, key });
     const differences = divergenceViolations(history, known, at, run.settings.consistency === 'cp');
     if (differences.length > 0 || unread.length === 0) return differences;

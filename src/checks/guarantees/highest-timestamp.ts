@@ -39,7 +39,7 @@ export function checkHighestTimestamp(run: Run): CheckResult {
     const [winner] = winners;
     const problem =
       winner === undefined
-        ? 'no disk has it or a write with a higher timestamp'
+        ? 'no member’s disk has it or a write with a higher timestamp'
         : `it is gone, and the higher timestamp of ${versionId(winner.dot)} had been purged before it was written`;
     return [{ at, key, request, sentence: `${op} ${request} of ${key} was acknowledged, but ${problem}` }];
   });

@@ -98,7 +98,7 @@ function ringChangedText(done: {
     remove: 'is no longer in the ring',
     replace: 'has taken its place in the ring',
   };
-  const total = copied === undefined ? '' : ` In all, ${countText(copied, 'key was', 'keys were')} copied.`;
+  const total = copied ? ` In all, ${countText(copied, 'key was', 'keys were')} copied.` : '';
   const text =
     moduloKeys === undefined
       ? `${subject} ${result[change.kind]}.${total}`
