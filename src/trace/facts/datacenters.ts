@@ -92,11 +92,12 @@ export function lacksWrites(
   const has = (write: VersionNode, node: NodeId) =>
     covers(holders.get(node)?.clock ?? [], write.dot) || isOnItsWay(write, node);
 
-  // An acknowledged write still matters if an unacknowledged one has replaced it. After a purge, clocks no longer show
+  // An acknowledged write still matters if only an unacknowledged one has replaced it. After a purge, clocks no longer show
   // who has had it.
   const held = [...new Set([...holders.keys()].flatMap(heldBy))];
   const replaced = purged.length > 0 ? [] : held.flatMap(({ acknowledged, parents }) => (acknowledged ? [] : parents));
-  return [...held, ...replaced.flatMap((id) => versions.get(id) ?? [])]
+  const isObsolete = (write: VersionNode) => held.some((other) => other.acknowledged && descendsFrom(other, write));
+  return [...held, ...replaced.flatMap((id) => versions.get(id) ?? []).filter((write) => !isObsolete(write))]
     .filter((write) => write.acknowledged && !write.purge && !deleteOf(write))
     .some((write) => nodes.filter((node) => has(write, node)).length < replicas);
 }

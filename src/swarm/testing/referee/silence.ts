@@ -30,7 +30,13 @@ function wentBackwards(read: Operation, end: Moment): boolean {
   const m = atEndOf(read, end);
   const earlier = m.operations.filter(({ op, key, endedAt }) => op === 'get' && key === m.key && endedAt < read.sentAt);
   const seen = earlier.flatMap((each) => returnedBy(each, m));
-  return seen.some(({ operation }) => operation.outcome === 'ok' && areAllOlder(returnedBy(read, m), operation));
+  const returned = returnedBy(read, m);
+
+  // To a client, one tombstone is the same as another.
+  const hasValue = ({ created }: Version) => created.value !== undefined;
+  return seen
+    .filter((version) => hasValue(version) || returned.some(hasValue))
+    .some(({ operation }) => operation.outcome === 'ok' && areAllOlder(returned, operation));
 }
 
 export function silenceClaims(
