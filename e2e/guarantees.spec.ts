@@ -104,6 +104,7 @@ test('“replicas agree” stays pending after a reload while a partition keeps 
 
   await page.keyboard.press('Escape');
   await showTab(page, 'Messages');
+  await page.getByRole('checkbox', { name: 'Details', exact: true }).check();
   await expect(page.locator('[data-stage]')).toContainText(/page reloaded.*6 links still cut/s);
 });
 

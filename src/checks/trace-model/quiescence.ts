@@ -90,33 +90,29 @@ const disturbsConvergence = ({ kind }: LabEvent): boolean =>
 
 const lastFaultAt = (events: readonly LabEvent[]): number => events.findLast(disturbsConvergence)?.at ?? 0;
 
-/** Reports a key that has not been read from all its home replicas after `since`, or after a write that missed one. */
+/**
+ * Reports a key that has not been read from all its home replicas after `since` and after its last write. A write can
+ * miss a replica, and with plain or truncated clocks it can leave different siblings on each.
+ */
 function unreadKeyReason(events: readonly LabEvent[], keys: readonly string[], since: number): CheckReason | undefined {
   const gets = new Map<string, string>();
   const read = new Set<string>();
-  /** The key of each write that has not reached all home replicas. */
-  const incomplete = new Map<string, string>();
 
   for (const event of events) {
     if (event.at < since) continue;
     if (event.kind === 'CoordinationStarted' && event.op === 'get') gets.set(event.request, event.key);
-    if (event.kind === 'VersionMinted') incomplete.set(event.request, event.key);
-    if (event.kind === 'ClockTruncated') {
-      // A replica may now keep a false sibling, which only a later read finds.
+    if (event.kind === 'VersionStored' && (event.cause === 'coordinated' || event.cause === 'replicated')) {
       read.delete(event.key);
       for (const [get, key] of gets) if (key === event.key) gets.delete(get);
     }
     if (event.kind !== 'RequestClosed') continue;
-    if (!event.replicas.every(({ state, role }) => role === 'primary' && state === 'acknowledged')) continue;
 
-    incomplete.delete(event.request);
     const key = gets.get(event.request);
-    if (key === undefined) continue;
-    read.add(key);
-    for (const [write, written] of incomplete) if (written === key) incomplete.delete(write);
+    const isComplete = event.replicas.every(({ state, role }) => role === 'primary' && state === 'acknowledged');
+    if (key !== undefined && isComplete) read.add(key);
   }
 
-  const key = keys.find((each) => !read.has(each) || [...incomplete.values()].includes(each));
+  const key = keys.find((each) => !read.has(each));
   return key === undefined ? undefined : { kind: 'key-unread', key };
 }
 

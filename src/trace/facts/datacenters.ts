@@ -92,8 +92,8 @@ export function lacksWrites(
   const has = (write: VersionNode, node: NodeId) =>
     covers(holders.get(node)?.clock ?? [], write.dot) || isOnItsWay(write, node);
 
-  // An acknowledged write still matters if only an unacknowledged one has replaced it. After a purge, clocks no longer show
-  // who has had it.
+  // An acknowledged write still matters if only an unacknowledged one has replaced it. After a purge, clocks no longer
+  // show who has had it.
   const held = [...new Set([...holders.keys()].flatMap(heldBy))];
   const replaced = purged.length > 0 ? [] : held.flatMap(({ acknowledged, parents }) => (acknowledged ? [] : parents));
   const isObsolete = (write: VersionNode) => held.some((other) => other.acknowledged && descendsFrom(other, write));

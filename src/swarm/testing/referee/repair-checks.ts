@@ -51,7 +51,9 @@ function lackedIn(dc: string, m: Moment): readonly Version[] {
   const isReplaced = ({ created }: Version) =>
     acknowledged.some((other) => hasSeen(other.created.context, created.dot));
   const isPurgedOn = (node: NodeId, write: Version) =>
-    purgesOn(node, write, m).some(({ at }) => m.with({ at }).hasSeen(node, write));
+    purgesOn(node, write, m).some(({ at }) => m.with({ at }).hasSeen(node, write)) && !isUndoneOn(node, write);
+  const isUndoneOn = (node: NodeId, { created }: Version) =>
+    m.replica(node).some((set) => set?.siblings.some(({ dot }) => hasSeen(created.context, dot)));
 
   return acknowledged.filter(
     (write) =>
