@@ -114,7 +114,10 @@ describe('the guarantees', () => {
       state: 'lost',
       because: '3 disks were lost or damaged, enough to lose a write with W = 2',
     });
-    expect(kept?.moments[0]).toMatchObject({ key: 'k', sentence: expect.stringContaining('no member’s disk has it any more') });
+    expect(kept?.moments[0]).toMatchObject({
+      key: 'k',
+      sentence: expect.stringContaining('no member’s disk has it any more'),
+    });
     await lab.close();
   });
 });
