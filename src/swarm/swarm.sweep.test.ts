@@ -94,6 +94,10 @@ describe('regressions found by randomised testing', () => {
     expect(runSeed(28, { operations: OPERATIONS }).findings).toEqual([]);
   });
 
+  it('an entry node that takes over does not wait for the slow fallback that it duplicates (seed 50088; rule 46)', () => {
+    expect(runSeed(50088, { operations: 300 }).findings).toEqual([]);
+  });
+
   it('all nodes mark a dead node down, even if some did so before its last heartbeat (seed 1153; rule 23)', () => {
     expect(findingsOfSavedPlan(1153)).toEqual([]);
   });

@@ -20,6 +20,8 @@ export interface Attempt {
   /** The nodes that did not accept the forwarded write in time. */
   readonly silentCoordinators: NodeId[];
   readonly timedOut: NodeId[];
+  /** If the entry node coordinates: the targets for the home replica that it stands in for. They count as one with it. */
+  duplicates: readonly NodeId[];
   /** When each of the `silentCoordinators` timed out. */
   readonly forwardTimeoutsAt: number[];
   /** By coordinator: when its replicas timed out. */
@@ -38,11 +40,17 @@ export const beginAttempt = (received: ReceivedEvent, entry: NodeId, history: Cl
   forwardedAt: received.at,
   silentCoordinators: [],
   timedOut: [],
+  duplicates: [],
   forwardTimeoutsAt: [],
   replicaTimeoutsAt: new Map(),
   rejections: new Map(),
   queuedUs: new Map(),
 });
+
+function duplicatesIn({ node: coordinator, targets }: EventOf<'CoordinationStarted'>): readonly NodeId[] {
+  const owner = targets.find(({ node }) => node === coordinator)?.standsInFor;
+  return targets.flatMap(({ node, standsInFor = node }) => (node !== coordinator && standsInFor === owner ? node : []));
+}
 
 /** REQUIRES: the event belongs to the attempt's request. */
 export function advanceAttempt(attempt: Attempt, event: LabEvent, history: ClusterHistory): void {
@@ -65,6 +73,8 @@ export function advanceAttempt(attempt: Attempt, event: LabEvent, history: Clust
     case 'RequestRefused':
       if (event.node === attempt.entry) setCoordinator(attempt.entry);
       else if (event.node === attempt.coordinator) setCoordinator(attempt.coordinator);
+      if (event.kind === 'CoordinationStarted' && event.node === attempt.entry)
+        attempt.duplicates = duplicatesIn(event);
       break;
     case 'ReplicaTimedOut':
       if (event.node === attempt.coordinator) attempt.timedOut.push(event.replica);

@@ -147,12 +147,12 @@ function replicaException(failure: Failure): Exception | undefined {
 
 /** Returns why a working node was allowed to reject the request or respond late, if it did. */
 function responseException(failure: Failure, sender: NodeId, node: NodeId): Exception | undefined {
-  const { rejections, timedOut, silentCoordinators, answered } = failure;
+  const { rejections, timedOut, silentCoordinators, duplicates, answered } = failure;
   if (rejections.get(node) === 'outdated-ring') return 'ring-change';
 
   const foundNoCoordinator = COORDINATOR_REJECTIONS.includes(answered.reasonData?.code ?? '');
-  // An entry node that coordinates stands in for the first silent replica, and the two then count as one.
-  const replaced = sender === failure.entry ? silentCoordinators.slice(0, 1) : [];
+  // An entry node that takes over stands in for a silent node, and then does not wait for that node's timeout.
+  const replaced = duplicates.filter((duplicate) => silentCoordinators.includes(duplicate));
   const late = foundNoCoordinator ? silentCoordinators : [...timedOut, ...replaced];
   if (!late.includes(node) && !ranOutOfTime(failure)) return undefined;
 
