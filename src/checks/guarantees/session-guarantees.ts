@@ -2,7 +2,7 @@
 // than what the same client has read or written. A client is identified by the node it contacts. `ap` mode guarantees
 // neither (rule 17).
 import type { NodeId, RequestId } from '../../base/ids';
-import { versionId } from '../../trace/events/causality';
+import { covers, versionId } from '../../trace/events/causality';
 import type { Dot, EventOf, ResponseEvent } from '../../trace/events/event';
 import { isLater } from '../trace-model/ancestry';
 import { deletedByPurgedTombstoneTest } from '../trace-model/key-history';
@@ -29,10 +29,8 @@ export function checkReadYourWrites(run: Run): CheckResult {
   });
 }
 
-function checkSessionGuarantee(
-  { events, histories, settings }: Run,
-  learns: (response: ResponseEvent) => readonly Dot[],
-): CheckResult {
+function checkSessionGuarantee(run: Run, learns: (response: ResponseEvent) => readonly Dot[]): CheckResult {
+  const { events, histories, settings } = run;
   const clients: Clients = { known: new Map(), atCall: new Map() };
   const violations: Violation[] = [];
   const examined: Subject[] = [];
@@ -46,7 +44,8 @@ function checkSessionGuarantee(
     if (event.op === 'get' && called.known.size > 0) {
       examined.push(event);
       const isForgotten = deletedByPurgedTombstoneTest(settings, histories.get(event.key));
-      violations.push(...staleReadViolations(called.known, event, settings.consistency === 'cp', isForgotten));
+      const isMissed = (dot: Dot) => misses(run, event, dot) && !isForgotten(dot);
+      violations.push(...staleReadViolations(called.known, event, isMissed));
     }
     recordKnownDots(clients, called.client, event, learns(event));
   }
@@ -76,20 +75,28 @@ function recordKnownDots(
 const returnedDots = ({ op, siblings }: ResponseEvent): readonly Dot[] =>
   op === 'get' ? (siblings ?? []).map(({ dot }) => dot) : [];
 
-function staleReadViolations(
-  known: SessionState,
-  response: ResponseEvent,
-  isRegister: boolean,
-  isForgotten: (dot: Dot) => boolean,
-): readonly Violation[] {
-  const { at, node, key, request, context, siblings } = response;
-  const covered = new Map(context.map(({ actor, counter }) => [actor, counter]));
+function misses({ settings, histories, requests }: Run, { key, context, siblings }: ResponseEvent, dot: Dot): boolean {
   // In `cp` mode, compare with the returned version, because the read's context may have been truncated.
   const [shown] = siblings ?? [];
-  const isMissedByRead = (dot: Dot): boolean =>
-    isRegister && shown !== undefined ? isLater(dot, shown.dot) : (covered.get(dot.actor) ?? 0) < dot.counter;
+  if (settings.consistency === 'cp' && shown !== undefined) return isLater(dot, shown.dot);
+  if (!covers(context, dot)) return true;
+  if (settings.conflicts !== 'last-write-wins' || shown === undefined) return false;
+
+  // The context also covers a write that lost to the timestamp of one that had ended before it began.
+  const [winner, loser] = [shown.dot, dot].map(({ actor, counter }) => {
+    const [version] = histories.get(key)?.ancestry.versionsBetween(actor, counter - 1, counter) ?? [];
+    return version && requests.get(version.request);
+  });
+  return winner?.answered?.outcome === 'ok' && loser !== undefined && winner.answered.at < loser.received.at;
+}
+
+function staleReadViolations(
+  known: SessionState,
+  { at, node, key, request }: ResponseEvent,
+  isMissed: (dot: Dot) => boolean,
+): readonly Violation[] {
   return [...known]
-    .filter(([actor, { counter }]) => isMissedByRead({ actor, counter }) && !isForgotten({ actor, counter }))
+    .filter(([actor, { counter }]) => isMissed({ actor, counter }))
     .slice(0, 1)
     .map(([actor, { counter, by }]) => ({
       at,

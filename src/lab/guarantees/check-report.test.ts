@@ -74,6 +74,17 @@ describe('the report gives the reason that applied', () => {
     expect(text).toContain('Resurrected: a deleted value of k came back');
   });
 
+  it('for a write that its own client cannot read, because an older one has the timestamp of a fast clock', async () => {
+    const lab = await create({ nodes: 3, conflicts: 'last-write-wins' });
+    await lab.setClock('n1', { offsetMs: 5000 });
+    await lab.put('k', 'old', { via: 'n1' });
+    await lab.whenIdle();
+    await lab.put('k', 'new', { via: 'n2' });
+    await lab.get('k', { via: 'n2' });
+
+    expect(await reportOf(lab)).toContain('read-your-writes (rule 18): does not hold');
+  });
+
   it.each(['siblings', 'last-write-wins'] as const)('for three wiped disks with %s', async (conflicts) => {
     const lab = await create({ nodes: 3, conflicts });
     await lab.put('k', 'v', { w: 2 });
