@@ -77,9 +77,12 @@ describe('when nodes are dead (rule 32)', { tags: 'long' }, () => {
 
   it('a joining node reports that its seed node does not respond, and uses another seed after a restart', async () => {
     const lab = await create(QUIET, { seed: 1 });
+    const warnings: string[] = [];
+    lab.on('warning', (message) => warnings.push(message));
     const name = await lab.addNode();
     await lab.kill('n1');
     await lab.runFor(10_000);
+    expect(warnings[0]).toMatch(/other members\. The ring change is delayed because n1 is down\.$/);
     expect(lab.view('ring').waits).toMatch(/^n6 has no response from its seed node, n1/);
     await lab.kill(name);
     await lab.start(name);

@@ -90,9 +90,12 @@ export class RingChangeWarnings {
       if (event.kind !== 'RingChangeWaits' || event.change === undefined) continue;
       const name = changeKey(event.change);
       if (this.#begun.has(name)) continue; // the change has begun, so waiting for its data transfer is normal
+
+      const isVote = event.reasonData?.code !== 'awaiting-contact';
+      const rule = isVote ? ' A node that is down, or has lost its disk, has no vote on the ring.' : '';
       this.warnings.warnOnce(
         `ring ${name} at ${event.node}`, // warn per node: a member may know the cause, while a joining node only sees no response
-        `${describeRingEvent(event)}. A node that is down, or has lost its disk, has no vote on the ring.${ringWaitNote(this.latestView())}`,
+        `${describeRingEvent(event)}.${rule}${ringWaitNote(this.latestView())}`,
       );
     }
   }
