@@ -132,6 +132,7 @@ export const run: SubcommandMain = async (args, { usage }) => {
   const story = values.story ? storyOf(lab) : undefined;
   if (values.check) await finishPendingWork(lab);
   const report = values.check ? checkLab(lab) : undefined;
+  const checkedUntil = lab.now();
   const bug = await describeFailedAssertion(lab);
   if (bug !== undefined) console.error(bug);
   await lab.close();
@@ -161,7 +162,13 @@ export const run: SubcommandMain = async (args, { usage }) => {
     );
     process.exitCode = 1;
   }
-  if (report !== undefined && !values.json) for (const line of formatCheckReport(report)) console.log(line);
+  if (report === undefined || values.json) return;
+
+  if (checkedUntil > now)
+    console.log(
+      `The run went on until ${(checkedUntil / 1000).toFixed(3)} ms for pending work. The checks include that time.`,
+    );
+  for (const line of formatCheckReport(report)) console.log(line);
 };
 
 /** Waits until the cluster is idle. Traffic that would never end is stopped first. */

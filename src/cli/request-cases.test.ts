@@ -40,6 +40,7 @@ test('requests that hang for ever are counted, and the verdict is not clean', { 
   const output = await outputOf('hung-requests', '--story', '--check');
   expect(output).toMatch(/load1: 81 requests.*11 ok.*70 unanswered/);
   expect(output).toContain('examined 11 requests; left out 70 (no response came, because n2 was paused)');
+  expect(output).toMatch(/The run went on until 12\d{4}\.\d+ ms for pending work/);
   expect(output).toMatch(/Inconclusive: 70 of 81 requests never got a response[^\n]*$/);
 });
 
