@@ -7,7 +7,7 @@ import type { Run } from '../../checks/trace-model/run';
 import type { Verdict, Violation } from '../../checks/trace-model/verdict';
 import { LAB } from '../../trace/events/event';
 import { diagnoseRead } from '../../trace/facts/read-diagnosis';
-import { fateOfWrite, lostWrites } from '../../trace/facts/write-fate';
+import { fateOfWrite, KeyFates, lostWrites } from '../../trace/facts/write-fate';
 import { recordsIn } from '../../trace/projections/all-records';
 import { endedRecord } from '../../trace/projections/records';
 import { missOf, obstacleText } from '../../trace/story/anomaly-text';
@@ -44,9 +44,12 @@ export function summariseChecks(
   const stale: StaleRead[] = [];
   const events = sessions.flatMap((session) => session.events);
   const late: (LateAttempt & { key: string })[] = [];
+  const resurrected = new Set(findResurrections(events).map(({ key }) => key));
   const { records, view } = recordsIn(events, (event, current) => {
     const record = endedRecord(current.records);
     if (record?.missed !== undefined) stale.push(staleReadOf(record, current));
+    if (event.kind === 'TombstoneReaped' && event.because === 'grace-only' && isDeleteUndone(current, event.key))
+      resurrected.add(event.key);
     if (event.kind !== 'VersionMinted') return;
 
     const attempt = lateAttemptOf(current, event);
@@ -55,7 +58,7 @@ export function summariseChecks(
   const attempts = late.toSorted((a, b) => Number(b.isRepeat) - Number(a.isRepeat));
 
   const writes = lossesOf(view, lost);
-  const keys = [...new Set(findResurrections(events).map(({ key }) => key))];
+  const keys = [...resurrected];
   const backward = records.flatMap((record) =>
     record.wentBack ? { ...nameOf(record), earlier: record.wentBack.request } : [],
   );
@@ -78,6 +81,15 @@ export function summariseChecks(
 const ifAny = ({ length }: readonly unknown[], statement: SummaryStatement) => (length > 0 ? [statement] : []);
 
 const nameOf = ({ op, request, key }: RequestRecord): RequestName => ({ op, request, key });
+
+/** A replica that never got the delete makes its value current again, even if it sends that value to no other node. */
+function isDeleteUndone(view: FactView, key: string): boolean {
+  const fates = new KeyFates(view, key);
+  return fates.state.siblings.some((version) => {
+    const fate = fates.of(version);
+    return (fate?.kind === 'current' || fate?.kind === 'sibling') && fate.undoes?.purge !== undefined;
+  });
+}
 
 function staleReadOf(record: RequestRecord, view: FactView): StaleRead {
   const read = view.requests.recent.get(record.request);

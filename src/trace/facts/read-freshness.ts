@@ -44,11 +44,13 @@ export function judgeRead(
 ): Pick<RequestRecord, 'missed' | 'wentBack'> {
   const { request, key, context, at, siblings = [] } = response;
   const versionOf = ({ dot }: { readonly dot: Dot }) => view.versions.get(key)?.versions.get(versionId(dot));
+  const hasOnlyOlder = (write: AcknowledgedWrite) =>
+    siblings.every((sibling) => (versionOf(sibling)?.mintedAt ?? at) < (versionOf(write)?.mintedAt ?? 0));
   const newestMissed = (all: readonly AcknowledgedWrite[]) => {
     // To a client, the version that another attempt of a write made is that write.
-    const writes = all.filter(
-      (write) => !siblings.some((sibling) => isSameWrite(versionOf(sibling), versionOf(write))),
-    );
+    const writes = all
+      .filter((write) => !siblings.some((sibling) => isSameWrite(versionOf(sibling), versionOf(write))))
+      .filter((write) => !write.isTruncated || hasOnlyOlder(write));
     return newestMissedWrite(context, withoutOutdated(writes, response, view)) ?? undoneWrite(writes, response, view);
   };
 

@@ -11,6 +11,8 @@ export interface AcknowledgedWrite {
   readonly request: RequestId;
   readonly dot: Dot;
   readonly at: LabTime;
+  /** A truncated clock has dropped its actor, so a context that lacks it may still have seen it. */
+  readonly isTruncated?: true;
 }
 
 /** For each key, every actor's last acknowledged write. The lists are immutable. */
@@ -24,26 +26,16 @@ export function recordAcknowledgedWrite(known: Acknowledged, key: string, write:
   setBounded(known, key, [...others, write], MAX_KEYS);
 }
 
-/** Forgets writes removed by a tombstone purge or clock truncation: reads need not return them. */
+/** Forgets the writes of a key whose tombstone is purged, and marks those that a truncated clock no longer shows. */
 export function dropObsoleteWrites(known: Acknowledged, event: LabEvent): void {
-  switch (event.kind) {
-    case 'TombstoneReaped':
-      known.delete(event.key);
-      return;
-    case 'ClockTruncated':
-      removeWrites(known, event.key, ({ dot }) => event.dropped.some(({ actor }) => actor === dot.actor));
-      return;
-    default:
-  }
-}
+  if (event.kind === 'TombstoneReaped') known.delete(event.key);
+  if (event.kind !== 'ClockTruncated') return;
 
-function removeWrites(known: Acknowledged, key: string, gone: (write: AcknowledgedWrite) => boolean): void {
-  const writes = known.get(key);
-  if (writes?.some(gone) === true)
-    known.set(
-      key,
-      writes.filter((write) => !gone(write)),
-    );
+  const isDropped = ({ dot }: AcknowledgedWrite) => event.dropped.some(({ actor }) => actor === dot.actor);
+  const writes = known
+    .get(event.key)
+    ?.map((write) => (isDropped(write) ? { ...write, isTruncated: true as const } : write));
+  if (writes !== undefined) known.set(event.key, writes);
 }
 
 /** Returns the newest write in `expected` that `context` does not cover, or undefined if the read saw them all. */

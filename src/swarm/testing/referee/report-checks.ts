@@ -31,6 +31,18 @@ function lostDisksClaims({ removed, abandoned, damaged }: LostDisks, m: Moment):
   };
 }
 
+/** Whether a disk had a value of the key after a purge, although that value is older than the purge. */
+const hasOutlivedItsDelete = (m: Moment): boolean =>
+  m
+    .events('TombstoneReaped', 0)
+    .some(
+      ({ key, at }) =>
+        key === m.key &&
+        m.versions
+          .filter(({ created }) => created.value !== undefined && created.at < at)
+          .some((version) => m.nodes.some((node) => m.holds(node, version, at))),
+    );
+
 /** Whether this was true at some time during the attempt. */
 function hasCause(cause: FailureCause, end: Moment): boolean {
   const { via, received } = end.attempt ?? {};
@@ -163,7 +175,10 @@ export const SUMMARY_CHECKS: Checks<SummaryStatement> = {
   'attempts-late': ({ attempts }, m) =>
     ofAll(attempts, (attempt) => lateAttemptClaims(attempt, m.with({ key: attempt.key }))),
   'values-resurrected': ({ keys }, m) =>
-    ofAll(keys, (key) => REASON_CHECKS['grace-only-purge']({ kind: 'grace-only-purge' }, m.with({ key }))),
+    ofAll(keys, (key) => ({
+      ...REASON_CHECKS['grace-only-purge']({ kind: 'grace-only-purge' }, m.with({ key })),
+      hasOutlivedItsDelete: hasOutlivedItsDelete(m.with({ key })),
+    })),
   'reads-stale': ({ reads }, m) =>
     ofAll(reads, (read) => {
       const end = atEndOf(operationOf(read, m), m);
