@@ -67,6 +67,21 @@ it.each(['ap', 'cp'] as const)(
   60_000,
 );
 
+it('puts each client on the side of its node', async () => {
+  const lab = await create({ antiEntropy: false }, { seed: 1 });
+  await lab.partition([['n1', 'n2']]);
+  await lab.client('phone').put(KEY, 'pen', { via: 'n1' });
+  await lab.client('laptop').put(KEY, 'ink', { via: 'n4' });
+
+  const [, story] = diagramsOf(lab);
+  const names = story?.lanes.map(({ name }) => name) ?? [];
+  expect([names.slice(0, 2), names.slice(-3)]).toEqual([
+    ['laptop', expect.stringMatching(/n[345]/)],
+    ['n1', 'n2', 'phone'],
+  ]);
+  await lab.close();
+});
+
 it('keeps the roles with Details, and draws the wall only while the partition lasts', async () => {
   const lab = await create({ antiEntropy: false }, { seed: 1 });
   await lab.put(KEY, 'pen', { via: 'n1', w: 3 });

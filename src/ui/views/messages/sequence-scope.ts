@@ -107,21 +107,14 @@ export function withSides(sequence: Sequence, request: RequestId, viewAt: (index
   );
   if (order.length < 2 || isCrossed) return sequence;
 
-  const sided = nodes.map((lane) => ({ ...lane, side: Math.max(0, order.indexOf(sideOf(lane.id))) }));
-  return {
-    ...sequence,
-    partition,
-    lanes: withClients(
-      lanes,
-      sided.sort((a, b) => a.side - b.side),
-    ),
+  // A client is on the side of the last node that it sent a request to before the partition ended, or else of its first.
+  const nodeOf = ({ id, isClient }: Lane) => {
+    const sent = isClient ? arrows.filter(({ from }) => from === id) : [];
+    return (sent.findLast(({ start }) => start.index < partition.to) ?? sent[0])?.to ?? id;
   };
-}
-
-/** The first client is on the left and later ones are on the right, near the nodes that they involved. */
-function withClients(lanes: readonly Lane[], nodes: readonly Lane[]): readonly Lane[] {
-  const clients = lanes.filter(({ isClient }) => isClient);
-  return [...clients.slice(0, 1), ...nodes, ...clients.slice(1)];
+  const sided = lanes.map((lane) => ({ ...lane, side: Math.max(0, order.indexOf(sideOf(nodeOf(lane)))) }));
+  const isOutside = ({ isClient, side }: (typeof sided)[number]) => (isClient ? (side === 0 ? -1 : 1) : 0);
+  return { ...sequence, partition, lanes: sided.sort((a, b) => a.side - b.side || isOutside(a) - isOutside(b)) };
 }
 
 /** True for a crash or pause that has not ended before the trace index. */
@@ -143,12 +136,15 @@ function withLanes(items: readonly Item[], from: number, view: FactView, subject
     const role = [view.nodes.get(nodeId(id))?.dc, subject && roleOf(nodeId(id), subject, view)];
     return { id, name: id, isClient: false, role: role.filter(Boolean).join(' · ') };
   });
+
+  // The first client is on the left and later ones are on the right, near the nodes that they involved.
+  const clients = lanes.filter(({ isClient }) => isClient);
   const nodes = lanes.filter(({ isClient }) => !isClient);
   const dcOf = ({ id }: Lane) => view.nodes.get(nodeId(id))?.dc;
   const dcs = nodes.map(dcOf);
   nodes.sort((a, b) => dcs.indexOf(dcOf(a)) - dcs.indexOf(dcOf(b)));
   return {
-    lanes: withClients(lanes, nodes),
+    lanes: [...clients.slice(0, 1), ...nodes, ...clients.slice(1)],
     items: items.filter((item) => lanesOf(item).every((lane) => ids.has(lane))),
     from,
   };
