@@ -47,7 +47,12 @@ export function versionsHeadline(facts: KeyFacts, staleRead?: StaleRead): Versio
   const newest = [...key.versions.values()].findLast(
     (one) => one.acknowledged !== undefined || summary.siblings.includes(one),
   );
-  if (newest !== undefined && fates.get(newest.id)?.kind === 'lost') return { kind: 'lost', version: newest };
+  // The loss of an earlier write stays the headline until the key is written again.
+  const lost = [...key.versions.values()].findLast((one) => {
+    const fate = one.acknowledged && fates.get(one.id);
+    return fate?.kind === 'lost' && (one === newest || (fate.loss?.at ?? 0) >= (newest?.mintedAt ?? 0));
+  });
+  if (lost !== undefined) return { kind: 'lost', version: lost };
 
   const [current] = summary.siblings;
   if (current === undefined) return { kind: 'gone', version: newest };

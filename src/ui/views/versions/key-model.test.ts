@@ -122,6 +122,17 @@ describe('the explanation of a key’s versions', () => {
     await lab.close();
   });
 
+  it('names a lost write although a later, concurrent one survives', async () => {
+    const { lab, model } = await open(QUIET);
+    await lab.partition([['n1']]);
+    await lab.put('k', 'pen', { via: 'n1', w: 1 });
+    await lab.put('k', 'ink', { via: 'n2' });
+    await lab.wipe('n1');
+    expect(story(model())).toMatchObject({ headline: 'An acknowledged write of {key} is lost' });
+    expect(story(model()).detail).toMatch(/^D1 is lost/);
+    await lab.close();
+  });
+
   it('says what became of each write, and that a read missed a lost one', async () => {
     const { lab, model } = await open(QUIET);
     for (const value of ['pen', 'ink']) await lab.client('phone').put('k', value, { via: 'n1', w: 3 });
