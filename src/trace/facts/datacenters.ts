@@ -1,6 +1,7 @@
 // Facts about whole datacenters: their nodes, the links between them, which are cut off, and what they lack.
 import { defaultLink } from '../../base/default-link';
 import type { NodeId } from '../../base/ids';
+import { sharedRing } from '../../protocol/ring/shared-ring';
 import { covers } from '../events/causality';
 import type { LinkSettings } from '../events/event';
 import type { ClusterView, FactView, MessageView, VersionNode } from '../views/views';
@@ -61,9 +62,6 @@ export function isUnreachable(view: Cluster, dc: string): boolean {
   return !hasLiveNode(view, dc) || others.some(isCutFrom);
 }
 
-/** A `ReplicatePut` that is not lost, and to which its replica has not responded. */
-export type TravellingWrite = Pick<MessageView, 'request' | 'from' | 'to'>;
-
 /**
  * Whether one of the key's replicas in the datacenter lacks an acknowledged write that still matters and is not on its
  * way there.
@@ -72,19 +70,22 @@ export function lacksWrites(
   view: Cluster & Pick<FactView, 'versions'>,
   dc: string,
   key: string,
-  travelling: readonly TravellingWrite[],
+  travelling: readonly MessageView[],
 ): boolean {
   const { holders, versions } = view.versions.get(key) ?? {};
-  if (holders === undefined || versions === undefined) return false;
+  const { settings } = view.cluster;
+  if (holders === undefined || versions === undefined || settings === undefined) return false;
 
   const nodes = nodesOfDatacenter(view, dc).filter((node) => !isGone(view, node));
   const heldBy = (node: NodeId) => holders.get(node)?.holds.flatMap((id) => versions.get(id) ?? []) ?? [];
   const purged = [...versions.values()].filter(({ purge }) => purge);
   const deleteOf = (version: VersionNode) =>
-    purged.find((tombstone) => outranks(tombstone, version, view.cluster.settings) ?? descendsFrom(tombstone, version));
+    purged.find((tombstone) => outranks(tombstone, version, settings) ?? descendsFrom(tombstone, version));
   if (nodes.some((node) => heldBy(node).some((version) => deleteOf(version)?.acknowledged))) return true;
 
-  const replicas = view.cluster.settings?.replicasPerDc?.[dc] ?? 0;
+  // A node that is still joining serves no read, whatever it has received.
+  const ring = sharedRing(settings, view.ring.changes);
+  const replicas = ring.preference(ring.tokenOf(key), settings.n).filter((node) => nodes.includes(node));
   const isOnItsWay = (write: VersionNode, node: NodeId) =>
     travelling.some(
       ({ request, from, to }) => request === write.request && to === node && !obstacleBetween(view, from, to),
@@ -99,17 +100,15 @@ export function lacksWrites(
   const isObsolete = (write: VersionNode) => held.some((other) => other.acknowledged && descendsFrom(other, write));
   return [...held, ...replaced.flatMap((id) => versions.get(id) ?? []).filter((write) => !isObsolete(write))]
     .filter((write) => write.acknowledged && !write.purge && !deleteOf(write))
-    .some((write) => nodes.filter((node) => has(write, node)).length < replicas);
+    .some((write) => replicas.some((node) => !has(write, node)));
 }
 
 const MAX_COMPARED_KEYS = 2000;
 
 /** Counts the keys for which each datacenter `lacksWrites`. Empty if the trace may lack writes, or has too many keys. */
 export function countLackedKeys(view: ClusterView, dcs: readonly string[]): ReadonlyMap<string, number> {
-  const { versions, loads, nodes } = view;
-  const isUntraced =
-    [...loads.all.values()].some(({ plan }) => plan.trace !== 'all') ||
-    [...nodes.values()].some(({ hasMoreKeys }) => hasMoreKeys);
+  const { versions, cluster, nodes } = view;
+  const isUntraced = cluster.untracedPrefixes.length > 0 || [...nodes.values()].some(({ hasMoreKeys }) => hasMoreKeys);
   if (isUntraced || versions.size > MAX_COMPARED_KEYS) return new Map();
 
   const travelling = travellingWrites(view);
@@ -117,14 +116,17 @@ export function countLackedKeys(view: ClusterView, dcs: readonly string[]): Read
   return new Map(dcs.map((dc) => [dc, keys.filter((key) => lacksWrites(view, dc, key, travelling)).length]));
 }
 
-function travellingWrites({ messages: { inFlight, ended }, nodes }: ClusterView): readonly TravellingWrite[] {
-  // A write that was sent before its replica last stopped or started is lost.
+/** Returns each `ReplicatePut` that is not lost, and to which its replica has not responded. */
+export function travellingWrites({ messages, nodes }: Pick<ClusterView, 'messages' | 'nodes'>): readonly MessageView[] {
+  // A write is lost if its replica is down, or has started since it was sent.
   const isAlive = ({ to, sentAt, end }: MessageView) =>
-    (end === undefined || end.how === 'delivered') && sentAt >= (nodes.get(to)?.since ?? 0);
+    (end === undefined || end.how === 'delivered') &&
+    !isDown({ nodes }, to) &&
+    sentAt >= (nodes.get(to)?.startedAt ?? 0);
 
   // A response ends after the write that it answers, so each write is met before its response.
   const writes = new Map<string, MessageView>();
-  for (const message of [...ended, ...inFlight.values()]) {
+  for (const message of [...messages.ended, ...messages.inFlight.values()]) {
     const { type, request, from, to } = message;
     if (type === 'ReplicatePut' && isAlive(message)) writes.set(`${request} ${to}`, message);
     else if (request !== undefined && type !== 'ExtendTimeout') writes.delete(`${request} ${from}`);

@@ -7,7 +7,7 @@ import { CutMatrix } from '../views/cut-matrix';
 import type { ClusterView, LinksView, NodeView } from '../views/views';
 
 /** The fields of a node that describe no fault. */
-type Neutral = 'node' | 'reason' | 'crashCode' | 'since' | 'capacity' | 'rack' | 'dc' | 'incarnation';
+type Neutral = 'node' | 'reason' | 'crashCode' | 'since' | 'startedAt' | 'capacity' | 'rack' | 'dc' | 'incarnation';
 type Observed = 'keys' | 'hasMoreKeys' | 'hintsHeld' | 'hasUnreadImport' | 'selfDoubt' | 'service';
 
 /** For every other field, the lasting fault that it shows, if any. */

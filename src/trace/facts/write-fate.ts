@@ -277,6 +277,9 @@ export class KeyFates {
   }
 
   private asMissing(version: VersionNode, gone: readonly NodeId[]): Finding | undefined {
+    // An untraced request may have copied the version to another node.
+    if (this.view.cluster.untracedPrefixes.some((prefix) => this.name.startsWith(prefix))) return undefined;
+
     const own = this.lossOf(version, gone);
     const isUnread = (node: NodeId) => this.view.nodes.get(node)?.hasUnreadImport && !isGone(this.view, node);
     if (own?.loss.how === 'imported' && own.loss.nodes.some(isUnread)) return undefined; // the import may hold it

@@ -10,11 +10,21 @@ export type ClusterState = Mutable<ClusterInfoView>;
 export const DISTINCT_NUMBERS = 12;
 
 export const clusterProjection: Projection<ClusterState> = {
-  initial: () => ({ settings: undefined, seed: 0, session: 0, firstSession: 0, everyNode: [], numbers: new Map() }),
+  initial: () => ({
+    settings: undefined,
+    seed: 0,
+    session: 0,
+    firstSession: 0,
+    everyNode: [],
+    numbers: new Map(),
+    untracedPrefixes: [],
+  }),
   copy: (state) => ({ ...state }),
   weight: () => 4,
   apply(state: ClusterState, event: LabEvent, { nodes }: ClusterView): void {
     if (event.kind === 'NodeAdded') assignColourNumbers(state, [event.subject], nodes.keys());
+    if (event.kind === 'LoadStarted' && event.trace !== 'all')
+      state.untracedPrefixes = [...new Set([...state.untracedPrefixes, event.prefix])];
     if (event.kind !== 'LabOpened') return;
     state.settings = event.settings;
     state.seed = event.seed;

@@ -46,6 +46,7 @@ function applyLabEvent(state: NodesState, event: LabEvent, whole: ClusterView): 
         state: 'live',
         reason: undefined,
         since: at,
+        startedAt: at,
         incarnation,
         selfDoubt: false,
         paused: false,

@@ -28,14 +28,16 @@ export class ClusterFacts {
   private readonly obstacles = new Map<string, ReadonlyMap<NodeId, Obstacle>>();
   /** Cached until the next fault. */
   private healthy: boolean | undefined;
-  /** False once a load has written without tracing, because the replicas' contents are then unknown. */
-  isFullyTraced: boolean;
 
   /** `start` is the view before the first event, if that is not the beginning of the run. */
   constructor(start?: ClusterView) {
     this.tracker = new FactTracker(start, ['loads', 'traffic']);
     this.view = this.tracker.view;
-    this.isFullyTraced = [...this.view.loads.all.values()].every(({ plan }) => plan.trace === 'all');
+  }
+
+  /** False once a load has run without tracing, because the replicas' contents are then unknown. */
+  get isFullyTraced(): boolean {
+    return this.view.cluster.untracedPrefixes.length === 0;
   }
 
   get settings(): Settings | undefined {
@@ -89,7 +91,6 @@ export class ClusterFacts {
   apply(event: NodeEvent): void {
     this.tracker.apply(event);
     if (String(event.node) === 'lab' || 'subject' in event || event.kind === 'RingAdopted') this.healthy = undefined;
-    if (event.kind === 'LoadStarted') this.isFullyTraced &&= event.trace === 'all';
     if (event.kind !== 'VersionMinted' || this.isHealthy) return;
     const home = this.view.requests.recent.get(event.request)?.preference ?? [];
     const obstacles = new Map(home.map((node) => [node, obstacleBetween(this.view, event.node, node)]));

@@ -1,8 +1,10 @@
 // Beats for what a datacenter missed while it was unreachable, and for how it caught up. It gets no hints (rule 42).
 import type { LabTime, MessageId } from '../../base/ids';
 import type { LabEvent, StoreCause } from '../events/event';
-import { isUnreachable, lacksWrites, nodesOfDatacenter } from '../facts/datacenters';
-import { changesFaults, isDown } from '../facts/faults';
+import { isUnreachable, lacksWrites, nodesOfDatacenter, travellingWrites } from '../facts/datacenters';
+import { changesFaults } from '../facts/faults';
+import { messagesProjection } from '../projections/messages';
+import type { MessageView } from '../views/views';
 import type { BeatList } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
 import type { Mechanism } from './statements/repair-statements';
@@ -28,8 +30,8 @@ export class DatacenterBeats {
   /** Since when each datacenter has been unreachable. */
   private readonly unreachable = new Map<string, LabTime>();
   private readonly catchUps = new Map<string, CatchUp>();
-  /** The writes that a replica has neither lost nor responded to. */
-  private readonly travelling = new Map<MessageId, NodeEvent<'MessageSent'>>();
+  /** Only the messages of requests. */
+  private readonly messages = messagesProjection.initial();
   private isRecovering = false;
 
   constructor(
@@ -42,8 +44,11 @@ export class DatacenterBeats {
     const names = Object.keys(this.facts.settings?.replicasPerDc ?? {});
     if (names.length < 2 || !this.facts.isFullyTraced) return;
 
-    this.trackWrites(event);
-    if (event.kind === 'VersionStored') this.noteStored(event);
+    if (event.kind !== 'MessageSent' || event.request !== undefined) messagesProjection.apply(this.messages, event);
+    if (event.kind === 'VersionStored')
+      this.complete(this.facts.view.nodes.get(event.node)?.dc ?? '', event.key, event.at, MECHANISMS[event.cause]);
+    if (event.kind === 'RingAdopted')
+      for (const [dc, { missed }] of this.catchUps) for (const key of [...missed]) this.complete(dc, key, event.at);
 
     const isLastOfBatch = next?.kind !== event.kind || next.at !== event.at;
     if (changesFaults(event) && isLastOfBatch) for (const dc of names) this.updateReachability(dc, event.at);
@@ -54,19 +59,8 @@ export class DatacenterBeats {
     if (this.catchUps.size > 0 && !this.isRecovering && next?.at !== event.at) this.announceMissed();
   }
 
-  private trackWrites(event: NodeEvent): void {
-    const forget = (matches: (write: NodeEvent<'MessageSent'>) => boolean) => {
-      for (const write of this.travelling.values()) if (matches(write)) this.travelling.delete(write.id);
-    };
-
-    if (event.kind === 'LabOpened') this.travelling.clear();
-    else if (event.kind === 'MessageLost') this.travelling.delete(event.id);
-    else if (event.kind === 'NodeKilled' || event.kind === 'NodeCrashed') forget(({ to }) => to === event.subject);
-    else if (event.kind === 'MessageSent' && event.type === 'ReplicatePut') {
-      // A message to a node that is down is lost, even if the node restarts before it arrives.
-      if (!isDown(this.facts.view, event.to)) this.travelling.set(event.id, event);
-    } else if (event.kind === 'MessageSent' && event.request !== undefined && event.type !== 'ExtendTimeout')
-      forget(({ to, request }) => to === event.node && request === event.request);
+  private travelling(): readonly MessageView[] {
+    return travellingWrites({ messages: this.messages, nodes: this.facts.view.nodes });
   }
 
   private updateReachability(dc: string, since: LabTime): void {
@@ -81,14 +75,16 @@ export class DatacenterBeats {
     if (lostAt === undefined || lostAt === since) return; // a restart that takes no time, as after a wipe, is no outage
 
     const nodes = nodesOfDatacenter(view, dc);
-    const awaited = [...this.travelling.values()].flatMap(({ id, to }) => (nodes.includes(to) ? id : []));
+    const awaited = this.travelling().flatMap(({ id, to }) => (nodes.includes(to) ? id : []));
     this.catchUps.set(dc, { since, awaited, missed: new Set(), by: new Map() });
   }
 
   private announceMissed(): void {
     const regions: { dc: string; keys: readonly string[] }[] = [];
     for (const [dc, catchUp] of this.catchUps) {
-      if (this.unreachable.has(dc) || (catchUp.awaited?.some((id) => this.travelling.has(id)) ?? true)) continue;
+      const { awaited } = catchUp;
+      if (awaited === undefined || this.unreachable.has(dc)) continue;
+      if (this.travelling().some(({ id }) => awaited.includes(id))) continue;
 
       catchUp.awaited = undefined;
       const keys = this.findMissed(dc, catchUp);
@@ -109,21 +105,18 @@ export class DatacenterBeats {
   }
 
   private findMissed(dc: string, { missed }: CatchUp): readonly string[] {
-    for (const key of this.facts.view.versions.keys()) if (this.lacks(dc, key)) missed.add(key);
+    const { view } = this.facts;
+    const travelling = this.travelling();
+    for (const key of view.versions.keys()) if (lacksWrites(view, dc, key, travelling)) missed.add(key);
     return [...missed];
   }
 
-  private lacks(dc: string, key: string): boolean {
-    const writes = [...this.travelling.values()].map(({ request, node, to }) => ({ request, from: node, to }));
-    return lacksWrites(this.facts.view, dc, key, writes);
-  }
-
-  private noteStored({ node, key, cause, at }: NodeEvent<'VersionStored'>): void {
-    const dc = this.facts.view.nodes.get(node)?.dc ?? '';
+  /** Counts a missed key once all its replicas in the datacenter have it, which a ring change can also bring about. */
+  private complete(dc: string, key: string, at: LabTime, mechanism: Mechanism = 'other transfers'): void {
     const catchUp = this.catchUps.get(dc);
-    if (catchUp === undefined || !catchUp.missed.has(key) || this.lacks(dc, key)) return;
+    if (catchUp === undefined || !catchUp.missed.has(key)) return;
+    if (lacksWrites(this.facts.view, dc, key, this.travelling())) return;
 
-    const mechanism = MECHANISMS[cause] ?? 'other transfers';
     catchUp.by.set(mechanism, (catchUp.by.get(mechanism) ?? 0) + 1);
     catchUp.missed.delete(key);
     // A datacenter that returns node by node may have missed more writes since.

@@ -95,10 +95,10 @@ export function clientFigures({ counts, latencies }: TrafficTotals) {
 }
 
 export function figuresOf(view: ClusterView, messages: MessageCounts): Figures {
-  const { traffic, loads } = view;
+  const { traffic } = view;
   const totals = traffic.slices.reduce(addTotals, NO_TOTALS);
   const { requests } = totals.counts;
-  const isTraced = [...loads.all.values()].every(({ plan }) => plan.trace === 'all');
+  const isTraced = view.cluster.untracedPrefixes.length === 0;
   const gets = marksOfGets(traffic);
 
   const keys = [...view.versions.keys()];

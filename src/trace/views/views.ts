@@ -74,6 +74,8 @@ export interface ClusterInfoView {
   readonly everyNode: readonly NodeId[];
   /** A stable number for each node, used to pick its colour. Nodes present at the same time never share one. */
   readonly numbers: ReadonlyMap<NodeId, number>;
+  /** The key prefixes of the loads that were not fully traced. The views may not show where such a key is stored. */
+  readonly untracedPrefixes: readonly string[];
 }
 
 export interface NodeView {
@@ -83,6 +85,8 @@ export interface NodeView {
   /** The code of the reason for the node's latest crash. */
   readonly crashCode?: string | undefined;
   readonly since: LabTime;
+  /** When the node last started. Unlike `since`, a pause does not change it. */
+  readonly startedAt?: LabTime;
   readonly capacity: number;
   readonly rack: string | undefined;
   /** Absent in a cluster without datacenters. */

@@ -67,14 +67,14 @@ export function useKeyModel(name: string): FollowedKey {
 }
 
 /** True if the key belongs to a load that is not fully traced, or if a node's start-up events omitted some keys. */
-function mayBeUntraced({ nodes, loads, storage, versions }: ClusterView, name: string): boolean {
+function mayBeUntraced({ nodes, cluster, storage, versions }: ClusterView, name: string): boolean {
   const holders = versions.get(name)?.holders;
   const isUnreported = [...nodes.values()].some(
     ({ node, hasMoreKeys }) => hasMoreKeys || storage.get(node)?.imported !== undefined,
   );
   return (
     (isUnreported && ![...(holders?.values() ?? [])].some(({ cause }) => cause === 'coordinated')) ||
-    [...loads.all.values()].some(({ plan }) => plan.trace !== 'all' && name.startsWith(plan.prefix))
+    cluster.untracedPrefixes.some((prefix) => name.startsWith(prefix))
   );
 }
 
