@@ -16,7 +16,12 @@ export const checkAvailability: Check = (run) => {
   const served = run.operations.flatMap(({ answered }) => (answered?.outcome === 'ok' ? answered : []));
   const isOwed = ({ cause, quorum }: FailedRequest) => quorum !== undefined || cause === 'unexplained';
   const failures = failedRequests(run);
-  const violations = failures.filter(isOwed).map(violationOf);
+  const retried = new Set(
+    [...run.requests.keys()].flatMap((id) => (id === firstAttemptOf(id) ? [] : firstAttemptOf(id))),
+  );
+  const violations = failures
+    .filter(isOwed)
+    .map((failure) => violationOf(failure, retried.has(firstAttemptOf(failure.received.request))));
 
   // A node owes its service to every attempt, but each request is counted once.
   const examined = new Map([...violations, ...served].map((each) => [firstAttemptOf(each.request as RequestId), each]));
@@ -49,7 +54,7 @@ export function unansweredRequests(run: Run): readonly RequestRecord[] {
   return getOrInsert(unansweredByRun, run, find);
 }
 
-function violationOf({ received, answered, cause, quorum = [] }: FailedRequest): Violation {
+function violationOf({ received, answered, cause, quorum = [] }: FailedRequest, isRetried: boolean): Violation {
   const { op, request, key, node } = received;
   const outcome =
     answered === undefined
@@ -61,7 +66,7 @@ function violationOf({ received, answered, cause, quorum = [] }: FailedRequest):
     node: nodeOf(node),
     key,
     request,
-    sentence: `${op} ${request} of ${key} via ${node} ${outcome}`,
+    sentence: `${isRetried ? 'an attempt of ' : ''}${op} ${request} of ${key} via ${node} ${outcome}`,
     ...exemptionFields(cause === 'unexplained' ? undefined : { kind: 'request-excused', request, cause }),
   };
 }

@@ -1,9 +1,12 @@
 // Checks monotonic reads and read-your-writes (Terry et al., “Session guarantees”, 1994): a get returns nothing older
 // than what the same client has read or written. A client is identified by the node it contacts. `ap` mode guarantees
 // neither (rule 17).
+import { firstAttemptOf } from '../../base/attempts';
+import { getOrInsert } from '../../base/collections';
 import type { NodeId, RequestId } from '../../base/ids';
 import { covers, versionId } from '../../trace/events/causality';
 import type { Dot, EventOf, ResponseEvent } from '../../trace/events/event';
+import type { TracedRequest } from '../../trace/events/traced-requests';
 import { isLater } from '../trace-model/ancestry';
 import { deletedByPurgedTombstoneTest } from '../trace-model/key-history';
 import type { Run } from '../trace-model/run';
@@ -75,7 +78,20 @@ function recordKnownDots(
 const returnedDots = ({ op, siblings }: ResponseEvent): readonly Dot[] =>
   op === 'get' ? (siblings ?? []).map(({ dot }) => dot) : [];
 
-function misses({ settings, histories, requests }: Run, { key, context, siblings }: ResponseEvent, dot: Dot): boolean {
+const indexes = new WeakMap<Run['operations'], ReadonlyMap<RequestId, TracedRequest>>();
+
+const operationsById = (operations: Run['operations']) =>
+  getOrInsert(
+    indexes,
+    operations,
+    () => new Map(operations.map((each) => [firstAttemptOf(each.received.request), each])),
+  );
+
+function misses(
+  { settings, histories, operations }: Run,
+  { key, context, siblings }: ResponseEvent,
+  dot: Dot,
+): boolean {
   // In `cp` mode, compare with the returned version, because the read's context may have been truncated.
   const [shown] = siblings ?? [];
   if (settings.consistency === 'cp' && shown !== undefined) return isLater(dot, shown.dot);
@@ -85,7 +101,7 @@ function misses({ settings, histories, requests }: Run, { key, context, siblings
   // The context also covers a write that lost to the timestamp of one that had ended before it began.
   const [winner, loser] = [shown.dot, dot].map(({ actor, counter }) => {
     const [version] = histories.get(key)?.ancestry.versionsBetween(actor, counter - 1, counter) ?? [];
-    return version && requests.get(version.request);
+    return version && operationsById(operations).get(firstAttemptOf(version.request));
   });
   return winner?.answered?.outcome === 'ok' && loser !== undefined && winner.answered.at < loser.received.at;
 }

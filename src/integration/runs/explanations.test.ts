@@ -17,10 +17,11 @@ async function play(name: string) {
   await runScript(lab, script);
   const events = lab.events();
   const report = checkLab(lab);
+  const { periods } = lab.view('traffic');
   await lab.close();
 
   const story = beatsOf(events).flatMap(({ text, detail }) => [text, detail ?? []].flat());
-  return { events, report, text: [...story, ...formatCheckReport(report)].join('\n') };
+  return { events, report, periods, text: [...story, ...formatCheckReport(report)].join('\n') };
 }
 
 it.each([
@@ -53,13 +54,25 @@ it.each([
   ['caught-up-early', ['west lacks acknowledged writes', 'That misses “2”'], /has every/],
   ['healthy-region-missed', ['c lacks acknowledged writes'], /\bb (lacks|has every|to \d)/],
   ['wrong-region-missed-delete', ['west lacks acknowledged writes', 'The deleted “v” returns'], /east lacks|has every/],
-  ['catch-up-time-reset', ['dr has every acknowledged write after 30.1 s'], /dr lacks[\s\S]*dr lacks/],
+  ['catch-up-time-reset', ['dr has every surviving acknowledged write after 30.1 s'], /dr lacks[\s\S]*dr lacks/],
   [
     'catches-up-with-repair-off',
     ['west lacks acknowledged writes', 'Read repair and anti-entropy are off'],
     /leaves these keys/,
   ],
-  ['replaced-by-unknown-write', ['and west to 1', 'west has every acknowledged write'], /BROKEN/],
+  ['replaced-by-unknown-write', ['and west to 1', 'west has every surviving acknowledged write'], /BROKEN/],
+  [
+    'discarded-write-returns',
+    ['an attempt of put load1/lab/66', 'monotonic-reads (rule 18): does not hold'],
+    /ms {2}put .* did not/,
+  ],
+  ['join-bridges-a-cut', ['n8 can reach every running node', 'on 6 nodes, but not on n5'], /BROKEN/],
+  ['unknown-but-stored', ['In fact 15 reached a disk'], /files on disk remain/],
+  [
+    'paused-claimant',
+    ['which begins each change, is paused', 'that first tried n2 and n3'],
+    /unknown outcome: conflict/,
+  ],
   ['no-node-runs-after-restart', ['No node runs in b'], /n2 restarts[\s\S]*No node runs/],
 ])('%s is described as it happened', async (name, says, never) => {
   const { text, report } = await play(name);
@@ -67,6 +80,14 @@ it.each([
   for (const sentence of says) expect(text).toContain(sentence);
   expect(text).not.toMatch(never);
   expect(report.passed).toBe(true);
+});
+
+it('counts the same lost writes in the traffic and in the summary, when a late attempt brings one back', async () => {
+  const { report, periods } = await play('discarded-write-returns');
+  const lost = report.statements.flatMap((statement) => (statement.kind === 'writes-lost' ? statement.writes : []));
+
+  expect(lost).toHaveLength(9);
+  expect(periods.reduce((sum, { counts }) => sum + counts.lost, 0)).toBe(9);
 });
 
 it('exports a request as its client saw it, and not as a node answered it later', async () => {

@@ -1,4 +1,5 @@
 // The closing statements of `--check`: what was lost, resurrected, unanswered, unsuccessful or stale, and why.
+import { firstAttemptOf } from '../../base/attempts';
 import { groupBy } from '../../base/collections';
 import { failedRequests } from '../../checks/availability/failed-requests';
 import { failedVerdicts } from '../../checks/check-registry';
@@ -14,6 +15,7 @@ import { missOf, obstacleText } from '../../trace/story/anomaly-text';
 import { byValue, lateAttemptOf, lostWriteOf } from '../../trace/story/fate-text';
 import type { LateAttempt } from '../../trace/story/statements/fate-statements';
 import { failureOf } from '../../trace/story/statements/wording';
+import { isLastRejected } from '../../trace/traffic/outcomes';
 import type { FactView, RequestRecord } from '../../trace/views/views';
 import {
   type EndCause,
@@ -134,6 +136,10 @@ function unsuccessfulGroups(
     return end?.node === LAB ? { reported: failureOf(end) } : { cause: causes.get(request) ?? 'unexplained' };
   };
 
+  const events = sessions.flatMap((session) => session.events);
+  const created = new Set(
+    events.flatMap((event) => (event.kind === 'VersionMinted' ? firstAttemptOf(event.request) : [])),
+  );
   const unsuccessful = records.filter(({ outcome }) => outcome === 'failed' || outcome === 'unknown');
   const groups = groupBy(
     unsuccessful,
@@ -142,21 +148,19 @@ function unsuccessfulGroups(
   return [...groups.values()].map((group) => {
     const first = group[0] as RequestRecord;
     const unknown = group.filter(({ outcome }) => outcome === 'unknown').length;
+    const applied = group.filter(({ request }) => created.has(firstAttemptOf(request))).length;
     const fate = group.length === 1 ? fateOfWrite(view, first.key ?? '', first.request) : undefined;
     const ending = {
       label: labelOf(first),
       end: endOf(first),
       isLastRejected: isLastRejected(first),
       unknown,
+      applied,
       storedOn: fate?.holders.toSorted() ?? [],
     } as const;
     return { kind: 'requests-unsuccessful', requests: group.map(nameOf), ...ending };
   });
 }
-
-/** Whether the outcome is unknown only because of an earlier attempt. */
-const isLastRejected = ({ outcome, end }: RequestRecord): boolean =>
-  outcome === 'unknown' && end?.kind === 'RequestAnswered' && end.outcome === 'failed';
 
 function labelOf({ end, isInterrupted, outcome }: RequestRecord) {
   if (end?.kind === 'ClientTimedOut') return 'Timed out';

@@ -77,11 +77,14 @@ const WORDINGS = {
     end: EndCause;
     isLastRejected: boolean;
     unknown: number;
+    /** How many of the writes a coordinator stored. */
+    applied: number;
     /** For a single write: the nodes that store it at the end. */
     storedOn: readonly NodeId[];
   }) => {
+    const truth = group.applied > 0 ? ` In fact ${group.applied} reached a disk.` : '';
     const doubt =
-      group.unknown > 0 ? ` For ${countOf(group.unknown, 'write')}, the client cannot know the outcome.` : '';
+      group.unknown > 0 ? ` For ${countOf(group.unknown, 'write')}, the client cannot know the outcome.${truth}` : '';
     const note = group.storedOn.length > 0 ? ` It took effect, and is stored on ${nodesText(group.storedOn)}.` : doubt;
     const earlier = group.isLastRejected ? 'an earlier attempt had an unknown outcome, and the last one failed: ' : '';
     return `${group.label}: ${groupText(group.requests)}: ${earlier}${endText(group.end)}.${note}`;

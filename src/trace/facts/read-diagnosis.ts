@@ -1,6 +1,7 @@
 // Why a read missed an acknowledged write. A cause is given only if the trace proves it.
 
 import type { NodeId } from '../../base/ids';
+import { isLoadRequest } from '../../base/load-request-ids';
 import { versionId } from '../events/causality';
 import type { FactView, ReplicaView, RequestView, VersionNode } from '../views/views';
 import { isLateRepeatOver } from './overwrite';
@@ -53,7 +54,9 @@ export function diagnoseRead(view: FactView, read: RequestView): ReadDiagnosis |
 
 /** Whether `read` is the first to return this version, whose client was told that the outcome is unknown. */
 export function revealsUnknownWrite({ requests }: FactView, read: RequestView, version: VersionNode): boolean {
-  if (version.request === undefined || requests.recent.get(version.request)?.outcome !== 'unknown') return false;
+  // A load's client may have learned the outcome from a retry.
+  if (version.request === undefined || isLoadRequest(version.request)) return false;
+  if (requests.recent.get(version.request)?.outcome !== 'unknown') return false;
   return ![...requests.recent.values()].some(
     ({ request, op, key, siblings = [] }) =>
       op === 'get' &&

@@ -248,6 +248,9 @@ function isReviewDue({ nextReviewAt, unreviewedWrites, open }: TrafficState, eve
     case 'RequestClosed':
       if (open.size === 0 && !isTracedLoadRequest(event.request)) return true;
       break;
+    case 'VersionStored':
+      if (open.size === 0 && event.cause === 'coordinated') return true; // an abandoned attempt, after the traffic
+      break;
     default:
   }
   return event.at >= nextReviewAt || unreviewedWrites >= MAX_UNREVIEWED_WRITES;

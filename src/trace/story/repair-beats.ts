@@ -140,7 +140,6 @@ export class RepairBeats {
     const read = this.requests.followed.find(({ received }) => received.request === request);
     if (read === undefined) return;
 
-    setBounded(this.repairs, `${event.to} ${key}`, true, MAX_REMEMBERED);
     const earlier = this.list.current((each) => each.kind === 'read-repair-sent' && each.request === request);
     this.stale = [...(earlier === undefined ? [] : this.stale), event];
     const statusOf = ({ to: replica }: typeof event) =>
@@ -150,6 +149,9 @@ export class RepairBeats {
     // A replica with the current version is repaired too if its clock is behind, which is not worth a mention.
     const behind = this.stale.filter((each) => statusOf(each) !== 'current');
     const listed = behind.length > 0 ? behind : this.stale;
+    for (const { to } of this.stale) this.repairs.delete(`${to} ${key}`);
+    for (const { to } of listed) setBounded(this.repairs, `${to} ${key}`, true, MAX_REMEMBERED);
+
     const { to, had } = listed.at(-1) ?? event;
     const stale = listed.map((each) => each.to);
     const areEmpty = listed.every((each) => each.had === 'nothing');

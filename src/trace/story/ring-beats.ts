@@ -3,7 +3,7 @@
 import { isLargeCluster } from '../../base/cluster-size';
 import { type NodeId, usFromMs } from '../../base/ids';
 import type { RingChange } from '../events/event';
-import { changesFaults, obstacleBetween } from '../facts/faults';
+import { changesFaults, isCut, isResponsive, obstacleBetween } from '../facts/faults';
 import { ringWaitCause } from '../facts/ring-wait';
 import { ringWaitOf } from '../projections/ring';
 import { MAX_KEYS } from '../projections/versions';
@@ -36,6 +36,8 @@ export class RingBeats {
   private isRequested = false;
   /** Its proposal, until the story has had time to say whether it waits for the claimant. */
   private proposal: NodeEvent<'RingChangeProposed'> | undefined;
+  /** The latest new node, until the links that are cut with its addition are known. */
+  private added: NodeEvent<'NodeAdded'> | undefined;
   private hasAddedRack = false;
   private readonly abandoned = new Set<NodeId>();
   /** The nodes that leave without handing off all their data. */
@@ -68,10 +70,12 @@ export class RingBeats {
     if (event.kind === 'RingChangeBegun' || event.kind === 'RingChangeRefused') this.isRequested = false;
     if (event.kind === 'RingChangeProposed') this.proposal ??= event;
     this.sayIfClaimantIsAway(event);
+    this.sayIfBridging(event);
 
     switch (event.kind) {
       case 'NodeAdded': {
         const { subject, seed, replaces } = event;
+        this.added = event;
         const nodes = [subject, seed, ...(replaces === undefined ? [] : [replaces])];
         this.say({ kind: 'node-added', node: subject, seed, replaces }, nodes);
         return;
@@ -160,6 +164,19 @@ export class RingBeats {
     this.sayCause(wait);
   }
 
+  private sayIfBridging({ at }: NodeEvent): void {
+    const { added } = this;
+    if (added === undefined || at === added.at) return;
+    this.added = undefined;
+
+    const { view } = this.facts;
+    const node = added.subject;
+    const running = [...view.nodes.keys()].filter((each) => isResponsive(view, each));
+    const hasCutLink = (a: NodeId) => running.some((b) => isCut(view, a, b) || isCut(view, b, a));
+    if (view.links.cut.size === 0 || !running.includes(node) || hasCutLink(node)) return;
+    if (running.some(hasCutLink)) this.say({ kind: 'node-bridges', node }, [node], 'waiting');
+  }
+
   /** No node reports this wait, because only the claimant can begin a change. */
   private sayIfClaimantIsAway({ at }: NodeEvent): void {
     const { proposal } = this;
@@ -172,7 +189,8 @@ export class RingBeats {
 
     // A new node's proposal goes through its seed node.
     const from = added.find(({ member }) => member.id === proposal.node)?.seed ?? proposal.node;
-    const obstacle = obstacleBetween(view, from, claimant);
+    // Healing a link would not help while the claimant itself does not run.
+    const obstacle = obstacleBetween(view, claimant, claimant) ?? obstacleBetween(view, from, claimant);
     if (obstacle !== undefined)
       this.say({ kind: 'claimant-awaited', node: claimant, from, obstacle }, [claimant], 'waiting');
   }

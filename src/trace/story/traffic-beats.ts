@@ -7,7 +7,7 @@ import { hasLiveNode } from '../facts/datacenters';
 import { isCut } from '../facts/faults';
 import { diagnoseRead } from '../facts/read-diagnosis';
 import { fateOfWrite, isLoss } from '../facts/write-fate';
-import { hasManySiblings, offeredIn, totalsOfRecord, worstResponse } from '../traffic/outcomes';
+import { hasManySiblings, isLastRejected, offeredIn, totalsOfRecord, worstResponse } from '../traffic/outcomes';
 import { hasFault } from '../traffic/periods';
 import { setBounded } from '../views/bounded';
 import type { Backlog, RequestRecord, TrafficPeriod, TrafficView } from '../views/views';
@@ -214,8 +214,8 @@ export class TrafficBeats {
     const example = { op, key: this.facts.keyName(key), via: via === 'lab' ? undefined : via };
     const about = { key, request };
     if (outcome === 'failed' || end.kind === 'ClientTimedOut') {
-      const isUnknown = record.outcome !== 'failed';
-      this.say({ kind: 'traffic-failed', ...example, isUnknown, end: attemptEndOf(end) }, 'failure', about);
+      const ending = { isUnknown: record.outcome !== 'failed', isLastRejected: isLastRejected(record) };
+      this.say({ kind: 'traffic-failed', ...example, ...ending, end: attemptEndOf(end) }, 'failure', about);
     } else if (outcome === 'stale') {
       const read = view.requests.recent.get(request);
       const diagnosis = read && diagnoseRead(view, read);

@@ -1,5 +1,6 @@
 // Follows which keys have differing replicas and which acknowledged writes are lost. Only the keys that have changed are
 // examined, in batches, so the cost does not grow with the length of the run.
+import { firstAttemptOf } from '../../base/attempts';
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { sharedRing } from '../../protocol/ring/shared-ring';
 import type { LabEvent } from '../events/event';
@@ -145,7 +146,8 @@ function reviewWrites({ reviewed }: KeyReview, fates: KeyFates): readonly LossCh
     if (isLost !== before.lost.includes(request)) changes.push({ request, key, at, node, isLost });
 
     latest = Math.max(latest, at);
-    const dependsOnDuplicate = isLoss(fate) && !isLost;
+    // An earlier attempt of a retried write may still take effect, and bring the write back.
+    const dependsOnDuplicate = isLoss(fate) && (!isLost || request !== firstAttemptOf(request));
     if (!isFinal(fate) || dependsOnDuplicate) firstOpen = Math.min(firstOpen, at);
   }
 

@@ -180,3 +180,7 @@ export function datacentersIn(periods: readonly TrafficPeriod[]): Readonly<Recor
     sums.set(dc, addTotals(sums.get(dc) ?? NO_TOTALS, totals));
   return Object.fromEntries([...sums].sort(([a], [b]) => a.localeCompare(b)));
 }
+
+/** Whether the outcome is unknown only because of an earlier attempt. */
+export const isLastRejected = ({ outcome, end }: RequestRecord): boolean =>
+  outcome === 'unknown' && end?.kind === 'RequestAnswered' && end.outcome === 'failed';

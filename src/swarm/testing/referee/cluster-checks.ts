@@ -79,6 +79,10 @@ export const RING_CHECKS: Checks<StatementOf<typeof RING_WORDINGS>> = {
       .commands('AddNode')
       .some((add) => add.member.id === node && add.seed === seed && add.replaces === replaces),
   }),
+  'node-bridges': ({ node }, m) => ({
+    hasNoCutLink: m.nodes.every((other) => !m.runs(other) || !(m.endsCut(node, other) || m.endsCut(other, node))),
+    othersAreCutOff: m.nodes.some((a) => m.nodes.some((b) => m.wasCut(a, b))),
+  }),
   'removal-proposed': ({ leaving }, m) => ({
     isCommanded: m.commands('RemoveNode', 0).some(({ node }) => node === leaving),
   }),

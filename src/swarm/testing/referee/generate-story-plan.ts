@@ -16,6 +16,8 @@ const ACTIVE_US = 4 * SECOND_US;
 /** One plan in this many has a large cluster, whose story follows the news of a failure. */
 const LARGE_EVERY = 130;
 const LARGE_NODES = 66;
+/** One plan in this many changes the ring while a fault lasts, also in a cluster with regions. */
+const OVERLAP_EVERY = 8;
 
 export function generateStoryPlan(seed: number): Plan {
   const random = randomStream(seed, 'story plan');
@@ -36,6 +38,7 @@ export function generateStoryPlan(seed: number): Plan {
   else if (!isLarge) {
     const hasTraffic = random.chance(settings.serviceRate === null ? 0.45 : 0.8);
     steps.push(...(hasTraffic ? traffic(context) : []), ...requests(context, hasTraffic ? 3 : 16), ...faults(context));
+    if (seed % OVERLAP_EVERY === 1) steps.push(...ringChangeDuringFault(context, steps));
   }
 
   const healAt = ACTIVE_US + random.integer(2, isLarge || scene ? 2 : 4) * SECOND_US;
@@ -159,6 +162,15 @@ function traffic(context: Context): PlanStep[] {
     ...(regions.length > 0 && random.chance(0.7) && { dc: random.sample(regions, random.integer(1, 2)) }),
   };
   return [step(isLate ? ACTIVE_US - SECOND_US : 1000, { kind: 'Load', plan })];
+}
+
+function ringChangeDuringFault(context: Context, steps: readonly PlanStep[]): readonly PlanStep[] {
+  const commands = steps.flatMap((each) => ('command' in each ? { at: each.at, kind: each.command.kind } : []));
+  if (commands.some(({ kind }) => kind === 'AddNode' || kind === 'RemoveNode')) return [];
+
+  const fault = commands.find(({ kind }) => kind === 'Cut' || kind === 'Kill' || kind === 'PauseNode');
+  const at = (fault?.at ?? 0) + context.random.integer(1, SECOND_US / 2);
+  return pick(context.random, [...RING_CHANGES.slice(0, 1), ...RING_CHANGES])(context, at, at + SECOND_US);
 }
 
 function faults(context: Context): PlanStep[] {

@@ -191,7 +191,7 @@ export const SUMMARY_CHECKS: Checks<SummaryStatement> = {
     ...ofAll(requests, (request) => ({ hasNoAnswer: operationOf(request, m)?.outcome === undefined })),
     hadThatFault: !cause?.obstacle || cause.obstacle === 'reload' || m.was(cause.via as NodeId, cause.obstacle, 0),
   }),
-  'requests-unsuccessful': ({ requests, label, end, isLastRejected, unknown, storedOn }, m) => {
+  'requests-unsuccessful': ({ requests, label, end, isLastRejected, unknown, applied, storedOn }, m) => {
     const outcomes = requests.map((request) => operationOf(request, m).outcome);
     return {
       ...ofAll(requests, ({ request }) => ({ endedSo: endedSo(end, m.with({ request })) })),
@@ -202,6 +202,7 @@ export const SUMMARY_CHECKS: Checks<SummaryStatement> = {
       ),
       wereRetried: !isLastRejected || requests.every((request) => operationOf(request, m).attempts.length > 1),
       countsTheUnknown: outcomes.filter((outcome) => outcome === 'unknown').length === unknown,
+      countsTheApplied: requests.filter((request) => operationOf(request, m).versions.length > 0).length === applied,
       rejectedHaveFailed: label !== 'Rejected' || outcomes.every((outcome) => outcome === 'failed'),
     };
   },

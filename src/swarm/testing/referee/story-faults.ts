@@ -117,8 +117,9 @@ export const REGION_FAULTS: readonly Fault[] = [
   },
 ];
 
-const addNode = ({ random, nodes }: Context, at: number, replaces?: NodeId): PlanStep => {
-  const member = { id: nodeId(`m${random.integer(1, 99)}`), capacity: 1, rack: undefined };
+const addNode = ({ random, nodes, regions, settings }: Context, at: number, replaces?: NodeId): PlanStep => {
+  const dc = regions.length > 0 && (settings.nodes.find(({ id }) => id === replaces)?.dc ?? pick(random, regions));
+  const member = { id: nodeId(`m${random.integer(1, 99)}`), capacity: 1, rack: undefined, ...(dc && { dc }) };
   const seed = pick(
     random,
     nodes.filter((node) => node !== replaces),

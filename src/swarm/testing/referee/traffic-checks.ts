@@ -103,7 +103,7 @@ export const TRAFFIC_CHECKS: Checks<StatementOf<typeof TRAFFIC_WORDINGS>> = {
   'period-slowdown': ({ delayed, p99Us = 0 }, m) => {
     const ended = m.operations.filter(({ endedAt }) => endedAt <= m.at);
     const slowestUs = Math.max(...ended.map(({ sentAt, endedAt }) => endedAt - sentAt));
-    const returnTripUs = m.events('ClientFailedOver', 0).at(-1)?.oneWayUs ?? 0;
+    const returnTripUs = Math.max(0, ...m.events('ClientFailedOver', 0).map(({ oneWayUs }) => oneWayUs));
     return {
       someRequestTookThatLong: isUntraced(m) || p99Us <= 1.1 * (slowestUs + returnTripUs),
       someNodeWasPaused: delayed === 0 || m.commands('PauseNode', 0).length > 0,
@@ -115,7 +115,8 @@ export const TRAFFIC_CHECKS: Checks<StatementOf<typeof TRAFFIC_WORDINGS>> = {
     ),
   }),
 
-  'traffic-failed': ({ isUnknown, end }, m) => ({
+  'traffic-failed': ({ isUnknown, isLastRejected, end }, m) => ({
+    wasRetried: !isLastRejected || (m.operation?.attempts.length ?? 0) > 1,
     hasThatOutcome: m.operation?.outcome === (isUnknown ? 'unknown' : 'failed'),
     neverTakesEffect: isUnknown || m.operation?.versions.length === 0,
     endedSo: endedSo(end, m),

@@ -103,7 +103,7 @@ export const REPAIR_WORDINGS = {
     afterUs: number;
     keysBy: readonly (readonly [Mechanism, number])[];
   }) => {
-    const took = `${region.dc} has every acknowledged write after ${timeSpanText(region.afterUs)}`;
+    const took = `${region.dc} has every surviving acknowledged write after ${timeSpanText(region.afterUs)}`;
     const how = region.keysBy.map(([mechanism, count]) => `${countText(count, 'key')} by ${mechanism}`);
     return [`${took}: ${joinWithAnd(how)}.`, `${took}.`];
   },

@@ -18,6 +18,8 @@ export const RING_WORDINGS = {
     const goal = replaces === undefined ? 'join the ring and store a share of the keys' : `replace ${replaces}`;
     return `A new node, ${node}, asks ${seed} to let it ${goal}.`;
   },
+  'node-bridges': ({ node }: OfNode) =>
+    `${node} can reach every running node, so it can pass gossip between nodes that are cut off from each other.`,
   'removal-proposed': ({ node, leaving }: OfNode & { leaving: NodeId }) =>
     `${node} proposes to remove ${leaving} from the ring.`,
   'ring-change-begun': changeBegunText,
@@ -54,7 +56,7 @@ export const RING_WORDINGS = {
           `${key.text} belongs on the next ${to.length} range owners clockwise, now ${nodesText(to)}, so ${node} deletes its copy.`,
         ]
       : []),
-    `The new ring puts ${key.text} on ${nodesText(to)}, so ${node} deletes its copy.`,
+    `The new ring puts ${key.text} on ${nodesText(to)}, but not on ${node}, so ${node} deletes its copy.`,
     `${node} is no longer a replica of ${key.text}, so it deletes its copy.`,
   ],
 

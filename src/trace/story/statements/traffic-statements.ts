@@ -45,9 +45,10 @@ export const TRAFFIC_WORDINGS = {
   'period-slowdown': (slowdown: Slowdown) => slowdownSentence(slowdown),
   'traffic-bottleneck': (bottleneck: Bottleneck) => overloadText(bottleneck),
 
-  'traffic-failed': (example: Example & { isUnknown: boolean; end: AttemptEnd }) => {
+  'traffic-failed': (example: Example & { isUnknown: boolean; isLastRejected: boolean; end: AttemptEnd }) => {
     const ends = `${exampleText(example)} ${example.isUnknown ? 'has an unknown outcome' : 'fails'}`;
-    return [`${ends}: ${endText(example.end)}.`, `${ends}.`];
+    const last = example.isLastRejected ? ' from an earlier attempt. The last one fails' : '';
+    return [`${ends}${last}: ${endText(example.end)}.`, `${ends}.`];
   },
   'traffic-unanswered': ({ via, isPaused }: { via: NodeId; isPaused: boolean }) =>
     isPaused

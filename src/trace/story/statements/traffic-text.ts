@@ -195,7 +195,8 @@ export const sidesWithClients = ({ conditions, bySide }: TrafficPeriod): readonl
 export function sidesText(sides: readonly SideCounts[]): string | undefined {
   const sentences = sides.map(({ nodes, counts }) => {
     const where = nodes.length > MAX_NAMED_SIDE ? `the side of ${nodes.length} nodes` : listNodes(nodes);
-    return `Via ${where}, ${joinWithAnd(countClauses({ ...counts, siblings: 0, backward: 0 }))}.`;
+    const opening = counts.retries > 0 ? `For the clients that first tried ${where}` : `Via ${where}`;
+    return `${opening}, ${joinWithAnd(countClauses({ ...counts, siblings: 0, backward: 0 }))}.`;
   });
   return sentences.join(' ') || undefined;
 }
