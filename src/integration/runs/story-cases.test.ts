@@ -136,7 +136,7 @@ const FURTHER_CASES: Cases = {
   },
   'delete-unseen': { says: ['phone asks n2 to get', 'it survives a delete that had not seen it'], never: /stale/ },
   'blind-deletes': {
-    says: ['c deleted cart without a context (a record of what it has seen), so it does not replace “a”'],
+    says: ['The delete does not replace “a”: c sent it without a context'],
     never: /replace the delete/,
   },
   'lost-delete': {

@@ -38,7 +38,7 @@ it('tells a hinted handoff from the crash to the deleted hint', async () => {
       "n2 stores “pen, cup” and sends it to n1 and n5. It needs W=2 copies stored.",
       "n2’s write does not reach n5, because n5 is down.",
       "n2 and n1 have acknowledged (W=2), so n2 tells phone that the put succeeded.",
-      "The write has succeeded, but n5 has not responded in 100 ms, so n2 sends n3 a hint.",
+      "The write succeeded, but every replica needs it. n5 has not responded, so n2 sends n3 a hint.",
       "n3 keeps “pen, cup” as a hint, to deliver it to n5 later.",
       "n5 restarts.",
       "n5 replays its write-ahead log from disk to rebuild its memtable.",

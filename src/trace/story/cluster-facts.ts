@@ -1,5 +1,5 @@
 // The facts about the cluster at the event that the story is reading, and the short names of its keys and values.
-import type { NodeId } from '../../base/ids';
+import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { versionId } from '../events/causality';
 import type { Dot, EventOf, LabEvent, Settings, SiblingSummary, ValueSummary } from '../events/event';
 import { isGone, isResponsive, obstacleBetween } from '../facts/faults';
@@ -26,6 +26,8 @@ export class ClusterFacts {
   readonly view: Tracker['view'];
   /** What kept each write from its home replicas when it was made, by `versionId key`. */
   private readonly obstacles = new Map<string, ReadonlyMap<NodeId, Obstacle>>();
+  /** When each request that waited at a paused node was sent. */
+  readonly stalledAt = new Map<RequestId, LabTime>();
   /** Cached until the next fault. */
   private healthy: boolean | undefined;
 
@@ -69,6 +71,15 @@ export class ClusterFacts {
     return this.obstacles.get(`${id} ${key}`)?.get(node);
   }
 
+  /** Whether the client of both writes sent `later` while `earlier` had no response. */
+  wasUnanswered(earlier: VersionNode, later: VersionNode): boolean {
+    const [first, second] = [earlier, later].map(({ request }) => request && this.view.requests.recent.get(request));
+    if (first?.client === undefined || first.client !== second?.client) return false;
+
+    const sentAt = ({ request, startedAt }: typeof first) => this.stalledAt.get(request) ?? startedAt;
+    return sentAt(first) <= sentAt(second) && (first.answeredAt ?? Number.POSITIVE_INFINITY) > sentAt(second);
+  }
+
   keyName(name: string): KeyName {
     return { name, text: shortKey(name, this.view.versions.keys()).text };
   }
@@ -91,6 +102,7 @@ export class ClusterFacts {
   apply(event: NodeEvent): void {
     this.tracker.apply(event);
     if (String(event.node) === 'lab' || 'subject' in event || event.kind === 'RingAdopted') this.healthy = undefined;
+    if (event.kind === 'RequestStalled') setBounded(this.stalledAt, event.request, event.at, MAX_REMEMBERED);
     if (event.kind !== 'VersionMinted' || this.isHealthy) return;
     const home = this.view.requests.recent.get(event.request)?.preference ?? [];
     const obstacles = new Map(home.map((node) => [node, obstacleBetween(this.view, event.node, node)]));

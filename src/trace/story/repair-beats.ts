@@ -2,11 +2,13 @@
 // that they bring to light.
 import type { NodeId } from '../../base/ids';
 import { covers, versionId } from '../events/causality';
+import type { Dot } from '../events/event';
 import { obstacleBetween } from '../facts/faults';
 import { outranks, type ReplicaStatus, responseStatus } from '../facts/replicas';
 import { fateOfVersion } from '../facts/write-fate';
 import { hintKey } from '../projections/hints';
 import { setBounded } from '../views/bounded';
+import type { VersionNode } from '../views/views';
 import type { Beat } from './beat';
 import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
@@ -91,7 +93,11 @@ export class RepairBeats {
         if (request === undefined) return;
 
         const versions = this.facts.names(key, event.siblings);
-        say({ kind: 'hint-stored', node, owner, versions }, 'waiting', request.received.request);
+        const stored = this.facts.stored(owner, key);
+        const hasWrite = versions.every((version) => stored?.some(({ id }) => id === version.id));
+        const healed = request.cutOff.has(owner) && this.facts.isHealthy ? 'healed' : undefined;
+        const cause = hasWrite ? 'unacknowledged' : healed;
+        say({ kind: 'hint-stored', node, owner, versions, cause }, 'waiting', request.received.request);
         return;
       }
 
@@ -113,7 +119,8 @@ export class RepairBeats {
         const kept = holds.flatMap((version) => view.versions.get(key)?.versions.get(version) ?? []);
         const isKnown = this.facts.isFullyTraced && kept.length > 0 && kept.length === holds.length;
         const versions = isKnown ? this.facts.names(key, kept) : undefined;
-        say({ kind: 'hint-sent', node, owner, key: this.facts.keyName(key), versions }, 'neutral');
+        const isOutdated = isKnown && kept.every(({ dot }) => this.replacementOf(key, dot) !== undefined);
+        say({ kind: 'hint-sent', node, owner, key: this.facts.keyName(key), versions, isOutdated }, 'neutral');
         return;
       }
 
@@ -183,17 +190,23 @@ export class RepairBeats {
     return isFullyTraced && merged.length > 0 ? this.facts.names(key, merged) : undefined;
   }
 
+  /** Returns the write that has seen and replaced this version, if there is one. */
+  private replacementOf(key: string, dot: Dot): VersionNode | undefined {
+    const fate = fateOfVersion(this.facts.view, key, versionId(dot));
+    return fate?.kind === 'replaced' && covers(fate.by.context, dot) ? fate.by : undefined;
+  }
+
   /** Explains a value that the node stores although a write has replaced it. Returns false if there is none. */
   private explainOutdated({ node, key, siblings, clock }: NodeEvent<'VersionStored'>, topic: Beat['topic']): boolean {
     const { facts } = this;
     if (!facts.isFullyTraced || facts.settings?.conflicts === 'last-write-wins') return false;
 
     for (const { dot, value } of siblings) {
-      const fate = value && fateOfVersion(facts.view, key, versionId(dot));
-      if (fate?.kind !== 'replaced' || !covers(fate.by.context, dot) || covers(clock, fate.by.dot)) continue;
+      const by = value && this.replacementOf(key, dot);
+      if (by === undefined || covers(clock, by.dot)) continue;
 
-      const isNew = facts.stored(node, key)?.some(({ id }) => id === fate.version.id) !== true;
-      const versions = { version: facts.name(key, fate.version), by: facts.name(key, fate.by) };
+      const isNew = facts.stored(node, key)?.some(({ id }) => id === versionId(dot)) !== true;
+      const versions = { version: facts.name(key, { dot, value }), by: facts.name(key, by) };
       const statement = { kind: 'outdated-stored', node, ...versions, isNew } as const;
       this.list.add({ statement, topic, tone: 'waiting', nodes: [node], key });
       return true;

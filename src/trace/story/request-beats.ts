@@ -26,8 +26,6 @@ export class RequestBeats {
   readonly open = new Map<RequestId, StoryRequest>();
   readonly followed: StoryRequest[] = [];
   private readonly timesSeen = new Map<string, number>();
-  /** The request that last waited at a paused node, for each client. */
-  private readonly stalled = new Map<string | undefined, RequestId>();
   private latest: NodeEvent<'RequestReceived'> | undefined;
   /** The followed request of each message in flight. */
   private readonly messages = new Map<string, StoryRequest>();
@@ -43,7 +41,6 @@ export class RequestBeats {
 
   add(event: NodeEvent): void {
     if (event.kind === 'LabOpened') this.endSession();
-    else if (event.kind === 'RequestStalled') setBounded(this.stalled, event.client, event.request, MAX_KEPT);
     else if (event.kind === 'RequestReceived') this.receive(event);
     else if (event.kind === 'MessageLost') this.loseMessage(event);
     else if ('request' in event && event.request !== undefined) {
@@ -70,7 +67,6 @@ export class RequestBeats {
     }
 
     this.open.clear();
-    this.stalled.clear();
     this.messages.clear(); // a new session uses the same message ids again
   }
 
@@ -112,7 +108,7 @@ export class RequestBeats {
     if (!isFollowed) return;
     pushBounded(this.followed, request, MAX_KEPT);
     const nodes = entryNodes(request);
-    const wasStalled = nodes.length > 0 && this.stalled.get(received.client) === received.request;
+    const wasStalled = nodes.length > 0 && this.facts.stalledAt.has(received.request);
     const statement = { kind: 'request-sent', ...operationOf(request, this.facts), via: nodes[0], wasStalled } as const;
     request.opening = this.list.add(draftOf(request, { statement, nodes }));
   }

@@ -146,7 +146,8 @@ export function explainSiblings(
     .sort((a, b) => b.mintedAt - a.mintedAt);
   const concurrent = earlier.filter(({ dot }) => later !== undefined && !covers(later.context, dot));
   const ofOthers = concurrent.filter((other) => !isSameWrite(other, later));
-  const unseen = ofOthers.find(({ value }) => value !== undefined) ?? ofOthers[0] ?? concurrent[0];
+  const unanswered = ofOthers.find((other) => later !== undefined && facts.wasUnanswered(other, later));
+  const unseen = unanswered ?? ofOthers.find(({ value }) => value !== undefined) ?? ofOthers[0] ?? concurrent[0];
   if (later === undefined || unseen === undefined) return [];
 
   const { client } = later;
@@ -169,7 +170,8 @@ export function explainSiblings(
   }
 
   const conflict = { client, key: facts.keyName(key), later: facts.name(key, later), unseen: facts.name(key, unseen) };
-  return [caution({ kind: 'siblings-explained', ...conflict, isBlind: later.context.length === 0 }, nodes)];
+  const causes = { isBlind: later.context.length === 0, isUnanswered: unanswered !== undefined };
+  return [caution({ kind: 'siblings-explained', ...conflict, ...causes }, nodes)];
 }
 
 /** Names the values that a write replaces because its client's previous response had them (rule 9). */

@@ -83,8 +83,12 @@ function returnsOf(dc: string, m: Moment): readonly number[] {
 }
 
 export const REPAIR_CHECKS: Checks<StatementOf<typeof REPAIR_WORDINGS>> = {
-  'hint-stored': ({ node, owner, versions }, m) => ({
+  'hint-stored': ({ node, owner, versions, cause }, m) => ({
     isOnItsDisk: hintStates(m, node, owner).some((set) => areSame(idsIn(set), idsOf(versions))),
+    ownerHasIt: cause !== 'unacknowledged' || versions.every((version) => m.holds(owner, version)),
+    ownerWasCutOff:
+      cause !== 'healed' ||
+      m.nodes.some((peer) => m.wasCut(peer, owner, m.operation?.sentAt) || m.wasCut(owner, peer, m.operation?.sentAt)),
   }),
   'hint-retried': ({ node, owner, obstacle }, m) => ({
     tries: m.sent('DeliverHint', node, owner).at(-1)?.at === m.at,
@@ -95,11 +99,17 @@ export const REPAIR_CHECKS: Checks<StatementOf<typeof REPAIR_WORDINGS>> = {
       full: m.knowledge(owner).some(({ isFull }) => isFull),
     }[obstacle],
   }),
-  'hint-sent': ({ node, owner, key, versions }, m) => {
+  'hint-sent': ({ node, owner, key, versions, isOutdated }, m) => {
     const sent = m
       .sent('DeliverHint', node, owner)
       .filter(({ at, message }) => at === m.at && message.key === key.name);
     return {
+      areReplaced:
+        !isOutdated ||
+        versions?.every((named) => {
+          const old = m.version(named)?.created;
+          return old !== undefined && m.versions.some(({ created }) => hasSeen(created.context, old.dot));
+        }) === true,
       canReachIt: !m.wasObstructed(node, owner) || m.is(owner, 'up'),
       hasThoseVersions: sent.some(({ message }) => !versions || areSame(idsIn(message.set), idsOf(versions))),
     };

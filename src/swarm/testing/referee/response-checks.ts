@@ -223,7 +223,7 @@ export const RESPONSE_CHECKS: Checks<StatementOf<typeof RESPONSE_WORDINGS>> = {
     onlyTheyHaveIt: m.holders(missed).every((node) => holders.includes(node)),
   }),
 
-  'siblings-explained': ({ client, later, unseen, isBlind }, m) => {
+  'siblings-explained': ({ client, later, unseen, isBlind, isUnanswered }, m) => {
     const [one, other] = [m.version(later), m.version(unseen)];
     if (one === undefined || other === undefined) return { exist: false };
 
@@ -232,6 +232,11 @@ export const RESPONSE_CHECKS: Checks<StatementOf<typeof RESPONSE_WORDINGS>> = {
       isThatClients: writer === client,
       hadNotReadIt: !hasSeen(context, other.created.dot),
       hadNoContext: !isBlind || context.length === 0,
+      wasUnanswered:
+        !isUnanswered ||
+        (other.attempt.received?.client === writer &&
+          other.operation.sentAt <= one.operation.sentAt &&
+          other.operation.endedAt > one.operation.sentAt),
       areTwoOperations: one.operation !== other.operation,
     };
   },

@@ -28,10 +28,7 @@ const SOURCES = { 'hint-delivery': 'the hint', 'read-repair': 'read repair', 'an
 export type Mechanism = 'anti-entropy' | 'read repair' | 'newer writes' | 'other transfers';
 
 export const REPAIR_WORDINGS = {
-  'hint-stored': ({ node, owner, versions }: Hint & { versions: Versions }) =>
-    [versionsText(versions), 'the write'].map(
-      (what) => `${node} keeps ${what} as a hint, to deliver it to ${owner} later.`,
-    ),
+  'hint-stored': hintStoredText,
   'hint-retried': ({ node, owner, obstacle }: Hint & { obstacle: Obstacle | 'full' }) => {
     const why = {
       cut: 'the link is cut',
@@ -41,11 +38,13 @@ export const REPAIR_WORDINGS = {
     };
     return `${node} tries to deliver its hint to ${owner}, but ${why[obstacle]}, so it keeps the hint.`;
   },
-  'hint-sent': ({ node, owner, key, versions }: Hint & { key: KeyName; versions: Versions | undefined }) =>
-    [
-      ...(versions === undefined ? [] : [`the hint that it kept: ${versionsText(versions)}`]),
-      `its hint for ${key.text}`,
-    ].map((what) => `${node} can reach ${owner}, so it hands over ${what}.`),
+  'hint-sent': (hint: Hint & { key: KeyName; versions: Versions | undefined; isOutdated: boolean }) => {
+    const { node, owner, key, versions, isOutdated } = hint;
+    const kept = isOutdated ? 'an old hint, whose value has since been replaced' : 'the hint that it kept';
+    return [...(versions === undefined ? [] : [`${kept}: ${versionsText(versions)}`]), `its hint for ${key.text}`].map(
+      (what) => `${node} can reach ${owner}, so it hands over ${what}.`,
+    );
+  },
   'hint-deleted': ({ node, owner }: Hint) => `${owner} has acknowledged the hint, so ${node} deletes it.`,
   'hint-dropped': ({ node, owner, key, because }: Hint & { key: KeyName; because: 'unreadable' | 'expired' }) =>
     `${node} drops its hint of ${key.text} for ${owner}, because it ${because === 'expired' ? 'has expired' : 'is unreadable'}.`,
@@ -108,6 +107,18 @@ export const REPAIR_WORDINGS = {
     return [`${took}: ${joinWithAnd(how)}.`, `${took}.`];
   },
 };
+
+/** `cause` is set if the picture does not show why there is a hint: the owner has the write, or its cut has healed. */
+function hintStoredText(hint: Hint & { versions: Versions; cause: 'unacknowledged' | 'healed' | undefined }): Wording {
+  const { node, owner, cause } = hint;
+  const what = versionsText(hint.versions);
+  const explained = {
+    unacknowledged: `${owner} has ${what}, but the coordinator got no acknowledgement in time, so ${node} keeps a hint.`,
+    healed: `${owner} was cut off earlier, so ${node} keeps ${what} as a hint for it.`,
+  };
+  const plain = [what, 'the write'].map((each) => `${node} keeps ${each} as a hint, to deliver it to ${owner} later.`);
+  return cause === undefined ? plain : [explained[cause], ...plain];
+}
 
 /** `held` is what a single stale replica responded with, and `sent` is the merged result, if the trace shows it. */
 function readRepairText(repair: {

@@ -233,9 +233,10 @@ function timedOutText(timeout: {
   next: AfterTimeout;
 }): Wording {
   const { node, silent, afterUs, fallbacks, next } = timeout;
-  const waited = timeout.wereCutOff
-    ? `${nodesText(silent)} ${agree(silent, 'was', 'were')} cut off earlier and never responded`
-    : `${nodesText(silent)} ${agree(silent, 'has', 'have')} not responded in ${timeSpanText(afterUs)}`;
+  const silence = timeout.wereCutOff
+    ? `${nodesText(silent)} ${agree(silent, 'was', 'were')} cut off`
+    : `${nodesText(silent)} ${agree(silent, 'has', 'have')} not responded`;
+  const waited = `${silence} ${timeout.wereCutOff ? 'earlier and never responded' : `in ${timeSpanText(afterUs)}`}`;
   const tries = `${waited}, so ${node} tries ${nodesText(fallbacks.map((each) => (each === node ? 'itself' : each)))} instead.`;
   const hints = `${waited}, so ${node} sends the write to ${nodesText(fallbacks)} as a hint.`;
 
@@ -248,6 +249,7 @@ function timedOutText(timeout: {
     read: tries,
     'earlier-write': [`${waited} to the earlier write, so ${node} sends it to ${nodesText(fallbacks)}.`, tries],
     'write-done': [
+      `The write succeeded, but every replica needs it. ${silence}, so ${node} sends ${nodesText(fallbacks)} a hint.`,
       `The write has succeeded, but ${waited}, so ${node} sends ${nodesText(fallbacks)} a hint.`,
       hints,
       tries,

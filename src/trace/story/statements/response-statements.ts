@@ -241,23 +241,30 @@ export function missText({ missed, acknowledgedAt, readers, r, w, cause }: Miss)
   }
 }
 
+/** `isUnanswered`: `unseen` is the same client's write, and had no response yet when `later` was sent. */
 function siblingsExplainedText(conflict: {
   client: string | undefined;
   key: KeyName;
   later: Named;
   unseen: Named;
   isBlind: boolean;
+  isUnanswered: boolean;
 }): Wording {
-  const { key, later, unseen, isBlind } = conflict;
+  const { key, later, unseen, isBlind, isUnanswered } = conflict;
   const client = clientText(conflict.client);
-  const wrote = later.digest === undefined ? `deleted ${key.text}` : `wrote ${later.text}`;
-  const blind = 'without a context (a record of what it has seen)';
+  const stays = `${writeText(later)} does not replace ${writeText(unseen)}`.replace(/^the /, 'The ');
+  if (isUnanswered)
+    return [
+      `${stays}: ${client} sent it while that write still had no response.`,
+      `${client} sent one write before the other had a response, so neither replaces the other.`,
+    ];
   if (isBlind)
     return [
-      `${client} ${wrote} ${blind}, so it does not replace ${writeText(unseen)}.`,
-      `${client} wrote ${blind}, so it replaces nothing.`,
+      `${stays}: ${client} sent it without a context (a record of what it has seen).`,
+      `${client}’s write had no context (a record of what it has seen), so it replaces nothing.`,
     ];
 
+  const wrote = later.digest === undefined ? `deleted ${key.text}` : `wrote ${later.text}`;
   return [
     `${client} ${wrote} without having read ${writeText(unseen)}, so neither replaces the other.`,
     `${client}’s write had not seen the other version, so neither replaces the other.`,

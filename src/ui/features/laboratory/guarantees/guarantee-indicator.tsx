@@ -62,6 +62,7 @@ function guaranteeHeadline(
 ): Headline {
   const first = (wanted: Headline['state']) => guarantees.find(({ state }) => state === wanted)?.name;
   const broken = first('broken');
+  const exempt = first('exempt');
   const undecided = first('undecided');
   if (losses.length > 0) {
     const fate = losses.every(({ kind }) => kind === 'discarded') ? 'discarded' : 'lost';
@@ -71,7 +72,7 @@ function guaranteeHeadline(
   if (broken !== undefined) return { state: 'broken', text: `Violated: ${broken}` };
   if (first('lost') !== undefined) return { state: 'lost', text: 'Acknowledged data was lost' };
   if (!hasTraffic && first('not-yet') !== undefined) return { state: 'not-yet', text: 'Replicas differ' };
-  if (first('exempt') !== undefined) return { state: 'exempt', text: 'A guarantee did not apply' };
+  if (exempt !== undefined) return { state: 'exempt', text: `Guarantee “${exempt}” did not apply` };
   if (undecided !== undefined) return { state: 'undecided', text: `Inconclusive: ${undecided}` };
   if (first('holds') === undefined) return { state: 'not-checked', text: 'Guarantees not checked' };
   if (hasTraffic) return { state: 'holds', text: 'No write lost' };

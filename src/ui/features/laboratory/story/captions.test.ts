@@ -41,7 +41,9 @@ it('names the client of each caption while two puts overlap', async () => {
   const { captions, requests } = await narrate(putOnBothSides);
   const steps = captions.filter(({ request, kind }) => request !== undefined && kind !== 'request-sent');
   expect(steps.length).toBeGreaterThan(8);
-  for (const { story, request } of steps) expect(story).toBe(`${request && requests.get(request)?.client}’s put`);
+  for (const { story, request } of steps) expect(story).toContain(`${request && requests.get(request)?.client}’s put`);
+  const outcomes = steps.filter(({ kind }) => kind === 'write-succeeded').map(({ story }) => story);
+  expect(outcomes).toEqual(['laptop’s put of “cup”', 'phone’s put of “ink”']);
 });
 
 it('switches between two puts less often than their events do, and keeps the order of each and of time', async () => {
@@ -149,7 +151,7 @@ it('says why a put replaces values, whether its client wrote them, read them or 
     await lab.client('phone').put('cart:alice', 'ink');
   });
   expect(captions.flatMap(({ text }) => (text.includes(' replace') ? text : []))).toEqual([
-    'laptop wrote “cup” without a context (a record of what it has seen), so it does not replace “pen”.',
+    '“cup” does not replace “pen”: laptop sent it without a context (a record of what it has seen).',
     'laptop saw “pen” and “cup” in the response to its last put, so “mug” replaces both.',
     'laptop wrote “mug” itself, so “tea” replaces it.',
     'phone has read “tea”, so “ink” replaces it.',
@@ -171,6 +173,9 @@ it('says that a hint brings a value that has already been replaced', async () =>
   });
   expect(captions.map(({ text }) => text)).toContain(
     'n3 receives an outdated copy, “tea”: “jam” replaced it, but n3 lacks that write.',
+  );
+  expect(captions.find(({ kind }) => kind === 'hint-sent')?.text).toContain(
+    'whose value has since been replaced: “tea”',
   );
 });
 
@@ -205,4 +210,40 @@ it('keeps a postponed response on the line of its request', async () => {
   const { captions, requests } = await narrate((lab) => lab.client('phone').put('cart:alice', 'pen', { w: 3 }));
   const postponed = captions.map((beat) => ({ ...beat, at: addTime(beat.at, 3_000) }));
   expect(storyLines(postponed, requests)).toHaveLength(1);
+});
+
+it('says why there is a hint for a node that has the write, or whose cut has healed', async () => {
+  const hintsIfCutAfter = async (ms: number) => {
+    const { captions } = await narrate(async (lab) => {
+      await lab.pause();
+      void lab.client('phone').put('cart:alice', 'ink', { via: 'n1' });
+      await lab.runFor(ms);
+      for (const node of ['n3', 'n4']) await lab.cut(ms === 0 ? 'n1' : node, ms === 0 ? node : 'n1', { oneWay: true });
+      await lab.runFor(50);
+      await lab.heal();
+      await lab.runFor(200);
+    });
+    return captions.map(({ text }) => text);
+  };
+
+  expect(await hintsIfCutAfter(0)).toContain('n3 was cut off earlier, so n2 keeps “ink” as a hint for it.');
+  expect(await hintsIfCutAfter(1)).toContain(
+    'n3 has “ink”, but the coordinator got no acknowledgement in time, so n2 keeps a hint.',
+  );
+});
+
+it('explains the siblings of a client that did not wait for its first put', async () => {
+  const { captions } = await narrate(async (lab) => {
+    await lab.pause();
+    await lab.pauseNode('n1');
+    for (const value of ['pen', 'ink']) {
+      void lab.client('phone').put('cart:alice', value, { via: 'n1' });
+      await lab.runFor(10);
+    }
+    await lab.resumeNode('n1');
+    await lab.runFor(200);
+  });
+  expect(captions.find(({ kind }) => kind === 'siblings-explained')?.text).toMatch(
+    /^“\w+” does not replace “\w+”: phone sent it while that write still had no response\.$/,
+  );
 });

@@ -135,7 +135,7 @@ function withStoryNames(beats: readonly Beat[], requests: Requests, byHand: read
   const begun = new Set<RequestId>();
   let uninterrupted: RequestId | undefined;
 
-  const requestName = ({ at }: Beat, own: RequestView): string | undefined => {
+  const requestName = ({ at, kind }: Beat, own: RequestView): string | undefined => {
     const others = getOrInsert(overlapping, own, () =>
       byHand.filter((other) => other !== own && (other.closedAt ?? Number.POSITIVE_INFINITY) > own.startedAt),
     ).filter(({ startedAt }) => startedAt < at);
@@ -143,8 +143,9 @@ function withStoryNames(beats: readonly Beat[], requests: Requests, byHand: read
 
     const { client, op, value, startedAt } = own;
     const isEarlier = others.some((other) => other.client === client && other.op === op && other.startedAt > startedAt);
-    const earlier = value === undefined ? `earlier ${op}` : `${op} of ${quoted(value, [])}`;
-    return `${client === undefined ? 'The client' : clientText(client)}’s ${isEarlier ? earlier : op}`;
+    const hasValue = value !== undefined && (isEarlier || kind === 'write-succeeded');
+    const what = hasValue ? `${op} of ${quoted(value, [])}` : `${isEarlier ? 'earlier ' : ''}${op}`;
+    return `${client === undefined ? 'The client' : clientText(client)}’s ${what}`;
   };
 
   return beats.map((beat) => {

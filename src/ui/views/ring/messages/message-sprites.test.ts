@@ -61,9 +61,13 @@ describe('a message on the ring', () => {
   });
 
   it('travels part of the link even if it was dropped at send time', () => {
-    expect(spriteOf(ended(1000, 'cut'), at(3000))).toMatchObject({ phase: 'flying', along: 0.2 });
-    expect(spriteOf(ended(1000, 'cut'), at(6000))).toMatchObject({ phase: 'lost', along: 0.45 });
+    expect(spriteOf(ended(1000, 'cut'), at(3000, 500))).toMatchObject({ phase: 'flying', along: 0.2 });
+    expect(spriteOf(ended(1000, 'cut'), at(6000, 500))).toMatchObject({ phase: 'lost', along: 0.45 });
     expect(spriteOf(ended(1000, 'loss'), at(8000))).toMatchObject({ phase: 'lost', along: 0.6 });
+  });
+
+  it('leaves no cross on a link that has healed', () => {
+    expect(spriteOf(ended(1000, 'cut'), at(6000))).toBeUndefined();
   });
 
   it('is shown as lost at the point it had reached when the receiver died', () => {
@@ -98,7 +102,7 @@ describe('a thousand messages on one link', () => {
     due: labTime(10 * i + 10_000),
   }));
   const back = { ...flight(), id: messageId('n2>n1#1'), from: nodeId('n2'), to: nodeId('n1') };
-  const lost = { ...ended(9000, 'cut'), id: messageId('n1>n2#lost') };
+  const lost = { ...ended(9000, 'dead'), id: messageId('n1>n2#lost') };
   const messages = { inFlight: new Map([...many, back].map((one) => [one.id, one])), ended: [lost] };
 
   it('are drawn as a small sample that still includes lost messages, the reverse link and the selected message', () => {

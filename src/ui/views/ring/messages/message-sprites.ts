@@ -127,6 +127,8 @@ export function spriteOf(flight: MessageView, options: SpriteOptions): MessageSp
     const strength = 1 - (at - end.at) / (flight.type === 'DeliverHint' ? HINT_LINGER * lingerUs : lingerUs);
     return strength <= 0 ? undefined : { flight, along: 1, phase: 'arrived', strength };
   }
+  if (end.how === 'cut' && options.cutSince(flight.from, flight.to) === undefined) return undefined; // it has healed
+
   const reach =
     end.how === 'cut' && end.at > flight.sentAt ? maxProgress(flight, options) : lossPosition(flight, end.how, end.at);
   const diesAt = Math.max(

@@ -10,7 +10,7 @@ export interface ReplicaWait {
   readonly isCause: boolean;
 }
 
-export function replicaWaits({ messages, nodes }: ClusterView, request: RequestView): readonly ReplicaWait[] {
+export function replicaWaits({ messages, nodes, links }: ClusterView, request: RequestView): readonly ReplicaWait[] {
   const { via, coordinator, handedTo, silent, replicas, startedAt, closedAt, outcome } = request;
   const sent = [...messages.inFlight.values()];
   for (let i = messages.ended.length - 1; (messages.ended[i]?.end?.at ?? -1) >= startedAt; i--)
@@ -22,7 +22,8 @@ export function replicaWaits({ messages, nodes }: ClusterView, request: RequestV
     const sender = message && nodes.get(message.from);
     const isOver = message === undefined || sender?.state !== 'live' || sender.since > message.sentAt;
     const isCause = hasTimedOut && (outcome === 'failed' || outcome === 'unknown');
-    return isOver || (closedAt !== undefined && !isCause) ? [] : { message, hasTimedOut, isCause };
+    const isHealed = message?.end?.how === 'cut' && !links.cut.has(`${from}>${to}`); // its cross would show a cut
+    return isOver || isHealed || (closedAt !== undefined && !isCause) ? [] : { message, hasTimedOut, isCause };
   };
   const isAccepted = own.some(({ type, from }) => type === 'AcceptWrite' && from === handedTo);
   const awaited = handedTo === undefined || isAccepted || silent.includes(handedTo) ? [] : [handedTo];
