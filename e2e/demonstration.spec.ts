@@ -120,9 +120,7 @@ test('a client’s put waits for its get, a double click sends one, and Give up 
   await button(client(page), 'Get').click();
   await client(page).getByLabel('Value').fill('Bob');
   await button(client(page), 'Put').dblclick();
-  await expect(queue(page)).toContainText(
-    'laptop is waiting for the response to its get. Queued: laptop’s put of “Bob”.',
-  );
+  await expect(queue(page)).toContainText('laptop is waiting for a response. Queued: laptop’s put of “Bob”.');
   await runFor(page, 200);
   await expect(client(page)).toContainText(/laptop has context .* from its last put/);
   await expect(page.locator('[data-replica]')).toHaveText(['Bob', 'Bob', 'Bob']);
@@ -133,9 +131,11 @@ test('a client’s put waits for its get, a double click sends one, and Give up 
   await button(client(page), 'Put').click();
   await chooseVia(page, 'n1');
   await button(client(page), 'Get').click();
-  await button(queue(page), 'Give up').click();
+  await button(queue(page), 'Give up on the put of “Bob”').click();
   await runFor(page, 300);
-  await expect(queue(page)).toHaveText('laptop gave up on its put of “Bob”, so the outcome is unknown.');
+  await expect(queue(page)).toHaveText(
+    'laptop gave up on its put of “Bob”, so the outcome is unknown unless a late response comes.',
+  );
   await expect(client(page)).toContainText('from its last get');
 });
 

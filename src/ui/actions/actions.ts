@@ -28,7 +28,7 @@ import { type ClientForm, formAfterPut, withResponse } from '../state/client-for
 import { automaticVia, changeForm, formOptions } from '../state/clients';
 import { applyUndo, faultHistory, snapshotLinks } from '../state/fault-history';
 import type { HistoryPlayer } from '../state/history-player';
-import { isBusy, sendInTurn } from '../state/request-queue';
+import { sendInTurn } from '../state/request-queue';
 import { resetRequestQuorum } from '../state/request-quorum';
 import { labOf, type OpenRunOptions, openRun, useRuns } from '../state/runs';
 import { asUserAction } from '../state/story-store';
@@ -64,7 +64,7 @@ export const HISTORY_TOAST = 'past';
 
 const createActionRunner =
   (lab: ObservableLab, past: HistoryPlayer): ActionRunner =>
-  async (act, isQueued) => {
+  async (act) => {
     if (useUiStore.getState().viewPosition !== 'live') {
       if (shownLesson() === undefined) notifyViewingHistory(past);
       else notifyLessonActive(lab);
@@ -73,7 +73,7 @@ const createActionRunner =
     keepPause(lab);
     const wasOpen = lab.status().phase === 'open';
     try {
-      return await asUserAction(act, isQueued);
+      return await asUserAction(act);
     } catch (thrown) {
       const closedMeanwhile = wasOpen && lab.status().phase === 'closed'; // then the error no longer matters
       if (!closedMeanwhile) showError(thrown);
@@ -121,9 +121,9 @@ const DOUBLE_CLICK_MS = 500;
 const MAX_NAMED_CHARACTERS = 20;
 
 function requestActions(lab: ObservableLab, run: ActionRunner) {
-  const runWithPauseWarning: ActionRunner = (act, isQueued) => {
+  const runWithPauseWarning: ActionRunner = (act) => {
     if (useUiStore.getState().viewPosition === 'live') notifyIfPaused(lab);
-    return run(act, isQueued);
+    return run(act);
   };
 
   const once = createSingleFlight();
@@ -157,10 +157,7 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
       return result;
     };
 
-    return runWithPauseWarning(
-      () => oncePerClick(JSON.stringify([client, op, key, content]), sendAndUpdateForm),
-      client !== undefined && isBusy(lab, client),
-    );
+    return runWithPauseWarning(() => oncePerClick(JSON.stringify([client, op, key, content]), sendAndUpdateForm));
   };
 
   // A queued request keeps the options that its form had, but `via auto` chooses among the nodes that run when it is sent.

@@ -57,13 +57,13 @@ export const useStoryStore = create<StoryState>()(() => ({
   actions: { started: 0, pending: 0 },
 }));
 
-/** Runs an action of the user. The story hurries to it, unless it is queued, and slows the clock for its requests. */
-export async function asUserAction<T>(act: () => Promise<T>, isQueued = false): Promise<T> {
+/** Runs an action of the user. The story catches up with it, and slows the clock for its requests. */
+export async function asUserAction<T>(act: () => Promise<T>): Promise<T> {
   const count = (started: number, pending: number) =>
     useStoryStore.setState(({ actions }) => ({
       actions: { started: actions.started + started, pending: actions.pending + pending },
     }));
-  count(isQueued ? 0 : 1, 1);
+  count(1, 1);
   try {
     return await act();
   } finally {

@@ -4,7 +4,7 @@ import { ignoreDoubleClick } from '../../../browser/single-click';
 import { Button } from '../../../components/button';
 import { useLab, useViewSelector } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
-import { giveUp, queuedRequests, usePendingRequests } from '../../../state/request-queue';
+import { giveUp, queueText, usePendingRequests } from '../../../state/request-queue';
 
 interface RequestQueueLineProps {
   readonly client: string;
@@ -24,19 +24,20 @@ export function RequestQueueLine({ client, isOverPicture = false, children }: Re
 
   const sent = requests.find(({ state }) => state === 'sent');
   const givenUp = requests.findLast(({ state }) => state === 'given-up');
-  const queued = queuedRequests(lab).map((each) => `${each.client}’s ${each.name}`);
-  const isRoutine = isOverPicture && queued.length === 0 && !hasPausedNode;
-  if (!canAct || requests.length + queued.length === 0 || isRoutine) return children;
+  const queued = queueText(lab);
+  const isRoutine = isOverPicture && queued === '' && !hasPausedNode;
+  if (!canAct || (requests.length === 0 && queued === '') || isRoutine) return children;
 
   return (
     <>
       <p data-testid="queue" className={`text-xs break-words text-ink-2 ${isOverPicture ? OVER_PICTURE : ''}`}>
-        {givenUp && `${client} gave up on its ${givenUp.name}, so the outcome is unknown. `}
-        {sent && `${client} is waiting for the response to its ${sent.name}. `}
-        {queued.length > 0 && <strong className="font-semibold text-ink">Queued: {queued.join(', ')}. </strong>}
+        {givenUp &&
+          `${client} gave up on its ${givenUp.name}, so the outcome is unknown unless a late response comes. `}
+        {sent && `${client} is waiting for a response. `}
+        {queued !== '' && <strong className="font-semibold text-ink">Queued: {queued}. </strong>}
         {sent && (
           <Button look="link" onClick={ignoreDoubleClick(() => giveUp(lab, client))}>
-            Give up
+            Give up on the {sent.name}
           </Button>
         )}
       </p>

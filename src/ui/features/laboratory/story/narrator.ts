@@ -8,13 +8,13 @@ import type { LabEvent } from '../../../../trace/events/event';
 import type { Beat } from '../../../../trace/story/beat';
 import { currentNodes } from '../../../context/nodes';
 import { useScreen } from '../../../session/use-screen';
-import { queuedRequests } from '../../../state/request-queue';
 import { type StoryNavigator, useStoryStore } from '../../../state/story-store';
 import { type UiState, useUiStore, type ViewPosition } from '../../../state/ui-store';
 import { pauseAsUser } from '../../../state/user-playback';
 import { mainEventBefore, traceIndexOf } from '../../../state/view-at';
+import { CatchUp } from './catch-up';
 import { StoryFeed } from './story-feed';
-import { flightTimes, followMessages, MAX_POSTPONEMENT_US, MIN_CAPTION_MS, readingMs, storyTempo } from './story-pace';
+import { flightTimes, followMessages, MIN_CAPTION_MS, readingMs, storyTempo } from './story-pace';
 
 type Narration = NonNullable<Parameters<NonNullable<ObservableLab['narrate']>>[0]>;
 
@@ -46,12 +46,12 @@ const PAUSE_MARGIN_MS = 300;
 const PACING_CHOICES = ['selectedKey', 'waitsBetweenActions', 'dialog'] as const;
 /** In a large cluster these replace the caption at once, because the grid already shows what they describe. */
 const NEWS_KINDS = ['marked-down', 'news-spreading', 'news-complete'];
-/** The pace while a caption is postponed, and the interval at which the narrator looks at the clock. */
-const POSTPONING = { pace: 0.01, pollMs: 100 };
 /** A replay that is further ahead of its caption has jumped. */
 const MAX_LATE_CAPTIONS = 8;
-/** While a later action waits for its turn, a caption and its messages get this share of their time. */
-const HURRIED_SHARE = 0.6;
+/** A hurried caption gets this share of its reading time. */
+const HURRIED_SHARE = 0.5;
+/** The pace while the story catches up with the user. No caption holds the clock meanwhile. */
+const CATCH_UP_PACE = 0.5;
 const NOT_FOLLOWING = { until: labTime(0), pace: 0 };
 
 const isReplaying = (position: ViewPosition): boolean => position !== 'live' && position.playing === true;
@@ -61,6 +61,7 @@ const passingKinds = (): readonly LabEvent['kind'][] =>
 
 export class Narrator implements StoryNavigator {
   private readonly feed: StoryFeed;
+  private catchUp: CatchUp;
   private beats: readonly Beat[] = [];
   private current: Beat | undefined;
   /** The ids of the beats that have been shown or skipped. */
@@ -68,8 +69,6 @@ export class Narrator implements StoryNavigator {
   private shownAtMs = Number.NEGATIVE_INFINITY;
   /** The wall-clock time until which the current caption holds the clock. */
   private readAtMs = 0;
-  /** The length of the trace at the user's last action. */
-  private hurriedLength = 0;
   private follow = NOT_FOLLOWING;
   /** What must end before the narrator pauses the lab: the current beat, or all that an action caused. */
   private pauseAfter: { readonly what: 'beat' | 'action'; readonly since: number } | undefined;
@@ -86,6 +85,7 @@ export class Narrator implements StoryNavigator {
 
   constructor(private readonly lab: ObservableLab) {
     this.feed = new StoryFeed(lab.trace);
+    this.catchUp = new CatchUp(lab);
   }
 
   /** Starts narrating. Returns a function that stops it and releases the clock. */
@@ -214,19 +214,17 @@ export class Narrator implements StoryNavigator {
 
   private onAction(): void {
     const { waitsBetweenActions } = useUiStore.getState();
-    if (this.lastSent !== undefined && this.lab.status().transport === 'playing') this.hurry();
-    else this.skipToEnd();
+    if (this.lastSent !== undefined && this.lab.status().transport === 'playing') {
+      this.catchUp.noteAction();
+      if (this.current !== undefined)
+        this.readAtMs = Math.min(this.readAtMs, this.shownAtMs + this.captionMs(this.current));
+    } else this.skipToEnd();
+
     this.pauseAfter = waitsBetweenActions ? { what: 'action', since: this.lab.now() } : undefined;
     useStoryStore.setState({ steppedTo: undefined });
     // Resume only after the action's command is queued, so that no lab time passes before it.
     if (waitsBetweenActions) setTimeout(() => void this.lab.play().catch(() => undefined)); // failures appear in the status
     this.update();
-  }
-
-  /** Shortens the captions of what has already happened. Skipping them would leave gaps, such as a request's result. */
-  private hurry(): void {
-    this.hurriedLength = this.lab.trace.length;
-    this.readAtMs = Math.min(this.readAtMs, this.shownAtMs + MIN_CAPTION_MS);
   }
 
   private markRead(isRead: (beat: Beat, position: number) => boolean): void {
@@ -238,6 +236,7 @@ export class Narrator implements StoryNavigator {
     this.refresh();
     this.current = this.beats.at(-1);
     this.markRead(() => true);
+    this.catchUp = new CatchUp(this.lab);
     this.readAtMs = 0;
     this.shownAtMs = Number.NEGATIVE_INFINITY;
     this.isStepping = false;
@@ -269,21 +268,19 @@ export class Narrator implements StoryNavigator {
   }
 
   private unread(): readonly Beat[] {
-    const unread = this.beats.filter(({ id }) => !this.readIds.has(id));
-    const recent = unread.filter(({ kind, at }) => this.lab.now() - at <= OUTDATED_US || kind === 'write-interrupted');
+    const unread = this.catchUp.select(this.beats.filter(({ id }) => !this.readIds.has(id)));
+    const recent = unread.filter(
+      (beat) =>
+        this.lab.now() - beat.at <= OUTDATED_US || beat.kind === 'write-interrupted' || this.catchUp.isHurried(beat),
+    );
     return recent.length > 0 ? recent : unread.slice(-1);
   }
 
-  /** Whether the next caption is another request's, and should wait in case the current one's continues first. */
-  private isPostponing(): boolean {
-    const [next] = this.unread();
-    const request = this.current?.request;
-    if (request === undefined || next?.request === undefined || next.request === request) return false;
-    if (next.kind === 'request-sent' || !this.feed.story.unansweredRequests.has(request) || this.isStepping)
-      return false;
+  private captionMs(beat: Beat): number {
+    if (beat.kind === 'news-spreading') return MIN_CAPTION_MS;
 
-    const happenedAt = this.lab.trace.eventAt(next.events.at(-1) ?? 0)?.at ?? 0;
-    return this.lab.now() - happenedAt < MAX_POSTPONEMENT_US;
+    const isHurried = this.catchUp.isHurried(beat) && useUiStore.getState().viewPosition === 'live';
+    return Math.max(MIN_CAPTION_MS, (isHurried ? HURRIED_SHARE : 1) * readingMs(beat));
   }
 
   private show(beat: Beat): void {
@@ -291,11 +288,8 @@ export class Narrator implements StoryNavigator {
     this.current = beat;
     this.markRead((_, position) => position <= shown);
     this.shownAtMs = performance.now();
-    const isAwaited = beat.index <= this.hurriedLength || queuedRequests(this.lab).length > 0;
-    const share = isAwaited && useUiStore.getState().viewPosition === 'live' ? HURRIED_SHARE : 1;
-    const neededMs = Math.max(MIN_CAPTION_MS, share * readingMs(beat));
-    this.readAtMs = this.shownAtMs + (beat.kind === 'news-spreading' ? MIN_CAPTION_MS : neededMs);
-    this.follow = followMessages(beat, this.lab.trace, share * this.messageSeconds()) ?? this.follow;
+    this.readAtMs = this.shownAtMs + this.captionMs(beat);
+    this.follow = followMessages(beat, this.lab.trace, this.messageSeconds()) ?? this.follow;
   }
 
   private updateSoon(): void {
@@ -316,13 +310,17 @@ export class Narrator implements StoryNavigator {
     const position = useUiStore.getState().viewPosition;
     const isPaced = position === 'live' && this.canPace();
     if (position === 'live' && useStoryStore.getState().watched !== undefined) return; // watching begins or ends
+
+    const isRushing =
+      isPaced && this.lab.status().transport === 'playing' && !this.isStepping && this.catchUp.isBehind();
+    if (isRushing) this.catchUp.hurryAll();
     if (position === 'live') this.chooseLiveCaption(isPaced);
     else this.choosePastCaption(position);
     const { beats, current } = this;
     const shown = useStoryStore.getState();
     if (shown.beats !== beats || shown.current !== current) useStoryStore.setState({ beats, current });
     if (position === 'live') this.pauseIfFinished();
-    this.send(isPaced ? this.narration() : undefined);
+    this.send(isPaced ? this.narration(isRushing) : undefined);
   }
 
   /** A program's awaited calls, crowds of requests and the read behind the Resolve dialog are not slowed. */
@@ -348,12 +346,10 @@ export class Narrator implements StoryNavigator {
     const dueMs = !isPlaying || isNews ? 0 : isPaced ? this.readAtMs : this.shownAtMs + MIN_CAPTION_MS;
     // A pause keeps the caption that is being read, unless the lab is then moved by other means.
     const isKept = this.isStepping || (transport === 'paused' && beat?.at === this.pausedAt());
-    const isPostponed = isPaced && isPlaying && this.isPostponing();
-    if (beat !== undefined && !isKept && !isPostponed && performance.now() >= dueMs) this.show(beat);
+    if (beat !== undefined && !isKept && performance.now() >= dueMs) this.show(beat);
 
     const nextMs = (isPaced ? this.readAtMs : this.shownAtMs + MIN_CAPTION_MS) - performance.now();
     if (nextMs > 0) this.wakeIn(nextMs + 1);
-    else if (isPostponed) this.wakeIn(POSTPONING.pollMs);
   }
 
   private pausedAt(): number | undefined {
@@ -409,22 +405,22 @@ export class Narrator implements StoryNavigator {
     return isAftermath && this.pauseAfter === undefined ? QUIET_PACE : 0;
   }
 
-  private narration(): Narration {
+  private narration(isRushing: boolean): Narration {
     const { lab, pauseAfter } = this;
     const hasStops = lab.config.nodes.length <= MAX_NODES_WITH_STOPS;
-    const [next] = this.unread();
-    const isPostponing = next !== undefined && performance.now() >= this.readAtMs && this.isPostponing();
-    const isQueued = next !== undefined && !isPostponing;
+    const stops = { seenAt: this.seen.at, passes: hasStops ? passingKinds() : undefined };
+    if (isRushing) return { ...stops, holdMs: 0, glides: true, follow: NOT_FOLLOWING, minPace: CATCH_UP_PACE };
+
+    const isQueued = this.unread().length > 0;
     const endsInPause = pauseAfter !== undefined && (pauseAfter.what === 'beat' || this.isActionOver());
     // Without stops, a caption that held the clock would freeze an epidemic just after the moment that it describes.
     const holds = this.current?.kind !== 'news-spreading';
     const leftMs = holds ? Math.max(0, this.readAtMs - performance.now()) : 0;
     return {
-      seenAt: this.seen.at,
-      passes: hasStops ? passingKinds() : undefined,
+      ...stops,
       holdMs: leftMs + (isQueued || endsInPause ? PAUSE_MARGIN_MS : 0),
       glides: !isQueued,
-      follow: isPostponing ? { until: labTime(next.at + OUTDATED_US), pace: POSTPONING.pace } : this.follow,
+      follow: this.follow,
       minPace: hasStops ? this.quietPace() : 0,
     };
   }
