@@ -16,7 +16,7 @@ export const subjectOf = (change: RingChange): NodeId => (change.kind === 'remov
 export const RING_WORDINGS = {
   'node-added': ({ node, seed, replaces }: OfNode & { seed: NodeId; replaces: NodeId | undefined }) => {
     const goal = replaces === undefined ? 'join the ring' : `replace ${replaces}`;
-    return `A new node, ${node}, asks ${seed} to let it ${goal}, and waits for a majority to agree.`;
+    return `A new node, ${node}, asks ${seed} to let it ${goal}. A majority of the nodes must agree first.`;
   },
   'node-bridges': ({ node }: OfNode) =>
     `${node} can reach every running node, so it can pass gossip between nodes that are cut off from each other.`,
