@@ -40,7 +40,7 @@ export const REPAIR_WORDINGS = {
   },
   'hint-sent': (hint: Hint & { key: KeyName; versions: Versions | undefined; isOutdated: boolean }) => {
     const { node, owner, key, versions, isOutdated } = hint;
-    const kept = isOutdated ? 'an old hint, whose value has since been replaced' : 'the hint that it kept';
+    const kept = isOutdated ? 'an old hint, which a later write has replaced' : 'the hint that it kept';
     return [...(versions === undefined ? [] : [`${kept}: ${versionsText(versions)}`]), `its hint for ${key.text}`].map(
       (what) => `${node} can reach ${owner}, so it hands over ${what}.`,
     );

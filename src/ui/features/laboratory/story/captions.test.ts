@@ -174,9 +174,7 @@ it('says that a hint brings a value that has already been replaced', async () =>
   expect(captions.map(({ text }) => text)).toContain(
     'n3 receives an outdated copy, “tea”: “jam” replaced it, but n3 lacks that write.',
   );
-  expect(captions.find(({ kind }) => kind === 'hint-sent')?.text).toContain(
-    'whose value has since been replaced: “tea”',
-  );
+  expect(captions.find(({ kind }) => kind === 'hint-sent')?.text).toContain('a later write has replaced: “tea”');
 });
 
 it('names the concurrent value that a put leaves, and explains each conflict once', async () => {
