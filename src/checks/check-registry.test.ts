@@ -86,7 +86,7 @@ describe('checkRun', () => {
   it('requires convergence once every key has been read or anti-entropy has had time to cover all ranges', () => {
     const trace = put(opened(), { request: 1, at: 'n1', key: 'k', text: 'a', dot: 'n1:1', clock: 'n1:1' });
     expect(reported(trace.events)).toContain(
-      'convergence: k was not read from all its home replicas since the last fault or change',
+      'convergence: not every key was read from all its home replicas since the last fault or change, for example k',
     );
 
     trace

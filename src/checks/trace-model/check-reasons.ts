@@ -80,7 +80,7 @@ const WORDINGS = {
   'repair-not-due': ({ quietMs, neededMs }: { quietMs: number; neededMs: number }) =>
     `only ${Math.floor(quietMs)} ms have passed since the last fault or change, but anti-entropy takes up to ${Math.ceil(neededMs)} ms to cover all ranges`,
   'key-unread': ({ key }: { key: string }) =>
-    `${key} was not read from all its home replicas since the last fault or change`,
+    `not every key was read from all its home replicas since the last fault or change, for example ${key}`,
   'repair-in-flight': ({ key, to }: { key: string; to: NodeId }) => `a read repair of ${key} is on its way to ${to}`,
   untraced: ({ loads }: { loads: readonly RequestId[] }) =>
     `the trace omits requests of ${loads.join(', ')}, for which only metrics were recorded`,

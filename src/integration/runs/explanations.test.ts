@@ -66,7 +66,11 @@ it.each([
     ['an attempt of put load1/lab/66', 'monotonic-reads (rule 18): does not hold'],
     /ms {2}put .* did not/,
   ],
-  ['join-bridges-a-cut', ['n8 can reach every running node', 'on 6 nodes, but not on n5'], /BROKEN/],
+  [
+    'join-bridges-a-cut',
+    ['n8 can reach every running node', 'on 6 nodes, but not on n5', 'write after 3.8 s'],
+    /BROKEN/,
+  ],
   ['unknown-but-stored', ['In fact 15 reached a disk'], /files on disk remain/],
   [
     'paused-claimant',

@@ -53,12 +53,22 @@ export function directionBetween(view: Cluster, fromDc: string, toDc: string): D
 
 export const isFullyCut = ({ links, cut }: Direction): boolean => cut > 0 && cut === links;
 
-/** Whether none of the datacenter's nodes runs, or no link to some other datacenter works in both directions. */
+/**
+ * Whether none of the datacenter's nodes runs, or no link to some other datacenter works in both directions. A node that
+ * was added after the links were cut does not end that.
+ */
 export function isUnreachable(view: Cluster, dc: string): boolean {
   const others = Object.keys(view.cluster.settings?.replicasPerDc ?? {}).filter((other) => other !== dc);
-  const membersOf = (name: string) => nodesOfDatacenter(view, name).filter((node) => !isGone(view, node));
+  const isBridge = (node: NodeId) =>
+    view.ring.added.some(({ member }) => member.id === node) &&
+    ![...view.nodes.keys()].some((other) => isCut(view, node, other) || isCut(view, other, node));
+  const membersOf = (name: string) => {
+    const members = nodesOfDatacenter(view, name).filter((node) => !isGone(view, node));
+    return members.every(isBridge) ? members : members.filter((node) => !isBridge(node));
+  };
+  const own = membersOf(dc);
   const isCutFrom = (other: string) =>
-    membersOf(dc).every((a) => membersOf(other).every((b) => isCut(view, a, b) || isCut(view, b, a)));
+    membersOf(other).every((b) => own.every((a) => isCut(view, a, b) || isCut(view, b, a)));
   return !hasLiveNode(view, dc) || others.some(isCutFrom);
 }
 

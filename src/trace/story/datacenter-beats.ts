@@ -48,7 +48,8 @@ export class DatacenterBeats {
     if (event.kind === 'VersionStored')
       this.complete(this.facts.view.nodes.get(event.node)?.dc ?? '', event.key, event.at, MECHANISMS[event.cause]);
     if (event.kind === 'RingAdopted')
-      for (const [dc, { missed }] of this.catchUps) for (const key of [...missed]) this.complete(dc, key, event.at);
+      for (const [dc, { missed }] of this.catchUps)
+        for (const key of [...missed]) this.complete(dc, key, event.at, 'a change of its replicas');
 
     const isLastOfBatch = next?.kind !== event.kind || next.at !== event.at;
     if (changesFaults(event) && isLastOfBatch) for (const dc of names) this.updateReachability(dc, event.at);

@@ -69,8 +69,15 @@ const isPurged = ({ id }: Version, m: Moment): boolean =>
 function isOut(dc: string, m: Moment): boolean {
   const own = m.nodesIn(dc).filter((node) => !m.isGone(node));
   const others = [...new Set(m.nodes.map((node) => m.dcOf(node) ?? ''))].filter((other) => other !== dc);
+  const added = m.commands('AddNode', 0).map(({ member }) => member.id);
+  const bridges = added.filter((a) => !m.nodes.some((b) => m.endsCut(a, b) || m.endsCut(b, a)));
+  const endsIn = (name: string) => {
+    const members = m.nodesIn(name).filter((node) => !m.isGone(node));
+    const earlier = members.filter((node) => !bridges.includes(node));
+    return earlier.length > 0 ? earlier : members;
+  };
   const isCutFrom = (other: string) =>
-    own.every((a) => m.nodesIn(other).every((b) => m.isGone(b) || m.endsCut(a, b) || m.endsCut(b, a)));
+    endsIn(dc).every((a) => endsIn(other).every((b) => m.endsCut(a, b) || m.endsCut(b, a)));
   return own.every((node) => m.witness.state(node).after(m.at) === 'down') || others.some(isCutFrom);
 }
 
@@ -80,6 +87,21 @@ function returnsOf(dc: string, m: Moment): readonly number[] {
   return [...times]
     .sort((a, b) => a - b)
     .filter((at) => at <= m.at && isOut(dc, m.with({ at: at - 1 })) && !isOut(dc, m.with({ at })));
+}
+
+const STORE_CAUSES: Readonly<Record<string, readonly string[]>> = {
+  'anti-entropy': ['anti-entropy'],
+  'read repair': ['read-repair'],
+  'newer writes': ['coordinated', 'replicated'],
+};
+
+/** An upper bound on the keys that the mechanism can have completed in the region. */
+function timesUsed(mechanism: string, dc: string, since: number, m: Moment): number {
+  if (mechanism === 'a change of its replicas') return m.events('RingAdopted', since).length > 0 ? Infinity : 0;
+
+  const named = Object.values(STORE_CAUSES).flat();
+  const isIts = (cause: string) => STORE_CAUSES[mechanism]?.includes(cause) ?? !named.includes(cause);
+  return m.events('VersionStored', since).filter(({ node, cause }) => m.dcOf(node) === dc && isIts(cause)).length;
 }
 
 export const REPAIR_CHECKS: Checks<StatementOf<typeof REPAIR_WORDINGS>> = {
@@ -224,7 +246,7 @@ export const REPAIR_CHECKS: Checks<StatementOf<typeof REPAIR_WORDINGS>> = {
       ...(m.settings.antiEntropy ? ['anti-entropy'] : []),
     ]),
   }),
-  'datacenter-caught-up': ({ dc, afterUs }, m) => {
+  'datacenter-caught-up': ({ dc, afterUs, keysBy }, m) => {
     const keys = [...m.truth.clients.versions.keys()].map((key) => m.with({ key }));
     return {
       lacksNothing: keys.every((each) =>
@@ -233,6 +255,7 @@ export const REPAIR_CHECKS: Checks<StatementOf<typeof REPAIR_WORDINGS>> = {
         ),
       ),
       countsFromItsReturn: returnsOf(dc, m).at(-1) === m.at - afterUs,
+      usedThoseMechanisms: keysBy.every(([mechanism, count]) => count <= timesUsed(mechanism, dc, m.at - afterUs, m)),
     };
   },
 };

@@ -25,7 +25,12 @@ export type Finding = keyof typeof FINDINGS;
 
 const SOURCES = { 'hint-delivery': 'the hint', 'read-repair': 'read repair', 'anti-entropy': 'the exchange' };
 
-export type Mechanism = 'anti-entropy' | 'read repair' | 'newer writes' | 'other transfers';
+export type Mechanism =
+  | 'anti-entropy'
+  | 'read repair'
+  | 'newer writes'
+  | 'other transfers'
+  | 'a change of its replicas';
 
 export const REPAIR_WORDINGS = {
   'hint-stored': hintStoredText,

@@ -19,7 +19,7 @@ export const RING_WORDINGS = {
     return `A new node, ${node}, asks ${seed} to let it ${goal}. A majority of the nodes must agree first.`;
   },
   'node-bridges': ({ node }: OfNode) =>
-    `${node} can reach every running node, so it can pass gossip between nodes that are cut off from each other.`,
+    `${node} can reach every running node, so it can pass gossip and data between nodes that are cut off from each other.`,
   'removal-proposed': ({ node, leaving }: OfNode & { leaving: NodeId }) =>
     `${node} proposes to remove ${leaving} from the ring.`,
   'ring-change-begun': changeBegunText,

@@ -255,7 +255,7 @@ export function slowdownOf({ traffic }: TrafficFacts, period: TrafficPeriod): Sl
 
 export function slowdownSentence({ delayed, p99Us, healthyP99Us }: Slowdown): string {
   const waited = delayed > 0 ? [`${delayed} of these requests had been waiting since an earlier period.`] : [];
-  const before = healthyP99Us === undefined ? '' : `, up from ${roundedText(healthyP99Us)}`;
+  const before = healthyP99Us === undefined ? '' : `, against ${roundedText(healthyP99Us)} without a fault`;
   const slowest =
     p99Us === undefined ? [] : [`The p99 latency of successful requests was ${roundedText(p99Us)}${before}.`];
   return [...waited, ...slowest].join(' ');
