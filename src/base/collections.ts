@@ -86,6 +86,13 @@ export function dropOldest<K>(
   }
 }
 
+/** Stores an entry as the map's newest, and evicts the oldest ones beyond `limit`. */
+export function setNewest<K, V>(map: Map<K, V>, key: K, value: V, limit: number): void {
+  map.delete(key);
+  map.set(key, value);
+  dropOldest(map, limit);
+}
+
 /** True for any object but an array. */
 export const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);

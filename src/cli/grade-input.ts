@@ -3,6 +3,7 @@ import { createReadStream } from 'node:fs';
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
+import type { FileEntry } from '../base/zip-entries';
 import {
   type CollectedFile,
   type CollectOptions,
@@ -10,7 +11,6 @@ import {
   downloadTooLargeError,
   MAX_FILES,
 } from '../interop/gradebook/collect-files';
-import type { FileEntry } from '../interop/gradebook/zip-entries';
 import { readBytes } from './files';
 
 /** Searches folders recursively, without following symbolic links to folders. */

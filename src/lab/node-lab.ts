@@ -1,4 +1,6 @@
 // Creates labs in Node. The conductor and the nodes run in this thread, with in-memory disks.
+
+import { getOrInsert } from '../base/collections';
 import { LabError } from '../base/lab-error';
 import { runSteps } from '../base/maybe-promise';
 import type { OpenOptions } from '../cluster/conductor/conductor-api';
@@ -41,9 +43,7 @@ export async function replay(run: Run): Promise<ObservableLab> {
 export async function replayWithHistory(run: Run): Promise<ObservableLab> {
   const logs = new Map<number, TraceLog>();
   const events = (session: number, batch: readonly LabEvent[]): void => {
-    const log = logs.get(session) ?? new TraceLog();
-    logs.set(session, log);
-    log.append(batch);
+    getOrInsert(logs, session, () => new TraceLog()).append(batch);
   };
   await runSteps(replayEarlierSessions(run, run.sessions ?? [], { executorFor: createInProcessExecutor, events }));
 

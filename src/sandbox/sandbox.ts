@@ -185,10 +185,8 @@ function compileProgram(context: QuickJSContext, { before, own, after }: Program
 }
 
 class GuestException extends Error {
-  readonly thrown: SandboxError;
-  constructor(thrown: SandboxError) {
+  constructor(readonly thrown: SandboxError) {
     super(thrown.message);
-    this.thrown = thrown;
   }
 }
 
@@ -196,11 +194,7 @@ export function toSandboxError(dumped: unknown): SandboxError {
   if (typeof dumped === 'bigint') return { name: undefined, message: `${dumped}n`, line: undefined };
   if (typeof dumped !== 'object' || dumped === null || !('message' in dumped))
     return { name: undefined, message: JSON.stringify(dumped) ?? String(dumped), line: undefined };
-  const { name, message, stack } = dumped as {
-    readonly name?: unknown;
-    readonly message: unknown;
-    readonly stack?: unknown;
-  };
+  const { name, message, stack } = dumped as Readonly<Record<string, unknown>>;
   const [, line, column] = new RegExp(`\\b${USER_FILE_NAME}:(\\d+)(?::(\\d+))?`).exec(String(stack)) ?? [];
   return {
     name: String(name ?? 'Error'),

@@ -1,8 +1,7 @@
 // Tracks the newest ring that any node has adopted: its members and pending changes.
 
 import type { NodeId } from '../base/ids';
-import type { Command } from '../cluster/conductor/commands/command';
-import { ringChangeForAddedNode } from '../cluster/conductor/state/ring-tracker';
+import { type Command, ringChangeForAddedNode } from '../cluster/conductor/commands/command';
 import { LAB, type LabEvent } from '../cluster/wire/lab-event';
 import {
   isNewerRing,

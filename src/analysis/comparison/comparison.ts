@@ -5,6 +5,7 @@ import { exactObject } from '../../base/text/exact-object';
 import { parseJsonFile } from '../../base/text/json-text';
 import { type PathLocator, pathText } from '../../base/text/locator';
 import { createErrorThrower, validate } from '../../base/text/parse-file';
+import type { LoadOptions } from '../../lab/api/load-options';
 import { withoutReloads } from '../../lab/runs/branch';
 import { type Run, runToJson, validateRun } from '../../lab/runs/run-file';
 import { type Script, validateScript } from '../../lab/scripts/script';
@@ -87,35 +88,26 @@ export const serialiseComparison = ({ scenario, ...rest }: Comparison): string =
 export const seedsOf = ({ scenario, seeds = 1 }: Comparison): readonly number[] =>
   Array.from({ length: seeds }, (_, i) => (scenario.seed ?? 1) + i);
 
-export function hasLoad(scenario: Scenario): boolean {
-  if ('steps' in scenario) return scenario.steps.some((step) => 'load' in step || 'startLoad' in step);
-  return scenario.commands.some(({ command }) => command.kind === 'Load');
+/** The options of the scenario's loads, each with the quorum options that it has of its own. */
+function loadsOf(scenario: Scenario): readonly Pick<LoadOptions, 'perSecond' | 'r' | 'w'>[] {
+  if ('steps' in scenario)
+    return scenario.steps.flatMap((step) => ('load' in step ? step.load : 'startLoad' in step ? step.startLoad : []));
+
+  const plans = scenario.commands.flatMap(({ command }) => (command.kind === 'Load' ? command.plan : []));
+  return plans.map(({ perSecond, quorum }) => ({ perSecond, ...quorum }));
 }
+
+export const hasLoad = (scenario: Scenario): boolean => loadsOf(scenario).length > 0;
 
 /** Whether any load is a closed loop, whose clients wait for each response. */
-export function hasClosedLoop(scenario: Scenario): boolean {
-  if (!('steps' in scenario))
-    return scenario.commands.some(({ command }) => command.kind === 'Load' && command.plan.perSecond === undefined);
-
-  return scenario.steps.some((step) => {
-    if ('load' in step) return step.load.perSecond === undefined;
-    return 'startLoad' in step && step.startLoad.perSecond === undefined;
-  });
-}
+export const hasClosedLoop = (scenario: Scenario): boolean =>
+  loadsOf(scenario).some(({ perSecond }) => perSecond === undefined);
 
 /** Whether any request or load has an R or W of its own, which a design's settings do not change. */
 export function hasOwnQuorums(scenario: Scenario): boolean {
   const isOwn = ({ r, w }: { readonly r?: unknown; readonly w?: unknown } = {}) => (r ?? w) !== undefined;
-  if (!('steps' in scenario))
-    return scenario.commands.some(
-      ({ command }) =>
-        (command.kind === 'Request' && isOwn(command.request.quorum)) ||
-        (command.kind === 'Load' && isOwn(command.plan.quorum)),
-    );
+  if (loadsOf(scenario).some(isOwn)) return true;
 
-  return scenario.steps.some((step) => {
-    if ('load' in step) return isOwn(step.load);
-    if ('startLoad' in step) return isOwn(step.startLoad);
-    return ('r' in step || 'w' in step) && isOwn(step);
-  });
+  if ('steps' in scenario) return scenario.steps.some((step) => ('r' in step || 'w' in step) && isOwn(step));
+  return scenario.commands.some(({ command }) => command.kind === 'Request' && isOwn(command.request.quorum));
 }

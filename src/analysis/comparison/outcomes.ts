@@ -151,7 +151,8 @@ export interface OutcomeLine {
 
 /** Lines up the designs' outcomes. */
 export function outcomeLines(designs: readonly (Outcomes | undefined)[]): readonly OutcomeLine[] {
-  const lineOf = (id: string, isFinal: boolean, cells: OutcomeLine['cells']): OutcomeLine => {
+  const lineOf = (id: string, isFinal: boolean, cellIn: (design: Outcomes) => Cell | undefined): OutcomeLine => {
+    const cells = designs.map((design) => design && cellIn(design));
     const present = cells.filter((cell) => cell !== undefined);
     const label = (present.find(({ kind }) => kind !== 'skipped') ?? present[0])?.label ?? '';
     return { id, label, isFinal, cells, differs: new Set(present.map(({ signature }) => signature)).size > 1 };
@@ -160,21 +161,7 @@ export function outcomeLines(designs: readonly (Outcomes | undefined)[]): readon
   const positions = new Set(designs.flatMap((design) => [...(design?.actions.keys() ?? [])]));
   const keys = new Set(designs.flatMap((design) => [...(design?.keys.keys() ?? [])]));
   return [
-    ...[...positions]
-      .sort((a, b) => a - b)
-      .map((i) =>
-        lineOf(
-          String(i),
-          false,
-          designs.map((design) => design?.actions.get(i)),
-        ),
-      ),
-    ...[...keys].map((key) =>
-      lineOf(
-        `key ${key}`,
-        true,
-        designs.map((design) => design?.keys.get(key)),
-      ),
-    ),
+    ...[...positions].sort((a, b) => a - b).map((i) => lineOf(String(i), false, ({ actions }) => actions.get(i))),
+    ...[...keys].map((key) => lineOf(`key ${key}`, true, (design) => design.keys.get(key))),
   ];
 }

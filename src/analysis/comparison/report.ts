@@ -37,10 +37,8 @@ export type SeedResult = Pick<Measurement, 'figures' | 'skipped' | 'violated'> &
 
 export function resultOf(seeds: readonly SeedResult[]): DesignResult {
   const periods = seeds[0]?.facts?.traffic.periods ?? [];
-  const violated = groupBy(
-    seeds.flatMap((seed) => seed.violated ?? []),
-    (check) => check,
-  );
+  const failures = seeds.flatMap((seed) => seed.violated ?? []);
+  const violated = groupBy(failures, (check) => check);
 
   return {
     samples: seeds.map(({ figures }) => figures),
@@ -96,10 +94,8 @@ export function summarise(comparison: Comparison, results: readonly DesignResult
   const contenders = designs.flatMap(({ name, samples, figures, violations = {} }) =>
     figures ? { name, samples, figures, seeds: samples.length, violations } : [],
   );
-  const metrics = metricsFor(
-    comparison,
-    contenders.flatMap(({ samples }) => samples),
-  );
+  const allSamples = contenders.flatMap(({ samples }) => samples);
+  const metrics = metricsFor(comparison, allSamples);
   const { text, named } = verdictOf(contenders, metrics);
 
   return {

@@ -3,8 +3,8 @@ import { comparePlacements, type PlacementStats } from './compare-placements';
 import type { PlacementStart, PlacementStep } from './hypothetical-cluster';
 
 function movedKeysByPlacement(start: PlacementStart, ...steps: PlacementStep[]): Record<string, number> {
-  const { placements, keyCount } = comparePlacements(start, steps);
-  return Object.fromEntries(placements.map((each) => [each.placement, each.moved / keyCount]));
+  const { placements } = comparePlacements(start, steps);
+  return Object.fromEntries(placements.map((each) => [each.placement, each.moved / each.keys.length]));
 }
 
 const loadOf = ({ loads }: PlacementStats, node: string): number =>

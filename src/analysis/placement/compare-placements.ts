@@ -38,7 +38,6 @@ export interface PlacementStats {
 
 export interface PlacementComparison {
   readonly cluster: HypotheticalCluster;
-  readonly keyCount: number;
   readonly placements: readonly PlacementStats[];
 }
 
@@ -49,11 +48,7 @@ export function comparePlacements(start: PlacementStart, steps: readonly Placeme
   const cluster = buildHypotheticalCluster(start, steps);
   const before = buildHypotheticalCluster(start, steps.slice(0, -1));
   const tokens = sampleKeys(start).map(tokenOf);
-  return {
-    cluster,
-    keyCount: tokens.length,
-    placements: PLACEMENTS.map((placement) => placementStats(placement, before, cluster, tokens)),
-  };
+  return { cluster, placements: PLACEMENTS.map((placement) => placementStats(placement, before, cluster, tokens)) };
 }
 
 function sampleKeys({ keys = DEFAULT_KEY_COUNT }: PlacementStart): readonly string[] {

@@ -75,21 +75,23 @@ export interface ConductorListeners {
   readonly status: (state: ConductorState) => MaybePromise<void>;
 }
 
+/**
+ * How the clock advances. `on-demand` (the initial mode): only while a call is awaited. `paused`: only through step,
+ * runFor and whenIdle. `playing`: continuously, at the set `speed`.
+ */
+export type Transport = 'on-demand' | 'paused' | 'playing';
+
 export interface ConductorState {
   readonly phase: 'open' | 'stalled' | 'failed' | 'closed';
   /** Describes the problem and its remedy when the phase is not `open`. */
   readonly problem: string | undefined;
-  /**
-   * How lab time advances. `on-demand`: only while a call waits for a request. `paused`: only through `step`,
-   * `runUntil` and `runUntilIdle`. `playing`: with the wall clock.
-   */
-  readonly transport: 'on-demand' | 'paused' | 'playing';
+  readonly transport: Transport;
   readonly speed: Speed;
-  /** Lab seconds per wall second right now; 0 when not playing. */
+  /** Current lab seconds per wall-clock second, as chosen by `auto`; 0 when not playing. */
   readonly pace: number;
-  /** All events before this time have been processed. */
+  /** Current lab time. All earlier events have been processed. */
   readonly now: LabTime;
-  /** The error message if the latest changes could not be saved to the journal. */
+  /** Set if saving the latest commands failed, so a reload would lose them. The nodes' disks are unaffected. */
   readonly unsaved: string | undefined;
 }
 

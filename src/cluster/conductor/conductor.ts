@@ -3,7 +3,6 @@
 
 import { addTime, type LabTime, labTime, type NodeId, type RequestId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
-import { type MaybePromise, runSteps, type Steps, wait } from '../../base/maybe-promise';
 import type { Inspected, Query } from '../wire/inspection';
 import type { Command, LoggedCommand } from './commands/command';
 import type {
@@ -60,13 +59,11 @@ export class Conductor {
    */
   submit(commands: readonly Command[]): Promise<readonly LoggedCommand[]> {
     const { run } = this.#driver;
-    return this.#driver.runBetweenWindows(
-      () => run.checkCanApply(commands),
-      () => {
-        this.#driver.narrated.skipAhead();
-        return run.apply(commands);
-      },
-    );
+    const apply = () => {
+      this.#driver.narrated.skipAhead();
+      return run.apply(commands);
+    };
+    return this.#driver.runBetweenWindows(apply, () => run.checkCanApply(commands));
   }
 
   /** Runs all events before `time` at full speed, whether the lab is playing or paused. */
@@ -116,9 +113,7 @@ export class Conductor {
     const isMet = (): boolean => requests.every((request) => isDone(request) || isStuck(request));
     if (!(await this.#runUntilGoalOrWake({ limit, drivesClock, isMet }, wakeConditions))) return false;
     const stuck = requests.find((request) => !isDone(request) && isStuck(request));
-    if (stuck !== undefined) {
-      throw pausedError(stuck, run.blockingPausedNode(stuck));
-    }
+    if (stuck !== undefined) throw pausedError(stuck, run.blockingPausedNode(stuck));
     if (!isMet()) throw stuckError(requests);
     return true;
   }
@@ -144,25 +139,19 @@ export class Conductor {
   /** Runs exactly the next event. Returns false if no event is scheduled. */
   step(): Promise<boolean> {
     const { run } = this.#driver;
-    return this.#driver.runBetweenWindows(
-      () => {},
-      () => run.step(),
-    );
+    return this.#driver.runBetweenWindows(() => run.step());
   }
 
   /** Makes lab time follow the wall clock at the given speed. */
   play(speed: Speed = this.#driver.speed): Promise<void> {
     return this.#driver.runBetweenWindows(
-      () => checkSpeed(speed),
       () => this.#driver.play(speed),
+      () => checkSpeed(speed),
     );
   }
 
   pause(): Promise<void> {
-    return this.#driver.runBetweenWindows(
-      () => {},
-      () => this.#driver.pause(),
-    );
+    return this.#driver.runBetweenWindows(() => this.#driver.pause());
   }
 
   /** Paces the `auto` speed to the page's captions, or stops doing so. */
@@ -172,8 +161,8 @@ export class Conductor {
 
   setSpeed(speed: Speed): Promise<void> {
     return this.#driver.runBetweenWindows(
-      () => checkSpeed(speed),
       () => this.#driver.setSpeed(speed),
+      () => checkSpeed(speed),
     );
   }
 
@@ -181,29 +170,19 @@ export class Conductor {
    * Exports a node's durable data as a zipped LevelDB directory, even if the node is down. Rejects if it is unreadable.
    */
   async exportDisk(node: NodeId): Promise<Uint8Array> {
-    const { run } = this.#driver;
-    // An unreadable disk must reject only this call, not fail the lab.
-    const outcome = await this.#driver.runBetweenWindows(
-      () => run.checkNode(node),
-      () => runSteps(catchFailure(() => this.#driver.executor.exportDisk(node))),
-    );
-    if ('fault' in outcome) throw outcome.fault;
+    const { run, executor } = this.#driver;
+    const files = await this.#readBetweenWindows(async () => {
+      run.checkNode(node);
+      return executor.exportDisk(node);
+    });
     const { packDisk } = await loadDiskImageModule();
-    return packDisk(outcome.value);
+    return packDisk(files);
   }
 
-  /** Answers a read-only query while no node is processing events. A failure rejects only this call. */
+  /** Answers a read-only query while no node is processing events. */
   async inspect(query: Query): Promise<Inspected<Query>> {
     const { run } = this.#driver;
-    let at = run.now;
-    const outcome = await this.#driver.runBetweenWindows(
-      () => {
-        at = run.now;
-      },
-      () => runSteps(catchFailure(() => run.inspect(query))),
-    );
-    if ('fault' in outcome) throw outcome.fault;
-    return { at, result: outcome.value };
+    return this.#readBetweenWindows(async () => ({ at: run.now, result: await run.inspect(query) }));
   }
 
   state(): ConductorState {
@@ -229,11 +208,15 @@ export class Conductor {
     await this.#opened?.close();
   }
 
+  /** A failure, such as an unreadable disk, rejects only this call and does not fail the lab. */
+  async #readBetweenWindows<T>(read: () => Promise<T>): Promise<T> {
+    const [outcome] = await this.#driver.runBetweenWindows(() => Promise.allSettled([read()]));
+    if (outcome.status === 'rejected') throw outcome.reason;
+    return outcome.value;
+  }
+
   /** Returns true when the goal is met or times out, and false if a wake condition is met first. */
-  async #runUntilGoalOrWake(
-    goal: Pick<Goal, 'limit' | 'drivesClock' | 'isMet'>,
-    wakeConditions: WakeConditions | undefined,
-  ): Promise<boolean> {
+  async #runUntilGoalOrWake(goal: Goal, wakeConditions: WakeConditions | undefined): Promise<boolean> {
     const driver = this.#driver;
     if (wakeConditions === undefined) {
       await driver.runUntilGoal(goal);
@@ -267,13 +250,5 @@ function checkSpeed(speed: Speed): void {
       'bad-speed',
       `The speed is ${speed}; it must be more than 0 and at most 10000, or 'auto' or 'max'.`,
     );
-  }
-}
-
-function* catchFailure<T>(work: () => MaybePromise<T>): Steps<{ value: T } | { fault: unknown }> {
-  try {
-    return { value: yield* wait(work()) };
-  } catch (fault) {
-    return { fault };
   }
 }

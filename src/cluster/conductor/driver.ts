@@ -25,8 +25,6 @@ const MAX_TICK_MS = 125;
 const MAX_SLICE_US = 1_000_000;
 /** How long `close` waits for the journal to finish writing. */
 const JOURNAL_CLOSE_TIMEOUT_MS = 3000;
-/** Maximum number of calls waiting for lab time to advance; more are rejected. */
-const MAX_GOALS = 10_000;
 
 export interface DriverPorts {
   readonly run: ClusterRun;
@@ -38,6 +36,7 @@ export interface DriverPorts {
 
 export class Driver {
   readonly run: ClusterRun;
+  readonly executor: Executor;
   readonly #ports: DriverPorts;
   readonly #health: LabHealth;
   readonly #calls = new PendingCalls();
@@ -55,8 +54,9 @@ export class Driver {
   #wake: () => void = () => {};
 
   constructor(ports: DriverPorts) {
-    const { run, clock, stallAfterMs } = ports;
+    const { run, executor, clock, stallAfterMs } = ports;
     this.run = run;
+    this.executor = executor;
     this.#ports = ports;
     this.#pacer = new Pacer(clock.nowMs());
     const onStall = (): void => void this.#reportState();
@@ -90,15 +90,11 @@ export class Driver {
     void this.#loop();
   }
 
-  get executor(): Executor {
-    return this.#ports.executor;
-  }
-
   /**
    * Runs `check`, then `work`, while no node is processing events. An error from `check` rejects only this call; an
    * error from `work` fails the whole lab.
    */
-  runBetweenWindows<T>(check: () => MaybePromise<void>, work: () => MaybePromise<T>): Promise<T> {
+  runBetweenWindows<T>(work: () => MaybePromise<T>, check: () => MaybePromise<void> = () => {}): Promise<T> {
     if (this.#health.endError !== undefined) return Promise.reject(this.#health.endError);
     const result = this.#calls.add(check, () => this.#health.watchForStall(Promise.resolve(work())));
     this.#wake();
@@ -106,17 +102,11 @@ export class Driver {
   }
 
   /** Resolves to whether the goal was met by its time limit. */
-  runUntilGoal(goal: Pick<Goal, 'limit' | 'drivesClock' | 'isMet'>): Promise<boolean> {
+  runUntilGoal(goal: Goal): Promise<boolean> {
     if (this.#health.endError !== undefined) return Promise.reject(this.#health.endError);
-    if (this.#goals.count >= MAX_GOALS) {
-      return Promise.reject(
-        new LabError('busy', `${MAX_GOALS} calls are already pending: await them before making more.`),
-      );
-    }
-    return new Promise((resolve, reject) => {
-      this.#goals.add({ ...goal, end: resolve, reject });
-      this.#wake();
-    });
+    const result = this.#goals.add(goal);
+    this.#wake();
+    return result;
   }
 
   play(speed: Speed): void {
@@ -254,7 +244,7 @@ export class Driver {
     this.#calls.rejectAll(error);
     this.#goals.rejectAll(error);
     this.#wake();
-    await this.#ports.executor.close();
+    await this.executor.close();
     await this.#closeJournal(phase === 'closed');
     await this.#reportState();
   }
@@ -273,10 +263,4 @@ export class Driver {
 }
 
 const sameState = (a: ConductorState, b: ConductorState): boolean =>
-  a.now === b.now &&
-  a.phase === b.phase &&
-  a.transport === b.transport &&
-  a.speed === b.speed &&
-  a.pace === b.pace &&
-  a.problem === b.problem &&
-  a.unsaved === b.unsaved;
+  (Object.keys(a) as (keyof ConductorState)[]).every((field) => a[field] === b[field]);

@@ -2,7 +2,7 @@
 // any point leaves the old cluster or the new one, never a mixture.
 
 import { labTime } from '../../base/ids';
-import { LabError } from '../../base/lab-error';
+import { type LabError, thrownMessage } from '../../base/lab-error';
 import { type MaybePromise, runSteps } from '../../base/maybe-promise';
 import type { Disk, DiskSession } from '../../storage/disk/disk';
 import { memoryDisk } from '../../storage/disk/memory-disk';
@@ -127,22 +127,10 @@ async function resumeCluster(
   if (earlier === undefined && disks.length === 0) return createCluster(storage, first);
 
   const settings = earlier?.cluster.settings ?? inferSettings(disks, first.settings);
-  const standing = reconcileSnapshot(
-    settings,
-    earlier?.standing ?? defaultSnapshot(settings),
-    disks,
-    fallbackIncarnation,
-  );
-  const recovered = {
-    first: { ...first, settings },
-    now: INITIAL_HEAD,
-    hasLog: false,
-    standing,
-    disks,
-    executor,
-    unreadable,
-  };
-  return continueCluster(storage, recovered);
+  const saved = earlier?.standing ?? defaultSnapshot(settings);
+  const standing = reconcileSnapshot(settings, saved, disks, fallbackIncarnation);
+  const journal = { first: { ...first, settings }, now: INITIAL_HEAD, hasLog: false };
+  return continueCluster(storage, { ...journal, standing, disks, executor, unreadable });
 }
 
 /** The disks are copied into the replay log only if this multiple of their size is free, so the nodes keep room. */
@@ -213,16 +201,12 @@ interface JournalContents {
 async function readJournal(storage: JournalStorage): Promise<JournalContents> {
   const stored = await runSteps(readJournalRecords(storage.session));
   if (stored === undefined) return { storage, pages: undefined, unreadable: undefined };
-  const { parseJournal, UNREADABLE } = await import('./journal/parse-journal');
+  const { parseJournal } = await import('./journal/parse-journal');
   try {
     return { storage, pages: parseJournal(stored), unreadable: undefined };
   } catch (thrown) {
-    if (!(thrown instanceof LabError) || thrown.code !== UNREADABLE) throw thrown;
     await storage.disk.destroy();
-    return {
-      storage: { ...storage, session: await storage.disk.open() },
-      pages: undefined,
-      unreadable: thrown.message,
-    };
+    const session = await storage.disk.open();
+    return { storage: { ...storage, session }, pages: undefined, unreadable: thrownMessage(thrown) };
   }
 }

@@ -182,11 +182,8 @@ export class NodeHost {
       for (const load of this.#spec.loads) this.#loads.startLoad(load, at);
       return { ...this.#buildReport(window, undefined, undefined), incarnation: node.incarnation, freshDisk };
     } catch (thrown) {
-      return {
-        ...this.#buildReport(window, undefined, toHostFailure(thrown, at, this.#spec)),
-        incarnation,
-        freshDisk: false,
-      };
+      const failure = toHostFailure(thrown, at, this.#spec);
+      return { ...this.#buildReport(window, undefined, failure), incarnation, freshDisk: false };
     }
   }
 
@@ -257,11 +254,10 @@ export class NodeHost {
           this.#clock = command.clock;
           break;
 
-        case 'Client': {
-          const { at, request } = command;
-          this.#queue.push({ kind: 'Client', at, source: FROM_CONDUCTOR, order: this.#nextOrder++, request });
+        case 'Client':
+        case 'ChangeRing':
+          this.#queue.push({ ...command, source: FROM_CONDUCTOR, order: this.#nextOrder++ });
           break;
-        }
         case 'Load':
           this.#loads.startLoad(command.load, command.at);
           break;
@@ -276,11 +272,6 @@ export class NodeHost {
         case 'StopLoad':
           this.#loads.stop(command.load);
           break;
-        case 'ChangeRing': {
-          const { at, change } = command;
-          this.#queue.push({ kind: 'ChangeRing', at, source: FROM_CONDUCTOR, order: this.#nextOrder++, change });
-          break;
-        }
         default:
           assertUnreachable(command);
       }
@@ -394,10 +385,8 @@ export class NodeHost {
   #issueStorageCommand(command: StorageCommand): void {
     const at = this.#openStorage.completionTime(this.#now);
     const untraced = this.#traceFilter.inUntracedRequest;
-    this.#queue.push(
-      { kind: 'Storage', at, source: FROM_SELF, order: this.#nextOrder++, command, untraced },
-      'storage',
-    );
+    const event = { kind: 'Storage', at, source: FROM_SELF, order: this.#nextOrder++, command, untraced } as const;
+    this.#queue.push(event, 'storage');
   }
 
   // The minimum delay of 1 µs ensures that lab time advances even if a timer keeps renewing itself. Request timers with

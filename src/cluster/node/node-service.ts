@@ -54,9 +54,9 @@ export class NodeService {
         case 'Run':
           return await this.#run(request.grant);
         case 'Export':
-          return { kind: 'Exported', files: await this.#requireHost().exportFiles() };
+          return { kind: 'Exported', files: await this.#requireNode().host.exportFiles() };
         case 'Inspect':
-          return { kind: 'Inspected', result: await this.#requireHost().inspect(request.query) };
+          return { kind: 'Inspected', result: await this.#requireNode().host.inspect(request.query) };
         default:
           return assertUnreachable(request);
       }
@@ -86,16 +86,14 @@ export class NodeService {
     return { kind: 'Started', report: await host.start() };
   }
 
-  #requireHost(): NodeHost {
+  #requireNode(): RunningNode {
     if (this.#running === undefined)
       throw new LabError('lab-failed', 'A node received a request before it was started.');
-    return this.#running.host;
+    return this.#running;
   }
 
   async #run(grant: Grant): Promise<NodeWorkerResponse> {
-    if (this.#running === undefined)
-      throw new LabError('lab-failed', 'A node was told to advance lab time before it was started.');
-    const { host, spec } = this.#running;
+    const { host, spec } = this.#requireNode();
     if (host.missingMessageCount(grant) > 0) await this.#waitForMessages(host, spec, grant);
     return { kind: 'Ran', report: await host.run(grant, this.#channels?.takeForeignTraffic()) };
   }

@@ -109,7 +109,7 @@ export class NodeStorage {
     try {
       for (const key of keys) {
         const found = this.#engine.get(utf8(key));
-        if (isPromise(found)) return runSteps(catchCorruption(this.#continueRead(keys, values, found)));
+        if (isPromise(found)) return runSteps(this.#continueRead(keys, values, found));
         values.push(found);
       }
     } catch (thrown) {
@@ -123,8 +123,12 @@ export class NodeStorage {
     values: (Uint8Array | undefined)[],
     found: PromiseLike<Uint8Array | undefined>,
   ): Steps<StorageResult> {
-    values.push(yield* wait(found));
-    for (const key of keys.slice(values.length)) values.push(yield* wait(this.#engine.get(utf8(key))));
+    try {
+      values.push(yield* wait(found));
+      for (const key of keys.slice(values.length)) values.push(yield* wait(this.#engine.get(utf8(key))));
+    } catch (thrown) {
+      return corruptionResultOrThrow(thrown);
+    }
     return { kind: 'Read', values };
   }
 
@@ -238,17 +242,7 @@ export class NodeStorage {
   }
 }
 
-function* catchCorruption(steps: Steps<StorageResult>): Steps<StorageResult> {
-  try {
-    return yield* steps;
-  } catch (thrown) {
-    return corruptionResultOrThrow(thrown);
-  }
-}
-
 function corruptionResultOrThrow(thrown: unknown): StorageResult {
-  if (!isCorrupt(thrown)) throw thrown;
+  if (!(thrown instanceof LabError) || thrown.code !== CORRUPT) throw thrown;
   return { kind: 'Failed', code: thrown.code, reason: thrownReason(thrown) };
 }
-
-const isCorrupt = (thrown: unknown): thrown is LabError => thrown instanceof LabError && thrown.code === CORRUPT;

@@ -2,10 +2,10 @@
 
 import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
 import type { Reason } from '../../base/reasons';
-import type { ClientRequest } from '../../protocol/inputs';
+import type { ClientRequest, Input } from '../../protocol/inputs';
 import type { RingBootSpec, Vote } from '../../protocol/membership/ring-state';
 import type { ClientReply } from '../../protocol/outputs';
-import type { KnownRing, RingChange } from '../../protocol/ring/configuration';
+import type { RingChange } from '../../protocol/ring/configuration';
 import type { DiskLatency, Settings } from '../../protocol/settings';
 import type { LabEvent } from './lab-event';
 import type { LinkChange } from './link';
@@ -67,12 +67,7 @@ export interface Grant {
 export type HostCommand =
   | { readonly kind: 'Client'; readonly at: LabTime; readonly request: ClientRequest }
   | { readonly kind: 'ChangeRing'; readonly at: LabTime; readonly change: RingChange }
-  | {
-      readonly kind: 'RingRequests';
-      readonly requests: readonly RingChange[];
-      readonly finalMembers: readonly NodeId[];
-    }
-  | { readonly kind: 'RecoverRing'; readonly recovery: KnownRing }
+  | Extract<Input, { kind: 'RingRequests' | 'RecoverRing' }>
   /** Starts load clients on this node. */
   | { readonly kind: 'Load'; readonly at: LabTime; readonly load: HostLoad }
   | { readonly kind: 'LoadOperation'; readonly at: LabTime; readonly load: HostLoad; readonly operation: LoadOperation }

@@ -46,6 +46,14 @@ export function stampEvent(body: EventBody, at: LabTime, node: Stamp['node'], se
 
 export type MessageKind = Message['kind'];
 
+/** Names a message in an event that another node than its sender, or the conductor, may emit. */
+interface NamedMessage {
+  readonly id: MessageId;
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly type: MessageKind;
+}
+
 export type NetworkEvent =
   | {
       readonly kind: 'MessageSent';
@@ -64,35 +72,17 @@ export type NetworkEvent =
       readonly from: NodeId;
       readonly type: MessageKind;
     }
-  | {
-      readonly kind: 'MessageLost';
-      readonly id: MessageId;
-      readonly from: NodeId;
-      readonly to: NodeId;
-      readonly type: MessageKind;
-      readonly because: 'loss' | 'cut' | 'dead' | 'hand';
-    }
+  | (NamedMessage & { readonly kind: 'MessageLost'; readonly because: 'loss' | 'cut' | 'dead' | 'hand' })
   /** The user delayed a message or delivered it immediately. */
-  | {
-      readonly kind: 'MessageRetimed';
-      readonly id: MessageId;
-      readonly from: NodeId;
-      readonly to: NodeId;
-      readonly type: MessageKind;
-      readonly due: LabTime;
-    }
+  | (NamedMessage & { readonly kind: 'MessageRetimed'; readonly due: LabTime })
   /** The user duplicated an in-flight message. */
-  | {
+  | (NamedMessage & {
       readonly kind: 'MessageCopied';
-      readonly id: MessageId;
       readonly copyOf: MessageId;
-      readonly from: NodeId;
-      readonly to: NodeId;
-      readonly type: MessageKind;
       readonly due: LabTime;
       readonly key: string | undefined;
       readonly request: RequestId | undefined;
-    }
+    })
   | {
       readonly kind: 'ForeignMessageIgnored';
       readonly channel: NodeId;
@@ -177,6 +167,13 @@ export type LoadEvent =
   /** Every request of the load has been answered or lost with its node. */
   | { readonly kind: 'LoadEnded'; readonly load: RequestId };
 
+interface CorruptDisk {
+  readonly subject: NodeId;
+  /** Location and description of the corruption. */
+  readonly damage: string;
+  readonly reasonData?: Reason | undefined;
+}
+
 export type ConductorEvent =
   | {
       readonly kind: 'LabOpened';
@@ -207,24 +204,9 @@ export type ConductorEvent =
    * The node stays down and keeps its corrupt disk, which may hold the only replica of some data. This happens when
    * other nodes have lost data too (data-loss-tracker.ts), or when writes need only one replica.
    */
-  | {
-      readonly kind: 'DiskKept';
-      readonly subject: NodeId;
-      /** Location and description of the corruption. */
-      readonly damage: string;
-      readonly reasonData?: Reason | undefined;
-      readonly lost: readonly NodeId[];
-    }
+  | (CorruptDisk & { readonly kind: 'DiskKept'; readonly lost: readonly NodeId[] })
   /** The node's corrupt disk was replaced with an empty one and quarantined for export. */
-  | {
-      readonly kind: 'DiskPutAside';
-      readonly subject: NodeId;
-      /** Location and description of the corruption. */
-      readonly damage: string;
-      readonly reasonData?: Reason | undefined;
-      readonly files: number;
-      readonly bytes: number;
-    }
+  | (CorruptDisk & { readonly kind: 'DiskPutAside'; readonly files: number; readonly bytes: number })
   /** The node has restored its lost data by anti-entropy with every other replica. `cp` mode emits CopiesRebuilt. */
   | { readonly kind: 'DiskRebuilt'; readonly subject: NodeId }
   /** The node's disk was replaced with an imported LevelDB directory, without its node-specific records. */

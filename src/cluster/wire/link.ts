@@ -1,12 +1,9 @@
 // The settings and state of one directed link.
+
+import type { LinkSettings } from '../../base/default-link';
 import { type NodeId, usFromMs } from '../../base/ids';
 
-/** Latency is uniform between `minMs` and `maxMs` (lab time); probabilities range from 0 to 1. */
-export interface LinkSettings {
-  readonly latency: { readonly minMs: number; readonly maxMs: number };
-  readonly loss: number;
-  readonly duplicate: number;
-}
+export type { LinkSettings };
 
 export interface LinkState {
   readonly settings: LinkSettings;

@@ -51,13 +51,7 @@ export function parseCouchDbExport({ documents, notes }: Omit<JsonDocuments, 'is
   const id = columns.indexOf('_id');
   return {
     format: 'CouchDB or PouchDB documents',
-    conflicts: () =>
-      [...revisionsById(revisions)].flatMap(([key, byRev]) =>
-        findLeafConflict(
-          key,
-          [...byRev.values()].map(({ value }) => value),
-        ),
-      ),
+    conflicts: () => [...revisionsById(revisions)].flatMap(([key, byRev]) => findLeafConflict(key, byRev)),
     read: ({ key = id }) => {
       // Revisions conflict only if `_id` is the key. If the user picks another key, they are ordinary records.
       const parsed =
@@ -79,7 +73,8 @@ function revisionsById(revisions: readonly Located<Revision>[]) {
 const revisionGeneration = ({ _rev }: Revision): number => Number.parseInt(_rev, 10);
 
 /** Returns the conflict among a document's leaf revisions, or an empty list if it has only one leaf. */
-function findLeafConflict(key: string, all: readonly Revision[]): readonly StoredConflict[] {
+function findLeafConflict(key: string, byRev: ReadonlyMap<string, Located<Revision>>): readonly StoredConflict[] {
+  const all = [...byRev.values()].map(({ value }) => value);
   const ancestors = new Set(all.flatMap(ancestorsOf));
   const [oldest, next] = all.toSorted((a, b) => revisionGeneration(a) - revisionGeneration(b));
   if (oldest === undefined || next === undefined) return [];
@@ -99,16 +94,12 @@ function findLeafConflict(key: string, all: readonly Revision[]): readonly Store
   const base = isAssumed ? oldest : shared.flatMap((rev) => all.filter(({ _rev }) => _rev === rev))[0];
   const documentBody = (one: Revision | undefined) =>
     one === undefined || one._deleted === true ? undefined : omitFields(one, METADATA);
-  const notes = [
-    ...(base === undefined
-      ? []
-      : [
-          `Revision ${base._rev} is the base${isAssumed ? ', judging by its generation. Fetch the leaves with ?revs=true to be sure' : ''}.`,
-        ]),
-    ...(listed.some((rev) => typeof rev === 'string' && !all.some(({ _rev }) => _rev === rev))
-      ? ['The document lists conflicts that are not in this file. Fetch them with ?open_revs=all.']
-      : []),
-  ];
+
+  const notes: string[] = [];
+  const doubt = isAssumed ? ', judging by its generation. Fetch the leaves with ?revs=true to be sure' : '';
+  if (base !== undefined) notes.push(`Revision ${base._rev} is the base${doubt}.`);
+  if (listed.some((rev) => typeof rev === 'string' && !byRev.has(rev)))
+    notes.push('The document lists conflicts that are not in this file. Fetch them with ?open_revs=all.');
   return leaves.length > 1 ? [{ key, siblings: leaves.map(documentBody), base: documentBody(base), notes }] : [];
 }
 

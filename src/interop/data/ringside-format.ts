@@ -1,5 +1,7 @@
 // Reads and writes Ringside's own JSON and CSV key-value formats. Both round-trip losslessly, and the CSV escapes
 // spreadsheet formulas.
+
+import { hexToBytes } from '@noble/hashes/utils.js';
 import { stringify } from 'csv-stringify/browser/esm/sync';
 import { z } from 'zod';
 import { fromBase64, toBase64 } from '../../base/base64';
@@ -98,10 +100,8 @@ export function keysFromTable(rows: readonly Cells[]): Pick<ParsedData, 'entries
     }
     const name = unescapeFormula(key);
     const known = entries.get(name);
-    entries.set(
-      name,
-      known === undefined ? { location, key: name, values: [value] } : { ...known, values: [...known.values, value] },
-    );
+    if (known === undefined) entries.set(name, { location, key: name, values: [value] });
+    else entries.set(name, { ...known, values: [...known.values, value] });
   }
   const others = (rows[header] ?? []).slice(COLUMNS.length).filter((name) => name.trim() !== '');
   const notes = others.length === 0 ? [] : [`Columns after “value” are ignored: ${others.join(', ')}.`];
@@ -110,12 +110,7 @@ export function keysFromTable(rows: readonly Cells[]): Pick<ParsedData, 'entries
 
 function decodeCell(type: string, text: string): PlainValue | undefined {
   if (type === 'text') return text;
-  if (type === 'bytes') {
-    const pairs = /^0x((?:[0-9a-f]{2})*)$/i.exec(text)?.[1]?.match(/../g);
-    return pairs === undefined && text !== '0x'
-      ? undefined
-      : Uint8Array.from(pairs ?? [], (pair) => Number.parseInt(pair, 16));
-  }
+  if (type === 'bytes') return /^0x([0-9a-f]{2})*$/i.test(text) ? hexToBytes(text.slice(2)) : undefined;
   if (type !== 'json') return undefined;
   // Spreadsheets save booleans in upper case.
   return tryParseJson(/^(TRUE|FALSE)$/.test(text) ? text.toLowerCase() : text) as PlainValue | undefined;

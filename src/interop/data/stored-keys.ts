@@ -20,22 +20,11 @@ export type StoredKey = Omit<Entry, 'location'>;
 
 /** Reads exported disks and returns their contents sorted by key. */
 export function storedKeysOnDisks(disks: readonly Uint8Array[], settings: Settings): readonly StoredKey[] {
-  const keys = new Map<string, KeyRecords>();
-  for (const disk of disks) {
-    const files = unzipFiles(disk, MAX_DISK_MIB, rejectData);
-    if (files.length > 0) addRecords(keys, readLiveRecords(files), settings);
-  }
-  return toStoredKeys(keys, settings);
+  const directories = disks.map((disk) => unzipFiles(disk, MAX_DISK_MIB, rejectData));
+  return storedKeysInRecords(directories.filter((files) => files.length > 0).flatMap(readLiveRecords), settings);
 }
 
 const MAX_DISK_MIB = 1024;
-
-/** Like `storedKeysOnDisks`, for the records of a single node. */
-export function storedKeysInRecords(records: readonly KeyValue[], settings: Settings): readonly StoredKey[] {
-  const keys = new Map<string, KeyRecords>();
-  addRecords(keys, records, settings);
-  return toStoredKeys(keys, settings);
-}
 
 /** Returns the live records of a LevelDB directory. Throws LabError `corrupt`. */
 export function readLiveRecords(files: readonly ExportedFile[]): readonly KeyValue[] {
@@ -52,9 +41,10 @@ interface KeyRecords {
   readonly purges: PurgeRecord[];
 }
 
-// Adds a node's records to `keys`. This includes hints, which may be the only copy of a write, and purge records, which
-// hide deleted values still held by a node that was offline.
-function addRecords(keys: Map<string, KeyRecords>, records: readonly KeyValue[], settings: Settings): void {
+// Groups records by key. This includes hints, which may be the only copy of a write, and purge records, which hide
+// deleted values still held by a node that was offline.
+function groupRecords(records: readonly KeyValue[], settings: Settings): ReadonlyMap<string, KeyRecords> {
+  const keys = new Map<string, KeyRecords>();
   for (const [name, bytes] of records) {
     const record = parseRecordKey(textOf(name));
     if (record.kind !== 'data' && record.kind !== 'hint' && record.kind !== 'reaped') continue;
@@ -63,11 +53,13 @@ function addRecords(keys: Map<string, KeyRecords>, records: readonly KeyValue[],
     if (record.kind === 'reaped') purges.push(decodePurgeRecord(settings, bytes).record);
     else sets.push(record.kind === 'data' ? decodeSet(bytes) : decodeHint(bytes).set);
   }
+  return keys;
 }
 
-function toStoredKeys(keys: ReadonlyMap<string, KeyRecords>, settings: Settings): readonly StoredKey[] {
+/** Like `storedKeysOnDisks`, for the live records of any number of nodes. */
+export function storedKeysInRecords(records: readonly KeyValue[], settings: Settings): readonly StoredKey[] {
   const versioning = versioningOf(settings);
-  return [...keys]
+  return [...groupRecords(records, settings)]
     .flatMap(([key, { sets, purges }]): StoredKey[] => {
       const set = mergeAfterPurges({ settings, versioning }, purges, sets);
       const merged = versioning.mergeSiblings(set);

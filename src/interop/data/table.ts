@@ -150,14 +150,8 @@ function isTotalRow(row: NumberedRow, label: number, above: readonly NumberedRow
   const amounts = row.cells.slice(isLabelled ? label + 1 : label).filter(isFilled);
   if (!amounts.every((cell) => isNumeric(cell.trim()) || cell.startsWith('='))) return false;
   const lacksCell = (at: number): boolean => cellAt(row, at) === '' && above.every((other) => cellAt(other, at) !== '');
-  const hasSum = (): boolean =>
-    above.length > 1 &&
-    row.cells.some((_, at) =>
-      isSum(
-        cellAt(row, at),
-        above.map((other) => cellAt(other, at)),
-      ),
-    );
+  const columnAbove = (at: number) => above.map((other) => cellAt(other, at));
+  const hasSum = () => above.length > 1 && row.cells.some((_, at) => isSum(cellAt(row, at), columnAbove(at)));
   return isLabelled ? above[0]?.cells.some((_, at) => lacksCell(at)) === true || hasSum() : lacksCell(0) && hasSum();
 }
 

@@ -97,21 +97,15 @@ function replicaSpans(events: readonly LabEvent[], known: ReadonlySet<RequestId>
     const source = open.get(`${event.request} ${event.replica}`);
     if (source === undefined || !known.has(firstAttemptOf(event.request))) continue;
     open.delete(`${event.request} ${event.replica}`);
-    const failed =
-      event.kind === 'ReplicaAnswered'
-        ? undefined
-        : lost.has(source.id)
-          ? 'the message was lost'
-          : 'the replica timed out';
-    const attributes = { replica: event.replica, message: source.id };
+    const cause = lost.has(source.id) ? 'the message was lost' : 'the replica timed out';
     spans.push({
       node: event.node,
       request: firstAttemptOf(event.request),
       name: `ask ${event.replica}`,
       from: source.at,
       to: event.at,
-      failed,
-      attributes,
+      failed: event.kind === 'ReplicaAnswered' ? undefined : cause,
+      attributes: { replica: event.replica, message: source.id },
     });
   }
   return spans;

@@ -2,8 +2,8 @@
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { decodeText } from '../../base/text/decode-text';
 import { formatOf } from '../../base/text/parse-file';
+import { type FileEntry, isZip, zipEntries } from '../../base/zip-entries';
 import { type Participant, participantFromPath, participantKey } from './participant';
-import { type FileEntry, isZip, zipEntries } from './zip-entries';
 
 const MIB = 1024 * 1024;
 export const MAX_FILES = 20_000;

@@ -3,9 +3,9 @@
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { decodeText } from '../../base/text/decode-text';
 import { locateInvalidUtf8 } from '../../base/text/invalid-utf8';
+import { isZip } from '../../base/zip-entries';
 import { normalizeStudentId } from '../../course/assignments/assignment';
 import type { Participant } from './participant';
-import { isZip } from './zip-entries';
 
 export interface Cell {
   /** The cell's text, unquoted and trimmed. */

@@ -1,7 +1,7 @@
 // Checks Jepsen's set and counter workloads, which both consist of `add` and `read`. The rules are those of
 // jepsen.checker (set, set-full, counter) and of Maelstrom's pn-counter checker.
 
-import { groupBy } from '../../base/collections';
+import { countWhile, groupBy } from '../../base/collections';
 import { countOf } from '../../base/text/count-of';
 import { type Call, isPair, splitKeyFromValues } from './calls';
 import { ednText } from './edn';
@@ -18,6 +18,7 @@ export interface WorkloadResult {
 const MAX_LISTED = 5;
 const isCollection = (value: unknown): value is Iterable<unknown> => Array.isArray(value) || value instanceof Set;
 const isSuccessfulRead = ({ f, outcome }: Call): boolean => f === 'read' && outcome === 'ok';
+const startTimeOf = ({ from }: Call): number => from;
 const endTimeOf = ({ to }: Call): number => to ?? Infinity;
 const validResult = (model: string, message: string): WorkloadResult => ({ valid: true, message, model, evidence: [] });
 const inconclusiveResult = (model: string, why: string): WorkloadResult => ({
@@ -114,38 +115,21 @@ function checkCounter(calls: readonly Call[]): WorkloadResult {
   const model =
     'counter starting at 0, as in Jepsen’s counter checker: every read includes the adds acknowledged before it';
 
+  const sumOfAdds = (sign: number, timeOf: (add: Call) => number) =>
+    runningSum(
+      adds.filter(({ argument }) => Math.sign(Number(argument)) === sign),
+      timeOf,
+    );
+  const acknowledged = { increments: sumOfAdds(1, endTimeOf), decrements: sumOfAdds(-1, endTimeOf) };
+  const attempted = { increments: sumOfAdds(1, startTimeOf), decrements: sumOfAdds(-1, startTimeOf) };
+
   // An increment raises the upper bound when invoked and the lower when completed. Decrements do the reverse.
-  const createAddSummer = (timeOf: (add: Call) => number) => {
-    const timed = adds
-      .map((add) => ({ time: timeOf(add), delta: Number(add.argument) }))
-      .sort((a, b) => a.time - b.time || 0);
-    return (sign: number, times: readonly number[]) => {
-      const sums = new Map<number, number>();
-      let sum = 0;
-      let next = 0;
-      for (const time of times.toSorted((a, b) => a - b)) {
-        for (let add = timed[next]; add !== undefined && add.time < time; add = timed[++next])
-          sum += Math.sign(add.delta) === sign ? add.delta : 0;
-        sums.set(time, sum);
-      }
-      return times.map((time) => sums.get(time) ?? 0);
-    };
-  };
-
-  const acknowledged = createAddSummer(endTimeOf);
-  const attempted = createAddSummer(({ from }) => from);
-  const boundPerRead = (sign: number) => {
-    const possible = attempted(-sign, reads.map(endTimeOf));
-    return acknowledged(
-      sign,
-      reads.map(({ from }) => from),
-    ).map((certain, i) => certain + (possible[i] ?? 0));
-  };
-  const lower = boundPerRead(1);
-  const upper = boundPerRead(-1);
-
   const wrong = reads
-    .map((read, i) => ({ read, low: lower[i] ?? 0, high: upper[i] ?? 0 }))
+    .map((read) => ({
+      read,
+      low: acknowledged.increments(read.from) + attempted.decrements(endTimeOf(read)),
+      high: acknowledged.decrements(read.from) + attempted.increments(endTimeOf(read)),
+    }))
     .filter(({ read, low, high }) => Number(read.result) < low || Number(read.result) > high);
   const [first] = wrong;
   if (reads.length === 0) return inconclusiveResult(model, 'no read succeeded');
@@ -155,6 +139,14 @@ function checkCounter(calls: readonly Call[]): WorkloadResult {
     wrong.at(-1)?.read === reads.at(-1) ? '' : ' The last read is within bounds, so the others may only be stale.';
   const message = `Invalid counter: ${wrong.length} of ${countOf(reads.length, 'read')} out of bounds. Process ${first.read.process} read ${Number(first.read.result)}, but the value was between ${first.low} and ${first.high}.${hint}`;
   return { valid: false, message, model, evidence: [first.read] };
+}
+
+/** Returns a function that gives the sum of the adds before a time. */
+function runningSum(adds: readonly Call[], timeOf: (add: Call) => number): (before: number) => number {
+  const sorted = adds.toSorted((a, b) => timeOf(a) - timeOf(b) || 0);
+  const sums = [0];
+  for (const { argument } of sorted) sums.push((sums.at(-1) ?? 0) + Number(argument));
+  return (before) => sums[countWhile(sorted, (add) => timeOf(add) < before)] ?? 0;
 }
 
 /** If the possible sums form more ranges than this, they are merged into one range from the lowest to the highest. */

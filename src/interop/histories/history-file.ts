@@ -22,9 +22,7 @@ export interface HistoryFile {
 
 export interface ParsedHistory {
   readonly file: HistoryFile;
-  /**
-   * Checks the history, given the registers' initial value in EDN. Absent for ShiViz logs, which have no operations.
-   */
+  /** Checks the history, given the registers' initial value in EDN. Absent for ShiViz logs, which lack operations. */
   readonly check?: (initial?: string) => HistoryCheck;
 }
 

@@ -26,12 +26,9 @@ export function isShiviz(text: string): boolean {
 
 /** Parses a ShiViz log into its executions. Throws LabError `bad-data`. */
 export function parseShiviz(text: string) {
-  const { pattern, delimiter, log } = splitHeader(
-    text
-      .trim()
-      .split(/\r\n|\r|\n/)
-      .map((line) => (line.trim() === '' ? '' : line)),
-  );
+  const lines = text.trim().split(/\r\n|\r|\n/);
+  const { pattern, delimiter, log } = splitHeader(lines.map((line) => (line.trim() === '' ? '' : line)));
+
   const executions: Execution[] = [];
   let total = 0;
   let unmatched = 0;
@@ -87,13 +84,12 @@ function compileEventPattern(source: string): RegExp {
 }
 
 /** Trims line ends if the pattern matches nothing, because trailing spaces can break a multi-line pattern. */
-const normaliseSpacingIfUnmatched = (log: string, pattern: string): string =>
-  compileEventPattern(pattern).test(log)
-    ? log
-    : log
-        .split('\n')
-        .map((line) => line.trimEnd())
-        .join('\n');
+function normaliseSpacingIfUnmatched(log: string, pattern: string): string {
+  if (compileEventPattern(pattern).test(log)) return log;
+
+  const lines = log.split('\n').map((line) => line.trimEnd());
+  return lines.join('\n');
+}
 
 function splitExecutions(
   log: string,

@@ -1,7 +1,7 @@
 // Validates Lab API arguments: node names, links, durations and speeds. Invalid input throws a LabError (rule 1).
 
 import { z } from 'zod';
-import { getOrInsert } from '../../base/collections';
+import { getOrInsert, isRecord } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import type { Link, MessageFate } from '../../cluster/conductor/commands/command';
@@ -37,12 +37,9 @@ export function linksBetween(nodes: readonly NodeId[], a: unknown, b: unknown, o
   const from = requireNode(nodes, a);
   const to = requireNode(nodes, b);
   if (from === to) throw new LabError('bad-link', `${from} has no link to itself: name two different nodes.`);
-  return oneWay
-    ? [{ from, to }]
-    : [
-        { from, to },
-        { from: to, to: from },
-      ];
+
+  const forward = { from, to };
+  return oneWay ? [forward] : [forward, { from: to, to: from }];
 }
 
 export function selectLinks(nodes: readonly NodeId[], a?: unknown, b?: unknown): Link[] {
@@ -180,18 +177,13 @@ export function parseDurationMs(ms: unknown): number {
 export function parseSpeed(speed: unknown): Speed {
   if (speed === 'auto' || speed === 'max') return speed;
   if (typeof speed === 'number' && speed >= 0.001 && speed <= 1000) return speed;
-  const messageSeconds = messageSecondsOf(speed);
-  if (messageSeconds !== undefined && messageSeconds >= 0.1 && messageSeconds <= 60) return { messageSeconds };
+  const messageSeconds = isRecord(speed) && speed.messageSeconds;
+  if (typeof messageSeconds === 'number' && messageSeconds >= 0.1 && messageSeconds <= 60) return { messageSeconds };
   throw new LabError(
     'bad-speed',
     `The speed must be a number from 0.001 to 1000 (lab seconds per second), 'auto', {messageSeconds: 0.1 to 60} or 'max'; got ${textOf(speed)}.`,
   );
 }
-
-const messageSecondsOf = (speed: unknown): number | undefined =>
-  typeof speed === 'object' && speed !== null && 'messageSeconds' in speed && typeof speed.messageSeconds === 'number'
-    ? speed.messageSeconds
-    : undefined;
 
 /** Quotes strings, so that error messages distinguish "5" from 5. */
 const textOf = (input: unknown): string =>

@@ -17,13 +17,8 @@ export const buildGet =
   (key: string, options: GetOptions, client?: string): RequestBuilder =>
   (request) => {
     checkKey(key);
-    const { all } = options;
-    return {
-      ...requestHeader(request, client, key),
-      op: 'get',
-      ...(all === true ? { all } : {}),
-      ...quorumField('get', options),
-    };
+    const all = options.all === true && ({ all: true } as const);
+    return { ...requestHeader(request, client, key), op: 'get', ...all, ...quorumField('get', options) };
   };
 
 export const buildPut =

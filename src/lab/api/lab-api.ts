@@ -2,8 +2,10 @@
 
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import type { LoggedCommand, MessageFate } from '../../cluster/conductor/commands/command';
+import type { ConductorState, Transport } from '../../cluster/conductor/conductor-api';
 import type { ReplaySession } from '../../cluster/conductor/replay/replay-sessions';
 import type { Narration } from '../../cluster/conductor/scheduling/narrated-pace';
+import type { Speed } from '../../cluster/conductor/scheduling/pacer';
 import type { ExecutorName } from '../../cluster/wire/executor';
 import type { Inspected, Query } from '../../cluster/wire/inspection';
 import type { Outcome, ReplicaState } from '../../protocol/coordinator/outcome';
@@ -58,31 +60,10 @@ export interface OperationResult {
   readonly at: LabTime;
 }
 
-/**
- * How the clock advances. `on-demand` (the initial mode): only while a call is awaited. `paused`: only through step,
- * runFor and whenIdle. `playing`: continuously, at the set `speed`.
- */
-export type Transport = 'on-demand' | 'paused' | 'playing';
+export type { Speed, Transport };
 
-/**
- * Lab seconds per wall-clock second. `auto` slows down so that each important message is in flight for 1.5 s, and
- * speeds through background traffic. `{messageSeconds}` replaces the 1.5 s. `max` runs as fast as possible.
- */
-export type Speed = number | 'auto' | 'max' | { readonly messageSeconds: number };
-
-export interface LabStatus {
-  readonly phase: 'open' | 'stalled' | 'failed' | 'closed';
-  /** Describes the problem and its remedy when the phase is not `open`. */
-  readonly problem: string | undefined;
-  readonly transport: Transport;
-  readonly speed: Speed;
-  /** Current lab seconds per wall-clock second, as chosen by `auto`; 0 when not playing. */
-  readonly pace: number;
-  /** Current lab time. All earlier events have been processed. */
-  readonly now: LabTime;
+export interface LabStatus extends ConductorState {
   readonly executor: ExecutorName;
-  /** Set if saving the latest commands failed, so a reload would lose them. The nodes' disks are unaffected. */
-  readonly unsaved: string | undefined;
 }
 
 export type { EventFilter };

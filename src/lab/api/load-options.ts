@@ -13,27 +13,18 @@ import { loadQuorumFields } from './quorum-schema';
 
 /** Half an hour, to stay well below the timeout of an awaited call (one hour of lab time). */
 const MAX_DURATION_MS = 1_800_000;
-const MAX_KEYS = 1_000_000;
 
-const MAX_TIMEOUT_MS = 60_000;
-const MAX_RETRIES = 10;
-
-export const LOAD_LIMITS = {
-  keys: MAX_KEYS,
-  valueBytes: MAX_VALUE_BYTES,
-  timeoutMs: MAX_TIMEOUT_MS,
-  retries: MAX_RETRIES,
-};
+export const LOAD_LIMITS = { keys: 1_000_000, valueBytes: MAX_VALUE_BYTES, timeoutMs: 60_000, retries: 10 };
 
 const clients = z.int().min(1).max(100_000);
 const perSecond = z.number().min(0.01).max(1_000_000);
-const timeoutMs = z.number().min(1).max(MAX_TIMEOUT_MS);
-const retries = z.int().min(0).max(MAX_RETRIES);
+const timeoutMs = z.number().min(1).max(LOAD_LIMITS.timeoutMs);
+const retries = z.int().min(0).max(LOAD_LIMITS.retries);
 const rest = {
   durationMs: z.number().min(1).max(MAX_DURATION_MS),
   reads: z.number().min(0).max(1),
   blind: z.boolean(),
-  keys: z.int().min(1).max(MAX_KEYS),
+  keys: z.int().min(1).max(LOAD_LIMITS.keys),
   prefix: z.string(),
   skew: z.enum(['uniform', 'zipf']),
   valueBytes: z.int().min(0).max(MAX_VALUE_BYTES),

@@ -1,11 +1,12 @@
 // Parses the cluster record that the first release saved periodically in localStorage. The record is read only if no
 // journal exists yet, and is then reconciled with the nodes' disks.
 import { z } from 'zod';
-import { type LabTime, labTime, type NodeId, nodeId } from '../../base/ids';
+import { type LabTime, labTime, nodeId } from '../../base/ids';
+import { type AddedNode, ringChangeForAddedNode } from '../../cluster/conductor/commands/command';
 import type { LegacyCluster } from '../../cluster/conductor/conductor-api';
 import { type HostSnapshot, newHostSnapshot } from '../../cluster/conductor/journal/cluster-snapshot';
-import type { KnownRing, RingChange } from '../../protocol/ring/configuration';
-import { latencySchema, linkSchema, type NodeSettings, settingsFrom } from '../../protocol/settings';
+import type { KnownRing } from '../../protocol/ring/configuration';
+import { latencySchema, linkSchema, settingsFrom } from '../../protocol/settings';
 
 const clockSchema = z.object({ offsetMs: z.number(), driftPpm: z.number() });
 const recordSchema = z.object({
@@ -39,7 +40,7 @@ export function parseLegacyRecord(text: string): LegacyCluster {
   const { seed, executor, session, links } = record;
   const settings = settingsFrom(record.settings, executor);
   const at = labTime(record.at);
-  const added = record.added.map((host) => joiningHost(host as AddedHost));
+  const added = record.added.map((host) => joiningHost(host as AddedNode));
   const hosts = [...settings.nodes.map(({ id }) => newHostSnapshot(id)), ...added].map((host) =>
     restoreHostSnapshot(record, host, at),
   );
@@ -60,17 +61,8 @@ export function parseLegacyRecord(text: string): LegacyCluster {
   return { cluster: { settings, seed, executor }, standing };
 }
 
-interface AddedHost {
-  readonly member: NodeSettings;
-  readonly seed: NodeId;
-  readonly replaces?: NodeId;
-}
-
-function joiningHost({ member, seed, replaces }: AddedHost): HostSnapshot {
-  const change: RingChange =
-    replaces === undefined ? { kind: 'add', member } : { kind: 'replace', node: replaces, member };
-  return newHostSnapshot(member.id, { seed, change });
-}
+const joiningHost = (added: AddedNode): HostSnapshot =>
+  newHostSnapshot(added.member.id, { seed: added.seed, change: ringChangeForAddedNode(added) });
 
 function restoreHostSnapshot(record: LegacyRecord, host: HostSnapshot, at: LabTime): HostSnapshot {
   const { node } = host;
@@ -78,13 +70,7 @@ function restoreHostSnapshot(record: LegacyRecord, host: HostSnapshot, at: LabTi
     list.find(([name]) => name === node)?.[1];
   const starts = entryForNode(record.starts) ?? 0;
   const clock = entryForNode(record.clocks);
-  const state = record.left.includes(node)
-    ? 'left'
-    : record.down.includes(node)
-      ? 'down'
-      : record.paused.includes(node)
-        ? 'paused'
-        : 'up';
+  const state = (['left', 'down', 'paused'] as const).find((name) => record[name].includes(node)) ?? 'up';
   return {
     ...host,
     state,

@@ -5,7 +5,7 @@ import { dcField } from '../../base/dc-field';
 import type { NodeId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import { describeReason } from '../../base/reasons';
-import type { AddedNode } from '../../cluster/conductor/state/ring-tracker';
+import type { AddedNode } from '../../cluster/conductor/commands/command';
 import { tokenError, tokensField, withTokens } from '../../protocol/ring/chosen-tokens';
 import { joiningNodeOf, type RingChange } from '../../protocol/ring/configuration';
 import {
@@ -69,16 +69,8 @@ export class LabNodes {
     const old = replaces === undefined ? undefined : requireNode(this.names, replaces);
     const { id = this.#nextName(), seed, ...rest } = requireObject(given);
     const inherited = old === undefined ? undefined : this.#present.get(old);
-    const parsed = nodeSchema.safeParse({
-      ...omitUndefined({
-        capacity: inherited?.capacity,
-        rack: inherited?.rack,
-        dc: inherited?.dc,
-        tokens: inherited?.tokens,
-      }),
-      ...rest,
-      id,
-    });
+    const { capacity, rack, dc, tokens } = inherited ?? {};
+    const parsed = nodeSchema.safeParse({ ...omitUndefined({ capacity, rack, dc, tokens }), ...rest, id });
     if (!parsed.success) {
       const reasons = parsed.error.issues.map((issue) => `${issue.path.join('.')} ${issue.message}`.trim());
       throw badNodeError(reasons.join('; '));
@@ -97,11 +89,8 @@ export class LabNodes {
     const others = [...this.#present.values()].filter(({ id }) => id !== old && !view.ring.removed.has(id));
     const member = withTokens(this.#settings, others, nodeSettingsOf(parsed.data));
     // A replacement that has not joined yet shares its tokens with its predecessor, and can pass them on.
-    const error = tokenError(
-      this.#settings,
-      inherited !== undefined && rest.tokens === undefined ? [] : others,
-      member,
-    );
+    const inheritsTokens = inherited !== undefined && rest.tokens === undefined;
+    const error = tokenError(this.#settings, inheritsTokens ? [] : others, member);
     if (error !== undefined) throw badNodeError(describeReason(error));
     return { member, seed: this.#chooseSeedNode(seed, old, view), replaces: old };
   }

@@ -43,7 +43,9 @@ export class Loads {
     const load = requestId(`load${session === 1 ? '' : `${session}.`}${this.#count + 1}`);
     const plan = loadPlanFrom(options, load, nodeNamed);
     checkQuorum(this.ports.settings, plan.quorum);
-    const ended = this.#registerLoad(load);
+    this.#count++;
+
+    const ended = new Promise<void>((resolve, reject) => this.#open.set(load, { resolve, reject }));
     const begun = submit({ kind: 'Load', plan });
     begun.catch((thrown: unknown) => this.abandon(thrown, [load]));
     const result = ended.then(() => computeLoadResult(view(), load, now()) as LoadResult);
@@ -94,12 +96,5 @@ export class Loads {
       this.#open.get(load)?.reject(reason);
       this.#open.delete(load);
     }
-  }
-
-  #registerLoad(load: RequestId): Promise<void> {
-    this.#count++;
-    return new Promise((resolve, reject) => {
-      this.#open.set(load, { resolve, reject });
-    });
   }
 }

@@ -1,5 +1,6 @@
 // Read-only viewing from a second tab, which receives the trace that the owning tab relays.
 
+import type { ErrorCode } from '../../base/error-code';
 import { labTime } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import type { Settings } from '../../protocol/settings';
@@ -24,18 +25,17 @@ function connectToOwningTab(name: string, timeout: Promise<void>): Promise<Watch
   const channel = new BroadcastChannel(channelName(name));
   return new Promise((resolve, reject) => {
     let lab: WatchedLab | undefined;
+    const fail = (code: ErrorCode, message: string): void => {
+      channel.close();
+      reject(new LabError(code, message));
+    };
+
     channel.onmessage = ({ data }) => {
       const parsed = relaySchema.safeParse(data);
       if (!parsed.success) return;
       const relay = parsed.data;
       if (relay.kind === 'snapshot' && lab === undefined && relay.version !== VERSION) {
-        channel.close();
-        reject(
-          new LabError(
-            'other-version',
-            'The other tab runs a different version of Ringside. Reload both tabs to watch it.',
-          ),
-        );
+        fail('other-version', 'The other tab runs a different version of Ringside. Reload both tabs to watch it.');
       } else if (relay.kind === 'snapshot' && lab === undefined) {
         lab = new WatchedLab(channel, settingsFrom(relay.settings), relay.seed, relay.executor, relay.status);
         lab.trace.isPartialCopy = relay.first > 0;
@@ -47,12 +47,9 @@ function connectToOwningTab(name: string, timeout: Promise<void>): Promise<Watch
     channel.postMessage({ kind: 'hello' } satisfies Relay);
     void timeout.then(() => {
       if (lab !== undefined) return;
-      channel.close();
-      reject(
-        new LabError(
-          'nobody-answers',
-          'The other tab runs the cluster but is not responding: bring it to the front, or take over here.',
-        ),
+      fail(
+        'nobody-answers',
+        'The other tab runs the cluster but is not responding: bring it to the front, or take over here.',
       );
     });
   });

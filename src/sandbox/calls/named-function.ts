@@ -1,6 +1,6 @@
 // Calls a named function in the user's code, passing JSON arguments. Its error messages are recorded in the trace.
 
-import { getOrInsert } from '../../base/collections';
+import { getOrInsert, setNewest } from '../../base/collections';
 import { messageFields, type Reason, reasonFor } from '../../base/reasons';
 import type { Json } from '../../protocol/value';
 import { sandboxErrorReason } from '../call-error';
@@ -93,8 +93,6 @@ export function compileNamedFunction(run: Sandbox, name: string, source: string)
   const key = `${name} ${source}`;
   const named = loaded.get(key) ?? loadNamedFunction(run, name, source);
 
-  loaded.delete(key);
-  loaded.set(key, named);
-  for (const oldest of [...loaded.keys()].slice(0, -MAX_CACHED_SOURCES)) loaded.delete(oldest);
+  setNewest(loaded, key, named, MAX_CACHED_SOURCES);
   return named;
 }

@@ -168,11 +168,8 @@ function editRecord(field: Field, value: Json, base: OptionalJson, context: Edit
   if (flag !== undefined && (editable.length === 0 || what.chance(0.2))) {
     const [example = true] = children.get(flag)?.samples ?? [];
     const stamped = stampTimeAndWriter(field, value, flag, context);
-    return withProperty(
-      stamped,
-      flag,
-      isTimestampValue(example) ? inTimeFormatOf(example, latestTime(field, stamped) ?? example) : true,
-    );
+    const mark = isTimestampValue(example) ? inTimeFormatOf(example, latestTime(field, stamped) ?? example) : true;
+    return withProperty(stamped, flag, mark);
   }
   // Prefer editing a content field, because timestamps normally advance only as a side effect of an edit. In a
   // last-write-wins object, a client may also change just the timestamp.
@@ -227,12 +224,10 @@ function stampTimeAndWriter(field: Field, value: Json, name: string, context: Ed
     if (meta?.spec.type === 'writer') {
       const isShared = !(meta.spec.unique ?? !hasWallClock) && context.round % SHARED_WRITER_INTERVAL === 0;
       stamped = withProperty(stamped, path, writerId(meta, isShared ? { client: 0 } : context));
-    } else if (meta !== undefined && isTimeType(meta.spec))
-      stamped = withProperty(
-        stamped,
-        path,
-        advanceValue(meta, propertyAt(value, path) ?? meta.samples[0] ?? 0, context),
-      );
+    } else if (meta !== undefined && isTimeType(meta.spec)) {
+      const time = propertyAt(value, path) ?? meta.samples[0] ?? 0;
+      stamped = withProperty(stamped, path, advanceValue(meta, time, context));
+    }
   }
   return stamped;
 }
@@ -257,10 +252,8 @@ function addTombstone(record: Field, value: Json, list: Field, [id, item]: [stri
   const example = examples.find((one) => references.some((known) => isTombstoneOf(one, known))) ?? examples[0];
   const nextTimestamp = (time: Json): Json => {
     const last = (list.item && latestTime(list.item, item)) ?? time;
-    return inTimeFormatOf(
-      time,
-      advanceValue({ ...field, spec: { type: 'timestamp' }, samples: [last] }, last, context),
-    );
+    const clock: Field = { ...field, spec: { type: 'timestamp' }, samples: [last] };
+    return inTimeFormatOf(time, advanceValue(clock, last, context));
   };
   const parts = Object.entries(isObject(example) ? example : {});
   const [key] =

@@ -274,16 +274,11 @@ function checkTombstones(record: Field, at: string, merge: Merge, name: string, 
   const path = list.spec.tombstones ?? '';
   const field = fieldAt(record, path);
   if (field?.spec.type !== 'tombstones') return undefined;
-  const sideHasTombstone = (side: OptionalJson, reference: OptionalJson) =>
-    hasTombstone(propertyAt(side, path), reference);
   const kept = entriesOf(list.spec, propertyAt(merge.merged, name));
   for (const [id, item] of entriesOf(list.spec, propertyAt(merge.base, name))) {
     const reference = tombstoneIdOf(list.spec, id, item);
-    if (
-      !kept.has(id) &&
-      (sideHasTombstone(merge.ours, reference) || sideHasTombstone(merge.theirs, reference)) &&
-      !sideHasTombstone(merge.merged, reference)
-    )
+    const isMarked = mapMerge(merge, (side) => hasTombstone(propertyAt(side, path), reference));
+    if (!kept.has(id) && (isMarked.ours || isMarked.theirs) && !isMarked.merged)
       return fieldError(field, entryPath(record, at, path), `has lost the tombstone of ${valueText(reference)}`);
   }
   return undefined;
@@ -337,25 +332,17 @@ function checkEntries(field: Field, at: string, merge: Merge): FieldError | unde
           isExtra: true,
         };
     }
-    if (
-      parts.merged === undefined &&
-      parts.ours !== undefined &&
-      parts.theirs !== undefined &&
-      child.spec.type !== 'ignore'
-    )
+    const isInBoth = parts.ours !== undefined && parts.theirs !== undefined;
+    if (isInBoth && parts.merged === undefined && child.spec.type !== 'ignore')
       return fieldError(child, path, 'is missing, although both siblings have it');
 
     // The content of a `custom` item is not checked, but its addition or removal still is.
-    const isUnchecked = field.item?.spec.type === 'custom' && (parts.ours === undefined || parts.theirs === undefined);
+    const isUnchecked = field.item?.spec.type === 'custom' && !isInBoth;
+    const checked: Field = isUnchecked ? { ...child, spec: { ...child.spec, type: 'register' } } : child;
     const found =
       spec.type === 'record'
         ? checkRecordField(field, at, merge, id, child, parts)
-        : checkField(
-            isUnchecked ? { ...child, spec: { ...child.spec, type: 'register' } } : child,
-            path,
-            parts,
-            spec.conflict,
-          );
+        : checkField(checked, path, parts, spec.conflict);
     if (found !== undefined) return found;
   }
 

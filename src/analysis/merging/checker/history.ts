@@ -39,12 +39,8 @@ export function* playHistory(
   const random = randomStream(seed, 'merge history');
   let base = start;
   for (let index = 0; index < CONFLICTS_PER_HISTORY; index++) {
-    const round = {
-      seed,
-      index,
-      base,
-      steps: drawRandomEdits(random, favoursGrowth(seed) ? 10 : pick(random, [1, 1, 2, 3, 5])),
-    };
+    const editsPerClient = favoursGrowth(seed) ? 10 : pick(random, [1, 1, 2, 3, 5]);
+    const round = { seed, index, base, steps: drawRandomEdits(random, editsPerClient) };
     const conflict = buildConflictFromEdits(subject, round, coverage);
     if (conflict === undefined) continue;
     const outcome = yield* checkConflict(subject, conflict);
@@ -125,11 +121,10 @@ function* minimiseViolation(subject: Subject, round: Round, start: OptionalJson,
   yield* keepIfFailing(start, steps);
   for (let before = Infinity; steps.length < before; ) {
     before = steps.length;
-    for (const step of steps.toReversed())
-      yield* keepIfFailing(
-        base,
-        steps.filter((other) => other !== step),
-      );
+    for (const step of steps.toReversed()) {
+      const fewer = steps.filter((other) => other !== step);
+      yield* keepIfFailing(base, fewer);
+    }
   }
   return smallest;
 }

@@ -2,7 +2,7 @@
 // search. What became of each edit needs no model (edit-outcomes.ts), and verdict.ts ranks what was found.
 import type { Resolution } from '../../../sandbox/calls/calling-conventions';
 import { diff, locationText } from '../model/diff';
-import { type Conflict, type Field, isPathWithin, isPresent, isStamp, ROOT } from '../model/field';
+import { type Conflict, type Field, isPathWithin, isPresent, isStamp, mapInnerFields, ROOT } from '../model/field';
 import type { RemovalPolicy } from '../model/model-spec';
 import { checkResult, type FieldError, fallsBelowMinimum } from './field-rules';
 import type { MergeResult } from './run-call';
@@ -46,13 +46,7 @@ export const isMergedWhole = ({ spec }: Field): boolean =>
 function focusOn(field: Field, path: string): Field {
   if (!isPathWithin(path, field.path)) return { ...field, spec: { type: 'ignore' } };
   if (field.path === path || isMergedWhole(field)) return field;
-  const children = new Map([...field.children].map(([name, child]) => [name, focusOn(child, path)]));
-  return {
-    ...field,
-    children,
-    item: field.item && focusOn(field.item, path),
-    rules: { ...field.rules, extraFields: true },
-  };
+  return { ...mapInnerFields(field, (inner) => focusOn(inner, path)), rules: { ...field.rules, extraFields: true } };
 }
 
 /** Says why the user's database library would not replicate this result. */

@@ -2,7 +2,7 @@
 import { type Steps, wait } from '../../../base/maybe-promise';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { type Change, diff, locationText, valueText } from '../model/diff';
-import { type Conflict, type Field, isPathWithin, isPresent, ROOT } from '../model/field';
+import { type Conflict, type Field, isPathWithin, isPresent, mapInnerFields, ROOT } from '../model/field';
 import { isInSituation, type RowTitle } from '../model/intended';
 import { ALGEBRAIC_LAWS } from '../model/model-spec';
 import { lowersVersion } from './field-rules';
@@ -69,8 +69,7 @@ export function* checkConflict(subject: Subject, conflict: Conflict): Steps<Outc
 
 function ignoring(field: Field, path: string): Field {
   if (field.path === path) return { ...field, spec: { type: 'ignore' } };
-  const children = new Map([...field.children].map(([name, child]) => [name, ignoring(child, path)]));
-  return { ...field, children, item: field.item && ignoring(field.item, path) };
+  return mapInnerFields(field, (inner) => ignoring(inner, path));
 }
 
 function* checkSiblings(subject: Subject, { base, siblings }: Conflict): Steps<Outcome> {

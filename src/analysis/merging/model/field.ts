@@ -132,6 +132,13 @@ export const allFields = (field: Field): readonly Field[] => [
   ...(field.item === undefined ? [...field.children.values()] : [field.item]).flatMap(allFields),
 ];
 
+/** Returns the field with `map` applied to the fields directly inside it. */
+export const mapInnerFields = (field: Field, map: (inner: Field) => Field): Field => ({
+  ...field,
+  children: new Map([...field.children].map(([name, child]) => [name, map(child)])),
+  item: field.item && map(field.item),
+});
+
 /** Compares numbers, timestamps, strings or booleans. If the spec lists `values`, their position sets the order. */
 export function compareFieldValues({ type, values }: FieldSpec, a: OptionalJson, b: OptionalJson): number {
   const sortKey = (value: OptionalJson): readonly (number | string)[] => {

@@ -1,4 +1,6 @@
 // Recognises arrays and objects that are stored as JSON text, so that the checker edits their content, not their text.
+
+import { tryParseJson } from '../../../base/text/json-text';
 import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { type Conflict, isArray, isObject, ROOT } from './field';
@@ -16,11 +18,8 @@ function mapByName(value: OptionalJson, replace: (part: Json, name: string) => J
 }
 
 function parseContainer(text: Json): Json {
-  try {
-    return typeof text === 'string' && /^\s*[[{]/.test(text) ? JSON.parse(text) : text;
-  } catch {
-    return text;
-  }
+  const mayBeContainer = typeof text === 'string' && /^\s*[[{]/.test(text);
+  return (mayBeContainer && (tryParseJson(text) as OptionalJson)) || text;
 }
 
 export interface JsonStrings {

@@ -27,9 +27,8 @@ function diffText(base: string, edited: string, separator: string): TextEdit {
 
 /** True if `merged` includes the edit. Compares by word, because a merge may combine two edits of one line. */
 export function containsEdit(base: string, edited: string, merged: string): boolean {
-  const normaliseSpaces = (text: string) => text.split(/\s+/).filter(Boolean).join(' ');
-  const { added, removed } = diffText(normaliseSpaces(base), normaliseSpaces(edited), ' ');
-  const result = splitLinesOrWords(normaliseSpaces(merged), ' ');
+  const { added, removed } = diffText(wordsOf(base).join(' '), wordsOf(edited).join(' '), ' ');
+  const result = wordsOf(merged);
   if (added.length > 0) return added.every((word) => merged.includes(word));
   return removed.length > 0 && !removed.some((word) => result.includes(word));
 }

@@ -2,6 +2,7 @@
 // command is stamped with the lab time at which it takes effect.
 import type { LabTime, MessageId, NodeId, RequestId } from '../../../base/ids';
 import type { ClientRequest } from '../../../protocol/inputs';
+import type { RingChange } from '../../../protocol/ring/configuration';
 import type { DiskLatency, NodeSettings } from '../../../protocol/settings';
 import type { Clock } from '../../../protocol/versions/clock';
 import type { FileStore } from '../../../storage/disk/disk';
@@ -25,12 +26,7 @@ export type Command =
   | { readonly kind: 'SetDisk'; readonly node: NodeId; readonly latency: DiskLatency }
   | ({ readonly kind: 'SetClock'; readonly node: NodeId } & ClockChange)
   /** Adds a node that joins through `seed`, replacing `replaces` if that is set. */
-  | {
-      readonly kind: 'AddNode';
-      readonly member: NodeSettings;
-      readonly seed: NodeId;
-      readonly replaces: NodeId | undefined;
-    }
+  | ({ readonly kind: 'AddNode' } & AddedNode)
   | { readonly kind: 'RemoveNode'; readonly node: NodeId }
   | { readonly kind: 'Cut'; readonly links: readonly Link[] }
   | { readonly kind: 'Heal'; readonly links: readonly Link[] }
@@ -41,6 +37,16 @@ export type Command =
   | { readonly kind: 'Load'; readonly plan: LoadPlan }
   /** Has no effect if the load has ended. */
   | { readonly kind: 'StopLoad'; readonly load: RequestId };
+
+/** A node added after the cluster was created. */
+export interface AddedNode {
+  readonly member: NodeSettings;
+  readonly seed: NodeId;
+  readonly replaces: NodeId | undefined;
+}
+
+export const ringChangeForAddedNode = ({ member, replaces }: AddedNode): RingChange =>
+  replaces === undefined ? { kind: 'add', member } : { kind: 'replace', node: replaces, member };
 
 /** What the user does to an in-flight message. `deliver`: deliver it now. `duplicate`: deliver it twice in a row. */
 export type MessageFate = 'deliver' | 'drop' | 'duplicate' | { readonly delayMs: number };

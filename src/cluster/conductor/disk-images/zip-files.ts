@@ -1,6 +1,6 @@
-// Extracts the files of a zip from any archiver, and explains what to do if it cannot be read.
-import { unzipSync } from 'fflate';
 import { beginsWith } from '../../../base/bytes';
+import { tryIgnoringLabError } from '../../../base/lab-error';
+import { zipEntries } from '../../../base/zip-entries';
 import type { ExportedFile } from '../../../storage/import-export/export-files';
 
 /** Other archive formats, by magic number. */
@@ -13,9 +13,7 @@ const OTHER_ARCHIVES: readonly (readonly [name: string, begin: readonly number[]
   ['Zstandard', [0x28, 0xb5, 0x2f, 0xfd]],
 ];
 
-/** Zip compression method IDs (APPNOTE.TXT, 4.4.5). `METHODS` names the unsupported ones for error messages. */
-const STORED = 0;
-const DEFLATE = 8;
+/** The names of unsupported compression methods, for error messages. */
 const METHODS: Readonly<Record<number, string>> = {
   1: 'Shrink',
   6: 'Implode',
@@ -28,51 +26,29 @@ const METHODS: Readonly<Record<number, string>> = {
   99: 'AES',
 };
 
+const DAMAGED = 'this zip file is damaged, or its end is missing';
+
 /** Extracts all files and converts backslashes in paths to slashes. On failure, calls `reject` with the reason. */
 export function unzipFiles(zip: Uint8Array, maxMiB: number, reject: (why: string) => never): ExportedFile[] {
-  let remainingBytes = maxMiB * 1024 * 1024;
   if (!beginsWith(zip, [0x50, 0x4b])) return reject(`it is ${otherArchiveAdvice(zip) ?? 'not a zip file'}`);
-  if (hasPassword(zip)) return reject('it is protected by a password: zip the files without one');
-  let unknown: number | undefined;
-  let files: Record<string, Uint8Array>;
-  try {
-    files = unzipSync(zip, {
-      filter({ originalSize, compression }) {
-        remainingBytes -= originalSize;
-        if (compression !== STORED && compression !== DEFLATE) unknown ??= compression;
-        return remainingBytes >= 0 && unknown === undefined;
-      },
-    });
-  } catch {
-    return reject('this zip file is damaged, or its end is missing');
-  }
-  if (remainingBytes < 0) return reject(`it holds more than ${maxMiB} MiB`);
-  if (unknown !== undefined)
+
+  const entries = tryIgnoringLabError(() => zipEntries(zip)) ?? reject(DAMAGED);
+  const bytes = entries.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+  const [method] = entries.flatMap(({ unsupportedMethod }) => unsupportedMethod ?? []);
+  if (entries.some(({ isEncrypted }) => isEncrypted))
+    return reject('it is protected by a password: zip the files without one');
+  if (bytes > maxMiB * 1024 * 1024) return reject(`it holds more than ${maxMiB} MiB`);
+  if (method !== undefined)
     return reject(
-      `it is packed with ${METHODS[unknown] ?? `method ${unknown}`}, which cannot be read: zip the files with Deflate`,
+      `it is packed with ${METHODS[method] ?? `method ${method}`}, which cannot be read: zip the files with Deflate`,
     );
-  return Object.entries(files).map(([path, bytes]) => [path.replaceAll('\\', '/'), bytes]);
+
+  // A stored file is a view of the caller's bytes, so it is copied. Of two files with one path, the last counts.
+  const files = tryIgnoringLabError(() => new Map(entries.map(({ path, read }) => [path, new Uint8Array(read())])));
+  return [...(files ?? reject(DAMAGED))];
 }
 
 function otherArchiveAdvice(bytes: Uint8Array): string | undefined {
   const [name] = OTHER_ARCHIVES.find(([, begin]) => beginsWith(bytes, begin)) ?? [];
   return name && `packed with ${name}: zip the files instead`;
-}
-
-const CENTRAL_HEADER = 0x02014b50;
-const END_RECORD = 0x06054b50;
-const END_BYTES = 22;
-const ENCRYPTED = 1;
-
-/** The unzip library ignores the encryption flag and would report a password-protected zip as damaged. */
-function hasPassword(zip: Uint8Array): boolean {
-  const view = new DataView(zip.buffer, zip.byteOffset, zip.byteLength);
-  let end = zip.length - END_BYTES;
-  while (end > 0 && view.getUint32(end, true) !== END_RECORD) end--;
-  if (end <= 0) return false;
-  for (let at = view.getUint32(end + 16, true); at + 46 <= end && view.getUint32(at, true) === CENTRAL_HEADER; ) {
-    if ((view.getUint16(at + 8, true) & ENCRYPTED) !== 0) return true;
-    at += 46 + view.getUint16(at + 28, true) + view.getUint16(at + 30, true) + view.getUint16(at + 32, true);
-  }
-  return false;
 }

@@ -1,7 +1,6 @@
 // Parses and validates the journal's stored records. Loaded lazily, because only resuming a cluster needs it.
 import { z } from 'zod';
 import { textOf } from '../../../base/bytes';
-import { LabError, thrownMessage } from '../../../base/lab-error';
 import { settingsFrom } from '../../../protocol/settings';
 import type { ClusterSnapshot } from './cluster-snapshot';
 import { type ClusterPage, FORMAT, type JournalHead } from './journal';
@@ -16,18 +15,8 @@ export interface JournalPages {
   readonly standing: ClusterSnapshot | undefined;
 }
 
-export const UNREADABLE = 'unreadable';
-
-/** Throws LabError `unreadable` if the records are invalid. */
-export function parseJournal(stored: StoredPages): JournalPages {
-  try {
-    return parseJournalRecords(stored);
-  } catch (thrown) {
-    throw new LabError(UNREADABLE, thrownMessage(thrown));
-  }
-}
-
-function parseJournalRecords({ first: firstPage, now: storedHead, standing }: StoredPages): JournalPages {
+/** Throws if the records are invalid. */
+export function parseJournal({ first: firstPage, now: storedHead, standing }: StoredPages): JournalPages {
   const { format, executor, seed, settings, created } = JSON.parse(textOf(firstPage));
   if (format !== FORMAT) throw new Error(`its format is ${format}, but this version reads only ${FORMAT}`);
   const first = { settings: settingsFrom(settings, executor), seed, executor, created };

@@ -1,5 +1,5 @@
 // The causal contexts that clients have received. The command log refers to them instead of storing vector clocks.
-import { dropOldest } from '../../../base/collections';
+import { dropOldest, setNewest } from '../../../base/collections';
 import type { RequestId } from '../../../base/ids';
 import type { ClientRequest } from '../../../protocol/inputs';
 import type { ClientReply } from '../../../protocol/outputs';
@@ -23,8 +23,8 @@ export class ClientContexts {
     if (siblings === undefined) return;
     this.#responses.set(request, { key, context });
     dropOldest(this.#responses, MAX_RESPONSES);
-    setWithEviction(this.#requestByContext, contextKey(key, context), request, MAX_RESPONSES);
-    if (client !== undefined) setWithEviction(this.#known, clientKey(client, key), context, MAX_KNOWN);
+    setNewest(this.#requestByContext, contextKey(key, context), request, MAX_RESPONSES);
+    if (client !== undefined) setNewest(this.#known, clientKey(client, key), context, MAX_KNOWN);
   }
 
   /** Resolves the request's context to the vector clock to send. Returns undefined for a get or a blind write. */
@@ -52,9 +52,3 @@ const contextKey = (key: string, context: Clock): string =>
 
 /** Client names cannot contain line breaks, so these map keys cannot collide. */
 const clientKey = (client: string, key: string): string => `${client}\n${key}`;
-
-function setWithEviction<V>(memory: Map<string, V>, name: string, value: V, limit: number): void {
-  memory.delete(name);
-  memory.set(name, value);
-  dropOldest(memory, limit);
-}

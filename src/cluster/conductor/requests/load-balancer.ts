@@ -126,7 +126,7 @@ export class LoadBalancer {
 
   #isRunning(node: NodeId): boolean {
     const { roster, ring } = this.#ports;
-    return roster.isLive(node) && !roster.isPaused(node) && ring.acceptsRequests(node);
+    return roster.isLiveAndUnpaused(node) && ring.acceptsRequests(node);
   }
 
   /** The nodes among which the load's clients are spread. */

@@ -203,7 +203,7 @@ export class RequestRouter {
   #firstAvailableNode(key: string): NodeId | undefined {
     const { ring } = this.#ring;
     const preference = ring.preference(ring.tokenOf(key), this.#settings.n);
-    const isLiveAndUnpaused = (node: NodeId): boolean => this.#roster.isLive(node) && !this.#roster.isPaused(node);
+    const isLiveAndUnpaused = (node: NodeId): boolean => this.#roster.isLiveAndUnpaused(node);
     const isAvailable = (node: NodeId): boolean => isLiveAndUnpaused(node) && this.#ring.acceptsRequests(node);
 
     // If only abandoned nodes run, one of them gives the client the reason.
@@ -220,11 +220,10 @@ export class RequestRouter {
   }
 
   #traceReceived(request: ClientRequest, via: NodeId | undefined, at: LabTime): void {
-    const { key, op } = request;
+    const { request: id, key, op, client } = request;
     const token = this.#ring.ring.displayed(this.#ring.ring.tokenOf(key)).toString();
     const value = request.op === 'put' ? summarise(request.value) : undefined;
     const context = request.op === 'get' ? undefined : request.context;
-    const { request: id, client } = request;
     this.#recorder.recordLabEvent(at, {
       kind: 'RequestReceived',
       request: id,

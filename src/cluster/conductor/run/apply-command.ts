@@ -21,7 +21,7 @@ import type { Command, Link, MessageFate } from '../commands/command';
 import type { DiskImage } from '../disk-images/disk-image';
 import { loadDiskImageModule } from '../disk-images/lazy-disk-image';
 import { MAX_OPEN_REQUESTS } from '../requests/request-router';
-import type { InFlightMessage } from '../state/in-flight-messages';
+import { type InFlightMessage, messageEventFields } from '../state/in-flight-messages';
 import type { ClusterState } from './cluster-state';
 import { flipBit, importDisk, killNode, pauseNode, resumeNode, startNodes, wipeNode } from './lifecycle';
 import { addNode, removeNode } from './ring-changes';
@@ -74,11 +74,7 @@ function* readDiskImage({ ring }: ClusterState, { node, zip }: ImportDisk): Step
 export function checkArguments({ roster, options }: ClusterState, command: Command, addedNodes: Set<NodeId>): void {
   if (command.kind === 'Request') checkQuorum(options.settings, command.request.quorum);
   if (command.kind === 'Load') checkLoad(options.settings, command.plan);
-  for (const node of nodesNamedIn(command)) {
-    if (!addedNodes.has(node) && !roster.has(node)) {
-      throw new LabError('no-such-node', `There is no node '${node}' in this cluster.`);
-    }
-  }
+  for (const node of nodesNamedIn(command)) if (!addedNodes.has(node)) roster.checkNode(node);
   if (command.kind === 'AddNode') addedNodes.add(command.member.id);
   if (command.kind === 'Start' && roster.has(command.node) && roster.recordOf(command.node).state === 'left') {
     throw new LabError('left', `${command.node} has left this cluster permanently: add a node instead.`);
@@ -303,10 +299,3 @@ function replaceQueuedMessage(
   const into = arrivals.map((arrival) => ({ id: arrival.id, due: arrival.due }));
   roster.enqueue(roster.recordOf(to), { kind: 'Message', id, into, copies: manualDuplicates });
 }
-
-const messageEventFields = ({ id, node, to, type }: InFlightMessage) => ({
-  id,
-  from: node as InFlightMessage['to'],
-  to,
-  type,
-});

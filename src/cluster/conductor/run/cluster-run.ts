@@ -10,7 +10,6 @@
 
 import { isLargeCluster } from '../../../base/cluster-size';
 import { addTime, type LabTime, labTime, type NodeId, type RequestId } from '../../../base/ids';
-import { LabError } from '../../../base/lab-error';
 import { type MaybePromise, runSteps, type Steps, wait } from '../../../base/maybe-promise';
 import { CORRUPT } from '../../../storage/format/corruption';
 import { pacedLatencyMs, type Scene } from '../../wire/auto-speed';
@@ -201,8 +200,7 @@ export class ClusterRun {
   }
 
   checkNode(node: NodeId): void {
-    if (!this.#state.roster.has(node))
-      throw new LabError('no-such-node', `There is no node '${node}' in this cluster.`);
+    this.#state.roster.checkNode(node);
   }
 
   checkCanApply(commands: readonly Command[]): MaybePromise<void> {
@@ -305,14 +303,6 @@ export class ClusterRun {
     return true;
   }
 
-  *#replayNextCommand(): Steps<void> {
-    const { at, command } = this.#log.takeNext();
-    this.#state.logged++;
-    this.#state.emitDueEvents(at, at);
-    this.#advanceClockTo(at);
-    yield* applyCommand(this.#state, command, at);
-  }
-
   get #restartAt(): number {
     return this.#state.restarts[0]?.at ?? Number.POSITIVE_INFINITY;
   }
@@ -327,30 +317,23 @@ export class ClusterRun {
   }
 
   /** Runs one action that is due at `at`: a replayed command, else an automatic restart, else a request. */
-  *#runConductorAction(at: number): Steps<true> {
-    if (this.#log.nextAt === at) yield* this.#replayNextCommand();
-    else if (this.#restartAt === at) yield* this.#runNextRestart();
-    else this.#sendNextRequest();
-    return true;
-  }
-
-  *#runNextRestart(): Steps<void> {
-    const at = labTime(this.#restartAt);
-    this.#state.emitDueEvents(at, at);
-    this.#advanceClockTo(at);
-    this.#insideInstant = true;
-    yield* runScheduledRestart(this.#state);
-  }
-
-  #sendNextRequest(): void {
+  *#runConductorAction(at: LabTime): Steps<true> {
     const { router, balancer, clients } = this.#state;
-    const at = labTime(this.#requestAt);
     this.#state.emitDueEvents(at, at);
     this.#advanceClockTo(at);
+
+    if (this.#log.nextAt === at) {
+      this.#state.logged++;
+      yield* applyCommand(this.#state, this.#log.takeNext().command, at);
+      return true;
+    }
+
     this.#insideInstant = true;
-    if (router.nextAt === at) router.sendNextHeldRequest(at);
+    if (this.#restartAt === at) yield* runScheduledRestart(this.#state);
+    else if (router.nextAt === at) router.sendNextHeldRequest(at);
     else if (clients.nextAt === at) clients.runDueActions(at);
     else balancer.sendDueOperations(at);
+    return true;
   }
 
   /** Time of the next event in the cluster, or Infinity if there is none. */

@@ -1,6 +1,6 @@
 // The mutable state of one run, and the bookkeeping that updates it for each trace event.
 
-import { type LabTime, type NodeId, nodeId } from '../../../base/ids';
+import type { LabTime, NodeId } from '../../../base/ids';
 import type { MaybePromise } from '../../../base/maybe-promise';
 import { reasonFields, reasonFor } from '../../../base/reasons';
 import { leavingNodeOf, type RingChange } from '../../../protocol/ring/configuration';
@@ -16,7 +16,7 @@ import { LoadBalancer } from '../requests/load-balancer';
 import { RequestRouter } from '../requests/request-router';
 import { DataLossTracker } from '../state/data-loss-tracker';
 import { HeldHints } from '../state/held-hints';
-import { type InFlightMessage, InFlightMessages } from '../state/in-flight-messages';
+import { type InFlightMessage, InFlightMessages, messageEventFields } from '../state/in-flight-messages';
 import { LinkTable } from '../state/link-table';
 import { LoadTracker } from '../state/load-tracker';
 import { ResurrectionTracker } from '../state/resurrection-tracker';
@@ -188,22 +188,13 @@ export class ClusterState {
    */
   emitDueEvents(time: number, undeliverableBefore: number): void {
     for (;;) {
-      const crash = this.crashes[0];
       const countAt = this.loads.nextAt;
-      if (
-        countAt <= time &&
-        (crash === undefined || countAt <= crash.at) &&
-        countAt <= this.inFlight.nextUndeliverableAt
-      ) {
-        this.loads.emitIntervalMetrics();
-        continue;
-      }
-      if (crash !== undefined && crash.at <= time && crash.at <= this.inFlight.nextUndeliverableAt) {
-        this.crashes.shift();
-        this.#emitCrash(crash);
-        continue;
-      }
-      if (!this.emitLossAtDeadNode(undeliverableBefore)) break;
+      const firstAt = Math.min(countAt, this.crashes[0]?.at ?? Number.POSITIVE_INFINITY);
+      const isDue = firstAt <= time && firstAt <= this.inFlight.nextUndeliverableAt;
+
+      if (isDue && firstAt === countAt) this.loads.emitIntervalMetrics();
+      else if (isDue) this.#emitCrash(this.crashes.shift() as Crash);
+      else if (!this.emitLossAtDeadNode(undeliverableBefore)) break;
     }
     this.stalled.traceRequestsDueBefore(time);
   }
@@ -246,18 +237,13 @@ export class ClusterState {
   submitRingChange(change: RingChange, at: LabTime): void {
     const { roster, ring } = this;
     const { nodes } = ring.ring;
-    const isLiveAndUnpaused = (node: NodeId): boolean => roster.isLive(node) && !roster.isPaused(node);
-    const via = [ring.claimant, ...nodes.filter((node) => node !== leavingNodeOf(change)), ...nodes].find(
-      isLiveAndUnpaused,
-    );
+    const candidates = [ring.claimant, ...nodes.filter((node) => node !== leavingNodeOf(change)), ...nodes];
+    const via = candidates.find((node) => roster.isLiveAndUnpaused(node));
     if (via !== undefined) roster.enqueue(roster.recordOf(via), { kind: 'ChangeRing', at, change });
     else {
       ring.dropRequestedChange(change);
-      this.recorder.recordLabEvent(at, {
-        kind: 'RingChangeRefused',
-        change,
-        ...reasonFields(reasonFor('all-members-down')),
-      });
+      const reason = reasonFor('all-members-down');
+      this.recorder.recordLabEvent(at, { kind: 'RingChangeRefused', change, ...reasonFields(reason) });
     }
     this.announceRingRequests();
   }
@@ -293,9 +279,8 @@ export class ClusterState {
     this.dataLoss.forgetHints(subject);
   }
 
-  #emitMessageLost({ id, node, to, type }: InFlightMessage, at: LabTime): void {
-    const from = nodeId(node);
-    this.recorder.recordLabEvent(at, { kind: 'MessageLost', id, from, to, type, because: 'dead' });
+  #emitMessageLost(message: InFlightMessage, at: LabTime): void {
+    this.recorder.recordLabEvent(at, { kind: 'MessageLost', ...messageEventFields(message), because: 'dead' });
   }
 }
 

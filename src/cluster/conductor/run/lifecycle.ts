@@ -89,8 +89,7 @@ function* quarantineCorruptDisk(state: ClusterState, subject: NodeId, damage: Re
       kind: 'DiskPutAside',
       subject,
       ...corruptionEventFields(damage),
-      files: files.length,
-      bytes: totalFileBytes(files),
+      ...sizeFields(files),
     });
     return true;
   } catch (thrown) {
@@ -99,8 +98,10 @@ function* quarantineCorruptDisk(state: ClusterState, subject: NodeId, damage: Re
   }
 }
 
-const totalFileBytes = (files: readonly ExportedFile[]): number =>
-  files.reduce((sum, [, file]) => sum + file.length, 0);
+const sizeFields = (files: readonly ExportedFile[]) => ({
+  files: files.length,
+  bytes: files.reduce((sum, [, file]) => sum + file.length, 0),
+});
 
 function emitCrash(state: ClusterState, subject: NodeId, thrown: unknown, defaultCode: string, at: LabTime): void {
   const code = thrown instanceof LabError ? thrown.code : defaultCode;
@@ -176,13 +177,7 @@ export function* importDisk(state: ClusterState, record: NodeRecord, image: Disk
   state.dataLoss.recordDiskLoss(subject);
   const { files, records } = image;
   state.recorder.recordLabEvent(at, { kind: 'DiskWiped', subject });
-  state.recorder.recordLabEvent(at, {
-    kind: 'DiskImported',
-    subject,
-    files: files.length,
-    bytes: totalFileBytes(files),
-    records,
-  });
+  state.recorder.recordLabEvent(at, { kind: 'DiskImported', subject, ...sizeFields(files), records });
 }
 
 export function pauseNode(state: ClusterState, record: NodeRecord, at: LabTime): void {
@@ -214,12 +209,8 @@ function* recordStart(state: ClusterState, record: NodeRecord, report: StartRepo
   for (const reply of replies) state.router.forwardReply(reply);
   if (failure === undefined) return;
   yield* wait(state.executor.kill(subject));
-  state.recorder.recordLabEvent(at, {
-    kind: 'NodeCrashed',
-    subject,
-    code: failure.code,
-    ...reasonFields(failure.reason),
-  });
+  const { code, reason } = failure;
+  state.recorder.recordLabEvent(at, { kind: 'NodeCrashed', subject, code, ...reasonFields(reason) });
   state.handleNodeDown(record, at);
 }
 

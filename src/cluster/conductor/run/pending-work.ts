@@ -10,40 +10,35 @@ export const hasPendingWork = ({ router, inFlight, roster, restarts, loads }: Cl
   !loads.isEmpty || router.openCount > 0 || inFlight.work > 0 || roster.busy || restarts.length > 0;
 
 export const isIdle = (state: ClusterState): boolean =>
-  !hasPendingWork(state) &&
-  !state.hints.counts().some((hint) => isDeliverable(state, hint)) &&
-  nodesHandingOff(state).length === 0;
+  !hasPendingWork(state) && deliverableHints(state).length === 0 && nodesHandingOff(state).length === 0;
 
 // True if the only remaining work is Merkle root comparison. On slow links, the periodic anti-entropy rounds of
 // different nodes can overlap forever although they repair nothing, so this is not reported as pending work.
 function isOnlyComparingRoots(state: ClusterState): boolean {
-  const { router, inFlight, roster, restarts, hints, loads } = state;
+  const { router, inFlight, roster, restarts, loads } = state;
   return (
     loads.isEmpty &&
     router.openCount + restarts.length === 0 &&
     inFlight.hasOnlyMerkleWork &&
     nodesHandingOff(state).length === 0 &&
     roster.records.every((record) => !record.busy || (record.isOnlyComparingRoots && !record.paused)) &&
-    !hints.counts().some((hint) => isDeliverable(state, hint))
+    deliverableHints(state).length === 0
   );
 }
 
 /** Describes the pending work for timeout messages. Empty when the run is idle. */
 export function describePendingWork(state: ClusterState): readonly string[] {
   if (isOnlyComparingRoots(state)) return [];
-  const { router, inFlight, roster, restarts, hints, ring, loads } = state;
+  const { router, inFlight, roster, restarts, ring, loads } = state;
   return [
     ...loads.names.map((load) => `${load} is still running`),
     ...router.openRequests.map(
       ({ request: { op, request, key }, via }) =>
         `${op} ${request} of ${key} has not finished${roster.isPaused(via) ? `: ${via} is paused` : ''}`,
     ),
-    ...hints
-      .counts()
-      .filter((hint) => isDeliverable(state, hint))
-      .map(
-        ({ holder, owner, count }) => `${holder} still holds ${count === 1 ? 'a hint' : `${count} hints`} for ${owner}`,
-      ),
+    ...deliverableHints(state).map(
+      ({ holder, owner, count }) => `${holder} still holds ${count === 1 ? 'a hint' : `${count} hints`} for ${owner}`,
+    ),
     ...(ring.blockedReason === undefined ? [] : [`a ring change is pending: ${ring.blockedReason}`]),
     ...roster.records
       .filter(({ busy }) => busy)
@@ -55,8 +50,8 @@ export function describePendingWork(state: ClusterState): readonly string[] {
 }
 
 /** If the holder and the owner are connected, gossip will mark the owner as up, and the hint will be delivered. */
-const isDeliverable = (state: ClusterState, { holder, owner }: HintCount): boolean =>
-  areConnected(state, holder, owner);
+const deliverableHints = (state: ClusterState): readonly HintCount[] =>
+  state.hints.counts().filter(({ holder, owner }) => areConnected(state, holder, owner));
 
 /** The removed nodes that can reach a member. Each has a handoff ahead, even if it has yet to learn of its removal. */
 function nodesHandingOff(state: ClusterState): readonly NodeId[] {
@@ -68,6 +63,5 @@ function nodesHandingOff(state: ClusterState): readonly NodeId[] {
 
 /** True if both nodes are running and connected in both directions. */
 function areConnected({ roster, links }: ClusterState, a: NodeId, b: NodeId): boolean {
-  const isLiveAndUnpaused = (node: NodeId): boolean => roster.isLive(node) && !roster.isPaused(node);
-  return isLiveAndUnpaused(a) && isLiveAndUnpaused(b) && links.canDeliver(a, b) && links.canDeliver(b, a);
+  return roster.isLiveAndUnpaused(a) && roster.isLiveAndUnpaused(b) && links.canDeliver(a, b) && links.canDeliver(b, a);
 }

@@ -7,7 +7,7 @@ import { type Steps, wait } from '../../../base/maybe-promise';
 import type { JoinSpec } from '../../../protocol/membership/ring-state';
 import { tokensField } from '../../../protocol/ring/chosen-tokens';
 import { joiningNodeOf, leavingNodeOf, type RingChange } from '../../../protocol/ring/configuration';
-import { type AddedNode, ringChangeForAddedNode } from '../state/ring-tracker';
+import { type AddedNode, ringChangeForAddedNode } from '../commands/command';
 import type { ClusterState } from './cluster-state';
 import { startNodes } from './lifecycle';
 import { recoverRing } from './ring-recovery';

@@ -1,24 +1,35 @@
 // Conditions that callers of the conductor wait for. A goal ends when it is met or when lab time reaches its limit.
 import type { LabTime } from '../../../base/ids';
+import { LabError } from '../../../base/lab-error';
 
 export interface Goal {
   readonly limit: LabTime;
   /** If true, lab time runs at full speed until this goal ends. If false, the goal only waits. */
   readonly drivesClock: () => boolean;
   readonly isMet: () => boolean;
+}
+
+interface PendingGoal extends Goal {
   readonly end: (met: boolean) => void;
   readonly reject: (reason: unknown) => void;
 }
 
+/** Maximum number of calls waiting for lab time to advance; more are rejected. */
+const MAX_GOALS = 10_000;
+
 export class Goals {
-  readonly #goals: Goal[] = [];
+  readonly #goals: PendingGoal[] = [];
 
   get count(): number {
     return this.#goals.length;
   }
 
-  add(goal: Goal): void {
-    this.#goals.push(goal);
+  /** Resolves to whether the goal was met by its time limit. */
+  add(goal: Goal): Promise<boolean> {
+    return new Promise((end, reject) => {
+      if (this.#goals.length < MAX_GOALS) this.#goals.push({ ...goal, end, reject });
+      else reject(new LabError('busy', `${MAX_GOALS} calls are already pending: await them before making more.`));
+    });
   }
 
   hasEndedGoal(now: LabTime): boolean {

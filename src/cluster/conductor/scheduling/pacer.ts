@@ -3,8 +3,8 @@
 import { autoPlaybackSpeed, messageSecondsOf, type Scene } from '../../wire/auto-speed';
 
 /**
- * The playback speed. A number gives lab seconds per wall-clock second. `auto` adapts to the visible activity, and
- * `max` runs as fast as possible. `{ messageSeconds }` is `auto` with a custom on-screen time per message.
+ * Lab seconds per wall-clock second. `auto` slows down so that each important message is in flight for 1.5 s, and
+ * speeds through background traffic. `{messageSeconds}` replaces the 1.5 s. `max` runs as fast as possible.
  */
 export type Speed = number | 'auto' | 'max' | { readonly messageSeconds: number };
 

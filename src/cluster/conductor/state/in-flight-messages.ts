@@ -1,11 +1,14 @@
 // Tracks in-flight messages, so that the trace records each one's outcome even if its receiver is down. When a node
 // goes down, messages in flight to it are lost at once. Messages sent to it afterwards are lost at their arrival time.
 import TinyQueue from 'tinyqueue';
-import type { MessageId, NodeId } from '../../../base/ids';
+import { type MessageId, type NodeId, nodeId } from '../../../base/ids';
 import { countsAsPendingWork, slowsPlayback } from '../../wire/envelope';
 import type { LabEvent } from '../../wire/lab-event';
 
 export type InFlightMessage = Extract<LabEvent, { readonly kind: 'MessageSent' }>;
+
+/** The fields that name the message in the events about it. */
+export const messageEventFields = ({ id, node, to, type }: InFlightMessage) => ({ id, from: nodeId(node), to, type });
 
 export class InFlightMessages {
   /** All in-flight messages, in sending order. One map for all nodes is faster than a map per node. */

@@ -19,8 +19,10 @@ import type { TraceRecorder } from './trace-recorder';
 
 const COUNTERS = ['asked', 'ok', 'refused', 'unknown', 'lost', 'lostWrites', 'retries', 'siblings', 'merged'] as const;
 
+type Counters = Pick<LoadTally, (typeof COUNTERS)[number]>;
+
 /** One node's metrics for one reporting interval. The maps count latencies by histogram bucket. */
-type IntervalCount = Pick<LoadTally, (typeof COUNTERS)[number]> & {
+type IntervalCount = Counters & {
   readonly okLatencies: Map<number, number>;
   readonly otherLatencies: Map<number, number>;
 };
@@ -202,15 +204,7 @@ function addBuckets(counts: Map<number, number>, buckets: readonly number[]): vo
 function intervalMetricsFor({ counts }: RunningLoad, number: number, node: NodeId): IntervalCount {
   const nodes = getOrInsert(counts, number, () => new Map());
   return getOrInsert(nodes, node, () => ({
-    asked: 0,
-    ok: 0,
-    refused: 0,
-    unknown: 0,
-    lost: 0,
-    lostWrites: 0,
-    retries: 0,
-    siblings: 0,
-    merged: 0,
+    ...(Object.fromEntries(COUNTERS.map((name) => [name, 0])) as Counters),
     okLatencies: new Map(),
     otherLatencies: new Map(),
   }));

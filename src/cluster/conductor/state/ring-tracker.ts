@@ -25,21 +25,11 @@ import {
 } from '../../../protocol/ring/configuration';
 import type { Ring } from '../../../protocol/ring/ring';
 import { sharedRing } from '../../../protocol/ring/shared-ring';
-import type { NodeSettings, Settings } from '../../../protocol/settings';
+import type { Settings } from '../../../protocol/settings';
 import type { LabEvent } from '../../wire/lab-event';
-import type { Command } from '../commands/command';
+import { type Command, ringChangeForAddedNode } from '../commands/command';
 import type { ClusterSnapshot } from '../journal/cluster-snapshot';
 import type { Roster } from './roster';
-
-/** A node added after the cluster was created. */
-export interface AddedNode {
-  readonly member: NodeSettings;
-  readonly seed: NodeId;
-  readonly replaces: NodeId | undefined;
-}
-
-export const ringChangeForAddedNode = ({ member, replaces }: AddedNode): RingChange =>
-  replaces === undefined ? { kind: 'add', member } : { kind: 'replace', node: replaces, member };
 
 type RingCommand = Extract<Command, { kind: 'AddNode' | 'RemoveNode' }>;
 

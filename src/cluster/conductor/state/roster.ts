@@ -1,6 +1,7 @@
 // The conductor's record of each node: its state, the time of its next event, and the commands queued for it.
 import { assert } from '../../../base/assert';
 import type { LabTime, NodeId } from '../../../base/ids';
+import { LabError } from '../../../base/lab-error';
 import type { JoinSpec, Vote } from '../../../protocol/membership/ring-state';
 import type { Settings } from '../../../protocol/settings';
 import type { HostCommand, HostReport } from '../../wire/grant';
@@ -77,6 +78,10 @@ export class Roster {
     return this.#byId.has(node);
   }
 
+  checkNode(node: NodeId): void {
+    if (!this.has(node)) throw new LabError('no-such-node', `There is no node '${node}' in this cluster.`);
+  }
+
   recordOf(node: NodeId): NodeRecord {
     const record = this.#byId.get(node);
     assert(record !== undefined, 'the node must belong to this cluster'); // no interpolation, as this is a hot path
@@ -85,6 +90,10 @@ export class Roster {
 
   isLive(node: NodeId): boolean {
     return this.#byId.get(node)?.state === 'live';
+  }
+
+  isLiveAndUnpaused(node: NodeId): boolean {
+    return this.isLive(node) && !this.isPaused(node);
   }
 
   /**

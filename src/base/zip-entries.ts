@@ -1,8 +1,8 @@
 // Lists a zip's entries from its central directory (APPNOTE.TXT, 4.3). Unlike fflate's `unzipSync`, this reads entries
 // one at a time, keeps duplicate names, and stops inflating an entry that is larger than it declares.
 import { Inflate, strFromU8 } from 'fflate';
-import { concatBytes, tryTextOf } from '../../base/bytes';
-import { LabError } from '../../base/lab-error';
+import { concatBytes, tryTextOf } from './bytes';
+import { LabError } from './lab-error';
 
 export interface FileEntry {
   readonly path: string;
@@ -11,6 +11,13 @@ export interface FileEntry {
   readonly read: () => Uint8Array | Promise<Uint8Array>;
   /** Reads only the first bytes, enough for `isZip`. */
   readonly readStart?: () => Promise<Uint8Array>;
+}
+
+export interface ZipEntry extends FileEntry {
+  readonly read: () => Uint8Array;
+  readonly isEncrypted: boolean;
+  /** The ID of the compression method (APPNOTE.TXT, 4.4.5), unless it is one that `read` supports. */
+  readonly unsupportedMethod: number | undefined;
 }
 
 const END_RECORD = 0x06054b50;
@@ -30,7 +37,7 @@ const damagedZipError = (): LabError => new LabError('bad-archive', 'The zip is 
 const readUint64 = (view: DataView, at: number): number => Number(view.getBigUint64(at, true));
 
 /** Lists the files in a zip, without folders. Throws LabError `bad-archive`. */
-export function zipEntries(zip: Uint8Array, maxEntries: number): readonly FileEntry[] {
+export function zipEntries(zip: Uint8Array, maxEntries = Infinity): readonly ZipEntry[] {
   const view = new DataView(zip.buffer, zip.byteOffset, zip.byteLength);
   try {
     let end = zip.length - 22;
@@ -41,7 +48,7 @@ export function zipEntries(zip: Uint8Array, maxEntries: number): readonly FileEn
     if (count > maxEntries)
       throw new LabError('bad-archive', `The zip has ${count} entries, and the limit is ${maxEntries}.`);
     let at = end64 === undefined ? view.getUint32(end + 16, true) : readUint64(view, end64 + 48);
-    const entries: FileEntry[] = [];
+    const entries: ZipEntry[] = [];
     while (entries.length < count) {
       entries.push(parseZipEntry(zip, view, at));
       at += 46 + view.getUint16(at + 28, true) + view.getUint16(at + 30, true) + view.getUint16(at + 32, true);
@@ -52,7 +59,7 @@ export function zipEntries(zip: Uint8Array, maxEntries: number): readonly FileEn
   }
 }
 
-function parseZipEntry(zip: Uint8Array, view: DataView, at: number): FileEntry {
+function parseZipEntry(zip: Uint8Array, view: DataView, at: number): ZipEntry {
   if (view.getUint32(at, true) !== CENTRAL_HEADER) throw damagedZipError();
   const nameEnd = at + 46 + view.getUint16(at + 28, true);
   const extraEnd = nameEnd + view.getUint16(at + 30, true);
@@ -63,18 +70,22 @@ function parseZipEntry(zip: Uint8Array, view: DataView, at: number): FileEntry {
     const value = view.getUint32(at + offset, true);
     return value === OVERFLOW ? readUint64(view, zip64 + 4 + 8 * overflows++) : value;
   });
+
+  const isEncrypted = (view.getUint16(at + 8, true) & 1) !== 0;
+  const method = view.getUint16(at + 10, true);
+  const unsupportedMethod = method === STORED || method === DEFLATE ? undefined : method;
   const read = (): Uint8Array => {
-    const method = view.getUint16(at + 10, true);
-    if ((view.getUint16(at + 8, true) & 1) !== 0)
-      throw new LabError('bad-archive', 'The file is protected by a password.');
-    if (method !== STORED && method !== DEFLATE)
+    if (isEncrypted) throw new LabError('bad-archive', 'The file is protected by a password.');
+    if (unsupportedMethod !== undefined)
       throw new LabError('bad-archive', 'The compression method is not supported: zip the file with Deflate.');
     if (header + 30 > zip.length || packedBytes > 2 * sizeBytes + 64) throw damagedZipError();
     const start = header + 30 + view.getUint16(header + 26, true) + view.getUint16(header + 28, true);
     const packed = zip.subarray(start, start + packedBytes);
     return method === STORED ? packed : inflateEntry(packed, sizeBytes);
   };
-  return { path: decodeName(zip.subarray(at + 46, nameEnd)).replaceAll('\\', '/'), sizeBytes, read };
+
+  const path = decodeName(zip.subarray(at + 46, nameEnd)).replaceAll('\\', '/');
+  return { path, sizeBytes, isEncrypted, unsupportedMethod, read };
 }
 
 /** Decodes a name as UTF-8 if possible, else as Latin-1. Many archivers write UTF-8 without setting the UTF-8 flag. */
