@@ -2,6 +2,7 @@
 
 import { tryTextOf } from '../base/bytes';
 import type { Reason } from '../base/reasons';
+import type { TablePlace } from './format/version-edit';
 
 export type MemtableLookup = 'hit' | 'miss' | 'tombstone';
 
@@ -21,11 +22,6 @@ export interface TableSummary {
   bytes: number;
   smallest: string;
   largest: string;
-}
-
-export interface TableAt {
-  table: number;
-  level: number;
 }
 
 /** A level that holds at least one table. */
@@ -49,16 +45,7 @@ export type StorageEvent =
   /** The memtable was full: it is immutable now, and a new one with a new log took its place. */
   | { kind: 'MemtableRotated'; entries: number; bytes: number; oldLog: number; newLog: number }
   /** The immutable memtable was flushed to a table; the next commit deletes its log. Keys are printable text. */
-  | {
-      kind: 'TableWritten';
-      table: number;
-      level: number;
-      entries: number;
-      bytes: number;
-      blocks: number;
-      smallest: string;
-      largest: string;
-    }
+  | ({ kind: 'TableWritten'; entries: number; blocks: number } & TableSummary)
   /**
    * The path of one get: the memtable, the immutable memtable ('absent' if there is none or it was not checked), then
    * tables newest first until the key was found.
@@ -77,7 +64,7 @@ export type StorageEvent =
       because: 'level-0-full' | 'level-too-large';
       level: number;
       outputLevel: number;
-      inputs: TableAt[];
+      inputs: TablePlace[];
       bytes: number;
     }
   /** A compaction's outputs replaced its inputs. `droppedVersions` includes the dropped tombstones. */
@@ -85,7 +72,7 @@ export type StorageEvent =
       kind: 'CompactionEnded';
       level: number;
       outputLevel: number;
-      inputs: TableAt[];
+      inputs: TablePlace[];
       outputs: (TableSummary & { entries: number })[];
       droppedVersions: number;
       droppedTombstones: number;
@@ -94,7 +81,7 @@ export type StorageEvent =
       levels: LevelSize[];
     }
   /** A compaction hit the corrupt block named in `because` and left its inputs unchanged. */
-  | { kind: 'CompactionAbandoned'; inputs: TableAt[]; because: string }
+  | { kind: 'CompactionAbandoned'; inputs: TablePlace[]; because: string }
   /** A table that overlapped nothing in the next level moved there without being rewritten. */
   | { kind: 'TableMoved'; table: number; level: number; toLevel: number; levels: LevelSize[] }
   /** Level 0 has too many tables. Appends do extra compaction ('slowed') or compact until it shrinks ('stopped'). */

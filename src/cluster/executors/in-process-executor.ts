@@ -16,8 +16,7 @@ import { inspectStoppedNode } from '../node/inspect-node';
 import { openNodeEngine } from '../node/node-engine';
 import { type HostPorts, NodeHost } from '../node/node-host';
 import { readDiskSummary } from '../node/read-disk-summary';
-import type { DiskSummary } from '../wire/disk-summary';
-import type { Executor } from '../wire/executor';
+import type { DiskSummary, Executor } from '../wire/executor';
 import type { Grant, HostReport, StartReport, StartSpec } from '../wire/grant';
 import type { NodeQuery, NodeResultOf } from '../wire/inspection';
 

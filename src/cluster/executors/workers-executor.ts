@@ -14,8 +14,7 @@ import { QUARANTINE_FOLDER, quarantineDisk, withQuarantinedFiles } from '../../s
 import { indexedDbDisk } from '../../storage/indexeddb/indexeddb-disk';
 import { listDatabases } from '../../storage/indexeddb/list-databases';
 import type { WallClock } from '../wall-clock';
-import type { DiskSummary } from '../wire/disk-summary';
-import type { Executor } from '../wire/executor';
+import type { DiskSummary, Executor } from '../wire/executor';
 import type { Grant, HostReport, StartReport, StartSpec } from '../wire/grant';
 import type { NodeQuery, NodeResultOf } from '../wire/inspection';
 import { channelNamesOf, isHello, nodeResourceName } from '../wire/worker-messages';

@@ -20,21 +20,22 @@ import type { Engine } from '../../storage/engine/engine';
 import type { ExportedFile } from '../../storage/import-export/export-files';
 import type { StorageEvent } from '../../storage/storage-event';
 import type { Batch } from '../wire/envelope';
-import type {
-  ForeignTraffic,
-  Grant,
-  HostCommand,
-  HostFailure,
-  HostReport,
-  StartReport,
-  StartSpec,
-  TimedReply,
+import {
+  type ForeignTraffic,
+  FROM_CONDUCTOR,
+  FROM_SELF,
+  type Grant,
+  type HostCommand,
+  type HostFailure,
+  type HostReport,
+  LEFT,
+  type StartReport,
+  type StartSpec,
+  type TimedReply,
 } from '../wire/grant';
-import { LEFT } from '../wire/grant';
 import type { NodeQuery, NodeResultOf } from '../wire/inspection';
 import { type EventBody, type LabEvent, stampEvent } from '../wire/lab-event';
 import { clockUsAt, type NodeClock } from '../wire/node-clock';
-import { FROM_CONDUCTOR, FROM_SELF } from '../wire/source-order';
 import { encodeWatermark, type Watermark } from '../wire/watermark';
 import { Arrivals } from './arrivals';
 import { loadMergeCompiler, loadOverrides } from './custom-function/load';

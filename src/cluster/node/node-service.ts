@@ -8,8 +8,7 @@ import { indexedDbDisk } from '../../storage/indexeddb/indexeddb-disk';
 import type { WallClock } from '../wall-clock';
 import { parseBatch } from '../wire/batch-check';
 import type { Batch } from '../wire/envelope';
-import type { ForeignTraffic, Grant, StartSpec } from '../wire/grant';
-import { FIRST_SENDER } from '../wire/source-order';
+import { FIRST_SENDER, type ForeignTraffic, type Grant, type StartSpec } from '../wire/grant';
 import {
   type ChannelNames,
   type Hello,

@@ -7,7 +7,7 @@ import { decodeStoredRing } from '../../protocol/membership/ring-state';
 import { decodeNumber, INCARNATION_KEY, RING_KEY } from '../../protocol/records';
 import type { Disk } from '../../storage/disk/disk';
 import { inspectDisk } from '../../storage/tools/inspect-disk';
-import type { DiskSummary } from '../wire/disk-summary';
+import type { DiskSummary } from '../wire/executor';
 import { decodeWatermark } from '../wire/watermark';
 
 export const emptyDiskSummary = (node: NodeId): DiskSummary => ({

@@ -3,13 +3,14 @@
 
 import type { NodeId } from '../../base/ids';
 import type { MaybePromise } from '../../base/maybe-promise';
+import type { RingChange, RingConfiguration } from '../../protocol/ring/configuration';
 import type { Settings } from '../../protocol/settings';
 import type { FileStore } from '../../storage/disk/disk';
 import type { DiskCopy } from '../../storage/import-export/disk-copy';
 import type { ExportedFile } from '../../storage/import-export/export-files';
-import type { DiskSummary } from './disk-summary';
 import type { Grant, HostReport, StartReport, StartSpec } from './grant';
 import type { NodeQuery, NodeResultOf } from './inspection';
+import type { Watermark } from './watermark';
 
 /** One Web Worker per node, or all nodes in one thread. */
 export type ExecutorName = 'workers' | 'in-process';
@@ -52,4 +53,19 @@ export interface Executor {
   importDisk(node: NodeId, files: readonly ExportedFile[]): MaybePromise<void>;
   /** Stops every node. Pending `run` calls are rejected with LabError `closed`. */
   close(): MaybePromise<void>;
+}
+
+/** The metadata read from a stopped node's disk when a cluster is resumed. */
+export interface DiskSummary {
+  readonly node: NodeId;
+  /** Undefined if the disk is empty, corrupt, or imported but not yet used. */
+  readonly incarnation: number | undefined;
+  /** The node's ring; undefined for the initial one. */
+  readonly ring: RingConfiguration | undefined;
+  /**
+   * Ring changes (including its own join) that the node has not yet delivered to the claimant, who coordinates them.
+   */
+  readonly proposals: readonly RingChange[];
+  /** How far the node had run at its last commit. Undefined on disks from older releases. */
+  readonly reach: Watermark | undefined;
 }

@@ -137,9 +137,8 @@ function expandToOverlaps(tables: readonly TableMeta[], chosen: readonly TableMe
 }
 
 function overlappingTables(tables: readonly TableMeta[], chosen: readonly TableMeta[]): readonly TableMeta[] {
-  if (chosen.length === 0) return [];
-  let smallest = chosen[0]?.smallest;
-  let largest = chosen[0]?.largest;
+  let smallest: Uint8Array | undefined;
+  let largest: Uint8Array | undefined;
   for (const table of chosen) {
     if (!smallest || compareInternalKeys(table.smallest, smallest) < 0) smallest = table.smallest;
     if (!largest || compareBytes(userKeyOf(table.largest), userKeyOf(largest)) > 0) largest = table.largest;

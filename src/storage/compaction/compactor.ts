@@ -5,7 +5,7 @@
 import { assert } from '../../base/assert';
 import { type MaybePromise, runSteps, type Steps } from '../../base/maybe-promise';
 import { CorruptionError } from '../format/corruption';
-import type { TableMeta } from '../format/version-edit';
+import type { TableMeta, TablePlace } from '../format/version-edit';
 import type { SnapshotList } from '../iterators/snapshots';
 import { type Levels, totalTableBytes } from '../persistence/levels';
 import type { EngineParts } from '../persistence/recovery';
@@ -108,9 +108,8 @@ export class Compactor {
       const oldestSnapshot = this.snapshots.oldestSequence(manifest.lastSequence);
       this.job = new CompactionJob(plan, { manifest, tables, compression, tableBytes, oldestSnapshot });
       const { because, level, outputLevel, inputs } = plan;
-      const places = inputs.map(({ table, level: from }) => ({ table, level: from }));
       const bytes = totalTableBytes(inputs);
-      this.onEvent({ kind: 'CompactionStarted', because, level, outputLevel, inputs: places, bytes });
+      this.onEvent({ kind: 'CompactionStarted', because, level, outputLevel, inputs: placesOf(inputs), bytes });
       return this.job;
     }
     return undefined;
@@ -133,7 +132,7 @@ export class Compactor {
       kind: 'CompactionEnded',
       level: plan.level,
       outputLevel: plan.outputLevel,
-      inputs: plan.inputs.map(({ table, level }) => ({ table, level })),
+      inputs: placesOf(plan.inputs),
       outputs: outputs.map((output) => ({ ...summariseTable(output), entries: output.entries })),
       droppedVersions: dropped.versions,
       droppedTombstones: dropped.tombstones,
@@ -161,18 +160,17 @@ export class Compactor {
     const last = inputs.findLast((input) => input.level === level);
     this.parts.manifest.logAndApply({
       pointers: level > 0 && last ? [{ level, key: last.largest }] : [],
-      deleted: inputs.map(({ table, level: from }) => ({ table, level: from })),
+      deleted: placesOf(inputs),
       added,
     });
   }
 
   private abandonOnCorruption(job: CompactionJob, error: CorruptionError): void {
-    const inputs = job.plan.inputs.map(({ table, level }) => ({ table, level }));
     this.abandon();
     assert(error.table !== undefined, 'corruption found by a compaction must name its table');
     this.damaged.add(error.table);
     this.onEvent(error.toEvent());
-    this.onEvent({ kind: 'CompactionAbandoned', inputs, because: error.where });
+    this.onEvent({ kind: 'CompactionAbandoned', inputs: placesOf(job.plan.inputs), because: error.where });
   }
 
   private updateLevel0Count(): void {
@@ -198,3 +196,5 @@ export class Compactor {
     );
   }
 }
+
+const placesOf = (tables: readonly TableMeta[]): TablePlace[] => tables.map(({ table, level }) => ({ table, level }));

@@ -24,6 +24,14 @@ export type DiskWrite =
 export const totalWriteBytes = (writes: readonly DiskWrite[]): number =>
   writes.reduce((sum, write) => sum + (write.kind === 'DeleteFile' ? 0 : write.value.length), 0);
 
+/** Returns the writes that store a whole file in chunks of `size` bytes. The chunks are views into `bytes`. */
+export function chunkWrites(store: FileStore, file: number, bytes: Uint8Array, size: number): DiskWrite[] {
+  const writes: DiskWrite[] = [];
+  for (let start = 0; start < bytes.length; start += size)
+    writes.push({ kind: 'PutChunk', store, file, chunk: writes.length, value: bytes.subarray(start, start + size) });
+  return writes;
+}
+
 export function assertChunkSizes(writes: readonly DiskWrite[]): void {
   const fits = (write: DiskWrite): boolean => write.kind === 'DeleteFile' || write.value.length <= MAX_CHUNK_BYTES;
   assert(writes.every(fits), 'a chunk must not exceed MAX_CHUNK_BYTES');

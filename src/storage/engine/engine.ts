@@ -162,7 +162,7 @@ class LsmEngine implements Engine {
   }
 
   deleteRange(options: RangeOptions): MaybePromise<number> {
-    return this.serialise(() => runSteps(this.getUnqueued(options)));
+    return this.serialise(() => runSteps(this.runDeleteRange(options)));
   }
 
   get(key: Uint8Array, snapshot?: Snapshot): MaybePromise<Uint8Array | undefined> {
@@ -248,7 +248,7 @@ class LsmEngine implements Engine {
     return result.value;
   }
 
-  private *getUnqueued(options: RangeOptions): Steps<number> {
+  private *runDeleteRange(options: RangeOptions): Steps<number> {
     this.components.commits.throwIfFailed();
     const entries = yield* this.readRangeEntries(options, MAX_RANGE_DELETE_KEYS + 1);
     if (entries.length > MAX_RANGE_DELETE_KEYS) {

@@ -1,6 +1,7 @@
 // Imports a LevelDB directory into a node's disk in one atomic transaction.
 import { type Steps, wait } from '../../base/maybe-promise';
 import {
+  chunkWrites,
   type Disk,
   type DiskWrite,
   FILE_STORES,
@@ -32,10 +33,5 @@ export function fileWrites(name: string, bytes: Uint8Array): DiskWrite[] {
   const [, manifest, numbered, extension] = /^(?:MANIFEST-(\d{1,12})|(\d{1,12})\.(log|ldb|sst))$/.exec(name) ?? [];
   if (manifest === undefined && extension === undefined) return [];
   const store: FileStore = manifest !== undefined ? 'manifest' : extension === 'log' ? 'wal' : 'sst';
-  const writes: DiskWrite[] = [];
-  for (let chunk = 0; chunk * TABLE_CHUNK_BYTES < bytes.length; chunk++) {
-    const value = bytes.subarray(chunk * TABLE_CHUNK_BYTES, (chunk + 1) * TABLE_CHUNK_BYTES);
-    writes.push({ kind: 'PutChunk', store, file: Number(manifest ?? numbered), chunk, value });
-  }
-  return writes;
+  return chunkWrites(store, Number(manifest ?? numbered), bytes, TABLE_CHUNK_BYTES);
 }

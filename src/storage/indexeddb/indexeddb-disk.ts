@@ -49,8 +49,10 @@ interface Deadline {
   signal: AbortSignal;
   /** Resets the deadline to `limitMs` from now. */
   moveTo(limitMs: number): void;
-  /** Resolves like `request`, or rejects with `reason()` if the deadline expires first. */
-  race<T>(request: Promise<T>, reason: () => LabError): Promise<T>;
+  /** Reports that an older connection blocks the request, and waits only a short time for it to close. */
+  blocked(): void;
+  /** Resolves like `request`, or rejects with a LabError if the deadline expires first. */
+  race<T>(request: Promise<T>): Promise<T>;
 }
 
 async function withDeadline<T>(options: IndexedDbOptions, run: (deadline: Deadline) => Promise<T>): Promise<T> {
@@ -61,14 +63,21 @@ async function withDeadline<T>(options: IndexedDbOptions, run: (deadline: Deadli
     cancel();
     cancel = options.startTimer(limitMs, () => controller.abort());
   };
-  const race = <R>(request: Promise<R>, reason: () => LabError): Promise<R> =>
+
+  let timeoutError = diskError('disk-open-timeout');
+  const blocked = (): void => {
+    timeoutError = diskError('disk-blocked');
+    moveTo(LOCK_TIMEOUT_MS);
+    options.onError(timeoutError);
+  };
+  const race = <R>(request: Promise<R>): Promise<R> =>
     new Promise((resolve, reject) => {
-      if (signal.aborted) reject(reason());
+      if (signal.aborted) reject(timeoutError);
       request.then(resolve, reject);
-      signal.addEventListener('abort', () => reject(reason()), { once: true });
+      signal.addEventListener('abort', () => reject(timeoutError), { once: true });
     });
   try {
-    return await run({ signal, moveTo, race });
+    return await run({ signal, moveTo, blocked, race });
   } catch (thrown) {
     throw toOpenError(thrown);
   } finally {
@@ -78,7 +87,6 @@ async function withDeadline<T>(options: IndexedDbOptions, run: (deadline: Deadli
 
 async function openSession(options: IndexedDbOptions, deadline: Deadline): Promise<IndexedDbSession> {
   let session: IndexedDbSession | undefined;
-  let timeoutError = diskError('disk-open-timeout');
   let ended: LabError | undefined;
   const endWith = (error: LabError): void => {
     if (ended) return;
@@ -89,16 +97,12 @@ async function openSession(options: IndexedDbOptions, deadline: Deadline): Promi
   const lock = await takeNodeLock(options.name, deadline.signal, () => endWith(diskError('disk-superseded')));
   deadline.moveTo(BROWSER_TIMEOUT_MS);
   const opening = openNextVersion(options.name, {
-    blocked() {
-      timeoutError = diskError('disk-blocked');
-      deadline.moveTo(LOCK_TIMEOUT_MS);
-      options.onError(timeoutError);
-    },
+    blocked: deadline.blocked,
     superseded: () => endWith(diskError('disk-superseded')),
     lost: () => endWith(diskError('disk-lost')),
   });
   try {
-    const database = await deadline.race(opening, () => timeoutError);
+    const database = await deadline.race(opening);
     if (ended) throw ended;
     session = new IndexedDbSession(database, options.durability ?? 'strict', () => lock.release());
     return session;
@@ -121,17 +125,9 @@ function releaseLockAfterOpen(opening: ReturnType<typeof openNextVersion>, lock:
 }
 
 async function destroyDatabase(options: IndexedDbOptions, deadline: Deadline): Promise<void> {
-  let timeoutError = diskError('disk-open-timeout');
   const lock = await takeNodeLock(options.name, deadline.signal, () => undefined);
   deadline.moveTo(BROWSER_TIMEOUT_MS);
-  const deleting = deleteDB(options.name, {
-    blocked() {
-      timeoutError = diskError('disk-blocked');
-      deadline.moveTo(LOCK_TIMEOUT_MS);
-      options.onError(timeoutError);
-    },
-  }).finally(() => lock.release());
-  await deadline.race(deleting, () => timeoutError);
+  await deadline.race(deleteDB(options.name, { blocked: deadline.blocked }).finally(() => lock.release()));
 }
 
 interface NodeLock {

@@ -1,8 +1,8 @@
 // Buffers the engine's writes since the last commit, to be sent as one disk transaction.
 import { assert } from '../../base/assert';
 import { ByteWriter } from '../../base/byte-writer';
-import type { DiskWrite, FileStore } from '../disk/disk';
-import { MAX_CHUNK_BYTES } from '../disk/disk';
+import { append, getOrInsert } from '../../base/collections';
+import { chunkWrites, type DiskWrite, type FileStore, MAX_CHUNK_BYTES } from '../disk/disk';
 import { crc32c } from '../format/crc32c';
 import { encodeLogEnd, encodeManifestSum, LOG_END, type LogEnd, MANIFEST_SUM, MARK } from '../format/integrity-records';
 import type { LogWriter } from '../log/log-writer';
@@ -56,11 +56,8 @@ export class Staging {
       this.appended + record.length <= MAX_APPENDED_BYTES,
       'appended data must be committed before it exceeds the limit',
     );
-    let target = this.growing[store].get(file);
-    if (!target) {
-      target = { store, file, nextChunk: 0, tail: new ByteWriter(), bytes: 0, crc: 0 };
-      this.growing[store].set(file, target);
-    }
+    const emptyFile = (): GrowingFile => ({ store, file, nextChunk: 0, tail: new ByteWriter(), bytes: 0, crc: 0 });
+    const target = getOrInsert(this.growing[store], file, emptyFile);
     const added = writer.write(record, target.tail);
     target.bytes += added;
     this.staged += added;
@@ -70,9 +67,7 @@ export class Staging {
 
   /** Stages a table in equal-sized chunks, so that readers can compute the chunk for any offset. */
   putTable(table: number, bytes: Uint8Array, chunkBytes: number): void {
-    splitIntoChunks(bytes, chunkBytes).forEach((value, chunk) => {
-      this.writes.push({ kind: 'PutChunk', store: 'sst', file: table, chunk, value });
-    });
+    append(this.writes, chunkWrites('sst', table, bytes, chunkBytes));
     this.staged += bytes.length;
   }
 
@@ -113,10 +108,4 @@ export class Staging {
     this.appended = 0;
     return writes;
   }
-}
-
-function splitIntoChunks(bytes: Uint8Array, size: number): Uint8Array[] {
-  const pieces: Uint8Array[] = [];
-  for (let offset = 0; offset < bytes.length; offset += size) pieces.push(bytes.subarray(offset, offset + size));
-  return pieces;
 }

@@ -9,8 +9,7 @@ import { type Steps, wait } from '../../../base/maybe-promise';
 import { FILE_STORES, MAX_CHUNK_BYTES } from '../../../storage/disk/disk';
 import { ByteReader } from '../../../storage/format/byte-reader';
 import type { DiskCopy } from '../../../storage/import-export/disk-copy';
-import type { DiskSummary } from '../../wire/disk-summary';
-import type { Executor } from '../../wire/executor';
+import type { DiskSummary, Executor } from '../../wire/executor';
 
 /** The size limit for all disk copies together, uncompressed. */
 const MAX_MIB = 32;

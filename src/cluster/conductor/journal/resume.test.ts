@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { labTime, nodeId } from '../../../base/ids';
 import type { RingChange } from '../../../protocol/ring/configuration';
 import { settingsFrom } from '../../../protocol/settings';
-import type { DiskSummary } from '../../wire/disk-summary';
+import type { DiskSummary } from '../../wire/executor';
 import { newHostSnapshot } from './cluster-snapshot';
 import { defaultSnapshot, inferSettings, reconcileSnapshot } from './resume';
 

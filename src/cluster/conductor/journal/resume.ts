@@ -12,7 +12,7 @@ import {
   sameChange,
 } from '../../../protocol/ring/configuration';
 import type { Settings } from '../../../protocol/settings';
-import type { DiskSummary } from '../../wire/disk-summary';
+import type { DiskSummary } from '../../wire/executor';
 import { type ClusterSnapshot, type HostSnapshot, newHostSnapshot } from './cluster-snapshot';
 
 /**

@@ -4,8 +4,7 @@ import type { LabTime, NodeId } from '../../../base/ids';
 import { LabError } from '../../../base/lab-error';
 import type { JoinSpec, Vote } from '../../../protocol/membership/ring-state';
 import type { Settings } from '../../../protocol/settings';
-import type { HostCommand, HostReport } from '../../wire/grant';
-import { FIRST_SENDER } from '../../wire/source-order';
+import { FIRST_SENDER, type HostCommand, type HostReport } from '../../wire/grant';
 
 export interface NodeRecord {
   readonly node: NodeId;
