@@ -2,7 +2,7 @@
 
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import type { LoggedCommand, MessageFate } from '../../cluster/conductor/commands/command';
-import type { ConductorState, Transport } from '../../cluster/conductor/conductor-api';
+import type { ConductorState } from '../../cluster/conductor/conductor-api';
 import type { ReplaySession } from '../../cluster/conductor/replay/replay-sessions';
 import type { Narration } from '../../cluster/conductor/scheduling/narrated-pace';
 import type { Speed } from '../../cluster/conductor/scheduling/pacer';
@@ -60,7 +60,7 @@ export interface OperationResult {
   readonly at: LabTime;
 }
 
-export type { Speed, Transport };
+export type { Speed };
 
 export interface LabStatus extends ConductorState {
   readonly executor: ExecutorName;
