@@ -1,6 +1,5 @@
 // A student's variants of an assigned problem, and how many tries and how much feedback the teacher allows.
-import { hexOf, utf8 } from '../../base/bytes';
-import { sha256Of } from '../../base/sha256';
+import { textDigest } from '../../base/sha256';
 import { getProblemVersion } from '../problems/kinds/index';
 import type { Problem } from '../problems/problem';
 import { problemFrom } from '../problems/problem-address';
@@ -16,8 +15,8 @@ export interface AssignedProblem {
 
 /** `round` counts the tries from 0. */
 export function seedOfRound({ assignment, item, studentId }: AssignedProblem, round: number): number {
-  const hash = sha256Of(utf8(`${assignment.id}/${normalizeStudentId(studentId)}/${item.name}/${round}`));
-  return Number.parseInt(hexOf(hash).slice(0, 12), 16);
+  const hash = textDigest(`${assignment.id}/${normalizeStudentId(studentId)}/${item.name}/${round}`);
+  return Number.parseInt(hash.slice(0, 12), 16);
 }
 
 export const problemOfSeed = (item: ProblemItem, seed: number): Problem =>

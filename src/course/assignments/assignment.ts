@@ -1,8 +1,7 @@
 // The schema of an assignment (docs/formats.md), the names of its items, and each student's variant of an exercise.
 
 import { z } from 'zod';
-import { hexOf, utf8 } from '../../base/bytes';
-import { sha256Of } from '../../base/sha256';
+import { textDigest } from '../../base/sha256';
 import { exactObject } from '../../base/text/exact-object';
 import { CODING_EXERCISES } from '../content/coding/index';
 import { EXERCISES } from '../content/exercises/index';
@@ -147,7 +146,7 @@ export const hintParameter = ({ hints }: Assignment): string =>
 export function studentTaskLink(assignment: Assignment, item: TaskItem, studentId: string): string {
   const fields = new URLSearchParams(`exercise=${item.name}${hintParameter(assignment)}`);
   fields.set('part-of', assignment.id);
-  fields.set('student', hexOf(sha256Of(utf8(`${assignment.id}/${normalizeStudentId(studentId)}`))).slice(0, 16));
+  fields.set('student', textDigest(`${assignment.id}/${normalizeStudentId(studentId)}`).slice(0, 16));
   if (item.kind === 'custom') return `${fields}&${encodeCustomExercise(item.definition)}`;
   if (item.allow !== undefined) fields.set('allow', item.allow.join());
   for (const [setting, value] of Object.entries(item.settings ?? {})) fields.append(setting, JSON.stringify(value));

@@ -7,20 +7,16 @@ import { MAX_FUNCTION_CHARACTERS } from '../../protocol/settings';
 export const CODE_RESULT_FORMAT = 'ringside-code';
 const VERSION = 1;
 
-export interface CodeResult {
-  /** The student's name (untrusted text). */
-  readonly student: string;
-  readonly exercise: string;
-  readonly source: string;
-}
-
 const schema = exactObject('field', {
   format: z.literal(CODE_RESULT_FORMAT, `must be "${CODE_RESULT_FORMAT}"`),
   version: z.literal(VERSION, `is not supported: this Ringside reads version ${VERSION}`),
+  /** The student's name (untrusted text). */
   student: z.string().max(200),
   exercise: z.string().max(200),
   source: z.string().max(MAX_FUNCTION_CHARACTERS),
 });
+
+type CodeResult = Omit<z.output<typeof schema>, 'format' | 'version'>;
 
 export const codeResultText = (result: CodeResult): string =>
   `${JSON.stringify({ format: CODE_RESULT_FORMAT, version: VERSION, ...result }, undefined, 2)}\n`;

@@ -111,13 +111,9 @@ const detectWrongResponse: Detector = (actual, reference) => {
       return { kind: 'Failed request', text, key, at };
     }
     const [got, wanted] = [response, correct].map(({ merged, siblings }) => valuesText(merged ? [merged] : siblings));
-    if (op === 'get' && got !== wanted)
-      return {
-        kind: 'Wrong read',
-        text: `A get of ${key} returned ${got}. With a correct function it returns ${wanted}.`,
-        key,
-        at,
-      };
+    if (op !== 'get' || got === wanted) continue;
+    const text = `A get of ${key} returned ${got}. With a correct function it returns ${wanted}.`;
+    return { kind: 'Wrong read', text, key, at };
   }
   return undefined;
 };
@@ -141,12 +137,8 @@ const detectWrongHint: Detector = (actual, reference) => {
   );
   if (hint === undefined) return undefined;
   const { node, key, owner, at } = hint;
-  return {
-    kind: 'Wrong hint',
-    text: `${node} stored ${key} as a hint for ${owner}. With a correct function it does not.`,
-    key,
-    at,
-  };
+  const text = `${node} stored ${key} as a hint for ${owner}. With a correct function it does not.`;
+  return { kind: 'Wrong hint', text, key, at };
 };
 
 const detectExtraMessages: Detector = (actual, reference) => {

@@ -1,10 +1,10 @@
 // Runs designs in workers and keeps their results, for Compare, design tasks and a lesson's plot of all designs.
+
 import { type Design, type Scenario, scenarioToJson } from '../../analysis/comparison/comparison';
 import type { Limit } from '../../analysis/comparison/limit-schema';
 import type { Measurement } from '../../analysis/comparison/run-design';
-import { hexOf, utf8 } from '../../base/bytes';
 import { LabError, thrownMessage } from '../../base/lab-error';
-import { sha256Of } from '../../base/sha256';
+import { textDigest } from '../../base/sha256';
 import { connectWorker, type WorkerClient } from '../../lab/workers/worker-rpc';
 import type { DesignWorker } from './design.worker';
 
@@ -36,11 +36,9 @@ const MAX_KEPT_RESULTS = 2000;
 
 export const isFinished = (state: JobState | undefined): boolean => (state?.result ?? state?.error) !== undefined;
 
-export const hashOf = (text: string): string => hexOf(sha256Of(utf8(text)));
-
 /** Returns the makers of a scenario's jobs. It hashes the scenario, so call it once for each. */
 export function jobsFor(scenario: Scenario) {
-  const hash = hashOf(JSON.stringify(scenarioToJson(scenario)));
+  const hash = textDigest(JSON.stringify(scenarioToJson(scenario)));
   const idOf = ({ config = {}, quorum, keys }: Design, ...rest: unknown[]) =>
     JSON.stringify([hash, config, quorum, keys, rest]);
 

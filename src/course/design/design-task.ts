@@ -5,7 +5,7 @@ import { type Design, hasOwnQuorums, type Scenario, validateScenario } from '../
 import { baseSettingsOf, checkDesign } from '../../analysis/comparison/designs';
 import { limitsSchema } from '../../analysis/comparison/limit-schema';
 import { limitError } from '../../analysis/comparison/limits';
-import { LabError, thrownMessage } from '../../base/lab-error';
+import { errorMessageOf, LabError } from '../../base/lab-error';
 import { randomStream } from '../../base/random';
 import { didYouMean } from '../../base/text/did-you-mean';
 import { exactObject } from '../../base/text/exact-object';
@@ -113,12 +113,8 @@ export function impossibilityOf(scenario: Scenario, design: Design): string | un
   const check = checkDesign(scenario, design);
   if (!check.accepted) return check.message;
 
-  try {
-    if (design.quorum !== 'cluster') checkQuorum(check.settings, { r: design.quorum, w: design.quorum });
-    return undefined;
-  } catch (thrown) {
-    return thrownMessage(thrown);
-  }
+  const { quorum } = design;
+  return quorum === 'cluster' ? undefined : errorMessageOf(() => checkQuorum(check.settings, { r: quorum, w: quorum }));
 }
 
 /** `R = 2, Conflicts = siblings` */

@@ -70,13 +70,8 @@ function faultText(command: Command, together: readonly Command[], { nodes }: Se
       : `${nodesText(ids)} ${agree(ids, one, many)}`;
   };
   const alike = together.flatMap((other) => (other.kind === command.kind && 'node' in other ? other.node : []));
-  const side =
-    'links' in command
-      ? smallerSide(
-          command.links,
-          nodes.map(({ id }) => id),
-        )
-      : undefined;
+  const all = nodes.map(({ id }) => id);
+  const side = 'links' in command ? smallerSide(command.links, all) : undefined;
 
   if (command.kind === 'Load') return `traffic starts: ${describeLoadPlan({ ...command.plan, quorum: {} })}`;
   if (command.kind === 'StopLoad') return 'traffic stops';

@@ -61,13 +61,12 @@ export function createVariant(original: Exercise, settings: Settings, seed: stri
     const own = baseGoal(target?.restrict(onKey, renameNode(target.node)) ?? onKey);
     if (own.holds) return own;
     const any = baseGoal(attempt); // unrestricted, to tell the student if only the key or node is wrong
-    return any.holds
-      ? {
-          ...any,
-          holds: false,
-          says: `${any.says} However, your variant of the exercise requires more. ${requirement}`,
-        }
-      : any;
+    if (!any.holds) return any;
+    return {
+      ...any,
+      holds: false,
+      says: `${any.says} However, your variant of the exercise requires more. ${requirement}`,
+    };
   };
   const offset = random.integer(0, 999);
   const exercise: Exercise = {

@@ -14,21 +14,8 @@ export interface DayEntry {
   readonly at: LabTime;
 }
 
-export interface DayScore {
-  /** In order of time. */
-  readonly entries: readonly DayEntry[];
-  /** Requests for a cart, and gets of the price, that did not succeed. Either way the customer could not order. */
-  readonly rejected: readonly RequestView[];
-  /** Acknowledged puts of a cart that were lost or discarded. Each had added one item. */
-  readonly lost: readonly RequestView[];
-  /** Gets of the price that missed an acknowledged change. */
-  readonly stale: readonly RequestView[];
-  /** The median latency of successful gets or of successful puts, whichever is higher, in whole ms. */
-  readonly latencyMs: number;
-}
-
 /** Scores the requests that started after `from`. Every key but `priceKey` is a cart. */
-export function scoreDay(view: FactView, priceKey: string, from: LabTime): DayScore {
+export function scoreDay(view: FactView, priceKey: string, from: LabTime) {
   const requests = [...view.requests.recent.values()].filter(({ startedAt }) => startedAt > from);
   const resultOf = (request: RequestView): DayEntry['result'] => {
     const isPrice = request.key === priceKey;
@@ -47,10 +34,15 @@ export function scoreDay(view: FactView, priceKey: string, from: LabTime): DaySc
   const withResult = (wanted: DayEntry['result']) =>
     entries.filter(({ result }) => result === wanted).map(({ request }) => request);
   return {
+    /** In order of time. */
     entries,
+    /** Requests for a cart, and gets of the price, that did not succeed. Either way the customer could not order. */
     rejected: withResult('rejected'),
+    /** Acknowledged puts of a cart that were lost or discarded. Each had added one item. */
     lost: withResult('lost'),
+    /** Gets of the price that missed an acknowledged change. */
     stale: withResult('stale'),
+    /** The median latency of successful gets or of successful puts, whichever is higher, in whole ms. */
     latencyMs: Math.max(medianLatencyMs(requests, 'get'), medianLatencyMs(requests, 'put')),
   };
 }

@@ -29,11 +29,7 @@ export function evaluate(expression: Expression, scope: FormulaScope, event?: La
         ? !toBoolean(evaluateOperand(expression.argument))
         : -requireNumber(evaluateOperand(expression.argument));
     case 'BinaryExpression':
-      return evaluateBinary(
-        expression.operator,
-        () => evaluateOperand(expression.left),
-        () => evaluateOperand(expression.right),
-      );
+      return evaluateBinary(expression, evaluateOperand);
     case 'MemberExpression': {
       const { object, property, computed } = expression;
       const name = computed ? evaluateOperand(property) : identifierName(property);
@@ -78,36 +74,31 @@ function evaluateBinding(name: string, binding: Binding, scope: FormulaScope): u
 const eventsInScope = (kind: string, { trace, from, to }: FormulaScope): readonly LabEvent[] =>
   trace.events({ kind, from: from + 1, to });
 
-function evaluateBinary(operator: string, left: () => unknown, right: () => unknown): unknown {
-  switch (operator) {
-    case 'and':
-      return toBoolean(left()) && toBoolean(right());
-    case 'or':
-      return toBoolean(left()) || toBoolean(right());
-    case '=':
-      return areValuesEqual(left(), right());
-    case '!=':
-      return !areValuesEqual(left(), right());
-    case '<':
-      return isLess(left(), right());
-    case '<=':
-      return !isLess(right(), left());
-    case '>':
-      return isLess(right(), left());
-    case '>=':
-      return !isLess(left(), right());
-    case 'in':
-      return isInCollection(left(), right());
-    case '-':
-      return subtract(left(), right());
-    default:
-      return evaluateArithmetic(operator, requireNumber(left()), requireNumber(right()));
-  }
+function evaluateBinary(
+  { operator, left, right }: Extract<Expression, { type: 'BinaryExpression' }>,
+  valueOfOperand: (operand: Expression) => unknown,
+): unknown {
+  if (operator === 'and') return toBoolean(valueOfOperand(left)) && toBoolean(valueOfOperand(right));
+  if (operator === 'or') return toBoolean(valueOfOperand(left)) || toBoolean(valueOfOperand(right));
+  return OPERATORS[operator]?.(valueOfOperand(left), valueOfOperand(right));
 }
 
-function evaluateArithmetic(operator: string, left: number, right: number): number {
-  if (operator === '+') return left + right;
-  if (operator === '*') return left * right;
+/** The operators that always evaluate both operands. */
+const OPERATORS: Readonly<Record<string, (left: unknown, right: unknown) => unknown>> = {
+  '=': areValuesEqual,
+  '!=': (left, right) => !areValuesEqual(left, right),
+  '<': isLess,
+  '<=': (left, right) => !isLess(right, left),
+  '>': (left, right) => isLess(right, left),
+  '>=': (left, right) => !isLess(left, right),
+  in: isInCollection,
+  '+': (left, right) => requireNumber(left) + requireNumber(right),
+  '-': subtract,
+  '*': (left, right) => requireNumber(left) * requireNumber(right),
+  '/': (left, right) => divide(requireNumber(left), requireNumber(right)),
+};
+
+function divide(left: number, right: number): number {
   if (right === 0) throw new LabError('bad-claim', 'division by zero');
   return left / right;
 }

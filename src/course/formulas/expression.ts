@@ -124,36 +124,28 @@ function checkExpression(
   names: ReadonlySet<string>,
   inEventFilter: boolean,
 ): void {
-  const checkOperand = (inner: Expression): void => checkExpression(inner, text, names, inEventFilter);
+  if (expression.type === 'CallExpression') checkCall(expression, text, names, inEventFilter);
+  else if (expression.type === 'Identifier') {
+    const { name } = expression;
+    if (inEventFilter || names.has(name) || isViewName(name) || isEventKind(name)) return;
+
+    const advice = didYouMean(name, [...names, ...Object.keys(VIEWS), ...EVENT_KINDS]);
+    throw formulaError(text, `there is no '${name}'${advice || `: strings need quotes, as in '${name}'`}`);
+  } else for (const operand of operandsOf(expression, text)) checkExpression(operand, text, names, inEventFilter);
+}
+
+function operandsOf(expression: Expression, text: string): readonly Expression[] {
   switch (expression.type) {
     case 'Literal':
-      return;
-    case 'Identifier': {
-      const { name } = expression;
-      if (inEventFilter || names.has(name) || isViewName(name) || isEventKind(name)) return;
-      const known = [...names, ...Object.keys(VIEWS), ...EVENT_KINDS];
-      throw formulaError(
-        text,
-        `there is no '${name}'${didYouMean(name, known) || `: strings need quotes, as in '${name}'`}`,
-      );
-    }
+      return [];
     case 'ArrayExpression':
-      expression.elements.forEach(checkOperand);
-      return;
+      return expression.elements;
     case 'UnaryExpression':
-      checkOperand(expression.argument);
-      return;
+      return [expression.argument];
     case 'BinaryExpression':
-      checkOperand(expression.left);
-      checkOperand(expression.right);
-      return;
+      return [expression.left, expression.right];
     case 'MemberExpression':
-      checkOperand(expression.object);
-      if (expression.computed) checkOperand(expression.property);
-      return;
-    case 'CallExpression':
-      checkCall(expression, text, names, inEventFilter);
-      return;
+      return expression.computed ? [expression.object, expression.property] : [expression.object];
     default:
       throw formulaError(text, "is not a single formula such as first.outcome = 'ok'");
   }
@@ -172,17 +164,15 @@ function checkCall(
     return;
   }
   const count = Object.hasOwn(FUNCTIONS, name) ? FUNCTIONS[name] : undefined;
-  const known = [...Object.keys(FUNCTIONS), ...EVENT_KINDS];
-  if (count === undefined)
-    throw formulaError(
-      text,
-      `there is no function or event '${name}'${didYouMean(name, known) || `; there are ${known.slice(0, 14).join(', ')}`}`,
-    );
-  if (given.length < count[0] || given.length > count[1])
-    throw formulaError(
-      text,
-      `${name} takes ${count[0] === count[1] ? count[0] : `${count[0]} to ${count[1]}`} argument(s)`,
-    );
+  if (count === undefined) {
+    const known = [...Object.keys(FUNCTIONS), ...EVENT_KINDS];
+    const advice = didYouMean(name, known) || `; there are ${known.slice(0, 14).join(', ')}`;
+    throw formulaError(text, `there is no function or event '${name}'${advice}`);
+  }
+
+  const [least, most] = count;
+  if (given.length < least || given.length > most)
+    throw formulaError(text, `${name} takes ${least === most ? least : `${least} to ${most}`} argument(s)`);
   for (const argument of given) checkExpression(argument, text, names, inEventFilter);
 }
 

@@ -92,14 +92,8 @@ function formulaGoal(formula: string): Goal {
   const expression = parseExpression(formula, new Set());
   return ({ trace, begins }) => {
     try {
-      const value = evaluate(expression, {
-        trace,
-        from: addTime(begins, -1),
-        to: NOW,
-        names: new Map(),
-        beside: new Map(),
-      });
-      return toBoolean(value)
+      const scope = { trace, from: addTime(begins, -1), to: NOW, names: new Map(), beside: new Map() };
+      return toBoolean(evaluate(expression, scope))
         ? goalReached(`The condition ${formula} holds.`)
         : goalMissed(`The condition ${formula} does not hold.`);
     } catch (thrown) {

@@ -49,17 +49,8 @@ export function resultFileText(
   { held, tried }: Grade,
 ): string {
   const name = student.trim().slice(0, MAX_NAME);
-  const head = {
-    format: FORMAT,
-    version: VERSION,
-    student: name,
-    task: task.link,
-    choice,
-    variant,
-    held,
-    tried,
-    until,
-  };
+  const format = { format: FORMAT, version: VERSION };
+  const head = { ...format, student: name, task: task.link, choice, variant, held, tried, until };
   const lines = commands.map((command) => `\n    ${JSON.stringify(commandToJson(command))}`).join(',');
   return `${JSON.stringify(head, undefined, 2).slice(0, -2)},\n  "commands": [${lines}\n  ]\n}\n`;
 }
@@ -70,8 +61,7 @@ export function parseResultFile(text: string): Result {
   const result = parseFile(text, resultSchema, 'bad-result', 'Invalid result file', advice);
   const { student, task: link, choice, variant, held, tried, until, commands } = result;
   const task = parseTaskLink(link);
-  if (task === undefined)
-    throw new LabError('bad-result', 'Invalid result file: its "task" field does not name an exercise.');
+  if (task === undefined) reject('its "task" field does not name an exercise.');
   const claimed = { task, choice, variant, until, commands };
   // Extend the run to at least the end of the setup, because some goals are trivially true before the setup has run.
   const work = { ...claimed, until: labTime(Math.max(until, buildSetupRun(claimed).until)) };
@@ -83,17 +73,16 @@ export function parseResultFile(text: string): Result {
 function validateStudentWork(work: StudentWork): void {
   const { task, choice, commands, until } = work;
   const { actions, choices = [] } = task.exercise;
-  if (choice > 0 && choice >= choices.length)
-    throw new LabError('bad-result', `Invalid result file: the exercise has no choice ${choice}.`);
+  if (choice > 0 && choice >= choices.length) reject(`the exercise has no choice ${choice}.`);
   let last = buildSetupRun(work).until;
   for (const { at, command } of commands) {
-    if (at < last || at > until)
-      throw new LabError(
-        'bad-result',
-        'Invalid result file: its commands are not in chronological order within the attempt.',
-      );
+    if (at < last || at > until) reject('its commands are not in chronological order within the attempt.');
     last = at;
     const refusal = forbiddenReason(actions, command);
-    if (refusal !== undefined) throw new LabError('bad-result', `Invalid result file: ${refusal}`);
+    if (refusal !== undefined) reject(refusal);
   }
+}
+
+function reject(reason: string): never {
+  throw new LabError('bad-result', `Invalid result file: ${reason}`);
 }

@@ -1,14 +1,16 @@
 // Detects copied attempts by their timing. Identical choices or commands prove nothing, because most exercises have one
 // obvious solution, but two people never click at the same microsecond intervals.
-import { hexOf, utf8 } from '../../base/bytes';
-import { sha256Of } from '../../base/sha256';
+import { textDigest } from '../../base/sha256';
 import type { StudentWork } from './attempt';
 
 /** Gaps that are multiples of this do not indicate copying, because scripts and a paused lab produce them. */
 const ROUND_US = 10_000;
 const MAX_LISTED = 5;
 
-const hashJson = (value: unknown): string => hexOf(sha256Of(utf8(JSON.stringify(value))));
+const hashJson = (value: unknown): string => textDigest(JSON.stringify(value));
+
+const irregularGaps = (times: readonly number[]): number[] =>
+  times.map((at, i) => at - (times[i - 1] ?? at)).filter((gap) => gap % ROUND_US !== 0);
 
 /**
  * Hashes the time gaps between commands, so renaming keys or nodes, changing values or shifting times has no effect.
@@ -17,12 +19,7 @@ const hashJson = (value: unknown): string => hexOf(sha256Of(utf8(JSON.stringify(
 export function timingFingerprint({ task, commands, until }: StudentWork): string | undefined {
   const times = commands.map(({ at }) => at);
   const gaps = [times, [0, ...times, until]] // with few commands, also use the attempt's start and end
-    .map((all) =>
-      all
-        .slice(1)
-        .map((at, i) => at - (all[i] ?? 0))
-        .filter((gap) => gap % ROUND_US !== 0),
-    )
+    .map(irregularGaps)
     .find((irregular) => irregular.length >= 2);
   return gaps && hashJson([task.exercise.name, gaps]);
 }

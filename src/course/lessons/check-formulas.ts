@@ -12,9 +12,7 @@ type Path = readonly PropertyKey[];
 
 export function checkFormulas({ steps, try: last }: Pick<Lesson, 'steps' | 'try'>, reject: RejectAt): void {
   const check = new FormulaValidator(reject);
-  steps.forEach((step, i) => {
-    check.checkStep(step, ['steps', i]);
-  });
+  for (const [i, step] of steps.entries()) check.checkStep(step, ['steps', i]);
   if (last !== undefined) check.checkTemplate(last, ['try']);
 }
 
@@ -53,9 +51,7 @@ class FormulaValidator {
     if (ask?.because !== undefined) this.checkTemplate(ask.because, [...path, 'ask', 'because']);
     this.checkTemplate(say, [...path, 'say']);
     if (more !== undefined) this.checkTemplate(more, [...path, 'more']);
-    confirm.forEach((claim, i) => {
-      this.#checkFormula(claim, [...path, 'confirm', i]);
-    });
+    for (const [i, claim] of confirm.entries()) this.#checkFormula(claim, [...path, 'confirm', i]);
     this.#checkShow(show, [...path, 'show']);
   }
 
@@ -74,9 +70,7 @@ class FormulaValidator {
   #checkShow(show: LessonStep['show'], path: Path): void {
     if (show?.key !== undefined) this.checkTemplate(show.key, [...path, 'key']);
     if (show?.node !== undefined) this.checkTemplate(show.node, [...path, 'node']);
-    show?.highlight?.forEach((part, i) => {
-      this.checkTemplate(part, [...path, 'highlight', i]);
-    });
+    for (const [i, part] of show?.highlight?.entries() ?? []) this.checkTemplate(part, [...path, 'highlight', i]);
     if (show?.request !== undefined && !this.#names.has(show.request))
       this.#reject([...path, 'request'], unknownResultMessage(show.request, this.#names));
     if (show?.stage === 'waterfall' && show.request === undefined)
@@ -92,9 +86,7 @@ class FormulaValidator {
   }
 
   #checkActions(actions: readonly Action[], path: Path): void {
-    actions.forEach((action, i) => {
-      this.#checkAction(action, [...path, i]);
-    });
+    for (const [i, action] of actions.entries()) this.#checkAction(action, [...path, i]);
   }
 
   #checkAction(action: Action, path: Path): void {

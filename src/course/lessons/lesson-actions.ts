@@ -58,13 +58,10 @@ function readAction(given: unknown, reject: RejectAt): readonly Action[] {
       name,
       formula: text,
     }));
-  if ('repeat' in fields) {
-    const { repeat, do: actions } = validateFields(repeatSchema, given, reject);
-    return [{ kind: 'repeat', rounds: repeat, actions: readRepeatBody(actions, reject) }];
-  }
-  if ('each' in fields) {
-    const { each, do: actions } = validateFields(eachSchema, given, reject);
-    return [{ kind: 'repeat', rounds: each, actions: readRepeatBody(actions, reject) }];
+  if ('repeat' in fields || 'each' in fields) {
+    const loop = validateFields('repeat' in fields ? repeatSchema : eachSchema, given, reject);
+    const rounds = 'repeat' in loop ? loop.repeat : loop.each;
+    return [{ kind: 'repeat', rounds, actions: readRepeatBody(loop.do, reject) }];
   }
   if ('begin' in fields) {
     const step = readStep(validateFields(beginSchema, given, reject).begin, (path, message) =>

@@ -1,7 +1,7 @@
 // Plays a lesson in-process, then uses the trace to find each step's time interval, fill in its placeholders and check
 // its claims. The page later replays the same run on Web Workers.
 
-import { type LabTime, nodeId } from '../../base/ids';
+import { addTime, type LabTime, labTime, type NodeId, nodeId } from '../../base/ids';
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { type PathLocator, pathText } from '../../base/text/locator';
 import type { ObservableLab } from '../../lab/api/lab-api';
@@ -9,12 +9,13 @@ import { create, replay } from '../../lab/node-lab';
 import type { TimedCaption } from '../../lab/playback/lesson-tempo';
 import { captureRun, type Run, type RunSelection } from '../../lab/runs/run-file';
 import { settingsFrom } from '../../protocol/settings';
+import { wordCount } from '../../trace/story/statements/wording';
+import { beatsOf } from '../../trace/story/story';
 import { checkClaim, holds } from '../formulas/claims';
 import type { FormulaScope } from '../formulas/scope';
 import { interpolate } from '../formulas/template';
 import type { DiagramPart } from '../parts';
 import type { Lesson, LessonStep } from './lesson';
-import { narrateCaptions } from './narrate-captions';
 import { type BriefResults, type NarratedTask, narrateTask, type Render } from './narrate-task';
 import { Player, toLessonStopError } from './play-actions';
 import { controlBindings, mergedConfig, sceneConfig, sceneRange } from './scene-config';
@@ -62,18 +63,7 @@ export type NarratedShow = Omit<NonNullable<LessonStep['show']>, 'node' | 'reque
   Partial<Record<'hide' | 'highlight', readonly DiagramPart[] | undefined>> &
   Pick<RunSelection, 'node' | 'request'>;
 
-export interface NarratedQuestion {
-  readonly question: string;
-  readonly answers: readonly string[];
-  /** Index of the answer that the trace confirms. */
-  readonly right: number;
-  readonly because: string;
-  /** Why each answer is wrong, where the lesson says so. */
-  readonly whys: readonly (string | undefined)[];
-  /** Label of the button that plays the step. */
-  readonly go: string | undefined;
-  readonly show: NarratedShow | undefined;
-}
+export type NarratedQuestion = Readonly<ReturnType<typeof narrateQuestion>>;
 
 /** Plays every task with its solution. Rejects with LabError `lesson-stops` if a step cannot run. */
 export async function narrateLesson(lesson: Lesson, where: PathLocator = pathText): Promise<NarratedLesson> {
@@ -251,7 +241,7 @@ function narrateQuestion(
   scope: FormulaScope,
   render: Render,
   wrong: string[],
-): NarratedQuestion {
+) {
   const right = answers.flatMap(({ if: condition }, i) => (holds(condition, scope) ? [i] : []));
   if (right.length !== 1)
     wrong.push(
@@ -260,9 +250,15 @@ function narrateQuestion(
   return {
     question: render(question, { ...scope, to: scope.from }),
     answers: answers.map(({ answer }) => render(answer)),
+
+    /** Index of the answer that the trace confirms. */
     right: right[0] ?? -1,
     because: render(because),
+
+    /** Why each answer is wrong, where the lesson says so. */
     whys: answers.map(({ why }) => why && render(why)),
+
+    /** Label of the button that plays the step. */
     go: go && render(go),
     show: show && resolveShow(show, scope, (text) => render(text, { ...scope, to: scope.from })),
   };
@@ -283,4 +279,48 @@ function resolveShow(
     node: node === undefined ? undefined : nodeId(render(node)),
     request: named?.kind === 'request' ? named.request : undefined,
   };
+}
+
+/**
+ * By kind of beat, or `*` for all other kinds: the author's text, or whether to show the generated one. A text under a
+ * kind of event captions each such event, for movements that the story only samples, such as gossip.
+ */
+type CaptionRules = Readonly<Record<string, string | boolean>>;
+
+/** A lesson explains these in its own words, when it has introduced contexts. */
+const ON_REQUEST = ['write-replaces', 'outdated-stored'];
+
+interface Focus {
+  readonly key?: string | undefined;
+  readonly node?: NodeId | undefined;
+  readonly stage?: string | undefined;
+  readonly hide?: readonly string[] | undefined;
+}
+
+function narrateCaptions(
+  rules: CaptionRules,
+  show: Focus | undefined,
+  scope: FormulaScope,
+  render: Render,
+): readonly TimedCaption[] {
+  const { trace, from, to } = scope;
+  if (to === from || show?.hide?.includes('caption')) return [];
+  const captions: TimedCaption[] = [];
+  const events = trace.events({ to });
+  const beats = beatsOf(events, { key: show?.key, node: show?.node, view: show?.stage });
+  const captionedEvents = events
+    .filter(({ kind }) => typeof rules[kind] === 'string')
+    .map((event) => ({ ...event, tone: 'neutral' as const, text: '' }));
+  for (const beat of [...beats, ...captionedEvents].sort((a, b) => a.at - b.at)) {
+    const rule = rules[beat.kind] ?? (ON_REQUEST.includes(beat.kind) ? false : (rules['*'] ?? true));
+    if (beat.at <= from || rule === false) continue;
+    const names = new Map(scope.names).set('beat', { kind: 'value', value: beat });
+    const text = rule === true ? beat.text : render(rule, { ...scope, names });
+    const previous = captions.at(-1);
+    if (text === previous?.text) continue;
+    // Beats of one instant get a microsecond each, so that the playhead alone determines the caption.
+    const at = labTime(Math.min(to, Math.max(beat.at, addTime(previous?.at ?? from, 1))));
+    captions.push({ at, kind: beat.kind, tone: beat.tone, text, seconds: Math.max(1.2, 0.4 + 0.2 * wordCount(text)) });
+  }
+  return captions;
 }

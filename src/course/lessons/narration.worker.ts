@@ -22,23 +22,9 @@ export interface PreparedLesson
 const narrator = {
   async narrate(text: string): Promise<PreparedLesson> {
     const { lesson, where } = parseLesson(text);
-    const { name, title, about, minutes, here, version, terms, takeaway, differences, reading } = lesson;
     const narrated = await narrateLesson(lesson, where);
 
-    return {
-      ...narrated,
-      warnings: unknownPartWarnings(narrated.steps),
-      name,
-      title,
-      about,
-      minutes,
-      here,
-      version,
-      terms,
-      takeaway,
-      differences,
-      reading,
-    };
+    return { ...lesson, ...narrated, warnings: unknownPartWarnings(narrated.steps) };
   },
   /** Plays a script file as the command line does, and returns its run. */
   async playScript(text: string): Promise<Run> {

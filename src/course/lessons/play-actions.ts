@@ -106,12 +106,8 @@ export class Player {
 
       case 'let': {
         const expression = parseExpression(action.formula, new Set(this.names.keys()));
-        this.names.set(action.name, {
-          kind: 'let',
-          expression,
-          from: this.#from,
-          to: await this.processCurrentEvents(),
-        });
+        const to = await this.processCurrentEvents();
+        this.names.set(action.name, { kind: 'let', expression, from: this.#from, to });
         return;
       }
       case 'repeat':

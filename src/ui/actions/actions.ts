@@ -21,6 +21,7 @@ import { nodesOfDatacenter } from '../../trace/facts/datacenters';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { showError, toast } from '../browser/toast';
 import { clockText } from '../format/numbers';
+import { truncateEnd } from '../format/truncate';
 import { toValueInput } from '../format/values';
 import { branchFromLesson, shownLesson } from '../session/commands';
 import { useScreen } from '../session/use-screen';
@@ -259,7 +260,7 @@ async function notifyIfFailed(lab: ObservableLab, op: Operation, key: string, re
   const view = lab.trace.latest();
   const request = view.requests.recent.get(result.request);
   const advice = request && shortfall?.diagnoseMissedQuorum(request, view)?.advice;
-  toast.error(`${op} ${key.length > 40 ? `${key.slice(0, 39)}…` : key}: ${result.outcome}`, {
+  toast.error(`${op} ${truncateEnd(key, 40)}: ${result.outcome}`, {
     id: REQUEST_TOAST,
     description: [result.reason, advice].filter((part) => part !== undefined).join('. '),
   });

@@ -6,7 +6,7 @@ import { useEffect } from 'react';
 import { currentHash, onHashChange, replaceHash } from '../browser/address';
 import { reportUnlessCancelled, withChunkRetry } from '../browser/chunk-retry';
 import { lazyComponent, prefetchedComponent } from '../browser/lazy-component';
-import { hasPlaceholder, useRemovePlaceholder } from '../browser/use-remove-shell';
+import { hasPlaceholder } from '../browser/use-remove-shell';
 import { Button } from '../components/button';
 import { ChunkError } from '../components/chunk-error';
 import { ErrorBoundary } from '../components/error-boundary';
@@ -100,7 +100,6 @@ export function App() {
 
 /** Hides the user's own cluster, so that the first clicks cannot go to it. */
 function StartingPage({ what }: { readonly what: 'lesson' | 'exercise' }) {
-  useRemovePlaceholder();
   const progress = what === 'exercise' ? <ReplayProgress /> : <Loader aria-hidden size="1rem" className="text-ink-2" />;
   return (
     <NoticePage title={`Starting the ${what}`} actions={progress}>
@@ -111,7 +110,6 @@ function StartingPage({ what }: { readonly what: 'lesson' | 'exercise' }) {
 
 /** Shown while a run is being replayed and no other cluster is open. */
 function RunLoadingPage() {
-  useRemovePlaceholder();
   return (
     <NoticePage title="Loading a run" actions={<ReplayProgress />}>
       <p>The run is replayed from the beginning in a separate cluster.</p>
@@ -127,7 +125,6 @@ interface OtherTabPageProps {
 
 /** Two tabs writing the same cluster would corrupt its disks, so this tab can only watch or take over. */
 function OtherTabPage({ busy, onWatch, onTakeOver }: OtherTabPageProps) {
-  useRemovePlaceholder();
   return (
     <NoticePage
       title="This cluster runs in another tab"
@@ -157,7 +154,6 @@ interface StartupErrorPageProps {
 }
 
 function StartupErrorPage({ code, message, onRunInMemory, onRetry }: StartupErrorPageProps) {
-  useRemovePlaceholder();
   return (
     <NoticePage
       title="The lab could not start in Web Workers"

@@ -32,7 +32,7 @@ const REDUCED_STEP_MS = 500;
 
 class FrameClock {
   private readonly listeners = new Set<FrameListener>();
-  private readonly reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+  readonly reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   private source: FrameSource = STOPPED;
   /** The interpolated lab time, as of wall-clock time `advancedMs`. */
   private displayUs = 0;

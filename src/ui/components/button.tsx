@@ -1,13 +1,12 @@
 // The shared button, with its variants and sizes.
-import type { ButtonHTMLAttributes, Ref } from 'react';
+import type { ComponentProps } from 'react';
 
 type Variant = 'primary' | 'plain' | 'quiet' | 'link';
 type Size = 'normal' | 'narrow' | 'small' | 'tiny' | 'square' | 'small-square' | 'tiny-square';
 
-interface ButtonProps extends ButtonHTMLAttributes<HTMLButtonElement> {
+interface ButtonProps extends ComponentProps<'button'> {
   readonly look?: Variant;
   readonly size?: Size;
-  readonly ref?: Ref<HTMLButtonElement>;
 }
 
 const BASE_CLASS =

@@ -59,14 +59,10 @@ export const Labelled = ({ label, small = false, className = 'block', children }
   </label>
 );
 
+type CheckboxProps = ControlProps<'input', boolean>;
+
 /** `children`, `title` and `className` apply to the label around the checkbox. */
-export const Checkbox = ({
-  children,
-  title,
-  className = 'gap-2',
-  onChange,
-  ...rest
-}: ControlProps<'input', boolean>) => (
+export const Checkbox = ({ children, title, className = 'gap-2', onChange, ...rest }: CheckboxProps) => (
   <label className={`flex items-center ${className}`} title={title}>
     <input {...rest} type="checkbox" onChange={({ target }) => onChange?.(target.checked)} className="accent-accent" />
     {children}
@@ -130,20 +126,12 @@ export function FileInput({ label, isFolder, onFiles, ...rest }: FileInputProps)
 type FileButtonProps = ComponentProps<typeof Button> & Omit<FileInputProps, 'ref'>;
 
 /** A button that opens the file chooser. Its text defaults to `label`. */
-export function FileButton({
-  label,
-  accept,
-  multiple,
-  isFolder,
-  onFiles,
-  children = `${label}…`,
-  ...rest
-}: FileButtonProps) {
+export function FileButton({ label, accept, multiple, isFolder, onFiles, children, ...rest }: FileButtonProps) {
   const input = useRef<HTMLInputElement>(null);
   return (
     <>
       <Button {...rest} onClick={() => input.current?.click()}>
-        {children}
+        {children ?? `${label}…`}
       </Button>
       <FileInput ref={input} label={label} accept={accept} multiple={multiple} isFolder={isFolder} onFiles={onFiles} />
     </>

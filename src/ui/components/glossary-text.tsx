@@ -46,7 +46,6 @@ function renderParts(parts: readonly TextPart[], skipTabStops: boolean) {
 }
 
 function TermPopover({ text, term, skipTabStops }: Required<GlossaryTextProps> & { readonly term: Term }) {
-  const choose = useUiStore((ui) => ui.choose);
   return (
     <Popover
       label={term.name}
@@ -72,7 +71,7 @@ function TermPopover({ text, term, skipTabStops }: Required<GlossaryTextProps> &
             className="mt-1.5"
             onClick={() => {
               close();
-              choose({ dialog: 'glossary', term: term.name });
+              useUiStore.getState().choose({ dialog: 'glossary', term: term.name });
             }}
           >
             All terms

@@ -1,15 +1,15 @@
 // An icon-only button. Its label serves as the accessible name and the tooltip.
+
 import type { LucideIcon } from 'lucide-react';
-import type { ButtonHTMLAttributes, Ref } from 'react';
+import type { ComponentProps } from 'react';
 import { Button } from './button';
 
-interface IconButtonProps extends Omit<ButtonHTMLAttributes<HTMLButtonElement>, 'children'> {
+interface IconButtonProps extends Omit<ComponentProps<'button'>, 'children'> {
   readonly icon: LucideIcon;
   readonly label: string;
   readonly framed?: boolean;
   readonly small?: boolean;
   readonly tiny?: boolean;
-  readonly ref?: Ref<HTMLButtonElement>;
 }
 
 export function IconButton({ icon: Icon, label, framed, small, tiny, ...rest }: IconButtonProps) {

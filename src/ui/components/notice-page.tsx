@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { usePageTitle } from '../browser/use-page-title';
+import { useRemovePlaceholder } from '../browser/use-remove-shell';
 import { Logo } from './logo';
 
 interface NoticePageProps {
@@ -11,6 +12,7 @@ interface NoticePageProps {
 }
 
 export function NoticePage({ title, children, actions }: NoticePageProps) {
+  useRemovePlaceholder();
   usePageTitle(title);
   return (
     <main className="relative z-10 grid h-full place-items-center overflow-auto bg-stage p-4">

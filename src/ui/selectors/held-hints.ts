@@ -28,21 +28,17 @@ export function describePendingHints(hints: HintsView, owner: NodeId): string | 
   return `${countText(total, 'hint')} ${verb} for ${owner}${waiting.length === 1 ? ` at ${places[0]}` : `: ${places.join(', ')}`}`;
 }
 
-export interface HintAge {
-  readonly age: string;
-  /** Time until expiry, or the status of an expired hint. */
-  readonly expiresIn: string;
-}
-
 /**
  * Formats a hint's age and time to expiry. A hint expires after the hint window or the tombstone grace period,
  * whichever is shorter. An expired hint is dropped only once enough home replicas have its write.
  */
-export function hintAge({ storedAt, kept }: HintView, at: number, settings: Settings): HintAge {
+export function hintAge({ storedAt, kept }: HintView, at: number, settings: Settings) {
   const ageMs = Math.max(0, (at - storedAt) / 1000);
   const leftMs = Math.min(settings.hintWindowMs, settings.tombstoneGraceMs) - ageMs;
   return {
     age: roundedDuration(ageMs),
+
+    /** Time until expiry, or the status of an expired hint. */
     expiresIn: leftMs > 0 ? `expires in ${roundedDuration(leftMs)}` : expiredText(kept),
   };
 }

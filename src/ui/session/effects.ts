@@ -1,7 +1,9 @@
 // Performs the session's effects on the runs, the playhead, the address and the browser's storage.
 
 import { assert } from '../../base/assert';
+import { labTime } from '../../base/ids';
 import { thrownMessage } from '../../base/lab-error';
+import { type PreparedLesson, prepareLesson } from '../../course/lessons/narration-client';
 import { lessonTempo } from '../../lab/playback/lesson-tempo';
 import { currentHash, replaceHash } from '../browser/address';
 import { withChunkRetry } from '../browser/chunk-retry';
@@ -11,9 +13,8 @@ import { markLessonDone, markTask, recordPrediction } from '../state/course-prog
 import { showScene } from '../state/lesson-scene';
 import { closeRun, labOf, openRuns, setRunRoute, showRun, useRuns } from '../state/runs';
 import { useUiStore } from '../state/ui-store';
-import { type ActiveLesson, ATTEMPTS_KEY, attemptsId, progressNameOf } from './active-lesson';
+import { type ActiveLesson, ATTEMPTS_KEY, attemptsId, progressNameOf, stepRoute } from './active-lesson';
 import { advanceRunsTo, stopNarrator, truncateRun, withMoves } from './lesson-runs';
-import { loadLesson } from './load-lesson';
 import { settleLoad } from './loads';
 import type { Dispatch, Effect, EffectOf } from './messages';
 
@@ -169,4 +170,44 @@ function saveAttempts(lesson: ActiveLesson): void {
 function saveCompletion(lesson: ActiveLesson): void {
   const name = progressNameOf(lesson);
   if (name !== undefined) markLessonDone(name);
+}
+
+/** Resolves and rejects like `openRun`. */
+const loadLesson = (
+  { text, step: wanted = 0, attempts = new Map(), hash = '', autoplay = false }: EffectOf<'LoadLesson'>,
+  dispatch: Dispatch,
+): Promise<boolean> =>
+  openRuns('lesson', { activity: 'lesson' }, async (replay, signal) => {
+    const solved = await withChunkRetry(() => prepareLesson(text), { signal });
+    const step = Math.max(0, Math.min(wanted, solved.steps.length - 1));
+
+    let story = solved;
+    for (const [i, { task, run }] of solved.steps.slice(0, step + 1).entries()) {
+      const moves = i === step ? [] : attempts.get(i)?.wasMet && attempts.get(i)?.moves;
+      if (moves && task !== undefined && run === solved.steps[step]?.run)
+        story = await withMoves({ text, story }, i, moves);
+    }
+
+    const { from: at = labTime(0), run: recording = story.run } = story.steps[step] ?? {};
+    await replay(truncateRun(recording, at), { name: story.here ?? story.title, route: stepRoute({ step, hash }) });
+
+    // Comparison runs use the in-process executor to save CPU. It produces the same trace as Web Workers do.
+    const beside: string[] = [];
+    for (const { title, run } of story.beside)
+      beside.push((await replay(truncateRun(run, at), { name: title, executor: 'in-process' })).id);
+
+    const onShow = (run: string): void => {
+      const lesson = { text, story, run, beside, recording, step, hash, autoplay, attempts };
+      dispatch({ kind: 'LessonOpened', lesson });
+      reportMistakes(solved);
+    };
+    return { at, onShow };
+  });
+
+function reportMistakes({ steps, warnings }: PreparedLesson): void {
+  if (warnings.length > 0) toast('This lesson names unknown parts.', { description: warnings.slice(0, 3).join(' ') });
+
+  const wrong = steps.flatMap((step, i) => step.wrong.map((claim) => `Step ${i + 1}: ${claim}`));
+  if (wrong.length > 0)
+    toast.error('Some claims in this lesson do not match its trace.', { description: wrong.slice(0, 3).join(' ') });
 }

@@ -61,17 +61,13 @@ export function keysAroundRingScenario(random: RandomStream, settings: Settings)
 export function writesDuringOutageScenario(random: RandomStream, settings: Settings): Scenario {
   const [via, ...victims] = random.sample(nodeNames(settings), random.integer(2, 5));
   const keys = generateList(5, () => `user:${random.integer(1, 999)}`);
+  const writes = keys.map((key, i) => put('phone', key, `v${i + 1}`, via));
+  const reads = keys.map((key) => get('laptop', key, via));
   return [
     ...withDelays(victims.map(kill)),
-    ...withDelays(
-      keys.map((key, i) => put('phone', key, `v${i + 1}`, via)),
-      DETECTION_MS,
-    ),
+    ...withDelays(writes, DETECTION_MS),
     ...withDelays(victims.map(start)),
-    ...withDelays(
-      keys.map((key) => get('laptop', key, via)),
-      DETECTION_MS,
-    ),
+    ...withDelays(reads, DETECTION_MS),
   ];
 }
 

@@ -17,24 +17,19 @@ function setupCommands({ nodes, ...settings }: Settings, variant: number): Logge
   const ids = nodes.map(({ id }) => id);
   const nthNode = (i: number): NodeId => ids[i % ids.length] as NodeId;
   const skewedNodes = [nthNode(variant * 3), nthNode(variant * 3 + 1 + (variant % (ids.length - 1)))];
-  const writes = ids.flatMap((node, i): [number, Step][] => {
+  const writes = ids.flatMap((node, i) => {
     const cartPreferenceList = (name: string) => preferenceListOf({ nodes, ...settings }, `cart:${name}`);
     const name = PEOPLE.find((each) => cartPreferenceList(each).includes(node)) ?? 'alice';
     const other = cartPreferenceList(name).find((each) => each !== node && !skewedNodes.includes(each)) ?? node;
     const isSkewed = skewedNodes.includes(node);
     const away = nthNode(ids.indexOf(node) + 1 + variant);
-    return [
-      [400, put('phone', `cart:${name}`, `pen ${i + 1}`, other)],
-      ...(isSkewed ? [[100, setClock(node, SLOW_MS)] as [number, Step]] : []),
-      [400, put('phone', `cart:${name}`, `pen and ink ${i + 1}`, node)],
-      ...(isSkewed ? [[400, setClock(node, 0)] as [number, Step]] : []),
-      ...(i % 3 === 2 && !skewedNodes.includes(away)
-        ? ([
-            [200, kill(away)],
-            [900, start(away)],
-          ] as [number, Step][])
-        : []),
-    ];
+
+    const steps: [number, Step][] = [[400, put('phone', `cart:${name}`, `pen ${i + 1}`, other)]];
+    if (isSkewed) steps.push([100, setClock(node, SLOW_MS)]);
+    steps.push([400, put('phone', `cart:${name}`, `pen and ink ${i + 1}`, node)]);
+    if (isSkewed) steps.push([400, setClock(node, 0)]);
+    if (i % 3 === 2 && !skewedNodes.includes(away)) steps.push([200, kill(away)], [900, start(away)]);
+    return steps;
   });
   return scheduleSteps(writes);
 }

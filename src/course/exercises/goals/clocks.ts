@@ -27,12 +27,8 @@ export const hasWriteLostToSkew: Goal = (attempt) => {
     return winner === undefined ? [] : [{ loser, winner }];
   });
   const wrong = lost.find(({ loser, winner }) => winner.answeredAt <= loser.startedAt);
-  if (wrong === undefined)
-    return whyNoWriteLost(
-      attempt,
-      puts,
-      lost.find(({ loser }) => !loser.isOverwritten),
-    );
+  const discarded = lost.find(({ loser }) => !loser.isOverwritten);
+  if (wrong === undefined) return whyNoWriteLost(attempt, puts, discarded);
   const { loser, winner } = wrong;
   return goalReached(
     `${quotedValue(loser.value)} was acknowledged at ${timeText(loser.answeredAt)} and lost to ${quotedValue(winner.value)}, which had been acknowledged at ${timeText(winner.answeredAt)}.`,

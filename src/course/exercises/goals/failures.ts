@@ -22,13 +22,10 @@ const MAX_HASHES = 50;
 export const isKeyResurrected: Goal = (attempt) => {
   const { view, events } = attempt;
   const back = events({ kind: 'KeyResurrected' })[0];
-  if (back?.kind === 'KeyResurrected')
-    return goalReached(
-      `${back.key} reappeared on ${back.node} at ${timeText(back.at)}, after its tombstone was purged.`,
-      {
-        at: back.at,
-      },
-    );
+  if (back?.kind === 'KeyResurrected') {
+    const { key, node, at } = back;
+    return goalReached(`${key} reappeared on ${node} at ${timeText(at)}, after its tombstone was purged.`, { at });
+  }
 
   const deletion = successfulRequests(studentRequests(attempt)).findLast(({ op }) => op === 'delete');
   if (deletion === undefined) return goalMissed('No delete has succeeded yet.');
@@ -69,13 +66,8 @@ export const isKeyResurrected: Goal = (attempt) => {
 export const isFalselyMarkedDown: Goal = ({ view, events, begins }) => {
   for (const [believer, beliefs] of view.membership) {
     for (const [subject, belief] of beliefs) {
-      if (
-        belief.status !== 'down' ||
-        !isNodeRunning(view, subject) ||
-        !isNodeRunning(view, believer) ||
-        subject === believer
-      )
-        continue;
+      const areRunning = isNodeRunning(view, subject) && isNodeRunning(view, believer);
+      if (belief.status !== 'down' || !areRunning || subject === believer) continue;
       const friend = peersThatSeeStatus(view, subject, 'up').find((node) => node !== subject && node !== believer);
       if (friend === undefined) continue;
       return goalReached(
@@ -87,14 +79,11 @@ export const isFalselyMarkedDown: Goal = ({ view, events, begins }) => {
 
   const killed = events({ from: begins, kind: 'NodeKilled' }).at(-1);
   const suspicion = view.suspicions.suspicions.findLast(({ since, ended }) => since >= begins && ended === undefined);
-  if (killed?.kind === 'NodeKilled' && !isNodeRunning(view, killed.subject))
-    return goalMissed(
-      `${killed.subject} was killed at ${timeText(killed.at)}. The node that is marked down must still be running.`,
-      {
-        at: killed.at,
-        node: killed.subject,
-      },
-    );
+  if (killed?.kind === 'NodeKilled' && !isNodeRunning(view, killed.subject)) {
+    const { subject: node, at } = killed;
+    const says = `${node} was killed at ${timeText(at)}. The node that is marked down must still be running.`;
+    return goalMissed(says, { at, node });
+  }
   if (suspicion === undefined) return goalMissed(whyNoSuspicion(view));
 
   const { believer, subject, confirmed, denied, since, verdict } = suspicion;
@@ -136,22 +125,18 @@ export const isHintDelivered: Goal = (attempt) => {
     const copy = view.versions.get(event.key)?.holders.get(event.owner);
     return copy !== undefined && copy.since <= event.at;
   });
-  if (home?.kind === 'HintDeleted')
-    return goalReached(
-      `${home.node} delivered ${home.key} to ${home.owner} and deleted its hint at ${timeText(home.at)}.`,
-      {
-        at: home.at,
-        node: home.node as NodeId,
-      },
-    );
+  if (home?.kind === 'HintDeleted') {
+    const { node, key, owner, at } = home;
+    const says = `${node} delivered ${key} to ${owner} and deleted its hint at ${timeText(at)}.`;
+    return goalReached(says, { at, node: node as NodeId });
+  }
   const hint = [...view.hints.held.values()][0];
   if (hint === undefined) return whyNoHint(attempt);
   const { holder, owner, key, storedAt } = hint;
   const kept = `${holder} has held a hint of ${key} for ${owner} since ${timeText(storedAt)}`;
   const where = { at: storedAt, node: holder };
-  const state = view.nodes.get(owner)?.state;
-  if (state !== 'live') return goalMissed(`${kept}, and ${owner} is still down.`, where);
-  if (view.nodes.get(holder)?.state !== 'live')
+  if (!isNodeRunning(view, owner)) return goalMissed(`${kept}, and ${owner} is still down.`, where);
+  if (!isNodeRunning(view, holder))
     return goalMissed(`${kept}, and ${holder} itself is down, with the hint on its disk.`, where);
   const cut = view.links.cut.get(`${holder}>${owner}`) ?? view.links.cut.get(`${owner}>${holder}`);
   if (cut !== undefined)

@@ -1,8 +1,7 @@
 // A lesson that is being edited. The editor changes the file in place, so the fields that it does not know are kept.
 
 import { z } from 'zod';
-import { hexOf, utf8 } from '../../../base/bytes';
-import { sha256Of } from '../../../base/sha256';
+import { textDigest } from '../../../base/sha256';
 import { parseJsonFile } from '../../../base/text/json-text';
 import type { LoggedCommand } from '../../../cluster/conductor/commands/command';
 import { commandText } from '../../../lab/runs/command-text';
@@ -31,8 +30,6 @@ export const draftSchema = z.object({
   isEdited: z.boolean(),
 });
 export type Draft = z.output<typeof draftSchema>;
-
-export const textDigest = (text: string): string => hexOf(sha256Of(utf8(text)));
 
 /** Opens a file even if it has mistakes that the editor can show. Throws LabError `bad-lesson`. */
 export function draftFromFile(text: string): Draft {

@@ -6,14 +6,13 @@ import { ClusterActionMenuItem, MenuItem } from '../../components/menu-item';
 import { useActions } from '../../context/lab-context';
 import { useScreen } from '../../session/use-screen';
 import { COMPARE_ROUTE, COURSE_ROUTE, DEBUG_CONFLICT_ROUTE, DEMO_ROUTE } from '../../state/routes';
-import { type Dialog, useUiStore } from '../../state/ui-store';
+import { type Dialog, openDialog } from '../../state/ui-store';
 
 export function ClusterMenuItems({ compact }: { readonly compact: boolean }) {
   const { loadSamples } = useActions();
-  const choose = useUiStore((ui) => ui.choose);
   const isDesk = useScreen(({ size }) => size === 'desk');
 
-  const createDialogOpener = (dialog: Dialog) => () => choose({ dialog });
+  const createDialogOpener = (dialog: Dialog) => () => openDialog(dialog);
 
   return (
     <>

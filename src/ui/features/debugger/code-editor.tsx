@@ -120,3 +120,20 @@ export function CodeEditor({ label, isTall = false, text, mark, onChange }: Code
     />
   );
 }
+
+/** What the user's code printed. Without lines it renders nothing. */
+export function ConsoleOutput({ lines }: { readonly lines: readonly string[] }) {
+  if (lines.length === 0) return null;
+
+  return (
+    <pre
+      role="log"
+      aria-label="Console output"
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard
+      tabIndex={0}
+      className="max-h-20 shrink-0 overflow-y-auto rounded-md bg-raised p-2 text-xs wrap-anywhere whitespace-pre-wrap"
+    >
+      {lines.join('\n')}
+    </pre>
+  );
+}

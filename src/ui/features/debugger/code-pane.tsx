@@ -1,4 +1,5 @@
 // The debugger's code: the call, the source and its imported files, and the console output.
+
 import { useMemo } from 'react';
 import type { DebugRun } from '../../../analysis/merging/calls/debug-run';
 import type { ModuleStatus } from '../../../analysis/merging/debug-protocol';
@@ -7,7 +8,7 @@ import { isChunkError } from '../../browser/chunk-retry';
 import { Button } from '../../components/button';
 import { Select } from '../../components/fields';
 import { CallField } from './call-field';
-import { CodeEditor } from './code-editor';
+import { CodeEditor, ConsoleOutput } from './code-editor';
 import { editForm, editImport, showFile, useConflictForm } from './conflict-form';
 import type { DebuggerState } from './use-debugger';
 
@@ -15,26 +16,13 @@ const MAIN_FILE = 'Merge function';
 const PANE =
   'relative flex flex-col gap-1.5 border-line px-3 py-2 max-lg:border-y lg:col-start-2 lg:row-span-2 lg:row-start-1 lg:overflow-y-auto lg:border-x';
 
-function ConsoleOutput({ run: { observed, skipped = [] } }: { readonly run: DebugRun }) {
+function consoleLines({ observed, skipped = [] }: DebugRun): readonly string[] {
   const { logs = [], nowMs } = observed?.results[0] ?? {};
-  const lines = [
+  return [
     ...skipped.map(({ error }) => `A top-level statement was skipped: ${error}.`),
     ...(nowMs === undefined ? [] : [`The sandbox’s clock is fixed at ${new Date(nowMs).toJSON()}.`]),
     ...logs,
   ];
-  if (lines.length === 0) return null;
-
-  return (
-    <pre
-      role="log"
-      aria-label="Console output"
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard
-      tabIndex={0}
-      className="max-h-20 shrink-0 overflow-y-auto rounded-md bg-raised p-2 text-xs wrap-anywhere whitespace-pre-wrap"
-    >
-      {lines.join('\n')}
-    </pre>
-  );
 }
 
 function useErrorMarker(run: DebugRun, file: string) {
@@ -99,7 +87,7 @@ export function CodePane({ state }: { readonly state: DebuggerState }) {
       </div>
       <CodeEditor isTall label={file || MAIN_FILE} text={text} mark={mark} onChange={changeText} />
       {run.failure && isChunkError(run.failure.error) && <Button onClick={retry}>Retry preview</Button>}
-      <ConsoleOutput run={run} />
+      <ConsoleOutput lines={consoleLines(run)} />
     </div>
   );
 }
@@ -123,7 +111,7 @@ export function ModulePane({ status, run }: { readonly status: ModuleStatus | un
         <span className="text-xs text-ink-2">Read-only. Save it in your editor to run it again.</span>
       </div>
       <CodeEditor isTall label={status.path} text={status.source} mark={mark} />
-      <ConsoleOutput run={run} />
+      <ConsoleOutput lines={consoleLines(run)} />
     </div>
   );
 }

@@ -229,6 +229,8 @@ function readCouchRevision(value: unknown, keepsMetadata: boolean): unknown {
   return keepsMetadata ? value : content;
 }
 
+const CHECK_MERGE_FIELDS = ['base', 'mergeFunction', 'call', 'expected', 'observed'];
+
 /**
  * Reads a whole conflict: a `check-merge` file, CouchDB leaves or Riak siblings. Returns undefined for any other text.
  * Throws LabError if the text is in one of these formats but invalid.
@@ -236,13 +238,9 @@ function readCouchRevision(value: unknown, keepsMetadata: boolean): unknown {
 export function importConflict(text: string): Partial<ConflictForm> | undefined {
   if (/\bsiblings"?\s*:/.test(text)) {
     const file = readLiteral(text, 'the conflict');
-    if (
-      isObject(file) &&
-      'siblings' in file &&
-      (['base', 'mergeFunction', 'call', 'expected', 'observed'].some((name) => name in file) ||
-        Object.keys(file).length === 1)
-    )
-      return formFromFile(file);
+    const names = isObject(file) ? Object.keys(file) : [];
+    const hasOtherField = names.some((name) => CHECK_MERGE_FIELDS.includes(name));
+    if (names.includes('siblings') && (hasOtherField || names.length === 1)) return formFromFile(file);
   }
   const file = detectDatabaseExport(text);
   if (file === undefined) return undefined;

@@ -6,9 +6,7 @@ import { thrownMessage } from '../../../base/lab-error';
 import { decodeLinkParameter } from '../../../lab/runs/run-link';
 import { currentHash, onHashChange, replaceHash } from '../../browser/address';
 import { toast } from '../../browser/toast';
-import { usePageTitle } from '../../browser/use-page-title';
-import { useRemovePlaceholder } from '../../browser/use-remove-shell';
-import { Logo } from '../../components/logo';
+import { PageHeader } from '../../components/page-header';
 import { CLUSTER_ROUTE, DEBUG_CONFLICT_ROUTE } from '../../state/routes';
 import { CodePane, ModulePane } from './code-pane';
 import { ConflictDetails } from './conflict-details';
@@ -35,8 +33,6 @@ function openLinkedConflict(): void {
 }
 
 export function ConflictPage() {
-  useRemovePlaceholder();
-  usePageTitle('Debug a conflict');
   useEffect(() => {
     openLinkedConflict();
     return onHashChange(openLinkedConflict);
@@ -49,10 +45,7 @@ export function ConflictPage() {
 
   return (
     <div className="flex h-full flex-col bg-panel">
-      <header className="flex min-h-11 shrink-0 items-center gap-x-3 border-b border-line bg-bg px-4 py-1.5">
-        <a href={CLUSTER_ROUTE} title="To the cluster">
-          <Logo />
-        </a>
+      <PageHeader title="Debug a conflict">
         <h1 className="mr-auto font-semibold">Debug a conflict</h1>
         {node ? (
           <span className="text-xs text-ink-2">No link to share: the code runs in your project.</span>
@@ -62,7 +55,7 @@ export function ConflictPage() {
         <a href={CLUSTER_ROUTE} className="font-medium text-ink-2 hover:text-ink max-sm:hidden">
           Back to the cluster
         </a>
-      </header>
+      </PageHeader>
       <main className="flex min-h-0 flex-1 flex-col lg:grid lg:grid-cols-[minmax(0,2.7fr)_minmax(0,4.8fr)_minmax(0,6.5fr)] lg:grid-rows-[minmax(0,68fr)_minmax(0,32fr)]">
         <ConflictDiagram state={state} selected={selected} onSelect={select} />
         <div className="min-h-0 overflow-y-auto lg:contents">

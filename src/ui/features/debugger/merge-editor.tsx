@@ -12,7 +12,7 @@ import { isChunkError } from '../../browser/chunk-retry';
 import { Button } from '../../components/button';
 import { useMergeFunctionDraft } from '../../state/merge-function-draft';
 import { CallField } from './call-field';
-import { CodeEditor } from './code-editor';
+import { CodeEditor, ConsoleOutput } from './code-editor';
 import { importsFromFolder } from './dropped-folder';
 import { ImportActions } from './import-actions';
 
@@ -107,15 +107,7 @@ export function MergeEditor({ text, template, preview, onChange, onRetry }: Merg
           {warning}
         </p>
       )}
-      {Boolean(preview?.logs?.length) && (
-        <pre
-          role="log"
-          aria-label="Console output"
-          className="rounded-md bg-raised p-2 text-xs break-all whitespace-pre-wrap"
-        >
-          {preview?.logs?.join('\n')}
-        </pre>
-      )}
+      <ConsoleOutput lines={preview?.logs ?? []} />
     </>
   );
 }

@@ -15,16 +15,9 @@ import { isJsonObject } from '../../selectors/sibling-union';
 const MAX_NAMED_ITEMS = 4;
 const MAX_NAME_LENGTH = 24;
 
-export interface SiblingOrigins {
-  /** Who wrote each value, in response order. An entry is undefined if the view no longer has that version. */
-  readonly values: readonly (string | undefined)[];
-  /** The colour index of each value's version. */
-  readonly colours: readonly (number | undefined)[];
-  /** Origins of tombstone siblings, which have no value in the response. */
-  readonly deletions: readonly string[];
-}
+export type SiblingOrigins = Readonly<ReturnType<typeof siblingOrigins>>;
 
-export function siblingOrigins(read: RequestView, view: ClusterView): SiblingOrigins {
+export function siblingOrigins(read: RequestView, view: ClusterView) {
   const siblings = read.siblings ?? [];
   const key = view.versions.get(read.key);
   const originText = ({ dot }: (typeof siblings)[number], verb: string): string | undefined => {
@@ -38,8 +31,13 @@ export function siblingOrigins(read: RequestView, view: ClusterView): SiblingOri
   const values = siblings.filter(({ value }) => value !== undefined);
   const labels = values.map(({ dot }) => key?.versions.get(versionId(dot))?.label);
   return {
+    /** Who wrote each value, in response order. An entry is undefined if the view no longer has that version. */
     values: values.map((one) => originText(one, 'written')),
+
+    /** The colour index of each value's version. */
     colours: labels.map((label) => (label === undefined ? undefined : versionColourIndex(label))),
+
+    /** Origins of tombstone siblings, which have no value in the response. */
     deletions: siblings.filter(({ value }) => value === undefined).flatMap((one) => originText(one, 'deleted') ?? []),
   };
 }

@@ -81,3 +81,15 @@ export function pointerPosition(event: PointerEvent): { readonly x: number; read
   const box = event.currentTarget.getBoundingClientRect();
   return { x: event.clientX - box.left, y: event.clientY - box.top };
 }
+
+export type LineSegment = Readonly<Record<'x1' | 'y1' | 'x2' | 'y2', number>>;
+
+/** Strokes the segments as one path, in the context's current style. */
+export function strokeSegments(context: CanvasRenderingContext2D, segments: readonly LineSegment[]): void {
+  context.beginPath();
+  for (const { x1, y1, x2, y2 } of segments) {
+    context.moveTo(x1, y1);
+    context.lineTo(x2, y2);
+  }
+  context.stroke();
+}

@@ -1,14 +1,10 @@
 // A line of a history, which moves the playhead to its time.
-import type { ButtonHTMLAttributes } from 'react';
+import type { ComponentProps } from 'react';
 import type { LabTime, NodeId } from '../../../base/ids';
 import { clockText } from '../../format/numbers';
 import { useUiStore } from '../../state/ui-store';
 
-export function MomentRow({
-  at,
-  children,
-  ...rest
-}: ButtonHTMLAttributes<HTMLButtonElement> & { readonly at: number }) {
+export function MomentRow({ at, children, ...rest }: ComponentProps<'button'> & { readonly at: number }) {
   return (
     <li>
       <button

@@ -3,28 +3,7 @@
 import { useSyncExternalStore } from 'react';
 import { VERSION_COLOURS } from '../../format/version-colours';
 
-export interface ResolvedTheme {
-  /** Root font size relative to the default; above 1 in projector mode. */
-  readonly scale: number;
-  readonly ink: string;
-  readonly ink2: string;
-  readonly line: string;
-  readonly lineStrong: string;
-  readonly stage: string;
-  readonly bg: string;
-  readonly accent: string;
-  readonly ok: string;
-  readonly warn: string;
-  readonly bad: string;
-  readonly warnSoft: string;
-  readonly badSoft: string;
-  readonly accentSoft: string;
-  readonly stale: string;
-  readonly siblings: string;
-  /** By colour index. */
-  readonly versions: readonly { readonly ink: string; readonly soft: string }[];
-  readonly sans: string;
-}
+export type ResolvedTheme = Readonly<ReturnType<typeof readTheme>>;
 
 const DEFAULT_FONT_PX = 16;
 
@@ -32,10 +11,11 @@ let current: ResolvedTheme | undefined;
 const listeners = new Set<() => void>();
 let stop: (() => void) | undefined;
 
-function readTheme(): ResolvedTheme {
+function readTheme() {
   const style = getComputedStyle(document.documentElement);
   const cssVariable = (name: string) => style.getPropertyValue(name).trim();
   return {
+    /** Root font size relative to the default; above 1 in projector mode. */
     scale: Number.parseFloat(style.fontSize) / DEFAULT_FONT_PX || 1,
     ink: cssVariable('--ink'),
     ink2: cssVariable('--ink-2'),
@@ -52,6 +32,7 @@ function readTheme(): ResolvedTheme {
     accentSoft: cssVariable('--accent-soft'),
     stale: cssVariable('--stale'),
     siblings: cssVariable('--node-2-ink'),
+    /** By colour index. */
     versions: Array.from({ length: VERSION_COLOURS }, (_, i) => ({
       ink: cssVariable(`--version-${i}`),
       soft: cssVariable(`--version-${i}-soft`),

@@ -1,10 +1,12 @@
 // Reads the latest rounds of gossip and of confirmation requests from the trace. The trace does not record what a
 // message contains, so its counters are reconstructed from the sender's table at the time it was sent.
+
 import type { LabTime, MessageId, NodeId } from '../../../base/ids';
 import type { EventOf, LabEvent } from '../../../trace/events/event';
 import type { GossipState } from '../../../trace/headlines/gossip-focus';
 import type { GrowingTrace } from '../../../trace/log/trace-log';
 import type { ClusterView } from '../../../trace/views/views';
+import type { Loss } from '../common/loss-position';
 
 /** A table entry: a heartbeat counter, or the mark that the node is down. */
 export type Counter = number | 'down';
@@ -17,14 +19,12 @@ export interface Flight {
   readonly sentAt: LabTime;
   due: LabTime;
   /** Undefined while the message is in flight. */
-  end: { readonly at: LabTime; readonly index: number; readonly how: 'delivered' | Loss } | undefined;
+  end: { readonly at: LabTime; readonly how: 'delivered' | Loss } | undefined;
   /** The entries of the receiver's table that the message changed. */
   readonly changed: Map<NodeId, Counter>;
   /** For a response that the receiver acted on: whether it confirmed the suspicion. */
   confirms?: boolean;
 }
-
-type Loss = EventOf<'MessageLost'>['because'];
 
 /** The messages that one node sent at one time, and for confirmation requests also the responses. */
 export interface Round {
@@ -64,7 +64,7 @@ export function recentRounds(trace: GrowingTrace, index: number): readonly Round
       if (event.kind === 'MessageDelivered') arrived = flight;
       if (flight === undefined) continue;
       if (event.kind === 'MessageRetimed') flight.due = event.due;
-      else flight.end = { at: event.at, index: i, how: event.kind === 'MessageLost' ? event.because : 'delivered' };
+      else flight.end = { at: event.at, how: event.kind === 'MessageLost' ? event.because : 'delivered' };
     } else if (arrived?.to === event.node && arrived.end?.at === event.at) recordEffect(arrived, event);
   }
   return rounds;

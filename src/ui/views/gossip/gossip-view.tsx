@@ -10,20 +10,21 @@ import { type Focus, type GossipState, resolveFocus, unreachedBy } from '../../.
 import { gossipDetailText, gossipHeadline, gossipHeadlineText } from '../../../trace/headlines/gossip-headline';
 import { HeartbeatHistory } from '../../../trace/log/heartbeat-history';
 import { nodesRemovedBy } from '../../../trace/projections/ring';
-import type { ClusterView } from '../../../trace/views/views';
+import type { ClusterView, SuspicionsView } from '../../../trace/views/views';
 import { lazyComponent } from '../../browser/lazy-component';
 import { type Size, useSize } from '../../browser/use-size';
-import { Button } from '../../components/button';
 import { PlainSelect } from '../../components/fields';
 import { GlossaryText } from '../../components/glossary-text';
-import { useActions, useLab, useStatus, useView } from '../../context/lab-context';
+import { NodeName } from '../../components/node-name';
+import { useLab, useStatus, useView } from '../../context/lab-context';
 import { nodesInView, useNodes } from '../../context/nodes';
-import { useCanAct } from '../../context/page-context';
 import { durationText } from '../../format/numbers';
 import { isResponsive } from '../../selectors/node-conditions';
 import { MainDiagram } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import type { ShownView } from '../../state/view-source';
+import { CrashButton } from '../common/crash-button';
+import { goToNode, MomentRow } from '../common/moment-row';
 import { shownIndexOf } from '../common/shown-index';
 import { useTheme } from '../common/use-theme';
 import { useOmittedParts, ViewFrame } from '../common/view-frame';
@@ -31,8 +32,9 @@ import { MAX_NODES_WITH_LINKS } from '../ring/geometry/ring-geometry';
 import { GossipMatrix } from './gossip-matrix';
 import { describeVerdict, GossipNetwork } from './gossip-network';
 import { HeartbeatChart } from './heartbeat-chart';
+import { CELL_COLOURS, CELL_SHAPES } from './membership-text';
 import { MAX_TABLE_COLUMNS } from './network-layout';
-import { SuspicionList } from './suspicion-list';
+import { type SuspicionEpisode, suspicionEpisodes } from './suspicion-episodes';
 import { type PathStep, suspicionSteps } from './suspicion-path';
 
 const EpidemicView = lazyComponent(async () => (await import('../grid/epidemic-view')).EpidemicView);
@@ -175,21 +177,6 @@ const GossipPicture = memo(function GossipPicture(props: GossipPictureProps) {
     </ViewFrame>
   );
 });
-
-function CrashButton({ node }: { readonly node: NodeId }) {
-  const { killNode, togglePlay } = useActions();
-  const canAct = useCanAct();
-  const lab = useLab();
-  const crashNode = async () => {
-    await killNode(node);
-    if (lab.status().transport === 'paused') await togglePlay();
-  };
-  return (
-    <Button look="primary" disabled={!canAct} onClick={() => void crashNode()}>
-      Crash {node} and watch
-    </Button>
-  );
-}
 
 interface PanelsProps extends Pick<GossipPictureProps, 'index' | 'omitted' | 'hasCards'> {
   readonly state: GossipState;
@@ -360,5 +347,49 @@ function SuspicionSteps({ steps, isLarge }: SuspicionStepsProps) {
         );
       })}
     </ol>
+  );
+}
+
+const MAX_LINES = 6;
+
+function SuspicionList({ suspicions }: { readonly suspicions: SuspicionsView }) {
+  const episodes = suspicionEpisodes(suspicions);
+  return (
+    <section aria-label="Suspicions">
+      {episodes.length === 0 ? (
+        <p className="mt-1 text-xs text-ink-2">
+          <GlossaryText text="None so far. Kill or isolate a node: when its heartbeat times out, its peers suspect it and ask each other to confirm before marking it down." />
+        </p>
+      ) : (
+        <ol className="mt-1.5 space-y-2.5">
+          {episodes.map((episode) => (
+            <Episode key={`${episode.subject} ${episode.since} ${episode.summary}`} episode={episode} />
+          ))}
+        </ol>
+      )}
+    </section>
+  );
+}
+
+function Episode({ episode }: { readonly episode: SuspicionEpisode }) {
+  const more = episode.lines.length - MAX_LINES;
+  return (
+    <li>
+      <p className="flex items-baseline gap-1.5">
+        <span aria-hidden className={`text-xs ${CELL_COLOURS[episode.state]}`}>
+          {CELL_SHAPES[episode.state]}
+        </span>
+        <NodeName node={episode.subject} className="font-semibold" />
+        <span className={episode.state === 'up' ? 'text-ink-2' : CELL_COLOURS[episode.state]}>{episode.summary}</span>
+      </p>
+      <ul className="mt-0.5">
+        {episode.lines.slice(0, MAX_LINES).map(({ id, node, at, text }) => (
+          <MomentRow key={id} at={at} onClick={() => goToNode(node, at)}>
+            <NodeName node={node} /> {text}
+          </MomentRow>
+        ))}
+        {more > 0 && <li className="pl-4 text-xs text-ink-2">and {more} more</li>}
+      </ul>
+    </li>
   );
 }

@@ -1,5 +1,5 @@
 // Draws one round's messages. They travel with the frame clock, and then rest on their links until the next round.
-import { useEffect, useMemo, useRef } from 'react';
+import { useEffect, useRef } from 'react';
 import type { MessageId, NodeId } from '../../../base/ids';
 import type { GossipState } from '../../../trace/headlines/gossip-focus';
 import { frameClock, useFrame } from '../../browser/frame-clock';
@@ -64,12 +64,11 @@ export function RoundMessages({ round, state, subject, fitted, isNarrated, isBri
 
   const labels = useRef(new Map<MessageId, HTMLElement>());
   const pace = useViewSelector(({ live }, status) => (live && status.transport === 'playing' ? status.pace : 0));
-  const reducedMotion = useMemo(() => matchMedia('(prefers-reduced-motion: reduce)'), []);
   const draw = (at: number): number => {
     let next = Number.POSITIVE_INFINITY;
     for (const { flight, path, box } of drawn) {
       const { id, sentAt, due, end } = flight;
-      const isAnimated = !reducedMotion.matches && due - sentAt >= MIN_ANIMATED_US * pace;
+      const isAnimated = !frameClock.reducedMotion.matches && due - sentAt >= MIN_ANIMATED_US * pace;
       const elapsed = Math.max(0, Math.min(1, (at - sentAt) / Math.max(1, (end?.at ?? due) - sentAt)));
       const isMoving = isAnimated && at < (end?.at ?? due);
       const label = labels.current.get(id);

@@ -59,48 +59,31 @@ function episodeOf({ subject, suspicions }: SuspicionGroup, refutations: readonl
   const refuted = refutations.filter(({ node, at }) => node === subject && at >= since && at <= until);
   const isRemoved = suspicions.some(({ ended }) => ended?.gone === 'subject');
   const isSeenUp = suspicions.some(({ ended }) => ended?.incarnation !== undefined);
-  return {
-    subject,
-    since,
-    state: down.length > 0 ? 'down' : open.length > 0 ? 'suspected' : isSeenUp ? 'up' : 'unknown',
-    summary:
-      down.length > 0
-        ? `marked down by ${countText(down.length, 'node')}`
-        : open.length > 0
-          ? `suspected by ${countText(open.length, 'node')}`
-          : isRemoved
-            ? 'removed from the ring'
-            : 'no longer suspected',
-    lines: [...suspicions.map(suspicionLine), ...refuted.map(refutationLine)].sort((a, b) => a.at - b.at),
-  };
+  const lines = [...suspicions.map(suspicionLine), ...refuted.map(refutationLine)].sort((a, b) => a.at - b.at);
+  const episode = (state: SuspicionEpisode['state'], summary: string) => ({ subject, since, state, summary, lines });
+
+  if (down.length > 0) return episode('down', `marked down by ${countText(down.length, 'node')}`);
+  if (open.length > 0) return episode('suspected', `suspected by ${countText(open.length, 'node')}`);
+  return episode(isSeenUp ? 'up' : 'unknown', isRemoved ? 'removed from the ring' : 'no longer suspected');
 }
 
 function suspicionLine(suspicion: SuspicionView): EpisodeLine {
-  const { believer, since, verdict, ended, suspectedAt, lastRoseAt } = suspicion;
-  const parts = [
-    ...(suspectedAt === undefined || lastRoseAt === undefined
-      ? []
-      : [`no heartbeat for ${durationText((suspectedAt - lastRoseAt) / 1000)}`]),
-    ...confirmationParts(suspicion),
-    ...(verdict === undefined
-      ? []
-      : [verdict.from === undefined ? 'marked down' : `marked down after gossip from ${verdict.from}`]),
-    ...(ended === undefined ? [] : [suspicionEndText(ended)]),
-  ];
+  const { believer, since, verdict, ended, suspectedAt, lastRoseAt, confirmed, denied, needed } = suspicion;
+  const parts: string[] = [];
+  if (suspectedAt !== undefined && lastRoseAt !== undefined)
+    parts.push(`no heartbeat for ${durationText((suspectedAt - lastRoseAt) / 1000)}`);
+
+  if (confirmed.length > 0) parts.push(`${nodeNames(confirmed)} confirmed (${confirmed.length} of ${needed})`);
+  else if (suspectedAt !== undefined && verdict === undefined) parts.push('no confirmations');
+  if (denied.length > 0) parts.push(`${nodeNames(denied)} disagreed`);
+
+  if (verdict !== undefined)
+    parts.push(verdict.from === undefined ? 'marked down' : `marked down after gossip from ${verdict.from}`);
+  if (ended !== undefined) parts.push(suspicionEndText(ended));
   return { id: `${believer} ${since}`, node: believer, text: parts.join('; '), at: verdict?.at ?? since };
 }
 
-function confirmationParts({ suspectedAt, confirmed, denied, needed, verdict }: SuspicionView): readonly string[] {
-  const nodeNames = (list: SuspicionView['confirmed']) => list.map(({ by }) => by).join(', ');
-  return [
-    ...(confirmed.length > 0
-      ? [`${nodeNames(confirmed)} confirmed (${confirmed.length} of ${needed})`]
-      : suspectedAt !== undefined && verdict === undefined
-        ? ['no confirmations']
-        : []),
-    ...(denied.length > 0 ? [`${nodeNames(denied)} disagreed`] : []),
-  ];
-}
+const nodeNames = (list: SuspicionView['confirmed']): string => list.map(({ by }) => by).join(', ');
 
 function suspicionEndText({ incarnation, gone }: NonNullable<SuspicionView['ended']>): string {
   if (gone === 'subject') return 'then it was removed from the ring';
@@ -117,12 +100,8 @@ const refutationLine = ({ node, at, incarnation, heardFrom }: RefutationView): E
 
 function isolationEpisode({ node, at, lastHeardAt, ended }: SelfDoubtView): SuspicionEpisode {
   const silence = `received no messages for ${durationText((at - lastHeardAt) / 1000)}, so it stopped suspecting peers`;
-  const end =
-    ended === undefined
-      ? ''
-      : ended.heardFrom === undefined
-        ? '; then it went down'
-        : `; then it heard from ${ended.heardFrom}`;
+  const next = ended?.heardFrom === undefined ? 'went down' : `heard from ${ended.heardFrom}`;
+  const end = ended === undefined ? '' : `; then it ${next}`;
   return {
     subject: node,
     since: at,

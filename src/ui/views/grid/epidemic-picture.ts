@@ -9,13 +9,6 @@ import { timeSpanText } from '../../../trace/text/units';
 import { countText, nodeListText } from '../../format/numbers';
 import { classify, type GridPicture } from './grid-picture';
 
-export interface EpidemicPicture extends GridPicture {
-  readonly headline: string;
-  readonly detail: string;
-  /** Explains the arrows. Empty if there are none. */
-  readonly pathText: string;
-}
-
 export interface EpidemicState extends SpreadState {
   readonly nodes: readonly NodeId[];
   /** The node whose path is drawn. Once all know, the default is the last that the first verdict reached. */
@@ -25,7 +18,7 @@ export interface EpidemicState extends SpreadState {
 /** A node has just heard for this share of a gossip interval. */
 const FRESH_SHARE = 0.15;
 
-export function epidemicPicture(state: EpidemicState): EpidemicPicture {
+export function epidemicPicture(state: EpidemicState) {
   const { nodes, view, at, spread, isSilent, selected } = state;
   const { subject, informed, suspecting, completeUs } = spread;
   const freshUs = FRESH_SHARE * usFromMs(view.cluster.settings?.gossipIntervalMs ?? 0);
@@ -58,6 +51,7 @@ export function epidemicPicture(state: EpidemicState): EpidemicPicture {
   const monitors = new Set([...monitorsOf(subject, nodes, view), ...suspecting, ...detectors]);
   const circled = { label: `monitors of ${subject}`, nodes: [...monitors] };
 
+  // Explains the arrows. Empty if there are none.
   const pathText = traced === undefined || informed.size === 0 ? '' : describePath(spread, traced, arrows);
   const headline = spreadHeadlineText(spreadHeadline(state));
   return { headline, detail: detailText(state), classes, named, circled, arrows, pathText };

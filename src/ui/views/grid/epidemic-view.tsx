@@ -5,12 +5,11 @@ import type { NodeId } from '../../../base/ids';
 import { isResponsive } from '../../../trace/facts/faults';
 import { NewsHistory } from '../../../trace/log/news-history';
 import type { ClusterView } from '../../../trace/views/views';
-import { Button } from '../../components/button';
-import { useActions, useLab, useView } from '../../context/lab-context';
-import { useCanAct } from '../../context/page-context';
+import { useLab, useView } from '../../context/lab-context';
 import { clockText } from '../../format/numbers';
 import { useStoryStore } from '../../state/story-store';
 import { useUiStore } from '../../state/ui-store';
+import { CrashButton } from '../common/crash-button';
 import { shownIndexOf } from '../common/shown-index';
 import { ViewFrame } from '../common/view-frame';
 import { type Grouping, useGrouping } from './cell-groups';
@@ -26,8 +25,6 @@ export function EpidemicView({ details }: { readonly details: string }) {
   const lab = useLab();
   const shown = useView();
   const { view, at } = shown;
-  const { killNode, togglePlay } = useActions();
-  const canAct = useCanAct();
   const selected = useUiStore((ui) => ui.selectedNode);
   const grouping = useGrouping(view);
   const { nodes } = grouping;
@@ -50,18 +47,9 @@ export function EpidemicView({ details }: { readonly details: string }) {
   const picture = epidemicPicture({ nodes, view, at, spread, selected, isSilent: failed !== undefined });
   const isPartial = history.since > (view.nodes.get(subject)?.since ?? 0);
 
-  const victim = selected ?? subject;
-  const crash = async () => {
-    await killNode(victim);
-    if (lab.status().transport === 'paused') await togglePlay();
-  };
   const controls = (
     <div data-optional="" className="flex flex-wrap items-center gap-2">
-      {failed === undefined && (
-        <Button look="primary" size="small" disabled={!canAct} onClick={() => void crash()}>
-          Crash {victim} and watch
-        </Button>
-      )}
+      {failed === undefined && <CrashButton node={selected ?? subject} size="small" />}
     </div>
   );
 

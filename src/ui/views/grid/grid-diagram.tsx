@@ -1,21 +1,23 @@
 // The main picture of a large cluster: a grid of all nodes, beside the cards of those that work on the selected key.
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import type { NodeId } from '../../../base/ids';
-import type { ClusterView } from '../../../trace/views/views';
-import type { Size } from '../../browser/use-size';
+import { isRoutineMessage } from '../../../trace/events/routine';
+import type { ClusterView, MessageView } from '../../../trace/views/views';
+import { type Size, useSize } from '../../browser/use-size';
 import { useView } from '../../context/lab-context';
 import { truncateMiddle } from '../../format/truncate';
 import { useShows } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
+import { useTheme } from '../common/use-theme';
 import { RingToolbar } from '../ring/controls/ring-toolbar';
+import { layoutStage } from '../ring/layout/stage-layout';
 import { RingLayers } from '../ring/ring-layers';
-import { useRingFrame } from '../ring/scene/use-ring-frame';
+import { type RingFrame, useRingFrame } from '../ring/scene/use-ring-frame';
 import { type RingScene, useRingScene } from '../ring/scene/use-ring-scene';
 import { useStableValue } from '../ring/scene/use-stable-value';
 import { useGrouping } from './cell-groups';
 import { type KeyNodes, keyPicture, transferPicture } from './cluster-picture';
 import { computeHeatSlices } from './heat-slices';
-import { KeyCards } from './key-cards';
 import { NodeGrid } from './node-grid';
 
 const MAX_CARDS = 12;
@@ -102,5 +104,61 @@ function keyNodesOf({ selectedKey, request }: RingScene, view: ClusterView): Key
     name: isNamed ? truncateMiddle(name, MAX_KEY_CHARACTERS) : 'The key',
     home: replicas.home,
     helpers: [...new Set(helpers)].filter((node) => !replicas.home.includes(node)),
+  };
+}
+
+interface KeyCardsProps {
+  /** REQUIRES: the same array while its nodes are the same. */
+  readonly hosts: readonly NodeId[];
+  readonly frame: RingFrame;
+  readonly scene: RingScene;
+  readonly view: ClusterView;
+}
+
+function KeyCards(props: KeyCardsProps) {
+  const [area, size] = useSize<HTMLDivElement>();
+  return (
+    <div ref={area} className="absolute inset-0">
+      {size && <SizedCards {...props} size={size} />}
+    </div>
+  );
+}
+
+function SizedCards({ size, hosts, frame, scene, view }: KeyCardsProps & { readonly size: Size }) {
+  const textScale = useTheme().scale;
+  const cardsFrame = useMemo((): RingFrame => {
+    const parts = { ring: 'none', toolbar: 'none', hasClients: true, hasTitle: false } as const;
+    const stage = layoutStage({ ...size, ...parts, textScale, isPair: false, isCompact: false });
+    return { ...frame, hosts, stage: { ...stage, fontPx: frame.stage.fontPx }, layout: stage.ring };
+  }, [frame, hosts, size, textScale]);
+
+  // The grid shows the transfers, and its headline names the key.
+  const selectedKey = scene.selectedKey && { ...scene.selectedKey, isNamed: false };
+  return (
+    <RingLayers
+      frame={cardsFrame}
+      scene={{ ...scene, selectedKey, transfers: undefined }}
+      view={viewAmong(hosts, view)}
+    />
+  );
+}
+
+/** Keeps only the links and messages between the nodes. The Gossip view shows what the others believe about them. */
+function viewAmong(nodes: readonly NodeId[], view: ClusterView): ClusterView {
+  const pairs = nodes.flatMap((from) => nodes.map((to) => `${from}>${to}`));
+  const among = <Link,>(links: ReadonlyMap<string, Link>) =>
+    new Map(pairs.filter((pair) => links.has(pair)).map((pair) => [pair, links.get(pair) as Link]));
+  const isShown = ({ type, from, to }: MessageView) =>
+    !isRoutineMessage(type) && nodes.includes(from) && nodes.includes(to);
+
+  const { links, messages } = view;
+  return {
+    ...view,
+    membership: new Map(),
+    links: { cut: among(links.cut), changed: among(links.changed) },
+    messages: {
+      inFlight: new Map([...messages.inFlight].filter(([, message]) => isShown(message))),
+      ended: messages.ended.filter(isShown),
+    },
   };
 }

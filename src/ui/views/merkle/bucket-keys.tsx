@@ -5,6 +5,7 @@ import type { NodeId } from '../../../base/ids';
 import type { MerkleComparison, ReplicaSummary } from '../../../lab/inspection/queries';
 import { shortKey, shortValueText } from '../../../trace/text/short-value';
 import { Button } from '../../components/button';
+import { TableHead } from '../../components/table-head';
 import { useViewSelector, useViewSource } from '../../context/lab-context';
 import { countText } from '../../format/numbers';
 import { vectorClockText } from '../../format/values';
@@ -159,30 +160,20 @@ export function DifferingKeys({ comparison: { pair, listed, counts } }: { readon
     keys.filter(({ differs }) => differs).map((row) => ({ ...row, bucket })),
   );
   const unlisted = (counts?.differing.reduce((sum, count) => sum + count, 0) ?? 0) - rows.length;
+  const names = rows.map(({ key }) => key);
   if (rows.length < 2) return null;
 
   return (
     <div data-part="details" data-optional="" className="mt-2 wrap-anywhere">
       <table aria-label="Differing keys" className="w-full text-left [&_:is(td,th)]:pr-3">
-        <thead>
-          <tr>
-            {['Bucket', 'Key', 'Difference', ...pair].map((name) => (
-              <th key={name}>{name}</th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead names={['Bucket', 'Key', 'Difference', ...pair]} />
         <tbody>
           {rows.map(({ bucket, key, versions }) => (
             <tr key={key}>
               <td>{bucket}</td>
               <td>
                 <Button look="link" title={key} onClick={() => useUiStore.getState().select({ selectedKey: key })}>
-                  {
-                    shortKey(
-                      key,
-                      rows.map((row) => row.key),
-                    ).text
-                  }
+                  {shortKey(key, names).text}
                 </Button>
               </td>
               <td>{versions ? describeKeyDifference(pair, versions) : 'a disk is unreadable'}</td>

@@ -65,12 +65,10 @@ export async function makeReplicasDiffer(lab: ObservableLab, actions: Actions, r
     const { context } = await lab.get(name);
     return context === undefined ? {} : { context };
   };
-  const writeSampleValue = async (name: string) =>
-    lab.put(
-      name,
-      name === key ? '10 in stock' : longValue(name),
-      lab.view('versions').has(name) ? await contextOf(name) : {},
-    );
+  const writeSampleValue = async (name: string) => {
+    const options = lab.view('versions').has(name) ? await contextOf(name) : {};
+    return lab.put(name, name === key ? '10 in stock' : longValue(name), options);
+  };
   await withoutPlayback(lab, Promise.all(keys.map(writeSampleValue)));
   const options = await withoutPlayback(lab, contextOf(key));
   // Partition off only these replicas. With no fallback node, no hint can repair the key before anti-entropy does.

@@ -1,6 +1,7 @@
 // Lays out a Merkle tree above the bucket that it leads to. A subtree that the comparison skips is a triangle as wide as
 // its keys. The work and the drawing are bounded by the room, not by the number of buckets.
 
+import { sum } from 'd3';
 import type { Size } from '../../browser/use-size';
 import { bottomOf, estimateWidth, FONT, type PictureLayout } from '../picture/picture-layout';
 import { type Box, boxAround, centreOf, labelPlacer } from '../ring/geometry/label-placement';
@@ -157,7 +158,7 @@ export function layOutMerkle(request: MerkleRequest, room: Size): MerkleLayout {
   const xOf = ({ id, children }: Branch): number =>
     children.length === 0
       ? ((spans.get(id)?.left ?? 0) + (spans.get(id)?.right ?? 0)) / 2
-      : children.reduce((sum, child) => sum + xOf(child), 0) / children.length;
+      : sum(children, xOf) / children.length;
 
   const place = (branch: Branch, row: number, parent: PlacedNode | undefined): readonly PlacedNode[] => {
     const { id, children } = branch;
@@ -174,13 +175,7 @@ export function layOutMerkle(request: MerkleRequest, room: Size): MerkleLayout {
   const bucket = nodes.find(({ id }) => focus !== undefined && id === 2 ** scene.depth + focus);
   const x = bucket === undefined ? room.width / 2 : centreOf(bucket.box).x;
   const y = base + LINE + 12;
-  const stem =
-    bucket !== undefined && keysHeight > 0
-      ? [
-          { x, y: base },
-          { x, y },
-        ]
-      : [];
+  const stem = bucket !== undefined && keysHeight > 0 ? [base, y].map((end) => ({ x, y: end })) : [];
 
   return {
     ...{ shape, nodes, base, stem, isCrowded, width: room.width },
@@ -198,11 +193,10 @@ function spansOf(scene: TreeScene, leaves: readonly Branch[], width: number, lea
   );
 
   // Leaves whose share is too small get the least width, which leaves less for the others.
-  const total = (list: readonly number[]) => list.reduce((sum, weight) => sum + weight, 0);
-  let unit = width / total(weights);
+  let unit = width / sum(weights);
   for (const _ of leaves) {
     const large = weights.filter((weight) => weight * unit > least);
-    unit = large.length === 0 ? 0 : (width - least * (leaves.length - large.length)) / total(large);
+    unit = large.length === 0 ? 0 : (width - least * (leaves.length - large.length)) / sum(large);
   }
 
   let right = 0;

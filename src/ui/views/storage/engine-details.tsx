@@ -1,4 +1,5 @@
 // Describes the engine in text: its last read, flush and compaction, its amplification, and all SSTables.
+
 import type { LabTime } from '../../../base/ids';
 import { spaceAmplification } from '../../../base/space-amplification';
 import { type TracedRead, tracedReadToSteps } from '../../../trace/headlines/read-steps';
@@ -7,6 +8,7 @@ import { readLocationText } from '../../../trace/headlines/storage-headline';
 import type { StorageView } from '../../../trace/views/views';
 import { Button } from '../../components/button';
 import { GlossaryText } from '../../components/glossary-text';
+import { TableHead } from '../../components/table-head';
 import { bytesText, clockText, countText } from '../../format/numbers';
 import { useUiStore } from '../../state/ui-store';
 import { readStepText } from './storage-text';
@@ -62,15 +64,7 @@ function LastRead({ read }: { readonly read: TracedRead }) {
 function TableList({ tables }: { readonly tables: StorageView['tables'] }) {
   return (
     <table aria-label="SSTables" className="w-full text-left whitespace-nowrap [&_:is(td,th)]:pr-3">
-      <thead>
-        <tr>
-          {['SSTable', 'level', 'entries', 'size', 'keys'].map((name) => (
-            <th key={name} className="font-medium">
-              {name}
-            </th>
-          ))}
-        </tr>
-      </thead>
+      <TableHead names={['SSTable', 'level', 'entries', 'size', 'keys']} className="*:font-medium" />
       <tbody className="font-mono">
         {tables
           .toSorted((a, b) => a.level - b.level || b.table - a.table)

@@ -1,13 +1,16 @@
 // Lists the entries of a log, memtable or SSTable: as many as fit, centred on the key being inspected.
 
 import { createContext, useContext, useState } from 'react';
+import type { ValueSummary } from '../../../trace/events/event';
 import { type Entry, isClientTombstone } from '../../../trace/headlines/read-steps';
 import { clientKeyOfRecord, hintOfRecord, recordKeyLabel } from '../../../trace/headlines/record-text';
-import { shortKey } from '../../../trace/text/short-value';
+import { type OtherValues, shortKey, shortValue } from '../../../trace/text/short-value';
 import type { Unlisted } from '../../../trace/views/views';
 import { Button } from '../../components/button';
 import { MarkedText } from '../../components/marked-text';
-import { ValueButton } from '../../components/value-button';
+import { Popover } from '../../components/popover';
+import { WholeValue } from '../../components/whole-value';
+import { useViewSelector } from '../../context/lab-context';
 import { MainDiagram } from '../../session/use-screen';
 import type { Card } from './storage-picture';
 
@@ -161,4 +164,39 @@ function describeRecord(entry: Entry): string | undefined {
   const { versions, bytes } = entry.value;
   if (versions === 0) return `${bytes} B`;
   return versions === 1 ? undefined : `${versions} siblings`;
+}
+
+interface ValueButtonProps {
+  /** The value's key. */
+  readonly name: string;
+  readonly value: ValueSummary | undefined;
+  /** The key's values that are shown nearby. The trace may lack them. */
+  readonly others: OtherValues;
+  readonly characters: number;
+  readonly tabIndex?: number;
+}
+
+function ValueButton({ name, value, others, characters, tabIndex }: ValueButtonProps) {
+  const history = useViewSelector(({ view }) => view.versions.get(name));
+  const traced = Array.from(history?.versions.values() ?? [], (version) => version.value);
+  const short = shortValue(value, [...traced, ...others], characters);
+  if (value === undefined) return short.text;
+  return (
+    <Popover
+      label="Whole value"
+      className="max-w-[min(28rem,calc(100vw-1rem))] p-2.5"
+      trigger={
+        <button
+          type="button"
+          title="Show the whole value"
+          tabIndex={tabIndex}
+          className="min-h-0! max-w-full min-w-0! truncate rounded-sm text-left align-bottom [text-decoration:inherit] hover:bg-raised"
+        >
+          <MarkedText short={short} />
+        </button>
+      }
+    >
+      {() => <WholeValue name={name} value={value} />}
+    </Popover>
+  );
 }

@@ -1,8 +1,10 @@
 // The Storage view: one node's memtables, log and SSTables, and the latest operation's way through them.
 
-import { useId, useMemo, useState } from 'react';
+import { ChevronDown } from 'lucide-react';
+import { useId, useMemo, useRef, useState } from 'react';
 import type { NodeId } from '../../../base/ids';
 import type { DiagramPart } from '../../../course/parts';
+import type { DamagedFile } from '../../../lab/api/lab-api';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import { clientKeyOfRecord } from '../../../trace/headlines/record-text';
 import { storageHeadlineText } from '../../../trace/headlines/storage-headline';
@@ -10,8 +12,10 @@ import { shortKey } from '../../../trace/text/short-value';
 import { MAX_FILLED_BYTES } from '../../actions/sample-data';
 import { ignoreDoubleClick } from '../../browser/single-click';
 import { Button } from '../../components/button';
-import { Input, PlainSelect } from '../../components/fields';
+import { FileInput, Input, PlainSelect } from '../../components/fields';
 import { GlossaryText } from '../../components/glossary-text';
+import { Menu } from '../../components/menu';
+import { ClusterActionMenuItem, MenuItem } from '../../components/menu-item';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
 import { useCanAct } from '../../context/page-context';
@@ -20,7 +24,6 @@ import { useShows } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { useOmittedParts, ViewFrame } from '../common/view-frame';
 import { nodeTile } from '../picture/node-box';
-import { DiskMenu } from './disk-menu';
 import { DiskNotices } from './disk-notices';
 import { EngineDetails } from './engine-details';
 import { EngineDiagram } from './engine-diagram';
@@ -240,4 +243,58 @@ function pickKeyFromOldestTable({ levels }: StoragePicture): string | undefined 
   return [...current, ...tables.map(({ smallest }) => smallest)]
     .map(clientKeyOfRecord)
     .find((key) => key !== undefined);
+}
+
+const MENU_NOTE_CLASS = 'max-w-64 px-2 pb-1.5 text-xs text-ink-2';
+const FILES: readonly (readonly [DamagedFile, string])[] = [
+  ['log', 'the log'],
+  ['manifest', 'the MANIFEST'],
+  ['table', 'the newest SSTable'],
+];
+
+function DiskMenu({ node }: { readonly node: NodeId }) {
+  const { exportDisk, importDisk, flipBit } = useActions();
+  const input = useRef<HTMLInputElement>(null);
+  const canAct = useCanAct();
+  const isLive = useViewSelector(({ view }) => view.nodes.get(node)?.state === 'live');
+  const hasTables = useViewSelector(({ view }) => (view.storage.get(node)?.tables.length ?? 0) > 0);
+
+  return (
+    <>
+      <Menu
+        trigger={
+          <Button size="small">
+            Disk <ChevronDown aria-hidden size="0.875rem" />
+          </Button>
+        }
+      >
+        <ClusterActionMenuItem onSelect={() => void exportDisk(node)}>Export disk</ClusterActionMenuItem>
+        <MenuItem disabled={!canAct || isLive} onSelect={() => input.current?.click()}>
+          Import disk…
+        </MenuItem>
+        <p className={MENU_NOTE_CLASS}>
+          Import takes a zip of a Ringside node’s LevelDB directory.{' '}
+          {isLive ? `Kill ${node} before importing.` : 'It replaces all data on the node.'}
+        </p>
+        {FILES.map(([file, label]) => (
+          <MenuItem
+            key={file}
+            disabled={!canAct || (file === 'table' && !hasTables)}
+            onSelect={() => void flipBit(node, file)}
+          >
+            Flip a bit in {label}
+          </MenuItem>
+        ))}
+        <p className={MENU_NOTE_CLASS}>
+          Simulates disk corruption; {node} {isLive ? 'restarts with the corrupt file' : 'will detect it on startup'}.
+        </p>
+      </Menu>
+      <FileInput
+        ref={input}
+        accept=".zip"
+        label={`Zip to import as the disk of ${node}`}
+        onFiles={([file]) => void importDisk(node, file)}
+      />
+    </>
+  );
 }

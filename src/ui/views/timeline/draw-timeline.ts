@@ -1,14 +1,16 @@
 // Draws the timeline back to front: lanes and gossip, other messages, highlights, then labels.
+
 import { getOrInsert } from '../../../base/collections';
 import type { Arrow, Span } from '../../../trace/log/timeline-tracks';
 import type { Beat } from '../../../trace/story/beat';
 import { truncateEnd } from '../../format/truncate';
-import type { Layer } from '../common/canvas';
+import { type Layer, strokeSegments } from '../common/canvas';
 import { drawLostMarks, drawShape, MESSAGE_STYLES, messageColour, type Shape } from '../common/message-styles';
+import type { ResolvedTheme } from '../common/use-theme';
 import { cutText } from './cut-intervals';
-import { type BurstDrawOptions, drawBursts, labelBursts } from './draw-bursts';
-import { AXIS, countHiddenLanes, FAULTS, laneY, lowestLaneY } from './timeline-layout';
-import { ticksOf, xAtTime } from './timeline-scale';
+import { type Burst, burstText } from './message-bursts';
+import { AXIS, countHiddenLanes, FAULTS, laneY, lowestLaneY, type TimelineLayout } from './timeline-layout';
+import { type TimeWindow, ticksOf, xAtTime } from './timeline-scale';
 import type { DrawnArrow, TimelineScene } from './timeline-scene';
 
 export interface TimelineDrawOptions extends BurstDrawOptions {
@@ -111,14 +113,11 @@ function clipToLaneArea(context: Context, { layout }: TimelineDrawOptions): void
 function drawLanes(context: Context, { layout, scroll, theme }: TimelineDrawOptions): void {
   context.strokeStyle = theme.line;
   context.lineWidth = 1;
-  context.beginPath();
-  for (const name of layout.names) {
-    if (name === FAULTS) continue;
-    const y = Math.round(laneY(layout, name, scroll) ?? 0) + 0.5;
-    context.moveTo(layout.plot.left, y);
-    context.lineTo(layout.plot.right, y);
-  }
-  context.stroke();
+  const ys = layout.names.flatMap((name) =>
+    name === FAULTS ? [] : Math.round(laneY(layout, name, scroll) ?? 0) + 0.5,
+  );
+  const lanes = ys.map((y) => ({ x1: layout.plot.left, y1: y, x2: layout.plot.right, y2: y }));
+  strokeSegments(context, lanes);
 }
 
 /** Batches gossip into two paths, delivered and lost, because there can be thousands of messages. */
@@ -132,12 +131,7 @@ function drawGossip(context: Context, arrows: readonly DrawnArrow[], { theme }: 
   ] as const) {
     context.strokeStyle = colour;
     context.globalAlpha = alpha;
-    context.beginPath();
-    for (const { x1, y1, x2, y2 } of some) {
-      context.moveTo(x1, y1);
-      context.lineTo(x2, y2);
-    }
-    context.stroke();
+    strokeSegments(context, some);
   }
   const ends = lost.flatMap(({ flying, x2, y2 }) => (flying ? [] : [{ x: x2, y: y2 }]));
   drawLostMarks(context, ends, 2, theme.bad, theme.bg);
@@ -151,10 +145,7 @@ function drawDowntimes(context: Context, { downtimes }: TimelineScene, { theme }
     const isLive = item.why === 'full' || item.why === 'rebuilding' || item.why === 'paused';
     context.setLineDash(isLive ? [9, 3] : [2.5, 3.5]);
     context.strokeStyle = item.why === 'left' ? theme.lineStrong : isLive ? theme.warn : theme.bad;
-    context.beginPath();
-    context.moveTo(x1, y);
-    context.lineTo(x2, y);
-    context.stroke();
+    strokeSegments(context, [{ x1, y1: y, x2, y2: y }]);
   }
   context.setLineDash([]);
 }
@@ -250,20 +241,11 @@ function drawArrowhead(context: Context, drawn: DrawnArrow, options: TimelineDra
   else drawHeadShape(shape, shape === 'question' || shape === 'reply' ? 4 : 3);
 }
 
-function strokeLine(
-  context: Context,
-  { x1, y1, x2, y2 }: DrawnArrow,
-  colour: string,
-  width: number,
-  alpha: number,
-): void {
+function strokeLine(context: Context, line: DrawnArrow, colour: string, width: number, alpha: number): void {
   context.globalAlpha = alpha;
   context.strokeStyle = colour;
   context.lineWidth = width;
-  context.beginPath();
-  context.moveTo(x1, y1);
-  context.lineTo(x2, y2);
-  context.stroke();
+  strokeSegments(context, [line]);
 }
 
 const NOT_KEPT = 'not retained';
@@ -309,8 +291,9 @@ export function dedupeArrows(arrows: readonly DrawnArrow[], tolerancePx: number)
 }
 
 function drawTicks(context: Context, { layout, window, scroll, theme }: TimelineDrawOptions): void {
+  const top = layout.axisY - AXIS / 2;
   context.fillStyle = theme.bg;
-  context.fillRect(0, layout.axisY - AXIS / 2, layout.width, layout.height);
+  context.fillRect(0, top, layout.width, layout.height);
   context.fillStyle = theme.ink2;
   context.strokeStyle = theme.lineStrong;
   context.lineWidth = 1;
@@ -322,10 +305,7 @@ function drawTicks(context: Context, { layout, window, scroll, theme }: Timeline
   for (const { at, text } of ticksOf(window, layout.plot, 96 * theme.scale)) {
     const x = Math.round(xAtTime(at, window, layout.plot)) + 0.5;
     const half = context.measureText(text).width / 2;
-    context.beginPath();
-    context.moveTo(x, layout.axisY - AXIS / 2);
-    context.lineTo(x, layout.axisY - AXIS / 2 + 3);
-    context.stroke();
+    strokeSegments(context, [{ x1: x, y1: top, x2: x, y2: top + 3 }]);
     if (x - half > layout.plot.left + corner && x + half < layout.width) context.fillText(text, x, layout.axisY + 2);
   }
 }
@@ -343,5 +323,67 @@ function drawLaneLabels(context: Context, { layout, scroll, theme }: TimelineDra
     context.font = `${faults ? 500 : 650} ${layout.labelSize}px ${theme.sans}`;
     context.fillStyle = faults ? theme.ink2 : theme.ink;
     context.fillText(truncateEnd(name, 10), 15, y);
+  }
+}
+
+interface BurstDrawOptions {
+  readonly layout: TimelineLayout;
+  readonly window: TimeWindow;
+  readonly scroll: number;
+  readonly theme: ResolvedTheme;
+}
+
+/** The histogram's baseline and maximum height, as fractions of the lane height. Request bars go above it. */
+const BASELINE = 0.48;
+const MAX_HEIGHT = 0.62;
+/** Sent messages are translucent, so that lost ones stand out even if the node's colour is red. */
+const SENT_ALPHA = 0.8;
+
+function drawBursts(context: CanvasRenderingContext2D, bursts: readonly Burst[], options: BurstDrawOptions): void {
+  const { layout, window, scroll, theme } = options;
+  const peak = bursts.flatMap(({ columns }) => columns).reduce((max, { sent }) => Math.max(max, sent), 1);
+  const heightOf = (count: number): number => Math.ceil((count / peak) * MAX_HEIGHT * layout.laneHeight);
+  for (const burst of bursts) {
+    for (const { node, from, sent, lost } of burst.columns) {
+      const y = laneY(layout, node, scroll);
+      if (y === undefined || y < 0 || y > layout.height) continue;
+      const x = Math.round(xAtTime(from, window, layout.plot));
+      const width = Math.round(xAtTime(from + burst.columnUs, window, layout.plot)) - x - 1;
+      const foot = Math.round(y + BASELINE * layout.laneHeight);
+      context.globalAlpha = SENT_ALPHA;
+      context.fillStyle = theme.accent;
+      context.fillRect(x, foot - heightOf(sent), width, heightOf(sent));
+      if (lost === 0) continue;
+      context.globalAlpha = 1;
+      context.fillStyle = theme.bad;
+      context.fillRect(x, foot - heightOf(lost), width, heightOf(lost));
+    }
+  }
+  context.globalAlpha = 1;
+}
+
+/** Labels each burst above the lanes, if the text fits before the next burst. */
+function labelBursts(
+  context: CanvasRenderingContext2D,
+  bursts: readonly Burst[],
+  { layout, window, theme }: BurstDrawOptions,
+): void {
+  const size = 12 * theme.scale;
+  for (const [i, burst] of bursts.entries()) {
+    context.font = `500 ${size}px ${theme.sans}`;
+    const x = Math.max(layout.plot.left, xAtTime(burst.from, window, layout.plot));
+    const room = xAtTime(bursts[i + 1]?.from ?? window.to, window, layout.plot) - x;
+    const wordings = [
+      `${burstText(burst)} · bars count messages sent per node · zoom in for details`,
+      burstText(burst),
+    ];
+    const text = wordings.find((one) => context.measureText(one).width + 8 < room);
+    if (text === undefined) continue;
+    context.fillStyle = theme.bg;
+    context.fillRect(x, 0, context.measureText(text).width + 4, size + 1);
+    context.textBaseline = 'top';
+    context.textAlign = 'left';
+    context.fillStyle = theme.ink2;
+    context.fillText(text, x, 1);
   }
 }

@@ -1,22 +1,7 @@
 // Lays out the timeline: one lane per node, plus a fault lane when needed.
 import type { NodeId } from '../../../base/ids';
-import type { Plot } from './timeline-scale';
 
-export interface TimelineLayout {
-  readonly width: number;
-  readonly height: number;
-  readonly plot: Plot;
-  readonly laneHeight: number;
-  /** Centre of the first lane, before scrolling. */
-  readonly firstLaneY: number;
-  /** Height of all lanes. Exceeds `height` when they scroll. */
-  readonly contentHeight: number;
-  readonly lanes: ReadonlyMap<string, number>;
-  readonly names: readonly string[];
-  /** Position of the time axis, below the visible lanes. */
-  readonly axisY: number;
-  readonly labelSize: number;
-}
+export type TimelineLayout = Readonly<ReturnType<typeof layoutTimeline>>;
 
 export const FAULTS = 'faults';
 const TOP = 12;
@@ -33,7 +18,7 @@ export function layoutTimeline(
   nodes: readonly NodeId[],
   faults: boolean,
   scale: number,
-): TimelineLayout {
+) {
   const names = [...nodes, ...(faults ? [FAULTS] : [])];
   const room = height - TOP - AXIS;
   const laneHeight = Math.min(
@@ -49,10 +34,13 @@ export function layoutTimeline(
     height,
     plot: { left, right: Math.max(left + 20, width - 14) },
     laneHeight,
+    /** Centre of the first lane, before scrolling. */
     firstLaneY: TOP + laneHeight / 2,
+    /** Height of all lanes. Exceeds `height` when they scroll. */
     contentHeight,
     lanes: new Map(names.map((name, i) => [name, i])),
     names,
+    /** Position of the time axis, below the visible lanes. */
     axisY: Math.min(height, contentHeight) - AXIS / 2,
     labelSize,
   };

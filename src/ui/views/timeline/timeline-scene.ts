@@ -3,6 +3,7 @@
 import type { NodeId } from '../../../base/ids';
 import type { Downtime } from '../../../trace/log/fault-history';
 import { type Arrow, itemsStartingBetween, type Span, type TimelineTracks } from '../../../trace/log/timeline-tracks';
+import type { LineSegment } from '../common/canvas';
 import { lossPosition } from '../common/loss-position';
 import { MESSAGE_STYLES } from '../common/message-styles';
 import { type CutInterval, cutIntervals } from './cut-intervals';
@@ -10,13 +11,9 @@ import { type Burst, findBursts, showsEveryMessage } from './message-bursts';
 import { FAULTS, laneY, type TimelineLayout } from './timeline-layout';
 import { type TimeWindow, timePerPx, xAtTime } from './timeline-scale';
 
-export interface DrawnArrow {
+export interface DrawnArrow extends LineSegment {
   readonly arrow: Arrow;
   readonly muted: boolean;
-  readonly x1: number;
-  readonly y1: number;
-  readonly x2: number;
-  readonly y2: number;
   /** The message is still in flight at the displayed time. */
   readonly flying: boolean;
 }

@@ -15,8 +15,6 @@ const DOWNTIME_LABELS: Partial<Record<Downtime['why'], string>> = {
   crashed: 'crashed',
 };
 
-const usToMs = (us: number): number => us / 1000;
-
 export function timelineTooltipText(target: TimelineTarget, keys: Iterable<string>): string {
   switch (target.kind) {
     case 'arrow':
@@ -29,7 +27,7 @@ export function timelineTooltipText(target: TimelineTarget, keys: Iterable<strin
       const what = DOWNTIME_LABELS[why] ?? 'down';
       return to === undefined
         ? `${node} ${what} since ${clockText(from)}`
-        : `${node} ${what} for ${durationText(usToMs(to - from))}`;
+        : `${node} ${what} for ${durationText((to - from) / 1000)}`;
     }
     case 'cut':
       return `${cutText(target.stretch.links)} from ${clockText(target.stretch.from)}`;
@@ -45,5 +43,5 @@ function describeMessageArrow(arrow: Arrow, keys: Iterable<string>): string {
 function describeRequestBar({ op, key, node, from, to, outcome }: Span, keys: Iterable<string>): string {
   const name = shortKey(key, keys, 28).text;
   const where = node === 'lab' ? 'no live node' : node;
-  return `${op} ${name} at ${where} · ${outcome}${to === undefined ? '' : ` · ${durationText(usToMs(to - from))}`}`;
+  return `${op} ${name} at ${where} · ${outcome}${to === undefined ? '' : ` · ${durationText((to - from) / 1000)}`}`;
 }

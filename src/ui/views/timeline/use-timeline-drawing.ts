@@ -1,5 +1,5 @@
 // Draws the timeline's canvas and moves its playhead, outside React, and only when something has changed.
-import { type RefObject, useEffect, useMemo, useRef, useState } from 'react';
+import { type RefObject, useEffect, useRef, useState } from 'react';
 import type { TimelineTracks } from '../../../trace/log/timeline-tracks';
 import { frameClock, useFrame } from '../../browser/frame-clock';
 import { useRethrow } from '../../browser/use-rethrow';
@@ -53,7 +53,6 @@ export function useTimelineDrawing(inputs: DrawingInputs) {
   const selectedMessage = useUiStore((ui) => ui.selectedMessage);
   const selectedRequest = useUiStore((ui) => ui.selectedRequest);
   const beats = useStoryStore((story) => story.beats);
-  const reducedMotion = useMemo(() => matchMedia('(prefers-reduced-motion: reduce)'), []);
   const drawn = useRef(EMPTY_DRAWING);
   const playheadX = useRef(0);
   const [layers] = useState(() => ({ ground: new CachedLayer(), messages: new CachedLayer() }));
@@ -65,7 +64,7 @@ export function useTimelineDrawing(inputs: DrawingInputs) {
     const { playhead, tracks, control, layout } = inputs;
     const before = control.current();
     tracks.catchUp(lab.trace);
-    if (live) control.advance(time, { pace, busy: tracks.busy }, pace === 0 || reducedMotion.matches);
+    if (live) control.advance(time, { pace, busy: tracks.busy }, pace === 0 || frameClock.reducedMotion.matches);
     const hasMoved = control.current() !== before;
     const x = xAtTime(time, control.current(), layout.plot);
     if (!hasMoved && Math.abs(x - playheadX.current) < minStepPx) return false;

@@ -2,22 +2,27 @@
 
 import { useState } from 'react';
 import type { DiagramPart } from '../../../course/parts';
-import type { VersionNode } from '../../../trace/views/views';
+import type { KeyNote, KeyView, VersionNode } from '../../../trace/views/views';
 import type { Size } from '../../browser/use-size';
+import { WholeValue } from '../../components/whole-value';
+import { useViewSelector } from '../../context/lab-context';
+import { truncateEnd } from '../../format/truncate';
+import { describeKeyNote } from '../../selectors/key-notes';
+import { describeTombstone } from '../../selectors/tombstones';
+import { goToNode, MomentRow } from '../common/moment-row';
 import { useTheme } from '../common/use-theme';
 import { useOmittedParts } from '../common/view-frame';
+import { describeValueChanges } from '../picture/value-change';
 import { CauseList, useLastClickedCauseList } from './cause-list';
 import { explainPair, explainStaleRead } from './causes';
-import { ClockComparison } from './clock-comparison';
-import { KeyEvents } from './key-events';
+import { ClockComparison, VersionLink } from './clock-comparison';
 import type { KeyModel } from './key-model';
 import { PreferenceList } from './preference-list';
 import { compareVersions, orderByCreation, type Pair, pickPairToCompare, pickVersionToCompare } from './relation';
 import { ReplicaLanes } from './replica-lanes';
 import type { FollowedKey } from './use-key-model';
-import { VersionCard } from './version-card';
 import { VersionGraph } from './version-graph';
-import { scaledTextVariables } from './version-text';
+import { describeFate, originText, scaledTextVariables } from './version-text';
 
 const DETAILS: readonly DiagramPart[] = ['details', 'lanes'];
 /** The minimum width for two columns, and the width of the second, in px at the default text size. */
@@ -107,4 +112,88 @@ function pickedOrDefaultPair([first, second]: readonly VersionNode[], model: Key
   if (first === undefined) return pickPairToCompare(model);
   const other = second ?? pickVersionToCompare(first, model);
   return other && orderByCreation(first, other);
+}
+
+const MAX_EVENTS = 8;
+
+function KeyEvents({ keyView }: { readonly keyView: KeyView }) {
+  if (keyView.notes.length === 0) return null;
+
+  const latest = groupNotes(keyView).slice(-MAX_EVENTS).reverse();
+  return (
+    <section aria-label="Key history" data-optional="">
+      <h3 className="font-semibold">Key history</h3>
+      <ul className="mt-1">
+        {latest.map(({ note, text, nodes }) => (
+          <MomentRow key={text} at={note.at} onClick={() => goToNode(note.node, note.at)}>
+            <span className={TONES[note.kind]}>{text}</span>
+            {nodes.length > 1 && <span className="text-ink-2"> (at {nodes.join(' ')})</span>}
+          </MomentRow>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+interface NoteGroup {
+  readonly note: KeyNote;
+  readonly text: string;
+  readonly nodes: readonly string[];
+}
+
+/** Groups notes with identical text, keeping the earliest, because each replica reports the same fact separately. */
+function groupNotes(keyView: KeyView): readonly NoteGroup[] {
+  const groups = new Map<string, NoteGroup>();
+  for (const note of keyView.notes) {
+    const text = describeKeyNote(keyView, note);
+    const before = groups.get(text);
+    const nodes = [...new Set([...(before?.nodes ?? []), note.node])];
+    groups.set(text, { note: before?.note ?? note, text, nodes });
+  }
+  return [...groups.values()];
+}
+
+const TONES = {
+  merged: '',
+  overruled: 'text-warn',
+  truncated: 'text-warn',
+  reaped: '',
+  resurrected: 'text-bad',
+} as const;
+
+const MAX_CHANGE_CHARACTERS = 160;
+
+interface VersionCardProps extends Pick<FollowedKey, 'model' | 'wholeValueOf'> {
+  readonly version: VersionNode;
+}
+
+function VersionCard({ version, model, wholeValueOf }: VersionCardProps) {
+  const value = wholeValueOf(version);
+  const parents = version.parents.flatMap((id) => {
+    const parent = model.key.versions.get(id);
+    return (parent && wholeValueOf(parent)) ?? [];
+  });
+  const changes = value === undefined ? [] : describeValueChanges(value, parents);
+  const grace = useViewSelector(({ at }) =>
+    version.value === undefined && model.summary.siblings.includes(version)
+      ? describeTombstone(version, at, model.settings)
+      : undefined,
+  );
+
+  return (
+    <section
+      aria-label="Selected version"
+      className="space-y-1 rounded-lg border border-accent bg-panel px-3 py-2 text-xs wrap-anywhere"
+    >
+      <p className="font-semibold">
+        <VersionLink version={version} />
+        {describeFate(version, model).slice(version.label.length)}
+      </p>
+      {grace === undefined ? <WholeValue name={model.name} value={version.value} /> : <p>{grace}</p>}
+      <p className="text-ink-2">
+        {originText(version, model.key)}
+        {changes.length > 0 && ` Change: ${truncateEnd(changes.join(', '), MAX_CHANGE_CHARACTERS)}.`}
+      </p>
+    </section>
+  );
 }

@@ -37,14 +37,7 @@ export interface Lane {
   readonly status: ReplicaStatus | undefined;
 }
 
-export interface LaneLayout {
-  readonly steps: readonly Step[];
-  /** The left edge of each column and the right edge of the last, from 0 to 1. */
-  readonly edges: readonly number[];
-  readonly lanes: readonly Lane[];
-  readonly cuts: readonly (Span & { readonly label: string })[];
-  readonly hasEarlier: boolean;
-}
+export type LaneLayout = Readonly<ReturnType<typeof layoutLanes>>;
 
 const ARRIVALS: Readonly<Record<Arrival, string>> = {
   coordinated: 'write',
@@ -72,7 +65,7 @@ export const readMarkerText = ({ key }: KeyModel, { returned, missed }: Read): s
   `${missed === undefined || missed.lost !== undefined ? 'get' : 'stale get'}: ${labelsWithValue(key, returned)}`;
 
 /** Shows as many of the latest steps as fit in `width`, and at least one. */
-export function layoutLanes(model: KeyModel, width: number): LaneLayout {
+export function layoutLanes(model: KeyModel, width: number) {
   const all = lanesOf(model);
   let shown = measureLanesFrom(model, all, Math.max(0, model.steps.length - 1));
   for (let first = model.steps.length - 2; first >= 0; first--) {
@@ -83,6 +76,7 @@ export function layoutLanes(model: KeyModel, width: number): LaneLayout {
   const { steps, lanes, widths, total } = shown;
   // Spare width is shared equally, so that columns look alike when there is room.
   const spare = Math.max(0, width - total) / widths.length;
+  // The left edge of each column and the right edge of the last, from 0 to 1.
   const edges = [0];
   for (const each of widths) edges.push((edges.at(-1) ?? 0) + (each + spare) / Math.max(width, total));
   const nodes = [...new Set(lanes.map(({ node }) => node))];

@@ -2,12 +2,11 @@
 // the key's records directly from the nodes.
 import { useMemo, useRef } from 'react';
 import { findWholeValue, isPreviewTruncated } from '../../../lab/inspection/whole-values';
-import type { ValueSummary } from '../../../trace/events/event';
 import type { ClusterView, VersionNode } from '../../../trace/views/views';
 import { useLab, useViewSelector } from '../../context/lab-context';
 import { useKeyRecords } from '../../context/use-key-records';
 import { useUiStore } from '../../state/ui-store';
-import { createModelSelector, type KeyModel, pickKeyToShow } from './key-model';
+import { createModelSelector, pickKeyToShow } from './key-model';
 
 /** Values larger than this are compared by their previews only. */
 const MAX_COMPARED_BYTES = 64 * 1024;
@@ -34,15 +33,9 @@ export function useShownKey(): string | undefined {
   });
 }
 
-export interface FollowedKey {
-  readonly model: KeyModel;
-  /** Returns the version's value, with the whole value as its preview if that is known. Undefined for a tombstone. */
-  readonly wholeValueOf: (version: VersionNode) => ValueSummary | undefined;
-  /** A warning for the user. Set if the trace may lack changes to the key. */
-  readonly caveat: string | undefined;
-}
+export type FollowedKey = Readonly<ReturnType<typeof useKeyModel>>;
 
-export function useKeyModel(name: string): FollowedKey {
+export function useKeyModel(name: string) {
   const lab = useLab();
   const request = useUiStore((ui) => ui.selectedRequest);
   const isUntraced = useViewSelector(({ view }) => mayBeUntraced(view, name));
@@ -57,13 +50,16 @@ export function useKeyModel(name: string): FollowedKey {
   const model = useViewSelector((shown) =>
     select(shown.view, request, stored !== undefined && stored.at <= shown.at ? stored : undefined),
   );
+
+  /** Returns the version's value, with the whole value as its preview if that is known. Undefined for a tombstone. */
   const wholeValueOf = ({ value }: VersionNode) =>
     value === undefined || value.sizeBytes > MAX_COMPARED_BYTES
       ? value
       : (findWholeValue(lab, name, value, records) ?? value);
   const source =
     problem ?? (records === undefined ? 'Reading the nodes…' : 'The latest state is read from the nodes themselves.');
-  return { model, wholeValueOf, caveat: isUntraced ? `The trace may lack changes to this key. ${source}` : undefined };
+  const caveat = isUntraced ? `The trace may lack changes to this key. ${source}` : undefined;
+  return { model, wholeValueOf, caveat };
 }
 
 /** True if the key belongs to a load that is not fully traced, or if a node's start-up events omitted some keys. */

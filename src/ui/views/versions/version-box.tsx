@@ -1,7 +1,7 @@
 // One version in the graph: its label and writer, its value, its vector clock, and the nodes that hold it.
 
 import type { CSSProperties, ReactNode } from 'react';
-import { itemChangesOf } from '../../../trace/facts/item-changes';
+import { ITEM_SEPARATOR, type ItemChanges, itemChangesOf } from '../../../trace/facts/item-changes';
 import type { ShortText } from '../../../trace/text/short-value';
 import type { VersionNode } from '../../../trace/views/views';
 import { useViewSelector } from '../../context/lab-context';
@@ -15,7 +15,6 @@ import { estimateWidth, FONT } from '../picture/picture-layout';
 import { ValueChip } from '../ring/cards/value-chip';
 import { plainText } from '../ring/scene/value-chips';
 import type { KeyModel } from './key-model';
-import { describeFaultyMerge, isFaultyMerge, MarkedItems } from './marked-items';
 import type { VersionStatus } from './version-status';
 import { describeFate, describeVersion } from './version-text';
 
@@ -114,7 +113,7 @@ export function VersionBox(props: VersionBoxProps) {
       {changes ? (
         <MarkedItems text={value.text} changes={changes} />
       ) : version.value === undefined ? (
-        <Tombstone version={version} model={model} status={status} />
+        <Tombstone version={version} model={model} />
       ) : (
         <ValueChip
           chip={{
@@ -139,11 +138,8 @@ export function VersionBox(props: VersionBoxProps) {
 }
 
 /** Names the nodes that store the version, and then those that have it in a hint. */
-function Holders({
-  version: { id },
-  model: { key, summary },
-  width,
-}: Pick<VersionBoxProps, 'version' | 'model' | 'width'>) {
+function Holders({ version: { id }, model, width }: Pick<VersionBoxProps, 'version' | 'model' | 'width'>) {
+  const { key, summary } = model;
   const stored = summary.nodes
     .filter((node) => key.holders.get(node)?.holds.includes(id))
     .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
@@ -180,11 +176,8 @@ function Holders({
 }
 
 /** Shows a tombstone's remaining grace period. Only this part of the graph re-renders as lab time passes. */
-function Tombstone({
-  version,
-  model,
-  status,
-}: Pick<VersionBoxProps, 'version' | 'model'> & { readonly status: VersionStatus }) {
+function Tombstone({ version, model }: Pick<VersionBoxProps, 'version' | 'model'>) {
+  const status = model.statusOf(version);
   const note = useViewSelector(({ at }) => {
     if (status !== 'current' && status !== 'sibling') return status === 'reaped' ? ' · purged' : '';
     const left = graceLeftUs(version, at, model.settings);
@@ -194,5 +187,49 @@ function Tombstone({
     <span className="w-full shrink-0 truncate px-0.5 leading-8 font-semibold text-(--version)">
       ✝ deleted<span className="text-xs">{note}</span>
     </span>
+  );
+}
+
+interface MarkedItemsProps {
+  readonly text: string;
+  readonly changes: ItemChanges;
+}
+
+const isFaultyMerge = ({ returned, lost }: ItemChanges): boolean => returned.length + lost.length > 0;
+
+const describeFaultyMerge = ({ returned, lost }: ItemChanges): string =>
+  [...returned.map((item) => `Removed, but back: ${item}.`), ...lost.map((item) => `Lost: ${item}.`)].join(' ');
+
+function MarkedItems({ text, changes: { added, removed, returned, lost } }: MarkedItemsProps) {
+  const mark = (item: string) => (
+    <mark key={item} className="rounded-sm bg-bad font-bold text-bg ring-2 ring-bad">
+      {item}
+    </mark>
+  );
+
+  return (
+    <>
+      <span className="w-full shrink-0 rounded-[0.42em] border-[0.09em] border-current bg-(--version-soft) px-[0.45em] leading-7 font-semibold text-(--version)">
+        {text.split(ITEM_SEPARATOR).map((part) => (returned.includes(part) ? mark(part) : part))}
+      </span>
+      <span className="flex h-6.5 w-full shrink-0 items-center gap-[0.6em] overflow-hidden px-0.5 text-xs font-semibold">
+        {removed.length > 0 && (
+          <span data-part="change" className="text-warn">
+            removed <s>{removed.join(', ')}</s>
+          </span>
+        )}
+        {added.length > 0 && (
+          <span data-part="change" className="text-ink-2">
+            added {added.join(', ')}
+          </span>
+        )}
+        {returned.length > 0 && lost.length === 0 && <span className="text-bad">{returned.join(', ')} came back</span>}
+        {lost.length > 0 && (
+          <span className="text-bad">
+            <s>{lost.join(', ')}</s> lost
+          </span>
+        )}
+      </span>
+    </>
   );
 }

@@ -2,12 +2,14 @@
 
 import { type CSSProperties, useLayoutEffect, useState } from 'react';
 import type { DiagramPart } from '../../../course/parts';
+import { counterOf, versionId } from '../../../trace/events/causality';
 import { heldVersionIds } from '../../../trace/projections/version-graph';
 import { type OtherValues, shortValueText } from '../../../trace/text/short-value';
 import type { KeyNote, VersionNode } from '../../../trace/views/views';
 import { type Size, useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
 import { countText } from '../../format/numbers';
+import { vectorClockText } from '../../format/values';
 import { findMergeNote, hasMisleadingClockOrder } from '../../selectors/key-notes';
 import { useHiddenParts } from '../../session/use-screen';
 import { shownRun, useRuns } from '../../state/runs';
@@ -15,14 +17,13 @@ import { Arrow, inBox, Lines, Picture, useFitted } from '../picture/picture';
 import { estimateWidth, FONT } from '../picture/picture-layout';
 import { shortVersionValue } from '../picture/value-change';
 import { useLessonStepScene } from '../ring/scene/use-ring-frame';
-import { ClockCells } from './clock-cells';
 import { comparisonSign } from './clock-comparison';
 import { BOX, type ClockColumns, type GraphLayout, type GraphRequest, layOutVersions } from './graph-layout';
 import type { Pair, Relation } from './relation';
 import type { FollowedKey } from './use-key-model';
 import { VersionBox } from './version-box';
 import { MAX_VERSIONS, MERGE } from './version-layout';
-import { mergedClock, shownClock } from './version-text';
+import { mergedClock, type ShownClock, shownClock } from './version-text';
 
 interface Comparison {
   readonly pair: Pair;
@@ -298,3 +299,49 @@ const conflictText = ({ conflicts }: MergeNote): string => {
   const path = first === undefined || first.path === '' ? 'the value' : first.path;
   return `${path} differs${conflicts.length > 1 ? ` +${conflicts.length - 1}` : ''}`;
 };
+
+interface ClockCellsProps extends ShownClock {
+  readonly columns: ClockColumns;
+  /** The actors whose entries decide a comparison. */
+  readonly deciding?: readonly string[];
+  readonly isDotDeciding?: boolean;
+}
+
+const CELL = 'min-w-0 flex-1 truncate rounded-md text-center leading-8 font-semibold';
+const DECIDING = 'bg-ink text-bg';
+
+function ClockCells({ clock, dot, dropped = [], columns, deciding = [], isDotDeciding }: ClockCellsProps) {
+  return (
+    <span
+      data-part="clock"
+      title={`[${vectorClockText(clock)}]${dot ? ` + ${versionId(dot)}` : ''}`}
+      style={{ fontSize: `${columns.fontSize / FONT.large}em` }}
+      className="mt-1 flex w-full shrink-0 items-center gap-1"
+    >
+      {columns.labelWidth > 0 && (
+        <span aria-hidden className="w-11.5 shrink-0 text-right text-xs leading-4 whitespace-normal text-ink-2">
+          vector clock
+        </span>
+      )}
+      {columns.actors.map((actor) => {
+        const counter = counterOf(clock, actor);
+        const look = deciding.includes(actor) ? DECIDING : `bg-raised ${counter === 0 ? 'text-ink-2' : 'text-ink'}`;
+        return (
+          <span
+            key={actor}
+            data-deciding={deciding.includes(actor) ? '' : undefined}
+            className={`${CELL} ${look} ${dropped.includes(actor) ? 'line-through decoration-bad decoration-2' : ''}`}
+          >
+            {`${actor}:${counter} `}
+          </span>
+        );
+      })}
+      {columns.isPartial && <span className="-mx-1 text-xs text-ink-2">…</span>}
+      {dot !== undefined && (
+        <span className={`${CELL} grow-[1.25] ring-1 ring-ink ring-inset ${isDotDeciding ? DECIDING : 'text-ink'}`}>
+          +{versionId(dot)}
+        </span>
+      )}
+    </span>
+  );
+}

@@ -3,10 +3,8 @@
 
 import type { ReactNode } from 'react';
 import { findCodingExercise } from '../../../../course/content/coding/index';
-import { usePageTitle } from '../../../browser/use-page-title';
-import { useRemovePlaceholder } from '../../../browser/use-remove-shell';
-import { Logo } from '../../../components/logo';
-import { CLUSTER_ROUTE, COURSE_ROUTE } from '../../../state/routes';
+import { PageHeader } from '../../../components/page-header';
+import { COURSE_ROUTE } from '../../../state/routes';
 import { hiddenHintsFor } from '../../teaching/assignments/hint-policy';
 import { CodingWorkspace } from './coding-workspace';
 
@@ -17,23 +15,18 @@ interface CodingPageProps {
 }
 
 export function CodingPage({ hash, dialogs }: CodingPageProps) {
-  useRemovePlaceholder();
   const fields = new URLSearchParams(hash.slice(1));
   const name = fields.get('code') ?? '';
   const back = fields.get('back');
   const hide = back === null ? fields.get('hide') : hiddenHintsFor(back);
   const exercise = findCodingExercise(name);
-  usePageTitle(`Coding exercise: ${exercise?.title ?? name}`);
   return (
     <div className="flex h-full flex-col bg-panel">
-      <header className="flex min-h-11 shrink-0 items-center gap-x-3 border-b border-line bg-bg px-4 py-1.5">
-        <a href={CLUSTER_ROUTE} title="To the cluster">
-          <Logo />
-        </a>
+      <PageHeader title={`Coding exercise: ${exercise?.title ?? name}`}>
         <a href={back === null ? COURSE_ROUTE : `#${back}`} className="font-medium text-ink-2 hover:text-ink">
           Back to the {back === null ? 'course' : 'assignment'}
         </a>
-      </header>
+      </PageHeader>
       <main className="min-h-0 flex-1">
         {exercise === undefined ? (
           <p role="alert" className="p-5">

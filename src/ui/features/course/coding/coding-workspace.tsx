@@ -168,13 +168,11 @@ function CodeText({ text }: { readonly text: string }) {
   );
 }
 
-function ExampleList({
-  exercise,
-  results,
-}: {
-  readonly exercise: CodingExercise;
+interface ExampleListProps extends Pick<CodingWorkspaceProps, 'exercise'> {
   readonly results: readonly CheckedCall[];
-}) {
+}
+
+function ExampleList({ exercise, results }: ExampleListProps) {
   return (
     <section aria-label="Examples" className="p-4">
       <Heading>Examples</Heading>
@@ -210,12 +208,8 @@ function useSavedCode(exercise: CodingExercise) {
   const update = async (change: Partial<StoredCode>): Promise<void> => {
     latest.current = { ...latest.current, ...change };
     setCode(latest.current);
-    setSaved(
-      await updateSavedCode(name, change).then(
-        () => true,
-        () => false,
-      ),
-    );
+    const saving = updateSavedCode(name, change).then(() => true);
+    setSaved(await saving.catch(() => false));
   };
   return { code, update, isSaved };
 }

@@ -62,12 +62,8 @@ export function useCodeCheck(exercise: CodingExercise, onPassed: (source: string
     lastResults.set(exercise.name, checked);
     setResult(checked);
     // Open the failing run automatically, unless an example failed or the code threw: the editor shows those better.
-    if (
-      !found.isPassed &&
-      found.examples.every(({ isCorrect }) => isCorrect) &&
-      found.failure?.call.error === undefined
-    )
-      await openCheckedRun(checked, signal);
+    const showsInEditor = found.examples.some(({ isCorrect }) => !isCorrect) || found.failure?.call.error !== undefined;
+    if (!found.isPassed && !showsInEditor) await openCheckedRun(checked, signal);
   };
   return {
     result,

@@ -4,6 +4,7 @@ import { metricOf, regionsText } from '../../../../analysis/comparison/limits';
 import type { DesignTry } from '../../../../course/design/design-answer';
 import type { DesignTask } from '../../../../course/design/design-task';
 import { ScrollRegion } from '../../../components/scroll-region';
+import { TableHead } from '../../../components/table-head';
 import { LimitMark } from './limit-mark';
 
 interface DesignTableProps {
@@ -25,14 +26,11 @@ export function DesignTable({ title, task: { settings, limits, seeds }, rows }: 
           <strong className="font-semibold text-ink">{title}.</strong>{' '}
           {seeds > 1 && `Each figure is the worst of ${seeds} seeds.`}
         </caption>
-        <thead className="sticky top-0 bg-panel">
-          <tr className="align-bottom *:px-2 *:py-1.5 *:font-semibold max-sm:*:px-1">
-            {['Result', ...headings].map((heading, i) => (
-              // biome-ignore lint/suspicious/noArrayIndexKey: two limits can have the same heading
-              <th key={i}>{heading}</th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead
+          isSticky
+          names={['Result', ...headings]}
+          className="align-bottom *:px-2 *:py-1.5 *:font-semibold max-sm:*:px-1"
+        />
         <tbody>
           {rows.map(({ choices, isPassed, limits: results }) => (
             <tr key={JSON.stringify(choices)} className="border-t border-line *:px-2 *:py-1 max-sm:*:px-1">

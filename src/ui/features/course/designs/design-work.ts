@@ -1,7 +1,6 @@
 // Stores a student's work on a design task in this browser.
 
-import { hexOf, utf8 } from '../../../../base/bytes';
-import { sha256Of } from '../../../../base/sha256';
+import { textDigest } from '../../../../base/sha256';
 import { tryParseJson } from '../../../../base/text/json-text';
 import type { Assigned, DesignItem } from '../../../../course/assignments/assignment';
 import { type DesignWork, mergeDesignWork, parseDesignWork } from '../../../../course/design/design-answer';
@@ -13,7 +12,7 @@ export type AssignedDesign = Assigned<DesignItem>;
 function keyOf({ assignment, item, studentId }: AssignedDesign): string {
   const { settings, limits, seeds, scenario } = item.task;
   const identity = JSON.stringify([assignment.id, item.name, studentId, settings, limits, seeds, scenario]);
-  return `design=${hexOf(sha256Of(utf8(identity)))}`;
+  return `design=${textDigest(identity)}`;
 }
 
 export const readDesignWork = async (assigned: AssignedDesign): Promise<DesignWork> =>

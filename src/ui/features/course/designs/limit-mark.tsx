@@ -1,7 +1,9 @@
-// A tick or a cross for a limit, which a screen reader names.
-import { Check, X } from 'lucide-react';
+// A tick or a cross for a limit, which a screen reader names. An empty circle until the limit is checked.
+import { Check, Circle, X } from 'lucide-react';
 
-export function LimitMark({ isMet }: { readonly isMet: boolean }) {
+export function LimitMark({ isMet }: { readonly isMet: boolean | undefined }) {
+  if (isMet === undefined) return <Circle aria-hidden size="1.15em" className="inline text-ink-2" />;
+
   const Icon = isMet ? Check : X;
   return (
     <Icon

@@ -12,7 +12,7 @@ import type { Check, OpenExercise } from '../../../session/open-exercise';
 import { openRun } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
 import { captureStudentWork } from './check-work';
-import { HandInOrReturnLink } from './submission-form';
+import { HandInOrReturnLink } from './hand-in-form';
 
 interface CheckOutcomeProps {
   readonly open: OpenExercise;
@@ -75,15 +75,13 @@ export function CheckOutcome({ open, check, isBrief }: CheckOutcomeProps) {
   );
 }
 
-function GoalFeedback({
-  isGood,
-  title,
-  finding,
-}: {
+interface GoalFeedbackProps {
   readonly isGood: boolean;
   readonly title: string;
   readonly finding: GoalResult;
-}) {
+}
+
+function GoalFeedback({ isGood, title, finding }: GoalFeedbackProps) {
   const Icon = isGood ? CircleCheck : CircleX;
   return (
     <p>

@@ -21,8 +21,8 @@ import { assignmentRoute, COURSE_ROUTE } from '../../../state/routes';
 import { closeRun, openRun, useRuns } from '../../../state/runs';
 import { CheckOutcome } from './check-outcome';
 import { captureStudentWork, checkExercise } from './check-work';
+import { HandInOrReturnLink } from './hand-in-form';
 import { restartExercise } from './open-exercise';
-import { HandInOrReturnLink } from './submission-form';
 
 export function ExerciseCard() {
   const open = useSession(shownExerciseOf);

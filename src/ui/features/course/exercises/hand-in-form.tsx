@@ -1,15 +1,18 @@
-// Asks for the student's name and downloads the result file of an exercise or a coding exercise, then leads
+// Hands in a solved exercise or coding exercise: asks for the student's name, downloads the result file, and leads
 // back to the course.
 
 import type { FormEvent } from 'react';
 import { create } from 'zustand';
 import { pathAfterExercise } from '../../../../course/content/lessons/exercise-path';
+import type { StudentWork } from '../../../../course/grading/attempt';
+import type { Grade } from '../../../../course/grading/grading';
+import { resultFileText } from '../../../../course/grading/result-file';
 import { saveJson } from '../../../browser/download';
 import { Button } from '../../../components/button';
 import { Input } from '../../../components/fields';
 import { toFileName } from '../../../format/file-name';
 import { useShows } from '../../../session/use-screen';
-import { chapterRoute } from '../../../state/routes';
+import { assignmentRoute, chapterRoute } from '../../../state/routes';
 import { exerciseLinks } from '../lessons/exercise-links';
 
 /** Untrusted text, kept until the page closes. */
@@ -68,4 +71,18 @@ function PathLinks({ name }: { readonly name: string }) {
       )}
     </p>
   );
+}
+
+export function HandInOrReturnLink({ work, grade }: { readonly work: StudentWork; readonly grade: Grade }) {
+  const { name } = work.task.exercise;
+  if (work.task.assignment !== undefined)
+    return (
+      <a
+        href={assignmentRoute(work.task.assignment)}
+        className="inline-block rounded-sm py-1 font-medium underline underline-offset-2"
+      >
+        Back to the assignment
+      </a>
+    );
+  return <HandInForm name={name} textOf={(student) => resultFileText(student, work, grade)} />;
 }

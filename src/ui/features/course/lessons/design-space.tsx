@@ -3,10 +3,13 @@
 import { scaleLinear } from 'd3';
 import { useEffect, useMemo, useState } from 'react';
 import { groupBy } from '../../../../base/collections';
-import { hashOf, isFinished } from '../../../../course/design/design-pool';
+import { textDigest } from '../../../../base/sha256';
+import { isFinished } from '../../../../course/design/design-pool';
 import type { BriefResults, NarratedTask } from '../../../../course/lessons/narrate-task';
 import { controlValue, everyDesign } from '../../../../course/lessons/task-schema';
 import { useSize } from '../../../browser/use-size';
+import { ScrollRegion } from '../../../components/scroll-region';
+import { TableHead } from '../../../components/table-head';
 import type { ActiveLesson } from '../../../session/active-lesson';
 import { LimitMark } from '../designs/limit-mark';
 import { useDesignRuns } from '../designs/use-design-runs';
@@ -33,19 +36,17 @@ export function DesignSpace({ lesson }: { readonly lesson: ActiveLesson }) {
   return <AllDesigns key={step} lesson={lesson} step={step} task={task} />;
 }
 
-function AllDesigns({
-  lesson,
-  step,
-  task,
-}: {
+interface AllDesignsProps {
   readonly lesson: ActiveLesson;
   readonly step: number;
   readonly task: NarratedTask;
-}) {
+}
+
+function AllDesigns({ lesson, step, task }: AllDesignsProps) {
   const [{ controls, briefs = [] }] = useState(task);
   const designs = useMemo(() => everyDesign(controls), [controls]);
   const { text } = lesson;
-  const hash = useMemo(() => hashOf(text), [text]);
+  const hash = useMemo(() => textDigest(text), [text]);
   const [played, { status, error }] = useDesignRuns((stateOf) =>
     designs.map((design, id) =>
       stateOf({ id: `${hash} ${step} ${id}`, run: (worker) => worker.call('playDesign', text, step, design) }),
@@ -73,6 +74,7 @@ function AllDesigns({
     };
   });
   const counts = briefs.map(({ title }, i) => `${title}: ${points.filter(({ met }) => met[i]).length}`);
+  const headings = [...briefs.map(({ title }) => title), ...controls.map(({ label }) => label)];
   const meetAll = points.filter(({ met }) => met.every(Boolean)).length;
 
   return (
@@ -86,26 +88,16 @@ function AllDesigns({
       <Legend titles={briefs.map(({ title }) => title)} />
       <div className="flex grow gap-x-4 gap-y-2 @max-3xl:flex-col @3xl:min-h-0">
         <Plot points={points} pointed={pointed} onPoint={setPointed} />
-        <section
-          aria-label="Each design"
-          // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the table
-          tabIndex={0}
+        <ScrollRegion
+          label="Each design"
           className="relative shrink-0 overflow-auto rounded-lg border border-line bg-panel -outline-offset-2"
         >
           <table className="w-full text-xs @md:whitespace-nowrap">
-            <thead className="sticky top-0 bg-panel">
-              <tr className="text-left *:px-0.5 @md:*:px-1.5 *:py-1 *:font-semibold">
-                {[
-                  ...briefs.map(({ title }) => title),
-                  ...controls.map(({ label }) => label),
-                  'Unsuccessful',
-                  'Lost',
-                  'Stale',
-                ].map((name) => (
-                  <th key={name}>{name}</th>
-                ))}
-              </tr>
-            </thead>
+            <TableHead
+              isSticky
+              names={[...headings, 'Unsuccessful', 'Lost', 'Stale']}
+              className="text-left *:px-0.5 @md:*:px-1.5 *:py-1 *:font-semibold"
+            />
             <tbody>
               {points
                 .toSorted((a, b) => a.failed - b.failed || a.stale - b.stale)
@@ -130,7 +122,7 @@ function AllDesigns({
                 ))}
             </tbody>
           </table>
-        </section>
+        </ScrollRegion>
       </div>
     </div>
   );

@@ -175,6 +175,7 @@ function MainButton({ lesson, narration: { ask, task } }: Omit<StepContentProps,
   const awaitsAnswer = useScreen((screen) => screen.awaitsAnswer);
   const { phase, isLoading } = lesson;
   const isOpen = phase !== 'playing' && hasOpenTask(lesson);
+  const goLabel = phase === 'asking' && ask !== undefined ? (ask.go ?? 'See what happens') : 'Next';
   const skipLabel = task === undefined ? 'Skip' : 'Show the result';
   return (
     <Button
@@ -184,11 +185,7 @@ function MainButton({ lesson, narration: { ask, task } }: Omit<StepContentProps,
       onClick={continueLesson}
       title="→"
     >
-      {phase === 'playing'
-        ? skipLabel
-        : phase === 'asking' && ask !== undefined
-          ? (ask.go ?? 'See what happens')
-          : 'Next'}
+      {phase === 'playing' ? skipLabel : goLabel}
     </Button>
   );
 }

@@ -2,6 +2,7 @@
 
 import { sum } from 'd3';
 import { useState } from 'react';
+import { controlValue } from '../../../../course/lessons/task-schema';
 import { quorumOptionsText } from '../../../../trace/text/shared-text';
 import { shortValue, valuesOfKey } from '../../../../trace/text/short-value';
 import { lazyComponent } from '../../../browser/lazy-component';
@@ -12,13 +13,13 @@ import { countText } from '../../../format/numbers';
 import { summarizeSettings } from '../../../format/settings-summary';
 import { verdictOf } from '../../../selectors/request-summary';
 import { type ActiveLesson, visibleComparisonRuns } from '../../../session/active-lesson';
-import { currentAttempt } from '../../../session/lesson-attempt';
+import { currentAttempt, makeMove } from '../../../session/lesson-attempt';
 import { MainDiagram } from '../../../session/use-screen';
 import { LESSON_STAGE_NAMES, type Scene } from '../../../state/lesson-scene';
 import { labOf, runName, useRuns } from '../../../state/runs';
 import { parseStage, useUiStore } from '../../../state/ui-store';
 import { MAX_STAMP_NODES, VersionStamp } from '../../../views/ring/cards/version-stamp';
-import { MovableTokenContext } from '../../../views/ring/scene/movable-token';
+import { type MovableToken, MovableTokenContext } from '../../../views/ring/scene/movable-token';
 import { StageView } from '../../../views/stage-view';
 import { RequestWaterfall } from '../../laboratory/request-details/request-waterfall';
 import { TONE_CLASSES } from '../../laboratory/request-details/tone-classes';
@@ -27,7 +28,6 @@ import { RequestHistory, requestValueText } from './request-history';
 import { StoredKeys } from './stored-keys';
 import { TapTargets } from './tap-targets';
 import { isTapControl } from './task-controls';
-import { useMovableToken } from './use-movable-token';
 
 const ReplicaRing = lazyComponent(async () => (await import('../problems/replica-ring')).ReplicaRing);
 const SystemPicture = lazyComponent(async () => (await import('./system-picture')).SystemPicture);
@@ -264,4 +264,23 @@ function LessonWaterfall({ hasEarlier }: { readonly hasEarlier: boolean }) {
       })}
     </div>
   );
+}
+
+/** Undefined if the current step has no such control. */
+function useMovableToken(lesson: ActiveLesson): MovableToken | undefined {
+  const [held, setHeld] = useState<{ readonly step: number; readonly position: number }>();
+  const { step, story } = lesson;
+  const control = story.steps[step]?.task?.controls.find(({ type }) => type === 'token');
+  if (control === undefined) return undefined;
+
+  const heldAt = held?.step === step ? held.position : undefined;
+  return {
+    node: String(control.options[0]?.value),
+    position: heldAt ?? Number(controlValue(control, currentAttempt(lesson).moves)),
+    onMove: (position) => setHeld({ step, position }),
+    onRelease() {
+      if (heldAt !== undefined) makeMove({ [control.name]: heldAt });
+      setHeld(undefined);
+    },
+  };
 }

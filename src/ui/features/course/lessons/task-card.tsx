@@ -1,6 +1,6 @@
 // The text of a step in which the learner acts: the prompt, the verdict on their run, and hints.
 
-import { Check, Circle } from 'lucide-react';
+import { Check } from 'lucide-react';
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { NarratedTask } from '../../../../course/lessons/narrate-task';
 import type { ActiveLesson } from '../../../session/active-lesson';
@@ -68,13 +68,7 @@ export function TaskCard({ lesson, task, hintCount, children }: TaskCardProps) {
   );
 }
 
-function BriefList({
-  briefs,
-  met,
-}: {
-  readonly briefs: NarratedTask['briefs'];
-  readonly met: readonly boolean[] | undefined;
-}) {
+function BriefList({ briefs, met }: Pick<NarratedTask, 'briefs'> & { readonly met: readonly boolean[] | undefined }) {
   if (briefs === undefined) return null;
 
   return (
@@ -82,11 +76,7 @@ function BriefList({
       {briefs.map(({ title, text }, i) => (
         <li key={title} className="grid grid-cols-[1.5em_1fr]">
           <span>
-            {met === undefined ? (
-              <Circle aria-hidden size="1em" className="inline text-ink-2" />
-            ) : (
-              <LimitMark isMet={met[i] === true} />
-            )}
+            <LimitMark isMet={met?.[i]} />
           </span>
           <span>
             <strong className="font-semibold">{title}:</strong> {text}

@@ -6,7 +6,7 @@ import { useState } from 'react';
 import type { NarratedControl, NarratedTask } from '../../../../course/lessons/narrate-task';
 import { type ControlValue, controlValue, type Move } from '../../../../course/lessons/task-schema';
 import { Button } from '../../../components/button';
-import { Input, Select } from '../../../components/fields';
+import { Checkbox, Input, Select } from '../../../components/fields';
 import { useLab } from '../../../context/lab-context';
 import type { ActiveLesson } from '../../../session/active-lesson';
 import { currentAttempt, makeMove, startOver } from '../../../session/lesson-attempt';
@@ -267,18 +267,14 @@ function SubmittedControl({ control: { type, name, label, options, go }, value, 
         />
       ) : (
         options.map((option) => (
-          <label
+          <Checkbox
             key={option.label}
-            className="flex min-h-9 items-center gap-1.5 rounded-md border border-field-line px-2.5 max-sm:min-h-11"
+            className="min-h-9 gap-1.5 rounded-md border border-field-line px-2.5 max-sm:min-h-11"
+            checked={chosen.includes(option.value)}
+            onChange={() => toggle(option.value)}
           >
-            <input
-              type="checkbox"
-              className="accent-accent"
-              checked={chosen.includes(option.value)}
-              onChange={() => toggle(option.value)}
-            />
             {option.label}
-          </label>
+          </Checkbox>
         ))
       )}
       <Button type="submit" look="primary" aria-disabled={disabled} className={`${BUTTON} ${FADED}`}>

@@ -94,21 +94,11 @@ const DRAWINGS: Readonly<Record<ChapterName, readonly ReactNode[]>> = {
   'merkle-trees': [
     line('M80 16L44 48M26 80L44 48L62 80M116 48L134 80'),
     line('M80 16L116 48L98 80', 'warn'),
-    ...(
-      [
-        [80, 16],
-        [116, 48],
-        [98, 80],
-      ] as const
-    ).map(([x, y]) => box(x, y, 24, '≠', 'warn')),
-    ...(
-      [
-        [44, 48],
-        [26, 80],
-        [62, 80],
-        [134, 80],
-      ] as const
-    ).map(([x, y]) => box(x, y, 24, '=', 'ok')),
+    box(80, 16, 24, '≠', 'warn'),
+    box(116, 48, 24, '≠', 'warn'),
+    box(98, 80, 24, '≠', 'warn'),
+    box(44, 48, 24, '=', 'ok'),
+    ...[26, 62, 134].map((x) => box(x, 80, 24, '=', 'ok')),
   ],
   'write-path': [
     line('M12 46H148'),

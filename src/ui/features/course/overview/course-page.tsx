@@ -8,11 +8,9 @@ import { currentHash, onHashChange } from '../../../browser/address';
 import { saveJson } from '../../../browser/download';
 import { lazyComponent } from '../../../browser/lazy-component';
 import { withErrorToast } from '../../../browser/toast';
-import { usePageTitle } from '../../../browser/use-page-title';
-import { useRemovePlaceholder } from '../../../browser/use-remove-shell';
 import { Button } from '../../../components/button';
 import { FileButton } from '../../../components/fields';
-import { Logo } from '../../../components/logo';
+import { PageHeader } from '../../../components/page-header';
 import { countText } from '../../../format/numbers';
 import {
   importProgress,
@@ -38,8 +36,6 @@ import { Review } from '../lessons/review';
 import { CoursePath } from './course-path';
 
 export function CoursePage() {
-  useRemovePlaceholder();
-  usePageTitle('Lessons');
   useEffect(syncProgressAcrossTabs, []);
   // Restore progress from the saved solutions, because a killed browser can lose recent localStorage writes.
   useEffect(() => {
@@ -58,10 +54,7 @@ export function CoursePage() {
 
   return (
     <div className="h-full overflow-auto bg-stage">
-      <header className="flex min-h-13 flex-wrap items-center gap-x-3 border-b border-line bg-bg px-4 py-1.5">
-        <a href={CLUSTER_ROUTE} title="To the cluster">
-          <Logo />
-        </a>
+      <PageHeader title="Lessons" className="min-h-13 flex-wrap gap-x-3">
         <a href={COURSE_ROUTE} aria-current="page" className="font-medium text-ink-2">
           lessons
         </a>
@@ -69,7 +62,7 @@ export function CoursePage() {
           {navLink(CLUSTER_ROUTE, 'Write your own', () => openAfterNavigation('make-lesson'))}
         </span>
         <ProgressFileControls done={doneCount} of={CHAPTERS.length} />
-      </header>
+      </PageHeader>
       <main className="mx-auto max-w-6xl px-5 pt-8 pb-12">
         <h1 className="text-2xl font-semibold tracking-tight">How a distributed key-value store works</h1>
         <p className="mt-1 text-[0.9375rem] text-ink-2">

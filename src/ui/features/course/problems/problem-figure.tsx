@@ -1,6 +1,8 @@
 // Draws the givens of a problem.
+
 import { assertUnreachable } from '../../../../base/assert';
 import type { Figure, TreeFigure } from '../../../../course/problems/problem';
+import { TableHead } from '../../../components/table-head';
 import { ProblemRing } from './problem-ring';
 
 interface ProblemFigureProps {
@@ -49,15 +51,10 @@ export function ProblemFigure({ figure, ...props }: ProblemFigureProps) {
           {figure.tables.map(({ title, columns, rows }) => (
             <table key={title} className="text-left tabular-nums">
               <caption className="pb-1.5 text-left font-semibold">{title}</caption>
-              <thead>
-                <tr className="text-xs text-ink-2 md:text-sm">
-                  {columns.map((column) => (
-                    <th key={column} className="border border-line bg-panel px-1.5 py-1.5 font-medium md:px-4">
-                      {column}
-                    </th>
-                  ))}
-                </tr>
-              </thead>
+              <TableHead
+                names={columns}
+                className="text-xs text-ink-2 *:border *:border-line *:bg-panel *:p-1.5 *:font-medium md:text-sm md:*:px-4"
+              />
               <tbody>
                 {rows.map((row) => (
                   <tr key={row[0]}>

@@ -93,6 +93,12 @@ function WorksheetPage({ kind, source }: Practice) {
 
 const LINK_CLASS = 'rounded-sm text-accent hover:underline';
 
+const linkButton = (text: string, onClick: () => void) => (
+  <button type="button" className={LINK_CLASS} onClick={onClick}>
+    {text}
+  </button>
+);
+
 function PracticePage({ kind, problem, source, hash }: Practice & { readonly hash: string }) {
   const [draft, setDraft] = useDraftAnswers(hash);
   const [edited, setEdited] = useState<ProblemSource>();
@@ -131,21 +137,10 @@ function PracticePage({ kind, problem, source, hash }: Practice & { readonly has
           </>
         }
       >
-        {kind.fields.length > 0 && (
-          <button
-            type="button"
-            className={LINK_CLASS}
-            onClick={() => setEdited({ ...source, numbers: texts ?? kind.textsOf(seed) })}
-          >
-            Use my own numbers
-          </button>
-        )}
-        <button type="button" className={LINK_CLASS} onClick={() => setEdited(source)}>
-          Edit parts and wording
-        </button>
-        <button type="button" className={LINK_CLASS} onClick={() => setSavingFigure(true)}>
-          Save the figure
-        </button>
+        {kind.fields.length > 0 &&
+          linkButton('Use my own numbers', () => setEdited({ ...source, numbers: texts ?? kind.textsOf(seed) }))}
+        {linkButton('Edit parts and wording', () => setEdited(source))}
+        {linkButton('Save the figure', () => setSavingFigure(true))}
         <a href={problemRoute(kind.name, { ...addressFields(kind, source), print: '1' })} className={LINK_CLASS}>
           Print a worksheet
         </a>
@@ -154,15 +149,9 @@ function PracticePage({ kind, problem, source, hash }: Practice & { readonly has
             {title}
           </a>
         ))}
-        {texts !== undefined && !draft.isChecked && (
-          <button
-            type="button"
-            className={LINK_CLASS}
-            onClick={() => setDraft({ typed: answerKey(problem), isChecked: true })}
-          >
-            Show the answer
-          </button>
-        )}
+        {texts !== undefined &&
+          !draft.isChecked &&
+          linkButton('Show the answer', () => setDraft({ typed: answerKey(problem), isChecked: true }))}
       </ProblemSheet>
       {edited !== undefined && (
         <ProblemDialog

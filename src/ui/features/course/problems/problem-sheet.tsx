@@ -9,10 +9,9 @@ import { textAfterTap } from '../../../../course/problems/taps';
 import { encodeLessonLink } from '../../../../lab/runs/run-link';
 import { currentHash, navigate } from '../../../browser/address';
 import { withErrorToast } from '../../../browser/toast';
-import { usePageTitle } from '../../../browser/use-page-title';
 import { Button } from '../../../components/button';
-import { Logo } from '../../../components/logo';
-import { CLUSTER_ROUTE, withBackRoute } from '../../../state/routes';
+import { PageHeader } from '../../../components/page-header';
+import { withBackRoute } from '../../../state/routes';
 import { AnswerField } from './answer-field';
 import { MarkedAnswer } from './marked-answer';
 import { ProblemFigure } from './problem-figure';
@@ -46,13 +45,9 @@ interface ProblemSheetProps extends ProblemBodyProps {
 
 export function ProblemSheet({ origin, status, ...props }: ProblemSheetProps) {
   const { kind } = props;
-  usePageTitle(`Problem: ${kind.title}`);
   return (
     <div data-problem={kind.name} className="flex h-full flex-col bg-bg">
-      <header className="flex min-h-12 shrink-0 items-center gap-x-4 border-b border-line px-4 py-1.5">
-        <a href={CLUSTER_ROUTE} title="To the cluster">
-          <Logo />
-        </a>
+      <PageHeader title={`Problem: ${kind.title}`} className="min-h-12 gap-x-4">
         <p className="min-w-0 flex-1 text-ink-2">
           <a href={origin.hash} className="underline decoration-line-strong underline-offset-2">
             {origin.label}
@@ -60,7 +55,7 @@ export function ProblemSheet({ origin, status, ...props }: ProblemSheetProps) {
           · {kind.title}
         </p>
         <p className="shrink-0 text-ink-2">{status}</p>
-      </header>
+      </PageHeader>
       <main className="relative min-h-0 flex-1 overflow-auto break-words [container-type:size]">
         <ProblemBody {...props} />
       </main>
@@ -206,14 +201,8 @@ function Feedback({ kind, problem, typed, next, watch: look }: ProblemBodyProps)
   );
 }
 
-interface RecordedAnswersProps {
-  readonly problem: Problem;
-  readonly typed: readonly string[];
-  readonly next: ReactNode;
-}
-
 /** A student's committed answers to a problem whose right answers the teacher withholds. */
-function RecordedAnswers({ problem, typed, next }: RecordedAnswersProps) {
+function RecordedAnswers({ problem, typed, next }: ProblemBodyProps) {
   const status = useRef<HTMLParagraphElement>(null);
   useEffect(() => status.current?.focus(), []);
 

@@ -96,12 +96,10 @@ function AssignmentOverview({ hash }: { readonly hash: string }) {
         <form onSubmit={startAssignment} className={PANEL_CLASS}>
           <div className="flex flex-wrap gap-3">
             <Field label="Your name">
-              {(props) => <Input {...props} {...input} name="name" autoComplete="name" defaultValue={student?.name} />}
+              <Input {...input} name="name" autoComplete="name" defaultValue={student?.name} />
             </Field>
             <Field label="Student id">
-              {(props) => (
-                <Input {...props} {...input} name="student" autoCapitalize="none" defaultValue={student?.id} />
-              )}
+              <Input {...input} name="student" autoCapitalize="none" defaultValue={student?.id} />
             </Field>
           </div>
           <p className="text-ink-2">
@@ -162,11 +160,8 @@ function AssignmentProgress({ assignment, student }: { readonly assignment: Assi
       markSaved(assignment.id, workHashes(latest));
       setWork(latest);
     });
-    saveTextFile(
-      submissionText(assignment, student, latest, Date.now()),
-      `${title} ${student.name} submission`,
-      'json',
-    );
+    const text = submissionText(assignment, student, latest, Date.now());
+    saveTextFile(text, `${title} ${student.name} submission`, 'json');
   };
 
   return (

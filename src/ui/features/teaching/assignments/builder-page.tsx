@@ -3,7 +3,7 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
 import { tryParseJson } from '../../../../base/text/json-text';
-import { problemOfRound } from '../../../../course/assignments/assigned-problem';
+import { allowedTries, problemOfRound, withholdsAnswers } from '../../../../course/assignments/assigned-problem';
 import {
   type Assignment,
   CATALOGUE,
@@ -12,6 +12,8 @@ import {
   type Item,
   itemKey,
   type LessonItem,
+  MAX_TRIES,
+  type ProblemItem,
   sumPoints,
 } from '../../../../course/assignments/assignment';
 import { assignmentLink, assignmentText, parseAssignment } from '../../../../course/assignments/assignment-file';
@@ -20,6 +22,9 @@ import { hasTasks } from '../../../../course/assignments/lesson-grade';
 import { getExercise } from '../../../../course/content/exercises';
 import { settingsOf } from '../../../../course/grading/task';
 import { parseLesson } from '../../../../course/lessons/lesson';
+import { getProblemVersion, PROBLEM_KINDS } from '../../../../course/problems/kinds/index';
+import type { ProblemKind } from '../../../../course/problems/problem';
+import type { ProblemSource } from '../../../../course/problems/problem-address';
 import { pageUrl } from '../../../browser/address';
 import { scrollIntoViewRef } from '../../../browser/reveal';
 import { openTextFile, saveTextFile } from '../../../browser/text-files';
@@ -28,6 +33,7 @@ import { Checkbox, FileButton, Input, Select } from '../../../components/fields'
 import { IconButton } from '../../../components/icon-button';
 import { clearTaskSource, useTaskSource } from '../../../state/design-task-source';
 import { GRADING_ROUTE } from '../../../state/routes';
+import { ProblemDialog } from '../../course/problems/problem-dialog';
 import { Worksheet } from '../../course/problems/worksheet';
 import { LinkField } from '../../laboratory/sharing/link-field';
 import { localhostWarning } from '../../laboratory/sharing/run-names-and-links';
@@ -35,8 +41,6 @@ import { DesignTaskDialog } from '../design-tasks/design-task-dialog';
 import { CustomExerciseDialog } from './custom-exercise-dialog';
 import { addItem, changeDraft, randomId, replaceDraft, useDraft } from './draft';
 import { Field, HEADING_CLASS, LINK_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
-import { ProblemPicker } from './problem-picker';
-import { ProblemSettings } from './problem-settings';
 import { useVerification } from './use-verification';
 
 const HINT_POLICIES = { all: 'All hints', 'all-but-last': 'All but the last hint', none: 'No hints' };
@@ -84,19 +88,14 @@ export function BuilderPage() {
       <section className={PANEL_CLASS}>
         <div className="flex flex-wrap gap-3">
           <Field label="Title, as in your gradebook">
-            {(props) => (
-              <Input {...props} maxLength={120} value={title} onChange={(typed) => changeDraft({ title: typed })} />
-            )}
+            <Input maxLength={120} value={title} onChange={(typed) => changeDraft({ title: typed })} />
           </Field>
           <Field label="Hint policy">
-            {(props) => (
-              <Select
-                {...props}
-                value={hints}
-                options={Object.entries(HINT_POLICIES)}
-                onChange={(policy) => changeDraft({ hints: policy as Assignment['hints'] })}
-              />
-            )}
+            <Select
+              value={hints}
+              options={Object.entries(HINT_POLICIES)}
+              onChange={(policy) => changeDraft({ hints: policy as Assignment['hints'] })}
+            />
           </Field>
         </div>
         <div>
@@ -305,5 +304,95 @@ function AssignmentWorksheet({ assignment, onBack }: AssignmentWorksheetProps) {
       origin="assignment"
       onBack={onBack}
     />
+  );
+}
+
+function addProblem({ name: problem, version }: ProblemKind, fields: Omit<ProblemSource, 'seed'> = {}): void {
+  const taken = useDraft.getState().items.flatMap(({ kind, name }) => (kind === 'problem' ? name : []));
+  let name = problem;
+  for (let number = 2; taken.includes(name); number++) name = `${problem}-${number}`;
+  addItem({ kind: 'problem', name, points: 1, problem, version, ...fields });
+}
+
+function ProblemPicker() {
+  const [edited, setEdited] = useState<ProblemKind>();
+  return (
+    <details>
+      <summary className="cursor-pointer py-1 font-medium">Problems</summary>
+      <ul>
+        {PROBLEM_KINDS.map((kind) => (
+          <li key={kind.name} className="flex flex-wrap items-center gap-x-3 py-1">
+            <span className="w-56">{kind.title}</span>
+            <Button size="small" aria-label={`Add ${kind.title}`} onClick={() => addProblem(kind)}>
+              Add
+            </Button>
+            {kind.fields.length > 0 && (
+              <Button look="link" aria-label={`Use my own numbers for ${kind.title}`} onClick={() => setEdited(kind)}>
+                Use my own numbers
+              </Button>
+            )}
+          </li>
+        ))}
+      </ul>
+      {edited !== undefined && (
+        <ProblemDialog
+          kind={edited}
+          initial={{ seed: 1, numbers: edited.textsOf(1) }}
+          action="Add problem"
+          onSubmit={({ seed: _, ...fields }) => addProblem(edited, fields)}
+          onClose={() => setEdited(undefined)}
+        />
+      )}
+    </details>
+  );
+}
+
+const UNLIMITED = 'Unlimited';
+const TRY_COUNTS = Array.from({ length: MAX_TRIES }, (_, i) => String(i + 1));
+
+interface ProblemSettingsProps {
+  readonly item: ProblemItem;
+  readonly onChange: (item: ProblemItem) => void;
+}
+
+function ProblemSettings({ item, onChange }: ProblemSettingsProps) {
+  const [isEditing, setEditing] = useState(false);
+  const tries = allowedTries(item);
+  const isGenerated = item.numbers === undefined;
+
+  return (
+    <div className="flex basis-full flex-wrap items-center gap-x-3 gap-y-1.5">
+      <span className="flex items-center gap-1.5">
+        Tries
+        <Select
+          aria-label="Tries"
+          value={Number.isFinite(tries) ? tries : UNLIMITED}
+          options={isGenerated ? [UNLIMITED, ...TRY_COUNTS] : TRY_COUNTS}
+          onChange={(chosen) => onChange({ ...item, tries: chosen === UNLIMITED ? undefined : Number(chosen) })}
+        />
+      </span>
+      <span className="flex items-center gap-1.5">
+        Answers
+        <Select
+          aria-label="Answers"
+          value={withholdsAnswers(item) ? 'withheld' : 'shown'}
+          options={[
+            ['shown', isGenerated || tries === 1 ? 'Shown at once' : 'Shown after the last try'],
+            ['withheld', 'Withheld'],
+          ]}
+          onChange={(chosen) => onChange({ ...item, answers: chosen === 'shown' ? 'shown' : 'withheld' })}
+        />
+      </span>
+      <Button onClick={() => setEditing(true)}>Edit {isGenerated ? '' : 'numbers, '}parts and wording…</Button>
+      {isEditing && (
+        <ProblemDialog
+          kind={getProblemVersion(item.problem, item.version)}
+          initial={{ ...item, seed: 1 }}
+          action="Save problem"
+          onSubmit={({ numbers, parts, wording, anyOrder }) => onChange({ ...item, numbers, parts, wording, anyOrder })}
+          onClose={() => setEditing(false)}
+        />
+      )}
+    </div>
   );
 }

@@ -139,33 +139,29 @@ function CustomExerciseForm({ run, onAdded }: { readonly run: Run; readonly onAd
   return (
     <form onSubmit={submit} className="grid gap-x-6 gap-y-3 sm:grid-cols-[minmax(0,1fr)_auto]">
       <div className="space-y-3">
-        <Field label="Exercise title">{(props) => <Input {...props} name="title" required maxLength={80} />}</Field>
+        <Field label="Exercise title">
+          <Input name="title" required maxLength={80} />
+        </Field>
         <Field label="Goal, as students read it">
-          {(props) => <TextArea {...props} name="goal" required maxLength={600} />}
+          <TextArea name="goal" required maxLength={600} />
         </Field>
         <Field label="First command of your solution (earlier ones are the setup)">
-          {(props) => <Select {...props} name="start" options={solutionStartOptions(run)} />}
+          <Select name="start" options={solutionStartOptions(run)} />
         </Field>
         <Field label="Check the goal with">
-          {(props) => (
-            <Select {...props} name="check" options={CHECKS} onChange={(check) => setFormula(check === '')} />
-          )}
+          <Select name="check" options={CHECKS} onChange={(check) => setFormula(check === '')} />
         </Field>
         {isFormula && (
           <Field label="Formula">
-            {(props) => (
-              <Input
-                {...props}
-                name="formula"
-                required
-                maxLength={600}
-                placeholder="HintStored(key = 'cart:alice').count >= 2"
-              />
-            )}
+            <Input name="formula" required maxLength={600} placeholder="HintStored(key = 'cart:alice').count >= 2" />
           </Field>
         )}
-        <Field label="Up to three hints, one per line">{(props) => <TextArea {...props} name="hints" />}</Field>
-        <Field label="Variants">{(props) => <Select {...props} name="key" options={variantKeyOptions(run)} />}</Field>
+        <Field label="Up to three hints, one per line">
+          <TextArea name="hints" />
+        </Field>
+        <Field label="Variants">
+          <Select name="key" options={variantKeyOptions(run)} />
+        </Field>
       </div>
       <div>
         <CheckboxGroup

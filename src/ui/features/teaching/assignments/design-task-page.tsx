@@ -1,6 +1,5 @@
 // A student's page for a design task: they choose settings, run them, and see which limits the design meets.
 
-import { Circle } from 'lucide-react';
 import { type FormEvent, useEffect, useMemo, useState } from 'react';
 import type { Scenario } from '../../../../analysis/comparison/comparison';
 import { isSame } from '../../../../analysis/comparison/designs';
@@ -170,11 +169,7 @@ function LimitRow({ limit, result, run, cause }: LimitRowProps) {
   return (
     <li className="grid grid-cols-[1.5rem_1fr_auto] gap-x-1 py-2">
       <span className="row-span-2">
-        {result === undefined ? (
-          <Circle aria-hidden size="1.15em" className="inline text-ink-2" />
-        ) : (
-          <LimitMark {...result} />
-        )}
+        <LimitMark isMet={result?.isMet} />
       </span>
       <span className="font-medium">{limitText(limit)}</span>
       <span className={`max-w-56 text-right tabular-nums ${result?.isMet === false ? 'font-semibold text-bad' : ''}`}>

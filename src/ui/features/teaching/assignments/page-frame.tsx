@@ -1,10 +1,8 @@
 // The frame of the assignment and grading pages.
 
-import { type DragEvent, type ReactNode, useId } from 'react';
-import { usePageTitle } from '../../../browser/use-page-title';
-import { useRemovePlaceholder } from '../../../browser/use-remove-shell';
-import { Logo } from '../../../components/logo';
-import { CLUSTER_ROUTE, COURSE_ROUTE } from '../../../state/routes';
+import { cloneElement, type DragEvent, type ReactElement, type ReactNode, useId } from 'react';
+import { PageHeader } from '../../../components/page-header';
+import { COURSE_ROUTE } from '../../../state/routes';
 
 export const PANEL_CLASS = 'space-y-3 rounded-xl border border-line bg-panel p-4';
 export const HEADING_CLASS = 'text-[0.9375rem] font-semibold';
@@ -18,8 +16,6 @@ interface PageFrameProps {
 }
 
 export function PageFrame({ title, onDrop, children }: PageFrameProps) {
-  useRemovePlaceholder();
-  usePageTitle(title);
   const interceptFileDrag = (event: DragEvent): void => {
     if (onDrop === undefined || !event.dataTransfer.types.includes('Files')) return;
     event.preventDefault();
@@ -29,14 +25,11 @@ export function PageFrame({ title, onDrop, children }: PageFrameProps) {
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: each page also has buttons that choose files
     <div className="relative h-full overflow-auto bg-stage" onDragOver={interceptFileDrag} onDrop={interceptFileDrag}>
-      <header className="flex min-h-13 items-center gap-x-3 border-b border-line bg-bg px-4 py-1.5">
-        <a href={CLUSTER_ROUTE} title="To the cluster">
-          <Logo />
-        </a>
+      <PageHeader title={title} className="min-h-13 gap-x-3">
         <a href={COURSE_ROUTE} className="font-medium text-ink-2">
           lessons
         </a>
-      </header>
+      </PageHeader>
       <main className="mx-auto max-w-4xl space-y-4 px-4 pt-8 pb-12 break-words">
         <h1 className="text-2xl font-semibold tracking-tight">{title}</h1>
         {children}
@@ -47,7 +40,8 @@ export function PageFrame({ title, onDrop, children }: PageFrameProps) {
 
 interface FieldProps {
   readonly label: string;
-  readonly children: (props: { readonly id: string; readonly className: string }) => ReactNode;
+  /** An input, a text area or a select. */
+  readonly children: ReactElement<{ readonly id: string; readonly className: string }>;
 }
 
 export function Field({ label, children }: FieldProps) {
@@ -57,7 +51,7 @@ export function Field({ label, children }: FieldProps) {
       <label htmlFor={id} className="mb-1 block">
         {label}
       </label>
-      {children({ id, className: 'min-h-8 py-1.5' })}
+      {cloneElement(children, { id, className: 'min-h-8 py-1.5' })}
     </div>
   );
 }

@@ -1,7 +1,6 @@
 // Moves a student's work between this browser's stores and a submission file.
 
-import { hexOf, utf8 } from '../../../../base/bytes';
-import { sha256Of } from '../../../../base/sha256';
+import { textDigest } from '../../../../base/sha256';
 import { type Assignment, currentItemName, type Item, itemKey } from '../../../../course/assignments/assignment';
 import { assignmentLink, parseAssignmentLink } from '../../../../course/assignments/assignment-file';
 import { withChangedId } from '../../../../course/assignments/problem-tries';
@@ -27,7 +26,7 @@ export const workHashes = (work: Work): readonly string[] =>
         answer && [answer.choice, answer.commands, answer.source ?? answer.answers ?? answer.choices ?? answer.task],
     );
     const reason = attempt?.reason ? [attempt.reason] : [];
-    return hexOf(sha256Of(utf8(JSON.stringify([key, answers, ...reason])))).slice(0, 16);
+    return textDigest(JSON.stringify([key, answers, ...reason])).slice(0, 16);
   });
 
 /** Records which work is in a submission file. */

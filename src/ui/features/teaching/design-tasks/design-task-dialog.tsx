@@ -75,13 +75,11 @@ function newTask(source: Comparison): DesignTask {
   };
 }
 
-function ScenarioPicker({
-  onPick,
-  onClose,
-}: {
+interface ScenarioPickerProps extends Pick<DesignTaskDialogProps, 'onClose'> {
   readonly onPick: (task: DesignTask) => void;
-  readonly onClose: () => void;
-}) {
+}
+
+function ScenarioPicker({ onPick, onClose }: ScenarioPickerProps) {
   const [ready] = useState(readyTasks);
   const pick = (scenario: Scenario, about?: string) => onPick(newTask({ scenario, designs: [], about }));
 

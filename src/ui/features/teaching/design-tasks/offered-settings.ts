@@ -91,14 +91,9 @@ export function initialSettings(comparison: Comparison): TaskSetting[] {
 
     const values = designs
       .map((design) => settingValue(design, number.name))
-      .filter((each) => typeof each === 'number');
-    return {
-      label,
-      options: numberOptions(
-        number,
-        values.sort((a, b) => a - b),
-      ),
-    };
+      .filter((each) => typeof each === 'number')
+      .sort((a, b) => a - b);
+    return { label, options: numberOptions(number, values) };
   }).filter(({ options }) => options.length > 1);
   if (differing.length > 0) return differing.slice(0, MAX_SETTINGS);
 

@@ -3,13 +3,7 @@
 import { useState } from 'react';
 import { type Assignment, type Item, sumPoints } from '../../../../course/assignments/assignment';
 import type { MarkedTry, ProblemGrade } from '../../../../course/assignments/problem-tries';
-import {
-  type Choices,
-  choicesText,
-  type DesignTask,
-  designOf,
-  validateDesignTask,
-} from '../../../../course/design/design-task';
+import { choicesText, designOf, validateDesignTask } from '../../../../course/design/design-task';
 import { runFromResultFile } from '../../../../course/grading/grading-job';
 import { unbroken } from '../../../../course/problems/answers';
 import { answerRows, answersText, tryHeading } from '../../../../interop/gradebook/answers-report';
@@ -99,31 +93,27 @@ async function showStudentRun(student: StudentGrade, { title, result = '', seed 
   });
 }
 
-/** Opens the design in Compare, on the seed that decided its grade. */
-function showStudentDesign(student: StudentGrade, task: DesignTask, choices: Choices, seed: number): void {
-  const scenario = validateDesignTask(task);
-  const design = { ...designOf(task, scenario, choices), name: 'Submitted design' };
-  openComparison({
-    title: `The design of ${studentLabel(student)}`.slice(0, 200),
-    about: `Seed ${seed} decided the grade. The student chose ${choicesText(task, choices)}.`.slice(0, 400),
-    scenario: { ...scenario, seed },
-    designs: [design],
-  });
-}
-
-function DesignLink({
-  student,
-  item,
-  grade,
-}: {
+interface DesignLinkProps {
   readonly student: StudentGrade;
   readonly item: Item | undefined;
   readonly grade: ItemGrade;
-}) {
-  const { choices, seed } = grade;
+}
+
+/** Opens the student's design in Compare, on the seed that decided its grade. */
+function DesignLink({ student, item, grade: { choices, seed } }: DesignLinkProps) {
   if (item?.kind !== 'design' || choices === undefined || seed === undefined) return null;
+
+  const showDesign = (): void => {
+    const scenario = validateDesignTask(item.task);
+    openComparison({
+      title: `The design of ${studentLabel(student)}`.slice(0, 200),
+      about: `Seed ${seed} decided the grade. The student chose ${choicesText(item.task, choices)}.`.slice(0, 400),
+      scenario: { ...scenario, seed },
+      designs: [{ ...designOf(item.task, scenario, choices), name: 'Submitted design' }],
+    });
+  };
   return (
-    <Button look="link" onClick={() => showStudentDesign(student, item.task, choices, seed)}>
+    <Button look="link" onClick={showDesign}>
       Open in Compare
     </Button>
   );

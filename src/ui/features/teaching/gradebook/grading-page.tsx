@@ -105,16 +105,9 @@ function GradeSheetPanel({ name, content, gradebook }: SheetPanelProps) {
       </h2>
       <div className="flex flex-wrap items-end gap-3">
         <Field label="Grade column">
-          {(props) => (
-            <Select
-              {...props}
-              value={heading}
-              options={[...new Set(content.headings)].filter(Boolean)}
-              onChange={setChosen}
-            >
-              <option value="" disabled />
-            </Select>
-          )}
+          <Select value={heading} options={[...new Set(content.headings)].filter(Boolean)} onChange={setChosen}>
+            <option value="" disabled />
+          </Select>
         </Field>
         <Button
           look="primary"

@@ -1,13 +1,13 @@
 // The teacher's draft lesson. It is kept in localStorage, and shared by the browser's tabs.
 
 import { create } from 'zustand';
+import { textDigest } from '../../../../base/sha256';
 import {
   type Draft,
   draftFromFile,
   draftFromRun,
   draftSchema,
   sourceOf,
-  textDigest,
   withNewActions,
 } from '../../../../course/lessons/editing/draft';
 import { withoutUnsentSelections } from '../../../../course/lessons/editing/step-edits';

@@ -1,6 +1,6 @@
 // Opens the lesson editor on the displayed lesson, or on the draft with the displayed run's new actions.
 
-import { useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { thrownMessage } from '../../../../base/lab-error';
 import { commandsOf, type Draft, sourceOf } from '../../../../course/lessons/editing/draft';
 import type { Recording } from '../../../../course/lessons/lesson-from-run';
@@ -31,12 +31,12 @@ export function LessonEditorDialog({ onClose }: { readonly onClose: () => void }
   const opened = useOpenedDraft();
   const { draft, replacement } = useDraft();
 
-  if (opened === undefined)
-    return (
-      <DialogFrame title="Lesson editor" wide onClose={onClose}>
-        <p className="text-ink-2">Preparing the draft…</p>
-      </DialogFrame>
-    );
+  const frame = (content: ReactNode) => (
+    <DialogFrame title="Lesson editor" wide onClose={onClose}>
+      {content}
+    </DialogFrame>
+  );
+  if (opened === undefined) return frame(<p className="text-ink-2">Preparing the draft…</p>);
 
   const note = opened.error ?? (draft && opened.recording && runNote(draft, opened.recording));
   const header = (
@@ -46,12 +46,7 @@ export function LessonEditorDialog({ onClose }: { readonly onClose: () => void }
     </>
   );
 
-  if (draft === undefined)
-    return (
-      <DialogFrame title="Lesson editor" wide onClose={onClose}>
-        {header}
-      </DialogFrame>
-    );
+  if (draft === undefined) return frame(header);
   if (replacement !== undefined) return <ReplaceDialog draft={draft} replacement={replacement} />;
   return <LessonEditor draft={draft} header={header} onClose={onClose} />;
 }

@@ -1,7 +1,8 @@
 // The form that edits a draft lesson. Only a lesson without mistakes can be previewed or shared.
 
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { type Draft, textDigest, withSource } from '../../../../course/lessons/editing/draft';
+import { textDigest } from '../../../../base/sha256';
+import { type Draft, withSource } from '../../../../course/lessons/editing/draft';
 import { type LessonTextField, withLessonText } from '../../../../course/lessons/editing/text-edits';
 import type { Run } from '../../../../lab/runs/run-file';
 import { showError } from '../../../browser/toast';

@@ -1,5 +1,6 @@
 // The teacher's toolbar in a live class: the join code, the current activity's controls and moderation.
 
+import { sum } from 'd3';
 import { Check, EyeOff, QrCode, Snowflake, Users } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { assignedSideAndNode, CART_KEY } from '../../../../classroom/wire/cart';
@@ -203,8 +204,6 @@ interface LessonProps {
   readonly live: LiveClass;
   readonly lesson: ActiveLesson;
 }
-
-const sum = (counts: readonly number[]): number => counts.reduce((a, b) => a + b, 0);
 
 /** The class bar's controls during a lesson: send the step to students' phones, reveal the votes and play the step. */
 function LessonControls({ live, lesson }: LessonProps) {

@@ -10,19 +10,13 @@ export function buildLessonActivity(lesson: ActiveLesson, teacher: TeacherClient
   const { ask, task, problem, say = story.takeaway ?? '' } = story.steps[step] ?? {};
   const isOpenProblem = problem !== undefined && lesson.attempts.get(step)?.wasMet !== true;
   const text = task === undefined || (phase === 'finished' && task.verdict?.isMet) ? say : task.prompt;
-  const narration = isOpenProblem
-    ? 'Solve the problem on the screen.'
-    : ask === undefined
-      ? text
-      : phase === 'finished'
-        ? `${ask.because} ${say}`
-        : '';
+  const explanation = ask && (phase === 'finished' ? `${ask.because} ${say}` : '');
   return {
     kind: 'lesson',
     title: story.title,
     step: Math.min(step + 1, story.steps.length),
     steps: story.steps.length,
-    text: narration,
+    text: isOpenProblem ? 'Solve the problem on the screen.' : (explanation ?? text),
     name: hash === lessonRoute(story.name) ? story.name : undefined,
     poll: buildPoll(lesson, teacher),
   };

@@ -53,12 +53,8 @@ const whenMainLabOpens = (): Promise<ObservableLab> => waitFor(useRuns, () => us
 
 export async function executeOnMainCluster(student: Participant, request: CartRequest): Promise<RequestResult> {
   const lab = await whenMainLabOpens();
-  return executeCartRequest(
-    lab,
-    student.name,
-    assignedSideAndNode(student.number, studentPartitionSides(lab)).node,
-    request,
-  );
+  const { node } = assignedSideAndNode(student.number, studentPartitionSides(lab));
+  return executeCartRequest(lab, student.name, node, request);
 }
 
 let realTimeLab: ObservableLab | undefined;
