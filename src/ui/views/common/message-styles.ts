@@ -73,7 +73,7 @@ export const MESSAGE_STYLES: Readonly<Record<MessageKind, MessageStyle>> = {
 export function messageTone(type: MessageKind): 'ink2' | 'ok' | 'bad' | 'accent' {
   const { muted, shape } = MESSAGE_STYLES[type];
   if (muted) return 'ink2';
-  if (type.startsWith('Refuse')) return 'bad';
+  if (/^(Refuse|Reject)/.test(type)) return 'bad';
   // The result of a forwarded write can be a failure.
   return shape === 'check' && type !== 'ReportWrite' ? 'ok' : 'accent';
 }
