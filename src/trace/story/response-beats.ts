@@ -1,5 +1,6 @@
 // The beats for a request's response: its outcome, and why it was stale, made siblings or did not succeed.
 import type { NodeId } from '../../base/ids';
+import { isLoadRequest } from '../../base/load-request-ids';
 import { overloadedNodesOf, type UnmetCondition } from '../../base/reasons';
 import { covers, versionId } from '../events/causality';
 import { LAB, type SiblingSummary } from '../events/event';
@@ -8,6 +9,7 @@ import { isSameWrite } from '../facts/overwrite';
 import { diagnoseRead, findBackwardRead, revealsUnknownWrite } from '../facts/read-diagnosis';
 import { keyStateOf } from '../facts/replicas';
 import { fateOfVersion, sawOnlyDuplicate, survivesDelete } from '../facts/write-fate';
+import type { RequestView } from '../views/views';
 import { missOf } from './anomaly-text';
 import type { Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
@@ -94,9 +96,11 @@ function describeRead(request: StoryRequest, response: Response, facts: ClusterF
     return [{ statement, tone: 'success', nodes }, ...explainSiblings(key, siblings, facts, nodes)];
   }
 
+  const write = read && findOverlappingWrite(read, facts);
+  const overlap = write && ({ kind: 'read-overlaps-write', ...result, write: facts.name(key, write) } as const);
   if (valuesOf(response).length > 1) {
     const causes = [...explainSiblings(key, siblings, facts, nodes), ...explainFailedMerge(request)];
-    return [caution({ kind: 'read-siblings', ...result }, nodes), ...causes];
+    return [caution(overlap ?? { kind: 'read-siblings', ...result }, nodes), ...causes];
   }
 
   const [only] = valuesOf(response);
@@ -110,11 +114,24 @@ function describeRead(request: StoryRequest, response: Response, facts: ClusterF
   if (read !== undefined && fate !== undefined && revealsUnknownWrite(facts.view, read, fate.version))
     return [{ statement: { kind: 'read-reveals-write', ...result }, tone: 'neutral', nodes }];
 
+  if (overlap !== undefined) return [caution(overlap, nodes)];
+
   const differ = new Set(responseTexts(request).filter((text) => text !== undefined)).size > 1;
   const best = facts.settings?.conflicts === 'last-write-wins' ? 'latest-timestamp' : 'newest';
   const choice = differ && result.values.length > 0 ? best : undefined;
   const responses = { by: request.responders, stragglers: stragglersOf(response, facts), quorum };
   return [{ statement: { kind: 'read-returned', ...result, ...responses, choice }, tone: 'success', nodes }];
+}
+
+/** Returns a write that was in progress when the read began, and that the read did not return. */
+function findOverlappingWrite({ key, startedAt, siblings = [] }: RequestView, { view, settings }: ClusterFacts) {
+  if (settings?.conflicts === 'last-write-wins') return undefined; // its timestamp may have lost
+
+  return keyStateOf(view, key).siblings.find(({ id, request }) => {
+    const write = request && !isLoadRequest(request) && view.requests.recent.get(request);
+    const overlaps = write && write.startedAt < startedAt && (write.answeredAt ?? Number.POSITIVE_INFINITY) > startedAt;
+    return overlaps && !siblings.some(({ dot }) => versionId(dot) === id);
+  });
 }
 
 // A read that missed an acknowledged write is explained as stale instead.
@@ -203,7 +220,8 @@ export function explainReplacement(
   const concurrent = facts.names(key, others.length > MAX_NAMED_VERSIONS ? [] : others);
 
   const value = facts.name(key, minted);
-  return { kind: 'write-replaces', client, value, replaced, concurrent, seenIn: previous.op, isOwn };
+  const isOutdated = valuesOf(previous).every(({ dot }) => others.some((other) => covers(other.context, dot)));
+  return { kind: 'write-replaces', client, value, replaced, concurrent, seenIn: previous.op, isOwn, isOutdated };
 }
 
 function describeWrite(request: StoryRequest, response: Response, facts: ClusterFacts): [Sentence, ...Sentence[]] {

@@ -63,7 +63,7 @@ export const REQUEST_CHECKS: Checks<StatementOf<typeof REQUEST_WORDINGS>> = {
     waitsThatLong: m.eventsOf(node, 'RequestQueued').some((queued) => queued.waitUs === waitUs),
   }),
 
-  'write-replaces': ({ client, value, replaced, concurrent, seenIn, isOwn }, m) => {
+  'write-replaces': ({ client, value, replaced, concurrent, seenIn, isOwn, isOutdated }, m) => {
     const { created, attempt } = m.version(value) ?? {};
     const earlier = m.operations.filter(
       ({ op, key, endedAt, attempts }) =>
@@ -83,6 +83,12 @@ export const REQUEST_CHECKS: Checks<StatementOf<typeof REQUEST_WORDINGS>> = {
         const dot = m.version(other)?.created.dot;
         return dot !== undefined && !hasSeen(created?.context ?? [], dot);
       }),
+      wereAlreadyReplaced:
+        !isOutdated ||
+        replaced.every((old) => {
+          const dot = m.version(old)?.created.dot;
+          return m.versions.some((other) => dot && other.created !== created && hasSeen(other.created.context, dot));
+        }),
       hasSeenThem: earlier.some(({ response }) => areAmong(idsIn(response))),
       wroteIt: !isOwn || earlier.some(({ versions }) => areAmong(idsOf(versions))),
     };

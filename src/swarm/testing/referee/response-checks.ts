@@ -200,6 +200,15 @@ export const RESPONSE_CHECKS: Checks<StatementOf<typeof RESPONSE_WORDINGS>> = {
     ...readClaims(read, m),
     wasUnknown: m.version(read.values[0])?.operation.outcome === 'unknown',
   }),
+  'read-overlaps-write': (read, m) => {
+    const write = m.version(read.write)?.operation;
+    const beganAt = m.attempt?.received?.at ?? Number.NaN;
+    return {
+      ...readClaims(read, m),
+      wasOnItsWay: write !== undefined && write.sentAt < beganAt && write.endedAt > beganAt,
+      isNotReturned: !read.values.some(({ id }) => id === read.write.id),
+    };
+  },
   'read-merged': (read, m) => ({
     ...readClaims(read, m),
     mergesThatMany: m.operation?.response?.siblings?.length === read.siblings,

@@ -118,7 +118,7 @@ export const REQUEST_WORDINGS = {
 
 /**
  * `seenIn` is the client's last request for the key, whose response had the versions. `isOwn`: it wrote the only one.
- * `concurrent` are the key's other current values.
+ * `concurrent` are the key's other current values. `isOutdated`: their writes have already replaced those versions.
  */
 function writeReplacesText(write: {
   client: string;
@@ -127,6 +127,7 @@ function writeReplacesText(write: {
   concurrent: readonly Named[];
   seenIn: Operation;
   isOwn: boolean;
+  isOutdated: boolean;
 }): Wording {
   const { value, replaced, concurrent, seenIn, isOwn } = write;
   const client = clientText(write.client);
@@ -139,8 +140,12 @@ function writeReplacesText(write: {
 
   const them = ['it', 'both'][replaced.length - 1] ?? 'them all';
   const replaces = `${seen(versionsText(replaced))}, so ${writeText(value)} replaces ${them}`;
+  const unseen = `the concurrent ${versionsText(concurrent)}`;
+  const withConcurrent = write.isOutdated
+    ? `${client} has seen only the older ${versionsText(replaced)}, so ${writeText(value)} does not replace ${unseen}.`
+    : `${replaces}, but not ${unseen}.`;
   return [
-    ...(concurrent.length === 0 ? [] : [`${replaces}, but not the concurrent ${versionsText(concurrent)}.`]),
+    ...(concurrent.length === 0 ? [] : [withConcurrent]),
     `${replaces}.`,
     `${seen(agree(replaced, 'the old value', 'the siblings'))}, so this write replaces ${them}.`,
   ];

@@ -72,6 +72,8 @@ export const RESPONSE_WORDINGS = {
   'read-survivor': (read: ReadResult) => returnsTexts(read, ': it survives a delete that had not seen it.'),
   'read-reveals-write': (read: ReadResult) =>
     returnsTexts(read, ', so the put whose outcome was unknown did take effect.'),
+  'read-overlaps-write': (read: ReadResult & { write: Named }) =>
+    returnsTexts(read, `: ${writeText(read.write)} was still on its way when this get began.`),
   'read-merged': (read: ReadResult & { siblings: number }) =>
     [valuesText(read), 'the result'].map(
       (what) => `${read.node} merges ${read.siblings} siblings and returns ${what} to ${clientText(read.client)}.`,

@@ -40,6 +40,7 @@ const BEAT_KINDS: Partial<Record<Statement['kind'], string>> = {
   'routine-read': 'read-returned',
   'read-resurrected': 'read-returned',
   'read-survivor': 'read-returned',
+  'read-overlaps-write': 'read-returned',
   'read-reveals-write': 'read-returned',
   'siblings-from-retry': 'siblings-explained',
   'duplicate-survives': 'siblings-explained',

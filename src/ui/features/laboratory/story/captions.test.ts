@@ -187,7 +187,7 @@ it('names the concurrent value that a put leaves, and explains each conflict onc
     await lab.client('phone').get('cart:alice');
   });
   expect(captions.map(({ text }) => text)).toContain(
-    'laptop has read “pen”, so “cup” replaces it, but not the concurrent “ink”.',
+    'laptop has seen only the older “pen”, so “cup” does not replace the concurrent “ink”.',
   );
   expect(captions.filter(({ kind }) => kind === 'siblings-explained')).toHaveLength(1);
 });
@@ -243,5 +243,21 @@ it('explains the siblings of a client that did not wait for its first put', asyn
   });
   expect(captions.find(({ kind }) => kind === 'siblings-explained')?.text).toMatch(
     /^“\w+” does not replace “\w+”: phone sent it while that write still had no response\.$/,
+  );
+});
+
+it('says why a get lacks a put that was sent just before it', async () => {
+  const { captions } = await narrate(async (lab) => {
+    await lab.client('phone').put('cart:alice', 'pen', { w: 3 });
+    await lab.setLink('n1', 'n3', { latency: [60, 60] });
+    await lab.setLink('n1', 'n4', { latency: [60, 60] });
+    await lab.pause();
+    void lab.client('phone').put('cart:alice', 'ink', { via: 'n1' });
+    await lab.runFor(3);
+    void lab.client('laptop').get('cart:alice', { via: 'n3' });
+    await lab.runFor(300);
+  });
+  expect(captions.find(({ kind }) => kind === 'read-returned')?.text).toBe(
+    'n3 returns “pen” to laptop: “ink” was still on its way when this get began.',
   );
 });

@@ -19,7 +19,7 @@ const OUTCOME_KINDS = [
   'ring-changed',
 ];
 /** These get one only in a backlog of at most `SHORT_BACKLOG` captions. */
-const CONTEXT_KINDS = ['request-sent', 'write-replaces', 'siblings-explained', 'stale-read-explained'];
+const CONTEXT_KINDS = ['request-sent', 'write-replaces', 'timed-out', 'siblings-explained', 'stale-read-explained'];
 const SHORT_BACKLOG = 4;
 const MAX_BACKLOG = 8;
 
