@@ -150,7 +150,9 @@ export const run: SubcommandMain = async (args, { usage }) => {
   else
     for (const line of [
       ...(story?.flatMap(({ at, text, detail }) =>
-        [text, detail ?? []].flat().map((line) => `${(at / 1e6).toFixed(3).padStart(8)} s  ${line}`),
+        [text, detail ?? []]
+          .flat()
+          .map((line) => `${(Math.floor(at / 1000) / 1000).toFixed(3).padStart(8)} s  ${line}`),
       ) ?? lines),
       ...loads.flatMap(loadLines),
       ...end,
@@ -310,11 +312,16 @@ const loadLines = ({ load, ms, nodes, lostWrites, note, ...all }: LoadResult): r
   ...(note === undefined ? [] : [`  ${note}`]),
 ];
 
+const FAILURES = [
+  ['refused', 'refused or timed out'],
+  ['unknown', 'unknown'],
+  ['lost', 'cut short by a crash'],
+  ['unanswered', 'unanswered'],
+] as const;
+
 function loadFiguresText(figures: LoadFigures): string {
   const { requests, attempts, ok, perSecond, p50Ms, p95Ms, p99Ms, siblings, staleReads, backwardReads } = figures;
-  const failures = (['refused', 'unknown', 'lost', 'unanswered'] as const).flatMap((kind) =>
-    figures[kind] === 0 ? [] : `${figures[kind]} ${kind === 'lost' ? 'cut short by a crash' : kind}`,
-  );
+  const failures = FAILURES.flatMap(([kind, text]) => (figures[kind] === 0 ? [] : `${figures[kind]} ${text}`));
   const latencies = p50Ms === undefined ? '' : `; p50 ${p50Ms} ms, p95 ${p95Ms} ms, p99 ${p99Ms} ms`;
 
   return [

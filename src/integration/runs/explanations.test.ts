@@ -42,7 +42,7 @@ it.each([
     /examined 15 ack/,
   ],
   ['discarded-by-itself', ['“v1-4” took effect again'], /“(v1-\d+)” was discarded: “\1”/],
-  ['rejected-but-stored', ['Unknown: put r1', 'is stored on n1, n2 and n3'], /Rejected|could not reach/],
+  ['rejected-but-stored', ['Unknown: put r1', 'is stored on n1, n2 and n3'], /Failed|could not reach/],
   ['reachable', ['n3 believes that only 2 of the 3 replicas for R are up'], /are reachable/],
   ['load-uses-removed-node', ['requests succeeded'], /no response/],
   ['replace-blocked', ['is delayed because n3 is down', 'n6 has taken its place'], /blocked/],
@@ -66,17 +66,14 @@ it.each([
     ['an attempt of put load1/lab/66', 'monotonic-reads (rule 18): does not hold'],
     /ms {2}put .* did not/,
   ],
-  [
-    'join-bridges-a-cut',
-    ['n8 can reach every running node', 'on 6 nodes, but not on n5', 'write after 3.8 s'],
-    /BROKEN/,
-  ],
+  ['join-bridges-a-cut', ['No link of n8 is cut', 'on 6 nodes, but not on n5', 'write after 3.8 s'], /BROKEN/],
   ['unknown-but-stored', ['In fact 15 reached a disk'], /files on disk remain/],
   [
     'paused-claimant',
     ['which begins each change, is paused', 'that first tried n2 and n3'],
     /unknown outcome: conflict/,
   ],
+  ['missed-write-discarded', ['east has every surviving acknowledged write.'], /east has every.*by read repair/],
   ['no-node-runs-after-restart', ['No node runs in b'], /n2 restarts[\s\S]*No node runs/],
 ])('%s is described as it happened', async (name, says, never) => {
   const { text, report } = await play(name);

@@ -143,9 +143,9 @@ describe.each(Object.entries(MODES))('in the mode %s', (_name, config) => {
 
     const { summary } = checkLab(lab);
     const group = (match: RegExpMatchArray) => 1 + Number(match[1] ?? 0);
-    expect(
-      sumOf(summary, /^(?:Rejected|Unknown|Timed out|Cut short): \w+ \S+ of \S+(?: and (\d+) other)?/g, group),
-    ).toBe(notOk);
+    expect(sumOf(summary, /^(?:Failed|Unknown|Timed out|Cut short): \w+ \S+ of \S+(?: and (\d+) other)?/g, group)).toBe(
+      notOk,
+    );
     expect(sumOf(summary, /^Unanswered: \w+ \S+(?: of \S+)?(?: and (\d+) other)?/g, group)).toBe(unanswered);
     if (unanswered > 0) expect(summary.at(-1)).toMatch(`Inconclusive: ${unanswered} of ${offered} request`);
 

@@ -266,9 +266,7 @@ it('states one total for the keys that a join moves', async () => {
     expect.stringMatching(/^key\d+ belongs on the next 3 range owners clockwise, now .*n6.* so n\d deletes/),
   );
   expect(story).toContain('The current owners send n6 only the keys in its new ranges, if there are any.');
-  expect(story).toContain(
-    `n6 now has the keys of its ranges, so it has joined the ring. In all, ${moved} keys were copied.`,
-  );
+  expect(story).toContain(`n6 has the keys of its ranges, and has joined the ring. In all, ${moved} keys were copied.`);
 });
 
 it('says that a join waits only if it is blocked', { tags: 'long' }, async () => {

@@ -165,5 +165,5 @@ function unsuccessfulGroups(
 function labelOf({ end, isInterrupted, outcome }: RequestRecord) {
   if (end?.kind === 'ClientTimedOut') return 'Timed out';
   if (isInterrupted) return 'Cut short';
-  return outcome === 'unknown' ? 'Unknown' : 'Rejected';
+  return outcome === 'unknown' ? 'Unknown' : 'Failed';
 }

@@ -73,7 +73,7 @@ const WORDINGS = {
   }) => `Unanswered: ${groupText(group.requests)}: ${group.cause ? obstacleText(group.cause) : 'the run ended first'}.`,
   'requests-unsuccessful': (group: {
     requests: readonly RequestName[];
-    label: 'Timed out' | 'Cut short' | 'Unknown' | 'Rejected';
+    label: 'Timed out' | 'Cut short' | 'Unknown' | 'Failed';
     end: EndCause;
     isLastRejected: boolean;
     unknown: number;

@@ -5,7 +5,7 @@ import { sharedRing } from '../../protocol/ring/shared-ring';
 import { covers } from '../events/causality';
 import type { LinkSettings } from '../events/event';
 import type { ClusterView, FactView, MessageView, VersionNode } from '../views/views';
-import { isCut, isDown, isGone, obstacleBetween } from './faults';
+import { hasCutLink, isCut, isDown, isGone, obstacleBetween } from './faults';
 import { descendsFrom } from './overwrite';
 import { outranks } from './replicas';
 
@@ -60,8 +60,7 @@ export const isFullyCut = ({ links, cut }: Direction): boolean => cut > 0 && cut
 export function isUnreachable(view: Cluster, dc: string): boolean {
   const others = Object.keys(view.cluster.settings?.replicasPerDc ?? {}).filter((other) => other !== dc);
   const isBridge = (node: NodeId) =>
-    view.ring.added.some(({ member }) => member.id === node) &&
-    ![...view.nodes.keys()].some((other) => isCut(view, node, other) || isCut(view, other, node));
+    view.ring.added.some(({ member }) => member.id === node) && !hasCutLink(view, node);
   const membersOf = (name: string) => {
     const members = nodesOfDatacenter(view, name).filter((node) => !isGone(view, node));
     return members.every(isBridge) ? members : members.filter((node) => !isBridge(node));

@@ -101,3 +101,6 @@ export function obstacleBetween(view: Cluster, from: NodeId, to: NodeId): 'down'
   if (isCut(view, from, to)) return 'cut';
   return isResponsive(view, to) ? undefined : 'paused';
 }
+
+export const hasCutLink = (view: Cluster, node: NodeId): boolean =>
+  [...view.nodes.keys()].some((other) => isCut(view, node, other) || isCut(view, other, node));

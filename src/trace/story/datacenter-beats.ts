@@ -14,7 +14,8 @@ interface CatchUp {
   readonly since: LabTime;
   /** The writes that were on their way to it then. What it has missed is known once they have arrived or are lost. */
   awaited: readonly MessageId[] | undefined;
-  readonly missed: Set<string>;
+  /** The keys that it lacks writes of, with the versions that its nodes had then. */
+  readonly missed: Map<string, string>;
   /** The number of keys that each mechanism has completed. */
   readonly by: Map<Mechanism, number>;
 }
@@ -49,7 +50,7 @@ export class DatacenterBeats {
       this.complete(this.facts.view.nodes.get(event.node)?.dc ?? '', event.key, event.at, MECHANISMS[event.cause]);
     if (event.kind === 'RingAdopted')
       for (const [dc, { missed }] of this.catchUps)
-        for (const key of [...missed]) this.complete(dc, key, event.at, 'a change of its replicas');
+        for (const key of [...missed.keys()]) this.complete(dc, key, event.at, 'a change of its replicas');
 
     const isLastOfBatch = next?.kind !== event.kind || next.at !== event.at;
     if (changesFaults(event) && isLastOfBatch) for (const dc of names) this.updateReachability(dc, event.at);
@@ -77,7 +78,7 @@ export class DatacenterBeats {
 
     const nodes = nodesOfDatacenter(view, dc);
     const awaited = this.travelling().flatMap(({ id, to }) => (nodes.includes(to) ? id : []));
-    this.catchUps.set(dc, { since, awaited, missed: new Set(), by: new Map() });
+    this.catchUps.set(dc, { since, awaited, missed: new Map(), by: new Map() });
   }
 
   private announceMissed(): void {
@@ -108,8 +109,16 @@ export class DatacenterBeats {
   private findMissed(dc: string, { missed }: CatchUp): readonly string[] {
     const { view } = this.facts;
     const travelling = this.travelling();
-    for (const key of view.versions.keys()) if (lacksWrites(view, dc, key, travelling)) missed.add(key);
-    return [...missed];
+    for (const key of view.versions.keys())
+      if (lacksWrites(view, dc, key, travelling)) missed.set(key, this.versionsIn(dc, key));
+    return [...missed.keys()];
+  }
+
+  private versionsIn(dc: string, key: string): string {
+    const { view } = this.facts;
+    return JSON.stringify(
+      nodesOfDatacenter(view, dc).flatMap((node) => view.versions.get(key)?.holders.get(node)?.holds ?? []),
+    );
   }
 
   /** Counts a missed key once all its replicas in the datacenter have it, which a ring change can also bring about. */
@@ -118,7 +127,8 @@ export class DatacenterBeats {
     if (catchUp === undefined || !catchUp.missed.has(key)) return;
     if (lacksWrites(this.facts.view, dc, key, this.travelling())) return;
 
-    catchUp.by.set(mechanism, (catchUp.by.get(mechanism) ?? 0) + 1);
+    const isRepaired = mechanism === 'a change of its replicas' || catchUp.missed.get(key) !== this.versionsIn(dc, key);
+    if (isRepaired) catchUp.by.set(mechanism, (catchUp.by.get(mechanism) ?? 0) + 1);
     catchUp.missed.delete(key);
     // A datacenter that returns node by node may have missed more writes since.
     if (catchUp.missed.size > 0 || this.findMissed(dc, catchUp).length > 0) return;

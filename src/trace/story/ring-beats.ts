@@ -3,7 +3,7 @@
 import { isLargeCluster } from '../../base/cluster-size';
 import { type NodeId, usFromMs } from '../../base/ids';
 import type { RingChange } from '../events/event';
-import { changesFaults, isCut, isResponsive, obstacleBetween } from '../facts/faults';
+import { changesFaults, hasCutLink, isCut, isResponsive, obstacleBetween } from '../facts/faults';
 import { ringWaitCause } from '../facts/ring-wait';
 import { ringWaitOf } from '../projections/ring';
 import { MAX_KEYS } from '../projections/versions';
@@ -171,10 +171,11 @@ export class RingBeats {
 
     const { view } = this.facts;
     const node = added.subject;
+    if (view.links.cut.size === 0 || !isResponsive(view, node) || hasCutLink(view, node)) return;
+
     const running = [...view.nodes.keys()].filter((each) => isResponsive(view, each));
-    const hasCutLink = (a: NodeId) => running.some((b) => isCut(view, a, b) || isCut(view, b, a));
-    if (view.links.cut.size === 0 || !running.includes(node) || hasCutLink(node)) return;
-    if (running.some(hasCutLink)) this.say({ kind: 'node-bridges', node }, [node], 'waiting');
+    if (running.some((a) => running.some((b) => isCut(view, a, b))))
+      this.say({ kind: 'node-bridges', node }, [node], 'waiting');
   }
 
   /** No node reports this wait, because only the claimant can begin a change. */
@@ -200,7 +201,8 @@ export class RingBeats {
     if (this.waits.has(reason)) return;
     this.waits.add(reason);
 
-    const statement = { kind: 'ring-change-waits', node: wait.node, reported: failureOf(wait) } as const;
+    const change = this.progress !== undefined && this.isRequested ? wait.change : undefined;
+    const statement = { kind: 'ring-change-waits', node: wait.node, reported: failureOf(wait), change } as const;
     this.list.add({ statement, topic: 'ring', tone: 'waiting', nodes: [wait.node] }, [wait.index]);
   }
 

@@ -8,7 +8,7 @@ import type { RingWaitCause } from '../facts/ring-wait';
 import { sourceText } from './shared-text';
 import { countText, percentText } from './units';
 
-function ringChangeText(change: RingChange): string {
+export function ringChangeText(change: RingChange): string {
   switch (change.kind) {
     case 'add':
       return `the addition of ${change.member.id}`;

@@ -80,7 +80,7 @@ export const RING_CHECKS: Checks<StatementOf<typeof RING_WORDINGS>> = {
       .some((add) => add.member.id === node && add.seed === seed && add.replaces === replaces),
   }),
   'node-bridges': ({ node }, m) => ({
-    hasNoCutLink: m.nodes.every((other) => !m.runs(other) || !(m.endsCut(node, other) || m.endsCut(other, node))),
+    hasNoCutLink: m.nodes.every((other) => !m.endsCut(node, other) && !m.endsCut(other, node)),
     othersAreCutOff: m.nodes.some((a) => m.nodes.some((b) => m.wasCut(a, b))),
   }),
   'removal-proposed': ({ leaving }, m) => ({
@@ -94,9 +94,13 @@ export const RING_CHECKS: Checks<StatementOf<typeof RING_WORDINGS>> = {
     isItsReason: m.eventsOf(node, 'RingChangeRefused').some(({ reason }) => reason === reported.reason),
   }),
 
-  'ring-change-waits': ({ node, reported }, m) => ({
+  'ring-change-waits': ({ node, reported, change }, m) => ({
     isUnfinished: isRequested(m),
-    isItsReason: m.events('RingChangeWaits', 0).some((wait) => wait.node === node && wait.reason === reported.reason),
+    isItsReason: m
+      .events('RingChangeWaits', 0)
+      .some(
+        (wait) => wait.node === node && wait.reason === reported.reason && (!change || isSame(wait.change, change)),
+      ),
   }),
   'ring-change-blocked': ({ down, paused, cut }, m) => ({
     isUnfinished: isRequested(m),

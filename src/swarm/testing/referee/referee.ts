@@ -49,6 +49,7 @@ export function refereePlan(plan: Plan): Ruling {
   for (const beat of allBeats(events)) {
     const { at, key, request, text, detail = '' } = beat;
     const moment = new Moment(truth, at, { key, request, events: beat.events.flatMap((index) => events[index] ?? []) });
+    judge(beat.statement.kind, { isNotCutOff: !text.endsWith('…') }, moment, text);
     for (const statement of [beat.statement, ...beat.details])
       judge(statement.kind, claimsOf(statement, moment), moment, `${text} ${detail}`);
   }

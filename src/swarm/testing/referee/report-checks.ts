@@ -203,7 +203,7 @@ export const SUMMARY_CHECKS: Checks<SummaryStatement> = {
       wereRetried: !isLastRejected || requests.every((request) => operationOf(request, m).attempts.length > 1),
       countsTheUnknown: outcomes.filter((outcome) => outcome === 'unknown').length === unknown,
       countsTheApplied: requests.filter((request) => operationOf(request, m).versions.length > 0).length === applied,
-      rejectedHaveFailed: label !== 'Rejected' || outcomes.every((outcome) => outcome === 'failed'),
+      haveFailed: label !== 'Failed' || outcomes.every((outcome) => outcome === 'failed'),
     };
   },
 

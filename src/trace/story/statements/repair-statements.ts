@@ -107,7 +107,10 @@ export const REPAIR_WORDINGS = {
     afterUs: number;
     keysBy: readonly (readonly [Mechanism, number])[];
   }) => {
-    const took = `${region.dc} has every surviving acknowledged write after ${timeSpanText(region.afterUs)}`;
+    const has = `${region.dc} has every surviving acknowledged write`;
+    if (region.keysBy.length === 0) return `${has}.`; // nothing was repaired: what it had missed did not survive
+
+    const took = `${has} after ${timeSpanText(region.afterUs)}`;
     const how = region.keysBy.map(([mechanism, count]) => `${countText(count, 'key')} by ${mechanism}`);
     return [`${took}: ${joinWithAnd(how)}.`, `${took}.`];
   },

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../base/ids';
 import type { RingChange } from '../../events/event';
 import type { RingWaitCause } from '../../facts/ring-wait';
-import { ringWaitCauseText } from '../../text/ring-text';
+import { ringChangeText, ringWaitCauseText } from '../../text/ring-text';
 import { countText, percentText, shareText } from '../../text/units';
 import type { KeyName, Wording } from './terms';
 import { agree, briefReason, type Failure, nodesText, shortReason } from './wording';
@@ -18,19 +18,18 @@ export const RING_WORDINGS = {
     const goal = replaces === undefined ? 'join the ring' : `replace ${replaces}`;
     return `A new node, ${node}, asks ${seed} to let it ${goal}. A majority of the nodes must agree first.`;
   },
-  'node-bridges': ({ node }: OfNode) =>
-    `${node} can reach every running node, so it can pass gossip and data between nodes that are cut off from each other.`,
+  'node-bridges': ({ node }: OfNode) => `No link of ${node} is cut, so it can carry gossip and data across the cut.`,
   'removal-proposed': ({ node, leaving }: OfNode & { leaving: NodeId }) =>
     `${node} proposes to remove ${leaving} from the ring.`,
   'ring-change-begun': changeBegunText,
   'ring-change-rejected': ({ node, reported }: Reported) =>
     `${node} rejects the ring change: ${shortReason(reported)}.`,
 
-  'ring-change-waits': ({ node, reported }: Reported) => [
-    `The ring change waits: ${shortReason(reported)}.`,
-    `The ring change waits: ${briefReason(reported)}.`,
-    `The ring change waits at ${node}.`,
-  ],
+  /** `change` is set if other changes are queued behind it. */
+  'ring-change-waits': ({ node, reported, change }: Reported & { change: RingChange | undefined }) => {
+    const waits = `${change === undefined ? 'The ring change' : ringChangeText(change).replace('the', 'The')} waits`;
+    return [`${waits}: ${shortReason(reported)}.`, `${waits}: ${briefReason(reported)}.`, `${waits} at ${node}.`];
+  },
   'claimant-awaited': ({ node, from, obstacle }: OfNode & { from: NodeId; obstacle: 'down' | 'paused' | 'cut' }) =>
     `The ring change waits: the claimant, ${node}, which begins each change, is ${obstacle === 'cut' ? `cut off from ${from}` : obstacle}.`,
   'ring-change-blocked': (cause: RingWaitCause) => [
@@ -96,7 +95,7 @@ function ringChangedText(done: {
   const { change, copied, moduloKeys, ranges } = done;
   const subject = subjectOf(change);
   const result = {
-    add: `${copied === 0 ? '' : 'now has the keys of its ranges, so it '}has joined the ring`,
+    add: `${copied === 0 ? '' : 'has the keys of its ranges, and '}has joined the ring`,
     remove: 'is no longer in the ring',
     replace: 'has taken its place in the ring',
   };
