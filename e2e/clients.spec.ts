@@ -78,7 +78,7 @@ test('a get leaves the Value field unchanged, and “use its value” fills it w
   await inPage(page, (lab) => lab.put('cart:alice', ['pen']));
   const value = client(page).getByLabel('Value');
   await value.fill('my own words');
-  await client(page).getByRole('button', { name: 'Get' }).click();
+  await client(page).getByRole('button', { name: 'Get', exact: true }).click();
   await expect(client(page)).toContainText('from its last get');
   await expect(value).toHaveValue('my own words');
   await client(page).getByRole('button', { name: 'use its value' }).click();

@@ -139,6 +139,15 @@ test('a client’s put waits for its get, a double click sends one, and Give up 
   await expect(client(page)).toContainText('from its last get');
 });
 
+test('a reload names the queued requests that it discards', async ({ page }) => {
+  await openPaused(page);
+  for (const value of ['Alice', 'Bob']) await putByHand(page, 'seat', value);
+  await expect(queue(page)).toContainText('Queued: phone’s put of “Bob”');
+
+  await page.reload();
+  await expect(page.getByText('Never sent, because the page was reloaded: phone’s put of “Bob”.')).toBeVisible();
+});
+
 test('a node that is added during a partition joins the chosen side', { tag: '@nightly' }, async ({ page }) => {
   await openPaused(page);
   await inPage(page, (lab) => lab.partition([['n1', 'n2']]));

@@ -76,7 +76,7 @@ test('markup, non-Latin text and long names render as text and are never execute
     const row = operations(page).last();
     await expect(row.getByTitle(key, { exact: true }).first()).toContainText(key.trim().slice(0, 6));
     await expect(row).toContainText('ok · 2 acks (W=2)');
-    await client(page).getByRole('button', { name: 'Get' }).click();
+    await client(page).getByRole('button', { name: 'Get', exact: true }).click();
     await expect(row).toContainText(/ get .*ok · 2 replies \(R=2\)/);
     expect(await inPage(page, async (lab, name) => (await lab.get(name)).siblings, key)).toEqual([text]);
     for (const tab of ['Storage', 'Events', 'Story', 'Gossip', 'Versions']) await showTab(page, tab);
@@ -94,7 +94,7 @@ test('markup, non-Latin text and long names render as text and are never execute
   await expect(page.locator('img')).toHaveCount(0);
   await expect(page.locator('script')).toHaveCount(ownScripts);
   expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
-  await expect(client(page).getByRole('button', { name: 'Put' })).toBeInViewport();
+  await expect(client(page).getByRole('button', { name: 'Put', exact: true })).toBeInViewport();
 });
 
 /** The same scenario runs in Node and in the page, so that their trace hashes can be compared. */
@@ -228,7 +228,7 @@ test('a request through a dead node says that the node is down', async ({ page }
   for (const node of ['n1', 'n3', 'n4', 'n5']) await inPage(page, (lab, name) => lab.kill(name), node);
   await client(page).getByRole('button', { name: 'via n2' }).click();
   await page.getByRole('menuitemcheckbox', { name: /^auto/ }).click();
-  await client(page).getByRole('button', { name: 'Get' }).click();
+  await client(page).getByRole('button', { name: 'Get', exact: true }).click();
   await expect(operations(page).last()).toContainText(/get k .*?(failed|unavailable)/);
 });
 
@@ -251,7 +251,7 @@ test('an uncaught error in a node’s worker stops the lab with a message, and h
     }, 0);
   });
   await expect(page.getByRole('alert')).toContainText(/The lab has stopped\. .*n3 .*out of luck/);
-  await expect(client(page).getByRole('button', { name: 'Put' })).toBeDisabled();
+  await expect(client(page).getByRole('button', { name: 'Put', exact: true })).toBeDisabled();
   await expect(inPage(page, (lab) => lab.put('k', 'w'))).rejects.toThrow(/n3/);
   await page.keyboard.press('ArrowLeft');
   await expect(page.getByText('You are viewing the past')).toBeVisible();

@@ -63,7 +63,7 @@ test('the welcome card suggests cutting a link that the first put will use, and 
   await expect(welcome).toContainText('Click the link between n1 and n3');
   await clickOnRing(page, ringLink(page, 'n1-n3'));
   await expect(welcome).toBeVisible();
-  await client(page).getByRole('button', { name: 'Put' }).click();
+  await client(page).getByRole('button', { name: 'Put', exact: true }).click();
   await expect(operations(page).last()).toContainText(/n3replicatimed out.*hint for n3/);
   await expect(welcome).toBeHidden();
 });
@@ -105,7 +105,7 @@ test('the Put and Kill buttons are each reachable within five presses of Tab and
   for (const key of ['Tab', 'Tab', 'Enter']) await page.keyboard.press(key);
   await expect(client(page).getByLabel('Key')).toBeFocused();
   for (const key of ['Tab', 'Tab']) await page.keyboard.press(key);
-  await expect(client(page).getByRole('button', { name: 'Put' })).toBeFocused();
+  await expect(client(page).getByRole('button', { name: 'Put', exact: true })).toBeFocused();
 });
 
 test('each main view has its own URL, and links can be cut and nodes killed from the small ring beside it', {
@@ -122,7 +122,7 @@ test('each main view has its own URL, and links can be cut and nodes killed from
   }
   await clickOnRing(page, ringLink(page, 'n1-n3'));
   await expect(page.getByRole('button', { name: 'heal 1 link' })).toBeAttached();
-  await client(page).getByRole('button', { name: 'Put' }).click();
+  await client(page).getByRole('button', { name: 'Put', exact: true }).click();
   await expect(operations(page).last()).toContainText('hint for n3');
   await ringNode(page, 'n2').dblclick({ force: true });
   await expect(liveNodes(page)).toHaveCount(4);

@@ -81,7 +81,7 @@ test('a request that fails although a quorum was reachable shows the exception t
     await lab.put('cart:alice', 'pen', { via: 'n2' });
   });
 
-  await expect(guaranteeIndicator(page)).toHaveText('Guarantee “available” did not apply');
+  await expect(guaranteeIndicator(page)).toHaveText('Not guaranteed: available');
   await guaranteeIndicator(page).click();
   await expect(guarantee(page, 'available')).toContainText('forwarded to an unreachable coordinator');
 });

@@ -29,7 +29,7 @@ async function recordAndWrite(page: Page): Promise<void> {
   await field(page, 'Text of step 2').fill(TYPED);
 
   await page.reload();
-  await client(page).getByRole('button', { name: 'Get' }).click();
+  await client(page).getByRole('button', { name: 'Get', exact: true }).click();
   await expect(operations(page).last()).toContainText('get cart');
   await openEditor(page);
   await expect(field(page, 'Text of step 2')).toHaveValue(TYPED);

@@ -47,11 +47,11 @@ test('after a put and a get by mouse during playback, the result text, the ring 
   await expect(holders).toHaveText(preference.map((node) => new RegExp(`^${node} homeD1 .*current$`)));
   await expect(page.locator('[data-version][data-status=current]')).toContainText(/^D1.*pen/);
 
-  await client(page).getByRole('button', { name: 'Get' }).click();
+  await client(page).getByRole('button', { name: 'Get', exact: true }).click();
   await expect(operations(page).last()).toContainText(/get cart:bob .*?ok · 2 replies \(R=2\).*\["pen"\]/);
   await expect(client(page)).toContainText(`phone has context ${preference[0]}:1 from its last get`);
   await client(page).getByLabel('Value').fill('["pen","ink"]');
-  await client(page).getByRole('button', { name: 'Put' }).click();
+  await client(page).getByRole('button', { name: 'Put', exact: true }).click();
   await expect(page.locator('[data-version][data-status=current]')).toContainText(/^D2.*pen, ink/);
   await expect(client(page)).toContainText(`phone has context ${preference[0]}:2 from its last put`);
   await expect(holders).toHaveText(preference.map((node) => new RegExp(`^${node} home.*D2 writecurrent$`)));
@@ -73,9 +73,9 @@ test('a put and a get work by keyboard, and Space activates the focused button',
   await showVersions(page);
   await expect(page.locator('[data-version][data-status=current]')).toContainText(/^D1.*only k\? and 1 c/);
 
-  await client(page).getByRole('button', { name: 'Put' }).focus();
+  await client(page).getByRole('button', { name: 'Put', exact: true }).focus();
   await page.keyboard.press('Tab');
-  await expect(client(page).getByRole('button', { name: 'Get' })).toBeFocused();
+  await expect(client(page).getByRole('button', { name: 'Get', exact: true })).toBeFocused();
   await page.keyboard.press(' ');
   await expect(operations(page).last()).toContainText(/get keys .*?ok · 2 replies \(R=2\)/);
   expect(await inPage(page, (lab) => lab.status().transport)).toBe('on-demand');
@@ -93,11 +93,11 @@ test('the details of a paused node say since when it is paused', { tag: '@nightl
 test('a deleted key is reported as not found', async ({ page }) => {
   await openQuiet(page);
   await putByHand(page, 'gone', 'soon');
-  await client(page).getByRole('button', { name: 'Get' }).click();
+  await client(page).getByRole('button', { name: 'Get', exact: true }).click();
   await expect(client(page)).toContainText('from its last get');
-  await client(page).getByRole('button', { name: 'Delete' }).click();
+  await client(page).getByRole('button', { name: 'Delete', exact: true }).click();
   await expect(operations(page).last()).toContainText(/delete gone .*?ok · 2 acks \(W=2\)/);
-  await client(page).getByRole('button', { name: 'Get' }).click();
+  await client(page).getByRole('button', { name: 'Get', exact: true }).click();
   await expect(operations(page).last()).toContainText(/get gone .*?not found · 2 replies \(R=2\)/);
 });
 
@@ -117,7 +117,7 @@ test('loading the sample data shows six keys on the ring and in the key list', {
   await clickOnRing(page, page.locator('[data-ring] [data-key="session:5678"]'));
   await showTab(page, 'Versions');
   await expect(page.locator('[data-version][data-status=current]')).toContainText('active');
-  await client(page).getByRole('button', { name: 'Get' }).click();
+  await client(page).getByRole('button', { name: 'Get', exact: true }).click();
   await expect(operations(page).last()).toContainText(/get session:5678 .*?ok/);
 });
 
@@ -263,7 +263,7 @@ test('writes on both sides of a lasso-drawn partition create siblings, which the
   await page.getByRole('button', { name: 'heal 6 links' }).click();
   await expect(page.locator('[data-cut=both]')).toHaveCount(0);
   await inPage(page, (lab) => lab.runFor(20_000)); // wait for hinted handoff
-  await client(page).getByRole('button', { name: 'Get' }).click();
+  await client(page).getByRole('button', { name: 'Get', exact: true }).click();
   await expect(operations(page).last()).toContainText(/get cart:alice .*?2 siblings/);
   await showTab(page, 'Versions');
   await showDetails(page);

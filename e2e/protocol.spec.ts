@@ -138,9 +138,9 @@ test('a fallback lists its hints with age and expiry, and the intended node show
 test('a deletion appears as a tombstone with a grace period countdown (rule 28)', async ({ page }) => {
   await openQuiet(page, { tombstoneGraceMs: 20_000, antiEntropy: false });
   await putByHand(page, 'gone', 'soon');
-  await client(page).getByRole('button', { name: 'Get' }).click();
+  await client(page).getByRole('button', { name: 'Get', exact: true }).click();
   await expect(client(page)).toContainText('from its last get');
-  await client(page).getByRole('button', { name: 'Delete' }).click();
+  await client(page).getByRole('button', { name: 'Delete', exact: true }).click();
   await showVersions(page);
   const tombstone = page.locator('[data-version][data-status=current]');
   await expect(tombstone).toContainText(/✝ deleted · (19|20)\.\d s left/);

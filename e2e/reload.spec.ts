@@ -73,11 +73,11 @@ test('a reload keeps values, faults and the clock, and a write after it supersed
 
   await expect(client(page).getByLabel('Key')).toHaveValue('kept');
   await expect(client(page).getByLabel('Value')).toHaveValue('before');
-  await client(page).getByRole('button', { name: 'Get' }).click();
+  await client(page).getByRole('button', { name: 'Get', exact: true }).click();
   await expect(operations(page).last()).toContainText(/get kept .*?ok · 2 replies \(R=2\).*"before"/);
   await expect(client(page)).toContainText('from its last get');
   await client(page).getByLabel('Value').fill('after');
-  await client(page).getByRole('button', { name: 'Put' }).click();
+  await client(page).getByRole('button', { name: 'Put', exact: true }).click();
   await expect(operations(page).last()).toContainText(/put kept .*?ok · 2 acks \(W=2\)/);
   await inPage(page, (lab) => lab.whenIdle());
   expect(await valuesOf(page, 'kept')).toEqual(['after']);
@@ -182,7 +182,7 @@ for (const [what, stored] of [
   test(`the page opens even if localStorage holds ${what}`, { tag: '@nightly' }, async ({ page }) => {
     await writeStored(page, stored);
     await openPage(page);
-    await expect(client(page).getByRole('button', { name: 'Put' })).toBeInViewport();
+    await expect(client(page).getByRole('button', { name: 'Put', exact: true })).toBeInViewport();
     expect(await inPage(page, async (lab) => (await lab.put('k', 1)).outcome)).toBe('ok');
   });
 }

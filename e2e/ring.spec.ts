@@ -141,7 +141,7 @@ test('the two clients start with different values and replicas, and each card ha
   await openQuiet(page);
   for (const name of ['phone', 'laptop']) {
     await clientTab(page, name).click();
-    await client(page).getByRole('button', { name: 'Put' }).click();
+    await client(page).getByRole('button', { name: 'Put', exact: true }).click();
     await expect(page.locator(`[data-ring-client=${name}]`)).toHaveAttribute(
       'data-via',
       name === 'phone' ? 'n1' : 'n3',

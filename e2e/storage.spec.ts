@@ -90,7 +90,7 @@ test('the Storage view stays on one node through a crash, the log’s replay and
   await page.getByRole('radiogroup', { name: 'View' }).getByRole('radio', { name: 'Storage' }).click();
   const view = page.locator('[data-view=storage]');
   await client(page).getByLabel('Key').fill('item:6');
-  await client(page).getByRole('button', { name: 'Put' }).click();
+  await client(page).getByRole('button', { name: 'Put', exact: true }).click();
   await expect(view.locator('[data-headline]')).toContainText('wrote “item:6” to its log');
   await view.getByRole('button', { name: 'Show n1' }).click();
   await showDetails(page);

@@ -78,7 +78,7 @@ test('at the default speed, each beat is shown before the next one happens', asy
   });
   await putByHand(page, 'cart', 'pen');
   await expect(caption(page)).toHaveText(PUT[1]);
-  await expect(client(page).getByRole('button', { name: 'Get' })).toBeEnabled();
+  await expect(client(page).getByRole('button', { name: 'Get', exact: true })).toBeEnabled();
   await expect(caption(page)).toHaveText(PUT[2]);
   expect(await shown.jsonValue()).toEqual([
     { text: PUT[0], responses: 1 },

@@ -30,7 +30,7 @@ test('a second tab shows a notice, watches read-only, and takes over the cluster
   const seenAt = (await clock.textContent()) ?? '';
   await expect(clock).not.toHaveText(seenAt);
 
-  await expect(client(second).getByRole('button', { name: 'Put' })).toBeDisabled();
+  await expect(client(second).getByRole('button', { name: 'Put', exact: true })).toBeDisabled();
   await second.keyboard.press('1');
   await second.keyboard.press('k');
   await expect(toast(second)).toContainText('This tab is read-only: take over to control the cluster.');
@@ -38,7 +38,7 @@ test('a second tab shows a notice, watches read-only, and takes over the cluster
 
   await second.getByRole('button', { name: 'Take over' }).click();
   await expect(first.getByRole('alert')).toContainText('Another tab has taken over this cluster.');
-  await expect(client(first).getByRole('button', { name: 'Put' })).toBeDisabled();
+  await expect(client(first).getByRole('button', { name: 'Put', exact: true })).toBeDisabled();
   await expect(second.getByRole('status').filter({ hasText: 'watching' })).toBeHidden();
   await expect(liveNodes(second)).toHaveCount(4); // n4 is still down
   await second.waitForFunction(() => window.ringside !== undefined);

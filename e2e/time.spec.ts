@@ -129,7 +129,7 @@ test('dragging the playhead back shows history and disables actions until return
   await expect(page.getByText('You are viewing the past')).toBeVisible();
   await expect(liveNodes(page)).toHaveCount(5);
   await expect(page.locator('[data-cut=both]')).toHaveCount(0);
-  await expect(client(page).getByRole('button', { name: 'Put' })).toBeDisabled();
+  await expect(client(page).getByRole('button', { name: 'Put', exact: true })).toBeDisabled();
   await expect(nodeRow(page, 'n2').getByRole('button', { name: 'Kill n2' })).toBeDisabled();
   await page.keyboard.press('2');
   await page.keyboard.press('k');
@@ -138,7 +138,7 @@ test('dragging the playhead back shows history and disables actions until return
   await page.getByRole('button', { name: 'Back to now' }).first().click();
   await expect(page.getByText('You are viewing the past ·')).toBeHidden();
   await expect(liveNodes(page)).toHaveCount(4);
-  await expect(client(page).getByRole('button', { name: 'Put' })).toBeEnabled();
+  await expect(client(page).getByRole('button', { name: 'Put', exact: true })).toBeEnabled();
   expect(await inPage(page, (lab) => lab.commandLog().filter(({ command }) => command.kind === 'Start').length)).toBe(
     0,
   );

@@ -129,7 +129,7 @@ export const toast = (page: Page): Locator => page.locator('[data-sonner-toast]'
 export async function putByHand(page: Page, key: string, value: string): Promise<void> {
   await client(page).getByLabel('Key').fill(key);
   await client(page).getByLabel('Value').fill(value);
-  await client(page).getByRole('button', { name: 'Put' }).click();
+  await client(page).getByRole('button', { name: 'Put', exact: true }).click();
 }
 
 /** Returns the centre of an element's bounding box; for a link, its midpoint. */

@@ -180,7 +180,7 @@ async function recordHandoff(browser: Browser, address: string): Promise<void> {
   const form = page.getByRole('form', { name: 'Client' });
   await form.getByLabel('Key').fill('cart');
   await form.getByLabel('Value').fill('pen');
-  await form.getByRole('button', { name: 'Put' }).click();
+  await form.getByRole('button', { name: 'Put', exact: true }).click();
   await page.locator('[data-caption=write-succeeded]').waitFor();
   await page.waitForTimeout(4000);
 
