@@ -4,7 +4,7 @@ import type { LabEvent } from '../../trace/events/event';
 
 import { toast, withErrorToast } from '../browser/toast';
 import type { HistoryPlayer } from '../state/history-player';
-import { findNextStep, findPreviousStep, type StepMode, stepStopsAt } from '../state/step-modes';
+import { findStep, type StepMode, stepStopsAt } from '../state/step-modes';
 import { useStoryStore } from '../state/story-store';
 import { useUiStore } from '../state/ui-store';
 import { keepSpeed, pauseAsUser } from '../state/user-playback';
@@ -65,13 +65,13 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
         const next =
           stride === 'event'
             ? nextStepIndex(lab, index)
-            : findNextStep(lab.trace, index, createStepEndPredicate(stride));
+            : findStep(lab.trace, index, 1, createStepEndPredicate(stride));
         goTo(next === undefined ? 'live' : positionAfter(lab, next));
       } else if (stride === 'event') await withErrorToast(() => stepUntilTraceGrows(lab));
       else {
         const ends = createStepEndPredicate(stride);
         await withErrorToast(() =>
-          stepUntil(lab, (from) => findNextStep(lab.trace, from, ends) !== undefined, NO_NEXT_EVENT),
+          stepUntil(lab, (from) => findStep(lab.trace, from, 1, ends) !== undefined, NO_NEXT_EVENT),
         );
       }
       if (shown === 'live' && lab.trace.length > index) {
@@ -89,7 +89,7 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
       const before =
         stride === 'event'
           ? previousStepIndex(lab, index)
-          : findPreviousStep(lab.trace, index, createStepEndPredicate(stride));
+          : findStep(lab.trace, index, -1, createStepEndPredicate(stride));
       if (before === undefined) toast('No earlier event matches the selected step size.', { id: PAUSED_TOAST });
       else goTo(positionAfter(lab, before));
     },

@@ -4,12 +4,10 @@ import { createRoot } from 'react-dom/client';
 import { watchForBlockedForms } from '../browser/frame-sandbox';
 import { ErrorBoundary } from '../components/error-boundary';
 import { persistForms } from '../state/persist-forms';
-import { reportDiscardedRequests } from '../state/request-queue';
 import { App } from './app';
 
 export function mountApp(root: HTMLElement): void {
   persistForms();
-  reportDiscardedRequests();
   watchForBlockedForms();
   createRoot(root).render(
     <ErrorBoundary name="Ringside" look="page">

@@ -1,12 +1,9 @@
 // On the page, a client has one request in flight at a time. Narration slows the clock so much that two clicks which
 // are seconds apart would otherwise be concurrent in the cluster. The Lab API has no such queue.
-import { z } from 'zod';
 import { create } from 'zustand';
 import type { RequestId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import type { ObservableLab } from '../../lab/api/lab-api';
-import { readStored, writeStored } from '../browser/local-storage';
-import { toast } from '../browser/toast';
 
 export interface PendingRequest {
   readonly client: string;
@@ -18,7 +15,6 @@ export interface PendingRequest {
 }
 
 const MAX_REQUESTS_PER_CLIENT = 8;
-const STORAGE_KEY = 'ringside.queued';
 const NONE: readonly PendingRequest[] = [];
 
 /** The unanswered requests of each lab, oldest first. */
@@ -38,13 +34,6 @@ export const queueText = (lab: ObservableLab): string =>
   queuedRequests(lab)
     .map(({ client, name }) => `${client}’s ${name}`)
     .join(', ');
-
-/** Names the requests that were still queued when this tab was reloaded. */
-export function reportDiscardedRequests(): void {
-  const queued = readStored(STORAGE_KEY, z.string(), 'sessionStorage');
-  if (queued) toast(`Never sent, because the page was reloaded: ${queued}.`, { duration: 20_000, closeButton: true });
-  writeStored(STORAGE_KEY, '', 'sessionStorage');
-}
 
 export function usePendingRequests(lab: ObservableLab, client: string): readonly PendingRequest[] {
   useChanges();
@@ -95,7 +84,6 @@ function sendNext(lab: ObservableLab, client: string): void {
     next.state = 'sent';
     next.send();
   }
-  writeStored(STORAGE_KEY, queueText(lab), 'sessionStorage');
   useChanges.setState((count) => count + 1, true);
 }
 

@@ -35,22 +35,12 @@ export function stepStopsAt(event: LabEvent, mode: Exclude<StepMode, 'event'>, k
   }
 }
 
-/** Returns the index just after the next event for which `ends` is true, searching from `index`. */
-export function findNextStep(trace: TraceLog, index: number, ends: (event: LabEvent) => boolean): number | undefined {
-  for (let i = index; i < trace.length; i++) {
-    const event = trace.eventAt(i);
-    if (event !== undefined && ends(event)) return i + 1;
-  }
-  return undefined;
-}
-
-/** Like `findNextStep`, but backwards. Skips the event just before `index`, so that the playhead always moves. */
-export function findPreviousStep(
-  trace: TraceLog,
-  index: number,
-  ends: (event: LabEvent) => boolean,
-): number | undefined {
-  for (let i = index - 2; i >= trace.firstIndex; i--) {
+/**
+ * Returns the index just after the nearest event for which `ends` is true. Backwards, it skips the event just before
+ * `index`, so that the playhead always moves.
+ */
+export function findStep(trace: TraceLog, index: number, direction: -1 | 1, ends: (event: LabEvent) => boolean) {
+  for (let i = direction === 1 ? index : index - 2; i >= trace.firstIndex && i < trace.length; i += direction) {
     const event = trace.eventAt(i);
     if (event !== undefined && ends(event)) return i + 1;
   }

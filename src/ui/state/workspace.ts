@@ -16,6 +16,7 @@ import { autoResume, isAutoPaused, markAutoPaused } from './auto-pause';
 import { changeForm } from './clients';
 import { faultHistory } from './fault-history';
 import { openMainLab } from './main-lab';
+import { queueText } from './request-queue';
 import { endAwaitingShownRun } from './restoring';
 import { labOf, MAIN_RUN, type OpenRun, reopenRun, rootRunId, useRuns, waitFor } from './runs';
 import { STAGES, useUiStore } from './ui-store';
@@ -54,6 +55,8 @@ const workspaceSchema = z.object({
     }),
   ),
   shown: z.string(),
+  /** The names of the queued requests, which a reload discards. */
+  queued: z.string().optional(),
   view: z.object({
     at: time.optional(),
     stage: z.enum(STAGES),
@@ -69,6 +72,7 @@ type Workspace = z.output<typeof workspaceSchema>;
 /** Restores the saved workspace, if any, and saves it from then on. Never rejects. */
 export async function resumeWorkspace(): Promise<void> {
   const saved = readWorkspace(workspaceSchema);
+  if (saved?.queued) toast(`Never sent, because the page was reloaded: ${saved.queued}.`, { duration: 20_000 });
   if (saved !== undefined && (await openMainLab()).state === 'open')
     await restore(saved, await waitFor(useRuns, () => useRuns.getState().mainLab));
   // Added only now, so that a reload during the restore keeps the complete record.
@@ -97,6 +101,7 @@ function save(): void {
       executor: lab.executor,
     })),
     shown,
+    queued: queueText(labOf(shown) ?? mainLab),
     view: { at, stage, phoneTab, selectedKey, selectedNode, selectedRequest, responses },
   };
   writeStored(RUNS_KEY, [], 'sessionStorage'); // older runs must not remain if the new ones do not fit

@@ -1,7 +1,6 @@
 // What surrounds the nodes: the labels, the clients, the messages, the toolbar and the hash ring's button.
 
 import { useContext } from 'react';
-import type { ClusterView } from '../../../trace/views/views';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { useLab } from '../../context/lab-context';
 import { visibleComparisonRuns } from '../../session/active-lesson';
@@ -13,7 +12,7 @@ import { useUiStore } from '../../state/ui-store';
 import type { ResolvedTheme } from '../common/use-theme';
 import { ClientLayer } from './cards/client-layer';
 import { requestArrows } from './cards/client-routes';
-import type { Network } from './cards/use-network';
+import type { LayerProps } from './cards/use-network';
 import { RingButton } from './controls/ring-button';
 import { RingToolbar } from './controls/ring-toolbar';
 import { TokenHandle } from './controls/token-handle';
@@ -26,17 +25,11 @@ import { MessageCanvas } from './messages/message-canvas';
 import { transferArrows } from './messages/transfer-lines';
 import { type Annotations, annotationsOf, describeAnnotations, withoutUserText } from './scene/annotations';
 import { MovableTokenContext } from './scene/movable-token';
-import type { RingFrame } from './scene/use-ring-frame';
-import type { RingScene } from './scene/use-ring-scene';
 import { useStableValue } from './scene/use-stable-value';
 
 const RegionLayer = prefetchedComponent(async () => (await import('./regions/region-layer')).RegionLayer);
 
-interface RingAnnotationsProps {
-  readonly frame: RingFrame;
-  readonly scene: RingScene;
-  readonly view: ClusterView;
-  readonly network: Network;
+interface RingAnnotationsProps extends LayerProps {
   readonly theme: ResolvedTheme;
   /** The id of the message under the pointer. */
   readonly hovered: string | undefined;

@@ -1,19 +1,16 @@
 // The SVG layer beneath the cards: the hash ring, the groups' panels and the links. Re-renders when the view updates.
 
 import type { NodeId } from '../../../base/ids';
-import type { ClusterView } from '../../../trace/views/views';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { useScreen } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { RingBand } from './band/ring-band';
-import type { Network } from './cards/use-network';
+import type { LayerProps } from './cards/use-network';
 import type { StrokeAction } from './controls/ring-stroke';
 import type { Target } from './controls/ring-targets';
 import { ringSizeIn } from './layout/ring-mode';
 import { RingLinks } from './links/ring-links';
 import { ringDescription } from './scene/node-status';
-import type { RingFrame } from './scene/use-ring-frame';
-import type { RingScene } from './scene/use-ring-scene';
 
 const TokenMarks = prefetchedComponent(async () => (await import('./band/token-marks')).TokenMarks);
 const MovingRanges = prefetchedComponent(async () => (await import('./ring-overlays')).MovingRanges);
@@ -26,11 +23,7 @@ const TransferLines = prefetchedComponent(async () => (await import('./messages/
 const HeatSummary = prefetchedComponent(async () => (await import('./band/heat-summary')).HeatSummary);
 const HeatBand = prefetchedComponent(async () => (await import('./band/heat-band')).HeatBand);
 
-interface RingDrawingProps {
-  readonly frame: RingFrame;
-  readonly scene: RingScene;
-  readonly network: Network;
-  readonly view: ClusterView;
+interface RingDrawingProps extends LayerProps {
   readonly target: Target | undefined;
   readonly meaning: StrokeAction | undefined;
 }

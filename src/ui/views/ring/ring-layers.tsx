@@ -3,7 +3,6 @@
 import { useCallback, useState } from 'react';
 import { omitUndefined } from '../../../base/collections';
 import type { NodeId } from '../../../base/ids';
-import type { ClusterView } from '../../../trace/views/views';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { useActions, useView } from '../../context/lab-context';
 import { NEUTRAL_VERSIONS } from '../../format/version-colours';
@@ -12,24 +11,19 @@ import { selectKeyAndFillForm } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';
 import { useTheme } from '../common/use-theme';
 import { NodeCard } from './cards/node-card';
-import { useNetwork } from './cards/use-network';
+import { type LayerProps, useNetwork } from './cards/use-network';
 import { interpretStroke, type Stroke } from './controls/ring-stroke';
 import type { Target } from './controls/ring-targets';
 import { useRingGestures } from './controls/use-ring-gestures';
 import { hasNodeColours } from './layout/ring-mode';
 import { RingDrawing } from './ring-drawing';
-import type { RingFrame } from './scene/use-ring-frame';
-import type { RingScene } from './scene/use-ring-scene';
 
 const GestureStroke = prefetchedComponent(async () => (await import('./ring-overlays')).GestureStroke);
 const RingTooltip = prefetchedComponent(async () => (await import('./controls/ring-tooltip')).RingTooltip);
 const NodeContextMenu = prefetchedComponent(async () => (await import('./controls/node-context-menu')).NodeContextMenu);
 const RingAnnotations = prefetchedComponent(async () => (await import('./ring-annotations')).RingAnnotations);
 
-interface RingLayersProps {
-  readonly frame: RingFrame;
-  readonly scene: RingScene;
-  readonly view: ClusterView;
+interface RingLayersProps extends Omit<LayerProps, 'network'> {
   /** Gives the hash ring the stage, or takes it away. Without it, the caller draws the toolbar. */
   readonly onEnlarge?: (isEnlarged: boolean) => void;
 }
@@ -87,6 +81,7 @@ export function RingLayers({ frame, scene, view, onEnlarge }: RingLayersProps) {
       ? undefined
       : target);
   const tooltipAt = gestures.stroke?.path.at(-1) ?? gestures.hovered?.at;
+  const overlay = { layout, boxes, scale: theme.scale };
 
   // A colour must not mean both a node and a version.
   const isNeutral = hasNodeColours(mode) && !hidden.includes('owners');
@@ -117,21 +112,9 @@ export function RingLayers({ frame, scene, view, onEnlarge }: RingLayersProps) {
         hovered={target?.kind === 'message' ? target.flight.id : undefined}
       />
       {gestures.stroke !== undefined && <GestureStroke stroke={gestures.stroke} loop={meaning?.kind === 'lasso'} />}
-      {tooltip !== undefined && tooltipAt !== undefined && (
-        <RingTooltip about={tooltip} at={tooltipAt} layout={layout} boxes={boxes} scale={theme.scale} />
-      )}
+      {tooltip !== undefined && tooltipAt !== undefined && <RingTooltip about={tooltip} at={tooltipAt} {...overlay} />}
       {menuNode !== undefined && live && (
-        <NodeContextMenu
-          key={menuNode}
-          node={menuNode}
-          state={view.nodes.get(menuNode)?.state ?? 'dead'}
-          paused={view.nodes.get(menuNode)?.paused === true}
-          cutOff={[...view.links.cut.values()].some(({ from, to }) => from === menuNode || to === menuNode)}
-          layout={layout}
-          boxes={boxes}
-          scale={theme.scale}
-          onClose={closeMenu}
-        />
+        <NodeContextMenu key={menuNode} node={menuNode} {...overlay} onClose={closeMenu} />
       )}
     </div>
   );

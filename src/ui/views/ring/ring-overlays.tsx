@@ -1,11 +1,10 @@
 // Marks that come and go: the line of a drag, the ranges that a ring change moves, and suspicions.
-import type { ClusterView } from '../../../trace/views/views';
 import { nodeColour } from '../../format/node-colours';
 import { Arrow } from '../picture/picture';
+import type { LayerProps } from './cards/use-network';
 import type { Stroke } from './controls/ring-stroke';
 import { bandPath } from './geometry/band-path';
 import type { SuspicionLine } from './scene/suspicion-lines';
-import type { RingFrame } from './scene/use-ring-frame';
 
 /** The line that the user is dragging, above the cards. */
 export function GestureStroke({ stroke, loop }: { readonly stroke: Stroke; readonly loop: boolean }) {
@@ -29,13 +28,7 @@ const MIN_THICKNESS = 7;
 const GAP = 2;
 
 /** Draws the ranges that a ring change moves, in the new owner's colour. They are dashed until streaming completes. */
-export function MovingRanges({
-  frame: { layout, moves, indexOf },
-  view,
-}: {
-  readonly frame: RingFrame;
-  readonly view: ClusterView;
-}) {
+export function MovingRanges({ frame: { layout, moves, indexOf }, view }: Pick<LayerProps, 'frame' | 'view'>) {
   const rim = layout.inner - GAP;
   const thickness = Math.max(MIN_THICKNESS, layout.outer - layout.inner);
   return (

@@ -72,7 +72,7 @@ function guaranteeHeadline(
   if (broken !== undefined) return { state: 'broken', text: `Violated: ${broken}` };
   if (first('lost') !== undefined) return { state: 'lost', text: 'Acknowledged data was lost' };
   if (!hasTraffic && first('not-yet') !== undefined) return { state: 'not-yet', text: 'Replicas differ' };
-  if (exempt !== undefined) return { state: 'exempt', text: `Guarantee “${exempt}” did not apply` };
+  if (exempt !== undefined) return { state: 'exempt', text: `Not guaranteed: ${exempt}` };
   if (undecided !== undefined) return { state: 'undecided', text: `Inconclusive: ${undecided}` };
   if (first('holds') === undefined) return { state: 'not-checked', text: 'Guarantees not checked' };
   if (hasTraffic) return { state: 'holds', text: 'No write lost' };

@@ -102,7 +102,25 @@ export function AddNodeDialog({ replaces, onClose }: AddNodeDialogProps) {
         <KeyMovementLine fields={fields} replaces={replaces} />
         <details>
           <summary className="cursor-pointer text-ink-2 hover:text-ink">More options</summary>
-          <RareFields fields={fields} seeds={seeds} onChange={change} />
+          <div className="mt-2 grid grid-cols-2 gap-3">
+            <Labelled label="Capacity, 1 to 64">
+              <Input
+                type="number"
+                min={1}
+                max={64}
+                value={fields.capacity}
+                onChange={(capacity) => change({ capacity })}
+              />
+            </Labelled>
+            <Labelled label="Rack">
+              <Input value={fields.rack} placeholder="none" maxLength={32} onChange={(rack) => change({ rack })} />
+            </Labelled>
+            <Labelled label="Joins through">
+              <Select options={seeds} value={fields.seed} onChange={(seed) => change({ seed })}>
+                <option value="">the first live node</option>
+              </Select>
+            </Labelled>
+          </div>
         </details>
       </form>
     </DialogFrame>
@@ -138,30 +156,6 @@ const toAddNodeOptions = (fields: Fields): AddNodeOptions => ({
   ...(fields.dc === undefined ? {} : { dc: fields.dc }),
   ...(fields.seed === '' ? {} : { seed: fields.seed }),
 });
-
-interface RareFieldsProps {
-  readonly fields: Fields;
-  readonly seeds: readonly NodeId[];
-  readonly onChange: (part: Partial<Fields>) => void;
-}
-
-function RareFields({ fields, seeds, onChange }: RareFieldsProps) {
-  return (
-    <div className="mt-2 grid grid-cols-2 gap-3">
-      <Labelled label="Capacity, 1 to 64">
-        <Input type="number" min={1} max={64} value={fields.capacity} onChange={(capacity) => onChange({ capacity })} />
-      </Labelled>
-      <Labelled label="Rack">
-        <Input value={fields.rack} placeholder="none" maxLength={32} onChange={(rack) => onChange({ rack })} />
-      </Labelled>
-      <Labelled label="Joins through">
-        <Select options={seeds} value={fields.seed} onChange={(seed) => onChange({ seed })}>
-          <option value="">the first live node</option>
-        </Select>
-      </Labelled>
-    </div>
-  );
-}
 
 /** Shows the share of keys that would move. Renders nothing if the node name is already in use. */
 function KeyMovementLine({ fields, replaces }: { readonly fields: Fields; readonly replaces: NodeId | undefined }) {

@@ -1,5 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { create } from '../../../../lab/node-lab';
+import { sendInTurn } from '../../../state/request-queue';
 import { asUserAction, useStoryStore } from '../../../state/story-store';
 import { useUiStore } from '../../../state/ui-store';
 import { Narrator } from './narrator';
@@ -49,6 +50,26 @@ it('shows a get’s result although the user acts before its caption', async () 
   await asUserAction(() => lab.kill('n4'));
 
   await expect.poll(() => useStoryStore.getState().current?.kind, { timeout: 20_000 }).toBe('read-returned');
+  disconnect();
+  await lab.close();
+});
+
+it('sends a queued put without narrating the steps of the one before it', async () => {
+  const lab = await create({}, { seed: 1 });
+  await lab.speed('auto');
+  await lab.play();
+  const disconnect = new Narrator(lab).connect();
+
+  const shown = new Map<number, string>();
+  const stop = useStoryStore.subscribe(({ current }) => current && shown.set(current.id, current.kind));
+  for (const value of ['pen', 'ink']) {
+    const put = () => sendInTurn(lab, 'phone', 'put', () => lab.client('phone').put('cart', value));
+    asUserAction(put).catch(() => undefined); // the second put is unanswered when the lab closes
+  }
+
+  const captions = () => [...shown.values()].slice(0, 3);
+  await expect.poll(captions, { timeout: 20_000 }).toEqual(['request-sent', 'write-succeeded', 'request-sent']);
+  stop();
   disconnect();
   await lab.close();
 });

@@ -1,18 +1,13 @@
 // The centre of the heat map: a dot per node, totals and the legend.
 import type { NodeId } from '../../../../base/ids';
-import type { ClusterView } from '../../../../trace/views/views';
 import { countText } from '../../../format/numbers';
-import type { Network } from '../cards/use-network';
+import type { LayerProps } from '../cards/use-network';
 import type { HeatSlice } from '../scene/heat';
-import type { RingFrame } from '../scene/use-ring-frame';
 import { ALL_SHADES, type HeatMetric, peakSliceCount, shadeColour } from './heat-band';
 
-interface HeatSummaryProps {
-  readonly frame: RingFrame;
-  readonly view: ClusterView;
+interface HeatSummaryProps extends Omit<LayerProps, 'scene'> {
   readonly heat: readonly HeatSlice[];
   readonly marked: NodeId | undefined;
-  readonly network: Network;
 }
 
 export function HeatSummary({ frame, view, heat, marked, network }: HeatSummaryProps) {

@@ -2,21 +2,16 @@
 
 import type { CSSProperties } from 'react';
 import type { RequestId } from '../../../../base/ids';
-import type { ClusterView } from '../../../../trace/views/views';
 import { QUORUM_COLOURS } from '../nodes/node-groups';
 import type { ClientAnnotation } from '../scene/annotations';
-import type { RingFrame } from '../scene/use-ring-frame';
 import { boxStyle } from './card-text';
 import { ClientCard } from './client-card';
 import { clientSlots, type RequestArrow } from './client-routes';
 import { ContextCard } from './context-card';
-import type { Network } from './use-network';
+import type { LayerProps } from './use-network';
 import { ValueChip } from './value-chip';
 
-interface ClientLayerProps {
-  readonly frame: RingFrame;
-  readonly network: Network;
-  readonly view: ClusterView;
+interface ClientLayerProps extends Omit<LayerProps, 'scene'> {
   readonly clients: readonly ClientAnnotation[];
   readonly arrows: readonly RequestArrow[];
   /** Gives a get's arrow the colour of the read quorum. */

@@ -33,6 +33,14 @@ export interface Network {
   readonly characters: number;
 }
 
+/** What each layer of the picture draws from. */
+export interface LayerProps {
+  readonly frame: RingFrame;
+  readonly scene: RingScene;
+  readonly network: Network;
+  readonly view: ClusterView;
+}
+
 const HEAT_DOT_PX = 6;
 const MAX_HEAT_CARDS = 9;
 

@@ -1,17 +1,12 @@
 // Action menu for a clicked node, placed so that it does not cover other nodes.
 import { useEffect, useRef } from 'react';
 import type { NodeId } from '../../../../base/ids';
-import { useActions } from '../../../context/lab-context';
+import { useActions, useView } from '../../../context/lab-context';
 import { type Box, insetBox, placeOverlay } from '../geometry/label-placement';
 import type { RingLayout } from '../geometry/ring-geometry';
-import type { NodeStatus } from '../scene/node-status';
 
 interface NodeContextMenuProps {
   readonly node: NodeId;
-  readonly state: NodeStatus['state'];
-  readonly paused: boolean;
-  /** True if any of the node's links is cut. */
-  readonly cutOff: boolean;
   readonly layout: RingLayout;
   readonly boxes: ReadonlyMap<NodeId, Box>;
   readonly scale: number;
@@ -24,7 +19,7 @@ const ROW = isTouch ? 44 : 28;
 /** Column counts to try, in order. Touch screens always use two. */
 const COLUMNS = isTouch ? [2] : [1, 2];
 
-export function NodeContextMenu({ node, state, paused, cutOff, layout, boxes, scale, onClose }: NodeContextMenuProps) {
+export function NodeContextMenu({ node, layout, boxes, scale, onClose }: NodeContextMenuProps) {
   const actions = useActions();
   const primary = useRef<HTMLButtonElement>(null);
   const menuRef = useRef<HTMLDivElement>(null);
@@ -39,10 +34,11 @@ export function NodeContextMenu({ node, state, paused, cutOff, layout, boxes, sc
     return () => document.removeEventListener('pointerdown', onPress);
   }, [onClose]);
 
+  const { nodes, links } = useView().view;
+  const { state, paused } = nodes.get(node) ?? {};
+  const cutOff = [...links.cut.values()].some(({ from, to }) => from === node || to === node);
   const choices: readonly (readonly [string, () => Promise<void>])[] = [
-    state === 'live'
-      ? [`Kill ${node}`, () => actions.killNode(node)]
-      : [`Start ${node}`, () => actions.startNode(node)],
+    [`${state === 'live' ? 'Kill' : 'Start'} ${node}`, () => actions.toggleNode(node)],
     ...(state === 'live'
       ? [[paused ? `Resume ${node}` : `Pause ${node}`, () => actions.togglePause(node)] as const]
       : []),

@@ -2,11 +2,9 @@
 
 import { Undo2 } from 'lucide-react';
 import { isLargeCluster } from '../../../../base/cluster-size';
-import type { NodeId } from '../../../../base/ids';
-import { thrownMessage } from '../../../../base/lab-error';
 import type { ClusterView } from '../../../../trace/views/views';
 import { withChunkRetry } from '../../../browser/chunk-retry';
-import { toast } from '../../../browser/toast';
+import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { Menu } from '../../../components/menu';
 import { MenuItem } from '../../../components/menu-item';
@@ -20,18 +18,13 @@ import { useLastFault } from '../../../state/fault-history';
 import { useRuns } from '../../../state/runs';
 import { openDialog, useUiStore } from '../../../state/ui-store';
 import { useTheme } from '../../common/use-theme';
-import type { Network } from '../cards/use-network';
+import type { LayerProps, Network } from '../cards/use-network';
 import { isNarrowStage } from '../layout/stage-layout';
 import { nodeStatus } from '../scene/node-status';
-import type { RingFrame } from '../scene/use-ring-frame';
-import type { RingScene } from '../scene/use-ring-scene';
 
-interface RingToolbarProps {
-  readonly frame: RingFrame;
-  readonly scene: RingScene;
+interface RingToolbarProps extends Omit<LayerProps, 'network'> {
   /** Absent for a large cluster, whose grid has a search box in place of the list of nodes. */
   readonly network?: Network;
-  readonly view: ClusterView;
   readonly onEnlarge: (isEnlarged: boolean) => void;
 }
 
@@ -40,6 +33,7 @@ export function RingToolbar({ frame, scene, network, view, onEnlarge }: RingTool
   const hasRegions = mode === 'regions';
   const lab = useLab();
   const { healAll, undoLastFault } = useActions();
+  const select = useUiStore((ui) => ui.select); // a selected node gets a card
   const disabled = !useCanAct();
   const mayCut = useAllows('cut');
   const mayChangeRing = useAllows('ring');
@@ -79,7 +73,11 @@ export function RingToolbar({ frame, scene, network, view, onEnlarge }: RingTool
       )}
       {isFull && !hasAllCards && !hasRegions && (
         <Menu align="start" trigger={<Button {...look}>All nodes</Button>}>
-          <NodeItems nodes={hosts} view={view} />
+          {hosts.map((node) => (
+            <MenuItem key={node} hint={nodeStatus(node, view).text} onSelect={() => select({ selectedNode: node })}>
+              {node}
+            </MenuItem>
+          ))}
         </Menu>
       )}
       {isFull && hasRegions && hasLinks && !isCompact && (
@@ -129,22 +127,5 @@ function healLabel({ nodes, links }: ClusterView): string {
 function compareLevels(): void {
   withChunkRetry(() => import('../../../features/laboratory/compare/comparison-source'))
     .then((source) => source.compareLevels(useRuns.getState().shown))
-    .catch((thrown: unknown) => toast.error(thrownMessage(thrown)));
-}
-
-/** Selecting a node gives it a card. */
-function NodeItems({ nodes, view }: { readonly nodes: readonly NodeId[]; readonly view: ClusterView }) {
-  return (
-    <>
-      {nodes.map((node) => (
-        <MenuItem
-          key={node}
-          hint={nodeStatus(node, view).text}
-          onSelect={() => useUiStore.getState().select({ selectedNode: node })}
-        >
-          {node}
-        </MenuItem>
-      ))}
-    </>
-  );
+    .catch(showError);
 }

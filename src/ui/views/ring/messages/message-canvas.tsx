@@ -2,7 +2,7 @@
 
 import { useEffect, useMemo, useRef } from 'react';
 import type { DiagramPart } from '../../../../course/parts';
-import type { ClusterView, MessageView } from '../../../../trace/views/views';
+import type { MessageView } from '../../../../trace/views/views';
 import { frameClock, useFrame } from '../../../browser/frame-clock';
 import { useLab, useStatus } from '../../../context/lab-context';
 import { useScreen } from '../../../session/use-screen';
@@ -10,23 +10,18 @@ import { useStoryStore } from '../../../state/story-store';
 import { beginDrawing, drawAndRecord } from '../../common/canvas';
 import { drawLostMarks, drawShape, MESSAGE_STYLES, messageColour } from '../../common/message-styles';
 import type { ResolvedTheme } from '../../common/use-theme';
-import type { Network } from '../cards/use-network';
+import type { LayerProps } from '../cards/use-network';
 import { type Box, boxAround, centreOf } from '../geometry/label-placement';
 import { linkSegment, type MessagePaths, pointOnPath, regionLinkOf } from '../geometry/message-paths';
 import type { Point } from '../geometry/ring-geometry';
 import type { RingFrame } from '../scene/use-ring-frame';
-import type { RingScene } from '../scene/use-ring-scene';
 import { drawFlows } from './draw-flows';
 import { copyFlows, isTransfer, keyFlows, messageFlows, timerFlows } from './flows';
 import { fadeOutDurationUs, type MessageSprite, nextInFlightTime, spritesAt, stillSprites } from './message-sprites';
 import { movingKeys } from './moving-keys';
 import { replicaWaits } from './replica-waits';
 
-interface MessageCanvasProps {
-  readonly view: ClusterView;
-  readonly frame: RingFrame;
-  readonly scene: RingScene;
-  readonly network: Network;
+interface MessageCanvasProps extends LayerProps {
   readonly theme: ResolvedTheme;
   /** The boxes that its labels keep clear of. */
   readonly taken: readonly Box[];

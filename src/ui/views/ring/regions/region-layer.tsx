@@ -1,20 +1,13 @@
 // What a cluster with regions adds to the picture: each panel's heading and footer, and the links between the panels.
 import { useMemo } from 'react';
 import { countLackedKeys } from '../../../../trace/facts/datacenters';
-import type { ClusterView } from '../../../../trace/views/views';
-import type { Network } from '../cards/use-network';
+import type { LayerProps } from '../cards/use-network';
 import type { ClientAnnotation } from '../scene/annotations';
-import type { RingFrame } from '../scene/use-ring-frame';
-import type { RingScene } from '../scene/use-ring-scene';
 import { panelLinks } from './region-labels';
 import { RegionLink } from './region-link';
 import { RegionPanel } from './region-panel';
 
-interface RegionLayerProps {
-  readonly frame: RingFrame;
-  readonly scene: RingScene;
-  readonly network: Network;
-  readonly view: ClusterView;
+interface RegionLayerProps extends LayerProps {
   readonly clients: readonly ClientAnnotation[];
 }
 

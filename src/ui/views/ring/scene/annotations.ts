@@ -1,5 +1,6 @@
 // What the ring says in words: a summary of each partition side, each client's last request and stored hints.
 
+import { group } from 'd3';
 import type { NodeId, RequestId } from '../../../../base/ids';
 import { isLoadRequest } from '../../../../base/load-request-ids';
 import type { DiagramPart } from '../../../../course/parts';
@@ -326,16 +327,11 @@ function responseText(request: RequestView, isPlain: boolean): string {
 }
 
 function hintsByHolder({ hints }: ClusterView): readonly HintAnnotation[] {
-  const holders = new Map<NodeId, HintAnnotation>();
-  for (const { holder, owner } of hints.held.values()) {
-    const { owners = [], count = 0 } = holders.get(holder) ?? {};
-    holders.set(holder, {
-      node: holder,
-      owners: owners.includes(owner) ? owners : [...owners, owner],
-      count: count + 1,
-    });
-  }
-  return [...holders.values()];
+  return [...group(hints.held.values(), ({ holder }) => holder)].map(([node, held]) => ({
+    node,
+    owners: [...new Set(held.map(({ owner }) => owner))],
+    count: held.length,
+  }));
 }
 
 const describeHints = ({ node, owners, count }: HintAnnotation): string =>
