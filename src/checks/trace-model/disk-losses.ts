@@ -2,7 +2,7 @@
 // and the writes called before it, and only until the key is on enough disks again.
 import { getOrInsert, groupBy } from '../../base/collections';
 import type { LabTime, NodeId } from '../../base/ids';
-import type { LabEvent, Settings } from '../../trace/events/event';
+import type { LabEvent, Settings, SiblingSummary } from '../../trace/events/event';
 import { type KeyHistory, versionCoverageTest } from './key-history';
 import { type LostNode, lostNodesIn, removedNodes } from './lost-nodes';
 import { ReplicaTracker } from './replica-tracker';
@@ -47,6 +47,8 @@ const reportsLoss = (event: LabEvent): boolean =>
 
 interface KeyLoss extends Pick<DiskLoss, 'node' | 'how'> {
   readonly at: LabTime;
+  /** The versions that the node held. */
+  readonly held: readonly SiblingSummary[];
   /** The number of disks that held every current version of the key just before the loss. */
   readonly copies: number;
 }
@@ -55,7 +57,7 @@ interface KeyLoss extends Pick<DiskLoss, 'node' | 'how'> {
 export interface QuorumLoss {
   readonly at: LabTime;
   /** The losses since the number of copies last rose. */
-  readonly causes: readonly Pick<DiskLoss, 'node' | 'how'>[];
+  readonly causes: readonly KeyLoss[];
 }
 
 export class KeyLosses {
@@ -79,7 +81,8 @@ export class KeyLosses {
         for (const key of keysStoredBy.get(node) ?? []) {
           if ((lostKey ?? key) !== key) continue;
           const copies = countCompleteCopies(replicas, settings, histories.get(key), missedPurge.get(key));
-          getOrInsert(this.#byKey, key, () => []).push({ node, how, at: event.at, copies });
+          const held = replicas.versionsByDisk(key).get(node) ?? [];
+          getOrInsert(this.#byKey, key, () => []).push({ node, how, at: event.at, held, copies });
         }
         if (event.node === 'lab' || how !== undefined) replicas.dropDisk(node);
       }

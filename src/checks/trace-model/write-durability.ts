@@ -1,6 +1,7 @@
 // Decides how many disk losses an acknowledged write must survive (rules 31, 38).
 import type { CheckReason, LostDisks } from './check-reasons';
 import type { DiskLoss, KeyLosses, QuorumLoss } from './disk-losses';
+import { versionCoverageTest } from './key-history';
 import { quorumSize } from './requested-quorum';
 import type { Run } from './run';
 import type { Subject } from './verdict';
@@ -20,7 +21,16 @@ export function lostWriteReason(run: Run, losses: KeyLosses, { request }: Subjec
   // After a hint expires or the ring changes, no more copies are guaranteed than the cluster's default W.
   const limit = ringChanges || keysWithExpiredHints.has(write.key) ? settings.w : settings.n;
   const w = Math.min(quorumSize(run, write), limit);
-  const loss = losses.quorumLosses(write.key, w, write.at).at(-1);
+  const all = losses.quorumLosses(write.key, w, write.at);
+
+  // Any of them exempts the write, but the cause is the last that took a copy of it.
+  const history = run.histories.get(write.key);
+  const versions = history?.byRequest.get(write.request) ?? [];
+  const tookCopy = ({ causes }: QuorumLoss) => {
+    const held = causes.flatMap((cause) => cause.held);
+    return history !== undefined && versions.some(({ dot }) => versionCoverageTest(settings, history, held)(dot));
+  };
+  const loss = (all.length > 1 ? all.findLast(tookCopy) : undefined) ?? all.at(-1);
   return loss && { kind: 'disks-lost', ...lostDisksOf(loss), w };
 }
 

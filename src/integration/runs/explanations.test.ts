@@ -63,7 +63,11 @@ it.each([
   ['replaced-by-unknown-write', ['and west to 1', 'west has every surviving acknowledged write'], /BROKEN/],
   [
     'discarded-write-returns',
-    ['an attempt of put load1/lab/66', 'monotonic-reads (rule 18): does not hold'],
+    [
+      'an attempt of put load1/lab/66',
+      'monotonic-reads (rule 18): does not hold',
+      'kept (rules 10, 34): does not hold',
+    ],
     /ms {2}put .* did not/,
   ],
   ['join-bridges-a-cut', ['No link of n8 is cut', 'on 6 nodes, but not on n5', 'write after 3.8 s'], /BROKEN/],
@@ -74,6 +78,11 @@ it.each([
     /unknown outcome: conflict/,
   ],
   ['missed-write-discarded', ['east has every surviving acknowledged write.'], /east has every.*by read repair/],
+  [
+    'wipe-of-another-node',
+    ['LOST 3 acknowledged writes, beyond the guarantee: n1 was removed', 'earlier writes were lost'],
+    /disk was lost/,
+  ],
   ['no-node-runs-after-restart', ['No node runs in b'], /n2 restarts[\s\S]*No node runs/],
 ])('%s is described as it happened', async (name, says, never) => {
   const { text, report } = await play(name);

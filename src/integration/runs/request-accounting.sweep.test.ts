@@ -136,7 +136,7 @@ describe.each(Object.entries(MODES))('in the mode %s', (_name, config) => {
       expect((figures.staleReads ?? 0) + (figures.backwardReads ?? 0)).toBe(0);
 
     const periods = beatsOf(events).filter(({ kind }) => kind === 'traffic-period');
-    const story = periods.map(({ text, detail = '' }) => `${text} ${detail.replace(/Via .*/, '')}`);
+    const story = periods.map(({ text, detail = '' }) => `${text} ${detail.replace(/(Via|For the clients) .*/, '')}`);
     expect(sumOf(story, /(\d+) of \d+ requests? failed/g)).toBe(notOk - unknown);
     expect(sumOf(story, /(\d+) of \d+ requests? had an unknown outcome/g)).toBe(unknown);
     expect(sumOf(story, /(\d+) of \d+ requests? got no response/g)).toBeGreaterThanOrEqual(unanswered);

@@ -8,10 +8,12 @@ import {
   failedVerdicts,
   rulesText,
 } from '../../checks/check-registry';
+import { lastWriteWins } from '../../checks/exemptions';
 import { writesLostBeyondGuarantee } from '../../checks/guarantees/acknowledged-writes';
+import { reasonText } from '../../checks/trace-model/check-reasons';
 import { versionCoverageTest } from '../../checks/trace-model/key-history';
 import { type Run, runFromTrace } from '../../checks/trace-model/run';
-import type { Verdict, Violation } from '../../checks/trace-model/verdict';
+import { MAX_VIOLATIONS, type Verdict, type Violation } from '../../checks/trace-model/verdict';
 import type { LabEvent } from '../../trace/events/event';
 import type { ObservableLab } from '../api/lab-api';
 import { summariseChecks } from './check-summary';
@@ -46,12 +48,44 @@ export function checkLab(lab: Pick<ObservableLab, 'events'>): CheckReport {
   const statements = summariseChecks(sessions, verdicts, lost);
 
   return {
-    verdicts,
+    verdicts: verdicts.map((verdict) => withDiscardedWrites(verdict, statements, run)),
     lost,
     passed: failedVerdicts(verdicts).length === 0,
     summary: [...statements.flatMap(summaryLines), ...(run.olderThanTrace ? [scopeText(sessions)] : [])],
     explained,
     statements,
+  };
+}
+
+/** The check accepts any version whose context covers a write. Under last-write-wins, that hides the discarded ones. */
+function withDiscardedWrites(verdict: Verdict, statements: readonly SummaryStatement[], run: Run): Verdict {
+  const reason = lastWriteWins(run.settings);
+  if (verdict.check !== 'acknowledged-writes-kept' || reason === undefined) return verdict;
+  if (verdict.violationCount > verdict.violations.length) return verdict; // it may have counted them
+
+  const listed = new Set(verdict.violations.map(({ request }) => request));
+  const losses = statements.flatMap((statement) => (statement.kind === 'writes-lost' ? statement.writes : []));
+  const discarded = losses.flatMap((write): Violation | [] => {
+    const { key, request } = write;
+    if (write.fate !== 'discarded' || write.at === undefined || request === undefined) return [];
+    if (listed.has(request) || !run.requests.has(request)) return [];
+    return {
+      at: write.at,
+      key,
+      request,
+      sentence: `write ${request} of ${key} was acknowledged, but lost to a later timestamp`,
+    };
+  });
+  if (discarded.length === 0) return verdict;
+
+  const because = [...new Set([...(verdict.because?.split('; ') ?? []), reasonText(reason)])].join('; ');
+  const violations = [...verdict.violations, ...discarded].sort((a, b) => a.at - b.at);
+  return {
+    ...verdict,
+    ok: false,
+    because,
+    violations: violations.slice(0, MAX_VIOLATIONS),
+    violationCount: violations.length,
   };
 }
 

@@ -101,7 +101,12 @@ function staleReadOf(record: RequestRecord, view: FactView): StaleRead {
 }
 
 function lossesOf(view: FactView, lost: readonly Violation[]): readonly KeyLoss[] {
-  const described = lostWrites(view).map((fate) => ({ key: fate.key, ...lostWriteOf(fate, byValue(view, fate.key)) }));
+  const described = lostWrites(view).map((fate) => ({
+    key: fate.key,
+    request: fate.version.request,
+    at: fate.version.acknowledged?.at,
+    ...lostWriteOf(fate, byValue(view, fate.key)),
+  }));
   const describedKeys = new Set(described.map(({ key }) => key));
 
   // The views keep a limited number of keys.

@@ -1,5 +1,5 @@
 // The statements in the closing lines of `--check`, and their texts.
-import type { NodeId, RequestId } from '../../base/ids';
+import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { countOf } from '../../base/text/count-of';
 import {
   type CheckReason,
@@ -26,7 +26,7 @@ export type RequestName = Pick<RequestRecord, 'request' | 'op' | 'key'>;
 
 /** A write that the views no longer have is named by its request. */
 export type KeyLoss = { readonly key: string } & (
-  | LostWrite
+  | (LostWrite & { readonly request: RequestId | undefined; readonly at: LabTime | undefined })
   | { readonly fate: 'beyond-guarantee'; readonly request: RequestId | undefined; readonly reason: CheckReason }
 );
 

@@ -25,10 +25,14 @@ export interface Expected {
   readonly returned: readonly AcknowledgedWrite[];
 }
 
-export const expectedOf = ({ acknowledged, returned }: KnownVersions, key: string): Expected => ({
-  acknowledged: acknowledged.get(key) ?? [],
-  returned: returned.get(key) ?? [],
-});
+/** `sentAt` is when the read left its client. A response that was still on its way then had told nobody anything. */
+export function expectedOf({ acknowledged, returned }: KnownVersions, key: string, sentAt: number): Expected {
+  const hadArrived = ({ at, oneWayUs = 0 }: AcknowledgedWrite) => at + oneWayUs <= sentAt;
+  return {
+    acknowledged: acknowledged.get(key)?.filter(hadArrived) ?? [],
+    returned: returned.get(key)?.filter(hadArrived) ?? [],
+  };
+}
 
 export function forgetObsoleteVersions({ acknowledged, returned }: KnownVersions, event: LabEvent): void {
   dropObsoleteWrites(acknowledged, event);
@@ -38,7 +42,7 @@ export function forgetObsoleteVersions({ acknowledged, returned }: KnownVersions
 /** Checks a successful read against what was known when it began, and notes what it returned. */
 export function judgeRead(
   { returned }: KnownVersions,
-  expected: Expected,
+  { expected, oneWayUs }: { readonly expected: Expected; readonly oneWayUs: number | undefined },
   response: ResponseEvent,
   view: FactView,
 ): Pick<RequestRecord, 'missed' | 'wentBack'> {
@@ -56,7 +60,7 @@ export function judgeRead(
 
   for (const { dot } of siblings) {
     const isKnown = returned.get(key)?.some((seen) => seen.dot.actor === dot.actor && seen.dot.counter >= dot.counter);
-    if (!isKnown) recordAcknowledgedWrite(returned, key, { request, dot, at });
+    if (!isKnown) recordAcknowledgedWrite(returned, key, { request, dot, at, oneWayUs });
   }
 
   return { missed: newestMissed(expected.acknowledged), wentBack: newestMissed(expected.returned) };
@@ -66,7 +70,7 @@ export function judgeRead(
 export function noteAcknowledgedWrite(
   known: KnownVersions,
   { request, key, at }: ResponseEvent,
-  { receivedAt, dot }: { readonly receivedAt: LabTime; readonly dot: Dot | undefined },
+  { receivedAt, dot, oneWayUs }: { receivedAt: LabTime; dot: Dot | undefined; oneWayUs: number | undefined },
   { cluster, requests }: FactView,
 ): void {
   // A register write supersedes those that ended before it began, even one that was lost and that it could not read.
@@ -81,7 +85,7 @@ export function noteAcknowledgedWrite(
   // Only an actor's last write is tracked, so one that lost to the same actor's earlier write must not displace it.
   const winner = requests.recent.get(request)?.overruledBy?.dot;
   if (winner?.actor !== dot.actor || winner.counter > dot.counter)
-    recordAcknowledgedWrite(known.acknowledged, key, { request, dot, at });
+    recordAcknowledgedWrite(known.acknowledged, key, { request, dot, at, oneWayUs });
 }
 
 /** Returns a write whose place the read's result has taken, as a late repeat of an older write. */

@@ -146,7 +146,7 @@ function recordReceipt(state: RecordsState, event: EventOf<'RequestReceived'>): 
   const before = state.open.get(request);
   if (before?.receivedAt !== undefined || state.abandoned.delete(request)) return;
 
-  const expected = op === 'get' ? expectedOf(state, key) : undefined;
+  const expected = op === 'get' ? expectedOf(state, key, at - (before?.oneWayUs ?? 0)) : undefined;
   const first = event.via ?? node;
   const after: OpenRecord =
     before === undefined
@@ -183,8 +183,8 @@ function endAttempt(state: RecordsState, end: EventOf<'RequestAnswered' | 'Clien
   const isInterrupted = end.kind === 'RequestAnswered' && end.node === LAB && via !== LAB;
   let after: RequestRecord = { request, op, key, at, node, via, attempts, outcome, end, isInterrupted, oneWayUs };
   if (end.kind === 'RequestAnswered' && outcome === 'ok') {
-    if (expected !== undefined) after = { ...after, ...judgeRead(state, expected, end, whole) };
-    else noteAcknowledgedWrite(state, end, { receivedAt: receivedAt ?? at, dot }, whole);
+    if (expected !== undefined) after = { ...after, ...judgeRead(state, { expected, oneWayUs }, end, whole) };
+    else noteAcknowledgedWrite(state, end, { receivedAt: receivedAt ?? at, dot, oneWayUs }, whole);
   }
   state.changes = [{ before, after }];
 }

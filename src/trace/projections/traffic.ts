@@ -105,7 +105,7 @@ export const trafficProjection: Projection<TrafficState> = {
     for (const change of whole.records.changes) countRecord(state, change, whole);
     record(state, event, whole);
     noteChanges(state.review, event, whole);
-    if (isReviewDue(state, event)) sampleBacklog(state, event, whole);
+    if (isReviewDue(state, event, whole)) sampleBacklog(state, event, whole);
   },
 };
 
@@ -238,7 +238,11 @@ function recordBottleneck(state: TrafficState, event: EventOf<'UtilisationReport
 }
 
 /** Besides the regular reviews, there is one wherever a run is likely to stop. */
-function isReviewDue({ nextReviewAt, unreviewedWrites, open }: TrafficState, event: LabEvent): boolean {
+function isReviewDue(
+  { nextReviewAt, unreviewedWrites, open }: TrafficState,
+  event: LabEvent,
+  { ring }: ClusterView,
+): boolean {
   switch (event.kind) {
     case 'DiskWiped':
     case 'DiskImported':
@@ -247,6 +251,9 @@ function isReviewDue({ nextReviewAt, unreviewedWrites, open }: TrafficState, eve
     case 'RequestAnswered':
     case 'RequestClosed':
       if (open.size === 0 && !isTracedLoadRequest(event.request)) return true;
+      break;
+    case 'RingAdopted':
+      if ([...ring.removed.values()].some(({ at }) => at === event.at)) return true;
       break;
     case 'VersionStored':
       if (open.size === 0 && event.cause === 'coordinated') return true; // an abandoned attempt, after the traffic

@@ -173,8 +173,8 @@ function markAcknowledged(state: VersionsState, event: EventOf<'RequestAnswered'
   const record = endedRecord(whole.records);
   if (record?.outcome !== 'ok' || request?.minted === undefined) return;
 
-  const { startedAt, counted: by, needed } = request;
-  const acknowledged = { startedAt, at: event.at, node: record.node, by, needed };
+  const { counted: by, needed } = request;
+  const acknowledged = { startedAt: record.at, at: event.at, node: record.node, by, needed };
   amend(state, event.key, [versionId(request.minted)], () => ({ acknowledged }));
 }
 

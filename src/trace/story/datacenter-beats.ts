@@ -14,7 +14,7 @@ interface CatchUp {
   readonly since: LabTime;
   /** The writes that were on their way to it then. What it has missed is known once they have arrived or are lost. */
   awaited: readonly MessageId[] | undefined;
-  /** The keys that it lacks writes of, with the versions that its nodes had then. */
+  /** The keys that it lacks writes of, with the versions that its nodes have. */
   readonly missed: Map<string, string>;
   /** The number of keys that each mechanism has completed. */
   readonly by: Map<Mechanism, number>;
@@ -125,9 +125,13 @@ export class DatacenterBeats {
   private complete(dc: string, key: string, at: LabTime, mechanism: Mechanism = 'other transfers'): void {
     const catchUp = this.catchUps.get(dc);
     if (catchUp === undefined || !catchUp.missed.has(key)) return;
+
+    // A node that only merges a clock has learned that the write is gone, and has not received it.
+    const versions = this.versionsIn(dc, key);
+    const isRepaired = mechanism === 'a change of its replicas' || catchUp.missed.get(key) !== versions;
+    catchUp.missed.set(key, versions);
     if (lacksWrites(this.facts.view, dc, key, this.travelling())) return;
 
-    const isRepaired = mechanism === 'a change of its replicas' || catchUp.missed.get(key) !== this.versionsIn(dc, key);
     if (isRepaired) catchUp.by.set(mechanism, (catchUp.by.get(mechanism) ?? 0) + 1);
     catchUp.missed.delete(key);
     // A datacenter that returns node by node may have missed more writes since.

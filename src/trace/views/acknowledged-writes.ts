@@ -11,6 +11,8 @@ export interface AcknowledgedWrite {
   readonly request: RequestId;
   readonly dot: Dot;
   readonly at: LabTime;
+  /** How much later the response reached a client that had failed over to another datacenter. */
+  readonly oneWayUs?: number | undefined;
   /** A truncated clock has dropped its actor, so a context that lacks it may still have seen it. */
   readonly isTruncated?: true;
 }

@@ -28,6 +28,8 @@ export interface Operation {
   /** Undefined while the client is waiting, or is about to retry. */
   outcome: 'ok' | 'failed' | 'unknown' | undefined;
   endedAt: number;
+  /** The time that the last attempt and its response each travel, if the client has failed over to another region. */
+  oneWayUs: number;
   /** The response, if the outcome is `ok`. */
   response: Raw<'RequestAnswered'> | undefined;
 }
@@ -61,9 +63,12 @@ export class ClientHistory {
         this.#retries.set(event.load, event.retries ?? 0);
         return;
       case 'RequestStalled':
-      case 'ClientFailedOver':
-        this.#attemptOf(event).via = event.via;
+      case 'ClientFailedOver': {
+        const attempt = this.#attemptOf(event);
+        attempt.via = event.via;
+        if (event.kind === 'ClientFailedOver') attempt.operation.oneWayUs = event.oneWayUs;
         return;
+      }
 
       case 'RequestReceived': {
         const attempt = this.#attemptOf(event);
@@ -104,6 +109,7 @@ export class ClientHistory {
       versions: [],
       outcome: undefined,
       endedAt: Number.POSITIVE_INFINITY,
+      oneWayUs: 0,
       response: undefined,
     }));
     operation.op ??= event.op;
@@ -112,6 +118,7 @@ export class ClientHistory {
     return getOrInsert(this.attempts, request, () => {
       const attempt = { id: request, operation, via: undefined, received: undefined, end: undefined };
       operation.attempts.push(attempt);
+      operation.oneWayUs = 0;
       return attempt;
     });
   }

@@ -119,7 +119,15 @@ export const REASON_CHECKS: Checks<CheckReason> = {
   register: (_, { settings }) => ({ isCp: settings.consistency === 'cp' }),
   'custom-routing': ({ name }, { settings }) => ({ isThatFunction: settings.customFunction?.name === name }),
 
-  'disks-lost': lostDisksClaims,
+  'disks-lost': (disks, m) => {
+    const nodes = [...disks.removed, ...disks.abandoned, ...disks.damaged];
+    const versions = m.operation?.versions ?? [];
+    const isLost =
+      versions.length > 0 &&
+      !versions.some((version) => m.nodes.some((node) => !m.isGone(node) && m.hasSeen(node, version)));
+    const hadIt = versions.some((version) => nodes.some((node) => m.hasSeen(node, version, 0)));
+    return { ...lostDisksClaims(disks, m), oneHadTheWrite: !isLost || hadIt };
+  },
   'register-lost': lostDisksClaims,
   'clock-truncated': ({ key }, m) => ({
     wasTruncated: m.events('ClockTruncated', 0).some((event) => event.key === key),

@@ -37,7 +37,8 @@ function misses(read: Operation | undefined, write: Version | undefined, m: Mome
 /** Whether the read misses a write that was acknowledged before it began. */
 export function isStale(m: Moment, write?: Named): boolean {
   const read = m.operation;
-  const before = m.with({ at: m.attempt?.received?.at ?? 0 }).acknowledged;
+  const began = (m.attempt?.received?.at ?? 0) - (read?.oneWayUs ?? 0);
+  const before = m.acknowledged.filter(({ operation }) => operation.endedAt + operation.oneWayUs <= began);
   return before.some((each) => (write === undefined || each.id === write.id) && misses(read, each, m));
 }
 

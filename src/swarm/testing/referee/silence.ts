@@ -28,7 +28,9 @@ function isLost(write: Version, m: Moment): boolean {
 /** A read that shows only writes which ended before one began that an earlier read had shown. */
 function wentBackwards(read: Operation, end: Moment): boolean {
   const m = atEndOf(read, end);
-  const earlier = m.operations.filter(({ op, key, endedAt }) => op === 'get' && key === m.key && endedAt < read.sentAt);
+  const earlier = m.operations.filter(
+    ({ op, key, endedAt, oneWayUs }) => op === 'get' && key === m.key && endedAt + oneWayUs < read.sentAt,
+  );
   const seen = earlier.flatMap((each) => returnedBy(each, m));
   const returned = returnedBy(read, m);
 
@@ -73,6 +75,11 @@ export function silenceClaims(
     statesLateAttempts: keys.flatMap(({ versions }) => versions.filter(isLate)).length <= late.length,
     statesBackwardReads: backward.every(isStated),
     isNotCalledLinearizable: backward.length === 0 || verdictOf('linearizability')?.ok === false,
+    isNotCalledDurable:
+      m.settings.conflicts !== 'last-write-wins' ||
+      !losses.some(({ fate }) => fate === 'discarded') ||
+      m.events('LabOpened', 0).length > 1 ||
+      verdictOf('acknowledged-writes-kept')?.ok === false,
     countsOnlyAcknowledgedWrites: (verdictOf('acknowledged-writes-kept')?.examined ?? 0) <= acknowledged.length,
     countsEachRequestOnce: (verdictOf('availability')?.examined ?? 0) <= m.operations.length,
     exportsTheClientsView: exported.every(isAsTheClientSawIt),
