@@ -58,7 +58,7 @@ it.each([
   [
     'catches-up-with-repair-off',
     ['west lacks acknowledged writes', 'Read repair and anti-entropy are off'],
-    /leaves these keys/,
+    /can be repaired/,
   ],
   ['replaced-by-unknown-write', ['and west to 1', 'west has every surviving acknowledged write'], /BROKEN/],
   [
@@ -83,6 +83,7 @@ it.each([
     ['LOST 3 acknowledged writes, beyond the guarantee: n1 was removed', 'earlier writes were lost'],
     /disk was lost/,
   ],
+  ['removed-node-is-behind', ['Hinted handoff has finished'], /Some replicas still differ/],
   ['no-node-runs-after-restart', ['No node runs in b'], /n2 restarts[\s\S]*No node runs/],
 ])('%s is described as it happened', async (name, says, never) => {
   const { text, report } = await play(name);

@@ -16,13 +16,14 @@ interface CatchUp {
   awaited: readonly MessageId[] | undefined;
   /** The keys that it lacks writes of, with the versions that its nodes have. */
   readonly missed: Map<string, string>;
-  /** The number of keys that each mechanism has completed. */
-  readonly by: Map<Mechanism, number>;
+  /** The mechanisms that have changed those versions. */
+  readonly by: Set<Mechanism>;
 }
 
 const MECHANISMS: Partial<Record<StoreCause, Mechanism>> = {
   'anti-entropy': 'anti-entropy',
   'read-repair': 'read repair',
+  'hint-delivery': 'hinted handoff',
   coordinated: 'newer writes',
   replicated: 'newer writes',
 };
@@ -47,10 +48,15 @@ export class DatacenterBeats {
 
     if (event.kind !== 'MessageSent' || event.request !== undefined) messagesProjection.apply(this.messages, event);
     if (event.kind === 'VersionStored')
-      this.complete(this.facts.view.nodes.get(event.node)?.dc ?? '', event.key, event.at, MECHANISMS[event.cause]);
+      this.complete(
+        this.facts.view.nodes.get(event.node)?.dc ?? '',
+        event.key,
+        event.at,
+        MECHANISMS[event.cause] ?? 'other transfers',
+      );
     if (event.kind === 'RingAdopted')
       for (const [dc, { missed }] of this.catchUps)
-        for (const key of [...missed.keys()]) this.complete(dc, key, event.at, 'a change of its replicas');
+        for (const key of [...missed.keys()]) this.complete(dc, key, event.at);
 
     const isLastOfBatch = next?.kind !== event.kind || next.at !== event.at;
     if (changesFaults(event) && isLastOfBatch) for (const dc of names) this.updateReachability(dc, event.at);
@@ -78,7 +84,7 @@ export class DatacenterBeats {
 
     const nodes = nodesOfDatacenter(view, dc);
     const awaited = this.travelling().flatMap(({ id, to }) => (nodes.includes(to) ? id : []));
-    this.catchUps.set(dc, { since, awaited, missed: new Map(), by: new Map() });
+    this.catchUps.set(dc, { since, awaited, missed: new Map(), by: new Set() });
   }
 
   private announceMissed(): void {
@@ -121,25 +127,25 @@ export class DatacenterBeats {
     );
   }
 
-  /** Counts a missed key once all its replicas in the datacenter have it, which a ring change can also bring about. */
-  private complete(dc: string, key: string, at: LabTime, mechanism: Mechanism = 'other transfers'): void {
+  /** Completes a missed key once all its replicas in the datacenter have it, which a ring change can also bring about. */
+  private complete(dc: string, key: string, at: LabTime, mechanism?: Mechanism): void {
     const catchUp = this.catchUps.get(dc);
     if (catchUp === undefined || !catchUp.missed.has(key)) return;
 
     // A node that only merges a clock has learned that the write is gone, and has not received it.
     const versions = this.versionsIn(dc, key);
-    const isRepaired = mechanism === 'a change of its replicas' || catchUp.missed.get(key) !== versions;
+    const isUpdated = mechanism !== undefined && catchUp.missed.get(key) !== versions;
+    if (isUpdated) catchUp.by.add(mechanism);
     catchUp.missed.set(key, versions);
     if (lacksWrites(this.facts.view, dc, key, this.travelling())) return;
 
-    if (isRepaired) catchUp.by.set(mechanism, (catchUp.by.get(mechanism) ?? 0) + 1);
     catchUp.missed.delete(key);
     // A datacenter that returns node by node may have missed more writes since.
     if (catchUp.missed.size > 0 || this.findMissed(dc, catchUp).length > 0) return;
 
     this.catchUps.delete(dc);
-    const afterUs = at - catchUp.since;
-    const statement = { kind: 'datacenter-caught-up', dc, afterUs, keysBy: [...catchUp.by] } as const;
+    const afterUs = isUpdated ? at - catchUp.since : undefined;
+    const statement = { kind: 'datacenter-caught-up', dc, afterUs, by: [...catchUp.by] } as const;
     this.list.add({ statement, topic: 'anti-entropy', tone: 'success', nodes: [] });
   }
 }

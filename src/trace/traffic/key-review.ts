@@ -113,18 +113,19 @@ export function reviewKeys(review: KeyReview, view: FactView): readonly LossChan
 
 /** Whether a replica lacks the key, or two store different versions. Hints are not replicas. */
 function replicasDiffer(view: FactView, key: string): boolean {
-  const contents: string[] = [];
-  for (const [node, { holds }] of view.versions.get(key)?.holders ?? [])
-    if (!isGone(view, node)) contents.push(holds.toSorted().join());
-
-  if (contents.length === 0) return false;
-  if (contents.length < (view.cluster.settings?.n ?? 0) || contents.some((each) => each !== contents[0])) return true;
-
-  // After a ring change, a former replica may make up the number while a new one has nothing.
   const { settings } = view.cluster;
-  if (settings === undefined || view.ring.changes.length === 0) return false;
-  const ring = sharedRing(settings, view.ring.changes);
-  return ring.preference(ring.tokenOf(key), settings.n).some((node) => !view.versions.get(key)?.holders.has(node));
+  const holders = view.versions.get(key)?.holders;
+  if (settings === undefined || holders === undefined) return false;
+
+  // After a ring change, a former replica may still have a copy, and a new one may have none.
+  const ring = view.ring.changes.length === 0 ? undefined : sharedRing(settings, view.ring.changes);
+  const replicas = ring?.preference(ring.tokenOf(key), settings.n) ?? [...holders.keys()];
+  const contents = replicas
+    .filter((node) => !isGone(view, node))
+    .flatMap((node) => holders.get(node)?.holds.toSorted().join() ?? []);
+
+  const isStored = [...holders.keys()].some((node) => !isGone(view, node));
+  return isStored && (contents.length < settings.n || contents.some((each) => each !== contents[0]));
 }
 
 function reviewWrites({ reviewed }: KeyReview, fates: KeyFates): readonly LossChange[] {

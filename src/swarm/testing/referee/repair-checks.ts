@@ -92,16 +92,16 @@ function returnsOf(dc: string, m: Moment): readonly number[] {
 const STORE_CAUSES: Readonly<Record<string, readonly string[]>> = {
   'anti-entropy': ['anti-entropy'],
   'read repair': ['read-repair'],
+  'hinted handoff': ['hint-delivery'],
   'newer writes': ['coordinated', 'replicated'],
 };
 
-/** An upper bound on the keys that the mechanism can have completed in the region. */
-function timesUsed(mechanism: string, dc: string, since: number, m: Moment): number {
-  if (mechanism === 'a change of its replicas') return m.events('RingAdopted', since).length > 0 ? Infinity : 0;
-
+/** Whether a node of the region has stored a version by this mechanism since the region came back. */
+function wasUsed(mechanism: string, dc: string, m: Moment): boolean {
+  const since = returnsOf(dc, m).at(-1) ?? 0;
   const named = Object.values(STORE_CAUSES).flat();
   const isIts = (cause: string) => STORE_CAUSES[mechanism]?.includes(cause) ?? !named.includes(cause);
-  return m.events('VersionStored', since).filter(({ node, cause }) => m.dcOf(node) === dc && isIts(cause)).length;
+  return m.events('VersionStored', since).some(({ node, cause }) => m.dcOf(node) === dc && isIts(cause));
 }
 
 export const REPAIR_CHECKS: Checks<StatementOf<typeof REPAIR_WORDINGS>> = {
@@ -246,7 +246,7 @@ export const REPAIR_CHECKS: Checks<StatementOf<typeof REPAIR_WORDINGS>> = {
       ...(m.settings.antiEntropy ? ['anti-entropy'] : []),
     ]),
   }),
-  'datacenter-caught-up': ({ dc, afterUs, keysBy }, m) => {
+  'datacenter-caught-up': ({ dc, afterUs, by }, m) => {
     const keys = [...m.truth.clients.versions.keys()].map((key) => m.with({ key }));
     return {
       lacksNothing: keys.every((each) =>
@@ -254,8 +254,8 @@ export const REPAIR_CHECKS: Checks<StatementOf<typeof REPAIR_WORDINGS>> = {
           (write) => each.holders(write).length === 0 || isPurged(write, each) || isDeletedIn(dc, write, each),
         ),
       ),
-      countsFromItsReturn: returnsOf(dc, m).at(-1) === m.at - afterUs,
-      usedThoseMechanisms: keysBy.every(([mechanism, count]) => count <= timesUsed(mechanism, dc, m.at - afterUs, m)),
+      countsFromItsReturn: afterUs === undefined || returnsOf(dc, m).at(-1) === m.at - afterUs,
+      usedThoseMechanisms: by.every((mechanism) => wasUsed(mechanism, dc, m)),
     };
   },
 };

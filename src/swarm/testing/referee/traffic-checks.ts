@@ -69,14 +69,11 @@ const hintsOn = (m: Moment) =>
     ({ node, owner, contents }) => owner && contents.after(m.at) && !m.isGone(node),
   );
 
-/** The keys whose replicas differ throughout the instant. `withFormer` counts a copy that is still to be handed off. */
-const differingKeys = (m: Moment, withFormer = false) =>
+/** The keys whose home replicas differ throughout the instant. */
+const differingKeys = (m: Moment) =>
   [...m.truth.recordsByKey.keys()].filter((key) => {
     const ofKey = m.with({ key });
-    const replicas = m.nodes.filter(
-      (node) =>
-        !m.isGone(node) && (ofKey.homeReplicas().includes(node) || (withFormer && ofKey.replica(node).some(Boolean))),
-    );
+    const replicas = ofKey.homeReplicas().filter((node) => !m.isGone(node));
     const [first = [], ...others] = replicas.map((node) => ofKey.replica(node).map((set) => idsIn(set).join()));
     return !first.some((state) => others.every((states) => states.includes(state)));
   });
@@ -172,7 +169,7 @@ export const TRAFFIC_CHECKS: Checks<StatementOf<typeof TRAFFIC_WORDINGS>> = {
   }),
   'traffic-hints-drained': ({ differ }, m) => ({
     noHintWaits: hintsOn(m).every(({ contents }) => contents.during(m.at).includes(undefined)),
-    replicasDiffer: !differ || [m.at - 1, m.at, m.at + 1].some((at) => differingKeys(m.with({ at }), true).length > 0),
+    replicasDiffer: !differ || [m.at - 1, m.at, m.at + 1].some((at) => differingKeys(m.with({ at })).length > 0),
   }),
   'traffic-converged': (_, m) => ({ replicasAgree: differingKeys(m).length === 0 }),
 };

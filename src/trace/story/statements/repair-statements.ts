@@ -25,12 +25,7 @@ export type Finding = keyof typeof FINDINGS;
 
 const SOURCES = { 'hint-delivery': 'the hint', 'read-repair': 'read repair', 'anti-entropy': 'the exchange' };
 
-export type Mechanism =
-  | 'anti-entropy'
-  | 'read repair'
-  | 'newer writes'
-  | 'other transfers'
-  | 'a change of its replicas';
+export type Mechanism = 'anti-entropy' | 'read repair' | 'hinted handoff' | 'newer writes' | 'other transfers';
 
 export const REPAIR_WORDINGS = {
   'hint-stored': hintStoredText,
@@ -100,19 +95,13 @@ export const REPAIR_WORDINGS = {
     const hints = hasHints ? 'A datacenter’s hints are stored only on its own nodes' : 'Hinted handoff is off';
     return by.length === 0
       ? `${hints}. Read repair and anti-entropy are off.`
-      : `${hints}, which leaves these keys to ${joinWithAnd(by)}.`;
+      : `${hints}. These keys can be repaired by ${joinWithAnd(by)}.`;
   },
-  'datacenter-caught-up': (region: {
-    dc: string;
-    afterUs: number;
-    keysBy: readonly (readonly [Mechanism, number])[];
-  }) => {
-    const has = `${region.dc} has every surviving acknowledged write`;
-    if (region.keysBy.length === 0) return `${has}.`; // nothing was repaired: what it had missed did not survive
-
-    const took = `${has} after ${timeSpanText(region.afterUs)}`;
-    const how = region.keysBy.map(([mechanism, count]) => `${countText(count, 'key')} by ${mechanism}`);
-    return [`${took}: ${joinWithAnd(how)}.`, `${took}.`];
+  /** `afterUs` is set if a write has just arrived. Otherwise the last one that it had missed may not have survived. */
+  'datacenter-caught-up': (region: { dc: string; afterUs: number | undefined; by: readonly Mechanism[] }) => {
+    const after = region.afterUs === undefined ? '' : ` after ${timeSpanText(region.afterUs)}`;
+    const has = `${region.dc} has every surviving acknowledged write${after}.`;
+    return region.by.length === 0 ? has : [`${has} Its replicas were updated by ${joinWithAnd(region.by)}.`, has];
   },
 };
 
