@@ -223,7 +223,7 @@ it('explains a request through a node that is down', async () => {
   expect(story).toEqual(['n4 crashes.', 'phone tries to get cart.', 'phone’s get fails: n4 is down.']);
 });
 
-it('gives a third routine request one beat, and a request after a fault all of them', async () => {
+it('gives a third routine put only its replacement and outcome, and a request after a fault every beat', async () => {
   const story = await narrate(async (lab) => {
     await lab.client('phone').put('cart', 'ink');
     await lab.client('phone').put('cart', 'cup');
@@ -236,6 +236,7 @@ it('gives a third routine request one beat, and a request after a fault all of t
       "phone wrote “pen” itself, so “ink” replaces it.",
       "n2 stores “ink” and sends it to n1 and n5. It needs W=2 copies stored.",
       "n2 and n1 have acknowledged (W=2), so n2 tells phone that the put succeeded, without waiting for n5.",
+      "phone wrote “ink” itself, so “cup” replaces it.",
       "n2 and n1 acknowledge phone’s put cart = “cup”.",
       "n4 crashes.",
       "phone asks n2 to put cart = “mug”.",

@@ -1,8 +1,9 @@
 // The facts about the cluster at the event that the story is reading, and the short names of its keys and values.
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
-import { versionId } from '../events/causality';
+import { covers, versionId } from '../events/causality';
 import type { Dot, EventOf, LabEvent, Settings, SiblingSummary, ValueSummary } from '../events/event';
 import { isGone, isResponsive, obstacleBetween } from '../facts/faults';
+import { fateOfVersion } from '../facts/write-fate';
 import { FactTracker } from '../projections/fact-tracker';
 import { type OtherValues, shortKey } from '../text/short-value';
 import { setBounded } from '../views/bounded';
@@ -69,6 +70,12 @@ export class ClusterFacts {
 
   obstacleTo(node: NodeId, key: string, { id }: VersionNode): Obstacle {
     return this.obstacles.get(`${id} ${key}`)?.get(node);
+  }
+
+  /** Returns the write that has seen and replaced this version, if there is one. */
+  replacementOf(key: string, dot: Dot): VersionNode | undefined {
+    const fate = fateOfVersion(this.view, key, versionId(dot));
+    return fate?.kind === 'replaced' && covers(fate.by.context, dot) ? fate.by : undefined;
   }
 
   /** Whether the client of both writes sent `later` while `earlier` had no response. */

@@ -2,13 +2,10 @@
 // that they bring to light.
 import type { NodeId } from '../../base/ids';
 import { covers, versionId } from '../events/causality';
-import type { Dot } from '../events/event';
 import { obstacleBetween } from '../facts/faults';
 import { outranks, type ReplicaStatus, responseStatus } from '../facts/replicas';
-import { fateOfVersion } from '../facts/write-fate';
 import { hintKey } from '../projections/hints';
 import { setBounded } from '../views/bounded';
-import type { VersionNode } from '../views/views';
 import type { Beat } from './beat';
 import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
@@ -119,7 +116,7 @@ export class RepairBeats {
         const kept = holds.flatMap((version) => view.versions.get(key)?.versions.get(version) ?? []);
         const isKnown = this.facts.isFullyTraced && kept.length > 0 && kept.length === holds.length;
         const versions = isKnown ? this.facts.names(key, kept) : undefined;
-        const isOutdated = isKnown && kept.every(({ dot }) => this.replacementOf(key, dot) !== undefined);
+        const isOutdated = isKnown && kept.every(({ dot }) => this.facts.replacementOf(key, dot) !== undefined);
         say({ kind: 'hint-sent', node, owner, key: this.facts.keyName(key), versions, isOutdated }, 'neutral');
         return;
       }
@@ -190,19 +187,13 @@ export class RepairBeats {
     return isFullyTraced && merged.length > 0 ? this.facts.names(key, merged) : undefined;
   }
 
-  /** Returns the write that has seen and replaced this version, if there is one. */
-  private replacementOf(key: string, dot: Dot): VersionNode | undefined {
-    const fate = fateOfVersion(this.facts.view, key, versionId(dot));
-    return fate?.kind === 'replaced' && covers(fate.by.context, dot) ? fate.by : undefined;
-  }
-
   /** Explains a value that the node stores although a write has replaced it. Returns false if there is none. */
   private explainOutdated({ node, key, siblings, clock }: NodeEvent<'VersionStored'>, topic: Beat['topic']): boolean {
     const { facts } = this;
     if (!facts.isFullyTraced || facts.settings?.conflicts === 'last-write-wins') return false;
 
     for (const { dot, value } of siblings) {
-      const by = value && this.replacementOf(key, dot);
+      const by = value && this.facts.replacementOf(key, dot);
       if (by === undefined || covers(clock, by.dot)) continue;
 
       const isNew = facts.stored(node, key)?.some(({ id }) => id === versionId(dot)) !== true;

@@ -199,7 +199,7 @@ export class RequestBeats {
         const reason = request.isClockGiven ? undefined : explainReplacement(request, event, this.facts);
         const isUnread = reason !== undefined && reason.seenIn !== 'get' && !reason.isOwn;
         if (discards || isUnread || write.keeps !== undefined) markUnusual(request);
-        if (reason !== undefined) this.step(request, { statement: reason, nodes: [node] });
+        if (reason !== undefined) this.list.add(draftOf(request, { statement: reason, nodes: [node] }));
 
         const statement = this.sending(request, 'ReplicatePut', node, []);
         this.step(request, { statement, nodes: [node], details: [write.created] });
@@ -398,8 +398,10 @@ export class RequestBeats {
     const request = this.messages.get(id);
     if (because === 'cut') request?.cutOff.add(from).add(to);
 
-    const isMissedAck = type === 'AcknowledgePut' && request?.isDecided === false;
-    if (request === undefined || because === 'hand' || ((request.lostAt ?? at) !== at && !isMissedAck)) return;
+    // The picture does not explain these losses, so they are narrated even after another.
+    const hasRestarted = because === 'dead' && !isDown(this.facts.view, to);
+    const isHidden = (type === 'AcknowledgePut' || hasRestarted) && request?.isDecided === false;
+    if (request === undefined || because === 'hand' || ((request.lostAt ?? at) !== at && !isHidden)) return;
     if (request.isAnswered && this.followed.at(-1) !== request) return; // it would seem to belong to the next request
     request.lostAt = at;
     markUnusual(request);
@@ -415,7 +417,8 @@ export class RequestBeats {
       return;
     const targets = [...new Set([...(earlier?.nodes.slice(1) ?? []), to])];
     const isLastWriteWins = this.facts.settings?.conflicts === 'last-write-wins';
-    const statement = { kind: 'message-lost', from, to: targets, type, because, isLastWriteWins } as const;
+    const cause = hasRestarted ? 'restarted' : because;
+    const statement = { kind: 'message-lost', from, to: targets, type, because: cause, isLastWriteWins } as const;
     this.list.extend(earlier, draftOf(request, { statement, tone: 'failure', nodes: [from, ...targets] }));
   }
 

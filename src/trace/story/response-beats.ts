@@ -112,7 +112,10 @@ function describeRead(request: StoryRequest, response: Response, facts: ClusterF
     return [caution({ kind: 'read-survivor', ...result }, nodes), ...explainSiblings(key, siblings, facts, nodes)];
 
   if (read !== undefined && fate !== undefined && revealsUnknownWrite(facts.view, read, fate.version))
-    return [{ statement: { kind: 'read-reveals-write', ...result }, tone: 'neutral', nodes }];
+    return [
+      { statement: { kind: 'read-reveals-write', ...result }, tone: 'neutral', nodes },
+      ...explainSiblings(key, siblings, facts, nodes),
+    ];
 
   if (overlap !== undefined) return [caution(overlap, nodes)];
 
@@ -187,7 +190,9 @@ export function explainSiblings(
   }
 
   const conflict = { client, key: facts.keyName(key), later: facts.name(key, later), unseen: facts.name(key, unseen) };
-  const causes = { isBlind: later.context.length === 0, isUnanswered: unanswered !== undefined };
+  const by = facts.replacementOf(key, unseen.dot);
+  const successor = by && by !== later && !covers(later.context, by.dot) ? facts.name(key, by) : undefined;
+  const causes = { isBlind: later.context.length === 0, isUnanswered: unanswered !== undefined, successor };
   return [caution({ kind: 'siblings-explained', ...conflict, ...causes }, nodes)];
 }
 
@@ -207,11 +212,9 @@ export function explainReplacement(
   );
   if (previous === undefined || previous.merged !== undefined) return undefined;
 
-  const replaced = facts.names(
-    key,
-    valuesOf(previous).filter(({ dot }) => covers(context, dot)),
-  );
-  if (replaced.length === 0) return undefined;
+  const seen = (previous.siblings ?? []).filter(({ dot }) => covers(context, dot));
+  const replaced = facts.names(key, seen);
+  if (valuesOf({ siblings: seen }).length === 0) return undefined;
 
   const isOwn = replaced.every(({ id }) => id === (previous.minted && versionId(previous.minted)));
   const others = keyStateOf(facts.view, key).siblings.filter(
@@ -220,7 +223,7 @@ export function explainReplacement(
   const concurrent = facts.names(key, others.length > MAX_NAMED_VERSIONS ? [] : others);
 
   const value = facts.name(key, minted);
-  const isOutdated = valuesOf(previous).every(({ dot }) => others.some((other) => covers(other.context, dot)));
+  const isOutdated = seen.every(({ dot }) => others.some((other) => covers(other.context, dot)));
   return { kind: 'write-replaces', client, value, replaced, concurrent, seenIn: previous.op, isOwn, isOutdated };
 }
 

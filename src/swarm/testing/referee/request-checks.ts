@@ -199,7 +199,8 @@ export const REQUEST_CHECKS: Checks<StatementOf<typeof REQUEST_WORDINGS>> = {
     const since = m.operation?.sentAt ?? 0;
     const hasCause = {
       cut: (peer: NodeId) => m.wasCut(from, peer, since),
-      dead: (peer: NodeId) => m.was(peer, 'down', since),
+      dead: (peer: NodeId) => m.is(peer, 'down'),
+      restarted: (peer: NodeId) => m.was(peer, 'down', since) && (m.is(peer, 'up') || m.is(peer, 'paused')),
       loss: (peer: NodeId) => m.wasLossy(from, peer, since),
     };
     const stores = () => m.operation?.versions.some((version) => m.hasSeen(from, version, since));

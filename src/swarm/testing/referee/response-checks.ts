@@ -233,10 +233,11 @@ export const RESPONSE_CHECKS: Checks<StatementOf<typeof RESPONSE_WORDINGS>> = {
     onlyTheyHaveIt: m.holders(missed).every((node) => holders.includes(node)),
   }),
 
-  'siblings-explained': ({ client, later, unseen, isBlind, isUnanswered }, m) => {
+  'siblings-explained': ({ client, later, unseen, isBlind, isUnanswered, successor }, m) => {
     const [one, other] = [m.version(later), m.version(unseen)];
     if (one === undefined || other === undefined) return { exist: false };
 
+    const next = m.version(successor)?.created;
     const { context = [], client: writer } = one.attempt.received ?? {};
     return {
       isThatClients: writer === client,
@@ -247,6 +248,9 @@ export const RESPONSE_CHECKS: Checks<StatementOf<typeof RESPONSE_WORDINGS>> = {
         (other.attempt.received?.client === writer &&
           other.operation.sentAt <= one.operation.sentAt &&
           other.operation.endedAt > one.operation.sentAt),
+      hasThatUnseenSuccessor:
+        successor === undefined ||
+        (next !== undefined && hasSeen(next.context, other.created.dot) && !hasSeen(context, next.dot)),
       areTwoOperations: one.operation !== other.operation,
     };
   },

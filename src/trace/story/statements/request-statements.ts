@@ -145,7 +145,12 @@ function writeReplacesText(write: {
     ? `${client} has seen only the older ${versionsText(replaced)}, so ${writeText(value)} does not replace ${unseen}.`
     : `${replaces}, but not ${unseen}.`;
   return [
-    ...(concurrent.length === 0 ? [] : [withConcurrent]),
+    ...(concurrent.length === 0
+      ? []
+      : [
+          withConcurrent,
+          `${writeText(value)} replaces ${versionsText(replaced)}, which ${client} has seen, but not ${unseen}.`,
+        ]),
     `${replaces}.`,
     `${seen(agree(replaced, 'the old value', 'the siblings'))}, so this write replaces ${them}.`,
   ];
@@ -288,7 +293,7 @@ function messageLostText(loss: {
   from: NodeId;
   to: Nodes;
   type: MessageKind;
-  because: 'cut' | 'dead' | 'loss';
+  because: 'cut' | 'dead' | 'restarted' | 'loss';
   isLastWriteWins: boolean;
 }): string {
   const { from, to, type, because, isLastWriteWins } = loss;
@@ -299,6 +304,7 @@ function messageLostText(loss: {
   const why = {
     cut: agree(to, 'the link is cut', 'the links are cut'),
     dead: `${to[0]} is down`,
+    restarted: `${to[0]} was down and has only just restarted`,
     loss: 'the network drops it',
   };
   return `${subject} does not reach ${nodesText(to)}, because ${why[because]}.`;

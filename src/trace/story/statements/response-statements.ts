@@ -243,7 +243,10 @@ export function missText({ missed, acknowledgedAt, readers, r, w, cause }: Miss)
   }
 }
 
-/** `isUnanswered`: `unseen` is the same client's write, and had no response yet when `later` was sent. */
+/**
+ * `isUnanswered`: `unseen` is the same client's write, and had no response yet when `later` was sent. `successor` has
+ * replaced `unseen` on other nodes.
+ */
 function siblingsExplainedText(conflict: {
   client: string | undefined;
   key: KeyName;
@@ -251,10 +254,16 @@ function siblingsExplainedText(conflict: {
   unseen: Named;
   isBlind: boolean;
   isUnanswered: boolean;
+  successor: Named | undefined;
 }): Wording {
-  const { key, later, unseen, isBlind, isUnanswered } = conflict;
+  const { key, later, unseen, isBlind, isUnanswered, successor } = conflict;
   const client = clientText(conflict.client);
-  const stays = `${writeText(later)} does not replace ${writeText(unseen)}`.replace(/^the /, 'The ');
+  const stays = `${writeText(later)} does not replace ${writeText(unseen)}`;
+  if (successor !== undefined)
+    return [
+      `${client} had not seen ${writeText(unseen)} or its successor, ${writeText(successor)}, so ${writeText(later)} replaces neither.`,
+      `${client} had not seen the old value or its successor, so its write replaces neither.`,
+    ];
   if (isUnanswered)
     return [
       `${stays}: ${client} sent it while that write still had no response.`,

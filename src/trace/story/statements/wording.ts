@@ -18,7 +18,7 @@ export function firstThatFits(wordings: readonly string[]): string {
   const text =
     wordings.find((each) => wordCount(each) <= MAX_WORDS) ??
     `${(wordings.at(-1) ?? '').split(/\s+/).slice(0, MAX_WORDS).join(' ')}…`;
-  return text.replace(/^(?=(the client|a tombstone)\b)./, (letter) => letter.toUpperCase());
+  return text.replace(/^(?=(the client|the delete|a tombstone)\b)./, (letter) => letter.toUpperCase());
 }
 
 export const clientText = (client: string | undefined): string =>

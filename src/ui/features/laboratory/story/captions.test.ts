@@ -261,3 +261,38 @@ it('says why a get lacks a put that was sent just before it', async () => {
     'n3 returns “pen” to laptop: “ink” was still on its way when this get began.',
   );
 });
+
+it('does not call a node down after its restart', async () => {
+  const { captions } = await narrate(async (lab) => {
+    await lab.kill('n3');
+    await lab.pause();
+    void lab.client('phone').put('cart:alice', 'ink', { via: 'n1' });
+    await lab.runFor(3);
+    await lab.start('n3');
+    await lab.runFor(200);
+  });
+  expect(captions.find(({ kind }) => kind === 'message-lost')?.text).toContain(
+    'n3 was down and has only just restarted',
+  );
+});
+
+it('names the successor of a sibling that has been replaced on the other side', async () => {
+  const { captions } = await narrate(async (lab) => {
+    await lab.client('phone').put('cart:alice', 'pen', { w: 3 });
+    await lab.partition([['n1', 'n2']]);
+    await lab.client('phone').put('cart:alice', 'ink', { via: 'n1' });
+    await lab.client('laptop').put('cart:alice', 'cup', { via: 'n4' });
+  });
+  expect(captions.at(-1)?.text).toBe('laptop had not seen “pen” or its successor, “ink”, so “cup” replaces neither.');
+});
+
+it('names a concurrent delete when a put replaces it', async () => {
+  const { captions } = await narrate(async (lab) => {
+    await lab.client('laptop').put('cart:alice', 'pen', { w: 3 });
+    await lab.client('laptop').delete('cart:alice', { w: 3 });
+    await lab.client('phone').put('cart:alice', 'cup', { w: 3 });
+    await lab.client('phone').get('cart:alice');
+    await lab.client('phone').put('cart:alice', 'hat');
+  });
+  expect(captions.findLast(({ kind }) => kind === 'write-replaces')?.text).toMatch(/tombstone.*“hat” replaces both/);
+});

@@ -27,7 +27,6 @@ it('narrates a request in full after one later action, and hurries it after a se
   await lab.runFor(100);
   expect(catchUp.isBehind()).toBe(false);
   expect(captioned()).toContain('timed-out');
-  expect(captioned().length).toBeGreaterThan(4);
 
   await act(() => lab.heal());
   expect(catchUp.isBehind()).toBe(true);

@@ -8,6 +8,7 @@ import { queuedRequests } from '../../../state/request-queue';
 
 /** The beats that get a caption although they are hurried, besides faults. The Story lists the others. */
 const OUTCOME_KINDS = [
+  'write-replaces',
   'write-succeeded',
   'read-returned',
   'read-siblings',
@@ -18,8 +19,8 @@ const OUTCOME_KINDS = [
   'node-added',
   'ring-changed',
 ];
-/** These get one only in a backlog of at most `SHORT_BACKLOG` captions. */
-const CONTEXT_KINDS = ['request-sent', 'write-replaces', 'timed-out', 'siblings-explained', 'stale-read-explained'];
+/** These get one only in a short backlog without a fault, which the picture already shows. */
+const CONTEXT_KINDS = ['request-sent', 'timed-out', 'siblings-explained', 'stale-read-explained'];
 const SHORT_BACKLOG = 4;
 const MAX_BACKLOG = 8;
 
@@ -62,7 +63,8 @@ export class CatchUp {
     const decisive = unread.filter(
       (beat) => this.isHurried(beat) && (isOutcome(beat) || CONTEXT_KINDS.includes(beat.kind)),
     );
-    const backlog = decisive.length <= SHORT_BACKLOG ? decisive : decisive.filter(isOutcome).slice(-MAX_BACKLOG);
+    const isShort = decisive.length <= SHORT_BACKLOG && !unread.some(({ topic }) => topic === 'fault');
+    const backlog = isShort ? decisive : decisive.filter(isOutcome).slice(-MAX_BACKLOG);
     return unread.filter((beat) => !this.isHurried(beat) || backlog.includes(beat));
   }
 }
