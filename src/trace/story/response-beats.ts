@@ -4,7 +4,7 @@ import { isLoadRequest } from '../../base/load-request-ids';
 import { overloadedNodesOf, type UnmetCondition } from '../../base/reasons';
 import { covers, versionId } from '../events/causality';
 import { LAB, type SiblingSummary } from '../events/event';
-import { obstacleBetween } from '../facts/faults';
+import { isResponsive, obstacleBetween } from '../facts/faults';
 import { isSameWrite } from '../facts/overwrite';
 import { diagnoseRead, findBackwardRead, revealsUnknownWrite } from '../facts/read-diagnosis';
 import { keyStateOf } from '../facts/replicas';
@@ -53,6 +53,11 @@ const nodesOf = ({ received, responders }: StoryRequest): readonly NodeId[] => [
 
 const valuesOf = ({ siblings = [] }: Pick<Response, 'siblings'>): readonly SiblingSummary[] =>
   siblings.filter(({ value }) => value !== undefined);
+
+const respondersOf = ({ responders: by }: StoryRequest, { view }: ClusterFacts) => ({
+  by,
+  stopped: by.filter((node) => !isResponsive(view, node)),
+});
 
 /** The replicas that can still respond. Their messages are in the picture while the caption names the others. */
 function stragglersOf({ request, node }: Response, { view, settings }: ClusterFacts): readonly NodeId[] {
@@ -122,7 +127,7 @@ function describeRead(request: StoryRequest, response: Response, facts: ClusterF
   const differ = new Set(responseTexts(request).filter((text) => text !== undefined)).size > 1;
   const best = facts.settings?.conflicts === 'last-write-wins' ? 'latest-timestamp' : 'newest';
   const choice = differ && result.values.length > 0 ? best : undefined;
-  const responses = { by: request.responders, stragglers: stragglersOf(response, facts), quorum };
+  const responses = { ...respondersOf(request, facts), stragglers: stragglersOf(response, facts), quorum };
   return [{ statement: { kind: 'read-returned', ...result, ...responses, choice }, tone: 'success', nodes }];
 }
 
@@ -233,7 +238,7 @@ function describeWrite(request: StoryRequest, response: Response, facts: Cluster
     node,
     client: request.received.client,
     op,
-    by: request.responders,
+    ...respondersOf(request, facts),
     stragglers: request.laterResponders === undefined ? stragglersOf(response, facts) : [],
     quorum: quorumOf(request, needed),
   };

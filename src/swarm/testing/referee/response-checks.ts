@@ -169,9 +169,10 @@ function causeClaims(cause: FailureCause | undefined, m: Moment): Claims {
 }
 
 export const RESPONSE_CHECKS: Checks<StatementOf<typeof RESPONSE_WORDINGS>> = {
-  'write-succeeded': ({ node, by, stragglers, quorum }, m) => ({
+  'write-succeeded': ({ node, by, stopped, stragglers, quorum }, m) => ({
     ...writeClaims(by, m),
     areOutstanding: areOutstanding(stragglers, m),
+    haveStopped: stopped.every((node) => m.is(node, 'down') || m.is(node, 'paused')),
     isTheEntryNode: m.attempt?.via === node,
     isThatQuorum: isQuorumRight(quorum, m) && (by.length === 0 || by.length >= quorum.needed),
   }),
@@ -182,6 +183,7 @@ export const RESPONSE_CHECKS: Checks<StatementOf<typeof RESPONSE_WORDINGS>> = {
     ...readClaims(read, m),
     haveResponded: haveResponded(read.by, m),
     areOutstanding: areOutstanding(read.stragglers, m),
+    haveStopped: read.stopped.every((node) => m.is(node, 'down') || m.is(node, 'paused')),
     isThatQuorum: isQuorumRight(read.quorum, m),
     usesTimestamps: read.choice !== 'latest-timestamp' || m.settings.conflicts === 'last-write-wins',
   }),

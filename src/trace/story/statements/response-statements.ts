@@ -31,8 +31,8 @@ export interface Miss {
   readonly cause: MissCause | undefined;
 }
 
-/** `by` made the quorum. `stragglers` were asked too, and can still respond. */
-type Responses = { readonly by: Nodes; readonly stragglers: Nodes; readonly quorum: Quorum };
+/** `by` made the quorum, and `stopped` are those of them that are now down or paused. `stragglers` were asked too, and can still respond. */
+type Responses = { readonly by: Nodes; readonly stopped: Nodes; readonly stragglers: Nodes; readonly quorum: Quorum };
 
 export type FailureCause =
   | { readonly kind: 'overloaded'; readonly nodes: Nodes }
@@ -112,10 +112,11 @@ const valuesText = ({ values }: ReadResult): string => (values.length === 0 ? 'n
 const returnsTexts = (read: ReadResult, end: string): Wording =>
   [valuesText(read), 'a value'].map((what) => `${read.node} returns ${what} to ${clientText(read.client)}${end}`);
 
-function quorumTexts({ by, stragglers, quorum }: Responses, verb: string, result: string): readonly string[] {
+function quorumTexts({ by, stopped, stragglers, quorum }: Responses, verb: string, result: string): readonly string[] {
   if (by.length === 0) return [`${result}.`];
 
-  const reached = `${nodesText(by)} ${agree(by, 'has', 'have')} ${verb} (${quorumText(quorum)}), so ${result}`;
+  const when = stopped.length === 0 ? '' : ` ${nodesText(stopped)} before ${agree(stopped, 'it', 'they')} stopped,`;
+  const reached = `${nodesText(by)} ${agree(by, 'has', 'have')} ${verb} (${quorumText(quorum)}),${when} so ${result}`;
   const early = stragglers.length === 0 ? [] : [`${reached}, without waiting for ${nodesText(stragglers)}.`];
   return [...early, `${reached}.`, `${result}.`];
 }

@@ -296,3 +296,15 @@ it('names a concurrent delete when a put replaces it', async () => {
   });
   expect(captions.findLast(({ kind }) => kind === 'write-replaces')?.text).toMatch(/tombstone.*“hat” replaces both/);
 });
+
+it('says that a crashed node acknowledged before it stopped', async () => {
+  const { captions } = await narrate(async (lab) => {
+    await lab.setLink('n3', 'n1', { latency: [45, 45] });
+    await lab.pause();
+    void lab.client('phone').put('cart:alice', 'ink', { via: 'n1', w: 3 });
+    await lab.runFor(50);
+    await lab.kill('n3');
+    await lab.runFor(200);
+  });
+  expect(captions.find(({ kind }) => kind === 'write-succeeded')?.text).toContain('(W=3), n3 before it stopped, so');
+});
