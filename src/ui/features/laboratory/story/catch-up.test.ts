@@ -53,11 +53,12 @@ it('leaves two clients concurrent', async () => {
 });
 
 it('does not run the clock for a request at a paused node', async () => {
-  const { lab, catchUp, act, put } = await pausedLab();
+  const { lab, catchUp, act, put, captioned } = await pausedLab();
   await put('phone', 'pen');
   await act(() => lab.pauseNode('n1'));
   await put('phone', 'ink');
   expect(catchUp.isBehind()).toBe(false);
+  expect(captioned()).toEqual(['request-sent', 'node-paused']);
 
   await lab.resumeNode('n1');
   expect(catchUp.isBehind()).toBe(true);

@@ -24,8 +24,6 @@ const CONTEXT_KINDS = ['request-sent', 'timed-out', 'siblings-explained', 'stale
 const SHORT_BACKLOG = 4;
 const MAX_BACKLOG = 8;
 
-const isOutcome = ({ topic, kind }: Beat): boolean => topic === 'fault' || OUTCOME_KINDS.includes(kind);
-
 export class CatchUp {
   /** The length of the trace and its requests at the last action. */
   private last = { length: 0, requests: new Set<RequestId>() };
@@ -60,6 +58,13 @@ export class CatchUp {
 
   /** Returns the unread beats that still get a caption. */
   select(unread: readonly Beat[]): readonly Beat[] {
+    const { recent } = this.lab.view('requests');
+    // A request that is still unanswered may never get a caption other than its first.
+    const isOutcome = ({ topic, kind, request }: Beat) => {
+      const isUnanswered = kind === 'request-sent' && request && recent.get(request)?.outcome === 'running';
+      return isUnanswered || topic === 'fault' || OUTCOME_KINDS.includes(kind);
+    };
+
     const decisive = unread.filter(
       (beat) => this.isHurried(beat) && (isOutcome(beat) || CONTEXT_KINDS.includes(beat.kind)),
     );
