@@ -6,12 +6,11 @@ import { omitUndefined } from '../../base/collections';
 import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
 import type { Tempo } from '../../lab/playback/lesson-tempo';
 import type { RunSelection } from '../../lab/runs/run-file';
-import { EVENT_CLASS_NAMES, type EventClass } from '../../trace/events/event-class';
+import { EVENT_CLASS_NAMES } from '../../trace/events/event-class';
 import { readStored, writeStored } from '../browser/local-storage';
 import { type ClientForm, MAX_CLIENTS, validateClientName } from './client-form';
-import type { StepMode } from './step-modes';
 
-export type Theme = 'system' | 'light' | 'dark';
+export type Theme = Preferences['theme'];
 export const SIDE_TABS = ['story', 'events'] as const;
 export type SideTab = (typeof SIDE_TABS)[number];
 /** The views that can fill the centre of the page. */
@@ -82,27 +81,28 @@ export type Dialog =
   | 'guarantees'
   | 'make-lesson';
 
-interface Preferences {
-  readonly theme: Theme;
-  readonly projector: boolean;
+const preferencesSchema = z.object({
+  theme: z.enum(['system', 'light', 'dark']),
+  projector: z.boolean(),
   /** Letters, digits and Space act as shortcuts without a modifier key. */
-  readonly hasCharacterShortcuts: boolean;
-  readonly sideTab: SideTab;
-  readonly hiddenEvents: readonly EventClass[];
+  hasCharacterShortcuts: z.boolean(),
+  sideTab: z.enum(SIDE_TABS).catch('story'), // earlier releases also had `load`
+  hiddenEvents: z.array(z.enum(EVENT_CLASS_NAMES)).readonly(),
   /** The user has closed the welcome card that appears on the first visit. */
-  readonly promptDismissed: boolean;
+  promptDismissed: z.boolean(),
   /** The client form shows value types, blind writes and request quorums. */
-  readonly showsOptions: boolean;
+  showsOptions: z.boolean(),
   /** The timeline's lanes are open below the player. */
-  readonly showsLanes: boolean;
+  showsLanes: z.boolean(),
   /** The views add what an engineer needs, such as hashes, clocks and earlier requests. */
-  readonly showsDetails: boolean;
-  readonly stride: StepMode;
+  showsDetails: z.boolean(),
+  stride: z.enum(['event', 'key', 'message', 'fault', 'decision']),
   /** The lab pauses when all that an action caused has happened, and resumes with the next action. */
-  readonly waitsBetweenActions: boolean;
-  /** Client names; never empty. */
-  readonly clients: readonly string[];
-}
+  waitsBetweenActions: z.boolean(),
+  clients: z.array(z.string()).min(1).max(MAX_CLIENTS).refine(areValidClientNames).readonly(),
+});
+
+type Preferences = Readonly<z.output<typeof preferencesSchema>>;
 
 export interface UiState extends Selection, Preferences {
   readonly viewPosition: ViewPosition;
@@ -126,24 +126,8 @@ export interface UiState extends Selection, Preferences {
 
 const STORAGE_KEY = 'ringside.choices';
 
-const preferencesSchema = z
-  .object({
-    theme: z.enum(['system', 'light', 'dark']),
-    projector: z.boolean(),
-    hasCharacterShortcuts: z.boolean(),
-    sideTab: z.enum(SIDE_TABS).catch('story'), // earlier releases also had `load`
-    /** Earlier releases had one row of tabs for the side tabs and the views. */
-    inspectorTab: z.string(),
-    hiddenEvents: z.array(z.enum(EVENT_CLASS_NAMES)),
-    promptDismissed: z.boolean(),
-    showsOptions: z.boolean(),
-    showsLanes: z.boolean(),
-    showsDetails: z.boolean(),
-    stride: z.enum(['event', 'key', 'message', 'fault', 'decision']),
-    waitsBetweenActions: z.boolean(),
-    clients: z.array(z.string()).min(1).max(MAX_CLIENTS).refine(areValidClientNames),
-  })
-  .partial();
+/** Earlier releases had one row of tabs for the side tabs and the views, and stored it as `inspectorTab`. */
+const storedSchema = preferencesSchema.extend({ inspectorTab: z.string() }).partial();
 
 function areValidClientNames(clients: readonly string[]): boolean {
   return new Set(clients).size === clients.length && clients.every((name) => validateClientName(name) === undefined);
@@ -174,7 +158,7 @@ const NOTHING_SELECTED: Selection = {
 
 /** Returns the stored preferences, and the view that an earlier release last showed beside the ring. */
 function loadPreferences() {
-  const { inspectorTab, ...stored } = omitUndefined(readStored(STORAGE_KEY, preferencesSchema) ?? {});
+  const { inspectorTab, ...stored } = omitUndefined(readStored(STORAGE_KEY, storedSchema) ?? {});
   // Releases without the story also stored their default tab, which was not a choice of the user.
   const hasOldDefault = stored.waitsBetweenActions === undefined && inspectorTab === 'versions';
   return {
