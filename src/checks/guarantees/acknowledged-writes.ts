@@ -1,9 +1,11 @@
 // The two durability checks: an acknowledged write stays on some disk, and eventually reaches all its home replicas.
 
+import { firstAttemptOf, retryId } from '../../base/attempts';
 import { getOrInsert } from '../../base/collections';
-import type { NodeId } from '../../base/ids';
+import type { NodeId, RequestId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
 import type { Dot, ResponseEvent } from '../../trace/events/event';
+import type { CreatedVersion } from '../trace-model/ancestry';
 import { exemptionFields } from '../trace-model/check-reasons';
 import { describeReplica, type KeyHistory, versionCoverageTest } from '../trace-model/key-history';
 import { ReplicaTracker } from '../trace-model/replica-tracker';
@@ -22,7 +24,7 @@ export function checkAcknowledgedWritesKept(run: Run): CheckResult {
   const examined = run.acknowledgements;
   const violations = examined.flatMap(({ key, request, op, at }) => {
     const history = run.histories.get(key);
-    const versions = history?.byRequest.get(request);
+    const versions = history && versionsOfWrite(history, request);
     if (history === undefined || versions === undefined) return [];
     const isKept = getOrInsert(has, key, () =>
       versionCoverageTest(run.settings, history, [...copies.versionsByDisk(key).values()].flat()),
@@ -39,6 +41,16 @@ export function checkAcknowledgedWritesKept(run: Run): CheckResult {
     ];
   });
   return { examined, violations };
+}
+
+/** Returns the versions of the acknowledged attempt and of the earlier ones. To the client, they are one write. */
+function versionsOfWrite({ byRequest }: KeyHistory, acknowledged: RequestId): readonly CreatedVersion[] | undefined {
+  const versions = byRequest.get(acknowledged);
+  const earlier: CreatedVersion[] = [];
+  for (let id = firstAttemptOf(acknowledged), next = 2; id !== acknowledged; id = retryId(id, next++))
+    earlier.push(...(byRequest.get(id) ?? []));
+
+  return versions && [...versions, ...earlier];
 }
 
 export function finalCopies({ events, lostNodes }: Run): ReplicaTracker {
@@ -67,14 +79,16 @@ export function laterTimestampTest(run: Run): (write: Violation) => boolean {
   const coverage = new VersionCoverage(run);
   for (const event of run.events) coverage.apply(event);
   return ({ key = '', request }) => {
-    const { byRequest, reaped = [] } = run.histories.get(key) ?? {};
-    const versions = (request && byRequest?.get(request)) ?? [];
+    const history = run.histories.get(key);
+    const versions = (request && history && versionsOfWrite(history, request)) ?? [];
     const isOwn = (dot: Dot) => versions.some((version) => versionId(version.dot) === versionId(dot));
 
-    const purged = reaped.filter((dot) => !isOwn(dot)).map((dot) => ({ dot, value: undefined }));
+    const purged = (history?.reaped ?? []).filter((dot) => !isOwn(dot)).map((dot) => ({ dot, value: undefined }));
     const stored = [...copies.versionsByDisk(key).values()].flat().filter(({ dot }) => !isOwn(dot));
     const siblings = [...stored, ...purged];
-    return versions.some(({ dot }) => coverage.isCoveredByReplica(key, { siblings, clock: [] }, dot));
+    return (
+      versions.length > 0 && versions.every(({ dot }) => coverage.isCoveredByReplica(key, { siblings, clock: [] }, dot))
+    );
   };
 }
 
@@ -105,7 +119,7 @@ function missingWriteViolations(
   has: ReadonlyMap<NodeId, (dot: Dot) => boolean>,
 ): readonly Violation[] {
   const { request, op, key, at } = response;
-  const versions = history.byRequest.get(request);
+  const versions = versionsOfWrite(history, request);
   if (versions === undefined) return [missingVersionViolation(response)];
   // A write that was forwarded twice may have created two versions. Storing either is enough.
   const missing = [...has].filter(([, hasDot]) => !versions.some(({ dot }) => hasDot(dot)));

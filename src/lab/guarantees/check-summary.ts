@@ -1,12 +1,14 @@
 // The closing statements of `--check`: what was lost, resurrected, unanswered, unsuccessful or stale, and why.
 import { firstAttemptOf } from '../../base/attempts';
 import { groupBy } from '../../base/collections';
+import type { RequestId } from '../../base/ids';
 import { failedRequests } from '../../checks/availability/failed-requests';
 import { failedVerdicts } from '../../checks/check-registry';
+import { versionKey } from '../../checks/trace-model/key-history';
 import { findResurrections } from '../../checks/trace-model/resurrected-values';
 import type { Run } from '../../checks/trace-model/run';
 import type { Verdict, Violation } from '../../checks/trace-model/verdict';
-import { LAB } from '../../trace/events/event';
+import { LAB, type LabEvent } from '../../trace/events/event';
 import { diagnoseRead } from '../../trace/facts/read-diagnosis';
 import { fateOfWrite, KeyFates, lostWrites } from '../../trace/facts/write-fate';
 import { recordsIn } from '../../trace/projections/all-records';
@@ -141,10 +143,7 @@ function unsuccessfulGroups(
     return end?.node === LAB ? { reported: failureOf(end) } : { cause: causes.get(request) ?? 'unexplained' };
   };
 
-  const events = sessions.flatMap((session) => session.events);
-  const created = new Set(
-    events.flatMap((event) => (event.kind === 'VersionMinted' ? firstAttemptOf(event.request) : [])),
-  );
+  const stored = storedWrites(sessions.flatMap((session) => session.events));
   const unsuccessful = records.filter(({ outcome }) => outcome === 'failed' || outcome === 'unknown');
   const groups = groupBy(
     unsuccessful,
@@ -153,7 +152,7 @@ function unsuccessfulGroups(
   return [...groups.values()].map((group) => {
     const first = group[0] as RequestRecord;
     const unknown = group.filter(({ outcome }) => outcome === 'unknown').length;
-    const applied = group.filter(({ request }) => created.has(firstAttemptOf(request))).length;
+    const applied = group.filter(({ request }) => stored.has(firstAttemptOf(request))).length;
     const fate = group.length === 1 ? fateOfWrite(view, first.key ?? '', first.request) : undefined;
     const ending = {
       label: labelOf(first),
@@ -165,6 +164,21 @@ function unsuccessfulGroups(
     } as const;
     return { kind: 'requests-unsuccessful', requests: group.map(nameOf), ...ending };
   });
+}
+
+/** Returns the first attempts of the writes that some node stored. Under last-write-wins, not every new version is. */
+function storedWrites(events: readonly LabEvent[]): ReadonlySet<RequestId> {
+  const stored = new Set(
+    events.flatMap((event) =>
+      event.kind === 'VersionStored' || event.kind === 'HintStored'
+        ? event.siblings.map(({ dot }) => versionKey(event.key, dot))
+        : [],
+    ),
+  );
+  const created = events.filter((event) => event.kind === 'VersionMinted');
+  return new Set(
+    created.filter(({ key, dot }) => stored.has(versionKey(key, dot))).map(({ request }) => firstAttemptOf(request)),
+  );
 }
 
 function labelOf({ end, isInterrupted, outcome }: RequestRecord) {

@@ -77,7 +77,7 @@ const WORDINGS = {
     end: EndCause;
     isLastRejected: boolean;
     unknown: number;
-    /** How many of the writes a coordinator stored. */
+    /** How many of the writes some node stored. */
     applied: number;
     /** For a single write: the nodes that store it at the end. */
     storedOn: readonly NodeId[];

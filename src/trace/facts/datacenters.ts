@@ -8,6 +8,7 @@ import type { ClusterView, FactView, MessageView, VersionNode } from '../views/v
 import { hasCutLink, isCut, isDown, isGone, obstacleBetween } from './faults';
 import { descendsFrom } from './overwrite';
 import { outranks } from './replicas';
+import { travellingWrites } from './travelling-writes';
 
 type Cluster = Pick<FactView, 'cluster' | 'nodes' | 'links' | 'ring'>;
 
@@ -123,22 +124,4 @@ export function countLackedKeys(view: ClusterView, dcs: readonly string[]): Read
   const travelling = travellingWrites(view);
   const keys = [...versions.keys()];
   return new Map(dcs.map((dc) => [dc, keys.filter((key) => lacksWrites(view, dc, key, travelling)).length]));
-}
-
-/** Returns each `ReplicatePut` that is not lost, and to which its replica has not responded. */
-export function travellingWrites({ messages, nodes }: Pick<ClusterView, 'messages' | 'nodes'>): readonly MessageView[] {
-  // A write is lost if its replica is down, or has started since it was sent.
-  const isAlive = ({ to, sentAt, end }: MessageView) =>
-    (end === undefined || end.how === 'delivered') &&
-    !isDown({ nodes }, to) &&
-    sentAt >= (nodes.get(to)?.startedAt ?? 0);
-
-  // A response ends after the write that it answers, so each write is met before its response.
-  const writes = new Map<string, MessageView>();
-  for (const message of [...messages.ended, ...messages.inFlight.values()]) {
-    const { type, request, from, to } = message;
-    if (type === 'ReplicatePut' && isAlive(message)) writes.set(`${request} ${to}`, message);
-    else if (request !== undefined && type !== 'ExtendTimeout') writes.delete(`${request} ${from}`);
-  }
-  return [...writes.values()];
 }

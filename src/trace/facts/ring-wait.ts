@@ -17,23 +17,24 @@ export interface RingWaitCause {
 export function ringWaitCause(view: FactView, wait = view.ring.wait): RingWaitCause | undefined {
   if (wait === undefined) return undefined;
   const links = neededLinks(view, wait.node, wait.reason);
+  if (wait.reason.code !== 'awaiting-transfer') return faultsOn(view, links);
 
-  // A transfer does without a leaving node if it can, so that node is the cause only if there is no other.
-  const staying = links.filter((link) => !link.some((node) => view.ring.leaving.includes(node)));
-  return (wait.reason.code === 'awaiting-transfer' ? faultsOn(view, staying) : undefined) ?? faultsOn(view, links);
+  // A transfer does without a leaving node if it can, so that node is the cause only if no other source is. The
+  // claimant needs its links to the new owners only once they have their data.
+  const streams = [...view.transfers.values()]
+    .filter(({ gainer, state }) => state === 'running' && links.some(([, owner]) => owner === gainer))
+    .map(({ source, gainer }): Link => [source, gainer]);
+  const staying = streams.filter((link) => !link.some((node) => view.ring.leaving.includes(node)));
+  const toClaimant = links.filter(([, owner]) => !streams.some(([, gainer]) => gainer === owner));
+  return faultsOn(view, [...staying, ...toClaimant]) ?? faultsOn(view, streams) ?? faultsOn(view, links);
 }
 
-function neededLinks({ ring, transfers }: FactView, reporter: NodeId, { code, args }: Reason): readonly Link[] {
+function neededLinks({ ring }: FactView, reporter: NodeId, { code, args }: Reason): readonly Link[] {
   const linksTo = (nodes: readonly NodeId[]) => nodes.map((node): Link => [reporter, node]);
 
   switch (code) {
-    case 'awaiting-transfer': {
-      const newOwners = args[0] as readonly NodeId[];
-      const streams = [...transfers.values()].filter(
-        ({ gainer, state }) => state === 'running' && newOwners.includes(gainer),
-      );
-      return [...linksTo(newOwners), ...streams.map(({ source, gainer }): Link => [source, gainer])];
-    }
+    case 'awaiting-transfer':
+      return linksTo(args[0] as readonly NodeId[]);
     case 'awaiting-majority':
       return linksTo(args[1] as readonly NodeId[]);
     case 'awaiting-contact':

@@ -5,9 +5,10 @@ import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { covers, versionId } from '../events/causality';
 import type { LabEvent } from '../events/event';
 import type { FactView, HintView, KeyView, Removal, VersionNode } from '../views/views';
-import { isGone, isResponsive } from './faults';
+import { isCut, isGone, isResponsive } from './faults';
 import { descendsFrom, isLateRepeatOver, isSameWrite } from './overwrite';
 import { type KeyState, keyStateOf, outranks } from './replicas';
+import { travellingWrites } from './travelling-writes';
 
 /** Identifies a trace event. */
 export type Proof = Pick<LabEvent, 'kind' | 'at' | 'node'>;
@@ -178,6 +179,16 @@ export class KeyFates {
     });
   }
 
+  /** Whether no disk has the version, but a replica that its coordinator sent it to can still store it. */
+  isOnItsWay(version: VersionNode): boolean {
+    const { replicas = [] } = (version.request && this.view.requests.recent.get(version.request)) ?? {};
+    if (replicas.every(({ state }) => state === 'acknowledged') || this.copiesOf(version).length > 0) return false;
+
+    return travellingWrites(this.view).some(
+      ({ request, from, to, end }) => request === version.request && (end !== undefined || !isCut(this.view, from, to)),
+    );
+  }
+
   private copiesOf({ id }: VersionNode): (Proof & { readonly node: NodeId })[] {
     const copies: (Proof & { readonly node: NodeId })[] = [];
     for (const [node, { holds, since }] of this.key?.holders ?? [])
@@ -213,7 +224,8 @@ export class KeyFates {
       (other) =>
         other.value === undefined &&
         (other.acknowledged ?? other.purge) !== undefined &&
-        (this.succeeds(other, version) || (other.mintedAt > version.mintedAt && this.outranks(other, version))),
+        (this.succeeds(other, version) || (other.mintedAt > version.mintedAt && this.outranks(other, version))) &&
+        !this.isOnItsWay(other),
     );
   }
 
@@ -279,6 +291,8 @@ export class KeyFates {
   private asMissing(version: VersionNode, gone: readonly NodeId[]): Finding | undefined {
     // An untraced request may have copied the version to another node.
     if (this.view.cluster.untracedPrefixes.some((prefix) => this.name.startsWith(prefix))) return undefined;
+
+    if (this.isOnItsWay(version)) return undefined;
 
     const own = this.lossOf(version, gone);
     const isUnread = (node: NodeId) => this.view.nodes.get(node)?.hasUnreadImport && !isGone(this.view, node);

@@ -4,7 +4,19 @@ import type { LabEvent } from '../events/event';
 import type { ClusterView, FactView, ViewName } from '../views/views';
 import { applyEvent, copyState, type FoldState, initialState } from './cluster-fold';
 
-const NAMES = ['cluster', 'nodes', 'links', 'records', 'requests', 'versions', 'hints', 'ring', 'transfers'] as const;
+const NAMES = [
+  'cluster',
+  'nodes',
+  'links',
+  'messages',
+  'records',
+  'requests',
+  'versions',
+  'hints',
+  'ring',
+  'transfers',
+] as const;
+const MESSAGES = ['messages'] as const;
 
 export class FactTracker<Extra extends ViewName = never> {
   private readonly state: FoldState;
@@ -25,6 +37,8 @@ export class FactTracker<Extra extends ViewName = never> {
   }
 
   apply(event: LabEvent): void {
+    // Most events are messages. No other view reads them, and the facts need only those of requests.
     if (event.kind !== 'MessageSent' && event.kind !== 'MessageDelivered') applyEvent(this.state, event, this.names);
+    else if (event.kind === 'MessageDelivered' || event.request !== undefined) applyEvent(this.state, event, MESSAGES);
   }
 }

@@ -16,8 +16,8 @@ export interface MessagesState {
 
 type Ending = NonNullable<MessageView['end']>['how'];
 
-export const messagesProjection = {
-  initial: (): MessagesState => ({ inFlight: new Map(), ended: [] }),
+export const messagesProjection: Projection<MessagesState> = {
+  initial: () => ({ inFlight: new Map(), ended: [] }),
   copy: (state) => ({ inFlight: new Map(state.inFlight), ended: state.ended.slice() }),
   weight: (state) => state.inFlight.size + state.ended.length,
   apply(state: MessagesState, event: LabEvent): void {
@@ -47,7 +47,7 @@ export const messagesProjection = {
       default:
     }
   },
-} satisfies Projection<MessagesState>;
+};
 
 const messageViewOf = (
   event: LabEvent & { readonly kind: 'MessageSent' | 'MessageCopied' },

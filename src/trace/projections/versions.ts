@@ -4,6 +4,7 @@ import type { NodeId } from '../../base/ids';
 import { MAX_TRACED_KEYS_AT_START } from '../../base/trace-limits';
 import { covers, versionId } from '../events/causality';
 import type { Clock, EventOf, LabEvent } from '../events/event';
+import { obstacleBetween } from '../facts/faults';
 import { findReplacedVersion, isOverwrite, isSameWrite, overwrittenDots } from '../facts/overwrite';
 import { setBounded } from '../views/bounded';
 import type { ClusterView, HolderView, KeyNote, KeyView, Removal, VersionNode } from '../views/views';
@@ -234,9 +235,10 @@ function internClock(clock: Clock, known: Clock = []): Clock {
 function applyVersionCreated(
   view: KeyView,
   event: EventOf<'VersionMinted'>,
-  { requests, records, nodes, cluster }: ClusterView,
+  whole: ClusterView,
   limit: number,
 ): KeyView {
+  const { requests, records, nodes, cluster } = whole;
   const { dot, value, request, at, writtenMs } = event;
   const context = internClock(event.context, view.holders.get(event.node as NodeId)?.clock);
   const clock = internClock(event.clock, context);
@@ -246,6 +248,10 @@ function applyVersionCreated(
   const isOtherWrite = (other: string): boolean => !isSameWrite(view.versions.get(other), event);
   const since = records.givenUp.get(request);
   const overwrote = overwrittenDots(event).map(versionId).filter(isOtherWrite);
+  const obstacles = (requests.recent.get(request)?.preference ?? []).flatMap((node) => {
+    const obstacle = obstacleBetween(whole, event.node as NodeId, node);
+    return obstacle === undefined ? [] : [[node, obstacle] as const];
+  });
   const version: VersionNode = {
     id,
     label: `D${seen}`,
@@ -260,6 +266,7 @@ function applyVersionCreated(
     coordinator: event.node as NodeId,
     request,
     client: requests.recent.get(request)?.client,
+    ...(obstacles.length > 0 && { obstacles: Object.fromEntries(obstacles) }),
     ...(since !== undefined && { late: { since, repeats: earlierEffectOf(event, view) } }),
     ...(skew && { skewMs: skew.offsetMs + (skew.driftPpm * (at - skew.setAt)) / 1e9 }),
   };

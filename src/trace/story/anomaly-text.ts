@@ -68,10 +68,14 @@ export const obstacleText = ({ via, obstacle }: Pick<RequestRecord, 'via' | 'obs
 const CONCURRENT_WRITE = 'This write was concurrent with another';
 
 export function missOf(read: RequestView, { missed, cause }: ReadDiagnosis, name: Namer): Miss {
+  const readers = respondersOf(read).map(({ node }) => node);
+  const [obstacle, ...others] = new Set(readers.map((node) => missed?.obstacles?.[node]));
+
   return {
     missed: missed && namedBy(name, missed),
     acknowledgedAt: read.missed?.at ?? 0,
-    readers: respondersOf(read).map(({ node }) => node),
+    readers,
+    obstacle: others.length === 0 ? obstacle : undefined,
     r: read.needed,
     writers: missed?.acknowledged?.by ?? [],
     w: missed?.acknowledged?.needed ?? 0,

@@ -2,7 +2,7 @@
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { covers, versionId } from '../events/causality';
 import type { Dot, EventOf, LabEvent, Settings, SiblingSummary, ValueSummary } from '../events/event';
-import { isGone, isResponsive, obstacleBetween } from '../facts/faults';
+import { isGone, isResponsive } from '../facts/faults';
 import { fateOfVersion } from '../facts/write-fate';
 import { FactTracker } from '../projections/fact-tracker';
 import { type OtherValues, shortKey } from '../text/short-value';
@@ -15,9 +15,8 @@ import { quoted } from './statements/wording';
 export type NodeEvent<Kind extends LabEvent['kind'] = LabEvent['kind']> = EventOf<Kind> & { readonly node: NodeId };
 
 type Tracker = FactTracker<'loads' | 'traffic'>;
-type Obstacle = ReturnType<typeof obstacleBetween>;
 
-/** Beyond this many writes under faults, the oldest are forgotten and beats about them omit the cause. */
+/** Beyond this many stalled requests, the oldest are forgotten and beats about them omit the cause. */
 const MAX_REMEMBERED = 5_000;
 /** A value is shortened against this many of its key's latest versions, which bounds the cost of a sentence. */
 const COMPARED_VERSIONS = 12;
@@ -25,8 +24,6 @@ const COMPARED_VERSIONS = 12;
 export class ClusterFacts {
   private readonly tracker: Tracker;
   readonly view: Tracker['view'];
-  /** What kept each write from its home replicas when it was made, by `versionId key`. */
-  private readonly obstacles = new Map<string, ReadonlyMap<NodeId, Obstacle>>();
   /** When each request that waited at a paused node was sent. */
   readonly stalledAt = new Map<RequestId, LabTime>();
   /** Cached until the next fault. */
@@ -68,10 +65,6 @@ export class ClusterFacts {
     return version?.request === undefined ? undefined : version;
   }
 
-  obstacleTo(node: NodeId, key: string, { id }: VersionNode): Obstacle {
-    return this.obstacles.get(`${id} ${key}`)?.get(node);
-  }
-
   /** Returns the write that has seen and replaced this version, if there is one. */
   replacementOf(key: string, dot: Dot): VersionNode | undefined {
     const fate = fateOfVersion(this.view, key, versionId(dot));
@@ -110,10 +103,6 @@ export class ClusterFacts {
     this.tracker.apply(event);
     if (String(event.node) === 'lab' || 'subject' in event || event.kind === 'RingAdopted') this.healthy = undefined;
     if (event.kind === 'RequestStalled') setBounded(this.stalledAt, event.request, event.at, MAX_REMEMBERED);
-    if (event.kind !== 'VersionMinted' || this.isHealthy) return;
-    const home = this.view.requests.recent.get(event.request)?.preference ?? [];
-    const obstacles = new Map(home.map((node) => [node, obstacleBetween(this.view, event.node, node)]));
-    setBounded(this.obstacles, `${versionId(event.dot)} ${event.key}`, obstacles, MAX_REMEMBERED);
   }
 
   private latestValues(key: string): readonly (ValueSummary | undefined)[] {

@@ -1,10 +1,9 @@
 // Beats for what a datacenter missed while it was unreachable, and for how it caught up. It gets no hints (rule 42).
 import type { LabTime, MessageId } from '../../base/ids';
 import type { LabEvent, StoreCause } from '../events/event';
-import { isUnreachable, lacksWrites, nodesOfDatacenter, travellingWrites } from '../facts/datacenters';
+import { isUnreachable, lacksWrites, nodesOfDatacenter } from '../facts/datacenters';
 import { changesFaults } from '../facts/faults';
-import { messagesProjection } from '../projections/messages';
-import type { MessageView } from '../views/views';
+import { travellingWrites } from '../facts/travelling-writes';
 import type { BeatList } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
 import type { Mechanism } from './statements/repair-statements';
@@ -32,8 +31,6 @@ export class DatacenterBeats {
   /** Since when each datacenter has been unreachable. */
   private readonly unreachable = new Map<string, LabTime>();
   private readonly catchUps = new Map<string, CatchUp>();
-  /** Only the messages of requests. */
-  private readonly messages = messagesProjection.initial();
   private isRecovering = false;
 
   constructor(
@@ -46,7 +43,6 @@ export class DatacenterBeats {
     const names = Object.keys(this.facts.settings?.replicasPerDc ?? {});
     if (names.length < 2 || !this.facts.isFullyTraced) return;
 
-    if (event.kind !== 'MessageSent' || event.request !== undefined) messagesProjection.apply(this.messages, event);
     if (event.kind === 'VersionStored')
       this.complete(
         this.facts.view.nodes.get(event.node)?.dc ?? '',
@@ -67,10 +63,6 @@ export class DatacenterBeats {
     if (this.catchUps.size > 0 && !this.isRecovering && next?.at !== event.at) this.announceMissed();
   }
 
-  private travelling(): readonly MessageView[] {
-    return travellingWrites({ messages: this.messages, nodes: this.facts.view.nodes });
-  }
-
   private updateReachability(dc: string, since: LabTime): void {
     const { view } = this.facts;
     const lostAt = this.unreachable.get(dc);
@@ -83,7 +75,7 @@ export class DatacenterBeats {
     if (lostAt === undefined || lostAt === since) return; // a restart that takes no time, as after a wipe, is no outage
 
     const nodes = nodesOfDatacenter(view, dc);
-    const awaited = this.travelling().flatMap(({ id, to }) => (nodes.includes(to) ? id : []));
+    const awaited = travellingWrites(this.facts.view).flatMap(({ id, to }) => (nodes.includes(to) ? id : []));
     this.catchUps.set(dc, { since, awaited, missed: new Map(), by: new Set() });
   }
 
@@ -92,7 +84,7 @@ export class DatacenterBeats {
     for (const [dc, catchUp] of this.catchUps) {
       const { awaited } = catchUp;
       if (awaited === undefined || this.unreachable.has(dc)) continue;
-      if (this.travelling().some(({ id }) => awaited.includes(id))) continue;
+      if (travellingWrites(this.facts.view).some(({ id }) => awaited.includes(id))) continue;
 
       catchUp.awaited = undefined;
       const keys = this.findMissed(dc, catchUp);
@@ -114,7 +106,7 @@ export class DatacenterBeats {
 
   private findMissed(dc: string, { missed }: CatchUp): readonly string[] {
     const { view } = this.facts;
-    const travelling = this.travelling();
+    const travelling = travellingWrites(this.facts.view);
     for (const key of view.versions.keys())
       if (lacksWrites(view, dc, key, travelling)) missed.set(key, this.versionsIn(dc, key));
     return [...missed.keys()];
@@ -137,7 +129,7 @@ export class DatacenterBeats {
     const isUpdated = mechanism !== undefined && catchUp.missed.get(key) !== versions;
     if (isUpdated) catchUp.by.add(mechanism);
     catchUp.missed.set(key, versions);
-    if (lacksWrites(this.facts.view, dc, key, this.travelling())) return;
+    if (lacksWrites(this.facts.view, dc, key, travellingWrites(this.facts.view))) return;
 
     catchUp.missed.delete(key);
     // A datacenter that returns node by node may have missed more writes since.

@@ -39,6 +39,8 @@ export class FateBeats {
   private overwritten: readonly VersionNode[] | undefined;
   /** What each node held before a disk import. Only its next start shows how much of that is left. */
   private readonly beforeImport = new Map<NodeId, Held>();
+  /** The keys with an acknowledged write whose only copies are on their way. A lost message or a crash can lose it. */
+  private readonly atRisk = new Set<string>();
   private removedCount = 0;
   private burst = { since: Number.NEGATIVE_INFINITY, beats: 0 };
 
@@ -89,11 +91,18 @@ export class FateBeats {
         const missing = hints.filter(({ owner, key }) => !kept.has(`${owner} ${key}`));
         this.destroyHints(event.node, missing, 'import');
       }
-      this.review(event, new Set([...keys, ...[...hints, ...recovered].map(({ key }) => key)]), true);
+      this.review(event, new Set([...keys, ...this.atRisk, ...[...hints, ...recovered].map(({ key }) => key)]), true);
       return;
     }
 
     switch (event.kind) {
+      case 'MessageLost':
+      case 'ReplicaRefused':
+      case 'NodeKilled':
+      case 'NodeCrashed':
+        this.review(event, [...this.atRisk]);
+        return;
+
       case 'VersionMinted':
         this.duplicate(event);
         return;
@@ -153,6 +162,7 @@ export class FateBeats {
     for (const fates of KeyFates.ofKeys(this.facts.view, keys)) {
       const { name: key } = fates;
       if (isDamage) setBounded(this.damaged, key, true, MAX_KEYS);
+      this.atRisk.delete(key);
       const said = this.said.get(key) ?? new Map<string, Said>();
       const isCurrent = (version: VersionNode) => fates.state.siblings.includes(version);
       // Current versions come last, so that a lost delete is narrated before the value that it lets back.
@@ -161,6 +171,7 @@ export class FateBeats {
         const before = said.get(version.id);
         if (!isCurrent(version) && (before === 'settled' || version.acknowledged === undefined)) continue;
         const fate = fates.of(version);
+        if (fate === undefined && fates.isOnItsWay(version)) this.atRisk.add(key);
         const now = fate && this.narrate(event, fate, before, fates);
         if (now !== undefined) setBounded(said, version.id, now, MAX_VERSIONS);
         else said.delete(version.id);

@@ -5,7 +5,7 @@ import type { NodeId } from '../../base/ids';
 import { isLoadRequest } from '../../base/load-request-ids';
 import type { EventOf, LabEvent } from '../events/event';
 import { wholeDatacenters } from '../facts/datacenters';
-import { isCut } from '../facts/faults';
+import { isCut, isDown } from '../facts/faults';
 import { exactSidesOf, type Sides } from '../facts/partition';
 import { CutMatrix, MAX_LISTED_LINKS } from '../views/cut-matrix';
 import type { Beat } from './beat';
@@ -82,7 +82,7 @@ export class FaultBeats {
         say({ kind: 'disk-replaced', node }, 'failure');
         return;
       case 'DiskRebuilt':
-        say({ kind: 'disk-rebuilt', node, isCp: false }, 'success');
+        if (!isDown(this.facts.view, node)) say({ kind: 'disk-rebuilt', node, isCp: false }, 'success');
         return;
       case 'DiskImported':
         say({ kind: 'disk-imported', node, records: event.records }, 'neutral');

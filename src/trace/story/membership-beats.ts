@@ -80,7 +80,8 @@ export class MembershipBeats {
         const { view } = this.facts;
         const isWrong = isDown(view, of);
         const isNews = isWrong ? !isGone(view, of) && this.verdicts.delete(of) : this.recordRecovery(of, at);
-        if (isNews) say({ kind: 'seen-up', node, of, isDown: isWrong }, isWrong ? 'waiting' : 'success', of);
+        if (isNews)
+          say({ kind: 'seen-up', node, of, isDown: isWrong, was: event.was }, isWrong ? 'waiting' : 'success', of);
         return;
       }
       default:

@@ -250,7 +250,7 @@ export class RepairBeats {
 
     const write = replaced && siblings[0] && facts.write(key, siblings[0].dot);
     const isMissed = by === 'anti-entropy' && write && before?.every(({ dot }) => covers(write.context, dot));
-    const missed = isMissed ? (facts.obstacleTo(node, key, write) ?? 'unknown') : undefined;
+    const missed = isMissed ? (write.obstacles?.[node] ?? 'unknown') : undefined;
 
     const repair = { node, key: facts.keyName(key), by, versions, isUnchanged, replaced, missed } as const;
     const tone = isUnchanged ? 'neutral' : 'success';

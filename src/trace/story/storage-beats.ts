@@ -1,17 +1,10 @@
 // Beats for one node's storage engine: writes, flushes, compactions, a crash and the recovery from it.
-import type { LabEvent } from '../events/event';
 import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
 import type { RequestBeats } from './request-beats';
 import type { Statement } from './statements/statement';
 
-export function addStorageBeat(
-  event: NodeEvent,
-  next: LabEvent | undefined,
-  list: BeatList,
-  requests: RequestBeats,
-  facts: ClusterFacts,
-): void {
+export function addStorageBeat(event: NodeEvent, list: BeatList, requests: RequestBeats, facts: ClusterFacts): void {
   const node = 'subject' in event ? event.subject : event.node;
   const say = (statement: Statement, more: Partial<Draft> = {}) =>
     void list.add({ statement, topic: 'storage', nodes: [node], onlyIn: 'storage', ...more });
@@ -55,9 +48,14 @@ export function addStorageBeat(
     }
 
     case 'NodeKilled':
-      if (next?.kind === 'DiskWiped') return; // its files do not remain
       say({ kind: 'memtable-lost', node }, { tone: 'failure' });
       return;
+    case 'DiskWiped': {
+      // A wipe begins with a crash, but then no files remain.
+      const crash = list.current(({ kind, nodes }) => kind === 'memtable-lost' && nodes[0] === node);
+      if (crash !== undefined) list.remove(crash);
+      return;
+    }
     case 'EngineRecovered':
       if (event.records > 0) say({ kind: 'log-replayed', node }, { tone: 'success', onlyIn: undefined });
       return;

@@ -129,7 +129,7 @@ export class Story {
 
     this.faults.add(event, next);
     this.ring.add(event, index);
-    addStorageBeat(event, next, list, this.requests, this.facts);
+    addStorageBeat(event, list, this.requests, this.facts);
     this.fates.add(event);
     this.datacenters.add(event, next);
     this.traffic.addEffects();

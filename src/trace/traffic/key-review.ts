@@ -128,7 +128,7 @@ function replicasDiffer(view: FactView, key: string): boolean {
   return isStored && (contents.length < settings.n || contents.some((each) => each !== contents[0]));
 }
 
-function reviewWrites({ reviewed }: KeyReview, fates: KeyFates): readonly LossChange[] {
+function reviewWrites({ reviewed, changed }: KeyReview, fates: KeyFates): readonly LossChange[] {
   const key = fates.name;
   const before = reviewed.get(key) ?? { openFrom: 0, lost: [] };
   const changes: LossChange[] = [];
@@ -143,6 +143,7 @@ function reviewWrites({ reviewed }: KeyReview, fates: KeyFates): readonly LossCh
     const { at, node } = acknowledged;
     const fate = fates.of(version);
     const isLost = isLoss(fate) && !fates.hasSurvivingDuplicate(version);
+    if (fate === undefined && fates.isOnItsWay(version)) changed.add(key); // its message may be lost without a change
     if (isLost) lost.push(request);
     if (isLost !== before.lost.includes(request)) changes.push({ request, key, at, node, isLost });
 

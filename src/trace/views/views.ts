@@ -59,7 +59,7 @@ export interface ClusterView {
 /** The views from which src/trace/facts derives everything. A ClusterView is one. */
 export type FactView = Pick<
   ClusterView,
-  'cluster' | 'nodes' | 'links' | 'records' | 'requests' | 'versions' | 'hints' | 'ring' | 'transfers'
+  'cluster' | 'nodes' | 'links' | 'messages' | 'records' | 'requests' | 'versions' | 'hints' | 'ring' | 'transfers'
 >;
 
 export type ViewName = keyof ClusterView;

@@ -26,7 +26,8 @@ export const MEMBERSHIP_CHECKS: Checks<StatementOf<typeof MEMBERSHIP_WORDINGS>> 
     isItsBelief: m.believes(node, of, 'down'),
     haveConfirmed: confirmers.length > 0 && confirmers.every((by) => hasConfirmed(m, by, node, of)),
   }),
-  'seen-up': ({ node, of, isDown }, m) => ({
+  'seen-up': ({ node, of, isDown, was }, m) => ({
+    wasItsBelief: m.eventsOf(node, 'NodeSeenUp').some((seen) => seen.of === of && seen.was === was),
     isItsBelief: m.believes(node, of, 'up'),
     isTrue: isDown ? m.is(of, 'down') : m.runs(of),
   }),

@@ -1,4 +1,5 @@
 // Checks the statements about lost, discarded and resurrected writes against the nodes' disks.
+import type { NodeId } from '../../../base/ids';
 import type { Loss } from '../../../trace/facts/write-fate';
 import type { FATE_WORDINGS, LateAttempt, LostWrite, Skew } from '../../../trace/story/statements/fate-statements';
 import type { Named, StatementOf } from '../../../trace/story/statements/terms';
@@ -11,6 +12,14 @@ const stampedAt = ({ clock, dot }: Raw<'VersionMinted'>): number =>
   1000 * (clock.find(({ actor }) => actor === dot.actor)?.timeMs ?? 0);
 
 const isAcknowledged = (m: Moment, { id }: Named): boolean => m.acknowledged.some((write) => write.id === id);
+
+/** Whether the node acknowledges, after now, a copy of the write that was already sent and met no fault. */
+function arrivesLater(write: Version | undefined, node: NodeId, m: Moment): boolean {
+  const later = m.with({ request: write?.attempt.id, at: Number.POSITIVE_INFINITY });
+  const [copy] = later.sent('ReplicatePut', undefined, node);
+  const [acknowledgement] = later.sent('AcknowledgePut', node);
+  return copy !== undefined && copy.at <= m.at && (acknowledgement?.at ?? 0) > m.at && !m.wasCut(copy.from, node);
+}
 
 function lossClaims(version: Named, loss: Loss | undefined, m: Moment): Claims {
   const since = m.version(version)?.created.at ?? 0;
@@ -31,6 +40,7 @@ function lossClaims(version: Named, loss: Loss | undefined, m: Moment): Claims {
   return {
     wasAcknowledged: isAcknowledged(m, version),
     noNodeHasIt: m.holders(version).length === 0,
+    noCopyArrivesLater: m.nodes.every((node) => !arrivesLater(m.version(version), node, m)),
     theyHadIt: nodes.every((node) => m.holds(node, version, since)),
     hasThatCause: how === undefined || causes[how](),
   };

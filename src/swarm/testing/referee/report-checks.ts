@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../base/ids';
 import type { CheckReason, FailureCause, LostDisks } from '../../../checks/trace-model/check-reasons';
 import type { EndCause, RequestName, SummaryStatement } from '../../../lab/guarantees/summary-statements';
-import { hasSeen, type Operation } from './client-history';
+import { hasSeen, type Operation, type Version } from './client-history';
 import { lateAttemptClaims, lostWriteClaims } from './fate-checks';
 import { areSeparate } from './fault-checks';
 import type { Checks, Claims, Moment } from './moment';
@@ -30,6 +30,9 @@ function lostDisksClaims({ removed, abandoned, damaged }: LostDisks, m: Moment):
     someWereLost: removed.length + abandoned.length + damaged.length > 0,
   };
 }
+
+const wasStored = (version: Version, m: Moment): boolean =>
+  m.nodes.some((node) => m.with({ key: version.created.key }).holds(node, version, 0));
 
 /** Whether a disk had a value of the key after a purge, although that value is older than the purge. */
 const hasOutlivedItsDelete = (m: Moment): boolean =>
@@ -210,7 +213,9 @@ export const SUMMARY_CHECKS: Checks<SummaryStatement> = {
       ),
       wereRetried: !isLastRejected || requests.every((request) => operationOf(request, m).attempts.length > 1),
       countsTheUnknown: outcomes.filter((outcome) => outcome === 'unknown').length === unknown,
-      countsTheApplied: requests.filter((request) => operationOf(request, m).versions.length > 0).length === applied,
+      countsTheApplied:
+        requests.filter((request) => operationOf(request, m).versions.some((version) => wasStored(version, m)))
+          .length === applied,
       haveFailed: label !== 'Failed' || outcomes.every((outcome) => outcome === 'failed'),
     };
   },

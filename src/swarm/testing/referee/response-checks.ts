@@ -90,13 +90,20 @@ const areOutstanding = (stragglers: Nodes, m: Moment): boolean =>
 const isFallback = (m: Moment, node: NodeId, since: number): boolean =>
   m.nodes.some((each) => m.knowledge(each, since).some((known) => !m.homeReplicas(known).includes(node)));
 
-export function missClaims({ missed, acknowledgedAt, readers, r, writers, w, cause }: Miss, m: Moment): Claims {
+export function missClaims(
+  { missed, acknowledgedAt, readers, obstacle, r, writers, w, cause }: Miss,
+  m: Moment,
+): Claims {
   const write = m.version(missed);
   if (write === undefined) return { isStale: missed === undefined && isStale(m) };
 
   const readAt = m.operation?.sentAt ?? 0;
   const writtenAt = write.operation.sentAt;
+  const then = m.with({ at: write.created.at });
+  const hadObstacle = (node: NodeId) =>
+    obstacle === 'cut' ? then.wasCut(write.created.node as NodeId, node) : !obstacle || then.is(node, obstacle);
   const claims = {
+    readersHadThatObstacle: readers.every(hadObstacle),
     isStale: isStale(m, missed),
     wasAcknowledgedThen: write.operation.endedAt === acknowledgedAt,
     readersResponded: haveResponded(readers, m),

@@ -63,6 +63,12 @@ export function silenceClaims(
     losses.some(({ key }) => key === read.key) ||
     resurrected.includes(read.key ?? '');
 
+  // A history that shows only values cannot tell an old tombstone from that of a later delete.
+  const mayShowADelete = (read: Operation) =>
+    returnedBy(read, atEndOf(read, m)).every(({ created }) => created.value === undefined) &&
+    m.operations.filter(({ op, key, sentAt }) => op === 'delete' && key === read.key && sentAt < read.endedAt).length >
+      1;
+
   const verdictOf = (name: string) => verdicts.find(({ check }) => check === name);
   const acknowledged = m.operations.filter(({ op, outcome }) => op !== 'get' && outcome === 'ok');
   const isAsTheClientSawIt = ({ received, answered }: TracedRequest) => {
@@ -74,7 +80,7 @@ export function silenceClaims(
     statesLostWrites: lostKeys.every(({ key }) => losses.some((loss) => loss.key === key)),
     statesLateAttempts: keys.flatMap(({ versions }) => versions.filter(isLate)).length <= late.length,
     statesBackwardReads: backward.every(isStated),
-    isNotCalledLinearizable: backward.length === 0 || verdictOf('linearizability')?.ok === false,
+    isNotCalledLinearizable: backward.every(mayShowADelete) || verdictOf('linearizability')?.ok === false,
     isNotCalledDurable:
       m.settings.conflicts !== 'last-write-wins' ||
       !losses.some(({ fate }) => fate === 'discarded') ||

@@ -115,7 +115,8 @@ export function lostWriteText(write: LostWrite): string {
   const retry = isRetry ? ', which it got when its client retried' : '';
   const late = lateOn === undefined ? retry : `, because ${lateOn} stamped it after its client had given up`;
   const because = skew === undefined ? late : `, because ${skewText(skew)}`;
-  return `${name} was discarded: ${write.by?.text ?? 'another write'} has a later timestamp${because}.`;
+  const winner = write.by === undefined || write.by.text === write.version.text ? 'another write' : write.by.text;
+  return `${name} was discarded: ${winner} has a later timestamp${because}.`;
 }
 
 export function lossText(loss: Loss | undefined): string {

@@ -25,6 +25,8 @@ export interface Miss {
   readonly missed: Named | undefined;
   readonly acknowledgedAt: number;
   readonly readers: Nodes;
+  /** What kept the write's coordinator from all the readers when it made the version, if the same thing did. */
+  readonly obstacle: 'down' | 'cut' | 'paused' | undefined;
   readonly r: number;
   readonly writers: Nodes;
   readonly w: number;
@@ -94,8 +96,10 @@ export const RESPONSE_WORDINGS = {
   ],
 
   'siblings-explained': siblingsExplainedText,
-  'siblings-from-retry': ({ client, coordinators }: { client: string | undefined; coordinators: Nodes }) =>
+  'siblings-from-retry': ({ client, coordinators }: { client: string | undefined; coordinators: Nodes }) => [
     `These siblings are one write by ${clientText(client)}: a retry made it take effect more than once, on ${nodesText([...new Set(coordinators)])}.`,
+    `These siblings are one write by ${clientText(client)}: a retry made it take effect more than once.`,
+  ],
   'duplicate-survives': ({ duplicate, write }: { duplicate: Named; write: Named }) => [
     `A retry stored ${writeText(duplicate)} twice, and ${writeText(write)} replaced only one of the two versions.`,
     'A retry stored a write twice, and the next write replaced only one of the two versions.',
@@ -212,9 +216,14 @@ function staleReadCaption({ cause, readers, r, writers, w }: Miss & { cause: Mis
 }
 
 /** The missed write and the cause, without a full stop. */
-export function missText({ missed, acknowledgedAt, readers, r, w, cause }: Miss): string {
+export function missText({ missed, acknowledgedAt, readers, obstacle, r, w, cause }: Miss): string {
   const acknowledged = `${missed?.text ?? 'a write'}, acknowledged at ${(Math.floor(acknowledgedAt / 1000) / 1000).toFixed(3)} s`;
   const notReceived = `${readers.join(' and ') || 'the responding replicas'} had not received ${acknowledged}`;
+  const state = obstacle === 'cut' ? 'cut off from its coordinator' : obstacle;
+  const why =
+    obstacle === undefined
+      ? ''
+      : `. When it was written, ${readers.join(' and ')} ${agree(readers, 'was', 'were')} ${state}`;
 
   switch (cause?.kind) {
     case undefined:
@@ -233,12 +242,12 @@ export function missText({ missed, acknowledgedAt, readers, r, w, cause }: Miss)
       return `${notReceived}: the key's home replicas have changed since`;
     case 'small-quorums':
       return cause.isPerRequest
-        ? `With per-request quorums, the read waited for ${r} and the write for ${w} of ${cause.n} replicas, so the two need not overlap: ${notReceived}`
-        : `R + W ≤ N: ${notReceived}`;
+        ? `With per-request quorums, the read waited for ${r} and the write for ${w} of ${cause.n} replicas, so the two need not overlap: ${notReceived}${why}`
+        : `R + W ≤ N: ${notReceived}${why}`;
     case 'read-fallback':
       return `${notReceived}: ${cause.nodes[0]} responded as a fallback for ${cause.standsInFor ?? 'a home replica'}, so the read quorum of ${r} need not overlap the write quorum`;
     case 'write-fallback':
-      return `${notReceived}: that write’s quorum included a fallback`;
+      return `${notReceived}: that write’s quorum included a fallback${why}`;
     default:
       return assertUnreachable(cause);
   }

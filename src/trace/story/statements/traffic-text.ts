@@ -245,7 +245,8 @@ export function slowdownOf({ traffic }: TrafficFacts, period: TrafficPeriod): Sl
   if (delayed > 0) return { delayed, p99Us, healthyP99Us: undefined };
 
   const healthy = traffic.periods.findLast(
-    ({ from, conditions, latencies }) => from < period.from && !hasFault(conditions) && latencies.length > 0,
+    ({ from, conditions, latencies }) =>
+      from < period.from && conditions.load !== undefined && !hasFault(conditions) && latencies.length > 0,
   );
   if (healthy === undefined || !hasFault(period.conditions)) return undefined;
 
