@@ -6,8 +6,21 @@ import { RETRYING_LOAD } from './story-scenes';
 
 const EXACT_EVERY = 15;
 
-export const exactSceneOf = (seed: number): Scene | undefined =>
-  seed % EXACT_EVERY === 13 ? SCENES[Math.floor(seed / EXACT_EVERY) % SCENES.length] : undefined;
+export function exactSceneOf(seed: number): Scene | undefined {
+  if (seed % EXACT_EVERY === 13) return SCENES[Math.floor(seed / EXACT_EVERY) % SCENES.length];
+  return seed % 100 === 99 ? READ_DURING_WRITE : undefined;
+}
+
+const READ_DURING_WRITE = scene(
+  () => ({ r: 1, w: 3 }),
+  1,
+  (script, random) => {
+    const [a, b] = script.nodes;
+    script.send(10, 'put', a);
+    script.send(500, 'put', a);
+    script.send(502 + random.integer(0, 3), 'get', b, 'ben');
+  },
+);
 
 const CLOCKWISE_NODES = `function preferenceList(ring, keyToken, n) {
   const start = Math.max(0, ring.findIndex(({ token }) => token >= keyToken));
