@@ -95,16 +95,18 @@ function misses(
   // In `cp` mode, compare with the returned version, because the read's context may have been truncated.
   const [shown] = siblings ?? [];
   if (settings.consistency === 'cp' && shown !== undefined) return isLater(dot, shown.dot);
-  if (!covers(context, dot)) return true;
-  if (settings.conflicts !== 'last-write-wins' || shown === undefined) return false;
+  if (settings.conflicts !== 'last-write-wins' || shown === undefined) return !covers(context, dot);
 
-  // The context also covers a write that lost to the timestamp of one that had ended before it began.
-  const [winner, loser] = [shown.dot, dot].map(({ actor, counter }) => {
+  // A context also covers a write that lost to an older one, and need not cover one that a newer one has overwritten.
+  const [returned, known] = [shown.dot, dot].map(({ actor, counter }) => {
     const [version] = histories.get(key)?.ancestry.versionsBetween(actor, counter - 1, counter) ?? [];
     return version && operationsById(operations).get(firstAttemptOf(version.request));
   });
-  return winner?.answered?.outcome === 'ok' && loser !== undefined && winner.answered.at < loser.received.at;
+  return covers(context, dot) ? precedes(returned, known) : !precedes(known, returned);
 }
+
+const precedes = (one: TracedRequest | undefined, other: TracedRequest | undefined): boolean =>
+  one?.answered?.outcome === 'ok' && other !== undefined && one.answered.at < other.received.at;
 
 function staleReadViolations(
   known: SessionState,

@@ -87,6 +87,7 @@ it.each([
   ['wiped-with-copies-in-flight', ['n1’s disk'], /is lost|returns as the value|after all/],
   ['cut-that-delays-nothing', ['delayed because n3 is down'], /n1–n4 is cut[\s\S]*n3 is no longer in the ring/],
   ['discarded-by-its-coordinator', ['Unknown: put r6', 'cut off from its coordinator'], /reached a disk/],
+  ['partition-with-a-replacement', ['The network splits'], /is on the side of/],
   ['no-node-runs-after-restart', ['No node runs in b'], /n2 restarts[\s\S]*No node runs/],
 ])('%s is described as it happened', async (name, says, never) => {
   const { text, report } = await play(name);

@@ -24,7 +24,7 @@ describe('anomaly detection for successful requests', () => {
     const last = anomalies(lab).at(-1);
     expect(last).toMatchObject({ kind: 'stale', label: 'stale' });
     expect(last?.explanation).toMatch(
-      new RegExp(`^R \\+ W ≤ N: ${third} had not received D2, acknowledged at 0\\.\\d+ s$`),
+      new RegExp(`^R \\+ W ≤ N: ${third} had not stored D2, acknowledged at 0\\.\\d+ s$`),
     );
     expect(anomalies(lab).slice(0, -1)).toEqual([undefined, undefined, undefined]);
     await lab.close();
@@ -39,7 +39,7 @@ describe('anomaly detection for successful requests', () => {
     await lab.get('k', { via: others[0] ?? '', all: true });
     const last = anomalies(lab).at(-1);
     expect(last?.label).toBe('stale');
-    expect(last?.explanation).toMatch(new RegExp(`had not received D2, .*, and ${first} could not be reached$`));
+    expect(last?.explanation).toMatch(new RegExp(`had not stored D2, .*, and ${first} could not be reached$`));
     await lab.close();
   });
 

@@ -107,7 +107,7 @@ describe('the report gives the reason that applied', () => {
     expect((await reportOf(lab)).split('\n').slice(-4)).toEqual([
       'Unknown: put r3 of other: too few working nodes could exchange messages with the entry node. It took effect, and is stored on n3.',
       'Failed: get r4 of other: too few working nodes could exchange messages with the entry node.',
-      expect.stringContaining('Stale: get r2 of k. R + W ≤ N: n3 had not received “v”'),
+      expect.stringContaining('Stale: get r2 of k. R + W ≤ N: n3 had not stored “v”'),
       'No guarantee that applies to these settings and faults was violated.',
     ]);
   });

@@ -186,7 +186,8 @@ export class FaultBeats {
     const links = { pairs, from, to, isBothWays };
     const sides = isCutting && isLast ? exactSidesOf(view).toSorted((a, b) => a.length - b.length) : [];
     const added = this.list.current(({ kind }) => kind === 'node-added')?.nodes[0];
-    const joiner = added === from || added === to ? added : undefined;
+    const joiner =
+      added && [...changed.values()].every((link) => link.from === added || link.to === added) ? added : undefined;
     const statement: Statement = isCutting
       ? { kind: 'link-cut', ...links, sides, joiner, regions: this.regionsOf(sides), oneWay: this.oneWayLinks() }
       : { kind: 'link-healed', ...links, isLastCut: pairs > 1 && view.links.cut.size === 0 };

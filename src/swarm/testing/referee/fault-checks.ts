@@ -87,6 +87,9 @@ export const FAULT_CHECKS: Checks<StatementOf<typeof FAULT_WORDINGS>> = {
     countsThePairs: changedPairs(m, true) === pairs,
     isCut: m.endsCut(from, to) && (!isBothWays || m.endsCut(to, from)),
     sidesAreSeparate: areSeparate(sides, m),
+    cutsOnlyItsLinks:
+      joiner === undefined ||
+      m.commands('Cut').every(({ links }) => links.every((link) => link.from === joiner || link.to === joiner)),
     isNew: joiner === undefined || m.commands('AddNode').some(({ member }) => member.id === joiner),
     sidesAreRegions: regions?.every((names, i) => areRegions(names, sides[i] ?? [], m)) ?? true,
     isOneWay: oneWay?.from.every((a) => oneWay.to.every((b) => m.endsCut(a, b) && !m.endsCut(b, a))) ?? true,

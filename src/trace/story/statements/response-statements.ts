@@ -218,7 +218,7 @@ function staleReadCaption({ cause, readers, r, writers, w }: Miss & { cause: Mis
 /** The missed write and the cause, without a full stop. */
 export function missText({ missed, acknowledgedAt, readers, obstacle, r, w, cause }: Miss): string {
   const acknowledged = `${missed?.text ?? 'a write'}, acknowledged at ${(Math.floor(acknowledgedAt / 1000) / 1000).toFixed(3)} s`;
-  const notReceived = `${readers.join(' and ') || 'the responding replicas'} had not received ${acknowledged}`;
+  const notStored = `${readers.join(' and ') || 'the responding replicas'} had not stored ${acknowledged}`;
   const state = obstacle === 'cut' ? 'cut off from its coordinator' : obstacle;
   const why =
     obstacle === undefined
@@ -237,17 +237,17 @@ export function missText({ missed, acknowledgedAt, readers, obstacle, r, w, caus
     case 'hints-delivered':
       return `${cause.nodes.join(' and ')} had stored ${acknowledged}, only as a hint, and had already handed it over`;
     case 'silent':
-      return `${notReceived}, and ${cause.nodes.join(' and ')} could not be reached`;
+      return `${notStored}, and ${cause.nodes.join(' and ')} could not be reached`;
     case 'ring-changed':
-      return `${notReceived}: the key's home replicas have changed since`;
+      return `${notStored}: the key's home replicas have changed since`;
     case 'small-quorums':
       return cause.isPerRequest
-        ? `With per-request quorums, the read waited for ${r} and the write for ${w} of ${cause.n} replicas, so the two need not overlap: ${notReceived}${why}`
-        : `R + W ≤ N: ${notReceived}${why}`;
+        ? `With per-request quorums, the read waited for ${r} and the write for ${w} of ${cause.n} replicas, so the two need not overlap: ${notStored}${why}`
+        : `R + W ≤ N: ${notStored}${why}`;
     case 'read-fallback':
-      return `${notReceived}: ${cause.nodes[0]} responded as a fallback for ${cause.standsInFor ?? 'a home replica'}, so the read quorum of ${r} need not overlap the write quorum`;
+      return `${notStored}: ${cause.nodes[0]} responded as a fallback for ${cause.standsInFor ?? 'a home replica'}, so the read quorum of ${r} need not overlap the write quorum`;
     case 'write-fallback':
-      return `${notReceived}: that write’s quorum included a fallback${why}`;
+      return `${notStored}: that write’s quorum included a fallback${why}`;
     default:
       return assertUnreachable(cause);
   }
