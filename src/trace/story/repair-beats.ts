@@ -92,7 +92,7 @@ export class RepairBeats {
         const versions = this.facts.names(key, event.siblings);
         const stored = this.facts.stored(owner, key);
         const hasWrite = versions.every((version) => stored?.some(({ id }) => id === version.id));
-        const healed = request.cutOff.has(owner) && this.facts.isHealthy ? 'healed' : undefined;
+        const healed = request.unreachable.has(owner) && this.facts.isHealthy ? 'healed' : undefined;
         const cause = hasWrite ? 'unacknowledged' : healed;
         say({ kind: 'hint-stored', node, owner, versions, cause }, 'waiting', request.received.request);
         return;

@@ -98,7 +98,7 @@ export class RequestBeats {
       merge: undefined,
       refusal: undefined,
       lostAt: undefined,
-      cutOff: new Set(),
+      unreachable: new Set(),
       isDecided: false,
       isAnswered: false,
       isClosed: false,
@@ -352,8 +352,9 @@ export class RequestBeats {
     if (isFallback && isFutile) return; // of a series of unreachable fallbacks, only the first and the last are narrated
     this.listNodes(request, 'timed-out', node, [replica, replacement], (silent, fallbacks) => {
       const next = this.afterTimeout(request, fallbacks.length > 0, isOver);
-      const wereCutOff = this.facts.isHealthy && silent.every((each) => each !== node && request.cutOff.has(each));
-      return { kind: 'timed-out', node, silent, wereCutOff, afterUs, fallbacks, next };
+      const wereUnreachable =
+        this.facts.isHealthy && silent.every((each) => each !== node && request.unreachable.has(each));
+      return { kind: 'timed-out', node, silent, wereUnreachable, afterUs, fallbacks, next };
     });
   }
 
@@ -396,7 +397,8 @@ export class RequestBeats {
 
   private loseMessage({ id, from, to, type, because, at }: NodeEvent<'MessageLost'>): void {
     const request = this.messages.get(id);
-    if (because === 'cut') request?.cutOff.add(from).add(to);
+    if (because === 'cut') request?.unreachable.add(from);
+    if (because === 'cut' || because === 'dead') request?.unreachable.add(to);
 
     // The picture does not explain these losses, so they are narrated even after another.
     const hasRestarted = because === 'dead' && !isDown(this.facts.view, to);

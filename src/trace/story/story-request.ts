@@ -43,8 +43,8 @@ export interface StoryRequest {
   refusal: NodeEvent<'RequestRefused'> | undefined;
   /** When the first message was lost. Later losses are left to the timeouts that they cause. */
   lostAt: LabTime | undefined;
-  /** Both ends of every message that a cut link has stopped. */
-  readonly cutOff: Set<NodeId>;
+  /** Both ends of each message that a cut link stopped, and each recipient that was down. */
+  readonly unreachable: Set<NodeId>;
   /** The coordinator has decided the outcome, which may still be on its way to the client. */
   isDecided: boolean;
   isAnswered: boolean;

@@ -108,9 +108,11 @@ export const REPAIR_CHECKS: Checks<StatementOf<typeof REPAIR_WORDINGS>> = {
   'hint-stored': ({ node, owner, versions, cause }, m) => ({
     isOnItsDisk: hintStates(m, node, owner).some((set) => areSame(idsIn(set), idsOf(versions))),
     ownerHasIt: cause !== 'unacknowledged' || versions.every((version) => m.holds(owner, version)),
-    ownerWasCutOff:
+    ownerWasUnreachable:
       cause !== 'healed' ||
-      m.nodes.some((peer) => m.wasCut(peer, owner, m.operation?.sentAt) || m.wasCut(owner, peer, m.operation?.sentAt)),
+      m.nodes.some(
+        (peer) => m.wasObstructed(peer, owner, m.operation?.sentAt) || m.wasCut(owner, peer, m.operation?.sentAt),
+      ),
   }),
   'hint-retried': ({ node, owner, obstacle }, m) => ({
     tries: m.sent('DeliverHint', node, owner).at(-1)?.at === m.at,

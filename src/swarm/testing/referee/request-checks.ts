@@ -159,7 +159,7 @@ export const REQUEST_CHECKS: Checks<StatementOf<typeof REQUEST_WORDINGS>> = {
     isItsBelief: skipped.every((peer) => m.believes(node, peer, 'suspected', 'down')),
     fallbacksAreNotHome: m.knowledge(node).some((known) => !fallbacks.some((id) => m.homeReplicas(known).includes(id))),
   }),
-  'timed-out': ({ node, silent, wereCutOff, afterUs, fallbacks, next }, m) => {
+  'timed-out': ({ node, silent, wereUnreachable, afterUs, fallbacks, next }, m) => {
     const isSilent = (peer: NodeId) => {
       const isUnanswered = (asked: readonly { at: number }[], responses: readonly { at: number }[]) =>
         asked.some(({ at }) => at <= m.at - afterUs && !responses.some((each) => at < each.at && each.at < m.at));
@@ -171,9 +171,11 @@ export const REQUEST_CHECKS: Checks<StatementOf<typeof REQUEST_WORDINGS>> = {
     };
     return {
       haveBeenSilentThatLong: silent.every(isSilent),
-      wereCutOff:
-        !wereCutOff ||
-        silent.every((peer) => m.wasCut(node, peer, m.operation?.sentAt) || m.wasCut(peer, node, m.operation?.sentAt)),
+      wereUnreachable:
+        !wereUnreachable ||
+        silent.every(
+          (peer) => m.wasObstructed(node, peer, m.operation?.sentAt) || m.wasCut(peer, node, m.operation?.sentAt),
+        ),
       turnsToTheFallbacks: fallbacks.every((peer) => turnsTo(m, node, peer)),
       isThatMode: (next !== 'cp' && next !== 'ca') || m.settings.consistency === next,
       handoffIsOff: next !== 'no-handoff' || !m.settings.hintedHandoff,

@@ -105,13 +105,13 @@ export const REPAIR_WORDINGS = {
   },
 };
 
-/** `cause` is set if the picture does not show why there is a hint: the owner has the write, or its cut has healed. */
+/** `cause` is set if the picture does not show why there is a hint: the owner has the write, or its fault is over. */
 function hintStoredText(hint: Hint & { versions: Versions; cause: 'unacknowledged' | 'healed' | undefined }): Wording {
   const { node, owner, cause } = hint;
   const what = versionsText(hint.versions);
   const explained = {
     unacknowledged: `${owner} has ${what}, but the coordinator got no acknowledgement in time, so ${node} keeps a hint.`,
-    healed: `${owner} was cut off earlier, so ${node} keeps ${what} as a hint for it.`,
+    healed: `${owner} was unreachable earlier, so ${node} keeps ${what} as a hint for it.`,
   };
   const plain = [what, 'the write'].map((each) => `${node} keeps ${each} as a hint, to deliver it to ${owner} later.`);
   return cause === undefined ? plain : [explained[cause], ...plain];

@@ -233,20 +233,20 @@ function readAnsweredText(
   ].map((start) => `${start}${surplusText(response, 'R') ?? `: ${count}`}.`);
 }
 
-/** `wereCutOff`: a cut that has since healed stopped a message to or from each of the silent nodes. */
+/** `wereUnreachable`: a cut or a crash that is now over stopped a message to or from each of the silent nodes. */
 function timedOutText(timeout: {
   node: NodeId;
   silent: Nodes;
-  wereCutOff: boolean;
+  wereUnreachable: boolean;
   afterUs: number;
   fallbacks: Nodes;
   next: AfterTimeout;
 }): Wording {
   const { node, silent, afterUs, fallbacks, next } = timeout;
-  const silence = timeout.wereCutOff
-    ? `${nodesText(silent)} ${agree(silent, 'was', 'were')} cut off`
+  const silence = timeout.wereUnreachable
+    ? `${nodesText(silent)} ${agree(silent, 'was', 'were')} unreachable`
     : `${nodesText(silent)} ${agree(silent, 'has', 'have')} not responded`;
-  const waited = `${silence} ${timeout.wereCutOff ? 'earlier and never responded' : `in ${timeSpanText(afterUs)}`}`;
+  const waited = `${silence} ${timeout.wereUnreachable ? 'earlier and never responded' : `in ${timeSpanText(afterUs)}`}`;
   const tries = `${waited}, so ${node} tries ${nodesText(fallbacks.map((each) => (each === node ? 'itself' : each)))} instead.`;
   const hints = `${waited}, so ${node} sends the write to ${nodesText(fallbacks)} as a hint.`;
 

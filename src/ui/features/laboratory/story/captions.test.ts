@@ -201,7 +201,7 @@ it('recalls the partition when its lost messages time out after it has healed', 
     await lab.heal();
     await lab.runFor(200);
   });
-  expect(captions.find(({ kind }) => kind === 'timed-out')?.text).toMatch(/^n3 and n4 were cut off earlier/);
+  expect(captions.find(({ kind }) => kind === 'timed-out')?.text).toMatch(/^n3 and n4 were unreachable earlier/);
 });
 
 it('keeps a postponed response on the line of its request', async () => {
@@ -224,7 +224,7 @@ it('says why there is a hint for a node that has the write, or whose cut has hea
     return captions.map(({ text }) => text);
   };
 
-  expect(await hintsIfCutAfter(0)).toContain('n3 was cut off earlier, so n2 keeps “ink” as a hint for it.');
+  expect(await hintsIfCutAfter(0)).toContain('n3 was unreachable earlier, so n2 keeps “ink” as a hint for it.');
   expect(await hintsIfCutAfter(1)).toContain(
     'n3 has “ink”, but the coordinator got no acknowledgement in time, so n2 keeps a hint.',
   );
@@ -274,6 +274,7 @@ it('does not call a node down after its restart', async () => {
   expect(captions.find(({ kind }) => kind === 'message-lost')?.text).toContain(
     'n3 was down and has only just restarted',
   );
+  expect(captions.find(({ kind }) => kind === 'hint-stored')?.text).toMatch(/^n3 was unreachable earlier/);
 });
 
 it('names the successor of a sibling that has been replaced on the other side', async () => {
