@@ -222,7 +222,7 @@ describe('the session guarantee checks (rule 17)', () => {
         at: 5000,
         node: 'n1',
         key: 'k',
-        sentence: 'get r3 of k through n1 misses n1:1, which get r2 had already read or written through that node',
+        sentence: 'get r3 of k through n1 misses n1:1, which its client had already read or written in get r2',
       },
     ]);
   });
@@ -248,7 +248,7 @@ describe('the session guarantee checks (rule 17)', () => {
     expect(violationMessages(get(acknowledgedWrite(), 2, 'n1', 'n1:1'), checkReadYourWrites)).toEqual([]);
     expect(violationMessages(get(acknowledgedWrite(), 2, 'n3', '', []), checkReadYourWrites)).toEqual([]);
     expect(violationMessages(get(acknowledgedWrite(), 2, 'n1', '', []), checkReadYourWrites)).toEqual([
-      'get r2 of k through n1 misses n1:1, which put r1 had already read or written through that node',
+      'get r2 of k through n1 misses n1:1, which its client had already read or written in put r1',
     ]);
   });
 });

@@ -1,6 +1,6 @@
 // Checks monotonic reads and read-your-writes (Terry et al., “Session guarantees”, 1994): a get returns nothing older
-// than what the same client has read or written. A client is identified by the node it contacts. `ap` mode guarantees
-// neither (rule 17).
+// than what the same client has read or written. A client without a name is identified by the node that it
+// contacts. `ap` mode guarantees neither (rule 17).
 import { firstAttemptOf } from '../../base/attempts';
 import { getOrInsert } from '../../base/collections';
 import type { NodeId, RequestId } from '../../base/ids';
@@ -18,7 +18,7 @@ type SessionState = ReadonlyMap<string, { readonly counter: number; readonly by:
 interface Clients {
   readonly known: Map<string, SessionState>;
   /** For each pending request: its client, and the versions that the client had seen when it sent the request. */
-  readonly atCall: Map<RequestId, { readonly client: string; readonly known: SessionState }>;
+  readonly atCall: Map<RequestId, { readonly client: string; readonly via: string; readonly known: SessionState }>;
 }
 
 export const checkMonotonicReads = (run: Run): CheckResult => checkSessionGuarantee(run, returnedDots);
@@ -43,7 +43,7 @@ function checkSessionGuarantee(run: Run, learns: (response: ResponseEvent) => re
     if (event.kind !== 'RequestAnswered' || event.outcome !== 'ok' || abandoned.has(event.request)) continue;
     const called = clients.atCall.get(event.request);
     clients.atCall.delete(event.request);
-    if (called === undefined || !called.client.startsWith(`${event.node} `)) continue;
+    if (called?.via !== event.node) continue;
     if (event.op === 'get' && called.known.size > 0) {
       examined.push(event);
       const isForgotten = deletedByPurgedTombstoneTest(settings, histories.get(event.key));
@@ -56,8 +56,9 @@ function checkSessionGuarantee(run: Run, learns: (response: ResponseEvent) => re
 }
 
 function recordRequestStart({ known, atCall }: Clients, event: EventOf<'RequestReceived'>): void {
-  const client = `${event.node} ${event.key}`;
-  if (!atCall.has(event.request)) atCall.set(event.request, { client, known: known.get(client) ?? new Map() });
+  const client = JSON.stringify([event.client ?? { via: event.node }, event.key]);
+  if (!atCall.has(event.request))
+    atCall.set(event.request, { client, via: event.node, known: known.get(client) ?? new Map() });
 }
 
 function recordKnownDots(
@@ -120,6 +121,6 @@ function staleReadViolations(
       at,
       node: node as NodeId,
       key,
-      sentence: `get ${request} of ${key} through ${node} misses ${versionId({ actor, counter })}, which ${by} had already read or written through that node`,
+      sentence: `get ${request} of ${key} through ${node} misses ${versionId({ actor, counter })}, which its client had already read or written in ${by}`,
     }));
 }

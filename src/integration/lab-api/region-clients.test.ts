@@ -79,7 +79,7 @@ it('the story says what a region missed, and how it caught up', async () => {
     'asia is cut off from us and eu.',
     'asia lacks acknowledged writes to 2 keys.',
     expect.stringMatching(
-      /^asia has every surviving acknowledged write after [\d.]+ s\. Its replicas were updated by read repair and anti-entropy\.$/,
+      /^asia has the surviving writes that it missed, [\d.]+ s after its return\. Updates came by read repair and anti-entropy\.$/,
     ),
   ]);
 });

@@ -51,16 +51,20 @@ it.each([
     ['present (rules 10, 26, 30): does not hold (not guaranteed: nothing repairs'],
     /does not hold.*timestamps/,
   ],
-  ['caught-up-early', ['west lacks acknowledged writes', 'That misses “2”'], /has every/],
-  ['healthy-region-missed', ['c lacks acknowledged writes'], /\bb (lacks|has every|to \d)/],
-  ['wrong-region-missed-delete', ['west lacks acknowledged writes', 'The deleted “v” returns'], /east lacks|has every/],
-  ['catch-up-time-reset', ['dr has every surviving acknowledged write after 30.1 s'], /dr lacks[\s\S]*dr lacks/],
+  ['caught-up-early', ['west lacks acknowledged writes', 'That misses “2”'], /has the surviving/],
+  ['healthy-region-missed', ['c lacks acknowledged writes'], /\bb (lacks|has the|to \d)/],
+  [
+    'wrong-region-missed-delete',
+    ['west lacks acknowledged writes', 'The deleted “v” returns'],
+    /east lacks|has the surviving/,
+  ],
+  ['catch-up-time-reset', ['dr has the surviving writes that it missed, 30.1 s after'], /dr lacks[\s\S]*dr lacks/],
   [
     'catches-up-with-repair-off',
     ['west lacks acknowledged writes', 'Read repair and anti-entropy are off'],
     /can be repaired/,
   ],
-  ['replaced-by-unknown-write', ['and west to 1', 'west has every surviving acknowledged write'], /BROKEN/],
+  ['replaced-by-unknown-write', ['and west to 1', 'west has the surviving writes'], /BROKEN/],
   [
     'discarded-write-returns',
     [
@@ -70,14 +74,14 @@ it.each([
     ],
     /ms {2}put .* did not/,
   ],
-  ['join-bridges-a-cut', ['No link of n8 is cut', 'on 6 nodes, but not on n5', 'write after 3.8 s'], /BROKEN/],
+  ['join-bridges-a-cut', ['No link of n8 is cut', 'on 6 nodes, but not on n5', '3.8 s after its return'], /BROKEN/],
   ['unknown-but-stored', ['In fact 15 reached a disk'], /files on disk remain/],
   [
     'paused-claimant',
     ['which begins each change, is paused', 'that first tried n2 and n3'],
     /unknown outcome: conflict/,
   ],
-  ['missed-write-discarded', ['east has every surviving acknowledged write.'], /east has every.*by read repair/],
+  ['missed-write-discarded', ['east has the surviving writes that it missed.'], /east has the.*by read repair/],
   [
     'wipe-of-another-node',
     ['LOST 3 acknowledged writes, beyond the guarantee: n1 was removed', 'earlier writes were lost'],
@@ -88,6 +92,12 @@ it.each([
   ['cut-that-delays-nothing', ['delayed because n3 is down'], /n1–n4 is cut[\s\S]*n3 is no longer in the ring/],
   ['discarded-by-its-coordinator', ['Unknown: put r6', 'cut off from its coordinator'], /reached a disk/],
   ['partition-with-a-replacement', ['The network splits'], /is on the side of/],
+  ['killed-while-catching-up', ['west lacks acknowledged writes'], /west has the surviving/],
+  [
+    'client-changes-node',
+    ['read-your-writes (rule 18): does not hold', 'monotonic-reads (rule 18): does not hold'],
+    /BROKEN/,
+  ],
   ['no-node-runs-after-restart', ['No node runs in b'], /n2 restarts[\s\S]*No node runs/],
 ])('%s is described as it happened', async (name, says, never) => {
   const { text, report } = await play(name);

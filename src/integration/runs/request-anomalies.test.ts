@@ -24,7 +24,9 @@ describe('anomaly detection for successful requests', () => {
     const last = anomalies(lab).at(-1);
     expect(last).toMatchObject({ kind: 'stale', label: 'stale' });
     expect(last?.explanation).toMatch(
-      new RegExp(`^R \\+ W ≤ N: ${third} had not stored D2, acknowledged at 0\\.\\d+ s$`),
+      new RegExp(
+        `^R \\+ W ≤ N: ${third} had not stored D2, acknowledged at 0\\.\\d+ s\\. When it was written, ${third} was cut off from its coordinator$`,
+      ),
     );
     expect(anomalies(lab).slice(0, -1)).toEqual([undefined, undefined, undefined]);
     await lab.close();

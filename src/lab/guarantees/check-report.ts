@@ -21,6 +21,7 @@ import { type SummaryStatement, summaryLines } from './summary-statements';
 
 /** The maximum number of violations printed per check; the rest are only counted. */
 const MAX_PRINTED_VIOLATIONS = 5;
+const SESSION_CHECKS = ['monotonic-reads', 'read-your-writes'];
 
 export interface CheckReport {
   readonly verdicts: readonly Verdict[];
@@ -134,10 +135,11 @@ function verdictLines(verdict: Verdict): readonly string[] {
   const isOpen = !ok && violations.every(({ undecided }) => undecided);
   if (isOpen && because !== undefined) return [`${title}: undecided (${because})`];
 
+  const clients = SESSION_CHECKS.includes(check) ? '; clients without a name count as one for each node' : '';
   const failure = kind === 'must' ? 'BROKEN' : 'does not hold';
   const why = because === undefined ? '' : ` (not guaranteed: ${because})`;
   return [
-    `${title}: ${ok ? 'holds' : failure}${why}; examined ${examinedText(verdict)}${leftOutText(verdict)}`,
+    `${title}: ${ok ? 'holds' : failure}${why}; examined ${examinedText(verdict)}${leftOutText(verdict)}${clients}`,
     ...violationLines(violations, violationCount),
   ];
 }

@@ -129,7 +129,7 @@ export class DatacenterBeats {
     const isUpdated = mechanism !== undefined && catchUp.missed.get(key) !== versions;
     if (isUpdated) catchUp.by.add(mechanism);
     catchUp.missed.set(key, versions);
-    if (lacksWrites(this.facts.view, dc, key, travellingWrites(this.facts.view))) return;
+    if (lacksWrites(this.facts.view, dc, key, [])) return; // a newer write that is on its way has repaired nothing yet
 
     catchUp.missed.delete(key);
     // A datacenter that returns node by node may have missed more writes since.

@@ -17,8 +17,10 @@ export class NewsBeats {
   /** The number of milestones that have been narrated. */
   private reached = 0;
   private lastVerdictAt = Number.NEGATIVE_INFINITY;
+  /** The nodes of this failure. One that was marked up again can get a second verdict. */
+  private readonly failed = new Set<NodeId>();
   /** The summary of the failure's other nodes. */
-  private others: { readonly beat: Beat; readonly count: number } | undefined;
+  private others: Beat | undefined;
 
   constructor(
     private readonly list: BeatList,
@@ -29,15 +31,19 @@ export class NewsBeats {
   follows(event: NodeEvent<'NodeDeclaredDown'>): boolean {
     const isSameFailure = event.at - this.lastVerdictAt <= EPISODE_US;
     this.lastVerdictAt = event.at;
+    if (!isSameFailure) this.failed.clear();
+    if (this.failed.has(event.of)) return false;
+
+    this.failed.add(event.of);
     if (isSameFailure) {
-      const count = (this.others?.count ?? 0) + 1;
-      const beat = this.list.extend(this.others?.beat, {
+      const count = this.failed.size - 1;
+      const beat = this.list.extend(this.others, {
         statement: { kind: 'more-marked-down', count },
         topic: 'failure-detection',
         tone: 'failure',
         nodes: [],
       });
-      this.others = { beat, count };
+      this.others = beat;
       return false;
     }
 

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../base/ids';
 import type { Loss } from '../../../trace/facts/write-fate';
 import type { FATE_WORDINGS, LateAttempt, LostWrite, Skew } from '../../../trace/story/statements/fate-statements';
 import type { Named, StatementOf } from '../../../trace/story/statements/terms';
-import { hasSeen, type Raw } from './client-history';
+import { hasSeen, type Raw, type Version } from './client-history';
 import { type Checks, type Claims, idsIn, type Moment } from './moment';
 import { isDuplicated, isLate, resurrectionClaims } from './response-checks';
 

@@ -89,6 +89,19 @@ function returnsOf(dc: string, m: Moment): readonly number[] {
     .filter((at) => at <= m.at && isOut(dc, m.with({ at: at - 1 })) && !isOut(dc, m.with({ at })));
 }
 
+/** Whether the region's replicas have seen the writes from before its return. One that is on its way does not count. */
+function hasStoredEarlierWrites(dc: string, m: Moment): boolean {
+  const hasForgotten = m.events('TombstoneReaped', 0).length + m.events('ClockTruncated', 0).length > 0;
+  if (hasForgotten || m.settings.conflicts === 'last-write-wins') return true; // clocks then do not show it
+
+  const since = (returnsOf(dc, m).at(-1) ?? 0) - 1000 * m.settings.replicaTimeoutMs;
+  const present = m.nodes.filter((node) => !m.isGone(node));
+  const replicas = m.homeReplicas().filter((node) => m.dcOf(node) === dc && present.includes(node));
+  return m.acknowledged
+    .filter((write) => write.operation.endedAt < since && present.some((node) => m.hasSeen(node, write)))
+    .every((write) => replicas.every((node) => write.operation.versions.some((version) => m.hasSeen(node, version))));
+}
+
 const STORE_CAUSES: Readonly<Record<string, readonly string[]>> = {
   'anti-entropy': ['anti-entropy'],
   'read repair': ['read-repair'],
@@ -256,6 +269,7 @@ export const REPAIR_CHECKS: Checks<StatementOf<typeof REPAIR_WORDINGS>> = {
           (write) => each.holders(write).length === 0 || isPurged(write, each) || isDeletedIn(dc, write, each),
         ),
       ),
+      hasStoredThem: keys.every((each) => hasStoredEarlierWrites(dc, each)),
       countsFromItsReturn: afterUs === undefined || returnsOf(dc, m).at(-1) === m.at - afterUs,
       usedThoseMechanisms: by.every((mechanism) => wasUsed(mechanism, dc, m)),
     };

@@ -99,9 +99,9 @@ export const REPAIR_WORDINGS = {
   },
   /** `afterUs` is set if a write has just arrived. Otherwise the last one that it had missed may not have survived. */
   'datacenter-caught-up': (region: { dc: string; afterUs: number | undefined; by: readonly Mechanism[] }) => {
-    const after = region.afterUs === undefined ? '' : ` after ${timeSpanText(region.afterUs)}`;
-    const has = `${region.dc} has every surviving acknowledged write${after}.`;
-    return region.by.length === 0 ? has : [`${has} Its replicas were updated by ${joinWithAnd(region.by)}.`, has];
+    const after = region.afterUs === undefined ? '' : `, ${timeSpanText(region.afterUs)} after its return`;
+    const has = `${region.dc} has the surviving writes that it missed${after}.`;
+    return region.by.length === 0 ? has : [`${has} Updates came by ${joinWithAnd(region.by)}.`, has];
   },
 };
 
