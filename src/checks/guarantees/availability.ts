@@ -59,7 +59,7 @@ function violationOf({ received, answered, cause, quorum = [] }: FailedRequest, 
   const outcome =
     answered === undefined
       ? `got no response, although ${node} was running`
-      : `did not succeed, although it could reach enough working nodes (${quorum.join(', ')})`;
+      : `did not succeed, although it had uncut links to enough working nodes (${quorum.join(', ')})`;
 
   return {
     at: (answered ?? received).at,

@@ -98,6 +98,7 @@ it.each([
     ['read-your-writes (rule 18): does not hold', 'monotonic-reads (rule 18): does not hold'],
     /BROKEN/,
   ],
+  ['majority-confirms-late', ['announces a'], /a majority must adopt/],
   ['no-node-runs-after-restart', ['No node runs in b'], /n2 restarts[\s\S]*No node runs/],
 ])('%s is described as it happened', async (name, says, never) => {
   const { text, report } = await play(name);

@@ -71,13 +71,14 @@ export class ClusterFacts {
     return fate?.kind === 'replaced' && covers(fate.by.context, dot) ? fate.by : undefined;
   }
 
-  /** Whether the client of both writes sent `later` while `earlier` had no response. */
+  /** Whether the client of both writes sent `later` without an acknowledgement of `earlier`. */
   wasUnanswered(earlier: VersionNode, later: VersionNode): boolean {
     const [first, second] = [earlier, later].map(({ request }) => request && this.view.requests.recent.get(request));
     if (first?.client === undefined || first.client !== second?.client) return false;
 
     const sentAt = ({ request, startedAt }: typeof first) => this.stalledAt.get(request) ?? startedAt;
-    return sentAt(first) <= sentAt(second) && (first.answeredAt ?? Number.POSITIVE_INFINITY) > sentAt(second);
+    const wasAcknowledged = first.outcome === 'ok' && (first.answeredAt ?? 0) <= sentAt(second);
+    return sentAt(first) <= sentAt(second) && !wasAcknowledged;
   }
 
   keyName(name: string): KeyName {

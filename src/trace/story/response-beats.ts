@@ -217,18 +217,21 @@ export function explainReplacement(
   );
   if (previous === undefined || previous.merged !== undefined) return undefined;
 
-  const seen = (previous.siblings ?? []).filter(({ dot }) => covers(context, dot));
-  const replaced = facts.names(key, seen);
-  if (valuesOf({ siblings: seen }).length === 0) return undefined;
+  const write = facts.write(key, minted.dot);
+  const others = keyStateOf(facts.view, key).siblings.filter(({ dot, request }) => request !== minted.request && !covers(context, dot));
+  if (write && others.some((other) => facts.wasUnanswered(other, write))) return undefined; // the siblings are explained
 
+  // A value that another write has already replaced is named only if the client has seen nothing newer.
+  const all = (previous.siblings ?? []).filter(({ dot }) => covers(context, dot));
+  const current = all.filter(({ dot }) => !others.some((other) => covers(other.context, dot)));
+  const isOutdated = current.length === 0;
+  const seen = isOutdated ? all : current;
+  const unseen = others.length > MAX_NAMED_VERSIONS ? [] : others.filter(({ value }) => value !== undefined);
+  if (valuesOf({ siblings: seen }).length === 0 || (isOutdated && unseen.length === 0)) return undefined;
+
+  const [replaced, concurrent] = [facts.names(key, seen), facts.names(key, unseen)];
   const isOwn = replaced.every(({ id }) => id === (previous.minted && versionId(previous.minted)));
-  const others = keyStateOf(facts.view, key).siblings.filter(
-    ({ dot, value, request }) => value !== undefined && request !== minted.request && !covers(context, dot),
-  );
-  const concurrent = facts.names(key, others.length > MAX_NAMED_VERSIONS ? [] : others);
-
   const value = facts.name(key, minted);
-  const isOutdated = seen.every(({ dot }) => others.some((other) => covers(other.context, dot)));
   return { kind: 'write-replaces', client, value, replaced, concurrent, seenIn: previous.op, isOwn, isOutdated };
 }
 

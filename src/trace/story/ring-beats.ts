@@ -142,6 +142,14 @@ export class RingBeats {
     return (obstacleBetween(this.facts.view, node, seed) ?? obstacleBetween(this.facts.view, seed, node)) === undefined;
   }
 
+  /** The claimant does not report the end of this wait. A node that it can reach has probably confirmed since. */
+  private mayHaveItsMajority({ node, reasonData }: Wait): boolean {
+    if (reasonData?.code !== 'awaiting-majority') return false;
+
+    const { view } = this.facts;
+    return (reasonData.args[1] as readonly NodeId[]).some((missing) => isResponsive(view, missing) && !isCut(view, node, missing) && !isCut(view, missing, node));
+  }
+
   private abandon(all: readonly NodeId[]): void {
     const fresh = all.filter((node) => !this.abandoned.has(node));
     if (fresh.length === 0) return;
@@ -157,7 +165,7 @@ export class RingBeats {
     const isOver = kind === 'RingChangeRefused' || (kind === 'RingAdopted' && node === wait.node);
     if (!isOver && at - wait.at <= usFromMs(this.facts.settings?.gossipIntervalMs ?? 0)) return;
     this.newWait = undefined;
-    if (isOver || !this.isChanging) return;
+    if (isOver || !this.isChanging || this.mayHaveItsMajority(wait)) return;
 
     this.lastWait = wait;
     this.sayReason(wait);

@@ -256,7 +256,7 @@ export const RESPONSE_CHECKS: Checks<StatementOf<typeof RESPONSE_WORDINGS>> = {
         !isUnanswered ||
         (other.attempt.received?.client === writer &&
           other.operation.sentAt <= one.operation.sentAt &&
-          other.operation.endedAt > one.operation.sentAt),
+          (other.operation.outcome !== 'ok' || other.operation.endedAt > one.operation.sentAt)),
       hasThatUnseenSuccessor:
         successor === undefined ||
         (next !== undefined && hasSeen(next.context, other.created.dot) && !hasSeen(context, next.dot)),

@@ -141,16 +141,14 @@ function writeReplacesText(write: {
   const them = ['it', 'both'][replaced.length - 1] ?? 'them all';
   const replaces = `${seen(versionsText(replaced))}, so ${writeText(value)} replaces ${them}`;
   const unseen = `the concurrent ${versionsText(concurrent)}`;
-  const withConcurrent = write.isOutdated
-    ? `${client} has seen only the older ${versionsText(replaced)}, so ${writeText(value)} does not replace ${unseen}.`
-    : `${replaces}, but not ${unseen}.`;
+  if (write.isOutdated)
+    return [
+      `${client} has seen only the older ${versionsText(replaced)}, so ${writeText(value)} does not replace ${unseen}.`,
+      `${client} has seen only older values, so this write does not replace the concurrent ones.`,
+    ];
+
   return [
-    ...(concurrent.length === 0
-      ? []
-      : [
-          withConcurrent,
-          `${writeText(value)} replaces ${versionsText(replaced)}, which ${client} has seen, but not ${unseen}.`,
-        ]),
+    ...(concurrent.length === 0 ? [] : [`${replaces}, but not ${unseen}.`, `${replaces}, but not ${versionsText(concurrent)}.`]),
     `${replaces}.`,
     `${seen(agree(replaced, 'the old value', 'the siblings'))}, so this write replaces ${them}.`,
   ];

@@ -254,7 +254,7 @@ export function missText({ missed, acknowledgedAt, readers, obstacle, r, w, caus
 }
 
 /**
- * `isUnanswered`: `unseen` is the same client's write, and had no response yet when `later` was sent. `successor` has
+ * `isUnanswered`: `unseen` is the same client's write, and was unacknowledged when `later` was sent. `successor` has
  * replaced `unseen` on other nodes.
  */
 function siblingsExplainedText(conflict: {
@@ -276,8 +276,8 @@ function siblingsExplainedText(conflict: {
     ];
   if (isUnanswered)
     return [
-      `${stays}: ${client} sent it while that write still had no response.`,
-      `${client} sent one write before the other had a response, so neither replaces the other.`,
+      `${stays}: ${client} had no acknowledgement of that write, so its context lacks it.`,
+      `${client} sent one write without an acknowledgement of the other, so neither replaces the other.`,
     ];
   if (isBlind)
     return [

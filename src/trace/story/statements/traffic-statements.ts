@@ -39,7 +39,7 @@ export const TRAFFIC_WORDINGS = {
     [periodName(named).opening, 'In this period'].map((opening) => `${opening}, ${describeCounts(named.period).main}.`),
   'period-counts': ({ period }: { period: TrafficPeriod }) => {
     // A beat never changes, but Traffic and Compare add a later loss to the period of its write.
-    const soFar = period.counts.lost > 0 && 'These are the losses so far; Traffic also counts later ones.';
+    const soFar = period.counts.lost > 0 && 'More of its writes may be lost later, and Traffic counts those too.';
     return [describeCounts(period).others, breakdownText(period), soFar].filter(Boolean).join(' ');
   },
   'period-slowdown': (slowdown: Slowdown) => slowdownSentence(slowdown),

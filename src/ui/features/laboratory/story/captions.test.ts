@@ -242,7 +242,7 @@ it('explains the siblings of a client that did not wait for its first put', asyn
     await lab.runFor(200);
   });
   expect(captions.find(({ kind }) => kind === 'siblings-explained')?.text).toMatch(
-    /^“\w+” does not replace “\w+”: phone sent it while that write still had no response\.$/,
+    /^“\w+” does not replace “\w+”: phone had no acknowledgement of that write, so its context lacks it\.$/,
   );
 });
 
@@ -285,6 +285,19 @@ it('names the successor of a sibling that has been replaced on the other side', 
     await lab.client('laptop').put('cart:alice', 'cup', { via: 'n4' });
   });
   expect(captions.at(-1)?.text).toBe('laptop had not seen “pen” or its successor, “ink”, so “cup” replaces neither.');
+});
+
+it('does not say that a put replaces a value that another write has already replaced', async () => {
+  const { captions } = await narrate(async (lab) => {
+    const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
+    await phone.put('cart:alice', 'ink', { w: 3 });
+    await laptop.put('cart:alice', 'cup', { w: 3 });
+    await phone.put('cart:alice', 'mug', { w: 3 });
+    await laptop.put('cart:alice', 'hat', { w: 3 });
+  });
+  expect(captions.findLast(({ kind }) => kind === 'write-replaces')?.text).toBe(
+    'laptop wrote “cup” itself, so “hat” replaces it, but not the concurrent “mug”.',
+  );
 });
 
 it('names a concurrent delete when a put replaces it', async () => {

@@ -49,7 +49,7 @@ it('a request that waits at a paused node has its client’s card, and the other
   await lab.runFor(10);
   expect(cardsOf(lab)).toMatchObject([
     { name: 'laptop', place: 1, response: 'not found' },
-    { name: 'phone', place: 0, request: 'put cart', node: 'n1', response: 'waiting: n1 is paused' },
+    { name: 'phone', place: 0, request: 'put cart', node: 'n1', response: 'no response: n1 is paused' },
   ]);
 
   await lab.resumeNode('n1');

@@ -290,6 +290,22 @@ describe('the ring during a membership change', () => {
     await lab.close();
   });
 
+  it('does not call a node restarted that has only resumed', async () => {
+    const lab = await create({}, { seed: 1 });
+    await lab.pauseNode('n3');
+    await lab.runFor(10_000);
+    await lab.resumeNode('n3');
+
+    const labels = new Set();
+    for (let step = 0; step < 40; step++) {
+      await lab.runFor(5);
+      labels.add(nodeStatus(nodeId('n3'), lab.trace.latest()).label);
+    }
+    expect(labels).toContain('marked down');
+    expect(labels).not.toContain('restarted');
+    await lab.close();
+  });
+
   it('does not call a node restarted if a partition made its peers mark it down after the restart', async () => {
     const lab = await create({}, { seed: 1 });
     await lab.runFor(3000);

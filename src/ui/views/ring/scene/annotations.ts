@@ -196,7 +196,12 @@ function stalledCards(
     if (latest.some(({ client, startedAt }) => client === name && startedAt > at)) continue;
 
     const request = `${op} ${shortKey(key, versions.keys(), 16).text}`;
-    const waiting = { response: `waiting: ${via} is paused`, tone: 'warn', isCurrent: true, isSending: false } as const;
+    const waiting = {
+      response: `no response: ${via} is paused`,
+      tone: 'warn',
+      isCurrent: true,
+      isSending: false,
+    } as const;
     cards.set(name, { id, isRead: op === 'get', name, node: via, request, ...waiting });
   }
   return [...cards.values()];

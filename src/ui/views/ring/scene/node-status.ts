@@ -131,15 +131,15 @@ function peerBeliefs(subject: NodeId, view: ClusterView, sides: readonly NodeGro
   const worst = down.length > 0 ? 'down' : 'suspected';
   const names = (all: typeof doubts) => all.map(({ observer }) => observer).join(', ');
   const condition = (): Condition => {
-    const { incarnation = 0, since = 0 } = nodes.get(subject) ?? {};
+    const { incarnation = 0, startedAt = 0 } = nodes.get(subject) ?? {};
     const unreachable = [...nodes.keys()].filter((other) => isCut(view, subject, other));
     const cutOff = doubts.filter(({ observer }) => unreachable.includes(observer)).length;
     if (cutOff === doubts.length) return ['cut off', `up, cut off from ${countText(unreachable.length, 'node')}`, ''];
 
     const predatesRestart =
       doubts.every((doubt) => doubt.incarnation < incarnation) &&
-      doubts.some(({ statusSince }) => statusSince <= since);
-    if (since > 0 && cutOff === 0 && predatesRestart)
+      doubts.some(({ statusSince }) => statusSince <= startedAt);
+    if (startedAt > 0 && cutOff === 0 && predatesRestart)
       return ['restarted', `restarted, not yet seen by ${doubts.length}`];
     const label = worst === 'down' ? 'marked down' : worst;
     return [label, `up, but ${label} by ${down.length || doubts.length}`, ''];

@@ -157,7 +157,7 @@ it('shows no earlier result while a put waits at a paused node', async () => {
 
   const waiting = phone.put(KEY, 'ink', { via: 'n1' });
   await lab.runFor(100);
-  expect(shown(lab).clients).toMatchObject([{ name: 'phone', response: 'waiting: n1 is paused' }]);
+  expect(shown(lab).clients).toMatchObject([{ name: 'phone', response: 'no response: n1 is paused' }]);
 
   await lab.resumeNode('n1');
   await waiting;
