@@ -218,7 +218,9 @@ export function explainReplacement(
   if (previous === undefined || previous.merged !== undefined) return undefined;
 
   const write = facts.write(key, minted.dot);
-  const others = keyStateOf(facts.view, key).siblings.filter(({ dot, request }) => request !== minted.request && !covers(context, dot));
+  const others = keyStateOf(facts.view, key).siblings.filter(
+    ({ dot, request }) => request !== minted.request && !covers(context, dot),
+  );
   if (write && others.some((other) => facts.wasUnanswered(other, write))) return undefined; // the siblings are explained
 
   // A value that another write has already replaced is named only if the client has seen nothing newer.

@@ -147,7 +147,9 @@ export class RingBeats {
     if (reasonData?.code !== 'awaiting-majority') return false;
 
     const { view } = this.facts;
-    return (reasonData.args[1] as readonly NodeId[]).some((missing) => isResponsive(view, missing) && !isCut(view, node, missing) && !isCut(view, missing, node));
+    return (reasonData.args[1] as readonly NodeId[]).some(
+      (missing) => isResponsive(view, missing) && !isCut(view, node, missing) && !isCut(view, missing, node),
+    );
   }
 
   private abandon(all: readonly NodeId[]): void {

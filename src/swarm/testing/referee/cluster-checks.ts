@@ -68,13 +68,18 @@ export const MEMBERSHIP_CHECKS: Checks<StatementOf<typeof MEMBERSHIP_WORDINGS>> 
 const isSame = (a: RingChange | undefined, b: RingChange): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 /** Whether one of the nodes that a wait for a majority names has since confirmed the ring to the claimant. */
-function hasConfirmed(claimant: NodeId, reason: string | undefined, m: Moment): boolean {
+function hasConfirmedRing(claimant: NodeId, reason: string | undefined, m: Moment): boolean {
   const wait = m.events('RingChangeWaits', 0).findLast((each) => each.node === claimant && each.reason === reason);
   if (wait?.reasonData?.code !== 'awaiting-majority') return false;
 
   const missing = wait.reasonData.args[1] as readonly NodeId[];
   const returnedUs = wait.at + 1000 * m.settings.gossipIntervalMs;
-  return missing.some((node) => m.received('AcknowledgeRing', node, claimant).some(({ at }) => wait.at < at && at < returnedUs) && !m.wasObstructed(claimant, node, wait.at) && !m.wasObstructed(node, claimant, wait.at));
+  return missing.some(
+    (node) =>
+      m.received('AcknowledgeRing', node, claimant).some(({ at }) => wait.at < at && at < returnedUs) &&
+      !m.wasObstructed(claimant, node, wait.at) &&
+      !m.wasObstructed(node, claimant, wait.at),
+  );
 }
 
 const isChanging = (m: Moment): boolean => m.nodes.some((node) => m.knowledge(node).some(({ nextRing }) => nextRing));
@@ -106,7 +111,7 @@ export const RING_CHECKS: Checks<StatementOf<typeof RING_WORDINGS>> = {
   }),
 
   'ring-change-waits': ({ node, reported, change }, m) => ({
-    hasNoConfirmationSince: !hasConfirmed(node, reported.reason, m),
+    hasNoConfirmationSince: !hasConfirmedRing(node, reported.reason, m),
     isUnfinished: isRequested(m),
     isItsReason: m
       .events('RingChangeWaits', 0)

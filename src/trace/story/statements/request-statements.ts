@@ -148,7 +148,9 @@ function writeReplacesText(write: {
     ];
 
   return [
-    ...(concurrent.length === 0 ? [] : [`${replaces}, but not ${unseen}.`, `${replaces}, but not ${versionsText(concurrent)}.`]),
+    ...(concurrent.length === 0
+      ? []
+      : [`${replaces}, but not ${unseen}.`, `${replaces}, but not ${versionsText(concurrent)}.`]),
     `${replaces}.`,
     `${seen(agree(replaced, 'the old value', 'the siblings'))}, so this write replaces ${them}.`,
   ];
