@@ -38,7 +38,8 @@ export function diagnoseFailure(failure: Failure): Diagnosis {
   if (history.wasStopped(entry, received.at) || !isEntryMember(failure)) return { cause: 'entry-down' };
 
   const quorum = findQuorum(run, received, entryRing, (node) => isWorking(failure, entry, node));
-  if (quorum === undefined) return { cause: 'no-quorum' };
+  if (quorum === undefined)
+    return { cause: answered.reasonData?.code === 'ring-changed' ? 'ring-change' : 'no-quorum' };
   if (wasMisrouted(failure)) return { cause: 'unexplained', quorum };
 
   return {

@@ -260,7 +260,7 @@ export class KeyFates {
       (other) =>
         !(wasUnseen && other.request !== undefined) &&
         this.succeeds(other, version) &&
-        (overruled === undefined || other.mintedAt <= overruled.at) &&
+        (overruled === undefined || other.mintedAt <= overruled.at || other.id === replacedBy) &&
         (other.acknowledged !== undefined || this.of(other)?.kind !== 'lost'),
     );
   }

@@ -272,7 +272,10 @@ function applyVersionCreated(
   };
   const versions = new Map(view.versions);
   const replaced = findReplacedVersion(versions.values(), version, cluster.settings);
-  if (replaced !== undefined && replaced.overruled === undefined)
+
+  // One replica may have discarded a write that a client then reads from another.
+  const wasRead = ({ id, dot }: VersionNode) => covers(context, dot) && heldVersionIds(view.holders).has(id);
+  if (replaced !== undefined && (replaced.overruled === undefined || wasRead(replaced)))
     versions.set(replaced.id, { replacedBy: id, ...replaced });
 
   // Raise the limit if necessary, so that no version that a node still stores is evicted.

@@ -264,7 +264,11 @@ export class TrafficBeats {
     if (!isLoss(fate)) return;
 
     const details = [{ kind: 'loss-explained', ...lostWriteOf(fate, byValue(view, key)) }] as const;
-    this.say({ kind: 'traffic-lost', key: this.facts.keyName(key) }, 'failure', { key, request, details });
+    this.say({ kind: 'traffic-lost', key: this.facts.keyName(key), holders: fate.holders }, 'failure', {
+      key,
+      request,
+      details,
+    });
   }
 
   private narrateRepair({ hints, differing }: Backlog): void {

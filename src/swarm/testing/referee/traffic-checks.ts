@@ -125,7 +125,14 @@ export const TRAFFIC_CHECKS: Checks<StatementOf<typeof TRAFFIC_WORDINGS>> = {
   'traffic-stale': (_, m) => ({ isStale: isStale(m) }),
   'traffic-backward': (_, m) => ({ goesBackwards: goesBackwards(m) }),
   'traffic-siblings': ({ count }, m) => ({ returnsThatMany: m.operation?.response?.siblings?.length === count }),
-  'traffic-lost': (_, m) => ({ wasAcknowledged: m.operation?.outcome === 'ok' }),
+  'traffic-lost': ({ holders }, m) => {
+    const { versions = [], outcome } = m.operation ?? {};
+    return {
+      wasAcknowledged: outcome === 'ok',
+      theyHaveIt: holders.every((node) => versions.some((version) => m.holds(node, version))),
+      noNodeHasIt: holders.length > 0 || versions.some((version) => m.holders(version).length === 0),
+    };
+  },
 
   'traffic-retry': ({ end }, m) => ({
     endedSo: endedSo(end, m),

@@ -14,7 +14,7 @@ import {
   type Slowdown,
   slowdownSentence,
 } from './traffic-text';
-import { type Failure, shortReason } from './wording';
+import { type Failure, nodesText, shortReason } from './wording';
 
 type Example = {
   readonly op: Operation;
@@ -39,7 +39,7 @@ export const TRAFFIC_WORDINGS = {
     [periodName(named).opening, 'In this period'].map((opening) => `${opening}, ${describeCounts(named.period).main}.`),
   'period-counts': ({ period }: { period: TrafficPeriod }) => {
     // A beat never changes, but Traffic and Compare add a later loss to the period of its write.
-    const soFar = period.counts.lost > 0 && 'More of its writes may be lost later, and Traffic counts those too.';
+    const soFar = period.counts.lost > 0 && 'The count of lost writes can still change; Traffic has the latest.';
     return [describeCounts(period).others, breakdownText(period), soFar].filter(Boolean).join(' ');
   },
   'period-slowdown': (slowdown: Slowdown) => slowdownSentence(slowdown),
@@ -64,7 +64,10 @@ export const TRAFFIC_WORDINGS = {
   ],
   'traffic-siblings': (example: Example & { count: number }) =>
     `${exampleText(example)} returns ${example.count} siblings: concurrent versions, which the store keeps.`,
-  'traffic-lost': ({ key }: { key: KeyName }) => `An acknowledged write of ${key.text} is lost.`,
+  'traffic-lost': ({ key, holders }: { key: KeyName; holders: readonly NodeId[] }) =>
+    holders.length === 0
+      ? `An acknowledged write of ${key.text} is lost.`
+      : `A replica has discarded an acknowledged write of ${key.text}, which is still on ${nodesText(holders)}.`,
 
   'traffic-retry': (example: Example & { end: AttemptEnd }) => [
     `${exampleText(example)} is sent again: ${endText(example.end)}.`,
