@@ -152,7 +152,7 @@ test('a delete concurrent with a write is shown as a sibling and can be resolved
   await page.getByRole('button', { name: 'Options', exact: true }).click();
   await client(page).getByRole('checkbox', { name: 'blind' }).check();
   await press('Delete');
-  await expect(operations(page).last()).toContainText('not deleted');
+  await expect(operations(page).last()).toContainText('survive');
   await client(page).getByRole('checkbox', { name: 'blind' }).uncheck();
   await press('Get');
   await expect(operations(page).last()).toContainText('1 value, 1 deletion');

@@ -94,7 +94,7 @@ describe('anomaly detection for successful requests', () => {
     expect((await lab.delete('k')).note).toMatch(/^A value is still there: /);
     const { context = '' } = await lab.get('k');
     expect((await lab.delete('k', { context })).note).toBeUndefined();
-    expect(anomalies(lab).map((flaw) => flaw?.label)).toEqual([undefined, 'not deleted', undefined, undefined]);
+    expect(anomalies(lab).map((flaw) => flaw?.label)).toEqual([undefined, 'a value survives', undefined, undefined]);
     await lab.close();
   });
 

@@ -42,12 +42,14 @@ function withFreshness(view: RequestView, record: RequestRecord | undefined): Re
   return { ...view, missed: record.missed, ...(record.wentBack && { wentBack: record.wentBack }) };
 }
 
+/** The reason of a request that a reload has interrupted. No replica is to blame for it. */
+export const RELOADED = 'the page was reloaded before the response arrived';
+
 /** Ends the requests that a page reload interrupted. No event reports their outcome. */
 function abandonOpenRequests({ recent }: RequestsState, at: LabTime): void {
   for (const view of recent.values()) {
     if (view.outcome === 'running') {
-      const reason = 'the page was reloaded before the response arrived';
-      recent.set(view.request, { ...view, outcome: 'unknown', reason, answeredAt: at, closedAt: at });
+      recent.set(view.request, { ...view, outcome: 'unknown', reason: RELOADED, answeredAt: at, closedAt: at });
     } else if (view.closedAt === undefined && view.replicas.some(({ state }) => state === 'waiting'))
       recent.set(view.request, { ...view, closedAt: at });
   }

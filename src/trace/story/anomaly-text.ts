@@ -38,7 +38,7 @@ export function anomalyOf(request: RequestView, view: FactView, name?: Namer): A
       request.given === undefined
         ? 'The delete was sent without a context, so it removed nothing. Get the key, then delete it'
         : CONCURRENT_WRITE;
-    return { kind: 'undeleted', label: values === 1 ? 'not deleted' : `${values} not deleted`, explanation };
+    return { kind: 'undeleted', label: values === 1 ? 'a value survives' : `${values} values survive`, explanation };
   }
   if (request.op !== 'put' || values < 2 || request.merged !== undefined) return undefined;
   const isDuplicate = writersOf(view, request).every((writer) => writer === firstAttemptOf(request.request));

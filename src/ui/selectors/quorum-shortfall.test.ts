@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { create } from '../../lab/node-lab';
+import { RELOADED } from '../../trace/projections/requests';
 import { diagnoseMissedQuorum } from './quorum-shortfall';
 
 async function lastShortfall(lab: Awaited<ReturnType<typeof create>>) {
@@ -8,6 +9,18 @@ async function lastShortfall(lab: Awaited<ReturnType<typeof create>>) {
 }
 
 describe('advice for a missed quorum', () => {
+  it('blames no replica for a request that a reload has interrupted', async () => {
+    const lab = await create({ nodes: 3 }, { seed: 1 });
+    await lab.partition([['n1']]);
+    await lab.put('k', 'v', { via: 'n1' });
+    const view = lab.trace.latest();
+    const [request] = view.requests.recent.values();
+
+    expect(request && diagnoseMissedQuorum(request, view)).toBeDefined();
+    expect(request && diagnoseMissedQuorum({ ...request, reason: RELOADED }, view)).toBeUndefined();
+    await lab.close();
+  });
+
   it('reports required and reached replicas in cp mode, and suggests the majority side (rule 18)', async () => {
     const lab = await create({ consistency: 'cp' }, { seed: 3 });
     const { replicas } = await lab.put('cart:alice', 'one');

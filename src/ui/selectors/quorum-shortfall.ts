@@ -3,6 +3,7 @@
 import type { NodeId } from '../../base/ids';
 import { countsOnlyHomeReplicas, resolveQuorum } from '../../lab/settings/quorum-queries';
 import { isCut } from '../../trace/facts/faults';
+import { RELOADED } from '../../trace/projections/requests';
 import type { ClusterView, RequestView } from '../../trace/views/views';
 import { rejectionText } from './request-summary';
 
@@ -17,6 +18,8 @@ export interface Shortfall {
 /** Returns undefined unless the request failed, or has an unknown outcome, for lack of replicas. */
 export function diagnoseMissedQuorum(request: RequestView, view: ClusterView): Shortfall | undefined {
   if (request.outcome === 'ok' || request.outcome === 'running' || request.preference.length === 0) return undefined;
+  if (request.reason === RELOADED) return undefined;
+
   const reached = nodesReachedBy(request);
   const unmet = quorumConditionsOf(request, view).find((condition) => !isConditionMetBy(condition, reached));
   if (unmet === undefined) return undefined;

@@ -276,7 +276,7 @@ function siblingsExplainedText(conflict: {
     ];
   if (isUnanswered)
     return [
-      `${stays}: ${client} had no acknowledgement of that write, so its context lacks it.`,
+      `When ${client} sent ${writeText(later)}, it had no acknowledgement of ${writeText(unseen)}, so neither replaces the other.`,
       `${client} sent one write without an acknowledgement of the other, so neither replaces the other.`,
     ];
   if (isBlind)

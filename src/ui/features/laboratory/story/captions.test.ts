@@ -242,7 +242,7 @@ it('explains the siblings of a client that did not wait for its first put', asyn
     await lab.runFor(200);
   });
   expect(captions.find(({ kind }) => kind === 'siblings-explained')?.text).toMatch(
-    /^“\w+” does not replace “\w+”: phone had no acknowledgement of that write, so its context lacks it\.$/,
+    /^When phone sent “\w+”, it had no acknowledgement of “\w+”, so neither replaces the other\.$/,
   );
 });
 

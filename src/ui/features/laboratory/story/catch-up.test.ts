@@ -32,7 +32,7 @@ it('narrates a request in full after one later action, and hurries it after a se
   expect(catchUp.isBehind()).toBe(true);
   await lab.runFor(100);
   expect(catchUp.isBehind()).toBe(false);
-  expect(captioned()).toEqual(['link-cut', 'link-healed', 'write-succeeded']);
+  expect(captioned()).toEqual(['link-cut', 'link-healed', 'hint-stored', 'write-succeeded']);
   await lab.close();
 });
 

@@ -9,6 +9,7 @@ import { queuedRequests } from '../../../state/request-queue';
 /** The beats that get a caption although they are hurried, besides faults. The Story lists the others. */
 const OUTCOME_KINDS = [
   'write-replaces',
+  'hint-stored',
   'write-succeeded',
   'read-returned',
   'read-siblings',
