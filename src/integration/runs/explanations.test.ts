@@ -62,7 +62,7 @@ it.each([
   [
     'catches-up-with-repair-off',
     ['west lacks acknowledged writes', 'Read repair and anti-entropy are off'],
-    /can be repaired/,
+    /to update stale replicas/,
   ],
   ['replaced-by-unknown-write', ['and west to 1', 'west has the surviving writes'], /BROKEN/],
   [

@@ -95,7 +95,7 @@ export const REPAIR_WORDINGS = {
     const hints = hasHints ? 'A datacenter’s hints are stored only on its own nodes' : 'Hinted handoff is off';
     return by.length === 0
       ? `${hints}. Read repair and anti-entropy are off.`
-      : `${hints}. These keys can be repaired by ${joinWithAnd(by)}.`;
+      : `${hints}. The store also has ${joinWithAnd(by)} to update stale replicas.`;
   },
   /** `afterUs` is set if a write has just arrived. Otherwise the last one that it had missed may not have survived. */
   'datacenter-caught-up': (region: { dc: string; afterUs: number | undefined; by: readonly Mechanism[] }) => {
