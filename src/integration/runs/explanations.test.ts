@@ -99,7 +99,7 @@ it.each([
     /BROKEN/,
   ],
   ['majority-confirms-late', ['announces a'], /a majority must adopt/],
-  ['read-after-one-replica-discarded', ['which is still on n1'], /Lost: load:2: “v1-10/],
+  ['read-after-one-replica-discarded', ['was discarded'], /“v1-10[^”]*” was discarded/],
   ['no-node-runs-after-restart', ['No node runs in b'], /n2 restarts[\s\S]*No node runs/],
 ])('%s is described as it happened', async (name, says, never) => {
   const { text, report } = await play(name);

@@ -66,7 +66,9 @@ export const versionsProjection: Projection<VersionsState> = {
       case 'WriteOverruled': {
         if (isOverwrite(state, event)) return;
         const losers = event.losers.map(({ dot }) => versionId(dot));
-        amend(state, event.key, losers, ({ overruled = event }) => ({ overruled }));
+        // A joining node serves no read yet, so the write is not lost while the replicas have it.
+        if (!whole.ring.joining.includes(event.node as NodeId))
+          amend(state, event.key, losers, ({ overruled = event }) => ({ overruled }));
         addNote(state, event.key, keyNoteFromEvent(event));
         return;
       }

@@ -5,7 +5,7 @@ import type { NodeId } from '../../base/ids';
 import { isLoadRequest } from '../../base/load-request-ids';
 import type { EventOf, LabEvent } from '../events/event';
 import { wholeDatacenters } from '../facts/datacenters';
-import { isCut, isDown } from '../facts/faults';
+import { hasCutLink, isCut, isDown } from '../facts/faults';
 import { exactSidesOf, type Sides } from '../facts/partition';
 import { CutMatrix, MAX_LISTED_LINKS } from '../views/cut-matrix';
 import type { Beat } from './beat';
@@ -66,7 +66,7 @@ export class FaultBeats {
         say({ kind: 'node-paused', node }, 'waiting');
         return;
       case 'NodeResumed':
-        say({ kind: 'node-resumed', node }, 'success');
+        say({ kind: 'node-resumed', node, hasCutLink: hasCutLink(this.facts.view, node) }, 'success');
         return;
 
       case 'DiskWiped':

@@ -51,7 +51,12 @@ export const FAULT_CHECKS: Checks<StatementOf<typeof FAULT_WORDINGS>> = {
     };
   },
   'node-paused': ({ node }, m) => ({ isPaused: isCommanded(m, 'PauseNode', node) && m.is(node, 'paused') }),
-  'node-resumed': ({ node }, m) => ({ resumes: isCommanded(m, 'ResumeNode', node) && m.is(node, 'paused') }),
+  'node-resumed': ({ node, hasCutLink }, m) => ({
+    resumes: isCommanded(m, 'ResumeNode', node) && m.is(node, 'paused'),
+    namesTheCut: hasCutLink
+      ? m.nodes.some((other) => m.wasCut(other, node) || m.wasCut(node, other))
+      : m.commands('Cut').length > 0 || m.nodes.every((other) => !m.endsCut(other, node)),
+  }),
   'request-stalled': ({ client, op, key, via }, m) => ({
     isPaused: m.is(via, 'paused'),
     isSent: m

@@ -34,7 +34,8 @@ export const FAULT_WORDINGS = {
     return `${nodesText(nodes)} ${agree(nodes, 'restarts', 'restart')}${how}.`;
   },
   'node-paused': ({ node }: OfNode) => `${node} is paused: it handles no message until it resumes.`,
-  'node-resumed': ({ node }: OfNode) => `${node} resumes and handles the messages that were waiting.`,
+  'node-resumed': ({ node, hasCutLink }: OfNode & { hasCutLink: boolean }) =>
+    `${node} resumes and handles the messages that were waiting${hasCutLink ? ', except those on cut links' : ''}.`,
   'request-stalled': ({
     client,
     op,
