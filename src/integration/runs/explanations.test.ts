@@ -100,6 +100,7 @@ it.each([
   ],
   ['majority-confirms-late', ['announces a'], /a majority must adopt/],
   ['read-after-one-replica-discarded', ['was discarded'], /“v1-10[^”]*” was discarded/],
+  ['wiped-then-repaired-twice', ['n1 now has “ink” in place of “pen”'], /had missed/],
   ['no-node-runs-after-restart', ['No node runs in b'], /n2 restarts[\s\S]*No node runs/],
 ])('%s is described as it happened', async (name, says, never) => {
   const { text, report } = await play(name);

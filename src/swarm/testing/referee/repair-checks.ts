@@ -191,6 +191,12 @@ export const REPAIR_CHECKS: Checks<StatementOf<typeof REPAIR_WORDINGS>> = {
         (by === 'hint-delivery' && m.records.some((record) => record.node === node && record.owner !== undefined)),
       hadThemBefore: !isUnchanged || states.filter((ids) => areSame(ids, idsOf(versions))).length >= states.length - 1,
       hadTheReplaced: replaced === undefined || states.some((ids) => areSame(ids, idsOf(replaced))),
+      neverHadIt:
+        missed === undefined ||
+        !m
+          .with({ at: m.at - 1 })
+          .replica(node, then.at)
+          .some((set) => idsIn(set).includes(write?.id ?? '')),
       hadThatFault:
         missed === undefined ||
         missed === 'unknown' ||
