@@ -249,7 +249,7 @@ export class RepairBeats {
     const replaced = siblings.length === 1 && old && versionsText(old) !== versionsText(versions) ? old : undefined;
 
     const write = replaced && siblings[0] && facts.write(key, siblings[0].dot);
-    const hadIt = write && write.formerHolders?.some((former) => former.node === node);
+    const hadIt = write?.formerHolders?.some((former) => former.node === node);
     const isMissed = by === 'anti-entropy' && write && !hadIt && before?.every(({ dot }) => covers(write.context, dot));
     const missed = isMissed ? (write.obstacles?.[node] ?? 'unknown') : undefined;
 

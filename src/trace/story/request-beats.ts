@@ -470,6 +470,7 @@ function surplusOf(request: StoryRequest, replica: NodeId): Surplus {
   const { level, homeLevel } = quorumOf(request, request.needed);
   if (homeLevel && request.targets.some(({ node, standsInFor }) => node === replica && standsInFor !== undefined))
     return 'fallback';
+  if (!request.targets.some(({ node }) => node === replica)) return 'other'; // it is about to own the key
   if (!homeLevel && level === 'each_quorum') return 'has-majority';
   return !homeLevel && level === 'local_quorum' ? 'remote' : 'other';
 }

@@ -33,7 +33,9 @@ export function RequestQueueLine({ client, isOverPicture = false, children }: Re
       <p data-testid="queue" className={`text-xs break-words text-ink-2 ${isOverPicture ? OVER_PICTURE : ''}`}>
         {givenUp &&
           `${client} gave up on its ${givenUp.name}, so the outcome is unknown unless a late response comes. `}
-        {sent && !isOverPicture && `${client} is waiting for a response. `}
+        {sent &&
+          !isOverPicture &&
+          (givenUp ? `Its next request, the ${sent.name}, is now waiting. ` : `${client} is waiting for a response. `)}
         {queued !== '' && <strong className="font-semibold text-ink">Queued: {queued}. </strong>}
         {sent && (
           <Button look="link" onClick={ignoreDoubleClick(() => giveUp(lab, client))}>
