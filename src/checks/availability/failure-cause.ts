@@ -129,10 +129,13 @@ function replicaException(failure: Failure): Exception | undefined {
   const mayTrustGossip =
     lacksCoordinator(failure) || !mustTrySuspected(run, received, current, history.countSuspected(sender, received.at));
   for (const node of usable) {
-    const exception =
-      responseException(failure, sender, node) ??
+    const late = responseException(failure, sender, node);
+    const missed =
       pingException(failure, sender, node) ??
       (mayTrustGossip ? suspicionException(failure, sender, node, unreachable) : undefined);
+
+    // A busy key does not explain why the sender never tried the node.
+    const exception = late === 'overload' && !failure.queuedUs.has(node) ? (missed ?? late) : (late ?? missed);
     if (exception === undefined) continue;
 
     usable.delete(node);
