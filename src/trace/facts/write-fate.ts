@@ -18,6 +18,8 @@ export interface Loss {
   readonly how: 'wiped' | 'imported' | 'corrupt-disk' | 'corrupt' | 'not-recovered' | 'left' | 'not-kept' | 'removed';
   readonly nodes: readonly NodeId[];
   readonly at: LabTime;
+  /** Set if the copies were those of a write that had replaced the version. Their nodes may never have had it. */
+  readonly isOfSuccessor?: true;
 }
 
 type Outcome =
@@ -307,7 +309,8 @@ export class KeyFates {
     // The version may have been overwritten by an unacknowledged write that was then lost.
     for (const other of [...rivals, ...this.versions.filter((each) => this.succeeds(each, version))]) {
       const fate = this.of(other);
-      if (fate?.kind === 'lost') return { kind: 'lost', loss: fate.loss, proof: fate.proof };
+      if (fate?.kind === 'lost')
+        return { kind: 'lost', loss: fate.loss && { ...fate.loss, isOfSuccessor: true }, proof: fate.proof };
     }
     if (own !== undefined) return { kind: 'lost', ...own };
     const isFullyTraced = this.versions.every(({ request }) => request !== undefined);

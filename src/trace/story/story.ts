@@ -112,7 +112,7 @@ export class Story {
     if (this.isLeftOut(event)) {
       this.facts.apply(event);
       this.traffic.add(event);
-      this.traffic.addEffects();
+      this.traffic.addEffects(event);
       this.datacenters.add(event, next);
       if (event.kind === 'VersionStored') this.ring.add(event, index); // counts the keys that a ring change copies
       return;
@@ -132,7 +132,7 @@ export class Story {
     addStorageBeat(event, list, this.requests, this.facts);
     this.fates.add(event);
     this.datacenters.add(event, next);
-    this.traffic.addEffects();
+    this.traffic.addEffects(event);
     if (event.kind === 'MessageSent') list.attach(event, isCut(this.facts.view, event.node, event.to));
   }
 

@@ -81,10 +81,13 @@ export class TrafficBeats {
   }
 
   /** Narrates losses and finished repairs. Call it after the beats of the event itself, which may be their cause. */
-  addEffects(): void {
+  addEffects({ kind }: NodeEvent): void {
     const { periods, backlog } = this.facts.view.traffic;
     const conditions = periods.at(-1)?.conditions;
     this.narrateLoss();
+
+    // A wipe can empty the backlog too, and other nodes may be wiped at the same instant.
+    if (kind === 'DiskWiped') this.owed = { hints: 0, differing: 0 };
     if (conditions?.load !== undefined && !hasFault(conditions)) this.narrateRepair(backlog);
   }
 

@@ -41,7 +41,11 @@ function lossClaims(version: Named, loss: Loss | undefined, m: Moment): Claims {
     wasAcknowledged: isAcknowledged(m, version),
     noNodeHasIt: m.holders(version).length === 0,
     noCopyArrivesLater: m.nodes.every((node) => !arrivesLater(m.version(version), node, m)),
-    theyHadIt: nodes.every((node) => m.holds(node, version, since)),
+    theyHadIt: nodes.every((node) =>
+      (loss?.isOfSuccessor ? m.versions.filter(({ created }) => created.at !== since) : [version]).some((held) =>
+        m.holds(node, held, since),
+      ),
+    ),
     hasThatCause: how === undefined || causes[how](),
   };
 }

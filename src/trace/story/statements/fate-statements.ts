@@ -133,7 +133,7 @@ export function lossText(loss: Loss | undefined): string {
     'not-kept': `${where} handed off the last copy, and no replica kept it`,
     removed: `its last ${agree(nodes, 'copy was', 'copies were')} on ${where}, which ${agree(nodes, 'was', 'were')} removed while down`,
   };
-  return causes[how];
+  return loss.isOfSuccessor ? `a write replaced it, and ${causes[how].replace(/^its/, 'that write’s')}` : causes[how];
 }
 
 /** `behind` are the nodes that still hold a value of the key when a tombstone is purged without confirmation. */

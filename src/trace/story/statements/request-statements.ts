@@ -295,7 +295,7 @@ function messageLostText(loss: {
   type: MessageKind;
   because: 'cut' | 'dead' | 'restarted' | 'loss';
   isLastWriteWins: boolean;
-}): string {
+}): Wording {
   const { from, to, type, because, isLastWriteWins } = loss;
   const subject =
     type === 'AcknowledgePut'
@@ -307,5 +307,6 @@ function messageLostText(loss: {
     restarted: `${to[0]} was down and has only just restarted`,
     loss: 'the network drops it',
   };
-  return `${subject} does not reach ${nodesText(to)}, because ${why[because]}.`;
+  const lost = `${subject} does not reach ${nodesText(to)}`;
+  return [`${lost}, because ${why[because]}.`, `${lost}.`];
 }
