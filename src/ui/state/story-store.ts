@@ -16,6 +16,8 @@ export const captionText = ({ story, text }: Pick<CaptionedBeat, 'story' | 'text
 
 /** Moves through the story. */
 export interface StoryNavigator {
+  /** Returns the beats up to the latest event. Those in the store can lag behind it while the clock is not paced. */
+  latestBeats(): readonly CaptionedBeat[];
   /** Returns the beat before or after the current one. */
   neighbour(direction: -1 | 1): Beat | undefined;
   /** Moves the playhead to a still of the beat, with its messages on their way. */

@@ -20,7 +20,7 @@ interface Slide {
 }
 
 export function SlidesDialog({ name, onClose }: { readonly name: string; readonly onClose: () => void }) {
-  const [beats] = useState(() => useStoryStore.getState().beats);
+  const [beats] = useState(() => useStoryStore.getState().navigator?.latestBeats() ?? []);
   const [unticked, setUnticked] = useState<readonly CaptionedBeat[]>([]);
   const { canvas, slides, isDrawing, print } = useSlides(name);
   const stage = useUiStore((ui) => ui.stage);

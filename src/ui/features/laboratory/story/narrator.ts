@@ -121,6 +121,11 @@ export class Narrator implements StoryNavigator {
     };
   }
 
+  latestBeats(): readonly Beat[] {
+    this.refresh();
+    return this.beats;
+  }
+
   goTo(beat: Beat): void {
     const next = this.beats.find(({ at }) => at > beat.at)?.at ?? this.lab.now();
     const flights = flightTimes(beat, this.lab.trace).filter((us) => us > 0);
