@@ -301,12 +301,12 @@ export class RequestBeats {
     if (!isFullyTraced || returned.has(node)) return;
 
     request.hasRaced ||= (view.versions.get(key)?.holders.get(node)?.since ?? at) > at;
-    const { holds, status } = responseStatus(view, key, node);
+    const { holds, lacks, status } = responseStatus(view, key, node);
     const versions = holds.flatMap((id) => view.versions.get(key)?.versions.get(id) ?? []);
     if (versions.length === 0) return;
 
     returned.set(node, this.facts.names(key, versions));
-    statuses.set(node, status);
+    statuses.set(node, status === 'sibling' && lacks.length === 0 ? 'current' : status);
     if (this.facts.stored(node, key) === undefined) readFromHint.add(node);
   }
 
