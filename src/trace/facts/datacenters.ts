@@ -102,14 +102,16 @@ export function lacksWrites(
   const has = (write: VersionNode, node: NodeId) =>
     covers(holders.get(node)?.clock ?? [], write.dot) || isOnItsWay(write, node);
 
-  // An acknowledged write still matters if only an unacknowledged one has replaced it. After a purge, clocks no longer
+  // An acknowledged write still matters if only unacknowledged ones have replaced it. After a purge, clocks no longer
   // show who has had it.
   const held = [...new Set([...holders.keys()].flatMap(heldBy))];
-  const replaced = purged.length > 0 ? [] : held.flatMap(({ acknowledged, parents }) => (acknowledged ? [] : parents));
-  const isObsolete = (write: VersionNode) => held.some((other) => other.acknowledged && descendsFrom(other, write));
-  return [...held, ...replaced.flatMap((id) => versions.get(id) ?? []).filter((write) => !isObsolete(write))]
-    .filter((write) => write.acknowledged && !write.purge && !deleteOf(write))
-    .some((write) => replicas.some((node) => !has(write, node)));
+  const matters = (write: VersionNode) => {
+    const successors = purged.length > 0 ? [] : held.filter((other) => descendsFrom(other, write));
+    return held.includes(write) || (successors.length > 0 && successors.every(({ acknowledged }) => !acknowledged));
+  };
+  return [...versions.values()]
+    .filter((write) => write.acknowledged && !write.purge && replicas.some((node) => !has(write, node)))
+    .some((write) => matters(write) && !deleteOf(write));
 }
 
 const MAX_COMPARED_KEYS = 2000;
