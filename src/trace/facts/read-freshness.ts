@@ -8,6 +8,7 @@ import {
   dropObsoleteWrites,
   newestMissedWrite,
   recordAcknowledgedWrite,
+  writesKnownAt,
 } from '../views/acknowledged-writes';
 import type { FactView, RequestRecord } from '../views/views';
 import { isLateRepeatOver, isSameWrite } from './overwrite';
@@ -25,14 +26,11 @@ export interface Expected {
   readonly returned: readonly AcknowledgedWrite[];
 }
 
-/** `sentAt` is when the read left its client. A response that was still on its way then had told nobody anything. */
-export function expectedOf({ acknowledged, returned }: KnownVersions, key: string, sentAt: number): Expected {
-  const hadArrived = ({ at, oneWayUs = 0 }: AcknowledgedWrite) => at + oneWayUs <= sentAt;
-  return {
-    acknowledged: acknowledged.get(key)?.filter(hadArrived) ?? [],
-    returned: returned.get(key)?.filter(hadArrived) ?? [],
-  };
-}
+/** REQUIRES: `sentAt`, at which the read leaves its client, is now. */
+export const expectedOf = ({ acknowledged, returned }: KnownVersions, key: string, sentAt: number): Expected => ({
+  acknowledged: writesKnownAt(acknowledged, key, sentAt),
+  returned: writesKnownAt(returned, key, sentAt),
+});
 
 export function forgetObsoleteVersions({ acknowledged, returned }: KnownVersions, event: LabEvent): void {
   dropObsoleteWrites(acknowledged, event);

@@ -24,7 +24,7 @@ const NO_CHANGES: readonly RecordChange[] = [];
 interface OpenRecord extends RequestRecord {
   /** The outcome of the attempts that have ended. */
   readonly earlier?: Outcome;
-  /** Set once a node has received the latest attempt. A read then has `expected`, and a write later a `dot`. */
+  /** Set once a node has received the latest attempt. By then a read has `expected`, and a write later gets a `dot`. */
   readonly receivedAt?: LabTime | undefined;
   readonly expected?: Expected | undefined;
   readonly dot?: Dot;
@@ -135,7 +135,7 @@ function recordFailover(state: RecordsState, event: EventOf<'ClientFailedOver'>)
   const { request, op, key, at, home, oneWayUs } = event;
   const before = state.open.get(request);
   const start = before ?? { request, op, key, at, node: home, via: LAB, attempts: 1, outcome: 'pending' };
-  const after: OpenRecord = { ...start, oneWayUs };
+  const after: OpenRecord = { ...start, oneWayUs, expected: op === 'get' ? expectedOf(state, key, at) : undefined };
 
   setBounded(state.open, request, after, MAX_OPEN);
   state.changes = [{ before, after }];
@@ -146,7 +146,7 @@ function recordReceipt(state: RecordsState, event: EventOf<'RequestReceived'>): 
   const before = state.open.get(request);
   if (before?.receivedAt !== undefined || state.abandoned.delete(request)) return;
 
-  const expected = op === 'get' ? expectedOf(state, key, at - (before?.oneWayUs ?? 0)) : undefined;
+  const expected = op === 'get' ? (before?.expected ?? expectedOf(state, key, at)) : undefined;
   const first = event.via ?? node;
   const after: OpenRecord =
     before === undefined

@@ -17,16 +17,26 @@ export interface AcknowledgedWrite {
   readonly isTruncated?: true;
 }
 
-/** For each key, every actor's last acknowledged write. The lists are immutable. */
+/** For each key, every actor's last write whose response has arrived, and any later ones. The lists are immutable. */
 export type Acknowledged = Map<string, readonly AcknowledgedWrite[]>;
 
 /** Beyond this limit the oldest keys are evicted, and their stale reads go undetected. */
 const MAX_KEYS = 5_000;
 
+const hasArrived = ({ at, oneWayUs = 0 }: AcknowledgedWrite, by: number): boolean => at + oneWayUs <= by;
+
+const withoutDisplaced = (writes: readonly AcknowledgedWrite[], at: number): readonly AcknowledgedWrite[] =>
+  writes.filter(
+    ({ dot }, i) => !writes.some((later, j) => j > i && later.dot.actor === dot.actor && hasArrived(later, at)),
+  );
+
 export function recordAcknowledgedWrite(known: Acknowledged, key: string, write: AcknowledgedWrite): void {
-  const others = (known.get(key) ?? []).filter(({ dot }) => dot.actor !== write.dot.actor);
-  setBounded(known, key, [...others, write], MAX_KEYS);
+  setBounded(known, key, withoutDisplaced([...(known.get(key) ?? []), write], write.at), MAX_KEYS);
 }
+
+/** Returns every actor's last write that a client knew of. A response that is still on its way has told nobody. */
+export const writesKnownAt = (known: Acknowledged, key: string, at: number): readonly AcknowledgedWrite[] =>
+  withoutDisplaced(known.get(key) ?? [], at).filter((write) => hasArrived(write, at));
 
 /** Forgets the writes of a key whose tombstone is purged, and marks those that a truncated clock no longer shows. */
 export function dropObsoleteWrites(known: Acknowledged, event: LabEvent): void {
