@@ -86,7 +86,7 @@ describe('checkRun', () => {
   it('requires convergence once every key has been read or anti-entropy has had time to cover all ranges', () => {
     const trace = put(opened(), { request: 1, at: 'n1', key: 'k', text: 'a', dot: 'n1:1', clock: 'n1:1' });
     expect(reported(trace.events)).toContain(
-      'convergence: not every key was read from all its home replicas since the last fault or change',
+      'convergence: not every key was read from all its home replicas since the last fault or change, for example k',
     );
 
     trace
@@ -121,7 +121,7 @@ describe('checkRun', () => {
       .at(7000)
       .by('n1', { kind: 'HeartbeatRaised', incarnation: 1, heartbeat: 1 });
     expect(reported(active.events)).toContain(
-      'convergence: anti-entropy has not had time to cover all ranges since the last fault or change',
+      'convergence: only 6000 ms have passed since the last fault or change, but anti-entropy takes up to 6500 ms to cover all ranges',
     );
 
     active.at(7500).by('n1', { kind: 'HeartbeatRaised', incarnation: 1, heartbeat: 2 });
@@ -145,7 +145,7 @@ describe('checkRun', () => {
       .at(10_000)
       .by('n1', round(2));
     expect(reported(busy.events)).toContain(
-      'convergence: anti-entropy has not had time to cover all ranges since the last fault or change',
+      'convergence: only 9000 ms have passed since the last fault or change, but anti-entropy takes up to 32000 ms to cover all ranges',
     );
   });
 

@@ -79,10 +79,10 @@ const WORDINGS = {
 
   // Why replicas may still differ, or the trace cannot show whether they do.
   'faults-active': activeFaultsText,
-  'repair-not-due': (_: { quietMs: number; neededMs: number }) =>
-    'anti-entropy has not had time to cover all ranges since the last fault or change',
-  'key-unread': (_: { key: string }) =>
-    'not every key was read from all its home replicas since the last fault or change',
+  'repair-not-due': ({ quietMs, neededMs }: { quietMs: number; neededMs: number }) =>
+    `only ${Math.floor(quietMs)} ms have passed since the last fault or change, but anti-entropy takes up to ${Math.ceil(neededMs)} ms to cover all ranges`,
+  'key-unread': ({ key }: { key: string }) =>
+    `not every key was read from all its home replicas since the last fault or change, for example ${key}`,
   'repair-in-flight': ({ key, to }: { key: string; to: NodeId }) => `a read repair of ${key} is on its way to ${to}`,
   untraced: ({ loads }: { loads: readonly RequestId[] }) =>
     `the trace omits requests of ${loads.join(', ')}, for which only metrics were recorded`,

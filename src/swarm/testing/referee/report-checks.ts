@@ -91,6 +91,28 @@ const hasDroppedWrite = (m: Moment): boolean =>
       m.holders(write).length === 0 && !m.versions.some(({ created }) => hasSeen(created.context, write.created.dot)),
   );
 
+const FAULT_EVENTS = [
+  'NodeKilled',
+  'NodeStarted',
+  'NodeResumed',
+  'LinkCut',
+  'LinkHealed',
+  'LinkChanged',
+  'RingAdopted',
+  'KeyHandedOff',
+] as const;
+
+const lastFaultAt = ({ truth }: Moment): number =>
+  Math.max(0, ...FAULT_EVENTS.map((kind) => truth.eventsByKind.get(kind)?.at(-1)?.at ?? 0));
+
+/** The most pairs of a range and a peer that any node has compared since the last reload. */
+function roundsOfCycle(m: Moment): number {
+  const rounds = m.events('AntiEntropyStarted', m.events('LabOpened', 0).at(-1)?.at);
+  const pairsOf = (node: NodeId) =>
+    rounds.flatMap((round) => (round.node === node ? `${round.range} ${round.peer}` : []));
+  return Math.max(1, ...m.nodes.map((node) => new Set(pairsOf(node)).size));
+}
+
 export const REASON_CHECKS: Checks<CheckReason> = {
   'no-repair': (_, { settings }) => ({ areOff: !settings.readRepair && !settings.antiEntropy }),
   'no-full-repair': (_, { settings }) => ({ isOff: settings.consistency === 'cp' && !settings.antiEntropy }),
@@ -151,8 +173,35 @@ export const REASON_CHECKS: Checks<CheckReason> = {
     areCut: areSeparate(sides, m) && cut.every(([from, to]) => m.wasCut(from, to)),
     areLossy: lossy.every(([from, to]) => m.wasLossy(from, to)),
   }),
-  'repair-not-due': (_, m) => ({ usesAntiEntropy: m.settings.antiEntropy }),
-  'key-unread': (_, { settings }) => ({ onlyReadsRepair: !settings.antiEntropy }),
+  'repair-not-due': ({ quietMs, neededMs }, m) => {
+    const { events } = m.truth;
+    const { antiEntropy, antiEntropyIntervalMs, suspectAfterMs } = m.settings;
+    const since = Math.round((events.at(-1)?.at ?? 0) - 1000 * quietMs);
+    return {
+      usesAntiEntropy: antiEntropy,
+      isTooShort: quietMs < neededMs,
+      beginsAtAnEvent: since === 0 || events.some(({ at }) => at === since),
+      hasNoLaterFault: lastFaultAt(m) <= since,
+      coversAllRanges: neededMs >= suspectAfterMs + antiEntropyIntervalMs * roundsOfCycle(m),
+    };
+  },
+  'key-unread': ({ key }, end) => {
+    const m = end.with({ key });
+    const since = Math.max(lastFaultAt(m), ...m.records.flatMap(({ contents }) => contents.changeTimes));
+    const isComplete = ({ id }: Operation) =>
+      m.homeReplicas().every((node) =>
+        m
+          .with({ request: id })
+          .ownEvents('ReplicaAnswered')
+          .some(({ replica }) => replica === node),
+      );
+    return {
+      onlyReadsRepair: !m.settings.antiEntropy,
+      isUnread: !m.operations.some(
+        (read) => read.op === 'get' && read.key === key && read.sentAt > since && isComplete(read),
+      ),
+    };
+  },
   'repair-in-flight': ({ key, to }, m) => ({
     wasSent: m.events('ReadRepairSent', 0).some((repair) => repair.key === key && repair.to === to),
   }),
