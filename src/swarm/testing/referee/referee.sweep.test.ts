@@ -31,7 +31,7 @@ it.each([
   10592, 10696, 10802, 10856, 12327, 12510, 12931, 15235, 15407, 15564, 18260, 18788, 19504, 20440, 21195, 21560, 21668,
   21938, 24194, 28855, 30362, 33080, 31210, 34132, 36274, 37670, 37756, 38685, 41239, 42070, 42128, 44689, 55635, 56774,
   57206, 58352, 58384, 62270, 66425, 72187, 75513, 75995, 76646, 9500065, 9500124, 9500154, 9500189, 9500221, 9500349,
-  9500600, 9601172, 9602315, 9602725, 9700130, 9700474, 9700864, 9700974, 9800057,
+  9500600, 9601172, 9602315, 9602725, 9700130, 9700474, 9700864, 9700974, 9800057, 9801874,
 ])('finds no false statement in the saved plan %i', (seed) => {
   expect(falseClaimsOf(seed)).toEqual([]);
 });
@@ -45,6 +45,13 @@ it('rejects “not asked” for a replica that was asked', () => {
   });
   expect(rulings).not.toEqual([]);
   for (const claims of rulings) expect(claims).toContain('not-asked');
+});
+
+it('rejects “not read since the last fault” while a key has been', () => {
+  const { end } = hearPlan(savedStoryPlan(9801874));
+  const statement = { kind: 'key-unread', key: 'k1' } as const;
+  expect(claimsAgainst(statement, end.with({ at: 3_500_000 }))).toEqual(['isUnread']);
+  expect(claimsAgainst(statement, end)).toEqual([]); // a full disk has had room again since
 });
 
 it('finds a region that is falsely said to be behind, and minimises the plan', () => {

@@ -102,8 +102,8 @@ const FAULT_EVENTS = [
   'KeyHandedOff',
 ] as const;
 
-const lastFaultAt = ({ truth }: Moment): number =>
-  Math.max(0, ...FAULT_EVENTS.map((kind) => truth.eventsByKind.get(kind)?.at(-1)?.at ?? 0));
+const lastFaultAt = (m: Moment): number =>
+  Math.max(0, ...FAULT_EVENTS.map((kind) => m.events(kind, 0).at(-1)?.at ?? 0));
 
 /** The most pairs of a range and a peer that any node has compared since the last reload. */
 function roundsOfCycle(m: Moment): number {
@@ -187,7 +187,9 @@ export const REASON_CHECKS: Checks<CheckReason> = {
   },
   'key-unread': ({ key }, end) => {
     const m = end.with({ key });
-    const since = Math.max(lastFaultAt(m), ...m.records.flatMap(({ contents }) => contents.changeTimes));
+    const rejections = (['ReplicaRefused', 'DiskFull', 'DiskHasRoom'] as const).flatMap((kind) => m.events(kind, 0));
+    const changes = m.records.flatMap(({ contents }) => contents.changeTimes.filter((at) => at <= m.at));
+    const since = Math.max(lastFaultAt(m), ...rejections.map(({ at }) => at), ...changes);
     const isComplete = ({ id }: Operation) =>
       m.homeReplicas().every((node) =>
         m
