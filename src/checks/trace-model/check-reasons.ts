@@ -66,8 +66,13 @@ const WORDINGS = {
   'custom-routing': ({ name }: { name: string }) => `the custom function ${name} chooses the replicas`,
 
   // Faults that exempt a key or a request.
-  'disks-lost': (loss: LostDisks & { w: number }) =>
-    `${lostDisksText(loss)}, enough to lose a write with W = ${loss.w}`,
+  /** `isDefault`: the write asked for more copies than `w`. */
+  'disks-lost': (loss: LostDisks & { w: number; isDefault: boolean }) => {
+    const limit = loss.isDefault
+      ? ', and after a ring change or an expired hint only that default W is guaranteed'
+      : '';
+    return `${lostDisksText(loss)}, enough to lose a write with W = ${loss.w}${limit}`;
+  },
   'register-lost': (loss: LostDisks) => `${lostDisksText(loss)}, more than a register tolerates`,
   'clock-truncated': ({ key }: { key: string }) =>
     `the vector clock of ${key} was truncated to clockLimit, so superseded versions can return as false siblings`,

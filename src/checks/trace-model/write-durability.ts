@@ -20,7 +20,8 @@ export function lostWriteReason(run: Run, losses: KeyLosses, { request }: Subjec
   const { settings, ringChanges, keysWithExpiredHints } = run;
   // After a hint expires or the ring changes, no more copies are guaranteed than the cluster's default W.
   const limit = ringChanges || keysWithExpiredHints.has(write.key) ? settings.w : settings.n;
-  const w = Math.min(quorumSize(run, write), limit);
+  const requested = quorumSize(run, write);
+  const w = Math.min(requested, limit);
   const all = losses.quorumLosses(write.key, w, write.at);
 
   // Any of them exempts the write, but the cause is the last that took a copy of it.
@@ -31,7 +32,7 @@ export function lostWriteReason(run: Run, losses: KeyLosses, { request }: Subjec
     return history !== undefined && versions.some(({ dot }) => versionCoverageTest(settings, history, held)(dot));
   };
   const loss = (all.length > 1 ? all.findLast(tookCopy) : undefined) ?? all.at(-1);
-  return loss && { kind: 'disks-lost', ...lostDisksOf(loss), w };
+  return loss && { kind: 'disks-lost', ...lostDisksOf(loss), w, isDefault: w < requested };
 }
 
 export function lostDisksOf({ causes }: QuorumLoss): LostDisks {

@@ -142,7 +142,10 @@ export const REASON_CHECKS: Checks<CheckReason> = {
     const hadIt = versions.some((version) => nodes.some((node) => m.hasSeen(node, version, 0)));
     return {
       ...lostDisksClaims(disks, m),
-      isTheQuorum: versions.length === 0 || disks.w === (m.needed ?? disks.w),
+      isTheQuorum: disks.isDefault
+        ? disks.w === m.settings.w && disks.w < (m.needed ?? Number.POSITIVE_INFINITY)
+        : versions.length === 0 || disks.w === (m.needed ?? disks.w),
+      isLimited: !disks.isDefault || m.events('RingAdopted', 0).length + m.events('HintExpired', 0).length > 0,
       areEnough: nodes.length >= disks.w,
       oneHadTheWrite: !isLost || hadIt,
     };
