@@ -93,6 +93,8 @@ const hasDroppedWrite = (m: Moment): boolean =>
 
 const FAULT_EVENTS = [
   'NodeKilled',
+  'NodeCrashed',
+  'NodeLeft',
   'NodeStarted',
   'NodeResumed',
   'LinkCut',
