@@ -2,7 +2,7 @@
 
 import type { LabTime } from '../../base/ids';
 import { quantileOf } from '../../base/latency-histogram';
-import { lostWrites } from '../../trace/facts/write-fate';
+import { lossTimeOf, lostWrites } from '../../trace/facts/write-fate';
 import type { FactView, RequestView } from '../../trace/views/views';
 
 /** A completed request, or the loss of an acknowledged order. */
@@ -25,10 +25,9 @@ export function scoreDay(view: FactView, priceKey: string, from: LabTime) {
   const responses = requests.flatMap((request) =>
     request.answeredAt === undefined ? [] : { result: resultOf(request), request, at: request.answeredAt },
   );
-  const losses = lostWrites(view).flatMap(({ key, version, proof }): DayEntry[] => {
-    const request = requests.find((each) => each.request === version.request);
-    if (request === undefined || key === priceKey) return [];
-    return [{ result: 'lost', request, at: Math.max(...proof.map(({ at }) => at), request.startedAt) as LabTime }];
+  const losses = lostWrites(view).flatMap((fate): DayEntry[] => {
+    const request = requests.find((each) => each.request === fate.version.request);
+    return request === undefined || fate.key === priceKey ? [] : [{ result: 'lost', request, at: lossTimeOf(fate) }];
   });
   const entries = [...responses, ...losses].sort((a, b) => a.at - b.at);
   const withResult = (wanted: DayEntry['result']) =>

@@ -18,7 +18,7 @@ import { savedPlan } from '../../swarm/testing/saved-plans';
 import { covers, versionId } from '../../trace/events/causality';
 import { faultsOfNode, isGone, stopsNode } from '../../trace/facts/faults';
 import { LAG_TEXTS, lagText, responseStatus } from '../../trace/facts/replicas';
-import { KeyFates, lostWrites } from '../../trace/facts/write-fate';
+import { isLoss, KeyFates, lossTimeOf, lostWrites } from '../../trace/facts/write-fate';
 import { StoryEvents } from '../../trace/log/story-events';
 import { TraceLog } from '../../trace/log/trace-log';
 import { FactTracker } from '../../trace/projections/fact-tracker';
@@ -67,11 +67,10 @@ function compareWithDisks(outcome: PlanOutcome, view: FactView, seen: Set<string
       if (fate.kind === 'lost' || fate.kind === 'purged') check(holders.length === 0, 'a disk has it');
       if (current.includes(version.id)) check(survivors.includes(version.id), 'a merge of all disks drops it');
       if (fate.kind === 'discarded') check(!survivors.includes(version.id), 'a merge of all disks keeps it');
-      const isTraced = ({ kind, at, node }: (typeof fate.proof)[number]) =>
-        kind === 'HintStored' ||
-        outcome.events.some((event) => event.at === at && event.kind === kind && event.node === node);
-      if (fate.kind !== 'replaced')
-        check(fate.proof.length > 0 && fate.proof.every(isTraced), 'the trace lacks its proof');
+      if (isLoss(fate)) {
+        const lostAt = lossTimeOf(fate);
+        check(lostAt >= version.mintedAt && outcome.events.some(({ at }) => at === lostAt), 'nothing happened then');
+      }
     }
     for (const [node, sets] of disks) {
       const hasCurrent = sets.flatMap(idsOf).some((id) => current.includes(id));

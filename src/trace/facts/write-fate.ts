@@ -1,17 +1,13 @@
-// What became of each write, with the events that prove it. A fate is derived from a view, so it is the fate at that
-// view's time and can change: a restart can bring back a version that was lost with a removed node.
+// What became of each write. A fate is derived from a view, so it is the fate at that view's time and can change: a
+// restart can bring back a version that was lost with a removed node.
 
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { covers, versionId } from '../events/causality';
-import type { LabEvent } from '../events/event';
 import type { FactView, HintView, KeyView, Removal, VersionNode } from '../views/views';
 import { isCut, isGone, isResponsive } from './faults';
 import { descendsFrom, isLateRepeatOver, isSameWrite } from './overwrite';
 import { type KeyState, keyStateOf, outranks } from './replicas';
 import { travellingWrites } from './travelling-writes';
-
-/** Identifies a trace event. */
-export type Proof = Pick<LabEvent, 'kind' | 'at' | 'node'>;
 
 /** Where and when the last copies of a version went, or those of a write that had replaced it. */
 interface Loss {
@@ -47,13 +43,19 @@ export type WriteFate = Outcome & {
   readonly version: VersionNode;
   /** The nodes that store the version, as a replica or a hint. */
   readonly holders: readonly NodeId[];
-  readonly proof: readonly Proof[];
 };
 
 export type LossFate = Extract<WriteFate, { kind: 'lost' | 'discarded' }>;
 
 export const isLoss = (fate: WriteFate | undefined): fate is LossFate =>
   fate?.kind === 'lost' || fate?.kind === 'discarded';
+
+/** Returns the time from which the trace shows the loss. */
+export function lossTimeOf(fate: LossFate): LabTime {
+  const { mintedAt, overruled, removal } = fate.version;
+  if (fate.kind === 'lost') return fate.loss?.at ?? mintedAt;
+  return Math.max(mintedAt, fate.by?.mintedAt ?? 0, (overruled ?? removal)?.at ?? 0) as LabTime;
+}
 
 /** Returns the fate of a put or delete. Undefined if it created no version, or the view has evicted that version. */
 export function fateOfWrite(view: FactView, key: string, request: RequestId): WriteFate | undefined {
@@ -117,11 +119,6 @@ export function lostWrites(view: FactView, keys: Iterable<string> = view.version
 /** After these, a node expects that another has the version, or one that replaces it. */
 const HANDOVERS: readonly Removal['kind'][] = ['KeyHandedOff', 'HintDeleted', 'HintExpired', 'TombstoneReaped'];
 
-const creationOf = ({ request, mintedAt, coordinator }: VersionNode): Proof[] =>
-  request === undefined ? [] : [{ kind: 'VersionMinted', at: mintedAt, node: coordinator }];
-
-type Finding = Outcome & { readonly proof: readonly Proof[] };
-
 /** The fates of one key's versions. Valid until the view changes. */
 export class KeyFates {
   readonly versions: readonly VersionNode[];
@@ -153,21 +150,13 @@ export class KeyFates {
   of(version: VersionNode): WriteFate | undefined {
     if (this.known.has(version.id)) return this.known.get(version.id);
     this.known.set(version.id, undefined); // the assumed contexts of untraced versions can form a cycle
-    const copies = this.copiesOf(version);
-    const present = copies.filter(({ node }) => !isGone(this.view, node));
-    const holders = [...new Set(present.map(({ node }) => node))];
-    const gone = [...new Set(copies.map(({ node }) => node))].filter((node) => !holders.includes(node));
-    const finding =
+    const nodes = this.nodesWith(version);
+    const holders = nodes.filter((node) => !isGone(this.view, node));
+    const outcome =
       this.asCurrent(version, holders) ??
       this.asSuperseded(version, holders.length > 0) ??
-      (holders.length > 0 ? this.asLosing(version) : this.asMissing(version, gone));
-    const fate = finding && {
-      ...finding,
-      key: this.name,
-      version,
-      holders,
-      proof: [...creationOf(version), ...present, ...finding.proof],
-    };
+      (holders.length > 0 ? this.asLosing(version) : this.asMissing(version, nodes));
+    const fate = outcome && { ...outcome, key: this.name, version, holders };
     this.known.set(version.id, fate);
     return fate;
   }
@@ -183,20 +172,19 @@ export class KeyFates {
   /** Whether no disk has the version, but a replica that its coordinator sent it to can still store it. */
   isOnItsWay(version: VersionNode): boolean {
     const { replicas = [] } = (version.request && this.view.requests.recent.get(version.request)) ?? {};
-    if (replicas.every(({ state }) => state === 'acknowledged') || this.copiesOf(version).length > 0) return false;
+    if (replicas.every(({ state }) => state === 'acknowledged') || this.nodesWith(version).length > 0) return false;
 
     return travellingWrites(this.view).some(
       ({ request, from, to, end }) => request === version.request && (end !== undefined || !isCut(this.view, from, to)),
     );
   }
 
-  private copiesOf({ id }: VersionNode): (Proof & { readonly node: NodeId })[] {
-    const copies: (Proof & { readonly node: NodeId })[] = [];
-    for (const [node, { holds, since }] of this.key?.holders ?? [])
-      if (holds.includes(id)) copies.push({ kind: 'VersionStored', at: since, node });
-    for (const { holder, holds, storedAt } of this.hints)
-      if (holds.includes(id)) copies.push({ kind: 'HintStored', at: storedAt, node: holder });
-    return copies;
+  /** Returns the nodes that store the version as a replica or a hint, including those that are gone. */
+  private nodesWith({ id }: VersionNode): readonly NodeId[] {
+    const nodes = new Set<NodeId>();
+    for (const [node, { holds }] of this.key?.holders ?? []) if (holds.includes(id)) nodes.add(node);
+    for (const { holder, holds } of this.hints) if (holds.includes(id)) nodes.add(holder);
+    return [...nodes];
   }
 
   private outranks(one: VersionNode, other: VersionNode): boolean | undefined {
@@ -208,17 +196,14 @@ export class KeyFates {
     return one !== other && descendsFrom(one, other) && this.outranks(one, other) !== false;
   }
 
-  private asCurrent(version: VersionNode, holders: readonly NodeId[]): Finding | undefined {
+  private asCurrent(version: VersionNode, holders: readonly NodeId[]): Outcome | undefined {
     const { siblings } = this.state;
     if (!siblings.includes(version)) return undefined;
-    if (!holders.some((node) => isResponsive(this.view, node))) return { kind: 'unreachable', proof: [] };
+    if (!holders.some((node) => isResponsive(this.view, node))) return { kind: 'unreachable' };
     const isOnReplica = holders.some((node) => this.key?.holders.get(node)?.holds.includes(version.id));
     const undoes = isOnReplica ? this.deleteUndoneBy(version) : undefined;
-    const proof = undoes === undefined ? [] : [...creationOf(undoes), ...[undoes.purge ?? undoes.removal ?? []].flat()];
     const others = siblings.filter((other) => other !== version);
-    return others.length === 0
-      ? { kind: 'current', undoes, proof }
-      : { kind: 'sibling', others, isLosing: false, undoes, proof };
+    return others.length === 0 ? { kind: 'current', undoes } : { kind: 'sibling', others, isLosing: false, undoes };
   }
 
   deleteUndoneBy(version: VersionNode): VersionNode | undefined {
@@ -232,9 +217,9 @@ export class KeyFates {
     );
   }
 
-  private asSuperseded(version: VersionNode, isHeld: boolean): Finding | undefined {
+  private asSuperseded(version: VersionNode, isHeld: boolean): Outcome | undefined {
     const { purge, overruled } = version;
-    if (purge !== undefined && !isHeld) return { kind: 'purged', proof: [purge] };
+    if (purge !== undefined && !isHeld) return { kind: 'purged' };
 
     const by = this.successorOf(version);
     if (by !== undefined && isLateRepeatOver(by, version)) return this.asOutranked(version, by);
@@ -244,9 +229,9 @@ export class KeyFates {
     if (next !== undefined && !isSameWrite(next, version) && isLateRepeatOver(next, version))
       return this.asOutranked(version, next);
 
-    if (by !== undefined) return { kind: 'replaced', by, hadSeen: true, proof: creationOf(by) };
+    if (by !== undefined) return { kind: 'replaced', by, hadSeen: true };
     if (overruled === undefined) return undefined;
-    return this.asOutranked(version, this.key?.versions.get(versionId(overruled.winner.dot)), [overruled]);
+    return this.asOutranked(version, this.key?.versions.get(versionId(overruled.winner.dot)));
   }
 
   /** Returns the first write that replaced the version knowingly or, if the view has evicted that, a later one. */
@@ -268,30 +253,28 @@ export class KeyFates {
     );
   }
 
-  private asOutranked(version: VersionNode, by: VersionNode | undefined, events: readonly Proof[] = []): Finding {
-    if (by === undefined) return { kind: 'discarded', by, skewed: undefined, proof: events };
-    const proof = [...creationOf(by), ...events];
+  private asOutranked(version: VersionNode, by: VersionNode | undefined): Outcome {
+    if (by === undefined) return { kind: 'discarded', by, skewed: undefined };
     const isCp = this.view.cluster.settings?.consistency === 'cp';
     const endedBefore = (by.acknowledged?.at ?? Number.POSITIVE_INFINITY) < (version.acknowledged?.startedAt ?? 0);
     const isInOrder = isCp && !endedBefore && !isLateRepeatOver(by, version);
-    if (isInOrder || isSameWrite(by, version)) return { kind: 'replaced', by, hadSeen: false, proof };
+    if (isInOrder || isSameWrite(by, version)) return { kind: 'replaced', by, hadSeen: false };
     const trueTimeOf = ({ writtenMs = 0, skewMs = 0 }: VersionNode) => writtenMs - skewMs;
     const isReversed = !isCp && by.writtenMs !== undefined && trueTimeOf(by) < trueTimeOf(version);
     const culprit = (by.skewMs ?? 0) >= -(version.skewMs ?? 0) ? by : version;
-    return { kind: 'discarded', by, skewed: isReversed ? culprit : undefined, proof };
+    return { kind: 'discarded', by, skewed: isReversed ? culprit : undefined };
   }
 
   /** A stored version that is not current, although no write has replaced it and no replica has discarded it. */
-  private asLosing(version: VersionNode): Finding | undefined {
+  private asLosing(version: VersionNode): Outcome | undefined {
     const others = this.state.siblings;
     const purged = this.versions.find((other) => other.purge !== undefined && this.outranks(other, version));
     if (purged !== undefined && !others.some((other) => this.outranks(other, version)))
       return this.asOutranked(version, purged);
-    const proof = others.flatMap(creationOf);
-    return others.length === 0 ? undefined : { kind: 'sibling', others, isLosing: true, undoes: undefined, proof };
+    return others.length === 0 ? undefined : { kind: 'sibling', others, isLosing: true, undoes: undefined };
   }
 
-  private asMissing(version: VersionNode, gone: readonly NodeId[]): Finding | undefined {
+  private asMissing(version: VersionNode, gone: readonly NodeId[]): Outcome | undefined {
     // An untraced request may have copied the version to another node.
     if (this.view.cluster.untracedPrefixes.some((prefix) => this.name.startsWith(prefix))) return undefined;
 
@@ -300,39 +283,30 @@ export class KeyFates {
     const own = this.lossOf(version, gone);
     const isUnread = (node: NodeId) => this.view.nodes.get(node)?.hasUnreadImport && !isGone(this.view, node);
     const removal = gone.length === 0 ? version.removal?.kind : undefined;
-    if (removal === 'DiskImported' && own?.loss.nodes.some(isUnread)) return undefined; // the import may hold it
-    if (own !== undefined && !(removal && HANDOVERS.includes(removal))) return { kind: 'lost', ...own };
+    if (removal === 'DiskImported' && own?.nodes.some(isUnread)) return undefined; // the import may hold it
+    if (own !== undefined && !(removal && HANDOVERS.includes(removal))) return { kind: 'lost', loss: own };
     const isSeenByAReplica = [...(this.key?.holders.values() ?? [])].some(({ clock }) => covers(clock, version.dot));
     if (own === undefined && !isSeenByAReplica && version === this.versions.at(-1)) return undefined; // not stored yet
     const rivals = this.versions.filter((other) => this.outranks(other, version));
     const survivors = rivals.filter((other) => other.acknowledged !== undefined || this.of(other)?.kind !== 'lost');
     const rival = survivors.findLast(({ mintedAt }) => mintedAt <= version.mintedAt) ?? survivors[0];
-    if (rival !== undefined) return this.asOutranked(version, rival, own?.proof);
+    if (rival !== undefined) return this.asOutranked(version, rival);
     // The version may have been overwritten by an unacknowledged write that was then lost.
     for (const other of [...rivals, ...this.versions.filter((each) => this.succeeds(each, version))]) {
       const fate = this.of(other);
-      if (fate?.kind === 'lost') return { kind: 'lost', loss: fate.loss, proof: fate.proof };
+      if (fate?.kind === 'lost') return { kind: 'lost', loss: fate.loss };
     }
-    if (own !== undefined) return { kind: 'lost', ...own };
+    if (own !== undefined) return { kind: 'lost', loss: own };
     const isFullyTraced = this.versions.every(({ request }) => request !== undefined);
-    return isSeenByAReplica && isFullyTraced ? { kind: 'lost', loss: undefined, proof: [] } : undefined;
+    return isSeenByAReplica && isFullyTraced ? { kind: 'lost', loss: undefined } : undefined;
   }
 
-  private lossOf({ removal }: VersionNode, gone: readonly NodeId[]): { loss: Loss; proof: Proof[] } | undefined {
+  private lossOf({ removal }: VersionNode, gone: readonly NodeId[]): Loss | undefined {
     if (gone.length > 0) {
       const { ring, nodes } = this.view;
-      const proof = gone
-        .flatMap((node) => ring.removed.get(node) ?? [])
-        .map((stamp): Proof => ({ kind: 'RingAdopted', ...stamp }));
-      const times = [
-        ...proof.map(({ at }) => at),
-        ...gone.map((node) => nodes.get(node)?.since ?? 0),
-        removal?.at ?? 0,
-      ];
-      return { loss: { nodes: gone, at: Math.max(...times) as LabTime }, proof };
+      const times = gone.flatMap((node) => [ring.removed.get(node)?.at ?? 0, nodes.get(node)?.since ?? 0]);
+      return { nodes: gone, at: Math.max(...times, removal?.at ?? 0) as LabTime };
     }
-    if (removal === undefined) return undefined;
-    const node = 'subject' in removal ? removal.subject : (removal.node as NodeId);
-    return { loss: { nodes: [node], at: removal.at }, proof: [removal] };
+    return removal && { nodes: ['subject' in removal ? removal.subject : (removal.node as NodeId)], at: removal.at };
   }
 }
