@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import type { Settings } from '../../trace/events/event';
 import { sampleSettings } from '../../trace/testing/sample-settings';
 import { answered, node, req, sibling, TraceBuilder, value } from '../../trace/testing/trace-builder';
-import { operation } from '../testing/histories';
+import { operation, outcomeOf } from '../testing/histories';
 import { runFromTrace } from '../trace-model/run';
-import { checkLinearizability, linearizabilityOfHistory, linearizabilityOfKeys } from './linearizability';
+import { checkKeyHistory, checkLinearizability } from './linearizability';
 
 describe('a register’s history is linearizable', () => {
   it.each([
@@ -35,7 +35,7 @@ describe('a register’s history is linearizable', () => {
       [operation('put a', 1, 2), operation('put b', 3), operation('cas a c no', 4, 5), operation('get b', 6, 7)],
     ],
   ])('when %s', (_what, history) => {
-    expect(linearizabilityOfHistory(history)).toMatchObject([{ outcome: 'linearizable' }]);
+    expect(outcomeOf(history)).toBe('linearizable');
   });
 });
 
@@ -71,9 +71,8 @@ describe('a register’s history is not linearizable', () => {
       'get b',
     ],
   ])('when %s', (_what, history, blocked) => {
-    const [verdict] = linearizabilityOfHistory(history);
-    expect(verdict?.outcome).toBe('not-linearizable');
-    expect(verdict?.violation?.sentence).toContain(`${blocked}: no order of the operations on k`);
+    expect(outcomeOf(history)).toBe('not-linearizable');
+    expect(checkKeyHistory('k', history)?.sentence).toContain(`${blocked}: no order of the operations on k`);
   });
 
   it('when gets are stale, and the violation is reported at the time of the first stale response', () => {
@@ -84,17 +83,15 @@ describe('a register’s history is not linearizable', () => {
       operation('get -', 7, 8),
       operation('put c', 9, 10),
     ];
-    expect(linearizabilityOfHistory(history)[0]?.violation?.at).toBe(6);
+    expect(checkKeyHistory('k', history)?.at).toBe(6);
   });
 
   it('when a get returns siblings', () => {
-    const [verdict] = linearizabilityOfHistory([
-      operation('put a', 1),
-      operation('put b', 2),
-      operation('get a b', 3, 4),
-    ]);
-    expect(verdict?.outcome).toBe('not-linearizable');
-    expect(verdict?.violation?.sentence).toContain('these are siblings, and a register holds one value at a time');
+    const history = [operation('put a', 1), operation('put b', 2), operation('get a b', 3, 4)];
+    expect(outcomeOf(history)).toBe('not-linearizable');
+    expect(checkKeyHistory('k', history)?.sentence).toContain(
+      'these are siblings, and a register holds one value at a time',
+    );
   });
 });
 
@@ -118,10 +115,6 @@ describe('the linearizability check of a trace', () => {
   };
 
   it('treats each key separately and reports the time, node and request of a violation', () => {
-    expect(linearizabilityOfKeys(twoKeys()).map(({ key, outcome }) => [key, outcome])).toEqual([
-      ['good', 'linearizable'],
-      ['bad', 'not-linearizable'],
-    ]);
     expect(checkLinearizability(runFromTrace(twoKeys())).violations).toEqual([
       {
         at: 4500,

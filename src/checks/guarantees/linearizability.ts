@@ -7,27 +7,17 @@
 import { firstAttemptOf } from '../../base/attempts';
 import { groupBy } from '../../base/collections';
 import { labTime } from '../../base/ids';
-import type { LabEvent } from '../../trace/events/event';
 import { historyOf, type Operation } from '../linearization/history';
-import { type SearchResult, searchLinearization } from '../linearization/search';
+import { searchLinearization } from '../linearization/search';
 import { allowingResurrections, readsExposedToLoss } from '../oracle/register-exemptions';
 import { exemptionFields, GRACE_ONLY_PURGE, RETRIED_WRITE } from '../trace-model/check-reasons';
-import { type Run, runFromTrace } from '../trace-model/run';
+import type { Run } from '../trace-model/run';
 import type { CheckResult, Subject, Violation } from '../trace-model/verdict';
 
 /** Limits the search to a few seconds. A linearizable history usually needs a few steps per operation. */
 const STEP_LIMIT = 2_000_000;
 /** A smaller step limit, for settings that do not guarantee linearizability. */
 const INFORMATIONAL_STEP_LIMIT = 100_000;
-
-export interface KeyVerdict {
-  readonly key: string;
-  /** `undecided` means that the search hit its step limit or the history is incomplete. */
-  readonly outcome: SearchResult['outcome'];
-  readonly operations: number;
-  /** Describes where the history stops being linearizable, or why it is undecided. Absent if it is linearizable. */
-  readonly violation?: Violation;
-}
 
 /** Examines the reads. An undecided key is reported as a violation with `undecided` set. */
 export function checkLinearizability(run: Run): CheckResult {
@@ -50,14 +40,11 @@ function checkRegister(run: Run, key: string, observed: readonly Operation[]) {
   const operations = allowingResurrections(run.settings, observed);
   const exposed = readsExposedToLoss(run, key, operations);
 
-  let { violation } = checkTracedKey(run, key, operations, stepLimit);
+  let violation = checkTracedKey(run, key, operations, stepLimit);
   if (violation !== undefined && exposed.size > 0 && run.settings.consistency === 'cp') {
     const guaranteed = operations.filter((one) => !exposed.has(one));
     const [reason] = exposed.values();
-    violation = checkTracedKey(run, key, guaranteed, stepLimit).violation ?? {
-      ...violation,
-      ...exemptionFields(reason),
-    };
+    violation = checkTracedKey(run, key, guaranteed, stepLimit) ?? { ...violation, ...exemptionFields(reason) };
   }
   if (operations.some((one, i) => one !== observed[i])) violation ??= resurrectedRead(run, key, observed);
 
@@ -79,7 +66,7 @@ function retriedHistories({ requests, operations }: Run): ReadonlyMap<string, re
 
 /** Reports a key that does not look linearizable to its clients, because several attempts of a write took effect. */
 function retryAnomaly(run: Run, key: string, clientView: readonly Operation[] | undefined): Violation | undefined {
-  const violation = clientView && checkTracedKey(run, key, clientView, STEP_LIMIT).violation;
+  const violation = clientView && checkTracedKey(run, key, clientView, STEP_LIMIT);
 
   return violation === undefined || violation.undecided
     ? undefined
@@ -88,18 +75,10 @@ function retryAnomaly(run: Run, key: string, clientView: readonly Operation[] | 
 
 /** Finds the violation in a history that is linearizable only because deleted values may return (rule 28). */
 function resurrectedRead(run: Run, key: string, observed: readonly Operation[]): Violation | undefined {
-  const { violation } = checkTracedKey(run, key, observed, INFORMATIONAL_STEP_LIMIT);
+  const violation = checkTracedKey(run, key, observed, INFORMATIONAL_STEP_LIMIT);
   const isMerelyStale = run.settings.consistency !== 'cp' && run.histories.get(key)?.reaped.length === 0;
 
   return violation === undefined || isMerelyStale ? violation : { ...violation, ...exemptionFields(GRACE_ONLY_PURGE) };
-}
-
-/** Returns a verdict for every key in the history, in order of first access. */
-export function linearizabilityOfKeys(events: readonly LabEvent[], stepLimit = STEP_LIMIT): readonly KeyVerdict[] {
-  const run = runFromTrace(events);
-  return [...registerHistories(run)].map(([key, operations]) =>
-    checkTracedKey(run, key, allowingResurrections(run.settings, operations), stepLimit),
-  );
 }
 
 /**
@@ -111,48 +90,49 @@ const registerHistories = ({ settings, requests, operations }: Run): ReadonlyMap
 
 const byKey = (history: readonly Operation[]) => groupBy(history, ({ key }) => key);
 
-const checkTracedKey = (run: Run, key: string, operations: readonly Operation[], stepLimit: number): KeyVerdict =>
-  run.olderThanTrace ? undecidedAfterReload(key, operations.length) : checkKeyHistory(key, operations, stepLimit);
+function checkTracedKey(
+  run: Run,
+  key: string,
+  operations: readonly Operation[],
+  stepLimit: number,
+): Violation | undefined {
+  if (!run.olderThanTrace) return checkKeyHistory(key, operations, stepLimit);
 
-/** Returns a verdict for every key. REQUIRES: the history starts from an empty store. */
-export function linearizabilityOfHistory(history: readonly Operation[], stepLimit = STEP_LIMIT): readonly KeyVerdict[] {
-  return [...byKey(history)].map(([key, operations]) => checkKeyHistory(key, operations, stepLimit));
+  // After a page reload, the trace shows neither a key's initial value nor the writes that were in flight.
+  const why = `the trace begins after a reload, and what was written to ${key} before it is unknown`;
+  return undecided(key, `${why}; check a run of a new cluster`);
 }
 
-function checkKeyHistory(key: string, operations: readonly Operation[], stepLimit: number): KeyVerdict {
-  const verdict = { key, operations: operations.length };
+/**
+ * Returns where the key's history stops being linearizable, or why that is undecided. Undefined if it is linearizable.
+ * REQUIRES: the history starts from an empty register.
+ */
+export function checkKeyHistory(
+  key: string,
+  operations: readonly Operation[],
+  stepLimit = STEP_LIMIT,
+): Violation | undefined {
   const shown = firstReturned(operations.filter(({ output }) => output?.kind === 'found' && output.values.length > 1));
-  if (shown !== undefined) {
-    const sentence = `${shown.label}: these are siblings, and a register holds one value at a time`;
-    return { ...verdict, outcome: 'not-linearizable', violation: violationAt(shown, sentence) };
-  }
+  if (shown !== undefined) return violationAt(shown, 'these are siblings, and a register holds one value at a time');
+
   const search = searchLinearization(operations, stepLimit);
-  switch (search.outcome) {
-    case 'linearizable':
-      return { ...verdict, outcome: 'linearizable' };
-    case 'not-linearizable': {
-      const sentence = `${search.blocked.label}: no order of the operations on ${key} that respects real time gives this result`;
-      return { ...verdict, outcome: 'not-linearizable', violation: violationAt(search.blocked, sentence) };
-    }
-    case 'undecided': {
-      const open = operations.filter(({ returnedAt }) => returnedAt === undefined).length;
-      const sentence = `undecided: the ${operations.length} operations of ${key} (${open} of unknown outcome) have too many possible orders for the search limit of ${stepLimit} steps; check a shorter run`;
-      return { ...verdict, outcome: 'undecided', violation: { at: labTime(0), key, sentence, undecided: true } };
-    }
-  }
+  if (search.outcome === 'linearizable') return undefined;
+  if (search.outcome === 'not-linearizable')
+    return violationAt(
+      search.blocked,
+      `no order of the operations on ${key} that respects real time gives this result`,
+    );
+
+  const open = operations.filter(({ returnedAt }) => returnedAt === undefined).length;
+  const why = `the ${operations.length} operations of ${key} (${open} of unknown outcome) have too many possible orders`;
+  return undecided(key, `${why} for the search limit of ${stepLimit} steps; check a shorter run`);
 }
 
-// After a page reload, the trace shows neither a key's initial value nor the writes that were in flight.
-const undecidedAfterReload = (key: string, operations: number): KeyVerdict => ({
+const undecided = (key: string, why: string): Violation => ({
+  at: labTime(0),
   key,
-  operations,
-  outcome: 'undecided',
-  violation: {
-    at: labTime(0),
-    key,
-    sentence: `undecided: the trace begins after a reload, and what was written to ${key} before it is unknown; check a run of a new cluster`,
-    undecided: true,
-  },
+  sentence: `undecided: ${why}`,
+  undecided: true,
 });
 
 const firstReturned = (operations: readonly Operation[]): Operation | undefined =>
@@ -161,9 +141,9 @@ const firstReturned = (operations: readonly Operation[]): Operation | undefined 
     undefined,
   );
 
-const violationAt = ({ key, node, returnedAt }: Operation, sentence: string): Violation => ({
+const violationAt = ({ key, node, returnedAt, label }: Operation, problem: string): Violation => ({
   at: labTime(returnedAt ?? 0),
   node,
   key,
-  sentence,
+  sentence: `${label}: ${problem}`,
 });

@@ -4,8 +4,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { thirdPartyPath } from '../../base/testing/fixtures';
+import { outcomeOf } from '../testing/histories';
 import { porcupineHistory } from '../testing/porcupine-log';
-import { linearizabilityOfHistory } from './linearizability';
 
 const CORPUS = thirdPartyPath('corpora/porcupine');
 const VERDICTS = join(CORPUS, 'verdicts.json');
@@ -34,7 +34,7 @@ describe('Porcupine’s corpus of etcd histories', () => {
     (file, linearizable) => {
       const history = porcupineHistory(readFileSync(join(CORPUS, file), 'utf8'));
       expect(history.length).toBeGreaterThan(70);
-      expect(linearizabilityOfHistory(history)[0]?.outcome).toBe(linearizable ? 'linearizable' : 'not-linearizable');
+      expect(outcomeOf(history)).toBe(linearizable ? 'linearizable' : 'not-linearizable');
     },
   );
 });

@@ -1,15 +1,12 @@
 // Tests the search against brute force, on histories that are linearizable by construction, and at its step limit.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { linearizabilityOfHistory } from '../guarantees/linearizability';
-import { linearizableByDefinition, operation } from '../testing/histories';
+import { checkKeyHistory } from '../guarantees/linearizability';
+import { linearizableByDefinition, operation, outcomeOf } from '../testing/histories';
 import type { Operation } from './history';
 import { searchLinearization } from './search';
 import { windowBefore } from './window';
 import { searchWithWindows } from './windowed-search';
-
-const outcomeOf = (operations: readonly Operation[], stepLimit?: number): string | undefined =>
-  linearizabilityOfHistory(operations, stepLimit)[0]?.outcome;
 
 describe('the linearization search', () => {
   const VALUES = ['a', 'b', '-'];
@@ -56,7 +53,7 @@ describe('the linearization search', () => {
     ([, anyOperation]) => {
       fc.assert(
         fc.property(fc.array(anyOperation, { maxLength: 6 }), (history) => {
-          const at = linearizabilityOfHistory(history)[0]?.violation?.at;
+          const at = checkKeyHistory('k', history)?.at;
           if (at === undefined) return;
           expect(linearizableByDefinition(knownAt(history, at))).toBe(false);
           expect(linearizableByDefinition(knownAt(history, at - 1))).toBe(true);
@@ -133,9 +130,9 @@ describe('the linearization search', () => {
   it("returns 'undecided' when it reaches the step limit", () => {
     const puts = Array.from({ length: 30 }, (_, i) => operation(`put v${i}`, i, 100));
     const reads = puts.map((_, i) => operation(`get v${i}`, 200, 201));
-    const [verdict] = linearizabilityOfHistory([...puts, ...reads], 20_000);
-    expect(verdict).toMatchObject({ outcome: 'undecided', operations: 60 });
-    expect(verdict?.violation?.sentence).toContain('undecided: the 60 operations of k (0 of unknown outcome)');
+    const violation = checkKeyHistory('k', [...puts, ...reads], 20_000);
+    expect(violation?.undecided).toBe(true);
+    expect(violation?.sentence).toContain('undecided: the 60 operations of k (0 of unknown outcome)');
   });
 });
 

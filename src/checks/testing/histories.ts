@@ -1,4 +1,5 @@
 // Test helpers: a short notation for histories, and a brute-force linearizability checker.
+import { checkKeyHistory } from '../guarantees/linearizability';
 import type { Input, Operation, Output, RegisterValue } from '../linearization/history';
 
 /**
@@ -23,6 +24,13 @@ function outputOf({ kind }: Input, values: readonly RegisterValue[]): Output {
   if (kind === 'put') return { kind: 'stored' };
   if (kind === 'get') return { kind: 'found', values: values.flatMap((value) => value ?? []) };
   return { kind: 'compared', swapped: values[2] === 'ok' };
+}
+
+/** Returns the check's verdict on one key's history. */
+export function outcomeOf(history: readonly Operation[], stepLimit?: number) {
+  const violation = checkKeyHistory('k', history, stepLimit);
+  if (violation === undefined) return 'linearizable';
+  return violation.undecided ? 'undecided' : 'not-linearizable';
 }
 
 /** Returns the register after an operation, or `never` if the operation's output is impossible. */

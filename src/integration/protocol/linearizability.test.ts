@@ -1,7 +1,6 @@
 // Rule 17: `ap` does not guarantee linearizability, and the checker finds the violations.
 import { describe, expect, it } from 'vitest';
 import { checkRun } from '../../checks/check-registry';
-import { linearizabilityOfKeys } from '../../checks/guarantees/linearizability';
 import type { Verdict } from '../../checks/trace-model/verdict';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { create } from '../../lab/node-lab';
@@ -36,14 +35,9 @@ describe('the history of a sloppy quorum (rule 17)', () => {
     expect([left.outcome, right.outcome]).toEqual(['ok', 'ok']);
     const stale = await lab.get('k', { via: 'n1' });
     expect(stale.siblings).toEqual(['left']);
-    const [verdict] = linearizabilityOfKeys(lab.events());
-    expect(verdict).toMatchObject({
-      key: 'k',
-      outcome: 'not-linearizable',
-      operations: 3,
-      violation: { at: stale.at, node: 'n1', key: 'k' },
-    });
-    expect(verdict?.violation?.sentence).toContain('get r3 of k through n1, which returned “left”: no order of');
+    const violations = linearizability(lab)?.violations;
+    expect(violations).toEqual([{ at: stale.at, node: 'n1', key: 'k', sentence: expect.any(String) }]);
+    expect(violations?.[0]?.sentence).toContain('get r3 of k through n1, which returned “left”: no order of');
     await lab.close();
   });
 
