@@ -1,8 +1,8 @@
 // Describes load events.
 import { joinWithAnd } from '../../base/text/format-list';
 import type { LoadEvent } from '../../cluster/wire/lab-event';
-import type { EventOf, LabEvent, LoadPlan } from '../events/event';
-import { quorumOptionsText } from './shared-text';
+import type { EventOf, LoadPlan } from '../events/event';
+import { type Descriptions, quorumOptionsText } from './shared-text';
 import { countText, timeSpanText } from './units';
 
 /** Describes a load: `100 clients for 10 s`, `500 operations per second for 2 min`. */
@@ -16,26 +16,21 @@ export function describeLoadPlan(plan: LoadPlan): string {
   return `${pace}${place} ${duration}${quorumOptionsText(quorum)}${timeout}${attempts}`;
 }
 
-export function describeLoadEvent(event: Extract<LabEvent, LoadEvent>): string {
-  switch (event.kind) {
-    case 'LoadStarted':
-      return `${event.load} begins: ${describeLoadPlan(event)}, ${Math.round(event.reads * 100)} % reads, ${countText(event.keys, 'key')}${samplingText(event)}`;
-    case 'LoadCounted':
-      return `${event.load}: ${outcomeCountsText(event)} in the last ${timeSpanText(event.at - event.from)}`;
-    case 'LoadStalled':
-      return `${event.load}: ${countText(event.unanswered, 'request')} via ${event.via} without a response`;
-    case 'RequestStalled':
-      return `${event.op ?? 'request'} ${event.request} is due, but ${event.via} is ${event.because}`;
-    case 'ClientFailedOver':
-      return `the datacenter of ${event.home} is down, so ${event.op} ${event.request} travels ${timeSpanText(event.oneWayUs)} to ${event.via}`;
-    case 'ClientTimedOut':
-      return `the client of ${event.op} ${event.request} gives up after ${timeSpanText(event.afterMs * 1000)} without a response from ${event.via}`;
-    case 'LoadStopped':
-      return `${event.load} is stopped: its clients send no new requests`;
-    case 'LoadEnded':
-      return `${event.load} has ended: all of its requests have finished`;
-  }
-}
+export const LOAD_DESCRIPTIONS: Descriptions<LoadEvent> = {
+  LoadStarted: (event) =>
+    `${event.load} begins: ${describeLoadPlan(event)}, ${Math.round(event.reads * 100)} % reads, ${countText(event.keys, 'key')}${samplingText(event)}`,
+  LoadCounted: (event) =>
+    `${event.load}: ${outcomeCountsText(event)} in the last ${timeSpanText(event.at - event.from)}`,
+  LoadStalled: (event) =>
+    `${event.load}: ${countText(event.unanswered, 'request')} via ${event.via} without a response`,
+  RequestStalled: (event) => `${event.op ?? 'request'} ${event.request} is due, but ${event.via} is ${event.because}`,
+  ClientFailedOver: (event) =>
+    `the datacenter of ${event.home} is down, so ${event.op} ${event.request} travels ${timeSpanText(event.oneWayUs)} to ${event.via}`,
+  ClientTimedOut: (event) =>
+    `the client of ${event.op} ${event.request} gives up after ${timeSpanText(event.afterMs * 1000)} without a response from ${event.via}`,
+  LoadStopped: (event) => `${event.load} is stopped: its clients send no new requests`,
+  LoadEnded: (event) => `${event.load} has ended: all of its requests have finished`,
+};
 
 /** Returns a suffix that says how many of the load's requests are traced, or '' if all are. */
 function samplingText({ trace }: Pick<LoadPlan, 'trace'>): string {

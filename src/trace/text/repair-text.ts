@@ -1,40 +1,35 @@
 // Describes anti-entropy and tombstone events.
 import { assertUnreachable } from '../../base/assert';
 import type { RepairEvent } from '../../protocol/repair/repair-events';
-import type { EventOf, LabEvent } from '../events/event';
-import { dotsText, sourceText } from './shared-text';
+import type { EventOf } from '../events/event';
+import { type Descriptions, dotsText } from './shared-text';
 import { countText, labTimeText, sizeText } from './units';
 
 const MAX_NAMED = 5;
 
-export function describeRepairEvent(event: Extract<LabEvent, RepairEvent>): string {
-  const who = sourceText(event);
-  switch (event.kind) {
-    case 'AntiEntropyStarted':
-      return `${who} compares its ${countText(event.keys, 'key')} in range ${event.range} with ${event.peer} (${event.round})`;
-    case 'MerkleLevelCompared': {
-      const differing = event.nodes.filter(({ mine, theirs }) => mine !== theirs).length;
-      const what = event.level === 0 ? 'the roots' : `${countText(event.nodes.length, 'node')} of level ${event.level}`;
-      const found =
-        differing === 0
-          ? 'they agree'
-          : event.level === 0
-            ? 'they differ'
-            : `${differing} ${differing === 1 ? 'differs' : 'differ'}`;
-      return `${who} and ${event.peer} compared ${what} of range ${event.range}: ${found} (${event.round})`;
-    }
-    case 'BucketsExchanged':
-      return `${who} and ${event.peer} listed ${countText(event.keys, 'key')} in ${bucketsText(event.buckets)} of range ${event.range}: ${differingKeysText(event)} (${event.round})`;
-    case 'AntiEntropyEnded':
-      return `${who} and ${event.peer}, range ${event.range}: ${roundOutcomeText(event)} (${event.round})`;
-    case 'TombstoneReaped':
-      return `${who} purged the tombstone ${dotsText(event.dots)} of ${event.key}: ${event.because === 'confirmed' ? 'all home replicas had it' : 'its grace period expired'}`;
-    case 'KeyResurrected':
-      return `${event.key} was resurrected at ${who} with ${dotsText(event.dots)}: its tombstone was purged at ${labTimeText(event.reapedAt)}`;
-    default:
-      return assertUnreachable(event);
-  }
-}
+export const REPAIR_DESCRIPTIONS: Descriptions<RepairEvent> = {
+  AntiEntropyStarted: (event, who) =>
+    `${who} compares its ${countText(event.keys, 'key')} in range ${event.range} with ${event.peer} (${event.round})`,
+  MerkleLevelCompared: (event, who) => {
+    const differing = event.nodes.filter(({ mine, theirs }) => mine !== theirs).length;
+    const what = event.level === 0 ? 'the roots' : `${countText(event.nodes.length, 'node')} of level ${event.level}`;
+    const found =
+      differing === 0
+        ? 'they agree'
+        : event.level === 0
+          ? 'they differ'
+          : `${differing} ${differing === 1 ? 'differs' : 'differ'}`;
+    return `${who} and ${event.peer} compared ${what} of range ${event.range}: ${found} (${event.round})`;
+  },
+  BucketsExchanged: (event, who) =>
+    `${who} and ${event.peer} listed ${countText(event.keys, 'key')} in ${bucketsText(event.buckets)} of range ${event.range}: ${differingKeysText(event)} (${event.round})`,
+  AntiEntropyEnded: (event, who) =>
+    `${who} and ${event.peer}, range ${event.range}: ${roundOutcomeText(event)} (${event.round})`,
+  TombstoneReaped: (event, who) =>
+    `${who} purged the tombstone ${dotsText(event.dots)} of ${event.key}: ${event.because === 'confirmed' ? 'all home replicas had it' : 'its grace period expired'}`,
+  KeyResurrected: (event, who) =>
+    `${event.key} was resurrected at ${who} with ${dotsText(event.dots)}: its tombstone was purged at ${labTimeText(event.reapedAt)}`,
+};
 
 const bucketsText = (buckets: readonly number[]): string =>
   `${buckets.length === 1 ? 'bucket' : 'buckets'} ${buckets.join(', ')}`;

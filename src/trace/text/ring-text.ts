@@ -3,9 +3,9 @@
 import { assertUnreachable } from '../../base/assert';
 import { joinWithAnd } from '../../base/text/format-list';
 import type { RingEvent } from '../../protocol/membership/ring-events';
-import type { LabEvent, RingChange } from '../events/event';
+import type { RingChange } from '../events/event';
 import type { RingWaitCause } from '../facts/ring-wait';
-import { sourceText } from './shared-text';
+import type { Descriptions } from './shared-text';
 import { countText, percentText } from './units';
 
 export function ringChangeText(change: RingChange): string {
@@ -21,54 +21,46 @@ export function ringChangeText(change: RingChange): string {
   }
 }
 
-export function describeRingEvent(event: Extract<LabEvent, RingEvent>): string {
-  const who = sourceText(event);
-  switch (event.kind) {
-    case 'RingChangeProposed':
-      return `${who} proposes ${ringChangeText(event.change)}`;
-    case 'RingChangeRefused':
-      return `${who} rejected ${ringChangeText(event.change)}: ${event.reason}`;
-    case 'RingChangeBegun': {
-      const gains = event.gains
-        .map(({ node, share, ranges }) => `${node} ${percentText(share)} in ${countText(ranges, 'range')}`)
-        .join(', ');
-      return `${who} begins ${ringChangeText(event.change)}: ${percentText(event.ownedShare)} of the ring changes owner, ${percentText(event.share)} gets a new replica (${gains === '' ? 'nothing moves' : gains})`;
-    }
-    case 'RingChangeWaits':
-      return `${event.change === undefined ? 'A ring change' : ringChangeText(event.change)} is waiting at ${who}: ${event.reason}`;
+export const RING_DESCRIPTIONS: Descriptions<RingEvent> = {
+  RingChangeProposed: (event, who) => `${who} proposes ${ringChangeText(event.change)}`,
+  RingChangeRefused: (event, who) => `${who} rejected ${ringChangeText(event.change)}: ${event.reason}`,
+  RingChangeBegun: (event, who) => {
+    const gains = event.gains
+      .map(({ node, share, ranges }) => `${node} ${percentText(share)} in ${countText(ranges, 'range')}`)
+      .join(', ');
+    return `${who} begins ${ringChangeText(event.change)}: ${percentText(event.ownedShare)} of the ring changes owner, ${percentText(event.share)} gets a new replica (${gains === '' ? 'nothing moves' : gains})`;
+  },
+  RingChangeWaits: (event, who) =>
+    `${event.change === undefined ? 'A ring change' : ringChangeText(event.change)} is waiting at ${who}: ${event.reason}`,
 
-    case 'ClaimantSought':
-      return `${who} requests votes to become claimant in term ${event.term}, replacing ${event.instead}`;
-    case 'RingAdopted': {
-      const { term, epoch, claimant, change, queue } = event;
-      const how = change === undefined ? 'no change in progress' : `${ringChangeText(change)} in progress`;
-      const waits = queue.length === 0 ? '' : `, ${countText(queue.length, 'change')} waiting`;
-      return `${who} adopted ring ${term}.${epoch} from claimant ${claimant}: ${how}${waits}`;
-    }
+  ClaimantSought: (event, who) =>
+    `${who} requests votes to become claimant in term ${event.term}, replacing ${event.instead}`,
+  RingAdopted: (event, who) => {
+    const { term, epoch, claimant, change, queue } = event;
+    const how = change === undefined ? 'no change in progress' : `${ringChangeText(change)} in progress`;
+    const waits = queue.length === 0 ? '' : `, ${countText(queue.length, 'change')} waiting`;
+    return `${who} adopted ring ${term}.${epoch} from claimant ${claimant}: ${how}${waits}`;
+  },
 
-    case 'RangeStreamStarted': {
-      const from = event.keys === 0 ? '' : `, resuming after ${countText(event.keys, 'key')}`;
-      return `${event.source} → ${who}: stream of ${countText(event.ranges, 'range')} (${percentText(event.share)} of the ring) begins${from}`;
-    }
-    case 'RangeStreamProgressed':
-      return `${event.source} → ${who}: ${keysAndBytesText(event)} so far`;
-    case 'RangeStreamEnded': {
-      const missing = event.unreadable === undefined ? '' : `, skipping unreadable data: ${event.unreadable}`;
-      return `${event.source} → ${who}: stream complete, ${keysAndBytesText(event)}${missing}`;
-    }
-    case 'RangesReceived':
-      return `${who} received its new ranges from enough previous owners (${event.sources.join(', ')})`;
+  RangeStreamStarted: (event, who) => {
+    const from = event.keys === 0 ? '' : `, resuming after ${countText(event.keys, 'key')}`;
+    return `${event.source} → ${who}: stream of ${countText(event.ranges, 'range')} (${percentText(event.share)} of the ring) begins${from}`;
+  },
+  RangeStreamProgressed: (event, who) => `${event.source} → ${who}: ${keysAndBytesText(event)} so far`,
+  RangeStreamEnded: (event, who) => {
+    const missing = event.unreadable === undefined ? '' : `, skipping unreadable data: ${event.unreadable}`;
+    return `${event.source} → ${who}: stream complete, ${keysAndBytesText(event)}${missing}`;
+  },
+  RangesReceived: (event, who) =>
+    `${who} received its new ranges from enough previous owners (${event.sources.join(', ')})`,
 
-    case 'KeyHandedOff': {
-      const what = event.hintFor === undefined ? '' : `the hint for ${event.hintFor} of `;
-      return `${who} handed off ${what}${event.key} to ${event.to.join(', ')} and deleted its own copy`;
-    }
-    case 'CopiesLeftBehind':
-      return `${who} leaves without handing off all its data: the new owners have that data only if another replica sent it; ${event.reason}`;
-    default:
-      return assertUnreachable(event);
-  }
-}
+  KeyHandedOff: (event, who) => {
+    const what = event.hintFor === undefined ? '' : `the hint for ${event.hintFor} of `;
+    return `${who} handed off ${what}${event.key} to ${event.to.join(', ')} and deleted its own copy`;
+  },
+  CopiesLeftBehind: (event, who) =>
+    `${who} leaves without handing off all its data: the new owners have that data only if another replica sent it; ${event.reason}`,
+};
 
 const keysAndBytesText = ({ keys, bytes }: { readonly keys: number; readonly bytes: number }): string =>
   `${countText(keys, 'key')}, ${countText(bytes, 'byte')}`;

@@ -1,19 +1,21 @@
 // Formatting helpers shared by the event descriptions.
 
 import { versionId } from '../events/causality';
-import {
-  type Clock,
-  type Dot,
-  type EventOf,
-  LAB,
-  type LabEvent,
-  type QuorumOptions,
-  type Settings,
-  type SiblingSummary,
-  type ValueSummary,
+import type {
+  Clock,
+  Dot,
+  EventOf,
+  LabEvent,
+  QuorumOptions,
+  Settings,
+  SiblingSummary,
+  ValueSummary,
 } from '../events/event';
 
-export const sourceText = (event: LabEvent): string => (event.node === LAB ? 'the lab' : event.node);
+/** A sentence for each kind of these events. `who` names the event's source: its node, or the lab. */
+export type Descriptions<Event extends Pick<LabEvent, 'kind'>> = {
+  readonly [Kind in Event['kind']]: (event: EventOf<Kind>, who: string) => string;
+};
 
 const MAX_VALUE_CHARACTERS = 40;
 

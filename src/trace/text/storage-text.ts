@@ -1,41 +1,33 @@
 // Describes storage engine events.
-import { assertUnreachable } from '../../base/assert';
 import type { StorageEvent } from '../../storage/storage-event';
-import type { EventOf, LabEvent } from '../events/event';
-import { sourceText } from './shared-text';
+import type { EventOf } from '../events/event';
+import type { Descriptions } from './shared-text';
 import { countText, sizeText } from './units';
 
-export function describeStorageEvent(event: Extract<LabEvent, StorageEvent>): string {
-  const who = sourceText(event);
-  switch (event.kind) {
-    case 'LogAppended':
-      return `${who} appended ${countText(event.records, 'record')} (${sizeText(event.bytes)}) to its log; the memtable holds ${sizeText(event.memtableBytes)} of ${sizeText(event.memtableLimitBytes)}`;
-    case 'MemtableRotated':
-      return `${who} has a full memtable (${countText(event.entries, 'entry', 'entries')}, ${sizeText(event.bytes)}): it is now immutable, and log ${event.newLog} succeeds log ${event.oldLog}`;
-    case 'TableWritten':
-      return `${who} wrote table ${event.table} at level ${event.level}: ${countText(event.entries, 'entry', 'entries')}, ${sizeText(event.bytes)}, ${event.smallest} to ${event.largest}`;
-    case 'CompactionStarted':
-      return `${who} compacts ${countText(event.inputs.length, 'table')} (${sizeText(event.bytes)}) into level ${event.outputLevel}: ${event.because === 'level-0-full' ? 'level 0 has too many tables' : `level ${event.level} is too large`}`;
-    case 'CompactionEnded':
-      return `${who} compacted ${countText(event.inputs.length, 'table')} into ${countText(event.outputs.length, 'table')} at level ${event.outputLevel}: ${sizeText(event.readBytes)} read, ${sizeText(event.writtenBytes)} written${droppedVersionsText(event)}`;
-    case 'CompactionAbandoned':
-      return `${who} abandoned the compaction of ${countText(event.inputs.length, 'table')} because ${event.because} is corrupt; the input tables are unchanged`;
-    case 'TableMoved':
-      return `${who} moved table ${event.table} from level ${event.level} to level ${event.toLevel} without rewriting it: no table there overlaps it`;
-    case 'WritesHeld':
-      return `${who} has ${countText(event.tables, 'table')} at level 0: ${event.how === 'slowed' ? 'writes are slowed for compaction' : 'writes are stalled until compaction finishes'}`;
-    case 'ReadServed':
-      return `${who} read ${event.key}: ${readPathText(event)}`;
-    case 'LogRecovered':
-      return `${who} replayed ${countText(event.records, 'record')} of log ${event.log}${tornTailText(event.droppedBytes)}`;
-    case 'EngineRecovered':
-      return `${who} opened its engine: ${countText(event.tables.length, 'table')}, ${countText(event.records, 'record')} from ${countText(event.logs, 'log')}${tornTailText(event.droppedBytes)}${lostLogBytesText(event.lostBytes)}${orphansText(event.orphans)}`;
-    case 'CorruptionFound':
-      return `${who} found corruption: ${event.where} ${event.detail}`;
-    default:
-      return assertUnreachable(event);
-  }
-}
+export const STORAGE_DESCRIPTIONS: Descriptions<StorageEvent> = {
+  LogAppended: (event, who) =>
+    `${who} appended ${countText(event.records, 'record')} (${sizeText(event.bytes)}) to its log; the memtable holds ${sizeText(event.memtableBytes)} of ${sizeText(event.memtableLimitBytes)}`,
+  MemtableRotated: (event, who) =>
+    `${who} has a full memtable (${countText(event.entries, 'entry', 'entries')}, ${sizeText(event.bytes)}): it is now immutable, and log ${event.newLog} succeeds log ${event.oldLog}`,
+  TableWritten: (event, who) =>
+    `${who} wrote table ${event.table} at level ${event.level}: ${countText(event.entries, 'entry', 'entries')}, ${sizeText(event.bytes)}, ${event.smallest} to ${event.largest}`,
+  CompactionStarted: (event, who) =>
+    `${who} compacts ${countText(event.inputs.length, 'table')} (${sizeText(event.bytes)}) into level ${event.outputLevel}: ${event.because === 'level-0-full' ? 'level 0 has too many tables' : `level ${event.level} is too large`}`,
+  CompactionEnded: (event, who) =>
+    `${who} compacted ${countText(event.inputs.length, 'table')} into ${countText(event.outputs.length, 'table')} at level ${event.outputLevel}: ${sizeText(event.readBytes)} read, ${sizeText(event.writtenBytes)} written${droppedVersionsText(event)}`,
+  CompactionAbandoned: (event, who) =>
+    `${who} abandoned the compaction of ${countText(event.inputs.length, 'table')} because ${event.because} is corrupt; the input tables are unchanged`,
+  TableMoved: (event, who) =>
+    `${who} moved table ${event.table} from level ${event.level} to level ${event.toLevel} without rewriting it: no table there overlaps it`,
+  WritesHeld: (event, who) =>
+    `${who} has ${countText(event.tables, 'table')} at level 0: ${event.how === 'slowed' ? 'writes are slowed for compaction' : 'writes are stalled until compaction finishes'}`,
+  ReadServed: (event, who) => `${who} read ${event.key}: ${readPathText(event)}`,
+  LogRecovered: (event, who) =>
+    `${who} replayed ${countText(event.records, 'record')} of log ${event.log}${tornTailText(event.droppedBytes)}`,
+  EngineRecovered: (event, who) =>
+    `${who} opened its engine: ${countText(event.tables.length, 'table')}, ${countText(event.records, 'record')} from ${countText(event.logs, 'log')}${tornTailText(event.droppedBytes)}${lostLogBytesText(event.lostBytes)}${orphansText(event.orphans)}`,
+  CorruptionFound: (event, who) => `${who} found corruption: ${event.where} ${event.detail}`,
+};
 
 function readPathText(event: EventOf<'ReadServed'>): string {
   if (event.memtable !== 'miss') return memtableHitText('the memtable', event.memtable);

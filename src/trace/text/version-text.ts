@@ -3,8 +3,8 @@ import { assertUnreachable } from '../../base/assert';
 import type { HandoffEvent } from '../../protocol/handoff/hint-events';
 import type { TimedDot, VersionEvent } from '../../protocol/versions/version-events';
 import { versionId } from '../events/causality';
-import type { EventOf, LabEvent, StoreCause } from '../events/event';
-import { clockText, dotsText, siblingsText, sourceText, valueText } from './shared-text';
+import type { EventOf, StoreCause } from '../events/event';
+import { clockText, type Descriptions, dotsText, siblingsText, valueText } from './shared-text';
 import { countText, timeSpanText } from './units';
 
 const CAUSE_TEXT: { readonly [Cause in StoreCause]: string } = {
@@ -20,45 +20,38 @@ const CAUSE_TEXT: { readonly [Cause in StoreCause]: string } = {
   'handed-off': 'handed off by a node that no longer owns it',
 };
 
-export function describeVersionEvent(event: Extract<LabEvent, VersionEvent>): string {
-  const who = sourceText(event);
-  switch (event.kind) {
-    case 'VersionMinted': {
-      const effect = event.replaced.length === 0 ? 'replaces nothing' : `replaces ${dotsText(event.replaced)}`;
-      return `${who} created ${versionId(event.dot)} of ${event.key} for ${event.request}: ${valueText(event.value)}, clock ${clockText(event.clock)}, ${effect}`;
-    }
-    case 'VersionStored':
-      return `${who} holds ${siblingsText(event.siblings)} of ${event.key} ${CAUSE_TEXT[event.cause]}, clock ${clockText(event.clock)}`;
-    case 'WriteOverruled': {
-      const losers = event.losers.map(timedDotText).join(', ');
-      return `${who} dropped ${losers} of ${event.key}: ${timedDotText(event.winner)} has the later timestamp (last write wins)`;
-    }
-    case 'ClockTruncated':
-      return `${who} truncated its ${event.kept.length + event.dropped.length}-entry vector clock of ${event.key}: dropped ${clockText(event.dropped)}, kept ${clockText(event.kept)}`;
-    case 'SiblingsMerged':
-      return describeMerge(event);
-    case 'ReadRepairSent':
-      if (event.had === undefined)
-        return `${who} → ${event.to}: read repair of ${event.key}, chosen by the custom function`;
-      return `${who} → ${event.to}: read repair of ${event.key}, because it had ${event.had === 'nothing' ? 'nothing' : 'an older version'}`;
-    case 'RecordUnreadable':
-      return `${who} cannot read ${unreadableRecordText(event)}: ${event.reason}`;
-    case 'CopiesForgotten':
-      return `${who} has lost data (${DATA_LOSS_TEXT[event.because]}): it serves no reads and creates no versions until it is rebuilt`;
-    case 'CopiesRebuilt':
-      return `${who} has rebuilt its data: ${countText(event.keys, 'version set')} came from ${event.sources.join(', ')}`;
-    case 'DiskFull':
-      return `${who} has a full disk and is read-only until space is freed: ${event.reason}`;
-    case 'DiskHasRoom':
-      return `${who} has disk space again after ${countText(event.attempts, 'failed attempt')}: it accepts writes`;
-    case 'KeyOverloaded':
-      return `${who} has ${event.limit} updates of ${event.key} waiting for its disk: further updates are rejected`;
-    case 'KeyOverloadEnded':
-      return `${who} has cleared its update backlog for ${event.key}: ${countText(event.refused, 'change')} ${event.refused === 1 ? 'was' : 'were'} rejected`;
-    default:
-      return assertUnreachable(event);
-  }
-}
+export const VERSION_DESCRIPTIONS: Descriptions<VersionEvent> = {
+  VersionMinted: (event, who) => {
+    const effect = event.replaced.length === 0 ? 'replaces nothing' : `replaces ${dotsText(event.replaced)}`;
+    return `${who} created ${versionId(event.dot)} of ${event.key} for ${event.request}: ${valueText(event.value)}, clock ${clockText(event.clock)}, ${effect}`;
+  },
+  VersionStored: (event, who) =>
+    `${who} holds ${siblingsText(event.siblings)} of ${event.key} ${CAUSE_TEXT[event.cause]}, clock ${clockText(event.clock)}`,
+  WriteOverruled: (event, who) => {
+    const losers = event.losers.map(timedDotText).join(', ');
+    return `${who} dropped ${losers} of ${event.key}: ${timedDotText(event.winner)} has the later timestamp (last write wins)`;
+  },
+  ClockTruncated: (event, who) =>
+    `${who} truncated its ${event.kept.length + event.dropped.length}-entry vector clock of ${event.key}: dropped ${clockText(event.dropped)}, kept ${clockText(event.kept)}`,
+  SiblingsMerged: describeMerge,
+  ReadRepairSent: (event, who) => {
+    if (event.had === undefined)
+      return `${who} → ${event.to}: read repair of ${event.key}, chosen by the custom function`;
+    return `${who} → ${event.to}: read repair of ${event.key}, because it had ${event.had === 'nothing' ? 'nothing' : 'an older version'}`;
+  },
+  RecordUnreadable: (event, who) => `${who} cannot read ${unreadableRecordText(event)}: ${event.reason}`,
+  CopiesForgotten: (event, who) =>
+    `${who} has lost data (${DATA_LOSS_TEXT[event.because]}): it serves no reads and creates no versions until it is rebuilt`,
+  CopiesRebuilt: (event, who) =>
+    `${who} has rebuilt its data: ${countText(event.keys, 'version set')} came from ${event.sources.join(', ')}`,
+  DiskFull: (event, who) => `${who} has a full disk and is read-only until space is freed: ${event.reason}`,
+  DiskHasRoom: (event, who) =>
+    `${who} has disk space again after ${countText(event.attempts, 'failed attempt')}: it accepts writes`,
+  KeyOverloaded: (event, who) =>
+    `${who} has ${event.limit} updates of ${event.key} waiting for its disk: further updates are rejected`,
+  KeyOverloadEnded: (event, who) =>
+    `${who} has cleared its update backlog for ${event.key}: ${countText(event.refused, 'change')} ${event.refused === 1 ? 'was' : 'were'} rejected`,
+};
 
 function unreadableRecordText({ what, key }: EventOf<'RecordUnreadable'>): string {
   if (what === 'copy-behind') return key === '' ? 'its first record' : `the record after ${key}`;
@@ -73,9 +66,8 @@ const DATA_LOSS_TEXT: Readonly<Record<EventOf<'CopiesForgotten'>['because'], str
 
 const timedDotText = ({ dot, writtenMs }: TimedDot): string => `${versionId(dot)} (written at ${writtenMs} ms)`;
 
-function describeMerge(event: EventOf<'SiblingsMerged'>): string {
+function describeMerge(event: EventOf<'SiblingsMerged'>, who: string): string {
   const { request, key, outcome, ancestor, merged, value, conflicts, problem } = event;
-  const who = sourceText(event);
   const what = `${dotsText(merged)} of ${key} for ${request}`;
   const base = ancestor.length === 0 ? 'with no common ancestor' : `from their common ancestor ${dotsText(ancestor)}`;
   switch (outcome) {
@@ -99,32 +91,27 @@ function describeMerge(event: EventOf<'SiblingsMerged'>): string {
   }
 }
 
-export function describeHandoffEvent(event: Extract<LabEvent, HandoffEvent>): string {
-  const who = sourceText(event);
-  switch (event.kind) {
-    case 'HintStored':
-      return `${who} stored a hint for ${event.owner}: ${siblingsText(event.siblings)} of ${event.key} (hints held: ${event.held})`;
-    case 'HintSent': {
-      const attempt = event.attempt > 1 ? `, attempt ${event.attempt}` : '';
-      return `${who} → ${event.owner}: hint for ${event.key} sent${attempt}`;
-    }
-    case 'HintDeleted':
-      return `${who} → ${event.owner}: hint for ${event.key} delivered and deleted (hints held: ${event.held})`;
-    case 'HintExpired':
-      return `${who} dropped its hint of ${event.key} for ${event.owner}: it is ${timeSpanText(event.ageMs * 1000)} old, and ${event.heldBy.join(', ')} ${event.heldBy.length === 1 ? 'has' : 'have'} its versions (hints held: ${event.held})`;
-    case 'HintKept': {
-      const primaries = event.primaries.length === 0 ? 'none' : `only ${event.primaries.join(', ')}`;
-      return `${who} keeps its hint of ${event.key} for ${event.owner}, though it is ${timeSpanText(event.ageMs * 1000)} old: ${primaries} of the key's home replicas confirmed having its versions, and ${event.needed} must confirm (hints held: ${event.held})`;
-    }
-    case 'HintLost':
-      return `${who} has lost its hint of ${event.key} for ${event.owner}: the record is unreadable (hints held: ${event.held})`;
-    case 'HintRefused':
-      return `${who} rejected a hint of ${event.key} for ${event.owner}: it holds ${event.held} of at most ${event.limit} hints`;
-    case 'HintsRecovered': {
-      const owners = [...new Set(event.hints.map((hint) => hint.owner))].join(', ');
-      return `${who} found ${countText(event.hints.length, 'hint')} on its disk${owners === '' ? '' : ` for ${owners}`}`;
-    }
-    default:
-      return assertUnreachable(event);
-  }
-}
+export const HANDOFF_DESCRIPTIONS: Descriptions<HandoffEvent> = {
+  HintStored: (event, who) =>
+    `${who} stored a hint for ${event.owner}: ${siblingsText(event.siblings)} of ${event.key} (hints held: ${event.held})`,
+  HintSent: (event, who) => {
+    const attempt = event.attempt > 1 ? `, attempt ${event.attempt}` : '';
+    return `${who} → ${event.owner}: hint for ${event.key} sent${attempt}`;
+  },
+  HintDeleted: (event, who) =>
+    `${who} → ${event.owner}: hint for ${event.key} delivered and deleted (hints held: ${event.held})`,
+  HintExpired: (event, who) =>
+    `${who} dropped its hint of ${event.key} for ${event.owner}: it is ${timeSpanText(event.ageMs * 1000)} old, and ${event.heldBy.join(', ')} ${event.heldBy.length === 1 ? 'has' : 'have'} its versions (hints held: ${event.held})`,
+  HintKept: (event, who) => {
+    const primaries = event.primaries.length === 0 ? 'none' : `only ${event.primaries.join(', ')}`;
+    return `${who} keeps its hint of ${event.key} for ${event.owner}, though it is ${timeSpanText(event.ageMs * 1000)} old: ${primaries} of the key's home replicas confirmed having its versions, and ${event.needed} must confirm (hints held: ${event.held})`;
+  },
+  HintLost: (event, who) =>
+    `${who} has lost its hint of ${event.key} for ${event.owner}: the record is unreadable (hints held: ${event.held})`,
+  HintRefused: (event, who) =>
+    `${who} rejected a hint of ${event.key} for ${event.owner}: it holds ${event.held} of at most ${event.limit} hints`,
+  HintsRecovered: (event, who) => {
+    const owners = [...new Set(event.hints.map((hint) => hint.owner))].join(', ');
+    return `${who} found ${countText(event.hints.length, 'hint')} on its disk${owners === '' ? '' : ` for ${owners}`}`;
+  },
+};
