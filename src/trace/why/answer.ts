@@ -172,10 +172,7 @@ export type Allowance =
   | { readonly kind: 'setting'; readonly name: NamedSetting; readonly value: Settings[NamedSetting] };
 
 /** A load that was running, and that the request belongs to or waited behind. */
-export type Load = Pick<
-  LoadPlan,
-  'load' | 'perSecond' | 'clients' | 'keys' | 'prefix' | 'skew' | 'reads' | 'timeoutMs' | 'retries'
-> & { readonly at: LabTime };
+export type Load = LoadPlan & { readonly at: LabTime };
 
 export interface Answer {
   readonly key: string;

@@ -12,7 +12,7 @@ import type { TraceLog } from '../log/trace-log';
 import { FactTracker } from '../projections/fact-tracker';
 import { isReplacement } from '../projections/versions';
 import type { Named } from '../story/statements/terms';
-import type { FactView, RequestView } from '../views/views';
+import type { FactView, RequestView, VersionNode } from '../views/views';
 import type { Clause, MissReason, NodeChange, Rejection, Reply } from './answer';
 
 const CHANGES: Partial<Record<LabEvent['kind'], NodeChange>> = {
@@ -42,7 +42,8 @@ const KEYLESS: ReadonlySet<LabEvent['kind']> = new Set(['HintsRecovered', 'BitFl
 export interface Inquiry {
   readonly key: string;
   readonly request: RequestId | undefined;
-  /** The versions whose history is wanted, and the requests that wrote them. */
+  /** The versions whose history is wanted, their ids, and the requests that wrote them. */
+  readonly followed: readonly VersionNode[];
   readonly ids: ReadonlySet<string>;
   readonly writes: ReadonlySet<RequestId>;
   readonly name: (version: SiblingSummary) => Named;

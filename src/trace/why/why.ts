@@ -48,7 +48,8 @@ export function whyRequest(trace: TraceLog, id: RequestId, until = trace.length)
   const name = namerOf(later, key);
   const result = op === 'get' && response?.outcome === 'ok' ? response : undefined;
 
-  const { evidence, gap } = gather(trace, moment, followed, start, {
+  const { evidence, gap } = gather(trace, moment, start, {
+    followed,
     key,
     request: id,
     name,
@@ -61,7 +62,7 @@ export function whyRequest(trace: TraceLog, id: RequestId, until = trace.length)
   const home = request?.preference.length ? request.preference : homeReplicasOf(moment, key);
   if (via !== undefined && response?.node !== via && !evidence.replies.has(via))
     evidence.replies.set(via, { is: 'silent' });
-  noteStanding(evidence, { key, home, peer: request?.coordinator ?? via, at, followed, name });
+  noteStanding(evidence, home, at, request?.coordinator ?? via);
 
   const [holder, ...others] = (missed && fateOfVersion(moment, key, missed.id)?.holders) ?? [];
   if (missed && holder && others.length === 0) evidence.note(holder, { kind: 'only-copy', version: name(missed), at });
@@ -95,7 +96,7 @@ export function whyRequest(trace: TraceLog, id: RequestId, until = trace.length)
     at,
     request: summary,
     values,
-    writes: writesOf(later, evidence, followed, missed === undefined),
+    writes: writesOf(later, evidence, missed === undefined),
     loads,
     rows,
     gap,
@@ -115,21 +116,7 @@ const isOverloaded = (reply: Row['reply']): boolean => reply.is === 'rejected' &
 
 function loadsDuring(view: ClusterView, since: LabTime): readonly Load[] {
   const running = [...view.loads.all.values()].filter(({ endedAt = since }) => endedAt >= since);
-  return running.map(({ plan, startedAt: at }) => {
-    const { load, perSecond, clients, keys, prefix, skew, reads, timeoutMs, retries } = plan;
-    return {
-      load,
-      perSecond,
-      clients,
-      keys,
-      prefix,
-      skew,
-      reads,
-      at,
-      ...(timeoutMs && { timeoutMs }),
-      ...(retries && { retries }),
-    };
-  });
+  return running.map(({ plan, startedAt }) => ({ ...plan, at: startedAt }));
 }
 
 /** Returns the versions that a request wrote, missed or met, and for a read the key's last lost write. */
@@ -178,12 +165,12 @@ export function whyKey(trace: TraceLog, key: string, until = trace.length, hasLa
   const recent = [...known.versions.values()].slice(-RECENT_WRITES).reverse();
   const followed = withRivals(view, key, [...lastLostWrite(view, key), ...siblings.toReversed(), ...recent]);
   const name = namerOf(view, key, hasLabels);
-  const { evidence, gap } = gather(trace, view, followed, until, { key, request: undefined, name, context: undefined });
+  const { evidence, gap } = gather(trace, view, until, { followed, key, request: undefined, name, context: undefined });
   evidence.readUntil(until);
 
   const at = trace.eventAt(until - 1)?.at ?? trace.beginsAt;
   const home = homeReplicasOf(view, key);
-  noteStanding(evidence, { key, home, peer: undefined, at, followed, name });
+  noteStanding(evidence, home, at);
   evidence.noteRecoveries();
 
   const rows = rowsOf(evidence, home, undefined, (node) => {
@@ -196,7 +183,7 @@ export function whyKey(trace: TraceLog, key: string, until = trace.length, hasLa
     at,
     request: undefined,
     values,
-    writes: writesOf(view, evidence, followed, false),
+    writes: writesOf(view, evidence, false),
     loads: [],
     rows,
     gap,
@@ -235,10 +222,10 @@ function findRequest(trace: TraceLog, id: RequestId) {
 function gather(
   trace: TraceLog,
   view: FactView,
-  followed: readonly VersionNode[],
   latest: number,
   inquiry: Omit<Inquiry, 'ids' | 'writes'>,
 ): { readonly evidence: Evidence; readonly gap: Answer['gap'] } {
+  const { followed } = inquiry;
   const writes = new Set(followed.flatMap(({ request }) => request ?? []));
   const unseen = new Set(writes);
   const minted = followed.map(({ mintedAt }) => trace.indexAfter(mintedAt));
@@ -286,13 +273,8 @@ function withRivals(view: FactView, key: string, versions: readonly VersionNode[
 }
 
 /** With `showsOverwrites`, a write that replaced another without a context says so even under last-write-wins. */
-function writesOf(
-  view: FactView,
-  evidence: Evidence,
-  followed: readonly VersionNode[],
-  showsOverwrites: boolean,
-): readonly Write[] {
-  const { key, name } = evidence.inquiry;
+function writesOf(view: FactView, evidence: Evidence, showsOverwrites: boolean): readonly Write[] {
+  const { key, followed, name } = evidence.inquiry;
   const { conflicts, consistency } = view.cluster.settings ?? {};
   const fates = followed.map(({ id }) => fateOfVersion(view, key, id));
   const isOutranked = ({ mintedAt, writtenMs = 0 }: VersionNode) =>
@@ -338,18 +320,12 @@ function writesOf(
   });
 }
 
-interface Standing {
-  readonly key: string;
-  readonly home: readonly NodeId[];
-  /** The request's coordinator. */
-  readonly peer: NodeId | undefined;
-  readonly at: LabTime;
-  readonly followed: readonly VersionNode[];
-  readonly name: Namer;
-}
-
-/** Notes the faults of the nodes that did not respond, the changes of the ring, and the writes that a replica missed. */
-function noteStanding(evidence: Evidence, { key, home, peer, at, followed, name }: Standing): void {
+/**
+ * Notes the faults of the nodes that did not respond, the changes of the ring, and the writes that a replica missed.
+ * `peer` is the request's coordinator.
+ */
+function noteStanding(evidence: Evidence, home: readonly NodeId[], at: LabTime, peer?: NodeId): void {
+  const { key, followed, name } = evidence.inquiry;
   const { view, replies, clauses, deliveries } = evidence;
   const { hints, nodes: holders } = keyStateOf(view, key);
   const isWriting = followed.some(({ request }) => request !== undefined && request === evidence.inquiry.request);
