@@ -4,6 +4,7 @@ import { assertUnreachable } from '../../base/assert';
 import type { LabTime, NodeId } from '../../base/ids';
 import { countOf } from '../../base/text/count-of';
 import type { MerkleComparison } from '../../cluster/wire/inspection';
+import { momentText } from '../text/units';
 import type { MerkleRoundView } from '../views/views';
 
 type Pair = readonly [NodeId, NodeId];
@@ -92,7 +93,7 @@ export function merkleHeadlineText(headline: MerkleHeadline): string {
         silent: `${peer} did not respond to ${node}`,
         'other-ring': `${both} had different ring versions`,
       };
-      return `Past round at ${(Math.floor(startedAt / 1000) / 1000).toFixed(3)} s: ${outcomes[outcome]}`;
+      return `Past round at ${momentText(startedAt)}: ${outcomes[outcome]}`;
     }
     default:
       return assertUnreachable(headline);

@@ -28,7 +28,7 @@ export const requestsProjection: Projection<RequestsState> = {
     if (started !== undefined) setBounded(state.recent, started.request, started, MAX_REQUESTS);
     if (event.kind === 'WriteOverruled') markLastWriteWinsLosers(state, event, isOverwrite(whole.versions, event));
 
-    const request = requestIdOf(event);
+    const request = 'request' in event ? event.request : undefined;
     const view = request === undefined ? undefined : state.recent.get(request);
     if (view === undefined || isFromAbandonedCoordinator(view, event)) return;
 
@@ -139,28 +139,6 @@ const initialRequest = (request: RequestId, op: RequestView['op'], key: string, 
   overruledBy: undefined,
   missed: undefined,
 });
-
-function requestIdOf(event: LabEvent): RequestId | undefined {
-  switch (event.kind) {
-    case 'VersionMinted':
-    case 'RequestForwarded':
-    case 'CoordinatorSilent':
-    case 'CoordinationStarted':
-    case 'StorePhaseStarted':
-    case 'NodeSkipped':
-    case 'RequestRefused':
-    case 'ReplicaAnswered':
-    case 'ReplicaTimedOut':
-    case 'ReplicaRefused':
-    case 'ReadRefused':
-    case 'RequestOutdated':
-    case 'RequestAnswered':
-    case 'RequestClosed':
-      return event.request;
-    default:
-      return undefined;
-  }
-}
 
 /** True for a replica result seen by a former coordinator, which may keep working after another has taken over. */
 const isFromAbandonedCoordinator = ({ coordinator, via }: RequestView, { kind, node }: LabEvent): boolean =>

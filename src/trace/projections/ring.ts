@@ -2,6 +2,7 @@
 
 import { dcField } from '../../base/dc-field';
 import type { NodeId } from '../../base/ids';
+import { leavingNodeOf } from '../../protocol/ring/configuration';
 import type { EventOf, LabEvent, NodeSettings, RingChange } from '../events/event';
 import type { AddedHost, ClusterView, RingView } from '../views/views';
 import type { Mutable, Projection } from './projection';
@@ -145,8 +146,6 @@ function applyRingAdopted(state: RingState, event: EventOf<'RingAdopted'>, isCp:
   state.leaving = state.leaving.filter((node) => !removed.has(node));
   for (const pending of [change, ...queue]) markLeaving(state, pending && leavingNodeOf(pending));
 }
-
-const leavingNodeOf = (change: RingChange): NodeId | undefined => (change.kind === 'add' ? undefined : change.node);
 
 function markLeaving(state: RingState, node: NodeId | undefined): void {
   if (node !== undefined && !state.leaving.includes(node) && !nodesRemovedBy(state.changes).has(node))

@@ -2,9 +2,9 @@
 // examined, in batches, so the cost does not grow with the length of the run.
 import { firstAttemptOf } from '../../base/attempts';
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
-import { sharedRing } from '../../protocol/ring/shared-ring';
 import type { LabEvent } from '../events/event';
 import { isGone } from '../facts/faults';
+import { homeReplicasOf } from '../facts/home-replicas';
 import { isLoss, KeyFates, type WriteFate } from '../facts/write-fate';
 import { setBounded } from '../views/bounded';
 import type { FactView } from '../views/views';
@@ -118,8 +118,7 @@ function replicasDiffer(view: FactView, key: string): boolean {
   if (settings === undefined || holders === undefined) return false;
 
   // After a ring change, a former replica may still have a copy, and a new one may have none.
-  const ring = view.ring.changes.length === 0 ? undefined : sharedRing(settings, view.ring.changes);
-  const replicas = ring?.preference(ring.tokenOf(key), settings.n) ?? [...holders.keys()];
+  const replicas = view.ring.changes.length === 0 ? [...holders.keys()] : homeReplicasOf(view, key);
   const contents = replicas
     .filter((node) => !isGone(view, node))
     .flatMap((node) => holders.get(node)?.holds.toSorted().join() ?? []);
