@@ -227,7 +227,8 @@ export const CHECK_NAMES: readonly string[] = CHECKS.map(({ name }) => name);
 const applicableChecks = (run: Run): readonly CheckDefinition[] => CHECKS.filter(({ onlyIf }) => onlyIf?.(run) ?? true);
 
 /** Runs every check. Throws LabError `incomplete-trace`. REQUIRES: a run that ends healed has also become idle. */
-export const checkRun = (events: readonly LabEvent[]): readonly Verdict[] => allVerdicts(runFromTrace(events));
+export const checkRun = (events: readonly LabEvent[]): readonly Verdict[] =>
+  explainedVerdicts(runFromTrace(events)).map(({ verdict }) => verdict);
 
 /** A verdict, with the reasons from which its `because` is worded. */
 export interface ExplainedVerdict {
@@ -243,8 +244,6 @@ export interface Blame {
 
 export const explainedVerdicts = (run: Run): readonly ExplainedVerdict[] =>
   applicableChecks(run).map((definition) => explainedVerdict(definition, run));
-
-const allVerdicts = (run: Run): readonly Verdict[] => explainedVerdicts(run).map(({ verdict }) => verdict);
 
 /** Runs those of the named checks that apply, and leaves their exempt items out of the verdicts. */
 export const requiredVerdicts = (run: Run, names = CHECK_NAMES): readonly Verdict[] =>

@@ -2,7 +2,7 @@
 // could overwrite a sibling that nobody read. Must hold at all times.
 import type { RequestId } from '../../base/ids';
 import { counterOf, versionId } from '../../trace/events/causality';
-import type { Clock, Dot, ResponseEvent } from '../../trace/events/event';
+import type { Clock, ResponseEvent } from '../../trace/events/event';
 import type { Ancestry, CreatedVersion } from '../trace-model/ancestry';
 import { deletedByPurgedTombstoneTest } from '../trace-model/key-history';
 import type { Run } from '../trace-model/run';
@@ -38,9 +38,8 @@ function coveredButUnseenVersions(
   given: Clock,
 ): readonly CreatedVersion[] {
   const superseded = ancestry.ancestorsOfCoveredVersions(context);
-  const untraced = (siblings ?? []).flatMap(({ dot }) =>
-    hasCreationEvent(ancestry, dot) ? [] : [{ ...dot, timeMs: 0 }],
-  );
+  // A write that survived a crash in mid-commit has no creation event in the trace, so its ancestors are unknown.
+  const untraced = (siblings ?? []).flatMap(({ dot }) => (ancestry.find(dot) ? [] : [{ ...dot, timeMs: 0 }]));
   const shown = new Set((siblings ?? []).map(({ dot }) => versionId(dot)));
   return context.flatMap(({ actor, counter }) => {
     const known = Math.max(superseded.get(actor) ?? 0, counterOf(given, actor), counterOf(untraced, actor));
@@ -48,7 +47,3 @@ function coveredButUnseenVersions(
     return unknown.filter((version) => version.request !== request && !shown.has(versionId(version.dot)));
   });
 }
-
-// A write that survived a crash in mid-commit has no creation event in the trace, so its ancestors are unknown.
-const hasCreationEvent = (ancestry: Ancestry, { actor, counter }: Dot): boolean =>
-  ancestry.versionsBetween(actor, counter - 1, counter).length > 0;

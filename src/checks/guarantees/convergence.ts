@@ -2,8 +2,8 @@
 // vector clock.
 import { type LabTime, labTime, type NodeId } from '../../base/ids';
 import { MAX_TRACED_KEYS_AT_START } from '../../base/trace-limits';
-import { versionId } from '../../trace/events/causality';
-import { describeReplica, type KeyHistory } from '../trace-model/key-history';
+import type { SiblingSummary } from '../../trace/events/event';
+import { describeReplica, type KeyHistory, replicaFingerprint } from '../trace-model/key-history';
 import type { TrackedReplica } from '../trace-model/replica-tracker';
 import type { Run } from '../trace-model/run';
 import type { CheckResult, Subject, Violation } from '../trace-model/verdict';
@@ -48,28 +48,16 @@ function divergenceViolations(
   at: LabTime,
   isRegister: boolean,
 ): readonly Violation[] {
-  const { key } = history;
+  const { key, reaped } = history;
   // Replicas purge a tombstone at different times, so after a purge only live values are compared.
-  const contentOf =
-    history.reaped.length > 0 ? liveValuesFingerprint : isRegister ? versionsFingerprint : replicaFingerprint;
+  const isCompared = ({ value }: SiblingSummary) => value !== undefined || reaped.length === 0;
+  // Replicas of a `cp` register may disagree about overwritten writes, which is harmless, so their clocks are ignored.
+  const comparesClocks = !isRegister && reaped.length === 0;
+  const contentOf = ({ siblings = [], clock = [] }: Partial<TrackedReplica> = {}) =>
+    replicaFingerprint({ siblings: siblings.filter(isCompared), clock: comparesClocks ? clock : [] });
+
   const contents = new Set(homeReplicas.map((node) => contentOf(history.held(node))));
   if (contents.size <= 1) return [];
   const each = homeReplicas.map((node) => `${node} holds ${describeReplica(history.held(node))}`).join('; ');
   return [{ at, key, sentence: `the home replicas of ${key} differ: ${each}` }];
 }
-
-const sortedVersionLabels = (held: TrackedReplica | undefined): readonly string[] =>
-  (held?.siblings ?? []).map(({ dot, value }) => `${versionId(dot)} ${value?.digest ?? 'tombstone'}`).sort();
-
-const liveValuesFingerprint = (held: TrackedReplica | undefined): string =>
-  JSON.stringify(sortedVersionLabels(withoutTombstones(held)));
-
-const withoutTombstones = (held: TrackedReplica | undefined): TrackedReplica | undefined =>
-  held === undefined ? undefined : { ...held, siblings: held.siblings.filter(({ value }) => value !== undefined) };
-
-// Ignores the clock: replicas of a `cp` register may disagree about overwritten writes, which is harmless.
-const versionsFingerprint = (held: TrackedReplica | undefined): string => JSON.stringify(sortedVersionLabels(held));
-
-// Clock timestamps are ignored: they are used only for truncation.
-const replicaFingerprint = (held: TrackedReplica | undefined): string =>
-  JSON.stringify([sortedVersionLabels(held), (held?.clock ?? []).map((pair) => versionId(pair)).sort()]);

@@ -56,7 +56,7 @@ function checkEvent(state: CheckState, node: NodeId, event: LabEvent): readonly 
         checkReceivedHeartbeat(state, node, of, { incarnation, heartbeat }),
       );
     case 'MessageSent':
-      if (event.type === 'AnswerSuspicion' && state.views.isIsolated(node)) state.sentInDoubt.add(event.id);
+      if (event.type === 'AnswerSuspicion' && state.views.viewOf(node).isIsolated) state.sentInDoubt.add(event.id);
       return [];
     case 'MessageDelivered':
       state.handlingDoubt.delete(node);
@@ -91,7 +91,7 @@ function checkOwnHeartbeat(
 
 function checkReceivedHeartbeat({ views }: CheckState, node: NodeId, of: NodeId, heard: Heartbeat): readonly string[] {
   const raised = views.ownHeartbeat(of);
-  const before = views.lastHeartbeatSeen(node, of);
+  const before = views.viewOf(node).rows.get(of);
   const gossip = () => `gossip about ${of} (${heartbeatText(heard)})`;
   const problems: string[] = [];
   if (before !== undefined && !isNewerHeartbeat(heard, before))
@@ -106,7 +106,7 @@ function checkMarkedDown(
   node: NodeId,
   { of, confirmers }: EventOf<'NodeDeclaredDown'>,
 ): readonly string[] {
-  const suspicion = views.suspicion(node, of);
+  const suspicion = views.viewOf(node).suspicions.get(of);
   const distinct = new Set(confirmers);
   const needed = suspicion?.needed ?? 1;
   const says = `${node} declared ${of} down`;
@@ -116,7 +116,7 @@ function checkMarkedDown(
     ...[...distinct]
       .filter((by) => by === node || by === of || suspicion?.confirmedBy.has(by) !== true)
       .map((by) => `${says} and lists ${by} as a confirmer, but ${by} never confirmed`),
-    ...(views.isIsolated(node) ? [`${says} while it considered itself isolated`] : []),
+    ...(views.viewOf(node).isIsolated ? [`${says} while it considered itself isolated`] : []),
   ];
 }
 
@@ -135,7 +135,7 @@ function checkMarkedUp(
   node: NodeId,
   { of, incarnation, was }: EventOf<'NodeSeenUp'>,
 ): readonly string[] {
-  const verdict = views.markedDownIncarnation(node, of);
+  const verdict = views.viewOf(node).verdicts.get(of);
   if (was !== 'down' || verdict === undefined || incarnation > verdict) return [];
   return [
     `${node} sees ${of} up again with incarnation ${incarnation}, although it marked incarnation ${verdict} down`,

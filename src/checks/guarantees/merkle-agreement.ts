@@ -3,8 +3,8 @@
 
 import { getOrInsert, groupBy } from '../../base/collections';
 import type { LabTime, NodeId } from '../../base/ids';
-import { versionId } from '../../trace/events/causality';
 import type { EventOf, LabEvent, RingChange } from '../../trace/events/event';
+import { replicaFingerprint } from '../trace-model/key-history';
 import { ReplicaTracker, type TrackedReplica } from '../trace-model/replica-tracker';
 import { type AdoptedRing, newerRing, placementAfter } from '../trace-model/ring-history';
 import type { Run } from '../trace-model/run';
@@ -103,9 +103,7 @@ function checkRootComparison(
   node: NodeId,
   { peer, range, nodes: [root] }: Comparison,
 ): { readonly key?: string; readonly sentence: string } | undefined {
-  const key = keys.find(
-    (one) => replicaFingerprint(replicas.replicaOn(node, one)) !== replicaFingerprint(replicas.replicaOn(peer, one)),
-  );
+  const key = keys.find((one) => contentOf(replicas.replicaOn(node, one)) !== contentOf(replicas.replicaOn(peer, one)));
   const says = `${node} and ${peer} compared the roots of ${range}`;
   if (root?.mine !== root?.theirs) {
     return key === undefined
@@ -118,10 +116,5 @@ function checkRootComparison(
 /** Caches each replica's fingerprint, because the same replica is compared in many anti-entropy rounds. */
 const contents = new WeakMap<TrackedReplica, string>();
 
-function replicaFingerprint(held: TrackedReplica | undefined): string {
-  if (held === undefined) return '';
-  return getOrInsert(contents, held, () => {
-    const siblings = held.siblings.map(({ dot, value }) => `${versionId(dot)} ${value?.digest ?? 'tombstone'}`).sort();
-    return JSON.stringify([held.clock.map(versionId).sort(), siblings]);
-  });
-}
+const contentOf = (held: TrackedReplica | undefined): string =>
+  held === undefined ? '' : getOrInsert(contents, held, () => replicaFingerprint(held));

@@ -4,6 +4,7 @@
 import type { NodeId, RequestId } from '../../base/ids';
 import { counterOf, covers, versionId } from '../../trace/events/causality';
 import type { Clock, Dot, EventOf, LabEvent, Settings, SiblingSummary } from '../../trace/events/event';
+import { clockText } from '../../trace/text/shared-text';
 import { isLater } from '../trace-model/ancestry';
 import { ReplicaTracker } from '../trace-model/replica-tracker';
 import type { Run } from '../trace-model/run';
@@ -84,7 +85,7 @@ function checkSiblingsAfterPut(
   return [
     ...(sameClock(created, context)
       ? []
-      : [`was based on [${clockText(created)}], but its client sent [${clockText(context)}]`]),
+      : [`was based on ${clockText(created)}, but its client sent ${clockText(context)}`]),
     ...difference(expected, have).map((id) =>
       id === versionId(dot) ? 'was not stored by its coordinator' : `lost ${id}, which its context does not cover`,
     ),
@@ -120,8 +121,6 @@ const supersedesRegisterVersion = (context: Clock, dot: Dot): boolean =>
 
 const sameClock = (a: Clock, b: Clock): boolean =>
   a.length === b.length && a.every((pair) => counterOf(b, pair.actor) === pair.counter);
-
-const clockText = (clock: Clock): string => clock.map((pair) => versionId(pair)).join(' ');
 
 const difference = (a: ReadonlySet<string>, b: ReadonlySet<string>): readonly string[] =>
   [...a].filter((one) => !b.has(one));

@@ -99,8 +99,8 @@ function misses(
   if (settings.conflicts !== 'last-write-wins' || shown === undefined) return !covers(context, dot);
 
   // A context also covers a write that lost to an older one, and need not cover one that a newer one has overwritten.
-  const [returned, known] = [shown.dot, dot].map(({ actor, counter }) => {
-    const [version] = histories.get(key)?.ancestry.versionsBetween(actor, counter - 1, counter) ?? [];
+  const [returned, known] = [shown.dot, dot].map((each) => {
+    const version = histories.get(key)?.ancestry.find(each);
     return version && operationsById(operations).get(firstAttemptOf(version.request));
   });
   return covers(context, dot) ? precedes(returned, known) : !precedes(known, returned);

@@ -34,9 +34,11 @@ export class Ancestry {
     line.joined.push(mergedWithContext(line.joined.at(-1), version.context));
   }
 
-  has({ actor, counter }: Dot): boolean {
+  /** Returns undefined if the trace does not show the version's creation. */
+  find({ actor, counter }: Dot): CreatedVersion | undefined {
     const line = this.#byActor.get(actor);
-    return line !== undefined && line.counters[countUpTo(line.counters, counter) - 1] === counter;
+    const version = line?.versions[countUpTo(line.counters, counter) - 1];
+    return version?.dot.counter === counter ? version : undefined;
   }
 
   /** Returns an actor's versions with counters in (`after`, `upTo`]. */
@@ -69,10 +71,8 @@ export class Ancestry {
     }
   }
 
-  contextOf({ actor, counter }: Dot): Clock {
-    const line = this.#byActor.get(actor);
-    const at = line === undefined ? -1 : countUpTo(line.counters, counter) - 1;
-    return line?.counters[at] === counter ? (line.versions[at]?.context ?? []) : [];
+  contextOf(dot: Dot): Clock {
+    return this.find(dot)?.context ?? [];
   }
 }
 

@@ -71,7 +71,7 @@ export function keyHistories(events: readonly LabEvent[], settings: Settings): R
       for (const { key, owner, siblings = [] } of event.hints) {
         const before = replicas.hintSiblings(event.node, owner, key) ?? [];
         const history = getOrCreateHistory(histories, replicas, key);
-        for (const sibling of siblings.filter(({ dot }) => !history.ancestry.has(dot) && !older.has(key, dot)))
+        for (const sibling of siblings.filter(({ dot }) => !history.ancestry.find(dot) && !older.has(key, dot)))
           recordUntracedHintVersion(history, sibling, { before, after: siblings, at: event.at }, events);
       }
     }
@@ -188,7 +188,7 @@ function recordUntracedVersions(
   older: PreexistingVersions,
 ): void {
   for (const { dot } of stored.siblings) {
-    if (ancestry.has(dot) || older.has(stored.key, dot)) continue;
+    if (ancestry.find(dot) || older.has(stored.key, dot)) continue;
     const beside = events.flatMap((event) => (storesVersion(event, stored.key, dot) ? event.siblings : []));
     const context = stored.clock.map((pair) => {
       const ofActor = beside.filter((one) => one.dot.actor === pair.actor);
@@ -258,6 +258,12 @@ export const deletedByPurgedTombstoneTest = (
   history: KeyHistory | undefined,
 ): ((dot: Dot) => boolean) =>
   history === undefined || history.reaped.length === 0 ? () => false : versionCoverageTest(settings, history);
+
+/** Equal for replicas with the same versions and clock. A clock's timestamps serve only truncation, and are ignored. */
+export function replicaFingerprint({ siblings, clock }: Omit<TrackedReplica, 'since'>): string {
+  const versions = siblings.map(({ dot, value }) => `${versionId(dot)} ${value?.digest ?? 'tombstone'}`);
+  return JSON.stringify([versions.sort(), clock.map(versionId).sort()]);
+}
 
 export function describeReplica(held: TrackedReplica | undefined): string {
   if (held === undefined) return 'nothing';

@@ -22,6 +22,7 @@ interface Suspicion {
 /** One node's in-memory membership view, which is lost on restart. */
 interface PeerView {
   isIsolated: boolean;
+  /** The latest heartbeat received of each peer. */
   readonly rows: Map<NodeId, Heartbeat>;
   readonly suspicions: Map<NodeId, Suspicion>;
   /** The incarnation at which each peer was marked down. */
@@ -37,23 +38,6 @@ export class MembershipViews {
   /** Returns the highest heartbeat that the node itself has issued. */
   ownHeartbeat(node: NodeId): Heartbeat | undefined {
     return this.#own.get(node);
-  }
-
-  isIsolated(node: NodeId): boolean {
-    return this.#views.get(node)?.isIsolated ?? false;
-  }
-
-  /** Returns the latest heartbeat that `node` has received from peer `of` since `node` started. */
-  lastHeartbeatSeen(node: NodeId, of: NodeId): Heartbeat | undefined {
-    return this.#views.get(node)?.rows.get(of);
-  }
-
-  suspicion(node: NodeId, of: NodeId): Suspicion | undefined {
-    return this.#views.get(node)?.suspicions.get(of);
-  }
-
-  markedDownIncarnation(node: NodeId, of: NodeId): number | undefined {
-    return this.#views.get(node)?.verdicts.get(of);
   }
 
   everMarkedDown(node: NodeId, of: NodeId, incarnation: number): boolean {
@@ -75,35 +59,35 @@ export class MembershipViews {
         break;
       case 'MembershipMerged':
         for (const [of, incarnation, heartbeat] of event.rose)
-          this.#viewOf(node).rows.set(of, { incarnation, heartbeat });
+          this.viewOf(node).rows.set(of, { incarnation, heartbeat });
         break;
 
       case 'NodeSuspected':
-        this.#viewOf(node).suspicions.set(event.of, { confirmedBy: new Set(), needed: 1 });
+        this.viewOf(node).suspicions.set(event.of, { confirmedBy: new Set(), needed: 1 });
         break;
       case 'SuspicionConfirmed': {
-        const suspicion = this.#viewOf(node).suspicions.get(event.of);
+        const suspicion = this.viewOf(node).suspicions.get(event.of);
         suspicion?.confirmedBy.add(event.by);
         if (suspicion !== undefined) suspicion.needed = event.needed;
         break;
       }
       case 'NodeDeclaredDown':
       case 'VerdictLearned':
-        this.#viewOf(node).suspicions.delete(event.of);
-        this.#viewOf(node).verdicts.set(event.of, event.incarnation);
+        this.viewOf(node).suspicions.delete(event.of);
+        this.viewOf(node).verdicts.set(event.of, event.incarnation);
         this.#everDown.add(`${node} ${event.of} ${event.incarnation}`);
         break;
       case 'NodeSeenUp':
-        this.#viewOf(node).suspicions.delete(event.of);
-        this.#viewOf(node).verdicts.delete(event.of);
+        this.viewOf(node).suspicions.delete(event.of);
+        this.viewOf(node).verdicts.delete(event.of);
         break;
 
       case 'RingAdopted':
-        this.#dropNonMembers(this.#viewOf(node), event);
+        this.#dropNonMembers(this.viewOf(node), event);
         break;
       case 'SelfDoubted':
       case 'SelfDoubtEnded':
-        this.#viewOf(node).isIsolated = event.kind === 'SelfDoubted';
+        this.viewOf(node).isIsolated = event.kind === 'SelfDoubted';
         break;
       default:
     }
@@ -123,7 +107,7 @@ export class MembershipViews {
       this.#own.set(node, { incarnation, heartbeat });
   }
 
-  #viewOf(node: NodeId): PeerView {
+  viewOf(node: NodeId): PeerView {
     return getOrInsert(this.#views, node, () => ({
       isIsolated: false,
       rows: new Map(),

@@ -3,22 +3,13 @@
 import { getOrInsert } from '../../base/collections';
 import type { LabTime, NodeId } from '../../base/ids';
 import { MAX_TRACED_KEYS_AT_START } from '../../base/trace-limits';
-import { covers } from '../../trace/events/causality';
-import type { Clock, Dot, LabEvent, Settings, SiblingSummary } from '../../trace/events/event';
-import { isLater } from './ancestry';
+import type { Clock, LabEvent, SiblingSummary } from '../../trace/events/event';
 
 export interface TrackedReplica {
   readonly clock: Clock;
   readonly siblings: readonly SiblingSummary[];
   readonly since: LabTime;
 }
-
-/** True if the replica's clock covers the version or, in `cp` mode, the replica holds a version at least as new. */
-export const hasSeenVersion = (
-  { clock, siblings }: Omit<TrackedReplica, 'since'>,
-  dot: Dot,
-  { consistency }: Settings,
-): boolean => (consistency === 'cp' ? siblings.some((sibling) => !isLater(dot, sibling.dot)) : covers(clock, dot));
 
 export interface TrackedHint {
   readonly siblings: readonly SiblingSummary[];

@@ -2,8 +2,9 @@
 // last-write-wins, any later write supersedes it (rules 10, 13, 18).
 import { covers, versionId } from '../../trace/events/causality';
 import type { Dot, LabEvent } from '../../trace/events/event';
+import { isLater } from './ancestry';
 import { versionKey } from './key-history';
-import { hasSeenVersion, type TrackedHint, type TrackedReplica } from './replica-tracker';
+import type { TrackedHint, TrackedReplica } from './replica-tracker';
 import type { Run } from './run';
 
 export class VersionCoverage {
@@ -25,9 +26,10 @@ export class VersionCoverage {
     }
   }
 
-  isCoveredByReplica(key: string, replica: Omit<TrackedReplica, 'since'>, dot: Dot): boolean {
-    if (this.#isLastWriteWins) return replica.siblings.some((one) => this.#isAtLeastAsNew(key, one.dot, dot));
-    return hasSeenVersion(replica, dot, this.#run.settings);
+  isCoveredByReplica(key: string, { siblings, clock }: Omit<TrackedReplica, 'since'>, dot: Dot): boolean {
+    if (this.#isLastWriteWins) return siblings.some((one) => this.#isAtLeastAsNew(key, one.dot, dot));
+    if (this.#run.settings.consistency === 'cp') return siblings.some((one) => !isLater(dot, one.dot));
+    return covers(clock, dot);
   }
 
   /** If the hint's clock is unknown, this uses its siblings and their write contexts. */
