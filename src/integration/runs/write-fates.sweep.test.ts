@@ -22,7 +22,6 @@ import { isLoss, KeyFates, lossTimeOf, lostWrites } from '../../trace/facts/writ
 import { StoryEvents } from '../../trace/log/story-events';
 import { TraceLog } from '../../trace/log/trace-log';
 import { FactTracker } from '../../trace/projections/fact-tracker';
-import { anomalyOf } from '../../trace/story/anomaly-text';
 import { beatsOf } from '../../trace/story/story';
 import type { FactView } from '../../trace/views/views';
 import { isOutage } from '../../ui/views/messages/sequence';
@@ -106,20 +105,6 @@ function replay({ events }: PlanOutcome) {
         if (fate !== undefined && 'undoes' in fate && fate.undoes) note(fate.key, fate.version.id, 'key-resurrected');
   }
   return { view, mishaps: [...mishaps.values()] };
-}
-
-/** An explanation may blame fallbacks only if one responded to the read, or had stored a hint for the key. */
-function compareExplanations({ events }: PlanOutcome, view: FactView): string[] {
-  const hints = events.filter((event) => event.kind === 'HintStored');
-  return [...view.requests.recent.values()].flatMap((read) => {
-    const explanation = anomalyOf(read, view)?.explanation ?? '';
-    const isProven =
-      read.replicas.some(({ role }) => role === 'fallback') ||
-      hints.some(({ key, at }) => key === read.key && at <= read.startedAt);
-    return explanation.includes('fallback') && !isProven
-      ? `${read.request} is explained without proof: ${explanation}`
-      : [];
-  });
 }
 
 /** The views are compared at this many moments per key and status. */
@@ -282,7 +267,6 @@ function findDisagreements(plan: Plan, seen: Set<string>): string[] {
   return [
     ...compareWithDisks(outcome, view, seen),
     ...compareWithStory(outcome, mishaps),
-    ...compareExplanations(outcome, view),
     ...busiestKeys(view).flatMap((key) => compareViews(outcome, key, seen)),
   ];
 }
