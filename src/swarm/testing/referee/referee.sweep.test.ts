@@ -27,7 +27,7 @@ it('finds no false statement in random runs', () => {
 
 // Each of these plans exposed a false statement. It is named after the seed that generated it then.
 it.each([
-  127, 137, 667, 796, 1024, 2022, 2036, 2140, 2327, 3176, 3362, 3424, 3458, 5806, 6376, 6610, 10315, 10325, 10477,
+  35, 127, 137, 667, 796, 1024, 2022, 2036, 2140, 2327, 3176, 3362, 3424, 3458, 5806, 6376, 6610, 10315, 10325, 10477,
   10592, 10696, 10802, 10856, 12327, 12510, 12931, 15235, 15407, 15564, 18260, 18788, 19504, 20440, 21195, 21560, 21668,
   21938, 24194, 28855, 30362, 33080, 31210, 34132, 36274, 37670, 37756, 38685, 41239, 42070, 42128, 44689, 55635, 56774,
   57206, 58352, 58384, 62270, 66425, 72187, 75513, 75995, 76646, 9500065, 9500124, 9500154, 9500189, 9500221, 9500349,
@@ -52,6 +52,16 @@ it('rejects “not read since the last fault” while a key has been', () => {
   const statement = { kind: 'key-unread', key: 'k1' } as const;
   expect(claimsAgainst(statement, end.with({ at: 3_500_000 }))).toEqual(['isUnread']);
   expect(claimsAgainst(statement, end)).toEqual([]); // a full disk has had room again since
+});
+
+it('rejects a period that does not count its stale reads', () => {
+  const claims = hearPlan(savedStoryPlan(20440)).utterances.flatMap(({ statement, moment }) => {
+    if (statement.kind !== 'traffic-period') return [];
+
+    const period = { ...statement.period, counts: { ...statement.period.counts, stale: 0 } };
+    return claimsAgainst({ ...statement, period }, moment);
+  });
+  expect(claims).toContain('stale');
 });
 
 it('finds a region that is falsely said to be behind, and minimises the plan', () => {

@@ -47,7 +47,9 @@ function isNewer({ created, operation }: Version, read: Moment): boolean {
   if (read.events('ClientFailedOver', 0).length > 0) return false;
 
   const returned = returnedBy(read.operation as Operation, read);
-  if (returned.some(isLate)) return false; // a write with an unknown outcome may take effect at any time
+  // A write with an unknown outcome may take effect at any time. A register can order it after a later write.
+  const isUndecided = (each: Version) => read.settings.consistency === 'cp' && each.operation.outcome === 'unknown';
+  if (returned.some((each) => isLate(each) || isUndecided(each))) return false;
   return (
     read.settings.conflicts !== 'last-write-wins' ||
     returned.every((each) => each.created.writtenMs < created.writtenMs)
