@@ -59,7 +59,7 @@ export function judgeRead(
     const writes = all
       .filter((write) => !siblings.some((sibling) => isSameWrite(versionOf(sibling), versionOf(write))))
       .filter((write) => !hasSeenOnlyTwin(write))
-      .filter((write) => !write.isTruncated || hasOnlyOlder(write));
+      .filter((write) => !(write.isTruncated || write.isSuperseded) || hasOnlyOlder(write));
     return newestMissedWrite(context, withoutOutdated(writes, response, view)) ?? undoneWrite(writes, response, view);
   };
 
@@ -80,10 +80,14 @@ export function noteAcknowledgedWrite(
 ): void {
   // A register write supersedes those that ended before it began, even one that was lost and that it could not read.
   if (cluster.settings?.consistency === 'cp') {
-    for (const versions of [known.acknowledged, known.returned]) {
-      const later = versions.get(key)?.filter((version) => version.at > receivedAt);
-      if (later !== undefined) versions.set(key, later);
-    }
+    const isLater = (version: AcknowledgedWrite) => version.at > receivedAt;
+    const later = known.acknowledged.get(key)?.filter(isLater);
+    if (later !== undefined) known.acknowledged.set(key, later);
+
+    const returned = known.returned
+      .get(key)
+      ?.map((version) => (isLater(version) || version.isSuperseded ? version : { ...version, isSuperseded: true }));
+    if (returned !== undefined) known.returned.set(key, returned);
   }
   if (dot === undefined) return;
 

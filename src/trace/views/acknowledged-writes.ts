@@ -15,6 +15,8 @@ export interface AcknowledgedWrite {
   readonly oneWayUs?: number | undefined;
   /** A truncated clock has dropped its actor, so a context that lacks it may still have seen it. */
   readonly isTruncated?: true;
+  /** A register has acknowledged a later write, so only a read of something older goes back behind it. */
+  readonly isSuperseded?: boolean;
 }
 
 /** For each key, every actor's last write whose response has arrived, and any later ones. The lists are immutable. */
