@@ -24,12 +24,12 @@ export function startOf(m: Moment): number {
 export const entryOf = (m: Moment) =>
   m.ownEvents('RequestStalled')[0]?.via ?? m.attempt?.received?.via ?? m.attempt?.via;
 
-/** Returns the fates of the request's messages between two nodes, or of those to `to`. */
-function lossesOf(m: Moment, to: NodeId, from?: NodeId) {
-  const sent = m.ownEvents('MessageSent');
+/** Returns the losses of the copies that the write sent to a node. */
+function lossesOf(m: Moment, to: NodeId) {
+  const sent = m.ownEvents('MessageSent').filter(({ type }) => type === 'ReplicatePut');
   return m
     .events('MessageLost', sent[0]?.at ?? m.at)
-    .filter((loss) => loss.to === to && (from ?? loss.from) === loss.from && sent.some(({ id }) => id === loss.id));
+    .filter((loss) => loss.to === to && sent.some(({ id }) => id === loss.id));
 }
 
 /** Returns the times at which the request's coordinator learned that the node had rejected it for this reason. */
