@@ -70,7 +70,7 @@ test('a flush moves the entries from the memtable into the file, and then nothin
 
   await page.getByRole('button', { name: 'Write until n1 flushes' }).click();
   await expect(page.locator('[data-table] [data-entry][data-travelled]')).toHaveText([/^bag/, /^mug/, /^tea/]);
-  await expect(page.locator('[data-place=immutable]')).toContainText('flushed, and its memory freed');
+  await expect(page.locator('[data-place=immutable]')).toContainText('emptied, to free its memory');
   const running = () =>
     page.locator('[data-view=storage]').evaluate((view) => view.getAnimations({ subtree: true }).length);
   await expect.poll(running).toBe(0);

@@ -118,7 +118,7 @@ function tagOf({ picture, headline, placed: { place } }: EngineCardProps): strin
   if (headline.kind === 'down' && place === 'log' && !headline.isEmpty) return 'survived the crash';
   if (headline.kind === 'replayed' && place === 'memtable') return 'refilled from the log';
   if (headline.kind === 'flushed' && place === headline.table) return 'new file, sorted by key';
-  if (place === 'immutable' && picture.immutable?.isFreed) return 'flushed, and its memory freed';
+  if (place === 'immutable' && picture.immutable?.isFreed) return 'emptied, to free its memory';
   if (typeof place !== 'number') return undefined;
 
   if (headline.kind === 'compacting' && picture.compacting.includes(place)) return 'compacting';
