@@ -25,6 +25,7 @@ test('the Merkle view compares partitioned replicas, then plays the round that r
   await expect(view(page)).toContainText('n1 is down');
   await page.getByLabel('Pair').selectOption('n1,n3');
   await expect(root(page)).toHaveAccessibleName(new RegExp(`n1 has ${staleRoot}, n3 has`));
+  await expect(view(page).locator('[data-key="item:1"]')).toContainText(/n1 older clock.*n3 newer clock/);
 
   await inPage(page, (lab) => lab.speed(1));
   await page.getByRole('button', { name: 'Reconnect and watch the repair' }).click();

@@ -2,7 +2,7 @@
 
 import type { CSSProperties } from 'react';
 import type { NodeId } from '../../../base/ids';
-import type { MerkleComparison, ReplicaSummary } from '../../../lab/inspection/queries';
+import type { MerkleComparison } from '../../../lab/inspection/queries';
 import { LAG_TEXTS, lagText } from '../../../trace/facts/replicas';
 import { shortKey, shortValueText } from '../../../trace/text/short-value';
 import { Button } from '../../components/button';
@@ -15,13 +15,13 @@ import { NodeBox } from '../picture/node-box';
 import { moving } from '../picture/picture-motion';
 import { type Sibling, SiblingChips } from '../picture/sibling-chips';
 import { heldBy } from './key-repair';
-import { describeKeyDifference, shortHashes, staleReplica } from './merkle-text';
+import { type Clocked, describeKeyDifference, shortHashes, staleReplica } from './merkle-text';
 import { Sign } from './merkle-tree';
 import type { ShownMerkle } from './use-merkle';
 
 export const BUCKET_HEIGHT = { plain: 116, detailed: 156 } as const;
 
-interface BucketPanelProps extends Pick<ShownMerkle, 'comparison' | 'transfer'> {
+interface BucketPanelProps extends Pick<ShownMerkle, 'comparison' | 'transfer' | 'progress'> {
   readonly pair: readonly [NodeId, NodeId];
   readonly bucket: number;
   readonly hasDetails: boolean;
@@ -30,17 +30,16 @@ interface BucketPanelProps extends Pick<ShownMerkle, 'comparison' | 'transfer'> 
   readonly style: CSSProperties;
 }
 
-export function BucketPanel({ comparison, transfer, pair, bucket, hasDetails, width, style }: BucketPanelProps) {
+export function BucketPanel(props: BucketPanelProps) {
+  const { comparison, transfer, progress, pair, bucket, hasDetails, width, style } = props;
   const selectedKey = useUiStore((ui) => ui.selectedKey);
   const keys = comparison?.listed.find((each) => each.bucket === bucket)?.keys ?? [];
   const differing = keys.filter(({ differs }) => differs);
   const row = differing.find(({ key }) => key === (transfer?.repair.key ?? selectedKey)) ?? differing[0];
   const key = transfer?.repair.key ?? row?.key;
 
-  const holder = useViewSelector(
-    ({ view }) => transfer && view.versions.get(key ?? '')?.holders.get(transfer.repair.to),
-  );
-  const isRepaired = transfer !== undefined && (holder?.since ?? 0) > transfer.round.startedAt;
+  const holders = useViewSelector(({ view }) => transfer && view.versions.get(key ?? '')?.holders);
+  const isRepaired = transfer !== undefined && progress !== 'unsent';
   const { view } = useViewSource().snapshot();
 
   const compared = comparison?.pair ?? pair;
@@ -54,7 +53,12 @@ export function BucketPanel({ comparison, transfer, pair, bucket, hasDetails, wi
     : 'a disk is unreadable';
   const lag = key && stale && lagText(view, key, stale);
   const isStale = (node: NodeId) => node === stale && !isRepaired && lag === LAG_TEXTS.stale;
-  const verdict = transfer === undefined ? difference : `${stale} ${isRepaired ? 'is repaired' : lag}`;
+  const verdicts = {
+    unsent: `${stale} ${lag}`,
+    travelling: `${transfer?.repair.from} sends its version to ${stale}`,
+    stored: `${stale} is repaired`,
+  };
+  const verdict = transfer === undefined ? difference : verdicts[progress];
   const total = comparison?.counts?.keys[bucket] ?? keys.length;
   const count = comparison?.counts?.differing[bucket] ?? differing.length;
   const hashes = row && row.key === key ? shortHashes(row.hashes) : undefined;
@@ -63,14 +67,21 @@ export function BucketPanel({ comparison, transfer, pair, bucket, hasDetails, wi
     .map((each) => (hasDetails ? `${each.key} (hash ${shortHashes(each.hashes)[0]})` : each.key));
   const sameText = `${same.join(', ')}${total > count + same.length ? ` and ${total - count - same.length} more` : ''}`;
 
+  // The clocks show which replica is behind. With details, they have a line of their own.
+  const clockedOf = (node: NodeId) => (holders === undefined ? recordOf(node) : holders.get(node));
+  const older = staleReplica(pair, [clockedOf(pair[0]), clockedOf(pair[1])]);
+  const noteOf = (node: NodeId): string => {
+    if (node === stale && isRepaired) return formerText(transfer?.repair.before);
+
+    const clock = hasDetails || width <= 500 ? '' : clockOf(clockedOf(node));
+    if (clock === '') return 'replica';
+    return older === undefined ? clock : `${node === older ? 'older' : 'newer'} ${clock}`;
+  };
+
   const middle = width > 500 ? 90 : 40;
   const cardWidth = (width - middle - 20) / 2;
   const card = (node: NodeId, name: string) => (
-    <NodeBox
-      node={node}
-      note={node === stale && isRepaired ? formerText(transfer?.repair.before) : 'replica'}
-      className="flex-1 pb-1.5"
-    >
+    <NodeBox node={node} note={noteOf(node)} className="flex-1 pb-1.5">
       <div
         className="relative flex rounded-md"
         {...(node === stale && isRepaired
@@ -95,7 +106,7 @@ export function BucketPanel({ comparison, transfer, pair, bucket, hasDetails, wi
     </NodeBox>
   );
 
-  const isSettled = isRepaired || key === undefined;
+  const isSettled = (isRepaired && progress === 'stored') || key === undefined;
   return (
     <section
       data-part="keys"
@@ -161,8 +172,7 @@ const valuesText = (siblings: readonly Sibling[] = []): string => {
 
 const formerText = (before: readonly Sibling[] | undefined): string => `had ${valuesText(before)}`;
 
-const clockOf = (record: ReplicaSummary | undefined): string =>
-  record ? `clock [${vectorClockText(record.clock)}]` : '';
+const clockOf = (record: Clocked): string => (record ? `clock [${vectorClockText(record.clock)}]` : '');
 
 /** Lists the differing keys that the replicas reported, if the picture does not already show the only one. */
 export function DifferingKeys({ comparison: { pair, listed, counts } }: { readonly comparison: MerkleComparison }) {

@@ -33,7 +33,7 @@ const LEGEND_HEIGHT = 22;
 
 export function MerklePicture({ shown, scene, opened, cost, omitted, room, onOpen }: MerklePictureProps) {
   const isBusy = useViewSelector(({ view }) => isLoaded(view));
-  const { round, comparison, transfer } = shown;
+  const { round, comparison, transfer, progress } = shown;
   const focus = opened ?? bucketToShow(shown, scene);
   const hasDetails = !omitted.includes('hash');
 
@@ -61,7 +61,7 @@ export function MerklePicture({ shown, scene, opened, cost, omitted, room, onOpe
       <Picture fitted={fitted} isStill={isBusy}>
         {hasKeys && isFound && focus !== undefined && (
           <BucketPanel
-            {...{ comparison, hasDetails }}
+            {...{ comparison, progress, hasDetails }}
             transfer={opened === undefined ? transfer : undefined}
             pair={scene.pair}
             bucket={focus}

@@ -35,15 +35,19 @@ export function whyRoundCannotRun(
   return isCut ? `The link between ${a} and ${b} is cut, so they cannot run anti-entropy.` : undefined;
 }
 
-export function roundDetail({ node, peer, range, outcome, repairedHere, repairedThere }: MerkleRoundView): string {
-  const where = `the range stored on ${rangeReplicasText(range)}`;
-  if (outcome === 'running') return `Anti-entropy, a regular background check, is comparing ${where}.`;
+export function roundDetail(round: MerkleRoundView): string {
+  const where = `the range stored on ${rangeReplicasText(round.range)}`;
+  if (round.outcome === 'running') return `Anti-entropy, a regular background check, is comparing ${where}.`;
+  return `That round exchanged these hashes for ${where}. ${repairsText(round)}`.trim();
+}
+
+export function repairsText({ node, peer, repairedHere, repairedThere }: MerkleRoundView): string {
   const repairs = [
     [node, repairedHere],
     [peer, repairedThere],
   ] as const;
   const repaired = repairs.flatMap(([name, count]) => (count === 0 ? [] : `${countText(count, 'key')} on ${name}`));
-  return `That round exchanged these hashes for ${where}.${repaired.length === 0 ? '' : ` The round repaired ${repaired.join(' and ')}.`}`;
+  return repaired.length === 0 ? '' : `The round repaired ${repaired.join(' and ')}.`;
 }
 
 const OUTCOMES: Readonly<Record<Exclude<MerkleRoundView['outcome'], 'exchanged'>, string>> = {
@@ -99,9 +103,11 @@ export function describeTreeNode(scene: TreeScene, id: number): string {
   return hashes[0] === '' ? `${name}: empty on both replicas` : `${name}: both have ${a}; ${caption}`;
 }
 
-type Records = readonly [ReplicaSummary | undefined, ReplicaSummary | undefined];
+/** A replica of a key, or undefined for a node that has none. */
+export type Clocked = Pick<ReplicaSummary, 'clock'> | undefined;
+type Records = readonly [Clocked, Clocked];
 
-const descendsFrom = (one: ReplicaSummary | undefined, other: ReplicaSummary | undefined): boolean =>
+const descendsFrom = (one: Clocked, other: Clocked): boolean =>
   (other?.clock ?? []).every(({ actor, counter }) =>
     one?.clock.some((own) => own.actor === actor && own.counter >= counter),
   );

@@ -13,11 +13,12 @@ import { describeTreeNode, shortHashes } from './merkle-text';
 
 /** The signs are paths, because the bundled fonts lack ≠. */
 const EQUALS = 'M-4 -2h8M-4 2h8';
+const QUESTION = 'M-2.6 -2.6a2.6 2.6 0 1 1 3.8 2.3Q0 .4 0 1.8M0 4.9v.1';
 const LOOKS: Readonly<Record<NodeState, { colour: string; soft: string; sign: string; part: string }>> = {
   differs: { colour: 'var(--warn)', soft: 'var(--warn-soft)', sign: `${EQUALS}M2.5 -5.5l-5 11`, part: 'differing' },
   matches: { colour: 'var(--ok)', soft: 'var(--ok-soft)', sign: EQUALS, part: 'skipped' },
   unvisited: { colour: 'var(--ink-2)', soft: 'var(--panel)', sign: EQUALS, part: '' },
-  pending: { colour: 'var(--accent)', soft: 'var(--panel)', sign: 'M-4 0h8m-3 -3l3 3l-3 3', part: '' },
+  pending: { colour: 'var(--accent)', soft: 'var(--panel)', sign: QUESTION, part: '' },
 };
 
 const FADE = 'duration-500 motion-safe:transition-[opacity,background-color,border-color,fill,stroke,scale]';

@@ -22,7 +22,7 @@ import { ADDED_KEYS, addKeys, makeReplicasDiffer, nextStep, replayRound, watchRe
 import { type MerkleChoice, MerkleControls, NOW } from './merkle-controls';
 import { MerklePicture } from './merkle-picture';
 import { differsAt, inNameOrder, isSparse } from './merkle-scene';
-import { otherPairsText, rangeReplicasText, roundDetail, whyRoundCannotRun } from './merkle-text';
+import { otherPairsText, rangeReplicasText, repairsText, roundDetail, whyRoundCannotRun } from './merkle-text';
 import { type ShownMerkle, useMerkle } from './use-merkle';
 
 const MAKE_DIFFERENCE = 'Make two replicas differ';
@@ -175,8 +175,9 @@ function useTaskRunner(): readonly [isBusy: boolean, run: (task: () => Promise<v
   return [isBusy, run];
 }
 
-/** Without `hasDetails`, gives only what keeps the replicas from being compared. */
-function useDetailText({ round, survey, comparison, scene, problem }: ShownMerkle, hasDetails: boolean): string {
+/** Without `hasDetails`, gives only a repair that is on display, and what keeps the replicas from being compared. */
+function useDetailText(shown: ShownMerkle, hasDetails: boolean): string {
+  const { round, survey, comparison, scene, transfer, problem } = shown;
   const { config } = useLab();
   const hasControls = useShows('view-controls'); // the advice refers to the picker for the replica pair
   const obstacle = useViewSelector(({ view }) => scene && whyRoundCannotRun(view, scene.pair));
@@ -185,6 +186,7 @@ function useDetailText({ round, survey, comparison, scene, problem }: ShownMerkl
 
   return [
     hasDetails && `The range stored on ${rangeReplicasText(comparison.range)}.`,
+    transfer && repairsText(transfer.round),
     obstacle,
     !config.antiEntropy && 'Anti-entropy is off in this cluster, so this is what a comparison would find.',
     hasDetails && hasControls && otherPairsText(survey, comparison),

@@ -11,6 +11,7 @@ import { useInspection } from '../../context/use-inspection';
 import { latestRepair, runningRound } from '../../selectors/subject';
 import { useUiStore } from '../../state/ui-store';
 import { useCaptionBeat, useChoice } from '../common/use-subject';
+import { MOVE_MS, useSteps } from '../picture/picture-motion';
 import { findKeyRepair, type KeyRepair } from './key-repair';
 import { type MerkleChoice, NOW } from './merkle-controls';
 import { differsAt, sceneOfComparison, sceneOfRound, type TreeScene } from './merkle-scene';
@@ -27,6 +28,8 @@ export interface ShownMerkle {
   readonly subject: Difference | undefined;
   /** The value that `round` moves or, if the replicas have just been repaired, that the last round moved. */
   readonly transfer: { readonly round: MerkleRoundView; readonly repair: KeyRepair } | undefined;
+  /** How far that value has got. It is `travelling` for as long as the picture takes to move it. */
+  readonly progress: 'unsent' | 'travelling' | 'stored';
   readonly pending: boolean;
   readonly problem: string | undefined;
 }
@@ -112,10 +115,25 @@ export function useMerkle(choice: MerkleChoice): ShownMerkle {
   }, [round, outline, trees, repaired]);
   const hasMoved = round !== undefined || scene?.repaired !== undefined;
   const transfer = hasMoved && moving && repair ? { round: moving, repair } : undefined;
-  const shown = { round, survey, comparison, scene, outline, subject, transfer, pending, problem };
+  const progress = useProgress(moving, repair);
+  const shown = { round, survey, comparison, scene, outline, subject, transfer, progress, pending, problem };
 
-  // When a round ends, its tree stays until the replicas have been read again.
+  // When a round ends, its tree stays until its value has arrived and the replicas have been read again.
   const [kept, keep] = useState(shown);
-  if (scene !== undefined && scene !== kept.scene) keep(shown);
+  const isArriving = progress === 'travelling' && round === undefined && kept.round?.round === moving?.round;
+  const isNew = scene !== kept.scene || progress !== kept.progress;
+  if (scene !== undefined && isNew && !isArriving) keep(shown);
+  if (isArriving) return { ...kept, progress, pending };
   return scene === undefined && pending ? { ...kept, pending } : shown;
+}
+
+function useProgress(round: MerkleRoundView | undefined, repair: KeyRepair | undefined): ShownMerkle['progress'] {
+  const isStored = useViewSelector(({ view }) => {
+    const holder = repair && view.versions.get(repair.key)?.holders.get(repair.to);
+    return round !== undefined && holder !== undefined && holder.since > round.startedAt;
+  });
+  const step = useSteps(`${round?.round} ${repair?.key} ${isStored}`, Number(isStored), MOVE_MS);
+
+  if (!isStored) return 'unsent';
+  return step === 0 ? 'travelling' : 'stored';
 }

@@ -4,7 +4,7 @@ import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 're
 import { frameClock } from '../../browser/frame-clock';
 import type { Point } from '../ring/geometry/ring-geometry';
 
-const MOVE_MS = 700;
+export const MOVE_MS = 700;
 /** The delay between two boxes that move in turn. */
 const TURN_MS = 360;
 /** A box that moves less than this stays near enough to its lines. */
