@@ -91,16 +91,11 @@ export function whyRequest(trace: TraceLog, id: RequestId, until = trace.length)
   const loads = loadsDuring(moment, found.at).filter(
     ({ load, prefix }) => isBusy || load === loadOf(id) || key.startsWith(prefix),
   );
-  const answer = {
-    key,
-    at,
-    request: summary,
-    values,
-    writes: writesOf(later, evidence, missed === undefined),
-    loads,
-    rows,
-    gap,
-  };
+  // A write that was losing at its response is no loss if a client has read and replaced it since.
+  const writes = writesOf(later, evidence, missed === undefined).map((write) =>
+    write.request === id && ownFate !== undefined && !followsFate ? { ...write, fate: undefined } : write,
+  );
+  const answer = { key, at, request: summary, values, writes, loads, rows, gap };
 
   const write = missed?.request && evidence.requests.get(missed.request);
   const gaps = request && write && record?.missed ? quorumGaps(moment, request, write) : [];
