@@ -1,9 +1,11 @@
-// Takes the pictures of two guides by following their steps.
+// Takes the pictures of the guides by following their steps.
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright';
 import { create } from '../../src/lab/node-lab';
 import { captureRun } from '../../src/lab/runs/run-file';
 import { encodeRunLink } from '../../src/lab/runs/run-link';
+import { root } from '../install.mjs';
 
 const VIEWPORT = { width: 1366, height: 650 };
 
@@ -119,5 +121,57 @@ export async function screenshotFailedTest(browser: Browser, address: string, fo
   await page.locator('[data-stage=versions] [data-diagram]').waitFor();
   await page.waitForTimeout(SETTLE_MS);
   await page.screenshot({ path: join(folder, 'application-siblings.png') });
+  await page.close();
+}
+
+/** Follows docs/homework.md, as the teacher and then as a student. */
+export async function screenshotHomework(browser: Browser, address: string, folder: string): Promise<void> {
+  const page = await browser.newPage({ viewport: { width: 900, height: 900 }, reducedMotion: 'reduce' });
+  page.setDefaultTimeout(180_000);
+  const { press } = controlsOf(page);
+
+  await page.goto(`${address}#assign`);
+  await page.getByLabel('Title').fill('Week 3');
+  await press('Add a design task…');
+  await press(/^Fresh reads, and fast through a crash/);
+  await press('Try the designs');
+  const dialog = page.getByRole('dialog');
+  await dialog.getByText('possible designs passes').waitFor();
+  await dialog.getByRole('row').last().scrollIntoViewIfNeeded();
+  await dialog.screenshot({ path: join(folder, 'design-task.png') });
+
+  await press('Add the task');
+  await press('Create link and file');
+  await page.goto(await page.getByLabel('Link', { exact: true }).inputValue());
+  await page.getByLabel('Your name').fill('Ann');
+  await page.getByLabel('Student id').fill('1001');
+  await press('Start');
+  await page.getByRole('link', { name: 'Design:' }).click();
+  await page.getByLabel('R: read quorum').selectOption({ label: '1' });
+  await page.getByLabel('W: write quorum').selectOption({ label: '3' });
+  await press('Run this design');
+  await page.getByText('Not yet.').waitFor();
+  await page.getByRole('button', { name: 'Open this request in the lab' }).waitFor();
+  await page.waitForTimeout(SETTLE_MS);
+  await page.screenshot({ path: join(folder, 'design-result.png') });
+  await page.close();
+}
+
+/** Follows docs/fix-a-conflict.md with that page's own export, base and merge function. */
+export async function screenshotConflict(browser: Browser, address: string, folder: string): Promise<void> {
+  const guide = readFileSync(join(root, 'docs/fix-a-conflict.md'), 'utf8');
+  const [conflict = '', base = '', source = ''] = [...guide.matchAll(/^```js.*\n([^`]*)```/gm)].map(([, code]) => code);
+  const page = await browser.newPage({ viewport: { width: 1366, height: 720 }, reducedMotion: 'reduce' });
+  const field = (name: string) => page.getByRole('textbox', { name, exact: true });
+
+  await page.goto(`${address}#debug-conflict`);
+  await field('Local').fill(conflict);
+  await field('Base').fill(base.trim());
+  await page
+    .getByLabel('Open files')
+    .setInputFiles({ name: 'sync.mjs', mimeType: 'text/plain', buffer: Buffer.from(source) });
+  await page.getByRole('status', { name: 'Verdict' }).getByText('3 edits, 1 brought back').waitFor();
+  await page.waitForTimeout(SETTLE_MS);
+  await page.screenshot({ path: join(folder, 'fix-a-conflict.png') });
   await page.close();
 }

@@ -11,7 +11,7 @@ import type { Lab } from '../../src/lab/api/lab-api';
 import { DEFINE_NAME, withBrowser, withSite } from '../browsers/automation.mjs';
 import { dist, ensureBuild } from '../build.mjs';
 import { root } from '../install.mjs';
-import { screenshotDemonstration, screenshotFailedTest } from './guides';
+import { screenshotConflict, screenshotDemonstration, screenshotFailedTest, screenshotHomework } from './guides';
 
 /** Runs in the page: 120 keys, then a partition with a write to the cart on each side. */
 async function createSiblings(lab: Lab): Promise<void> {
@@ -128,6 +128,8 @@ const PARTS = new Map([
   ['experiment', screenshotExperiment],
   ['application', screenshotFailedTest],
   ['demonstration', screenshotDemonstration],
+  ['homework', screenshotHomework],
+  ['conflict', screenshotConflict],
   ['handoff', recordHandoff],
 ]);
 
