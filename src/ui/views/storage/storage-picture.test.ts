@@ -200,11 +200,14 @@ describe('the Storage view', () => {
     await lab.close();
   });
 
-  it('shows no size for a memtable of hidden records, and can number the tables from 1', async () => {
+  it('shows no size for a memtable with hidden records, and can number the tables from 1', async () => {
     const lab = await create({ nodes: 1, n: 1, r: 1, w: 1, memtableBytes: 512 });
     const inLesson = async () => withoutHiddenParts((await shown(lab, N1, '')).picture, ['metadata', 'numbers']);
     await lab.runFor(10);
     expect((await inLesson()).memtable).toMatchObject({ size: '', share: 0 });
+    await lab.put('cart', 'pen');
+    expect((await inLesson()).memtable?.size).toBe('');
+    expect((await inLesson()).memtable?.share).toBeGreaterThan(0);
     for (let i = 1; i <= 14; i++) await lab.put(`cart ${i}`, 'pens '.repeat(14));
     expect((await inLesson()).levels[0]?.tables.map(({ title }) => title)).toEqual(['SSTable 2', 'SSTable 1']);
     await lab.close();

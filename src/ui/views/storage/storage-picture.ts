@@ -176,13 +176,16 @@ export function withoutHiddenParts(picture: StoragePicture, hidden: readonly Dia
     ...(hidden.includes('numbers') && { title: `SSTable ${all.filter(({ table }) => table <= card.table).length}` }),
     span: axis.spanOf(card),
   });
+  // The figure counts hidden records, such as those that each restart writes, and so would not match the entries.
+  const hasFigure = !hidden.includes('metadata') || !hidden.includes('numbers');
+  const sizeOf = ({ size }: Card) => (hasFigure ? size : '');
   return {
     ...picture,
     read,
     keyAt: axis.keyAt,
     log: withoutMetadata(log),
     // The write that fills a memtable may exceed its limit.
-    memtable: memtable && withoutMetadata(memtable.share < 1 ? memtable : { ...memtable, size: 'full' }),
+    memtable: memtable && withoutMetadata({ ...memtable, size: memtable.share < 1 ? sizeOf(memtable) : 'full' }),
     immutable: immutable && withoutMetadata(immutable),
     levels: shown
       .map(({ level, tables }) => ({ level, tables: tables.map(placed) }))
