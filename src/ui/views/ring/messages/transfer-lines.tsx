@@ -1,6 +1,7 @@
 // Draws each finished range transfer as an arrow in the new owner's colour. Its width and label give the number of keys.
 import type { ClusterView, TransferView } from '../../../../trace/views/views';
 import { nodeColour } from '../../../format/node-colours';
+import { Arrow } from '../../picture/picture';
 import type { Network } from '../cards/use-network';
 import { type Box, centreOf, nearestOnEdge } from '../geometry/label-placement';
 import { linkSegment, type Segment } from '../geometry/message-paths';
@@ -13,11 +14,19 @@ interface TransferScene {
   readonly network: Network;
 }
 
-export type TransferArrow = Segment & Pick<TransferView, 'source' | 'gainer' | 'keys'>;
+interface Route extends Segment {
+  /** Set if the arrow bends: it leaves one card at the first point, and enters the other at the second. */
+  readonly ends?: readonly [Point, Point];
+}
+
+export type TransferArrow = Route & Pick<TransferView, 'source' | 'gainer' | 'keys'>;
 
 const MIN_ARROW_PX = 14;
+/** Between cards in a row, a shorter arrow would have no room for its label. */
+const MIN_ROW_ARROW_PX = 40;
 /** How far from two cards an arrow runs along them. */
-const BESIDE_PX = 17;
+const BESIDE_PX = 28;
+const GAP_PX = 3;
 
 export const transferArrows = ({ view, frame, network: { boxes } }: TransferScene): readonly TransferArrow[] =>
   [...view.transfers.values()].flatMap(({ source, gainer, keys }) => {
@@ -32,33 +41,42 @@ export function TransferLines(scene: TransferScene) {
   const arrows = transferArrows(scene);
   const total = arrows.reduce((sum, { keys }) => sum + keys, 0);
 
-  return arrows.map(({ source, gainer, keys, a, b }) => {
+  return arrows.map(({ source, gainer, keys, a, b, ends }) => {
+    const name = `${source}>${gainer}`;
+    const marks = { 'data-transfer': name, 'data-part': `from:${source}`, pointerEvents: 'none' };
+    const colour = nodeColour(indexOf(gainer));
+    if (ends !== undefined) {
+      const points = [ends[0], a, b, ends[1]];
+      return <Arrow key={name} {...{ ...marks, points, colour }} fill="none" strokeWidth="4" strokeLinejoin="round" />;
+    }
+
     const isPaired = arrows.some((other) => other.source === gainer && other.gainer === source);
     return (
       <path
-        key={`${source}>${gainer}`}
-        data-transfer={`${source}>${gainer}`}
-        data-part={`from:${source}`}
+        key={name}
+        {...marks}
         transform={`translate(${a.x} ${a.y}) rotate(${(Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI})`}
         d={arrowOutline(distance(a, b), (3 + (14 * keys) / total) * scale, isPaired)}
-        fill={nodeColour(indexOf(gainer))}
+        fill={colour}
         fillOpacity="0.75"
-        pointerEvents="none"
       />
     );
   });
 }
 
 /** Between cards that almost touch, the arrow runs along their side that faces `middle`, or cuts across their corner. */
-function arrowBetween(from: Box, to: Box, middle: Point): Segment {
+function arrowBetween(from: Box, to: Box, middle: Point): Route {
   const direct = linkSegment(from, to);
-  if (direct !== undefined && distance(direct.a, direct.b) >= MIN_ARROW_PX) return direct;
+  const isRow = Math.abs(centreOf(from).y - centreOf(to).y) < from.height / 2;
+  const least = isRow ? MIN_ROW_ARROW_PX : MIN_ARROW_PX;
+  if (direct !== undefined && distance(direct.a, direct.b) >= least) return direct;
 
   const { x, y } = interpolatePoint(centreOf(from), centreOf(to), 0.5);
-  if (Math.abs(from.y - to.y) < from.height / 2) {
+  if (isRow) {
     const edge =
       y > middle.y ? Math.min(from.y, to.y) - BESIDE_PX : Math.max(from.y + from.height, to.y + to.height) + BESIDE_PX;
-    return { a: { ...centreOf(from), y: edge }, b: { ...centreOf(to), y: edge } };
+    const endAt = (box: Box) => ({ ...centreOf(box), y: y > middle.y ? box.y - GAP_PX : box.y + box.height + GAP_PX });
+    return { a: { ...centreOf(from), y: edge }, b: { ...centreOf(to), y: edge }, ends: [endAt(from), endAt(to)] };
   }
 
   const corner = {
