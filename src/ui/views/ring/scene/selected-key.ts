@@ -42,6 +42,8 @@ interface KeyState {
 
 const MAX_FALLBACK_BADGES = 3;
 const MAX_OWNER_CHARACTERS = 8;
+/** A smaller ring has no room for badges inside it. */
+const MIN_RADIUS_FOR_BADGES_PX = 120;
 const PAINTS = { replica: 'var(--accent)', fallback: 'color-mix(in srgb, var(--accent) 40%, var(--stage))' };
 
 const NAME_LENGTHS = [24, 16, 10];
@@ -79,10 +81,11 @@ export function keyPlacement(frame: RingFrame, key: KeyState): KeyPlacement {
   const { start, stops } = walkPreferenceList(ring.tokens, ring.placeOf(token), order.slice(0, count));
   const fontPx = ringFontPx(frame);
   // The arrow is outside if cards or a second band fill the ring. Inside a large ring, it clears the ranges that move.
-  const gaps =
-    mode === 'beside' || mode === 'placement'
-      ? { arrowGap: -Math.min(mode === 'beside' ? 17 : 24, layout.inner / 4), badgeGap: 0.35 * fontPx }
-      : { arrowGap: 4.5, badgeGap: 11 };
+  const arrowGap = -Math.min(mode === 'beside' ? 17 : 24, layout.inner / 4);
+  const hasRoomInside = mode === 'placement' && layout.inner >= MIN_RADIUS_FOR_BADGES_PX;
+  // Outside the ring, a badge would push its token's name away.
+  const badgeGap = hasRoomInside && namesTokenOwners(ring) ? arrowGap - 10 : 0.35 * fontPx;
+  const gaps = mode === 'beside' || mode === 'placement' ? { arrowGap, badgeGap } : { arrowGap: 4.5, badgeGap: 11 };
   const taken = [...stage.clientSlots, ...(frame.fixed?.slots.values() ?? [stage.network])];
   const place = labelPlacer(diagramBounds(layout), taken, layout);
   const marked = stops.map((stop) => ({ ...stop, ...markOf(frame, key, stop) }));
