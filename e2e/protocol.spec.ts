@@ -287,7 +287,8 @@ test('the ring updates when nodes join and leave, and history shows the earlier 
   });
   await expect(toast(page)).toBeHidden();
   await expect(ringNode(page, 'n6')).toContainText('joining');
-  await expect(page.locator('[data-moves$=">n6"]')).not.toHaveCount(0);
+  await expect(page.locator('[data-joins=n6]')).toBeVisible();
+  await expect(page.locator('[data-sample]').first()).toContainText(/key \d+ is on the next.*n6.*3 replicas/);
   const midway = await inPage(page, (lab) => lab.now());
 
   await inPage(page, (lab) => lab.whenIdle());

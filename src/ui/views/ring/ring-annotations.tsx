@@ -18,6 +18,7 @@ import { RingToolbar } from './controls/ring-toolbar';
 import { TokenHandle } from './controls/token-handle';
 import { tokenLabel } from './geometry/key-walk';
 import { boxAround } from './geometry/label-placement';
+import { joinLabels } from './labels/join-labels';
 import { LabelLayer } from './labels/label-layer';
 import { type LabelContext, layOutLabels, rangesToLabel } from './labels/ring-labels';
 import { tokensToLabel } from './layout/ring-mode';
@@ -83,6 +84,7 @@ export function RingAnnotations({ frame, scene, view, network, theme, hovered, o
     keys: () => lab.trace.latest().versions.keys(),
     summaries: annotations.summaries,
     transfers: scene.transfers === 'arrows' ? transferArrows({ view, frame, network }) : [],
+    joinLabels: joinLabels(frame, scene, view),
     movable: useContext(MovableTokenContext)?.node,
   };
   const placed = useStableValue(layOutLabels(context));

@@ -15,6 +15,8 @@ import { isRingReplaced } from './scene/selected-key';
 
 const TokenMarks = prefetchedComponent(async () => (await import('./band/token-marks')).TokenMarks);
 const MovingRanges = prefetchedComponent(async () => (await import('./ring-overlays')).MovingRanges);
+const JoinRanges = prefetchedComponent(async () => (await import('./ring-overlays')).JoinRanges);
+const JoinWalk = prefetchedComponent(async () => (await import('./band/join-walk')).JoinWalk);
 const RingSuspicions = prefetchedComponent(async () => (await import('./ring-overlays')).RingSuspicions);
 const KeyDots = prefetchedComponent(async () => (await import('./band/key-dots')).KeyDots);
 const GroupPanels = prefetchedComponent(async () => (await import('./nodes/node-groups')).GroupPanels);
@@ -62,6 +64,7 @@ export function RingDrawing(props: RingDrawingProps) {
         threatened={new Set((meaning?.links ?? []).map((link) => link.id))}
         scale={frame.scale}
       />
+      {frame.join && <JoinWalk {...{ frame, scene, view }} />}
       {scene.transfers === 'arrows' && <TransferLines {...{ view, frame, network }} />}
       <RingSuspicions suspicions={network.suspicions} />
     </svg>
@@ -82,12 +85,12 @@ function HashRing({ frame, scene: { heat, dots, joined, selectedKey }, network, 
     <g className={isLarge ? undefined : 'cursor-zoom-in'}>
       {heat === undefined ? (
         // The band recedes behind the ranges that move.
-        <g opacity={isLarge && frame.moves.length > 0 && target === undefined ? 0.45 : undefined}>
+        <g opacity={isLarge && !frame.join && frame.moves.length > 0 && target === undefined ? 0.45 : undefined}>
           <RingBand
             {...{ layout, arcs, nodes }}
             faded={nodes.filter((node) => !isLive(node)).join(' ')}
-            highlighted={hidesOwners ? undefined : (hoveredNode ?? joined)}
-            indexOf={hidesOwners || !isLarge ? undefined : indexOf}
+            highlighted={hidesOwners ? undefined : (hoveredNode ?? (frame.join ? undefined : joined))}
+            indexOf={hidesOwners || !isLarge || frame.join ? undefined : indexOf}
           />
         </g>
       ) : (
@@ -99,7 +102,7 @@ function HashRing({ frame, scene: { heat, dots, joined, selectedKey }, network, 
           <HeatSummary {...{ frame, network, view, heat, marked }} />
         </>
       )}
-      <MovingRanges frame={frame} view={view} />
+      {frame.join ? <JoinRanges frame={frame} /> : <MovingRanges frame={frame} view={view} />}
       <TokenMarks frame={frame} marked={hidesOwners || heat !== undefined ? undefined : hoveredNode} />
       <KeyDots indexOf={indexOf} dots={dots} hovered={target?.kind === 'key' ? target.key : undefined} />
       {selectedKey?.marks !== undefined && (

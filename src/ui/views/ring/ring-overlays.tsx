@@ -4,6 +4,8 @@ import { Arrow } from '../picture/picture';
 import type { LayerProps } from './cards/use-network';
 import type { Stroke } from './controls/ring-stroke';
 import { bandPath } from './geometry/band-path';
+import { pointAtAngle } from './geometry/ring-geometry';
+import { JOIN_COLOUR } from './scene/join';
 import type { SuspicionLine } from './scene/suspicion-lines';
 
 /** The line that the user is dragging, above the cards. */
@@ -26,6 +28,9 @@ export function GestureStroke({ stroke, loop }: { readonly stroke: Stroke; reado
 
 const MIN_THICKNESS = 7;
 const GAP = 2;
+const BULGE_PX = 3;
+const TICK_PX = 12;
+const MAX_BOLD_TICKS = 32;
 
 /** Draws the ranges that a ring change moves, in the new owner's colour. They are dashed until streaming completes. */
 export function MovingRanges({ frame: { layout, moves, indexOf }, view }: Pick<LayerProps, 'frame' | 'view'>) {
@@ -49,6 +54,28 @@ export function MovingRanges({ frame: { layout, moves, indexOf }, view }: Pick<L
           </path>
         );
       })}
+    </g>
+  );
+}
+
+/** Paints the ranges of which a joining node becomes a replica over the band, and a tick at each of its tokens. */
+export function JoinRanges({ frame: { layout, join } }: Pick<LayerProps, 'frame'>) {
+  if (join === undefined || join.ranges.length === 0) return null;
+
+  const { centre, inner, outer } = layout;
+  const ticks = join.tokens
+    .map((angle) => [inner - TICK_PX, outer + BULGE_PX].map((radius) => pointAtAngle(centre, radius, angle)))
+    .map((ends) => `M${ends.map(({ x, y }) => `${x} ${y}`).join('L')}`);
+
+  return (
+    <g pointerEvents="none">
+      <path
+        data-joins={join.node}
+        transform={`translate(${centre.x} ${centre.y})`}
+        d={join.ranges.map((range) => bandPath(inner - BULGE_PX, outer + BULGE_PX, range)).join('')}
+        fill={`color-mix(in srgb, ${JOIN_COLOUR} 50%, var(--stage))`}
+      />
+      <path d={ticks.join('')} stroke={JOIN_COLOUR} strokeWidth={join.tokens.length > MAX_BOLD_TICKS ? 1 : 4} />
     </g>
   );
 }

@@ -11,16 +11,16 @@ interface KeyDotsProps extends Pick<RingFrame, 'indexOf'> {
 export function KeyDots({ dots, hovered, indexOf }: KeyDotsProps) {
   const colourOf = (owner: KeyDot['owner']) => (owner === undefined ? 'var(--ink-2)' : nodeColour(indexOf(owner)));
 
-  return dots.map(({ key, at, siblings, owner, gainer }) => (
+  return dots.map(({ key, at, siblings, owner, gainer, isSample }) => (
     <circle
       key={key}
       data-key={key}
       data-owner={owner}
       cx={at.x}
       cy={at.y}
-      r={gainer ? 6 : hovered === key ? 4 : siblings || owner ? 3 : 2}
-      fill={siblings ? 'var(--warn)' : colourOf(gainer ?? owner)}
-      stroke={gainer && 'var(--stage)'}
+      r={gainer || isSample ? 6.5 : hovered === key ? 4 : siblings || owner ? 3 : 2}
+      fill={siblings ? 'var(--warn)' : isSample ? 'var(--ink)' : colourOf(gainer ?? owner)}
+      stroke={gainer || isSample ? 'var(--stage)' : undefined}
       strokeWidth="1.5"
       style={{ cursor: 'pointer' }}
     >

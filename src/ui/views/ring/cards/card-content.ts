@@ -11,6 +11,7 @@ import { type Box, boxAround, centreOf } from '../geometry/label-placement';
 import { type CardSize, cardHeight } from '../layout/card-sizes';
 import type { NetworkLayout } from '../layout/network-layout';
 import { hasNodeColours } from '../layout/ring-mode';
+import { JOIN_COLOUR } from '../scene/join';
 import { type KeyLoad, keyLoadOf } from '../scene/key-load';
 import { type NodeStatus, nodeStatus } from '../scene/node-status';
 import { CHIP_CHARACTERS } from '../scene/value-chips';
@@ -18,6 +19,7 @@ import { arrangeNotes, type CardNote, cardNotes, loadNote, type NoteContext, rol
 import { CARD_PADDING_EM, CHIP_FRAME_EM, NAME_EM, smallTextEm, textEm } from './card-text';
 import { type CardValue, cardValues, versionsHeld } from './card-values';
 import { lostValues, valuesGoneSince } from './former-values';
+import { joinRows } from './join-values';
 
 export interface LabelledValue extends CardValue {
   /** Follows the value, such as "stale" or "hint for n3". */
@@ -68,6 +70,8 @@ export type NodeContent = TileContent | CardContent;
 export interface CardContext extends NoteContext {
   /** The view at the start of a lesson step that shows which values it replaced. */
   readonly before: ClusterView | undefined;
+  /** Whether a join has its own layout, whose cards have room for sample keys. */
+  readonly hasColumn?: boolean;
 }
 
 /** In em. */
@@ -101,6 +105,9 @@ export function nodeContents(context: CardContext, layout: NetworkLayout) {
 
     const status = nodeStatus(node, view, frame.sides, hidden.includes('gossip'));
     const look = lookOf(context, node, status, slot);
+    // The hub has its full height from the start, so that its links stay in place while it fills.
+    if (layout.card !== undefined && layout.hub?.node === node)
+      return { ...cardOf(context, look, status, { ...layout.card, lines: layout.hub.lines }, []), box: slot };
     if (layout.card !== undefined && layout.withCards.has(node))
       return cardOf(context, look, status, layout.card, values.get(node) ?? []);
 
@@ -125,6 +132,9 @@ function lookOf(context: CardContext, node: NodeId, status: NodeStatus, box: Box
     label === undefined &&
     !scene.parts.has(node) &&
     roleOf(node, config, scene) === undefined;
+  const acting = frame.join?.node ?? [...scene.active][0];
+  const hasColour = hasNodeColours(frame.mode) && !hidden.includes('owners') && frame.join === undefined;
+  const ownColour = hasColour ? nodeColour(frame.indexOf(node)) : undefined;
 
   return {
     ...marks,
@@ -132,8 +142,8 @@ function lookOf(context: CardContext, node: NodeId, status: NodeStatus, box: Box
     box,
     isMember: frame.nodes.includes(node),
     isChanging: role !== 'member',
-    colour: hasNodeColours(frame.mode) && !hidden.includes('owners') ? nodeColour(frame.indexOf(node)) : undefined,
-    isActing: frame.isPreview ? roleOf(node, config, scene) !== undefined : [...scene.active][0] === node,
+    colour: node === frame.join?.node ? JOIN_COLOUR : ownColour,
+    isActing: frame.isPreview ? roleOf(node, config, scene) !== undefined : acting === node,
     emphasis: scene.active.has(node) ? 'active' : isBystander ? 'bystander' : undefined,
   };
 }
@@ -149,9 +159,10 @@ function cardOf(
   const { node } = look;
   const hasLoad = scene.highlights.includes('load') && scene.dots.length > 0 && frame.ring.nodes.includes(node);
   const load = hasLoad ? keyLoadOf(scene.dots, node, frame.ring.nodes.length) : undefined;
-  const rows = values
-    .slice(0, lines - (hasLoad ? 1 : 0))
-    .map((row) => row.map((value) => labelled(context, node, value, row.length, slotWidth / fontPx, fontPx)));
+  const rows = [
+    ...(context.hasColumn ? joinRows(context.view, scene.samples, node) : []),
+    ...values.map((row) => row.map((value) => labelled(context, node, value, row.length, slotWidth / fontPx, fontPx))),
+  ].slice(0, lines - (hasLoad ? 1 : 0));
 
   const chips = rows.flat();
   const count = (is: (value: LabelledValue) => boolean) =>

@@ -72,7 +72,8 @@ export function cardNotes(
   const { slotOf, tokens } = frame.ring;
   const remainder = slotOf === undefined ? -1 : tokens.findIndex((slot) => slot.node === node);
   const utilisation = utilisationOf(view, node);
-  const handedOff = scene.beat?.kind === 'key-handed-off' ? view.ring.moves?.handedOffBy.get(node) : undefined;
+  const isHandingOff = scene.beat?.kind === 'key-handed-off' && (frame.join === undefined || values.isEmpty);
+  const handedOff = isHandingOff ? view.ring.moves?.handedOffBy.get(node) : undefined;
   const isInOwnPanel = frame.mode !== 'tokens' && frame.groups.some(({ name }) => name === shown.dc);
 
   const notes: readonly (CardNote | false | undefined)[] = [
@@ -81,6 +82,7 @@ export function cardNotes(
       shorter: [label],
       tone: shown.state === 'live' ? 'strong' : 'bad',
     },
+    isPlain && frame.join?.node === node && { text: 'joined', tone: 'strong' },
     utilisation && { text: utilisation.label, tone: LOAD_TONES[utilisation.level] },
     status && { text: status, tone: status === 'conflict' ? 'bad' : 'strong' },
     hint,
@@ -111,7 +113,7 @@ export function cardNotes(
     (isPlain || label === 'joining') &&
       (values.isEmpty || ringSizeIn(frame.mode) === 'large') && {
         text: keyCountText(shown),
-        tone: 'plain',
+        tone: frame.join ? 'strong' : 'plain',
         isOptional: !values.isEmpty,
       },
   ];

@@ -9,6 +9,7 @@ import { type Box, boxAround, centreOf } from '../geometry/label-placement';
 import { createMessagePaths, type Gap, type MessagePaths } from '../geometry/message-paths';
 import { inDifferentGroups } from '../geometry/node-groups';
 import { evenAngles, type Point, pointAtAngle } from '../geometry/ring-geometry';
+import { layoutJoin, linkEndsFacing } from '../layout/join-layout';
 import { layoutNetwork, type NetworkLayout, type Panel } from '../layout/network-layout';
 import { REQUEST_BAND } from '../scene/heat';
 import { linksToShow, type ShownLink } from '../scene/link-lines';
@@ -27,6 +28,8 @@ export interface Network {
   readonly paths: MessagePaths;
   readonly panels: readonly Panel[];
   readonly links: readonly ShownLink[];
+  /** Set if only this node's links are drawn. */
+  readonly hub: NodeId | undefined;
   readonly suspicions: readonly SuspicionLine[];
   /** The font size of values, and the length to which they are shortened. */
   readonly fontPx: number;
@@ -58,16 +61,22 @@ export function useNetwork(
   const before = useViewAtStepStart(scene.highlights.includes('copies'));
 
   const featured = useStableValue(featuredNodes(frame, scene, view, selected));
-  const layout = useMemo(() => layoutOf(frame, featured), [frame, featured]);
-  const { nodes, characters } = nodeContents({ view, config, frame, scene, hidden, before }, layout);
+  const hasCuts = view.links.cut.size > 0;
+  const layout = useMemo(() => layoutOf(frame, featured, hasCuts), [frame, featured, hasCuts]);
+  const hub = layout.hub?.node;
+  const { nodes, characters } = nodeContents(
+    { view, config, frame, scene, hidden, before, hasColumn: hub !== undefined },
+    layout,
+  );
 
   const drawn = useStableValue(nodes.map(({ node, box }) => [node, box] as const));
   const gaps = useStableValue(frame.sides.length === 0 ? [] : gapsBetween(layout));
   const geometry = useMemo(() => {
     const boxes = new Map([...heatDots(frame), ...drawn]);
     const points = new Map([...boxes].map(([node, box]) => [node, centreOf(box)]));
-    return { boxes, points, paths: createMessagePaths(boxes, gaps, frame.fixed?.panels) };
-  }, [frame, drawn, gaps]);
+    const ends = hub === undefined ? boxes : linkEndsFacing(hub, boxes);
+    return { boxes, points, paths: createMessagePaths(ends, gaps, frame.fixed?.panels) };
+  }, [frame, drawn, gaps, hub]);
 
   const { sides, datacenters } = frame;
   const links = linksToShow(geometry.paths, view, {
@@ -77,7 +86,7 @@ export function useNetwork(
     hasRegions: frame.mode === 'regions',
     sides: gaps.length === 0 ? [] : sides,
     reserved: layout.panels.map(({ heading }) => heading),
-  });
+  }).filter(({ from, to }) => hub === undefined || from === hub || to === hub);
   // Suspicion across a partition or between regions is expected, so it is drawn only for the focused node.
   const suspicions = (hasBeliefs ? suspicionLines(geometry.boxes, view, focus) : []).filter(
     ({ believer, subject }) =>
@@ -85,7 +94,7 @@ export function useNetwork(
   );
 
   const fontPx = layout.card?.fontPx ?? frame.stage.fontPx;
-  return { ...geometry, nodes, panels: layout.panels, links, suspicions, fontPx, characters };
+  return { ...geometry, nodes, panels: layout.panels, links, hub, suspicions, fontPx, characters };
 }
 
 function useViewAtStepStart(isNeeded: boolean): ClusterView | undefined {
@@ -115,9 +124,13 @@ function featuredNodes(frame: RingFrame, scene: RingScene, view: ClusterView, se
   ].flatMap((node) => (node !== undefined && frame.hosts.includes(node) ? node : []));
 }
 
-function layoutOf(frame: RingFrame, featured: readonly NodeId[]): NetworkLayout {
-  const { mode, fixed, stage, hosts, isCompact } = frame;
+function layoutOf(frame: RingFrame, featured: readonly NodeId[], hasCuts: boolean): NetworkLayout {
+  const { mode, fixed, stage, hosts, isCompact, join } = frame;
   if (fixed !== undefined) return fixed;
+
+  // The column would hide a cut between two members.
+  const column = join && !hasCuts ? layoutJoin(hosts, join.node, stage.network, stage) : undefined;
+  if (column !== undefined) return column;
 
   // A removed node belongs to no side, and stands with the last.
   const strays = hosts.filter((node) => !frame.groups.some(({ nodes }) => nodes.includes(node)));

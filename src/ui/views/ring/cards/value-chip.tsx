@@ -16,7 +16,7 @@ export function ValueChip({ chip, isStruck, className = '', style, children, ...
       {...rest}
       title={chip.short.text}
       style={{ ...versionVariables(chip.colour), ...style }}
-      className={`flex h-[1.75em] min-w-0 items-center justify-between gap-[0.35em] rounded-[0.42em] border-[0.09em] border-current bg-(--version-soft) px-[0.45em] font-semibold text-(--version) ${className}`}
+      className={`flex h-[1.75em] min-w-0 items-center justify-between gap-[0.35em] rounded-[0.42em] border-[0.09em] border-current bg-(--version-soft) px-[0.45em] font-semibold text-(--version) ${chip.isAccented ? 'border-[0.14em] text-accent!' : ''} ${className}`}
     >
       <span className={`truncate ${isStruck ? 'line-through' : ''}`}>
         <MarkedText short={chip.short} />

@@ -69,7 +69,12 @@ function pictureOf({ size, config, key, ring: wanted, isPreview, setting = 'labo
 
   const placed = layOutLabels({
     ...{ frame, setting, arrows, hidden: [], transfers: [], movable: undefined, keys: () => [key] },
-    scene: { selectedKey, joined: undefined, quorums: setting === 'lesson' ? [{ op: 'write', nodes: home }] : [] },
+    scene: {
+      selectedKey,
+      joined: undefined,
+
+      quorums: setting === 'lesson' ? [{ op: 'write', nodes: home }] : [],
+    },
     summaries: sides.map(() => ({ key, read: 'maybe', write: 'no', values: [] })),
     network: {
       panels,

@@ -13,7 +13,6 @@ import {
   type Box,
   boxAround,
   boxesAlong,
-  centredAt,
   diagramBounds,
   labelPlacer,
 } from '../geometry/label-placement';
@@ -41,6 +40,7 @@ export interface LabelContext extends KeyLabelContext {
   readonly summaries: readonly SideSummary[];
   readonly arrows: readonly RequestArrow[];
   readonly transfers: readonly TransferArrow[];
+  readonly joinLabels?: readonly Label[];
   /** The node whose token has a handle. */
   readonly movable: string | undefined;
 }
@@ -53,6 +53,8 @@ export interface RingLabels {
 }
 
 const CUT_MARK_PX = 22;
+/** The bottom left corner that the ring's button takes. */
+const SHRINK_BUTTON_PX = 42;
 const MAX_NAME_CHARACTERS = 12;
 
 export function layOutLabels(context: LabelContext): RingLabels {
@@ -74,7 +76,12 @@ export function layOutLabels(context: LabelContext): RingLabels {
 
   const onRing = frame.isCompact
     ? []
-    : [...keyLabels(context), ...tokenLabels(frame, scene.selectedKey?.skipped), ...rangeLabels(context)];
+    : [
+        ...keyLabels(context),
+        ...tokenLabels(frame, scene.selectedKey?.skipped),
+        ...rangeLabels(context),
+        ...(context.joinLabels ?? []),
+      ];
   const labels = placeLabels([...linkLabels(context), ...onRing, ...quorumLabels(context)], place);
   return { headings, labels, taken: [...occupied, ...labels.map(({ box }) => box)] };
 }
@@ -86,6 +93,7 @@ function occupiedBoxes({ frame, scene, network, transfers, movable }: LabelConte
 
   return [
     ...stage.corners,
+    ...(frame.join ? [boxAround({ x: 0, y: layout.height }, 2 * SHRINK_BUTTON_PX, 2 * SHRINK_BUTTON_PX)] : []),
     ...(frame.isPreview ? [] : stage.clientSlots),
     ...network.nodes.map(({ box }) => box),
     ...(scene.selectedKey?.marks?.badges.map(({ box }) => box) ?? []),
@@ -164,38 +172,15 @@ function tokenLabels(frame: RingFrame, skipped: readonly bigint[] = []): Label[]
 }
 
 export const rangesToLabel = ({ frame, scene, setting }: Pick<LabelContext, 'frame' | 'scene' | 'setting'>) =>
-  setting === 'laboratory' && hasNodeColours(frame.mode) ? changedRanges(frame, scene.joined) : [];
+  setting === 'laboratory' && hasNodeColours(frame.mode) && !frame.join ? changedRanges(frame, scene.joined) : [];
 
-/** The largest ranges that move name their owners. The middle of the ring says who gains them, if it is free. */
+/** The largest ranges that move name their owners. */
 function rangeLabels(context: LabelContext): Label[] {
-  const { frame, scene } = context;
+  const { frame } = context;
   const fontPx = ringFontPx(frame);
-  const ranges = rangesToLabel(context).map(
+  return rangesToLabel(context).map(
     ({ angle, text }): Label => ({ part: 'range', fontPx, forms: [[{ text }]], zones: alongBand(frame.layout, angle) }),
   );
-
-  const [owner = scene.joined, ...others] = new Set(frame.moves.map(({ to }) => to));
-  const isMiddleFree = frame.mode === 'placement' && scene.selectedKey === undefined;
-  if (ranges.length === 0 || owner === undefined || others.length > 0 || !isMiddleFree) return ranges;
-
-  const fill = nodeTextColour(frame.indexOf(owner));
-  const lines = [
-    { text: 'Hash ring', fill: 'var(--ink-2)', weight: 400 },
-    {
-      text: `${truncateMiddle(owner, MAX_NAME_CHARACTERS)} ${frame.moves.length > 0 ? 'takes over' : 'now owns'}`,
-      fill,
-    },
-    { text: 'the marked ranges', fill },
-    ...(frame.copies > 1 ? ['and becomes a replica', 'of those before them'] : ['and their keys']).map((text) => ({
-      text,
-      fill: 'var(--ink-2)',
-      weight: 400,
-    })),
-  ];
-  return [
-    { part: 'range', fontPx: 1.2 * fontPx, forms: [lines, lines.slice(1, 3)], zones: [centredAt(frame.layout.centre)] },
-    ...(frame.moves.length > 0 ? ranges : []),
-  ];
 }
 
 const quorumLabels = ({ frame, network, scene, hidden }: LabelContext): Label[] =>

@@ -26,6 +26,8 @@ export interface NetworkLayout {
   readonly panels: readonly Panel[];
   /** The direction in which the panels follow each other. */
   readonly axis: 'x' | 'y';
+  /** A node with a taller card than the others. Only its links are drawn. */
+  readonly hub?: { readonly node: NodeId; readonly lines: number };
 }
 
 export interface NetworkRequest extends CardStyle {

@@ -37,6 +37,8 @@ export interface StageRequest extends Size {
   readonly hasClients: boolean;
   /** Whether a key's walk is magnified, if a small ring has room for that. */
   readonly hasWalk?: boolean;
+  /** A join needs a wider network, for the keys that cross it. */
+  readonly hasJoin?: boolean;
   /** `heal` is only the buttons that take a fault back. */
   readonly toolbar: 'none' | 'heal' | 'full';
   /** Whether the top left corner names the selected key. */
@@ -59,6 +61,8 @@ const MIN_SIDE_RING_PX = 170;
 /** If the ring between the clients keeps this height, their text is as large as the cards'. */
 const ROOMY_SIDE_RING_PX = 220;
 const MIN_LARGE_RING_PX = 130;
+/** The most that a large ring takes of the stage's width. */
+const LARGE_RING_SHARE = { plain: 0.52, join: 0.43 };
 /** In a lower area, five cards would stand in rows, where a link passes behind the card between its ends. */
 const MIN_OVAL_PX = 160;
 /** The first screen's text above the magnified walk has four lines. */
@@ -137,7 +141,8 @@ function sideBySide(request: StageRequest, area: Box, fontPx: number, corners: r
   }
 
   if (request.ring === 'large') {
-    const square = { ...area, width: Math.min(area.height + 2 * labelsPx, 0.52 * area.width) };
+    const share = request.hasJoin ? LARGE_RING_SHARE.join : LARGE_RING_SHARE.plain;
+    const square = { ...area, width: Math.min(area.height + 2 * labelsPx, share * area.width) };
     const rest = restFrom(area.x + square.width + fontPx);
     return { clientFontPx, ...withClientAbove(request, rest, client), ring: layoutRing(request, square, labelsPx) };
   }

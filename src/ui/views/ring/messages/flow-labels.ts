@@ -58,8 +58,11 @@ function chipsLabel(pen: Pen, chips: readonly Chip[]): FlowLabel {
     draw({ x, y }, isMarked) {
       setFont(pen, 1);
       let left = x;
-      for (const [i, { short, colour }] of chips.entries()) {
-        const { ink, soft } = theme.versions[colour ?? -1] ?? { ink: theme.ink, soft: theme.bg };
+      for (const [i, { short, colour, isAccented }] of chips.entries()) {
+        const { ink, soft } = theme.versions[colour ?? -1] ?? {
+          ink: isAccented ? theme.accent : theme.ink,
+          soft: theme.bg,
+        };
         const box = { x: left, y, width: widths[i] ?? 0, height: SIZES.chip * fontPx };
         drawFrame(pen, box, 0.42 * fontPx, soft, isMarked ? theme.ink : ink, (isMarked ? 0.2 : 0.09) * fontPx);
         context.fillStyle = ink;

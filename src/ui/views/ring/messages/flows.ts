@@ -3,16 +3,15 @@ import type { NodeId } from '../../../../base/ids';
 import { isLoadRequest } from '../../../../base/load-request-ids';
 import type { MessageKind } from '../../../../trace/events/event';
 import type { Beat } from '../../../../trace/story/beat';
-import { shortKey } from '../../../../trace/text/short-value';
 import type { ClusterView, MessageView } from '../../../../trace/views/views';
 import { durationText } from '../../../format/numbers';
 import { truncateMiddle } from '../../../format/truncate';
 import { CUT_MARK, lossPosition } from '../../common/loss-position';
 import { messageTone } from '../../common/message-styles';
-import { CHIP_CHARACTERS, type Chip, neutralChip } from '../scene/value-chips';
+import { CHIP_CHARACTERS, type Chip } from '../scene/value-chips';
 import { messageLabel } from './message-labels';
 import type { MessageSprite } from './message-sprites';
-import type { MovingKey } from './moving-keys';
+import { batchChip, isHeldBy, keyChip, type MovingKey } from './moving-keys';
 import type { ReplicaWait } from './replica-waits';
 
 export interface Flow {
@@ -174,6 +173,25 @@ export function timerFlows(waits: readonly ReplicaWait[], at: number, timeoutMs:
   });
 }
 
+const batchBetween = (sprites: readonly MessageSprite[], from: NodeId, to: NodeId) =>
+  sprites.find(
+    ({ flight, phase }) => flight.type === 'SendRange' && flight.from === from && flight.to === to && phase !== 'lost',
+  );
+
+/** During a join the cards show the keys, so a link has a chip only while its batch travels. */
+export function joinFlows(keys: readonly MovingKey[], sprites: readonly MessageSprite[], view: ClusterView): Flow[] {
+  if (view.ring.change === undefined) return [];
+
+  return keys.flatMap((moving): Flow | readonly [] => {
+    const { key, from, to } = moving;
+    if (isHeldBy(view, key, to)) return { from, to, along: 1, name: '', chips: [], tone: 'ink2' };
+
+    const along = batchBetween(sprites, from, to)?.along;
+    if (along === undefined) return [];
+    return { from, to, along, name: 'copy', chips: [batchChip(view, moving)], isBare: true, tone: 'accent' };
+  });
+}
+
 /** Each key is requested from its old replica, travels with the batch on its link, and turns green once it is stored. */
 export function keyFlows(keys: readonly MovingKey[], sprites: readonly MessageSprite[], view: ClusterView): Flow[] {
   return keys.map(({ key, from, to, others }) => {
@@ -184,11 +202,8 @@ export function keyFlows(keys: readonly MovingKey[], sprites: readonly MessageSp
     const isStored = view.versions.get(key)?.holders.has(to) === true;
     if (request !== undefined && !isStored)
       return { from: to, to: from, along: request.along, name: 'request keys', chips: [], tone: 'ink2' };
-    const batch = sprites.find(
-      ({ flight, phase }) =>
-        flight.type === 'SendRange' && flight.from === from && flight.to === to && phase !== 'lost',
-    );
-    const chips = [neutralChip(shortKey(key, view.versions.keys(), 14).text)];
+    const batch = batchBetween(sprites, from, to);
+    const chips = [keyChip(view, key)];
     const along = isStored ? 1 : (batch?.along ?? 0);
     const [sending, sent] = others === 0 ? ['copy', '✓ copied'] : [`+${others} more`, `+${others} more ✓`];
     return { from, to, along, name: isStored ? sent : sending, chips, tone: isStored ? 'ok' : 'accent' };

@@ -16,7 +16,7 @@ import { linkSegment, type MessagePaths, pointOnPath, regionLinkOf } from '../ge
 import type { Point } from '../geometry/ring-geometry';
 import type { RingFrame } from '../scene/use-ring-frame';
 import { drawFlows } from './draw-flows';
-import { copyFlows, isTransfer, keyFlows, messageFlows, timerFlows } from './flows';
+import { copyFlows, isTransfer, joinFlows, keyFlows, messageFlows, timerFlows } from './flows';
 import { fadeOutDurationUs, type MessageSprite, nextInFlightTime, spritesAt, stillSprites } from './message-sprites';
 import { movingKeys } from './moving-keys';
 import { replicaWaits } from './replica-waits';
@@ -76,7 +76,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
     ({ hasTimedOut }) => !hasTimedOut || beat?.tone !== 'success',
   );
   const keys =
-    hasLabels && scene.transfers === 'keys' && !hidesUserText
+    hasLabels && scene.transfers === 'keys' && !hidesUserText && frame.join === undefined
       ? movingKeys(view, config, beat?.key ?? followed.key)
       : [];
 
@@ -106,6 +106,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
     const flows = [
       ...timerFlows(running, at, config.replicaTimeoutMs, steps),
       ...keyFlows(keys, sprites, view),
+      ...joinFlows(hasLabels ? scene.samples : [], sprites, view),
       ...labelled,
       ...copies,
     ];
@@ -134,7 +135,8 @@ export function MessageCanvas(props: MessageCanvasProps) {
           if (stepStart !== undefined && sprite.phase === 'arrived') continue; // a trail would never fade
           const isMuted = MESSAGE_STYLES[type].muted || (hasLabels && isTransfer(type));
           // The sample keys stand for all messages of a ring change.
-          if (isMuted !== muted || isLabelled(id) || (keys.length > 0 && isTransfer(type))) continue;
+          const hasStandIn = keys.length + scene.samples.length > 0 && isTransfer(type);
+          if (isMuted !== muted || isLabelled(id) || hasStandIn) continue;
 
           // A pulse would compete with the messages that the story is about.
           const isPulse = type === 'Gossip' && sprite.phase !== 'lost' && id !== selected && flows.length === 0;
@@ -169,12 +171,14 @@ export function MessageCanvas(props: MessageCanvasProps) {
 /** Whether a message belongs to what the picture shows. Messages between a heat map's dots would cover the map. */
 function isWanted(
   { id, type, from, to, request }: MessageView,
-  { frame, network }: MessageCanvasProps,
+  { frame, network, scene }: MessageCanvasProps,
   hidden: readonly DiagramPart[],
   watched: ReturnType<typeof useStoryStore.getState>['watched'],
 ): boolean {
   const hasCard = (node: string) => network.nodes.some((card) => card.node === node);
   if (frame.mode === 'heat' && !(hasCard(from) && hasCard(to))) return false;
+  if (network.hub !== undefined && from !== network.hub && to !== network.hub) return false;
+  if ((network.hub !== undefined || scene.samples.length > 0) && BACKGROUND.test(type)) return false;
 
   if (watched === undefined) return !hidden.includes('gossip') || !BACKGROUND.test(type);
   return request === watched.mark.request || watched.beats.some(({ messages }) => messages.includes(id));

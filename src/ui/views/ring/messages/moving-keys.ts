@@ -2,18 +2,38 @@
 import type { NodeId } from '../../../../base/ids';
 import { ringOf } from '../../../../lab/settings/ring-queries';
 import type { RingChange, Settings } from '../../../../trace/events/event';
+import { shortKey } from '../../../../trace/text/short-value';
 import type { ClusterView } from '../../../../trace/views/views';
+import { type Chip, neutralChip } from '../scene/value-chips';
 
 export interface MovingKey {
   readonly key: string;
   readonly from: NodeId;
   readonly to: NodeId;
+  /** The key's preference lists before and after the change. */
+  readonly had: readonly NodeId[];
+  readonly has: readonly NodeId[];
   /** The other keys that `from` gives up to `to`. Zero if there are too many keys to count. */
   readonly others: number;
+  /** Set for the one key whose preference list the picture of a join shows. */
+  readonly isFollowed?: boolean;
 }
 
 const MAX_MOVING_KEYS = 5;
 const MAX_EXAMINED_KEYS = 200;
+const KEY_CHARACTERS = 10;
+
+export const isHeldBy = ({ versions }: Pick<ClusterView, 'versions'>, key: string, node: NodeId): boolean =>
+  (versions.get(key)?.holders.get(node)?.holds.length ?? 0) > 0;
+
+export const keyChip = (view: ClusterView, key: string): Chip =>
+  neutralChip(shortKey(key, view.versions.keys(), KEY_CHARACTERS).text);
+
+/** The chip for a key and the others that move with it. */
+export const batchChip = (view: ClusterView, { key, others, isFollowed = false }: MovingKey): Chip => ({
+  ...neutralChip(`${keyChip(view, key).short.text}${others === 0 ? '' : ', …'}`),
+  isAccented: isFollowed,
+});
 
 /** Returns keys that the current or last ring change copies, each from a different node. The selected key is first. */
 export function movingKeys(view: ClusterView, settings: Settings, selected: string | undefined): readonly MovingKey[] {
@@ -31,22 +51,22 @@ export function movingKeys(view: ClusterView, settings: Settings, selected: stri
 
     const [had = [], has = []] = [oldRing, newRing].map((ring) => ring.walk(ring.tokenOf(key)).slice(0, settings.n));
     const to = has.find((node) => !had.includes(node));
-    return to === undefined ? [] : { key, to, had, giver: had.find((node) => !has.includes(node)) };
+    return to === undefined ? [] : { key, to, had, has, giver: had.find((node) => !has.includes(node)) };
   });
 
   // Every old replica streams a key. The one that gives it up is drawn, or another if that one sends nothing.
   const sends = (from: NodeId, to: NodeId) =>
-    view.transfers.has(`${from} ${to}`) && view.nodes.get(from)?.state === 'live';
+    (transfers.length === 0 || view.transfers.has(`${from} ${to}`)) && view.nodes.get(from)?.state === 'live';
   const isComplete = view.versions.size < MAX_EXAMINED_KEYS && view.cluster.untracedPrefixes.length === 0;
   const moving: MovingKey[] = [];
-  for (const { key, to, had, giver } of moves) {
+  for (const { key, to, had, has, giver } of moves) {
     const isFree = (node: NodeId) =>
       sends(node, to) && !moving.some((other) => other.from === node || (other.from === to && other.to === node));
     const from = (giver !== undefined && sends(giver, to) ? [giver] : had).find(isFree);
     if (from === undefined || moving.length === MAX_MOVING_KEYS) continue;
 
     const given = moves.filter((move) => move.giver === from && move.to === to && move.key !== key);
-    moving.push({ key, from, to, others: isComplete ? given.length : 0 });
+    moving.push({ key, from, to, had, has, others: isComplete ? given.length : 0 });
   }
   return moving;
 }

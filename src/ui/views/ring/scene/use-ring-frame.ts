@@ -25,6 +25,7 @@ import { clamp, type RangeArc, type RingLayout, rangeArcs } from '../geometry/ri
 import { hasOneTokenPerNode, nodeAnglesAtTokens } from '../geometry/token-positions';
 import { layOutMode, type ModeLayout } from '../layout/ring-mode';
 import type { StageRequest } from '../layout/stage-layout';
+import { type Join, joiningNode, joinOf } from './join';
 import { MovableTokenContext } from './movable-token';
 import { arcsMovedByRingChange, type MovingArc, showsRingChange } from './moving-arcs';
 import { partitionSides } from './partition-sides';
@@ -56,6 +57,8 @@ export interface RingFrame extends ModeLayout {
   readonly arcs: readonly RangeArc[];
   /** The token ranges that the current node join or removal moves to a new owner. */
   readonly moves: readonly MovingArc[];
+  /** Set while the picture is about a join, and has a large ring beside the nodes. */
+  readonly join?: Join | undefined;
   /** The replication factor N. */
   readonly copies: number;
 }
@@ -155,7 +158,7 @@ export function useRingFrame(
   const hides = (part: DiagramPart) => step?.hide?.includes(part) === true;
   const hidesBand = hides('ranges') || (hides('slots') && facts.ring.slotOf !== undefined);
   const isAtTokens = hasOneTokenPerNode(facts.ring);
-  const { ringBeat } = useShownBeat();
+  const { beat, ringBeat } = useShownBeat();
   const isSubject =
     lesson === undefined
       ? !isCompact && (view.ring.change !== undefined || ringBeat !== undefined)
@@ -173,7 +176,13 @@ export function useRingFrame(
   );
   const isPreview = hasForm && isUnused && !hasSelection && !isSubject;
 
-  const isOnlyRingChange = lesson === undefined && isSubject && !hasSelection;
+  // A request, or a key that the user selects while the captions rest, takes the picture back.
+  const isAboutRing = ringBeat !== undefined || (!hasSelection && beat?.request === undefined);
+  const isPlainRing = !isLarge && !isAtTokens && facts.ring.slotOf === undefined && datacenters.length === 0;
+  const canShowJoin = lesson === undefined && isSubject && isAboutRing && isPlainRing && wantsLargeRing;
+  const joining = canShowJoin ? joiningNode(view, ringBeat) : undefined;
+
+  const isOnlyRingChange = joining !== undefined || (lesson === undefined && isSubject && !hasSelection);
   const wantsWalk = step === undefined ? isPreview || hasSelection : step.highlight.includes('preference-list');
 
   const keepsToolbar = useShows('small-ring-toolbar');
@@ -185,6 +194,7 @@ export function useRingFrame(
     isPair: step?.highlight.includes('contexts') === true && nodes.length === 2 && hidesBand,
     hasClients: wantsLargeRing ? !hides('request') && !isOnlyRingChange : !isPreview,
     hasWalk: wantsWalk && facts.ring.slotOf === undefined,
+    hasJoin: joining !== undefined,
     toolbar: !hasToolbar ? 'none' : isCompact && !keepsToolbar ? 'heal' : 'full',
     hasTitle: hidesBand && step?.highlight.includes('contexts') !== true,
     textScale: useTheme().scale,
@@ -194,10 +204,14 @@ export function useRingFrame(
     const angles = isAtTokens ? nodeAnglesAtTokens(hosts, facts.ring, facts.next ?? facts.previous) : undefined;
     const { mode, stage, fixed } = layOutMode(request, { nodeCount: nodes.length, datacenters, angles });
     const drawnSides = mode === 'regions' ? [] : sides;
+    const join =
+      joining !== undefined && mode === 'placement' && hosts.includes(joining)
+        ? joinOf(joining, facts.next ?? facts.ring, facts.copies)
+        : undefined;
 
     return {
       ...facts,
-      ...{ mode, stage, fixed, nodes, hosts, departed, datacenters, canShrink },
+      ...{ mode, stage, fixed, nodes, hosts, departed, datacenters, canShrink, join },
       isPreview: isPreview && stage.ring.outer > 0 && mode !== 'heat',
       isCompact: request.isCompact,
       sides: drawnSides,
@@ -206,7 +220,7 @@ export function useRingFrame(
       scale: clamp(stage.fontPx / BASE_FONT_PX, 1, MAX_LABEL_SCALE),
       indexOf: (node: NodeId) => Math.max(0, colourIndexOf(lab, node)),
     };
-  }, [facts, request, nodes, hosts, departed, datacenters, sides, lab, isAtTokens, canShrink, isPreview]);
+  }, [facts, request, nodes, hosts, departed, datacenters, sides, lab, isAtTokens, canShrink, isPreview, joining]);
 }
 
 /** The longest name of a partition side. */

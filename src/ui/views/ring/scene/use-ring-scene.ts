@@ -14,7 +14,9 @@ import { labOf, useRuns } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
 import { angleOf, type Point, pointAtAngle, TURN } from '../geometry/ring-geometry';
 import { hasNodeColours, ringSizeIn } from '../layout/ring-mode';
+import { type MovingKey, movingKeys } from '../messages/moving-keys';
 import type { HeatSlice } from './heat';
+import { joinSamples } from './join';
 import { listStoredKeys } from './keys-held';
 import type { MovingArc } from './moving-arcs';
 import { latestQuorums, type Participation, participantsOf, type Quorum, requestInFocus } from './participants';
@@ -29,6 +31,8 @@ export interface KeyDot {
   readonly owner?: NodeId | undefined;
   /** Set if a ring change gives the key's range to this node. */
   readonly gainer?: NodeId | undefined;
+  /** Whether it is the key that a join follows. */
+  readonly isSample?: boolean;
 }
 
 export interface RingScene {
@@ -48,6 +52,8 @@ export interface RingScene {
   readonly transfers: 'keys' | 'arrows' | undefined;
   /** The node whose join the caption announces. Its ranges stand out. */
   readonly joined: NodeId | undefined;
+  /** The keys that illustrate the frame's join, in the order of their senders. */
+  readonly samples: readonly MovingKey[];
   /** True while a live class hides what students typed. */
   readonly hidesUserText: boolean;
   /** The buttons on the cards. A lesson step has none, and a first visit only the power buttons. */
@@ -107,12 +113,17 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
     });
   const highlights = step?.highlight ?? [];
   const layoutDots = highlights.includes('load') ? layoutOwnedKeyDots : layoutKeyDots;
-  const placement = shownKey === undefined ? undefined : { ...placementOf(shownKey), isNamed };
+  const placement = shownKey === undefined || frame.join ? undefined : { ...placementOf(shownKey), isNamed };
   const hasBand = frame.mode === 'beside' ? !isRingReplaced(frame, placement) : hasNodeColours(frame.mode);
+
+  const hasSamples = frame.join !== undefined && frame.join.ranges.length > 0 && !isPlain && !hidesUserText;
+  const samples = hasSamples ? joinSamples(movingKeys(view, lab.config, selectedKey), frame.hosts, selectedKey) : [];
+  const dots = () => (frame.join ? layoutSampleDots(frame, samples) : layoutDots(frame, view));
 
   return {
     highlights,
-    dots: !isPlain && hasBand ? layoutDots(frame, view) : [],
+    dots: !isPlain && hasBand ? dots() : [],
+    samples,
     beat,
     request: followed,
     timed: lesson === undefined ? followed : (request ?? lastRequestSince(view, stepStart)),
@@ -120,7 +131,9 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
     // Between a lesson's movements, emphasis could give away which node to choose.
     active: new Set(lesson && lesson.phase !== 'playing' ? [] : (beat?.nodes ?? (followed && parts.keys()))),
     transfers:
-      view.transfers.size === 0 || beat?.kind === 'key-handed-off' ? undefined : transferStyle(view, ringBeat, step),
+      view.transfers.size === 0 || (beat?.kind === 'key-handed-off' && step === undefined)
+        ? undefined
+        : transferStyle(view, ringBeat, step),
     joined:
       ringBeat?.kind === 'ring-changed'
         ? ringBeat.nodes.find((node) => frame.arcs.some((arc) => arc.node === node))
@@ -153,6 +166,18 @@ function layoutKeyDots({ ring, layout, moves, mode }: RingFrame, view: ClusterVi
     return { key, at: pointAtAngle(layout.centre, layout.inner - 6, angle), siblings, gainer };
   });
 }
+
+const layoutSampleDots = ({ ring, layout }: RingFrame, samples: readonly MovingKey[]): readonly KeyDot[] =>
+  samples
+    .filter(({ isFollowed }) => isFollowed)
+    .map(({ key }) => {
+      const at = pointAtAngle(
+        layout.centre,
+        (layout.inner + layout.outer) / 2,
+        angleOf(ring.placeOf(ring.tokenOf(key))),
+      );
+      return { key, at, siblings: false, isSample: true };
+    });
 
 /** On a ring with few numbers, the keys of one number are spread over the gap before it, so that each can be seen. */
 function layoutOwnedKeyDots({ ring, layout }: RingFrame, view: ClusterView): readonly KeyDot[] {

@@ -9,6 +9,8 @@ export interface Chip {
   readonly short: ShortText;
   /** The index of its version's colour. Undefined if it stands for no version, or for several. */
   readonly colour: number | undefined;
+  /** Gives a chip without a version the accent colour. */
+  readonly isAccented?: boolean;
 }
 
 /** The length of a value's short form where the cards do not decide it. */

@@ -1,0 +1,27 @@
+// During a join, the cards show sample keys in place of values: first on their old replicas, and then on the new node.
+import type { NodeId } from '../../../../base/ids';
+import type { ClusterView } from '../../../../trace/views/views';
+import { truncateMiddle } from '../../../format/truncate';
+import { batchChip, isHeldBy, type MovingKey } from '../messages/moving-keys';
+import type { LabelledValue } from './card-content';
+
+const MAX_NAME_CHARACTERS = 6;
+
+/** Returns a row for each sample key that the node has received or gives up. A deleted key is struck through. */
+export function joinRows(view: ClusterView, keys: readonly MovingKey[], node: NodeId): readonly LabelledValue[][] {
+  const deleted = view.ring.moves?.handedOffBy.get(node);
+
+  return keys.flatMap((moving): LabelledValue[][] => {
+    const { key, from, to, others } = moving;
+    const chip = { ...batchChip(view, moving), id: key };
+    if (isHeldBy(view, key, node) && (node === from || node === to)) {
+      const source = `from ${truncateMiddle(from, MAX_NAME_CHARACTERS)}`;
+      const word = node === to ? source : isHeldBy(view, key, to) ? 'copied' : 'to move';
+      return [[{ ...chip, status: 'stored', word: others === 0 ? word : `${1 + others} ${word}` }]];
+    }
+
+    return node === from && deleted !== undefined
+      ? [[{ ...chip, status: 'replaced', word: `${deleted} deleted` }]]
+      : [];
+  });
+}
