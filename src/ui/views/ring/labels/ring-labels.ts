@@ -11,6 +11,7 @@ import {
   alongBand,
   around,
   type Box,
+  besideBand,
   boxAround,
   boxesAlong,
   diagramBounds,
@@ -163,11 +164,14 @@ function tokenLabels(frame: RingFrame, skipped: readonly bigint[] = []): Label[]
       ...lines.map((text) => ({ text, fill })),
       ...note,
     ]);
-    return { part: 'token', fontPx, forms, zones: alongBand(layout, angleOf(token)) };
+    // A name on two lines at its token is better than one line further along.
+    const zones = [besideBand(layout, angleOf(token), [8, 4], [0]), ...alongBand(layout, angleOf(token))];
+    return { part: 'token', fontPx, forms, zones };
   });
 
-  const forms = [[{ text: 'hash wraps around', fill: 'var(--ink-2)' }]];
-  const zones = [around(pointAtAngle(layout.centre, layout.inner - 18 * scale, 0.16))];
+  const ends = ring.tokenRange?.toReversed().join(' | ');
+  const forms = [[{ text: ends ?? 'hash wraps around', fill: 'var(--ink-2)' }]];
+  const zones = [around(pointAtAngle(layout.centre, layout.inner - 18 * scale, ends === undefined ? 0.16 : 0))];
   return isAtTokens && labels.length > 0 ? [...labels, { part: 'wrap', fontPx, forms, zones }] : labels;
 }
 
