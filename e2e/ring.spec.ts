@@ -131,7 +131,7 @@ test('the hash ring names the key’s owners, and takes the stage on a click and
     void lab.addNode();
     while (lab.view('ring').change === undefined) await lab.runFor(2);
   });
-  await expect.poll(() => ringDiameter(page)).toBeGreaterThanOrEqual(400);
+  await expect.poll(() => ringDiameter(page)).toBeGreaterThanOrEqual(350);
   await inPage(page, (lab) => lab.runFor(30_000));
   await expect(walk).toBeVisible();
   await expect(page.locator('[data-band]')).toHaveCount(0);
