@@ -6,8 +6,8 @@ import { Arrow } from '../../picture/picture';
 import type { LayerProps } from '../cards/use-network';
 import { NODE_LOOKS } from '../geometry/label';
 import { CENTRED } from '../geometry/text-fit';
-import { isHeldBy, keyChip, type MovingKey } from '../messages/moving-keys';
 import { JOIN_COLOUR } from '../scene/join';
+import { isHeldBy, keyChip, type MovingKey } from '../scene/moving-keys';
 
 /** The drawing's units: the ring's inner radius is `RADIUS`, and its centre the origin. */
 const RADIUS = 165;

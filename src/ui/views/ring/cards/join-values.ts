@@ -2,16 +2,18 @@
 import type { NodeId } from '../../../../base/ids';
 import type { ClusterView } from '../../../../trace/views/views';
 import { truncateMiddle } from '../../../format/truncate';
-import { batchChip, isHeldBy, type MovingKey } from '../messages/moving-keys';
-import type { LabelledValue } from './card-content';
+import { batchChip, isHeldBy, type MovingKey } from '../scene/moving-keys';
+import type { CardValue } from './card-values';
+
+type KeyRow = readonly (CardValue & { readonly word: string })[];
 
 const MAX_NAME_CHARACTERS = 6;
 
 /** Returns a row for each sample key that the node has received or gives up. A deleted key is struck through. */
-export function joinRows(view: ClusterView, keys: readonly MovingKey[], node: NodeId): readonly LabelledValue[][] {
+export function joinRows(view: ClusterView, keys: readonly MovingKey[], node: NodeId): readonly KeyRow[] {
   const deleted = view.ring.moves?.handedOffBy.get(node);
 
-  return keys.flatMap((moving): LabelledValue[][] => {
+  return keys.flatMap((moving): KeyRow[] => {
     const { key, from, to, others } = moving;
     const chip = { ...batchChip(view, moving), id: key };
     if (isHeldBy(view, key, node) && (node === from || node === to)) {

@@ -3,7 +3,7 @@ import type { ClusterView } from '../../../../trace/views/views';
 import { type Label, NODE_LOOKS } from '../geometry/label';
 import { alongBand } from '../geometry/label-placement';
 import { angleOf } from '../geometry/ring-geometry';
-import { keyChip } from '../messages/moving-keys';
+import { keyChip } from '../scene/moving-keys';
 import { ringFontPx } from '../scene/selected-key';
 import type { RingFrame } from '../scene/use-ring-frame';
 import type { RingScene } from '../scene/use-ring-scene';

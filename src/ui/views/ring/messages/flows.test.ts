@@ -5,12 +5,12 @@ import { create } from '../../../../lab/node-lab';
 import { ringOf } from '../../../../lab/settings/ring-queries';
 import type { MessageKind } from '../../../../trace/events/event';
 import { annotationsOf } from '../scene/annotations';
+import { movingKeys } from '../scene/moving-keys';
 import { type NodeStatus, nodeStatus } from '../scene/node-status';
 import { partitionSides } from '../scene/partition-sides';
 import { chipsText } from '../scene/value-chips';
 import { copyFlows, type Flow, keyFlows, messageFlows, timerFlows } from './flows';
 import { spritesAt, stillSprites } from './message-sprites';
-import { movingKeys } from './moving-keys';
 import { replicaWaits } from './replica-waits';
 
 /** Its home replicas are n1, n3 and n4, and its first fallback is n2. */

@@ -8,10 +8,10 @@ import { durationText } from '../../../format/numbers';
 import { truncateMiddle } from '../../../format/truncate';
 import { CUT_MARK, lossPosition } from '../../common/loss-position';
 import { messageTone } from '../../common/message-styles';
+import { batchChip, isHeldBy, keyChip, type MovingKey } from '../scene/moving-keys';
 import { CHIP_CHARACTERS, type Chip } from '../scene/value-chips';
 import { messageLabel } from './message-labels';
 import type { MessageSprite } from './message-sprites';
-import { batchChip, isHeldBy, keyChip, type MovingKey } from './moving-keys';
 import type { ReplicaWait } from './replica-waits';
 
 export interface Flow {

@@ -14,11 +14,11 @@ import type { LayerProps } from '../cards/use-network';
 import { type Box, boxAround, centreOf } from '../geometry/label-placement';
 import { linkSegment, type MessagePaths, pointOnPath, regionLinkOf } from '../geometry/message-paths';
 import type { Point } from '../geometry/ring-geometry';
+import { movingKeys } from '../scene/moving-keys';
 import type { RingFrame } from '../scene/use-ring-frame';
 import { drawFlows } from './draw-flows';
 import { copyFlows, isTransfer, joinFlows, keyFlows, messageFlows, timerFlows } from './flows';
 import { fadeOutDurationUs, type MessageSprite, nextInFlightTime, spritesAt, stillSprites } from './message-sprites';
-import { movingKeys } from './moving-keys';
 import { replicaWaits } from './replica-waits';
 
 interface MessageCanvasProps extends LayerProps {

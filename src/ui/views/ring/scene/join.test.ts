@@ -10,8 +10,8 @@ import { angleOf, TURN } from '../geometry/ring-geometry';
 import { layoutJoin } from '../layout/join-layout';
 import { joinFlows } from '../messages/flows';
 import { spritesAt } from '../messages/message-sprites';
-import { movingKeys } from '../messages/moving-keys';
 import { joiningNode, joinOf } from './join';
+import { movingKeys } from './moving-keys';
 import { chipsText } from './value-chips';
 
 const n6 = nodeId('n6');

@@ -4,7 +4,7 @@ import type { Ring } from '../../../../lab/settings/ring-queries';
 import type { Beat } from '../../../../trace/story/beat';
 import type { ClusterView } from '../../../../trace/views/views';
 import { angleOf, type RangeArc, TURN } from '../geometry/ring-geometry';
-import type { MovingKey } from '../messages/moving-keys';
+import type { MovingKey } from './moving-keys';
 
 export interface Join {
   readonly node: NodeId;

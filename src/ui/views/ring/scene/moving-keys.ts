@@ -4,7 +4,7 @@ import { ringOf } from '../../../../lab/settings/ring-queries';
 import type { RingChange, Settings } from '../../../../trace/events/event';
 import { shortKey } from '../../../../trace/text/short-value';
 import type { ClusterView } from '../../../../trace/views/views';
-import { type Chip, neutralChip } from '../scene/value-chips';
+import { type Chip, neutralChip } from './value-chips';
 
 export interface MovingKey {
   readonly key: string;
