@@ -2,6 +2,7 @@
 import type { NodeId } from '../../../../base/ids';
 import { countText } from '../../../format/numbers';
 import { truncateMiddle } from '../../../format/truncate';
+import { useViewCaption } from '../../common/use-subject';
 import { Arrow } from '../../picture/picture';
 import type { LayerProps } from '../cards/use-network';
 import { NODE_LOOKS } from '../geometry/label';
@@ -16,10 +17,19 @@ const FONT = { large: 20, small: 17 };
 const MAX_NAME_CHARACTERS = 4;
 
 export function JoinWalk({ frame: { join, layout }, scene, view }: Pick<LayerProps, 'frame' | 'scene' | 'view'>) {
+  const { beat, samples } = scene;
+  const followed = samples.find(({ isFollowed }) => isFollowed);
+
+  // The story names the first key that is deleted, which is seldom the one in the picture.
+  const namesOtherKey = beat?.kind === 'key-handed-off' && followed !== undefined && beat.key !== followed.key;
+  useViewCaption(
+    namesOtherKey
+      ? `Where ${followed.to} has pushed a node out of a key’s replicas, that node deletes its copy.`
+      : undefined,
+  );
   if (join === undefined) return null;
 
   const { centre, inner } = layout;
-  const followed = scene.samples.find(({ isFollowed }) => isFollowed);
   const hasRacks = view.ring.members.some(({ rack }) => rack !== undefined);
 
   return (
