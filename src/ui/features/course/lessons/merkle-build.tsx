@@ -58,7 +58,7 @@ function stepText(height: number): string {
   if (height < BUCKET_HEIGHT) return 'Each key has a hash of its stored versions.';
   return height === BUCKET_HEIGHT
     ? 'A bucket’s hash combines the hashes of its keys.'
-    : 'Each box above the buckets is the hash of the two below it.';
+    : 'Above the buckets’ hashes, each hash combines the two below it.';
 }
 
 interface GrowingTreeProps {
