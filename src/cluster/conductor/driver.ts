@@ -17,6 +17,11 @@ import { PendingCalls } from './scheduling/pending-calls';
 
 /** How long to simulate, in wall-clock time, before yielding to the event loop. */
 const SLICE_MS = 10;
+/**
+ * The same for nodes in workers, while playback updates are `MAX_TICK_MS` apart. Waiting for a worker already frees the
+ * event loop, and each further slice would cost the page an update.
+ */
+const WORKERS_SLICE_MS = 60;
 /** The shortest interval between playback updates, about one frame. Used while a request or repair is in progress. */
 const MIN_TICK_MS = 16;
 /** The longest interval between playback updates. The page interpolates between updates. */
@@ -151,7 +156,7 @@ export class Driver {
 
   async #runUnpaced(limit: LabTime): Promise<void> {
     const hasAnyGoalEnded = (): boolean => this.#goals.hasEndedGoal(this.run.now);
-    await this.#runSlice(limit, hasAnyGoalEnded);
+    await this.#health.watchForStall(this.#runSlice(limit, hasAnyGoalEnded));
     await this.#notifyListeners();
     if (!hasAnyGoalEnded()) await this.#ports.clock.yieldToEventLoop();
   }
@@ -176,14 +181,18 @@ export class Driver {
     const mustStop = (): boolean =>
       (isAuto && labSecondsPerWallSecond(this.#speed, run.scene, speedup) !== chosen) ||
       narrated?.lastStop(run.untakenEvents) !== undefined;
-    const hadMore = await this.#runSlice(labTime(Math.min(allowed, limit)), mustStop, narrated);
+    const workersSliceMs = this.#playbackDelayMs(pace) === MAX_TICK_MS ? WORKERS_SLICE_MS : SLICE_MS;
+    const slice = this.#runSlice(labTime(Math.min(allowed, limit)), mustStop, narrated, workersSliceMs);
+    const hadMore = await this.#health.watchForStall(slice);
     const ranUs = this.run.now - from;
     if (unpaced) this.#pace = ranUs / 1000 / Math.max(0.001, clock.nowMs() - startedMs);
     else this.#pacer.spend(ranUs);
     await this.#notifyListeners();
     if (this.#calls.count > 0) return;
-    if (hadMore && (unpaced || clock.nowMs() - startedMs >= SLICE_MS)) await clock.yieldToEventLoop();
-    else await this.#sleep(this.#playbackDelayMs(pace));
+
+    const overrunMs = clock.nowMs() - startedMs - SLICE_MS;
+    if (hadMore && (unpaced || overrunMs >= 0)) await clock.yieldToEventLoop();
+    else await this.#sleep(Math.max(MIN_TICK_MS, this.#playbackDelayMs(pace) - Math.max(0, overrunMs)));
   }
 
   #playbackDelayMs(pace: number): number {
@@ -194,18 +203,25 @@ export class Driver {
   }
 
   // Simulates one time slice, up to lab time `limit` at most. Returns false if no events remain in that slice.
-  async #runSlice(limit: LabTime, mustStop: () => boolean, narrated?: NarratedPace): Promise<boolean> {
+  async #runSlice(
+    limit: LabTime,
+    mustStop: () => boolean,
+    narrated?: NarratedPace,
+    workersSliceMs = SLICE_MS,
+  ): Promise<boolean> {
     const { clock } = this.#ports;
     const startedMs = clock.nowMs();
     // End slices at fixed lab-time boundaries, so that the lab time at which a wait ends is independent of CPU speed.
     const sliceEnd = (Math.floor(this.run.now / MAX_SLICE_US) + 1) * MAX_SLICE_US;
     const end = labTime(Math.min(limit, sliceEnd));
+    let sliceMs = SLICE_MS;
     for (;;) {
       const windowEnd = narrated === undefined ? end : labTime(Math.min(end, narrated.windowEnd(this.run.nextAt)));
       const advancing = this.run.advance(windowEnd);
-      const more = (isPromise(advancing) ? await this.#health.watchForStall(advancing) : advancing) || windowEnd < end;
+      if (isPromise(advancing)) sliceMs = workersSliceMs;
+      const more = (isPromise(advancing) ? await advancing : advancing) || windowEnd < end;
       if (!more || mustStop() || this.#calls.count > 0 || this.#health.endError !== undefined) return more;
-      if (clock.nowMs() - startedMs >= SLICE_MS) return more;
+      if (clock.nowMs() - startedMs >= sliceMs) return more;
     }
   }
 
