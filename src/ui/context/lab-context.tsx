@@ -65,6 +65,12 @@ export function useView(): ShownView {
   return useSyncExternalStore(source.subscribe, source.snapshot);
 }
 
+/** Like `useView`, but does not re-render for gossip, Merkle comparisons that find nothing, or the passing of time. */
+export function useQuietView(): Pick<ShownView, 'view' | 'live'> {
+  useViewSelector(({ revision }) => revision);
+  return useViewSource().snapshot();
+}
+
 /**
  * Selects a value from the view or status and re-renders only when its identity changes. Select a primitive or an
  * immutable entry, such as a request or a node. Collections change in place, which is not detected.

@@ -21,6 +21,8 @@ export interface ShownView {
   readonly live: boolean;
   /** Increments on each refresh. Live views are mutated in place, so compare this to detect changes. */
   readonly tick: number;
+  /** The `tick` of the last refresh that may have brought more than routine events and the passing of time. */
+  readonly revision: number;
 }
 
 /** The time between refreshes: `quiet` while only background traffic arrives, and `loaded` under heavy traffic. */
@@ -42,6 +44,7 @@ export class ViewSource {
   private framedAtMs = Number.NEGATIVE_INFINITY;
   /** The most notable kind of event since the last refresh. */
   private pending: 'background' | 'activity' | 'fault' = 'background';
+  private isRoutineOnly = false;
   private recent = { events: 0, atMs: 0 };
 
   /** If `leader` is given, this view shows `lab` at the leader's time and does not drive the animation clock. */
@@ -49,7 +52,7 @@ export class ViewSource {
     this.lab = lab;
     this.leader = leader;
     this.lastStatus = lab.status();
-    this.shown = this.takeSnapshot(0);
+    this.shown = this.takeSnapshot();
   }
 
   readonly subscribe = (listener: () => void): (() => void) => {
@@ -87,6 +90,7 @@ export class ViewSource {
     // A large cluster's gossip is not load: it draws no messages.
     const isLarge = isLargeCluster(this.shown.view.nodes.size);
     const events = isLarge ? all.filter((event) => !isRoutine(event)) : all;
+    this.isRoutineOnly &&= all.every(isRoutine);
     const load = isLarge ? events.filter(({ kind }) => kind !== 'VerdictLearned').length : events.length;
     this.recent = { events: this.decayedEventCount() + load, atMs: performance.now() };
     for (const event of events) {
@@ -144,7 +148,8 @@ export class ViewSource {
     this.refreshedAtMs = performance.now();
     this.pending = 'background';
     this.lastStatus = { ...this.lab.status() };
-    this.shown = this.takeSnapshot(this.shown.tick + 1);
+    this.shown = this.takeSnapshot(this.shown);
+    this.isRoutineOnly = this.shown.live && this.lastStatus.transport === 'playing';
     this.updateFrameClock();
     for (const listener of this.listeners) listener();
   }
@@ -182,13 +187,14 @@ export class ViewSource {
     } else frameClock.setSource({ motion: 'still', pace: 0, now: position.at });
   }
 
-  private takeSnapshot(tick: number): ShownView {
+  private takeSnapshot(before?: ShownView): ShownView {
     const position = this.displayedPosition();
-    return {
-      view: viewAt(this.lab, position),
-      at: position === 'live' ? this.lab.now() : position.at,
-      live: position === 'live',
-      tick,
-    };
+    const live = position === 'live';
+    const view = viewAt(this.lab, position);
+    const tick = before === undefined ? 0 : before.tick + 1;
+
+    // The trace replaces the live view's collections when it attaches an earlier session, or folds a backlog.
+    const isSame = live && this.isRoutineOnly && view.nodes === before?.view.nodes;
+    return { view, at: live ? this.lab.now() : position.at, live, tick, revision: isSame ? before.revision : tick };
   }
 }

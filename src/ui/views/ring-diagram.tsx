@@ -5,7 +5,7 @@ import { isLargeCluster } from '../../base/cluster-size';
 import { lazyComponent } from '../browser/lazy-component';
 import { type Size, useSize } from '../browser/use-size';
 import { ErrorBoundary } from '../components/error-boundary';
-import { useView } from '../context/lab-context';
+import { useQuietView } from '../context/lab-context';
 import { useNodes } from '../context/nodes';
 import { useScreen } from '../session/use-screen';
 import { RingLayers } from './ring/ring-layers';
@@ -44,7 +44,7 @@ function SizedRing({ compact }: { readonly compact: boolean }) {
 }
 
 function SmallCluster({ size, isCompact }: { readonly size: Size; readonly isCompact: boolean }) {
-  const { view } = useView();
+  const { view } = useQuietView();
   const lesson = useScreen(({ guide }) => guide);
 
   // The user's choice lasts until a ring change begins or ends, or the lesson moves on.

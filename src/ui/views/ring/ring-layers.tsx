@@ -4,7 +4,7 @@ import { useCallback, useState } from 'react';
 import { omitUndefined } from '../../../base/collections';
 import type { NodeId } from '../../../base/ids';
 import { prefetchedComponent } from '../../browser/lazy-component';
-import { useActions, useView } from '../../context/lab-context';
+import { useActions, useQuietView } from '../../context/lab-context';
 import { NEUTRAL_VERSIONS } from '../../format/version-colours';
 import { useScreen } from '../../session/use-screen';
 import { selectKeyAndFillForm } from '../../state/clients';
@@ -29,7 +29,7 @@ interface RingLayersProps extends Omit<LayerProps, 'network'> {
 }
 
 export function RingLayers({ frame, scene, view, onEnlarge }: RingLayersProps) {
-  const { live } = useView();
+  const { live } = useQuietView();
   const theme = useTheme();
   const actions = useActions();
   const lesson = useScreen(({ guide }) => guide);

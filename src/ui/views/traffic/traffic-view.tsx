@@ -15,7 +15,7 @@ import {
 import { offeredIn, trafficOfDatacenter } from '../../../trace/traffic/outcomes';
 import type { TrafficMark, TrafficPeriod } from '../../../trace/views/views';
 import { SegmentedControl } from '../../components/segmented-control';
-import { useLab, useView } from '../../context/lab-context';
+import { useLab, useQuietView, useViewSelector } from '../../context/lab-context';
 import { TrafficControls } from '../../features/laboratory/traffic/traffic-controls';
 import { datacenterNames } from '../../selectors/datacenters';
 import { useShows } from '../../session/use-screen';
@@ -42,7 +42,14 @@ const hasClosedLoop = ({ period: { conditions } }: Band): boolean =>
 
 export function TrafficView() {
   const { trace, config } = useLab();
-  const { view: whole, at, live } = useView();
+  const { view: whole, live } = useQuietView();
+  // A routine event can prompt a review of the keys, which changes the backlog or the last period.
+  useViewSelector(({ view }) => view.traffic.backlog);
+  useViewSelector(({ view }) => view.traffic.periods.at(-1));
+  // Without a load, the time axis ends, and so does the drawing of time.
+  const at = useViewSelector(({ view, at }) =>
+    Math.min(at, timeRangeOf(view.traffic, at, Number.POSITIVE_INFINITY).to),
+  );
   const [region, setRegion] = useState('');
   const view = useMemo(
     () => (region === '' ? whole : { ...whole, traffic: trafficOfDatacenter(whole, region) }),

@@ -7,14 +7,14 @@ import { Button } from '../../../components/button';
 import { GlossaryText } from '../../../components/glossary-text';
 import { IconButton } from '../../../components/icon-button';
 import { NodeName } from '../../../components/node-name';
-import { useLab, useView } from '../../../context/lab-context';
+import { useLab, useQuietView } from '../../../context/lab-context';
 import { isResponsive } from '../../../selectors/node-conditions';
 import { openDialog, useUiStore } from '../../../state/ui-store';
 import { explainOwnership } from './ownership-text';
 
 export function OwnershipCard() {
   const { config } = useLab();
-  const { view } = useView();
+  const { view } = useQuietView();
   const explained = useUiStore((ui) => ui.explained);
   const key = useUiStore((ui) => ui.selectedKey);
   const choose = useUiStore((ui) => ui.choose);

@@ -14,7 +14,7 @@ import { Button } from '../../../components/button';
 import { GlossaryText } from '../../../components/glossary-text';
 import { MarkedText } from '../../../components/marked-text';
 import { WholeValue } from '../../../components/whole-value';
-import { useActions, useLab, useView, useViewSelector } from '../../../context/lab-context';
+import { useActions, useLab, useQuietView, useViewSelector } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
 import { clockText, countText, durationText } from '../../../format/numbers';
 import { valuePreviewText, vectorClockText } from '../../../format/values';
@@ -139,7 +139,7 @@ export function SelectedRequest() {
 /** The value that a put wrote, or the one value that a get returned. */
 function RequestValue({ request, hasKey }: { readonly request: RequestView; readonly hasKey: boolean }) {
   const { op, siblings = [], merged } = request;
-  const { view } = useView();
+  const { view } = useQuietView();
   const value = op === 'get' ? (merged ?? (siblings.length === 1 ? siblings[0] : undefined))?.value : request.value;
   if (value === undefined) return null;
   return (

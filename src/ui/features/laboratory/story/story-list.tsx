@@ -4,7 +4,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { Beat } from '../../../../trace/story/beat';
 import type { RequestsView } from '../../../../trace/views/views';
 import { Button } from '../../../components/button';
-import { useLab, useView } from '../../../context/lab-context';
+import { useLab, useQuietView } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
 import { useShows } from '../../../session/use-screen';
 import { useStoryStore } from '../../../state/story-store';
@@ -20,7 +20,7 @@ const NO_BEATS: readonly Beat[] = [];
 /** `requestsOnly` leaves out the beats, and everything after the playhead, which would give a lesson's answer away. */
 export function StoryList({ requestsOnly = false }: { readonly requestsOnly?: boolean }) {
   const { trace } = useLab();
-  const { view, live } = useView();
+  const { view, live } = useQuietView();
   const canAct = useCanAct();
   const beats = useStoryStore((story) => (requestsOnly ? NO_BEATS : story.beats));
   const steps = useStoryStore((story) => (requestsOnly ? NO_BEATS : story.steps));

@@ -4,7 +4,7 @@ import { useContext, useEffect, useMemo, useRef } from 'react';
 import type { DiagramPart } from '../../../../course/parts';
 import type { MessageView } from '../../../../trace/views/views';
 import { frameClock, useFrame } from '../../../browser/frame-clock';
-import { useLab, useStatus } from '../../../context/lab-context';
+import { useLab, useViewSelector } from '../../../context/lab-context';
 import { OnSlide, useScreen } from '../../../session/use-screen';
 import { useStoryStore } from '../../../state/story-store';
 import { beginDrawing, drawAndRecord } from '../../common/canvas';
@@ -46,7 +46,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
   const { beat, hidesUserText } = scene;
   const canvas = useRef<HTMLCanvasElement>(null);
   const blank = useRef(false);
-  const { pace } = useStatus();
+  const pace = useViewSelector((_, status) => status.pace);
   const lingerUs = fadeOutDurationUs(pace);
   const { config } = useLab();
   const hidden = useScreen((screen) => screen.hidden);
