@@ -21,6 +21,8 @@ interface Bench {
 
 const SETTLE_MS = 3000;
 const SAMPLE_MS = 8000;
+/** The lab time from one view's sample to the next view's. */
+const VISIT_MS = 6000;
 
 export const withBenchPage = (checkout: string, scene: (bench: Bench) => Promise<Figures>): Promise<Figures> =>
   withSite(join(checkout, 'dist'), (address) =>
@@ -164,15 +166,21 @@ export const measureTraffic = (checkout: string, preset?: string): Promise<Figur
     };
   });
 
-/** Visits each view while the cluster is idle, and again under the default traffic. */
+/**
+ * Visits each view while the cluster is idle, and again under the default traffic. The requests come in seeded bursts,
+ * so every run measures a view in the same lab seconds of the traffic.
+ */
 export const measureViews = (checkout: string, views: readonly View[]): Promise<Figures> =>
   withBenchPage(checkout, async ({ page, address, measure }) => {
     const figures: Record<string, number> = {};
     const visit = async (scene: string) => {
+      const begunS = await labSeconds(page);
       await page.waitForTimeout(SETTLE_MS);
-      for (const view of views) {
+      for (const [i, view] of views.entries()) {
         await showView(page, view);
         await page.waitForTimeout(SETTLE_MS / 2);
+        const dueMs = SETTLE_MS + (i + 1) * VISIT_MS - SAMPLE_MS / 2 - 1000 * ((await labSeconds(page)) - begunS);
+        await page.waitForTimeout(Math.max(0, dueMs));
         const { wall, browser } = await measure(() => page.waitForTimeout(SAMPLE_MS / 2));
         figures[`% of a core, ${scene}, ${view}`] = (100 * browser) / wall;
       }
