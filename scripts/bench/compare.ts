@@ -44,11 +44,18 @@ const variantPerCheckout = (scene: (checkout: string) => Promise<Figures>): Vari
   current: () => scene(checkouts.current),
 });
 
-/** Runs the variants in alternating order. Prints each median, its ratio to the first variant's, and the samples. */
-async function compareVariants(title: string, variants: Variants): Promise<void> {
+/**
+ * Prints each variant's median, its ratio to the first variant's, and the samples. The variants run in alternating
+ * order. Those that each use only part of a core can run `together`, so that a change in the machine's speed affects all.
+ */
+async function compareVariants(title: string, variants: Variants, { together = false } = {}): Promise<void> {
   const runs = Object.entries(variants).map(([name, run]) => ({ name, run, samples: [] as Figures[] }));
-  for (let round = 0; round < Number(values.rounds); round++)
-    for (const { run, samples } of round % 2 ? runs.toReversed() : runs) samples.push(await run());
+  for (let round = 0; round < Number(values.rounds); round++) {
+    const order = round % 2 ? runs.toReversed() : runs;
+    if (together) await Promise.all(order.map(async ({ run, samples }) => samples.push(await run())));
+    else for (const { run, samples } of order) samples.push(await run());
+  }
+
   console.log(`\n${title}`);
   for (const unit of new Set(runs.flatMap(({ samples }) => Object.keys(samples[0] ?? {})))) {
     let first: number | undefined;
@@ -99,6 +106,7 @@ if (wanted.includes('views'))
   await compareVariants(
     'Each view at 1×',
     variantPerCheckout((checkout) => measureViews(checkout, views)),
+    { together: true },
   );
 if (wanted.includes('long-traffic'))
   await compareVariants('Half an hour of default traffic on workers', {
