@@ -46,7 +46,9 @@ export class GuaranteeMonitor {
   #checker: GuaranteeChecker | undefined;
   /** Index of the next trace event to scan. */
   #next = 0;
-  /** For each event sent to the checker, the trace index just after it. */
+  /** The relevant events that wait for a full batch or the next check, because each message wakes the worker. */
+  #unsent: LabEvent[] = [];
+  /** For each relevant event, the trace index just after it. */
   #traceIndexes: number[] = [];
   /** Number of sent events that the current results cover. */
   #checkedCount = 0;
@@ -69,6 +71,7 @@ export class GuaranteeMonitor {
   connect(): () => void {
     this.#checker = openGuaranteeChecker();
     [this.#next, this.#traceIndexes, this.#checkedCount, this.#requestedAtMs] = [0, [], 0, undefined];
+    this.#unsent = [];
     const stops = [
       // While the lab is paused, new events come from manual steps, so check them at once.
       this.#lab.trace.subscribe(() => (this.#isPlaying() ? this.#scheduleBatch(BATCH_PAUSE_MS) : this.#onSeek())),
@@ -93,7 +96,7 @@ export class GuaranteeMonitor {
 
   #processBatch(): void {
     this.#timer = undefined;
-    this.#sendBatch();
+    this.#scanBatch();
     if (this.#checker === undefined) return;
     if (this.#checkedCount > 0 && !this.#shown.stale && this.#isStale(this.#checkedCount))
       this.#publish({ ...this.#shown, stale: true });
@@ -104,8 +107,7 @@ export class GuaranteeMonitor {
     else this.#requestCheck();
   }
 
-  /** Sends the next batch of relevant events to the checker. */
-  #sendBatch(): void {
+  #scanBatch(): void {
     const { trace } = this.#lab;
     if (
       trace.isPartialCopy ||
@@ -116,15 +118,19 @@ export class GuaranteeMonitor {
       return;
     }
     const end = Math.min(trace.length, this.#next + BATCH_SIZE);
-    const batch: LabEvent[] = [];
     for (; this.#next < end; this.#next++) {
       const event = trace.eventAt(this.#next);
       if (event === undefined || !affectsGuarantees(event)) continue;
-      batch.push(event);
+      this.#unsent.push(event);
       this.#traceIndexes.push(this.#next + 1);
     }
     if (this.#traceIndexes.length > MAX_CHECKED_EVENTS) this.#shutDown(TOO_LONG);
-    else if (batch.length > 0) this.#checker?.call('take', batch).catch(this.#createFailureHandler());
+    else if (this.#unsent.length >= BATCH_SIZE / 2) this.#sendEvents();
+  }
+
+  #sendEvents(): void {
+    if (this.#unsent.length > 0) this.#checker?.call('take', this.#unsent).catch(this.#createFailureHandler());
+    this.#unsent = [];
   }
 
   #requestCheck(): void {
@@ -143,6 +149,7 @@ export class GuaranteeMonitor {
       if (stale !== this.#shown.stale) this.#publish({ ...this.#shown, stale });
       return;
     }
+    this.#sendEvents();
     this.#requestedAtMs = performance.now();
     this.#checker
       ?.call('check', count)

@@ -94,6 +94,7 @@ export class Narrator implements StoryNavigator {
   private seen = { at: labTime(0), length: 0 };
   private lastSent: string | undefined;
   private updatedAtMs = Number.NEGATIVE_INFINITY;
+  private isUpdateScheduled = false;
   private timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(private readonly lab: ObservableLab) {
@@ -331,7 +332,10 @@ export class Narrator implements StoryNavigator {
   private updateSoon(): void {
     const waitMs = this.updatedAtMs + UNPACED_UPDATE_MS - performance.now();
     if (this.lastSent !== undefined || this.pauseAfter !== undefined || waitMs <= 0) this.update();
-    else this.wakeIn(waitMs);
+    else if (!this.isUpdateScheduled) {
+      this.isUpdateScheduled = true;
+      this.wakeIn(waitMs);
+    }
   }
 
   private wakeIn(ms: number): void {
@@ -341,6 +345,7 @@ export class Narrator implements StoryNavigator {
 
   private update(): void {
     clearTimeout(this.timer);
+    this.isUpdateScheduled = false;
     this.updatedAtMs = performance.now();
     this.refresh();
     const position = useUiStore.getState().viewPosition;
