@@ -146,6 +146,16 @@ describe('a conductor whose clock is playing', () => {
     expect(conductor.state()).toMatchObject({ now: paused, transport: 'paused', pace: 0 });
   });
 
+  it('keeps its speed, and reports no more often, if the workers need much of the time between two reports', async () => {
+    const workers = hinderedExecutor((report) => Promise.resolve(report));
+    const { conductor, clock, states } = await openConductor(workers, { settings: settingsFrom({ nodes: 12 }) });
+    clock.msPerRead = 4;
+    await conductor.play(1);
+    await clock.pass(4000);
+    expect(conductor.state().now).toBeGreaterThan(3.6 * SECOND);
+    expect(states.length).toBeLessThanOrEqual(4 * 9);
+  });
+
   it("at 'auto' speed, slows down to show each message for 1.5 s, unless a request waits on a paused node", async () => {
     const { conductor, clock } = await openConductor();
     await conductor.play('auto');
