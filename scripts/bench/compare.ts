@@ -47,6 +47,7 @@ const variantPerCheckout = (scene: (checkout: string) => Promise<Figures>): Vari
 /**
  * Prints each variant's median, its ratio to the first variant's, and the samples. The variants run in alternating
  * order. Those that each use only part of a core can run `together`, so that a change in the machine's speed affects all.
+ * Their ratio is the median of the rounds' ratios.
  */
 async function compareVariants(title: string, variants: Variants, { together = false } = {}): Promise<void> {
   const runs = Object.entries(variants).map(([name, run]) => ({ name, run, samples: [] as Figures[] }));
@@ -58,12 +59,14 @@ async function compareVariants(title: string, variants: Variants, { together = f
 
   console.log(`\n${title}`);
   for (const unit of new Set(runs.flatMap(({ samples }) => Object.keys(samples[0] ?? {})))) {
-    let first: number | undefined;
+    let first: readonly number[] | undefined;
     for (const { name, samples } of runs) {
       const all = samples.flatMap((figures) => figures[unit] ?? []);
       if (all.length === 0) continue;
-      first ??= median(all);
-      const summary = `${median(all).toFixed(1).padStart(8)}  ×${(median(all) / first).toFixed(2)}`;
+      const base = first ?? all;
+      first = base;
+      const ratio = together ? median(all.map((one, i) => one / (base[i] ?? one))) : median(all) / median(base);
+      const summary = `${median(all).toFixed(1).padStart(8)}  ×${ratio.toFixed(2)}`;
       console.log(`${`${unit}, ${name}`.padEnd(48)}${summary}   ${all.map((one) => one.toFixed(1)).join(' ')}`);
     }
   }
