@@ -1,6 +1,7 @@
 // Draws a key's latest versions as a graph: their ancestry, the current siblings, lost writes and any merge result.
 
 import { type CSSProperties, useLayoutEffect, useState } from 'react';
+import { isLoadRequest } from '../../../base/load-request-ids';
 import type { DiagramPart } from '../../../course/parts';
 import { counterOf, versionId } from '../../../trace/events/causality';
 import { heldVersionIds } from '../../../trace/projections/version-graph';
@@ -112,6 +113,7 @@ export function VersionGraph(props: VersionGraphProps) {
       <div ref={scroller} className="flex min-h-0 flex-1 overflow-auto">
         <Picture
           fitted={fitted}
+          isStill={versions.slice(-1).some(({ request }) => request !== undefined && isLoadRequest(request))}
           role="group"
           aria-label={`History of ${name}: ${countText(versions.length + omitted, 'version')}${concurrent}`}
         >
