@@ -377,6 +377,9 @@ function rowsOf(
   const isKeyless = (clause: Clause) =>
     clause.kind === 'ring' || (clause.kind === 'changed' && ['flipped', 'imported', 'replaced'].includes(clause.what));
   const involved = [...clauses].flatMap(([node, own]) => (own.every(isKeyless) ? [] : node));
+  // A node that has left is no longer in the view.
+  const joined = view.ring.changes.flatMap((change) => (change.kind === 'remove' ? [] : change.member));
+  const everMembers = [...(view.cluster.settings?.nodes ?? []), ...joined];
   const byName = (a: NodeId, b: NodeId) => a.localeCompare(b, 'en', { numeric: true });
 
   return [...new Set([...home.toSorted(byName), ...[...replies.keys(), ...involved].sort(byName)])].map((node) => {
@@ -386,7 +389,7 @@ function rowsOf(
     const isIdle = reply.is === 'not-asked' && all.every(({ kind }) => kind === 'stored' || kind.startsWith('slow'));
     const own = isIdle ? all.filter(({ kind }) => kind === 'stored') : all;
 
-    const { dc, capacity } = view.nodes.get(node) ?? {};
+    const { dc, capacity } = view.nodes.get(node) ?? everMembers.find(({ id }) => id === node) ?? {};
     return {
       node,
       dc,
