@@ -60,6 +60,8 @@ export class Witness implements PlanObserver {
   readonly links = new Map<string, Timeline<LinkSettings | undefined>>();
   readonly #beliefs = new Map<NodeId, Map<NodeId, Timeline<Belief>>>();
   readonly #knowledge = new Map<NodeId, Timeline<Knowledge | undefined>>();
+  /** The last ring that each node has committed. */
+  readonly #adopted = new Map<string, { readonly at: number; readonly changes: number }>();
 
   state(node: NodeId): Timeline<NodeState> {
     return getOrInsert(this.states, node, () => new Timeline<NodeState>('down'));
@@ -97,6 +99,7 @@ export class Witness implements PlanObserver {
 
   /** Takes from the trace only what no command or state machine shows: a host that stops, and a damaged disk. */
   onEvent(event: LabEvent): void {
+    if (event.kind === 'RingAdopted') this.#adopted.set(event.node, { at: event.at, changes: event.changes.length });
     if (event.kind === 'NodeCrashed') this.#undoWindow(event.subject, event.at);
     if (event.kind === 'NodeCrashed' || event.kind === 'NodeLeft') this.state(event.subject).set(event.at, 'down');
     if (event.kind === 'NodeStarted') this.state(event.subject).set(event.at, 'up'); // after a crash of the same instant
@@ -197,6 +200,13 @@ export class Witness implements PlanObserver {
   #undoWindow(node: NodeId, at: number): void {
     const restart = this.boots.find((boot) => boot.node === node && boot.at >= at)?.at ?? Number.POSITIVE_INFINITY;
     for (const record of this.records.values()) if (record.node === node) record.contents.undo(at - 1, restart);
+
+    // Nor did a ring change that it had completed only in memory.
+    const knowledge = this.knowledge(node);
+    const adopted = this.#adopted.get(node) ?? { at: 0, changes: 0 };
+    const isAhead = (time: number) => (knowledge.after(time)?.configuration.changes.length ?? 0) > adopted.changes;
+    const since = knowledge.changeTimes.find((time) => adopted.at <= time && time < restart && isAhead(time));
+    if (since !== undefined) knowledge.undo(since, restart);
   }
 
   #replaceDisk(node: NodeId, entries: readonly WriteEntry[], at: number): void {
