@@ -153,8 +153,9 @@ function completeReads(events: readonly LabEvent[]): ReadonlyMap<string, number>
 
     const get = gets.get(event.request);
     gets.delete(event.request);
-    const isComplete = event.replicas.every(({ state, role }) => role === 'primary' && state === 'acknowledged');
-    if (get !== undefined && isComplete) readAt.set(get.key, Math.max(get.at, readAt.get(get.key) ?? 0));
+    const hasResponded = (home: NodeId) =>
+      event.replicas.some(({ node, state }) => node === home && state === 'acknowledged');
+    if (get?.preference.every(hasResponded)) readAt.set(get.key, Math.max(get.at, readAt.get(get.key) ?? 0));
   }
   return readAt;
 }
