@@ -13,7 +13,7 @@ import { describeResponse, describeRoutineRequest, explainReplacement, type Sent
 import type { AfterTimeout, Surplus } from './statements/request-statements';
 import type { Statement } from './statements/statement';
 import { quorumOf } from './statements/terms';
-import { entryNodes, operationOf, responseTexts, type StoryRequest } from './story-request';
+import { decidingResponders, entryNodes, operationOf, responseTexts, type StoryRequest } from './story-request';
 
 /** At most this many unanswered requests are followed at once, and one more if it is for the selected key. */
 const MAX_FOLLOWED = 2;
@@ -89,6 +89,7 @@ export class RequestBeats {
       targets: [],
       replacements: new Set(),
       responders: [],
+      coordinations: [],
       returned: new Map(),
       hasRaced: false,
       readFromHint: new Set(),
@@ -117,7 +118,7 @@ export class RequestBeats {
   /** Records what the response's beat needs, for summarised requests too. */
   private track(request: StoryRequest, event: NodeEvent): void {
     if (event.kind === 'CoordinationStarted') {
-      if (request.coordinator !== undefined) request.laterResponders = [];
+      request.coordinations.push({ node: event.node, acknowledged: new Set() });
       request.coordinator = event.node;
       request.needed = event.needed;
       request.counted = 0;
@@ -131,13 +132,12 @@ export class RequestBeats {
     } else if (event.kind === 'ReplicaAnswered') {
       // During a ring change, a new owner can respond a second time, as a fallback.
       const { replica } = event;
-      const { responders, laterResponders } = request;
+      const { responders, coordinations } = request;
       if (!request.isDecided && !responders.includes(replica)) responders.push(replica);
-      if (event.node === request.coordinator && !laterResponders?.includes(replica)) laterResponders?.push(replica);
+      if (event.found === undefined)
+        coordinations.findLast(({ node }) => node === event.node)?.acknowledged.add(replica);
     } else if (event.kind === 'RequestAnswered') {
-      const { laterResponders = [], coordinator } = request;
-      const isOwnQuorum = event.node === coordinator && laterResponders.length >= Math.max(1, event.needed);
-      if (isOwnQuorum && event.op !== 'get') request.responders = laterResponders.slice();
+      request.responders = decidingResponders(request, event);
       request.isDecided = true;
     } else if (
       (event.kind === 'ReplicaTimedOut' || event.kind === 'ReplicaRefused') &&

@@ -255,7 +255,7 @@ function describeWrite(request: StoryRequest, response: Response, facts: Cluster
     client: request.received.client,
     op,
     ...respondersOf(request, facts),
-    stragglers: request.laterResponders === undefined ? stragglersOf(response, facts) : [],
+    stragglers: request.coordinations.length < 2 ? stragglersOf(response, facts) : [],
     quorum: quorumOf(request.received, needed),
   };
   const success: Sentence = {

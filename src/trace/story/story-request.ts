@@ -23,8 +23,8 @@ export interface StoryRequest {
   readonly replacements: Set<NodeId>;
   /** The replicas that have responded in the current phase. */
   responders: NodeId[];
-  /** Those that have responded to the latest coordinator, if the request has had several. */
-  laterResponders?: NodeId[];
+  /** Each node that has begun to coordinate it, with the replicas that have acknowledged that node's write. */
+  readonly coordinations: { readonly node: NodeId; readonly acknowledged: Set<NodeId> }[];
   /** What each replica held when it responded to a read. */
   readonly returned: Map<NodeId, readonly Named[]>;
   /** A replica changed while the read was under way, so it may have read its disk before that. */
@@ -68,3 +68,16 @@ export const responseTexts = ({ responders, returned }: StoryRequest): readonly 
     const versions = returned.get(node);
     return versions && versionsText(versions);
   });
+
+/** Two coordinators can work on a write at once. Returns the responders of one that reached its quorum. */
+export function decidingResponders(
+  { coordinations, responders }: StoryRequest,
+  { node, needed }: NodeEvent<'RequestAnswered'>,
+): NodeId[] {
+  if (coordinations.length < 2) return responders;
+
+  const quorums = coordinations.filter(({ acknowledged }) => acknowledged.size >= Math.max(1, needed));
+  const own = quorums.findLast((quorum) => quorum.node === node);
+  const deciding = own ?? (responders.length < needed ? quorums[0] : undefined);
+  return deciding === undefined ? responders : [...deciding.acknowledged];
+}
