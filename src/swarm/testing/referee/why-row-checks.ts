@@ -333,7 +333,7 @@ export function rowClaims(row: Row, m: Moment): Claims {
     isFull: !row.hasEarlier || clauses.length === MAX_CLAUSES,
     isTheCoordinator: isCoordinator
       ? starts.some((start) => start.node === node)
-      : starts.at(-1)?.node !== node || starts.length > 1,
+      : starts.length > 1 || starts.every((start) => start.node !== node || start.at === m.at),
     standsInForThatNode:
       standsInFor === undefined || (isStandIn && possibleHomes(m).some((home) => home.includes(standsInFor))),
     [`replied: ${row.reply.is}`]: hasReplied(row, m),
