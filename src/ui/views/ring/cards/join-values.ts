@@ -14,11 +14,12 @@ export function joinRows(view: ClusterView, keys: readonly MovingKey[], node: No
   const deleted = view.ring.moves?.handedOffBy.get(node);
 
   return keys.flatMap((moving): KeyRow[] => {
-    const { key, from, to, others } = moving;
+    const { key, from, to, has, others } = moving;
     const chip = { ...batchChip(view, moving), id: key };
     if (isHeldBy(view, key, node) && (node === from || node === to)) {
       const source = `from ${truncateMiddle(from, MAX_NAME_CHARACTERS)}`;
-      const word = node === to ? source : isHeldBy(view, key, to) ? 'copied' : 'to move';
+      const task = has.includes(from) ? 'to copy' : 'to move';
+      const word = node === to ? source : isHeldBy(view, key, to) ? 'copied' : task;
       return [[{ ...chip, status: 'stored', word: others === 0 ? word : `${1 + others} ${word}` }]];
     }
 

@@ -86,6 +86,20 @@ describe('the picture of a join', () => {
   });
 });
 
+it('a replica that fills the replacement of a dead node only copies its key', async () => {
+  const lab = await create({}, { seed: 1 });
+  for (const key of KEYS) await lab.put(key, 1);
+  await lab.kill('n2');
+  await lab.replaceNode('n2');
+  await lab.whenIdle();
+  const view = lab.trace.at(lab.trace.events().find(({ kind }) => kind === 'RangeStreamStarted')?.at ?? 0);
+  const samples = movingKeys(view, lab.config, undefined);
+
+  const words = samples.flatMap(({ from }) => joinRows(view, samples, from).flat()).map(({ word }) => word);
+  expect(new Set(words)).toEqual(new Set(['to copy']));
+  await lab.close();
+});
+
 it('the members stand in a column beside the joining node, unless they do not fit', () => {
   const style = { fontPx: 18, isLargeType: false, shape: 'plain' } as const;
   const boxes = [...(layoutJoin(hosts, n6, AREA, style)?.slots.values() ?? [])];
