@@ -200,6 +200,11 @@ export class Witness implements PlanObserver {
   #undoWindow(node: NodeId, at: number): void {
     const restart = this.boots.find((boot) => boot.node === node && boot.at >= at)?.at ?? Number.POSITIVE_INFINITY;
     for (const record of this.records.values()) if (record.node === node) record.contents.undo(at - 1, restart);
+    for (const [kind, all] of this.sent)
+      this.sent.set(
+        kind,
+        all.filter((sent) => sent.from !== node || sent.at < at - 1 || sent.at >= restart),
+      );
 
     // Nor did a ring change that it had completed only in memory.
     const knowledge = this.knowledge(node);
