@@ -127,10 +127,14 @@ function withoutOutdated(
 
   const known = versions.get(key)?.versions;
   const returned = known?.get(versionId(result.dot));
-  return writes.filter(({ dot }) => {
+  return writes.filter(({ dot, at }) => {
     const write = known?.get(versionId(dot));
     if (write?.writtenMs === undefined || returned?.writtenMs === undefined) return true;
     if (isRegister) {
+      // After a loss of disks, a later write has neither seen the lost one nor a higher counter.
+      const isMadeLater = returned.request !== undefined && returned.mintedAt > (write.acknowledged?.at ?? at);
+      if (isMadeLater && returned.late === undefined) return false;
+
       const endedBefore = (returned.acknowledged?.at ?? returned.mintedAt) < (write.acknowledged?.startedAt ?? 0);
       return endedBefore || !outranks(returned, write, cluster.settings);
     }

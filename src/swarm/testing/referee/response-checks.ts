@@ -27,7 +27,11 @@ function misses(read: Operation | undefined, write: Version | undefined, m: Mome
   const { counter, actor } = write.created.dot;
   const isNewerRegister =
     m.settings.consistency === 'cp' &&
-    returned.some(({ created: { dot } }) => dot.counter > counter || (dot.counter === counter && dot.actor > actor));
+    returned.some((each) => {
+      const { dot, at } = each.created;
+      const isMadeLater = write.operation.outcome === 'ok' && at > write.operation.endedAt && !isLate(each);
+      return isMadeLater || dot.counter > counter || (dot.counter === counter && dot.actor > actor);
+    });
   if (!hasSeen(read.response.context, write.created.dot) && !isNewerRegister) return true;
   return returned.length > 0 && returned.every(({ attempt }) => (attempt.end?.at ?? m.at) < write.operation.sentAt);
 }
