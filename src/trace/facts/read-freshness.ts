@@ -6,6 +6,7 @@ import {
   type Acknowledged,
   type AcknowledgedWrite,
   dropObsoleteWrites,
+  lastWrites,
   newestMissedWrite,
   recordAcknowledgedWrite,
   writesKnownAt,
@@ -56,10 +57,12 @@ export function judgeRead(
     );
   const newestMissed = (all: readonly AcknowledgedWrite[]) => {
     // To a client, the version that another attempt of a write made is that write.
-    const writes = all
+    const unseen = all
       .filter((write) => !siblings.some((sibling) => isSameWrite(versionOf(sibling), versionOf(write))))
-      .filter((write) => !hasSeenOnlyTwin(write))
-      .filter((write) => !(write.isTruncated || write.isSuperseded) || hasOnlyOlder(write));
+      .filter((write) => !hasSeenOnlyTwin(write));
+    const writes = lastWrites(unseen, 1).filter(
+      (write) => !(write.isTruncated || write.isSuperseded) || hasOnlyOlder(write),
+    );
     return newestMissedWrite(context, withoutOutdated(writes, response, view)) ?? undoneWrite(writes, response, view);
   };
 

@@ -19,7 +19,7 @@ export interface AcknowledgedWrite {
   readonly isSuperseded?: boolean;
 }
 
-/** For each key, every actor's last write whose response has arrived, and any later ones. The lists are immutable. */
+/** For each key, every actor's last writes. The lists are immutable. */
 export type Acknowledged = Map<string, readonly AcknowledgedWrite[]>;
 
 /** Beyond this limit the oldest keys are evicted, and their stale reads go undetected. */
@@ -27,18 +27,23 @@ const MAX_KEYS = 5_000;
 
 const hasArrived = ({ at, oneWayUs = 0 }: AcknowledgedWrite, by: number): boolean => at + oneWayUs <= by;
 
-const withoutDisplaced = (writes: readonly AcknowledgedWrite[], at: number): readonly AcknowledgedWrite[] =>
-  writes.filter(
-    ({ dot }, i) => !writes.some((later, j) => j > i && later.dot.actor === dot.actor && hasArrived(later, at)),
-  );
+/** A clock that covers an actor's last write covers all. The one before counts if a read has another attempt of it. */
+const WRITES_PER_ACTOR = 2;
+
+/** Returns each actor's last `count` writes whose responses had arrived by `at`, and any later ones. */
+export const lastWrites = (writes: readonly AcknowledgedWrite[], count: number, at = Number.POSITIVE_INFINITY) =>
+  writes.filter(({ dot }, i) => {
+    const later = writes.filter((other, j) => j > i && other.dot.actor === dot.actor && hasArrived(other, at));
+    return later.length < count;
+  });
 
 export function recordAcknowledgedWrite(known: Acknowledged, key: string, write: AcknowledgedWrite): void {
-  setBounded(known, key, withoutDisplaced([...(known.get(key) ?? []), write], write.at), MAX_KEYS);
+  setBounded(known, key, lastWrites([...(known.get(key) ?? []), write], WRITES_PER_ACTOR, write.at), MAX_KEYS);
 }
 
-/** Returns every actor's last write that a client knew of. A response that is still on its way has told nobody. */
+/** Returns the writes that clients knew of. A response that is still on its way has told nobody. */
 export const writesKnownAt = (known: Acknowledged, key: string, at: number): readonly AcknowledgedWrite[] =>
-  withoutDisplaced(known.get(key) ?? [], at).filter((write) => hasArrived(write, at));
+  known.get(key)?.filter((write) => hasArrived(write, at)) ?? [];
 
 /** Forgets the writes of a key whose tombstone is purged, and marks those that a truncated clock no longer shows. */
 export function dropObsoleteWrites(known: Acknowledged, event: LabEvent): void {
