@@ -3,6 +3,7 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { sweep } from '../../../base/testing/sweep';
 import * as datacenters from '../../../trace/facts/datacenters';
 import * as overwrite from '../../../trace/facts/overwrite';
+import * as fates from '../../../trace/facts/write-fate';
 import { minimise } from '../../minimise';
 import { parsePlan } from '../../plan';
 import { checkPlan } from '../../run-seed';
@@ -32,7 +33,7 @@ it.each([
   21938, 24194, 28855, 30362, 33080, 31210, 34132, 36274, 37670, 37756, 38685, 41239, 42070, 42128, 44689, 55635, 56774,
   57206, 58352, 58384, 62270, 66425, 72187, 75513, 75995, 76646, 9500065, 9500124, 9500154, 9500189, 9500221, 9500349,
   9500600, 9601172, 9602315, 9602725, 9700130, 9700474, 9700864, 9700974, 9800057, 9801874, 9802555, 9803039, 9804094,
-  9804170, 9805304, 9806630, 9806689, 9807337, 9808622, 9808643, 9810086, 9810102, 9811256,
+  9804170, 9805304, 9806630, 9806689, 9807337, 9808622, 9808643, 9810086, 9810102, 9811256, 9902334,
 ])('finds no false statement in the saved plan %i', (seed) => {
   expect(falseClaimsOf(seed)).toEqual([]);
 });
@@ -80,4 +81,9 @@ it('finds a region that is falsely said to be behind, and minimises the plan', (
 it('notices that a write which a late attempt replaced is not stated', () => {
   vi.spyOn(overwrite, 'isLateRepeatOver').mockReturnValue(false);
   expect(falseClaimsOf(165)).toContain('silence: statesBackwardReads');
+});
+
+it('notices that the summary of a register leaves out a lost write', () => {
+  vi.spyOn(fates, 'lostWrites').mockReturnValue([]);
+  expect(falseClaimsOf(21195)).toContain('silence: statesLostWrites');
 });

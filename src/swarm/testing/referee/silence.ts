@@ -20,7 +20,13 @@ function isLost(write: Version, m: Moment): boolean {
 
   const stored = m.versions.filter((version) => m.holders(version).length > 0);
   const isOrdered = m.settings.consistency === 'cp' || m.settings.conflicts === 'last-write-wins';
-  if (isOrdered) return stored.length === 0 || areAllOlder(stored, write.operation);
+  // A register may have given it up for a write with an unknown outcome, which can take effect at any time.
+  const mayHaveReplacedIt = (other: Version) =>
+    m.settings.consistency === 'cp' &&
+    other.operation.outcome === 'unknown' &&
+    other.created.dot.counter > write.created.dot.counter;
+  if (isOrdered)
+    return stored.length === 0 || (areAllOlder(stored, write.operation) && !m.versions.some(mayHaveReplacedIt));
   const isSeen = write.operation.versions.some((version) => nodes.some((node) => m.hasSeen(node, version)));
   return !isSeen && m.events('ClockTruncated', 0).length === 0;
 }
