@@ -103,7 +103,12 @@ describe('checkRun', () => {
       .by('n1', {
         kind: 'RequestClosed',
         request: req(2),
-        replicas: [{ node: node('n1'), role: 'primary', standsInFor: undefined, state: 'acknowledged' }],
+        replicas: nodes('n1 n2 n3 n4').map((replica) => ({
+          node: replica,
+          role: replica === 'n4' ? 'fallback' : 'primary',
+          standsInFor: undefined,
+          state: 'acknowledged',
+        })),
       });
     expect(mustHold(trace.events)).toContain('convergence');
 
