@@ -117,8 +117,9 @@ function replicasDiffer(view: FactView, key: string): boolean {
   const holders = view.versions.get(key)?.holders;
   if (settings === undefined || holders === undefined) return false;
 
-  // After a ring change, a former replica may still have a copy, and a new one may have none.
-  const replicas = view.ring.changes.length === 0 ? [...holders.keys()] : homeReplicasOf(view, key);
+  // Once the ring begins to change, a former or future replica may have a copy, and a new one may have none.
+  const isFirstRing = view.ring.changes.length === 0 && view.ring.change === undefined;
+  const replicas = isFirstRing ? [...holders.keys()] : homeReplicasOf(view, key);
   const contents = replicas
     .filter((node) => !isGone(view, node))
     .flatMap((node) => holders.get(node)?.holds.toSorted().join() ?? []);
