@@ -30,7 +30,8 @@ function isOnItsWay(write: Version, node: NodeId, m: Moment): boolean {
 
   const arrival = now.with({ at: Number.POSITIVE_INFINITY }).received('ReplicatePut', undefined, node).at(-1);
   if (arrival !== undefined) return !m.was(node, 'down', Math.min(arrival.at, m.at));
-  return !m.wasObstructed(copy.from, node, copy.at) && copy.at >= m.at - 1000 * m.settings.replicaTimeoutMs;
+  const isLost = m.wasObstructed(copy.from, node, copy.at) || m.wasLossy(copy.from, node, copy.at);
+  return !isLost && copy.at >= m.at - 1000 * m.settings.replicaTimeoutMs;
 }
 
 const purgesOn = (node: NodeId, { created }: Version, m: Moment) =>
