@@ -4,6 +4,7 @@ import {
   client,
   inPage,
   nodeRow,
+  openPage,
   openQuiet,
   operations,
   putByHand,
@@ -125,6 +126,27 @@ test('the lab can wait between actions, and each action resumes it', { tag: '@ni
   const kinds = await inPage(page, (lab) => lab.events().map(({ kind }) => kind));
   expect(kinds.filter((kind) => kind === 'RequestClosed')).toHaveLength(2);
   expect(kinds).not.toContain('NodeSuspected');
+});
+
+test('an action also resumes a waiting lab if the narration has not loaded yet', async ({ page }) => {
+  await openPage(page);
+  await withPlayerOptions(page, (options) => options.getByLabel('Wait between actions').check());
+  await expect.poll(() => transport(page)).toBe('paused');
+
+  // The narration loads when the browser is idle.
+  await page.addInitScript(() => {
+    window.requestIdleCallback = (callback) => {
+      window.addEventListener('idle', () => callback({ didTimeout: false, timeRemaining: () => 50 }));
+      return 0;
+    };
+  });
+  await page.reload();
+  await putByHand(page, 'cart', 'pen');
+  expect(await transport(page)).toBe('paused');
+  await page.evaluate(() => window.dispatchEvent(new Event('idle')));
+
+  await expect(operations(page).last()).toContainText('ok');
+  await expect.poll(() => transport(page)).toBe('paused');
 });
 
 test('a caption shows markup as text', async ({ page }) => {

@@ -56,6 +56,9 @@ const CATCH_UP_PACE = 1;
 const FOLLOWED_TOPICS: readonly Beat['topic'][] = ['request', 'hint', 'read-repair'];
 const NOT_FOLLOWING = { until: labTime(0), pace: 0 };
 
+/** How many of the user's actions a narrator has handled. The user can act before the narration has loaded. */
+let handledActions = 0;
+
 const isReplaying = (position: ViewPosition): boolean => position !== 'live' && position.playing === true;
 
 /** In the Storage view, the selected key decides the node unless one is selected. */
@@ -118,7 +121,8 @@ export class Narrator implements StoryNavigator {
       }),
     ];
     this.skipToEnd();
-    this.update();
+    if (useStoryStore.getState().actions.started > handledActions) this.onAction();
+    else this.update();
     useStoryStore.setState({ navigator: this, tempo: this.tempoFrom(useUiStore.getState().viewPosition) });
     return () => {
       for (const stop of stops) stop();
@@ -239,6 +243,7 @@ export class Narrator implements StoryNavigator {
 
   private onAction(): void {
     const { waitsBetweenActions } = useUiStore.getState();
+    handledActions = useStoryStore.getState().actions.started;
     if (this.lastSent !== undefined && this.lab.status().transport === 'playing') {
       this.catchUp.hurry();
       if (this.current !== undefined)
