@@ -17,8 +17,9 @@ import { RingButton } from './controls/ring-button';
 import { RingToolbar } from './controls/ring-toolbar';
 import { TokenHandle } from './controls/token-handle';
 import { tokenLabel } from './geometry/key-walk';
-import { boxAround } from './geometry/label-placement';
-import { joinLabels } from './labels/join-labels';
+import { type Label, NODE_LOOKS } from './geometry/label';
+import { alongBand, boxAround } from './geometry/label-placement';
+import { angleOf } from './geometry/ring-geometry';
 import { LabelLayer } from './labels/label-layer';
 import { type LabelContext, layOutLabels, rangesToLabel } from './labels/ring-labels';
 import { tokensToLabel } from './layout/ring-mode';
@@ -26,6 +27,8 @@ import { MessageCanvas } from './messages/message-canvas';
 import { transferArrows } from './messages/transfer-lines';
 import { type Annotations, annotationsOf, describeAnnotations, withoutUserText } from './scene/annotations';
 import { MovableTokenContext } from './scene/movable-token';
+import { keyChip } from './scene/moving-keys';
+import { ringFontPx } from './scene/selected-key';
 import { useStableValue } from './scene/use-stable-value';
 
 const RegionLayer = prefetchedComponent(async () => (await import('./regions/region-layer')).RegionLayer);
@@ -84,7 +87,7 @@ export function RingAnnotations({ frame, scene, view, network, theme, hovered, o
     keys: () => lab.trace.latest().versions.keys(),
     summaries: annotations.summaries,
     transfers: scene.transfers === 'arrows' ? transferArrows({ view, frame, network }) : [],
-    joinLabels: joinLabels(frame, scene, view),
+    joinLabels: joinLabels({ frame, scene, view }),
     movable: useContext(MovableTokenContext)?.node,
   };
   const placed = useStableValue(layOutLabels(context));
@@ -113,6 +116,17 @@ export function RingAnnotations({ frame, scene, view, network, theme, hovered, o
       )}
     </>
   );
+}
+
+/** During a join, names the followed key on the ring. */
+function joinLabels({ frame, scene, view }: Pick<LayerProps, 'frame' | 'scene' | 'view'>): readonly Label[] {
+  return (frame.join ? scene.dots : []).map(({ key, at }) => ({
+    fontPx: ringFontPx(frame),
+    forms: [[{ text: keyChip(view, key).short.text, fill: NODE_LOOKS.acting.ink }]],
+    zones: alongBand(frame.layout, angleOf(frame.ring.placeOf(frame.ring.tokenOf(key)))),
+    subject: at,
+    frame: NODE_LOOKS.acting.frame,
+  }));
 }
 
 /** The text alternative for all labels, without truncation. */
