@@ -142,10 +142,12 @@ export const REASON_CHECKS: Checks<CheckReason> = {
       versions.length > 0 &&
       !versions.some((version) => m.nodes.some((node) => !m.isGone(node) && m.hasSeen(node, version)));
     const hadIt = versions.some((version) => nodes.some((node) => m.hasSeen(node, version, 0)));
+    // A reason that is not about one write can be about any.
+    const started = versions.length > 0 ? m.ownEvents('CoordinationStarted') : m.events('CoordinationStarted', 0);
     return {
       ...lostDisksClaims(disks, m),
       isTheQuorum: disks.isDefault
-        ? disks.w === m.settings.w && disks.w < (m.needed ?? Number.POSITIVE_INFINITY)
+        ? disks.w === m.settings.w && started.some(({ op, needed }) => op !== 'get' && disks.w < needed)
         : versions.length === 0 || disks.w === (m.needed ?? disks.w),
       isLimited: !disks.isDefault || m.events('RingAdopted', 0).length + m.events('HintExpired', 0).length > 0,
       areEnough: nodes.length >= disks.w,
