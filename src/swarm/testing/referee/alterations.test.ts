@@ -37,6 +37,7 @@ const VAGUER = [
 const ALSO_TRUE = [
   'datacenter-caught-up.dc',
   'disks-lost.w',
+  'key-unread.key',
   'read-repair-sent.to',
   'reads-miss.reads.request',
   'routine-write.by',
