@@ -286,7 +286,8 @@ export class KeyFates {
     if (removal === 'DiskImported' && own?.nodes.some(isUnread)) return undefined; // the import may hold it
     if (own !== undefined && !(removal && HANDOVERS.includes(removal))) return { kind: 'lost', loss: own };
     const isSeenByAReplica = [...(this.key?.holders.values() ?? [])].some(({ clock }) => covers(clock, version.dot));
-    if (own === undefined && !isSeenByAReplica && version === this.versions.at(-1)) return undefined; // not stored yet
+    const isNew = version === this.versions.at(-1) && version.acknowledged === undefined;
+    if (own === undefined && !isSeenByAReplica && isNew) return undefined; // not stored yet
     const rivals = this.versions.filter((other) => this.outranks(other, version));
     const survivors = rivals.filter((other) => other.acknowledged !== undefined || this.of(other)?.kind !== 'lost');
     const rival = survivors.findLast(({ mintedAt }) => mintedAt <= version.mintedAt) ?? survivors[0];
