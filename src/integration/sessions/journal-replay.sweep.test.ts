@@ -5,6 +5,7 @@ import { expect, it } from 'vitest';
 import { randomStream } from '../../base/random';
 import { sweep } from '../../base/testing/sweep';
 import { evaluateGuarantees } from '../../checks/guarantee-status';
+import { realClock } from '../../cluster/wall-clock';
 import type { RingLab } from '../../lab/facade/ring-lab';
 import { replay } from '../../lab/node-lab';
 import { captureRun, parseRun, serialiseRun } from '../../lab/runs/run-file';
@@ -18,6 +19,12 @@ const SEEDS = [9400100, ...sweep({ whole: 300, sample: 2 })];
 
 /** The calls that affect persistent state. The test may crash the lab between any two of them. */
 const CALLS = ['commit', 'run', 'start', 'kill', 'wipe', 'flipBit', 'importDisk', 'quarantine'] as const;
+
+/** Real time decides when the journal is written. This clock counts its readings, so a seed always crashes at one place. */
+function countingClock() {
+  let readings = 0;
+  return { ...realClock, nowMs: () => readings++ / 4 };
+}
 
 const seenIn = (lab: RingLab) => ({ created: lab.opened.created, at: lab.now() });
 
@@ -42,7 +49,7 @@ const violatedGuarantees = (trace: readonly LabEvent[]) =>
 
 it.each(SEEDS)('replaying the journal reproduces sessions that crashed at random points: seed %i', async (seed) => {
   const random = randomStream(seed, 'deaths');
-  const sessions = new Sessions();
+  const sessions = new Sessions(countingClock());
   const emitted: (readonly LabEvent[])[] = [];
   let lab = await sessions.create({ antiEntropyIntervalMs: 1000 }, seed);
   for (let i = 0; i < 4; i++) {
@@ -63,4 +70,24 @@ it.each(SEEDS)('replaying the journal reproduces sessions that crashed at random
   const again = await replay(parseRun(serialiseRun(run)));
   expect(await again.traceHash()).toBe(run.trace);
   await again.close();
+});
+
+it('the history is complete after a crash just after a node has left and deleted its disk', async () => {
+  const sessions = new Sessions(countingClock());
+  const first = await sessions.create();
+  await first.put('cart', 'pen');
+  const trace = [...first.events()];
+  first.on('events', (events) => void trace.push(...events));
+  const removal = async () => {
+    void first.removeNode('n1');
+    for (let i = 0; i < 100; i++) {
+      await first.runFor(300);
+      await first.get('cart', { via: 'n2' }); // the journal records the time of each command
+    }
+  };
+  expect(await sessions.crashesDuring(removal, { among: ['wipe'], number: 1, lands: true })).toBe(true);
+
+  const lab = await sessions.resume();
+  sessions.crash();
+  expectSame(replayJournal(sessions.journal), [trace, lab.events()]);
 });

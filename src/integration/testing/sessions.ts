@@ -2,7 +2,7 @@
 import type { NodeId } from '../../base/ids';
 import type { LegacyCluster, OpenOptions, ResumeOptions } from '../../cluster/conductor/conductor-api';
 import { InProcessExecutor } from '../../cluster/executors/in-process-executor';
-import { realClock } from '../../cluster/wall-clock';
+import { realClock, type WallClock } from '../../cluster/wall-clock';
 import type { DiskSummary, Executor } from '../../cluster/wire/executor';
 import { ConductorService } from '../../lab/conductor-client/conductor-service';
 import { RingLab } from '../../lab/facade/ring-lab';
@@ -39,7 +39,7 @@ export class Sessions {
   #life = { isOver: true };
   #crashPoint: (CrashPoint & { readonly end: () => void }) | undefined;
 
-  constructor() {
+  constructor(private readonly clock: WallClock = realClock) {
     const diskOf = (node: NodeId): Disk => {
       const disk = memoryDisk();
       this.disks.set(node, disk);
@@ -100,7 +100,7 @@ export class Sessions {
       executorFor: () => this.#crashable(this.#executor, life),
       journalDisk: () => this.#crashable(journal, life),
       freeBytes: () => Promise.resolve(this.freeBytes),
-      clock: realClock,
+      clock: this.clock,
     };
     return RingLab.open(options, (given, feed) => ConductorService.open(given, feed, ports));
   }

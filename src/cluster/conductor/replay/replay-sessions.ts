@@ -88,6 +88,8 @@ class SessionCutoff {
   readonly #session: number;
   readonly #watermarks: ReadonlyMap<NodeId, Watermark | undefined>;
   readonly #disks = new Map<NodeId, CutoffDisk>();
+  /** The nodes that had not left the cluster when the next session started. */
+  readonly #remaining: ReadonlySet<NodeId>;
   #isWatching = false;
   /** Number of trace events before the current replay step. */
   position = 0;
@@ -101,7 +103,9 @@ class SessionCutoff {
     const watermarks = disks.flatMap(({ reach }) => (reach?.session === session ? [reach] : []));
     this.durableUntil = Math.max(startedAt, ...watermarks.map(({ from }) => from));
     this.lastWrite = Math.max(startedAt, ...watermarks.map(({ until }) => until));
-    this.at = (standing as ClusterSnapshot).at;
+    const { at, hosts } = standing as ClusterSnapshot;
+    this.at = at;
+    this.#remaining = new Set(hosts.flatMap(({ node, state }) => (state === 'left' ? [] : node)));
     this.#session = session;
     this.#watermarks = new Map(disks.map(({ node, reach }) => [node, reach]));
     for (const [node, disk] of initialDisks) this.#addDisk(node, disk);
@@ -110,7 +114,8 @@ class SessionCutoff {
   readonly diskOf = (node: NodeId): Disk => this.#disks.get(node) ?? this.#addDisk(node, copyableDisk());
 
   get finalDisks(): ReadonlyMap<NodeId, CopyableDisk> {
-    return new Map(Array.from(this.#disks, ([node, disk]) => [node, disk.finalDisk]));
+    const kept = [...this.#disks].filter(([node]) => !this.#wasDeleted(node));
+    return new Map(kept.map(([node, disk]) => [node, disk.finalDisk]));
   }
 
   /** Number of trace events before the first write that was lost when the page closed. */
@@ -125,12 +130,17 @@ class SessionCutoff {
   startCheckingWatermarks(): void {
     if (this.#isWatching) return;
     this.#isWatching = true;
-    for (const disk of this.#disks.values()) disk.startCheckingWatermark();
+    for (const [node, disk] of this.#disks) if (!this.#wasDeleted(node)) disk.startCheckingWatermark();
+  }
+
+  /** A node that leaves deletes its disk, possibly after the time at which the next session starts. It lost no write. */
+  #wasDeleted(node: NodeId): boolean {
+    return !this.#remaining.has(node) && this.#watermarks.get(node) === undefined;
   }
 
   #addDisk(node: NodeId, disk: CopyableDisk): CutoffDisk {
     const cutoff = new CutoffDisk(disk, this.#session, this.#watermarks.get(node), () => this.position);
-    if (this.#isWatching) cutoff.startCheckingWatermark();
+    if (this.#isWatching && !this.#wasDeleted(node)) cutoff.startCheckingWatermark();
     this.#disks.set(node, cutoff);
     return cutoff;
   }
