@@ -149,3 +149,16 @@ it('a rejected request does not hold up the next, and the queue has a limit', as
   expect(states('phone')).toEqual([]);
   await lab.close();
 });
+
+it.each([1, 15])('so is another client’s, %i ms after it was sent', async (ms) => {
+  const { lab, get, requests, run } = await pausedLab();
+  await lab.kill('n2');
+  void lab.client('phone').put('seat', 'Alice', { via: 'n1', w: 1 });
+  await lab.runFor(ms);
+
+  void get('laptop');
+  await run(1500);
+  const [write, read] = requests();
+  expect(read?.startedAt).toBeGreaterThanOrEqual(Number(write?.closedAt));
+  await lab.close();
+});

@@ -4,6 +4,7 @@
 import { create } from 'zustand';
 import type { NodeId, RequestId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
+import { isLoadRequest } from '../../base/load-request-ids';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import type { LabEvent } from '../../trace/events/event';
 import { isUnderWay } from '../../trace/facts/request-progress';
@@ -156,9 +157,7 @@ export function sendInTurn<T>(lab: ObservableLab, client: string, name: string, 
       `${client} already has ${MAX_QUEUED_PER_CLIENT} requests waiting. Let them finish, or choose Give up.`,
     );
 
-  const { op, request } = inheritedRequest(lab, client) ?? {};
-  if (op !== undefined && request !== undefined)
-    void queue.add({ client, name: op, request }, () => untilAnswered(lab, request), true);
+  inheritRequests(lab);
   return queue.add({ client, name }, send);
 }
 
@@ -175,6 +174,7 @@ export function injectInTurn<T>(
   if (pendingRequests(lab, undefined).length >= MAX_QUEUED_PER_CLIENT && queue.hasQueue())
     throw new LabError('too-many-requests', `${MAX_QUEUED_PER_CLIENT} faults are already queued. Let them finish.`);
 
+  inheritRequests(lab);
   return queue.add({ client: undefined, name }, inject, mayInterrupt && !queue.hasQueue());
 }
 
@@ -196,16 +196,27 @@ export function giveUp(lab: ObservableLab, client: string): void {
   queueOf(lab).advance();
 }
 
-/** A branch or a shared run can begin while a request is in flight. */
-function inheritedRequest(lab: ObservableLab, client: string) {
-  if (pendingRequests(lab, client).length > 0) return undefined;
-  return [...lab.view('requests').recent.values()].find((each) => each.client === client && each.outcome === 'running');
+/** A branch, a shared run or a resumed exercise can begin while requests are in flight. */
+function inheritRequests(lab: ObservableLab): void {
+  const queue = queueOf(lab);
+  const view = lab.trace.latest();
+  for (const each of view.requests.recent.values()) {
+    const { client, op, request, outcome } = each;
+    if (client === undefined || isLoadRequest(request) || queue.actions.some((action) => action.client === client))
+      continue;
+
+    if (outcome === 'running' || isUnderWay(view, each, lab.now()))
+      void queue.add({ client, name: op, request }, () => untilAnswered(lab, request), true);
+  }
 }
 
-function untilAnswered(lab: ObservableLab, request: RequestId): Promise<void> {
-  return new Promise((resolve) => {
+async function untilAnswered(lab: ObservableLab, request: RequestId): Promise<void> {
+  const isRunning = () => lab.view('requests').recent.get(request)?.outcome === 'running';
+  if (!isRunning()) return;
+
+  await new Promise<void>((resolve) => {
     const stop = lab.on('events', () => {
-      if (lab.view('requests').recent.get(request)?.outcome === 'running') return;
+      if (isRunning()) return;
       stop();
       resolve();
     });
