@@ -28,6 +28,8 @@ interface TapTarget {
 }
 
 const LINK_BUTTON_PX = 36;
+/** This far from where two links cross at a right angle, their buttons do not overlap. */
+const MIN_ASIDE_PX = LINK_BUTTON_PX / Math.SQRT2;
 
 interface TapTargetsProps {
   readonly task: NarratedTask;
@@ -93,15 +95,17 @@ const nodeTargets = (control: NarratedControl, view: ClusterView, boxes: NodeBox
 function linkTargets(control: NarratedControl, view: ClusterView, boxes: NodeBoxes): readonly TapTarget[] {
   const nodes = permittedNodes(control, view).map(({ node }) => node);
   const pairs = nodes.flatMap((a, i) => nodes.slice(i + 1).map((b) => [a, b] as const));
-  // `t` is a share of the part of the link that lies between the two cards.
-  const boxAlong = ([a, b]: readonly [string, string], t: number): Box | undefined => {
+  // A button is in the middle of the part of its link that lies between the two cards, unless it is moved aside.
+  const boxAlong = ([a, b]: readonly [string, string], isAside = false): Box | undefined => {
     const from = boxes[a];
     const to = boxes[b];
     if (from === undefined || to === undefined) return undefined;
 
     const [dx, dy] = [to.x - from.x, to.y - from.y];
     const covered = ({ width, height }: Box) => Math.min(width / 2 / Math.abs(dx), height / 2 / Math.abs(dy));
-    const share = covered(from) + t * (1 - covered(from) - covered(to));
+    const between = 1 - covered(from) - covered(to);
+    const aside = isAside ? Math.max(0.3 * between, MIN_ASIDE_PX / Math.hypot(dx, dy)) : 0;
+    const share = covered(from) + between / 2 - aside;
     return {
       x: from.x + dx * share,
       y: from.y + dy * share,
@@ -115,10 +119,10 @@ function linkTargets(control: NarratedControl, view: ClusterView, boxes: NodeBox
   return pairs.map((pair) => {
     const [a, b] = pair;
     // A button where two links cross could belong to either.
-    const crosses = pairs.some((other) => other !== pair && isNear(boxAlong(pair, 0.5), boxAlong(other, 0.5)));
+    const crosses = pairs.some((other) => other !== pair && isNear(boxAlong(pair), boxAlong(other)));
     const isCut = view.links.cut.has(`${a}>${b}`);
     const label = `${isCut ? 'Heal' : 'Cut'} the link between ${a} and ${b}`;
-    return { control, value: [a, b], label, box: boxAlong(pair, crosses ? 0.2 : 0.5), isCut };
+    return { control, value: [a, b], label, box: boxAlong(pair, crosses), isCut };
   });
 }
 
