@@ -105,8 +105,7 @@ export class InProcessExecutor implements Executor {
 
   inspect<Q extends NodeQuery>(node: NodeId, settings: Settings, query: Q): MaybePromise<NodeResultOf<Q>> {
     return (
-      this.#hosts.get(node)?.inspect(query) ??
-      runSteps(inspectStoppedNode(node, settings, this.#disks.get(node) ?? memoryDisk(), query))
+      this.#hosts.get(node)?.inspect(query) ?? runSteps(inspectStoppedNode(node, settings, this.#diskOf(node), query))
     );
   }
 

@@ -154,3 +154,17 @@ it('a merge of siblings from before the reload does not bring back a removed ite
   const { request } = await lab.get('cart');
   expect(findSiblingAncestry(lab, request)?.together).toEqual(['pen', 'cup']);
 });
+
+it('a replay shows the disk of a node that has been down since before the reload', async () => {
+  const { lab } = await reloadAfter(async (first) => {
+    await first.put('cart', 'pen', { w: 3 });
+    await first.kill('n2');
+  });
+  const query = { kind: 'Records', key: 'cart', nodes: [nodeId('n2')] } as const;
+  const { result } = await lab.inspect(query);
+  expect(JSON.stringify(result)).toContain('pen');
+
+  const replayed = await replayWithHistory(await captureRun(lab));
+  expect((await replayed.inspect(query)).result).toEqual(result);
+  await replayed.close();
+});
