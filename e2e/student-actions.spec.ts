@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
 import { type RandomStream, randomStream } from '../src/base/random';
 import { SUBMISSIONS } from '../src/course/content/coding/testing/submissions';
 import { COMPARE_CLOCKS, RECONCILE } from '../src/course/content/coding/versions';
-import { openQuiet } from './support/lab-page';
+import { client, openQuiet } from './support/lab-page';
 import { consecutiveSeeds, seeds } from './support/samples';
 import { expect, test } from './support/test';
 
@@ -118,6 +118,13 @@ async function exerciseActions(student: Student): Promise<Actions> {
     work.puts = 0;
   };
 
+  const put = async (): Promise<void> => {
+    await client(page)
+      .getByLabel('Value')
+      .fill(`v${++work.puts}`); // the same put again could count as a double click
+    await student.button('Put').click();
+  };
+
   const chooseAndCheck = () => student.clickAtOnce(choose(), CHECK).then(expectVerdict);
   if (!(await page.locator(CHECK).isVisible())) return { 'double click restart': restart }; // the exercise is already solved
   return {
@@ -133,13 +140,7 @@ async function exerciseActions(student: Student): Promise<Actions> {
               .click()
               .then(() => student.clickAtOnce(choose())),
         }
-      : {
-          put: () =>
-            student
-              .button('Put')
-              .click()
-              .then(() => work.puts++),
-        }),
+      : { put }),
   };
 }
 
