@@ -231,14 +231,15 @@ test('a cluster from release ece28458 opens with its three regions and its keys'
   });
 });
 
-test('a cluster from release 75c538af opens with its keys', async ({ baseURL }) => {
-  await withProfile('released/75c538af/profile.tgz', async (profile) => {
-    const { page, close } = await openIn(profile, baseURL ?? '', 'http://127.0.0.1:4173');
-    await expect(liveNodes(page)).toHaveCount(5);
-    await expectTwentyKeys(page);
-    await close();
+for (const release of ['75c538af', '45c0b4f1'])
+  test(`a cluster from release ${release} opens with its keys`, async ({ baseURL }) => {
+    await withProfile(`released/${release}/profile.tgz`, async (profile) => {
+      const { page, close } = await openIn(profile, baseURL ?? '', 'http://127.0.0.1:4173');
+      await expect(liveNodes(page)).toHaveCount(5);
+      await expectTwentyKeys(page);
+      await close();
+    });
   });
-});
 
 test('homework saved by release 00dde93 keeps its points and code after its database is migrated', async ({
   baseURL,

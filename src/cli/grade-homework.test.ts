@@ -87,6 +87,15 @@ it('a version 5 assignment keeps its points, tries and reasons', async () => {
   ]);
 });
 
+it('homework from release 45c0b4f1 keeps its partial credit', async () => {
+  const file = (name: string) => fixturePath('released/45c0b4f1/homework', `${name}.json`);
+
+  expect(await grade(file('student-a'), file('student-b'), '--assignment', file('assignment'))).toMatchObject([
+    { student: 'Student A', points: '5', 'out of': '5', flags: '' },
+    { student: 'Student B', points: '0.67', flags: '' },
+  ]);
+});
+
 it('a coding result from an earlier release gets the same verdict as before', async () => {
   expect(await grade(homework('coding-result.json'))).toMatchObject([{ verdict: 'solved' }]);
 });

@@ -14,8 +14,8 @@ import { run as lab } from './lab';
 
 const released = (...path: string[]) => fixturePath('released', ...path);
 const links = readFileSync(released('b12e556/links.txt'), 'utf8').trim().split('\n');
-const RELEASES = ['b12e556', '00dde93', '3992a629', 'ada1fe61', 'cf2f4f18', 'f3726980', 'ece28458', '75c538af'];
-const runs = RELEASES.flatMap((release) =>
+const WITH_LESSON = ['b12e556', '00dde93', '3992a629', 'ada1fe61', 'cf2f4f18', 'f3726980', 'ece28458', '75c538af'];
+const runs = [...WITH_LESSON, '45c0b4f1'].flatMap((release) =>
   readdirSync(released(release, 'runs')).map((name) => `${release}/runs/${name}`),
 );
 
@@ -50,7 +50,7 @@ test.each([0, 1])('link %i from an earlier release replays to its recorded trace
 });
 
 test.each([
-  ...RELEASES.map((release, i): [string, string] => [`file in format ${i + 1}`, released(release, 'lesson.json')]),
+  ...WITH_LESSON.map((release, i): [string, string] => [`file in format ${i + 1}`, released(release, 'lesson.json')]),
   ['link', links[2] ?? ''],
 ])('a lesson %s from an earlier release plays, and its claims hold', { tags: 'long' }, async (_, source) => {
   const { steps } = await play(source);
