@@ -6,7 +6,9 @@ import {
   client,
   clientTab,
   inPage,
+  liveNodes,
   nodeRow,
+  openPage,
   openQuiet,
   operations,
   putByHand,
@@ -16,6 +18,7 @@ import { expect, test } from './support/test';
 
 const button = (scope: Page | Locator, name: string) => scope.getByRole('button', { name, exact: true });
 const queue = (page: Page) => page.getByTestId('queue');
+const next = (page: Page) => page.getByTestId('next-action');
 
 /** Runs in short steps, because the page sends a queued request only between two of them. */
 const runFor = (page: Page, ms: number) =>
@@ -107,8 +110,8 @@ test('Send now makes a race, a fault can interrupt a write, and the Story says b
   await putByHand(page, 'seat', 'Alice');
   await clientTab(page, 'laptop').click();
   await button(client(page), 'Get').click();
-  await expect(queue(page)).toContainText('Queued: laptop’s get.');
-  await button(queue(page), 'Send now').click();
+  await expect(next(page)).toContainText('Next: laptop’s get, after phone’s put of “Alice”.');
+  await button(next(page), 'Send now').click();
   await runFor(page, 200);
   await expect(operations(page).last()).toContainText('Overlapped phone’s put of “Alice”.');
 
@@ -129,7 +132,8 @@ test('a client’s put waits for its get, a double click sends one, and Give up 
   await button(client(page), 'Get').click();
   await client(page).getByLabel('Value').fill('Bob');
   await button(client(page), 'Put').dblclick();
-  await expect(queue(page)).toContainText('laptop is waiting for a response. Queued: laptop’s put of “Bob”.');
+  await expect(queue(page)).toContainText('laptop is waiting for a response.');
+  await expect(next(page)).toHaveText('Next: laptop’s put of “Bob”, after laptop’s get.');
   await runFor(page, 200);
   await expect(client(page)).toContainText(/laptop has context .* from its last put/);
   await expect(page.locator('[data-replica]')).toHaveText(['Bob', 'Bob', 'Bob']);
@@ -151,8 +155,53 @@ test('a client’s put waits for its get, a double click sends one, and Give up 
 test('a reload names the queued requests that it discards', async ({ page }) => {
   await openPaused(page);
   for (const value of ['Alice', 'Bob']) await putByHand(page, 'seat', value);
-  await expect(queue(page)).toContainText('Queued: phone’s put of “Bob”');
+  await expect(next(page)).toContainText('Next: phone’s put of “Bob”');
 
   await page.reload();
   await expect(page.getByText('Never sent, because the page was reloaded: phone’s put of “Bob”.')).toBeVisible();
+});
+
+test('Undo names its fault, each queued Undo acts, and a write withdraws it', async ({ page }) => {
+  await openPaused(page);
+  for (const node of ['n2', 'n5']) await runCommand(page, `Kill ${node}`);
+  await expect(button(page, 'Undo kill n5')).toBeVisible();
+  for (const name of ['phone', 'laptop']) {
+    await clientTab(page, name).click();
+    await button(client(page), 'Get').click();
+  }
+  for (let i = 0; i < 2; i++) await button(page, 'Undo the last fault').click();
+  await button(page, 'Play').click();
+  await expect(liveNodes(page)).toHaveCount(5);
+
+  await runCommand(page, 'Kill n2');
+  await expect(button(page, 'Undo kill n2')).toBeVisible();
+  await putByHand(page, 'cart:alice', 'typo');
+  await expect(page.getByRole('button', { name: /^Undo/ })).toBeHidden();
+  await runCommand(page, 'Undo last fault');
+  await expect(page.getByText('There is no fault to undo.')).toBeVisible();
+  await expect(liveNodes(page)).toHaveCount(4);
+});
+
+test.describe(() => {
+  test.use({ ownPage: true });
+
+  test('an unattended cluster rests until the next input, or a program’s call', async ({ page }) => {
+    const notice = page.getByText('The cluster is resting');
+    const skipFiveMinutes = () =>
+      page.evaluate(() => {
+        const now = performance.now.bind(performance);
+        performance.now = () => now() + 5 * 60_000;
+      });
+
+    await openPage(page);
+    await skipFiveMinutes();
+    await expect(notice).toBeVisible();
+    await page.keyboard.press('Shift');
+    await expect(notice).toBeHidden();
+
+    await skipFiveMinutes();
+    await expect(notice).toBeVisible();
+    expect(await inPage(page, async (lab) => (await lab.put('cart', 'pen')).outcome)).toBe('ok');
+    await expect(notice).toBeHidden();
+  });
 });

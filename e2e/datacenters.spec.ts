@@ -47,7 +47,7 @@ test('with a datacenter cut off, local_quorum requests succeed and each_quorum r
   await page.getByLabel('Kill n5').click();
   await runCommand(page, 'Kill datacenter west');
   await expect(liveNodes(page)).toHaveCount(4);
-  await click(page, 'undo');
+  await page.getByRole('button', { name: /^Undo / }).click();
   await expect(liveNodes(page)).toHaveCount(7);
 });
 

@@ -44,7 +44,7 @@ test('a cancelled start keeps the old cluster, and a finished one replaces it', 
   await expect(grid(page)).toHaveAccessibleName(/Side A: 60 nodes; Side B: 70 nodes/);
   await click(page, 'heal all links');
   await expect(grid(page)).toHaveAccessibleName(/east: 65 nodes/);
-  await click(page, 'undo');
+  await page.getByRole('button', { name: /^Undo / }).click();
   await expect(grid(page)).toHaveAccessibleName(/Side A: 60 nodes/);
 
   await inPage(page, (lab) => lab.heal());

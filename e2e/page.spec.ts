@@ -156,7 +156,7 @@ test('dragging a line across links cuts them all, and one undo heals them all', 
   await page.mouse.up();
   await expect(page.locator('[data-link^="n1-"][data-cut=both]')).toHaveCount(4);
   await expect(page.locator('[data-cut=both]')).toHaveCount(4);
-  await page.getByRole('button', { name: 'undo', exact: true }).click();
+  await page.getByRole('button', { name: /^Undo cut \d+ links$/ }).click();
   await expect(page.locator('[data-cut=both]')).toHaveCount(0);
 });
 

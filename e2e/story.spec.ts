@@ -142,7 +142,7 @@ test('an action also resumes a waiting lab if the narration has not loaded yet',
   });
   await page.reload();
   await putByHand(page, 'cart', 'pen');
-  expect(await transport(page)).toBe('paused');
+  await expect.poll(() => inPage(page, (lab) => lab.events({ kind: 'RequestClosed' }).length)).toBe(1);
   await page.evaluate(() => window.dispatchEvent(new Event('idle')));
 
   await expect(operations(page).last()).toContainText('ok');

@@ -167,20 +167,22 @@ export class Driver {
     const { now: from, closedRequests } = run;
     const startedMs = clock.nowMs();
     const isAuto = isAutoSpeed(this.#speed);
-    const narrated = isAuto && this.#goals.count === 0 ? this.narrated : undefined; // never delays a caller
+    const isNarrated = isAuto || this.narrated.hurries;
+    const narrated = isNarrated && this.#goals.count === 0 ? this.narrated : undefined; // never delays a caller
     const waitMs = narrated?.waitMs(startedMs) ?? 0;
     if (waitMs > 0) return this.#sleep(waitMs);
     const speedup = this.#speedup.updateMultiplier(startedMs, closedRequests - this.#seenRequests);
     this.#seenRequests = closedRequests;
-    const chosen = labSecondsPerWallSecond(this.#speed, run.scene, speedup);
+    const choosePace = () =>
+      labSecondsPerWallSecond(this.#speed, narrated?.adjustScene(run.scene) ?? run.scene, speedup);
+    const chosen = choosePace();
     const { pace = chosen, limit = Number.POSITIVE_INFINITY } =
       narrated?.adjust(chosen, from, run.nextAt, startedMs) ?? {};
     const unpaced = pace === Number.POSITIVE_INFINITY;
     if (!unpaced) this.#pace = pace;
     const allowed = addTime(from, unpaced ? MAX_SLICE_US : this.#pacer.refillAllowance(startedMs, pace));
     const mustStop = (): boolean =>
-      (isAuto && labSecondsPerWallSecond(this.#speed, run.scene, speedup) !== chosen) ||
-      narrated?.lastStop(run.untakenEvents) !== undefined;
+      (isAuto && choosePace() !== chosen) || narrated?.lastStop(run.untakenEvents) !== undefined;
     const workersSliceMs = this.#playbackDelayMs(pace) === MAX_TICK_MS ? WORKERS_SLICE_MS : SLICE_MS;
     const slice = this.#runSlice(labTime(Math.min(allowed, limit)), mustStop, narrated, workersSliceMs);
     const hadMore = await this.#health.watchForStall(slice);
@@ -191,8 +193,10 @@ export class Driver {
     if (this.#calls.count > 0) return;
 
     const overrunMs = clock.nowMs() - startedMs - SLICE_MS;
+    const isHurrying = hadMore && ranUs > 0 && narrated?.hurries === true;
     if (hadMore && (unpaced || overrunMs >= 0)) await clock.yieldToEventLoop();
-    else await this.#sleep(Math.max(MIN_TICK_MS, this.#playbackDelayMs(pace) - Math.max(0, overrunMs)));
+    else if (!isHurrying)
+      await this.#sleep(Math.max(MIN_TICK_MS, this.#playbackDelayMs(pace) - Math.max(0, overrunMs)));
   }
 
   #playbackDelayMs(pace: number): number {

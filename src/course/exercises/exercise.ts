@@ -76,6 +76,8 @@ export interface Exercise {
   /** How long the replicas get to converge after the setup, before the student starts. Default 1000. */
   readonly settlesMs?: number;
   readonly actions: readonly Action[];
+  /** Set if the goal can be met by acting before a repair, so that the student's actions must not wait for one. */
+  readonly actsBeforeRepair?: true;
   /** The page shows only these parts, besides the ring, the messages and `show.stage`. Default: all. */
   readonly needs?: readonly ExercisePart[] | undefined;
   /** The view and the panels that the exercise opens with. Default: the ring and the client. */

@@ -13,6 +13,7 @@ import { RingLab } from '../facade/ring-lab';
 import { relayLab } from '../tabs/relay';
 import { isTabLockFree, lockTab, type TabLock, whenLockReleased, whenVisible } from '../tabs/tab-lock';
 import { rejectMisplacedOptions, warnOnSetupOptions } from '../warnings/warnings';
+import { handleForPrograms } from './global-lab';
 import { loadResumeState, removeLegacyRecord, saveClock } from './local-storage';
 import { onPageHidden } from './page-hidden';
 import { restoreHistory } from './restore-history';
@@ -72,8 +73,10 @@ export function exposeDisplayedRun(run: ObservableLab | undefined): void {
 
 function exposeGlobally(lab: ObservableLab | undefined): void {
   if (lab === undefined) delete window.ringside;
-  else window.ringside = Object.assign(lab, { create: createPageLab });
+  else window.ringside = handleForPrograms(Object.assign(lab, { create: createForProgram }));
 }
+
+const createForProgram: typeof createPageLab = async (...given) => handleForPrograms(await createPageLab(...given));
 
 /** Resumes the page's cluster or creates the default one, and plays it. Calls `onOpening` once opening has begun. */
 export async function openPageLab(

@@ -56,7 +56,7 @@ export class RingBeats {
     private readonly facts: ClusterFacts,
   ) {}
 
-  get isChanging(): boolean {
+  private get isChanging(): boolean {
     return this.isRequested || this.progress !== undefined;
   }
 

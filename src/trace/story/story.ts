@@ -1,6 +1,6 @@
 // The story of a run: a projection of its trace into beats.
 
-import type { LabTime, NodeId, RequestId } from '../../base/ids';
+import type { NodeId, RequestId } from '../../base/ids';
 import type { LabEvent } from '../events/event';
 import { isCut } from '../facts/faults';
 import { SessionOpening } from '../facts/session-opening';
@@ -17,7 +17,6 @@ import { RepairBeats } from './repair-beats';
 import { RequestBeats } from './request-beats';
 import { RingBeats } from './ring-beats';
 import { addStorageBeat } from './storage-beats';
-import type { StoryRequest } from './story-request';
 import { TrafficBeats } from './traffic-beats';
 
 /** What the user is looking at, which decides the routine background work that is narrated. */
@@ -81,27 +80,6 @@ export class Story {
   /** Whether following another key could have given other beats. */
   get dependsOnKey(): boolean {
     return this.list.dependsOnKey;
-  }
-
-  /** Whether a load is running. */
-  get hasTraffic(): boolean {
-    return this.facts.view.traffic.periods.at(-1)?.conditions.load !== undefined;
-  }
-
-  get unansweredRequests(): ReadonlyMap<string, StoryRequest> {
-    return this.requests.open;
-  }
-
-  /** Whether a followed request or a ring change is still in progress at this time. */
-  isInProgress(now: LabTime): 'request' | 'ring' | undefined {
-    const limitUs = 2000 * (this.facts.settings?.requestTimeoutMs ?? 0); // a coordinator that died never closes it
-    if (
-      this.requests.followed.some(
-        ({ received, isAnswered, isClosed }) => !(isAnswered && isClosed) && now - received.at < limitUs,
-      )
-    )
-      return 'request';
-    return this.ring.isChanging ? 'ring' : undefined;
   }
 
   /** REQUIRES: events are added in trace order; `index` is the event's trace index, and `next` follows it, if any does. */

@@ -1,7 +1,7 @@
 // User actions behind buttons, shortcuts and menus. All go through the Lab API, and its errors become toasts. Actions
 // that change the cluster are disabled while the user views history.
 
-import { labTime, type MessageId, type NodeId, type RequestId } from '../../base/ids';
+import { type LabTime, labTime, type MessageId, type NodeId, type RequestId } from '../../base/ids';
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { truncateMiddle } from '../../base/text/truncate';
 import type {
@@ -23,21 +23,20 @@ import { showError, toast } from '../browser/toast';
 import { clockText } from '../format/numbers';
 import { truncateEnd } from '../format/truncate';
 import { toValueInput } from '../format/values';
+import { modeOf } from '../playback/clock';
+import { playbackOf, startPlaying } from '../playback/store';
 import { branchFromLesson, shownLesson } from '../session/commands';
 import { useScreen } from '../session/use-screen';
 import { type ClientForm, formAfterPut, withResponse } from '../state/client-form';
 import { automaticVia, changeForm, formOptions } from '../state/clients';
 import { applyUndo, faultHistory, snapshotLinks } from '../state/fault-history';
-import type { HistoryPlayer } from '../state/history-player';
-import { hasQueue, injectInTurn, sendInTurn } from '../state/request-queue';
 import { resetRequestQuorum } from '../state/request-quorum';
 import { labOf, type OpenRunOptions, openRun, useRuns } from '../state/runs';
-import { asUserAction, useStoryStore } from '../state/story-store';
+import { useStoryStore } from '../state/story-store';
 import { useTeaching } from '../state/teaching';
 import { openDialog, useUiStore } from '../state/ui-store';
-import { keepPause } from '../state/user-playback';
 import { sendingLoads, trafficOptions, useWorkload } from '../state/workload';
-import type { ActionRunner, Turn } from './action-runner';
+import { type ActionRunner, createActionRunner } from './action-runner';
 import { nodeActions } from './node-actions';
 import { checkPartitionSize } from './partition-limit';
 import { PAUSED_TOAST, playbackActions } from './playback-actions';
@@ -45,14 +44,16 @@ import { SAMPLES, type Sample, type StorageGoal, withoutPlayback, writeUntil } f
 
 export type Actions = ReturnType<typeof createActions>;
 
-export function createActions(lab: ObservableLab, past: HistoryPlayer) {
-  const run = createActionRunner(lab, past);
+export function createActions(lab: ObservableLab) {
+  const run = createActionRunner(lab, () =>
+    shownLesson() === undefined ? notifyViewingHistory() : notifyLessonActive(lab),
+  );
   return {
     ...requestActions(lab, run),
     ...nodeActions(lab, run),
     ...linkActions(lab, run),
     ...trafficActions(lab, run),
-    ...playbackActions(lab, past),
+    ...playbackActions(lab),
     ...branchActions(lab),
   };
 }
@@ -63,43 +64,11 @@ const RESTORING_TOAST = 'restoring';
 /** Id of the toast that says actions are disabled while viewing history. Returning to the live view dismisses it. */
 export const HISTORY_TOAST = 'past';
 
-const createActionRunner =
-  (lab: ObservableLab, past: HistoryPlayer): ActionRunner =>
-  async (act, turn) => {
-    if (useUiStore.getState().viewPosition !== 'live') {
-      if (shownLesson() === undefined) notifyViewingHistory(past);
-      else notifyLessonActive(lab);
-      return undefined;
-    }
-    keepPause(lab);
-    const wasOpen = lab.status().phase === 'open';
-    try {
-      return await asUserAction(() => (turn === undefined ? act() : injectInTurn(lab, timingOf(lab, turn), act)));
-    } catch (thrown) {
-      const closedMeanwhile = wasOpen && lab.status().phase === 'closed'; // then the error no longer matters
-      if (!closedMeanwhile) showError(thrown);
-      return undefined;
-    }
-  };
-
-/**
- * A fault interrupts only the request that the user is watching, and not one whose outcome has been shown or whose
- * caption is still to come. While the lab is not playing, the user or a program has chosen the moment.
- */
-function timingOf(lab: ObservableLab, turn: Turn) {
-  const isStill = lab.status().transport !== 'playing';
-  if ('change' in turn) return { name: turn.change, mayInterrupt: isStill };
-
-  const { navigator, current } = useStoryStore.getState();
-  const narrated = current?.request && lab.view('requests').recent.get(current.request);
-  return { name: turn.fault, mayInterrupt: isStill || navigator === undefined || narrated?.outcome === 'running' };
-}
-
-function notifyViewingHistory(past: HistoryPlayer): void {
+function notifyViewingHistory(): void {
   toast('You are viewing the past.', {
     id: HISTORY_TOAST,
     description: 'Go back to now to act on the cluster.',
-    action: { label: 'Back to now', onClick: () => past.backToNow() },
+    action: { label: 'Back to now', onClick: () => useUiStore.getState().goTo('live') },
   });
 }
 
@@ -112,17 +81,17 @@ function notifyLessonActive(lab: ObservableLab): void {
 }
 
 function notifyIfPaused(lab: ObservableLab): void {
-  if (lab.status().transport !== 'paused' || useUiStore.getState().waitsBetweenActions) return;
+  if (modeOf(playbackOf(lab).state.clock) !== 'paused') return;
   toast('The lab is paused. The request will run when you resume it.', {
     id: PAUSED_TOAST,
-    action: { label: 'Resume the lab', onClick: () => void lab.play() },
+    action: { label: 'Resume the lab', onClick: () => playbackOf(lab).dispatch({ kind: 'Play' }) },
   });
 }
 
 interface ClientRequest {
   readonly client: string | undefined;
   readonly op: Operation;
-  /** What the form calls the request while it waits. By default, its operation. */
+  /** What the page calls the request while it waits. By default, its operation. */
   readonly name?: string;
   readonly key: string;
   /** The value and the options. The same request again within `DOUBLE_CLICK_MS` is not sent. */
@@ -135,13 +104,16 @@ const DOUBLE_CLICK_MS = 500;
 const MAX_NAMED_CHARACTERS = 20;
 
 function requestActions(lab: ObservableLab, run: ActionRunner) {
-  const runWithPauseWarning: ActionRunner = (act) => {
-    if (useUiStore.getState().viewPosition === 'live') notifyIfPaused(lab);
-    return run(act);
-  };
-
   const once = createSingleFlight();
   const oncePerClick = createSingleFlight(DOUBLE_CLICK_MS);
+
+  const writeBatch = async (name: string, write: () => Promise<unknown>): Promise<void> => {
+    const start = () => {
+      faultHistory.withdraw(lab);
+      return write();
+    };
+    await once(name, () => run(start, { kind: 'batch', name }));
+  };
 
   // Read each existing key first, so that writing the samples again overwrites them instead of creating siblings.
   const writeSamples = async (samples: readonly Sample[]): Promise<void> => {
@@ -149,29 +121,38 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
       const context = lab.view('versions').has(key) ? (await lab.get(key)).context : undefined;
       return lab.put(key, value, context === undefined ? {} : { context });
     };
-    await runWithPauseWarning(() => once(`${samples[0]?.key}`, () => Promise.all(samples.map(writeSample))));
+    const write = () => {
+      notifyIfPaused(lab);
+      return Promise.all(samples.map(writeSample));
+    };
+    await writeBatch('write the sample keys', write);
   };
 
   const sendRequest = ({ client, op, name = op, key, content, work, follow }: ClientRequest) => {
     const by = client === undefined ? lab : lab.client(client);
     const send = async () => {
+      notifyIfPaused(lab);
+      if (op !== 'get') faultHistory.withdraw(lab);
       const restoring = op === 'get' ? undefined : pendingContexts(lab);
       if (restoring !== undefined) await waitForContexts(restoring);
       return work(by);
     };
 
-    const sendAndUpdateForm = async () => {
-      const result = await (client === undefined ? send() : sendInTurn(lab, client, name, send));
+    const showResponse = async (result: OperationResult) => {
       if (client !== undefined) {
         const merged = await mergeSiblingsIfSafe(lab, result);
         changeForm(client, (form) => withResponse(follow?.(form, result) ?? form, result, merged));
       }
       if ('wait' in by) await waitForReplicas(lab, by, result.request);
       await notifyIfFailed(lab, op, key, result);
-      return result;
     };
 
-    return runWithPauseWarning(() => oncePerClick(JSON.stringify([client, op, key, content]), sendAndUpdateForm));
+    return oncePerClick(JSON.stringify([client, op, key, content]), async () => {
+      const result = await run(send, { kind: 'request', client, name });
+      if (result !== undefined)
+        await showResponse(result).catch((thrown: unknown) => lab.status().phase !== 'closed' && showError(thrown));
+      return result;
+    });
   };
 
   // A queued request keeps the options that its form had, but `via auto` chooses among the nodes that run when it is sent.
@@ -202,9 +183,12 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
     loadSamples: () => writeSamples(SAMPLES),
     /** Reads a key through `node` at full speed, for a view that then plays the read itself. */
     readAtOnce: async (node: NodeId, key: string) =>
-      void (await run(() => withoutPlayback(lab, lab.get(key, { via: node })))),
-    writeUntil: async (node: NodeId, goal: StorageGoal) =>
-      void (await run(() => once('fill', () => writeUntil(lab, node, goal)))),
+      void (await run(() => withoutPlayback(lab, lab.get(key, { via: node })), {
+        kind: 'batch',
+        name: `get via ${node}`,
+      })),
+    writeUntil: (node: NodeId, goal: StorageGoal) =>
+      writeBatch(`write until the ${goal}`, () => writeUntil(lab, node, goal)),
   };
 }
 
@@ -221,13 +205,13 @@ function trafficActions(lab: ObservableLab, run: ActionRunner) {
       earlier.some(({ load }) => load === plan.load),
     );
     await Promise.all(stillSending.map(({ load }) => lab.stopLoad(load)));
-    if (earlier.length === 0) await lab.play();
+    if (earlier.length === 0) playbackOf(lab).dispatch({ kind: 'Play' });
   };
 
   return {
     /** Starts the chosen workload, in place of any that is running. */
     async startTraffic(): Promise<void> {
-      starting = starting.then(() => run(replaceLoads));
+      starting = starting.then(() => run(replaceLoads, 'start traffic'));
       await starting;
     },
     stopTraffic: async () => void (await run(() => lab.stopLoad())),
@@ -305,13 +289,12 @@ const nodeGroupText = (group: readonly NodeId[]): string =>
 
 function linkActions(lab: ObservableLab, run: ActionRunner) {
   /** Applies a link change and records an undo that restores the previous set of cuts. */
-  const changeLinks = (label: string, act: () => Promise<unknown>, turn: Turn = { fault: label }) =>
+  const changeLinks = (label: string, act: () => Promise<unknown>) =>
     run(async () => {
       const undo = snapshotLinks(lab);
       await act();
       faultHistory.push(lab, label, undo);
-    }, turn);
-  const healLinks = (label: string, act: () => Promise<unknown>) => changeLinks(label, act, { change: label });
+    }, label);
 
   /** Acts on every link between two regions, at one lab time. */
   const forEachLink = (a: string, b: string, act: (from: NodeId, to: NodeId) => Promise<void>) => {
@@ -323,14 +306,14 @@ function linkActions(lab: ObservableLab, run: ActionRunner) {
     /** Cuts both directions, or with `oneWay` only the direction from `a` to `b`. */
     cutLink: (a: NodeId, b: NodeId, oneWay = false) =>
       changeLinks(oneWay ? `cut ${a} → ${b}` : `cut ${a} – ${b}`, () => lab.cut(a, b, { oneWay })),
-    healLink: (a: NodeId, b: NodeId) => healLinks(`heal ${a} – ${b}`, () => lab.heal(a, b)),
+    healLink: (a: NodeId, b: NodeId) => changeLinks(`heal ${a} – ${b}`, () => lab.heal(a, b)),
     /** Cuts several links as one fault, so that a single undo restores them all. */
     cutLinks: (links: readonly (readonly [NodeId, NodeId])[]) =>
       changeLinks(`cut ${links.length} links`, () => Promise.all(links.map(([a, b]) => lab.cut(a, b)))),
     /** Delivers, drops, delays or duplicates an in-flight message. */
     meddle: (message: MessageId, fate: MessageFate) => run(() => lab.message(message, fate)),
     isolateNode: (node: NodeId) => changeLinks(`isolate ${node}`, () => lab.partition([[node]])),
-    rejoinNode: (node: NodeId) => healLinks(`heal all links of ${node}`, () => lab.heal(node)),
+    rejoinNode: (node: NodeId) => changeLinks(`heal all links of ${node}`, () => lab.heal(node)),
     isolateDatacenter: (dc: string) =>
       changeLinks(`isolate datacenter ${dc}`, () => {
         const view = lab.trace.latest();
@@ -340,29 +323,34 @@ function linkActions(lab: ObservableLab, run: ActionRunner) {
     cutRegionLink: (a: string, b: string, oneWay = false) =>
       changeLinks(`cut ${a} ${oneWay ? '→' : '–'} ${b}`, () => forEachLink(a, b, (x, y) => lab.cut(x, y, { oneWay }))),
     healRegionLink: (a: string, b: string) =>
-      healLinks(`heal ${a} – ${b}`, () => forEachLink(a, b, (x, y) => lab.heal(x, y))),
+      changeLinks(`heal ${a} – ${b}`, () => forEachLink(a, b, (x, y) => lab.heal(x, y))),
     setRegionLatency: (a: string, b: string, ms: number) =>
-      run(() => forEachLink(a, b, (x, y) => lab.setLink(x, y, { latency: [ms, ms] })), {
-        fault: `set the latency ${a} – ${b} to ${ms} ms`,
-      }),
-    healDatacenter: (dc: string) => healLinks(`heal datacenter ${dc}`, () => lab.healDatacenter(dc)),
+      run(
+        () => forEachLink(a, b, (x, y) => lab.setLink(x, y, { latency: [ms, ms] })),
+        `set the latency ${a} – ${b} to ${ms} ms`,
+      ),
+    healDatacenter: (dc: string) => changeLinks(`heal datacenter ${dc}`, () => lab.healDatacenter(dc)),
     partition: (groups: readonly (readonly NodeId[])[]) =>
       changeLinks(`partition ${groups.map(nodeGroupText).join(' | ')}`, async () => {
         checkPartitionSize(lab.trace.latest().nodes.size, groups);
         await lab.partition(groups);
         showPartitionTip();
       }),
-    healAll: () => healLinks('heal every link', () => lab.heal()),
-    undoLastFault: async () => {
-      if (faultHistory.last(lab) === undefined && !hasQueue(lab)) return;
-      await run(() => undoLastFault(lab), { change: 'undo the last fault' });
-    },
+    healAll: () => changeLinks('heal every link', () => lab.heal()),
+    undoLastFault: () =>
+      run(() => undoLastFault(lab), { kind: 'change', name: 'undo the last fault', isRepeatable: true }),
   };
 }
 
 async function undoLastFault(lab: ObservableLab): Promise<void> {
   const fault = faultHistory.last(lab);
-  if (fault === undefined) return;
+  if (fault === undefined) {
+    toast('There is no fault to undo.', {
+      id: 'undo',
+      description: 'A write cannot be undone, and neither can the faults before it.',
+    });
+    return;
+  }
 
   // Pop first, so that an undo that fails (e.g. its node has left) does not block the undo of earlier faults.
   faultHistory.pop(lab);
@@ -390,17 +378,21 @@ export function createSingleFlight(withinMs = Number.POSITIVE_INFINITY) {
 }
 
 type Changes = Parameters<typeof branchOf>[2];
-type BranchOptions = OpenRunOptions & { readonly quorums?: RerunQuorums };
+type BranchOptions = OpenRunOptions & {
+  readonly quorums?: RerunQuorums;
+  /** Replays up to this time in place of the displayed one. */
+  readonly until?: LabTime | undefined;
+};
 
 /** Actions that branch a new run from the displayed time. */
 function branchActions(lab: ObservableLab) {
   const openBranch = async (
     changes: Changes,
     name?: string,
-    { quorums, ...options }: BranchOptions = {},
+    { quorums, until, ...options }: BranchOptions = {},
   ): Promise<boolean> => {
     const { viewPosition } = useUiStore.getState();
-    const at = viewPosition === 'live' ? lab.now() : viewPosition.at;
+    const at = until ?? (viewPosition === 'live' ? lab.now() : viewPosition.at);
     const { shown } = useRuns.getState();
 
     try {
@@ -428,11 +420,9 @@ function branchActions(lab: ObservableLab) {
     /** Branches the run onto the in-process executor and resumes it there. The trace is the same as on Web Workers. */
     async continueAsSimulation() {
       const { speed } = lab.status();
-      await lab.pause();
-      if (!(await openBranch({}, 'Simulation', { executor: 'in-process' }))) return;
-      const simulation = labOf(useRuns.getState().shown);
-      await simulation?.speed(speed);
-      await simulation?.play();
+      playbackOf(lab).dispatch({ kind: 'Pause' });
+      if (await openBranch({}, 'Simulation', { executor: 'in-process' }))
+        startPlaying(labOf(useRuns.getState().shown), speed);
     },
   };
 }

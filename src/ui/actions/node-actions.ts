@@ -23,13 +23,10 @@ const nodeStateOf = (lab: ObservableLab, node: NodeId) => lab.view('nodes').get(
 function lifecycleActions(lab: ObservableLab, run: ActionRunner) {
   const switchNodes = (verb: 'kill' | 'start', inverse: 'kill' | 'start') => (nodes: readonly NodeId[]) => {
     const label = `${verb} ${nodeListText(nodes)}`;
-    return run(
-      async () => {
-        await Promise.all(nodes.map((node) => lab[verb](node)));
-        faultHistory.push(lab, label, { kind: inverse, nodes: [...nodes] });
-      },
-      verb === 'kill' ? { fault: label } : { change: label },
-    );
+    return run(async () => {
+      await Promise.all(nodes.map((node) => lab[verb](node)));
+      faultHistory.push(lab, label, { kind: inverse, nodes: [...nodes] });
+    }, label);
   };
   const killNodes = switchNodes('kill', 'start');
   const startNodes = switchNodes('start', 'kill');
@@ -50,30 +47,26 @@ function lifecycleActions(lab: ObservableLab, run: ActionRunner) {
     startNodes,
     toggleNode: (node: NodeId) => (nodeStateOf(lab, node)?.state === 'live' ? killNode(node) : startNode(node)),
     wipeNode: (node: NodeId) =>
-      run(() => changeDisk(node, `wipe the disk of ${node}`, () => lab.wipe(node)), { fault: `wipe ${node}` }),
+      run(() => changeDisk(node, `wipe the disk of ${node}`, () => lab.wipe(node)), `wipe ${node}`),
     /** Flips one bit on the node's disk. A running node is restarted. */
     flipBit: (node: NodeId, file: DamagedFile) =>
-      run(() => changeDisk(node, `flip a bit on the disk of ${node}`, () => lab.flipBit(node, file)), {
-        fault: `flip a bit on ${node}`,
-      }),
+      run(
+        () => changeDisk(node, `flip a bit on the disk of ${node}`, () => lab.flipBit(node, file)),
+        `flip a bit on ${node}`,
+      ),
     exportDisk: (node: NodeId) =>
       run(async () =>
         download(new Blob([(await lab.exportDisk(node)).slice()], { type: 'application/zip' }), `${node}-leveldb.zip`),
       ),
     importDisk: (node: NodeId, zip: Blob) =>
-      run(
-        async () => {
-          // Read at most one byte past the limit, so that a huge file is rejected quickly.
-          const bytes = new Uint8Array(await zip.slice(0, MAX_ZIP_BYTES + 1).arrayBuffer());
-          await changeDisk(node, `import a disk for ${node}`, () => lab.importDisk(node, bytes));
-          const imported = lab.view('storage').get(node)?.imported;
-          if (imported !== undefined)
-            toast(
-              `Imported a disk with ${countText(imported.records, 'record')} for ${node}. Start ${node} to use it.`,
-            );
-        },
-        { change: `import a disk for ${node}` },
-      ),
+      run(async () => {
+        // Read at most one byte past the limit, so that a huge file is rejected quickly.
+        const bytes = new Uint8Array(await zip.slice(0, MAX_ZIP_BYTES + 1).arrayBuffer());
+        await changeDisk(node, `import a disk for ${node}`, () => lab.importDisk(node, bytes));
+        const imported = lab.view('storage').get(node)?.imported;
+        if (imported !== undefined)
+          toast(`Imported a disk with ${countText(imported.records, 'record')} for ${node}. Start ${node} to use it.`);
+      }, `import a disk for ${node}`),
     /** Resuming never waits, because queued requests may be waiting for that node. */
     togglePause: (node: NodeId) => {
       const paused = nodeStateOf(lab, node)?.paused === true;
@@ -82,7 +75,7 @@ function lifecycleActions(lab: ObservableLab, run: ActionRunner) {
         await (paused ? lab.resumeNode(node) : lab.pauseNode(node));
         faultHistory.push(lab, label, { kind: paused ? 'pauseNode' : 'resumeNode', nodes: [node] });
       };
-      return run(toggle, paused ? undefined : { fault: label });
+      return run(toggle, paused ? undefined : label);
     },
   };
 }
@@ -90,39 +83,30 @@ function lifecycleActions(lab: ObservableLab, run: ActionRunner) {
 /** Actions that kill or start a whole datacenter. Undo reverts only the nodes that the action killed or started. */
 function datacenterActions(lab: ObservableLab, run: ActionRunner) {
   const datacenterAction = (verb: 'kill' | 'start', inverse: 'kill' | 'start') => (dc: string) =>
-    run(
-      async () => {
-        const changed = nodesOfDatacenter(lab.trace.latest(), dc).filter(
-          (node) => (nodeStateOf(lab, node)?.state === 'live') === (verb === 'kill'),
-        );
-        await lab[`${verb}Datacenter`](dc);
-        faultHistory.push(lab, `${verb} datacenter ${dc}`, { kind: inverse, nodes: changed });
-      },
-      verb === 'kill' ? { fault: `kill datacenter ${dc}` } : { change: `start datacenter ${dc}` },
-    );
+    run(async () => {
+      const changed = nodesOfDatacenter(lab.trace.latest(), dc).filter(
+        (node) => (nodeStateOf(lab, node)?.state === 'live') === (verb === 'kill'),
+      );
+      await lab[`${verb}Datacenter`](dc);
+      faultHistory.push(lab, `${verb} datacenter ${dc}`, { kind: inverse, nodes: changed });
+    }, `${verb} datacenter ${dc}`);
   return { killDatacenter: datacenterAction('kill', 'start'), startDatacenter: datacenterAction('start', 'kill') };
 }
 
 function clockAndDiskActions(lab: ObservableLab, run: ActionRunner) {
   return {
     setClock: (node: NodeId, { offsetMs, driftPpm }: { readonly offsetMs: number; readonly driftPpm: number }) =>
-      run(
-        async () => {
-          const before = nodeStateOf(lab, node)?.clock ?? { offsetMs: 0, driftPpm: 0 };
-          await lab.setClock(node, { offsetMs, driftPpm });
-          faultHistory.push(lab, `set the clock of ${node}`, { kind: 'clock', node, ...before });
-        },
-        { fault: `set the clock of ${node} (${offsetMs} ms, ${driftPpm} ppm)` },
-      ),
+      run(async () => {
+        const before = nodeStateOf(lab, node)?.clock ?? { offsetMs: 0, driftPpm: 0 };
+        await lab.setClock(node, { offsetMs, driftPpm });
+        faultHistory.push(lab, `set the clock of ${node}`, { kind: 'clock', node, ...before });
+      }, `set the clock of ${node} (${offsetMs} ms, ${driftPpm} ppm)`),
     setDisk: (node: NodeId, { minMs, maxMs }: DiskLatency) =>
-      run(
-        async () => {
-          const before = nodeStateOf(lab, node)?.disk ?? lab.config.disk;
-          await lab.setDisk(node, { latency: [minMs, maxMs] });
-          faultHistory.push(lab, `set the disk latency of ${node}`, { kind: 'latency', node, ...before });
-        },
-        { fault: `set the disk latency of ${node} to ${minMs}–${maxMs} ms` },
-      ),
+      run(async () => {
+        const before = nodeStateOf(lab, node)?.disk ?? lab.config.disk;
+        await lab.setDisk(node, { latency: [minMs, maxMs] });
+        faultHistory.push(lab, `set the disk latency of ${node}`, { kind: 'latency', node, ...before });
+      }, `set the disk latency of ${node} to ${minMs}–${maxMs} ms`),
   };
 }
 
@@ -130,20 +114,17 @@ function clockAndDiskActions(lab: ObservableLab, run: ActionRunner) {
 function ringActions(lab: ObservableLab, run: ActionRunner) {
   /** Announces a change that waits for the lab to play. Once it begins or is refused, the ring shows it. */
   const announce = (label: string, request: () => Promise<string>) =>
-    run(
-      async () => {
-        let isPending = true;
-        const stop = lab.on('events', (events) => {
-          if (!events.some(({ kind }) => kind === 'RingChangeBegun' || kind === 'RingChangeRefused')) return;
-          isPending = false;
-          stop();
-          toast.dismiss('ring');
-        });
-        const text = await request();
-        if (isPending && lab.status().transport !== 'playing') toast(text, { id: 'ring' });
-      },
-      { change: label },
-    );
+    run(async () => {
+      let isPending = true;
+      const stop = lab.on('events', (events) => {
+        if (!events.some(({ kind }) => kind === 'RingChangeBegun' || kind === 'RingChangeRefused')) return;
+        isPending = false;
+        stop();
+        toast.dismiss('ring');
+      });
+      const text = await request();
+      if (isPending && lab.status().transport !== 'playing') toast(text, { id: 'ring' });
+    }, label);
   return {
     /** `unreachable` are the nodes on the other sides of a partition. */
     addNode: (options: AddNodeOptions, unreachable: readonly NodeId[] = []) =>

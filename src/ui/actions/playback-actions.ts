@@ -1,20 +1,20 @@
 // Playback actions: play, pause, step, seek and speed. Unlike other actions, these also work while viewing history.
 import type { ObservableLab, Speed } from '../../lab/api/lab-api';
 import type { LabEvent } from '../../trace/events/event';
-
 import { toast, withErrorToast } from '../browser/toast';
-import type { HistoryPlayer } from '../state/history-player';
+import { playbackOf } from '../playback/store';
 import { useReplay } from '../state/rerun-playback';
 import { findStep, type StepMode, stepStopsAt } from '../state/step-modes';
 import { useStoryStore } from '../state/story-store';
 import { useUiStore } from '../state/ui-store';
-import { keepSpeed, pauseAsUser } from '../state/user-playback';
 import { mainEventBefore, nextStepIndex, positionAfter, previousStepIndex, traceIndexOf } from '../state/view-at';
 
 /** Id of toasts about the paused lab. Playing or stepping dismisses them. */
 export const PAUSED_TOAST = 'paused';
 
-export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
+export function playbackActions(lab: ObservableLab) {
+  const playback = playbackOf(lab);
+  const pause = () => playback.dispatch({ kind: 'Pause' });
   const currentViewPosition = () => useUiStore.getState().viewPosition;
   const goTo = useUiStore.getState().goTo;
   const createStepEndPredicate = (stride: Exclude<StepMode, 'event'>) => {
@@ -22,7 +22,7 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
     return (event: LabEvent) => stepStopsAt(event, stride, selectedKey);
   };
   const seekToStart = async (playing?: true): Promise<void> => {
-    if (lab.status().transport === 'playing') await withErrorToast(() => pauseAsUser(lab));
+    pause();
     goTo({ at: lab.trace.beginsAt, ...(playing && { playing }) });
   };
   /** Returns false if nothing is narrated, as in a comparison of runs. */
@@ -33,15 +33,13 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
     const hasSummary = useReplay.getState() === 'summary'; // it follows the last caption, and ends a recording
     if (hasSummary && direction === 1) return true;
     const beat = hasSummary ? navigator.latestBeats().at(-1) : navigator.neighbour(direction);
-    await withErrorToast(async () => {
-      if (direction === 1 && currentViewPosition() === 'live')
-        await navigator.showNext((hasBeat) => stepUntil(lab, hasBeat, NO_NEXT_BEAT));
-      else if (beat !== undefined) {
-        if (lab.status().transport === 'playing') await pauseAsUser(lab);
-        navigator.goTo(beat);
-      } else if (direction === 1) goTo('live');
-      else toast('This is the start of the story.', { id: PAUSED_TOAST });
-    });
+    if (direction === 1 && currentViewPosition() === 'live') await showNextCaption(lab);
+    else if (beat === undefined && direction === -1) toast('This is the start of the story.', { id: PAUSED_TOAST });
+    else {
+      pause();
+      if (beat === undefined) goTo('live');
+      else navigator.goTo(beat);
+    }
     return true;
   };
   const actions = {
@@ -51,11 +49,7 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
     /** Plays or pauses the lab, or the replay while viewing history. */
     togglePlay: async () => {
       toast.dismiss(PAUSED_TOAST);
-      const shown = currentViewPosition();
-      if (shown === 'live')
-        await withErrorToast(() => (lab.status().transport === 'playing' ? pauseAsUser(lab) : lab.play()));
-      else if (shown.playing === true) player.pause();
-      else player.play();
+      playback.dispatch({ kind: 'Toggle' });
     },
     /** Steps forward by the selected step size. In the live view this advances the cluster. */
     step: async () => {
@@ -69,6 +63,7 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
           stride === 'event'
             ? nextStepIndex(lab, index)
             : findStep(lab.trace, index, 1, createStepEndPredicate(stride));
+        pause();
         goTo(next === undefined ? 'live' : positionAfter(lab, next));
       } else if (stride === 'event') await withErrorToast(() => stepUntilTraceGrows(lab));
       else {
@@ -87,7 +82,7 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
     back: async () => {
       const { stride } = useUiStore.getState();
 
-      if (lab.status().transport === 'playing') await withErrorToast(() => pauseAsUser(lab));
+      pause();
       const index = traceIndexOf(lab, currentViewPosition());
       const before =
         stride === 'event'
@@ -96,21 +91,28 @@ export function playbackActions(lab: ObservableLab, player: HistoryPlayer) {
       if (before === undefined) toast('No earlier event matches the selected step size.', { id: PAUSED_TOAST });
       else goTo(positionAfter(lab, before));
     },
-    setSpeed: (speed: Speed) => {
-      keepSpeed(lab, speed);
-      return withErrorToast(() => lab.speed(speed));
-    },
-    backToNow: () => player.backToNow(),
+    setSpeed: (speed: Speed) => playback.dispatch({ kind: 'SetSpeed', speed }),
+    backToNow: () => goTo('live'),
     /** Leaves a recording for the cluster at its end, and lets that run. */
     takeOver: () => {
-      player.backToNow();
-      return withErrorToast(() => lab.play());
+      goTo('live');
+      playback.dispatch({ kind: 'Play' });
     },
     /** Pauses the lab and seeks to the start of the retained trace. */
     toStart: () => seekToStart(),
     playFromStart: () => seekToStart(true),
   };
   return actions;
+}
+
+/** Shows the live lab's next beat, and steps the lab first if that has not happened yet. */
+async function showNextCaption(lab: ObservableLab): Promise<void> {
+  const playback = playbackOf(lab);
+  const hasCaption = () => playback.hasUnreadCaption();
+
+  playback.dispatch({ kind: 'SeekCaption' });
+  if (!hasCaption()) await withErrorToast(() => stepUntil(lab, hasCaption, NO_NEXT_BEAT));
+  playback.dispatch({ kind: 'ShowNextCaption' });
 }
 
 const MAX_SILENT_STEPS = 50;

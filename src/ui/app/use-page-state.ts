@@ -6,6 +6,7 @@ import { createPageLab, onLabReplaced, type PageLab } from '../../lab/browser-se
 import { withChunkRetry } from '../browser/chunk-retry';
 import { toast } from '../browser/toast';
 import type { Page } from '../context/page-context';
+import { startPlaying } from '../playback/store';
 import { openMainLab, resetMainLab } from '../state/main-lab';
 import { MAIN_RUN, type OpenRun, setMainLab, shownRun, showRun, useRuns } from '../state/runs';
 
@@ -90,9 +91,7 @@ export function usePageState() {
   const create = useCallback<Page['create']>(async (config, options, control) => {
     setReplacing(true);
     try {
-      const lab = await withChunkRetry(() => createPageLab(config, options, control));
-      await lab.speed('auto');
-      await lab.play();
+      startPlaying(await withChunkRetry(() => createPageLab(config, options, control)));
     } catch (thrown) {
       throw thrown instanceof LabError && thrown.code === 'taken' ? new LabError('taken', LOCKED_MESSAGE) : thrown;
     } finally {

@@ -10,20 +10,10 @@ import { startBuiltInLesson } from '../features/course/lessons/lesson-catalogue'
 import { openSharedRun } from '../features/laboratory/sharing/shared-view-state';
 import { isBuiltInLesson, isLessonFinished } from '../session/active-lesson';
 import { activeLesson, leaveLesson, returnToLesson, startLesson } from '../session/commands';
-import { autoResume } from '../state/auto-pause';
 import { stopAwaitingRun } from '../state/rerun-playback';
 import { endAwaitingShownRun } from '../state/restoring';
 import { CLUSTER_ROUTE, COURSE_ROUTE, parseLessonRoute, parseStageRoute } from '../state/routes';
-import {
-  labOf,
-  MAIN_RUN,
-  openRun,
-  restoreRunUrl,
-  shownRun,
-  showRun,
-  useRuns,
-  waitUntilNoRunOpening,
-} from '../state/runs';
+import { MAIN_RUN, openRun, restoreRunUrl, shownRun, showRun, useRuns, waitUntilNoRunOpening } from '../state/runs';
 import { useUiStore } from '../state/ui-store';
 import { recordViewHistory, withoutHistoryEntry } from '../state/view-history';
 import { readMainPlayback } from '../state/workspace-record';
@@ -72,7 +62,7 @@ export function useRunRoute(): void {
 /** Never rejects: if the chunk fails to load, the cluster runs without the rest of the workspace. */
 async function resumeWorkspace(): Promise<void> {
   if (readMainPlayback() === undefined) await firstPaint;
-  const workspace = await import('../state/workspace').catch(() => undefined);
+  const workspace = await import('./workspace').catch(() => undefined);
   await workspace?.resumeWorkspace();
   endAwaitingShownRun();
 }
@@ -141,9 +131,7 @@ function returnToMainCluster(): void {
   if (active !== undefined && isLessonFinished(active)) leaveLesson();
   if (useRuns.getState().shown !== MAIN_RUN) {
     showRun(MAIN_RUN);
-    const mainLab = labOf(MAIN_RUN);
     goTo('live');
-    if (mainLab !== undefined) autoResume(mainLab);
   }
   choose({ dialog }); // switching runs closed the dialog, so reopen it
 }

@@ -32,7 +32,7 @@ const REDUCED_STEP_MS = 500;
 
 class FrameClock {
   private readonly listeners = new Set<FrameListener>();
-  readonly reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+  private motionQuery: MediaQueryList | undefined;
   private source: FrameSource = STOPPED;
   /** The interpolated lab time, as of wall-clock time `advancedMs`. */
   private displayUs = 0;
@@ -42,6 +42,11 @@ class FrameClock {
   private shownMs = Number.NEGATIVE_INFINITY;
   private handle: number | undefined;
   private timer: ReturnType<typeof setTimeout> | undefined;
+
+  get reducedMotion(): MediaQueryList {
+    this.motionQuery ??= matchMedia('(prefers-reduced-motion: reduce)');
+    return this.motionQuery;
+  }
 
   now(): LabTime {
     return labTime(Math.floor(this.shownUs));

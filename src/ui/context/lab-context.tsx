@@ -2,8 +2,8 @@
 import { createContext, type ReactNode, useContext, useEffect, useMemo, useSyncExternalStore } from 'react';
 import type { LabStatus, ObservableLab } from '../../lab/api/lab-api';
 import { type Actions, createActions } from '../actions/actions';
+import { driveReplay } from '../playback/replay';
 import { GuaranteeMonitor, type GuaranteeSnapshot } from '../state/guarantee-monitor';
-import { HistoryPlayer } from '../state/history-player';
 import { type ShownView, ViewSource } from '../state/view-source';
 
 interface LabContextValue {
@@ -23,18 +23,17 @@ interface LabProviderProps {
 }
 
 export function LabProvider({ lab, leader, children }: LabProviderProps) {
-  const parts = useMemo(() => {
-    const past = new HistoryPlayer(lab);
-    return {
+  const parts = useMemo(
+    () => ({
       lab,
-      past,
       source: new ViewSource(lab, leader),
-      actions: createActions(lab, past),
+      actions: createActions(lab),
       guaranteeMonitor: new GuaranteeMonitor(lab),
-    };
-  }, [lab, leader]);
+    }),
+    [lab, leader],
+  );
   useEffect(() => parts.source.connect(), [parts]);
-  useEffect(() => (leader === undefined ? parts.past.connect() : undefined), [parts, leader]);
+  useEffect(() => (leader === undefined ? driveReplay(lab) : undefined), [lab, leader]);
   useEffect(() => (leader === undefined ? parts.guaranteeMonitor.connect() : undefined), [parts, leader]);
   return <LabContext value={parts}>{children}</LabContext>;
 }

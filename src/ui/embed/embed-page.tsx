@@ -20,8 +20,8 @@ import { chapterOf } from '../features/course/lessons/chapter-progress';
 import { HistoryBanner } from '../features/laboratory/playback/history-banner';
 import { SettingsChip } from '../features/laboratory/settings/settings-chip';
 import { SideColumn } from '../features/laboratory/side-column/side-column';
+import { useHeldClock } from '../playback/store';
 import { useScreen, useShows } from '../session/use-screen';
-import { autoPause, autoResume } from '../state/auto-pause';
 import { shownRun, useRuns } from '../state/runs';
 import { openDialog, type PhoneTab, STAGE_NAMES, STAGES, showTab, useUiStore } from '../state/ui-store';
 import { AccessibleNodeList } from '../views/ring/nodes/accessible-node-list';
@@ -36,7 +36,7 @@ const showPanel = (phoneTab: PhoneTab): void => useUiStore.getState().choose({ p
 export function EmbedPage({ link }: { readonly link: ReactNode }) {
   useShortcuts();
   useEffect(trackFocus, []);
-  usePauseOffScreen();
+  useHeldClock(useLab(), 'hidden-embed', !useIsVisible());
 
   const lesson = useScreen(({ guide }) => guide);
 
@@ -132,35 +132,6 @@ function RecordingControls({ hasPanel }: { readonly hasPanel: boolean }) {
       )}
     </>
   );
-}
-
-/** Pauses playback while the embed is hidden, and resumes it afterwards if it was playing. */
-function usePauseOffScreen(): void {
-  const lab = useLab();
-  const { togglePlay } = useActions();
-  const isVisible = useIsVisible();
-  useEffect(() => {
-    if (isVisible) return undefined;
-    let paused: 'cluster' | 'replay' | undefined;
-    const pausePlayback = (): void => {
-      const { viewPosition } = useUiStore.getState();
-      if (viewPosition === 'live' && lab.status().transport === 'playing') {
-        paused = 'cluster';
-        autoPause(lab);
-      } else if (viewPosition !== 'live' && viewPosition.playing === true) {
-        paused = 'replay';
-        void togglePlay();
-      }
-    };
-    pausePlayback();
-    // Pause again if playback starts while hidden, as it does when loading finishes or the demo advances.
-    const stops = [lab.on('status', pausePlayback), useUiStore.subscribe(pausePlayback)];
-    return () => {
-      for (const stop of stops) stop();
-      if (paused === 'cluster') autoResume(lab);
-      else if (paused === 'replay') void togglePlay();
-    };
-  }, [isVisible, lab, togglePlay]);
 }
 
 function ViewMenu() {

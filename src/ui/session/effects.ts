@@ -9,6 +9,7 @@ import { currentHash, replaceHash } from '../browser/address';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { writeStored } from '../browser/local-storage';
 import { showError, toast } from '../browser/toast';
+import { startPlaying } from '../playback/store';
 import { markLessonDone, markTask, recordPrediction } from '../state/course-progress';
 import { showScene } from '../state/lesson-scene';
 import { closeRun, labOf, openRuns, setRunRoute, showRun, useRuns } from '../state/runs';
@@ -85,7 +86,7 @@ async function execute(effect: Effect, dispatch: Dispatch): Promise<void> {
     case 'ShowRun':
       return showRun(effect.run);
     case 'PlayRun':
-      return playRun(effect.run);
+      return startPlaying(labOf(effect.run));
     case 'CloseRuns':
       return closeRun(...effect.runs);
     case 'SetAddress':
@@ -156,11 +157,6 @@ function animate({ run, from, to, slowness, captions }: EffectOf<'Animate'>): vo
   const events = labOf(run)?.events({ from: from + 1, to }) ?? [];
   const tempo = lessonTempo(events, from, to, slowness, captions);
   useUiStore.getState().goTo({ at: from, playing: true, stretch: { from, to, tempo } });
-}
-
-async function playRun(run: string): Promise<void> {
-  await labOf(run)?.speed('auto');
-  await labOf(run)?.play();
 }
 
 function saveAttempts(lesson: ActiveLesson): void {

@@ -43,6 +43,12 @@ export const faultHistory = {
   all: entriesOf,
   last: (lab: ObservableLab): UndoEntry | undefined => entriesOf(lab).at(-1),
   pop: (lab: ObservableLab): void => setEntries(lab, entriesOf(lab).slice(0, -1)),
+  /** After a write, Undo would be taken for undoing that write. Only a disk has no other way back, so its undo stays. */
+  withdraw: (lab: ObservableLab): void =>
+    setEntries(
+      lab,
+      entriesOf(lab).filter(({ undo }) => undo?.kind === 'disk'),
+    ),
 };
 
 /** Drops the oldest disk snapshots when their total size exceeds the limit. Those faults can no longer be undone. */

@@ -11,9 +11,7 @@ import type { Run } from '../../lab/runs/run-file';
 import { currentHash, onHashChange } from '../browser/address';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { IS_EMBED } from '../browser/embedding';
-import { autoPause, autoResume } from './auto-pause';
 import { clearLastResponses } from './clients';
-import { isCompareRoute } from './routes';
 import { type UiState, useUiStore, type ViewPosition } from './ui-store';
 
 /** Run id of the main cluster. */
@@ -115,10 +113,8 @@ export function setMainLab(mainLab: ObservableLab): void {
     mainLab,
     runs: runs.map((run) => (run.fork?.run === MAIN_RUN ? { ...run, fork: undefined } : run)),
   }));
-  if (useRuns.getState().shown !== MAIN_RUN) {
-    autoPause(mainLab);
-    savedStates.delete(MAIN_RUN);
-  } else {
+  if (useRuns.getState().shown !== MAIN_RUN) savedStates.delete(MAIN_RUN);
+  else {
     useUiStore.getState().clearSelection();
     useUiStore.setState({ viewPosition: 'live', dialog });
     clearLastResponses();
@@ -368,11 +364,7 @@ function switchToRun(id: string, viewPosition: ViewPosition): void {
   if (id === shown) return;
   const from = rootRunId(shown);
   const to = rootRunId(id);
-  const before = labOf(shown);
-  const next = labOf(id);
-  const isLive = useUiStore.getState().viewPosition === 'live';
-  if (before !== undefined && isLive && !isCompareRoute(currentHash())) autoPause(before); // Compare has paused it
-  exposeDisplayedRun(id === MAIN_RUN ? undefined : next);
+  exposeDisplayedRun(id === MAIN_RUN ? undefined : labOf(id));
   useRuns.setState({ shown: id });
   if (from !== to) swapRunUiState(from, to);
   useUiStore
@@ -380,7 +372,6 @@ function switchToRun(id: string, viewPosition: ViewPosition): void {
     .select({ selectedMessage: undefined, selectedRequest: undefined, selectedEventIndex: undefined });
   useUiStore.setState({ viewPosition, dialog: undefined });
   clearLastResponses();
-  if (viewPosition === 'live' && next !== undefined) autoResume(next);
 }
 
 type RunUiState = Pick<

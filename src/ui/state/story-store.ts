@@ -1,4 +1,4 @@
-// The story that the page is narrating. The narrator derives it from the trace after start-up; views only read it.
+// The story that the page is narrating. It is derived from the trace after start-up; views only read it.
 
 import { create } from 'zustand';
 import type { Tempo } from '../../lab/playback/lesson-tempo';
@@ -23,11 +23,6 @@ export interface StoryNavigator {
   neighbour(direction: -1 | 1): Beat | undefined;
   /** Moves the playhead to a still of the beat, with its messages on their way. */
   goTo(beat: Beat): void;
-  /**
-   * Shows the live lab's next beat. If it has not happened yet, `advance` must step the lab until its argument returns
-   * true. At the `auto` speed, the beat's messages then travel while its caption is read.
-   */
-  showNext(advance: (hasBeat: () => boolean) => Promise<void>): Promise<void>;
 }
 
 interface StoryState {
@@ -49,8 +44,6 @@ interface StoryState {
   readonly watched: { readonly mark: TrafficMark; readonly beats: readonly Beat[] } | undefined;
   /** The number of captions on the page. While there is one, it announces the events to screen readers. */
   readonly captions: number;
-  /** The user's actions on the cluster, which the narrator tells apart from a program's calls. */
-  readonly actions: { readonly started: number; readonly pending: number };
 }
 
 export const useStoryStore = create<StoryState>()(() => ({
@@ -63,19 +56,4 @@ export const useStoryStore = create<StoryState>()(() => ({
   tempo: undefined,
   watched: undefined,
   captions: 0,
-  actions: { started: 0, pending: 0 },
 }));
-
-/** Runs an action of the user. The story hurries what is running, and slows the clock for its requests. */
-export async function asUserAction<T>(act: () => Promise<T>): Promise<T> {
-  const count = (started: number, pending: number) =>
-    useStoryStore.setState(({ actions }) => ({
-      actions: { started: actions.started + started, pending: actions.pending + pending },
-    }));
-  count(1, 1);
-  try {
-    return await act();
-  } finally {
-    count(0, -1);
-  }
-}

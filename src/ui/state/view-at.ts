@@ -51,7 +51,7 @@ const isSameStep = (a: LabEvent | undefined, b: LabEvent | undefined): boolean =
   a !== undefined && a.at === b?.at && a.node === b.node;
 
 /** Returns the number of events applied at the position. */
-export function traceIndexOf({ trace }: ObservableLab, position: ViewPosition): number {
+export function traceIndexOf({ trace }: Pick<ObservableLab, 'trace'>, position: ViewPosition): number {
   if (position === 'live') return trace.length;
   return position.index ?? trace.indexAfter(position.at);
 }

@@ -1,6 +1,7 @@
 // Lets the page pace the `auto` speed to its captions. Only the timing of playback changes, never the trace. Every wait
 // expires by itself, so a page that stops responding cannot stop the lab.
 import { addTime, type LabTime } from '../../../base/ids';
+import type { Scene } from '../../wire/auto-speed';
 import type { LabEvent } from '../../wire/lab-event';
 
 export interface Narration {
@@ -16,6 +17,10 @@ export interface Narration {
   readonly follow: { readonly until: LabTime; readonly pace: number };
   /** After that, the pace is at least this. */
   readonly minPace: number;
+  /** An action is waiting. All this then applies at a fixed speed too, and a stop lasts no longer than it must. */
+  readonly hurries?: boolean;
+  /** The faults in force have shown their effects, so they no longer speed up `auto`. */
+  readonly isSettled?: boolean;
 }
 
 /** How long playback waits for the page to see an event. */
@@ -30,6 +35,14 @@ export class NarratedPace {
     this.#narration = narration;
     this.#holdsUntilMs = nowMs + (narration?.holdMs ?? 0);
     if (narration === undefined || narration.seenAt >= (this.#unseen?.at ?? 0)) this.#unseen = undefined;
+  }
+
+  get hurries(): boolean {
+    return this.#narration?.hurries === true;
+  }
+
+  adjustScene(scene: Scene): Scene {
+    return this.#narration?.isSettled === true ? { ...scene, unsettled: false } : scene;
   }
 
   /** Ends the hold, so that a command takes effect at once. */

@@ -19,6 +19,7 @@ export const READ_THE_PAST: Exercise = {
   goal: 'Cause a stale read: make a get return an old value although a newer write was acknowledged before the get began.',
   settings: { r: 1, w: 1 },
   actions: ['kill', 'cut'],
+  actsBeforeRepair: true,
   needs: ['requests'],
   par: 3,
   hints: [
@@ -39,6 +40,7 @@ export const STRICT_AND_STALE: Exercise = {
   goal: 'Make a get return an old value after a newer write was acknowledged, although R + W > N.',
   settings: {},
   actions: ['kill', 'cut'],
+  actsBeforeRepair: true,
   needs: ['requests', 'mode'],
   par: 4,
   hints: [
@@ -85,6 +87,7 @@ export const READ_QUORUMS: Exercise = {
       [400, put('phone', 'cart:alice', ['pen'])],
     ]),
   actions: ['cut', 'quorum'],
+  actsBeforeRepair: true,
   needs: ['requests'],
   par: 3,
   hints: [

@@ -5,6 +5,7 @@ import { prefetchedComponent } from '../../browser/lazy-component';
 import { ErrorBoundary } from '../../components/error-boundary';
 import { useLab } from '../../context/lab-context';
 import { GuaranteeSlot } from '../../features/laboratory/guarantees/guarantee-slot';
+import { NextAction } from '../../features/laboratory/playback/next-action';
 import { useScreen } from '../../session/use-screen';
 import { useIsRestoring } from '../../state/restoring';
 import { STAGE_NAMES, type Stage, useUiStore } from '../../state/ui-store';
@@ -58,6 +59,7 @@ export function StagePanel({ only }: { readonly only?: Stage }) {
             {question === undefined ? <StageView stage={stage} /> : <WhyView question={question} />}
           </OnStage>
           {isRing && !isPhone && <GuaranteeSlot isOverRing />}
+          <NextAction />
         </div>
         {isRing && <OwnershipCard />}
         {isRing && <UntracedLoadNotice />}

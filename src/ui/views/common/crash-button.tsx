@@ -3,14 +3,15 @@ import type { NodeId } from '../../../base/ids';
 import { Button } from '../../components/button';
 import { useActions, useLab } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
+import { playbackOf } from '../../playback/store';
 
 export function CrashButton({ node, size = 'normal' }: { readonly node: NodeId; readonly size?: 'normal' | 'small' }) {
-  const { killNode, togglePlay } = useActions();
+  const { killNode } = useActions();
   const canAct = useCanAct();
   const lab = useLab();
   const crashNode = async () => {
     await killNode(node);
-    if (lab.status().transport === 'paused') await togglePlay();
+    if (lab.status().transport !== 'on-demand') playbackOf(lab).dispatch({ kind: 'PlayOn' });
   };
   return (
     <Button look="primary" size={size} disabled={!canAct} onClick={() => void crashNode()}>

@@ -7,6 +7,7 @@ import type { MerkleRoundView } from '../../../trace/views/views';
 import type { Actions } from '../../actions/actions';
 import { withoutPlayback } from '../../actions/sample-data';
 import { toast } from '../../browser/toast';
+import { holdClock, playbackOf } from '../../playback/store';
 import { useUiStore } from '../../state/ui-store';
 import { replicasOfRange, whyRoundCannotRun } from './merkle-text';
 import { skipToRepair } from './skip-to-repair';
@@ -40,7 +41,8 @@ export async function addKeys(lab: ObservableLab, range: string): Promise<void> 
   }
 
   const keys = [...inside, ...outside].slice(0, ADDED_KEYS);
-  await withoutPlayback(lab, Promise.all(keys.map((key) => lab.put(key, `Description of ${key}.`))));
+  const write = () => withoutPlayback(lab, Promise.all(keys.map((key) => lab.put(key, `Description of ${key}.`))));
+  await playbackOf(lab).act({ kind: 'batch', name: 'add keys' }, write);
 }
 
 const SAMPLE_KEYS = 12;
@@ -70,8 +72,10 @@ export async function makeReplicasDiffer(lab: ObservableLab, actions: Actions, r
     const options = lab.view('versions').has(name) ? await contextOf(name) : {};
     return lab.put(name, name === key ? '10 in stock' : longValue(name), options);
   };
-  await withoutPlayback(lab, Promise.all(keys.map(writeSampleValue)));
-  const options = await withoutPlayback(lab, contextOf(key));
+  const options = await playbackOf(lab).act({ kind: 'batch', name: 'write sample keys' }, async () => {
+    await withoutPlayback(lab, Promise.all(keys.map(writeSampleValue)));
+    return withoutPlayback(lab, contextOf(key));
+  });
   // Partition off only these replicas. With no fallback node, no hint can repair the key before anti-entropy does.
   const writers = preferenceListOf(lab.config, key, changes).slice(0, -1);
   await actions.partition([writers]);
@@ -83,23 +87,36 @@ export async function makeReplicasDiffer(lab: ObservableLab, actions: Actions, r
 
 /** Reconnects the two replicas, skips ahead to the round that repairs their range, and plays that round live. */
 export async function watchRepair(lab: ObservableLab, actions: Actions, replicas: ReplicaPair): Promise<void> {
+  const playback = playbackOf(lab);
+  const name = 'watch the repair';
+
+  const outcome = await playback.act({ kind: 'batch', name, skipsRepair: true }, () => {
+    const release = holdClock(lab, 'skipping'); // otherwise playback could pass the round's start between two steps
+    return reconnectAndSkip(lab, actions, replicas).finally(release);
+  });
+
+  if (outcome === 'equal') toast('A hint or a request updated the replica before anti-entropy reached it.');
+  else if (outcome === 'none')
+    toast('No round repaired this range within five minutes of lab time. Check the links and nodes.');
+  else {
+    playback.dispatch({ kind: 'Play' });
+    await playback.act({ kind: 'immediate', name }, () => whenRoundsEnd(lab, replicas.range));
+  }
+}
+
+async function reconnectAndSkip(lab: ObservableLab, actions: Actions, replicas: ReplicaPair) {
   for (const node of replicas.pair) {
     const { state, paused } = lab.view('nodes').get(node) ?? {};
     if (state !== 'live') await actions.startNode(node);
     else if (paused) await actions.togglePause(node);
   }
-  const wasPlaying = lab.status().transport === 'playing';
-  await lab.pause(); // otherwise playback could pass the round's start between two steps
+
   // The other links heal once the round has begun. Otherwise a third replica could make the repair, in another tree.
   const isCut = whyRoundCannotRun(lab.trace.latest(), replicas.pair) !== undefined;
   if (isCut) await actions.healLink(...replicas.pair);
   const outcome = await skipToRepair(lab, replicas.range);
   if (isCut && lab.trace.latest().links.cut.size > 0) await actions.healAll();
-  if (outcome === 'equal') toast('A hint or a request updated the replica before anti-entropy reached it.');
-  else if (outcome === 'none')
-    toast('No round repaired this range within five minutes of lab time. Check the links and nodes.');
-  if (outcome === 'started' || wasPlaying) await lab.play();
-  if (outcome === 'started') await whenRoundsEnd(lab, replicas.range);
+  return outcome;
 }
 
 /** Keeps the user's action open during the round, or "Wait between actions" would stop the clock halfway through it. */

@@ -14,7 +14,6 @@ import { useCanAct } from '../../context/page-context';
 import { countText } from '../../format/numbers';
 import { isAboutRound } from '../../selectors/subject';
 import { useShows } from '../../session/use-screen';
-import { asUserAction } from '../../state/story-store';
 import { openDialog, useUiStore } from '../../state/ui-store';
 import { useCaptionBeat, useChoice, useViewCaption } from '../common/use-subject';
 import { useOmittedParts, ViewFrame } from '../common/view-frame';
@@ -255,7 +254,7 @@ function MainActions({ survey, offersKeys, isBusy, run, onChoose }: MainActionsP
         <Button
           look="primary"
           disabled={isDisabled}
-          onClick={() => run(() => asUserAction(() => watchRepair(lab, actions, step.replicas)))}
+          onClick={() => run(() => watchRepair(lab, actions, step.replicas))}
         >
           {isBlocked ? 'Reconnect and watch the repair' : 'Watch the repair'}
         </Button>

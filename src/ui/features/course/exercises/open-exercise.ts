@@ -4,6 +4,7 @@ import { forbiddenReason } from '../../../../course/exercises/allowed-actions';
 import { buildAttemptRun, buildSetupRun } from '../../../../course/grading/attempt';
 import type { Task } from '../../../../course/grading/task';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
+import { startPlaying } from '../../../playback/store';
 import { provideExerciseEffects } from '../../../session/effects';
 import { awaitLoad } from '../../../session/loads';
 import type { EffectOf } from '../../../session/messages';
@@ -40,8 +41,7 @@ function loadExercise({ task, restart }: EffectOf<'LoadExercise'>): Promise<bool
       route: `#${task.link}`,
       refusalOf: (command) => forbiddenReason(task.exercise.actions, command),
     });
-    await lab.speed('auto');
-    await lab.play();
+    startPlaying(lab);
 
     const onShow = (run: string): void => {
       const open: OpenExercise = {

@@ -1,14 +1,14 @@
-// Says what the active client is waiting for and which requests are queued, and offers to give up or to race.
+// Says what the active client is waiting for, and offers to give up.
 import type { ReactNode } from 'react';
 import { ignoreDoubleClick } from '../../../browser/single-click';
 import { Button } from '../../../components/button';
 import { useLab, useViewSelector } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
-import { giveUp, nextRequest, queueText, sendNow, usePendingRequests } from '../../../state/request-queue';
+import { playbackOf, usePlayback } from '../../../playback/store';
 
 interface RequestQueueLineProps {
   readonly client: string;
-  /** Over a picture, the line appears only if a request is queued or a paused node may hold one up. */
+  /** Over a picture, the line appears only if a paused node may hold up a request. */
   readonly isOverPicture?: boolean;
   /** Shown while the client is not waiting. */
   readonly children?: ReactNode;
@@ -18,16 +18,13 @@ const OVER_PICTURE = 'absolute inset-x-0 bottom-full z-10 border-y border-line b
 
 export function RequestQueueLine({ client, isOverPicture = false, children }: RequestQueueLineProps) {
   const lab = useLab();
-  const requests = usePendingRequests(lab, client);
+  const requests = usePlayback(lab, ({ queue }) => queue.actions).filter((action) => action.client === client);
   const hasPausedNode = useViewSelector(({ view }) => [...view.nodes.values()].some(({ paused }) => paused));
-  const isLabPaused = useViewSelector((_, status) => status.transport === 'paused');
   const canAct = useCanAct();
 
   const sent = requests.find(({ state }) => state === 'sent');
   const givenUp = requests.findLast(({ state }) => state === 'given-up');
-  const queued = queueText(lab);
-  const isRoutine = isOverPicture && queued === '' && !hasPausedNode;
-  if (!canAct || (requests.length === 0 && queued === '') || isRoutine) return children;
+  if (!canAct || (sent ?? givenUp) === undefined || (isOverPicture && !hasPausedNode)) return children;
 
   return (
     <>
@@ -37,20 +34,8 @@ export function RequestQueueLine({ client, isOverPicture = false, children }: Re
         {sent &&
           !isOverPicture &&
           (givenUp ? `Its next request, the ${sent.name}, is now waiting. ` : `${client} is waiting for a response. `)}
-        {queued !== '' && <strong className="font-semibold text-ink">Queued: {queued}. </strong>}
-        {isLabPaused && nextRequest(lab) !== undefined && (
-          <>
-            <Button
-              look="link"
-              title="Sends the next request without waiting, so that the two overlap"
-              onClick={ignoreDoubleClick(() => sendNow(lab))}
-            >
-              Send now
-            </Button>{' '}
-          </>
-        )}
         {sent && (
-          <Button look="link" onClick={ignoreDoubleClick(() => giveUp(lab, client))}>
+          <Button look="link" onClick={ignoreDoubleClick(() => playbackOf(lab).dispatch({ kind: 'GiveUp', client }))}>
             Give up on the {sent.name}
           </Button>
         )}

@@ -1,7 +1,7 @@
 // "Compare designs", at `#compare`: the same run under other settings.
 
 import { ChevronDown } from 'lucide-react';
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useRef, useState } from 'react';
 import type { Comparison } from '../../../../analysis/comparison/comparison';
 import { EXPERIMENTS } from '../../../../analysis/comparison/experiments';
 import { thrownMessage } from '../../../../base/lab-error';
@@ -15,7 +15,7 @@ import { FileInput } from '../../../components/fields';
 import { Logo } from '../../../components/logo';
 import { Menu } from '../../../components/menu';
 import { MenuItem } from '../../../components/menu-item';
-import { autoPause, autoResume, isAutoPaused } from '../../../state/auto-pause';
+import { useHeldClock } from '../../../playback/store';
 import { startDesignTask } from '../../../state/design-task-source';
 import { CLUSTER_ROUTE, experimentRoute } from '../../../state/routes';
 import { labOf, MAIN_RUN, useRuns } from '../../../state/runs';
@@ -32,7 +32,8 @@ export function ComparePage({ replayProgress }: { readonly replayProgress: React
   useRemovePlaceholder();
   usePageTitle('Compare designs');
   const isOpening = useRuns(({ opening }) => opening !== undefined);
-  usePausedRun();
+  const displayedLab = useRuns(({ shown }) => labOf(shown));
+  useHeldClock(displayedLab, 'compare'); // which also frees its processors for the designs
   const [comparison, setComparison] = useComparison();
   const [isSharing, setSharing] = useState(false);
 
@@ -88,19 +89,6 @@ function RunningComparison({ comparison, onChange, onCloseSharing }: RunningComp
       {onCloseSharing && <ShareComparisonDialog comparison={comparison} results={results} onClose={onCloseSharing} />}
     </>
   );
-}
-
-/** Holds the displayed run where the user left it, which also frees its processors for the designs. */
-function usePausedRun(): void {
-  const lab = useRuns(({ shown }) => labOf(shown));
-  useEffect(() => {
-    if (lab === undefined || isAutoPaused(lab)) return undefined;
-
-    autoPause(lab);
-    return () => {
-      if (labOf(useRuns.getState().shown) === lab) autoResume(lab);
-    };
-  }, [lab]);
 }
 
 function ScenarioMenu() {

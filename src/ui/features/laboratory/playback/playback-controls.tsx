@@ -2,8 +2,10 @@
 import { Pause, Play, SkipBack, SkipForward } from 'lucide-react';
 import { ignoreDoubleClick } from '../../../browser/single-click';
 import { Button } from '../../../components/button';
-import { useActions, useViewSelector } from '../../../context/lab-context';
+import { useActions, useLab, useViewSelector } from '../../../context/lab-context';
 import { usePage } from '../../../context/page-context';
+import { isRunning, modeOf } from '../../../playback/clock';
+import { usePlayback } from '../../../playback/store';
 import { useUiStore } from '../../../state/ui-store';
 
 /** History can always move on. The live lab can only while it is open and this tab controls it. */
@@ -14,7 +16,9 @@ export function useCanAdvance(): boolean {
 }
 
 export function PlaybackControls({ compact }: { readonly compact: boolean }) {
-  const labPlays = useViewSelector((_, { transport, phase }) => transport === 'playing' && phase === 'open');
+  // The press that reaches this button has already woken a resting lab.
+  const isRunningOrResting = usePlayback(useLab(), ({ clock }) => isRunning(clock) || modeOf(clock) === 'rest');
+  const labPlays = useViewSelector((_, { phase }) => phase === 'open') && isRunningOrResting;
   const isEmpty = useViewSelector(({ view }) => view.counts.events === 0);
   const position = useUiStore((ui) => ui.viewPosition);
   const { togglePlay, nextBeat, previousBeat } = useActions();

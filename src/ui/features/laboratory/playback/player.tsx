@@ -4,6 +4,9 @@ import { ChevronDown, ChevronUp } from 'lucide-react';
 import { type ReactNode, useLayoutEffect } from 'react';
 import { prefetchedComponent } from '../../../browser/lazy-component';
 import { Button } from '../../../components/button';
+import { useLab } from '../../../context/lab-context';
+import { modeOf } from '../../../playback/clock';
+import { usePlayback } from '../../../playback/store';
 import { useScreen } from '../../../session/use-screen';
 import { useReplay } from '../../../state/rerun-playback';
 import { useRuns } from '../../../state/runs';
@@ -26,12 +29,14 @@ interface PlayerProps {
 export function Player({ areLanesOpen, onToggleLanes, controls }: PlayerProps) {
   const isPhone = useScreen(({ size }) => size === 'phone') || controls !== undefined;
   const runs = 1 + useRuns(({ runs }) => runs.filter(({ activity }) => activity === undefined).length); // the lanes list them
+  const isResting = usePlayback(useLab(), ({ clock }) => modeOf(clock) === 'rest');
   const Chevron = areLanesOpen ? ChevronDown : ChevronUp;
 
   const timeRow = (
     <div className={`flex min-w-0 items-center ${isPhone ? 'flex-1 basis-36 gap-1' : 'col-span-full gap-3'}`}>
-      <div className="h-6 min-w-0 flex-1 pointer-coarse:h-11">
+      <div className="relative h-6 min-w-0 flex-1 pointer-coarse:h-11">
         <Scrubber />
+        {isResting && <RestNotice />}
       </div>
       <span className={isPhone ? 'sr-only' : 'flex min-w-[10ch] justify-end'}>
         <LabClock compact />
@@ -68,6 +73,12 @@ export function Player({ areLanesOpen, onToggleLanes, controls }: PlayerProps) {
     </section>
   );
 }
+
+const RestNotice = () => (
+  <p className="pointer-events-none absolute inset-0 flex items-center justify-center bg-panel text-center text-xs leading-none text-ink-2">
+    The cluster is resting. Any input wakes it.
+  </p>
+);
 
 /** The player of a page that narrates nothing, such as a comparison of runs. */
 export const PlainPlayer = () => (

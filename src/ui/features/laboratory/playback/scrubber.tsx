@@ -3,9 +3,9 @@
 import type { Beat } from '../../../../trace/story/beat';
 import { useActions, useLab } from '../../../context/lab-context';
 import { clockText } from '../../../format/numbers';
+import { playbackOf } from '../../../playback/store';
 import { useStoryStore } from '../../../state/story-store';
 import { useUiStore } from '../../../state/ui-store';
-import { pauseAsUser } from '../../../state/user-playback';
 
 export function Scrubber() {
   const lab = useLab();
@@ -26,7 +26,7 @@ export function Scrubber() {
     const beat = beats[to];
     if (beat === undefined) return backToNow();
     // New beats would shift the scale under the pointer.
-    if (lab.status().transport === 'playing') void pauseAsUser(lab).catch(() => undefined); // the status shows a failure
+    playbackOf(lab).dispatch({ kind: 'Pause' });
     useStoryStore.getState().navigator?.goTo(beat);
   };
 

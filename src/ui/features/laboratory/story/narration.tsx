@@ -1,10 +1,115 @@
-// Narrates the displayed lab while mounted.
+// While mounted, gives the displayed lab's story to its playback, and publishes the caption that playback chooses.
 import { useEffect } from 'react';
+import { labTime } from '../../../../base/ids';
+import type { ObservableLab } from '../../../../lab/api/lab-api';
+import type { Tempo } from '../../../../lab/playback/lesson-tempo';
+import { MESSAGE_SECONDS, messageSecondsOf } from '../../../../lab/playback/replay-pace';
+import type { LabEvent } from '../../../../trace/events/event';
+import type { Beat } from '../../../../trace/story/beat';
 import { useLab } from '../../../context/lab-context';
-import { Narrator } from './narrator';
+import { currentNodes } from '../../../context/nodes';
+import { neighbour } from '../../../playback/caption';
+import { flightTimes } from '../../../playback/caption-time';
+import { isReplaying, type Playback, type StoryView } from '../../../playback/playback';
+import { playbackOf } from '../../../playback/store';
+import { storageNode } from '../../../selectors/subject';
+import { useScreen } from '../../../session/use-screen';
+import { type StoryNavigator, useStoryStore } from '../../../state/story-store';
+import { useUiStore } from '../../../state/ui-store';
+import { mainEventBefore } from '../../../state/view-at';
+import { StoryFeed } from './story-feed';
+import { storyTempo } from './story-pace';
+
+const STORY_CHOICES = ['selectedKey', 'selectedNode', 'showsEveryStep'] as const;
+const NO_BEATS: readonly Beat[] = [];
 
 export function Narration() {
   const lab = useLab();
-  useEffect(() => new Narrator(lab).connect(), [lab]);
+  useEffect(() => connect(lab), [lab]);
   return null;
+}
+
+function connect(lab: ObservableLab): () => void {
+  const playback = playbackOf(lab);
+  const feed = new StoryFeed(lab.trace);
+  const tick = () => playback.dispatch({ kind: 'Tick' });
+  const navigator: StoryNavigator = {
+    latestBeats: () => readStory(lab, feed).beats,
+    neighbour: (direction) => neighbour(playback.state.story?.beats ?? [], playback.state.caption.current, direction),
+    goTo: (beat) => goToBeat(lab, beat),
+  };
+
+  const stops = [
+    playback.store.subscribe((now, before) => publish(lab, now, before)),
+    lab.on('events', () => useStoryStore.getState().steppedTo && useStoryStore.setState({ steppedTo: undefined })),
+    useUiStore.subscribe((now, before) => STORY_CHOICES.some((choice) => now[choice] !== before[choice]) && tick()),
+    useStoryStore.subscribe((now, before) => now.watched !== before.watched && tick()),
+  ];
+  playback.setStory(() => readStory(lab, feed));
+  useStoryStore.setState({ navigator });
+
+  return () => {
+    playback.setStory(undefined);
+    for (const stop of stops) stop();
+    useStoryStore.setState({ navigator: undefined, steppedTo: undefined, tempo: undefined });
+  };
+}
+
+function readStory(lab: ObservableLab, feed: StoryFeed): StoryView {
+  const { length } = lab.trace;
+  const { watched } = useStoryStore.getState();
+  if (watched !== undefined)
+    return { beats: watched.beats, steps: watched.beats, length, source: watched, subject: '', isWatched: true };
+
+  const { selectedKey, selectedNode, stage, showsEveryStep } = useUiStore.getState();
+  const isLesson = useScreen.getState().guide !== undefined; // the picture must follow the lesson's own captions
+  const cluster = () => ({ view: lab.trace.latest(), nodes: currentNodes(lab), settings: lab.config });
+  const selected = { node: selectedNode, key: selectedKey };
+  const focus = { view: stage, node: stage === 'storage' ? storageNode(cluster(), selected, isLesson) : undefined };
+
+  feed.catchUp(selectedKey);
+  const steps = isLesson ? feed.beats(focus) : feed.captions(focus, 'every-step');
+  const beats = isLesson || showsEveryStep ? steps : feed.captions(focus);
+  const subject = [stage, focus.node, showsEveryStep].join();
+  return { beats, steps, length, source: feed.story, subject, isWatched: false };
+}
+
+function publish(lab: ObservableLab, playback: Playback, before: Playback): void {
+  const { beats = NO_BEATS, steps = NO_BEATS } = playback.story ?? {};
+  const { current } = playback.caption;
+  const shown = useStoryStore.getState();
+  if (shown.beats !== beats || shown.steps !== steps || shown.current !== current)
+    useStoryStore.setState({ beats, steps, current });
+
+  const { position } = playback.page;
+  const hasJumped = position !== before.page.position && !(isReplaying(position) && isReplaying(before.page.position));
+  if (hasJumped || before.story === undefined)
+    useStoryStore.setState({ steppedTo: steppedEvent(lab, playback), tempo: replayTempo(lab, playback) });
+}
+
+/** A position with an index was reached by stepping, unless it is that of a beat. */
+function steppedEvent(lab: ObservableLab, { page: { position }, caption }: Playback): LabEvent | undefined {
+  if (position === 'live' || position.index === undefined || position.index === caption.current?.index)
+    return undefined;
+  return mainEventBefore(lab, position.index);
+}
+
+function replayTempo(lab: ObservableLab, { page: { position }, story }: Playback): Tempo | undefined {
+  if (position === 'live' || !isReplaying(position)) return undefined;
+
+  const tempo = storyTempo(story?.beats ?? [], position.at, lab.now());
+  return {
+    after: (us, seconds) => tempo.after(us, (seconds * MESSAGE_SECONDS) / messageSecondsOf(lab.status().speed)),
+  };
+}
+
+function goToBeat(lab: ObservableLab, beat: Beat): void {
+  const playback = playbackOf(lab);
+  const next = playback.state.story?.steps.find(({ at }) => at > beat.at)?.at ?? lab.now();
+  const flights = flightTimes(beat, lab.trace).filter((us) => us > 0);
+  const halfway = flights.length === 0 ? 0 : Math.floor(Math.min(...flights, next - beat.at) / 2);
+
+  const position = { at: labTime(beat.at + halfway), index: beat.index };
+  playback.dispatch({ kind: 'Pin', position, beat });
+  useUiStore.getState().goTo(position);
 }

@@ -1,6 +1,7 @@
 // A request's line in the story: its outcome, and when open its beats, offers and replica responses.
 
 import { useState } from 'react';
+import { addTime, usFromMs } from '../../../../base/ids';
 import { writeOverlapping } from '../../../../trace/facts/request-progress';
 import { fateOfWrite } from '../../../../trace/facts/write-fate';
 import { type Anomaly, anomalyOf } from '../../../../trace/story/anomaly-text';
@@ -258,7 +259,7 @@ function useAnomaly(request: RequestView): Anomaly | undefined {
 /** If a stale read's quorum need not overlap the write's, offers the same commands again with majorities. */
 function RerunButton({ request }: { readonly request: RequestView }) {
   const { needed, missed } = request;
-  const { config, trace } = useLab();
+  const { config, trace, now } = useLab();
   const { n, replicasPerDc } = config;
   const { branchWith } = useActions();
   const canAct = useCanAct();
@@ -267,9 +268,12 @@ function RerunButton({ request }: { readonly request: RequestView }) {
     return null;
   const majority = Math.floor(n / 2) + 1;
   const quorums = `R = W = ${majority}`;
+  // The rerun's get waits for more replicas, which may not have responded yet.
+  const deadline = addTime(request.startedAt, usFromMs(config.requestTimeoutMs));
   const rerun = () =>
     branchWith({ r: majority, w: majority }, `rerun with ${quorums}`, {
       quorums: 'cluster',
+      until: request.closedAt === undefined && now() < deadline ? deadline : undefined,
       onShow: () => playRerun(staleReadBeginsAt(trace, request)),
     });
   return (

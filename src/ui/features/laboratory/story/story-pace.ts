@@ -1,53 +1,11 @@
-// How long each caption stays, and the lab time that passes meanwhile.
+// Times a replay of history by its captions.
 
 import { scaleLinear } from 'd3';
-import { isLargeCluster } from '../../../../base/cluster-size';
-import { type LabTime, labTime } from '../../../../base/ids';
+import type { LabTime } from '../../../../base/ids';
 import type { Tempo } from '../../../../lab/playback/lesson-tempo';
 import { MESSAGE_SECONDS } from '../../../../lab/playback/replay-pace';
-import type { TraceLog } from '../../../../trace/log/trace-log';
-import type { Beat } from '../../../../trace/story/beat';
-import { wordCount } from '../../../../trace/story/statements/wording';
-import { type CaptionedBeat, captionText } from '../../../state/story-store';
-
-export const MIN_CAPTION_MS = 1200;
-
-export const readingMs = (beat: Pick<CaptionedBeat, 'story' | 'text'>): number =>
-  Math.max(MIN_CAPTION_MS, 400 + 200 * wordCount(captionText(beat)));
-
-/** Returns the flight times of the beat's messages in µs. */
-export function flightTimes(beat: Beat, trace: TraceLog): readonly number[] {
-  const flights: number[] = [];
-  for (let index = beat.index - 1; flights.length < beat.messages.length; index--) {
-    const event = trace.eventAt(index);
-    if (event?.at !== beat.at) break;
-    if (event.kind === 'MessageSent' && beat.messages.includes(event.id)) flights.push(event.due - event.at);
-  }
-  return flights;
-}
-
-/** A round trip takes about this many times as long as the slower of its two messages. */
-const ROUND_TRIP = 2.2;
-
-/** After each beat, the news of a failure spreads through a large cluster this slowly, for this much lab time. */
-const SPREAD = { pace: 0.2, us: 1_000_000 };
-
-/** Returns the pace at which the beat's messages and their responses can be followed, and until when it applies. */
-export function followMessages(
-  beat: Beat,
-  trace: TraceLog,
-  messageSeconds: number,
-): { until: LabTime; pace: number } | undefined {
-  const isSpreading = beat.kind === 'marked-down' || beat.kind === 'news-spreading';
-  if (isSpreading && isLargeCluster(trace.latest().nodes.size))
-    return { until: labTime(beat.at + SPREAD.us), pace: SPREAD.pace };
-
-  const slowest = Math.max(0, ...flightTimes(beat, trace));
-  if (slowest === 0) return undefined;
-  const seconds = beat.onlyIn === 'merkle' ? messageSeconds / 3 : messageSeconds; // a descent has many round trips
-  const trips = beat.topic === 'gossip' || beat.kind === 'marked-down' ? 1 : ROUND_TRIP;
-  return { until: labTime(Math.ceil(beat.at + trips * slowest)), pace: slowest / 1e6 / seconds };
-}
+import { readingMs } from '../../../playback/caption-time';
+import type { CaptionedBeat } from '../../../state/story-store';
 
 /** In a replay, a caption is read during at most this much lab time, which covers a round trip. */
 const READ_US = 30_000;

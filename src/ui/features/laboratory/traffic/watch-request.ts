@@ -3,7 +3,6 @@ import { labTime } from '../../../../base/ids';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
 import type { Beat } from '../../../../trace/story/beat';
 import type { TrafficMark } from '../../../../trace/views/views';
-import { autoResume } from '../../../state/auto-pause';
 import { useStoryStore } from '../../../state/story-store';
 import { useUiStore } from '../../../state/ui-store';
 import { storyTempo } from '../story/story-pace';
@@ -32,7 +31,6 @@ export function watchRequest(lab: ObservableLab, mark: TrafficMark, beats: reado
 
     useUiStore.setState({ selectedKey, ...(isBack && { viewPosition }) });
     useStoryStore.setState({ watched: undefined });
-    if (isBack && viewPosition === 'live') autoResume(lab);
   });
 }
 

@@ -11,10 +11,9 @@ import { Alert } from '../../../components/alert';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { useLab } from '../../../context/lab-context';
+import { useHeldClock } from '../../../playback/store';
 import { shownLesson } from '../../../session/commands';
 import { useScreen } from '../../../session/use-screen';
-import { autoPause, autoResume } from '../../../state/auto-pause';
-import { labOf, useRuns } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
 import { downloadLesson } from '../../laboratory/sharing/lesson-share-dialog';
 import { editLesson, setDraft, takeActions, useDraft } from './draft-store';
@@ -58,21 +57,17 @@ function useOpenedDraft(): Opened | undefined {
 
   useEffect(() => {
     let isOpen = true;
-    let hasPaused = false;
 
     void openDraft(lab).then((result) => {
-      if (!isOpen) return;
-      setOpened(result);
-      hasPaused = result.recording !== undefined && useUiStore.getState().viewPosition === 'live';
-      if (hasPaused) autoPause(lab);
+      if (isOpen) setOpened(result);
     });
 
     return () => {
       isOpen = false;
       useDraft.setState({ replacement: undefined, undoable: undefined });
-      if (hasPaused && labOf(useRuns.getState().shown) === lab) autoResume(lab);
     };
   }, [lab]);
+  useHeldClock(lab, 'lesson-editor', opened?.recording !== undefined);
 
   return opened;
 }

@@ -9,6 +9,7 @@ import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { countText } from '../../../format/numbers';
+import { startPlaying } from '../../../playback/store';
 import { leaveLesson, startLesson } from '../../../session/commands';
 import { closeRun, labOf, openRun, useRuns } from '../../../state/runs';
 import { LessonShareDialog } from '../../laboratory/sharing/lesson-share-dialog';
@@ -162,9 +163,7 @@ async function recordActions(draft: Draft, run: Run): Promise<void> {
   leaveLesson();
   if (!(await openRun(run, { name: draft.lesson.title || 'Lesson', onShow: replaceRecordingRun }))) return;
 
-  const lab = labOf(useRuns.getState().shown);
-  await lab?.speed('auto');
-  await lab?.play();
+  startPlaying(labOf(useRuns.getState().shown));
 }
 
 function replaceRecordingRun(run: string | undefined): void {

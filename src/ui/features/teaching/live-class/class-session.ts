@@ -64,7 +64,7 @@ function publishCurrentActivity(teacher: TeacherClient): void {
   const lesson = shownLesson();
   if (state === undefined || status !== 'connected') return;
   const { kind } = state.activity;
-  if (kind === 'cart') showErrorOnFailure(setRealTimeSpeedOnce());
+  if (kind === 'cart') setRealTimeSpeedOnce();
   const activity =
     kind === 'cart' ? buildCartActivity() : kind === 'lesson' && lesson && buildLessonActivity(lesson, teacher);
   if (activity) showErrorOnFailure(teacher.publish({ activity }));

@@ -9,6 +9,7 @@ import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { preferenceListOf } from '../../../../lab/settings/ring-queries';
 import { replaceHash } from '../../../browser/address';
 import { currentNodes } from '../../../context/nodes';
+import { playbackOf, startPlaying } from '../../../playback/store';
 import { isResponsive } from '../../../selectors/node-conditions';
 import { leaveLesson } from '../../../session/commands';
 import { MAIN_RUN, showRun, useRuns, waitFor } from '../../../state/runs';
@@ -63,11 +64,11 @@ let realTimeLab: ObservableLab | undefined;
  * Sets real-time playback, because a new or reloaded cluster starts at 'auto' speed and students would wait minutes.
  * Runs once per cluster, so that the teacher can still change the speed.
  */
-export async function setRealTimeSpeedOnce(): Promise<void> {
+export function setRealTimeSpeedOnce(): void {
   const { mainLab } = useRuns.getState();
   if (mainLab === realTimeLab) return;
   realTimeLab = mainLab;
-  await mainLab?.speed(1);
+  if (mainLab !== undefined) playbackOf(mainLab).dispatch({ kind: 'SetSpeed', speed: 1 });
 }
 
 /** Deletes the previous class's cart. Each side of a partition may hold different siblings, so delete on every side. */
@@ -87,8 +88,7 @@ export async function openCart({ teacher }: LiveClass): Promise<void> {
   goTo('live');
   select({ selectedKey: CART_KEY, selectedRequest: undefined });
   choose({ stage: 'ring', sideTab: 'story', promptDismissed: true });
-  await lab.speed(1);
-  await lab.play();
+  startPlaying(lab, 1);
   await emptyCartOncePerRoom(teacher.room?.code ?? '', () => emptyCart(lab));
   await teacher.publish({ activity: { kind: 'cart', sides: studentPartitionSides(lab) } });
 }

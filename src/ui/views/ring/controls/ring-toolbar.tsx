@@ -12,6 +12,7 @@ import { useActions, useLab } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
 import { TrafficButton } from '../../../features/laboratory/traffic/traffic-button';
 import { countText } from '../../../format/numbers';
+import { usePlayback } from '../../../playback/store';
 import { describeRingChange } from '../../../selectors/ring-change-summary';
 import { useAllows, useShows } from '../../../session/use-screen';
 import { useLastFault } from '../../../state/fault-history';
@@ -38,6 +39,8 @@ export function RingToolbar({ frame, scene, network, view, onEnlarge }: RingTool
   const mayCut = useAllows('cut');
   const mayChangeRing = useAllows('ring');
   const lastFault = useLastFault(lab);
+  const hasQueue = usePlayback(lab, ({ queue }) => queue.wait !== undefined); // then it is not known yet which is the last
+  const undoText = `Undo ${hasQueue ? 'the last fault' : lastFault}`;
   const hasCuts = view.links.cut.size > 0;
 
   const isOnSmallRing = useShows('small-ring-toolbar');
@@ -96,15 +99,9 @@ export function RingToolbar({ frame, scene, network, view, onEnlarge }: RingTool
         </Button>
       )}
       {lastFault !== undefined && (
-        <Button
-          {...look}
-          look="quiet"
-          aria-label="undo"
-          title={`Undo: ${lastFault}`}
-          disabled={disabled}
-          onClick={() => void undoLastFault()}
-        >
-          <Undo2 aria-hidden size="1rem" />
+        <Button {...look} look="quiet" title={undoText} disabled={disabled} onClick={() => void undoLastFault()}>
+          {!isSmall && <Undo2 aria-hidden size="1rem" />}
+          <span className={`truncate ${isSmall ? 'max-w-24' : 'max-w-44'}`}>{undoText}</span>
         </Button>
       )}
       {isFull && !isSmall && lastChange !== undefined && (

@@ -12,18 +12,18 @@ import { currentHash } from '../browser/address';
 import { readStored, writeStored } from '../browser/local-storage';
 import { toast } from '../browser/toast';
 import { parseValueInput, toValueInput } from '../format/values';
-import { autoResume, isAutoPaused, markAutoPaused } from './auto-pause';
-import { changeForm } from './clients';
-import { faultHistory } from './fault-history';
-import { openMainLab } from './main-lab';
-import { queueText } from './request-queue';
-import { isRecording, presentRecording, useReplay } from './rerun-playback';
-import { endAwaitingShownRun } from './restoring';
-import { labOf, MAIN_RUN, type OpenRun, reopenRun, rootRunId, useRuns, waitFor } from './runs';
-import { STAGES, useUiStore } from './ui-store';
-import { keepPause, keepSpeed, userPlayback } from './user-playback';
-import { withoutHistoryEntry } from './view-history';
-import { playbackSchema, readWorkspace, WORKSPACE_KEY } from './workspace-record';
+import { isPausedByUser, isRunning } from '../playback/clock';
+import { actionText, queuedActions } from '../playback/queue';
+import { holdClock, playbackOf } from '../playback/store';
+import { changeForm } from '../state/clients';
+import { faultHistory } from '../state/fault-history';
+import { openMainLab } from '../state/main-lab';
+import { isRecording, presentRecording, useReplay } from '../state/rerun-playback';
+import { endAwaitingShownRun } from '../state/restoring';
+import { labOf, MAIN_RUN, type OpenRun, reopenRun, rootRunId, useRuns, waitFor } from '../state/runs';
+import { STAGES, useUiStore } from '../state/ui-store';
+import { withoutHistoryEntry } from '../state/view-history';
+import { playbackSchema, readWorkspace, WORKSPACE_KEY } from '../state/workspace-record';
 
 /** The run files are stored apart, so that the rest is saved even if they exceed the storage quota. */
 const RUNS_KEY = 'ringside.workspace-runs';
@@ -56,7 +56,7 @@ const workspaceSchema = z.object({
     }),
   ),
   shown: z.string(),
-  /** The names of the queued requests, which a reload discards. */
+  /** The names of the queued actions, which a reload discards. */
   queued: z.string().optional(),
   view: z.object({
     at: time.optional(),
@@ -104,7 +104,9 @@ function save(): void {
       executor: lab.executor,
     })),
     shown,
-    queued: queueText(labOf(shown) ?? mainLab),
+    queued: queuedActions(playbackOf(labOf(shown) ?? mainLab).state.queue)
+      .map(actionText)
+      .join(', '),
     view: {
       at,
       isRecording: isRecording(useReplay.getState()),
@@ -123,17 +125,24 @@ function save(): void {
 
 const labState = (lab: ObservableLab): z.output<typeof labSchema> => ({
   speed: lab.status().speed,
-  isPaused: lab.status().transport === 'paused',
-  isAutoPaused: isAutoPaused(lab),
+  isPaused: playbackOf(lab).state.clock.choice === 'paused' || isHeld(lab),
+  isAutoPaused: isHeld(lab),
   faults: faultHistory.all(lab).map(({ label, undo }) => ({
     label,
     undo: undo?.kind === 'disk' || undo?.kind === 'partition' ? undefined : undo,
   })),
 });
 
+function isHeld(lab: ObservableLab): boolean {
+  const { clock } = playbackOf(lab).state;
+  return clock.choice === 'playing' && !isRunning(clock);
+}
+
+/** A program's pause and speed are not kept, because it expects the lab to play again after a reload. */
 function mainPlayback(lab: ObservableLab) {
-  const { speed, isPaused } = userPlayback(lab);
-  return { speed, isPaused: isPaused || isAutoPaused(lab) };
+  const { clock } = playbackOf(lab).state;
+  const isUsersSpeed = JSON.stringify(lab.status().speed) === JSON.stringify(clock.usersSpeed);
+  return { speed: isUsersSpeed ? clock.usersSpeed : 'auto', isPaused: isPausedByUser(clock) || isHeld(lab) };
 }
 
 function runText({ source, lab }: OpenRun): string {
@@ -151,18 +160,12 @@ async function restore(saved: Workspace, mainLab: ObservableLab): Promise<void> 
 
   /** The runs' new ids. The main cluster has none if it was reset, as a Simulation is. */
   const ids = new Map(mainLab.view('cluster').session > saved.main.session ? [[MAIN_RUN, MAIN_RUN]] : []);
-  if (ids.has(MAIN_RUN)) {
-    restoreLabState(mainLab, saved.main);
-    keepSpeed(mainLab, saved.main.speed);
-    if (saved.main.isPaused && !saved.main.isAutoPaused) keepPause(mainLab);
-  }
   const showsMain = isSamePage && ids.has(saved.shown);
+  const showsOther = isSamePage && saved.runs.some(({ id }) => id === saved.shown);
+  const releaseMain = showsOther ? holdClock(mainLab, 'restoring') : undefined;
   if (showsMain) restoreView(saved.view, mainLab);
-  const staysAway = showsMain
-    ? saved.view.at !== undefined
-    : isSamePage && saved.runs.some(({ id }) => id === saved.shown);
-  if (!staysAway && useRuns.getState().shown === MAIN_RUN) autoResume(mainLab);
-  if (showsMain || !staysAway) endAwaitingShownRun();
+  if (ids.has(MAIN_RUN)) restoreLabState(mainLab, saved.main);
+  if (!showsOther) endAwaitingShownRun();
 
   const texts = readStored(RUNS_KEY, z.array(z.string()), 'sessionStorage') ?? [];
   for (const [i, run] of saved.runs.entries()) {
@@ -170,14 +173,17 @@ async function restore(saved: Workspace, mainLab: ObservableLab): Promise<void> 
     try {
       const { id, lab } = await restoreRun(run, texts[i], ids, isShown);
       ids.set(run.id, id);
-      if (isShown && saved.main.isAutoPaused) markAutoPaused(mainLab); // leaving a paused lab clears the mark
       if (isShown) restoreView(saved.view, lab);
+      playbackOf(lab).dispatch({ kind: 'SetSpeed', speed: run.speed });
+      restoreLabState(lab, run);
     } catch (thrown) {
-      if (isShown) autoResume(mainLab);
       if (!(thrown instanceof LabError && thrown.code === 'cancelled'))
         toast.error(`The run “${run.name}” could not be reopened after the reload. ${thrownMessage(thrown)}`);
     }
-    if (isShown) endAwaitingShownRun();
+    if (isShown) {
+      releaseMain?.();
+      endAwaitingShownRun();
+    }
   }
 }
 
@@ -188,23 +194,14 @@ async function restoreRun(
   isShown: boolean,
 ): Promise<OpenRun> {
   if (text === undefined) throw new LabError('no-room', 'It was too large to keep. Save such a run before you reload.');
-  const { name, route, isSame, mismatch, skippedCommands, executor, speed, isPaused } = saved;
+  const { name, route, isSame, mismatch, skippedCommands, executor } = saved;
   const parent = saved.fork && ids.get(saved.fork.run);
   const fork = saved.fork === undefined || parent === undefined ? undefined : { ...saved.fork, run: parent };
-  const run = await reopenRun(
-    parseRun(text),
-    executor,
-    { name, fork, route, isSame, mismatch, skippedCommands },
-    isShown,
-  );
-  restoreLabState(run.lab, saved);
-  await run.lab.speed(speed);
-  if (!isPaused) await run.lab.play();
-  return run;
+  return reopenRun(parseRun(text), executor, { name, fork, route, isSame, mismatch, skippedCommands }, isShown);
 }
 
 function restoreLabState(lab: ObservableLab, saved: z.output<typeof labSchema>): void {
-  if (saved.isAutoPaused) markAutoPaused(lab);
+  playbackOf(lab).dispatch({ kind: 'Restore', saved });
   for (const { label, undo } of saved.faults) faultHistory.push(lab, label, undo);
 }
 
@@ -217,10 +214,11 @@ function restoreView({ at, responses, ...view }: Workspace['view'], lab: Observa
   }
   if (at === undefined && !view.isRecording) return;
   const commands = lab.commandLog().length;
+  const release = holdClock(lab, 'restoring');
   void Promise.resolve(pendingHistory(lab)).then(() => {
     const isUntouched = labOf(useRuns.getState().shown) === lab && lab.commandLog().length === commands;
     if (isUntouched && view.isRecording) presentRecording(lab);
     else if (isUntouched && at !== undefined && at >= lab.trace.beginsAt) useUiStore.getState().goTo({ at });
-    else if (isUntouched) autoResume(lab);
+    release();
   });
 }

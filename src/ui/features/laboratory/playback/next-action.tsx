@@ -1,0 +1,94 @@
+// Says on the stage which action is waiting and what for. While the clock is stopped, it offers not to wait.
+import { useEffect, useState } from 'react';
+import { useShallow } from 'zustand/shallow';
+import { ignoreDoubleClick } from '../../../browser/single-click';
+import { Button } from '../../../components/button';
+import { useLab } from '../../../context/lab-context';
+import { modeOf } from '../../../playback/clock';
+import type { Playback } from '../../../playback/playback';
+import { actionText, queuedActions, requestBefore } from '../../../playback/queue';
+import { playbackOf, usePlayback } from '../../../playback/store';
+
+/** A wait is too short to read about, so one that may have spoilt an intended race is mentioned for this long. */
+const NOTE_MS = 4000;
+
+const LOOK =
+  'pointer-events-none absolute inset-x-1 bottom-1 z-10 mx-auto flex w-fit flex-wrap items-center justify-center gap-x-2 gap-y-1 rounded-lg border border-accent bg-panel px-3 py-1 text-center [overflow-wrap:anywhere] max-sm:px-2 max-sm:text-xs';
+
+function describeWait({ queue, clock, page }: Playback) {
+  if (queue.wait === undefined || page.position !== 'live') return undefined;
+
+  const { action, after, phase } = queue.wait;
+  const mode = modeOf(clock);
+  const later = queuedActions(queue).filter(({ id }) => id !== action.id);
+  const cause = after === 'repair' ? 'the repair' : actionText(after);
+  const canRace = requestBefore(queue, action) === undefined && (after === 'repair' || after.kind !== 'change');
+  const isRequest = action.kind === 'request';
+
+  return {
+    action: actionText(action),
+    cause: phase === 'stuck' ? `${cause}, which waits for a paused node` : cause,
+    later: later.map(actionText).join(', '),
+    isRequest,
+    isRepair: after === 'repair',
+    offersChoice: canRace && (mode === 'paused' || mode === 'between-actions'),
+    // With Wait between actions, a request waits for a repair only if the user has chosen that.
+    advisesPause: canRace && mode === 'playing' && !(isRequest && after === 'repair' && page.waitsBetweenActions),
+  };
+}
+
+export function NextAction() {
+  const lab = useLab();
+  const wait = usePlayback(lab, useShallow(describeWait));
+  const note = useNoteAfter(wait);
+  const send = (kind: 'ActNow' | 'AwaitRepair') => ignoreDoubleClick(() => playbackOf(lab).dispatch({ kind }));
+
+  if (wait === undefined) return note === undefined ? null : <p className={`${LOOK} text-ink-2`}>{note}</p>;
+
+  const asksAboutRepair = wait.offersChoice && wait.isRepair;
+  return (
+    <div role="status" data-testid="next-action" className={LOOK}>
+      <p>
+        <strong className="font-semibold">Next: {wait.action}</strong>
+        {asksAboutRepair ? '. The nodes are still catching up.' : `, after ${wait.cause}.`}
+        {wait.later !== '' && ` Then: ${wait.later}.`}
+        {wait.advisesPause && <span className="text-ink-2"> To race, pause first.</span>}
+      </p>
+      {wait.offersChoice && (
+        <span className="pointer-events-auto flex gap-2">
+          <Button size="small" title="Does not wait, so that the two race" onClick={send('ActNow')}>
+            {wait.isRequest && !wait.isRepair ? 'Send now' : 'Now'}
+          </Button>
+          {asksAboutRepair && (
+            <Button
+              size="small"
+              look="primary"
+              title="Runs until the nodes have noticed each other and the hints have arrived"
+              onClick={send('AwaitRepair')}
+            >
+              After the repair
+            </Button>
+          )}
+        </span>
+      )}
+    </div>
+  );
+}
+
+/** Recalls that a fault has waited for a request, or a request for a repair. */
+function useNoteAfter(wait: ReturnType<typeof describeWait>): string | undefined {
+  const [note, setNote] = useState<string>();
+
+  useEffect(() => {
+    if (wait === undefined) {
+      const timer = setTimeout(() => setNote(undefined), NOTE_MS);
+      return () => clearTimeout(timer);
+    }
+
+    const isNoted = wait.advisesPause && wait.isRequest === wait.isRepair;
+    setNote(isNoted ? `“${wait.action}” waited for ${wait.cause}. To race, pause first.` : undefined);
+    return undefined;
+  }, [wait]);
+
+  return note;
+}

@@ -1,0 +1,179 @@
+// Chooses the beat of the story that is the stage's caption.
+import { isLargeCluster } from '../../base/cluster-size';
+import { isAutoSpeed } from '../../lab/playback/replay-pace';
+import { requestsUnderWay } from '../../trace/facts/request-progress';
+import type { Beat } from '../../trace/story/beat';
+import { isOutcome, isSetback } from '../../trace/story/key-moments';
+import type { CaptionedBeat } from '../state/story-store';
+import type { ViewPosition } from '../state/ui-store';
+import { traceIndexOf } from '../state/view-at';
+import { MIN_CAPTION_MS, readingMs } from './caption-time';
+import { type Caption, isReplaying, NO_CAPTION, type Now, type Playback } from './playback';
+
+/** An unread beat is skipped if the lab has moved on by this much, for example in `runFor`. */
+const OUTDATED_US = 20_000;
+/** In a large cluster these replace the caption at once, because the grid already shows what they describe. */
+const NEWS_KINDS = ['marked-down', 'news-spreading', 'news-complete'];
+/** A replay that is further ahead of its caption has jumped. */
+const MAX_LATE_CAPTIONS = 8;
+
+/**
+ * How the live captions follow the clock. With `paced` each is read in turn, and with `hurried` only the results
+ * appear, briefly. With `trailing` and `stopped`, the caption is the latest beat.
+ */
+export type Captioning = 'paced' | 'hurried' | 'trailing' | 'stopped';
+
+const beatsOf = ({ story }: Now): readonly CaptionedBeat[] => story?.beats ?? [];
+
+const isBadNews = (beat: Beat): boolean =>
+  ['write-lost', 'write-discarded'].includes(beat.kind) || (isOutcome(beat) && beat.tone !== 'success');
+
+/** Whether the beat says how something ended, and not how it got there. */
+function isResult(beat: CaptionedBeat): boolean {
+  if (isBadNews(beat) || isOutcome(beat) || beat.topic === 'fault') return true;
+  return beat.parts !== undefined && beat.form !== 'sent' && !isSetback(beat) && beat.topic !== 'failure-detection';
+}
+
+/** Returns the beats that still get a caption. */
+export function unreadBeats({ readIds, overtakenIndex }: Caption, now: Now): readonly CaptionedBeat[] {
+  const unread = beatsOf(now).filter(({ id }) => !readIds.has(id));
+  const recent = unread.filter(
+    ({ at, kind, index }) =>
+      now.status.now - at <= OUTDATED_US || kind === 'write-interrupted' || index <= overtakenIndex,
+  );
+  return recent.length > 0 ? recent : unread.slice(-1);
+}
+
+const unreadResult = ({ readIds }: Caption, now: Now): CaptionedBeat | undefined =>
+  beatsOf(now).find((beat) => !readIds.has(beat.id) && isResult(beat));
+
+/** Whether the user has had a moment for each result so far. */
+export const areResultsShown = (caption: Caption, now: Now): boolean =>
+  unreadResult(caption, now) === undefined && now.ms >= dueAtMs(caption, 'hurried');
+
+function markRead(caption: Caption, now: Now, isRead: (beat: Beat, position: number) => boolean): Caption {
+  const read = beatsOf(now).filter((beat, position) => caption.readIds.has(beat.id) || isRead(beat, position));
+  return { ...caption, readIds: new Set(read.map(({ id }) => id)) };
+}
+
+export const skipToEnd = (now: Now): Caption =>
+  markRead({ ...NO_CAPTION, current: beatsOf(now).at(-1) }, now, () => true);
+
+/** Makes way for the caption of an action that begins. A lost write or a bad outcome is never skipped. */
+export function overtake(caption: Caption, now: Now): Caption {
+  const { current, shownAtMs } = caption;
+  const readAtMs = current !== undefined && isBadNews(current) ? shownAtMs + MIN_CAPTION_MS : 0;
+  return { ...markRead(caption, now, (beat) => !isBadNews(beat)), readAtMs, overtakenIndex: now.trace.length };
+}
+
+export function show(caption: Caption, beat: CaptionedBeat, now: Now): Caption {
+  const shown = beatsOf(now).indexOf(beat);
+  const isOvertaken = beat.index <= caption.overtakenIndex && now.page.position === 'live';
+  const durationMs = isOvertaken || beat.kind === 'news-spreading' ? MIN_CAPTION_MS : readingMs(beat);
+
+  return {
+    ...markRead(caption, now, (_, position) => position <= shown),
+    current: beat,
+    shownAtMs: now.ms,
+    readAtMs: now.ms + durationMs,
+    shownIndex: now.trace.length,
+  };
+}
+
+/** Returns the beat before or after the current one. */
+export function neighbour(beats: readonly Beat[], current: Beat | undefined, direction: -1 | 1): Beat | undefined {
+  const position = beats.findIndex(({ id }) => id === current?.id);
+  if (position !== -1 || current === undefined) return beats[position + direction];
+
+  // The caption is a step that the user has selected in the Story.
+  const isLater = ({ index, id }: Beat) => (index - current.index || id - current.id) > 0;
+  return direction === 1 ? beats.find(isLater) : beats.findLast((beat) => !isLater(beat));
+}
+
+/** Carries the caption over to the present story and playhead. */
+export function followStory({ caption, story: before, page }: Playback, now: Now): Caption {
+  const { story } = now;
+  const { position } = now.page;
+  if (story === undefined) return NO_CAPTION;
+  if (before === undefined || (position === 'live' && page.position !== 'live')) return skipToEnd(now);
+
+  // The run's beats and a watched request's have separate ids.
+  if (story.source !== before.source && story.isWatched) return NO_CAPTION;
+  if (story.source !== before.source)
+    return before.isWatched ? skipToEnd(now) : afterRereading(caption, before.beats, now);
+
+  const hasJumped = position !== page.position && !isReplaying(page.position);
+  if (hasJumped && position !== 'live' && position.at === now.trace.beginsAt) return { ...caption, current: undefined };
+  if (story.beats === before.beats) return caption;
+
+  const current = story.beats.find(({ id }) => id === caption.current?.id);
+  if (story.subject === before.subject) return { ...caption, current: current ?? caption.current };
+
+  // Beats that only the new view narrates, and that are already past, must not be narrated now.
+  const known = new Set(before.beats.map(({ id }) => id));
+  const isPast = ({ id, index, onlyIn }: Beat) => !known.has(id) && (index <= before.length || onlyIn !== undefined);
+  const marked = markRead(caption, now, isPast);
+  return { ...marked, current: current ?? story.beats.findLast(({ id }) => marked.readIds.has(id)) };
+}
+
+/** The story was read again, with other ids. If the history before a reload has arrived, its last writes are news. */
+function afterRereading(caption: Caption, earlier: readonly Beat[], now: Now): Caption {
+  const beats = beatsOf(now);
+  const reload = beats.findLast(({ kind }) => kind === 'reloaded');
+  const isNews = ({ kind, at }: Beat) =>
+    kind === 'write-interrupted' && at === reload?.at && !earlier.some((old) => old.kind === kind && old.at === at);
+
+  const current = beats.findLast(({ index }) => index <= (caption.current?.index ?? Number.POSITIVE_INFINITY));
+  const reset = { ...caption, current, readIds: NO_CAPTION.readIds, shownIndex: 0, overtakenIndex: 0 };
+  return markRead(reset, now, (beat) => beat.at <= (current?.at ?? 0) && !isNews(beat));
+}
+
+/** Returns the wall-clock time from which another caption may replace the current one. */
+export function dueAtMs({ current, shownAtMs, readAtMs }: Caption, captioning: Captioning): number {
+  const briefMs = Math.min(readAtMs, shownAtMs + MIN_CAPTION_MS);
+  switch (captioning) {
+    case 'paced':
+      return readAtMs;
+    case 'hurried':
+      return current !== undefined && isResult(current) ? briefMs : 0;
+    case 'trailing':
+      return briefMs;
+    case 'stopped':
+      return 0;
+  }
+}
+
+export function chooseLiveCaption(caption: Caption, captioning: Captioning, now: Now): Caption {
+  const unread = unreadBeats(caption, now);
+  const latest = unread.at(-1);
+  if (latest === undefined || caption.isSeeking) return caption;
+  if (captioning === 'stopped') return latest.index > caption.shownIndex ? show(caption, latest, now) : caption;
+
+  const view = now.trace.latest();
+  const isNews = NEWS_KINDS.includes(latest.kind) && isLargeCluster(view.nodes.size);
+  if (isNews && requestsUnderWay(view, now.status.now).length === 0) return show(caption, latest, now);
+  if (now.ms < dueAtMs(caption, captioning)) return caption;
+
+  const beat = { paced: unread[0], hurried: unreadResult(caption, now), trailing: latest }[captioning];
+  return beat === undefined ? caption : show(caption, beat, now);
+}
+
+export function choosePastCaption(caption: Caption, position: Exclude<ViewPosition, 'live'>, now: Now): Caption {
+  const { current, pinned } = caption;
+  if (pinned?.position === position) return { ...caption, current: pinned.beat };
+
+  const beats = beatsOf(now);
+  const index = traceIndexOf(now, position);
+  const latest = beats.findLast((beat) => beat.index <= index);
+  if (position.playing !== true || latest === undefined) {
+    const exact = [...(now.story?.steps ?? []), ...beats].findLast((beat) => beat.index === position.index);
+    return { ...caption, current: exact ?? latest };
+  }
+
+  // Even after a late frame, a narrated replay skips no caption.
+  const passed = beats.filter(({ at }) => (current?.at ?? latest.at) < at && at <= latest.at).length;
+  const next = neighbour(beats, current, 1) ?? latest;
+  if (isAutoSpeed(now.status.speed) && passed > 0 && passed <= MAX_LATE_CAPTIONS) return show(caption, next, now);
+  if (current?.at !== latest.at) return show(caption, beats.find(({ at }) => at === latest.at) ?? latest, now);
+  return current !== latest && now.ms >= caption.readAtMs ? show(caption, next, now) : caption;
+}

@@ -1,0 +1,217 @@
+// The state of one lab's playback, and what `step` may know about the present.
+import { type LabTime, labTime, type NodeId, type RequestId } from '../../base/ids';
+import type { LabStatus, ObservableLab, Speed } from '../../lab/api/lab-api';
+import type { TraceLog } from '../../trace/log/trace-log';
+import type { Beat } from '../../trace/story/beat';
+import type { CaptionedBeat } from '../state/story-store';
+import type { Stage, ViewPosition } from '../state/ui-store';
+
+export type Transport = LabStatus['transport'];
+export type Narration = NonNullable<Parameters<NonNullable<ObservableLab['narrate']>>[0]>;
+
+/** The reasons to stop the clock that a feature gives and withdraws. `skipping` lets it move the clock itself. */
+export type FeatureHold = 'compare' | 'lesson-editor' | 'hidden-embed' | 'restoring' | 'skipping';
+/** A reason to stop the clock of a lab that would otherwise play. */
+export type Hold = FeatureHold | 'history' | 'other-run' | 'between-actions' | 'rest';
+
+/** Why the clock runs or is stopped. It runs in the modes `playing` and `advancing`. */
+export type Mode = Transport | 'advancing' | Hold;
+
+export interface Clock {
+  /** What the user or a program last chose. */
+  readonly choice: Transport;
+  /** Only the user's pause survives a reload. A program that pauses and reloads expects the lab to play again. */
+  readonly chosenBy: 'user' | 'program';
+  readonly usersSpeed: Speed;
+  readonly holds: readonly Hold[];
+  /** The user has asked a stopped clock to run until the caption is read, or until the waiting action has begun. */
+  readonly advancesTo: 'end-of-caption' | 'next-action' | undefined;
+  /** With Wait between actions, the time of the action after whose effects the clock stops. */
+  readonly stopsAfter: number | undefined;
+  /** The lab's transport once the `pendingCalls` have ended. Any other transport is the work of another caller. */
+  readonly transport: Transport;
+  readonly pendingCalls: number;
+  /** Whether a replay of history was paused because its embed is hidden. */
+  readonly isReplayHeld: boolean;
+  /** The wall-clock time of the user's last input. Hiding or showing the tab is one. */
+  readonly inputAtMs: number;
+}
+
+/** How an action of the user takes its turn. */
+export interface Turn {
+  /**
+   * A `request` is one client's. A `change` is a fault, its repair or a change of the ring. A `batch` sends many
+   * requests. An `immediate` action never waits, and nothing waits for it.
+   */
+  readonly kind: 'request' | 'change' | 'batch' | 'immediate';
+  /** Such as `get`, `put of “ink”` or `kill n3`. */
+  readonly name: string;
+  readonly client?: string | undefined;
+  /** Whether it means something to queue this change twice in a row. */
+  readonly isRepeatable?: boolean;
+  readonly skipsRepair?: boolean;
+}
+
+export interface Action extends Turn {
+  /** Undefined for a request that was already in flight, as in a branch or a resumed exercise. */
+  readonly id: number | undefined;
+  /**
+   * A client has at most one `sent` request. One that was given up stays listed until its response arrives, and one
+   * that is `answered` until it is over.
+   */
+  readonly state: 'queued' | 'sent' | 'answered' | 'given-up';
+  readonly pressedAtMs: number;
+  /** Whether the clock stops before a repair, so that the user can choose between Now and After the repair. */
+  readonly asks?: boolean;
+  /** Set once the trace shows the request. */
+  readonly request?: RequestId;
+  /** The node that was paused when the request was sent to it. */
+  readonly stalledAt?: NodeId | undefined;
+}
+
+/** The next action, and what it waits for. */
+export interface Wait {
+  readonly action: Action;
+  readonly after: Action | 'repair';
+  /** `hurrying` needs lab time, `showing` presents the outcome of that, and `stuck` needs a paused node. */
+  readonly phase: 'hurrying' | 'showing' | 'stuck';
+}
+
+export interface Queue {
+  /** Oldest first. */
+  readonly actions: readonly Action[];
+  readonly wait: Wait | undefined;
+  /** The time of the last heal, start or resume. */
+  readonly reconnectedAt: LabTime | undefined;
+}
+
+export interface Caption {
+  readonly current: CaptionedBeat | undefined;
+  /** The ids of the beats that have been shown or skipped. */
+  readonly readIds: ReadonlySet<number>;
+  /** The wall-clock times at which the current caption appeared, and until which it holds the clock. */
+  readonly shownAtMs: number;
+  readonly readAtMs: number;
+  /** The length of the trace when it appeared. A paused lab keeps its caption until a later beat happens. */
+  readonly shownIndex: number;
+  /** The length of the trace when the user's last action began. Of the beats before it, only bad news is still shown. */
+  readonly overtakenIndex: number;
+  /** The position that was chosen for a beat. Several beats can share their last event. */
+  readonly pinned: { readonly position: ViewPosition; readonly beat: Beat } | undefined;
+  /** Set while Next steps the lab towards a beat. */
+  readonly isSeeking: boolean;
+}
+
+export interface Pace {
+  /** The end of the trace when it last gained an event for which the conductor stops. */
+  readonly seen: { readonly at: LabTime; readonly length: number };
+  /** The pace at which the latest messages can be followed, and the time of the step that sent them. */
+  readonly follow: Narration['follow'];
+  readonly followedAt: number;
+  /** When a fault last began or ended. */
+  readonly faultAt: LabTime;
+  /** The latest requests that no action of the user sent. */
+  readonly programRequests: readonly RequestId[];
+  /** Identifies what the conductor was last sent. */
+  readonly sentId: string | undefined;
+  /** Whether the conductor then depends on prompt answers to its events. */
+  readonly isInteractive: boolean;
+}
+
+/** What the page shows, as far as it concerns this lab. */
+export interface Page {
+  readonly isDisplayed: boolean;
+  readonly position: ViewPosition;
+  readonly stage: Stage;
+  readonly isTabHidden: boolean;
+  /** The Resolve dialog covers the stage and the captions. */
+  readonly isCovered: boolean;
+  readonly waitsBetweenActions: boolean;
+  readonly hasLiveClass: boolean;
+  /** Whether a program or another tab also controls the lab. */
+  readonly hasProgram: boolean;
+  /** This tab only watches, and cannot slow the clock. */
+  readonly isInOtherTab: boolean;
+}
+
+/** The story as it has been read so far. */
+export interface StoryView {
+  /** The captions, and the same story with every step. */
+  readonly beats: readonly CaptionedBeat[];
+  readonly steps: readonly Beat[];
+  /** The length of the trace that they cover. */
+  readonly length: number;
+  /** Beats keep their ids while this is the same object. */
+  readonly source: object;
+  /** Changes with the view, its node and Every step, which decide the beats that get a caption. */
+  readonly subject: string;
+  /** Whether these are the beats of one watched request of the traffic. */
+  readonly isWatched: boolean;
+}
+
+/** The present. `step` only reads it. */
+export interface Now {
+  /** The wall-clock time. */
+  readonly ms: number;
+  readonly status: LabStatus;
+  readonly trace: TraceLog;
+  readonly page: Page;
+  /** Undefined while nothing is narrated. */
+  readonly story: StoryView | undefined;
+}
+
+export interface Playback {
+  readonly clock: Clock;
+  readonly queue: Queue;
+  readonly caption: Caption;
+  readonly pace: Pace;
+  /** The page and the story as the previous step saw them. */
+  readonly page: Page;
+  readonly story: StoryView | undefined;
+}
+
+export const NOT_FOLLOWING: Narration['follow'] = { until: labTime(0), pace: 0 };
+
+export const NO_CAPTION: Caption = {
+  current: undefined,
+  readIds: new Set(),
+  shownAtMs: Number.NEGATIVE_INFINITY,
+  readAtMs: 0,
+  shownIndex: 0,
+  overtakenIndex: 0,
+  pinned: undefined,
+  isSeeking: false,
+};
+
+/** The first step adds the holds that the page calls for. */
+export const initialPlayback = ({ ms, status, trace, page }: Now): Playback => ({
+  clock: {
+    choice: status.transport,
+    chosenBy: 'program',
+    usersSpeed: 'auto',
+    holds: [],
+    advancesTo: undefined,
+    stopsAfter: undefined,
+    transport: status.transport,
+    pendingCalls: 0,
+    isReplayHeld: false,
+    inputAtMs: ms,
+  },
+  queue: { actions: [], wait: undefined, reconnectedAt: undefined },
+  caption: NO_CAPTION,
+  pace: {
+    seen: { at: trace.lastAt, length: trace.length },
+    follow: NOT_FOLLOWING,
+    followedAt: -1,
+    faultAt: status.now,
+    programRequests: [],
+    sentId: undefined,
+    isInteractive: false,
+  },
+  page: { ...page, isDisplayed: true, position: 'live' },
+  story: undefined,
+});
+
+export const isReplaying = (position: ViewPosition): boolean => position !== 'live' && position.playing === true;
+
+export const hasEnded = ({ phase }: LabStatus): boolean => phase === 'closed' || phase === 'failed';

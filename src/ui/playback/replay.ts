@@ -1,0 +1,60 @@
+// Moves the playhead through history while it is playing.
+import type { ObservableLab } from '../../lab/api/lab-api';
+import { frameClock } from '../browser/frame-clock';
+import { useStoryStore } from '../state/story-store';
+import { type PlaybackSegment, useUiStore, type ViewPosition } from '../state/ui-store';
+import { isReplaying } from './playback';
+
+/** How often the view updates during replay. */
+const REFRESH_INTERVAL_MS = 100;
+
+/** Plays history from the playhead, or pauses it at the displayed time. */
+export function setReplay(isPlaying: boolean): void {
+  const { viewPosition, goTo } = useUiStore.getState();
+  if (viewPosition === 'live') return;
+
+  const segment = playbackSegmentOf(viewPosition);
+  goTo(isPlaying ? { ...segment, at: viewPosition.at, playing: true } : { ...segment, at: frameClock.now() });
+}
+
+/** Advances the playhead whenever it is playing. Returns a function that stops doing so. */
+export function driveReplay(lab: ObservableLab): () => void {
+  let stopTimer: (() => void) | undefined;
+  const update = (): void => {
+    if (isReplaying(useUiStore.getState().viewPosition)) stopTimer ??= startTimer(lab);
+    else {
+      stopTimer?.();
+      stopTimer = undefined;
+    }
+  };
+
+  update();
+  const unsubscribe = useUiStore.subscribe(update);
+  return () => {
+    unsubscribe();
+    stopTimer?.();
+  };
+}
+
+function startTimer(lab: ObservableLab): () => void {
+  const offFrames = frameClock.subscribe(() => Number.POSITIVE_INFINITY); // keeps it running even with no diagram mounted
+  const timer = setInterval(() => advance(lab), REFRESH_INTERVAL_MS);
+  return () => {
+    clearInterval(timer);
+    offFrames();
+  };
+}
+
+function advance(lab: ObservableLab): void {
+  const at = frameClock.now();
+  const { viewPosition, goTo } = useUiStore.getState();
+  const { stretch } = playbackSegmentOf(viewPosition);
+  const hasMoreCaptions = useStoryStore.getState().navigator?.neighbour(1) !== undefined; // the last instant can have several
+
+  if (stretch !== undefined && at >= stretch.to) goTo({ at: stretch.to });
+  else if (at >= lab.now() && !hasMoreCaptions) goTo('live');
+  else goTo({ ...playbackSegmentOf(viewPosition), at, playing: true });
+}
+
+const playbackSegmentOf = (position: ViewPosition): { readonly stretch?: PlaybackSegment } =>
+  position === 'live' || position.stretch === undefined ? {} : { stretch: position.stretch };

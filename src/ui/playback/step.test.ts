@@ -1,0 +1,157 @@
+import { describe, expect, it } from 'vitest';
+import { labTime } from '../../base/ids';
+import { openSimulatedPage, type SimulatedPage } from './testing/simulated-page';
+
+const MINUTE_MS = 60_000;
+const PAST = { at: labTime(0) };
+
+describe('holds', () => {
+  it('the clock runs again once its last hold has ended, unless the user has paused', async () => {
+    const { lab, send, change, pass } = await openSimulatedPage();
+    const transport = () => pass(0).then(() => lab.status().transport);
+    change({ position: PAST });
+    send({ kind: 'Hold', reason: 'compare' });
+    change({ position: 'live' });
+    expect(await transport()).toBe('paused');
+    send({ kind: 'Release', reason: 'compare' });
+    expect(await transport()).toBe('playing');
+
+    send({ kind: 'Pause' });
+    for (const isDisplayed of [false, true]) change({ isDisplayed });
+    expect(await transport()).toBe('paused');
+  });
+
+  it('a program’s pause stays, and its play runs the lab behind the history', async () => {
+    const { lab, change, pass, mode } = await openSimulatedPage();
+    change({ hasProgram: true });
+    await lab.pause();
+    for (const position of [PAST, 'live', PAST] as const) change({ position });
+    expect(mode()).toBe('paused');
+
+    await lab.play();
+    await pass(1000);
+    expect([mode(), lab.status().transport]).toEqual(['playing', 'playing']);
+  });
+
+  it('a hidden embed pauses a replay until it is visible again', async () => {
+    const { playback, send, change } = await openSimulatedPage();
+    send({ kind: 'Hold', reason: 'hidden-embed' });
+    change({ position: { ...PAST, playing: true } });
+    expect(playback.state.page.position).toEqual(PAST);
+    send({ kind: 'Release', reason: 'hidden-embed' });
+    expect(playback.state.page.position).toEqual({ ...PAST, playing: true });
+  });
+
+  it.each([true, false])('Wait between actions runs each action to its end (narrated: %s)', async (isNarrated) => {
+    const { lab, playback, put, change, pass, mode } = await openSimulatedPage();
+    if (!isNarrated) playback.setStory(undefined);
+    await lab.kill('n3');
+    change({ waitsBetweenActions: true });
+    void put('phone', 'pen');
+    await pass(MINUTE_MS);
+    expect([mode(), lab.view('hints').held.size]).toEqual(['between-actions', 1]);
+    expect(lab.now()).toBeLessThan(500_000);
+  });
+});
+
+describe('captions', () => {
+  it('the put before a queued kill shows its outcome, and the kill’s caption appears as it acts', async () => {
+    const { lab, put, fault, pass, captions, nowMs } = await openSimulatedPage();
+    void put('phone', 'pen');
+    await pass(500);
+    const killedAtMs = fault('kill n4', () => lab.kill('n4')).then(nowMs);
+    await pass(2000);
+
+    expect(captions.map(({ kind }) => kind)).toEqual(['request-sent', 'write-succeeded', 'node-crashed']);
+    expect(captions[2]?.atMs).toBe(await killedAtMs);
+    expect(Number(captions[2]?.atMs) - Number(captions[1]?.atMs)).toBeGreaterThan(1000);
+  });
+
+  it('a lost write is not skipped, however many faults follow it', async () => {
+    const { lab, put, fault, pass, captions } = await openSimulatedPage();
+    void put('phone', 'pen');
+    for (const node of ['n1', 'n3', 'n4', 'n2', 'n5']) void fault(`wipe ${node}`, () => lab.wipe(node));
+    await pass(15_000);
+    expect(captions.map(({ kind }) => kind)).toContain('write-lost');
+  });
+
+  it('in a paused lab, each fault of one instant gets its caption', async () => {
+    const { lab, fault, send, playback } = await openSimulatedPage();
+    send({ kind: 'Pause' });
+    await fault('kill', () => lab.kill('n5'));
+    await fault('partition', () => lab.partition([['n1', 'n2']]));
+    expect(playback.state.caption.current?.text).toContain('The network splits');
+  });
+
+  it('the latest caption is shown if the view changes before the story has read its events', async () => {
+    const { lab, send, change, playback, pass } = await openSimulatedPage();
+    send({ kind: 'SetSpeed', speed: 1 });
+    await pass(0);
+    await lab.partition([['n1', 'n2']]);
+    expect(playback.state.caption.current).toBeUndefined();
+    change({ stage: 'versions' });
+    expect(playback.state.caption.current?.text).toContain('The network splits');
+  });
+
+  it.each([false, true])('a caption holds the clock unless a dialog covers it (covered: %s)', async (isCovered) => {
+    const { lab, fault, change, pass } = await openSimulatedPage();
+    change({ isCovered });
+    await fault('kill', () => lab.kill('n5'));
+    const { length } = lab.trace;
+    await pass(1000);
+    expect(lab.trace.length > length).toBe(isCovered);
+  });
+});
+
+describe('rest', () => {
+  it('an unattended cluster rests after five minutes, and any input wakes it', { tags: 'long' }, async () => {
+    const { lab, send, pass, mode } = await openSimulatedPage();
+    await pass(5 * MINUTE_MS - 1000);
+    expect(mode()).toBe('playing');
+    await pass(2000);
+    expect([mode(), lab.status().transport]).toEqual(['rest', 'paused']);
+
+    send({ kind: 'UserActive' });
+    await pass(MINUTE_MS);
+    expect(lab.status().transport).toBe('playing');
+  });
+
+  it('a hidden tab rests after one minute, until a program calls it', async () => {
+    const { change, pass, mode } = await openSimulatedPage();
+    change({ isTabHidden: true });
+    await pass(MINUTE_MS + 1000);
+    expect(mode()).toBe('rest');
+    change({ hasProgram: true });
+    expect(mode()).toBe('playing');
+  });
+
+  const KEEPERS: Record<string, (page: SimulatedPage) => unknown> = {
+    traffic: ({ lab }) => lab.startLoad({ perSecond: 1 }),
+    'a live class': ({ change }) => change({ hasLiveClass: true }),
+    'a program': ({ change }) => change({ hasProgram: true }),
+    'a fixed speed': ({ lab }) => lab.speed(0.1),
+    'a request': ({ lab }) => {
+      void lab.put('cart:alice', 'pen');
+      return lab.step();
+    },
+    'a join': ({ lab }) => lab.addNode({}),
+  };
+  it.each(Object.keys(KEEPERS))('%s keeps it awake', { tags: 'long' }, async (name) => {
+    const page = await openSimulatedPage();
+    page.change({ isTabHidden: true });
+    await page.pass(MINUTE_MS - 1);
+    await KEEPERS[name]?.(page);
+    await page.pass(2);
+    page.send({ kind: 'Tick' });
+    expect(page.mode()).toBe('playing');
+  });
+
+  it('a standing fault runs at 1× for two minutes, and then at the idle pace', { tags: 'long' }, async () => {
+    const { lab, pass } = await openSimulatedPage({ antiEntropy: false });
+    await lab.kill('n3');
+    await pass(1.5 * MINUTE_MS);
+    expect(lab.status().pace).toBe(1);
+    await pass(1.5 * MINUTE_MS);
+    expect(lab.status().pace).toBe(0.25);
+  });
+});

@@ -1,0 +1,100 @@
+// Gives each lab its playback, and feeds that with what happens on the page.
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import { shallow } from 'zustand/shallow';
+import type { ObservableLab, Speed } from '../../lab/api/lab-api';
+import { hasProgram, onFirstProgramCall } from '../../lab/browser-session/global-lab';
+import { showError } from '../browser/toast';
+import { labOf, useRuns } from '../state/runs';
+import { useTeaching } from '../state/teaching';
+import { useUiStore } from '../state/ui-store';
+import { PlaybackRunner } from './effects';
+import type { FeatureHold, Page, Playback } from './playback';
+import { setReplay } from './replay';
+
+const INPUT_EVENTS = ['pointerdown', 'pointermove', 'keydown', 'wheel', 'click', 'input', 'focusin'];
+/** The pointer reports its movement far more often than playback needs to know. */
+const INPUT_INTERVAL_MS = 1000;
+
+const runners = new WeakMap<ObservableLab, PlaybackRunner>();
+
+const displayedLab = (): ObservableLab | undefined => labOf(useRuns.getState().shown);
+
+function pageFor(lab: ObservableLab): Page {
+  const { viewPosition, stage, dialog, waitsBetweenActions } = useUiStore.getState();
+  const isDisplayed = displayedLab() === lab;
+  const isInOtherTab = lab.narrate === undefined;
+
+  return {
+    isDisplayed,
+    position: isDisplayed ? viewPosition : 'live',
+    stage,
+    isTabHidden: document.hidden,
+    isCovered: dialog === 'resolve',
+    waitsBetweenActions,
+    hasLiveClass: useTeaching.getState().isTeaching && lab === useRuns.getState().mainLab,
+    hasProgram: hasProgram() || isInOtherTab,
+    isInOtherTab,
+  };
+}
+
+export function playbackOf(lab: ObservableLab): PlaybackRunner {
+  const known = runners.get(lab);
+  if (known !== undefined) return known;
+
+  const runner = new PlaybackRunner(lab, {
+    nowMs: () => performance.now(),
+    after: (delayMs, run) => {
+      const timer = setTimeout(run, delayMs);
+      return () => clearTimeout(timer);
+    },
+    page: () => pageFor(lab),
+    setReplay,
+    showError,
+  });
+  runners.set(lab, runner);
+  return runner;
+}
+
+export const usePlayback = <T>(lab: ObservableLab, select: (playback: Playback) => T): T =>
+  useStore(playbackOf(lab).store, select);
+
+/** Plays a lab that is handed to the user. */
+export function startPlaying(lab: ObservableLab | undefined, speed: Speed = 'auto'): void {
+  if (lab === undefined) return;
+  playbackOf(lab).dispatch({ kind: 'SetSpeed', speed });
+  playbackOf(lab).dispatch({ kind: 'Play' });
+}
+
+/** Stops the lab's clock. Returns a function that withdraws this reason. */
+export function holdClock(lab: ObservableLab, reason: FeatureHold): () => void {
+  playbackOf(lab).dispatch({ kind: 'Hold', reason });
+  return () => playbackOf(lab).dispatch({ kind: 'Release', reason });
+}
+
+/** Stops the lab's clock while the component is mounted and `isHeld` is set. */
+export function useHeldClock(lab: ObservableLab | undefined, reason: FeatureHold, isHeld = true): void {
+  useEffect(() => (lab !== undefined && isHeld ? holdClock(lab, reason) : undefined), [lab, reason, isHeld]);
+}
+
+function onPageChange(): void {
+  const { mainLab, runs } = useRuns.getState();
+  for (const lab of [mainLab, ...runs.map((run) => run.lab)])
+    if (lab !== undefined && !shallow(playbackOf(lab).state.page, pageFor(lab)))
+      playbackOf(lab).dispatch({ kind: 'Tick' });
+}
+
+function onInput(): void {
+  const lab = displayedLab();
+  if (lab !== undefined && performance.now() - playbackOf(lab).state.clock.inputAtMs >= INPUT_INTERVAL_MS)
+    playbackOf(lab).dispatch({ kind: 'UserActive' });
+}
+
+for (const store of [useRuns, useUiStore, useTeaching]) store.subscribe(onPageChange);
+onFirstProgramCall(onPageChange);
+
+// Tests in Node import this module through the session.
+if (typeof document !== 'undefined') {
+  document.addEventListener('visibilitychange', onPageChange);
+  for (const type of INPUT_EVENTS) document.addEventListener(type, onInput, { capture: true, passive: true });
+}

@@ -1,0 +1,111 @@
+// A real lab and its real playback on a simulated wall clock, so that minutes of a page's life take milliseconds.
+import { ConductorService } from '../../../lab/conductor-client/conductor-service';
+import { createInProcessExecutor } from '../../../lab/conductor-client/in-process';
+import { RingLab } from '../../../lab/facade/ring-lab';
+import { create } from '../../../lab/node-lab';
+import { StoryFeed } from '../../features/laboratory/story/story-feed';
+import { modeOf } from '../clock';
+import { PlaybackRunner } from '../effects';
+import type { Input } from '../messages';
+import type { Page, Turn } from '../playback';
+
+const VISIBLE_PAGE: Page = {
+  isDisplayed: true,
+  position: 'live',
+  stage: 'ring',
+  isTabHidden: false,
+  isCovered: false,
+  waitsBetweenActions: false,
+  hasLiveClass: false,
+  hasProgram: false,
+  isInOtherTab: false,
+};
+
+/** The wall-clock time that a slice of simulation is taken to need. */
+const SLICE_MS = 5;
+
+function simulatedClock() {
+  const timers = new Set<{ readonly atMs: number; readonly run: () => void }>();
+  let nowMs = 0;
+
+  const clock = {
+    nowMs: () => nowMs,
+    epochMs: () => nowMs,
+    after(delayMs: number, run: () => void) {
+      const timer = { atMs: nowMs + Math.max(1, delayMs), run };
+      timers.add(timer);
+      return () => void timers.delete(timer);
+    },
+    yieldToEventLoop: (): Promise<void> => new Promise((resolve) => clock.after(SLICE_MS, resolve)),
+  };
+
+  const pass = async (ms: number): Promise<void> => {
+    const endMs = nowMs + ms;
+    for (;;) {
+      await new Promise(setImmediate);
+      const [next] = [...timers].sort((a, b) => a.atMs - b.atMs);
+      nowMs = Math.min(endMs, next?.atMs ?? endMs);
+      if (next === undefined || next.atMs > endMs) return;
+      timers.delete(next);
+      next.run();
+    }
+  };
+  return { clock, pass };
+}
+
+export type SimulatedPage = Awaited<ReturnType<typeof openSimulatedPage>>;
+
+/** The lab plays at the `auto` speed, and is narrated. */
+export async function openSimulatedPage(config: object = {}, seed = 1) {
+  const { clock, pass } = simulatedClock();
+  const cluster = { settings: (await create(config)).config, seed, executor: 'in-process' } as const;
+  const lab = await RingLab.open({ name: 'lab', cluster }, (given, feed) =>
+    ConductorService.open(given, feed, { executorFor: () => createInProcessExecutor(), clock }),
+  );
+
+  let page = VISIBLE_PAGE;
+  const send = (input: Input) => playback.dispatch(input);
+  const change = (changes: Partial<Page>) => {
+    page = { ...page, ...changes };
+    send({ kind: 'Tick' });
+  };
+  const playback = new PlaybackRunner(lab, {
+    ...clock,
+    page: () => page,
+    setReplay: (isPlaying) =>
+      page.position !== 'live' && change({ position: { at: page.position.at, ...(isPlaying && { playing: true }) } }),
+    showError: (thrown) => {
+      throw thrown;
+    },
+  });
+
+  const feed = new StoryFeed(lab.trace);
+  playback.setStory(() => {
+    feed.catchUp('cart:alice');
+    const focus = { view: page.stage };
+    const captions = { beats: feed.captions(focus), steps: feed.captions(focus, 'every-step') };
+    return { ...captions, length: lab.trace.length, source: feed.story, subject: page.stage, isWatched: false };
+  });
+
+  const captions: { readonly kind: string; readonly atMs: number }[] = [];
+  playback.store.subscribe(({ caption: { current } }, before) => {
+    if (current && current.id !== before.caption.current?.id)
+      captions.push({ kind: current.kind, atMs: clock.nowMs() });
+  });
+
+  send({ kind: 'Play' });
+  await pass(0);
+
+  const act = <T>(turn: Turn, work: () => Promise<T>) => playback.act(turn, work);
+  return {
+    ...{ lab, playback, captions, pass, send, change, act },
+    nowMs: clock.nowMs,
+    mode: () => modeOf(playback.state.clock),
+    requests: () => [...lab.view('requests').recent.values()],
+    put: (client: string, value: string, via = 'n1') =>
+      act({ kind: 'request', client, name: 'put' }, () => lab.client(client).put('cart:alice', value, { via })),
+    get: (client: string, via = 'n1', options: { r?: number } = {}) =>
+      act({ kind: 'request', client, name: 'get' }, () => lab.client(client).get('cart:alice', { via, ...options })),
+    fault: (name: string, work: () => Promise<unknown>) => act({ kind: 'change', name }, work),
+  };
+}
