@@ -1,5 +1,5 @@
 // Compares this checkout with another in one run: the page's CPU time in several scenarios, and API throughput in Node.
-// Usage: npm run bench:page -- --base CHECKOUT [--rounds 3] [--only idle,class,load,traffic,start,scale,calls]
+// Usage: npm run bench:page -- --base CHECKOUT [--rounds 3] [--only idle,rest,class,load,traffic,start,scale,calls]
 // [--views ring,…]. `--only thousand` takes a minute a round, and `views`, `long-traffic` or `ten-thousand` several.
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -16,6 +16,7 @@ import {
   measurePageUnderLoad,
   measureScaledCluster,
   measureTraffic,
+  measureUnattendedPage,
   measureViews,
   VIEWS,
 } from './page-scenes';
@@ -28,7 +29,7 @@ const { values } = parseArgs({
   options: {
     base: { type: 'string' },
     rounds: { type: 'string', default: '3' },
-    only: { type: 'string', default: 'idle,class,load,traffic,start,scale,calls' },
+    only: { type: 'string', default: 'idle,rest,class,load,traffic,start,scale,calls' },
     views: { type: 'string', default: VIEWS.join(',') },
   },
 });
@@ -88,6 +89,8 @@ if (wanted.includes('idle'))
       `Five idle nodes at 1×: ${view}`,
       variantPerCheckout((checkout) => measureIdlePage(checkout, view)),
     );
+if (wanted.includes('rest'))
+  await compareVariants('Five nodes after five minutes without input', variantPerCheckout(measureUnattendedPage));
 if (wanted.includes('class'))
   await compareVariants('300 students read and write one cart across a partition, eight at a time', {
     'no UI': () => measureClassSession(checkouts.current, false),

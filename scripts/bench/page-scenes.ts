@@ -72,6 +72,18 @@ export const measureIdlePage = (checkout: string, view: View): Promise<Figures> 
     return { '% of a core, browser': (100 * browser) / wall, '% of a core, main thread': (100 * main) / wall };
   });
 
+/** Never calls `window.ringside`, which would keep the cluster awake. */
+export const measureUnattendedPage = (checkout: string): Promise<Figures> =>
+  withBenchPage(checkout, async ({ page, address, measure }) => {
+    await page.goto(address);
+    await page.locator('[data-node][data-state=live]').first().waitFor();
+    await page.waitForTimeout(3 * SETTLE_MS);
+    await page.evaluate('{ const now = performance.now.bind(performance); performance.now = () => now() + 300_000; }');
+    await page.waitForTimeout(3 * SETTLE_MS);
+    const { wall, browser } = await measure(() => page.waitForTimeout(SAMPLE_MS));
+    return { '% of a core, browser': (100 * browser) / wall };
+  });
+
 /** Runs in the page. */
 async function simulateClass(): Promise<void> {
   const lab = window.ringside;
