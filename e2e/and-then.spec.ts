@@ -110,7 +110,7 @@ test('Send now makes a race, a fault can interrupt a write, and the Story says b
   await putByHand(page, 'seat', 'Alice');
   await clientTab(page, 'laptop').click();
   await button(client(page), 'Get').click();
-  await expect(next(page)).toContainText('Next: laptop’s get, after phone’s put of “Alice”.');
+  await expect(next(page)).toContainText('Next: laptop’s get, after phone’s put.');
   await button(next(page), 'Send now').click();
   await runFor(page, 200);
   await expect(operations(page).last()).toContainText('Overlapped phone’s put of “Alice”.');

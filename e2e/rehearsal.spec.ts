@@ -125,6 +125,16 @@ for (const speed of ['quickly', 'slowly'] as const)
       for (const item of ['pen', 'ink', 'cup', 'map']) expect(JSON.stringify(last)).toContain(item);
     });
 
+    test('a coordinator dies in mid-write', { tag: '@nightly' }, async ({ page }) => {
+      const { click } = await begin(page);
+      await putByHand(page, 'cart:alice', 'ink');
+      await expect(page.locator('[data-caption]')).toContainText(/phone puts.*ink/);
+      await click('Pause');
+      await click('Kill n1');
+      await click('Play');
+      await expect(operations(page).last()).toContainText('unknown');
+    });
+
     test('a Merkle repair, and then a join', { tag: '@nightly' }, async ({ page }) => {
       const { click, press } = await begin(page);
       await showTab(page, 'Merkle');

@@ -81,6 +81,7 @@ export async function screenshotDemonstration(browser: Browser, address: string,
 
   await press(/^heal/i);
   await press('Get');
+  await press('After the repair');
   await clockStopped();
   await press('Resolve…');
   await press('Put merged value');

@@ -148,7 +148,7 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
     };
 
     return oncePerClick(JSON.stringify([client, op, key, content]), async () => {
-      const result = await run(send, { kind: 'request', client, name });
+      const result = await run(send, { kind: 'request', client, name, shortName: op });
       if (result !== undefined)
         await showResponse(result).catch((thrown: unknown) => lab.status().phase !== 'closed' && showError(thrown));
       return result;

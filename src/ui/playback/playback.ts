@@ -46,6 +46,8 @@ export interface Turn {
   readonly kind: 'request' | 'change' | 'batch' | 'immediate';
   /** Such as `get`, `put of “ink”` or `kill n3`. */
   readonly name: string;
+  /** Its name while it is on the stage, which shows the value. */
+  readonly shortName?: string;
   readonly client?: string | undefined;
   /** Whether it means something to queue this change twice in a row. */
   readonly isRepeatable?: boolean;

@@ -1,7 +1,9 @@
 // Says on the stage which action is waiting and what for. While the clock is stopped, it offers not to wait.
 import { useEffect, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
+import { PAUSED_TOAST } from '../../../actions/playback-actions';
 import { ignoreDoubleClick } from '../../../browser/single-click';
+import { toast } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { useLab } from '../../../context/lab-context';
 import { modeOf } from '../../../playback/clock';
@@ -13,7 +15,9 @@ import { playbackOf, usePlayback } from '../../../playback/store';
 const NOTE_MS = 4000;
 
 const LOOK =
-  'pointer-events-none absolute inset-x-1 bottom-1 z-10 mx-auto flex w-fit flex-wrap items-center justify-center gap-x-2 gap-y-1 rounded-lg border border-accent bg-panel px-3 py-1 text-center [overflow-wrap:anywhere] max-sm:px-2 max-sm:text-xs';
+  'pointer-events-none absolute inset-x-1 bottom-1 z-10 mx-auto flex w-fit flex-wrap items-center justify-center gap-x-2 gap-y-1 rounded-lg border border-accent bg-panel px-3 py-1 text-center [overflow-wrap:anywhere] max-sm:bottom-0 max-sm:px-2 max-sm:py-0.5 max-sm:text-xs';
+
+const ABOVE_GIVE_UP = 'max-sm:bottom-8!';
 
 function describeWait({ queue, clock, page }: Playback) {
   if (queue.wait === undefined || page.position !== 'live') return undefined;
@@ -21,7 +25,7 @@ function describeWait({ queue, clock, page }: Playback) {
   const { action, after, phase } = queue.wait;
   const mode = modeOf(clock);
   const later = queuedActions(queue).filter(({ id }) => id !== action.id);
-  const cause = after === 'repair' ? 'the repair' : actionText(after);
+  const cause = after === 'repair' ? 'the repair' : actionText({ ...after, name: after.shortName ?? after.name });
   const canRace = requestBefore(queue, action) === undefined && (after === 'repair' || after.kind !== 'change');
   const isRequest = action.kind === 'request';
 
@@ -30,6 +34,7 @@ function describeWait({ queue, clock, page }: Playback) {
     cause: phase === 'stuck' ? `${cause}, which waits for a paused node` : cause,
     later: later.map(actionText).join(', '),
     isRequest,
+    isStuck: phase === 'stuck',
     isRepair: after === 'repair',
     offersChoice: canRace && (mode === 'paused' || mode === 'between-actions'),
     // With Wait between actions, a request waits for a repair only if the user has chosen that.
@@ -43,11 +48,14 @@ export function NextAction() {
   const note = useNoteAfter(wait);
   const send = (kind: 'ActNow' | 'AwaitRepair') => ignoreDoubleClick(() => playbackOf(lab).dispatch({ kind }));
 
+  // That toast would cover the buttons.
+  useEffect(() => void (wait?.offersChoice && toast.dismiss(PAUSED_TOAST)), [wait]);
+
   if (wait === undefined) return note === undefined ? null : <p className={`${LOOK} text-ink-2`}>{note}</p>;
 
   const asksAboutRepair = wait.offersChoice && wait.isRepair;
   return (
-    <div role="status" data-testid="next-action" className={LOOK}>
+    <div role="status" data-testid="next-action" className={`${LOOK} ${wait.isStuck ? ABOVE_GIVE_UP : ''}`}>
       <p>
         <strong className="font-semibold">Next: {wait.action}</strong>
         {asksAboutRepair ? '. The nodes are still catching up.' : `, after ${wait.cause}.`}

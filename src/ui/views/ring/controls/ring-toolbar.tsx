@@ -101,7 +101,9 @@ export function RingToolbar({ frame, scene, network, view, onEnlarge }: RingTool
       {lastFault !== undefined && (
         <Button {...look} look="quiet" title={undoText} disabled={disabled} onClick={() => void undoLastFault()}>
           {!isSmall && <Undo2 aria-hidden size="1rem" />}
-          <span className={`truncate ${isSmall ? 'max-w-24' : 'max-w-44'}`}>{undoText}</span>
+          <span className={`truncate ${isSmall ? 'max-w-[clamp(2rem,100cqw_-_18rem,8rem)]' : 'max-w-44'}`}>
+            {undoText}
+          </span>
         </Button>
       )}
       {isFull && !isSmall && lastChange !== undefined && (
