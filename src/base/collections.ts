@@ -96,3 +96,8 @@ export function setNewest<K, V>(map: Map<K, V>, key: K, value: V, limit: number)
 /** True for any object but an array. */
 export const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
+
+const NO_ITEMS: readonly never[] = [];
+
+/** Empties a list and returns its items. Allocates nothing for an empty list. */
+export const takeAll = <T>(list: T[]): readonly T[] => (list.length === 0 ? NO_ITEMS : list.splice(0));

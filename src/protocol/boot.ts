@@ -230,10 +230,9 @@ function newCore(
   >,
 ): Core {
   return {
-    ...known,
     unlistedPurgeFloor: known.counterFloor,
     settings,
-    limits: { ...DEFAULT_LIMITS, ...limits },
+    limits: limits === undefined ? DEFAULT_LIMITS : { ...DEFAULT_LIMITS, ...limits },
     self,
     ring: sharedRing(settings),
     nextRing: undefined,
@@ -268,5 +267,7 @@ function newCore(
     locks: new Map(),
     storageWaiters: new Map(),
     nextOp: 1,
+    // A leading spread would give each node's state its own hidden class in V8, which slows every access to it.
+    ...known,
   };
 }

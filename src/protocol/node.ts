@@ -59,7 +59,7 @@ import { onHandOffTimeout } from './transfer/ownership-handoff';
 import { onStreamTimeout } from './transfer/range-receiver';
 
 export interface ProtocolNode {
-  readonly incarnation: number;
+  incarnation(): number;
   /** The node's Merkle trees, for inspection; undefined without anti-entropy. */
   readonly merkleIndex: Core['merkleIndex'];
   /**
@@ -77,7 +77,7 @@ export interface ProtocolNode {
   /** True while a request, disk operation, hint delivery, anti-entropy round, purge, rebuild or ring change runs. */
   busy(): boolean;
   /** The node's vote on ring changes; undefined if it can vote and is in no election. */
-  readonly vote?: Vote | undefined;
+  vote?(): Vote | undefined;
   /** True if the node's only work is the comparison of Merkle roots that starts a scheduled anti-entropy round. */
   isOnlyComparingRoots(): boolean;
 }
@@ -94,9 +94,7 @@ export function createProtocolNode(
   hasLostData: boolean,
 ): ProtocolNode {
   return {
-    get incarnation() {
-      return core.incarnation;
-    },
+    incarnation: () => core.incarnation,
     merkleIndex: core.merkleIndex,
     start(now, diskFull) {
       core.now = now;
@@ -115,20 +113,19 @@ export function createProtocolNode(
       core.tombstones.blockPurgesUntil(now + maxRequestLifetimeUs(core.settings));
       startAntiEntropy(core, hasLostData);
       if (dataLoss !== undefined) beginRebuilding(core, dataLoss);
-      return core.outputs;
+      return takeOutputs(core);
     },
     step(input, now, clockUs, metricsOnly = false) {
       core.metricsOnly = metricsOnly;
       core.now = now;
       core.clockUs = clockUs;
-      core.outputs = [];
       onInput(core, input);
       if (core.ringState.isNew) beginTransfers(core);
-      return core.outputs;
+      return takeOutputs(core);
     },
     isOver: (request) => !core.coordinated.has(request) && !core.forwarded.has(request),
     busy: () => core.antiEntropy.round !== undefined || hasWorkBesidesAntiEntropy(core),
-    get vote() {
+    vote() {
       const { voting, promised, configuration } = core.ringState;
       return voting && promised === configuration.term ? undefined : { voting, promised };
     },
@@ -137,6 +134,13 @@ export function createProtocolNode(
       core.antiEntropy.urgentPairs.length === 0 &&
       !hasWorkBesidesAntiEntropy(core),
   };
+}
+
+/** A node that kept its outputs until its next step would make the garbage collector copy them. */
+function takeOutputs(core: Core): Output[] {
+  const { outputs } = core;
+  core.outputs = [];
+  return outputs;
 }
 
 const hasWorkBesidesAntiEntropy = (core: Core): boolean =>

@@ -2,21 +2,22 @@
 // messages from earlier windows have arrived, so messages from the current window are counted separately.
 
 export class Arrivals {
-  #settled = 0;
-  /** Counts by window that have not been added to `#settled` yet. */
-  readonly #recent = new Map<number, number>();
+  #total = 0;
+  /** The latest window from which a message has arrived, and the number of its messages. */
+  #newestWindow = 0;
+  #newestCount = 0;
 
   recordArrival(window: number, messages: number): void {
-    this.#recent.set(window, (this.#recent.get(window) ?? 0) + messages);
+    this.#total += messages;
+    if (window > this.#newestWindow) {
+      this.#newestWindow = window;
+      this.#newestCount = 0;
+    }
+    if (window === this.#newestWindow) this.#newestCount += messages;
   }
 
-  /** Number of messages received from earlier windows. REQUIRES: `window` never decreases between calls. */
+  /** Number of messages received from earlier windows. REQUIRES: no window after `window` has begun. */
   countBefore(window: number): number {
-    for (const [sentIn, messages] of this.#recent) {
-      if (sentIn >= window) continue;
-      this.#settled += messages;
-      this.#recent.delete(sentIn);
-    }
-    return this.#settled;
+    return window > this.#newestWindow ? this.#total : this.#total - this.#newestCount;
   }
 }

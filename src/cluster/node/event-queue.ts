@@ -42,7 +42,8 @@ const MAX_QUEUED_EVENTS = 1_000_000;
 export class EventQueue {
   #queue = new TinyQueue<QueuedEvent>([], compareEvents);
   /** FIFO queues ("lanes") for events that are pushed in time order. They are cheaper than the heap. */
-  readonly #lanes = new Map<string | number, Lane<QueuedEvent>>();
+  readonly #lanes: Lane<QueuedEvent>[] = [];
+  readonly #lanesByName = new Map<string | number, Lane<QueuedEvent>>();
   #length = 0;
   readonly #limit: number;
   readonly #isObsolete: (event: QueuedEvent) => boolean;
@@ -68,7 +69,8 @@ export class EventQueue {
       this.#queue.push(event);
       return;
     }
-    const fifo = getOrInsert(this.#lanes, lane, () => new Lane());
+    const fifo = getOrInsert(this.#lanesByName, lane, () => new Lane());
+    if (this.#lanes.length < this.#lanesByName.size) this.#lanes.push(fifo);
     fifo.push(event);
     this.#length -= fifo.dropObsolete(this.#isObsolete);
   }
@@ -82,7 +84,7 @@ export class EventQueue {
   popBefore(until: number): QueuedEvent | undefined {
     let next = this.#queue.peek();
     let from: Lane<QueuedEvent> | undefined;
-    for (const lane of this.#lanes.values()) {
+    for (const lane of this.#lanes) {
       const { first } = lane;
       if (first === undefined || (next !== undefined && compareEvents(next, first) < 0)) continue;
       next = first;
@@ -107,7 +109,7 @@ export class EventQueue {
 
   get nextAt(): LabTime | undefined {
     let next = this.#queue.peek()?.at;
-    for (const { first } of this.#lanes.values())
+    for (const { first } of this.#lanes)
       if (first !== undefined && (next === undefined || first.at < next)) next = first.at;
     return next;
   }

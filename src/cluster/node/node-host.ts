@@ -3,6 +3,7 @@
 // durable.
 
 import { assert, assertUnreachable, BrokenInvariant } from '../../base/assert';
+import { takeAll } from '../../base/collections';
 import { addTime, type LabTime, type MessageId, type NodeId } from '../../base/ids';
 import { LabError, thrownReason } from '../../base/lab-error';
 import { isLabClientRequest, isLoadRequest, isMetricsOnly } from '../../base/load-request-ids';
@@ -181,7 +182,7 @@ export class NodeHost {
       this.#node = node;
       this.#performOutputs(node.start(at, written.kind === 'Failed' ? written.reason : undefined));
       for (const load of this.#spec.loads) this.#loads.startLoad(load, at);
-      return { ...this.#buildReport(window, undefined, undefined), incarnation: node.incarnation, freshDisk };
+      return { ...this.#buildReport(window, undefined, undefined), incarnation: node.incarnation(), freshDisk };
     } catch (thrown) {
       const failure = toHostFailure(thrown, at, this.#spec);
       return { ...this.#buildReport(window, undefined, failure), incarnation, freshDisk: false };
@@ -424,14 +425,13 @@ export class NodeHost {
     const lastNumberTo = (to: NodeId): number => this.#network.lastMessageNumberTo(to);
     const sent = this.#outboxes.postAll({ session, window, from, source }, lastNumberTo, this.#ports.post);
     const events = this.#events;
-    const replies = this.#replies;
     this.#events = [];
-    this.#replies = [];
+    const replies = takeAll(this.#replies);
     const nextAt = clampToNow(this.#queue.nextAt, this.#now);
     const busy = this.#node?.busy() ?? false;
     const isOnlyComparingRoots = busy && this.#node?.isOnlyComparingRoots();
     const loads = this.#loads.takeTallies();
-    const vote = this.#node?.vote;
+    const vote = this.#node?.vote?.();
     return { events, replies, loads, sent, nextAt, busy, isOnlyComparingRoots, vote, foreign, failure };
   }
 }

@@ -6,9 +6,11 @@ import type { Batch, Envelope } from '../wire/envelope';
 import type { SentCount } from '../wire/grant';
 
 export class Outboxes {
-  readonly #byDestination = new Map<NodeId, Envelope[]>();
+  /** Created for each window that sends. Clearing a long-lived map would allocate its table in the old generation. */
+  #byDestination: Map<NodeId, Envelope[]> | undefined;
 
   outboxFor(node: NodeId): Envelope[] {
+    this.#byDestination ??= new Map();
     return getOrInsert(this.#byDestination, node, () => []);
   }
 
@@ -19,7 +21,7 @@ export class Outboxes {
     post: (batch: Batch) => void,
   ): SentCount[] {
     const sent: SentCount[] = [];
-    if (this.#byDestination.size === 0) return sent;
+    if (this.#byDestination === undefined) return sent;
     for (const [to, envelopes] of this.#byDestination) {
       let earliestDue = Number.POSITIVE_INFINITY;
       for (const { due } of envelopes) if (due < earliestDue) earliestDue = due;
@@ -31,6 +33,6 @@ export class Outboxes {
   }
 
   clear(): void {
-    this.#byDestination.clear();
+    this.#byDestination = undefined;
   }
 }

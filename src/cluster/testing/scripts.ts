@@ -31,7 +31,7 @@ export const crashingBoot =
       if (left-- === 0) throw new Error('a step too many');
       return node.step(...args);
     };
-    return { writes, freshDisk, node: { ...node, incarnation: node.incarnation, step } };
+    return { writes, freshDisk, node: { ...node, step } };
   };
 
 export function expectSync<T>(result: T | PromiseLike<T>): T {

@@ -162,7 +162,10 @@ export function recoverRingState(
   const proposals = joining === undefined ? stored.proposals : withProposal(stored.proposals, joining.change);
 
   const state: NodeRingState = {
-    ...stored,
+    configuration: stored.configuration,
+    promised: stored.promised,
+    promisedTo: stored.promisedTo,
+    voting: stored.voting,
     promisedIncarnation: promisedLife,
     incarnations: lives,
     durable: stored.configuration,

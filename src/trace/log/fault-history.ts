@@ -4,7 +4,7 @@
 import type { LabTime, NodeId } from '../../base/ids';
 import type { LabEvent } from '../events/event';
 import { changesFaults, faultsOfNode, type NodeFaultKind, stopsNode } from '../facts/faults';
-import { applyEvent, type FoldState, initialState } from '../projections/cluster-fold';
+import { applyToViews, type FoldState, initialState } from '../projections/cluster-fold';
 import { linksProjection } from '../projections/links';
 import { pushWithLimit } from '../views/bounded';
 import { MAX_LISTED_LINKS } from '../views/cut-matrix';
@@ -113,7 +113,7 @@ export class FaultHistory {
 
   private apply(event: LabEvent): void {
     const { at, kind } = event;
-    applyEvent(this.state, event, NAMES);
+    applyToViews(this.state, event, NAMES);
 
     if (kind === 'LinkCut' || kind === 'LinkHealed') {
       const mayHaveBar = kind === 'LinkCut' ? this.openCuts.size < MAX_LISTED_LINKS : this.openCuts.size > 0;

@@ -5,7 +5,7 @@ import { addTime, type RequestId } from '../../base/ids';
 import { type EventOf, LAB, type LabEvent, type ResponseEvent } from '../events/event';
 import type { TracedRequest } from '../events/traced-requests';
 import type { RequestRecord } from '../views/views';
-import { applyEvent, initialState } from './cluster-fold';
+import { applyToViews, initialState } from './cluster-fold';
 
 /** Returns the operations that a node received or whose client gave up, in the order in which they were first sent. */
 export function collectOperations(events: readonly LabEvent[]): readonly TracedRequest[] {
@@ -15,7 +15,7 @@ export function collectOperations(events: readonly LabEvent[]): readonly TracedR
 
   for (const event of events) {
     if (event.kind === 'MessageSent' || event.kind === 'MessageDelivered') continue;
-    applyEvent(state, event, ['cluster', 'records']);
+    applyToViews(state, event, ['cluster', 'records']);
     for (const { after } of state.records.changes) records.set(firstAttemptOf(after.request), after);
 
     if (event.kind !== 'RequestReceived') continue;

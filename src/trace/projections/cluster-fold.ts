@@ -102,8 +102,33 @@ export const countStateEntries = (state: FoldState): number =>
 const countViewEntries = <Name extends ViewName>(name: Name, state: FoldState): number =>
   PROJECTIONS[name].weight(state[name]);
 
+/**
+ * Applies the event to all views. Most events are messages or gossip, so these go only to the projections that read
+ * them, and to `records`, whose `changes` last for one event.
+ */
+export function applyEvent(state: FoldState, event: LabEvent): void {
+  switch (event.kind) {
+    case 'MessageSent':
+    case 'MessageDelivered':
+      messagesProjection.apply(state.messages, event, state);
+      recordsProjection.apply(state.records, event, state);
+      countsProjection.apply(state.counts, event, state);
+      return;
+    case 'HeartbeatRaised':
+    case 'MembershipMerged':
+      nodesProjection.apply(state.nodes, event, state);
+      membershipProjection.apply(state.membership, event, state);
+      recordsProjection.apply(state.records, event, state);
+      countsProjection.apply(state.counts, event, state);
+      trafficProjection.apply(state.traffic, event, state);
+      return;
+    default:
+      applyToViews(state, event);
+  }
+}
+
 /** REQUIRES: `names` are in the order of PROJECTIONS. */
-export function applyEvent(state: FoldState, event: LabEvent, names = NAMES): void {
+export function applyToViews(state: FoldState, event: LabEvent, names = NAMES): void {
   for (const name of names) applyToProjection(name, state, event);
 }
 

@@ -2,7 +2,7 @@
 // projections as the trace log, so that its answers cannot differ from those of the views.
 import type { LabEvent } from '../events/event';
 import type { ClusterView, FactView, ViewName } from '../views/views';
-import { applyEvent, copyState, type FoldState, initialState } from './cluster-fold';
+import { applyToViews, copyState, type FoldState, initialState } from './cluster-fold';
 
 const NAMES = [
   'cluster',
@@ -38,7 +38,8 @@ export class FactTracker<Extra extends ViewName = never> {
 
   apply(event: LabEvent): void {
     // Most events are messages. No other view reads them, and the facts need only those of requests.
-    if (event.kind !== 'MessageSent' && event.kind !== 'MessageDelivered') applyEvent(this.state, event, this.names);
-    else if (event.kind === 'MessageDelivered' || event.request !== undefined) applyEvent(this.state, event, MESSAGES);
+    if (event.kind !== 'MessageSent' && event.kind !== 'MessageDelivered') applyToViews(this.state, event, this.names);
+    else if (event.kind === 'MessageDelivered' || event.request !== undefined)
+      applyToViews(this.state, event, MESSAGES);
   }
 }

@@ -15,6 +15,9 @@ import { type InitialDisk, unpackDiskCopy } from '../journal/initial-disks';
 import { ClusterRun } from '../run/cluster-run';
 import { CutoffDisk } from './cutoff-disk';
 
+/** Events are passed on in batches of about this size, which a page handles within a frame. */
+const BATCH_SIZE = 500;
+
 export type ReplayDisk = Pick<InitialDisk, 'node' | 'reach' | 'copy'>;
 
 export interface ReplaySession {
@@ -120,7 +123,9 @@ class SessionCutoff {
 
   /** Number of trace events before the first write that was lost when the page closed. */
   get durableEvents(): number {
-    return Math.min(...Array.from(this.#disks.values(), ({ firstLostPosition }) => firstLostPosition));
+    let count = Number.POSITIVE_INFINITY;
+    for (const { firstLostPosition } of this.#disks.values()) count = Math.min(count, firstLostPosition);
+    return count;
   }
 
   get isBehind(): boolean {
@@ -155,21 +160,24 @@ function* replaySessionToCutoff(
   commands: number,
   emit: (events: readonly LabEvent[]) => MaybePromise<void>,
 ): Steps<void> {
-  let held: LabEvent[] = [];
+  const held: LabEvent[] = [];
   let emitted = 0;
-  function* emitDurableEvents(): Steps<void> {
+  function* emitDurableEvents(batchSize = BATCH_SIZE): Steps<void> {
     append(held, run.takeEvents());
     cutoff.position = emitted + held.length;
-    const events = held.slice(0, cutoff.durableEvents - emitted);
-    if (events.length === 0) return;
-    held = held.slice(events.length);
+    if (held.length < batchSize) return;
+
+    const events = held.splice(0, cutoff.durableEvents - emitted);
     emitted += events.length;
-    yield* wait(emit(events));
+    if (events.length > 0) yield* wait(emit(events));
   }
+
   if (cutoff.durableUntil <= run.now) cutoff.startCheckingWatermarks();
   yield* wait(run.open());
   yield* emitDurableEvents();
-  while (yield* wait(run.advance(cutoff.durableUntil as LabTime))) yield* emitDurableEvents();
+  while (yield* wait(run.advance(cutoff.durableUntil as LabTime)))
+    if (run.untakenEvents.length >= BATCH_SIZE) yield* emitDurableEvents();
+  yield* emitDurableEvents();
   cutoff.startCheckingWatermarks();
   while (run.nextAt < cutoff.lastWrite || (run.nextAt === cutoff.lastWrite && cutoff.isBehind)) {
     yield* wait(run.step());
@@ -180,4 +188,5 @@ function* replaySessionToCutoff(
     yield* wait(run.step());
     yield* emitDurableEvents();
   }
+  yield* emitDurableEvents(1);
 }

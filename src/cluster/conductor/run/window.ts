@@ -1,4 +1,4 @@
-import { append, insertByTime } from '../../../base/collections';
+import { append, insertByTime, takeAll } from '../../../base/collections';
 import { addTime, type LabTime, type NodeId } from '../../../base/ids';
 import { isLoadRequest } from '../../../base/load-request-ids';
 import { isPromise, type MaybePromise, type Steps, wait } from '../../../base/maybe-promise';
@@ -21,10 +21,10 @@ export function* runWindow(
   const results: MaybePromise<HostReport>[] = [];
   let waits = false;
   for (const record of records) {
-    const { expect, pending: commands } = record;
+    const { expect } = record;
+    const commands = takeAll(record.pending);
     const { from, until, maxEvents } = span;
     const grant: Grant = { window, from, until, maxEvents, logged: state.logged, expect, commands };
-    record.pending = [];
     const result = state.executor.run(record.node, grant);
     results.push(result);
     if (!isPromise(result)) continue;
@@ -81,8 +81,10 @@ function* recordCrash(state: ClusterState, record: NodeRecord, failure: HostFail
   if (failure.code === DISK_FULL) scheduleRestart(state, crash);
 }
 
-/** Merges lists by time. The sort is stable, so on a tie the list with the lower index goes first. */
+/** Merges lists that are each in time order. The sort is stable, so on a tie the list with the lower index goes first. */
 export function inTimeOrder<T extends { readonly at: number }>(lists: readonly (readonly T[])[]): readonly T[] {
+  if (lists.length === 1) return lists[0] as readonly T[];
+
   const all: T[] = [];
   for (const list of lists) append(all, list); // several times as fast as `flat`
   return all.sort((a, b) => a.at - b.at);
