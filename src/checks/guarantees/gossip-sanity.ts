@@ -14,6 +14,9 @@ interface CheckState {
   readonly sentInDoubt: Set<MessageId>;
   /** For each node that is handling a message from `sentInDoubt`: the isolated node that sent it. */
   readonly handlingDoubt: Map<NodeId, NodeId>;
+  readonly lastSeq: Map<NodeId, number>;
+  /** If the trace has dropped idle gossip: the nodes whose heartbeat it has shown since. */
+  raisedSinceGap?: Set<NodeId>;
 }
 
 const EXAMINED_KINDS: ReadonlySet<LabEvent['kind']> = new Set([
@@ -31,6 +34,7 @@ export function checkGossipSanity({ events, olderThanTrace }: Run): CheckResult 
     views: new MembershipViews(),
     sentInDoubt: new Set(),
     handlingDoubt: new Map(),
+    lastSeq: new Map(),
   };
   const violations = events.flatMap((event) => {
     const wrong = event.node === 'lab' ? checkStartIncarnation(state, event) : checkEvent(state, event.node, event);
@@ -47,7 +51,17 @@ function checkStartIncarnation({ views }: CheckState, event: LabEvent): readonly
   return [`${event.subject} started with incarnation ${event.incarnation}, but had ${before.incarnation} before`];
 }
 
+function noteGap(state: CheckState, node: NodeId, { seq, kind }: LabEvent): void {
+  if (seq < 0) return; // derived events are numbered separately
+
+  if (seq > (state.lastSeq.get(node) ?? seq) + 1) state.raisedSinceGap = new Set();
+  state.lastSeq.set(node, seq);
+  if (kind === 'HeartbeatRaised') state.raisedSinceGap?.add(node);
+}
+
 function checkEvent(state: CheckState, node: NodeId, event: LabEvent): readonly string[] {
+  noteGap(state, node, event);
+
   switch (event.kind) {
     case 'HeartbeatRaised':
       return checkOwnHeartbeat(state, node, event);
@@ -89,8 +103,13 @@ function checkOwnHeartbeat(
   return [`${node} regressed from ${heartbeatText(before)} to ${heartbeatText({ incarnation, heartbeat })}`];
 }
 
-function checkReceivedHeartbeat({ views }: CheckState, node: NodeId, of: NodeId, heard: Heartbeat): readonly string[] {
-  const raised = views.ownHeartbeat(of);
+function checkReceivedHeartbeat(
+  { views, raisedSinceGap }: CheckState,
+  node: NodeId,
+  of: NodeId,
+  heard: Heartbeat,
+): readonly string[] {
+  const raised = raisedSinceGap?.has(of) === false ? undefined : views.ownHeartbeat(of);
   const before = views.viewOf(node).rows.get(of);
   const gossip = () => `gossip about ${of} (${heartbeatText(heard)})`;
   const problems: string[] = [];
