@@ -167,9 +167,7 @@ test('a reload keeps the user’s pause, but not a program’s', async ({ page }
   }
 });
 
-test('a put that is pressed while the history is still loading waits for its context', { tag: '@nightly' }, async ({
-  page,
-}) => {
+test('a put that is pressed while the history is still loading waits for its context', async ({ page }) => {
   await openPaused(page, 1);
   await inPage(page, (lab) => lab.speed(5).then(lab.play));
   await putByHand(page, 'cart', 'pen');
@@ -185,7 +183,7 @@ test('a put that is pressed while the history is still loading waits for its con
   await putByHand(page, 'cart', 'ink');
   await expect(toast(page)).toContainText('when the history before the reload is restored');
   await expect(page.getByText('Restoring the history from before the reload')).toBeVisible();
-  await expect(page.locator('[data-stage]')).toHaveCount(0);
+  await expect(page.locator('[data-stage]')).toContainText('pen');
   release();
   await expect(operations(page)).toHaveText([/penok/, /inkok/]);
   expect(await inPage(page, async (lab) => (await lab.get('cart', { all: true })).siblings)).toEqual(['ink']);

@@ -139,6 +139,10 @@ export const run: SubcommandMain = async (args, { usage }) => {
   const now = lab.now();
   const loads = collectLoadResults(lab);
   const story = values.story ? storyOf(lab) : undefined;
+  if (values.story && lab.trace.firstIndex > 0)
+    console.error(
+      `The story begins at ${momentText(lab.trace.beginsAt)}, because the run has too many events to keep them all.`,
+    );
   if (values.check) await finishPendingWork(lab);
   const report = values.check ? checkLab(lab) : undefined;
   const checkedUntil = lab.now();
@@ -207,8 +211,8 @@ async function finishPendingWork(lab: Pick<Lab, 'view' | 'stopLoad' | 'whenIdle'
 }
 
 /** Returns the run's beats, with the flushes and compactions of one node and without routine gossip. */
-const storyOf = (lab: Pick<Lab, 'events'>) =>
-  beatsOf(lab.events({ from: 0 }), { view: 'storage' })
+const storyOf = ({ trace }: Pick<ObservableLab, 'trace'>) =>
+  beatsOf(trace.events({ from: 0 }), { view: 'storage', start: trace.earliestView() })
     .filter(({ kind }) => kind !== 'log-appended')
     .map(({ at, kind, text, detail, nodes, key, request }) => ({ at, kind, text, detail, nodes, key, request }));
 

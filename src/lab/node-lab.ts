@@ -1,14 +1,10 @@
 // Creates labs in Node. The conductor and the nodes run in this thread, with in-memory disks.
 
-import { getOrInsert } from '../base/collections';
 import { LabError } from '../base/lab-error';
-import { runSteps } from '../base/maybe-promise';
 import type { OpenOptions } from '../cluster/conductor/conductor-api';
-import { replayEarlierSessions } from '../cluster/conductor/replay/replay-sessions';
 import { realClock } from '../cluster/wall-clock';
 import { settingsFrom } from '../protocol/settings';
-import type { LabEvent } from '../trace/events/event';
-import { MAX_EVENTS, TraceLog } from '../trace/log/trace-log';
+import { MAX_EVENTS } from '../trace/log/trace-log';
 import { parseExecutor, parseSeed } from './api/arguments';
 import type { CreateOptions, ObservableLab } from './api/lab-api';
 import { ConductorService } from './conductor-client/conductor-service';
@@ -33,38 +29,22 @@ export async function create(config: unknown = {}, options: CreateOptions = {}):
 }
 
 /** Replays a run to its end and returns a lab that can continue from there. */
-export async function replay(run: Run): Promise<ObservableLab> {
-  const lab = await openReplay(run);
-  await lab.runFor((endOfRun(run) - lab.now()) / 1000);
+export async function replay(run: Run, { withHistory = false } = {}): Promise<ObservableLab> {
+  const lab = await openReplay(run, withHistory);
+  await lab.replayUntil(endOfRun(run));
   return lab;
 }
 
 /** Like `replay`, but the views and `events({ from: 0 })` also have the history before the run's reloads. */
-export async function replayWithHistory(run: Run): Promise<ObservableLab> {
-  const logs = new Map<number, TraceLog>();
-  const events = (session: number, batch: readonly LabEvent[]): void => {
-    getOrInsert(logs, session, () => new TraceLog()).append(batch);
-  };
-  await runSteps(replayEarlierSessions(run, run.sessions ?? [], { executorFor: createInProcessExecutor, events }));
-
-  let history: TraceLog | undefined;
-  for (const log of logs.values()) {
-    if (history !== undefined && log.firstIndex === 0) log.prepend(history);
-    history = log;
-  }
-
-  const lab = await openReplay(run);
-  if (history !== undefined) lab.prependHistory(history);
-  await lab.runFor((endOfRun(run) - lab.now()) / 1000);
-  return lab;
-}
+export const replayWithHistory = (run: Run): Promise<ObservableLab> => replay(run, { withHistory: true });
 
 /** Returns a lab at the start of the run's last session. It applies the run's commands as its clock advances. */
-export const openReplay = ({ settings, seed, commands, sessions }: Run): Promise<RingLab> =>
+export const openReplay = ({ settings, seed, commands, sessions }: Run, withHistory = false): Promise<RingLab> =>
   openInProcessLab({
     name: 'lab',
     cluster: { settings, seed, executor: 'in-process' },
     log: commands,
+    withHistory,
     ...(sessions === undefined ? {} : { sessions }),
   });
 

@@ -28,6 +28,8 @@ export interface OpenOptions {
    * opens at the start of the last session. The last session's commands are not included here.
    */
   readonly sessions?: readonly ReplaySession[];
+  /** Also reports the events of the earlier `sessions`. The lab then opens at once, and calls wait for the last one. */
+  readonly withHistory?: boolean;
   /** Events to buffer before hashing and projecting them. The default is small, so that this never blocks the page. */
   readonly traceBacklog?: number;
 }
@@ -71,6 +73,8 @@ export interface ConductorPorts {
 export interface ConductorListeners {
   /** Receives events in trace order. */
   readonly events: (events: readonly LabEvent[]) => MaybePromise<void>;
+  /** Receives the events of a replay's earlier sessions, while the session `opened` is still being opened. */
+  readonly history?: (events: readonly LabEvent[], opened: OpenedSession) => MaybePromise<void>;
   readonly replies: (replies: readonly TimedReply[]) => MaybePromise<void>;
   readonly status: (state: ConductorState) => MaybePromise<void>;
 }

@@ -30,8 +30,6 @@ const STUCK_AFTER_US = 3_600_000_000;
 export class Conductor {
   readonly #ports: ConductorPorts;
   #opened: Driver | undefined;
-  /** The sessions (page loads) of the run being replayed; undefined outside a replay. */
-  #sessions: readonly ReplaySession[] | undefined;
 
   constructor(ports: ConductorPorts) {
     this.#ports = ports;
@@ -40,9 +38,9 @@ export class Conductor {
   /** Starts every node. Call it once, and wait for it. Rejects with a LabError when the lab cannot be opened. */
   async open(options: OpenOptions, listeners: ConductorListeners): Promise<OpenedSession> {
     if (this.#opened !== undefined) throw new LabError('already-open', 'This conductor is already running a cluster.');
-    const { opened, run, executor } = await openSession(options, this.#ports);
+    const onHistory = options.withHistory === true ? listeners.history : undefined;
+    const { opened, run, executor } = await openSession(options, this.#ports, onHistory);
     const { clock, stallAfterMs = DEFAULT_STALL_MS } = this.#ports;
-    this.#sessions = options.sessions;
     this.#opened = new Driver({
       run: new ClusterRun({ ...run, traceBacklog: options.traceBacklog }, executor, options.log),
       executor,
@@ -200,7 +198,7 @@ export class Conductor {
 
   /** Returns the saved log of every session (page load), or undefined if it is incomplete or exceeds `maxBytes`. */
   async sessions(maxBytes: number): Promise<readonly ReplaySession[] | undefined> {
-    return this.#sessions ?? this.#driver.run.readLoggedSessions(maxBytes);
+    return this.#driver.run.readLoggedSessions(maxBytes);
   }
 
   /** Stops every node. Pending calls are rejected with LabError `closed`. */

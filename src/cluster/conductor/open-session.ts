@@ -7,7 +7,7 @@ import { type MaybePromise, runSteps } from '../../base/maybe-promise';
 import type { Disk, DiskSession } from '../../storage/disk/disk';
 import { memoryDisk } from '../../storage/disk/memory-disk';
 import type { DiskSummary, Executor } from '../wire/executor';
-import type { ConductorPorts, OpenedSession, OpenOptions, ResumeOptions } from './conductor-api';
+import type { ConductorListeners, ConductorPorts, OpenedSession, OpenOptions, ResumeOptions } from './conductor-api';
 import type { ClusterSnapshot } from './journal/cluster-snapshot';
 import type { InitialDisk } from './journal/initial-disks';
 import { type Cluster, type ClusterPage, Journal, type JournalHead } from './journal/journal';
@@ -33,9 +33,13 @@ interface JournalStorage {
 }
 
 /** Rejects with a LabError if storage fails. */
-export async function openSession(options: OpenOptions, ports: ConductorPorts): Promise<SessionSetup> {
+export async function openSession(
+  options: OpenOptions,
+  ports: ConductorPorts,
+  onHistory?: ConductorListeners['history'],
+): Promise<SessionSetup> {
   const { name, cluster, resume, sessions } = options;
-  if (sessions !== undefined) return openReplay(cluster, sessions, ports, name);
+  if (sessions !== undefined) return openReplay(cluster, sessions, ports, name, onHistory);
   const nowMs = ports.clock.epochMs();
   const first = { ...cluster, created: nowMs };
   const executorFor = (one: Cluster): MaybePromise<Executor> => ports.executorFor(one, name);
@@ -56,13 +60,16 @@ async function openReplay(
   sessions: readonly ReplaySession[],
   ports: ConductorPorts,
   name: string,
+  onHistory: ConductorListeners['history'],
 ): Promise<SessionSetup> {
   const { replayEarlierSessions } = await import('./replay/replay-sessions');
   const executorFor: SessionReplayPorts['executorFor'] = (diskOf) => ports.executorFor(cluster, name, diskOf);
-  const disks = await runSteps(replayEarlierSessions(cluster, sessions, { executorFor, events: () => undefined }));
   const { session = 1, standing } = sessions.at(-1) ?? {};
+  const opened = { cluster, created: ports.clock.epochMs(), session, unreadable: undefined };
+  const events: SessionReplayPorts['events'] = (_session, batch) => onHistory?.(batch, opened);
+  const disks = await runSteps(replayEarlierSessions(cluster, sessions, { executorFor, events }));
   return {
-    opened: { cluster, created: ports.clock.epochMs(), session, unreadable: undefined },
+    opened,
     run: { ...newClusterOptions(cluster.settings, cluster.seed, true), standing },
     executor: await executorFor((node) => disks.get(node) ?? memoryDisk()),
   };

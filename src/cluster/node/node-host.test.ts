@@ -65,7 +65,7 @@ function hostOf(
       writes: [],
       freshDisk: true,
       node: {
-        incarnation: 1,
+        incarnation: () => 1,
         start: () => first,
         step(input, at) {
           inputs.push(`${at} ${input.kind}`);

@@ -4,7 +4,6 @@ import { describe, expect, it } from 'vitest';
 import { sweep } from '../../base/testing/sweep';
 import type { SettingsInput } from '../../protocol/settings';
 import type { EventOf, LabEvent } from '../../trace/events/event';
-import { HistoryTail } from '../../trace/log/history-tail';
 import { TraceLog } from '../../trace/log/trace-log';
 import { addTotals, kindOfMark, NO_TOTALS } from '../../trace/traffic/outcomes';
 import type { TrafficView } from '../../trace/views/views';
@@ -157,12 +156,12 @@ async function expectRightCounts(config: SettingsInput, seed: number) {
   expectCounts(lab.view('traffic', inPartition), lab.events({ to: inPartition }), config);
 
   // The page receives only the end of a long history, with the view before it.
-  const tail = new HistoryTail(2000);
-  tail.add(1, lab.events());
-  const batches = structuredClone(tail.batches());
-  const history = new TraceLog(undefined, batches[0]?.before);
-  for (const { events } of batches) history.append(events);
-  expect(history.length).toBeLessThan(lab.trace.length);
+  const whole = new TraceLog();
+  whole.append(lab.events());
+  const { head, events } = structuredClone(whole.split(2000));
+  const history = new TraceLog(undefined, head);
+  history.append(events);
+  expect(history.completeFrom).toBeGreaterThan(0);
 
   sessions.crash();
   const reloaded = await sessions.resume(undefined, { created: lab.opened.created, at: lab.now() });

@@ -9,7 +9,6 @@ import type { ExecutorName, ObservableLab } from '../api/lab-api';
 import { openWorkerConductor } from '../conductor-client/worker-conductor';
 import { RingLab } from '../facade/ring-lab';
 import { endOfRun, matchesTraceHash, mismatchText, type Run } from '../runs/run-file';
-import { restoreHistory } from './restore-history';
 import { allocateRunDisks, removeOrphanedRunDisks } from './run-disks';
 
 export interface PageRunOptions {
@@ -50,16 +49,11 @@ export async function openPageRun(
   const offStatus = lab.on('status', ({ now }) => onProgress?.(now, end));
   try {
     signal?.throwIfAborted();
-    await lab.runFor((end - lab.now()) / 1000);
+    await lab.replayUntil(end);
     await lab.pause();
     if (refusalOf !== undefined) lab.restrictCommands(refusalOf);
     const isSame = matchesTraceHash(run, await lab.traceHash());
-    const cancelRestore = (run.sessions?.length ?? 0) > 1 ? restoreHistory(lab) : () => undefined;
-    const closeRun = (): Promise<void> => {
-      cancelRestore();
-      return close();
-    };
-    return { lab, isSame, mismatch: isSame ? undefined : mismatchText(run), close: closeRun };
+    return { lab, isSame, mismatch: isSame ? undefined : mismatchText(run), close };
   } catch (thrown) {
     await close();
     throw signal?.aborted === true
@@ -97,6 +91,7 @@ async function openLab(run: Run, name: string, executor: ExecutorName, leave: ()
     cluster,
     transient: executor === 'in-process',
     log: commands,
+    withHistory: true,
     ...(sessions === undefined ? {} : { sessions }),
   };
   try {

@@ -2,19 +2,21 @@
 // replayed events are prepended if they agree with the current session. Otherwise the user gets a warning.
 
 import { LabError, thrownMessage } from '../../base/lab-error';
+import type { ReplaySession } from '../../cluster/conductor/replay/replay-sessions';
 import { realClock } from '../../cluster/wall-clock';
-import type { HistoryBatch } from '../../trace/log/history-tail';
-import { TRACE_LIMITS, TraceLog } from '../../trace/log/trace-log';
+import type { LabEvent } from '../../trace/events/event';
+import { TRACE_LIMITS, type TraceHead, TraceLog } from '../../trace/log/trace-log';
+import { lastResponseOf } from '../../trace/projections/client-contexts';
 import type { ObservableLab } from '../api/lab-api';
 import type { RingLab } from '../facade/ring-lab';
 import { connectWorker, type WorkerClient } from '../workers/worker-rpc';
 import type { HistoryWorker } from './history.worker';
+import { ReplayProgress } from './replay-progress';
 
-const TIMEOUT_MS = 60_000;
+/** Enough for a tab that was left open for a week. */
+const TIMEOUT_MINUTES = 5;
 /** Size limit for the journal's commands, because they pass through the main thread. */
 const MAX_JOURNAL_BYTES = 4 * 1024 * 1024;
-/** Pause between batches to keep the main thread responsive. */
-const PAUSE_MS = 6;
 
 const DATA_IS_SAFE = 'The stored data is not affected.';
 
@@ -25,16 +27,26 @@ export function onHistoryFailure(listener: (message: string) => void): void {
   failureListeners.add(listener);
 }
 
-const restoring = new WeakMap<ObservableLab, Promise<void>>();
+interface Restoration {
+  readonly progress: ReplayProgress;
+  /** Resolves to the requests of the earlier sessions. */
+  readonly requests: Promise<readonly { readonly client?: string | undefined; readonly key: string }[]>;
+}
+
+const restoring = new WeakMap<ObservableLab, Restoration>();
+
+/** Returns the progress of the lab's history replay, or undefined if none is running. */
+export const historyProgress = (lab: ObservableLab): ReplayProgress | undefined => restoring.get(lab)?.progress;
 
 /** Returns a promise for the end of the lab's history replay, or undefined if none is running. It never rejects. */
-export const pendingHistory = (lab: ObservableLab): Promise<void> | undefined => restoring.get(lab);
+export const pendingHistory = (lab: ObservableLab): Promise<void> | undefined => historyProgress(lab)?.finished;
 
-const withoutContexts = new WeakSet<ObservableLab>();
-
-/** Like `pendingHistory`, but undefined once the journal shows that no client has a context to restore. */
-export const pendingContexts = (lab: ObservableLab): Promise<void> | undefined =>
-  withoutContexts.has(lab) ? undefined : restoring.get(lab);
+/** Whether the client's context of this key is in a history that has not been restored yet. */
+export async function awaitsContext(lab: ObservableLab, client: string | undefined, key: string): Promise<boolean> {
+  const requests = (await restoring.get(lab)?.requests) ?? [];
+  const hadContext = requests.some((request) => request.client === client && request.key === key);
+  return hadContext && lastResponseOf(lab.view('requests'), client ?? '', key) === undefined;
+}
 
 /** Starts the background replay and returns a function that cancels it. Failures are reported as lab warnings. */
 export function restoreHistory(lab: RingLab): () => void {
@@ -48,11 +60,16 @@ export function restoreHistory(lab: RingLab): () => void {
     lab.warnings.emit(message);
     for (const listener of failureListeners) listener(message);
   };
-  const cancelTimeout = realClock.after(TIMEOUT_MS, () => {
+  const cancelTimeout = realClock.after(TIMEOUT_MINUTES * 60_000, () => {
     client.terminate();
-    reportFailure(`Replaying it takes more than a minute. ${DATA_IS_SAFE}`);
+    reportFailure(`Replaying it takes more than ${TIMEOUT_MINUTES} minutes. ${DATA_IS_SAFE}`);
   });
-  const replay = replayAndPrepend(lab, client)
+
+  const progress = new ReplayProgress();
+  const journal = lab.sessions(MAX_JOURNAL_BYTES);
+  restoring.set(lab, { progress, requests: journal.then(earlierRequests).catch(() => []) });
+  void journal
+    .then((sessions) => replayAndPrepend(lab, sessions, client, progress))
     .then(reportFailure)
     .catch((thrown: unknown) => {
       if (!(thrown instanceof LabError && thrown.code === 'closed')) reportFailure(thrownMessage(thrown));
@@ -61,37 +78,40 @@ export function restoreHistory(lab: RingLab): () => void {
       cancelTimeout();
       client.terminate();
       restoring.delete(lab);
+      progress.finish();
     });
-  restoring.set(lab, replay);
   return client.terminate;
 }
 
+const earlierRequests = (sessions: readonly ReplaySession[] = []) =>
+  sessions
+    .slice(0, -1)
+    .flatMap(({ commands }) => commands)
+    .flatMap(({ command }) => (command.kind === 'Request' ? command.request : []));
+
 /** Replays earlier sessions and prepends their events to the trace. On failure, resolves to an explanation. */
-async function replayAndPrepend(lab: RingLab, worker: WorkerClient<HistoryWorker>): Promise<string | undefined> {
-  const sessions = await lab.sessions(MAX_JOURNAL_BYTES);
+async function replayAndPrepend(
+  lab: RingLab,
+  sessions: readonly ReplaySession[] | undefined,
+  worker: WorkerClient<HistoryWorker>,
+  progress: ReplayProgress,
+): Promise<string | undefined> {
   if (sessions === undefined) return `Its journal is too large or incomplete. ${DATA_IS_SAFE}`;
   if (sessions.length < 2)
     return `Its journal is no longer available; a new one was started from the data on disk. ${DATA_IS_SAFE}`;
 
-  const earlierCommands = sessions.slice(0, -1).flatMap(({ commands }) => commands);
-  if (earlierCommands.every(({ command }) => command.kind !== 'Request')) withoutContexts.add(lab);
-
-  let restored: { readonly session: number; readonly log: TraceLog } | undefined;
-  const addSessionEvents = async ({ session, events, before: start }: HistoryBatch): Promise<void> => {
-    const before = restored;
-    const log = before?.session === session ? before.log : new TraceLog(TRACE_LIMITS, start);
-    log.append(events);
-    log.latest(); // compute the cluster state now rather than on first access
-    if (log !== before?.log) {
-      if (before !== undefined) log.prepend(before.log);
-      restored = { session, log };
-    }
-    await new Promise<void>((resolve) => realClock.after(PAUSE_MS, resolve));
+  let restored: TraceLog | undefined;
+  const take = (events: readonly LabEvent[], head: TraceHead | undefined): void => {
+    restored ??= new TraceLog(TRACE_LIMITS, head);
+    restored.append(events);
+    restored.latest(); // compute the cluster state now rather than on first access
   };
-  const opening = await worker.call('play', { ...lab.opened.cluster }, sessions, addSessionEvents);
+  const opening = await worker.call('play', { ...lab.opened.cluster }, sessions, take, progress.report);
+  if (lab.trace.completeFrom > 0) return `The events since the reload have already filled the history. ${DATA_IS_SAFE}`;
+
   const isConsistent = opening.every((event, i) => JSON.stringify(event) === JSON.stringify(lab.trace.eventAt(i)));
   if (!isConsistent)
     return `It replays differently now, probably because it was saved before a protocol fix. ${DATA_IS_SAFE}`;
-  if (restored !== undefined) lab.prependHistory(restored.log);
+  if (restored !== undefined) lab.prependHistory(restored);
   return undefined;
 }

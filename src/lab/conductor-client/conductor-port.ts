@@ -13,6 +13,8 @@ export interface Feed {
   readonly events: readonly LabEvent[];
   readonly replies: readonly TimedReply[];
   readonly status: ConductorState;
+  /** Set if the events belong to an earlier session of a replay. */
+  readonly isHistory?: boolean;
 }
 
 /** The sequence number of a feed part. */

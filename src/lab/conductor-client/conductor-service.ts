@@ -23,9 +23,20 @@ const MAX_PENDING_EVENTS = 1000;
 /** A large partition has an event for each link. They are sent in parts of this size, so the page can respond between. */
 const MAX_LINK_EVENTS = 5000;
 
+const REPLAYING_HISTORY = {
+  phase: 'open',
+  problem: undefined,
+  transport: 'paused',
+  speed: 'auto',
+  pace: 0,
+  unsaved: undefined,
+} as const;
+
 export class ConductorService implements ConductorPort {
   private readonly conductor: Conductor;
   private opened: OpenedSession | undefined;
+  /** Set until the conductor has started the nodes of its own session. */
+  private starting: Promise<void> | undefined;
   private events: LabEvent[] = [];
   private replies: TimedReply[] = [];
   private part: FeedPosition = 0;
@@ -49,12 +60,10 @@ export class ConductorService implements ConductorPort {
       await validateMergeFunction(settings);
     }
     const service = new ConductorService(feed, ports);
-    service.opened = await service.conductor.open(options, {
-      events: (events) => service.bufferUpdate(() => append(service.events, events)),
-      replies: (replies) => service.bufferUpdate(() => append(service.replies, replies)),
-      status: () => service.bufferUpdate(() => undefined),
+    await new Promise<void>((resolve, reject) => {
+      service.starting = service.start(options, resolve);
+      service.starting.then(resolve, reject);
     });
-    service.flush();
     return service;
   }
 
@@ -64,6 +73,7 @@ export class ConductorService implements ConductorPort {
   }
 
   async call<Name extends CallName>(name: Name, ...args: CallArguments<Name>): Promise<CallResult<Name>> {
+    if (this.starting !== undefined) await this.starting;
     const method = this.conductor[name] as (...args: CallArguments<Name>) => Promise<CallResult<Name>['value']>;
     const value = await method.apply(this.conductor, args);
     this.flush();
@@ -72,6 +82,24 @@ export class ConductorService implements ConductorPort {
 
   close(): Promise<void> {
     return this.conductor.close();
+  }
+
+  private async start(options: OpenOptions, onHistory: () => void): Promise<void> {
+    this.opened = await this.conductor.open(options, {
+      events: (events) => this.bufferUpdate(() => append(this.events, events)),
+      replies: (replies) => this.bufferUpdate(() => append(this.replies, replies)),
+      status: () => this.bufferUpdate(() => undefined),
+      history: (events, opened) => {
+        const before = this.delivered;
+        const status = { ...REPLAYING_HISTORY, now: (events.at(-1) as LabEvent).at };
+        this.opened = opened;
+        this.send(events, [], { status, isHistory: true });
+        onHistory();
+        return before;
+      },
+    });
+    this.starting = undefined;
+    this.flush();
   }
 
   private bufferUpdate(add: () => void): void | Promise<void> {
@@ -110,9 +138,13 @@ export class ConductorService implements ConductorPort {
     this.send(events.slice(start), replies);
   }
 
-  private send(events: readonly LabEvent[], replies: readonly TimedReply[]): void {
+  private send(
+    events: readonly LabEvent[],
+    replies: readonly TimedReply[],
+    state: Pick<Feed, 'status' | 'isHistory'> = { status: this.conductor.state() },
+  ): void {
     this.part += 1;
-    const fed = this.feed({ part: this.part, events, replies, status: this.conductor.state() });
+    const fed = this.feed({ part: this.part, events, replies, ...state });
     this.unconsumed += events.length;
     this.delivered = Promise.resolve(fed).finally(() => {
       this.unconsumed -= events.length;

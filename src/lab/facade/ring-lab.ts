@@ -106,6 +106,7 @@ export class RingLab implements ObservableLab {
   private constructor(
     private readonly port: ConductorPort,
     readonly trace: TraceLog,
+    private readonly replayedSessions: OpenOptions['sessions'],
   ) {
     const { settings, seed, executor } = port.opening.value.cluster;
     this.config = settings;
@@ -167,10 +168,10 @@ export class RingLab implements ObservableLab {
       else lab.handleFeed(part);
     });
     const trace = new TraceLog({ ...TRACE_LIMITS, unfolded: options.traceBacklog ?? TRACE_LIMITS.unfolded });
-    lab = new RingLab(port, trace);
+    lab = new RingLab(port, trace, options.sessions);
     for (const part of early) lab.handleFeed(part);
     await lab.queue.progress.waitForPosition(port.opening.part);
-    for (const [name, { link }] of lab.trace.latest().links.changed) lab.links.set(name, link);
+    lab.readLinks();
     append(lab.queue.log, options.log ?? []);
     // Continue numbering after the replayed commands, so that new ids are unique.
     lab.loads.skipUsedNames(options.log ?? []);
@@ -317,6 +318,12 @@ export class RingLab implements ObservableLab {
     });
   }
 
+  /** Runs the commands that the lab was opened with, up to `end`. */
+  async replayUntil(end: LabTime): Promise<void> {
+    await this.queue.advanceClock((port, moments) => port.call('runUntil', end, moments));
+    if (this.replayedSessions !== undefined) this.readLinks();
+  }
+
   async whenIdle(): Promise<void> {
     let limit: LabTime | undefined;
     const untilIdle = (port: ConductorPort, moments?: WakeConditions): Promise<CallResult<'runUntilIdle'>> => {
@@ -356,11 +363,11 @@ export class RingLab implements ObservableLab {
   narrate = async (narration: Narration | undefined): Promise<void> =>
     void (await this.requireOpenPort().call('narrate', narration));
 
-  sessions = (maxBytes: number): Promise<CallResult<'sessions'>['value']> =>
-    this.queue.queryNonBlocking((port) => port.call('sessions', maxBytes));
+  sessions = async (maxBytes: number): Promise<CallResult<'sessions'>['value']> =>
+    this.replayedSessions ?? this.queue.queryNonBlocking((port) => port.call('sessions', maxBytes));
 
   prependHistory(earlier: TraceLog): void {
-    if (this.trace.firstIndex === 0 && this.trace.prepend(earlier)) this.listeners.emit('status', this.current);
+    if (this.trace.prepend(earlier)) this.listeners.emit('status', this.current);
   }
 
   traceHash = (): Promise<string> => this.queue.query((port) => port.call('hash'));
@@ -382,6 +389,11 @@ export class RingLab implements ObservableLab {
     this.programs.abandon(closedError());
     this.queue.progress.abandon(closedError());
     this.listeners.emit('status', this.current);
+  }
+
+  private readLinks(): void {
+    this.links.clear();
+    for (const [name, { link }] of this.trace.latest().links.changed) this.links.set(name, link);
   }
 
   private requireNode(name: string): NodeId {
@@ -498,15 +510,16 @@ export class RingLab implements ObservableLab {
     return this.port;
   }
 
-  private handleFeed({ part, events, replies, status: state }: Feed): void {
+  private handleFeed({ part, events, replies, status: state, isHistory }: Feed): void {
     const status = { ...state, executor: this.executor };
     this.trace.append(events);
-    this.nodes.applyEvents(events);
-    this.ringWarnings.applyEvents(events);
-    if (this.config.mergeFunction !== undefined) warnOnMergeProblems(this.warnings, this.config, events);
+    const own = isHistory === true ? [] : events;
+    this.nodes.applyEvents(own);
+    this.ringWarnings.applyEvents(own);
+    if (this.config.mergeFunction !== undefined) warnOnMergeProblems(this.warnings, this.config, own);
     const changed = JSON.stringify(status) !== JSON.stringify(this.current);
     if (this.current.phase !== 'closed') this.current = status;
-    for (const event of events)
+    for (const event of own)
       if (event.kind === 'LoadEnded') this.programs.holdResponse(() => this.loads.end(event.load));
     for (const reply of replies) this.programs.holdResponse(() => this.operations.handleReply(reply));
     if (!this.shouldHoldResponses(status)) this.programs.wake(status.now);

@@ -7,6 +7,7 @@ import type { ReplaySession } from '../../cluster/conductor/replay/replay-sessio
 import { quorumField } from '../../protocol/quorum-levels';
 import { type SettingsInput, settingsFrom } from '../../protocol/settings';
 import type { LabEvent } from '../../trace/events/event';
+import { isRoutine } from '../../trace/events/routine';
 import { describeEvent } from '../../trace/text/describe-event';
 import type { Lab, ObservableLab } from '../api/lab-api';
 import { WatchedLab } from '../tabs/watched-lab';
@@ -112,9 +113,12 @@ async function sessionsOf(lab: ObservableLab): Promise<readonly ReplaySession[]>
 
 /** Checks that the branch reproduces its parent's trace. They can differ if a real disk failure affected the parent. */
 export function matchesParent(parent: Lab, branch: Lab): boolean {
-  const events = branch.events();
+  // The two may have dropped different routine events.
+  const events = branch.events().filter((event) => !isRoutine(event));
   const { session } = branch.view('cluster');
-  const theirs = parent.events({ from: events[0]?.at ?? 0, to: events.at(-1)?.at ?? 0 });
+  const theirs = parent
+    .events({ from: events[0]?.at ?? 0, to: events.at(-1)?.at ?? 0 })
+    .filter((event) => !isRoutine(event));
   const begin = theirs.findIndex((event) => event.kind === 'LabOpened' && event.session === session);
   if (begin === -1) return true; // the parent has already dropped that part of its trace
   return events.every((event, i) => {

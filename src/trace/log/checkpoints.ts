@@ -1,12 +1,14 @@
 // Periodic snapshots of the cluster view, so that seeking in the trace replays events only from the nearest snapshot.
-import type { LabEvent } from '../events/event';
-import { applyEvent, copyState, countStateEntries, type FoldState, initialState } from '../projections/cluster-fold';
+import { copyState, countStateEntries, type FoldState, initialState } from '../projections/cluster-fold';
 
 /** The view state after the first `index` events. */
 export interface Checkpoint {
   readonly index: number;
   readonly state: FoldState;
 }
+
+/** Applies the event with this index to the state. */
+export type ApplyAt = (state: FoldState, index: number) => void;
 
 export interface CheckpointLimits {
   /** Initial number of events between checkpoints. */
@@ -29,7 +31,7 @@ export const CHECKPOINT_LIMITS: CheckpointLimits = {
 
 export class Checkpoints {
   /** The state just before the oldest retained event. */
-  private base: Checkpoint;
+  base: Checkpoint;
   /** Checkpoints after the base, at multiples of `spacing`, in ascending order. */
   private kept: { readonly checkpoint: Checkpoint; readonly weight: number }[] = [];
   private spacing: number;
@@ -61,10 +63,10 @@ export class Checkpoints {
   }
 
   /** Moves the base forward to `target`, so that the events before it can be dropped. */
-  rebase(target: number, eventAt: (index: number) => LabEvent): void {
+  rebase(target: number, applyAt: ApplyAt): void {
     const start = this.nearest(target);
     const state = copyState(start.state);
-    for (let index = start.index; index < target; index++) applyEvent(state, eventAt(index));
+    for (let index = start.index; index < target; index++) applyAt(state, index);
     this.base = { index: target, state };
     this.keepOnly((index) => index > target);
   }

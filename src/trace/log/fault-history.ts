@@ -67,7 +67,7 @@ export class FaultHistory {
     const isRestart = firstIndex < this.first || end < this.changedUntil;
     if (isRestart) this.clear();
     if (isRestart || firstIndex > this.next) this.skipToStart(trace);
-    for (; this.next < end; this.next++) {
+    for (; this.next < end; this.next = trace.nextIndex(this.next)) {
       const event = trace.eventAt(this.next);
       if (event === undefined || !changesFaults(event)) continue;
       this.changedUntil = this.next + 1;

@@ -47,8 +47,17 @@ export class HeartbeatHistory {
     for (; this.index < index; this.index++) {
       const event = trace.eventAt(this.index);
       if (event !== undefined) this.apply(event);
+      else this.skipGap();
     }
     return this;
+  }
+
+  /** The trace has dropped idle gossip here, so the lines cannot continue across it. */
+  private skipGap(): void {
+    const next = this.trace.nextIndex(this.index);
+    this.samples.clear();
+    this.since = this.trace.eventAt(next)?.at ?? this.since;
+    this.index = next - 1;
   }
 
   private apply(event: LabEvent): void {

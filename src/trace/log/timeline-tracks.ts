@@ -1,8 +1,9 @@
 // Builds the timeline's data incrementally from the trace: an arrow per message, a span per request and a bar per
 // fault. It retains more history than ClusterView, which keeps only the last few thousand messages.
-import { countWhile } from '../../base/collections';
+import { append, countWhile } from '../../base/collections';
 import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
 import type { EventOf, LabEvent, MessageKind } from '../events/event';
+import { isRoutineMessage } from '../events/routine';
 import { pushWithLimit } from '../views/bounded';
 import { FaultHistory } from './fault-history';
 import { type GrowingTrace, MAX_EVENTS } from './trace-log';
@@ -80,9 +81,10 @@ export class TimelineTracks {
   /** Processes up to `maxEvents` new events, skipping any that the trace has already dropped. */
   catchUp(trace: GrowingTrace, maxEvents = Number.POSITIVE_INFINITY): void {
     this.seen = Math.max(this.seen, trace.firstIndex);
-    for (const end = Math.min(trace.length, this.seen + maxEvents); this.seen < end; this.seen++) {
+    for (let left = maxEvents; left > 0 && this.seen < trace.length; left--) {
       const event = trace.eventAt(this.seen);
       if (event !== undefined) this.apply(event);
+      this.seen = trace.nextIndex(this.seen);
     }
     this.faults.readUntil(trace, this.seen);
     if (trace.beginsAt > this.prunedUntil) this.pruneUntil(trace.beginsAt);
@@ -157,7 +159,16 @@ export class TimelineTracks {
     };
     this.longestFlightUs = Math.max(this.longestFlightUs, due - at);
     this.inFlight.set(id, arrow);
-    pushWithLimit(this.arrows, arrow, MAX_ARROWS);
+    this.arrows.push(arrow);
+    if (this.arrows.length > MAX_ARROWS) this.dropOldArrows();
+  }
+
+  /** Drops a quarter of the arrows: the routine ones of the older half first, and then the oldest. */
+  private dropOldArrows(): void {
+    const all = this.arrows.splice(0);
+    let excess = MAX_ARROWS / 4;
+    const kept = all.filter(({ type }, i) => i >= MAX_ARROWS / 2 || !isRoutineMessage(type) || excess-- <= 0);
+    append(this.arrows, kept.slice(Math.max(0, excess)));
   }
 
   private retimeArrow({ id, due }: EventOf<'MessageRetimed'>): void {

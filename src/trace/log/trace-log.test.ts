@@ -24,9 +24,10 @@ const TIGHT: TraceLimits = {
 /** Disables shrinking, which can take minutes; the first counterexample is enough. */
 const NO_SHRINKING = { endOnFailure: true };
 
-const heartbeats = (count: number) => {
+const refutations = (count: number) => {
   const trace = new TraceBuilder();
-  for (let i = 1; i <= count; i++) trace.at(i).by('n1', { kind: 'HeartbeatRaised', incarnation: 1, heartbeat: i });
+  for (let i = 1; i <= count; i++)
+    trace.at(i).by('n1', { kind: 'SuspicionRefuted', incarnation: i, heardFrom: node('n2') });
   return trace.events;
 };
 
@@ -87,7 +88,7 @@ describe('TraceLog', () => {
   });
 
   it('drops the oldest quarter of its events at the limit, without changing a state that it returned earlier', () => {
-    const events = heartbeats(60);
+    const events = refutations(60);
     const log = new TraceLog(TIGHT);
     log.append(events.slice(0, 40));
     const past = log.atIndex(10);
@@ -109,7 +110,7 @@ describe('TraceLog', () => {
 
   it('applies events as they are appended, without mutating a state that it returned earlier', () => {
     const log = new TraceLog({ ...ROOMY, checkpoints: { ...ROOMY.checkpoints, spacing: 1000 } });
-    const events = heartbeats(200);
+    const events = refutations(200);
     log.append(events.slice(0, 1));
     const shown = log.latest();
     const before = plain(shown);
@@ -135,14 +136,14 @@ describe('TraceLog', () => {
     const retainedIndexes = (limits: Partial<CheckpointLimits>): readonly number[] => {
       const checkpoints = new Checkpoints({ ...CHECKPOINT_LIMITS, spacing: 10, ...limits });
       const state = initialState();
-      heartbeats(1000).forEach((event, i) => {
+      refutations(1000).forEach((event, i) => {
         applyEvent(state, event);
         checkpoints.saveIfDue(i + 1, state);
       });
       return [...new Set(Array.from({ length: 1001 }, (_, i) => checkpoints.nearest(i).index))];
     };
     expect(retainedIndexes({ count: 4 })).toEqual([0, 320, 640, 960]);
-    expect(retainedIndexes({ weight: 3 * countStateEntries(stateOf(heartbeats(1000))) })).toEqual([0, 320, 640, 960]);
+    expect(retainedIndexes({ weight: 3 * countStateEntries(stateOf(refutations(1000))) })).toEqual([0, 320, 640, 960]);
     expect(retainedIndexes({})).toHaveLength(101);
   });
 
@@ -208,31 +209,30 @@ describe('TraceLog', () => {
       );
     });
 
-    it('evicts the oldest sessions when there are too many events', () => {
+    it('drops the oldest sessions’ events first when there are too many events', () => {
       const first = new TraceLog(TIGHT);
       const second = new TraceLog(TIGHT);
       const log = new TraceLog(TIGHT);
-      first.append(heartbeats(15));
-      second.append(shiftToSessionStart(heartbeats(15)));
-      log.append(shiftToSessionStart(shiftToSessionStart(heartbeats(10))));
+      first.append(refutations(15));
+      second.append(shiftToSessionStart(refutations(15)));
+      log.append(shiftToSessionStart(shiftToSessionStart(refutations(10))));
       expect([second.prepend(first), log.prepend(second), log.firstIndex]).toEqual([true, true, -30]);
-      log.append(shiftToSessionStart(shiftToSessionStart(shiftToSessionStart(heartbeats(1)))));
-      expect([log.firstIndex, log.beginsAt]).toEqual([-15, second.beginsAt]);
-      log.append(shiftToSessionStart(shiftToSessionStart(shiftToSessionStart(shiftToSessionStart(heartbeats(29))))));
+      log.append(shiftToSessionStart(shiftToSessionStart(shiftToSessionStart(refutations(1)))));
+      expect([log.firstIndex, log.beginsAt]).toEqual([-20, refutations(10).at(-1)?.at]);
+      log.append(shiftToSessionStart(shiftToSessionStart(shiftToSessionStart(shiftToSessionStart(refutations(29))))));
       expect([log.firstIndex, log.length]).toEqual([0, 40]);
-      expect(log.prepend(second)).toBe(false);
     });
   });
 
   it('rejects events with decreasing timestamps', () => {
     const log = new TraceLog();
-    const [early, late] = heartbeats(2);
+    const [early, late] = refutations(2);
     expect(() => log.append([late, early].flatMap((event) => event ?? []))).toThrow('in time order');
   });
 
   it('returns the same state object until events are appended, and notifies subscribers of them', () => {
     const log = new TraceLog();
-    const [first, second] = heartbeats(2).map((event) => [event]);
+    const [first, second] = refutations(2).map((event) => [event]);
     const heard: unknown[] = [];
     const stop = log.subscribe((events) => heard.push(events));
     log.append(first ?? []);

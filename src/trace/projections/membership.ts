@@ -4,7 +4,7 @@ import { getOrInsert } from '../../base/collections';
 import { type LabTime, labTime, type NodeId } from '../../base/ids';
 import type { LabEvent } from '../events/event';
 import { setBounded } from '../views/bounded';
-import type { MemberStatusView } from '../views/views';
+import type { ClusterView, MemberStatusView } from '../views/views';
 import type { Projection } from './projection';
 import { gossipMembersOf } from './ring';
 
@@ -50,6 +50,15 @@ export const membershipProjection: Projection<MembershipState> = {
     if (changes.length > 0) updateRow(state, event.node, event.at, changes);
   },
 };
+
+/** Removes the entries that gossip keeps changing, where the trace has dropped that gossip. */
+export function forgetHeartbeats(state: MembershipState, nodes: ClusterView['nodes']): void {
+  for (const [observer, row] of state) {
+    const node = nodes.get(observer);
+    if (node?.state === 'live' && !node.paused)
+      state.set(observer, new Map([...row].filter(([, { status }]) => status !== 'up')));
+  }
+}
 
 function forgetSubject(state: MembershipState, observer: NodeId, subject: NodeId): void {
   const row = state.get(observer);

@@ -138,16 +138,21 @@ export class Story {
   }
 }
 
-/** Returns the beats of a whole trace. `firstIndex` is the trace index of the first event. */
+/** Returns a trace's beats. `firstIndex` is the trace index of the first event, and `start` the view before it. */
 export function beatsOf(
   events: readonly LabEvent[],
   {
     key,
     firstIndex = 0,
+    start,
     ...focus
-  }: StoryFocus & { readonly key?: string | undefined; readonly firstIndex?: number } = {},
+  }: StoryFocus & {
+    readonly key?: string | undefined;
+    readonly firstIndex?: number;
+    readonly start?: ClusterView;
+  } = {},
 ): readonly Beat[] {
-  const story = new Story(key);
+  const story = new Story(key, undefined, start && { start });
   for (const [offset, event] of events.entries()) story.add(event, firstIndex + offset, events[offset + 1]);
   story.finish();
   return story.beats(focus);

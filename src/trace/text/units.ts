@@ -12,11 +12,23 @@ export function timeSpanText(us: number): string {
   return fitting === undefined ? `${oneDecimal(us / 1000)} ms` : `${oneDecimal(us / fitting.us)} ${fitting.unit}`;
 }
 
-/** Formats a lab time, always in seconds: `3.1 s`. */
-export const labTimeText = (us: number): string => `${oneDecimal(us / 1_000_000)} s`;
+/** From ten minutes on, a number of seconds is hard to read. */
+const HOURS_FROM_SECONDS = 600;
+
+/** Formats a lab time that is given in decimal seconds, and keeps its decimals: `12.48 s`, `2:57:17.691`. */
+export function instantText(seconds: string): string {
+  const whole = Math.floor(Number(seconds));
+  if (!(whole >= HOURS_FROM_SECONDS)) return `${seconds} s`;
+
+  const twoDigits = (count: number): string => String(Math.floor(count) % 60).padStart(2, '0');
+  return seconds.replace(/^\d+/, `${Math.floor(whole / 3600)}:${twoDigits(whole / 60)}:${twoDigits(whole)}`);
+}
+
+/** Formats a lab time to a tenth of a second: `3.1 s`. */
+export const labTimeText = (us: number): string => instantText(oneDecimal(us / 1_000_000));
 
 /** Formats a lab time to the millisecond: `2.107 s`. */
-export const momentText = (us: number): string => `${(Math.floor(us / 1000) / 1000).toFixed(3)} s`;
+export const momentText = (us: number): string => instantText((Math.floor(us / 1000) / 1000).toFixed(3));
 
 /** Formats a size: `512 B`, `4.2 KiB`. */
 export const sizeText = (bytes: number): string => (bytes < 1024 ? `${bytes} B` : `${oneDecimal(bytes / 1024)} KiB`);

@@ -193,7 +193,7 @@ function findRequest(trace: TraceLog, id: RequestId) {
   let via: NodeId | undefined;
   let end: EventOf<'RequestAnswered' | 'ClientTimedOut'> | undefined;
 
-  let index = trace.firstIndex;
+  let index = trace.nextIndex(trace.firstIndex - 1);
   for (; index < trace.length && end === undefined; index = trace.nextIndex(index)) {
     const event = trace.eventAt(index) as LabEvent;
     if (event.kind === 'LabOpened' && opening !== undefined) break;

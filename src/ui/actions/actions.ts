@@ -14,7 +14,7 @@ import type {
   OperationResult,
   PlainValue,
 } from '../../lab/api/lab-api';
-import { pendingContexts } from '../../lab/browser-session/restore-history';
+import { awaitsContext, pendingHistory } from '../../lab/browser-session/restore-history';
 import type { branchOf, RerunQuorums } from '../../lab/runs/branch';
 import type { Operation } from '../../trace/events/event';
 import { nodesOfDatacenter } from '../../trace/facts/datacenters';
@@ -96,6 +96,7 @@ interface ClientRequest {
   readonly key: string;
   /** The value and the options. The same request again within `DOUBLE_CLICK_MS` is not sent. */
   readonly content: unknown;
+  readonly usesContext?: boolean;
   readonly work: (by: Lab | LabClient) => Promise<OperationResult>;
   readonly follow?: (form: ClientForm, result: OperationResult) => ClientForm;
 }
@@ -128,13 +129,13 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
     await writeBatch('write the sample keys', write);
   };
 
-  const sendRequest = ({ client, op, name = op, key, content, work, follow }: ClientRequest) => {
+  const sendRequest = ({ client, op, name = op, key, content, usesContext, work, follow }: ClientRequest) => {
     const by = client === undefined ? lab : lab.client(client);
     const send = async () => {
       notifyIfPaused(lab);
       if (op !== 'get') faultHistory.withdraw(lab);
-      const restoring = op === 'get' ? undefined : pendingContexts(lab);
-      if (restoring !== undefined) await waitForContexts(restoring);
+      const restoring = usesContext ? pendingHistory(lab) : undefined;
+      if (restoring !== undefined && (await awaitsContext(lab, client, key))) await waitForContexts(restoring);
       return work(by);
     };
 
@@ -165,6 +166,7 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
         name: `put of “${truncateMiddle(toValueInput(value).text, MAX_NAMED_CHARACTERS)}”`,
         key,
         content: [toValueInput(value), options],
+        usesContext: given.blind !== true,
         work: (by) => by.put(key, value, { ...automaticVia(lab, client, key), ...options }),
         follow: (form, result) => formAfterPut(form, value, result),
       });
@@ -178,7 +180,7 @@ function requestActions(lab: ObservableLab, run: ActionRunner) {
     remove(client: string, key: string, given: ClientPutOptions) {
       const options = { ...formOptions(lab, client, 'delete'), ...given };
       const work: ClientRequest['work'] = (by) => by.delete(key, { ...automaticVia(lab, client, key), ...options });
-      return sendRequest({ client, op: 'delete', key, content: options, work });
+      return sendRequest({ client, op: 'delete', key, content: options, usesContext: given.blind !== true, work });
     },
     loadSamples: () => writeSamples(SAMPLES),
     /** Reads a key through `node` at full speed, for a view that then plays the read itself. */

@@ -32,3 +32,8 @@ describe('number formatting', () => {
     expect([812, 4200, 2 * 1024 * 1024].map(bytesText)).toEqual(['812 B', '4.1 KiB', '2.0 MiB']);
   });
 });
+
+it('formats a lab time in hours, minutes and seconds from ten minutes on', () => {
+  const texts = [599_999_999, 600_000_000, 10_637_691_912].map((us) => clockText(us));
+  expect(texts).toEqual(['599.999 s', '0:10:00.000', '2:57:17.691']);
+});

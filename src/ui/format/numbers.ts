@@ -1,11 +1,13 @@
 // Formats lab times, durations, speeds, sizes, counts and lists of nodes.
-import type { Speed } from '../../lab/api/lab-api';
 
-/** Formats a lab time, always in seconds: `12.480 s`. The time can be negative on a skewed clock. */
+import type { Speed } from '../../lab/api/lab-api';
+import { instantText } from '../../trace/text/units';
+
+/** Formats a lab time: `12.480 s`, `2:57:17.691`. The time can be negative on a skewed clock. */
 export function clockText(us: number, decimals: 3 | 6 = 3): string {
   if (us < 0) return `−${clockText(-us, decimals)}`;
   const fraction = String(Math.floor(us % 1_000_000)).padStart(6, '0');
-  return `${Math.floor(us / 1_000_000)}.${fraction.slice(0, decimals)} s`;
+  return instantText(`${Math.floor(us / 1_000_000)}.${fraction.slice(0, decimals)}`);
 }
 
 /** Formats a duration with at most one decimal, e.g. `4 ms`, `1.2 s` or `3 min`. */

@@ -5,6 +5,6 @@ import { saveJson } from '../browser/download';
 import { captureViewState } from './ui-store';
 
 export async function saveBugReport(lab: ObservableLab): Promise<void> {
-  const run = await captureRun(lab, 'Bug report', captureViewState());
+  const run = await captureRun(lab, 'Bug report', captureViewState(lab.trace));
   saveJson(serialiseRun(run), 'ringside-bug-report.json');
 }

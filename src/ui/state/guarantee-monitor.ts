@@ -1,5 +1,6 @@
 // Tracks whether the store's guarantees hold at the displayed time. A worker runs the checks. Events go to it in small
 // batches to avoid dropped frames, and a cooldown after each check limits it to a tenth of a CPU core.
+import { isLargeCluster } from '../../base/cluster-size';
 import { countUpTo } from '../../base/collections';
 import { thrownMessage } from '../../base/lab-error';
 import type { GuaranteeState } from '../../checks/guarantee-status';
@@ -70,7 +71,12 @@ export class GuaranteeMonitor {
   /** Starts the checker. Returns a function that stops it. */
   connect(): () => void {
     this.#checker = openGuaranteeChecker();
-    [this.#next, this.#traceIndexes, this.#checkedCount, this.#requestedAtMs] = [0, [], 0, undefined];
+    [this.#next, this.#traceIndexes, this.#checkedCount, this.#requestedAtMs] = [
+      this.#lab.trace.sessionStart,
+      [],
+      0,
+      undefined,
+    ];
     this.#unsent = [];
     const stops = [
       // While the lab is paused, new events come from manual steps, so check them at once.
@@ -109,16 +115,15 @@ export class GuaranteeMonitor {
 
   #scanBatch(): void {
     const { trace } = this.#lab;
-    if (
-      trace.isPartialCopy ||
-      trace.completeFrom > this.#next ||
-      (this.#next === 0 && trace.length > 0 && trace.eventAt(0)?.kind !== 'LabOpened')
-    ) {
+    // A large cluster's older history lacks the anti-entropy rounds from which the checks estimate when a repair is due.
+    const first = isLargeCluster(this.#lab.config.nodes.length) ? trace.completeFrom : trace.firstIndex;
+    const isAtStart = this.#next === trace.sessionStart && trace.length > 0;
+    if (trace.isPartialCopy || first > this.#next || (isAtStart && trace.eventAt(this.#next)?.kind !== 'LabOpened')) {
       this.#shutDown(NO_BEGINNING);
       return;
     }
     const end = Math.min(trace.length, this.#next + BATCH_SIZE);
-    for (; this.#next < end; this.#next++) {
+    for (; this.#next < end; this.#next = trace.nextIndex(this.#next)) {
       const event = trace.eventAt(this.#next);
       if (event === undefined || !affectsGuarantees(event)) continue;
       this.#unsent.push(event);
@@ -141,7 +146,8 @@ export class GuaranteeMonitor {
     const count = countUpTo(this.#traceIndexes, index);
     if (count === 0) {
       this.#checkedCount = 0;
-      this.#publish(this.#lab.trace.firstIndex < 0 ? { ...EMPTY_SNAPSHOT, without: EARLIER } : EMPTY_SNAPSHOT);
+      const { firstIndex, sessionStart } = this.#lab.trace;
+      this.#publish(firstIndex < sessionStart ? { ...EMPTY_SNAPSHOT, without: EARLIER } : EMPTY_SNAPSHOT);
       return;
     }
     if (count === this.#checkedCount) {

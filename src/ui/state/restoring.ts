@@ -1,8 +1,9 @@
 // Whether the displayed lab still lacks its history, or will give way to the branch that was shown before a reload.
-import { useEffect, useState } from 'react';
+import { useSyncExternalStore } from 'react';
 import { create } from 'zustand';
 import type { ObservableLab } from '../../lab/api/lab-api';
-import { pendingHistory } from '../../lab/browser-session/restore-history';
+import type { ReplayProgress } from '../../lab/browser-session/replay-progress';
+import { historyProgress } from '../../lab/browser-session/restore-history';
 import { useRuns } from './runs';
 import { readMainPlayback } from './workspace-record';
 
@@ -11,13 +12,21 @@ const useAwaitsShownRun = create<boolean>()(() => readMainPlayback() !== undefin
 /** Reports that the run which was displayed before the reload is displayed again, or will not be. */
 export const endAwaitingShownRun = (): void => useAwaitsShownRun.setState(false);
 
-export function useIsRestoring(lab: ObservableLab): boolean {
+export function useWillBeReplaced(lab: ObservableLab): boolean {
   const awaitsShownRun = useAwaitsShownRun();
-  const isMainLab = useRuns(({ mainLab }) => mainLab === lab);
+  return useRuns(({ mainLab }) => awaitsShownRun && mainLab === lab);
+}
 
-  const history = pendingHistory(lab);
-  const [, setRestored] = useState<ObservableLab>();
-  useEffect(() => void history?.then(() => setRestored(lab)), [history, lab]);
+const subscribeToNothing = () => () => undefined;
 
-  return history !== undefined || (awaitsShownRun && isMainLab);
+/** Returns undefined once the replay has ended. */
+export const usePercent = (progress: ReplayProgress | undefined): number | undefined =>
+  useSyncExternalStore(progress?.subscribe ?? subscribeToNothing, () => progress?.percent());
+
+export const useIsInProgress = (progress: ReplayProgress | undefined): boolean =>
+  useSyncExternalStore(progress?.subscribe ?? subscribeToNothing, () => progress?.percent() !== undefined);
+
+export function useIsRestoring(lab: ObservableLab): boolean {
+  const willBeReplaced = useWillBeReplaced(lab);
+  return useIsInProgress(historyProgress(lab)) || willBeReplaced;
 }

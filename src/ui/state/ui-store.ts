@@ -224,12 +224,12 @@ export function showTab(tab: Stage | SideTab): void {
 }
 
 /** Returns what a saved run records of the page, so that it opens at the same place. */
-export function captureViewState(): RunSelection {
+export function captureViewState({ sessionStart }: { readonly sessionStart: number }): RunSelection {
   const { viewPosition, selectedKey, selectedNode, selectedRequest, sideTab, stage } = useUiStore.getState();
   const { at, index } = viewPosition === 'live' ? {} : viewPosition;
   return {
     at,
-    index,
+    index: index === undefined ? undefined : index - sessionStart,
     key: selectedKey,
     node: selectedNode,
     request: selectedRequest,

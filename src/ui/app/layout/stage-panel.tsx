@@ -7,7 +7,7 @@ import { useLab } from '../../context/lab-context';
 import { GuaranteeSlot } from '../../features/laboratory/guarantees/guarantee-slot';
 import { NextAction } from '../../features/laboratory/playback/next-action';
 import { useScreen } from '../../session/use-screen';
-import { useIsRestoring } from '../../state/restoring';
+import { useIsRestoring, useWillBeReplaced } from '../../state/restoring';
 import { STAGE_NAMES, type Stage, useUiStore } from '../../state/ui-store';
 import { StageView } from '../../views/stage-view';
 import { OnStage } from '../../views/why/why-button';
@@ -29,18 +29,23 @@ const OwnershipCard = prefetchedComponent(
 );
 const WhyView = prefetchedComponent(async () => (await import('../../views/why/why-view')).WhyView);
 
+/** Without the history, these views would show no requests, or renumber the versions. The ring takes their place. */
+const HISTORY_VIEWS: readonly Stage[] = ['traffic', 'messages', 'versions'];
+
 /** If `only` is set, the stage always shows that view. */
 export function StagePanel({ only }: { readonly only?: Stage }) {
-  const stage = useUiStore((ui) => only ?? ui.stage);
+  const lab = useLab();
+  const isRestoring = useIsRestoring(lab);
+  const chosen = useUiStore((ui) => only ?? ui.stage);
+  const stage = isRestoring && HISTORY_VIEWS.includes(chosen) ? 'ring' : chosen;
   const isPhone = useScreen(({ size }) => size === 'phone'); // its header has the guarantees
-  const question = useUiStore((ui) => (only === undefined ? ui.question : undefined));
+  const question = useUiStore((ui) => (only === undefined && !isRestoring ? ui.question : undefined));
   const isRing = stage === 'ring' && question === undefined;
 
-  // Without its history, a view would show a cluster with no requests, and would renumber the versions.
-  if (useIsRestoring(useLab()))
+  if (useWillBeReplaced(lab))
     return (
       <p role="status" className="flex h-full flex-1 items-center justify-center gap-2 bg-stage p-4 text-ink-2">
-        <Loader aria-hidden size="1rem" /> Restoring the history from before the reload…
+        <Loader aria-hidden size="1rem" /> Reopening the run from before the reload…
       </p>
     );
 

@@ -4,7 +4,7 @@ import type { ShownView } from '../../state/view-source';
 
 /** Returns the number of trace events that the displayed view reflects. */
 export function shownIndexOf(trace: ObservableLab['trace'], { view, at, live }: ShownView): number {
-  if (live) return view.counts.events;
+  if (live) return trace.sessionStart + view.counts.events;
   const { viewPosition } = useUiStore.getState();
   // In a comparison, the playhead's index belongs to only one of the traces.
   const index = viewPosition === 'live' ? undefined : viewPosition.index;

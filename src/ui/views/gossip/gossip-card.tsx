@@ -93,7 +93,9 @@ export function GossipCard({ node, state, box, subject, changed, isActing, hasAl
           />
         ))}
       </div>
-      {belief !== undefined && <Silence {...{ state, subject, belief }} isRoomy={box.width > ROOMY_WIDTH} />}
+      {belief !== undefined && (belief.heartbeat > 0 || belief.status !== 'up') && (
+        <Silence {...{ state, subject, belief }} isRoomy={box.width > ROOMY_WIDTH} />
+      )}
     </NodeBox>
   );
 }

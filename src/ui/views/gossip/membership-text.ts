@@ -40,8 +40,9 @@ export function membershipCellState({
 
 export function describeMembership({ believer, subject, belief, believerState, at }: MembershipCell): string {
   const staleNote = believerState === 'live' ? '' : ` ${believer} is not running: this is its last membership view.`;
-  if (belief === undefined) return `${believer} has no gossip about ${subject} yet.${staleNote}`;
-  const beat = `heartbeat ${belief.heartbeat} of incarnation ${belief.incarnation}`;
+  if (belief === undefined)
+    return `The history has no heartbeat of ${subject} at ${believer} for this time.${staleNote}`;
+  const beat = `${belief.heartbeat > 0 ? `heartbeat ${belief.heartbeat}` : 'the heartbeat'} of incarnation ${belief.incarnation}`;
   if (believer === subject) return `${believer} itself: ${beat}.${staleNote}`;
   const heartbeatText = `${beat} last increased ${ageText(at - belief.roseAt)} ago`;
   const span = ageText(at - belief.statusSince);

@@ -1,7 +1,9 @@
 // The steps of one node's failure detector for one peer: silent, suspected, confirmed, marked down and up again.
+
 import type { LabTime } from '../../../base/ids';
 import { type Focus, type GossipState, lastSuspicion, recoveryReason } from '../../../trace/headlines/gossip-focus';
 import { ageText } from '../../../trace/headlines/gossip-headline';
+import { instantText } from '../../../trace/text/units';
 import type { SuspicionView } from '../../../trace/views/views';
 import { durationText, nodeListText } from '../../format/numbers';
 
@@ -23,7 +25,7 @@ export function suspicionSteps(state: GossipState, focus: Focus, isUnreachable: 
   if (suspicion === undefined) {
     const isRunning = focus.observer !== undefined && view.nodes.get(focus.observer)?.state === 'live';
     const entry = isRunning ? view.membership.get(focus.observer)?.get(focus.subject) : undefined;
-    const withoutEntry = isRunning ? 'no heartbeat yet' : `${focus.observer} is not running`;
+    const withoutEntry = isRunning ? 'no heartbeat recorded' : `${focus.observer} is not running`;
     const silence = entry === undefined ? withoutEntry : `for ${ageText(at - entry.roseAt)}`;
     const needed = Math.max(1, Math.min(settings.confirmations, nodes.length - 2));
     const isDown = entry?.status === 'down'; // the node can be down even if the view has evicted that suspicion
@@ -80,7 +82,7 @@ export function suspicionSteps(state: GossipState, focus: Focus, isUnreachable: 
 const MARKED_DOWN: PathStep = { title: 'Marked down', caption: 'and gossiped', state: 'ahead', tone: 'bad' };
 const UP_AGAIN: PathStep = { title: 'Up again', caption: 'if it refutes or restarts', state: 'ahead', tone: 'ok' };
 
-const secondsText = (us: number): string => `${(us / 1_000_000).toFixed(1)} s`;
+const secondsText = (us: number): string => instantText((us / 1_000_000).toFixed(1));
 
 function confirmationStep({ view }: GossipState, suspicion: SuspicionView): PathStep {
   const { believer, confirmed, denied, needed, verdict, ended } = suspicion;

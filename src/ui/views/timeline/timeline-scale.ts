@@ -1,4 +1,5 @@
 // The timeline's scale: conversion between lab time and pixels, following, panning, zooming and ticks.
+import { instantText } from '../../../trace/text/units';
 
 /** The visible time range, in µs of lab time. */
 export interface TimeWindow {
@@ -109,5 +110,5 @@ export function ticksOf(window: TimeWindow, plot: Plot, gapPx: number): readonly
 /** Formats a tick with the decimals that the step requires. */
 function tickText(us: number, step: number): string {
   const decimals = Math.max(0, Math.min(6, Math.ceil(6 - Math.log10(step) - 1e-9)));
-  return `${(us / 1_000_000).toFixed(decimals)} s`;
+  return instantText((us / 1_000_000).toFixed(decimals));
 }

@@ -41,7 +41,14 @@ const started = (at: number, subject: string) =>
 
 function tracksOf(events: readonly LabEvent[]): TimelineTracks {
   const tracks = new TimelineTracks();
-  tracks.catchUp({ length: events.length, firstIndex: 0, beginsAt: 0, eventAt: (i) => events[i], earliestView });
+  tracks.catchUp({
+    length: events.length,
+    firstIndex: 0,
+    beginsAt: 0,
+    nextIndex: (i: number) => i + 1,
+    eventAt: (i) => events[i],
+    earliestView,
+  });
   return tracks;
 }
 
@@ -151,6 +158,7 @@ describe('timeline tracks', () => {
       length: events.length,
       firstIndex: 4,
       beginsAt: 0,
+      nextIndex: (i: number) => i + 1,
       eventAt: (i: number) => events[i],
       earliestView,
     };
@@ -169,6 +177,7 @@ describe('timeline tracks', () => {
       },
       firstIndex: 0,
       beginsAt: 0,
+      nextIndex: (i: number) => i + 1,
       eventAt: (i: number) => events[i],
       earliestView,
     };

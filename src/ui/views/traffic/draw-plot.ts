@@ -1,7 +1,9 @@
 // Draws the traffic plot on a canvas.
+
 import { curveStepAfter, group, line } from 'd3';
 import { quantileUs } from '../../../base/latency-histogram';
 import { isLoadRequest } from '../../../base/load-request-ids';
+import { instantText } from '../../../trace/text/units';
 import { kindOfMark, offeredIn } from '../../../trace/traffic/outcomes';
 import type { TrafficSlice } from '../../../trace/views/views';
 import { durationText } from '../../format/numbers';
@@ -98,7 +100,7 @@ function drawAxes(
     for (const count of repairs.y.domain()) context.fillText(String(count), labelX, repairs.y(count));
 
   for (const us of x.ticks((right - left) / (TIME_TICK_PX * theme.scale))) {
-    const text = `${us / 1e6} s`;
+    const text = instantText(`${us / 1e6}`);
     context.textAlign = x(us) + context.measureText(text).width / 2 > right ? 'right' : 'center';
     context.fillText(text, x(us), repairs.bottom + FONT_PX * theme.scale);
   }

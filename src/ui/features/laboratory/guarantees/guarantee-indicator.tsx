@@ -63,7 +63,6 @@ function guaranteeHeadline(
   const first = (wanted: Headline['state']) => guarantees.find(({ state }) => state === wanted)?.name;
   const broken = first('broken');
   const exempt = first('exempt');
-  const undecided = first('undecided');
   if (losses.length > 0) {
     const fate = losses.every(({ kind }) => kind === 'discarded') ? 'discarded' : 'lost';
     const writes = hasTraffic ? 'Acknowledged writes' : countText(losses.length, 'acknowledged write');
@@ -73,7 +72,7 @@ function guaranteeHeadline(
   if (first('lost') !== undefined) return { state: 'lost', text: 'Acknowledged data was lost' };
   if (!hasTraffic && first('not-yet') !== undefined) return { state: 'not-yet', text: 'Replicas differ' };
   if (exempt !== undefined) return { state: 'exempt', text: `Not guaranteed: ${exempt}` };
-  if (undecided !== undefined) return { state: 'undecided', text: `Inconclusive: ${undecided}` };
+  if (first('undecided') !== undefined) return { state: 'undecided', text: 'Guarantee check inconclusive' };
   if (first('holds') === undefined) return { state: 'not-checked', text: 'Guarantees not checked' };
   if (hasTraffic) return { state: 'holds', text: 'No write lost' };
   return {

@@ -23,8 +23,11 @@ export async function openSharedRun(open: typeof openRun, run: Run, name = run.n
   if (!isOpen) return false;
 
   const { viewPosition, client, goTo, select, choose } = useUiStore.getState();
-  if (viewPosition !== 'live' && index !== undefined && indexMatchesTime(viewPosition.at, index))
-    goTo({ at: viewPosition.at, index });
+  const trace = labOf(useRuns.getState().shown)?.trace;
+  if (viewPosition !== 'live' && index !== undefined && trace !== undefined) {
+    const inTrace = trace.sessionStart + index; // a run counts from the start of its last session
+    if (trace.eventAt(inTrace - 1)?.at === viewPosition.at) goTo({ at: viewPosition.at, index: inTrace });
+  }
   select({ selectedKey: key, selectedNode: node, selectedRequest: request });
   if (key !== undefined) changeForm(client, (form) => ({ ...form, key }));
   const sideTab = parseSideTab(tab);
@@ -46,13 +49,4 @@ async function showBeginning(): Promise<void> {
 
   await pendingHistory(lab);
   if (useRuns.getState().shown === shown) presentRecording(lab);
-}
-
-/**
- * Whether the trace event just before `index` happened at time `at`. An index of 0 or less refers to events before the
- * last page load, which may not be loaded yet, so it is accepted if the event is missing.
- */
-function indexMatchesTime(at: number, index: number): boolean {
-  const last = labOf(useRuns.getState().shown)?.trace.eventAt(index - 1);
-  return last === undefined ? index <= 0 : last.at === at;
 }

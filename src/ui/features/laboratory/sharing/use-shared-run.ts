@@ -30,7 +30,7 @@ export function useSharedRun() {
     async (prepare?: typeof runUntilAnswered) => {
       try {
         await prepare?.(lab);
-        const shown = captureViewState();
+        const shown = captureViewState(lab.trace);
         const run = await captureRun(lab, undefined, shown);
         const unanswered = unansweredIn(lab.trace.copyAtIndex(lab.trace.indexAfter(run.until ?? lab.now())));
         setShared({ is: 'ready', run, sketch: buildThumbnail(lab, shown.at), unanswered });

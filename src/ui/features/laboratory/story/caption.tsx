@@ -1,9 +1,11 @@
 // The player's caption: the current beat, what a view says about its own mechanism, or the event that the user has stepped to.
 
+import { historyProgress } from '../../../../lab/browser-session/restore-history';
 import type { Beat } from '../../../../trace/story/beat';
 import { describeEvent } from '../../../../trace/text/describe-event';
+import { ReplayStatus } from '../../../components/replay-status';
 import { useLab } from '../../../context/lab-context';
-import { useIsRestoring } from '../../../state/restoring';
+import { useIsRestoring, usePercent } from '../../../state/restoring';
 import { useStoryStore } from '../../../state/story-store';
 
 const TONES: Readonly<Record<Beat['tone'], string>> = {
@@ -20,6 +22,11 @@ export function Caption() {
   const beat = useStoryStore((story) => (isRestoring || viewCaption !== undefined ? undefined : story.current));
   const event = useStoryStore((story) => story.steppedTo);
   const text = event === undefined ? (viewCaption ?? beat?.text) : describeEvent(event);
+
+  const percent = usePercent(historyProgress(useLab()));
+  if (percent !== undefined)
+    return <ReplayStatus label="Restoring the history from before the reload" percent={percent} />;
+
   return (
     <div className="@container flex h-full items-center justify-center overflow-hidden">
       <p

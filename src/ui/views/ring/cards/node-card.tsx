@@ -167,13 +167,14 @@ function Heartbeat({ node, freeEm = 0 }: { readonly node: NodeId; readonly freeE
   const count = useViewSelector(({ view }) => view.membership.get(node)?.get(node)?.heartbeat ?? 0);
   // Tabular digits are all as wide as a zero.
   const fits = (text: string) => textEm(text.replace(/\d/g, '0'), 400) <= freeEm;
-  const label = [`heartbeat ${count}`, 'heartbeat', `${count}`].find(fits);
+  // There is no count before the first beat, or where the history has dropped its idle gossip.
+  const label = count > 0 && [`heartbeat ${count}`, `${count}`].find(fits);
 
   return (
     <span
       aria-hidden
       data-heartbeat={count}
-      title={`Heartbeat ${count}. ${node} raises it and gossips it to a random peer.`}
+      title={`${count > 0 ? `Heartbeat ${count}` : 'Heartbeat'}. ${node} raises it and gossips it to a random peer.`}
       className={`flex shrink-0 items-center gap-[0.25em] pl-[0.25em] contain-paint text-ink-2 tabular-nums ${SMALL_TEXT}`}
     >
       <Activity size="1em" className={count % 2 === 0 ? 'text-field-line' : 'stroke-3 text-accent'} />
