@@ -6,10 +6,11 @@ import { benchmarkHistoryChecks } from './histories';
 import { benchmarkLoad } from './load';
 import { benchmarkMemoryGrowth } from './memory';
 import { benchmarkRegions } from './regions';
+import { REPLAY_SCENES } from './replay';
 import { benchmarkTraceLog } from './trace';
 import { type Measured, measureVariants, VARIANTS } from './variants';
 
-const SECTIONS = ['speed', 'load', 'shares', 'trace', 'memory', 'histories', 'regions', 'table'] as const;
+const SECTIONS = ['speed', 'load', 'shares', 'trace', 'memory', 'histories', 'regions', 'replay', 'table'] as const;
 const USAGE = `Usage: npm run bench -- [--only ${SECTIONS.join(',')}] [--rounds 15] [--operations 160000 (of the memory section)]`;
 
 const { values } = parseArgs({
@@ -41,6 +42,12 @@ if (wanted.includes('histories')) printSection('Checking an imported history of 
 if (wanted.includes('regions')) {
   console.log('\nStarting a large cluster');
   await benchmarkRegions();
+}
+if (wanted.includes('replay')) {
+  console.log('\nRuns that are mostly idle');
+  spawnSync(process.execPath, ['scripts/prepare.mjs'], { stdio: 'inherit' });
+  for (const [name, measure] of Object.entries(REPLAY_SCENES))
+    console.log(`${name}: ${(await measure(process.cwd()))['s of CPU'].toFixed(1)} s`);
 }
 if (wanted.includes('table'))
   printSection("User-facing performance, compared with targets and this machine's limits", runBenchmarkTable);

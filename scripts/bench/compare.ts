@@ -1,11 +1,13 @@
 // Compares this checkout with another in one run: the page's CPU time in several scenarios, and API throughput in Node.
 // Usage: npm run bench:page -- --base CHECKOUT [--rounds 3] [--only idle,rest,class,load,traffic,start,scale,calls]
-// [--views ring,…]. `--only thousand` takes a minute a round, and `views`, `long-traffic` or `ten-thousand` several.
+// [--views ring,…]. `--only thousand` takes a minute a round, and `replay`, `age`, `views`,
+// `long-traffic` or `ten-thousand` several.
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { execaNode } from 'execa';
 import { root } from '../install.mjs';
+import { firstMinuteOf, measureLink, measureReload, overnightRun } from './age-scenes';
 import { measureTenThousandNodes, measureThousandNodes } from './large-scenes';
 import {
   type Figures,
@@ -20,6 +22,7 @@ import {
   measureViews,
   VIEWS,
 } from './page-scenes';
+import { REPLAY_SCENES } from './replay';
 import { median } from './variants';
 
 /** Rounds of 2,048 requests. Only the longer program exceeds 400,000 trace events, where hashing starts. */
@@ -81,7 +84,8 @@ async function measureLibraryCalls(checkout: string, rounds: number): Promise<Fi
 
 for (const cwd of Object.values(checkouts)) {
   await execaNode('scripts/build.mjs', ['--if-changed'], { cwd, stdio: 'inherit' });
-  if (wanted.includes('calls')) await execaNode('scripts/prepare.mjs', { cwd, stdio: 'inherit' });
+  if (wanted.includes('calls') || wanted.includes('replay'))
+    await execaNode('scripts/prepare.mjs', { cwd, stdio: 'inherit' });
 }
 if (wanted.includes('idle'))
   for (const view of views)
@@ -135,3 +139,11 @@ if (wanted.includes('calls'))
       `A program that makes ${name}, 512 at a time`,
       variantPerCheckout((checkout) => measureLibraryCalls(checkout, rounds)),
     );
+if (wanted.includes('replay'))
+  for (const [name, scene] of Object.entries(REPLAY_SCENES)) await compareVariants(name, variantPerCheckout(scene));
+if (wanted.includes('age'))
+  for (const [name, scene] of Object.entries({ link: measureLink, reload: measureReload }))
+    await compareVariants(`A cluster that is three lab hours old: ${name}`, {
+      'one minute': () => scene(checkouts.current, firstMinuteOf(overnightRun())),
+      ...variantPerCheckout((checkout) => scene(checkout, overnightRun())),
+    });

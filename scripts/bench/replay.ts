@@ -1,0 +1,35 @@
+// The CPU time of a checkout's built library for runs that are mostly idle. Each measurement has its own process, and
+// includes starting it.
+import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { execa } from 'execa';
+
+export const OVERNIGHT = resolve('src/integration/fixtures/sessions/overnight.json');
+
+const PRINT_CPU = "data:text/javascript,process.on('exit', () => console.log(JSON.stringify(process.cpuUsage())))";
+
+async function measureNode(...args: readonly string[]) {
+  const { stdout } = await execa(process.execPath, ['--import', PRINT_CPU, ...args], { lines: true });
+  const { user, system } = JSON.parse(stdout.at(-1) ?? '');
+  return { 's of CPU': (user + system) / 1e6 };
+}
+
+const idleCluster = (nodes: number, labSeconds: number) => (checkout: string) =>
+  measureNode(
+    '--input-type=module',
+    '--eval',
+    `const { create } = await import(${JSON.stringify(pathToFileURL(join(checkout, 'lib', 'index.js')))});
+     const lab = await create({ nodes: ${nodes} });
+     await lab.runFor(${labSeconds * 1000});
+     lab.view('nodes');
+     await lab.traceHash();
+     await lab.close();`,
+  );
+
+export const REPLAY_SCENES = {
+  'Replaying three lab hours with two reloads': (checkout: string) =>
+    measureNode(join(checkout, 'lib', 'ringside-lab.js'), OVERNIGHT),
+  'Five idle nodes for two lab hours': idleCluster(5, 7200),
+  '1,000 idle nodes for 20 lab seconds': idleCluster(1000, 20),
+  '10,000 idle nodes for 3 lab seconds': idleCluster(10_000, 3),
+};
