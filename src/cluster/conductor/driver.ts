@@ -55,6 +55,7 @@ export class Driver {
   readonly narrated = new NarratedPace();
   /** The number of finished requests at the last update of `#speedup`. */
   #seenRequests = 0;
+  #yieldedAtMs = Number.NEGATIVE_INFINITY;
   #reportedState: ConductorState | undefined;
   #wake: () => void = () => {};
 
@@ -158,7 +159,12 @@ export class Driver {
     const hasAnyGoalEnded = (): boolean => this.#goals.hasEndedGoal(this.run.now);
     await this.#health.watchForStall(this.#runSlice(limit, hasAnyGoalEnded));
     await this.#notifyListeners();
-    if (!hasAnyGoalEnded()) await this.#ports.clock.yieldToEventLoop();
+
+    // An idle cluster simulates a slice in less time than a turn of the event loop and a page update take.
+    const { clock } = this.#ports;
+    if (hasAnyGoalEnded() || clock.nowMs() - this.#yieldedAtMs < SLICE_MS) return;
+    await clock.yieldToEventLoop();
+    this.#yieldedAtMs = clock.nowMs();
   }
 
   async #playOneSlice(): Promise<void> {

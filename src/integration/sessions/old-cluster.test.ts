@@ -8,6 +8,7 @@ import { create, replayWithHistory } from '../../lab/node-lab';
 import { parseRun } from '../../lab/runs/run-file';
 import type { LabEvent } from '../../trace/events/event';
 import { isRoutine } from '../../trace/events/routine';
+import { StoryEvents } from '../../trace/log/story-events';
 import { TRACE_LIMITS, TraceLog } from '../../trace/log/trace-log';
 import { applyEvent, applyToViews, initialState } from '../../trace/projections/cluster-fold';
 import { beatsOf } from '../../trace/story/story';
@@ -60,6 +61,11 @@ describe('a trace that idle gossip has filled', () => {
 
     const idle = thinned.at(50 * SECOND_US);
     expect([heartbeatsIn(idle), idle.messages.inFlight.size]).toEqual([[], 0]);
+  });
+
+  it('still has the first put for the Messages view', () => {
+    const selected = new StoryEvents(thinned, ['cart:alice'], 1000).before(thinned.length);
+    expect(selected.filter(({ event }) => event.kind === 'RequestReceived')).toHaveLength(2);
   });
 
   it('passes the checks, which still find a heartbeat that was never raised', () => {

@@ -19,7 +19,7 @@ export interface Held {
 export interface StoryEvent {
   readonly event: LabEvent;
   readonly index: number;
-  /** A running count of gossip messages. Only differences are meaningful. */
+  /** A running count of gossip messages. Only differences are meaningful. NaN where the trace has dropped some. */
   readonly gossip: number;
   /** Set if a node stores a version or responds to a read. */
   readonly held: Held | undefined;
@@ -27,7 +27,7 @@ export interface StoryEvent {
   readonly stopped: FaultHistory['stopped'];
 }
 
-/** After a jump in the trace, events are selected from at most this many before the new position. */
+/** After a jump in the trace, events are selected from at most this many before the new position, besides routine ones. */
 export const MAX_EVENTS_READ = 50_000;
 /** Above this many selected events, the older half is dropped. */
 export const MAX_STORY_EVENTS = 4000;
@@ -63,7 +63,7 @@ export class StoryEvents {
 
   /** `reach` is how many events are read after a jump. */
   constructor(
-    private readonly trace: GrowingTrace & Pick<TraceLog, 'atIndex'>,
+    private readonly trace: GrowingTrace & Pick<TraceLog, 'atIndex' | 'previousIndex' | 'completeFrom'>,
     private readonly keys: readonly string[],
     private readonly reach = MAX_EVENTS_READ,
   ) {}
@@ -71,7 +71,7 @@ export class StoryEvents {
   /** Returns the selected events before `index`; the same array as long as they are the same. */
   before(index: number): readonly StoryEvent[] {
     if (index < this.validFrom || index - this.next > this.reach) this.restartBefore(index);
-    for (; this.next < index; this.next++) {
+    for (; this.next < index; this.next = this.trace.nextIndex(this.next)) {
       const event = this.trace.eventAt(this.next);
       if (event === undefined) continue;
       const isSelected = this.selects(event);
@@ -82,7 +82,8 @@ export class StoryEvents {
       if (!isSelected) continue;
       const held = this.heldAt(event);
       const stopped = this.stoppedAfter(event);
-      this.selected.push({ event, index: this.next, gossip: this.gossip, held, stopped });
+      const gossip = this.next < this.trace.completeFrom ? Number.NaN : this.gossip;
+      this.selected.push({ event, index: this.next, gossip, held, stopped });
       if (this.selected.length <= MAX_STORY_EVENTS) continue;
       this.selected = this.selected.slice(-MAX_STORY_EVENTS / 2);
       this.validFrom = this.next;
@@ -98,9 +99,22 @@ export class StoryEvents {
     this.requests.clear();
     this.inFlight.clear();
     this.stopped = new Map();
-    this.next = Math.max(this.trace.firstIndex, index - this.reach);
+    const middle = this.stepBack(index, this.reach / 2);
+    this.next = this.stepBack(middle, this.reach / 2);
     this.facts = new FactTracker(this.trace.atIndex(this.next));
-    this.validFrom = this.next === this.trace.firstIndex ? this.next : index - this.reach / 2;
+    this.validFrom = this.next === this.trace.firstIndex ? this.next : middle;
+  }
+
+  /** Returns the index that lies `count` events before `end`. Routine events do not count. */
+  private stepBack(end: number, count: number): number {
+    const { trace } = this;
+    let index = end;
+    for (let left = count; left > 0 && index > trace.firstIndex; ) {
+      index = trace.previousIndex(index);
+      const event = trace.eventAt(index);
+      if (event !== undefined && !isRoutine(event)) left--;
+    }
+    return Math.max(index, trace.firstIndex);
   }
 
   private stoppedAfter(event: LabEvent): FaultHistory['stopped'] {

@@ -1,7 +1,6 @@
 // The older part of a trace, without the routine events of its idle stretches. The others keep their trace indexes.
 import { countWhile } from '../../base/collections';
 import type { LabEvent } from '../events/event';
-import { isRoutine } from '../events/routine';
 import { applyEvent } from '../projections/cluster-fold';
 import { forgetHeartbeats } from '../projections/membership';
 import type { CheckpointLimits } from './checkpoints';
@@ -54,10 +53,10 @@ export class ThinnedTrace {
 
   /**
    * Adds the events of `source` before index `end`. A repair keeps its whole round. Other routine events are kept only
-   * near other activity, and only while there are fewer than `routineLimit` events.
+   * near other activity, and only while there are fewer than `routineLimit` events. `active` has all events of
+   * `source` that are not routine.
    */
-  add(source: EventSequence, end: number, routineLimit: number): void {
-    const active = source.events.filter((event) => !isRoutine(event));
+  add(source: EventSequence, active: readonly LabEvent[], end: number, routineLimit: number): void {
     const repairs = new Set<unknown>(
       active.filter((event) => event.kind === 'BucketsExchanged').map(({ round }) => round),
     );

@@ -253,12 +253,13 @@ export class TraceLog {
     const { start, events } = complete;
     const opened = events[0]?.kind === 'LabOpened' ? events[0].settings.nodes.length : 0;
     const isLarge = isLargeCluster(Math.max(opened, start.state.nodes.size));
-    const room = limits.events - (isLarge ? 0 : events.filter((event) => !isRoutine(event)).length);
+    const active = events.filter((event) => !isRoutine(event));
+    const room = limits.events - (isLarge ? 0 : active.length);
 
     if (room < this.quarter) this.thinned = undefined;
     else {
       this.thinned ??= new ThinnedTrace(limits.checkpoints, { start });
-      this.thinned.add(complete, index, isLarge ? 0 : room / 2);
+      this.thinned.add(complete, active, index, isLarge ? 0 : room / 2);
       this.thinned.keepLast(room);
     }
     complete.dropBefore(index);

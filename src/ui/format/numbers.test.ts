@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { bytesText, clockText, durationText, speedText } from './numbers';
 
 describe('number formatting', () => {
-  it('shows a lab time in seconds, like the timeline and the event log', () => {
+  it('shows a lab time like the timeline and the event log', () => {
     expect(clockText(12_480_000)).toBe('12.480 s');
     expect(clockText(12_480_999)).toBe('12.480 s');
-    expect(clockText(3_600_000_000 + 61_000_000)).toBe('3661.000 s');
+    expect(clockText(3_600_000_000 + 61_000_000)).toBe('1:01:01.000');
     expect(clockText(12_480_250, 6)).toBe('12.480250 s');
     expect(clockText(-2_000_000)).toBe('−2.000 s');
   });

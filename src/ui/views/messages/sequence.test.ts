@@ -196,7 +196,17 @@ describe('the events of a story', () => {
     };
     const view = () => lab.trace.latest();
     const events = new StoryEvents(
-      { firstIndex: 0, length: 1e6, beginsAt: 0, eventAt, nextIndex: (i) => i + 1, atIndex: view, earliestView: view },
+      {
+        firstIndex: 0,
+        completeFrom: 0,
+        length: 1e6,
+        beginsAt: 0,
+        eventAt,
+        nextIndex: (i) => i + 1,
+        previousIndex: (i) => i - 1,
+        atIndex: view,
+        earliestView: view,
+      },
       [KEY],
     );
     expect(events.before(900_000).length).toBeLessThanOrEqual(MAX_STORY_EVENTS);

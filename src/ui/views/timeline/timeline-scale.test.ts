@@ -91,7 +91,7 @@ describe('time axis ticks', () => {
     expect(ticksOf({ from: 2_500_000, to: 2_504_000 }, plot, 90).map(({ text }) => text)[0]).toBe('2.5000 s');
     expect(ticksOf({ from: 60_000_000, to: 130_000_000 }, plot, 90).map(({ text }) => text)[0]).toBe('60 s');
     const later = 10_642_000_000;
-    expect(ticksOf({ from: later, to: later + 8_000_000 }, plot, 90).map(({ text }) => text)[0]).toBe('10642 s');
+    expect(ticksOf({ from: later, to: later + 8_000_000 }, plot, 90).map(({ text }) => text)[0]).toBe('2:57:22');
   });
 });
 

@@ -62,6 +62,9 @@ export function cardValues(
   options: ValueOptions,
   former: readonly FormerValue[] = [],
 ): readonly (readonly CardValue[])[] {
+  // A node that has been down since a reload reports nothing, so only the restored history shows what it stores.
+  if (view.cluster.firstSession > 1 && view.nodes.get(node)?.startedAt === undefined) return [];
+
   const state = keyStateOf(view, key);
   const { status, stored, hinted, hints } = versionsHeld(state, node);
   if (status === 'empty' && hinted.length === 0) return [];
