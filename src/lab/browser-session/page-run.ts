@@ -1,6 +1,6 @@
 // Replays a run in the browser on separate disks, alongside the user's own cluster. The user can then continue it.
 
-import type { LabTime } from '../../base/ids';
+import { type LabTime, labTime } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import type { Command } from '../../cluster/conductor/commands/command';
 import type { OpenOptions } from '../../cluster/conductor/conductor-api';
@@ -9,6 +9,7 @@ import type { ExecutorName, ObservableLab } from '../api/lab-api';
 import { openWorkerConductor } from '../conductor-client/worker-conductor';
 import { RingLab } from '../facade/ring-lab';
 import { endOfRun, matchesTraceHash, mismatchText, type Run } from '../runs/run-file';
+import { ReplayProgress, SETTLED_AFTER_US } from './replay-progress';
 import { allocateRunDisks, removeOrphanedRunDisks } from './run-disks';
 
 export interface PageRunOptions {
@@ -20,18 +21,24 @@ export interface PageRunOptions {
   readonly signal?: AbortSignal;
   /** Restricts commands after the replay: returns the reason to reject one, or undefined to allow it. */
   readonly refusalOf?: ((command: Command) => string | undefined) | undefined;
+  /** Returns the run as soon as its first action can be watched, and replays the rest in the background. */
+  readonly opensEarly?: boolean | undefined;
 }
 
 export interface PageRun {
-  /** Paused at the end of the run. */
+  /** Paused at the end of the run, unless `rest` is set. */
   readonly lab: ObservableLab;
   /** False if the replayed trace differs from the hash saved with the run. */
   readonly isSame: boolean;
   /** Explains why the replayed trace differs from the recorded one, if it does. */
   readonly mismatch?: string | undefined;
+  /** Set while the rest of the run is being replayed. Its `outcome` then replaces the fields above. */
+  readonly rest?: { readonly progress: ReplayProgress; readonly outcome: Promise<Outcome> } | undefined;
   /** Stops the nodes and deletes their disks. */
   close(): Promise<void>;
 }
+
+type Outcome = Pick<PageRun, 'isSame' | 'mismatch'>;
 
 /** Longer runs are replayed in process rather than on workers. That avoids disk I/O and is over ten times as fast. */
 const MAX_WORKER_REPLAY_US = 600_000_000;
@@ -39,30 +46,55 @@ const MAX_WORKER_REPLAY_US = 600_000_000;
 /** Replays a run at full speed. Rejects with a LabError, whose code is `cancelled` if the signal aborted. */
 export async function openPageRun(
   run: Run,
-  { executor = 'workers', onProgress, signal, refusalOf }: PageRunOptions = {},
+  { executor = 'workers', onProgress, signal, refusalOf, opensEarly }: PageRunOptions = {},
 ): Promise<PageRun> {
   const onWorkers = executor === 'workers' ? await tryOpenOnWorkers(run) : undefined;
   const { lab, close } = onWorkers ?? (await openLab(run, 'run', 'in-process', async () => undefined));
-  const end = endOfRun(run);
   const cancel = (): void => void lab.close();
   signal?.addEventListener('abort', cancel);
-  const offStatus = lab.on('status', ({ now }) => onProgress?.(now, end));
+
   try {
     signal?.throwIfAborted();
-    await lab.replayUntil(end);
-    await lab.pause();
     if (refusalOf !== undefined) lab.restrictCommands(refusalOf);
-    const isSame = matchesTraceHash(run, await lab.traceHash());
-    return { lab, isSame, mismatch: isSame ? undefined : mismatchText(run), close };
+    return { lab, close, ...(await replayUntilReady(lab, run, opensEarly === true, onProgress)) };
   } catch (thrown) {
     await close();
     throw signal?.aborted === true
       ? new LabError('cancelled', 'The replay stopped before the end of the run.')
       : thrown;
   } finally {
-    offStatus();
     signal?.removeEventListener('abort', cancel);
   }
+}
+
+function replayUntilReady(
+  lab: RingLab,
+  run: Run,
+  opensEarly: boolean,
+  onProgress: PageRunOptions['onProgress'],
+): Promise<Outcome & Pick<PageRun, 'rest'>> {
+  const end = endOfRun(run);
+  const first = [...(run.sessions ?? []), run].find(({ commands }) => commands.length > 0)?.commands[0];
+  const readyAt = opensEarly ? labTime(Math.min(end, (first?.at ?? 0) + 2 * SETTLED_AFTER_US)) : end;
+
+  // Both calls are queued now, so that no command of the user can come between them.
+  const outcome = Promise.all([lab.replayPaused(end), lab.traceHash()]).then(([, hash]): Outcome => {
+    const isSame = matchesTraceHash(run, hash);
+    return { isSame, mismatch: isSame ? undefined : mismatchText(run) };
+  });
+
+  return new Promise((resolve, reject) => {
+    const progress = new ReplayProgress();
+    const offStatus = lab.on('status', ({ now }) => {
+      progress.report(now / end);
+      if (now < readyAt) onProgress?.(now, readyAt);
+      else if (now < end) resolve({ isSame: true, rest: { progress, outcome } });
+    });
+    void outcome.then(resolve, reject).then(() => {
+      offStatus();
+      progress.finish();
+    });
+  });
 }
 
 type OpenedRun = Pick<PageRun, 'close'> & { readonly lab: RingLab };

@@ -1,5 +1,8 @@
 // The progress of a replay that continues while the page shows its lab.
 
+/** A caption can depend on what happens next, so playback stays this far behind a replay. */
+export const SETTLED_AFTER_US = 5_000_000;
+
 export class ReplayProgress {
   /** Never rejects. */
   readonly finished: Promise<void>;

@@ -102,6 +102,8 @@ export class RingLab implements ObservableLab {
   private readonly links = new Map<string, LinkSettings>();
   private readonly nodes: LabNodes;
   private requests = 0;
+  /** During `replayPaused`: the status that the queued calls will set. The page plays the history with it meanwhile. */
+  private upcoming: Pick<LabStatus, 'transport' | 'speed'> | undefined;
 
   private constructor(
     private readonly port: ConductorPort,
@@ -306,6 +308,7 @@ export class RingLab implements ObservableLab {
 
   async speed(speed: Speed): Promise<void> {
     const chosen = parseSpeed(speed);
+    if (this.upcoming !== undefined) this.upcoming = { ...this.upcoming, speed: chosen };
     await this.queue.call((port) => port.call('setSpeed', chosen));
   }
 
@@ -322,6 +325,13 @@ export class RingLab implements ObservableLab {
   async replayUntil(end: LabTime): Promise<void> {
     await this.queue.advanceClock((port, moments) => port.call('runUntil', end, moments));
     if (this.replayedSessions !== undefined) this.readLinks();
+  }
+
+  /** Like `replayUntil`, but the lab is paused throughout and afterwards. */
+  async replayPaused(end: LabTime): Promise<void> {
+    this.upcoming = { transport: 'paused', speed: this.current.speed };
+    await Promise.all([this.pause(), this.replayUntil(end)]);
+    this.upcoming = undefined;
   }
 
   async whenIdle(): Promise<void> {
@@ -511,7 +521,7 @@ export class RingLab implements ObservableLab {
   }
 
   private handleFeed({ part, events, replies, status: state, isHistory }: Feed): void {
-    const status = { ...state, executor: this.executor };
+    const status = { ...state, ...this.upcoming, executor: this.executor };
     this.trace.append(events);
     const own = isHistory === true ? [] : events;
     this.nodes.applyEvents(own);

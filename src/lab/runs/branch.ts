@@ -10,6 +10,7 @@ import type { LabEvent } from '../../trace/events/event';
 import { isRoutine } from '../../trace/events/routine';
 import { describeEvent } from '../../trace/text/describe-event';
 import type { Lab, ObservableLab } from '../api/lab-api';
+import { RingLab } from '../facade/ring-lab';
 import { WatchedLab } from '../tabs/watched-lab';
 import { checkJournal } from './command-schema';
 import { hasInitialDiskData, incompleteJournalError, type Run, withoutLastCommands } from './run-file';
@@ -102,7 +103,8 @@ async function sessionsOf(lab: ObservableLab): Promise<readonly ReplaySession[]>
   if (lab instanceof WatchedLab)
     throw new LabError('watching', 'This tab is read-only and has no command log: take over to branch.');
   const commands = lab.commandLog();
-  const { session } = lab.view('cluster');
+  // The view of a run that is still being replayed can be that of an earlier session.
+  const { session } = lab instanceof RingLab ? lab.opened : lab.view('cluster');
   if (session === 1) return [{ session, standing: undefined, disks: [], commands }];
   const sessions = await lab.sessions(MAX_JOURNAL_BYTES);
   const last = sessions?.at(-1);

@@ -172,11 +172,11 @@ export function mismatchText({ protocol = 0 }: Run): string {
  * LabError `run-goes-on` if the journal is incomplete.
  */
 export async function captureRun(lab: Lab & Partial<ObservableLab>, name?: string, shown?: RunSelection): Promise<Run> {
-  const sessions = lab.view('cluster').session > 1 ? { sessions: await sessionsOf(lab) } : {};
   const isPlaying = lab.status().transport === 'playing';
   if (isPlaying) await lab.pause();
   try {
     await lab.runFor(0.001);
+    const sessions = lab.view('cluster').session > 1 ? { sessions: await sessionsOf(lab) } : {};
     return {
       name,
       settings: lab.config,

@@ -145,7 +145,9 @@ function mainPlayback(lab: ObservableLab) {
   return { speed: isUsersSpeed ? clock.usersSpeed : 'auto', isPaused: isPausedByUser(clock) || isHeld(lab) };
 }
 
-function runText({ source, lab }: OpenRun): string {
+function runText({ source, lab, rest }: OpenRun): string {
+  if (rest !== undefined) return serialiseRun(source);
+
   const commands = lab.commandLog();
   const until = labTime(Math.max(lab.now(), addTime(commands.at(-1)?.at ?? labTime(0), 1)));
   return serialiseRun({ ...source, commands, until, trace: undefined });
@@ -171,7 +173,7 @@ async function restore(saved: Workspace, mainLab: ObservableLab): Promise<void> 
   for (const [i, run] of saved.runs.entries()) {
     const isShown = isSamePage && run.id === saved.shown;
     try {
-      const { id, lab } = await restoreRun(run, texts[i], ids, isShown);
+      const { id, lab } = await restoreRun(run, texts[i], ids, isShown, isShown && saved.view.isRecording);
       ids.set(run.id, id);
       if (isShown) restoreView(saved.view, lab);
       playbackOf(lab).dispatch({ kind: 'SetSpeed', speed: run.speed });
@@ -192,12 +194,18 @@ async function restoreRun(
   text: string | undefined,
   ids: ReadonlyMap<string, string>,
   isShown: boolean,
+  opensEarly: boolean | undefined,
 ): Promise<OpenRun> {
   if (text === undefined) throw new LabError('no-room', 'It was too large to keep. Save such a run before you reload.');
   const { name, route, isSame, mismatch, skippedCommands, executor } = saved;
   const parent = saved.fork && ids.get(saved.fork.run);
   const fork = saved.fork === undefined || parent === undefined ? undefined : { ...saved.fork, run: parent };
-  return reopenRun(parseRun(text), executor, { name, fork, route, isSame, mismatch, skippedCommands }, isShown);
+  return reopenRun(
+    parseRun(text),
+    { executor, opensEarly },
+    { name, fork, route, isSame, mismatch, skippedCommands },
+    isShown,
+  );
 }
 
 function restoreLabState(lab: ObservableLab, saved: z.output<typeof labSchema>): void {

@@ -8,6 +8,7 @@ import { affectsGuarantees } from '../../checks/relevant-events';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { type GuaranteeChecker, openGuaranteeChecker } from '../../lab/guarantees/guarantee-checker';
 import type { LabEvent } from '../../trace/events/event';
+import { replayProgressOf } from './runs';
 import { useUiStore } from './ui-store';
 import { traceIndexOf } from './view-at';
 
@@ -71,12 +72,7 @@ export class GuaranteeMonitor {
   /** Starts the checker. Returns a function that stops it. */
   connect(): () => void {
     this.#checker = openGuaranteeChecker();
-    [this.#next, this.#traceIndexes, this.#checkedCount, this.#requestedAtMs] = [
-      this.#lab.trace.sessionStart,
-      [],
-      0,
-      undefined,
-    ];
+    [this.#next, this.#traceIndexes, this.#checkedCount, this.#requestedAtMs] = [0, [], 0, undefined];
     this.#unsent = [];
     const stops = [
       // While the lab is paused, new events come from manual steps, so check them at once.
@@ -102,6 +98,12 @@ export class GuaranteeMonitor {
 
   #processBatch(): void {
     this.#timer = undefined;
+    // Which session is the last one shows only at the end of a replay.
+    if (replayProgressOf(this.#lab) !== undefined) {
+      this.#scheduleBatch(STALE_POLL_MS);
+      return;
+    }
+
     this.#scanBatch();
     if (this.#checker === undefined) return;
     if (this.#checkedCount > 0 && !this.#shown.stale && this.#isStale(this.#checkedCount))
@@ -115,6 +117,7 @@ export class GuaranteeMonitor {
 
   #scanBatch(): void {
     const { trace } = this.#lab;
+    this.#next = Math.max(this.#next, trace.sessionStart);
     // A large cluster's older history lacks the anti-entropy rounds from which the checks estimate when a repair is due.
     const first = isLargeCluster(this.#lab.config.nodes.length) ? trace.completeFrom : trace.firstIndex;
     const isAtStart = this.#next === trace.sessionStart && trace.length > 0;

@@ -1,10 +1,13 @@
 // Plays a rerun that the user asked to watch, or a recording that was shared from its beginning. Both are history, but
 // need no warning that the view is in the past.
 import { create } from 'zustand';
-import type { LabTime } from '../../base/ids';
+import { type LabTime, labTime } from '../../base/ids';
 import type { ObservableLab } from '../../lab/api/lab-api';
+import { SETTLED_AFTER_US } from '../../lab/browser-session/replay-progress';
+import { isAutoSpeed } from '../../lab/playback/replay-pace';
 import { currentHash } from '../browser/address';
-import { useRuns } from './runs';
+import { replayProgressOf, useRuns } from './runs';
+import { useStoryStore } from './story-store';
 import { useUiStore } from './ui-store';
 
 /** A recording shows its `title` until the playhead first moves, and its `summary` while the playhead is at its end. */
@@ -35,9 +38,21 @@ export function presentRecording(lab: ObservableLab): void {
       if (viewPosition !== before.viewPosition)
         useReplay.setState(viewPosition === 'live' ? 'summary' : 'recording', true);
     }),
-    lab.on('events', endReplay),
+    lab.on('events', () => replayProgressOf(lab) ?? endReplay()),
     lab.on('status', ({ transport }) => transport === 'playing' && endReplay()),
   ]);
+}
+
+/**
+ * Returns the time up to which history can play. While a run is still being replayed, the `auto` speed waits after the
+ * last caption, because it would otherwise rush past the next one.
+ */
+export function playableUntil(lab: ObservableLab): LabTime {
+  const { now, speed } = lab.status();
+  if (replayProgressOf(lab) === undefined) return now;
+
+  const captionedUntil = (useStoryStore.getState().beats.at(-1)?.at ?? 0) + SETTLED_AFTER_US;
+  return labTime(Math.min(now - SETTLED_AFTER_US, isAutoSpeed(speed) ? captionedUntil : now));
 }
 
 let subscriptions: readonly (() => void)[] = [];

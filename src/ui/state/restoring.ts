@@ -4,7 +4,7 @@ import { create } from 'zustand';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import type { ReplayProgress } from '../../lab/browser-session/replay-progress';
 import { historyProgress } from '../../lab/browser-session/restore-history';
-import { useRuns } from './runs';
+import { replayProgressOf, useRuns } from './runs';
 import { readMainPlayback } from './workspace-record';
 
 const useAwaitsShownRun = create<boolean>()(() => readMainPlayback() !== undefined);
@@ -23,7 +23,9 @@ const subscribeToNothing = () => () => undefined;
 export const usePercent = (progress: ReplayProgress | undefined): number | undefined =>
   useSyncExternalStore(progress?.subscribe ?? subscribeToNothing, () => progress?.percent());
 
-export const useIsInProgress = (progress: ReplayProgress | undefined): boolean =>
+export const useReplayProgress = (lab: ObservableLab) => useRuns((runs) => replayProgressOf(lab, runs));
+
+const useIsInProgress = (progress: ReplayProgress | undefined): boolean =>
   useSyncExternalStore(progress?.subscribe ?? subscribeToNothing, () => progress?.percent() !== undefined);
 
 export function useIsRestoring(lab: ObservableLab): boolean {

@@ -78,7 +78,7 @@ export const shownRun = ({ runs, shown }: Runs): OpenRun | undefined => runs.fin
 
 export const runName = ({ runs }: Runs, id: string): string => runs.find((run) => run.id === id)?.name ?? 'my cluster';
 
-interface ReplayOptions extends Pick<PageRunOptions, 'refusalOf' | 'executor'> {
+interface ReplayOptions extends Pick<PageRunOptions, 'refusalOf' | 'executor' | 'opensEarly'> {
   /** Defaults to the run's own name. */
   readonly name?: string;
   readonly fork?: Fork;
@@ -171,6 +171,7 @@ export async function openRuns(
   const [first] = opened;
   const replaced = useRuns.getState().runs.filter(willBeReplaced);
   useRuns.setState(({ runs }) => ({ runs: [...runs, ...opened] }));
+  for (const run of opened) void awaitRest(run);
   if (first !== undefined) {
     switchToRun(first.id, shown.at === undefined || shown.at >= first.lab.now() ? 'live' : { at: shown.at });
     shown.onShow?.(first.id); // first, because closing the run of the session's activity would end it
@@ -208,6 +209,7 @@ async function replayRun(
     name = run.name,
     fork,
     refusalOf,
+    opensEarly,
     executor = executorFor(fork),
     route = '',
     mergeConclusion,
@@ -229,6 +231,7 @@ async function replayRun(
         executor: IS_EMBED ? 'in-process' : executor, // node workers need IndexedDB
         signal,
         refusalOf,
+        opensEarly,
         onProgress: (now, until) => report(now / until),
       }),
     { signal },
@@ -249,19 +252,33 @@ async function replayRun(
   };
 }
 
+/** Records how the replay of a run that opened early has ended. A lab that fails shows that in its status. */
+async function awaitRest({ id, rest }: OpenRun): Promise<void> {
+  if (rest === undefined) return;
+
+  const outcome = await rest.outcome.catch(() => undefined);
+  const change = { rest: undefined, ...(outcome?.isSame === false && outcome) };
+  useRuns.setState(({ runs }) => ({ runs: runs.map((run) => (run.id === id ? { ...run, ...change } : run)) }));
+}
+
+/** Returns the progress of a lab whose run is still being replayed. */
+export const replayProgressOf = (lab: ObservableLab, { runs } = useRuns.getState()) =>
+  runs.find((run) => run.lab === lab)?.rest?.progress;
+
 /** Replays a run that was open before a reload, and displays it if `isShown`. Rejects with a LabError. */
 export async function reopenRun(
   run: Run,
-  executor: ExecutorName,
+  options: Pick<ReplayOptions, 'executor' | 'opensEarly'>,
   was: Pick<OpenRun, 'name' | 'fork' | 'route' | 'isSame' | 'mismatch' | 'skippedCommands'>,
   isShown: boolean,
 ): Promise<OpenRun> {
   const opening = isShown ? beginOpeningRun(was.name, {}) : undefined;
   try {
     const signal = opening?.signal ?? new AbortController().signal;
-    const replayed = await replayRun(run, { executor }, signal, (done) => opening?.report(done));
+    const replayed = await replayRun(run, options, signal, (done) => opening?.report(done));
     const reopened = { ...replayed, ...was, activity: undefined };
     useRuns.setState(({ runs }) => ({ runs: [...runs, reopened] }));
+    void awaitRest(reopened);
     if (isShown && !signal.aborted) switchToRun(reopened.id, 'live');
     return reopened;
   } finally {

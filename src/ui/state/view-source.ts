@@ -2,7 +2,7 @@
 // once after a user action, is throttled otherwise, and does not refresh in a hidden browser tab.
 
 import { isLargeCluster } from '../../base/cluster-size';
-import type { LabTime } from '../../base/ids';
+import { type LabTime, labTime } from '../../base/ids';
 import type { LabStatus, ObservableLab } from '../../lab/api/lab-api';
 import { isAutoSpeed, replayPace } from '../../lab/playback/replay-pace';
 import type { LabEvent } from '../../trace/events/event';
@@ -10,6 +10,7 @@ import { classOf, severityOf } from '../../trace/events/event-class';
 import { isRoutine } from '../../trace/events/routine';
 import type { ClusterView } from '../../trace/views/views';
 import { frameClock } from '../browser/frame-clock';
+import { playableUntil } from './rerun-playback';
 import { useStoryStore } from './story-store';
 import { useUiStore, type ViewPosition } from './ui-store';
 import { clampPosition, viewAt } from './view-at';
@@ -180,7 +181,7 @@ export class ViewSource {
       frameClock.setSource({
         motion: 'past',
         pace: replayPace(speed, this.shown.view),
-        now,
+        now: labTime(Math.max(position.at, playableUntil(this.lab))),
         from: position.at,
         ...(tempo && { tempo }),
       });

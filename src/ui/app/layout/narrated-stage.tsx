@@ -19,6 +19,9 @@ export const Narration = prefetchedComponent(
 const RecordingLength = prefetchedComponent(
   async () => (await import('../../features/laboratory/sharing/recording-text')).RecordingLength,
 );
+const ReplayWait = prefetchedComponent(
+  async () => (await import('../../features/laboratory/sharing/recording-text')).ReplayWait,
+);
 const TimelineDiagram = prefetchedComponent(
   async () => (await import('../../views/timeline/timeline-diagram')).TimelineDiagram,
 );
@@ -34,11 +37,17 @@ interface NarratedStageProps {
 
 export function NarratedStage({ children, below, controls }: NarratedStageProps) {
   const hasTitle = useReplay() === 'title';
+  const isIncomplete = useRuns((runs) => shownRun(runs)?.rest !== undefined);
 
   return (
     <div className="relative flex min-h-0 min-w-0 flex-1 flex-col">
       <div className={`contents ${hasTitle ? '*:opacity-20' : ''}`} inert={hasTitle}>
         <div className="flex min-h-0 flex-1">{children}</div>
+        {isIncomplete && !hasTitle && (
+          <div className="relative">
+            <ReplayWait />
+          </div>
+        )}
         {below}
       </div>
       <div className={`contents ${hasTitle ? 'invisible' : ''}`}>

@@ -2,7 +2,10 @@
 import { useState } from 'react';
 import { isAutoSpeed, MESSAGE_SECONDS, messageSecondsOf } from '../../../../lab/playback/replay-pace';
 import { runSummaryText, summariseRun } from '../../../../trace/headlines/run-summary';
-import { useLab, useStatus } from '../../../context/lab-context';
+import { ReplayStatus } from '../../../components/replay-status';
+import { useLab, useStatus, useViewSelector } from '../../../context/lab-context';
+import { playableUntil } from '../../../state/rerun-playback';
+import { usePercent, useReplayProgress } from '../../../state/restoring';
 import { useStoryStore } from '../../../state/story-store';
 import { storyTempo } from '../story/story-pace';
 
@@ -11,7 +14,8 @@ export function RecordingLength() {
   const { trace } = useLab();
   const { now, speed } = useStatus();
   const { navigator, beats } = useStoryStore();
-  if (navigator === undefined || !isAutoSpeed(speed)) return null;
+  const isIncomplete = useReplayProgress(useLab()) !== undefined;
+  if (isIncomplete || navigator === undefined || !isAutoSpeed(speed)) return null;
 
   const slowdown = messageSecondsOf(speed) / MESSAGE_SECONDS;
   const seconds = Math.max(1, Math.round(slowdown * storyTempo(beats, trace.beginsAt, now).seconds));
@@ -23,7 +27,24 @@ export function RecordingLength() {
   );
 }
 
-export function RecordingSummary() {
+/** Appears while playback has caught up with the replay of its run. */
+export function ReplayWait() {
+  const lab = useLab();
+  const percent = usePercent(useReplayProgress(lab));
+  const isWaiting = useViewSelector(({ at }) => at >= playableUntil(lab));
+  if (percent === undefined || !isWaiting) return null;
+
+  return (
+    <div className="absolute bottom-2 left-1/2 z-10 w-max max-w-[90%] -translate-x-1/2 rounded-lg border border-line bg-raised px-3 py-1.5">
+      <ReplayStatus label="Replaying the rest of the run" percent={percent} />
+    </div>
+  );
+}
+
+export const RecordingSummary = () =>
+  useReplayProgress(useLab()) === undefined ? <Summary /> : <div className="flex-1" />;
+
+function Summary() {
   const { trace } = useLab();
   const [text] = useState(() => runSummaryText(summariseRun(trace)));
 

@@ -1,5 +1,4 @@
 // Restores the view state stored with a shared run: playhead, selection, view and side tab.
-import { pendingHistory } from '../../../../lab/browser-session/restore-history';
 import type { Run } from '../../../../lab/runs/run-file';
 import { changeForm } from '../../../state/clients';
 import { presentRecording } from '../../../state/rerun-playback';
@@ -17,16 +16,17 @@ export async function openSharedRun(open: typeof openRun, run: Run, name = run.n
     if (now.stage !== before.stage && useRuns.getState().shown === previousRun) chosenStage = now.stage;
   });
   const isOpen = await open(run, {
+    opensEarly: fromStart,
     ...(at === undefined ? {} : { at }),
     ...(name === undefined ? {} : { name }),
   }).finally(unsubscribe);
   if (!isOpen) return false;
 
   const { viewPosition, client, goTo, select, choose } = useUiStore.getState();
-  const trace = labOf(useRuns.getState().shown)?.trace;
-  if (viewPosition !== 'live' && index !== undefined && trace !== undefined) {
-    const inTrace = trace.sessionStart + index; // a run counts from the start of its last session
-    if (trace.eventAt(inTrace - 1)?.at === viewPosition.at) goTo({ at: viewPosition.at, index: inTrace });
+  const lab = labOf(useRuns.getState().shown);
+  if (viewPosition !== 'live' && index !== undefined && lab !== undefined) {
+    const inTrace = lab.trace.sessionStart + index; // a run counts from the start of its last session
+    if (lab.trace.eventAt(inTrace - 1)?.at === viewPosition.at) goTo({ at: viewPosition.at, index: inTrace });
   }
   select({ selectedKey: key, selectedNode: node, selectedRequest: request });
   if (key !== undefined) changeForm(client, (form) => ({ ...form, key }));
@@ -37,16 +37,6 @@ export async function openSharedRun(open: typeof openRun, run: Run, name = run.n
     stage: chosenStage ?? parseStage(stage) ?? formerView ?? 'ring',
     ...(sideTab === undefined ? {} : { sideTab }),
   });
-  if (fromStart) await showBeginning();
+  if (fromStart && lab !== undefined) presentRecording(lab);
   return true;
-}
-
-/** The beginning of a run that spans a reload is known only when its history has been restored. */
-async function showBeginning(): Promise<void> {
-  const { shown } = useRuns.getState();
-  const lab = labOf(shown);
-  if (lab === undefined) return;
-
-  await pendingHistory(lab);
-  if (useRuns.getState().shown === shown) presentRecording(lab);
 }

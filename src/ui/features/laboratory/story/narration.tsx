@@ -1,5 +1,7 @@
 // While mounted, gives the displayed lab's story to its playback, and publishes the caption that playback chooses.
+
 import { useEffect } from 'react';
+import { shallow } from 'zustand/shallow';
 import { labTime } from '../../../../base/ids';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
 import type { Tempo } from '../../../../lab/playback/lesson-tempo';
@@ -14,6 +16,8 @@ import { isReplaying, type Playback, type StoryView } from '../../../playback/pl
 import { playbackOf } from '../../../playback/store';
 import { storageNode } from '../../../selectors/subject';
 import { useScreen } from '../../../session/use-screen';
+import { playableUntil } from '../../../state/rerun-playback';
+import { replayProgressOf } from '../../../state/runs';
 import { type StoryNavigator, useStoryStore } from '../../../state/story-store';
 import { useUiStore } from '../../../state/ui-store';
 import { mainEventBefore } from '../../../state/view-at';
@@ -97,10 +101,17 @@ function steppedEvent(lab: ObservableLab, { page: { position }, caption }: Playb
 function replayTempo(lab: ObservableLab, { page: { position }, story }: Playback): Tempo | undefined {
   if (position === 'live' || !isReplaying(position)) return undefined;
 
-  const tempo = storyTempo(story?.beats ?? [], position.at, lab.now());
-  return {
-    after: (us, seconds) => tempo.after(us, (seconds * MESSAGE_SECONDS) / messageSecondsOf(lab.status().speed)),
+  const isGrowing = replayProgressOf(lab) !== undefined;
+  let timed = { beats: story?.beats ?? [], until: playableUntil(lab) };
+  let tempo = storyTempo(timed.beats, position.at, timed.until);
+
+  const after: Tempo['after'] = (us, seconds) => {
+    const latest = isGrowing ? { beats: useStoryStore.getState().beats, until: playableUntil(lab) } : timed;
+    if (!shallow(latest, timed)) tempo = storyTempo(latest.beats, position.at, latest.until);
+    timed = latest;
+    return Math.max(us, tempo.after(us, (seconds * MESSAGE_SECONDS) / messageSecondsOf(lab.status().speed)));
   };
+  return { after };
 }
 
 function goToBeat(lab: ObservableLab, beat: Beat): void {

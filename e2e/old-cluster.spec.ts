@@ -1,0 +1,74 @@
+// A cluster's age delays neither its picture after a reload nor the playback of its link.
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { ageClusterOnReload } from '../scripts/browsers/age-cluster';
+import { labTime } from '../src/base/ids';
+import { fixturePath } from '../src/base/testing/fixtures';
+import { parseRun } from '../src/lab/runs/run-file';
+import { encodeRunLink } from '../src/lab/runs/run-link';
+import { inPage, operations, putByHand, ringNode, toast } from './support/lab-page';
+import { expect, test } from './support/test';
+
+test.use({ ownPage: true });
+
+/** No test lasts long enough to replay this many lab seconds. */
+const ENDLESS_S = 5_000_000;
+
+const play = (page: Page) => page.getByRole('button', { name: 'Play', exact: true }).click();
+
+/** Writes a key, crashes one of its replicas, and reloads at this lab time. */
+async function reloadAt(page: Page, labSeconds: number): Promise<void> {
+  await page.goto('/');
+  await putByHand(page, 'cart:alice', 'pen');
+  await inPage(page, (lab) => lab.speed(5));
+  await expect(ringNode(page, 'n3')).toContainText('pen');
+  await inPage(page, (lab) => lab.runFor(100).then(() => lab.kill('n3')));
+
+  await ageClusterOnReload(page, labSeconds);
+  await page.reload();
+}
+
+test('a reload draws the data at once, and only a put that needs its context waits', async ({ page }) => {
+  await reloadAt(page, ENDLESS_S);
+  await expect(page.getByRole('progressbar', { name: 'Restoring the history' })).toBeVisible();
+  await expect(ringNode(page, 'n1')).toContainText('pen');
+  await expect(ringNode(page, 'n3')).not.toContainText('no value');
+  await expect(page.getByText('Guarantee check inconclusive')).toBeVisible();
+
+  await inPage(page, (lab) => lab.speed(5).then(() => lab.runFor(12_000)));
+  await expect(ringNode(page, 'n5').locator('[data-heartbeat]')).toHaveText(/\d\d$/);
+
+  await putByHand(page, 'another key', 'mug');
+  await expect(page.locator('[data-stage]')).toContainText('mug');
+  await putByHand(page, 'cart:alice', 'ink');
+  await expect(toast(page)).toContainText('when the history before the reload is restored');
+});
+
+test('a put from three hours before a reload is in the story', { tag: '@nightly' }, async ({ page }) => {
+  await reloadAt(page, 10_800);
+  await putByHand(page, 'cart:alice', 'ink');
+
+  await expect(operations(page)).toHaveText([/penok/, /inkok/]);
+  expect(await inPage(page, async (lab) => (await lab.get('cart:alice')).siblings)).toEqual(['ink']);
+});
+
+test('a link plays before its replay has ended, and shows the progress when it catches up', async ({ page }) => {
+  const { sessions, ...run } = parseRun(readFileSync(fixturePath('sessions/overnight.json'), 'utf8'));
+  const commands = sessions?.[0]?.commands ?? [];
+  await page.goto(`/#${encodeRunLink({ ...run, commands, until: labTime(ENDLESS_S * 1e6) })}`);
+
+  await play(page);
+  await expect(page.locator('[data-caption]')).toContainText('later');
+  await expect(page.getByRole('progressbar', { name: 'Replaying the rest of the run' })).toBeVisible();
+});
+
+test('the link of a three-hour run plays all its puts without a warning', { tag: '@nightly' }, async ({ page }) => {
+  await page.goto(`/${readFileSync(fixturePath('sessions/overnight-link.txt'), 'utf8').trim()}`);
+  await play(page);
+  await page.reload();
+  await play(page);
+
+  await expect(page.locator('[data-summary]')).toBeVisible();
+  await expect(operations(page)).toHaveText([/pen, ink/, /later/, /morning/]);
+  await expect(page.getByText('differently')).toHaveCount(0);
+});
