@@ -36,9 +36,11 @@ function runnerOf(manifest: Partial<Manifest>): TestProject['runner'] | undefine
 
 /** The parts of paths that the runner's settings exclude. The settings are code, so this reads only their plain lists. */
 function excludedPaths(root: string, runner: string): readonly string[] {
-  const isSettings = (name: string) => name === 'package.json' || name.startsWith(`${runner}.config.`);
+  const hasOwnFile = entriesIn(root).some(({ name }) => name.startsWith(`${runner}.config.`));
+  const tool = runner === 'vitest' && !hasOwnFile ? 'vite' : runner;
+  const isSettings = (name: string) => name === 'package.json' || name.startsWith(`${tool}.config.`);
   const texts = entriesIn(root).flatMap(({ name }) => (isSettings(name) ? readFileSync(join(root, name), 'utf8') : []));
-  const settings = texts.join('\n').replace(/\bcoverage:\s*\{[^}]*\}|^\s*\/\/.*/gm, '');
+  const settings = texts.join('\n').replace(/\b(coverage|optimizeDeps):\s*\{[^}]*\}|^\s*\/\/.*/gm, '');
 
   const lists = settings.match(/\b(testPathIgnorePatterns|exclude)["']?:\s*\[[^\]]*\]/g) ?? [];
   return lists
@@ -102,7 +104,9 @@ export function findTestProject(path: string, source: string): TestProject | und
     runner === 'jest'
       ? jestSetup(manifests, file, source)
       : ({ program: 'npx vitest run', loading: 'import' } as const);
-  const [, config] = /(?:--config|\s-c)[= ]["']?([^\s"']+)/.exec(String(owner.manifest.scripts?.test)) ?? [];
+  // The script may also start other tools, which have settings of their own.
+  const ownPart = new RegExp(`(?<![\\w.-])${runner}(\\.m?js)?\\s[^&|;]*`).exec(String(owner.manifest.scripts?.test));
+  const [, config] = /(?:--config|\s-c)[= ]["']?([^\s"']+)/.exec(ownPart?.[0] ?? '') ?? [];
   // npx does not start in a project that requires another package manager.
   const command = owner.manifest.devEngines ? program.replace(/^npx (?=\w)/, 'node_modules/.bin/') : program;
   return {
