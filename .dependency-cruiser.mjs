@@ -77,6 +77,7 @@ const ONLY_IN = {
   cli: ['mrmime', 'sirv'],
   sandbox: ['quickjs-emscripten-core', '@jitl', 'sucrase'],
   '(sandbox|analysis)': ['acorn'],
+  analysis: ['diff'],
   '(cli|interop)': ['csv-stringify', 'edn-data', 'papaparse', '@types/papaparse'],
   '(storage/indexeddb|lab/runs|ui/browser)': ['idb'],
   '(cluster|lab|ui)': ['comlink'],

@@ -148,7 +148,7 @@ test('the debugger asks one question, and replays a counterexample on a cluster'
   await expect(others).toContainText('Counterexample');
   await expect(page.getByRole('region', { name: 'Counterexample' })).toContainText('is 12 but should be 9');
   await page.getByRole('button', { name: 'Draw the counterexample' }).click();
-  await expect(graph).toContainText(/^Counterexample.*the value 7 ✗ overruled/);
+  await expect(graph).toContainText(/^Counterexample.*the value 7 ✗ lost.*12 ✓ kept/);
   await page.getByRole('button', { name: 'Replay on a cluster' }).last().click();
   await expect(page.getByRole('region', { name: 'Run', exact: true })).toContainText('is 12 but should be 9');
   await expect
@@ -312,7 +312,7 @@ test('an edited call, an import and an expected value go from red to green, into
   );
   await button('Paste ./pick too').click();
   await field('./pick').fill('export default (a, b) => a;');
-  await button('Fill from the result').click();
+  await button('Accept the result').click();
   await expect(field('Expected')).toHaveValue('{"room":new Set(["B"]),"host":"Ann"}');
   await field('Expected').fill('{"room":new Set(["B"]),"host":"Bo"}');
   await expect(verdict).toContainText('Not as expected: host is "Ann", but should be "Bo".');
@@ -374,4 +374,55 @@ test('a module’s link draws its result, and work that is too long for a link i
   await expect(verdict).toContainText('Not as expected');
   await page.getByLabel('Open files').setInputFiles(await download.path());
   await expect(verdict).toHaveText('As expected.');
+});
+
+test('the user approves a draft for a test, and accepts a fix that differs in order', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const { field, button, verdict, rows, unfold } = await openDebugger(page);
+  const copied = () => page.evaluate(() => navigator.clipboard.readText());
+
+  await unfold();
+  await rows.first().getByRole('button').click();
+  await rows.first().getByRole('button', { name: 'Copy as a test' }).click();
+  await expect(page.getByRole('dialog')).toContainText('A test will fail until the function is fixed');
+  await button('Approve and copy the test').click();
+  await expect.poll(copied).toContain('test("items: ');
+  await expect(field('Expected')).toHaveValue('');
+
+  await button('Copy as a test').first().click();
+  await button('Approve and copy the test').click();
+  await expect(field('Expected')).toHaveValue('{"items":["jam","oil"]}');
+  await expect.poll(copied).toMatch(/merges the conflict.*const expected = \{"items":\["jam","oil"\]\};/s);
+
+  await field('Merge function').fill(FIXED_CART.replace('.sort()', '.sort().reverse()'));
+  await expect(verdict).toContainText('Only the order differs.');
+  await button('Accept this order').click();
+  await expect(verdict).toHaveText('As expected.');
+});
+
+test('a text is drawn as lines, and the result box has what the function returned', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  const { field, graph } = await openDebugger(page);
+  const box = (name: string) => graph.locator(`[data-version=${name}]`);
+  const paste = (name: string) => {
+    const read = (file: string) => readCase(file, `merging/own-conflict/${name}`);
+    const code = { mergeFunction: read('merge.mjs'), call: 'merge(base, local, remote)' };
+    return field('Base').fill(JSON.stringify({ ...JSON.parse(read('conflict.json')), ...code }));
+  };
+
+  await paste('result-box');
+  await expect(box('result')).toContainText('updatedAt "2024-02-03T08:01:00.000Z"');
+  await paste('spaces-to-newlines');
+  await expect(box('result')).toContainText('Water↵');
+
+  const lines = Array.from({ length: 40 }, (_, i) => `step ${i + 1}`);
+  const [base, local, remote] = [lines, lines.with(2, 'step three'), lines.with(29, 'step thirty')].map((one) =>
+    one.join('\n'),
+  );
+  await field('Base').fill(JSON.stringify({ base, local, remote, mergeFunction: '(local, remote) => local' }));
+  await expect(box('remote').locator('[data-wrong=true]')).toHaveText('30 step 30thirty ✗ lost');
+  await expect(box('remote').getByRole('insertion')).toBeInViewport({ ratio: 1 });
+  await expect(box('result')).not.toContainText('thirty');
+  await box('remote').getByRole('button', { name: '10 unchanged lines' }).click();
+  await expect(box('remote')).toContainText('40 step 40');
 });

@@ -194,7 +194,12 @@ describe('the user’s own conflict', { tags: 'long' }, () => {
 
   test.each([
     ['candidates', 'doc.mjs', 0, /^1 edit, none lost\./],
-    ['clock-in-result', 'sync.mjs', 0, /^2 edits, none lost\.\n {2}note +syncedAt is set to the current time/],
+    [
+      'clock-in-result',
+      'sync.mjs',
+      0,
+      /^2 edits, none lost\. No side asked for this: syncedAt is set to the current time/,
+    ],
     ['conflict-markers', 'buggy.mjs', 3, /^2 edits, 2 left unresolved: the value has conflict markers/],
     ['conflict-markers', 'fixed.mjs', 0, /^2 edits, none lost\./],
     ['correct-merge-loses-data', 'buggy.mjs', 1, /^4 edits, 2 lost/],
@@ -204,6 +209,16 @@ describe('the user’s own conflict', { tags: 'long' }, () => {
     ['lost-text-unjudged', 'note.mjs', 1, /^2 edits, 1 lost: remote added "ripe" in line 2/],
     ['null-default', 'task.mjs', 0, /^2 edits, none lost\.\n {2}note +due is null instead of absent/],
     ['test-checks-only-symmetry', 'worse.mjs', 1, /^2 edits, 2 lost/],
+    ['now-beats-expected', 'merge.mjs', 1, /^Not as expected: createdAt.*"stamped":true/],
+    ['now-beats-expected', 'fixed.mjs', 0, /^As expected\.\n/],
+    ['now-fills-empty-field', 'merge.mjs', 0, /^2 edits, none lost.*completedAt is set to the current time/],
+    ['conflict-copy', 'merge.mjs', 3, /^2 edits, 1 left unresolved: otherVersion holds a copy/],
+    ['conflict-copy', 'lossy.mjs', 1, /^2 edits, 1 lost/],
+    ['sorted-steps', 'merge.mjs', 0, /^2 edits, none lost.*steps is sorted/],
+    ['equal-increments', 'merge.mjs', 1, /likes is 6, but as a counter it must be 7/],
+    ['equal-increments', 'fixed.mjs', 0, /^2 edits, none lost/],
+    ['expected-stays-amber', 'merge.mjs', 3, /^As expected\. Two devices.*"waive": \["commutativity"/s],
+    ['class-advice', 'merge.mjs', 2, /--call 'new Joiner\(…\)\.merge\(base, local, remote\)'/],
   ])('--own judges %s with %s, and exits with %i', async (name, module, exit, output) => {
     expect(await check(name, module, '--own')).toEqual({ exit, output: expect.stringMatching(output) });
   });

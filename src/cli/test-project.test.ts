@@ -4,8 +4,6 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { expect, it, onTestFinished } from 'vitest';
-import { checkOwnConflict } from '../analysis/merging/checker/own-check';
-import { ownTestCase } from '../analysis/merging/copied-test/test-case';
 import { writeTest } from '../analysis/merging/copied-test/test-source';
 import { findTestProject } from './test-project';
 
@@ -54,6 +52,23 @@ it.each([
     'sync.mjs',
     { command: expect.stringContaining('--experimental-vm-modules'), suffix: 'test.js', loading: 'dynamic' },
   ],
+  [
+    'a linter’s settings in its script',
+    { 'package.json': { scripts: { test: 'eslint -c .eslintrc.json . && jest' } } },
+    'sync.js',
+    { command: 'npx jest --coverage=false' },
+  ],
+  [
+    'another runner’s settings, and exclusions in those of Vite',
+    {
+      'package.json': { scripts: { test: 'vitest run && playwright test --config e2e/pw.config.ts' } },
+      'vite.config.ts': "export default { test: { exclude: ['live/**'] } };",
+      'live/sync.test.ts': '',
+      'unit/a.test.ts': '',
+    },
+    'sync.ts',
+    { command: 'npx vitest run', testFolder: 'unit/' },
+  ],
 ])('finds the setup of a project with %s', (_, files, path, setup) => {
   const { folder } = createProject({ ...files, [path]: MODULE });
   expect(findTestProject(join(folder, path), MODULE)).toEqual(setup && expect.objectContaining(setup));
@@ -68,15 +83,17 @@ it('a test for Vitest fails on the bug and passes on the fix', { tags: 'long' },
   symlinkSync(join(import.meta.dirname, '../../node_modules'), join(folder, 'node_modules'), 'junction');
 
   const conflict = { base: { tags: ['a'] }, siblings: [{ tags: [] }, { tags: ['a', 'b'] }] };
-  const result = { value: { tags: ['a', 'b'] } };
-  const own = checkOwnConflict({ conflict, results: [result, result] }, { model: {}, readsJson: true });
-  const { text, testName } = writeTest(ownTestCase(own, { tags: ['b'] }) ?? expect.unreachable(), {
-    call: 'merge(local, remote)',
-    bindings: [{ name: 'merge', exportedAs: 'merge' }],
-    fileName: 'sync.ts',
-    source: bug,
-    project: findTestProject(join(folder, 'src/sync.ts'), bug),
-  });
+  const model = { fields: { savedAt: { type: 'version', stamped: true } } } as const;
+  const { text, testName } = writeTest(
+    { title: 'merges', conflict, expected: { tags: ['b'] }, model },
+    {
+      call: 'merge(local, remote)',
+      bindings: [{ name: 'merge', exportedAs: 'merge' }],
+      fileName: 'sync.ts',
+      source: bug,
+      project: findTestProject(join(folder, 'src/sync.ts'), bug),
+    },
+  );
   write(`src/${testName}`, text);
   const runTest = () =>
     execa('npx', ['vitest', 'run', '--no-cache', testName], { cwd: folder, reject: false, all: true });

@@ -13,17 +13,17 @@ import { type MergeCheckInput, parseMergeCheck } from '../analysis/merging/check
 import { runMergeCheck, runOwnCheck } from '../analysis/merging/checker/check-merge';
 import { checkOwnConflict, withReportedVerdict } from '../analysis/merging/checker/own-check';
 import { isDoubtful, type Verdict } from '../analysis/merging/checker/verdict';
-import { ownTestCase } from '../analysis/merging/copied-test/test-case';
+import { draftExpected } from '../analysis/merging/copied-test/draft';
 import { writeTest } from '../analysis/merging/copied-test/test-source';
 import { IGNORED_IMPORT } from '../analysis/merging/ignored-import';
 import { mentionsJsonParse } from '../analysis/merging/model/json-strings';
 import { getOrInsert } from '../base/collections';
 import { fixturePath } from '../base/testing/fixtures';
 
-/** The conflict files that have a function, in the file itself or in a module beside it. */
+/** The conflict files that have a function, in the file itself or in a module beside it. The command's tests run `own-conflict`. */
 const FIXTURES = readdirSync(fixturePath('merging'), { recursive: true, encoding: 'utf8' })
   .map((path) => path.replaceAll('\\', '/'))
-  .filter((path) => path.endsWith('.json'))
+  .filter((path) => path.endsWith('.json') && !path.startsWith('own-conflict/'))
   .sort()
   .flatMap((name) => {
     const input: MergeCheckInput = JSON.parse(readFileSync(fixturePath('merging', name), 'utf8'));
@@ -50,7 +50,7 @@ async function debug(input: MergeCheckInput, module?: object) {
 
   const readsJson = module !== undefined || mentionsJsonParse(source, call, ...Object.values(imports));
   const own = observed && checkOwnConflict({ ...observed, call, doubt }, { model, expected, readsJson });
-  return { own, expected, failure, code: { source, imports, call, bindings, fileName: 'merge.mjs' } };
+  return { own, expected, model, failure, code: { source, imports, call, bindings, fileName: 'merge.mjs' } };
 }
 
 const debugged = new Map<Fixture, ReturnType<typeof debug>>();
@@ -83,9 +83,15 @@ it.each(FIXTURES.map((one) => [one.name, one] as const))('%s', async (_, fixture
 });
 
 /** Saves the code as the module that its copied test imports, and returns the path of that test. */
-function saveCopiedTest(folder: string, title: string, { own, expected, code }: Awaited<ReturnType<typeof debug>>) {
-  const test = own && ownTestCase(own, expected);
-  if (test === undefined) return undefined;
+function saveCopiedTest(
+  folder: string,
+  title: string,
+  { own, expected, model, code }: Awaited<ReturnType<typeof debug>>,
+) {
+  if (own === undefined || isDoubtful(own.verdict)) return undefined;
+
+  const draft = { conflict: own.conflict, result: own.results[0], json: own.json, model };
+  const test = { ...draft, nowMs: draft.result.nowMs, expected: expected ?? draftExpected(draft).expected };
 
   // The test asks the user to export what the call needs. Pasted code may be TypeScript, or a bare function.
   const toModule = (source: string) =>
@@ -109,9 +115,9 @@ function saveCopiedTest(folder: string, title: string, { own, expected, code }: 
   return `./${basename(folder)}/merge.test.mjs`;
 }
 
-const shouldFail = ({ tone, kind }: Verdict): boolean => tone === 'bad' || kind === 'divergent';
+const shouldFail = ({ tone, kind }: Verdict): boolean => tone === 'bad' || kind === 'unresolved';
 
-it('the copied test of every fixture fails if the verdict is red or two devices differ, and passes otherwise', async () => {
+it('the copied test of every fixture fails if the verdict is red or unresolved, and passes otherwise', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'ringside-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const shelf = readCase('json-in-string');
@@ -128,6 +134,20 @@ it('the copied test of every fixture fails if the verdict is red or two devices 
     if (path === undefined || page.own === undefined) continue;
     imports.push(`import '${path}';`);
     wanted.push(`${shouldFail(page.own.verdict) ? 'not ok' : 'ok'} ${fixture.name}`);
+  }
+
+  for (const [name, replacement, outcome] of [
+    ['test-rejects-fix', 'merge.mjs', 'not ok'],
+    ['test-rejects-fix', 'fixed.mjs', 'ok'],
+    ['test-accepts-loss', 'merge.mjs', 'not ok'],
+    ['test-accepts-loss', 'wrong.mjs', 'not ok'],
+  ] as const) {
+    const read = (file: string) => readFileSync(fixturePath('merging/own-conflict', name, file), 'utf8');
+    const page = await debug({ ...JSON.parse(read('conflict.json')), mergeFunction: read('merge.mjs') });
+    const title = `${name}-${replacement}`;
+    imports.push(`import '${saveCopiedTest(join(folder, title), title, page)}';`);
+    writeFileSync(join(folder, title, 'merge.mjs'), read(replacement));
+    wanted.push(`${outcome} ${title}`);
   }
 
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
@@ -174,4 +194,37 @@ it('a loss that the data model allows is amber in the debugger, and passes the c
 
   expect(own.verdict.tone).toBe('bad');
   expect([report.verdict, withReportedVerdict(own, report.own.verdict).verdict.tone]).toEqual(['passed', 'warning']);
+});
+
+it('a result that breaks a framework’s requirement is not as expected, because its test fails', async () => {
+  const input = { siblings: [{ n: 1 }, { n: 2 }], expected: { n: 2 }, call: 'pouchdb(merge)' };
+  const { own } = await debug({ ...input, mergeFunction: '(a, b) => ({ n: Math.max(a.n, b.n) })' });
+  expect(own?.verdict.text).toMatch(/^Not as expected: the result lacks the _id and _rev/);
+});
+
+it.each(['createdAt', 'doneAt', 'syncedAt'])(
+  'the current time in %s is as expected only if it is declared',
+  async (name) => {
+    const [base, edited] = [1, 2].map((n) => ({ n, createdAt: 1_770_000_000_000, doneAt: null }));
+    const mergeFunction = `(local, remote) => ({ ...local, n: 2, ${name}: Date.now() })`;
+    const input = { base, siblings: [edited, base], expected: edited, mergeFunction };
+    const { tone, text } = (await runOwnCheck(input)).own.verdict;
+    const model = JSON.parse(text.slice(text.indexOf('{')));
+
+    expect([tone, (await runMergeCheck({ ...input, model, conflicts: 100 })).own.verdict.tone]).toEqual([
+      'bad',
+      'good',
+    ]);
+  },
+);
+
+it.each([
+  [6, 6, 6, 7],
+  [7, 9, 9, 11],
+  [6, 5, 11, 6],
+  [5, 5, 10, 5],
+])('a declared counter that goes from 5 to %i and %i is not %i, but %i', async (local, remote, result, sum) => {
+  const input = { base: 5, siblings: [local, remote], model: { fields: { $: 'counter' } } } as const;
+  const { own } = await debug({ ...input, mergeFunction: `() => ${result}`, call: 'merge()' });
+  expect(own?.verdict).toMatchObject({ tone: 'bad', text: expect.stringContaining(`must be ${sum}.`) });
 });

@@ -232,7 +232,8 @@ function explainOwnLoss(search: Search, own: OwnCheck, omitted: Omitted): readon
   }
 
   if (own.verdict.kind === 'unresolved' && mayDecline(search)) return [excuseOf(own)];
-  if (own.verdict.kind !== 'loss') return [];
+  const hasCopy = 'value' in result && editedPlaces(own.conflict, result).some(({ kind }) => kind === 'copy');
+  if (own.verdict.kind !== 'loss' && !hasCopy) return [];
   if (isModelGiven(search.check.model) || (hasDeclined && mayDecline(search))) return [excuseOf(own)];
   return [asQuestion('Fix the loss in your own conflict, or give a model that allows it.', 'loss')];
 }

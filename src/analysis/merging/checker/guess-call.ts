@@ -118,9 +118,10 @@ function wrapperNameIn(result: OptionalJson, data: Conflict): string | undefined
   // An object has the keys 0 and 1 if a function that takes two sides has copied the array of siblings into it.
   const isOwn = (name: string) => !known.has(name) && (isArray(result) || !/^\d+$/.test(name));
   const parts = Object.entries(result).filter(([name, part]) => isOwn(name) && resemblesUserData(part, data));
+  const isDocument = known.size > 0 && [...known].every((key) => key in result);
   const [name = ''] =
     parts.find(([key]) => WRAPPER_NAMES.test(key)) ??
-    parts.find(([, part]) => textOf(part) === textOf(data.siblings[0])) ??
+    parts.find(([, part]) => !isDocument && textOf(part) === textOf(data.siblings[0])) ??
     parts.find(([, part]) => !resemblesUserData(result, data) && Object.keys(part ?? {}).length > 0) ??
     [];
   return /^[\w$]+$/.test(name) ? name : undefined;

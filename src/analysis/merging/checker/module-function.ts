@@ -114,7 +114,7 @@ function followPath(exports: object, path: string) {
   let owner: unknown;
   let member: unknown = exports;
   for (const part of path.split('.')) {
-    owner = needsInstance(member, part) ? instantiate(member) : member;
+    owner = needsInstance(member, part) ? instantiate(member, part) : member;
     member = memberOf(owner, part);
   }
   return { owner, member };
@@ -160,11 +160,12 @@ export function findModuleFunction(
   return { name, found, functions, evaluate: evaluatorIn({ ...Object.fromEntries(rivals), ...root }, options) };
 }
 
-function instantiate(Class: new () => object): object {
+function instantiate(Class: new () => object, method: string): object {
   try {
     return new Class();
   } catch (thrown) {
-    const message = `new ${Class.name}() failed: ${thrownMessage(thrown)}. Export an instance and name its method.`;
+    const call = `new ${Class.name}(…).${method}(base, local, remote)`;
+    const message = `new ${Class.name}() failed: ${thrownMessage(thrown)}. Give the constructor’s arguments with --call '${call}'.`;
     throw new LabError('bad-arguments', message, { cause: thrown });
   }
 }

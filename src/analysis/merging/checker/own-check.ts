@@ -1,8 +1,10 @@
-// Checks the user's own conflict. The debugger, the report and the copied test all take their account of it from here.
+// Checks the user's own conflict. The debugger and the report both take their account of it from here.
+
 import { tryIgnoringLabError } from '../../../base/lab-error';
 import { joinWithAnd } from '../../../base/text/format-list';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
-import { valueText } from '../model/diff';
+import { locationText, valueText } from '../model/diff';
+import { sortedLists } from '../model/edit-outcomes';
 import { type Conflict, textOf } from '../model/field';
 import { findJsonStrings, type JsonStrings } from '../model/json-strings';
 import { isModelGiven, type ModelSpec } from '../model/model-spec';
@@ -11,11 +13,10 @@ import { plainConflict, toPlain } from '../model/tagged';
 import { hasNewMarkers } from '../model/text-edits';
 import { type Difference, findDifferences } from '../values/differences';
 import type { CallDoubt } from './call-doubt';
+import { compareWithExpected, type Expectation } from './expected';
 import {
-  compareWithExpected,
   describeOwnConflict,
   divergenceText,
-  type Expectation,
   findingsAsGiven,
   isDefect,
   type MergeOutcome,
@@ -147,24 +148,35 @@ function editsGround(own: OwnConflict, divergence: string | undefined): Ground {
   return { kind: worst === undefined ? 'kept' : 'overruled', text };
 }
 
+/** Correct programs sort lists and set timestamps, so these changes do not decide the verdict. The user must see them. */
+function withUnaskedChanges(ground: Ground, { conflict, result, stamps }: ReturnType<typeof readResult>): Ground {
+  if (ground.kind === 'loss' || 'error' in result) return ground;
+
+  const changes = [...stamps, ...sortedLists(conflict, result).map((at) => `${locationText(at)} is sorted`)];
+  if (changes.length === 0) return ground;
+  return { ...ground, text: `${ground.text} No side asked for this: ${joinWithAnd(changes)}.` };
+}
+
 export function checkOwnConflict(run: OwnRun, context: OwnContext): OwnCheck {
   const { conflict, results, withDates = false, call, doubt } = run;
   const { model, expected, readsJson } = context;
   const expectation =
-    expected === undefined ? undefined : compareWithExpected(expected, conflict, results[0], withDates);
+    expected === undefined ? undefined : compareWithExpected({ conflict, expected, model, withDates }, results[0]);
 
   const json = readsJson ? findJsonStrings(plainConflict(conflict), model) : undefined;
-  const read = (result: MergeOutcome) => readResult(conflict, result, json);
+  const read = (result: MergeOutcome) => readResult(conflict, result, json, model);
   const [given, swapped] = [read(results[0]), read(results[1])];
   const parsed = { conflict: given.conflict, results: [given.result, swapped.result] } as const;
 
-  const own = describeOwnConflict(parsed.conflict, parsed.results);
+  const own = describeOwnConflict(parsed.conflict, parsed.results, model);
   const divergence = findDivergence(parsed, own, context);
   const undeclared = hasDeclaredRoles(model, call) ? undefined : divergence;
   const verdict = decideVerdict([
     ...results.flatMap(sandboxGrounds),
     ...callGrounds(doubt, expectation),
-    expectation ? expectationGround(expectation, undeclared, model) : editsGround(own, undeclared),
+    expectation
+      ? expectationGround(expectation, undeclared, model)
+      : withUnaskedChanges(editsGround(own, undeclared), given),
   ]);
 
   const summary = summaryOf(own, parsed.results, divergence);

@@ -1,7 +1,6 @@
 // Says what a merge function did with each edit of the user's own conflict, in both argument orders.
 
 import { countOf } from '../../../base/text/count-of';
-import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import type { CallOutput, CodeFailure } from '../../../sandbox/modules/load-modules';
 import { diff, locationText, valueText } from '../model/diff';
@@ -9,10 +8,11 @@ import { type EditedPlace, editedPlaces, type SiblingEdit, typeName } from '../m
 import { type Conflict, type Field, isArray, isPresent, ROOT, textOf } from '../model/field';
 import { sideName } from '../model/intended';
 import { type JsonStrings, mapConflict } from '../model/json-strings';
+import type { ModelSpec } from '../model/model-spec';
 import { NAMES } from '../model/occurrences';
-import { tagDates, tagOf, untagUndefined } from '../model/tagged';
 import type { TextChange } from '../model/text-changes';
-import { type Difference, differenceText, findDifferences } from '../values/differences';
+import { hasLines, hasNewMarkers } from '../model/text-edits';
+import { findDifferences } from '../values/differences';
 import { settleNotes } from '../values/notes';
 import { findChangedType } from '../values/restore-types';
 
@@ -31,7 +31,8 @@ const FATES = [
 export interface OwnFinding {
   /**
    * `corrupted`: a type is lost. `unexplained`: the result does not follow from the inputs, but may be correct.
-   * `left unresolved`: it has conflict markers. `overruled`: another side edited the same place, and the result has that edit.
+   * `left unresolved`: it has conflict markers or a conflict copy.
+   * `overruled`: another side edited the same place, and the result has that edit.
    */
   readonly fate: (typeof FATES)[number];
   readonly at: string;
@@ -92,15 +93,15 @@ function readJsonText(conflict: Conflict, result: MergeOutcome, json: JsonString
  * Gives a conflict and its result the form in which they are judged: JSON text is parsed, and the differences that are
  * only notes are taken out. `unsettled` still has them.
  */
-export function readResult(given: Conflict, returned: MergeOutcome, json: JsonStrings | undefined) {
+export function readResult(given: Conflict, returned: MergeOutcome, json: JsonStrings | undefined, model?: ModelSpec) {
   const { conflict, result } = readJsonText(given, returned, json);
-  if ('error' in result) return { conflict, result, unsettled: result, notes: [] };
+  if ('error' in result) return { conflict, result, unsettled: result, notes: [], stamps: [] };
 
-  const { value, notes } = settleNotes(conflict, result);
-  return { conflict, result: { ...result, value }, unsettled: result, notes };
+  const { value, ...noted } = settleNotes(conflict, result, model);
+  return { conflict, result: { ...result, value }, unsettled: result, ...noted };
 }
 
-function fateOfChange({ loss, added }: TextChange): OwnFinding['fate'] {
+export function fateOfChange({ loss, added }: TextChange): OwnFinding['fate'] {
   if (loss === 'overruled') return loss;
   return added === '' ? 'brought back' : 'lost';
 }
@@ -129,8 +130,8 @@ function changeText(change: TextChange, at: string): string {
 function textFindings(place: EditedPlace): readonly Omit<OwnFinding, 'order'>[] {
   const { at, edits, text } = place;
   const within = at === ROOT ? '' : ` of ${locationText(at)}`;
-  const losses = edits.flatMap(({ sibling }) => {
-    const [first, ...more] = lostChangesOf(place, sibling);
+  const losses = edits.flatMap(({ sibling, outcome }) => {
+    const [first, ...more] = outcome === 'unresolved' ? [] : lostChangesOf(place, sibling);
     const rest = more.length === 0 ? '' : ` (and ${countOf(more.length, 'more change')})`;
     return first === undefined ? [] : { fate: fateOfChange(first), at, text: changeText(first, at) + rest };
   });
@@ -149,14 +150,16 @@ export function fateOfDropped(place: EditedPlace, { sibling, value }: SiblingEdi
   const { kind, edits } = place;
   const [change] = lostChangesOf(place, sibling);
   if (change !== undefined) return fateOfChange(change);
+  if (place.sum !== undefined) return 'lost';
   if (kind !== 'duplicated' && edits.some(({ outcome }) => outcome === 'kept')) return 'overruled';
   if (value === undefined) return 'brought back';
   return kind === 'order' ? 'reordered' : 'lost';
 }
 
 export function findingsAt(edited: EditedPlace): readonly Omit<OwnFinding, 'order'>[] {
-  const { at, base, edits, merged, kind } = edited;
+  const { at, base, edits, merged, kind, sum } = edited;
   const place = kind === 'order' ? `the ${at}` : locationText(at);
+  if (kind === 'copy') return [{ fate: 'left unresolved', at, text: `${place} holds a copy of one side’s version` }];
   if (kind === 'duplicated' && isArray(merged))
     return [{ fate: 'duplicated', at, text: `${place} appears ${merged.length} times` }];
   if (kind === 'retyped') {
@@ -166,14 +169,19 @@ export function findingsAt(edited: EditedPlace): readonly Omit<OwnFinding, 'orde
     return [{ fate: 'corrupted', at, text }];
   }
 
+  if (sum !== undefined)
+    return [{ fate: 'lost', at, text: `${place} is ${valueText(merged)}, but as a counter it must be ${sum}` }];
+
   const inText = textFindings(edited);
-  if (edits.some(({ outcome }) => outcome === 'unresolved'))
+  if (edits.some(({ outcome }) => outcome === 'unresolved') && hasNewMarkers([], textOf(merged)))
     return [...inText, { fate: 'left unresolved', at, text: `${place} has conflict markers` }];
   if (inText.length > 0) return inText;
   if (edits.length === 0 && merged === undefined)
     return [{ fate: 'lost', at, text: `${place} is missing, although no side removed it` }];
-  if (edits.length === 0 || edits.some(({ outcome }) => outcome === 'unknown'))
-    return [{ fate: 'unexplained', at, text: `${place} is ${valueText(merged, base)}, which no side wrote` }];
+  if (edits.length === 0 || edits.some(({ outcome }) => outcome === 'unknown')) {
+    const found = hasLines(merged) ? 'has words or spacing that' : `is ${valueText(merged, base)}, which`;
+    return [{ fate: 'unexplained', at, text: `${place} ${found} no side wrote` }];
+  }
 
   return edits.flatMap((edit) => {
     const { sibling, value, outcome } = edit;
@@ -198,11 +206,13 @@ export function divergenceText(root: Field, one: OptionalJson, other: OptionalJs
   return at === '' ? undefined : `${locationText(at)} is ${values}`;
 }
 
-function findingsOf(conflict: Conflict, result: MergeOutcome): readonly Omit<OwnFinding, 'order'>[] {
+function findingsOf(conflict: Conflict, result: MergeOutcome, model: ModelSpec): readonly Omit<OwnFinding, 'order'>[] {
   if ('error' in result) return [{ fate: 'no result', at: '', text: result.error }];
 
   const lostType = findChangedType(result.value, [conflict.base, ...conflict.siblings]);
-  const places = editedPlaces(conflict, result).filter(({ kind }) => kind !== 'retyped' || lostType === undefined);
+  const places = editedPlaces(conflict, result, model).filter(
+    ({ kind }) => kind !== 'retyped' || lostType === undefined,
+  );
   const findings = places.flatMap(findingsAt);
   const damage = result.flaw ?? lostType;
   return damage === undefined ? findings : [{ fate: 'corrupted', at: '', text: damage }, ...findings];
@@ -212,9 +222,10 @@ function findingsOf(conflict: Conflict, result: MergeOutcome): readonly Omit<Own
 export function describeOwnConflict(
   conflict: Conflict,
   [given, swapped]: readonly [MergeOutcome, MergeOutcome],
+  model: ModelSpec,
 ): OwnConflict {
-  const first = findingsOf(conflict, given);
-  const second = findingsOf(conflict, swapped);
+  const first = findingsOf(conflict, given, model);
+  const second = findingsOf(conflict, swapped, model);
   const isIn = (list: typeof first, { text }: (typeof first)[number]) => list.some((one) => one.text === text);
   const findings = [
     ...first.map((one) => ({ ...one, order: isIn(second, one) ? undefined : ('as given' as const) })),
@@ -247,35 +258,6 @@ function describeOtherResult(given: MergeOutcome, swapped: MergeOutcome): string
   if (first === undefined) return undefined;
   const { at, actual, expected } = first;
   return `${locationText(at)} is ${valueText(actual, expected)} instead of ${valueText(expected, actual)}`;
-}
-
-export interface Expectation {
-  readonly isMet: boolean;
-  readonly differences: readonly Difference[];
-  /** The differences that do not count. */
-  readonly notes: readonly string[];
-  readonly headline: string;
-}
-
-/** If the call turned the data's times into Date objects (`withDates`), `expected` may also have them as text. */
-export function compareWithExpected(
-  expected: Json,
-  conflict: Conflict,
-  result: MergeOutcome,
-  withDates: boolean,
-): Expectation {
-  if ('error' in result)
-    return { isMet: false, differences: [], notes: [], headline: `Not as expected: ${result.error}.` };
-
-  const { value, notes } = settleNotes(conflict, result, expected);
-  const isSameTime = (one: Difference) =>
-    tagOf(one.actual) === 'Date' && textOf(tagDates(one.expected)) === textOf(one.actual);
-  const differences = findDifferences(untagUndefined(expected), value).filter((one) => !(withDates && isSameTime(one)));
-
-  const [first, ...more] = differences;
-  if (first === undefined) return { isMet: true, differences, notes, headline: 'As expected.' };
-  const rest = more.length === 0 ? '' : ` (${countOf(more.length, 'more difference')})`;
-  return { isMet: false, differences, notes, headline: `Not as expected: ${differenceText(first)}${rest}.` };
 }
 
 export const findingsAsGiven = ({ findings }: OwnConflict) => findings.filter(({ order }) => order !== 'swapped');

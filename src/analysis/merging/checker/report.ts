@@ -11,10 +11,11 @@ import { sideName } from '../model/intended';
 import { type ModelSpec, specText } from '../model/model-spec';
 import { differenceText } from '../values/differences';
 import { type BehaviourRow, isProblem } from './behaviour-table';
+import type { Expectation } from './expected';
 import type { Law } from './laws';
 import { isLoss } from './observations';
 import type { OwnCheck } from './own-check';
-import { type Expectation, findingsAsGiven, findingText, type MergeOutcome } from './own-conflict';
+import { findingsAsGiven, findingText, type MergeOutcome } from './own-conflict';
 import { isDoubtful } from './verdict';
 
 export interface MergedConflict extends Conflict {
@@ -278,17 +279,19 @@ function tableLines(rows: readonly BehaviourRow[], examples: number): readonly s
 const fold = (lines: readonly string[], limit: number): readonly string[] =>
   lines.length > limit ? [...lines.slice(0, limit - 1), lines.slice(limit - 1).join(' ')] : lines;
 
+const FIXED_ROLES_ADVICE =
+  'If the arguments are never swapped, add "waive": ["commutativity", "associativity"] to the conflict file’s "model".';
+
 /** Begins with the debugger's headline, which has the first finding or difference. */
-function ownConflictLines({ own, expected }: OwnReport, limit: number): readonly string[] {
+function ownConflictLines({ own, expected, diverges }: OwnReport, limit: number): readonly string[] {
   const { verdict, result, notes } = own;
   const line = (label: string, text: string) => `  ${label.padEnd(12)}  ${text}`;
   const found = expected
     ? expected.differences.map((one) => ['unexpected', differenceText(one)] as const)
     : findingsAsGiven(own).map(({ fate, text }) => [fate, text] as const);
-  const others = [
-    ...(isDoubtful(verdict) ? [] : found).filter(([, text]) => !verdict.text.includes(text)),
-    ...notes.map((text) => ['note', text] as const),
-  ];
+  const others = [...(isDoubtful(verdict) ? [] : found), ...notes.map((text) => ['note', text] as const)].filter(
+    ([, text]) => !verdict.text.includes(text),
+  );
 
   const isSwappedShown = own.divergence !== undefined || own.findings.some(({ order }) => order === 'swapped');
   const hasResult = !findingsAsGiven(own).some(({ fate }) => fate === 'no result');
@@ -299,6 +302,7 @@ function ownConflictLines({ own, expected }: OwnReport, limit: number): readonly
     ...(expected ? [line('edits', own.summary)] : []),
     ...(isSwappedShown ? [line('swapped', own.swapped ?? '')] : []),
     ...(hasResult ? [line('result', result === undefined ? '(deleted)' : valueText(result))] : []),
+    ...(diverges && verdict.tone === 'warning' ? [FIXED_ROLES_ADVICE] : []),
   ];
 }
 

@@ -190,7 +190,7 @@ const MERGED = { ...RENAMED, dueAt: MOVED.dueAt };
 it.each<[object, string]>([
   [{ room: undefined, owner: null, photo: { $js: 'undefined', value: null } }, 'good'],
   [{ name: 'dust\n' }, 'good'],
-  [{ updatedAt: NOW_MS, mergedAt: '2026-02-02T02:41:00.000Z' }, 'good'],
+  [{ updatedAt: '2026-02-02T02:41:00.000Z' }, 'good'],
   [{ name: 'mop\n', updatedAt: NOW_MS, owner: null }, 'bad'],
   [{ name: null }, 'bad'],
   [{ name: 'dust\n\n' }, 'not good'],

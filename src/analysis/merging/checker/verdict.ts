@@ -1,4 +1,4 @@
-// Decides every verdict: the debugger's headline, the checker's exit code and what a copied test asserts.
+// Decides every verdict: the debugger's headline and the checker's exit code.
 //
 // Conflicts come from three sources: the user, the behaviour table and the random search. A source does not give a
 // verdict. It gives grounds for one, and the ground that comes first in PRECEDENCE decides.

@@ -9,7 +9,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { runDebugCall } from '../calls/debug-run';
 import { type MergeCheckInput, parseMergeCheck } from '../checker/check-input';
 import { checkOwnConflict } from '../checker/own-check';
-import { ownTestCase } from './test-case';
+import { draftExpected } from './draft';
 import { writeTest } from './test-source';
 
 interface Case extends MergeCheckInput {
@@ -17,12 +17,17 @@ interface Case extends MergeCheckInput {
   readonly fix: string;
 }
 
-/** What the page would copy for this code and data. */
+/** What the page would copy for this code and data, if the user approves the draft. */
 async function copyFrom(input: MergeCheckInput) {
   const { call = '', bindings = [], observed = expect.unreachable() } = await runDebugCall(input);
-  const { expected } = parseMergeCheck(input);
-  const own = checkOwnConflict({ ...observed, call }, { model: {}, expected, readsJson: false });
-  return { call, bindings, test: ownTestCase(own, expected) };
+  const { conflict, results, json, verdict } = checkOwnConflict(observed, { model: {}, readsJson: false });
+  const draft = { conflict, result: results[0], json, model: {} };
+  const { expected = draftExpected(draft).expected } = parseMergeCheck(input);
+  return {
+    call,
+    bindings,
+    test: { ...draft, title: 'merges', expected, isSymmetric: verdict.kind === 'divergent' && !input.expected },
+  };
 }
 
 const TEXT = { base: 'nails\nglue\ntape', siblings: ['long nails\nglue\ntape', 'nails\nglue'] };
@@ -58,7 +63,12 @@ const CASES: Readonly<Record<string, Case>> = {
     bug: exported(`{ tags: { ...${FIXED_TAGS} } }`),
     fix: exported(`{ tags: ${FIXED_TAGS} }`),
   },
-  'a crash': { ...TAGS, bug: exported('local.list.concat()'), fix: exported(`{ tags: ${FIXED_TAGS} }`) },
+  'a crash in a spread call': {
+    ...TAGS,
+    call: '({ ...merge(base, local, remote) })',
+    bug: exported('local.list.concat()'),
+    fix: exported(`{ tags: ${FIXED_TAGS} }`),
+  },
   'a duplicated row': {
     base: [row('x', 1)],
     siblings: [[row('x', 2)], [row('x', 1), row('y', 1)]],
@@ -81,7 +91,7 @@ const CASES: Readonly<Record<string, Case>> = {
     fix: 'export default class Sync { merge(local, remote) { return new Set([...local, ...remote]); } }',
   },
   'a tie': {
-    siblings: ['one', 'two'],
+    siblings: ['two', 'one'],
     bug: 'function newest(a, b) { return a; }\nexport { newest as pick };',
     fix: 'function newest(a, b) { return a > b ? a : b; }\nexport { newest as pick };',
   },
@@ -114,13 +124,16 @@ const CASES: Readonly<Record<string, Case>> = {
   },
 };
 
+const SWAPPED = 'a tie with the arguments swapped';
+const TIE_OUTCOMES = ['ok bug: a tie', `not ok bug: ${SWAPPED}`, 'ok fix: a tie', `ok fix: ${SWAPPED}`];
+
 it('a test that is copied while the bug shows fails, and passes after the fix', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'ringside-'));
   onTestFinished(() => rm(folder, { recursive: true }));
 
   const imports: string[] = [];
   for (const [i, [name, { bug, fix, ...input }]] of Object.entries(CASES).entries()) {
-    const { call, bindings, test = expect.unreachable(name) } = await copyFrom({ ...input, mergeFunction: bug });
+    const { call, bindings, test } = await copyFrom({ ...input, mergeFunction: bug });
 
     for (const [version, source] of Object.entries({ bug, fix })) {
       const code = { call, bindings, source, fileName: 'sync.mjs' };
@@ -142,18 +155,11 @@ it('a test that is copied while the bug shows fails, and passes after the fix', 
   expect(
     stdout.match(/^(not )?ok .*/gm)?.map((line) => line.replace(/\d+ - /, '')),
     stderr + stdout,
-  ).toEqual(Object.keys(CASES).flatMap((name) => [`not ok bug: ${name}`, `ok fix: ${name}`]));
-});
-
-it.each([
-  ['no assertion would fail on the bug', { base: [1], siblings: [[1, 2], [1]], call: '[1, 2, NaN]' }],
-  ['only the order of the arguments is known to be wrong', { base: 'a', siblings: ['b', 'c'], call: 'local + "!"' }],
-  [
-    'the result has conflict markers',
-    { ...TEXT, call: '["<<<<<<<", local, "=======", remote, ">>>>>>>"].join("\\n")' },
-  ],
-])('no test is offered if %s', async (_, input) => {
-  expect((await copyFrom({ ...input, mergeFunction: '() => {}' })).test).toBeUndefined();
+  ).toEqual(
+    Object.keys(CASES).flatMap((name) =>
+      name === 'a tie' ? TIE_OUTCOMES : [`not ok bug: ${name}`, `ok fix: ${name}`],
+    ),
+  );
 });
 
 it.each([
@@ -175,11 +181,7 @@ it.each([
   const [[, source] = ['', ''], ...others] = Object.entries(files);
   const imports = Object.fromEntries(others);
   const conflict = { base: 10, siblings: [7, 12] };
-  const {
-    call,
-    bindings,
-    test = expect.unreachable(),
-  } = await copyFrom({ ...conflict, mergeFunction: source, imports });
+  const { call, bindings, test } = await copyFrom({ ...conflict, mergeFunction: source, imports });
 
   const { text } = writeTest(test, { call, bindings, source, imports, fileName });
   const [, named, testName = ''] = /^\/\/ Run with: (.+) --test (.+)/.exec(text) ?? [];

@@ -83,7 +83,7 @@ function isClose(a: OptionalJson, b: OptionalJson, tolerance: number): boolean {
   return Object.keys({ ...a, ...b }).every((name) => isClose(propertyOf(a, name), propertyOf(b, name), tolerance));
 }
 
-function sortArrays(value: Json): Json {
+export function sortArrays(value: Json): Json {
   if (isArray(value)) return value.map(sortArrays).sort((a, b) => (textOf(a) < textOf(b) ? -1 : 1));
   if (!isObject(value)) return value;
   return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, sortArrays(part)]));

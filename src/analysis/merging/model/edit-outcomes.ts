@@ -4,7 +4,6 @@
 import { tryParseJson } from '../../../base/text/json-text';
 import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
-
 import { isTimestampValue } from './clock';
 import { findClocks } from './designs';
 import { inSameOrder, isEquivalent } from './diff';
@@ -27,8 +26,9 @@ import {
   textOf,
 } from './field';
 import { findItemKeyFields } from './infer-type';
-import type { FieldSpec } from './model-spec';
+import type { FieldSpec, ModelSpec } from './model-spec';
 import { NAMES } from './occurrences';
+import { declaredSpec } from './resolve-model';
 import { contentOf, literalText, plainConflict, tagOf, toPlain } from './tagged';
 import { findTextChanges, type TextChanges } from './text-changes';
 import {
@@ -43,7 +43,7 @@ import {
 /**
  * `kept`: the result has the edit. `combined`: the result follows from all edits of that place. `dropped`: the result
  * has nothing, the base or another side's value there, or lacks words of a text's edit. `unresolved`: it has conflict
- * markers. `unknown`: it has something else.
+ * markers, or a copy of the side's whole version. `unknown`: it has something else.
  */
 export type EditOutcome = 'kept' | 'combined' | 'dropped' | 'unresolved' | 'unknown';
 
@@ -75,9 +75,12 @@ export interface EditedPlace {
   readonly merged: OptionalJson;
   /**
    * `duplicated`: `merged` lists the copies of an item. `order`: the values list the ids of a list's items. `retyped`:
-   * `merged` has a type that no input has.
+   * `merged` has a type that no input has. `sorted`: like `order`, but the merge only sorted the list. `copy`: a new
+   * field that holds a side's whole version.
    */
-  readonly kind?: 'duplicated' | 'order' | 'retyped';
+  readonly kind?: 'duplicated' | 'order' | 'retyped' | 'sorted' | 'copy';
+  /** For a declared counter that is wrong: the value that it must have. */
+  readonly sum?: number;
   /** For `order`: how the list's items are identified. */
   readonly list?: FieldSpec;
   /** For an edited text: the lines and words that each side changed. */
@@ -94,13 +97,41 @@ interface Parts extends Conflict, Pick<EditedPlace, 'at' | 'steps' | 'merged'> {
 interface Comparison {
   readonly hasBase: boolean;
   readonly hasResult: boolean;
+  readonly model: ModelSpec;
 }
 
-/** Without a base, every value on which the siblings differ counts as an edit. Omit `result` if the merge failed. */
-export function editedPlaces(conflict: Conflict, result?: { readonly value: OptionalJson }): readonly EditedPlace[] {
-  const { base, siblings } = conflict;
-  const comparison = { hasBase: base !== undefined, hasResult: result !== undefined };
+type Result = { readonly value: OptionalJson };
+
+function allPlaces({ base, siblings }: Conflict, result: Result | undefined, model: ModelSpec) {
+  const comparison = { hasBase: base !== undefined, hasResult: result !== undefined, model };
   return placesIn({ at: ROOT, steps: [], base, siblings, merged: result?.value }, comparison);
+}
+
+const isJudged = ({ kind }: EditedPlace): boolean => kind !== 'sorted';
+
+/** Without a base, every value on which the siblings differ counts as an edit. Omit `result` if the merge failed. */
+export const editedPlaces = (conflict: Conflict, result?: Result, model: ModelSpec = {}): readonly EditedPlace[] =>
+  withConflictCopies(conflict, allPlaces(conflict, result, model).filter(isJudged));
+
+/** The locations of the lists that the merge sorted, although the sides agree on another order. */
+export const sortedLists = (conflict: Conflict, result: Result): readonly string[] =>
+  allPlaces(conflict, result, {}).flatMap((place) => (isJudged(place) ? [] : place.at));
+
+/** A result that holds a side's whole version in a new place leaves that side's edits for the user to resolve. */
+function withConflictCopies({ siblings }: Conflict, places: readonly EditedPlace[]): readonly EditedPlace[] {
+  const holdsCopy = ({ base, edits, merged }: EditedPlace, side: OptionalJson) =>
+    edits.length === 0 && !isPresent(base) && isObject(side) && textOf(merged).includes(textOf(side));
+  const isSaved = ({ sibling, outcome }: SiblingEdit) =>
+    outcome === 'dropped' && places.some((place) => holdsCopy(place, siblings[sibling]));
+  const saved = places.flatMap(({ edits }) => edits.filter(isSaved));
+
+  return places.map((place) => {
+    if (saved.some(({ sibling }) => holdsCopy(place, siblings[sibling]))) return { ...place, kind: 'copy' };
+    return {
+      ...place,
+      edits: place.edits.map((one) => (saved.includes(one) ? { ...one, outcome: 'unresolved' } : one)),
+    };
+  });
 }
 
 /**
@@ -108,7 +139,10 @@ export function editedPlaces(conflict: Conflict, result?: { readonly value: Opti
  * identifies a list's items, and which values count as equal.
  */
 export const editedPlacesOf = (field: Field, { base, siblings }: Conflict, merged: OptionalJson) =>
-  placesIn({ at: ROOT, steps: [], base, siblings, merged, field }, { hasBase: true, hasResult: true });
+  placesIn(
+    { at: ROOT, steps: [], base, siblings, merged, field },
+    { hasBase: true, hasResult: true, model: {} },
+  ).filter(isJudged);
 
 function placesIn(given: Parts, comparison: Comparison): readonly EditedPlace[] {
   const { at, base, siblings, field } = given;
@@ -141,7 +175,7 @@ export function typeName(value: Json): string {
 /** Compares the values at a location as wholes. */
 function wholePlace(
   { at, steps, base, siblings, merged, isClock, field }: Parts,
-  { hasBase, hasResult }: Comparison,
+  { hasBase, hasResult, model }: Comparison,
 ): EditedPlace {
   const isEdit = (value: OptionalJson) =>
     hasBase ? textOf(value) !== textOf(base) : distinct(siblings).length > 1 && (value !== undefined || at === ROOT);
@@ -155,9 +189,11 @@ function wholePlace(
   const isUnresolved = typeof merged === 'string' && hasNewMarkers([base, ...siblings].map(String), merged);
   const found = edited.length > 0 ? textChangesAt({ at, base, siblings, merged }) : undefined;
   const text = found && isUnresolved ? betweenMarkers(found) : found;
+  const sum = missedSum(model, { steps, base, merged }, values);
   const outcomeOf = (value: OptionalJson, sibling: number): EditOutcome => {
     if (field !== undefined && value !== undefined && isEquivalent(field, value, merged)) return 'kept';
     if (isRetyped) return 'dropped';
+    if (sum !== undefined) return siblings.indexOf(merged) === sibling ? 'kept' : 'dropped';
     if (isUnresolved && !text?.changes.some((one) => one.sibling === sibling && one.loss)) return 'unresolved';
     if (text !== undefined && typeof merged === 'string') return textOutcomeOf(text, sibling, String(value), merged);
     return hasLatestTime && isLaterTime(merged, value) ? 'combined' : editOutcomeOf(base, value, values, merged);
@@ -176,7 +212,19 @@ function wholePlace(
     merged,
     ...(isRetyped && { kind: 'retyped' }),
     ...(text && { text }),
+    ...(sum !== undefined && { sum }),
   };
+}
+
+/** The value that a declared counter must have, if the result has another. None is required below its minimum. */
+function missedSum(model: ModelSpec, place: Pick<Parts, 'steps' | 'base' | 'merged'>, edits: readonly OptionalJson[]) {
+  const { steps, base, merged } = place;
+  const names = steps.map(({ id }) => id);
+  const { type, min = -Infinity } = declaredSpec(model, names) ?? {};
+  if (type !== 'counter' || ![base ?? edits[0], merged, ...edits].every(Number.isFinite)) return undefined;
+
+  const sum = sumOfEdits(base, edits);
+  return sum >= min && Math.abs(Number(merged) - sum) > (model.tolerance ?? SUM_TOLERANCE) ? sum : undefined;
 }
 
 /** A field with one line of at most this many words, such as a title, is usually replaced whole. */
@@ -258,8 +306,10 @@ function orderPlace({ at, steps, base, siblings, merged }: Parts, spec: FieldSpe
     return { sibling: sides.indexOf(side), value: itemOrder(side), outcome: hasResult ? outcome : undefined };
   });
   const contradicted = sides.find((side) => !inSameOrder(side, now));
+  if (edits.length === 0 && contradicted === undefined) return [];
   // Sorting is the usual way to give a set the same order on every device.
-  if (edits.length === 0 && (contradicted === undefined || isAscending([...now.keys()]))) return [];
+  if (edits.length === 0 && isAscending([...now.keys()]))
+    return [{ at, steps, base, edits, merged, kind: 'sorted' } as const];
 
   const before = itemOrder(edits.length === 0 ? contradicted : old);
   const place = at === ROOT ? 'order' : `order of ${at}`;
@@ -267,13 +317,16 @@ function orderPlace({ at, steps, base, siblings, merged }: Parts, spec: FieldSpe
 }
 
 /** The id of a repeated item, or of one with several key fields, is not JSON text. */
-const parseId = (id: string): Json => (tryParseJson(id) === undefined ? id : JSON.parse(id));
+export const parseId = (id: string): Json => (tryParseJson(id) === undefined ? id : JSON.parse(id));
 
 /** `ids` are JSON texts. */
 function isAscending(ids: readonly string[]): boolean {
   const isSorted = (keys: readonly (string | number)[]) => keys.every((key, i) => (keys[i - 1] ?? key) <= key);
   return isSorted(ids) || isSorted(ids.map((id) => id.toLowerCase())) || isSorted(ids.map(Number));
 }
+
+export const valueAt = (value: OptionalJson, steps: readonly PlaceStep[]): OptionalJson =>
+  steps.reduce((part, { spec, id }) => entriesOf(spec, contentOf(part)).get(id), value);
 
 /** True if the result has nothing of the edit. */
 export function isLost({ base, edits, merged }: EditedPlace, { value = null, outcome }: SiblingEdit): boolean {

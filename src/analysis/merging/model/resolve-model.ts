@@ -65,20 +65,31 @@ export const normalisePath = (path: string): string =>
 
 const segmentsOf = (path: string): readonly string[] => normalisePath(path).split('.').filter(Boolean);
 
-/** True if the field has another type than its first candidate. */
-export const hasAssumedType = ({ spec, candidates: [first = spec] }: Field): boolean =>
-  specText(first) !== specText(spec);
-
-/** Builds the field tree for a conflict. Throws LabError `bad-config`. */
-export function resolveModel(conflict: Conflict, model: ModelSpec, assumptions: Assumptions = new Map()): Field {
-  const rules = Object.entries(model.fields ?? {})
+/** The model's field types, the most specific first. */
+export const rulesOf = (model: ModelSpec): readonly { path: string; segments: readonly string[]; spec: FieldSpec }[] =>
+  Object.entries(model.fields ?? {})
     .map(([path, spec]) => ({
       path,
       segments: segmentsOf(path),
       spec: typeof spec === 'string' ? { type: spec } : spec,
     }))
     .sort((a, b) => a.path.split('*').length - b.path.split('*').length);
-  const unused = new Set(rules);
+
+/** The type that the user gave to the field that these property names and item ids lead to. */
+export const declaredSpec = (model: ModelSpec, names: readonly string[]): FieldSpec | undefined =>
+  rulesOf(model).find(
+    ({ segments }) => segments.length === names.length && segments.every((one, i) => one === '*' || one === names[i]),
+  )?.spec;
+
+/** True if the field has another type than its first candidate. */
+export const hasAssumedType = ({ spec, candidates: [first = spec] }: Field): boolean =>
+  specText(first) !== specText(spec);
+
+/** Builds the field tree for a conflict. Throws LabError `bad-config`. */
+export function resolveModel(conflict: Conflict, model: ModelSpec, assumptions: Assumptions = new Map()): Field {
+  const rules = rulesOf(model);
+  // A function may stamp a field that the data does not have yet.
+  const unused = new Set(rules.filter(({ spec }) => !spec.stamped));
 
   const resolveField = (position: Position): Field => {
     const { path, seen } = position;

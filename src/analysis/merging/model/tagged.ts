@@ -6,6 +6,7 @@ import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { encodeValue } from '../../../sandbox/value-codec';
 import { type Conflict, isArray, isObject, textOf } from './field';
 import { mapConflict } from './json-strings';
+import { hasLines } from './text-edits';
 
 type Tagged =
   | { readonly $js: 'Date' | 'Number' | 'BigInt'; readonly value: string }
@@ -42,6 +43,17 @@ export function contentOf<T extends OptionalJson>(value: T): T | Json {
   const tagged = asTagged(value);
   if (tagged?.$js === 'Map') return Object.fromEntries(tagged.value.map(([key, part]) => [keyName(key), part]));
   return tagged?.$js === 'Set' ? tagged.value : value;
+}
+
+export function mapKeysOf(value: OptionalJson): readonly Json[] {
+  const tagged = asTagged(value);
+  return tagged?.$js === 'Map' ? tagged.value.map(([key]) => key) : [];
+}
+
+/** The inverse of `contentOf` for a Map. Each key gets the type that it has in one of the `samples`. */
+export function taggedMap(entries: readonly (readonly [string, Json])[], samples: readonly OptionalJson[]): Json {
+  const keyOf = (name: string) => samples.flatMap(mapKeysOf).find((key) => keyName(key) === name) ?? name;
+  return { $js: 'Map', value: entries.map(([name, part]) => [keyOf(name), part]) };
 }
 
 /** Maps an array's items or an object's properties. As in JSON, an undefined property is dropped. */
@@ -89,12 +101,16 @@ export function literalText(value: OptionalJson): string {
 
 const MAX_LINE_LENGTH = 40;
 
-/** Like `literalText`, but breaks long arrays and objects into lines, for editing. */
-export function indentedLiteral(value: OptionalJson): string {
+/** Like `literalText`, but breaks texts, long arrays and objects into lines, for editing. */
+export function indentedLiteral(value: OptionalJson, margin = '\n'): string {
   const text = literalText(value);
+  const unescaped = (found: string) => ({ '\\n': '\n', '\\"': '"', '`': '\\`', '${': '\\${' })[found] ?? found;
+  if (hasLines(value)) return `\`${text.slice(1, -1).replace(/\\.|`|\$\{/g, unescaped)}\``;
   if (text.length <= MAX_LINE_LENGTH || typeof value !== 'object' || tagOf(value) !== undefined) return text;
 
   const labelOf = (name: string) => (isArray(value) ? '' : `${JSON.stringify(name)}: `);
-  const lines = Object.entries(value ?? {}).map(([name, part]) => `\n${labelOf(name)}${indentedLiteral(part)}`);
-  return `${text[0]}${lines.join().replaceAll('\n', '\n ')}\n${text.at(-1)}`;
+  const lines = Object.entries(value ?? {}).map(
+    ([name, part]) => `${margin} ${labelOf(name)}${indentedLiteral(part, `${margin} `)}`,
+  );
+  return `${text[0]}${lines.join()}${margin}${text.at(-1)}`;
 }

@@ -1,14 +1,13 @@
 // Says which lines and words each side changed in a text, and which of those changes a merged text lacks. A change
 // counts as lost only if both its phrase and the counts of its words show that.
 import { applySplices, diffText, type Splice, tokensOf } from './text-diff';
-import { combinesEdits, withoutFinalNewline } from './text-edits';
+import { combinesEdits, hasLines, withoutFinalNewline } from './text-edits';
 
-export interface TextChange {
+export interface TextChange extends Splice {
   readonly sibling: number;
   /** The line of the base, from 1. Undefined if no version has several lines. */
   readonly line: number | undefined;
   readonly removed: string;
-  readonly added: string;
   /** True if another side changed the same words in another way, so that no result needs to have both changes. */
   readonly isContested: boolean;
   /** A phrase that a text has only with this change. */
@@ -25,8 +24,8 @@ export interface TextChanges {
   readonly isCombined?: boolean;
   /** A word of the base that the result lacks, although no side removed it. */
   readonly missingWord?: string | undefined;
-  /** A line that the result has more often than the edits explain, with the most copies that they do. */
-  readonly repeatedLine?: { readonly text: string; readonly allowed: number } | undefined;
+  /** A line that the result has more often than the edits explain. */
+  readonly repeatedLine?: { readonly text: string } | undefined;
 }
 
 /** The base and the siblings, each with one final newline. */
@@ -42,11 +41,13 @@ const MAX_CONTEXT_TOKENS = 12;
 /** The phrase for new words includes at least this many, so that it also shows where they belong. */
 const MIN_CONTEXT_TOKENS = 2;
 
-const terminated = (text: string): string => (text === '' ? '' : `${withoutFinalNewline(text)}\n`);
+export const terminated = (text: string): string => (text === '' ? '' : `${withoutFinalNewline(text)}\n`);
 const isSameSplice = (a: Splice, b: Splice): boolean => a.from === b.from && a.to === b.to && a.added === b.added;
+export const distinctSplices = <T extends Splice>(splices: readonly T[]): readonly T[] =>
+  splices.filter((splice, i) => splices.findIndex((one) => isSameSplice(one, splice)) === i);
 
 /** Two insertions at one place do not compete, because a result can have both. */
-function competes(base: string, a: Splice, b: Splice): boolean {
+export function competes(base: string, a: Splice, b: Splice): boolean {
   const extendsRemovedLine = (insertion: Splice, { from, to, added }: Splice) =>
     added === '' && base[to - 1] === '\n' && insertion.from === from && !insertion.added.endsWith('\n');
   const overlaps = a.from < b.to && b.from < a.to;
@@ -82,10 +83,9 @@ function describeChange({ base, sides }: Texts, splice: SideSplice, all: readonl
   const insertions = all.map((one) => one.added);
 
   return {
-    sibling,
-    line: [base, ...sides].some((text) => /\n./s.test(text)) ? base.slice(0, from).split('\n').length : undefined,
+    ...splice,
+    line: [base, ...sides].some(hasLines) ? base.slice(0, from).split('\n').length : undefined,
     removed,
-    added,
     isContested: all.some((other) => other.sibling !== sibling && competes(base, splice, other)),
     newPhrase: findPhrase(added, [base, ...sides.filter((_, side) => !hasChange(side))], MIN_CONTEXT_TOKENS),
     oldPhrase: removed === '' ? undefined : findPhrase(removed, [sides[sibling] ?? '', ...insertions]),
@@ -125,29 +125,27 @@ function shows(merged: string, { newPhrase, oldPhrase, added }: TextChange): boo
   return added === '' && oldPhrase !== undefined && !merged.includes(oldPhrase);
 }
 
-function findLosses(texts: Texts, splices: readonly SideSplice[], changes: readonly TextChange[], merged: string) {
+function findLosses(texts: Texts, changes: readonly TextChange[], merged: string) {
   const { base, sides } = texts;
   const count = countsOf(texts, merged, tokensOf);
   const copiedSide = sides.indexOf(merged);
   const isCopy = copiedSide >= 0 || merged === base;
 
-  const isInCopy = (i: number) =>
-    splices.some((one) => one.sibling === copiedSide && isSameSplice(one, splices[i] ?? one));
-  const isAbsent = (change: TextChange, i: number) => {
-    if (shows(merged, change) || isInCopy(i)) return false;
+  const isShown = (change: TextChange) =>
+    shows(merged, change) || changes.some((one) => one.sibling === copiedSide && isSameSplice(one, change));
+  const isAbsent = (change: TextChange) => {
+    if (isShown(change)) return false;
     if (isCopy) return true;
     if (change.added !== '') return significantTokens(change.added).some((one) => count(one).found < count(one).least);
     return significantTokens(change.removed).some((one) => count(one).found > count(one).most);
   };
 
-  return changes.map((change, i): TextChange['loss'] => {
-    if (!isAbsent(change, i)) return undefined;
+  return changes.map((change): TextChange['loss'] => {
+    if (!isAbsent(change)) return undefined;
     if (!change.isContested) return 'lost';
 
-    const isWinner = (rival: TextChange, j: number) =>
-      rival.sibling !== change.sibling &&
-      competes(base, splices[i] as Splice, splices[j] as Splice) &&
-      (shows(merged, rival) || isInCopy(j));
+    const isWinner = (rival: TextChange) =>
+      rival.sibling !== change.sibling && competes(base, change, rival) && isShown(rival);
     if (changes.some(isWinner)) return 'overruled';
     // A merge of characters may have made a new word from both changes.
     return merged === base || (change.oldPhrase !== undefined && merged.includes(change.oldPhrase))
@@ -169,23 +167,16 @@ function findRepeatedLine(texts: Texts, merged: string): TextChanges['repeatedLi
     return line.trim() !== '' && mostWithoutRemovals > 0 && found > mostWithoutRemovals;
   };
   const text = merged.split('\n').find(isRepeated);
-  return text === undefined ? undefined : { text, allowed: count(text).mostWithoutRemovals };
+  return text === undefined ? undefined : { text };
 }
 
 /** True for a correct merge of changes that meet, such as two insertions at one place that have a line in common. */
-function interleavesChanges(
-  texts: Texts,
-  splices: readonly SideSplice[],
-  changes: readonly TextChange[],
-  merged: string,
-) {
+function interleavesChanges(texts: Texts, changes: readonly TextChange[], merged: string) {
   const { base, sides } = texts;
   const meetsOther = ({ sibling, from, to }: SideSplice) =>
-    splices.some((other) => other.sibling !== sibling && other.from <= to && from <= other.to);
+    changes.some((other) => other.sibling !== sibling && other.from <= to && from <= other.to);
   // The counts of words cannot tell one change from the same change in another place.
-  const hasSeparateChanges = changes.every(
-    (change, i) => meetsOther(splices[i] as SideSplice) || shows(merged, change),
-  );
+  const hasSeparateChanges = changes.every((change) => meetsOther(change) || shows(merged, change));
 
   const edited = sides.filter((side) => side !== base);
   return hasSeparateChanges && edited.length > 0 && combinesEdits(base, edited, merged, tokensOf);
@@ -200,13 +191,13 @@ export function findTextChanges(ancestor: string, siblings: readonly string[], r
   if (result === undefined) return { changes };
 
   const merged = terminated(result);
-  const unique = splices.filter((splice, i) => splices.findIndex((one) => isSameSplice(one, splice)) === i);
+  const unique = distinctSplices(splices);
   const isApplied =
     !changes.some(({ isContested }) => isContested) &&
     [unique, unique.toReversed()].some((order) => applySplices(base, order) === merged);
-  if (isApplied || interleavesChanges(texts, splices, changes, merged)) return { changes, isCombined: true };
+  if (isApplied || interleavesChanges(texts, changes, merged)) return { changes, isCombined: true };
 
-  const losses = findLosses(texts, splices, changes, merged);
+  const losses = findLosses(texts, changes, merged);
   return {
     changes: changes.map((change, i) => ({ ...change, loss: losses[i] })),
     missingWord: findMissingWord(texts, splices, merged),

@@ -1,5 +1,5 @@
-// Finds the lines that an edit of a text changed, and the words within them (Myers, "An O(ND) Difference Algorithm and
-// Its Variations", 1986).
+// Finds the lines that an edit of a text changed, and the words within them.
+import { diffArrays } from 'diff';
 
 /** Replaces the characters of the base from `from` up to `to`. */
 export interface Splice {
@@ -8,48 +8,23 @@ export interface Splice {
   readonly added: string;
 }
 
-/** Beyond this many changed lines or words, the memory for a diff grows too large, and the text counts as rewritten. */
+/** Beyond this many changed lines or words, a diff takes too long, and the text counts as rewritten. */
 const MAX_DISTANCE = 1000;
 
-/** Returns the indexes of the items that both lists share, in order. */
-function commonItems(a: readonly string[], b: readonly string[]): readonly (readonly [number, number])[] {
-  /** `rounds[d]` has the furthest index into `a` that `d` changes reach on each diagonal. */
-  const rounds: Map<number, number>[] = [];
-  const reach = (d: number, diagonal: number) => rounds[d]?.get(diagonal) ?? -1;
-  const previousOf = (d: number, k: number) => (reach(d - 1, k - 1) < reach(d - 1, k + 1) ? k + 1 : k - 1);
-  const startOf = (d: number, k: number) => Math.max(reach(d - 1, k - 1) + 1, reach(d - 1, k + 1));
-
-  const last = a.length - b.length;
-  while (reach(rounds.length - 1, last) < a.length) {
-    const d = rounds.length;
-    if (d > MAX_DISTANCE) return [];
-
-    const round = new Map<number, number>();
-    for (let k = -d; k <= d; k += 2) {
-      let i = startOf(d, k);
-      while (i < a.length && a[i] === b[i - k]) i++;
-      round.set(k, i);
-    }
-    rounds.push(round);
-  }
-
-  const pairs: [number, number][] = [];
-  for (let d = rounds.length - 1, k = last; d >= 0; k = previousOf(d, k), d--)
-    for (let i = reach(d, k) - 1; i >= startOf(d, k); i--) pairs.push([i, i - k]);
-  return pairs.reverse();
-}
-
 function splicesBetween(before: readonly string[], after: readonly string[], offset: number): Splice[] {
-  const splices: Splice[] = [];
-  let from = offset;
-  let next = [0, 0];
-  for (const [i, j] of [...commonItems(before, after), [before.length, after.length] as const]) {
-    const to = from + before.slice(next[0], i).join('').length;
-    const added = after.slice(next[1], j).join('');
-    if (to > from || added !== '') splices.push({ from, to, added });
+  const changes = diffArrays([...before], [...after], { maxEditLength: MAX_DISTANCE });
+  if (changes === undefined) return [{ from: offset, to: offset + before.join('').length, added: after.join('') }];
 
-    from = to + (before[i]?.length ?? 0);
-    next = [i + 1, j + 1];
+  const splices: Splice[] = [];
+  let to = offset;
+  for (const { value, added, removed } of changes) {
+    const text = value.join('');
+    const from = to;
+    if (!added) to += text.length;
+    if (!added && !removed) continue;
+
+    const adjacent = splices.at(-1)?.to === from ? splices.pop() : undefined;
+    splices.push({ from: adjacent?.from ?? from, to, added: (adjacent?.added ?? '') + (added ? text : '') });
   }
   return splices;
 }

@@ -4,6 +4,7 @@ export const separatorOf = (texts: readonly string[]): string => (texts.some((on
 export const splitLinesOrWords = (text: string, separator: string): string[] =>
   text === '' ? [] : text.split(separator);
 
+export const hasLines = (value: unknown): boolean => typeof value === 'string' && /\n./s.test(value);
 export const withoutFinalNewline = (text: string): string => text.replace(/\r?\n$/, '');
 
 const countConflicts = (text: string): number => text.match(/<{7}.*?={7}.*?>{7}/gs)?.length ?? 0;

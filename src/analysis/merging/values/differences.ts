@@ -1,13 +1,15 @@
 // Compares a result with the expected value. Only the order of an object's keys, a Map and a Set is ignored.
+
 import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { locationText, valueText } from '../model/diff';
 import { childPath, isArray, isObject, itemPath, ROOT, textOf } from '../model/field';
 import { asTagged, literalText, tagOf } from '../model/tagged';
+import { hasLines } from '../model/text-edits';
 
 export interface Difference {
   readonly at: string;
-  /** The property names and indexes that lead there. Undefined inside a Map or a Set. */
+  /** The property names and indexes that lead there. A Map's key is its JSON text. Undefined inside a Set. */
   readonly keys: readonly (string | number)[] | undefined;
   /** Undefined if the value has no such path. */
   readonly expected: OptionalJson;
@@ -22,7 +24,8 @@ function partsOf(
   const tagged = asTagged(value);
   const pathOf = (key: Json) => itemPath(at, literalText(JSON.parse(textOf(key))));
 
-  if (tagged?.$js === 'Map') return new Map(tagged.value.map(([key, part]) => [pathOf(key), { part }]));
+  if (tagged?.$js === 'Map')
+    return new Map(tagged.value.map(([key, part]) => [pathOf(key), { part, key: textOf(key) }]));
   if (tagged?.$js === 'Set') return new Map(tagged.value.map((part) => [pathOf(part), { part }]));
   if (isArray(value)) return new Map(value.map((part, key) => [pathOf(key), { part, key }]));
   if (tagged !== undefined || !isObject(value)) return undefined;
@@ -57,7 +60,13 @@ function differencesWithin(pair: Difference): readonly Difference[] {
   return differences.length > 0 || hasSameSize ? differences : whole;
 }
 
-export function differenceText({ at, expected, actual }: Difference): string {
+export function differenceText({ at, expected, actual }: Omit<Difference, 'keys'>): string {
+  if (hasLines(expected) && hasLines(actual)) {
+    const [wanted, lines] = [String(expected).split('\n'), String(actual).split('\n')];
+    const i = [...wanted, undefined].findIndex((line, n) => line !== lines[n]);
+    return differenceText({ at: `line ${i + 1} of ${locationText(at)}`, expected: wanted[i], actual: lines[i] });
+  }
+
   const isExtraUndefined = expected === undefined && tagOf(actual) === 'undefined';
   const found = isExtraUndefined ? 'present with the value undefined' : valueText(actual, expected);
 

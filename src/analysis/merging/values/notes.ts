@@ -1,8 +1,8 @@
 // Three differences are only notes: one kind of empty value for another in a field that no side edited, a final newline,
 // and a field that is set to the current time. They are taken out of a result before it is judged, so that they neither
 // hide a loss nor count as one.
-// biome-ignore-all lint/style/noRestrictedGlobals: formats a given time and does not read the clock
-import { dateMs, isDateTime } from '../../../base/text/date-text';
+// biome-ignore-all lint/style/noRestrictedGlobals: parses a given time and does not read the clock
+
 import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { isWallTime } from '../model/clock';
@@ -24,12 +24,14 @@ import {
 } from '../model/field';
 import { findItemKeyFields } from '../model/infer-type';
 import { mapConflict } from '../model/json-strings';
+import type { ModelSpec } from '../model/model-spec';
 import { NAMES } from '../model/occurrences';
+import { declaredSpec, rulesOf } from '../model/resolve-model';
 import {
-  asTagged,
   contentOf,
   keyName,
   literalText,
+  mapKeysOf,
   plainConflict,
   tagOf,
   toPlain,
@@ -40,31 +42,43 @@ import { hasNewMarkers, withoutFinalNewline } from '../model/text-edits';
 /** The values at one location. */
 interface Place {
   readonly at: string;
+  /** The location as a copied test names it, such as `$.items.0.qty`. */
+  readonly path: string;
+  /** The property names that lead there, with `*` for a list's item. */
+  readonly names: readonly string[];
   readonly inputs: Conflict;
   readonly actual: OptionalJson;
-  readonly expected: OptionalJson;
   /** Set for a property of an object. `isClock`: it is the object's timestamp. */
   readonly field?: { readonly name: string; readonly isClock: () => boolean };
 }
 
-interface Context {
-  readonly hasBase: boolean;
-  readonly hasExpected: boolean;
-  /** True if the expected value tells a property with the value undefined from an absent one. */
-  readonly expectsUndefined: boolean;
-  readonly nowMs: number | undefined;
-  readonly notes: string[];
+interface Leaf extends Place {
+  /** The values that the sides wrote. */
+  readonly edits: readonly OptionalJson[];
+  /** True if the data model declares that the function sets it to the current time. */
+  readonly isStamped: boolean;
 }
+
+export const STAMP_NOTE = 'is set to the current time';
 
 export const isEmpty = (value: OptionalJson): boolean => !isPresent(untagUndefined(value));
 const emptyText = (value: OptionalJson): string => (value === undefined ? 'absent' : literalText(value));
+export const emptyNote = (actual: OptionalJson, wanted: OptionalJson): string =>
+  `is ${emptyText(actual)} instead of ${emptyText(wanted)}`;
+export const newlineNote = (actual: string): string => `${actual.endsWith('\n') ? 'ends in' : 'lacks'} a final newline`;
 
-/** True for the time as a Date, as text, or in milliseconds or seconds. */
+/** True for the time as a Date, as text, or in milliseconds or seconds. Text without a zone is in UTC. */
 export function isTime(value: OptionalJson, nowMs: number): boolean {
   const plain = toPlain(value);
-  const seconds = Math.floor(nowMs / 1000);
-  if (isDateTime(plain)) return [nowMs, seconds * 1000].includes(dateMs(plain));
-  return [nowMs, String(nowMs), nowMs / 1000, seconds, new Date(nowMs).toUTCString()].includes(plain as never);
+  const text = typeof plain === 'object' ? '' : String(plain);
+  return formsOfTime(nowMs).includes(
+    text.includes(':') ? Date.parse(text.replace(/[T ][\d:.]+$/, '$&Z')) : Number(text),
+  );
+}
+
+export function formsOfTime(ms: number): readonly number[] {
+  const seconds = Math.floor(ms / 1000);
+  return distinct([ms, ms / 1000, seconds, seconds * 1000]);
 }
 
 /** True if the name says that the field records when its object was written. */
@@ -72,13 +86,14 @@ export const isStampName = (name: string): boolean =>
   NAMES.timestamp(name) || NAMES.clock(name) || NAMES.bookkeeping(name);
 
 /** The values that the sides wrote. Without a base, those are all values, unless the siblings agree. */
-function editsAt({ base, siblings }: Conflict, { hasBase }: Context): readonly OptionalJson[] {
+function editsAt({ base, siblings }: Conflict, hasBase: boolean): readonly OptionalJson[] {
   if (hasBase) return distinct(siblings.filter((one) => textOf(one) !== textOf(base)));
   return distinct(siblings).length > 1 ? distinct(siblings.filter((one) => one !== undefined)) : [];
 }
 
 /** The current time may replace an earlier stamp, but not other data, such as a due date that a side moved. */
-function mayBeStamped({ inputs, field }: Place, edits: readonly OptionalJson[]): boolean {
+export function mayBeStamped({ inputs, field, edits, isStamped }: Leaf): boolean {
+  if (isStamped) return true;
   if (field === undefined || NAMES.deletion(field.name)) return false;
 
   const isTimeOrZero = (value: OptionalJson) => value === 0 || isWallTime(toPlain(value));
@@ -87,42 +102,37 @@ function mayBeStamped({ inputs, field }: Place, edits: readonly OptionalJson[]):
 }
 
 /** Returns the value to judge in place of the actual one, with a note that says how they differ. */
-function findNote(place: Place, context: Context): readonly [OptionalJson, string] | undefined {
-  const { inputs, actual, expected, field } = place;
-  const { hasExpected, expectsUndefined, nowMs } = context;
-  const edits = editsAt(inputs, context);
+function findNote(leaf: Leaf, nowMs: number | undefined): readonly [OptionalJson, string] | undefined {
+  const { inputs, actual, field, edits } = leaf;
   const versions = [inputs.base, ...inputs.siblings];
 
-  if (nowMs !== undefined && isTime(actual, nowMs) && mayBeStamped(place, edits)) {
+  if (nowMs !== undefined && isTime(actual, nowMs) && mayBeStamped(leaf)) {
     const byTime = (a: OptionalJson, b: OptionalJson) =>
       compareFieldValues({ type: 'timestamp' }, toPlain(a), toPlain(b));
     const latest = edits.length === 0 ? inputs.siblings[0] : edits.toSorted(byTime).at(-1);
-    return [hasExpected ? expected : latest, 'is set to the current time'];
+    return [latest, STAMP_NOTE];
   }
 
   if (typeof actual === 'string') {
-    if (!hasExpected && hasNewMarkers(versions.map(String), actual)) return undefined;
+    if (hasNewMarkers(versions.map(String), actual)) return undefined;
 
-    const texts = (hasExpected ? [expected] : [...edits, ...versions]).filter((one) => typeof one === 'string');
+    const texts = [...edits, ...versions].filter((one) => typeof one === 'string');
     const endingOf = (text: string) => text.slice(withoutFinalNewline(text).length);
     const line = withoutFinalNewline(actual);
-    const model = texts.find((text) => withoutFinalNewline(text) === line) ?? (hasExpected ? undefined : texts[0]);
+    const model = texts.find((text) => withoutFinalNewline(text) === line) ?? texts[0];
     if (model === undefined || texts.includes(actual) || endingOf(model) === endingOf(actual)) return undefined;
     // A side may have changed the ending itself.
     if (edits.length > 1 && texts.some((text) => endingOf(text) === endingOf(actual))) return undefined;
-    return [line + endingOf(model), `${line === actual ? 'lacks' : 'ends in'} a final newline`];
+    return [line + endingOf(model), newlineNote(actual)];
   }
 
-  const wanted = hasExpected ? expected : inputs.siblings[0];
-  const isUnstated = hasExpected && !expectsUndefined && wanted === undefined && tagOf(actual) === 'undefined';
-  const isSwap = edits.length === 0 && isEmpty(actual) && isEmpty(wanted) && textOf(actual) !== textOf(wanted);
-  if (field === undefined || !(isSwap || isUnstated)) return undefined;
-  return [wanted, `is ${emptyText(actual)} instead of ${emptyText(wanted)}`];
+  const [wanted] = inputs.siblings;
+  const isSwap = field !== undefined && edits.length === 0 && isEmpty(actual) && isEmpty(wanted);
+  return isSwap ? [wanted, emptyNote(actual, wanted)] : undefined;
 }
 
-function settleItems({ at, inputs, expected }: Place, items: readonly Json[], context: Context): Json {
-  const lists = [inputs.base, ...inputs.siblings].filter(isArray);
-  const [key] = findItemKeyFields(lists);
+function itemPlaces({ at, path, names, inputs }: Place, items: readonly Json[]): readonly Place[] {
+  const [key] = findItemKeyFields([inputs.base, ...inputs.siblings].filter(isArray));
 
   return items.map((actual, i) => {
     const id = key === undefined ? undefined : propertyAt(actual, key);
@@ -130,60 +140,67 @@ function settleItems({ at, inputs, expected }: Place, items: readonly Json[], co
       if (!isArray(list)) return undefined;
       return key === undefined ? list[i] : list.find((item) => propertyAt(item, key) === id);
     };
-    const place = {
-      at: itemPath(at, id === undefined ? String(i) : literalText(id)),
-      inputs: mapConflict(inputs, itemIn),
-      actual,
-      expected: isArray(expected) ? expected[i] : undefined,
-    };
-    return settle(place, context) ?? null;
+    const location = { at: itemPath(at, literalText(id ?? i)), path: `${path}.${i}`, names: [...names, '*'] };
+    return { ...location, inputs: mapConflict(inputs, itemIn), actual };
   });
 }
 
-function settleField({ at, inputs, actual, expected }: Place, name: string, context: Context): OptionalJson {
+function fieldPlace({ at, path, names, inputs, actual }: Place, name: string, key = name): Place {
   const partOf = (value: OptionalJson) => propertyOf(contentOf(value), name);
-  const isClock = () => findClocks([plainConflict(inputs)]).some(({ path, isLikely }) => isLikely && path === name);
-  const parts = { inputs: mapConflict(inputs, partOf), actual: partOf(actual), expected: partOf(expected) };
-  return settle({ ...parts, at: childPath(at, name), field: { name, isClock } }, context);
+  const isClock = () => findClocks([plainConflict(inputs)]).some((one) => one.isLikely && one.path === name);
+  const location = { at: childPath(at, name), path: `${path}.${key}`, names: [...names, name] };
+  return { ...location, inputs: mapConflict(inputs, partOf), actual: partOf(actual), field: { name, isClock } };
 }
 
-function settle(place: Place, context: Context): OptionalJson {
-  const { at, inputs, actual, expected } = place;
-  const tagged = asTagged(actual);
-  if (isArray(actual)) return settleItems(place, actual, context);
-  if (tagged?.$js === 'Map') {
-    const value = tagged.value.map(([key, part]) => [key, settleField(place, keyName(key), context) ?? part]);
-    return { $js: 'Map', value };
-  }
+/** Replaces each part of a merged value that is no list, Map or object, and each field that only its inputs or model have. */
+export function mapLeaves(
+  conflict: Conflict,
+  value: OptionalJson,
+  model: ModelSpec,
+  map: (leaf: Leaf) => OptionalJson,
+) {
+  const declared = rulesOf(model).flatMap(({ segments, spec }) => (spec.stamped ? segments.slice(-1) : []));
 
-  if (isObject(actual) && tagged === undefined) {
-    const others = (context.hasExpected ? [expected] : inputs.siblings).filter(isObject).filter((one) => !tagOf(one));
-    const names = new Set([actual, ...others].flatMap(Object.keys));
-    const fields = [...names].map((name) => [name, settleField(place, name, context)]);
-    return Object.fromEntries(fields.filter(([, part]) => part !== undefined));
-  }
+  const visit = (place: Place): OptionalJson => {
+    const { inputs, actual, names } = place;
+    const versions = [actual, ...inputs.siblings, inputs.base];
+    if (isArray(actual)) return itemPlaces(place, actual).map((item) => visit(item) ?? null);
+    if (tagOf(actual) === 'Map') {
+      const keys = distinct(versions.flatMap(mapKeysOf));
+      const entries = keys.map((key) => [key, visit(fieldPlace(place, keyName(key), textOf(key)))] as const);
+      return { $js: 'Map', value: entries.flatMap(([key, part]) => (part === undefined ? [] : [[key, part]])) };
+    }
+    if (isObject(actual) && tagOf(actual) === undefined) {
+      const keys = versions.flatMap((one) => (isObject(one) && !tagOf(one) ? Object.keys(one) : []));
+      const fields = distinct([...keys, ...declared]).map((name) => [name, visit(fieldPlace(place, name))]);
+      return Object.fromEntries(fields.filter(([, part]) => part !== undefined));
+    }
 
-  const found = findNote(place, context);
-  if (found === undefined || textOf(found[0]) === textOf(actual)) return actual;
-  context.notes.push(`${locationText(at)} ${found[1]}`);
-  return found[0];
+    const edits = editsAt(inputs, conflict.base !== undefined);
+    return map({ ...place, edits, isStamped: declaredSpec(model, names)?.stamped === true });
+  };
+  return visit({ at: ROOT, path: ROOT, names: [], inputs: conflict, actual: value });
 }
 
 /**
- * Undoes the differences between a result and its inputs that are only notes, or those between it and `expected`.
- * `nowMs` is the time that the function read, if it did.
+ * Undoes the differences between a result and its inputs that are only notes. `nowMs` is the time that the function
+ * read, if it did. `stamps` are the notes about that time which the model does not declare.
  */
 export function settleNotes(
   inputs: Conflict,
-  { value, nowMs }: { readonly value: OptionalJson; readonly nowMs?: number | undefined },
-  expected?: Json,
-): { readonly value: OptionalJson; readonly notes: readonly string[] } {
-  const context: Context = {
-    hasBase: inputs.base !== undefined,
-    hasExpected: expected !== undefined,
-    expectsUndefined: textOf(expected).includes('"$js":"undefined"'),
-    nowMs,
-    notes: [],
-  };
-  return { value: settle({ at: ROOT, inputs, actual: value, expected }, context), notes: context.notes };
+  result: { readonly value: OptionalJson; readonly nowMs?: number | undefined },
+  model: ModelSpec = {},
+) {
+  const notes: string[] = [];
+  const stamps: string[] = [];
+  const value = mapLeaves(inputs, result.value, model, (leaf) => {
+    const [settled, note] = findNote(leaf, result.nowMs) ?? [leaf.actual];
+    if (textOf(settled) === textOf(leaf.actual)) return leaf.actual;
+
+    const text = `${locationText(leaf.at)} ${note}`;
+    notes.push(text);
+    if (note === STAMP_NOTE && !leaf.isStamped) stamps.push(text);
+    return settled;
+  });
+  return { value, notes, stamps };
 }

@@ -61,3 +61,8 @@ it.each([
 ])('expecting %s and getting %s differs by path', (expected, actual, texts) => {
   expect(findDifferences(read(expected), read(actual)).map(differenceText)).toEqual(texts);
 });
+
+it('a text is printed as lines, and read back unchanged', () => {
+  const value = { body: `a \`b\` \${c} \\n "d"\r\n\tand a long second line\n` };
+  expect([indentedLiteral(value).split('\n').length, read(indentedLiteral(value))]).toEqual([5, value]);
+});

@@ -6,7 +6,7 @@ import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { locationText, valueText } from '../model/diff';
 import { childPath, isArray, isObject, isPresent, itemPath, propertyOf, ROOT } from '../model/field';
-import { asTagged, contentOf, keyName, mapParts, taggedDate, tagOf, untagUndefined } from '../model/tagged';
+import { asTagged, contentOf, mapParts, taggedDate, taggedMap, tagOf, untagUndefined } from '../model/tagged';
 
 const partsAt = (samples: readonly OptionalJson[], name: string): readonly Json[] =>
   samples
@@ -31,11 +31,7 @@ export function restoreTypes(value: OptionalJson, samples: readonly OptionalJson
     );
   });
   if (isArray(restored) && hasTag('Set')) return { $js: 'Set', value: restored };
-  if (!isObject(restored) || !hasTag('Map')) return restored;
-
-  const keys = tags.flatMap((one) => (one.$js === 'Map' ? one.value.map(([key]) => key) : []));
-  const keyOf = (name: string) => keys.find((key) => keyName(key) === name) ?? name;
-  return { $js: 'Map', value: Object.entries(restored).map(([name, part]) => [keyOf(name), part]) };
+  return isObject(restored) && hasTag('Map') ? taggedMap(Object.entries(restored), samples) : restored;
 }
 
 /**

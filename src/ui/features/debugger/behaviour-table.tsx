@@ -2,8 +2,13 @@
 import { useState } from 'react';
 import type { BehaviourRow } from '../../../analysis/merging/checker/behaviour-table';
 import type { OwnCheck } from '../../../analysis/merging/checker/own-check';
-import { MAX_QUESTIONS, outcomeText, rowRemark, type ShownRow } from '../../../analysis/merging/checker/report';
-import { rowTestCase } from '../../../analysis/merging/copied-test/test-case';
+import {
+  MAX_QUESTIONS,
+  outcomeOfRow,
+  outcomeText,
+  rowRemark,
+  type ShownRow,
+} from '../../../analysis/merging/checker/report';
 import type { TestedCode } from '../../../analysis/merging/copied-test/test-source';
 import { isSimilarAction } from '../../../analysis/merging/model/actions';
 import { namesPath, parseTitle, SIDES } from '../../../analysis/merging/model/intended';
@@ -79,7 +84,15 @@ function SituationRow({ row, model, code, own, selected, onSelect, onChange }: S
     onChange?.({ ...model, intended: kept.length === 0 ? undefined : kept });
   };
   const remark = rowRemark(row);
-  const test = isSelected && own ? rowTestCase(row, own) : undefined;
+  const nowMs = own?.results[0].nowMs;
+  const test = own && {
+    title: row.situation,
+    conflict: row.conflict,
+    result: { ...outcomeOfRow(row), nowMs },
+    json: own.json,
+    model,
+    nowMs,
+  };
 
   return (
     <li className={`rounded-md border px-2.5 py-1 ${isSelected ? 'border-accent' : 'border-line'}`}>

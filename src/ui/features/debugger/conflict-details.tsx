@@ -1,15 +1,15 @@
 // Below the debugger's diagram: the rest of the user's conflict, and what the checker found in other situations.
 
-import { useMemo, useState } from 'react';
+import { useState } from 'react';
 import type { OwnCheck } from '../../../analysis/merging/checker/own-check';
 import { findingsAsGiven, readResult } from '../../../analysis/merging/checker/own-conflict';
 import { raisesQuestion, tableRows, verdictHeadline } from '../../../analysis/merging/checker/report';
 import { isDoubtful } from '../../../analysis/merging/checker/verdict';
-import { ownTestCase } from '../../../analysis/merging/copied-test/test-case';
 import { valueText } from '../../../analysis/merging/model/diff';
 import { isModelGiven } from '../../../analysis/merging/model/model-spec';
 import { Alert } from '../../components/alert';
 import type { ResultProps } from './conflict-diagram';
+import { setExpected } from './conflict-form';
 import { CopyTestButton } from './copy-test-button';
 import { MergeVerdict } from './merge-verdict';
 import { ReplayButton } from './replay-button';
@@ -35,10 +35,13 @@ function checkSummary({ report, request }: Checked): { readonly text: string; re
 }
 
 function OwnConflictDetails({ state, own }: { readonly state: DebuggerState; readonly own: OwnCheck }) {
-  const { work, run, node, isStale } = state;
-  const test = useMemo(() => ownTestCase(own, work?.expected), [own, work?.expected]);
-  const isCurrent = !isStale && work !== undefined;
+  const { work, run, node, isStale, draftInput } = state;
   const [result] = own.results;
+  // A fix may depend on the argument order in another way, so only a test of a result without defects compares both.
+  const isSymmetric = own.diverges && own.verdict.tone !== 'bad';
+  const test = draftInput && { ...draftInput, title: 'merges the conflict', nowMs: result.nowMs, isSymmetric };
+  const canCopy = work !== undefined && own.verdict.kind !== 'uncertain-call';
+  const notes = own.notes.filter((note) => !own.verdict.text.includes(note));
   const outcome = 'value' in result ? `The merged value is ${valueText(result.value)}.` : 'The siblings stay.';
   // The headline has the first finding, or else the comparison with the expected value.
   const findings =
@@ -53,9 +56,9 @@ function OwnConflictDetails({ state, own }: { readonly state: DebuggerState; rea
           <span className="font-medium">Also {fate}:</span> {text}.
         </p>
       ))}
-      {own.notes.length > 0 && (
+      {notes.length > 0 && (
         <p>
-          <span className="font-medium">Note:</span> {own.notes.slice(0, MAX_FINDINGS).join('; ')}.
+          <span className="font-medium">Note:</span> {notes.slice(0, MAX_FINDINGS).join('; ')}.
         </p>
       )}
       <p>
@@ -63,14 +66,17 @@ function OwnConflictDetails({ state, own }: { readonly state: DebuggerState; rea
       </p>
       {work?.observed === undefined && (
         <div className="flex flex-wrap items-center gap-x-2 gap-y-1">
-          <CopyTestButton test={isCurrent ? test : undefined} code={state.tested} />
-          {isCurrent && test === undefined && own.verdict.kind !== 'uncertain-call' && (
-            <span className="text-ink-2">Fill in Expected, so that a test has something to assert.</span>
-          )}
+          <CopyTestButton
+            test={canCopy ? test : undefined}
+            expected={work?.expected}
+            code={state.tested}
+            onApprove={setExpected}
+          />
           {node === undefined && (
             <ReplayButton
               replay={isStale ? undefined : run.replay}
               conclusion={`${outcome} ${own.verdict.text}`}
+              model={state.modelState.model}
               {...readResult(own.conflict, result, own.json)}
             />
           )}

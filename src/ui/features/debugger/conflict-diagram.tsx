@@ -11,7 +11,7 @@ import { Button } from '../../components/button';
 import { ScrollRegion } from '../../components/scroll-region';
 import { SegmentedControl } from '../../components/segmented-control';
 import { rowKey } from './behaviour-table';
-import { editForm, modelText, showFile } from './conflict-form';
+import { editForm, modelText, setExpected, showFile } from './conflict-form';
 import { ConflictGraph } from './conflict-graph';
 import { SandboxHelp } from './sandbox-help';
 import type { DebuggerState } from './use-debugger';
@@ -88,7 +88,8 @@ function CallChoices({ run, node }: Pick<DebuggerState, 'run' | 'node'>) {
 
 /** What the user should know about the verdict, or can do about it. */
 function VerdictNotes({ state: { own, run, node, modelState } }: Pick<ResultProps, 'state'>) {
-  const { ignored = [] } = own?.results[0] ?? {};
+  const result = own?.results[0];
+  const { ignored = [] } = result ?? {};
   const { model } = modelState;
   const { file, line } = run.failure ?? {};
   const declareRoles = () => {
@@ -105,6 +106,15 @@ function VerdictNotes({ state: { own, run, node, modelState } }: Pick<ResultProp
           Show line {line} of {file}
         </Button>
       )}
+      {own?.expectation?.isReordered && result && 'value' in result && (
+        <p className="text-ink-2">
+          Is the function’s order correct too?{' '}
+          <Button look="link" onClick={() => setExpected(result.value)}>
+            Accept this order
+          </Button>
+          , then copy the test again.
+        </p>
+      )}
       {own?.diverges && own.verdict.tone !== 'bad' && (
         <p className="text-ink-2">
           Is there one server, which always merges in this order?{' '}
@@ -119,6 +129,7 @@ function VerdictNotes({ state: { own, run, node, modelState } }: Pick<ResultProp
 
 export function ConflictDiagram({ state, selected, onSelect }: ResultProps) {
   const { own, problem, isStale, check } = state;
+  const { model } = state.modelState;
   const headline = own?.verdict;
 
   const other = check.checked && findSituation(check.checked, selected);
@@ -152,7 +163,8 @@ export function ConflictDiagram({ state, selected, onSelect }: ResultProps) {
       {drawn && (
         <ConflictGraph
           title={drawn.title}
-          {...readResult(drawn.conflict, drawn.result, own?.json)}
+          {...readResult(drawn.conflict, drawn.result, own?.json, model)}
+          model={model}
           isStale={other ? check.isStale : isStale}
           isDoubtful={!other && headline !== undefined && isDoubtful(headline)}
           differences={other || isSwapped ? undefined : own?.expectation?.differences}

@@ -160,6 +160,8 @@ type Value = Conflict['base'];
 export const fieldText = (value: Value): string =>
   untagUndefined(value) === undefined ? DELETED : indentedLiteral(value);
 
+export const setExpected = (value: Value): void => editForm({ expected: fieldText(value) });
+
 const toBaseAndSiblingFields = ({ base, siblings }: Conflict) => ({
   base: base === undefined ? '' : fieldText(base),
   siblings: siblings.map(fieldText),

@@ -1,18 +1,31 @@
 // A conflict's version graph as a three-way diff: the base, each sibling's edits with their outcomes, and the result.
 
 import { type ReactNode, useMemo } from 'react';
-import { fateOfDropped, findingsAt, type MergeOutcome, rankOf } from '../../../analysis/merging/checker/own-conflict';
+import {
+  fateOfChange,
+  fateOfDropped,
+  findingsAt,
+  type MergeOutcome,
+  rankOf,
+} from '../../../analysis/merging/checker/own-conflict';
 import { excerptAroundDifference, locationText, valueText } from '../../../analysis/merging/model/diff';
 import {
   type EditedPlace,
   type EditOutcome,
   editedPlaces,
   type SiblingEdit,
+  valueAt,
 } from '../../../analysis/merging/model/edit-outcomes';
-import { type Conflict, isArray, textOf } from '../../../analysis/merging/model/field';
+import { type Conflict, isArray, ROOT, textOf } from '../../../analysis/merging/model/field';
 import { sideName } from '../../../analysis/merging/model/intended';
+import type { ModelSpec } from '../../../analysis/merging/model/model-spec';
 import { literalText } from '../../../analysis/merging/model/tagged';
+import { terminated } from '../../../analysis/merging/model/text-changes';
+import { diffText } from '../../../analysis/merging/model/text-diff';
+import { hasLines } from '../../../analysis/merging/model/text-edits';
 import type { Difference } from '../../../analysis/merging/values/differences';
+import { TextDiff, type TextRemark } from './text-diff';
+import { withVisibleSpace } from './text-lines';
 
 const MAX_PLACES = 12;
 /** The base and the result list only the most serious places, so that the siblings get the room. */
@@ -39,6 +52,7 @@ interface ConflictGraphProps {
   readonly unsettled: MergeOutcome;
   /** How the result differs from the expected value. Undefined if none is given. */
   readonly differences: readonly Difference[] | undefined;
+  readonly model: ModelSpec;
   readonly isStale: boolean;
   /** True if the result may not be the function's fault, so that no edit is marked. */
   readonly isDoubtful: boolean;
@@ -63,12 +77,92 @@ function outcomeWord(edit: EditedPlace & SiblingEdit): string | undefined {
   return edit.outcome === 'dropped' ? fateOfDropped(edit, edit) : edit.outcome;
 }
 
+function remarkOf(outcome: EditOutcome, words: string | undefined): TextRemark {
+  const { symbol, colour, mark } = OUTCOMES[outcome];
+  return { text: `${symbol} ${words}`, colour, mark, isWrong: outcome === 'dropped' };
+}
+
+/** What became of each of a side's changes to a text. If the side lost any, only those that the result shows are kept. */
+function changeRemarks({ text, sibling, outcome, merged }: EditedPlace & SiblingEdit): readonly TextRemark[] {
+  if (outcome !== 'dropped') return [];
+
+  return (text?.changes ?? []).flatMap((change) => {
+    const { from, loss, newPhrase } = change;
+    if (change.sibling !== sibling) return [];
+    if (loss !== undefined) return { from, ...remarkOf('dropped', fateOfChange(change)) };
+    const isShown = newPhrase !== undefined && typeof merged === 'string' && merged.includes(newPhrase);
+    return isShown ? { from, ...remarkOf('kept', 'kept') } : [];
+  });
+}
+
+/** Marks the lines of a merged text at which a side's change is missing, or words that no side removed. */
+function lossRemarks({ base, merged, text, edits }: EditedPlace): readonly TextRemark[] {
+  const { changes = [], missingWord, repeatedLine } = text ?? {};
+  const lost = changes.flatMap(({ sibling, line = 1, loss, removed, added }) => {
+    if (loss === undefined || !edits.some((one) => one.sibling === sibling && one.outcome === 'dropped')) return [];
+    if (removed === '' && added.endsWith('\n') && line > 1)
+      return { line: line - 1, ...remarkOf('dropped', `${sideName(sibling)}’s new line is missing after this`) };
+    return { line, ...remarkOf('dropped', `${sideName(sibling)} ${added === '' ? 'removed' : 'changed'} text here`) };
+  });
+  if (typeof base !== 'string' || typeof merged !== 'string' || !(missingWord ?? repeatedLine)) return lost;
+
+  const unasked = diffText(terminated(base), terminated(merged)).filter(({ from, to, added }) =>
+    changes.every((one) => one.from !== from || one.to !== to || one.added !== added),
+  );
+  return [
+    ...lost,
+    ...unasked.map(({ from, to, added }) => ({
+      from,
+      ...remarkOf('dropped', added === '' ? `lacks ${quoteText(base.slice(from, to))}` : 'no side wrote this'),
+    })),
+  ];
+}
+
+const quoteText = (text: string): string => valueText(withVisibleSpace(text.trim() || text));
+
+function expectedRemarks(expected: Conflict['base'], actual: Conflict['base']): readonly TextRemark[] {
+  if (typeof expected !== 'string' || typeof actual !== 'string') return [];
+
+  const wanted = terminated(expected);
+  return diffText(wanted, terminated(actual)).map(({ from, to }) => ({
+    from,
+    ...remarkOf('dropped', from === to ? 'not expected' : `expected ${quoteText(wanted.slice(from, to))}`),
+  }));
+}
+
+/** True for values that are drawn as lines. */
+const isText = (value: Conflict['base'], other: Conflict['base']): value is string =>
+  typeof value === 'string' && (hasLines(value) || hasLines(other));
+
+function EditRow({ edit }: { readonly edit: EditedPlace & SiblingEdit }) {
+  const { at, base, value, outcome } = edit;
+  const remarks = isText(value, base) ? changeRemarks(edit) : [];
+  const look = outcome && remarks.length === 0 ? OUTCOMES[outcome] : undefined;
+  return (
+    <FieldValueDiff
+      at={at}
+      value={value}
+      other={base}
+      absent="removed"
+      mark={look?.mark ?? NEUTRAL_MARK}
+      remarks={remarks}
+      showsRemoved
+    >
+      {look && (
+        <span className={`ml-auto font-medium whitespace-nowrap ${look.colour}`}>
+          <span aria-hidden>{look.symbol}</span> {outcomeWord(edit)}
+        </span>
+      )}
+    </FieldValueDiff>
+  );
+}
+
 export function ConflictGraph(props: ConflictGraphProps) {
-  const { title, conflict, result, unsettled, differences, isStale, isDoubtful, children } = props;
+  const { title, conflict, result, unsettled, differences, model, isStale, isDoubtful, children } = props;
   const { base, siblings } = conflict;
   const places = useMemo(
-    () => editedPlaces(conflict, 'value' in result && !isDoubtful ? result : undefined),
-    [conflict, result, isDoubtful],
+    () => editedPlaces(conflict, 'value' in result && !isDoubtful ? result : undefined, model),
+    [conflict, result, model, isDoubtful],
   );
   const shown = places.toSorted((a, b) => rankOfPlace(a) - rankOfPlace(b)).slice(0, MAX_PLACES);
   const isCompact = shown.length > MAX_ROOMY_PLACES;
@@ -108,13 +202,14 @@ export function ConflictGraph(props: ConflictGraphProps) {
             {base === undefined
               ? 'Unknown. Every difference between the siblings counts as an edit.'
               : shown
+                  .filter((place) => !hasLines(place.base))
                   .slice(0, isCompact ? MAX_SUMMARY_ROWS / 2 : MAX_SUMMARY_ROWS)
                   .map(({ at, base: value, edits: [edit], merged }) => (
                     <FieldValueDiff
                       key={at}
                       at={at}
                       value={value}
-                      other={edit ? edit.value : merged}
+                      other={[edit ? edit.value : merged].find((one) => !hasLines(one))}
                       absent="absent"
                       mark={NEUTRAL_MARK}
                     />
@@ -127,27 +222,13 @@ export function ConflictGraph(props: ConflictGraphProps) {
             const own = shown.flatMap((place) =>
               place.edits.filter(({ sibling }) => sibling === i).map((edit) => ({ ...place, ...edit })),
             );
-            const words = own.map(outcomeWord);
             return (
               <VersionBox key={name} name={name} whole={siblings[i]} look="border-warn bg-warn-soft">
                 {own.length === 0 && (
                   <p className="text-ink-2">No edits{shown.length < places.length && ' in these places'}.</p>
                 )}
-                {own.map(({ at, base: before, value, outcome }, row) => (
-                  <FieldValueDiff
-                    key={at}
-                    at={at}
-                    value={value}
-                    other={before}
-                    absent="removed"
-                    mark={outcome ? OUTCOMES[outcome].mark : NEUTRAL_MARK}
-                  >
-                    {outcome && (
-                      <span className={`ml-auto font-medium whitespace-nowrap ${OUTCOMES[outcome].colour}`}>
-                        <span aria-hidden>{OUTCOMES[outcome].symbol}</span> {words[row]}
-                      </span>
-                    )}
-                  </FieldValueDiff>
+                {own.map((edit) => (
+                  <EditRow key={edit.at} edit={edit} />
                 ))}
               </VersionBox>
             );
@@ -179,12 +260,23 @@ interface ResultBoxProps extends Pick<ConflictGraphProps, 'result' | 'difference
 /** Lists the wrong paths first. An expected value alone decides which those are. */
 function ResultBox({ result, places, differences, isDoubtful }: ResultBoxProps) {
   const renderPlace = (place: EditedPlace) => {
-    const { at, base, edits, merged, kind } = place;
+    const { at, steps, base, edits, kind } = place;
+    // The places are judged without the notes, such as a new timestamp.
+    const merged = kind === undefined && 'value' in result ? valueAt(result.value, steps) : place.merged;
     const lost = edits.find(({ outcome }) => outcome === 'dropped');
-    const other = lost && textOf(base) === textOf(merged) ? lost.value : base;
+    const other = lost && !hasLines(base) && textOf(base) === textOf(merged) ? lost.value : base;
     const mark = differences === undefined ? markOfResult(place) : OUTCOMES.kept.mark;
+    const remarks = differences === undefined && isText(merged, other) ? lossRemarks(place) : [];
     return (
-      <FieldValueDiff key={at} at={at} value={merged} other={other} absent="absent" mark={mark}>
+      <FieldValueDiff
+        key={at}
+        at={at}
+        value={merged}
+        other={other}
+        absent="absent"
+        mark={remarks.length > 0 ? NEUTRAL_MARK : mark}
+        remarks={remarks}
+      >
         {kind === 'duplicated' && isArray(merged) && (
           <span className="ml-auto font-medium text-bad">duplicated: {merged.length} copies</span>
         )}
@@ -206,10 +298,20 @@ function ResultBox({ result, places, differences, isDoubtful }: ResultBoxProps) 
     >
       {'error' in result && <p className={isDoubtful ? 'text-ink-2' : 'text-bad'}>No result: {result.error}.</p>}
       {differences?.slice(0, MAX_SUMMARY_ROWS).map(({ at, actual, expected }) => (
-        <FieldValueDiff key={at} at={at} value={actual} other={expected} absent="absent" mark={OUTCOMES.dropped.mark}>
-          <span className="ml-auto font-medium wrap-anywhere text-bad">
-            <span aria-hidden>✗</span> expected {expected === undefined ? 'nothing' : valueText(expected, actual)}
-          </span>
+        <FieldValueDiff
+          key={at}
+          at={at}
+          value={actual}
+          other={expected}
+          absent="absent"
+          mark={OUTCOMES.dropped.mark}
+          remarks={expectedRemarks(expected, actual)}
+        >
+          {!(isText(actual, expected) && typeof expected === 'string') && (
+            <span className="ml-auto font-medium wrap-anywhere text-bad">
+              <span aria-hidden>✗</span> expected {expected === undefined ? 'nothing' : valueText(expected, actual)}
+            </span>
+          )}
         </FieldValueDiff>
       ))}
       {'value' in result && !differences?.length && places.slice(0, MAX_SUMMARY_ROWS).map(renderPlace)}
@@ -228,6 +330,13 @@ interface VersionProps {
   readonly children: ReactNode;
 }
 
+/** The value on one line, with the number of lines in place of each text. */
+const summaryOf = (value: Conflict['base']): string =>
+  literalText(value).replace(/"(?:[^"\\]|\\.)*"/g, (literal) => {
+    const text: string = JSON.parse(literal);
+    return hasLines(text) ? `(${terminated(text).split('\n').length - 1} lines)` : literal;
+  });
+
 /** A box that lacks room scrolls its rows, so that no box hides another. */
 function VersionBox({ name, whole, showsScalar, look, children }: VersionProps) {
   return (
@@ -237,14 +346,14 @@ function VersionBox({ name, whole, showsScalar, look, children }: VersionProps) 
     >
       <p className="flex shrink-0 gap-2">
         <span className="shrink-0 font-semibold first-letter:uppercase">{name}</span>{' '}
-        {(typeof whole === 'object' || (whole !== undefined && showsScalar)) && (
+        {(typeof whole === 'object' || hasLines(whole) || (whole !== undefined && showsScalar)) && (
           <span className="truncate font-mono text-ink-2" title={literalText(whole)}>
-            {valueText(whole)}
+            {summaryOf(whole)}
           </span>
         )}
       </p>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard */}
-      <div tabIndex={0} className="min-h-0 overflow-y-auto pb-px *:mt-[0.15em]">
+      <div tabIndex={0} className="relative min-h-0 overflow-y-auto pb-px *:mt-[0.15em]">
         {children}
       </div>
     </div>
@@ -258,10 +367,29 @@ interface PlaceProps {
   readonly other: Conflict['base'];
   readonly absent: string;
   readonly mark: string;
+  /** For a text: the remarks on its lines, and whether to draw the words that it lacks of `other`. */
+  readonly remarks?: readonly TextRemark[];
+  readonly showsRemoved?: boolean;
   readonly children?: ReactNode;
 }
 
-function FieldValueDiff({ at, value, other, absent, mark, children }: PlaceProps) {
+function FieldValueDiff({ at, value, other, absent, mark, remarks = [], showsRemoved, children }: PlaceProps) {
+  if (isText(value, other))
+    return (
+      <div>
+        <p className="flex flex-wrap gap-x-2">
+          {at !== ROOT && <span className="font-mono wrap-anywhere text-ink-2">{locationText(at)}</span>} {children}
+        </p>
+        <TextDiff
+          reference={typeof other === 'string' ? other : ''}
+          text={value}
+          remarks={remarks}
+          mark={mark}
+          hidesRemoved={!showsRemoved}
+        />
+      </div>
+    );
+
   const [before, changed, after] = value === undefined ? ['', absent, ''] : excerptAroundDifference(value, other);
   return (
     <p className="flex flex-wrap items-baseline gap-x-2">

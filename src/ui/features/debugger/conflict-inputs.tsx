@@ -1,7 +1,7 @@
 // Fields for the base, the siblings and the expected result. A whole conflict can also be pasted or dropped.
 
 import { useCallback, useEffect, useState } from 'react';
-import type { MergeOutcome } from '../../../analysis/merging/checker/own-conflict';
+import type { DraftInput } from '../../../analysis/merging/copied-test/draft';
 import { EXAMPLES } from '../../../analysis/merging/examples';
 import { sideName } from '../../../analysis/merging/model/intended';
 import { LabError, thrownMessage } from '../../../base/lab-error';
@@ -14,14 +14,15 @@ import { CodeField } from './code-field';
 import {
   editForm,
   editImport,
-  fieldText,
   formFromExample,
   importConflict,
   openFolder,
   replaceForm,
   restoreForm,
+  setExpected,
   useConflictForm,
 } from './conflict-form';
+import { DraftDialog } from './draft-dialog';
 import { droppedFolder, SOURCE_FILE } from './dropped-folder';
 
 const MAX_FILE_MIB = 4;
@@ -58,22 +59,35 @@ async function loadFiles(files: readonly File[], target?: number): Promise<void>
 
 interface ConflictInputsProps {
   /** The result of the current code and data, if there is one. */
-  readonly result: MergeOutcome | undefined;
+  readonly draftInput: DraftInput | undefined;
   /** An example has its own function, so it is of no use if the function runs in the user's project. */
   readonly hasExamples: boolean;
 }
 
-function ExpectedField({ result }: Pick<ConflictInputsProps, 'result'>) {
+function ExpectedField({ draftInput }: Pick<ConflictInputsProps, 'draftInput'>) {
   const expected = useConflictForm((form) => form.expected);
-  const fill = result && 'value' in result ? () => editForm({ expected: fieldText(result.value) }) : undefined;
+  const [isDrafting, setDrafting] = useState(false);
+  const result = draftInput?.result;
+  const accept = result && 'value' in result ? () => setExpected(result.value) : undefined;
   return (
     <div className="text-xs">
-      <p className="flex items-center justify-between font-medium">
-        Expected
-        <Button look="link" className="min-h-6" disabled={fill === undefined} onClick={fill}>
-          Fill from the result
+      <p className="flex flex-wrap items-center gap-x-3 font-medium">
+        <span className="mr-auto">Expected</span>
+        <Button look="link" className="min-h-6" disabled={draftInput === undefined} onClick={() => setDrafting(true)}>
+          Draft…
+        </Button>
+        <Button look="link" className="min-h-6" disabled={accept === undefined} onClick={accept}>
+          Accept the result
         </Button>
       </p>
+      {isDrafting && draftInput && (
+        <DraftDialog
+          input={draftInput}
+          action="Use as Expected"
+          onApprove={setExpected}
+          onClose={() => setDrafting(false)}
+        />
+      )}
       <CodeField
         aria-label="Expected"
         value={expected}
@@ -85,7 +99,7 @@ function ExpectedField({ result }: Pick<ConflictInputsProps, 'result'>) {
   );
 }
 
-export function ConflictInputs({ result, hasExamples }: ConflictInputsProps) {
+export function ConflictInputs({ draftInput, hasExamples }: ConflictInputsProps) {
   const { base, siblings, note, replaced } = useConflictForm();
   const [importError, setImportError] = useState<string>();
   const reportFailure = useCallback((loading: Promise<void>) => {
@@ -158,7 +172,7 @@ export function ConflictInputs({ result, hasExamples }: ConflictInputsProps) {
             />
           </label>
         ))}
-        <ExpectedField result={result} />
+        <ExpectedField draftInput={draftInput} />
       </div>
       <Alert text={importError} className="text-xs break-words text-bad" />
       <div className="flex flex-wrap items-center gap-1.5 text-xs">

@@ -47,7 +47,7 @@ export function ConflictPage() {
   const state = useDebugger();
   /** `as given`, `swapped`, `counterexample`, or a row's key. */
   const [selected, select] = useState('as given');
-  const { node, modelState, own, isStale } = state;
+  const { node, modelState, draftInput } = state;
 
   return (
     <div className="flex h-full flex-col bg-panel">
@@ -65,7 +65,7 @@ export function ConflictPage() {
         <div className="min-h-0 overflow-y-auto lg:contents">
           <div className="relative space-y-2 border-line p-3 lg:col-start-1 lg:row-span-2 lg:row-start-1 lg:overflow-y-auto lg:border-r">
             {node?.status && <ModuleSummary status={node.status} run={state.run} />}
-            <ConflictInputs result={isStale ? undefined : own?.results[0]} hasExamples={node === undefined} />
+            <ConflictInputs draftInput={draftInput} hasExamples={node === undefined} />
             <ModelEditor state={modelState} />
           </div>
           {node === undefined && <CodePane state={state} />}

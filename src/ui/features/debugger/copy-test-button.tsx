@@ -1,13 +1,19 @@
-// Copies a conflict and its code as a test.
-import type { TestCase } from '../../../analysis/merging/copied-test/test-case';
-import { type TestedCode, writeTest } from '../../../analysis/merging/copied-test/test-source';
+// Copies a conflict and its code as a test. Without an expected value, the user first approves a draft.
+
+import { useState } from 'react';
+import type { DraftInput } from '../../../analysis/merging/copied-test/draft';
+import { type TestCase, type TestedCode, writeTest } from '../../../analysis/merging/copied-test/test-source';
+import { thrownMessage } from '../../../base/lab-error';
 import { copyText } from '../../browser/clipboard';
 import { toast } from '../../browser/toast';
 import { Button } from '../../components/button';
+import { DraftDialog } from './draft-dialog';
 
 interface CopyTestProps {
   /** Undefined disables the button. */
-  readonly test: TestCase | undefined;
+  readonly test: (DraftInput & Omit<TestCase, 'expected'>) | undefined;
+  readonly expected?: TestCase['expected'] | undefined;
+  readonly onApprove?: (expected: TestCase['expected']) => void;
   readonly code: TestedCode | undefined;
 }
 
@@ -16,16 +22,44 @@ const INSTRUCTIONS_MS = 30_000;
 
 async function copyTest(test: TestCase, code: TestedCode): Promise<void> {
   const { text, destination, command } = writeTest(test, code);
+  const description = test.isSymmetric && 'A second test fails until the swapped arguments give the same result.';
   if (await copyText(text))
-    toast(`Test copied. Save it ${destination}, and run: ${command}`, { duration: INSTRUCTIONS_MS, closeButton: true });
+    toast(`Test copied. Save it ${destination}, and run: ${command}`, {
+      description,
+      duration: INSTRUCTIONS_MS,
+      closeButton: true,
+    });
   else toast.error('The browser blocked copying. Allow this page to use the clipboard.');
 }
 
-export function CopyTestButton({ test, code }: CopyTestProps) {
-  const copy = test && code && (() => void copyTest(test, code));
+export function CopyTestButton({ test, expected, code, onApprove }: CopyTestProps) {
+  const [isDrafting, setDrafting] = useState(false);
+  const copy = (approved: TestCase['expected']) => {
+    if (test && code)
+      copyTest({ ...test, expected: approved }, code).catch((thrown: unknown) => toast.error(thrownMessage(thrown)));
+  };
+  const approve = (approved: TestCase['expected']) => {
+    onApprove?.(approved);
+    copy(approved);
+  };
+
   return (
-    <Button size="tiny" disabled={copy === undefined} onClick={copy}>
-      Copy as a test
-    </Button>
+    <>
+      <Button
+        size="tiny"
+        disabled={!test || !code}
+        onClick={() => (expected === undefined ? setDrafting(true) : copy(expected))}
+      >
+        Copy as a test
+      </Button>
+      {isDrafting && test && (
+        <DraftDialog
+          input={test}
+          action="Approve and copy the test"
+          onApprove={approve}
+          onClose={() => setDrafting(false)}
+        />
+      )}
+    </>
   );
 }

@@ -85,6 +85,7 @@ export function MergeVerdict({ checked, code, own, isStale, selected, onSelect }
               <ReplayButton
                 replay={isStale ? undefined : replay}
                 conclusion={`${counterexample.message}.`}
+                model={request.input.model}
                 {...readResult(counterexample, outcomeOf(counterexample), own?.json)}
               />
             )}

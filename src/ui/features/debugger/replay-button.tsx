@@ -1,9 +1,11 @@
 // Replays a conflict on a cluster. The replay ends on the version graph, and its strip leads back to the debugger.
+
 import { findingsAt, type MergeOutcome } from '../../../analysis/merging/checker/own-conflict';
 import type { Replay } from '../../../analysis/merging/checker/replay';
 import { locationText } from '../../../analysis/merging/model/diff';
 import { editedPlaces } from '../../../analysis/merging/model/edit-outcomes';
 import type { Conflict } from '../../../analysis/merging/model/field';
+import type { ModelSpec } from '../../../analysis/merging/model/model-spec';
 import { thrownMessage } from '../../../base/lab-error';
 import type { Run } from '../../../lab/runs/run-file';
 import { navigate } from '../../browser/address';
@@ -19,22 +21,23 @@ interface ReplayButtonProps {
   readonly conclusion: string;
   readonly conflict: Conflict;
   readonly result: MergeOutcome;
+  readonly model: ModelSpec;
 }
 
 /** Labels for the merged value in the version graph, such as `items["tea"] brought back`. */
-function marksOf(conflict: Conflict, result: MergeOutcome): readonly string[] {
-  const findings = 'value' in result ? editedPlaces(conflict, result).flatMap(findingsAt) : [];
+function marksOf(conflict: Conflict, result: MergeOutcome, model: ModelSpec): readonly string[] {
+  const findings = 'value' in result ? editedPlaces(conflict, result, model).flatMap(findingsAt) : [];
   const marks = findings.flatMap(({ at, fate }) => (fate === 'unexplained' ? [] : `${locationText(at)} ${fate}`));
   return [...new Set(marks)];
 }
 
-export function ReplayButton({ replay, conclusion, conflict, result }: ReplayButtonProps) {
+export function ReplayButton({ replay, conclusion, conflict, result, model }: ReplayButtonProps) {
   const open = async (run: Run) => {
     // Only a few runs can be open, so a replay replaces the previous one.
     closeRun(...useRuns.getState().runs.flatMap(({ id, mergeConclusion }) => (mergeConclusion ? id : [])));
     navigate('#'); // unlike the cluster's own address, this one does not switch to the main cluster
     try {
-      if (!(await openRun(run, { mergeConclusion: conclusion, mergeMarks: marksOf(conflict, result) }))) return;
+      if (!(await openRun(run, { mergeConclusion: conclusion, mergeMarks: marksOf(conflict, result, model) }))) return;
 
       const { select, choose } = useUiStore.getState();
       select({ selectedKey: run.shown?.key, selectedRequest: run.shown?.request });

@@ -1,8 +1,10 @@
 // Derives everything that the conflict debugger shows from its form.
+
 import { useMemo, useState } from 'react';
 import type { DebugRun } from '../../../analysis/merging/calls/debug-run';
 import type { SharedConflict } from '../../../analysis/merging/checker/conflict-link';
 import { checkOwnConflict, type OwnRun, withReportedVerdict } from '../../../analysis/merging/checker/own-check';
+import type { DraftInput } from '../../../analysis/merging/copied-test/draft';
 import type { TestedCode } from '../../../analysis/merging/copied-test/test-source';
 import type { Conflict } from '../../../analysis/merging/model/field';
 import { mentionsJsonParse } from '../../../analysis/merging/model/json-strings';
@@ -26,7 +28,7 @@ function useLastDefined<T>(value: T | undefined, generation = 0): T | undefined 
   return value ?? (last.generation === generation ? last.value : undefined);
 }
 
-function attempt<T>(read: () => T): { readonly value?: T; readonly error?: string } {
+export function attempt<T>(read: () => T): { readonly value?: T; readonly error?: string } {
   try {
     return { value: read() };
   } catch (thrown) {
@@ -114,8 +116,14 @@ export function useDebugger() {
     : { fileName: form.fileName, source: mergeFunction, imports };
   const tested: TestedCode | undefined =
     run.call === undefined ? undefined : { ...file, call: run.call, bindings: run.bindings ?? [] };
+  const canDraft = own !== undefined && isCurrent && data.value !== undefined;
+  const draftInput: DraftInput | undefined = canDraft
+    ? { conflict: own.conflict, result: own.results[0], json: own.json, model }
+    : undefined;
 
   return {
+    /** The current result, from which an expected value can be drafted. */
+    draftInput,
     /** The whole form as a `check-merge` file. Undefined while a field cannot be read. */
     work: isReadable && modelState.error === undefined ? work : undefined,
     /** Set if the function runs in the user's Node, and not in the sandbox. */

@@ -1,0 +1,215 @@
+// Runs the copied tests of random conflicts in real Jest, Vitest and node:test. Each must pass exactly if the debugger
+// says "As expected", although the test was written without knowing the result.
+// @module-tag long
+import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import fc from 'fast-check';
+import { expect, it, onTestFinished } from 'vitest';
+import { runOwnCheck } from '../analysis/merging/checker/check-merge';
+import { draftExpected } from '../analysis/merging/copied-test/draft';
+import type { Runner } from '../analysis/merging/copied-test/test-command';
+import { writeTest } from '../analysis/merging/copied-test/test-source';
+import { isArray, isObject } from '../analysis/merging/model/field';
+import type { ModelSpec } from '../analysis/merging/model/model-spec';
+import { asTagged, literalText, tagDates, taggedDate, toPlain, UNDEFINED } from '../analysis/merging/model/tagged';
+import { findDifferences } from '../analysis/merging/values/differences';
+import type { Json } from '../protocol/value';
+
+const SEED = 1;
+const CASE_COUNT = 250;
+const PACKAGES = join(import.meta.dirname, '../../node_modules');
+
+const day = (n: number) => `2024-02-0${n}T08:00:00Z`;
+const set = (...value: Json[]) => ({ $js: 'Set', value });
+const map = (...value: Json[]) => ({ $js: 'Map', value });
+const row = (id: string, qty: number) => ({ id, qty, note: null });
+
+/** Each field's base, local, remote and correct result. */
+function fieldsWith([a = '', b = '', c = '']: readonly string[]): Record<string, readonly (Json | undefined)[]> {
+  const listOf = (item: (word: string) => Json) => [[a, b], [b], [a, b, c], [b, c]].map((words) => words.map(item));
+  return {
+    title: [a, b, a, b],
+    count: [1, 1, 0, 0],
+    body: [`${a}\n-\n${b}\n`, `${a} ${c}\n-\n${b}\n`, `${a}\n-\n`, `${a} ${c}\n-\n`],
+    tags: listOf((word) => word),
+    pairs: listOf((word) => [word, 1]),
+    rows: [[row(a, 1)], [row(a, 2)], [row(a, 1), row(b, 1)], [row(a, 2), row(b, 1)]],
+    labels: listOf((word) => word).map((items) => set(...items)),
+    members: listOf((word) => row(word, 1)).map((items) => set(...items)),
+    scores: [map([1, a], [b, a]), map([1, c], [b, a]), map([1, a]), map([1, c])],
+    dueOn: [1, 1, 2, 2].map((n) => taggedDate(day(n))),
+    createdAt: [1, 1, 1, 1].map(day),
+    updatedAt: [1, 1, 3, 3].map(day),
+    completedAt: [null, null, null, null],
+    cleared: [a, a, null, null],
+    removed: [a, undefined, a, undefined],
+  };
+}
+
+const conflicts = fc
+  .uniqueArray(fc.stringMatching(/^[a-z]{3,6}$/), { minLength: 3, maxLength: 3 })
+  .chain((words) => fc.shuffledSubarray(Object.entries(fieldsWith(words)), { minLength: 1, maxLength: 3 }))
+  .map((fields) => {
+    const version = (i: number): Json =>
+      JSON.parse(JSON.stringify(Object.fromEntries(fields.map(([name, values]) => [name, values[i]]))));
+    return { conflict: { base: version(0), siblings: [version(1), version(2)] }, expected: version(3) };
+  });
+
+/** The function evaluates the code in these strings. */
+const CLOCK_READS = ['<Date.now()>', '<new Date()>', '<new Date().toJSON()>', '<Date.now() + 1>'];
+
+/** The ways to change one part of a value. Some of them are only notes. */
+function damaged(value: Json): readonly Json[] {
+  const tagged = asTagged(value);
+  if (tagged?.$js === 'Date') return [tagged.value, taggedDate(day(9)), {}, ...CLOCK_READS];
+  if (tagged !== undefined)
+    return [
+      toPlain(value) ?? null,
+      ...damaged(tagged.value)
+        .map((part) => ({ ...tagged, value: part }))
+        .filter(asTagged),
+    ];
+  if (isArray(value))
+    return [
+      value.slice(1),
+      value.toReversed(),
+      value.map(() => value[0] ?? null),
+      [...value, UNDEFINED],
+      set(...value),
+      ...value.flatMap((item, i) => damaged(item).map((part) => value.with(i, part))),
+    ];
+  if (!isObject(value))
+    return [null, UNDEFINED, '<-0>', `${value}\n`, String(value).trim(), tagDates(value) ?? null, ...CLOCK_READS];
+
+  return [
+    ...[null, UNDEFINED, '<Date.now()>'].flatMap((part) => [
+      { ...value, removed: part },
+      { ...value, syncedAt: part },
+    ]),
+    ...Object.entries(value).flatMap(([name, part], i, all) => [
+      Object.fromEntries(all.toSpliced(i, 1)),
+      ...damaged(part).map((one) => ({ ...value, [name]: one })),
+    ]),
+  ];
+}
+
+const STAMPED = { type: 'version', stamped: true } as const;
+const CASES = fc
+  .sample(
+    conflicts.chain((merge) =>
+      fc.record({
+        merge: fc.constant(merge),
+        result: fc.oneof(
+          { weight: 6, arbitrary: fc.constantFrom(...damaged(merge.expected)) },
+          fc.constant(merge.expected),
+        ),
+        wrapper: fc.constantFrom(
+          '(',
+          'structuredClone(',
+          'Object.assign(new (class {})(), ',
+          'Object.assign(Object.create(null), ',
+        ),
+        model: fc.constantFrom<ModelSpec>({}, { fields: { createdAt: STAMPED, syncedAt: STAMPED } }),
+        withDates: fc.boolean(),
+      }),
+    ),
+    { seed: SEED, numRuns: CASE_COUNT, unbiased: true },
+  )
+  .map(({ merge, result, wrapper, model, withDates }, i) => ({
+    ...merge,
+    model,
+    title: `merge${i}`,
+    call: withDates ? `withDates(merge${i}(base, local, remote))` : `merge${i}(base, local, remote)`,
+    source: `() => ${wrapper}${literalText(result).replace(/"<(.*?)>"/g, '$1')})`,
+  }));
+
+const COMMANDS: Readonly<Record<Runner, readonly string[]>> = {
+  jest: [
+    join(PACKAGES, 'jest/bin/jest.js'),
+    '--json',
+    '--runInBand',
+    '--no-watchman',
+    '--config={"transform":{}}',
+    '--cacheDirectory=cache',
+  ],
+  vitest: [join(PACKAGES, 'vitest/vitest.mjs'), 'run', '--no-cache', '--reporter=json'],
+  'node:test': ['--test-reporter=tap', 'all.test.js'],
+};
+
+/** Returns whether each case's test passed. */
+async function runCopiedTests(runner: Runner): Promise<readonly boolean[]> {
+  const folder = mkdtempSync(join(tmpdir(), 'ringside-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  symlinkSync(PACKAGES, join(folder, 'node_modules'), 'junction');
+  const write = (name: string, text: string) => writeFileSync(join(folder, name), text);
+
+  const isJest = runner === 'jest';
+  const exportOf = ({ title, source }: (typeof CASES)[number]) =>
+    `${isJest ? 'exports.' : 'export const '}${title} = ${source};\n`;
+  write('package.json', JSON.stringify({ type: isJest ? 'commonjs' : 'module' }));
+  write('sync.js', CASES.map(exportOf).join(''));
+  write(
+    'all.test.js',
+    CASES.map(({ title }) => (isJest ? `require('./${title}.js');` : `import './${title}.js';`)).join('\n'),
+  );
+
+  const layout = { command: '', root: '', testFolder: '', sourceFolder: './', suffix: 'test.js' };
+  const project =
+    runner === 'node:test' ? undefined : ({ ...layout, runner, loading: isJest ? 'require' : 'import' } as const);
+  for (const one of CASES) {
+    const bindings = [{ name: one.title, exportedAs: one.title }];
+    write(
+      `${one.title}.js`,
+      writeTest(one, { call: one.call, bindings, fileName: 'sync.js', source: exportOf(one), project }).text,
+    );
+  }
+
+  const { stdout } = await execa(process.execPath, COMMANDS[runner], { cwd: folder, reject: false });
+  if (runner === 'node:test') return stdout.match(/^(not )?ok/gm)?.map((line) => line === 'ok') ?? [];
+  return JSON.parse(stdout).testResults[0].assertionResults.map(
+    ({ status }: { status: string }) => status === 'passed',
+  );
+}
+
+it.each(['jest', 'vitest', 'node:test'] as const)(
+  'the verdict and the copied test agree in %s',
+  { timeout: 120_000 },
+  async (runner) => {
+    const verdicts: boolean[] = [];
+    for (const { conflict, expected, model, title, call, source } of CASES) {
+      const module = { [title]: new Function(`return ${source}`)() };
+      const { own } = await runOwnCheck({ ...conflict, expected, model }, { module, call });
+      verdicts.push(own.verdict.text.startsWith('As expected'));
+    }
+
+    const passed = await runCopiedTests(runner);
+    expect(passed).toHaveLength(CASE_COUNT);
+    expect(CASES.filter((_, i) => passed[i] !== verdicts[i])).toEqual([]);
+    for (const outcome of [true, false])
+      expect(passed.filter((one) => one === outcome).length).toBeGreaterThan(CASE_COUNT / 5);
+  },
+);
+
+it('the draft is the correct result if the function returns one of its inputs, or fails', () => {
+  for (const { conflict, expected } of CASES)
+    for (const result of [
+      { error: 'it throws' },
+      ...[conflict.base, ...conflict.siblings].map((value) => ({ value })),
+    ]) {
+      const draft = draftExpected({ conflict, result, model: {}, json: undefined });
+      expect([findDifferences(expected, draft.expected), draft.choices]).toEqual([[], []]);
+    }
+});
+
+it('the draft keeps the function’s winner where the sides compete, until the user chooses the other', () => {
+  const local = { title: 'b', body: 'one red\ntwo\nthree' };
+  const remote = { title: 'c', body: 'one blue\ntwo\nthree\nfour' };
+  const conflict = { base: { title: 'a', body: 'one pink\ntwo\nthree' }, siblings: [local, remote] };
+  const input = { conflict, result: { value: { ...local, title: 'c' } }, model: {}, json: undefined };
+  expect(draftExpected(input).expected).toEqual({ title: 'c', body: `${local.body}\nfour` });
+
+  const picks = new Map(Object.entries({ title: 'local', 'line 1, column 5 of body': 'remote' }));
+  expect(draftExpected(input, picks).expected).toEqual({ title: 'b', body: remote.body });
+});

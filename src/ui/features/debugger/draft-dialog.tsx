@@ -1,0 +1,82 @@
+// Shows a draft of a conflict's expected result. Nothing uses the draft until the user approves it.
+import { useMemo, useState } from 'react';
+import { compareWithExpected } from '../../../analysis/merging/checker/expected';
+import { type DraftInput, draftExpected } from '../../../analysis/merging/copied-test/draft';
+import { valueText } from '../../../analysis/merging/model/diff';
+import { Alert } from '../../components/alert';
+import { Button } from '../../components/button';
+import { DialogFrame } from '../../components/dialog-frame';
+import { CodeField } from './code-field';
+import { fieldText, readExpected } from './conflict-form';
+import { attempt } from './use-debugger';
+
+interface DraftDialogProps {
+  readonly input: DraftInput;
+  /** The label of the button that approves the draft. */
+  readonly action: string;
+  readonly onApprove: (expected: ReturnType<typeof draftExpected>['expected']) => void;
+  readonly onClose: () => void;
+}
+
+export function DraftDialog({ input, action, onApprove, onClose }: DraftDialogProps) {
+  const [picks, setPicks] = useState<ReadonlyMap<string, string>>(new Map());
+  const [typed, setTyped] = useState<string>();
+  const draft = useMemo(() => draftExpected(input, picks), [input, picks]);
+
+  const text = typed ?? fieldText(draft.expected);
+  const { value: expected, error } = attempt(() => readExpected(text));
+  const comparison =
+    expected === undefined ? undefined : compareWithExpected({ ...input, expected, withDates: false }, input.result);
+  const approve = () => {
+    onClose();
+    if (expected !== undefined) onApprove(expected);
+  };
+
+  return (
+    <DialogFrame
+      title="Draft of the expected result"
+      description="This is your function’s result with its lost edits put back. Check it, and correct it if necessary."
+      onClose={onClose}
+      footer={
+        <Button look="primary" disabled={expected === undefined} onClick={approve}>
+          {action}
+        </Button>
+      }
+    >
+      <div className="space-y-3 text-xs wrap-anywhere">
+        {draft.choices.map(({ place, options, chosen }) => (
+          // A choice would overwrite what the user has typed.
+          <fieldset key={place} disabled={typed !== undefined} className="disabled:text-ink-2">
+            <legend className="font-medium">Choose {place}</legend>
+            {options.map(({ source, value }, i) => (
+              <label key={source} className="flex min-h-6 items-center gap-2">
+                <input
+                  type="radio"
+                  name={place}
+                  checked={source === chosen.source}
+                  onChange={() => setPicks(new Map(picks).set(place, source))}
+                />
+                <span className="shrink-0 text-ink-2">{source}</span>{' '}
+                <code>{value === undefined ? 'absent' : valueText(value, options.at(i - 1)?.value)}</code>
+              </label>
+            ))}
+          </fieldset>
+        ))}
+        <CodeField
+          aria-label="Draft"
+          value={text}
+          onChange={setTyped}
+          className="block max-h-[40vh] resize-none py-1.5"
+        />
+        <Alert text={error} className="text-bad" />
+        {comparison && (
+          <p role="status">
+            {comparison.isMet
+              ? 'Your function already returns this, so a test will pass.'
+              : `A test will fail until the function is fixed. ${comparison.headline}`}
+          </p>
+        )}
+      </div>
+    </DialogFrame>
+  );
+}
