@@ -45,7 +45,7 @@ async function buildAssignment(page: Page): Promise<{ link: string; file: Buffer
   await page.goto('/#lessons');
   await followLink(page, 'Build an assignment');
   await page.getByLabel('Title').fill('Quorums');
-  await page.getByLabel('Hint policy').selectOption('all-but-last');
+  await page.getByLabel('Tip policy').selectOption('all-but-last');
   for (const [kind, name] of [
     ['Exercises', SIBLINGS],
     ['Exercises', 'Hinted handoff'],
@@ -117,13 +117,12 @@ async function readSiblings(page: Page): Promise<void> {
   await client(page).getByLabel('Value').fill('ink');
   await send(page, 'Put', /put .*now 2 siblings/);
   await send(page, 'Get', / get .*2 siblings/);
-  await press(page, 'Check');
   await followLink(page, 'Back to the assignment');
 }
 
 async function startSiblings(page: Page): Promise<void> {
   await followLink(page, SIBLINGS);
-  await expect(card(page)).toContainText(/Use the key cart:.*Hint 1 of 2/);
+  await expect(card(page)).toContainText(/Use the key cart:.*Tip 1 of 2/);
   if (page.viewportSize()?.width === PHONE.viewport.width) await viewTab(page, 'Story').tap();
   await send(page, 'Put', /put .*ok/);
 }
@@ -136,7 +135,6 @@ async function solveOthers(page: Page): Promise<void> {
     await lab.pause();
     await lab.runFor(1000);
   });
-  await press(page, 'Check');
   await followLink(page, 'Back to the assignment');
   await followLink(page, 'Coding:');
   await page.locator('.cm-content').fill(CODING?.solution ?? '');
@@ -167,7 +165,7 @@ test('homework goes from its link through a submission to the Canvas sheet', asy
   await page.goto('/#lessons');
   await followLink(page, 'Build an assignment');
   await page.getByLabel('Title').fill('Quorums');
-  await page.getByLabel('Hint policy').selectOption('all-but-last');
+  await page.getByLabel('Tip policy').selectOption('all-but-last');
   await page.getByText('Exercises', { exact: true }).click();
   await page.getByRole('checkbox', { name: SIBLINGS }).first().check();
   await page.getByRole('listitem', { name: SIBLINGS }).getByLabel('Points').fill('10');
@@ -269,13 +267,13 @@ test('editing the URL does not reveal hints that the assignment hides', async ({
   const coding = await addressOf('Coding:');
   const withoutPolicy = (address: string) => `/${address.replace('&hide=last-hint', '')}`;
   await page.goto(withoutPolicy(coding));
-  await expect(page.getByRole('button', { name: 'Hint 1 of 2' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Tip 1 of 2' })).toBeVisible();
   await page.goto(withoutPolicy(exercise));
-  await expect(card(page)).toContainText('Hint 1 of 2');
+  await expect(card(page)).toContainText('Tip 1 of 2');
   await page.goto(withoutPolicy(exercise).replace(/&part-of=\w+/, ''));
   await page.reload();
   await expect(card(page)).toContainText('Use the key cart:');
-  await expect(card(page)).not.toContainText('Hint 1');
+  await expect(card(page)).not.toContainText('Tip 1');
 });
 
 test.describe(() => {

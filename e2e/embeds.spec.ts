@@ -69,7 +69,6 @@ test(
       await expect(first.getByRole('button', { name: /now 2 siblings/ })).toBeVisible();
       await button(first, 'Get').click();
       await expect(first.getByRole('listitem').filter({ hasText: / get .*2 siblings/ })).toBeVisible();
-      await button(first, 'Check').click();
       await expect(first.getByText('Solved.')).toBeVisible();
       await expect(first.getByText('could not store')).toHaveCount(0);
     });
@@ -205,8 +204,8 @@ test('embeds on the same site leave the visitor’s storage unchanged', { tag: '
   await button(lesson, 'Replay').click();
   await button(lesson, 'Next').click();
   await expect(lesson.locator('[data-lesson-done=true]')).toBeVisible();
-  await button(exercise, 'Hint 1 of 3').click();
-  await expect(exercise.getByRole('list', { name: 'Hints' })).toBeVisible();
+  await button(exercise, 'Tip 1 of 3').click();
+  await expect(exercise.getByRole('list', { name: 'Tips' })).toBeVisible();
   await expect(embedAt(page, 3).getByRole('alert')).toContainText('There is no lesson “missing”');
   expect(await readStorage()).toEqual(before);
 });

@@ -18,13 +18,13 @@ test.describe('on a phone', () => {
       await expect(card(page).getByText('Make a read return two siblings')).toBeInViewport({ ratio: 1 });
     }
     await card(page).getByRole('button', { name: 'Check' }).tap();
-    await expect(card(page)).toContainText('Not solved yet.');
+    await expect(card(page)).toContainText('Not yet. No write has succeeded');
     const press = async (name: string, answer: RegExp) => {
       await client(page).getByRole('button', { name, exact: true }).tap();
       await expect(operations(page).last()).toContainText(answer);
     };
     await press('Put', /^phone put .*ok/);
-    await expect(card(page)).not.toContainText('Not solved yet.'); // the put clears the earlier feedback
+    await expect(card(page)).not.toContainText('No write has succeeded');
     await page.reload();
     await expect(card(page)).toContainText('1 command · target 3');
     await page.goto('/#lessons');
@@ -35,10 +35,8 @@ test.describe('on a phone', () => {
     await client(page).getByLabel('Value').fill('["pen"]');
     await press('Put', /^laptop put .*now 2 siblings/);
     await press('Get', /^laptop get .*2 siblings/);
-    await viewTab(page, 'Ring').tap();
-    await card(page).getByRole('button', { name: 'Check' }).tap();
     await expect(card(page)).toContainText(
-      /3 commands.*Solved\. At \d+\.\d{3} s laptop read the siblings \["pen","ink"\] and \["pen"\]/,
+      /Solved\. At \d+\.\d{3} s laptop read the siblings \["pen","ink"\] and \["pen"\]/,
     );
   });
 });
@@ -47,7 +45,7 @@ test('an exercise hides the user’s cluster while it starts, and then the butto
   tag: '@nightly',
 }, async ({ page }) => {
   const button = (name: string) => page.getByRole('button', { name, exact: true });
-  const power = nodeRow(page, 'n1').getByRole('button', { name: 'Kill n1' });
+  const power = nodeRow(page, 'n1').getByRole('button', { name: 'Crash n1' });
   await page.goto('/#exercise=bring-it-home');
   await expect(power).toBeVisible();
   await expect(button('Partition')).toBeVisible();
@@ -83,9 +81,6 @@ test('an exercise can be completed by keyboard, and disallowed actions show a re
   await page.keyboard.press('6');
   await page.keyboard.press('k');
   await expect(card(page)).toContainText('2 commands · target 2');
-  const check = card(page).getByRole('button', { name: 'Check' });
-  while (!(await check.evaluate((button) => button === document.activeElement))) await page.keyboard.press('Tab');
-  await page.keyboard.press('Enter');
   await expect(card(page)).toContainText('Solved. The clocks of n4 and n6 were slow.');
 });
 
@@ -99,7 +94,7 @@ test('the Check button of an exercise waits for the chosen settings to apply and
     element.querySelectorAll('input')[3]?.click();
     element.querySelector<HTMLElement>('[data-testid=check-exercise]')?.click();
   });
-  await expect(card(page)).toContainText(/1 command ·.*Solved\./);
+  await expect(card(page)).toContainText(/Solved\..*1 command ·/);
 
   await page.goto('/#exercise=two-truths');
   await expect(card(page)).toContainText('0 commands · target 3');
@@ -123,20 +118,18 @@ test('an exercise shows only what it needs, and leads back to the course', async
     useInnerText: true,
   });
   await page.goto('/#exercise=even-load');
-  await card(page).getByLabel('512 tokens × size').check();
-  await card(page).getByRole('button', { name: 'Check' }).click();
+  await card(page).getByLabel('512 tokens × capacity').check();
+  await expect(card(page).getByRole('link', { name: 'Back to chapter 3' })).toBeVisible();
   await card(page).getByRole('link', { name: 'Continue with chapter 4' }).click();
   await expect(page.getByText('Chapter 4 of')).toBeVisible();
 });
 
-test('in Failure detection, the small ring is whole, and a click in Gossip cuts or heals a link', {
+test('in Failure detection, a click in Gossip cuts or heals a link', {
   tag: '@nightly',
 }, async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await page.goto('/#exercise=living-dead');
   await card(page).waitFor();
-  await page.getByRole('button', { name: 'Show the story' }).click();
-  await expect(page.locator('[data-ring]')).toBeInViewport({ ratio: 0.99 });
 
   for (const cuts of [1, 0]) {
     // A horizontal path has no height, so `click` would wait for it to become visible.

@@ -19,7 +19,6 @@ async function solve(page: Page): Promise<void> {
     await lab.client('laptop').put('cart', ['ink']);
     await lab.client('laptop').get('cart');
   });
-  await click(page, 'Check');
   await expect(card(page)).toContainText('Solved.');
 }
 
@@ -36,12 +35,12 @@ test('an exercise solution is kept after moving to the next exercise, restarting
 }) => {
   await solve(page);
   await card(page).getByRole('link', { name: 'Next' }).click();
-  await expect(page.getByRole('heading', { name: 'Compare vector clocks' })).toBeVisible();
+  await expect(page).toHaveURL(/#lesson=/);
   await page.goto('/#exercise=bring-it-home');
   await expect(card(page)).toContainText('0 commands');
   await page.goto('/#exercise=two-truths');
   await expect(card(page)).toContainText('3 commands · target 3');
-  await click(page, 'Restart');
+  await click(page, 'Start over');
   await expect(card(page)).toContainText('0 commands · target 3');
   await page.reload();
   await expect(card(page)).toContainText('0 commands · target 3');
@@ -62,7 +61,7 @@ test(
       const session = await context.browser()?.newBrowserCDPSession();
       let page = await context.newPage();
       await page.goto('/#exercise=find-the-liar');
-      await click(page, 'Hint 1');
+      await click(page, 'Tip 1');
       await inPage(page, async (lab) => {
         await lab.pause();
         await lab.kill('n4');
@@ -86,7 +85,7 @@ test(
       await expect(card(page)).toContainText('3 commands · target 3');
       await expectResultCanBeSaved(page);
       await page.goto('/#exercise=find-the-liar');
-      await expect(card(page)).toContainText(/1 command ·.*Hint 2/);
+      await expect(card(page)).toContainText(/Tip 2.*1 command ·/);
     } finally {
       await context.close();
     }

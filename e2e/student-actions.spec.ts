@@ -13,7 +13,7 @@ const HINTS = 3;
 const CORRECT_CHOICE = 3;
 const LESSON_STEPS = 2; // stop before the third step, which asks a question
 
-type Verdict = 'Solved.' | 'Not solved yet.' | undefined;
+type Verdict = 'Solved.' | 'Not yet.' | undefined;
 interface Work {
   hints: number;
   choice: number;
@@ -92,7 +92,7 @@ function navigationActions(student: Student): Actions {
 
 function hintAction(student: Student): Actions {
   const { work } = student;
-  return work.hints < HINTS ? { hint: () => student.button(`Hint ${++work.hints} of ${HINTS}`).click() } : {};
+  return work.hints < HINTS ? { hint: () => student.button(`Tip ${++work.hints} of ${HINTS}`).click() } : {};
 }
 
 const CHECK = '[data-testid=check-exercise]';
@@ -102,7 +102,7 @@ async function exerciseActions(student: Student): Promise<Actions> {
   const { page, work, address } = student;
   const hasChoices = address.endsWith('even-load');
   const expectVerdict = (): void => {
-    student.verdict = hasChoices && work.choice === CORRECT_CHOICE ? 'Solved.' : 'Not solved yet.';
+    student.verdict = hasChoices && work.choice === CORRECT_CHOICE ? 'Solved.' : 'Not yet.';
   };
 
   const choose = (): string => {
@@ -112,7 +112,7 @@ async function exerciseActions(student: Student): Promise<Actions> {
 
   const restart = async (): Promise<void> => {
     const card = await page.getByRole('complementary', { name: 'Exercise' }).elementHandle();
-    await student.button('Restart').dblclick();
+    await student.button('Start over').dblclick();
     await card?.waitForElementState('hidden');
     await expect(page.getByRole('region', { name: 'Opening a run' })).toBeHidden();
     work.puts = 0;
@@ -126,7 +126,7 @@ async function exerciseActions(student: Student): Promise<Actions> {
   };
 
   const chooseAndCheck = () => student.clickAtOnce(choose(), CHECK).then(expectVerdict);
-  if (!(await page.locator(CHECK).isVisible())) return { 'double click restart': restart }; // the exercise is already solved
+  if (work.choice === CORRECT_CHOICE) return { 'double click restart': restart, 'choose and check': chooseAndCheck }; // it is solved
   return {
     ...hintAction(student),
     'double click restart': restart,
@@ -156,7 +156,7 @@ function codingActions(student: Student): Actions {
     await edit();
     await student.button('Check').click({ clickCount });
     await expect(student.button('Check')).toHaveAttribute('aria-disabled', 'false');
-    student.verdict = 'Not solved yet.';
+    student.verdict = 'Not yet.';
     if (await student.button('Open the failing run').isVisible()) await student.button('Open the failing run').click();
     await expect(page.getByRole('region', { name: 'Run with your function' })).toBeVisible();
   };
@@ -198,7 +198,7 @@ const readRecord = (page: Page, store: string, key: string): Promise<Record<stri
 
 async function expectAgreement({ page, address, work, verdict }: Student): Promise<void> {
   const [kind, name = ''] = address.split('=');
-  const hints = page.getByRole('list', { name: 'Hints' }).getByRole('listitem');
+  const hints = page.getByRole('list', { name: 'Tips' }).getByRole('listitem');
   if (kind === '#exercise') {
     const card = page.getByRole('complementary', { name: 'Exercise' });
     const commands = work.puts + Math.min(1, work.choice);
@@ -207,7 +207,7 @@ async function expectAgreement({ page, address, work, verdict }: Student): Promi
     await expect(card).toContainText(`${commands} command`);
     if (name === 'even-load') await expect(page.locator(choiceInput(work.choice))).toBeChecked();
     if (verdict !== undefined) await expect(card.getByRole('status')).toContainText(verdict);
-    if (await page.locator(CHECK).isVisible()) await expect(hints).toHaveCount(work.hints);
+    if (work.choice !== CORRECT_CHOICE) await expect(hints).toHaveCount(work.hints);
     await expect(async () => {
       const { hints = 0, exercise = '{}' } = (await readRecord(page, 'attempts', address.slice(1))) ?? {};
       const { choice = 0, commands = [] } = JSON.parse(String(exercise));

@@ -181,7 +181,6 @@ async function exercise(): Promise<void> {
   await waitFor('[data-testid=check-exercise]');
   await page.evaluate(writeSiblings);
   await page.evaluate((lab) => lab.pause()); // a running lab would compete with grading
-  await click('check-exercise');
   await waitFor('[data-solved=true]');
 }
 

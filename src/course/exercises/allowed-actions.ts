@@ -27,7 +27,7 @@ const PERMISSION_OF: Readonly<Record<Exclude<Command['kind'], 'Request'>, Permis
 };
 
 export const ACTION_LABELS: Readonly<Record<Action, string>> = {
-  kill: 'kill and start nodes',
+  kill: 'crash and restart nodes',
   cut: 'cut and heal links',
   slow: 'change link settings',
   pause: 'pause nodes',

@@ -75,19 +75,22 @@ export interface Exercise {
   readonly given?: (settings: Settings, variant: number) => readonly LoggedCommand[];
   /** How long the replicas get to converge after the setup, before the student starts. Default 1000. */
   readonly settlesMs?: number;
+  /** How long after the last command a solution may take to meet the goal. If it is set, the page offers to wait. */
+  readonly takesMs?: number;
   readonly actions: readonly Action[];
   /** Set if the goal can be met by acting before a repair, so that the student's actions must not wait for one. */
   readonly actsBeforeRepair?: true;
   /** The page shows only these parts, besides the ring, the messages and `show.stage`. Default: all. */
   readonly needs?: readonly ExercisePart[] | undefined;
-  /** The view and the panels that the exercise opens with. Default: the ring and the client. */
+  /** The picture that the exercise opens with. Default: the ring. */
   readonly show?: {
-    readonly stage?: 'versions' | 'gossip' | 'merkle' | 'storage';
-    readonly panels?: readonly ('client' | 'timeline')[];
+    readonly stage?: 'versions' | 'gossip' | 'merkle' | 'storage' | 'traffic';
+    /** The machines' true capacities. The Ring then shows each node's share as the fill of its disk. */
+    readonly capacities?: Readonly<Record<string, number>>;
   };
-  /** The fewest commands with which a student can reach the goal. */
+  /** The target: the number of commands in the solution that the last hint describes. */
   readonly par: number;
-  /** Up to three hints: where to look, the condition to meet, and nearly the solution. */
+  /** Up to three hints, which the page calls tips: where to look, the condition to meet, and nearly the solution. */
   readonly hints: readonly string[];
   /** Explanation shown once the goal is met. */
   readonly explains: string;

@@ -65,7 +65,7 @@ export function createVariant(original: Exercise, settings: Settings, seed: stri
     return {
       ...any,
       holds: false,
-      says: `${any.says} However, your variant of the exercise requires more. ${requirement}`,
+      says: `Your variant of the exercise requires more. ${requirement} ${any.says}`,
     };
   };
   const offset = random.integer(0, 999);

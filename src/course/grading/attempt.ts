@@ -92,6 +92,6 @@ export function checkAttemptLimits({ task, commands, until }: StudentWork): Goal
   const isWithin = commands.length <= MAX_ASSIGNED_COMMANDS && until <= usFromMs(MAX_ASSIGNED_MINUTES * 60_000);
   if (task.assignment === undefined || isWithin) return undefined;
   return goalMissed(
-    `An attempt may have at most ${MAX_ASSIGNED_COMMANDS} commands and ${MAX_ASSIGNED_MINUTES} minutes of lab time. Restart the exercise and repeat your solution.`,
+    `An attempt may have at most ${MAX_ASSIGNED_COMMANDS} commands and ${MAX_ASSIGNED_MINUTES} minutes of lab time. Start over, and repeat your solution.`,
   );
 }

@@ -9,7 +9,10 @@ import { canStillPass, gradeAcrossSeeds } from './grading';
 import type { Task } from './task';
 
 /** Builds an attempt that runs the solution's steps after the setup, with the student's node and key names. */
-export function workFromSteps(task: Task, { solution, choice = 0, waitMs = 1000 }: ReferenceSolution): StudentWork {
+export function workFromSteps(
+  task: Task,
+  { solution, choice = 0, waitMs = task.exercise.takesMs ?? 1000 }: ReferenceSolution,
+): StudentWork {
   const started = { task, choice, variant: 1 };
   const { commands: setup, until: begins } = buildSetupRun(started);
   const commands = scheduleSteps(solution, begins, setup.filter(({ command }) => command.kind === 'Request').length);

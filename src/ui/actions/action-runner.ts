@@ -1,8 +1,11 @@
 // Runs the user's actions on the cluster, each in its turn.
 import type { ObservableLab } from '../../lab/api/lab-api';
+import { isRepairPending } from '../../trace/facts/pending-repair';
 import { showError } from '../browser/toast';
 import type { Turn } from '../playback/playback';
+import { MAX_REPAIR_US } from '../playback/queue';
 import { playbackOf } from '../playback/store';
+import type { OpenExercise } from '../session/open-exercise';
 import { shownExerciseOf } from '../session/session';
 import { useSession } from '../session/store';
 import { useUiStore } from '../state/ui-store';
@@ -22,13 +25,38 @@ export const createActionRunner =
     }
 
     const turn: Turn = typeof given === 'string' ? { kind: 'change', name: given } : given;
-    const skipsRepair = shownExerciseOf(useSession.getState())?.task.exercise.actsBeforeRepair === true;
+    const open = shownExerciseOf(useSession.getState());
+    const skipsRepair = open?.task.exercise.actsBeforeRepair === true;
+    const start = async () => {
+      const marginUs = open === undefined || turn.kind === 'immediate' ? 0 : gradingMarginUs(lab, open);
+      if (marginUs > 0) await lab.runFor(marginUs / 1000);
+      return act();
+    };
+
     const wasOpen = lab.status().phase === 'open';
     try {
-      return await playbackOf(lab).act({ ...turn, skipsRepair }, act);
+      return await playbackOf(lab).act({ ...turn, skipsRepair }, start);
     } catch (thrown) {
       const closedMeanwhile = wasOpen && lab.status().phase === 'closed'; // then the error no longer matters
       if (!closedMeanwhile) showError(thrown);
       return undefined;
     }
   };
+
+const REQUEST_MARGIN_US = 500_000;
+
+/**
+ * Grading replays the commands at their times with other message delays, where a request or a repair can take longer.
+ * Returns the lab time to skip so that the next command follows them there too, unless the student means to race.
+ */
+function gradingMarginUs(lab: ObservableLab, { begins, task }: OpenExercise): number {
+  if (playbackOf(lab).state.clock.choice !== 'playing') return 0;
+
+  const followsRepair = !task.exercise.actsBeforeRepair && !isRepairPending(lab.trace.latest(), lab.now());
+  const last = lab.commandLog().at(-1);
+  if (last === undefined || last.at < begins) return 0;
+
+  const { kind } = last.command;
+  if (kind === 'Request') return last.at + REQUEST_MARGIN_US - lab.now();
+  return followsRepair && ['Heal', 'Start', 'ResumeNode'].includes(kind) ? last.at + MAX_REPAIR_US - lab.now() : 0;
+}

@@ -53,6 +53,8 @@ export function createActions(lab: ObservableLab) {
     ...nodeActions(lab, run),
     ...linkActions(lab, run),
     ...trafficActions(lab, run),
+    skipTime: (seconds: number) =>
+      run(() => lab.runFor(1000 * seconds), { kind: 'batch', name: `wait ${seconds} s`, isRepeatable: true }),
     ...playbackActions(lab),
     ...branchActions(lab),
   };

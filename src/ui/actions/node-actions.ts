@@ -8,6 +8,7 @@ import { download } from '../browser/download';
 import { toast } from '../browser/toast';
 import { countText, nodeListText } from '../format/numbers';
 import { nextNodeName } from '../selectors/ring-change-summary';
+import { powerVerb } from '../session/use-screen';
 import { faultHistory, snapshotDisk } from '../state/fault-history';
 import type { ActionRunner } from './action-runner';
 
@@ -22,7 +23,7 @@ const nodeStateOf = (lab: ObservableLab, node: NodeId) => lab.view('nodes').get(
 
 function lifecycleActions(lab: ObservableLab, run: ActionRunner) {
   const switchNodes = (verb: 'kill' | 'start', inverse: 'kill' | 'start') => (nodes: readonly NodeId[]) => {
-    const label = `${verb} ${nodeListText(nodes)}`;
+    const label = `${powerVerb(verb === 'kill').toLowerCase()} ${nodeListText(nodes)}`;
     return run(async () => {
       await Promise.all(nodes.map((node) => lab[verb](node)));
       faultHistory.push(lab, label, { kind: inverse, nodes: [...nodes] });

@@ -33,6 +33,7 @@ const LessonBar = prefetchedComponent(async () => (await import('./top-bar/lesso
 const Announcer = prefetchedComponent(async () => (await import('./announcer')).Announcer);
 const LessonLayout = prefetchedComponent(async () => (await import('./layout/lesson-layout')).LessonLayout);
 const PracticeLayout = prefetchedComponent(async () => (await import('./layout/practice-layout')).PracticeLayout);
+const ExerciseLayout = prefetchedComponent(async () => (await import('./layout/exercise-layout')).ExerciseLayout);
 const ClassBar = lazyComponent(async () => (await import('../features/teaching/live-class/class-bar')).ClassBar);
 
 export function LabPage() {
@@ -68,6 +69,7 @@ export function LabPage() {
         {layout === 'ring-only' && <StagePanel only="ring" />}
         {guide !== undefined && <LessonLayout lesson={guide} />}
         {layout === 'practice' && <PracticeLayout />}
+        {layout === 'exercise' && <ExerciseLayout />}
         {layout === 'phone' && <PhoneLayout />}
         {layout === 'laboratory' && <LabLayout />}
       </main>

@@ -5,11 +5,10 @@ import type { GoalResult } from '../../course/exercises/exercise';
 import type { StartedTask, StudentWork } from '../../course/grading/attempt';
 import type { Grade } from '../../course/grading/grading';
 
-/** The result of the most recent check of the student's solution. */
+/** The current verdict on the student's attempt. */
 export type Check =
-  /** The check is waiting for this request, and is repeated when the request completes. */
-  | { readonly is: 'waiting'; readonly op: string; readonly key: string }
-  | { readonly is: 'missed'; readonly finding: GoalResult; readonly work: StudentWork }
+  | { readonly is: 'waiting'; readonly reason: string }
+  | { readonly is: 'missed'; readonly finding: GoalResult }
   | { readonly is: 'grading'; readonly finding: GoalResult; readonly tried: number }
   | { readonly is: 'graded'; readonly finding: GoalResult; readonly grade: Grade; readonly work: StudentWork };
 

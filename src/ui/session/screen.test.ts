@@ -47,7 +47,7 @@ it('an exercise restricts only its own run', () => {
   const page = new SimulatedPage();
   page.openExercise(parseTaskLink('#exercise=bring-it-home&allow=cut&hide=settings'));
   page.settle();
-  expect(screenOf(page.session, DESK)).toMatchObject({ layout: 'practice', shows: { settings: false } });
+  expect(screenOf(page.session, DESK)).toMatchObject({ layout: 'exercise', shows: { settings: false } });
   expect(screenOf(page.session, DESK).actions).toContain('cut');
   expect(screenOf(page.session, DESK).actions).not.toContain('kill');
 

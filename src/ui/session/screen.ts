@@ -37,7 +37,7 @@ export interface Viewport {
   readonly opening: Activity['is'] | undefined;
 }
 
-type Layout = 'laboratory' | 'phone' | 'lesson' | 'practice' | 'ring-only';
+type Layout = 'laboratory' | 'phone' | 'lesson' | 'practice' | 'exercise' | 'ring-only';
 
 export interface Screen {
   readonly layout: Layout;
@@ -50,11 +50,13 @@ export interface Screen {
   readonly stages: readonly Stage[];
   /** The parts of the diagram that the lesson step hides. */
   readonly hidden: readonly DiagramPart[];
-  /** The panels that an exercise opens at first. Undefined where the user's remembered choice applies. */
-  readonly panels: readonly string[] | undefined;
+  /** An exercise opens without the timeline's lanes, whatever the user last chose. */
+  readonly remembersLanes: boolean;
   /** Whether the lesson continues only after a prediction. */
   readonly awaitsAnswer: boolean;
   readonly actions: readonly Action[] | 'all';
+  /** An exercise stops and starts a node with the chapters' words, and the laboratory with those of the API. */
+  readonly verbs: { readonly kill: string; readonly start: string };
   /** The displayed lesson, unless it has handed over its cluster. */
   readonly guide: ActiveLesson | undefined;
 }
@@ -71,7 +73,8 @@ interface Situation extends Viewport {
   readonly isFirstScreen: boolean;
 }
 
-const DEFAULT_PANELS = ['client'];
+const API_VERBS = { kill: 'Kill', start: 'Start' };
+const COURSE_VERBS = { kill: 'Crash', start: 'Restart' };
 
 export const NO_PARTS: readonly DiagramPart[] = [];
 
@@ -88,9 +91,10 @@ export function screenOf(session: Session, viewport: Viewport): Screen {
     shows: { ...frameParts(situation, layout), ...controlParts(situation), ...ringParts(situation, layout) },
     stages: stagesOf(situation),
     hidden: (guide && currentScene(guide).hide) ?? NO_PARTS,
-    panels: situation.task && (situation.task.exercise.show?.panels ?? DEFAULT_PANELS),
+    remembersLanes: situation.task === undefined,
     awaitsAnswer: guide !== undefined && mustAnswer(guide, situation.isPresenting),
     actions: situation.task?.exercise.actions ?? 'all',
+    verbs: situation.task === undefined ? API_VERBS : COURSE_VERBS,
     guide,
   };
 }
@@ -121,8 +125,9 @@ function layoutOf({ lesson, task, size, isPresenting, hidesStudentText }: Situat
   if (lesson !== undefined && (isPresenting || !isLessonFinished(lesson) || !endsInLaboratory(lesson))) return 'lesson';
   // Only the ring is free of what students typed, and so are lessons, which run their own cluster.
   if (hidesStudentText && lesson === undefined) return 'ring-only';
-  if ((lesson ?? task) !== undefined && size !== 'phone') return 'practice';
-  return size === 'phone' ? 'phone' : 'laboratory';
+  if (size === 'phone') return 'phone';
+  if (task !== undefined) return 'exercise';
+  return lesson === undefined ? 'laboratory' : 'practice';
 }
 
 function startingPageOf({ opening, task }: Situation): Screen['starting'] {
@@ -220,7 +225,7 @@ const isBeforeAnswer = ({ phase, step, story, answers }: ActiveLesson): boolean 
 function hasRoomForSmallRing(situation: Situation, layout: Layout): boolean {
   const { stage, size, isStageTab, hasSelectedRequest } = situation;
 
-  if (layout === 'phone') return stage === 'traffic' && isStageTab && !hasSelectedRequest;
+  if (layout === 'phone') return stage === 'traffic' && isStageTab && !hasSelectedRequest && !situation.task;
   if (layout === 'practice') return stage !== 'ring' && size === 'desk';
   return layout === 'laboratory' && stage !== 'ring';
 }

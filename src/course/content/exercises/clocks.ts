@@ -16,7 +16,7 @@ export const LOST_BY_THE_CLOCK: Exercise = {
   hints: [
     'A write’s timestamp comes from its coordinator’s clock. Use “via” to send it to a particular replica.',
     'The earlier write must get the higher timestamp.',
-    'Set the clock of n1 ten seconds ahead in its ⋯ menu. Put cart:alice via n1, then put another value via n3.',
+    'In the menu of n1, choose “Clock and disk…” and set an offset of 60000 ms. Put cart:alice via n1, then put another value via n3.',
   ],
   explains:
     'Last-write-wins orders writes by timestamp. With clock skew, a later write can get a lower timestamp and be discarded even though it is acknowledged.',
@@ -51,6 +51,7 @@ export const FALSE_ALARM: Exercise = {
   line: 'Create a false conflict between a value and its successor',
   goal: 'Create a false conflict: make a node store two versions as siblings although one was written to replace the other.',
   settings: { clockLimit: 1, hintedHandoff: false, antiEntropyIntervalMs: 2000 },
+  takesMs: 30_000,
   actions: ['kill', 'cut'],
   needs: ['requests', 'context'],
   show: { stage: 'versions' },
@@ -58,7 +59,7 @@ export const FALSE_ALARM: Exercise = {
   hints: [
     'This cluster truncates vector clocks to a single (node, counter) entry.',
     'The two writes need different coordinators, and one replica must miss the second write.',
-    'Put cart:alice via n4. Kill n4, put another value via n1 as the same client, and start n4. Wait for anti-entropy.',
+    'Put cart:alice via n4. Crash n4, put another value via n1 as the same client, and restart n4. Press “Wait 10 s” until anti-entropy has run.',
   ],
   explains:
     'Truncation discards causal history. Without the entry that shows one version descends from another, replicas must treat the two as concurrent.',

@@ -71,9 +71,9 @@ export const KEEP_WRITING: Exercise = {
   needs: ['requests', 'context', 'mode', 'versions'],
   par: 6,
   hints: [
-    'Hold Shift and draw around some nodes to partition them from the rest. “via” selects the node that receives a request.',
+    '“Partition” splits the network, and “via” selects the node that receives a request.',
     'Use a different client on each side. The final put needs a context that covers both versions.',
-    'Partition n1 and n2 from the rest. Put as phone via n1 and as laptop via n3. Heal, get the key until it returns both siblings, then put the resolved value.',
+    'Partition n1 and n2 from the rest. Put as phone via n1 and as laptop via n3. Heal, get the key, and then put the resolved value.',
   ],
   explains:
     'Sloppy quorums let a side with too few home replicas accept writes by using fallbacks. The cost is concurrent versions, which a client must reconcile after the partition heals.',

@@ -16,13 +16,14 @@ export const BRING_IT_HOME: Exercise = {
   line: 'Make a fallback store a hint and deliver it',
   goal: 'Make a fallback node store a hint for an unreachable replica, deliver it, and then delete it.',
   settings: {},
+  takesMs: 10_000,
   actions: ['kill', 'cut'],
   needs: ['requests'],
   par: 3,
   hints: [
-    'The marks 1, 2 and 3 on the ring show the key’s home replicas. Watch where a write goes when one is down.',
-    'A home replica must be unreachable during the put and reachable afterwards. The diamond ◆ marks pending hints.',
-    'Kill n4 and put cart:alice. Start n4 and wait until the hint is delivered.',
+    'The ring names the key’s three home replicas. Watch where a write goes when one is down.',
+    'A home replica must be unreachable during the put and reachable afterwards.',
+    'Crash n4 with its power button, and put cart:alice. Restart n4, and wait until the hint is delivered.',
   ],
   explains:
     'A fallback stores the write with a hint that names the intended replica. It delivers the write once that replica is reachable, and deletes the hint only after the replica acknowledges it.',
@@ -36,14 +37,15 @@ export const LIVING_DEAD: Exercise = {
   line: 'Make two nodes disagree about whether a third is down',
   goal: 'Make one node mark a running node as down while another node still considers it up.',
   settings: {},
+  takesMs: 15_000,
   actions: ['kill', 'cut'],
   needs: [],
-  show: { stage: 'gossip', panels: [] },
+  show: { stage: 'gossip' },
   par: 1,
   hints: [
     'The Gossip view shows each node’s membership view. Click a link to cut or heal it.',
     'A node marks a peer down only after two others confirm its suspicion. Some other node must still reach that peer.',
-    'Partition n1 and n2 from the other three nodes. Wait about seven seconds.',
+    'Partition n1 and n2 from the other three nodes. Then press “Wait 10 s”.',
   ],
   explains:
     'A failure detector sees only missing heartbeats. It cannot distinguish a crashed node from an unreachable one, so membership views can disagree.',
@@ -58,6 +60,7 @@ export const ZOMBIE: Exercise = {
   goal: 'Delete cart:alice, then make its value reappear without writing it again.',
   settings: { tombstoneReap: 'grace-only', tombstoneGraceMs: 5000, hintedHandoff: false, antiEntropyIntervalMs: 2000 },
   given: () => scheduleSteps([[500, put('phone', 'cart:alice', ['pen'])]]),
+  takesMs: 20_000,
   actions: ['kill', 'cut'],
   needs: ['requests', 'delete', 'context', 'merkle'],
   show: { stage: 'versions' },
@@ -65,7 +68,7 @@ export const ZOMBIE: Exercise = {
   hints: [
     'A delete writes a tombstone. This cluster purges tombstones after a grace period of five seconds.',
     'One replica must miss the delete and stay unreachable until the others purge the tombstone.',
-    'Kill n4 and delete cart:alice as phone. Wait eight seconds of lab time, start n4, and wait for anti-entropy.',
+    'Crash n4 from its menu, and delete cart:alice as phone. Press “Wait 10 s”, restart n4, and wait again until anti-entropy has run.',
   ],
   explains:
     'Once a tombstone is purged, a replica cannot distinguish a deleted value from a write it missed, so repair restores the value. Every replica must be repaired within the grace period.',
@@ -85,8 +88,8 @@ export const CRASH_RECOVERY: Exercise = {
   par: 4,
   hints: [
     'Select a replica of the key and watch its Storage view while you write.',
-    'A full memtable is frozen by the next write and then flushed to an SSTable.',
-    'Put a value over 1 KiB to cart:alice and then a short one, or repeat short puts until n4 has an SSTable. Then kill and start n4.',
+    'A full memtable is frozen by the next write and flushed to an SSTable during later writes or at a restart.',
+    'Press “Fill the memtable”. Select n4, whose full memtable is now immutable. Then crash and restart n4.',
   ],
   explains:
     'A crash loses the memtable. Flushed writes survive in immutable SSTables, and the LSM engine restores the rest by replaying its write-ahead log.',

@@ -21,11 +21,11 @@ export const READ_THE_PAST: Exercise = {
   actions: ['kill', 'cut'],
   actsBeforeRepair: true,
   needs: ['requests'],
-  par: 3,
+  par: 4,
   hints: [
-    'With W = 1, a put succeeds once one replica stores it. The marks 1, 2 and 3 on the ring show the key’s preference list.',
+    'With W = 1, a put succeeds once one replica stores it. The ring names the key’s three replicas.',
     'With R = 1, one response completes a get. It must come from a replica that has only the old value.',
-    'Put cart:alice. Isolate n4 from its ⋯ menu, and put another value via n1. Then get the key via n4.',
+    'Put cart:alice. Partition n4 from the rest, and put another value via n1. Then get the key via n4.',
   ],
   explains:
     'A read can be stale when none of the nodes in its quorum has the latest write. With R + W ≤ N, read and write quorums need not overlap, even when nothing fails.',
@@ -67,7 +67,7 @@ export const REFUSED: Exercise = {
   hints: [
     'This cluster is linearizable (CP): a put needs two of the key’s three replicas.',
     'Leave one replica on one side and two on the other. Use “via” to send a request to each side.',
-    'Isolate n1. Put cart:alice via n1, then get it via n3.',
+    'Partition n1 from the rest. Put cart:alice via n1, then get it via n3.',
   ],
   explains:
     'At most one side of a partition has a majority of a key’s replicas. A linearizable store gives up availability on the other side so that only one side accepts writes. This is the trade-off in the CAP theorem.',
@@ -87,13 +87,12 @@ export const READ_QUORUMS: Exercise = {
       [400, put('phone', 'cart:alice', ['pen'])],
     ]),
   actions: ['cut', 'quorum'],
-  actsBeforeRepair: true,
   needs: ['requests'],
-  par: 3,
+  par: 5,
   hints: [
     'A get returns after the R fastest responses. Find the replica that responds last.',
     'Only the slowest replica may have the new value. A put with W = one succeeds on a single replica.',
-    'Isolate n4 and put a new value via n4 with W = one. Heal the links and wait until no node is marked down. Then get the key via n1 with R = 2, and again with R = 3.',
+    'Partition n4 from the rest, lower W to 1, and put a new value via n4. Heal the links. Then get the key via n1 with R = 2, and again with R = 3.',
   ],
   explains:
     'Quorum overlap depends on the W of the write and the R of the read, whatever the cluster’s defaults are. With N = 3 and W = 1, only R = 3 satisfies R + W > N.',
@@ -111,9 +110,9 @@ export const ISOLATED_DATACENTERS: Exercise = {
   needs: ['requests', 'context', 'versions'],
   par: 5,
   hints: [
-    'The default W is 4, but each datacenter has only three replicas. Choose other levels under “Request quorum”.',
+    'The default W is 4, but each datacenter has only three replicas. Choose another level in the list below the key.',
     'local_quorum refers to the datacenter of the “via” node. Use two clients, so that neither write replaces the other. each_quorum needs the links back.',
-    'Isolate west. With W = local_quorum, put via n1 as phone and via n5 as laptop. Heal the links, wait until no node is marked down, and get the key with R = each_quorum.',
+    'Cut off west with the plug on its panel. With local_quorum, put via n1 as phone and via n5 as laptop. Heal the links, and get the key with each_quorum.',
   ],
   explains:
     'Local quorums keep each datacenter writable during a partition, but they do not overlap, so writes can conflict. An each_quorum read overlaps every local majority of home replicas, and fails while any datacenter is unreachable.',

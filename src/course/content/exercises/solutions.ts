@@ -4,7 +4,7 @@ import { cut, get, heal, kill, put, remove, type Step, setClock, start, wipe } f
 export interface ReferenceSolution {
   readonly choice?: number;
   readonly solution: readonly (readonly [gapMs: number, step: Step])[];
-  /** Lab time to wait after the last step before the goal is checked. Default 1000. */
+  /** Lab time to wait after the last step before the goal is checked. Default: the exercise's `takesMs`, or 1000. */
   readonly waitMs?: number;
 }
 
@@ -28,14 +28,17 @@ export const SOLUTIONS: Readonly<Record<string, ReferenceSolution>> = {
   'read-the-past': {
     solution: [
       [1000, put('phone', CART, 'old')],
+      [1000, cut('n4', 'n1 n2 n3 n5')],
       [1000, put('phone', CART, 'new', 'n1')],
-      [3, get('laptop', CART, 'n4')],
+      [1000, get('laptop', CART, 'n4')],
     ],
   },
   'read-quorums': {
     solution: [
+      [1000, cut('n4', 'n1 n2 n3 n5')],
       [1000, put('phone', CART, 'ink', 'n4', { w: 'one' })],
-      [10, get('laptop', CART, 'n1', { r: 2 })],
+      [1000, heal('n4', 'n1 n2 n3 n5')],
+      [5000, get('laptop', CART, 'n1', { r: 2 })],
       [1000, get('laptop', CART, 'n1', { r: 3 })],
     ],
   },
@@ -54,7 +57,6 @@ export const SOLUTIONS: Readonly<Record<string, ReferenceSolution>> = {
       [1000, put('phone', CART, 'pen')],
       [1000, start('n4')],
     ],
-    waitMs: 10_000,
   },
   refused: {
     solution: [
@@ -73,7 +75,6 @@ export const SOLUTIONS: Readonly<Record<string, ReferenceSolution>> = {
   },
   'living-dead': {
     solution: [[1000, cut('n1 n2', 'n3 n4 n5')]],
-    waitMs: 15_000,
   },
   'keep-writing': {
     solution: [
@@ -105,7 +106,6 @@ export const SOLUTIONS: Readonly<Record<string, ReferenceSolution>> = {
       [1000, put('phone', CART, 'ink', 'n1')],
       [1000, start('n4')],
     ],
-    waitMs: 30_000,
   },
   zombie: {
     solution: [
@@ -113,7 +113,6 @@ export const SOLUTIONS: Readonly<Record<string, ReferenceSolution>> = {
       [1000, remove('phone', CART)],
       [8000, start('n4')],
     ],
-    waitMs: 20_000,
   },
   'even-load': {
     choice: 3,
@@ -130,7 +129,6 @@ export const SOLUTIONS: Readonly<Record<string, ReferenceSolution>> = {
   'cheap-rescue': {
     choice: 4,
     solution: [[1000, wipe('n4')]],
-    waitMs: 5000,
   },
   'find-the-liar': {
     solution: [

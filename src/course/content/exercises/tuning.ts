@@ -6,33 +6,33 @@ import { isRebuiltWithFewHashes } from '../../exercises/goals/failures';
 import { balancedOwnershipGoal, readsOwnWrites, toleratesOneFailure } from '../../exercises/goals/settings';
 import { wipedNodeTarget } from '../../exercises/targets';
 
-const SIZES = { n1: 4, n2: 1, n3: 1, n4: 2, n5: 1 };
-const BY_SIZE = Object.entries(SIZES).map(([id, capacity]) => ({ id, capacity }));
+const CAPACITIES = { n1: 4, n2: 1, n3: 1, n4: 2, n5: 1 };
+const BY_CAPACITY = Object.entries(CAPACITIES).map(([id, capacity]) => ({ id, capacity }));
 
 export const EVEN_LOAD: Exercise = {
   name: 'even-load',
   title: 'Virtual nodes and load balancing',
   line: 'Distribute keys in proportion to capacity',
-  goal: 'Choose a token allocation that gives no node more than 1.15 times its fair share of the ring. n1 has size 4, n4 has size 2, and the others have size 1.',
+  goal: 'Choose a token allocation that gives no node more than 1.15 times its fair share of the ring. n1 has capacity 4, n4 has capacity 2, and the others have capacity 1.',
   settings: {},
   choices: [
     { label: '4 tokens each', settings: { tokensPerNode: 4 } },
     { label: '512 tokens each', settings: { tokensPerNode: 512 } },
-    { label: '4 tokens × size', settings: { nodes: BY_SIZE, tokensPerNode: 4 } },
-    { label: '512 tokens × size', settings: { nodes: BY_SIZE, tokensPerNode: 512 } },
+    { label: '4 tokens × capacity', settings: { nodes: BY_CAPACITY, tokensPerNode: 4 } },
+    { label: '512 tokens × capacity', settings: { nodes: BY_CAPACITY, tokensPerNode: 512 } },
   ],
   actions: [],
   needs: [],
-  show: { panels: [] },
+  show: { capacities: CAPACITIES },
   par: 1,
   hints: [
-    'The coloured band on the ring shows the ranges that each node owns.',
+    'Each box is a node’s disk, as wide as its capacity. A red one has too large a share.',
     'A larger machine needs more tokens. With few tokens, shares vary widely by chance.',
-    'Choose 512 tokens × size.',
+    'Choose 512 tokens × capacity.',
   ],
   explains:
     'Each token (virtual node) owns a range of random length. With hundreds of tokens the lengths average out, so a node’s share is roughly proportional to its token count.',
-  goalOf: balancedOwnershipGoal(SIZES),
+  goalOf: balancedOwnershipGoal(CAPACITIES),
 };
 
 const KEYS = ['cart:alice', 'cart:carol'];
@@ -42,7 +42,7 @@ export const ANY_ONE_MAY_DIE: Exercise = {
   name: 'any-one-may-die',
   title: 'Replication factor and fault tolerance',
   line: 'Tolerate any one node failure with the fewest replicas',
-  goal: 'Choose the fewest replicas that keep every key readable and writable while each node in turn is killed and restarted. R and W must each be a majority of the replicas.',
+  goal: 'Choose the fewest replicas that keep every key readable and writable while each node in turn crashes and restarts. R and W must each be a majority of the replicas.',
   settings: { consistency: 'cp' },
   choices: [
     { label: '1 replica', settings: { n: 1, r: 1, w: 1 } },
@@ -65,9 +65,10 @@ export const ANY_ONE_MAY_DIE: Exercise = {
     ]),
   actions: [],
   needs: [],
+  show: { stage: 'traffic' },
   par: 1,
   hints: [
-    'Inspect the failed requests. How many responses did they need, and how many arrived?',
+    'Select a failed request in the plot. How many responses did it need, and how many arrived?',
     'With one node down, N − 1 replicas remain. R and W must not exceed that, and a majority is more than half of N.',
     'Choose N = 3, with R and W that two replicas can satisfy.',
   ],
@@ -100,9 +101,10 @@ export const READ_YOUR_OWN: Exercise = {
     ]),
   actions: [],
   needs: [],
+  show: { stage: 'traffic' },
   par: 1,
   hints: [
-    'Inspect a stale read. Which replicas responded, and which had acknowledged the preceding put?',
+    'Select a stale read in the plot. Which replicas responded, and which had acknowledged the preceding put?',
     'The read and write quorums must share at least one replica.',
     'Choose R + W > N, where N = 3.',
   ],
@@ -123,6 +125,7 @@ export const CHEAP_RESCUE: Exercise = {
   })),
   given: () =>
     scheduleSteps(Array.from({ length: 40 }, (_, i) => [50, put('phone', `user:${i + 1}`, { name: `user ${i + 1}` })])),
+  takesMs: 5000,
   actions: ['wipe'],
   needs: [],
   show: { stage: 'merkle' },
@@ -130,7 +133,7 @@ export const CHEAP_RESCUE: Exercise = {
   hints: [
     'The Merkle view shows how many hashes each comparison used.',
     'After a wipe, every bucket that contains a key differs, so a deeper tree saves no data transfer.',
-    'Choose 4 buckets. Wipe n4 from its ⋯ menu and wait two seconds.',
+    'Choose 4 buckets. Wipe n4 from its menu, and press “Wait 10 s”.',
   ],
   explains:
     'When all keys differ, a deeper Merkle tree only adds hash comparisons. It pays off when few keys differ, because replicas then exchange smaller buckets.',

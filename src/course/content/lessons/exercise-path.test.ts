@@ -8,9 +8,9 @@ import { requireTask } from '../../grading/task';
 import type { ExercisePart } from '../../parts';
 import { EXERCISES } from '../exercises';
 import { CHAPTERS } from './chapters';
-import { fallbackNote, pathAfterExercise, pathThrough } from './exercise-path';
+import { chapterOfExercise, fallbackNote, pathThrough } from './exercise-path';
 
-const TAUGHT_IN: Readonly<Partial<Record<ExercisePart, number>>> = {
+const TAUGHT_IN: Readonly<Partial<Record<ExercisePart | 'traffic', number>>> = {
   mode: 6,
   context: 8,
   versions: 8,
@@ -67,14 +67,10 @@ it('shows the whole page if a link changes the settings or the actions', () => {
     expect(requireTask(`exercise=read-the-past&${change}`).exercise.needs).toBeUndefined();
 });
 
-it('leads from an exercise to the rest of its chapter and to the next chapter', () => {
-  expect(pathAfterExercise('read-the-past')).toMatchObject({
-    chapter: { number: 6 },
-    exercises: { 0: 'any-one-may-die' },
-  });
-  expect(pathAfterExercise('crash-recovery')).toMatchObject({ chapter: { name: 'whole-design' }, exercises: [] });
-  expect(CHAPTERS.flatMap(({ exercises }) => exercises).filter((name) => !pathAfterExercise(name))).toEqual([]);
-  expect(pathAfterExercise('my-own')).toBeUndefined();
+it('gives every exercise a chapter, and a teacher’s own none', () => {
+  expect(EXERCISES.filter(({ name }) => chapterOfExercise(name) === undefined)).toEqual([]);
+  expect(chapterOfExercise('read-the-past')?.number).toBe(5);
+  expect(chapterOfExercise('my-own')).toBeUndefined();
 });
 
 it('offers every exercise and topic once, and an exercise only after the lesson that teaches it', () => {
@@ -87,7 +83,6 @@ it('offers every exercise and topic once, and an exercise only after the lesson 
     'clock-truncation',
     'session-guarantees',
   ]);
-  expect(pathAfterExercise('two-truths')?.exercises).toEqual(['compare-clocks']);
 });
 
 it('does not caption a read as stale that Stale reads rejects for returning no value', async () => {

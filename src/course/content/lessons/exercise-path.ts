@@ -1,4 +1,4 @@
-// An exercise's place in the course: where it continues, and which terms are still to come.
+// An exercise's place in the course: its chapter, its turn there, and which terms are still to come.
 import type { ClusterView } from '../../../trace/views/views';
 import { CHAPTERS, type Chapter } from './chapters';
 
@@ -30,20 +30,9 @@ export function pathThrough({ exercises, topics }: Chapter): readonly PathStep[]
   ];
 }
 
-/**
- * Returns the next chapter, and the remaining exercises of this one that need no further lesson. Undefined if no
- * chapter lists the exercise.
- */
-export function pathAfterExercise(
-  name: string,
-): { readonly chapter: Chapter; readonly exercises: readonly string[] } | undefined {
-  const own = CHAPTERS.find(({ exercises }) => exercises.includes(name));
-  const chapter = own && CHAPTERS[own.number];
-  if (own === undefined || chapter === undefined) return undefined;
-
-  const later = own.exercises.slice(own.exercises.indexOf(name) + 1);
-  return { chapter, exercises: later.filter((each) => TAUGHT_BY[each] === TAUGHT_BY[name]) };
-}
+/** Undefined for a teacher's own exercise. */
+export const chapterOfExercise = (name: string): Chapter | undefined =>
+  CHAPTERS.find(({ exercises }) => exercises.includes(name));
 
 const HINTS_CHAPTER = CHAPTERS.find(({ name }) => name === 'hinted-handoff')?.number ?? 0;
 

@@ -76,14 +76,14 @@ export const areSkewedNodesKilled: Goal = ({ view, events, begins }) => {
   const skewedNodes = [...new Set(events({ ...before, kind: 'NodeClockSet' }).flatMap(subjectsOf))];
   const killed = events({ from: begins, kind: 'NodeKilled' }).flatMap(subjectsOf);
   const [last] = killed;
-  if (last === undefined) return goalMissed('You have not killed a node yet.');
+  if (last === undefined) return goalMissed('You have not crashed a node yet.');
   const wrong = killed.find((node) => !skewedNodes.includes(node));
   if (wrong !== undefined) {
     const away = events({ ...before, kind: 'NodeKilled' }).find((event) => subjectsOf(event).includes(wrong));
     return goalMissed(
       away === undefined
-        ? `The clock of ${wrong} was always correct. Start again to get a new scenario.`
-        : `${wrong} crashed at ${timeText(away.at)}, but its clock was correct. Start again to get a new scenario.`,
+        ? `The clock of ${wrong} was always correct. Start over to get a new scenario.`
+        : `${wrong} crashed at ${timeText(away.at)}, but its clock was correct. Start over to get a new scenario.`,
       { at: away?.at, node: wrong },
     );
   }
@@ -117,11 +117,11 @@ export const hasSiblingExplosion: Goal = (attempt) => {
   );
   if (blind !== undefined)
     return goalMissed(
-      `${clientLabel(blind)} put ${quotedValue(blind.value)} at ${timeText(blind.startedAt)} without a context. A blind write creates a sibling with any kind of vector clock. Start again and send the context with each put.`,
+      `${clientLabel(blind)} put ${quotedValue(blind.value)} at ${timeText(blind.startedAt)} without a context. A blind write creates a sibling with any kind of vector clock. Start over and send the context with each put.`,
       { at: blind.startedAt, request: blind.request },
     );
   if (clients.length > 2)
-    return goalMissed(`${joinWithAnd(clients)} have written ${key}. Start again and use only two clients.`, where);
+    return goalMissed(`${joinWithAnd(clients)} have written ${key}. Start over and use only two clients.`, where);
   if (holds.length < TARGET_SIBLINGS)
     return goalMissed(
       `${node} holds ${holds.length} of ${TARGET_SIBLINGS} siblings of ${key}${whyTooFewSiblings(attempt, puts)}`,

@@ -81,7 +81,7 @@ export const isFalselyMarkedDown: Goal = ({ view, events, begins }) => {
   const suspicion = view.suspicions.suspicions.findLast(({ since, ended }) => since >= begins && ended === undefined);
   if (killed?.kind === 'NodeKilled' && !isNodeRunning(view, killed.subject)) {
     const { subject: node, at } = killed;
-    const says = `${node} was killed at ${timeText(at)}. The node that is marked down must still be running.`;
+    const says = `${node} crashed at ${timeText(at)}. The node that is marked down must still be running.`;
     return goalMissed(says, { at, node });
   }
   if (suspicion === undefined) return goalMissed(whyNoSuspicion(view));

@@ -175,7 +175,7 @@ const NEAR_MISSES: Readonly<Record<string, NearMiss>> = {
       [1000, kill('n1')],
     ],
     reason: /crashed at .* its clock was correct/,
-    empty: /^You have not killed a node yet/,
+    empty: /^You have not crashed a node yet/,
   },
   'crash-recovery': {
     nearMiss: [

@@ -78,7 +78,7 @@ export function PhoneLayout() {
 
   return (
     <div className="flex h-full flex-col pb-[env(safe-area-inset-bottom)]">
-      <CourseCard className="max-h-[35%] border-b border-line" />
+      <CourseCard className="max-h-[35%] has-[[aria-label=Exercise]]:max-h-[46%] border-b border-line" />
       {isStage && hasWelcome && <WelcomeCard compact />}
       <NarratedStage below={below}>
         <div className="min-w-0 flex-1">{isStage ? <StagePanel /> : <SideColumn />}</div>

@@ -74,15 +74,14 @@ function TitleCard() {
   );
 }
 
-/** An exercise decides whether the lanes start open. Elsewhere, the user's choice is remembered. */
 function PlayerWithLanes({ controls }: Pick<NarratedStageProps, 'controls'>) {
   const storageKey = useSizesKey();
-  const panels = useScreen((screen) => screen.panels);
+  const remembersLanes = useScreen((screen) => screen.remembersLanes);
   const remembered = useUiStore((ui) => ui.showsLanes);
-  const [inExercise, setInExercise] = useState<boolean>();
-  const isOpen = panels === undefined ? remembered : (inExercise ?? panels.includes('timeline'));
+  const [inExercise, setInExercise] = useState(false);
+  const isOpen = remembersLanes ? remembered : inExercise;
   const toggle = () =>
-    panels === undefined ? useUiStore.getState().choose({ showsLanes: !isOpen }) : setInExercise(!isOpen);
+    remembersLanes ? useUiStore.getState().choose({ showsLanes: !isOpen }) : setInExercise(!isOpen);
   return (
     <>
       <ErrorBoundary name="The player" look="bar">

@@ -1,11 +1,13 @@
 // The stage is the centre of the page. It shows the chosen view, with notices above and below.
 
 import { Loader } from 'lucide-react';
-import { prefetchedComponent } from '../../browser/lazy-component';
+import { lazyComponent, prefetchedComponent } from '../../browser/lazy-component';
 import { ErrorBoundary } from '../../components/error-boundary';
 import { useLab } from '../../context/lab-context';
 import { GuaranteeSlot } from '../../features/laboratory/guarantees/guarantee-slot';
 import { NextAction } from '../../features/laboratory/playback/next-action';
+import { shownExerciseOf } from '../../session/session';
+import { useSession } from '../../session/store';
 import { useScreen } from '../../session/use-screen';
 import { useIsRestoring, useWillBeReplaced } from '../../state/restoring';
 import { STAGE_NAMES, type Stage, useUiStore } from '../../state/ui-store';
@@ -27,6 +29,7 @@ const RingChangeCard = prefetchedComponent(
 const OwnershipCard = prefetchedComponent(
   async () => (await import('../../features/laboratory/placement/ownership-card')).OwnershipCard,
 );
+const DiskShares = lazyComponent(async () => (await import('../../features/course/lessons/disk-shares')).DiskShares);
 const WhyView = prefetchedComponent(async () => (await import('../../views/why/why-view')).WhyView);
 
 /** Without the history, these views would show no requests, or renumber the versions. The ring takes their place. */
@@ -40,6 +43,9 @@ export function StagePanel({ only }: { readonly only?: Stage }) {
   const stage = isRestoring && HISTORY_VIEWS.includes(chosen) ? 'ring' : chosen;
   const isPhone = useScreen(({ size }) => size === 'phone'); // its header has the guarantees
   const question = useUiStore((ui) => (only === undefined && !isRestoring ? ui.question : undefined));
+  const exercise = useSession((session) => shownExerciseOf(session)?.task.exercise);
+  const capacities = stage === 'ring' && exercise?.actions.length === 0 ? exercise.show?.capacities : undefined;
+  const view = capacities === undefined ? <StageView stage={stage} /> : <DiskShares sizes={capacities} />;
   const isRing = stage === 'ring' && question === undefined;
 
   if (useWillBeReplaced(lab))
@@ -61,7 +67,7 @@ export function StagePanel({ only }: { readonly only?: Stage }) {
         {isRing && <RingChangeCard />}
         <div className="relative flex min-h-0 flex-1 flex-col">
           <OnStage value={only === undefined}>
-            {question === undefined ? <StageView stage={stage} /> : <WhyView question={question} />}
+            {question === undefined ? view : <WhyView question={question} />}
           </OnStage>
           {isRing && !isPhone && <GuaranteeSlot isOverRing />}
           <NextAction />

@@ -108,7 +108,7 @@ export function TrafficView() {
         <MarkLegend hidden={absentKinds([data])} />
         <div data-controls="" className="flex items-center gap-3 text-xs text-ink-2">
           {data.marks.length > 0 && (
-            <span className="@max-3xl:hidden">Select a mark to see why, or a node to kill it.</span>
+            <span className="@max-3xl:hidden">Select a mark to see why{hasActions && ', or a node to kill it'}.</span>
           )}
           {hasActions && hasLinks && period !== undefined && (
             <a href={COMPARE_ROUTE} className="font-medium text-accent underline">

@@ -30,7 +30,7 @@ export function CheckResult({
       {isOutdated && <p className="text-ink-2">The code has changed since this check.</p>}
       <p className="wrap-anywhere">
         <strong className={`font-semibold ${isPassed ? 'text-ok' : 'text-warn'}`}>
-          {isPassed ? 'Solved.' : 'Not solved yet.'}
+          {isPassed ? 'Solved.' : 'Not yet.'}
         </strong>{' '}
         {examples.filter(({ isCorrect }) => isCorrect).length} of {exercise.examples.length} examples
         {isPassed && ` and all ${SEEDS.length} fault runs`} passed. {error !== undefined && errorText(error)}

@@ -4,6 +4,7 @@ import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { codeResultText } from '../../../../course/coding/code-result';
 import { type CodingExercise, starterCode } from '../../../../course/coding/coding-exercise';
 import type { CheckedCall, Failure } from '../../../../course/coding/trial';
+import { chapterOfExercise } from '../../../../course/content/lessons/exercise-path';
 import { toast } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { ErrorBoundary } from '../../../components/error-boundary';
@@ -58,6 +59,7 @@ export function CodingWorkspace({ exercise, hints, isAssigned, dialogs }: Coding
   if (code === undefined) return null;
 
   const { source, solution } = code;
+  const chapter = isAssigned ? undefined : chapterOfExercise(exercise.name);
   const edit = (text: string): void => void update({ source: text });
   const replaceCode = (text: string): void => {
     edit(text);
@@ -68,6 +70,7 @@ export function CodingWorkspace({ exercise, hints, isAssigned, dialogs }: Coding
     <div className="h-full max-lg:overflow-y-auto lg:grid lg:grid-cols-[minmax(26rem,2fr)_minmax(0,3fr)] lg:grid-rows-1">
       <div className="flex flex-col gap-3 p-4 lg:overflow-y-auto lg:border-r lg:border-line">
         <section aria-label="Task" className="min-h-24 space-y-2 text-[0.875rem] lg:overflow-y-auto">
+          {chapter !== undefined && <p className="mb-0 font-semibold text-accent">Chapter {chapter.number}</p>}
           <h1 className="text-xl font-semibold tracking-tight">{exercise.title}</h1>
           {exercise.task.map((text) => (
             <p key={text}>
@@ -95,7 +98,7 @@ export function CodingWorkspace({ exercise, hints, isAssigned, dialogs }: Coding
             {stage !== undefined && <Button onClick={stop}>Stop</Button>}
             {code.hints < hints.length && (
               <Button onClick={() => void update({ hints: code.hints + 1 })}>
-                Hint {code.hints + 1} of {hints.length}
+                Tip {code.hints + 1} of {hints.length}
               </Button>
             )}
             <Button look="link" className="ml-auto" onClick={() => replaceCode(starterCode(exercise))}>
@@ -107,7 +110,7 @@ export function CodingWorkspace({ exercise, hints, isAssigned, dialogs }: Coding
               </Button>
             )}
           </div>
-          <ol aria-label="Hints" className="list-decimal pl-5 text-ink-2 empty:hidden">
+          <ol aria-label="Tips" className="list-decimal pl-5 text-ink-2 empty:hidden">
             {hints.slice(0, code.hints).map((text) => (
               <li key={text}>
                 <CodeText text={text} />
@@ -116,6 +119,7 @@ export function CodingWorkspace({ exercise, hints, isAssigned, dialogs }: Coding
           </ol>
           {solution !== undefined && !isAssigned && (
             <HandInForm
+              kind="Coding"
               name={exercise.name}
               note="The result file contains the last version of your code that passed."
               textOf={(student) =>

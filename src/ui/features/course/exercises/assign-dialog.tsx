@@ -25,8 +25,8 @@ import { localhostWarning } from '../../laboratory/sharing/run-names-and-links';
 const QUORUM = ['n', 'r', 'w'] as const;
 const COUNTS = ['1', '2', '3', '4', '5'].map((count) => ({ value: count, label: count }));
 const HIDDEN_LABELS: Readonly<Record<Hidden, string>> = {
-  hints: 'the hints',
-  'last-hint': 'the last hint',
+  hints: 'the tips',
+  'last-hint': 'the last tip',
   par: 'the target command count',
   settings: 'the cluster settings',
 };

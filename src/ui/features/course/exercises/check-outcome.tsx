@@ -1,97 +1,82 @@
 // Shows whether an exercise's goal was met, why, and a link to the relevant point in the run.
 
-import { CircleCheck, CircleX } from 'lucide-react';
+import type { ReactNode } from 'react';
 import type { GoalResult } from '../../../../course/exercises/exercise';
 import { buildAttemptRun, type StudentWork } from '../../../../course/grading/attempt';
 import { GRADED_SEEDS, isPassed, type Miss } from '../../../../course/grading/grading';
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
-import { useLab, useViewSelector } from '../../../context/lab-context';
-import { clockText } from '../../../format/numbers';
-import type { Check, OpenExercise } from '../../../session/open-exercise';
+import type { Check } from '../../../session/open-exercise';
 import { openRun } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
-import { captureStudentWork } from './check-work';
-import { HandInOrReturnLink } from './hand-in-form';
 
-interface CheckOutcomeProps {
-  readonly open: OpenExercise;
-  readonly check: Check;
-  /** Hides the explanation and the submission form. */
-  readonly isBrief: boolean;
-}
+/** Longer feedback shows only its first sentence until it is unfolded. */
+const MAX_UNFOLDED_CHARACTERS = 130;
 
-export function CheckOutcome({ open, check, isBrief }: CheckOutcomeProps) {
-  const lab = useLab();
-  const commands = useViewSelector(() => captureStudentWork(lab, open).commands.length);
-  const isFailure = check.is === 'missed' || (check.is === 'graded' && !isPassed(check.grade));
-  // Hide a failed check's feedback once the student has run another command, because it may no longer be true.
-  if (isFailure && commands > check.work.commands.length) return null;
+const BOX = 'shrink-0 space-y-1 rounded-lg border px-3 py-1.5 leading-snug wrap-anywhere max-sm:px-2 max-sm:py-1';
+
+export function CheckOutcome({ check }: { readonly check: Check | undefined }) {
+  const isSolved = check?.is === 'graded' && isPassed(check.grade);
+  const isMet = isSolved || check?.is === 'grading';
 
   return (
-    <div role="status" data-solved={check.is === 'graded' && isPassed(check.grade)} className="space-y-1">
-      {check.is === 'waiting' && (
+    <div role="status" data-solved={isSolved} className={`${BOX} ${isMet ? 'border-ok' : 'border-warn bg-warn-soft'}`}>
+      {check === undefined && <p>Checking…</p>}
+      {check?.is === 'waiting' && (
         <p>
-          <strong className="font-semibold">Waiting.</strong> The {check.op} of {check.key} is still in progress. The
-          check continues when it completes.
+          <strong className="font-semibold">Waiting.</strong> {check.reason}
         </p>
       )}
-      {check.is === 'missed' && <GoalFeedback isGood={false} title="Not solved yet." finding={check.finding} />}
-      {check.is === 'missed' && (
-        <p className="text-xs text-ink-2">Checked at lab time {clockText(check.work.until)}.</p>
+      {check?.is === 'missed' && <GoalFeedback title="Not yet." finding={check.finding} />}
+      {check?.is === 'grading' && (
+        <p>
+          <strong className="font-semibold text-ok">Goal met.</strong> Replaying your commands with other message
+          delays, to rule out luck.
+          <progress
+            aria-label="Seeds tried"
+            max={GRADED_SEEDS}
+            value={check.tried}
+            className="mt-1 block h-1.5 w-full"
+          />
+        </p>
       )}
-      {check.is === 'grading' && (
+      {isSolved && <GoalFeedback title="Solved." finding={check.finding} />}
+      {check?.is === 'graded' && !isSolved && (
         <>
-          <GoalFeedback isGood title="Goal met in this run." finding={check.finding} />
-          <p className="flex items-center gap-3 text-ink-2">
-            Replaying your commands with different message delays
-            <progress
-              aria-label="Seeds tried"
-              max={GRADED_SEEDS}
-              value={check.tried}
-              className="h-1.5 min-w-16 flex-1"
-            />
-          </p>
-        </>
-      )}
-      {check.is === 'graded' && isPassed(check.grade) && (
-        <>
-          <GoalFeedback isGood title="Solved." finding={check.finding} />
-          {!isBrief && <p>{open.task.exercise.explains}</p>}
-          {!isBrief && <HandInOrReturnLink work={check.work} grade={check.grade} />}
-        </>
-      )}
-      {check.is === 'graded' && !isPassed(check.grade) && (
-        <>
-          <GoalFeedback isGood={false} title="Your solution depends on timing." finding={check.finding} />
           <p>
-            With different message delays, your commands met the goal {check.grade.held} times out of{' '}
-            {check.grade.tried}.
+            <strong className="font-semibold text-warn">Your solution depends on timing.</strong> With other message
+            delays, it met the goal {check.grade.held} times out of {check.grade.tried}.
           </p>
-          {check.grade.miss !== undefined && <FailingSeedNotice miss={check.grade.miss} work={check.work} />}
+          {check.grade.miss !== undefined && (
+            <Folded>
+              <FailingSeedNotice miss={check.grade.miss} work={check.work} />
+            </Folded>
+          )}
         </>
       )}
     </div>
   );
 }
 
-interface GoalFeedbackProps {
-  readonly isGood: boolean;
-  readonly title: string;
-  readonly finding: GoalResult;
-}
+const Folded = ({ children }: { readonly children: ReactNode }) => (
+  <details>
+    <summary className="min-h-0! cursor-pointer text-ink-2">More</summary>
+    {children}
+  </details>
+);
 
-function GoalFeedback({ isGood, title, finding }: GoalFeedbackProps) {
-  const Icon = isGood ? CircleCheck : CircleX;
+function GoalFeedback({ title, finding }: { readonly title: string; readonly finding: GoalResult }) {
+  const { says, holds } = finding;
+  const [lead, ...rest] = says.length > MAX_UNFOLDED_CHARACTERS ? says.split(/(?<=\.) /) : [says];
+
   return (
-    <p>
-      <Icon
-        aria-hidden
-        size="1.125rem"
-        className={`mr-1.5 inline align-text-bottom ${isGood ? 'text-ok' : 'text-warn'}`}
-      />
-      <strong className="font-semibold">{title}</strong> {finding.says} <SeekToFindingLink finding={finding} />
-    </p>
+    <>
+      <p>
+        <strong className={`font-semibold ${holds ? 'text-ok' : 'text-warn'}`}>{title}</strong> {lead}{' '}
+        <SeekToFindingLink finding={finding} />
+      </p>
+      {rest.length > 0 && <Folded>{rest.join(' ')}</Folded>}
+    </>
   );
 }
 
@@ -104,7 +89,7 @@ function SeekToFindingLink({ finding: { at, request, node } }: { readonly findin
   };
   return (
     <Button look="link" onClick={seekToFinding}>
-      show {clockText(at)}
+      Show that moment
     </Button>
   );
 }

@@ -1,12 +1,15 @@
 // Checks an exercise against the current trace. If the goal is met, replays the same commands on many seeds to rule out
 // luck.
 
+import { labTime, usFromMs } from '../../../../base/ids';
+import { thrownMessage } from '../../../../base/lab-error';
+import type { GoalResult } from '../../../../course/exercises/exercise';
 import { checkAttemptLimits, checkGoal, countCommands, type StudentWork } from '../../../../course/grading/attempt';
 import { isPassed } from '../../../../course/grading/grading';
 import { gradeInWorker } from '../../../../course/grading/grading-client';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { withChunkRetry } from '../../../browser/chunk-retry';
-import { showError } from '../../../browser/toast';
+import { showError, toast } from '../../../browser/toast';
 import { activeExercise, changeExercise } from '../../../session/commands';
 import type { Check, OpenExercise } from '../../../session/open-exercise';
 import { markExerciseSolved } from '../../../state/course-progress';
@@ -26,17 +29,51 @@ export async function checkExercise(): Promise<void> {
   await waitUntilNoRunOpening();
   const open = activeExercise();
   const lab = open && labOf(open.run);
-  if (open !== undefined && lab !== undefined && open.task.link === link)
-    await checkAndGradeAttempt(lab, open).catch(showError);
+  if (open === undefined || lab === undefined || open.task.link !== link || open.check?.is === 'grading') return;
+
+  await checkAttempt(lab, open).catch(showError);
+  if (activeExercise()?.check?.is === 'missed') toast('The goal is not met yet.', { id: 'check', duration: 2000 });
 }
 
-/** Reruns a check that is in the 'waiting' state whenever a request completes. */
-export function recheckAfterResponses(lab: ObservableLab, run: string): void {
-  lab.on('events', (events) => {
+const MIN_FOLLOW_INTERVAL_MS = 300;
+/** A goal over a long trace gets at most this share of the page's time. */
+const FOLLOW_SHARE = 0.05;
+
+/** Keeps the verdict up to date with the cluster, and so starts the grading once the goal is met. */
+export function followCluster(lab: ObservableLab, run: string): void {
+  let isScheduled = false;
+  let intervalMs = 0;
+  /** A check that has failed to run is not repeated until the student sends another command, or presses Check. */
+  let failedCommands: number | undefined;
+
+  const update = (): void => {
+    isScheduled = false;
     const open = activeExercise();
-    if (open?.run === run && open.check?.is === 'waiting' && events.some(({ kind }) => kind === 'RequestAnswered'))
-      void checkAndGradeAttempt(lab, open).catch(showError);
-  });
+    const commands = lab.commandLog().length;
+    if (open?.run !== run || open.pendingChoice !== undefined || commands === failedCommands) return;
+    if (open.check?.is === 'grading' || isGradeCurrent(lab, open)) return;
+
+    const startedMs = performance.now();
+    checkAttempt(lab, open).catch(() => {
+      failedCommands = commands; // the verdict shows the error
+    });
+    intervalMs = Math.max(MIN_FOLLOW_INTERVAL_MS, (performance.now() - startedMs) / FOLLOW_SHARE);
+  };
+  const schedule = (): void => {
+    if (!isScheduled) setTimeout(update, intervalMs);
+    isScheduled = true;
+  };
+
+  lab.on('events', schedule);
+  lab.on('status', ({ transport }) => transport === 'paused' && schedule());
+  schedule();
+}
+
+/** A solved attempt stays solved. One that depends on timing is checked again after the next command. */
+function isGradeCurrent(lab: ObservableLab, open: OpenExercise): boolean {
+  const { check } = open;
+  if (check?.is !== 'graded') return false;
+  return isPassed(check.grade) || captureStudentWork(lab, open).commands.length === check.work.commands.length;
 }
 
 /** The student's latest request without a response. While the cluster is paused, it may not be in the trace yet. */
@@ -49,22 +86,39 @@ function pendingRequest(lab: ObservableLab, { commands }: StudentWork) {
   });
 }
 
-/**
- * Checks the goal against the trace. If it is met, grades the attempt on other seeds. May reject with `grading-failed`.
- */
-async function checkAndGradeAttempt(lab: ObservableLab, open: OpenExercise): Promise<void> {
-  const { run, task } = open;
-  grading?.abort();
+/** The time by which the commands must have had their effect. */
+const dueTimeOf = ({ commands, task }: StudentWork): number =>
+  (commands.at(-1)?.at ?? 0) + usFromMs(task.exercise.takesMs ?? 0);
+
+/** Returns the verdict on an attempt that is not ready to be graded. */
+function unfinishedVerdict(lab: ObservableLab, work: StudentWork, finding: GoalResult): Check | undefined {
+  // A limit on the cost of a repair holds at first, whatever the repair will cost in the end.
+  const last = work.commands.at(-1)?.command;
+  if (finding.holds && last?.kind === 'Wipe' && work.until < dueTimeOf(work))
+    return { is: 'waiting', reason: `Anti-entropy may still be rebuilding ${last.node}.` };
+  if (finding.holds) return undefined;
+
+  const pending = pendingRequest(lab, work);
+  if (pending === undefined) return { is: 'missed', finding };
+  return { is: 'waiting', reason: `The ${pending.op} of ${pending.key} is still in progress.` };
+}
+
+/** Checks the goal against the trace, and grades the attempt if it is met. May reject with `grading-failed`. */
+async function checkAttempt(lab: ObservableLab, open: OpenExercise): Promise<void> {
   const work = captureStudentWork(lab, open);
   const finding = checkAttemptLimits(work) ?? checkGoal(lab.trace, work);
-  if (!finding.holds) {
-    const pending = pendingRequest(lab, work);
-    const check: Check = pending
-      ? { is: 'waiting', op: pending.op, key: pending.key }
-      : { is: 'missed', finding, work };
-    changeExercise(run, { check });
+  const check = unfinishedVerdict(lab, work, finding);
+  if (check !== undefined) {
+    if (JSON.stringify(check) !== JSON.stringify(open.check)) changeExercise(open.run, { check });
     return;
   }
+
+  // The goal has only just been met, and other seeds may need longer.
+  await gradeAttempt(open, { ...work, until: labTime(Math.max(work.until, dueTimeOf(work))) }, finding);
+}
+
+async function gradeAttempt({ run, task }: OpenExercise, work: StudentWork, finding: GoalResult): Promise<void> {
+  grading?.abort();
   grading = new AbortController();
   const { signal } = grading;
   const reportProgress = (tried: number): void => {
@@ -80,7 +134,7 @@ async function checkAndGradeAttempt(lab: ObservableLab, open: OpenExercise): Pro
     changeExercise(run, { check: { is: 'graded', finding, grade, work } });
     if (isPassed(grade)) markExerciseSolved(task.exercise.name, { commands: countCommands(work) });
   } catch (thrown) {
-    changeExercise(run, { check: undefined });
+    changeExercise(run, { check: { is: 'waiting', reason: `${thrownMessage(thrown)} Press Check to try again.` } });
     throw thrown;
   }
 }

@@ -1,7 +1,7 @@
-// The exercise card: goal, progressive hints and check result.
+// The exercise card: the goal and the verdict, which always stay in view, and the tips and buttons.
 
 import { useEffect, useRef } from 'react';
-import { fallbackNote } from '../../../../course/content/lessons/exercise-path';
+import { chapterOfExercise, fallbackNote } from '../../../../course/content/lessons/exercise-path';
 import { describeAllowedActions } from '../../../../course/exercises/allowed-actions';
 import { buildAttemptRun, buildSetupRun, countCommands } from '../../../../course/grading/attempt';
 import { isPassed } from '../../../../course/grading/grading';
@@ -10,15 +10,17 @@ import { navigate } from '../../../browser/address';
 import { mayMoveFocus } from '../../../browser/embedding';
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
-import { useLab, useViewSelector } from '../../../context/lab-context';
+import { useActions, useLab, useViewSelector } from '../../../context/lab-context';
 import { countText } from '../../../format/numbers';
 import { changeExercise } from '../../../session/commands';
 import type { OpenExercise, Solution } from '../../../session/open-exercise';
 import { shownExerciseOf } from '../../../session/session';
 import { useSession } from '../../../session/store';
 import { useShows } from '../../../session/use-screen';
+import { formOf } from '../../../state/clients';
 import { assignmentRoute, COURSE_ROUTE } from '../../../state/routes';
 import { closeRun, openRun, useRuns } from '../../../state/runs';
+import { useUiStore } from '../../../state/ui-store';
 import { CheckOutcome } from './check-outcome';
 import { captureStudentWork, checkExercise } from './check-work';
 import { HandInOrReturnLink } from './hand-in-form';
@@ -33,43 +35,61 @@ interface OpenExerciseProps {
   readonly open: OpenExercise;
 }
 
-/** While the playhead is in the past, the card shows only the header, the goal and the check result. */
+/** While the playhead is in the past, the card shows only the header, the goal and the verdict. */
 function OpenExerciseCard({ open }: OpenExerciseProps) {
   const live = useViewSelector((shown) => shown.live);
   const note = useViewSelector(({ view }) => fallbackNote(open.task.exercise.name, view));
   const card = useRef<HTMLElement>(null);
-  const { run, isNew } = open;
+  const more = useRef<HTMLDivElement>(null);
+  const { run, isNew, check, hints } = open;
+  const { exercise } = open.task;
+  const solved = check?.is === 'graded' && isPassed(check.grade) ? check : undefined;
+
   // Focus a newly opened exercise for keyboard and screen-reader users.
   useEffect(() => {
     if (!isNew) return;
     if (mayMoveFocus()) card.current?.focus({ preventScroll: true });
     changeExercise(run, { isNew: false });
   }, [run, isNew]);
-  const isSolved = open.check?.is === 'graded' && isPassed(open.check.grade);
+
+  useEffect(() => {
+    const latestTip = solved === undefined ? more.current?.querySelectorAll('li')[hints - 1] : undefined;
+    more.current?.scrollTo({ top: latestTip === undefined ? 0 : latestTip.offsetTop - more.current.offsetTop });
+  }, [hints, solved]);
+
   return (
     <aside
       ref={card}
       aria-label="Exercise"
       tabIndex={-1}
-      className="outline-none min-h-0 space-y-2 overflow-y-auto px-4 py-2.5 max-sm:px-3"
+      className="flex min-h-0 flex-col gap-2 overflow-y-auto px-4 py-2.5 outline-none max-sm:gap-1 max-sm:px-3 max-sm:py-1.5 max-sm:text-xs"
     >
       <CardHeader open={open} />
-      <p>
-        <span className="font-medium in-[.course-column]:mb-1 in-[.course-column]:block in-[.course-column]:text-[0.9375rem]">
-          {open.task.exercise.goal}
-        </span>{' '}
-        {live && !isSolved && (
-          <span className="text-ink-2">
-            {describeAllowedActions(open.task.exercise.actions, open.task.exercise.needs)}
-          </span>
-        )}
+      <p data-goal="" className="leading-snug font-semibold in-[.course-column]:text-base">
+        {exercise.goal}
       </p>
       {live && <SettingsChoices open={open} />}
-      {live && !isSolved && <Hints open={open} />}
-      {open.check !== undefined && <CheckOutcome open={open} check={open.check} isBrief={!live} />}
-      {live && !isSolved && <ExerciseButtons open={open} />}
-      {note !== undefined && <p className="text-xs text-ink-2">{note}</p>}
-      {live && !isSolved && open.solution !== undefined && <SavedSolution {...open.solution} />}
+      <CheckOutcome check={check} />
+      {live && (
+        <div ref={more} className="space-y-1.5 overflow-y-auto has-[li,form,a]:min-h-9 max-sm:has-[li]:max-h-13">
+          {solved === undefined ? (
+            <>
+              {hints === 0 && (
+                <p className="text-ink-2 max-sm:hidden">{describeAllowedActions(exercise.actions, exercise.needs)}</p>
+              )}
+              {open.solution !== undefined && <SavedSolution {...open.solution} />}
+              {note !== undefined && <p className="text-xs text-ink-2">{note}</p>}
+              <Tips open={open} />
+            </>
+          ) : (
+            <>
+              <p>{exercise.explains}</p>
+              <HandInOrReturnLink work={solved.work} grade={solved.grade} />
+            </>
+          )}
+        </div>
+      )}
+      {live && <ExerciseButtons open={open} isSolved={solved !== undefined} />}
     </aside>
   );
 }
@@ -77,23 +97,20 @@ function OpenExerciseCard({ open }: OpenExerciseProps) {
 function CardHeader({ open }: OpenExerciseProps) {
   const hasLinks = useShows('course-links');
   const { task, run, variant, choice, pendingChoice = choice } = open;
-  const { title, par } = task.exercise;
-  const lab = useLab();
-  const count = useViewSelector(() => countCommands(captureStudentWork(lab, open)));
+  const chapter = hasLinks && task.assignment === undefined ? chapterOfExercise(task.exercise.name) : undefined;
   const leaveExercise = () => {
     useRuns.getState().opening?.cancel();
     closeRun(run);
     navigate(task.assignment === undefined ? COURSE_ROUTE : assignmentRoute(task.assignment));
   };
   return (
-    <header className="flex flex-wrap items-baseline gap-x-3">
-      <h2 className="text-[0.9375rem] font-semibold @max-xl:basis-full">{title}</h2>
-      <p className="flex-1 text-ink-2">
-        {countText(count, 'command')}
-        {!task.hides.includes('par') && ` · target ${par}`}
-      </p>
+    <header className="flex items-baseline gap-x-3 *:min-h-0!">
+      <h2 className="min-w-0 flex-1 font-semibold text-accent max-sm:truncate">
+        {chapter !== undefined && `Chapter ${chapter.number} · `}
+        {task.exercise.title}
+      </h2>
       <Button look="link" onClick={() => void restartExercise(pendingChoice, variant + 1).catch(showError)}>
-        Restart
+        Start over
       </Button>
       {hasLinks && (
         <Button look="link" onClick={leaveExercise}>
@@ -110,11 +127,15 @@ function SettingsChoices({ open }: OpenExerciseProps) {
   const { choices = [] } = task.exercise;
   if (choices.length === 0) return null;
   return (
-    <div role="radiogroup" aria-label="Settings" className="flex flex-wrap gap-1.5">
+    <div
+      role="radiogroup"
+      aria-label="Settings"
+      className="flex shrink-0 gap-1.5 max-sm:overflow-x-auto max-sm:whitespace-nowrap sm:flex-wrap"
+    >
       {choices.map(({ label }, i) => (
         <label
           key={label}
-          className="flex min-h-8 cursor-pointer items-center gap-1.5 rounded-full border border-line px-3 hover:bg-raised has-checked:border-accent has-checked:bg-raised"
+          className="flex min-h-8 max-sm:min-h-7 max-sm:px-2 cursor-pointer items-center gap-1.5 rounded-full border border-line px-3 hover:bg-raised has-checked:border-accent has-checked:bg-raised"
         >
           <input
             type="radio"
@@ -130,36 +151,73 @@ function SettingsChoices({ open }: OpenExerciseProps) {
   );
 }
 
-function Hints({ open: { task, hints } }: OpenExerciseProps) {
+function Tips({ open: { task, hints } }: OpenExerciseProps) {
   if (hints === 0) return null;
   return (
-    <ol aria-label="Hints" className="list-decimal pl-5 text-ink-2">
+    <ol aria-label="Tips" className="space-y-1.5 text-ink-2 *:last:text-ink">
       {task.exercise.hints.slice(0, hints).map((hint) => (
-        <li key={hint}>{hint}</li>
+        <li key={hint}>Tip: {hint}</li>
       ))}
     </ol>
   );
 }
 
-function ExerciseButtons({ open }: OpenExerciseProps) {
+const WAIT_SECONDS = 10;
+/** A larger memtable would need more than one value to fill it. */
+const MAX_FILLED_BYTES = 64 * 1024;
+
+function ExerciseButtons({ open, isSolved }: OpenExerciseProps & { readonly isSolved: boolean }) {
   const { task, run, hints, check } = open;
-  const hasMoreHints = hints < task.exercise.hints.length && !task.hides.includes('hints');
-  const showHint = (): void => changeExercise(run, { hints: hints + 1 });
+  const { par, takesMs, show } = task.exercise;
+  const lab = useLab();
+  const { skipTime, put } = useActions();
+  const count = useViewSelector(() => countCommands(captureStudentWork(lab, open)));
+  const hasMoreTips = hints < task.exercise.hints.length && !task.hides.includes('hints');
+  const { memtableBytes } = lab.config;
+
+  // A full memtable is frozen only when the next write arrives.
+  const fillMemtable = (): void => {
+    const ui = useUiStore.getState();
+    const { key } = formOf(ui, ui.client);
+    ui.select({ selectedKey: key });
+    for (const value of ['a long shopping list'.padEnd(memtableBytes), 'pen']) void put(ui.client, key, value, {});
+  };
+
   return (
-    <div className="flex flex-wrap items-center gap-2">
-      <Button
-        data-testid="check-exercise"
-        look="primary"
-        disabled={check?.is === 'grading'}
-        onClick={() => void checkExercise()}
-      >
-        Check
-      </Button>
-      {hasMoreHints && (
-        <Button onClick={showHint}>
-          Hint {hints + 1} of {task.exercise.hints.length}
-        </Button>
+    <div className="flex flex-wrap items-center gap-1.5 max-sm:[&>button]:h-7 max-sm:[&>button]:px-2">
+      {!isSolved && (
+        <>
+          <Button
+            data-testid="check-exercise"
+            look="primary"
+            size="narrow"
+            aria-disabled={check?.is === 'grading'}
+            onClick={() => void checkExercise()}
+          >
+            Check
+          </Button>
+          {takesMs !== undefined && (
+            <Button size="narrow" title="Waiting is not a command" onClick={() => void skipTime(WAIT_SECONDS)}>
+              Wait {WAIT_SECONDS} s
+            </Button>
+          )}
+          {show?.stage === 'storage' && memtableBytes <= MAX_FILLED_BYTES && (
+            <Button size="narrow" title="Sends two puts: a long value and a short one" onClick={fillMemtable}>
+              Fill the memtable
+            </Button>
+          )}
+          {hasMoreTips && (
+            <Button size="narrow" onClick={() => changeExercise(run, { hints: hints + 1 })}>
+              Tip {hints + 1} of {task.exercise.hints.length}
+            </Button>
+          )}
+        </>
       )}
+      <p className="text-xs text-ink-2">
+        {countText(count, 'command')}
+        {!task.hides.includes('par') && ` · target ${par}`}
+        {!task.hides.includes('par') && <span className="max-sm:hidden"> (optional)</span>}
+      </p>
     </div>
   );
 }

@@ -3,29 +3,31 @@
 
 import type { FormEvent } from 'react';
 import { create } from 'zustand';
-import { pathAfterExercise } from '../../../../course/content/lessons/exercise-path';
 import type { StudentWork } from '../../../../course/grading/attempt';
 import type { Grade } from '../../../../course/grading/grading';
 import { resultFileText } from '../../../../course/grading/result-file';
 import { saveJson } from '../../../browser/download';
+import { lazyComponent } from '../../../browser/lazy-component';
 import { Button } from '../../../components/button';
 import { Input } from '../../../components/fields';
 import { toFileName } from '../../../format/file-name';
 import { useShows } from '../../../session/use-screen';
-import { assignmentRoute, chapterRoute } from '../../../state/routes';
-import { exerciseLinks } from '../lessons/exercise-links';
+import { assignmentRoute } from '../../../state/routes';
+
+const ChapterLinks = lazyComponent(async () => (await import('../lessons/chapter-links')).ChapterLinks);
 
 /** Untrusted text, kept until the page closes. */
 const useStudentName = create<string>()(() => '');
 
 interface HandInFormProps {
+  readonly kind: 'Exercise' | 'Coding';
   /** The exercise's name. */
   readonly name: string;
   readonly textOf: (student: string) => string;
   readonly note?: string;
 }
 
-export function HandInForm({ name, textOf, note }: HandInFormProps) {
+export function HandInForm({ kind, name, textOf, note }: HandInFormProps) {
   const hasLinks = useShows('course-links');
   const student = useStudentName();
   const save = (event: FormEvent): void => {
@@ -47,29 +49,8 @@ export function HandInForm({ name, textOf, note }: HandInFormProps) {
         className="h-8 min-w-32 flex-1"
       />
       <Button type="submit">Save result</Button>
-      {hasLinks && <PathLinks name={name} />}
+      {hasLinks && <ChapterLinks kind={kind} name={name} />}
     </form>
-  );
-}
-
-const LINK_CLASS = 'rounded-sm py-1 underline underline-offset-2';
-
-/** A teacher's own exercise belongs to no chapter, and has no links. */
-function PathLinks({ name }: { readonly name: string }) {
-  const path = pathAfterExercise(name);
-  if (path === undefined) return null;
-  const [exercise] = exerciseLinks(path.exercises);
-  return (
-    <p className="flex basis-full flex-col items-start">
-      <a href={chapterRoute(path.chapter.number)} className={`${LINK_CLASS} font-semibold text-accent`}>
-        Continue with chapter {path.chapter.number}
-      </a>
-      {exercise !== undefined && (
-        <a href={exercise.href} className={`${LINK_CLASS} text-ink-2 hover:text-ink`}>
-          Next exercise of this chapter: {exercise.title}
-        </a>
-      )}
-    </p>
   );
 }
 
@@ -84,5 +65,5 @@ export function HandInOrReturnLink({ work, grade }: { readonly work: StudentWork
         Back to the assignment
       </a>
     );
-  return <HandInForm name={name} textOf={(student) => resultFileText(student, work, grade)} />;
+  return <HandInForm kind="Exercise" name={name} textOf={(student) => resultFileText(student, work, grade)} />;
 }

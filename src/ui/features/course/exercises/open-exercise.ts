@@ -14,7 +14,7 @@ import { selectKeyAndFillForm } from '../../../state/clients';
 import { labOf, openRuns } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
 import { applyAssignedHintPolicy } from '../../teaching/assignments/hint-policy';
-import { captureStudentWork, recheckAfterResponses } from './check-work';
+import { captureStudentWork, followCluster } from './check-work';
 import { loadAttempt, loadSolution, saveAttempt } from './saved-work';
 
 provideExerciseEffects({ load: loadExercise, save: saveWork });
@@ -41,7 +41,8 @@ function loadExercise({ task, restart }: EffectOf<'LoadExercise'>): Promise<bool
       route: `#${task.link}`,
       refusalOf: (command) => forbiddenReason(task.exercise.actions, command),
     });
-    startPlaying(lab);
+    // If there are only settings to choose, a running clock would push the workload out of the picture.
+    if (task.exercise.actions.length > 0 || task.exercise.needs?.length !== 0) startPlaying(lab);
 
     const onShow = (run: string): void => {
       const open: OpenExercise = {
@@ -59,9 +60,10 @@ function loadExercise({ task, restart }: EffectOf<'LoadExercise'>): Promise<bool
       dispatch({ kind: 'ExerciseOpened', exercise: open, hasAttempt: attempt !== undefined });
 
       useUiStore.getState().choose({ stage: task.exercise.show?.stage ?? 'ring' });
-      if (task.personal?.key !== undefined) selectKeyAndFillForm(task.personal.key);
+      const key = task.personal?.key ?? task.exercise.variation?.key;
+      if (key !== undefined) selectKeyAndFillForm(key);
       reportCommands(lab, run);
-      recheckAfterResponses(lab, run);
+      followCluster(lab, run);
     };
     return { onShow };
   });

@@ -15,6 +15,7 @@ import { type EXERCISE_LINKS, exerciseLinks } from './exercise-links';
 
 export interface CourseItem {
   readonly kind: 'Lesson' | 'Exercise' | 'Coding' | 'Problem';
+  readonly name: string;
   readonly href: string;
   readonly title: string;
   readonly about: string;
@@ -34,6 +35,7 @@ export function lessonItem(lesson: Lesson, { lessons: done }: Progress): CourseI
 
   return {
     kind: 'Lesson',
+    name,
     href: lessonRoute(name),
     title,
     about: missing.length === 0 ? about : `${about} Builds on: ${missing.join(', ')}`,
@@ -45,10 +47,11 @@ export function lessonItem(lesson: Lesson, { lessons: done }: Progress): CourseI
 export function exerciseItem(exercise: (typeof EXERCISE_LINKS)[number], { exercises }: Progress): CourseItem {
   const { name, href, title, line, par } = exercise;
   const isDone = exercises[name] !== undefined;
-  if (par === undefined) return { kind: 'Coding', href, title, about: `${line}, in JavaScript`, isDone };
+  if (par === undefined) return { kind: 'Coding', name, href, title, about: `${line}, in JavaScript`, isDone };
 
   return {
     kind: 'Exercise',
+    name,
     href,
     title,
     about: `${line} (target: ${countText(par, 'command')})`,
@@ -68,6 +71,7 @@ export function problemItem(kind: ProblemKind, { tasks }: Progress): CourseItem 
 
   return {
     kind: 'Problem',
+    name,
     href: problemRoute(name, addressFields(kind, { seed: practised + 1 })),
     title,
     about: 'A short answer, with new numbers each time',

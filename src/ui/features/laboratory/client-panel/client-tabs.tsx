@@ -11,7 +11,8 @@ import { MAX_CLIENTS } from '../../../state/client-form';
 import { activateClient, addClient, removeClient, renameClient } from '../../../state/clients';
 import { useUiStore } from '../../../state/ui-store';
 
-export function ClientTabs({ children }: { readonly children: ReactNode }) {
+/** With `isRow`, the tabs are beside the form. */
+export function ClientTabs({ children, isRow = false }: { readonly children: ReactNode; readonly isRow?: boolean }) {
   const clients = useUiStore((ui) => ui.clients);
   const client = useUiStore((ui) => ui.client);
   const isSimplified = !useShows('secondary-controls');
@@ -41,7 +42,7 @@ export function ClientTabs({ children }: { readonly children: ReactNode }) {
 
   if (!hasForm) return null;
   return (
-    <Tabs.Root value={client} onValueChange={activateClient} className="shrink-0">
+    <Tabs.Root value={client} onValueChange={activateClient} className={isRow ? 'flex flex-wrap' : 'shrink-0'}>
       <div className="flex min-h-8.5 items-start gap-0.5 px-2.5 pt-1.5">
         {naming !== undefined ? (
           <ClientNameInput key={client} name={client} isNew={naming === 'new'} onDone={finishRename} />
@@ -78,7 +79,7 @@ export function ClientTabs({ children }: { readonly children: ReactNode }) {
           </>
         )}
       </div>
-      <Tabs.Content value={client} tabIndex={-1}>
+      <Tabs.Content value={client} tabIndex={-1} className="min-w-0 flex-1 basis-120">
         {children}
         {showsOptions && (
           <p className="flex flex-wrap gap-x-3 px-3.5 pb-2 text-xs">

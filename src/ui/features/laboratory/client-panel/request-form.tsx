@@ -16,7 +16,7 @@ import { useLab, useView } from '../../../context/lab-context';
 import { nodesInView } from '../../../context/nodes';
 import { useCanAct } from '../../../context/page-context';
 import { datacenterNames } from '../../../selectors/datacenters';
-import { useShows } from '../../../session/use-screen';
+import { useScreen, useShows } from '../../../session/use-screen';
 import { activateClient, KEY_INPUT_ID, regionOfClient, viaRegion } from '../../../state/clients';
 import { useUiStore } from '../../../state/ui-store';
 import { partitionSides } from '../../../views/ring/scene/partition-sides';
@@ -36,7 +36,11 @@ const BLIND_TOOLTIP = 'A blind put or delete is sent without a causal context, a
 const LevelControl = prefetchedComponent(async () => (await import('../request-quorum/level-control')).LevelControl);
 const CausalContextLine = prefetchedComponent(async () => (await import('./causal-context-line')).CausalContextLine);
 
-export function RequestForm() {
+/** The fields and buttons share a row. The notes below them keep their room, so that the picture above does not move. */
+const ROW_CLASS =
+  'grid min-h-16 grid-cols-[minmax(0,1fr)_minmax(0,2fr)_auto] content-start gap-x-1.5 gap-y-1 px-3.5 pt-1.5 pb-1 *:col-span-full [&>[data-in-row]]:col-span-1 [&>[data-in-row]]:row-start-1';
+
+export function RequestForm({ isRow = false }: { readonly isRow?: boolean }) {
   const client = useClient();
   const canAct = useCanAct();
   const isSimplified = !useShows('secondary-controls');
@@ -51,8 +55,9 @@ export function RequestForm() {
   };
 
   return (
-    <form onSubmit={submit} aria-label="Client" className="space-y-1.5 px-3.5 pt-1.5 pb-2">
+    <form onSubmit={submit} aria-label="Client" className={isRow ? ROW_CLASS : 'space-y-1.5 px-3.5 pt-1.5 pb-2'}>
       <Input
+        data-in-row=""
         id={KEY_INPUT_ID}
         aria-label="Key"
         placeholder="key"
@@ -63,7 +68,7 @@ export function RequestForm() {
       />
       {form.key !== form.key.trim() && <p className="text-xs text-ink-2">This key begins or ends with whitespace.</p>}
       <ValueField client={client} />
-      <div className="flex flex-wrap items-center gap-1.5">
+      <div data-in-row="" className="flex flex-wrap items-center gap-1.5 self-start">
         <Button
           look="primary"
           size="narrow"
@@ -107,6 +112,7 @@ export function QuickForm() {
     event.preventDefault();
     if (canSend && read.ok) void client.put();
   };
+  const needsDelete = useScreen(({ shows }) => shows.delete && !shows.extras); // only an exercise about deletes does
   if (!useShows('requests')) return null;
   const field = { autoComplete: 'off', spellCheck: false, className: 'h-8 min-w-0 flex-1' };
   return (
@@ -131,6 +137,11 @@ export function QuickForm() {
       <Button size="narrow" disabled={!canSend} onClick={ignoreDoubleClick(() => void client.get())}>
         Get
       </Button>
+      {needsDelete && (
+        <Button size="narrow" disabled={!canSend} onClick={ignoreDoubleClick(() => void client.remove())}>
+          Delete
+        </Button>
+      )}
       <LevelControl isCompact />
     </form>
   );
@@ -143,7 +154,7 @@ interface ClientProps {
 /** Chooses the client and its node, for which the one-row form has no tabs and no room. */
 function ClientMenu({ client: { name, form, edit } }: ClientProps) {
   const clients = useUiStore((ui) => ui.clients);
-  if (!useShows('context')) return null;
+  const hasOthers = useShows('context');
 
   return (
     <Menu
@@ -155,7 +166,7 @@ function ClientMenu({ client: { name, form, edit } }: ClientProps) {
         </Button>
       }
     >
-      {clients.map((each) => (
+      {(hasOthers ? clients : [name]).map((each) => (
         <MenuItem key={each} checked={each === name} onSelect={() => activateClient(each)}>
           {each}
         </MenuItem>
@@ -171,7 +182,7 @@ function ClientMenu({ client: { name, form, edit } }: ClientProps) {
 
 function ValueField({ client: { form, read, edit } }: ClientProps) {
   return (
-    <div className="space-y-1">
+    <div data-in-row="" className="space-y-1">
       <TextArea
         aria-label="Value"
         aria-invalid={!read.ok}

@@ -58,7 +58,7 @@ export function SideColumn({ children }: { readonly children?: ReactNode }) {
   );
 }
 
-function SideTabs() {
+export function SideTabs() {
   const isRestoring = useIsRestoring(useLab());
   const tab = useUiStore((ui) => ui.sideTab);
   const choose = useUiStore((ui) => ui.choose);

@@ -22,6 +22,7 @@ export function StoryList({ requestsOnly = false }: { readonly requestsOnly?: bo
   const { trace } = useLab();
   const { view, live } = useQuietView();
   const canAct = useCanAct();
+  const hasTask = useShows('course-card');
   const beats = useStoryStore((story) => (requestsOnly ? NO_BEATS : story.beats));
   const steps = useStoryStore((story) => (requestsOnly ? NO_BEATS : story.steps));
   const current = useStoryStore((story) => (requestsOnly ? undefined : story.current));
@@ -55,7 +56,7 @@ export function StoryList({ requestsOnly = false }: { readonly requestsOnly?: bo
       {lines.length === 0 && (
         <p className="p-2 text-ink-2">
           No requests {view.cluster.firstSession > 1 ? 'since the reload' : 'yet'}.
-          {canAct && ' Put a value or kill a node, and each step that follows is explained here.'}
+          {canAct && !hasTask && ' Put a value or kill a node, and each step that follows is explained here.'}
         </p>
       )}
       {start > 0 && (

@@ -44,7 +44,7 @@ import { addItem, changeDraft, randomId, replaceDraft, useDraft } from './draft'
 import { Field, HEADING_CLASS, LINK_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
 import { useVerification } from './use-verification';
 
-const HINT_POLICIES = { all: 'All hints', 'all-but-last': 'All but the last hint', none: 'No hints' };
+const HINT_POLICIES = { all: 'All tips', 'all-but-last': 'All but the last tip', none: 'No tips' };
 
 const openAssignmentFile = (files: Iterable<File>): void =>
   void openTextFile(files, (text) => replaceDraft(parseAssignment(text)));
@@ -91,7 +91,7 @@ export function BuilderPage() {
           <Field label="Title, as in your gradebook">
             <Input maxLength={120} value={title} onChange={(typed) => changeDraft({ title: typed })} />
           </Field>
-          <Field label="Hint policy">
+          <Field label="Tip policy">
             <Select
               value={hints}
               options={Object.entries(HINT_POLICIES)}

@@ -156,7 +156,7 @@ function CustomExerciseForm({ run, onAdded }: { readonly run: Run; readonly onAd
             <Input name="formula" required maxLength={600} placeholder="HintStored(key = 'cart:alice').count >= 2" />
           </Field>
         )}
-        <Field label="Up to three hints, one per line">
+        <Field label="Up to three tips, one per line">
           <TextArea name="hints" />
         </Field>
         <Field label="Variants">

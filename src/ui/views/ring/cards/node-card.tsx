@@ -9,7 +9,7 @@ import { Menu } from '../../../components/menu';
 import { useActions, useViewSelector } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
 import { versionColours } from '../../../format/version-colours';
-import { useAllows } from '../../../session/use-screen';
+import { powerVerb, useAllows } from '../../../session/use-screen';
 import { useUiStore } from '../../../state/ui-store';
 import type { RingScene } from '../scene/use-ring-scene';
 import { LOAD_COLOURS } from '../scene/utilisation';
@@ -202,7 +202,7 @@ function Buttons({
   const canAct = useCanAct();
   const mayKill = useAllows('kill');
   const PowerIcon = isLive ? Power : Play;
-  const power = `${isLive ? 'Kill' : 'Start'} ${node}`;
+  const power = `${powerVerb(isLive)} ${node}`;
 
   return (
     <span data-controls="" className="relative flex! h-[1.75em]">

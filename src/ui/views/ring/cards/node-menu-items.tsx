@@ -1,7 +1,9 @@
 // Menu items for the actions on one node.
 import type { NodeId } from '../../../../base/ids';
+import type { Action } from '../../../../course/exercises/exercise';
 import { ClusterActionMenuItem, MenuItem } from '../../../components/menu-item';
 import { useActions, useView } from '../../../context/lab-context';
+import { powerVerb, useScreen } from '../../../session/use-screen';
 import { type Dialog, openDialog, useUiStore } from '../../../state/ui-store';
 
 export function NodeMenuItems({ node }: { readonly node: NodeId }) {
@@ -9,40 +11,56 @@ export function NodeMenuItems({ node }: { readonly node: NodeId }) {
   const { toggleNode, wipeNode, isolateNode, rejoinNode, togglePause } = useActions();
   const select = useUiStore((ui) => ui.select);
   const openNodeDialog = (dialog: Dialog) => openDialog(dialog, { selectedNode: node });
+  const allowed = useScreen(({ actions }) => actions);
+  const may = (action: Action) => allowed === 'all' || allowed.includes(action);
   const isLive = view.nodes.get(node)?.state === 'live';
   const hasCuts = [...view.links.cut.values()].some(({ from, to }) => from === node || to === node);
 
   return (
     <>
       <MenuItem onSelect={() => select({ selectedNode: node })}>Show details</MenuItem>
-      <ClusterActionMenuItem hint="k" onSelect={() => void toggleNode(node)}>
-        {isLive ? 'Kill' : 'Start'}
-      </ClusterActionMenuItem>
-      {isLive && (
+      {may('kill') && (
+        <ClusterActionMenuItem hint="k" onSelect={() => void toggleNode(node)}>
+          {powerVerb(isLive)}
+        </ClusterActionMenuItem>
+      )}
+      {isLive && may('pause') && (
         <ClusterActionMenuItem onSelect={() => void togglePause(node)}>
           {view.nodes.get(node)?.paused === true ? 'Resume' : 'Pause: running but unresponsive'}
         </ClusterActionMenuItem>
       )}
-      <ClusterActionMenuItem onSelect={() => openNodeDialog('conditions')}>Clock and disk…</ClusterActionMenuItem>
-      <hr className="my-1 border-line" />
-      <ClusterActionMenuItem onSelect={() => void isolateNode(node)}>Isolate: cut all its links</ClusterActionMenuItem>
-      <ClusterActionMenuItem hint="c" onSelect={() => openNodeDialog('cut')}>
-        Cut one link…
-      </ClusterActionMenuItem>
-      <ClusterActionMenuItem hint="p" onSelect={() => openNodeDialog('partition')}>
-        Partition with other nodes…
-      </ClusterActionMenuItem>
-      {hasCuts && (
-        <ClusterActionMenuItem onSelect={() => void rejoinNode(node)}>Heal all its links</ClusterActionMenuItem>
+      {may('clock') && (
+        <ClusterActionMenuItem onSelect={() => openNodeDialog('conditions')}>Clock and disk…</ClusterActionMenuItem>
       )}
-      <ClusterActionMenuItem onSelect={() => void wipeNode(node)}>Wipe its disk</ClusterActionMenuItem>
-      <hr className="my-1 border-line" />
-      <ClusterActionMenuItem onSelect={() => openNodeDialog('remove-node')}>
-        Remove from the ring…
-      </ClusterActionMenuItem>
-      <ClusterActionMenuItem onSelect={() => openNodeDialog('replace-node')}>
-        Replace with a new node…
-      </ClusterActionMenuItem>
+      {may('cut') && (
+        <>
+          <hr className="my-1 border-line" />
+          <ClusterActionMenuItem onSelect={() => void isolateNode(node)}>
+            Isolate: cut all its links
+          </ClusterActionMenuItem>
+          <ClusterActionMenuItem hint="c" onSelect={() => openNodeDialog('cut')}>
+            Cut one link…
+          </ClusterActionMenuItem>
+          <ClusterActionMenuItem hint="p" onSelect={() => openNodeDialog('partition')}>
+            Partition with other nodes…
+          </ClusterActionMenuItem>
+          {hasCuts && (
+            <ClusterActionMenuItem onSelect={() => void rejoinNode(node)}>Heal all its links</ClusterActionMenuItem>
+          )}
+        </>
+      )}
+      {may('wipe') && <ClusterActionMenuItem onSelect={() => void wipeNode(node)}>Wipe its disk</ClusterActionMenuItem>}
+      {may('ring') && (
+        <>
+          <hr className="my-1 border-line" />
+          <ClusterActionMenuItem onSelect={() => openNodeDialog('remove-node')}>
+            Remove from the ring…
+          </ClusterActionMenuItem>
+          <ClusterActionMenuItem onSelect={() => openNodeDialog('replace-node')}>
+            Replace with a new node…
+          </ClusterActionMenuItem>
+        </>
+      )}
     </>
   );
 }

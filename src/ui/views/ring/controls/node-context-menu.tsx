@@ -2,6 +2,7 @@
 import { useEffect, useRef } from 'react';
 import type { NodeId } from '../../../../base/ids';
 import { useActions, useView } from '../../../context/lab-context';
+import { powerVerb } from '../../../session/use-screen';
 import { type Box, insetBox, placeOverlay } from '../geometry/label-placement';
 import type { RingLayout } from '../geometry/ring-geometry';
 
@@ -38,7 +39,7 @@ export function NodeContextMenu({ node, layout, boxes, scale, onClose }: NodeCon
   const { state, paused } = nodes.get(node) ?? {};
   const cutOff = [...links.cut.values()].some(({ from, to }) => from === node || to === node);
   const choices: readonly (readonly [string, () => Promise<void>])[] = [
-    [`${state === 'live' ? 'Kill' : 'Start'} ${node}`, () => actions.toggleNode(node)],
+    [`${powerVerb(state === 'live')} ${node}`, () => actions.toggleNode(node)],
     ...(state === 'live'
       ? [[paused ? `Resume ${node}` : `Pause ${node}`, () => actions.togglePause(node)] as const]
       : []),

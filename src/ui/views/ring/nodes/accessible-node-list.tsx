@@ -8,6 +8,7 @@ import { Button } from '../../../components/button';
 import { useActions, useViewSelector } from '../../../context/lab-context';
 import { useNodes } from '../../../context/nodes';
 import { useCanAct } from '../../../context/page-context';
+import { powerVerb } from '../../../session/use-screen';
 import { focusClientForm } from '../../../state/clients';
 import { useUiStore } from '../../../state/ui-store';
 import { nodeStatus } from '../scene/node-status';
@@ -59,7 +60,7 @@ function AccessibleNodeRow({ node, nodes }: AccessibleNodeRowProps) {
           Select {node}
         </Button>
         <Button size="small" disabled={!canAct} onClick={() => void toggleNode(node)}>
-          {isLive ? 'Kill' : 'Start'} {node}
+          {powerVerb(isLive)} {node}
         </Button>
         <Button size="small" disabled={!canAct} onClick={() => void isolateNode(node)}>
           Isolate {node}

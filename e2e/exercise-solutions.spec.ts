@@ -1,0 +1,194 @@
+// Every exercise is solved with the visible controls by following its last tip, both quickly and slowly.
+import type { Page } from '@playwright/test';
+import { EXERCISES } from '../src/course/content/exercises';
+import { chooseVia, client, clientTab, inPage, nodeRow, stageView } from './support/lab-page';
+import { expect, test } from './support/test';
+
+test.use({ simulated: true, viewport: { width: 1366, height: 650 } });
+
+const IN_CI = ['read-the-past', 'even-load', 'zombie'];
+
+type Step = (page: Page) => Promise<unknown>;
+
+const card = (page: Page) => page.getByRole('complementary', { name: 'Exercise' });
+const press =
+  (name: string | RegExp): Step =>
+  (page) =>
+    page.getByRole('button', { name, exact: true }).last().click();
+const choose =
+  (label: string): Step =>
+  async (page) => {
+    await card(page).getByLabel(`. ${label}`).check();
+    await expect(card(page)).toContainText('1 command');
+  };
+const as =
+  (name: string): Step =>
+  (page) =>
+    clientTab(page, name).click();
+const via =
+  (node: string): Step =>
+  (page) =>
+    chooseVia(page, node);
+const put =
+  (value: string): Step =>
+  (page) =>
+    client(page)
+      .getByLabel('Value')
+      .fill(value)
+      .then(() => press('Put')(page));
+const level =
+  (name: string): Step =>
+  (page) =>
+    page.getByLabel('Consistency level').selectOption(name);
+const power =
+  (verb: string, node: string): Step =>
+  (page) =>
+    nodeRow(page, node)
+      .getByRole('button', { name: `${verb} ${node}` })
+      .click();
+const inMenu =
+  (node: string, item: string): Step =>
+  async (page) => {
+    await page.getByRole('group', { name: 'Faults' }).getByRole('button', { name: node }).click();
+    await page.getByRole('menuitem', { name: item }).click();
+  };
+const partition =
+  (...nodes: string[]): Step =>
+  async (page) => {
+    await press('Partition')(page);
+    for (const node of nodes) await page.getByRole('dialog').getByText(node, { exact: true }).first().click();
+    await press('Create partition')(page);
+  };
+const setClockAhead: Step = async (page) => {
+  await inMenu('n1', 'Clock and disk')(page);
+  await page.getByLabel('Offset from lab time').fill('60000');
+  await press('Set the clock')(page);
+  await page.keyboard.press('Escape');
+};
+/** The button is gone if the goal has been met meanwhile. */
+const wait: Step = (page) =>
+  card(page)
+    .getByRole('button', { name: 'Wait 10 s' })
+    .evaluateAll(([button]) => (button as HTMLElement | undefined)?.click());
+const get = press('Get');
+const heal = press(/^heal/i);
+
+const LAST_TIPS: Record<string, readonly Step[]> = {
+  'two-truths': [put('pen'), as('laptop'), put('ink'), get],
+  'back-to-one': [get, put('pen')],
+  'keep-writing': [
+    partition('n1', 'n2'),
+    via('n1'),
+    put('pen'),
+    as('laptop'),
+    via('n3'),
+    put('ink'),
+    heal,
+    get,
+    put('both'),
+  ],
+  'save-the-cart': [choose('three-way merge')],
+  'read-the-past': [put('old'), partition('n4'), via('n1'), put('new'), via('n4'), get],
+  'strict-and-stale': [put('old'), partition('n1', 'n2'), via('n1'), put('new'), via('n3'), get],
+  refused: [partition('n1'), via('n1'), put('ink'), via('n3'), get],
+  'read-quorums': [
+    partition('n4'),
+    press('Lower W'),
+    via('n4'),
+    put('ink'),
+    heal,
+    via('n1'),
+    get,
+    press('Raise R'),
+    get,
+  ],
+  'isolated-datacenters': [
+    ...[press('Cut off west'), level('local_quorum'), via('n1'), put('pen'), as('laptop'), via('n5'), put('ink')],
+    ...[press(/^heal \d+/), level('each_quorum'), get],
+  ],
+  'bring-it-home': [power('Crash', 'n4'), put('pen'), power('Restart', 'n4')],
+  'living-dead': [partition('n1', 'n2'), wait],
+  zombie: [inMenu('n4', 'Crash'), press('Delete'), wait, inMenu('n4', 'Restart'), wait, wait],
+  'crash-recovery': [
+    press('Fill the memtable'),
+    (page) => stageView(page, 'Storage').getByText('n4', { exact: true }).first().click(),
+    press('Crash n4'),
+    press('Restart n4'),
+  ],
+  'lost-by-the-clock': [setClockAhead, via('n1'), put('pen'), via('n3'), put('ink')],
+  explosion: Array.from({ length: 10 }, (_, i) => [as(i % 2 ? 'laptop' : 'phone'), put(`v${i}`)]).flat(),
+  'false-alarm': [
+    via('n4'),
+    put('pen'),
+    inMenu('n4', 'Crash'),
+    via('n1'),
+    put('ink'),
+    inMenu('n4', 'Restart'),
+    wait,
+    wait,
+  ],
+  'find-the-liar': [power('Crash', 'n4'), power('Crash', 'n6')],
+  'even-load': [choose('512 tokens × capacity')],
+  'any-one-may-die': [choose('3 replicas, R 2, W 2')],
+  'read-your-own': [choose('R 2, W 2')],
+  'cheap-rescue': [choose('4 buckets'), inMenu('n4', 'Wipe'), wait],
+};
+
+async function expectGoalAndVerdictInView(page: Page): Promise<void> {
+  for (const part of ['[data-goal]', '[data-solved]'])
+    await expect(card(page).locator(part)).toBeInViewport({ ratio: 0.99 });
+}
+
+async function openWithTips(page: Page, name: string): Promise<void> {
+  await page.goto(`/#exercise=${name}`);
+  await expect(card(page)).toContainText('Not yet.');
+  for (const tip of [1, 2, 3]) await press(`Tip ${tip} of 3`)(page);
+  await expectGoalAndVerdictInView(page);
+  await expect(page.getByTestId('check-exercise')).toBeInViewport({ ratio: 0.99 });
+}
+
+/** Stands for a student who thinks for half a minute, during which the idle cluster runs on. */
+async function hesitate(page: Page): Promise<void> {
+  await expect(page.getByTestId('next-action')).toBeHidden();
+  await inPage(page, (lab) => lab.runFor(8000));
+}
+
+for (const { name, par } of EXERCISES)
+  for (const speed of ['quickly', 'slowly'])
+    test(`${name} is solved ${speed}, within its target`, { tag: IN_CI.includes(name) ? [] : '@nightly' }, async ({
+      page,
+    }) => {
+      await openWithTips(page, name);
+      for (const step of LAST_TIPS[name] ?? []) {
+        await step(page);
+        if (speed === 'slowly') await hesitate(page);
+      }
+
+      await expect(card(page).getByRole('status')).toContainText('Solved.');
+      await expect(card(page)).toContainText(new RegExp(`${par} commands? · target ${par}`));
+      await expectGoalAndVerdictInView(page);
+    });
+
+test('a repair that is still cheap at its start does not solve Merkle trees and repair cost', async ({ page }) => {
+  await page.goto('/#exercise=cheap-rescue');
+  await choose('16 buckets')(page);
+  await inPage(page, (lab) => lab.pause());
+  await inMenu('n4', 'Wipe')(page);
+  await inPage(page, async (lab) => {
+    const from = lab.now();
+    const hasRepaired = () => [...lab.view('merkle').differed.values()].some(({ endedAt = 0 }) => endedAt > from);
+    while (!hasRepaired()) await lab.step();
+  });
+  await expect(card(page)).toContainText('Anti-entropy may still be rebuilding n4');
+  await wait(page);
+  await expect(card(page)).toContainText(/Not yet\..*At most 50/);
+});
+
+test('on a phone, every goal and verdict stays in view beside three tips', { tag: '@nightly' }, async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 700 });
+  for (const { name, title } of EXERCISES) {
+    await page.goto(`/#exercise=${name}`);
+    await expect(card(page).getByRole('heading')).toContainText(title);
+    await openWithTips(page, name);
+  }
+});

@@ -1,0 +1,50 @@
+// The faults that an exercise allows, as a row of buttons below a view that has no node cards.
+
+import { ChevronDown } from 'lucide-react';
+import { Button } from '../../../components/button';
+import { Menu } from '../../../components/menu';
+import { useActions, useQuietView } from '../../../context/lab-context';
+import { useCanAct } from '../../../context/page-context';
+import { useAllows, useScreen } from '../../../session/use-screen';
+import { openDialog, useUiStore } from '../../../state/ui-store';
+import { NodeMenuItems } from '../../../views/ring/cards/node-menu-items';
+
+export function FaultControls() {
+  const { view } = useQuietView();
+  const { healAll } = useActions();
+  const disabled = !useCanAct();
+  const mayCut = useAllows('cut');
+  const hasFaults = useScreen(({ actions }) => actions.length > 0);
+  const isStorage = useUiStore((ui) => ui.stage === 'storage'); // it has buttons for the node that it draws
+  if (!hasFaults || isStorage) return null;
+
+  return (
+    <fieldset aria-label="Faults" className="flex flex-wrap items-center gap-1.5 px-3.5 pt-1.5 last:pb-1.5">
+      {[...view.nodes.values()].map(({ node, state }) => (
+        <Menu
+          key={node}
+          align="start"
+          trigger={
+            <Button size="small">
+              {node}
+              {state !== 'live' && <span className="text-bad"> down</span>}
+              <ChevronDown aria-hidden size="0.75rem" />
+            </Button>
+          }
+        >
+          <NodeMenuItems node={node} />
+        </Menu>
+      ))}
+      {mayCut && (
+        <>
+          <Button size="small" disabled={disabled} onClick={() => openDialog('partition')}>
+            Partition
+          </Button>
+          <Button size="small" disabled={disabled || view.links.cut.size === 0} onClick={() => void healAll()}>
+            Heal
+          </Button>
+        </>
+      )}
+    </fieldset>
+  );
+}
