@@ -28,7 +28,7 @@ const idleCluster = (nodes: number, labSeconds: number) => (checkout: string) =>
 
 export const REPLAY_SCENES = {
   'Replaying three lab hours with two reloads': (checkout: string) =>
-    measureNode(join(checkout, 'lib', 'ringside-lab.js'), OVERNIGHT),
+    measureNode(join(checkout, 'lib', 'ringside-lab.js'), 'lab', OVERNIGHT),
   'Five idle nodes for two lab hours': idleCluster(5, 7200),
   '1,000 idle nodes for 20 lab seconds': idleCluster(1000, 20),
   '10,000 idle nodes for 3 lab seconds': idleCluster(10_000, 3),
