@@ -1,5 +1,5 @@
 // The lint rule against global clocks and randomness applies to the deterministic folders, and only to those.
-// Likewise, only one module of the UI may use the address and the history.
+// Likewise, only one module of the UI may use the address and the history, and only one may play a lab.
 import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -37,6 +37,16 @@ const FILES: readonly (readonly [name: string, path: string, source: string, bro
   ),
   ['the UI may not use the address', 'src/ui/link.ts', address, [GLOBALS]],
   ['nor reach it through window', 'src/ui/back.ts', 'export const back = () => window.history.back();\n', [MEMBERS]],
+  ...['lab.play()', 'lab?.pause()', 'lab.speed(1)', 'lab.narrate?.(undefined)'].map(
+    (call, i) =>
+      [
+        `the UI may not call ${call}`,
+        `src/ui/play-${i}.ts`,
+        `export const act = (lab) => ${call};\n`,
+        [MEMBERS],
+      ] as const,
+  ),
+  ['playback’s effects may', 'src/ui/playback/effects.ts', 'export const act = (lab) => lab.play();\n', []],
   ['address.ts may use it', 'src/ui/browser/address.ts', address, []],
   [
     'pure arithmetic and worker messages are allowed',
@@ -51,7 +61,12 @@ function lint(): readonly { readonly category: string; readonly location: { read
   const projectDir = mkdtempSync(join(tmpdir(), 'ambient-'));
   try {
     mkdirSync(join(projectDir, 'scripts/lint'), { recursive: true });
-    for (const file of ['biome.json', 'scripts/lint/ambient.grit', 'scripts/lint/address.grit'])
+    for (const file of [
+      'biome.json',
+      'scripts/lint/ambient.grit',
+      'scripts/lint/address.grit',
+      'scripts/lint/playback.grit',
+    ])
       copyFileSync(join(root, file), join(projectDir, file));
     writeFileSync(join(projectDir, '.gitignore'), 'dist\n');
     for (const [, path, source] of FILES) {
