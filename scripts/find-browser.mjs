@@ -68,13 +68,18 @@ export function pageLaunchOptions() {
 /** Finds or installs a browser and returns its path. On failure, prints instructions and returns undefined. */
 export function ensureBrowser() {
   const found = findBrowser() ?? installWithApt() ?? installWithPlaywright();
-  if (found === undefined) {
-    console.error(
-      'No Chromium could be installed. Install Chromium or Google Chrome so that it is on PATH ' +
-        '(Debian: apt-get install chromium; elsewhere: npx playwright install chromium), then run this again.',
-    );
-  } else if (found !== playwrightChromiumPath() && findHeadlessShell() === undefined) installHeadlessShell();
+  if (found === undefined) console.error(installationAdvice());
+  else if (found !== playwrightChromiumPath() && findHeadlessShell() === undefined) installHeadlessShell();
   return found;
+}
+
+function installationAdvice() {
+  const isDownloaded = existsSync(playwrightChromiumPath() ?? '');
+  return isDownloaded
+    ? 'Playwright has downloaded Chromium, but it does not start, usually because system libraries are missing. ' +
+        'Install them with "npx playwright install-deps chromium", which asks for root rights, then run this again.'
+    : 'No Chromium could be installed. Install Chromium or Google Chrome so that it is on PATH ' +
+        '(Debian: sudo apt-get install chromium), then run this again.';
 }
 
 function installWithPlaywright() {
@@ -115,8 +120,10 @@ function canUseApt() {
 function runAndLogCommand(command, ...words) {
   console.log(`> ${[command, ...words].join(' ')}`);
   const env = { DEBIAN_FRONTEND: 'noninteractive' };
-  const { failed, message } = execaSync(command, words, { env, stdin: 'ignore', reject: false });
-  if (failed) console.error(message); // includes the command's output
+  const { failed, message, stderr } = execaSync(command, words, { env, stdin: 'ignore', reject: false });
+  if (failed)
+    console.error(message); // includes the command's output
+  else if (stderr !== '') console.error(stderr); // Playwright succeeds, and only warns of missing libraries
   return !failed;
 }
 
