@@ -103,7 +103,7 @@ const LAST_TIPS: Record<string, readonly Step[]> = {
     get,
   ],
   'isolated-datacenters': [
-    ...[press('Cut off west'), level('local_quorum'), via('n1'), put('pen'), as('laptop'), via('n5'), put('ink')],
+    ...[press('Cut off west'), level('local_quorum'), put('pen'), as('laptop'), put('ink')],
     ...[press(/^heal \d+/), level('each_quorum'), get],
   ],
   'bring-it-home': [power('Crash', 'n4'), put('pen'), power('Restart', 'n4')],

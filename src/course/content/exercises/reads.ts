@@ -111,8 +111,8 @@ export const ISOLATED_DATACENTERS: Exercise = {
   par: 5,
   hints: [
     'The default W is 4, but each datacenter has only three replicas. Choose another level in the list below the key.',
-    'local_quorum refers to the datacenter of the “via” node. Use two clients, so that neither write replaces the other. each_quorum needs the links back.',
-    'Cut off west with the plug on its panel. With local_quorum, put via n1 as phone and via n5 as laptop. Heal the links, and get the key with each_quorum.',
+    'local_quorum refers to the datacenter of the node that receives the request. Use two clients, so that neither write replaces the other. each_quorum needs the links back.',
+    'Cut off west with the plug on its panel. With local_quorum, put as phone, which is in east, and as laptop, which is in west. Heal the links, and get the key with each_quorum.',
   ],
   explains:
     'Local quorums keep each datacenter writable during a partition, but they do not overlap, so writes can conflict. An each_quorum read overlaps every local majority of home replicas, and fails while any datacenter is unreachable.',
