@@ -1,7 +1,7 @@
 // @module-tag long
 import { expect, it } from 'vitest';
 import { toleratedDiskLosses } from '../protocol/loss-budget';
-import { settingsFrom } from '../protocol/settings';
+import { SETTING_NAMES, settingsFrom } from '../protocol/settings';
 import { generatePlan } from './generate-plan';
 import { parsePlan } from './plan';
 import { runPlan } from './run-plan';
@@ -60,4 +60,19 @@ it.each([
   expect(() => parsePlan({ seed: 1, config: {}, mayLose: [], healAt: 9, steps: [{ at: 0, ...step }] })).toThrow(
     message,
   );
+});
+
+it('generated plans vary every setting, apart from those that have tests of their own', () => {
+  const values = new Map<string, Set<string>>();
+  for (let seed = 1; seed <= 200; seed++) {
+    const features = { quorums: seed % 2 === 0, tokens: seed % 5 === 0, overload: seed % 3 === 0 };
+    const settings: Record<string, unknown> = {
+      ...settingsFrom(generatePlan(seed, { operations: 10, ...features }).config),
+    };
+    for (const name of SETTING_NAMES)
+      values.set(name, (values.get(name) ?? new Set<string>()).add(JSON.stringify(settings[name])));
+  }
+
+  const fixed = [...values].filter(([, { size }]) => size === 1).map(([name]) => name);
+  expect(fixed).toEqual(['mergeFunction', 'mergeCall', 'mergeImports', 'customFunction', 'durability', 'keyTokens']);
 });
