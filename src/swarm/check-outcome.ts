@@ -4,6 +4,8 @@ import { groupBy } from '../base/collections';
 import type { RequestId } from '../base/ids';
 import { failedRequests } from '../checks/availability/failed-requests';
 import { requiredVerdicts } from '../checks/check-registry';
+import { GUARANTEE_CHECKS } from '../checks/guarantee-status';
+import { affectsGuarantees } from '../checks/relevant-events';
 import type { FailureCause } from '../checks/trace-model/check-reasons';
 import { KeyLosses } from '../checks/trace-model/disk-losses';
 import { findResurrections } from '../checks/trace-model/resurrected-values';
@@ -61,6 +63,7 @@ export function checkOutcome(plan: Plan, outcome: PlanOutcome): PlanCheckResult 
       ...findCrashLoops(plan, events),
       ...unfinishedRequests(plan, outcome),
       ...unreportedResurrections(outcome),
+      ...filterDisagreements(plan, events, verdicts),
       ...failures,
       ...asserted.flatMap(([name, all]) =>
         failuresIn(all)
@@ -82,6 +85,19 @@ const failuresIn = (verdicts: readonly Verdict[]): Finding[] =>
   verdicts.flatMap(({ check, violations }) =>
     violations.flatMap(({ at, sentence, undecided }) => (undecided ? [] : newFinding(check, at, sentence))),
   );
+
+/** The page and Compare check only the events that `affectsGuarantees` selects, and must agree with `--check`. */
+function filterDisagreements(plan: Plan, events: readonly LabEvent[], verdicts: readonly Verdict[]): Finding[] {
+  const filtered = requiredVerdicts(
+    runFromTrace(events.filter(affectsGuarantees), hiddenDamage(plan)),
+    GUARANTEE_CHECKS,
+  );
+  const hasFailed = (all: readonly Verdict[], name: string) => failuresIn(all).some(({ check }) => check === name);
+
+  return GUARANTEE_CHECKS.filter((check) => hasFailed(filtered, check) !== hasFailed(verdicts, check)).map((check) =>
+    newFinding('same-verdict-on-page', plan.healAt, `${check} has another verdict on the filtered events`),
+  );
+}
 
 // Two assertions that need knowledge of the plan, so that neither the page nor `--check` can make them.
 // `repaired-in-time`: the swarm has waited for repair up to its liveness limit, so repair must be complete.

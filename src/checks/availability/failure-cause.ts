@@ -39,13 +39,22 @@ export function diagnoseFailure(failure: Failure): Diagnosis {
 
   const quorum = findQuorum(run, received, entryRing, (node) => isWorking(failure, entry, node));
   if (quorum === undefined)
-    return { cause: answered.reasonData?.code === 'ring-changed' ? 'ring-change' : 'no-quorum' };
+    return { cause: answered.reasonData?.code === 'ring-changed' ? 'ring-change' : shortageOf(failure) };
   if (wasMisrouted(failure)) return { cause: 'unexplained', quorum };
 
   return {
     cause: coordinatorException(failure) ?? replicaException(failure) ?? ringException(failure) ?? 'unexplained',
     quorum,
   };
+}
+
+/** Distinguishes a request that lacked only the home replicas for its PR or PW. */
+function shortageOf(failure: Failure): FailureCause {
+  const { run, received, entry, entryRing } = failure;
+  const relaxed = { ...received, quorum: { ...received.quorum, pr: undefined, pw: undefined } };
+  return findQuorum(run, relaxed, entryRing, (node) => isWorking(failure, entry, node))
+    ? 'no-home-quorum'
+    : 'no-quorum';
 }
 
 function isEntryMember({ run, received, entry, entryRing }: Failure): boolean {

@@ -28,6 +28,7 @@ const MAX_NAMED = 4;
 const UNSERVABLE = {
   'entry-down': 'the entry node was down, paused or not a member',
   'no-quorum': 'too few working nodes could exchange messages with the entry node',
+  'no-home-quorum': 'too few working home replicas could exchange messages with the entry node',
   conflict: 'the key had changed since the client read it',
 } as const;
 

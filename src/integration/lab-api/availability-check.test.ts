@@ -65,6 +65,10 @@ const PAIRS: Record<Exclude<FailureCause, 'unexplained' | 'ring-change'>, [excus
     [{}, [step('partition', [['n1']]), get('n1')]],
     [{}, [step('partition', [['n1', 'n2']]), get('n1')]],
   ],
+  'no-home-quorum': [
+    [{}, [step('kill', 'n2'), step('kill', 'n3'), step('get', 'k', { pr: 2 })]],
+    [{}, [step('kill', 'n2'), step('kill', 'n4'), step('get', 'k', { pr: 2 })]],
+  ],
   conflict: [
     [CP, [putWithOldContext]],
     [CP, [put('n1'), put('n1')]],
@@ -139,7 +143,7 @@ describe('the availability check (rule 46)', () => {
     ['no-quorum', { consistency: 'cp' }, [step('partition', [['n1', 'n4']]), get('n1')]],
     ['no-quorum', { consistency: 'ca' }, [step('cut', 'n2', 'n1', { oneWay: true }), get('n1')]],
     ['no-quorum', { replication: 'primary-secondary' }, [step('kill', 'n1'), put('n2')]],
-    ['no-quorum', {}, [step('kill', 'n2'), step('get', 'k', { pr: 3 })]],
+    ['no-home-quorum', {}, [step('kill', 'n2'), step('get', 'k', { pr: 3 })]],
   ])('demands nothing of a request with %s in %j', async (cause, config, steps) => {
     const events = await traceOf(config, steps);
 
@@ -152,7 +156,7 @@ describe('the availability check (rule 46)', () => {
     { tags: 'long' },
     async (cause, [near, far]) => {
       const excused = await traceOf(...near);
-      const isOwed = !['entry-down', 'no-quorum', 'conflict'].includes(cause);
+      const isOwed = !['entry-down', 'no-quorum', 'no-home-quorum', 'conflict'].includes(cause);
       expect(causesIn(excused)).toEqual([cause]);
       expect(verdictOn(excused)).toMatchObject(isOwed ? { kind: 'report', ok: false } : { ok: true });
       if (isOwed) expect(stateOnPage(excused)).toBe('exempt');

@@ -62,9 +62,11 @@ function hasCause(cause: FailureCause, end: Moment): boolean {
     ),
   );
 
+  const { pr, pw } = m.attempt?.received?.quorum ?? {};
   const causes: Readonly<Record<FailureCause, boolean>> = {
     'entry-down': via === 'lab' || m.was(entry, 'down', since) || m.was(entry, 'paused', since) || isChanging,
     'no-quorum': hasFaultSince(since) || isImpaired || isChanging,
+    'no-home-quorum': (hasFaultSince(since) || isImpaired || isChanging) && Boolean(pr ?? pw),
     conflict: m.settings.consistency !== 'ap',
     'coordinator-lost': hasFaultSince(since) && m.sent('CoordinateWrite').length > 0,
     'coordinator-unreachable': m
