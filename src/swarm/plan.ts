@@ -19,7 +19,7 @@ export type PlanStep =
   | {
       readonly at: number;
       readonly command: Command;
-      /** The sending client. Its writes use the last context that it received. Without a client, writes are blind. */
+      /** The client whose last context a write uses. Without one, a write is blind unless its context is `known`. */
       readonly client?: number;
     }
   | { readonly at: number; readonly node: NodeId; readonly disk: DiskFault }

@@ -363,7 +363,8 @@ class PlanRun implements PlanOutcome {
     if (!this.#isValidNow(command)) return;
     const slot = client === undefined ? undefined : `${client} ${request.key}`;
     if (slot !== undefined) this.#clients.set(request.request, slot);
-    const context = slot === undefined ? undefined : this.#contexts.get(slot);
+    const known = request.op !== 'get' && request.context === 'known' ? request.context : undefined;
+    const context = slot === undefined ? known : this.#contexts.get(slot);
     this.#apply([request.op === 'get' ? command : { ...command, request: { ...request, context } }]);
   }
 

@@ -68,7 +68,7 @@ it.each([
     ],
     /ms {2}put .* did not/,
   ],
-  ['join-bridges-a-cut', ['No link of n8 is cut', 'on 6 nodes, but not on n5', 'has the surviving writes'], /BROKEN/],
+  ['join-bridges-a-cut', ['No link of n8 is cut', 'n5 hands o1 to 6 nodes', 'has the surviving writes'], /BROKEN/],
   ['unknown-but-stored', ['In fact 15 reached a disk'], /files on disk remain/],
   ['paused-claimant', ['which begins each change, is paused'], /unknown outcome: conflict/],
   ['missed-write-discarded', ['east has the surviving writes that it missed.'], /east has the.*by read repair/],
@@ -104,7 +104,7 @@ it('the answer to "why?" says that the winning attempt was stamped after its cli
   const { trace, report } = await play('late-attempt-lww-cause');
   const lost = report.statements.flatMap((statement) => (statement.kind === 'writes-lost' ? statement.writes : []));
   const answers = lost.flatMap(({ request }) => (request && whyRequest(trace, request)) ?? []);
-  expect(answers.flatMap(answerLines).join('\n')).toMatch(/on n2, .*after its client had given up/);
+  expect(answers.flatMap((answer) => answerLines(answer)).join('\n')).toMatch(/on n2, .*after its client had given up/);
 });
 
 it('counts the same lost writes in the traffic and in the summary, when a late attempt brings one back', async () => {

@@ -55,7 +55,7 @@ const CASES: Cases = {
   modulo: { says: ['83.3 % of all key hashes change owner', 'moved 5 of the 6 keys'], never: /takes over some/ },
   'cp-conflict': {
     says: ['a majority already has it', 'bob’s put fails: conflict with a version'],
-    never: /before it responds/,
+    never: /responds once a quorum/,
   },
   'cp-minority': { says: ['cp mode never uses fallbacks'], never: /no fallback to try/ },
   pw: {

@@ -264,7 +264,7 @@ it('states one total for the keys that a join moves', async () => {
       .size;
   });
   expect(story).toContainEqual(
-    expect.stringMatching(/^key\d+ belongs on the next 3 range owners clockwise, now .*n6.* so n\d deletes/),
+    expect.stringMatching(/^n\d hands key\d+ to the next 3 range owners clockwise, now .*n6.* and then deletes/),
   );
   expect(story).toContain('The current owners send n6 only the keys in its new ranges, if there are any.');
   expect(story).toContain(`n6 has the keys of its ranges, and has joined the ring. In all, ${moved} keys were copied.`);

@@ -277,8 +277,11 @@ export class RequestBeats {
   ): Statement {
     const { write, needed, counted, received } = request;
     if (type === 'ReadReplica') return { kind: 'read-sent', node, to, key: this.facts.keyName(received.key) };
-    if (write === undefined)
-      return { kind: 'newest-sent', node, to, key: this.facts.keyName(received.key), hasMajority: counted >= needed };
+    if (write === undefined) {
+      const hasMajority = counted >= needed;
+      const isAlsoLocal = request.targets.some((each) => each.node === node) && !request.responders.includes(node);
+      return { kind: 'newest-sent', node, to, key: this.facts.keyName(received.key), hasMajority, isAlsoLocal };
+    }
 
     const { created, keeps } = write;
     const { settings, isFullyTraced } = this.facts;

@@ -223,8 +223,11 @@ export function explainReplacement(
   if (client === undefined || !facts.isFullyTraced) return undefined;
   if (consistency !== 'ap' || conflicts === 'last-write-wins') return undefined;
 
+  // A write with an unknown outcome can return a context too.
+  const gaveContext = ({ outcome, siblings }: RequestView) =>
+    outcome === 'ok' || siblings?.every(({ dot }) => covers(context, dot));
   const previous = [...facts.view.requests.recent.values()].findLast(
-    (other) => other.client === client && other.key === key && other.outcome === 'ok' && (other.answeredAt ?? at) <= at,
+    (other) => other.client === client && other.key === key && gaveContext(other) && (other.answeredAt ?? at) <= at,
   );
   if (previous === undefined || previous.merged !== undefined) return undefined;
 

@@ -109,7 +109,16 @@ export const REQUEST_CHECKS: Checks<StatementOf<typeof REQUEST_WORDINGS>> = {
           const dot = m.version(old)?.created.dot;
           return m.versions.some((other) => dot && other.created !== created && hasSeen(other.created.context, dot));
         }),
-      hasSeenThem: earlier.some(({ response }) => areAmong(idsIn(response))),
+      areTheNewestItSaw: replaced.every((old) => {
+        const dot = m.version(old)?.created.dot;
+        const seen = m.versions.filter(
+          (other) => hasSeen(created?.context ?? [], other.created.dot) && !idsOf(replaced).includes(other.id),
+        );
+        return !seen.some((other) => dot && hasSeen(other.created.context, dot));
+      }),
+      hasSeenThem: earlier.some(({ attempts }) =>
+        attempts.some(({ end }) => end?.kind === 'RequestAnswered' && areAmong(idsIn(end))),
+      ),
       wroteIt: !isOwn || earlier.some(({ versions }) => areAmong(idsOf(versions))),
     };
   },
@@ -173,12 +182,17 @@ export const REQUEST_CHECKS: Checks<StatementOf<typeof REQUEST_WORDINGS>> = {
       hasNoReplica: !isHint || m.replica(replica, since).includes(undefined),
     };
   },
-  'newest-sent': ({ node, to, hasMajority }, m) => {
+  'newest-sent': ({ node, to, hasMajority, isAlsoLocal }, m) => {
+    const isTarget = m
+      .ownEvents('CoordinationStarted')
+      .some(({ targets }) => targets.some((each) => each.node === node));
+    const isHolder = m.ownEvents('StorePhaseStarted').at(-1)?.held.includes(node);
     const [newest] = idsIn(m.sent('ReplicatePut', node, to[0]).at(-1)?.message.set);
     const holders = m.nodes.filter((each) => m.holds(each, { id: newest }, m.operation?.sentAt));
     return {
       isSent: to.every((peer) => m.sent('ReplicatePut', node, peer).length > 0),
-      waitsForThem: hasMajority || m.ownEvents('StorePhaseStarted').some(({ held, needed }) => held.length < needed),
+      namesItsOwnCopy: hasMajority || isAlsoLocal === (isTarget && !isHolder),
+      waitsForAQuorum: hasMajority || m.ownEvents('StorePhaseStarted').some(({ held, needed }) => held.length < needed),
       aMajorityHasIt: !hasMajority || holders.length > m.settings.n / 2,
     };
   },

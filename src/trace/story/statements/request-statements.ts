@@ -82,13 +82,25 @@ export const REQUEST_WORDINGS = {
   'read-sent': ({ node, to, key }: { node: NodeId; to: Nodes; key: KeyName }) =>
     `${node} asks ${nodesText(to)} for ${agree(to, 'its value', 'their values')} of ${key.text}.`,
   'read-answered': readAnsweredText,
-  'newest-sent': ({ node, to, key, hasMajority }: { node: NodeId; to: Nodes; key: KeyName; hasMajority: boolean }) =>
+  'newest-sent': ({
+    node,
+    to,
+    key,
+    hasMajority,
+    isAlsoLocal,
+  }: {
+    node: NodeId;
+    to: Nodes;
+    key: KeyName;
+    hasMajority: boolean;
+    isAlsoLocal: boolean;
+  }) =>
     hasMajority
       ? [
           `${node} also sends the newest version of ${key.text} to ${nodesText(to)}, without waiting: a majority already has it.`,
           `${node} also sends the newest version to ${nodesText(to)}, without waiting: a majority has it.`,
         ]
-      : `${node} sends the newest version of ${key.text} to ${nodesText(to)} before it responds.`,
+      : `${node} writes the newest version back to ${nodesText(isAlsoLocal ? ['itself', ...to] : to)}, and responds once a quorum has it.`,
 
   'node-skipped': ({ node, skipped, fallbacks }: { node: NodeId; skipped: Nodes; fallbacks: Nodes }) => {
     const belief = `${node} believes that ${nodesText(skipped)} ${agree(skipped, 'is', 'are')} down`;

@@ -52,11 +52,11 @@ export const RING_WORDINGS = {
   'key-handed-off': ({ node, key, to, isClockwise }: OfNode & { key: KeyName; to: Nodes; isClockwise: boolean }) => [
     ...(isClockwise && to.length > 1
       ? [
-          `${key.text} belongs on the next ${to.length} range owners clockwise, now ${nodesText(to)}, so ${node} deletes its copy.`,
+          `${node} hands ${key.text} to the next ${to.length} range owners clockwise, now ${nodesText(to)}, and then deletes its copy.`,
         ]
       : []),
-    `The new ring puts ${key.text} on ${nodesText(to)}, but not on ${node}, so ${node} deletes its copy.`,
-    `${node} is no longer a replica of ${key.text}, so it deletes its copy.`,
+    `${node} hands ${key.text} to ${nodesText(to)}, where the new ring puts it, and then deletes its copy.`,
+    `${node} hands ${key.text} to its new replicas, and then deletes its copy.`,
   ],
 
   'ring-changed': ringChangedText,
