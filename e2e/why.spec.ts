@@ -28,13 +28,14 @@ test('Why? shows each replica of a stale read, goes to its events, and gives way
   });
 
   await page.locator('[data-stage=ring] [data-ring-client=laptop]').getByRole('button', WHY).click();
-  await expect(answer(page).getByRole('heading')).toContainText('get r2 of seat returned no value, and missed');
+  await expect(answer(page).getByRole('heading')).toContainText('The get returned no value, and missed');
   await expect(answer(page).locator('[aria-label=Replicas] > li')).toHaveText([
     /^n1.*Missed.*\(down\).*no value/,
     /^n2.*Disk wiped.*no value/,
     /^n3.*Down since.*only copy.*no response/,
   ]);
-  await expect(answer(page)).toContainText('read repair is off');
+  await expect(answer(page).locator('[data-experiments=finished]')).toContainText(/W=3.*does not succeed/);
+  await expect(page.locator('[data-caption]')).toBeEmpty();
   expect(await seriousViolations(answer(page), 'all')).toEqual([]);
 
   const stored = answer(page)
@@ -58,6 +59,26 @@ test('Why? shows each replica of a stale read, goes to its events, and gives way
   await expect(answer(page)).toBeHidden();
 });
 
+test('Watch opens the run of an experiment in place of the last one', async ({ page }) => {
+  await openQuiet(page, { ...NO_REPAIR, w: 3 });
+  await inPage(page, async (lab) => {
+    await lab.kill('n1');
+    await lab.client('phone').put('seat', 'window', { via: 'n2' });
+    await lab.runFor(200);
+  });
+  await operations(page).last().getByRole('button', WHY).click();
+
+  // More than the number of runs that can be open at once.
+  for (const change of ['W=2', 'no crash of n1', 'W=2', 'no crash of n1', 'W=2']) {
+    await answer(page)
+      .getByRole('button', { name: `Watch: ${change}` })
+      .click();
+    await expect(page.getByLabel('Name of this run')).toHaveValue(`What if: ${change}`);
+    await expect(page.locator('[data-caption]')).toContainText('succe');
+    await page.getByRole('button', { name: 'Back to the answer' }).click();
+  }
+});
+
 test('a mark in Compare leads to the answer for its request', async ({ page }) => {
   await page.goto('/#compare/concurrent-updates');
   await expect(page.locator('[data-comparison=finished]')).toBeVisible();
@@ -66,7 +87,9 @@ test('a mark in Compare leads to the answer for its request', async ({ page }) =
 
   await page.getByRole('region', { name: 'Selected request' }).getByRole('button', WHY).click();
   await expect(answer(page).getByRole('heading')).toContainText('was discarded');
-  await expect(answer(page)).toContainText(/last-write-wins keeps only.*without having seen.*Discarded/);
+  await expect(answer(page)).toContainText(
+    /Last-write-wins keeps only.*generated traffic.*without having seen.*Discarded/,
+  );
   await answer(page).getByRole('button', { name: 'Close' }).click();
   await expect(page.locator('[data-stage=traffic]').getByRole('application').first()).toBeVisible();
 });

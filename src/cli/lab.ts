@@ -5,7 +5,6 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { linkedComparisonText } from '../analysis/comparison/experiments';
-import type { RequestId } from '../base/ids';
 import { LabError } from '../base/lab-error';
 import { RENAMED_LESSONS } from '../course/content/lessons/former-names';
 import { lessonFromRun } from '../course/lessons/lesson-from-run';
@@ -32,9 +31,6 @@ import { computeLoadResult, type LoadFigures, type LoadResult } from '../trace/p
 import type { Beat } from '../trace/story/beat';
 import { beatsOf } from '../trace/story/story';
 import { momentText, timeSpanText } from '../trace/text/units';
-import type { Answer } from '../trace/why/answer';
-import { whyKey, whyRequest } from '../trace/why/why';
-import { answerLines, answerText } from '../trace/why/why-text';
 import { printComparison } from './compare';
 import {
   type Data,
@@ -48,6 +44,7 @@ import { writeOutputFile } from './files';
 import { printHistoryReport } from './history-report';
 import { type PlayResult, playLesson } from './play-lesson';
 import type { SubcommandMain } from './subcommand';
+import { explain } from './why';
 
 const EXPORT_FORMATS = Object.keys(EXPORTERS) as readonly ExportFormat[];
 
@@ -68,7 +65,7 @@ function parseArguments(args: readonly string[]) {
       json: { type: 'boolean', default: false },
       check: { type: 'boolean', default: false },
       story: { type: 'boolean', default: false },
-      why: { type: 'string' },
+      why: { type: 'string', multiple: true },
       encoding: { type: 'string' },
       data: { type: 'string', multiple: true, default: [] },
       format: { type: 'string' },
@@ -146,15 +143,9 @@ export const run: SubcommandMain = async (args, { usage }) => {
   if (values.check) await finishPendingWork(lab);
   const report = values.check ? checkLab(lab) : undefined;
   const checkedUntil = lab.now();
-  const why = values.why === undefined ? undefined : answersTo(lab, values.why);
   const bug = await describeFailedAssertion(lab);
   if (bug !== undefined) console.error(bug);
-  await lab.close();
-  if (why?.length === 0)
-    throw new LabError(
-      'usage',
-      `The trace has no request or key named ${JSON.stringify(values.why)}. Requests are numbered r1, r2 and so on, and --check lists those with a problem. A long run drops its oldest events, and a load must be traced.`,
-    );
+  const why = await explain(lab, values.why).finally(() => lab.close());
   if (hasFailed || bug !== undefined || report?.passed === false) process.exitCode = 1;
   const checks = report?.verdicts;
   const end = [`seed ${seed}, lab time ${(now / 1000).toFixed(3)} ms`, `trace ${traceHash}`];
@@ -169,7 +160,7 @@ export const run: SubcommandMain = async (args, { usage }) => {
           ...(loads.length === 0 ? {} : { loads }),
           story,
           checks,
-          why: why?.map(answerText),
+          why: why?.map(({ json }) => json),
         },
         bytesAsHex,
         2,
@@ -191,12 +182,8 @@ export const run: SubcommandMain = async (args, { usage }) => {
       `The run went on until ${(checkedUntil / 1000).toFixed(3)} ms for pending work. The checks include that time.`,
     );
   for (const line of report === undefined ? [] : formatCheckReport(report)) console.log(line);
-  for (const answer of why ?? []) console.log(`${report || story ? '\n' : ''}${answerLines(answer).join('\n')}`);
+  for (const [i, { text }] of why?.entries() ?? []) console.log(`${report || story || i > 0 ? '\n' : ''}${text}`);
 };
-
-/** A key may have the name of a request, and then both are explained. */
-const answersTo = ({ trace }: Pick<ObservableLab, 'trace'>, name: string): readonly Answer[] =>
-  [whyRequest(trace, name as RequestId), whyKey(trace, name)].filter((answer) => answer !== undefined);
 
 const storyLines = ({ at, text, detail }: Pick<Beat, 'at' | 'text' | 'detail'>): readonly string[] =>
   [text, detail ?? []].flat().map((line) => `${momentText(at).padStart(10)}  ${line}`);
@@ -301,7 +288,8 @@ async function playScript(
   const imported = await importDataIntoLab(lab, data);
   const steps = await runScript(lab, script, where);
   const lines = steps.map(
-    ({ step, result }) => stepText(step) + (result === undefined ? '' : ` → ${operationText(result)}`),
+    ({ step, result }) =>
+      stepText(step) + (result === undefined ? '' : ` → ${operationText(result)} (${result.request})`),
   );
   return { lab, data: { ...(data.length === 0 ? {} : { imported }), steps }, lines: [...imported, ...lines] };
 }

@@ -35,7 +35,7 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
       '--seeds N': 'repeats each design with N seeds, and prints medians and ranges',
       '--json': 'prints the results as JSON',
       '--story': 'prints what happened, one sentence for each step',
-      '--why REQUEST': 'shows what happened at each replica, for a request such as r2 or for a key',
+      '--why REQUEST': 'explains a request such as r2, or a key, and finds what would have changed it',
       '--check': 'fails if the run violates a guarantee of its settings; exits with 3 if a history gets no verdict',
       '--data FILE': 'loads keys and values first: CSV, JSON, JSON Lines, a database export, a LevelDB directory',
       '--format NAME': 'overrides detection: csv, json, jsonl, couchdb, riak, dynamodb, jepsen or shiviz',

@@ -16,31 +16,105 @@ async function outputOf(name: string, ...options: string[]): Promise<string> {
   return lines.join('\n').replace(/ {2,}/g, ' | ');
 }
 
-test('--why gives every cause of a stale quorum read', async () => {
-  expect((await outputOf('stale-read-half-cause', '--why', 'r2')).split('\n')).toEqual([
-    'get r2 of shelf:4 returned no value, and missed “oak” (R=2, via n2, sent at 2.107 s, took 20.9 ms)',
-    'n1 | no value after 20.9 ms | Missed “oak” at 0.002 s (down). Restarted at 0.107 s.',
-    'n2 (coordinator) | no value after 1 ms | Stored “oak” at 0.002 s. Disk wiped at 2.107 s.',
-    'n3 | no response | Stored “oak” at 0.011 s. Down since 2.107 s. Has the only copy of “oak”.',
-    'put r1 of “oak” at 0.002 s on n2, W=2, acknowledged by n2 and n3.',
-    'Settings: every node is a home replica, so there is no fallback; read repair is off; anti-entropy is off.',
-  ]);
+test('--why answers each of several questions, and the plain output has their numbers', async () => {
+  expect(await outputOf('cp-write-back', '--why', 'r1', '--why', 'r2')).toMatch(/^The put succ.*\n\nThe get returned/s);
+  expect(await outputOf('cp-write-back')).toMatch(/^put .* \(r1\)$/m);
 });
 
-test('--why names only the settings that played a part', async () => {
-  const returned = await outputOf('grace-expires-hint', '--why', 'r4');
-  expect(returned).toContain('returned “alive”, although it was deleted');
-  expect(returned).toContain('the grace period of tombstones is 10 s');
-  expect(returned).not.toMatch(/hints expire after|last-write-wins/);
-
-  expect(await outputOf('slow-clock-discards', '--why', 'r4')).toContain('last-write-wins keeps only');
+test.each([
+  [
+    'stale-read-half-cause',
+    'r2',
+    [
+      'n1 was down during the put of “oak”, and n2 lost “oak” in a disk wipe',
+      'n2 (coordinator) | no value after 1 ms | Stored “oak” at 0.002 s. Disk wiped at 2.107 s.',
+      /No difference.*read repair on; anti-entropy on;/,
+    ],
+  ],
+  [
+    'sloppy-stale-read',
+    'r3',
+    [
+      'n2 counted as a fallback',
+      'no crash of n3 | returns “new”',
+      'R=2 | returns “new” | in general, reads wait',
+      /strict quorum.*returns “old”, but misses no acknowledged write \| the put of “new” does not succeed/,
+      'cp mode, with R≥2',
+      /No difference.*anti-entropy every 2.5 s/,
+    ],
+  ],
+  [
+    'joined-called-not-home',
+    'r2',
+    [
+      'R + W > N (3 + 1 > 3) did not help',
+      'no partition | returns “oak”',
+      /W=2 .*the put of “oak” does not succeed/,
+      /No difference.*hinted handoff.*anti-entropy/,
+      'Joined the ring at 5.609 s. Missed “oak” at 12.002 s (n3 used an outdated ring)',
+    ],
+  ],
+  [
+    'two-of-six-crashes',
+    'r2',
+    [
+      'Only N=3 of the 18 nodes',
+      'of n4 | succeeds',
+      'of n8 | succeeds',
+      'W=1 | succeeds',
+      'handoff on) | succeeds',
+      /No difference alone: (no crash of n[1257]; ){4}/,
+    ],
+  ],
+  [
+    'race',
+    'r4',
+    [/depends on message delays.*\nReplayed/, 'R=5 | returns “new”', /only with some message delays: R=4/],
+  ],
+  [
+    'dead-link-called-reachable',
+    'r1',
+    [
+      'loses every message. Running when skipped, but no heartbeat had arrived for 5 s',
+      'no link fault between n1 and n2 | succeeds',
+    ],
+  ],
+  ['ended-link-fault-omitted', 'r1', ['lost every message from 0.000 s to 9.000 s. Marked down']],
+  [
+    'purge-wait-unexplained',
+    'shelf:2',
+    ['grace period of 2 s is over, but n5 was down. With tombstoneReap: confirmed'],
+  ],
+  ['cp-write-back', 'r2', ['Got “oak” from the write-back']],
+  ['cp-write-back-times-out', 'r10', [/n3 .*Did not acknowledge the write-back in time/]],
+  ['rejected-key-not-found', 'shelf:2', ['shelf:2 has no value.\nIts only write, r1, did not succeed.']],
+  ['failed-write-omits-n', 'r1', [/Only N=2 of the 6 nodes.*W=2 tolerates no failure/]],
+  ['stalled-removal-omitted', 'r1', [/n3 .*Being removed, but still a home replica: the ring change waits .*n2/]],
+  [
+    'blind-put-unmarked',
+    'r6',
+    [
+      'should read first',
+      /put r2 .*without a context/,
+      '1 earlier write is not listed',
+      /last-write-wins .*“oak” is overwritten/,
+    ],
+  ],
+  ['delete-leaves-value', 'r3', ['The delete succeeded, but “elm” survives.', /No difference.*merge on read/]],
+  ['unknown-write-fate', 'r1', ['not rolled back: it took effect']],
+  ['sloppy-success-unexplained', 'r1', [/\(W=3\), while n3 was down. n4 counted as a fallback.*set no PW/]],
+  ['grace-expires-hint', 'r4', ['returned “alive”, although it was deleted', 'grace period of 10 s']],
+  ['slow-clock-discards', 'r4', ['Last-write-wins keeps only']],
+])('%s with --why %s', { tags: 'long' }, async (name, subject, parts) => {
+  const output = await outputOf(name, '--why', subject);
+  for (const part of parts) expect(output).toMatch(part);
 });
 
 test.each([
   [
     'pw-blamed-on-reachability',
     '--why r1',
-    /n4 n5 \| not asked \| Down since 0.000 s. Marked down by n3[\s\S]*PW counts only/,
+    /PW counts only[\s\S]*n4 n5 \| not asked \| Down since 0.000 s. Marked down by n3/,
   ],
   [
     'pw-blamed-on-reachability',
@@ -54,7 +128,7 @@ test.each([
   [
     'resurrection-spread-called-repair',
     '--why shelf:4',
-    /Purged the tombstone[\s\S]*Missed the delete[\s\S]*grace period/,
+    /grace period[\s\S]*Purged the tombstone[\s\S]*Missed the delete/,
   ],
   [
     'rolling-restore-undone',
@@ -69,6 +143,10 @@ test.each([
   ],
   ['three-restores-counted-as-two', '--check', /LOST 1 acknowledged write, beyond the guarantee: 3 disks were lost/],
   ['replaced-write-listed-as-missing', '--check --json', /^(?![\s\S]*put r1 of)[\s\S]*put r2 of shelf:4/],
+  ['cp-write-back', '--story', /n1 writes the newest version back to itself and n2, and responds once a quorum/],
+  ['replaces-wrong-value', '--story', /desk wrote “elm” itself, so “ash” replaces it/],
+  ['handoff-untold', '--story', /n3 hands shelf:2 to .*n6, n1 and n2.* and then deletes its copy/],
+  ['failed-write-omits-n', '--why r1 --json', /"settings": "Only N=2.*Changes that helped: no crash of n1; W=1/],
   ['cut-links-unnamed', '--story', /The links n1–n3, n3–n4 and n3–n5 are cut/],
   ['flip-without-table', '--story', /n2 has no SSTable, so no bit was flipped/],
   ['one-loss-many-checks', '--why r3', /“elm” was discarded[\s\S]*n2’s clock was 20 s ahead[\s\S]*last-write-wins/],
@@ -90,17 +168,17 @@ test.each([
 });
 
 test.each([
-  ['local-quorums', 'r3', /healed[\s\S]*W=local_quorum[\s\S]*only replicas in east; .* only replicas in west/],
+  ['local-quorums', 'r3', /only replicas in east, .* only replicas in west[\s\S]*healed[\s\S]*W=local_quorum/],
   ['failed-write-wins', 'r3', /n3 .*Discarded “1, 2”[\s\S]*not succeed .*PW=2: 1 of 2 required home replicas/],
-  ['hot-key', 'r2', /60 operations per second on the one key hot:1.*\nSettings: a node of capacity 1 serves 50[^;]*$/],
-  ['slow-disks', 'r2', /A disk access takes up to 4000 ms[\s\S]*hinted handoff is off/],
-  ['rebuilt-from-stale', 'r3', /Disk wiped[\s\S]*Has the only copy[\s\S]*so there is no fallback\.\s*$/],
+  ['hot-key', 'r2', /queued behind other requests[\s\S]*60 operations per second on the one key hot:1/],
+  ['slow-disks', 'r2', /handoff on\) \| succeeds[\s\S]*A disk access takes up to 4000 ms/],
+  ['rebuilt-from-stale', 'r3', /Disk wiped[\s\S]*Has the only copy/],
   ['stale-replacements', 'r3', /n6 .*“old” from n1 in a range transfer.*in place of n2[\s\S]*Replaced by n6/],
-  ['hint-outlives-purge', 'r4', /n4 .*Down since 0.133 s. Restarted at 6[\s\S]*older than 20 s is sent to every home/],
+  ['hint-outlives-purge', 'r4', /n4 had kept “row” as a hint[\s\S]*n4 .*Down since 0.133 s. Restarted at 6/],
   [
     'empty-fallback',
     'r2',
-    /n1 n3 \| not awaited \| Stored “block” by [\s\S]*A fallback has only hints[\s\S]*set no PR/,
+    /PR=1 \| returns[\s\S]*n1 n3 \| not awaited \| Stored “block” by [\s\S]*A fallback has only hints/,
   ],
 ])('--why names each cause in %s', { tags: 'long' }, async (name, request, expected) => {
   expect(await outputOf(name, '--why', request)).toMatch(expected);

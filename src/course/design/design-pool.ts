@@ -15,11 +15,13 @@ export interface Job<Result = unknown> {
   readonly id: string;
   /** A large result is kept only while its job is wanted. */
   readonly isLarge?: boolean;
-  run(worker: Client, onProgress: (done: number) => void): Promise<Result>;
+  run(worker: Client, onProgress: (done: number, partial?: Result) => void): Promise<Result>;
 }
 
 export interface JobState<Result = unknown> {
   readonly result?: Result;
+  /** What an unfinished job has found so far. */
+  readonly partial?: Result | undefined;
   readonly isLarge?: boolean | undefined;
   /** From 0 to 1. */
   readonly done: number;
@@ -124,7 +126,7 @@ export class DesignPool {
     };
 
     try {
-      const result = await job.run(worker, (done) => report({ done }));
+      const result = await job.run(worker, (done, partial) => report({ done, partial }));
       report({ done: 1, result, isLarge: job.isLarge });
     } catch (thrown) {
       const canRetry = thrown instanceof LabError && thrown.code === 'worker-error';

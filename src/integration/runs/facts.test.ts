@@ -159,7 +159,7 @@ it.each<Row<RegExp>>([
     'delivered hints',
     SLOPPY,
     [...HINTS_DELIVERED, isolate('n4', 'n5'), get({ via: 'n4' })],
-    /n4 .*Delivered and deleted the hint[\s\S]*n4 and n5 counted as fallbacks for the read/,
+    /n4 and n5 counted as fallbacks for the read[\s\S]*n4 .*Delivered and deleted the hint/,
   ],
   [
     'new home replicas',

@@ -32,7 +32,7 @@ describe('anomaly detection for successful requests', () => {
     const last = anomalies(lab).at(-1);
     expect(last).toMatchObject({ kind: 'stale', label: 'stale' });
     expect(last?.explanation).toBe('The read missed D2, which had been acknowledged');
-    expect(whyLast(lab)).toMatch(new RegExp(`${third} .*Missed “new”[\\s\\S]*R \\+ W ≤ N`));
+    expect(whyLast(lab)).toMatch(new RegExp(`R \\+ W ≤ N[\\s\\S]*${third} .*Missed “new”`));
     expect(anomalies(lab).slice(0, -1)).toEqual([undefined, undefined, undefined]);
     await lab.close();
   });

@@ -95,3 +95,16 @@ it('nine replicas in three regions take four rows', { tags: 'long' }, async () =
   ).toEqual([1, 2, 3, 3]);
   await lab.close();
 });
+
+it('a hint is credited only with the version that it brought', async () => {
+  const lab = await create({ nodes: 5, antiEntropy: false }, { seed: 21 });
+  await lab.partition([['n3']]);
+  await lab.put('cart:alice', 'a', { via: 'n1' });
+  await lab.put('cart:alice', 'b', { via: 'n3', w: 1 });
+  await lab.heal();
+  await lab.runFor(3000);
+
+  const answer = whyKey(lab.trace, 'cart:alice');
+  expect(answer && answerLines(answer).join('\n')).toMatch(/n3 .*Got “a” from a hint at [\d.]+ s, and kept “b”/);
+  await lab.close();
+});

@@ -1,8 +1,9 @@
-// A key's home replicas, and the former replicas that cannot hand it off.
+// A key's home replicas, and the nodes that its handoff or purge waits for.
 import type { NodeId } from '../../base/ids';
 import { sharedRing } from '../../protocol/ring/shared-ring';
 import type { FactView } from '../views/views';
-import { isDown } from './faults';
+import { isCut, isDown, isResponsive } from './faults';
+import { keyStateOf } from './replicas';
 
 /** Returns the preference list in the ring that serves requests. */
 export function homeReplicasOf(view: Pick<FactView, 'cluster' | 'ring'>, key: string): readonly NodeId[] {
@@ -23,4 +24,23 @@ export function awaitedOwners(view: FactView): readonly NodeId[] {
     return isKept ? home.filter((node) => isDown(view, node)) : [];
   });
   return [...new Set(owners)];
+}
+
+/** Returns the unreachable nodes that must confirm the purge of a tombstone whose grace period is over (rule 28). */
+export function purgeBlockers(view: FactView, key: string, at: number): readonly NodeId[] {
+  const { settings } = view.cluster;
+  const { siblings } = keyStateOf(view, key);
+  if (settings?.tombstoneReap !== 'confirmed' || siblings.length === 0) return [];
+
+  const isDue = siblings.every(
+    ({ value, purge, mintedAt, skewMs = 0 }) =>
+      !value && !purge && at > mintedAt + 1000 * (settings.tombstoneGraceMs + Math.max(0, skewMs)),
+  );
+  const home = homeReplicasOf(view, key);
+  const [leader] = home;
+  if (!isDue || leader === undefined) return [];
+
+  const asksAll = (settings.consistency === 'ap' && settings.hintedHandoff) || view.ring.changes.length > 0;
+  const asked = asksAll ? view.ring.members.map(({ id }) => id) : home;
+  return asked.filter((node) => !isResponsive(view, node) || isCut(view, leader, node) || isCut(view, node, leader));
 }

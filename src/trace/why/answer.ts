@@ -1,6 +1,7 @@
 // The answer to "why?": what happened at each replica of a key. It is data, so that a test can check every field.
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import type { LoadPlan, Operation, Outcome, Settings, StoreCause } from '../events/event';
+import type { RingWaitCause } from '../facts/ring-wait';
 import type { QuorumGap } from '../facts/stale-reads';
 import type { Named, Quorum } from '../story/statements/terms';
 import type { Failure } from '../story/statements/wording';
@@ -42,6 +43,7 @@ export type MissReason =
   | Rejection
   | 'skipped'
   | 'not-replica'
+  | 'old-ring'
   | 'unsent'
   | 'stopped'
   | 'in-flight';
@@ -51,7 +53,9 @@ export type Clause = { readonly at: LabTime } & (
   | {
       readonly kind: 'stored';
       readonly versions: Versions;
-      readonly by: StoreCause;
+      /** Those of `versions` that the node did not have before. */
+      readonly gained: Versions;
+      readonly by: StoreCause | 'write-back';
       readonly source?: NodeId | undefined;
     }
   | { readonly kind: 'hinted'; readonly versions: Versions; readonly owner: NodeId }
@@ -66,6 +70,19 @@ export type Clause = { readonly at: LabTime } & (
   | { readonly kind: 'ring'; readonly what: 'joined' | 'removed'; readonly other: NodeId | undefined }
   | { readonly kind: 'peer'; readonly peer: NodeId; readonly what: PeerChange }
   | { readonly kind: 'slow-link'; readonly peer: NodeId; readonly maxMs: number; readonly loss: number }
+  | {
+      readonly kind: 'past-link';
+      readonly peer: NodeId;
+      readonly maxMs: number;
+      readonly loss: number;
+      readonly until: LabTime;
+    }
+  /** It was running when it was skipped, but behind a lossy or slow link. */
+  | { readonly kind: 'unheard'; readonly forMs: number }
+  /** The phase of a `cp` request that the reply does not show: a write's first, or a read's second. */
+  | { readonly kind: 'phase'; readonly what: 'version-read' | 'written-back' | 'not-written-back' }
+  | { readonly kind: 'leaving'; readonly delay: RingWaitCause | undefined }
+  | { readonly kind: 'blocks-purge' }
   | { readonly kind: 'slow-disk'; readonly maxMs: number }
   | { readonly kind: 'queued'; readonly waitUs: number }
 );
@@ -106,6 +123,8 @@ export interface Write {
   readonly reported: Failure | undefined;
   /** The nodes that counted towards W, if its client was told that it succeeded. */
   readonly acknowledgedBy: readonly NodeId[] | undefined;
+  /** The nodes that store it although it did not succeed. */
+  readonly storedOn: readonly NodeId[];
   /** The earlier of these writes that its context does not cover. */
   readonly unseen: Versions;
   readonly isBlind: boolean;
@@ -133,43 +152,18 @@ export interface RequestSummary {
   readonly tookUs: number;
   /** The reason that the deciding node gave. */
   readonly reported: Failure | undefined;
+  readonly hasSiblings: boolean;
+  /** The other versions in the response to a successful write, which it did not replace. */
+  readonly survivors: Versions;
   /** What a stale read lacks: an acknowledged write, or else one that an `earlier` read had returned. */
   readonly missed: { readonly version: Named; readonly earlier: EarlierRead | undefined } | undefined;
 }
 
-export type NamedSetting = keyof Pick<
+/** What the opening sentences need to know about the cluster. */
+export type Rules = Pick<
   Settings,
-  | 'consistency'
-  | 'replication'
-  | 'conflicts'
-  | 'mergeFunction'
-  | 'versioning'
-  | 'placement'
-  | 'replicasPerDc'
-  | 'clockLimit'
-  | 'hintedHandoff'
-  | 'readRepair'
-  | 'antiEntropy'
-  | 'antiEntropyIntervalMs'
-  | 'hintWindowMs'
-  | 'hintLimit'
-  | 'tombstoneGraceMs'
-  | 'tombstoneReap'
-  | 'replicaTimeoutMs'
-  | 'requestTimeoutMs'
-  | 'suspectAfterMs'
-  | 'gossipIntervalMs'
-  | 'serviceRate'
->;
-
-/** A setting that allowed the outcome. */
-export type Allowance =
-  | QuorumGap
-  | { readonly kind: 'few-copies'; readonly w: number }
-  | { readonly kind: 'no-fallbacks' }
-  | { readonly kind: 'old-hints'; readonly ms: number }
-  | { readonly kind: 'home-only'; readonly option: 'PR' | 'PW' }
-  | { readonly kind: 'setting'; readonly name: NamedSetting; readonly value: Settings[NamedSetting] };
+  'n' | 'consistency' | 'replication' | 'conflicts' | 'hintedHandoff' | 'tombstoneGraceMs'
+> & { readonly members: number };
 
 /** A load that was running, and that the request belongs to or waited behind. */
 export type Load = LoadPlan & { readonly at: LabTime };
@@ -185,7 +179,19 @@ export interface Answer {
   readonly writes: readonly Write[];
   readonly loads: readonly Load[];
   readonly rows: readonly Row[];
-  readonly allowedBy: readonly Allowance[];
+  /** The number of siblings that `writes` has no room for. */
+  readonly unlisted: number;
+  /** For a key that never had a version: the writes that did not succeed. */
+  readonly rejected: readonly RequestId[];
+  readonly rules: Rules;
+  /** Why a stale read's quorum did not have to overlap that of the write. */
+  readonly allowedBy: readonly QuorumGap[];
   /** Set if evidence is missing: the trace has dropped its beginning, or a load on this key was not traced. */
   readonly gap: 'dropped' | 'untraced' | undefined;
+}
+
+/** Returns the word that says what happened, such as `wiped` or `queued`. */
+export function subjectOf(clause: Clause): string {
+  if ('what' in clause) return clause.what;
+  return 'how' in clause ? clause.how : clause.kind;
 }

@@ -3,7 +3,15 @@ import { getOrInsert } from '../../base/collections';
 import { defaultLink } from '../../base/default-link';
 import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
 import { covers, versionId } from '../events/causality';
-import { type Clock, type EventOf, LAB, type LabEvent, type SiblingSummary } from '../events/event';
+import {
+  type Clock,
+  type EventOf,
+  LAB,
+  type LabEvent,
+  type LinkSettings,
+  type Settings,
+  type SiblingSummary,
+} from '../events/event';
 import { changesFaults } from '../facts/faults';
 import { homeReplicasOf } from '../facts/home-replicas';
 import { descendsFrom, isOverwrite } from '../facts/overwrite';
@@ -13,7 +21,8 @@ import { FactTracker } from '../projections/fact-tracker';
 import { isReplacement } from '../projections/versions';
 import type { Named } from '../story/statements/terms';
 import type { FactView, RequestView, VersionNode } from '../views/views';
-import type { Clause, MissReason, NodeChange, Rejection, Reply } from './answer';
+import { type Clause, type MissReason, type NodeChange, type Rejection, type Reply, subjectOf } from './answer';
+import { endedLinkFaults, isEndedBy, isRecovery, isUnreliable, type Recovery, recoveryClause } from './recoveries';
 
 const CHANGES: Partial<Record<LabEvent['kind'], NodeChange>> = {
   DiskWiped: 'wiped',
@@ -33,10 +42,10 @@ const HINT_ENDS = {
 const LOSSES = { dead: 'down', cut: 'cut', loss: 'dropped', hand: 'dropped' } as const;
 const REJECTIONS = { 'no-hint': 'hint-limit', overloaded: 'overloaded', 'disk-full': 'disk-full' } as const;
 /** Latencies up to these are those of a default cluster, and explain nothing. */
-const USUAL_LINK_MS = 15;
+export const USUAL_LINK_MS = 15;
 const USUAL_DISK_MS = 1;
 /** Only the first of these is noted for a node. */
-const NOTED_ONCE = ['dropped', 'delayed', 'reachable', 'old-ring'];
+const NOTED_ONCE = ['dropped', 'delayed', 'reachable', 'unheard', 'old-ring', 'slow-link', 'slow-disk'];
 const KEYLESS: ReadonlySet<LabEvent['kind']> = new Set(['HintsRecovered', 'BitFlipped', 'DiskImported', 'RingAdopted']);
 
 export interface Inquiry {
@@ -51,29 +60,9 @@ export interface Inquiry {
   readonly context: Clock | undefined;
 }
 
-type Recovery = EventOf<'NodeStarted' | 'NodeResumed' | 'LinkHealed'>;
-
-const isRecovery = (event: LabEvent): event is Recovery =>
-  event.kind === 'NodeStarted' || event.kind === 'NodeResumed' || event.kind === 'LinkHealed';
-
 function rejectionOf(event: EventOf<'ReplicaRefused' | 'ReadRefused' | 'RequestOutdated'>): Rejection {
   if (event.kind === 'ReplicaRefused') return REJECTIONS[event.because];
   return event.kind === 'ReadRefused' ? 'rebuilding' : 'newer-ring';
-}
-
-/** Whether the event ends the clause's fault. Any recovery of the node can outdate a peer's belief about it. */
-function isEndedBy(clause: Clause, node: NodeId, recovery: Recovery): boolean {
-  const fault = clause.kind === 'missed' ? clause.because : 'what' in clause && clause.what;
-  const isBelief = fault === 'suspected' || fault === 'marked-down';
-  if (recovery.kind !== 'LinkHealed')
-    return (
-      recovery.subject === node &&
-      (isBelief || fault === 'paused' || (fault === 'down' && recovery.kind === 'NodeStarted'))
-    );
-
-  const peer = clause.kind === 'missed' ? clause.from : 'peer' in clause && clause.peer;
-  if (isBelief || fault === 'cut-out') return recovery.from === node && recovery.to === peer;
-  return (fault === 'cut' || fault === 'cut-in') && recovery.from === peer && recovery.to === node;
 }
 
 export class Evidence {
@@ -85,6 +74,11 @@ export class Evidence {
   /** The writes' requests, which the views may have dropped by the end, and the responses to their clients. */
   readonly requests = new Map<RequestId, RequestView>();
   readonly responses = new Map<RequestId, EventOf<'RequestAnswered'>>();
+  /** The home replicas in the newest ring when each version was created. */
+  readonly homes = new Map<string, readonly NodeId[]>();
+  /** In `cp`: each node's part in the phase that its reply does not show. */
+  readonly phases = new Map<NodeId, Extract<Clause, { kind: 'phase' }>>();
+  private linkChanges: readonly LabEvent[] | undefined;
   private readonly recoveries: Recovery[] = [];
   private readonly tracker: FactTracker;
   private readonly messages = new Map<MessageId, RequestId>();
@@ -118,7 +112,7 @@ export class Evidence {
 
   note(node: NodeId, clause: Clause): void {
     const known = getOrInsert(this.clauses, node, () => []);
-    const isRepeatable = clause.kind.startsWith('slow') || ('what' in clause && NOTED_ONCE.includes(clause.what));
+    const isRepeatable = NOTED_ONCE.includes(subjectOf(clause));
     const identity = (each: Clause) => JSON.stringify({ ...each, at: isRepeatable ? undefined : each.at });
     if (!known.some((each) => identity(each) === identity(clause))) known.push(clause);
   }
@@ -128,23 +122,16 @@ export class Evidence {
     for (const [node, clauses] of this.clauses) {
       for (const clause of [...clauses]) {
         const end = this.recoveries.find((each) => each.at > clause.at && isEndedBy(clause, node, each));
-        if (end !== undefined) this.noteRecovery(node, end);
+        if (end !== undefined) this.note(node, recoveryClause(node, end));
       }
     }
-  }
-
-  private noteRecovery(node: NodeId, event: Recovery): void {
-    const { at } = event;
-    if (event.kind === 'LinkHealed')
-      this.note(node, { kind: 'peer', peer: event.from === node ? event.to : event.from, what: 'healed', at });
-    else this.note(node, { kind: 'changed', what: event.kind === 'NodeStarted' ? 'restarted' : 'resumed', at });
   }
 
   /** Notes the faults of the node, and of its links with `peer`. Returns whether one of them stops messages. */
   noteFaults(node: NodeId, peer: NodeId | undefined, at: LabTime): boolean {
     const { nodes, links, cluster } = this.view;
     const { settings } = cluster;
-    const { state = 'live', since = at, paused, full, rebuilding, disk = settings?.disk, dc } = nodes.get(node) ?? {};
+    const { state = 'live', since = at, paused, full, rebuilding, disk = settings?.disk } = nodes.get(node) ?? {};
     const isStopped = state !== 'live' || paused === true;
     if (isStopped) this.note(node, { kind: 'state', what: paused ? 'paused' : 'down', at: since });
     if (full) this.note(node, { kind: 'state', what: 'full', at: full.since });
@@ -162,12 +149,31 @@ export class Evidence {
 
     if (isStopped || (inward ?? outward) !== undefined || settings === undefined) return true;
 
-    for (const direction of directions) {
-      const { latency, loss } = links.changed.get(direction)?.link ?? defaultLink(settings, dc, nodes.get(peer)?.dc);
+    for (const { latency, loss } of this.linksBetween(node, peer, settings)) {
       if (latency.maxMs > USUAL_LINK_MS || loss > 0)
         this.note(node, { kind: 'slow-link', peer, maxMs: latency.maxMs, loss, at });
     }
     return false;
+  }
+
+  private linksBetween(node: NodeId, peer: NodeId, settings: Settings): readonly LinkSettings[] {
+    const { nodes, links } = this.view;
+    const unchanged = defaultLink(settings, nodes.get(node)?.dc, nodes.get(peer)?.dc);
+    return [`${peer}>${node}`, `${node}>${peer}`].map((direction) => links.changed.get(direction)?.link ?? unchanged);
+  }
+
+  /** Notes when the node joined the ring, which may be before the first event that was read. */
+  noteJoin(node: NodeId): void {
+    for (const event of this.trace.events({ kind: 'RingAdopted' })) {
+      if (event.kind !== 'RingAdopted') continue;
+      const change = event.changes.find((each) => each.kind !== 'remove' && each.member.id === node);
+      if (change === undefined) continue;
+
+      const other = change.kind === 'replace' ? change.node : undefined;
+      const isNews = event.node !== LAB && !this.trace.earliestView().ring.members.some(({ id }) => id === node);
+      if (isNews) this.note(node, { kind: 'ring', what: 'joined', other, at: event.at });
+      return;
+    }
   }
 
   private read(event: LabEvent): void {
@@ -272,7 +278,9 @@ export class Evidence {
     // No event says which transfer brought a key. It is known if only one of the sources has the key.
     const sources = [...(this.rangeSenders.get(node) ?? [])].filter((sender) => this.heldBy(sender).length > 0);
     const source = cause === 'streamed' && sources.length === 1 ? sources[0] : undefined;
-    this.note(node, { kind: 'stored', versions: siblings.map(name), by: cause, source, at });
+    const gained = siblings.filter(({ dot }) => cause === 'recovered' || !had.includes(versionId(dot))).map(name);
+    const by = cause === 'read-repair' && cluster.settings?.consistency === 'cp' ? 'write-back' : cause;
+    this.note(node, { kind: 'stored', versions: siblings.map(name), gained, by, source, at });
 
     // A replica reports no decision by timestamp if the winner's clock already covers the loser.
     const [winner, old] = [this.heldBy(node), had].map(([id = '']) => versions.get(key)?.versions.get(id));
@@ -284,6 +292,7 @@ export class Evidence {
   private readWrite(event: LabEvent, request: RequestId): void {
     const write = this.view.requests.recent.get(request);
     if (write !== undefined) this.requests.set(request, write);
+    if (event.kind === 'VersionMinted') this.homes.set(versionId(event.dot), homeReplicasOf(this.view, event.key));
     if (event.kind === 'RequestAnswered' && (event.node === write?.via || event.node === LAB))
       this.responses.set(request, event);
 
@@ -313,8 +322,7 @@ export class Evidence {
         if (event.targets.some((target) => target.node === node)) this.reply(node, { is: 'silent' });
         return;
       case 'StorePhaseStarted':
-        if (this.view.requests.recent.get(event.request)?.op === 'get') return;
-        for (const [replica, { is }] of this.replies) if (is === 'read') this.replies.set(replica, { is: 'silent' });
+        this.beginStorePhase(event);
         return;
       case 'NodeSkipped':
         this.noteBelief(node, { ...event, node: event.skipped }, at);
@@ -351,6 +359,8 @@ export class Evidence {
         return;
 
       case 'ReplicaAnswered':
+        if (this.phases.get(event.replica)?.what === 'not-written-back')
+          this.phases.set(event.replica, { kind: 'phase', what: 'written-back', at });
         if (event.found !== undefined) this.reply(event.replica, { is: 'read', versions: this.readBy(event), afterUs });
         else this.reply(event.replica, { is: 'acknowledged', afterUs });
         return;
@@ -368,6 +378,19 @@ export class Evidence {
         return;
       }
       default:
+    }
+  }
+
+  private beginStorePhase({ request, held, needed, at }: EventOf<'StorePhaseStarted'>): void {
+    const isRead = this.view.requests.recent.get(request)?.op === 'get';
+    for (const [replica, { is }] of this.replies) {
+      if (is !== 'read') continue;
+
+      if (!isRead) {
+        this.replies.set(replica, { is: 'silent' });
+        this.phases.set(replica, { kind: 'phase', what: 'version-read', at });
+      } else if (held.length < needed && !held.includes(replica))
+        this.phases.set(replica, { kind: 'phase', what: 'not-written-back', at });
     }
   }
 
@@ -411,8 +434,18 @@ export class Evidence {
 
     const believed: Clause = { kind: 'peer', peer, what: 'suspected', at };
     for (const event of this.trace.events({ from: since, to: at }))
-      if (isRecovery(event) && isEndedBy(believed, node, event)) this.noteRecovery(node, event);
-    if (this.view.nodes.has(node)) this.note(node, { kind: 'state', what: 'reachable', at });
+      if (isRecovery(event) && isEndedBy(believed, node, event)) this.note(node, recoveryClause(node, event));
+
+    const { settings } = this.view.cluster;
+    if (settings === undefined || !this.view.nodes.has(node)) return;
+
+    this.linkChanges ??= this.trace.events({ kind: 'LinkChanged', to: at });
+    for (const fault of endedLinkFaults(this.linkChanges, [node, peer], since as LabTime, settings))
+      this.note(node, fault);
+
+    if (this.linksBetween(node, peer, settings).some((link) => isUnreliable(link, settings)))
+      this.note(node, { kind: 'unheard', forMs: settings.suspectAfterMs, at });
+    else this.note(node, { kind: 'state', what: 'reachable', at });
   }
 
   private responseOf(node: NodeId): readonly SiblingSummary[] {

@@ -1,12 +1,16 @@
 // Answers "why?" for a request or a key. It chooses no cause: it lists what happened at each replica.
+
+import { assert } from '../../base/assert';
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { loadOf } from '../../base/load-request-ids';
 import { isOverload } from '../../base/reasons';
 import { covers, versionId } from '../events/causality';
 import { type EventOf, LAB, type LabEvent, type SiblingSummary } from '../events/event';
-import { homeReplicasOf } from '../facts/home-replicas';
+import { homeReplicasOf, purgeBlockers } from '../facts/home-replicas';
 import { descendsFrom } from '../facts/overwrite';
 import { keyStateOf } from '../facts/replicas';
+import { hasSiblings } from '../facts/request-results';
+import { ringWaitCause } from '../facts/ring-wait';
 import { quorumGaps } from '../facts/stale-reads';
 import { deleteUndoneBy, fateOfVersion, fateOfWrite, isLoss, lostWrites } from '../facts/write-fate';
 import type { TraceLog } from '../log/trace-log';
@@ -15,8 +19,7 @@ import { type Named, quorumOf } from '../story/statements/terms';
 import { failureOf, quoted } from '../story/statements/wording';
 import { valuesOfKey } from '../text/short-value';
 import type { ClusterView, FactView, RequestView, VersionNode } from '../views/views';
-import { settingsBehind } from './allowances';
-import type { Answer, Clause, Load, RequestSummary, Row, Write } from './answer';
+import type { Answer, Clause, Load, RequestSummary, Row, Rules, Write } from './answer';
 import { Evidence, type Inquiry } from './evidence';
 
 const MAX_WRITES = 4;
@@ -63,6 +66,7 @@ export function whyRequest(trace: TraceLog, id: RequestId, until = trace.length)
   if (via !== undefined && response?.node !== via && !evidence.replies.has(via))
     evidence.replies.set(via, { is: 'silent' });
   noteStanding(evidence, home, at, request?.coordinator ?? via);
+  if (response?.outcome !== 'ok') for (const [node, phase] of evidence.phases) evidence.note(node, phase);
 
   const [holder, ...others] = (missed && fateOfVersion(moment, key, missed.id)?.holders) ?? [];
   if (missed && holder && others.length === 0) evidence.note(holder, { kind: 'only-copy', version: name(missed), at });
@@ -71,6 +75,8 @@ export function whyRequest(trace: TraceLog, id: RequestId, until = trace.length)
 
   const shown = record?.missed ? undefined : miss;
   const earlier = shown && { request: shown.request, at: shown.at, via: entryOf(moment, shown.request) };
+  const siblings = response?.outcome === 'ok' ? (response.siblings ?? []) : [];
+  const isOwn = ({ dot }: SiblingSummary) => moment.versions.get(key)?.versions.get(versionId(dot))?.request === id;
   const summary: RequestSummary = {
     request: id,
     op,
@@ -80,6 +86,8 @@ export function whyRequest(trace: TraceLog, id: RequestId, until = trace.length)
     outcome: response?.outcome ?? (found.end === undefined ? 'unanswered' : 'abandoned'),
     tookUs: at - found.at,
     reported: response && response.outcome !== 'ok' ? failureOf(response) : undefined,
+    hasSiblings: response !== undefined && hasSiblings(response),
+    survivors: siblings.some(isOwn) ? siblings.filter((each) => !isOwn(each)).map(name) : [],
     missed: missed && { version: name(missed), earlier },
   };
   const returned = result?.merged ? [result.merged] : (result?.siblings ?? []);
@@ -95,11 +103,20 @@ export function whyRequest(trace: TraceLog, id: RequestId, until = trace.length)
   const writes = writesOf(later, evidence, missed === undefined).map((write) =>
     write.request === id && ownFate !== undefined && !followsFate ? { ...write, fate: undefined } : write,
   );
-  const answer = { key, at, request: summary, values, writes, loads, rows, gap };
+  const answer = { key, at, request: summary, values, writes, loads, rows, gap, rejected: [] };
 
   const write = missed?.request && evidence.requests.get(missed.request);
   const gaps = request && write && record?.missed ? quorumGaps(moment, request, write) : [];
-  return { ...answer, allowedBy: [...gaps, ...settingsBehind(answer, later, request)] };
+  return { ...answer, unlisted: countUnlisted(siblings, writes), rules: rulesOf(moment), allowedBy: gaps };
+}
+
+const countUnlisted = (siblings: readonly SiblingSummary[], writes: readonly Write[]): number =>
+  siblings.filter(({ dot }) => !writes.some(({ version }) => version.id === versionId(dot))).length;
+
+function rulesOf({ cluster, ring }: FactView): Rules {
+  assert(cluster.settings !== undefined, 'a trace with requests must have settings');
+  const { n, consistency, replication, conflicts, hintedHandoff, tombstoneGraceMs } = cluster.settings;
+  return { n, consistency, replication, conflicts, hintedHandoff, tombstoneGraceMs, members: ring.members.length };
 }
 
 function entryOf({ requests }: FactView, request: RequestId): NodeId | undefined {
@@ -155,9 +172,12 @@ function overwritesUnread({ cluster }: FactView, write: VersionNode, previous: V
 export function whyKey(trace: TraceLog, key: string, until = trace.length, hasLabels = false): Answer | undefined {
   const view = trace.copyAtIndex(until);
   const { key: known, siblings } = keyStateOf(view, key);
-  if (known === undefined) return undefined;
+  const requests = known === undefined ? [...view.requests.recent.values()].filter((each) => each.key === key) : [];
+  // The views may also lack a key because they have evicted it.
+  const isEmpty = requests.length > 0 && requests.every((each) => !each.minted && !each.siblings?.length);
+  if (known === undefined && !isEmpty) return undefined;
 
-  const recent = [...known.versions.values()].slice(-RECENT_WRITES).reverse();
+  const recent = [...(known?.versions.values() ?? [])].slice(-RECENT_WRITES).reverse();
   const followed = withRivals(view, key, [...lastLostWrite(view, key), ...siblings.toReversed(), ...recent]);
   const name = namerOf(view, key, hasLabels);
   const { evidence, gap } = gather(trace, view, until, { followed, key, request: undefined, name, context: undefined });
@@ -166,24 +186,23 @@ export function whyKey(trace: TraceLog, key: string, until = trace.length, hasLa
   const at = trace.eventAt(until - 1)?.at ?? trace.beginsAt;
   const home = homeReplicasOf(view, key);
   noteStanding(evidence, home, at);
+  for (const node of purgeBlockers(view, key, at)) {
+    evidence.noteFaults(node, home[0], at);
+    evidence.note(node, { kind: 'blocks-purge', at });
+  }
   evidence.noteRecoveries();
 
   const rows = rowsOf(evidence, home, undefined, (node) => {
-    const held = known.holders.get(node)?.holds.flatMap((id) => known.versions.get(id) ?? []) ?? [];
+    const held = known?.holders.get(node)?.holds.flatMap((id) => known.versions.get(id) ?? []) ?? [];
     return { is: 'held', versions: held.map(name) };
   });
   const values = siblings.filter(({ value }) => value !== undefined).map(name);
-  const answer = {
-    key,
-    at,
-    request: undefined,
-    values,
-    writes: writesOf(view, evidence, false),
-    loads: [],
-    rows,
-    gap,
-  };
-  return { ...answer, allowedBy: settingsBehind(answer, view, undefined) };
+  const writes = writesOf(view, evidence, false);
+  const rejected = requests.flatMap(({ op, outcome, request }) =>
+    op === 'get' || outcome === 'running' ? [] : request,
+  );
+  const answer = { key, at, request: undefined, values, writes, loads: [], rows, gap, rejected };
+  return { ...answer, unlisted: countUnlisted(siblings, writes), rules: rulesOf(view), allowedBy: [] };
 }
 
 /** `start` is the index of the attempt's first event, and `index` follows its last: its end, a reload or the trace's. */
@@ -303,6 +322,7 @@ function writesOf(view: FactView, evidence: Evidence, showsOverwrites: boolean):
       quorum: sent?.needed ? quorumOf(sent, sent.needed) : undefined,
       reported: response && response.outcome !== 'ok' ? failureOf(response) : undefined,
       acknowledgedBy: acknowledged?.by,
+      storedOn: response && response.outcome !== 'ok' && !isLoss(fate) ? (fate?.holders.toSorted() ?? []) : [],
       unseen: followed
         .slice(0, i)
         .filter((other) => sent !== undefined && isRival(other) && !covers(context, other.dot))
@@ -333,6 +353,9 @@ function noteStanding(evidence: Evidence, home: readonly NodeId[], at: LabTime, 
   for (const node of new Set([...home, ...holders, ...replies.keys(), ...clauses.keys()])) {
     const { is = 'silent' } = replies.get(node) ?? {};
     if (is === 'silent') evidence.noteFaults(node, home.includes(node) || replies.has(node) ? peer : undefined, at);
+    if (is === 'silent' && home.includes(node) && view.ring.leaving.includes(node))
+      evidence.note(node, { kind: 'leaving', delay: ringWaitCause(view), at });
+
     const removal = view.ring.removed.get(node);
     const change = view.ring.changes.find((each) => each.kind === 'replace' && each.node === node);
     const other = change?.kind === 'replace' ? change.member.id : undefined;
@@ -350,7 +373,8 @@ function noteStanding(evidence: Evidence, home: readonly NodeId[], at: LabTime, 
       if (node === version.coordinator || delivery === 'arrived') continue;
 
       const isSkipped = write.replicas.some((replica) => replica.node === node && replica.state === 'skipped');
-      const unsent = write.preference.includes(node) ? 'unsent' : 'not-replica';
+      const unlisted = evidence.homes.get(version.id)?.includes(node) ? 'old-ring' : 'not-replica';
+      const unsent = write.preference.includes(node) ? 'unsent' : unlisted;
       const isSettled = delivery !== undefined && delivery !== 'in-flight' && delivery !== 'stopped';
       const because = isSettled
         ? delivery
@@ -362,6 +386,7 @@ function noteStanding(evidence: Evidence, home: readonly NodeId[], at: LabTime, 
         because,
         at: version.mintedAt,
       });
+      if (because === 'old-ring') evidence.noteJoin(node);
       if (because === 'in-flight') evidence.noteFaults(node, version.coordinator, at);
     }
   }

@@ -1,6 +1,6 @@
-import type { Allowance, Answer, Load, RequestSummary, Write } from '../../../trace/why/answer';
+import type { Answer, Load, RequestSummary, Write } from '../../../trace/why/answer';
 import { hasSeen, outcomeOf } from './client-history';
-import { areEqual, areSame, type Claims, idsIn, type Moment, ofAll } from './moment';
+import { areDistinct, areEqual, areSame, type Claims, idsIn, idsOf, type Moment, ofAll } from './moment';
 import { isQuorumRight } from './request-checks';
 import { gapClaims, goesBackwards, isStale, resurrectionClaims } from './response-checks';
 import { entryOf, possibleHomes, REQUESTS, rowClaims, startOf } from './why-row-checks';
@@ -50,6 +50,7 @@ function writeClaims(write: Write, m: Moment): Claims {
       acknowledgedBy === undefined ? !isAcknowledged || operation.endedAt === m.at : m.acknowledged.includes(version),
     theyAcknowledgedIt:
       acknowledgedBy?.every((node, i) => responders.includes(node) && acknowledgedBy.indexOf(node) === i) ?? true,
+    isStoredThere: areDistinct(write.storedOn) && write.storedOn.every((node) => m.holds(node, version)),
     hadNotSeenThem: unseen.every((other) => {
       const dot = m.version(other)?.created.dot;
       return other.id !== version.id && (dot === undefined || !hasSeen(context, dot));
@@ -66,7 +67,7 @@ function writeClaims(write: Write, m: Moment): Claims {
 }
 
 function summaryClaims(
-  { request, op, client, via, quorum, outcome, tookUs, reported, missed }: RequestSummary,
+  { request, op, client, via, quorum, outcome, tookUs, reported, missed, survivors }: RequestSummary,
   m: Moment,
 ): Claims {
   const { attempt, operation } = m;
@@ -80,6 +81,11 @@ function summaryClaims(
     wentViaThatNode: (via ?? 'lab') === entryOf(m),
     endedSo: outcome === real && (end?.at ?? m.at) === m.at && tookUs === m.at - startOf(m),
     isItsReason: reported?.reason === (end?.kind === 'RequestAnswered' && real !== 'ok' ? end.reason : undefined),
+    leftThem:
+      areDistinct(idsOf(survivors)) &&
+      survivors.every(
+        (each) => idsIn(operation?.response).includes(each.id ?? '') && m.version(each)?.attempt !== attempt,
+      ),
     isThatQuorum: quorum === undefined || isQuorumRight(quorum, m),
     missedIt: missed === undefined || (missed.earlier ? goesBackwards(m, missed.version) : isStale(m, missed.version)),
     wasReturnedEarlier:
@@ -98,21 +104,10 @@ function loadClaims({ at, ...fields }: Load, m: Moment): Claims {
   };
 }
 
-function allowanceClaims(allowance: Allowance, { request, writes }: Answer, m: Moment): Claims {
-  if (allowance.kind === 'setting') return { isTheSetting: areEqual(m.settings[allowance.name], allowance.value) };
-  if (allowance.kind === 'no-fallbacks')
-    return { hasNNodes: m.settings.nodes.length === m.settings.n && m.newestRing.configuration.changes.length === 0 };
-  if (allowance.kind === 'old-hints')
-    return { isTheirLife: allowance.ms === Math.min(m.settings.hintWindowMs, m.settings.tombstoneGraceMs) };
-  if (allowance.kind === 'home-only')
-    return { wasAskedFor: allowance.option.toLowerCase() in (m.attempt?.received?.quorum ?? {}) };
-  if (allowance.kind !== 'few-copies') return gapClaims(allowance, m.version(request?.missed?.version), m);
-
-  const lost = writes.filter(({ fate }) => fate === 'lost');
+function rulesClaims({ members, ...settings }: Answer['rules'], m: Moment): Claims {
   return {
-    neededThatMany: lost.some(
-      ({ request }) => m.with({ request, at: Number.POSITIVE_INFINITY }).needed === allowance.w,
-    ),
+    hasThoseSettings: areEqual({ ...m.settings, ...settings }, m.settings),
+    hasThatManyMembers: m.nodes.some((node) => m.knowledge(node).some(({ ring }) => ring.nodes.length === members)),
   };
 }
 
@@ -123,6 +118,8 @@ export function answerClaims(answer: Answer, end: Moment): Claims {
   const ownWrite = writes.find((write) => write.request === request?.request);
   const isFollowed =
     ownWrite !== undefined && (request?.outcome !== 'ok' || ownWrite.fate === 'lost' || ownWrite.fate === 'discarded');
+  const countUnlisted = (ids: readonly unknown[]) =>
+    ids.filter((id) => !writes.some(({ version }) => version.id === id)).length;
   const named = rows.map(({ node }) => node);
 
   const { siblings = [], merged } =
@@ -137,6 +134,15 @@ export function answerClaims(answer: Answer, end: Moment): Claims {
           values.map(({ digest }) => digest),
         )
       : values.every((value) => m.nodes.some((node) => m.holds(node, value))),
+    countsTheUnlisted: request
+      ? answer.unlisted === countUnlisted(idsIn(request.outcome === 'ok' ? m.operation?.response : undefined))
+      : answer.unlisted >= countUnlisted(idsOf(values)) &&
+        answer.unlisted <=
+          countUnlisted(idsOf(m.versions.filter((each) => m.nodes.some((node) => m.holds(node, each))))),
+    wereRejected: answer.rejected.every((id) => {
+      const { operation } = m.with({ request: id });
+      return operation?.key === key && operation.op !== 'get' && operation.response === undefined;
+    }),
     isTheEnd: request !== undefined || at === m.truth.events.at(-1)?.at,
     namesEachSettingOnce: new Set(allowedBy.map((each) => JSON.stringify(each))).size === allowedBy.length,
     listsEachNodeOnce: new Set(named).size === named.length,
@@ -157,6 +163,7 @@ export function answerClaims(answer: Answer, end: Moment): Claims {
     ...ofAll(rows, (row) => rowClaims(row, m)),
     ...ofAll(writes, (write) => writeClaims(write, isFollowed ? m.with({ at: end.at }) : m)),
     ...ofAll(loads, (load) => loadClaims(load, m)),
-    ...ofAll(allowedBy, (allowance) => allowanceClaims(allowance, answer, m)),
+    ...ofAll(allowedBy, (gap) => gapClaims(gap, m.version(request?.missed?.version), m)),
+    ...rulesClaims(answer.rules, m),
   };
 }

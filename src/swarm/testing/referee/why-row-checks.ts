@@ -1,6 +1,7 @@
 // Checks each row of an answer to "why?": the node's role, its reply and every clause.
 import { defaultLink } from '../../../base/default-link';
 import type { NodeId } from '../../../base/ids';
+import type { LinkSettings } from '../../../cluster/wire/link';
 import type { Clause, MissReason, NodeChange, PeerChange, Rejection, Row } from '../../../trace/why/answer';
 import { hasSeen, idOf, type Version } from './client-history';
 import { areSame, type Claims, idsIn, idsOf, type Moment, ofAll } from './moment';
@@ -50,6 +51,8 @@ function wasMissed(node: NodeId, write: Version, because: MissReason, end: Momen
   const then = m.with({ at: write.created.at });
   const from = write.created.node as NodeId;
   const losses = lossesOf(m, node).map((loss) => loss.because);
+  const wasLeftOut = m.ownEvents('CoordinationStarted').some(({ preference }) => !preference.includes(node));
+  const homes = () => [then, then.with({ at: then.at - 1 })].map((each) => each.homeReplicas());
 
   const reasons: Readonly<Partial<Record<MissReason, () => boolean>>> = {
     down: () => then.is(node, 'down') || losses.includes('dead'),
@@ -57,7 +60,8 @@ function wasMissed(node: NodeId, write: Version, because: MissReason, end: Momen
     paused: () => then.is(node, 'paused'),
     dropped: () => losses.includes('loss') || losses.includes('hand'),
     skipped: () => m.ownEvents('NodeSkipped').some(({ skipped }) => skipped === node) && then.is(node, 'up'),
-    'not-replica': () => m.ownEvents('CoordinationStarted').some(({ preference }) => !preference.includes(node)),
+    'not-replica': () => wasLeftOut && homes().some((home) => !home.includes(node)),
+    'old-ring': () => wasLeftOut && homes().some((home) => home.includes(node)),
     unsent: () =>
       m.with({ at: m.at - 1 }).sent('ReplicatePut', undefined, node).length === 0 ||
       m.events('NodeCrashed', write.created.at).length > 0,
@@ -120,6 +124,80 @@ function hasPeerChanged(node: NodeId, peer: NodeId, what: PeerChange, m: Moment,
   return changes[what]();
 }
 
+/** The coordinators that skip a node in this instant. */
+const decidersAt = (m: Moment): readonly NodeId[] =>
+  [...m.ownEvents('NodeSkipped'), ...m.ownEvents('RequestRefused')].flatMap(({ at, node }) =>
+    at === m.at ? (node as NodeId) : [],
+  );
+
+const linkStates = (from: NodeId, to: NodeId, m: Moment): readonly LinkSettings[] =>
+  (m.witness.links.get(`${from}>${to}`)?.during(m.at) ?? [undefined]).map(
+    (link) => link ?? defaultLink(m.settings, m.dcOf(from), m.dcOf(to)),
+  );
+
+const bothWays = (a: NodeId, b: NodeId, m: Moment) => [...linkStates(a, b, m), ...linkStates(b, a, m)];
+
+const isReliable = ({ loss, latency }: LinkSettings, m: Moment): boolean =>
+  loss === 0 && latency.maxMs < m.settings.replicaTimeoutMs / 2;
+
+function tookPartInPhase(node: NodeId, what: Extract<Clause, { kind: 'phase' }>['what'], end: Moment): boolean {
+  const responses = end.ownEvents('ReplicaAnswered').filter(({ replica }) => replica === node);
+  const hasRead = responses.some(({ found }) => found !== undefined);
+  if (end.operation?.op !== 'get') return hasRead && what === 'version-read';
+
+  const wasNeeded = end.ownEvents('StorePhaseStarted').some(({ held }) => !held.includes(node));
+  return (
+    hasRead &&
+    wasNeeded &&
+    what === (responses.some(({ found }) => found === undefined) ? 'written-back' : 'not-written-back')
+  );
+}
+
+function isLeaving(node: NodeId, { delay }: Extract<Clause, { kind: 'leaving' }>, m: Moment): boolean {
+  const { down = [], paused = [], cut = [] } = delay ?? {};
+  return (
+    (m.commands('RemoveNode', 0).some((each) => each.node === node) ||
+      m.commands('AddNode', 0).some(({ replaces }) => replaces === node)) &&
+    down.every((each) => m.is(each, 'down')) &&
+    paused.every((each) => m.is(each, 'paused')) &&
+    cut.every(([a, b]) => m.wasCut(a, b) || m.wasCut(b, a))
+  );
+}
+
+function blocksPurge(node: NodeId, m: Moment): boolean {
+  const [leader = node] = m.homeReplicas();
+  const isDue = m.versions.some(
+    ({ created }) => !created.value && created.at + 1000 * m.settings.tombstoneGraceMs < m.at,
+  );
+  return isDue && m.settings.tombstoneReap === 'confirmed' && (m.wasObstructed(leader, node) || m.wasCut(node, leader));
+}
+
+function wasStored(
+  node: NodeId,
+  { versions, gained, by, source }: Extract<Clause, { kind: 'stored' }>,
+  m: Moment,
+): boolean {
+  const isOfKey = ({ key }: { key: string }) => key === m.key;
+  const ids = idsOf(versions);
+  const states = m.replica(node).map(idsIn);
+  const nameOf = (cause: string) => (cause === 'read-repair' && m.settings.consistency === 'cp' ? 'write-back' : cause);
+
+  return (
+    (source === undefined ||
+      m.received('SendRange', source, node).some(({ message }) => message.records.some(isOfKey))) &&
+    states.some((state) => areSame(state, ids)) &&
+    (by === 'recovered' ? [[]] : states).some((before: readonly unknown[]) =>
+      areSame(
+        idsOf(gained),
+        ids.filter((id) => !before.includes(id)),
+      ),
+    ) &&
+    m
+      .eventsOf(node, 'VersionStored')
+      .some((each) => isOfKey(each) && nameOf(each.cause) === by && areSame(idsIn(each), ids))
+  );
+}
+
 function isInState(node: NodeId, what: Extract<Clause, { kind: 'state' }>['what'], m: Moment, until: number): boolean {
   if (what === 'full') return m.eventsOf(node, 'DiskFull').length > 0;
   if (what === 'rebuilding') return m.eventsOf(node, 'CopiesForgotten').length > 0;
@@ -128,11 +206,10 @@ function isInState(node: NodeId, what: Extract<Clause, { kind: 'state' }>['what'
       .ownEvents('CoordinationStarted')
       .some((start) => start.node === node && start.at === m.at && !areSame(start.preference, m.homeReplicas()));
   if (what === 'reachable') {
-    const deciders = [...m.ownEvents('NodeSkipped'), ...m.ownEvents('RequestRefused')].filter(({ at }) => at === m.at);
-    return (
-      m.is(node, 'up') &&
-      deciders.some(({ node: by }) => !m.endsCut(by as NodeId, node) || m.commands('Cut').length > 0)
-    );
+    const works = (from: NodeId, to: NodeId) =>
+      (!m.endsCut(from, to) || m.commands('Cut').length > 0) &&
+      linkStates(from, to, m).some((link) => isReliable(link, m));
+    return m.is(node, 'up') && decidersAt(m).some((by) => works(by, node) && works(node, by));
   }
 
   const states = m.witness.state(node);
@@ -182,14 +259,7 @@ function isTrue(clause: Clause, row: Row, end: Moment): boolean {
 
   switch (clause.kind) {
     case 'stored':
-      return (
-        (clause.source === undefined ||
-          m.received('SendRange', clause.source, node).some(({ message }) => message.records.some(isOfKey))) &&
-        m.replica(node).some((set) => areSame(idsIn(set), idsOf(clause.versions))) &&
-        m
-          .eventsOf(node, 'VersionStored')
-          .some((each) => isOfKey(each) && each.cause === clause.by && areSame(idsIn(each), idsOf(clause.versions)))
-      );
+      return wasStored(node, clause, m);
     case 'hinted':
       return (
         m.eventsOf(node, 'HintStored').some((each) => areSame(idsIn(each), idsOf(clause.versions))) &&
@@ -236,10 +306,31 @@ function isTrue(clause: Clause, row: Row, end: Moment): boolean {
     case 'peer':
       return hasPeerChanged(node, clause.peer, clause.what, m, lastsUntil(clause, row, end));
     case 'slow-link':
-      return [`${node}>${clause.peer}`, `${clause.peer}>${node}`]
-        .flatMap((link) => m.witness.links.get(link)?.during(m.at) ?? [undefined])
-        .map((link) => link ?? defaultLink(m.settings, m.dcOf(node), m.dcOf(clause.peer)))
-        .some((link) => link.latency.maxMs === clause.maxMs && link.loss === clause.loss);
+      return bothWays(node, clause.peer, m).some(
+        (link) => link.latency.maxMs === clause.maxMs && link.loss === clause.loss,
+      );
+    case 'past-link': {
+      const history = m.witness.links.get(`${node}>${clause.peer}`);
+      const link = history?.after(m.at);
+      const isSetAt = (at: number) =>
+        m
+          .with({ at })
+          .events('LinkChanged')
+          .some(({ from, to }) => from === node && to === clause.peer);
+      return link?.latency.maxMs === clause.maxMs && link.loss === clause.loss && [m.at, clause.until].every(isSetAt);
+    }
+    case 'unheard':
+      return (
+        m.is(node, 'up') &&
+        clause.forMs === m.settings.suspectAfterMs &&
+        decidersAt(m).some((by) => bothWays(node, by, m).some((link) => !isReliable(link, m)))
+      );
+    case 'phase':
+      return tookPartInPhase(node, clause.what, end);
+    case 'leaving':
+      return isLeaving(node, clause, m);
+    case 'blocks-purge':
+      return blocksPurge(node, m);
     case 'slow-disk':
       return [m, m.with({ at: m.at - 1 })].some(
         (each) =>

@@ -30,7 +30,7 @@ const OwnershipCard = prefetchedComponent(
   async () => (await import('../../features/laboratory/placement/ownership-card')).OwnershipCard,
 );
 const DiskShares = lazyComponent(async () => (await import('../../features/course/lessons/disk-shares')).DiskShares);
-const WhyView = prefetchedComponent(async () => (await import('../../views/why/why-view')).WhyView);
+const WhyView = prefetchedComponent(async () => (await import('../../features/laboratory/why/why-view')).WhyView);
 
 /** Without the history, these views would show no requests, or renumber the versions. The ring takes their place. */
 const HISTORY_VIEWS: readonly Stage[] = ['traffic', 'messages', 'versions'];

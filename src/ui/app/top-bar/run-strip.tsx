@@ -15,7 +15,8 @@ import { useSession } from '../../session/store';
 import { useShows } from '../../session/use-screen';
 import { useReplay } from '../../state/rerun-playback';
 import { DEBUG_CONFLICT_ROUTE, isDesignRoute, LAST_COMPARISON_ROUTE, parseBackRoute } from '../../state/routes';
-import { closeRun, type Fork, type OpenRun, renameRun, shownRun, useRuns } from '../../state/runs';
+import { closeRun, type Fork, labOf, type OpenRun, renameRun, shownRun, useRuns } from '../../state/runs';
+import { backToAnswer, useWatchedExperiment } from '../../state/watched-experiment';
 import { ReplayProgress } from './replay-progress';
 
 const STRIP_CLASS = 'flex items-center gap-x-3 border-b border-line bg-raised px-4 py-1.5 max-sm:gap-x-2 max-sm:px-3';
@@ -76,6 +77,7 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
   const { playFromStart, backToNow, takeOver } = useActions();
   const replay = useReplay();
   const { id, name, fork, isSame, skippedCommands } = run;
+  const isExperiment = useWatchedExperiment((watched) => watched.run === id);
   const task = parseBackRoute(run.route ?? '')?.hash;
 
   return (
@@ -115,6 +117,11 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
           onClick={() => void playFromStart()}
         >
           Play from the beginning
+        </Button>
+      )}
+      {isExperiment && fork !== undefined && labOf(fork.run) !== undefined && (
+        <Button look="primary" className={SECOND_LINE} onClick={() => backToAnswer(fork.run)}>
+          Back to the answer
         </Button>
       )}
       {isDesignRoute(run.route) ? (

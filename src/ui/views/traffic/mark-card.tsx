@@ -20,7 +20,7 @@ export function MarkCard({ mark, onClose }: { readonly mark: TrafficMark; readon
   const { request, lostAt, response } = mark;
   const until = lostAt && trace.indexAfter(lostAt);
   const answer = useMemo(() => whyRequest(trace, mark.request, until), [trace, mark, until]);
-  const { outcome, settings } = answer ? answerText(answer) : {};
+  const { outcome, opening } = answer ? answerText(answer) : {};
   const text = response === 'unanswered' ? `The client has had no response, because ${obstacleText(mark)}.` : outcome;
   const isRetained = mark.at - mark.latencyUs >= trace.beginsAt;
   const wasReceived = mark.response !== 'unanswered' && !mark.isTimedOut;
@@ -32,7 +32,7 @@ export function MarkCard({ mark, onClose }: { readonly mark: TrafficMark; readon
     >
       <h3 className="font-semibold wrap-anywhere">{markTitle(mark)}</h3>
       <p className="mt-0.5 wrap-anywhere">
-        {text ?? 'The trace no longer has the beginning of this request.'} {settings}{' '}
+        {text ?? 'The trace no longer has the beginning of this request.'} {opening}{' '}
         {answer && <WhyButton request={request} until={until} />}
       </p>
       <div

@@ -152,7 +152,7 @@ describe('the explanation of a key’s versions', () => {
         ],
       },
     });
-    expect(rows()).toMatch(/Truncated the key’s clock[\s\S]*a clock keeps at most 1 entry/);
+    expect(rows()).toMatch(/can return as a false sibling[\s\S]*Truncated the key’s clock/);
     expect(clocksOf(model()).map(({ dropped }) => dropped)).toEqual([undefined, ['n1']]);
     await lab.close();
   });
@@ -194,7 +194,7 @@ describe('the explanation of a key’s versions', () => {
     expect(story(model())).toMatchObject({
       headline: 'A stale read of {key} returned D1 (10) and missed D2 (12)',
     });
-    expect(rows()).toMatch(/n3 .*“10” after .*Missed “12” .*\(down\)[\s\S]*R \+ W ≤ N/);
+    expect(rows()).toMatch(/R \+ W ≤ N[\s\S]*n3 .*“10” after .*Missed “12” .*\(down\)/);
     await lab.close();
   });
 
@@ -211,7 +211,7 @@ describe('the explanation of a key’s versions', () => {
     expect(story(model())).toMatchObject({
       detail: 'An earlier read had already returned D2, so the reads are not linearizable.',
     });
-    expect(rows()).toMatch(/missed “12”, which get r3 via n\d had returned at /);
+    expect(rows()).toMatch(/missed “12”, which an earlier get had returned[\s\S]*after get r3 at /);
     await lab.close();
   });
 

@@ -127,10 +127,12 @@ function Replicas({ model, isAlone }: { readonly model: KeyModel; readonly isAlo
   };
   return (
     <section aria-label="What happened at each replica" data-part="lanes" className="text-xs">
-      <WhyRows
-        answer={isAlone ? { ...answer, writes: [], settings: undefined } : answer}
-        onSelect={isLesson ? undefined : visit}
-      />
+      {!isAlone && answer.settings && (
+        <p data-part="causes" className="mb-[0.6em] font-semibold">
+          {answer.settings}
+        </p>
+      )}
+      <WhyRows answer={isAlone ? { ...answer, writes: [] } : answer} onSelect={isLesson ? undefined : visit} />
     </section>
   );
 }

@@ -1,4 +1,4 @@
-// The answer to "why?": the settings, the writes, and one row for each replica with its events and its response.
+// The evidence in the answer to "why?": the writes, and one row for each replica with its events and its response.
 import type { LabTime } from '../../../base/ids';
 import type { AnswerText, RowText, Sentence } from '../../../trace/why/why-text';
 
@@ -16,15 +16,10 @@ interface Selecting {
 }
 
 export function WhyRows({ answer, ...selecting }: Selecting & { readonly answer: AnswerText }) {
-  const { writes, rows, settings, gap } = answer;
+  const { writes, rows, gap } = answer;
 
   return (
     <div className="@container flex flex-col gap-[0.6em] leading-snug wrap-anywhere">
-      {settings && (
-        <p data-part="causes" className="font-semibold">
-          {settings}
-        </p>
-      )}
       {writes.length > 0 && (
         <ol aria-label="Writes" data-part="causes" className="text-ink-2">
           {writes.map((sentence) => (
@@ -69,8 +64,23 @@ function ReplicaRow({ row, ...selecting }: Selecting & { readonly row: RowText }
   );
 }
 
-function Event({ sentence: { text, at, tone }, onSelect, selectedAt }: Selecting & { readonly sentence: Sentence }) {
-  if (onSelect === undefined) return <li className={LOOKS[tone]}>{text}</li>;
+function Event({
+  sentence: { text, time, at, tone },
+  onSelect,
+  selectedAt,
+}: Selecting & { readonly sentence: Sentence }) {
+  const start = time === undefined ? 0 : text.lastIndexOf(` ${time}`) + 1;
+  const content =
+    time === undefined || start === 0 ? (
+      text
+    ) : (
+      <>
+        {text.slice(0, start)}
+        <small className="text-[max(0.75rem,0.8em)]">{time}</small>
+        {text.slice(start + time.length)}
+      </>
+    );
+  if (onSelect === undefined) return <li className={LOOKS[tone]}>{content}</li>;
 
   return (
     <li>
@@ -81,7 +91,7 @@ function Event({ sentence: { text, at, tone }, onSelect, selectedAt }: Selecting
         className={`text-left outline-accent hover:underline aria-[current=true]:outline-2 ${LOOKS[tone]}`}
         onClick={() => onSelect(at)}
       >
-        {text}
+        {content}
       </button>
     </li>
   );

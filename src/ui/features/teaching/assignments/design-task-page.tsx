@@ -192,8 +192,9 @@ function LimitRow({ limit, result, run, cause }: LimitRowProps) {
       {cause?.why && (
         <div className="col-span-2 col-start-2 mt-1.5 space-y-1">
           <p className="font-medium wrap-anywhere">
-            {cause.why.headline} ({cause.why.facts})
+            {cause.why.outcome} {cause.why.opening}
           </p>
+          <p className="text-xs text-ink-2 wrap-anywhere">{cause.why.reference}</p>
           <WhyRows answer={cause.why} />
         </div>
       )}

@@ -1,0 +1,354 @@
+// The opening sentences of the answer to "why?". They are made from its rows and writes, and blame no setting.
+import { groupBy } from '../../base/collections';
+import type { NodeId } from '../../base/ids';
+import { joinWithAnd } from '../../base/text/format-list';
+import { skewText } from '../story/statements/fate-statements';
+import { quorumGapText } from '../story/statements/response-statements';
+import { type Named, quorumText, writeText } from '../story/statements/terms';
+import { agree, nodesText } from '../story/statements/wording';
+import { countText, timeSpanText } from '../text/units';
+import {
+  type Answer,
+  type Clause,
+  type MissReason,
+  type Rejection,
+  type RequestSummary,
+  type Row,
+  subjectOf,
+  type Write,
+} from './answer';
+
+interface Opening {
+  readonly cause?: string | undefined;
+  /** The rule that applies, such as R + W ≤ N. */
+  readonly arithmetic?: string | undefined;
+}
+
+export function openingOf(answer: Answer): Opening {
+  const { request, writes, values } = answer;
+  if (request !== undefined && request.outcome !== 'ok') return failure(answer, request);
+
+  const isAboutKey = request === undefined || request.op === 'get';
+  const fated = writes.filter((write) => write.fate && (isAboutKey || write.request === request.request));
+  const back = fated.find(({ fate }) => fate === 'resurrected');
+  const gone = fated.find(({ version }) => !request?.missed || version.id === request.missed.version.id);
+  if (back) return resurrection(answer, back);
+  if (gone) return gone.fate === 'lost' ? loss(answer, gone) : discard(answer, gone);
+  if (request?.missed) return staleRead(answer, request, request.missed.version);
+
+  const truncators = answer.rows.filter((row) => has(row, 'truncated'));
+  const holdsSiblings = answer.rows.some(({ reply }) => reply.is === 'held' && reply.versions.length > 1);
+  if (truncators.length > 0 && (values.length > 1 || holdsSiblings)) {
+    const arithmetic = `${namesOf(truncators)} truncated the key’s clock, so a replaced version can return as a false sibling.`;
+    return { cause: unseenText(answer), arithmetic };
+  }
+
+  const hasConflict = values.length > 1 || writes.some(({ unseen }) => unseen.length > 0);
+  if (request === undefined) return values.length > 1 ? conflict(answer) : emptyKey(answer);
+  return hasConflict ? conflict(answer) : success(answer, request);
+}
+
+const namesOf = (rows: readonly Row[]): string => nodesText(rows.map(({ node }) => node));
+
+const has = ({ clauses }: Row, subject: string): boolean => clauses.some((clause) => subjectOf(clause) === subject);
+
+const operationText = (version: Named): string =>
+  version.digest === undefined ? 'the delete' : `the put of ${version.text}`;
+
+/** Gives the nodes with the same predicate one clause. `was` is the form of that verb for their number. */
+function describeNodes(rows: readonly Row[], predicateOf: (row: Row, was: string) => string | undefined): string {
+  const groups = [...groupBy(rows, (row) => predicateOf(row, 'was')).values()];
+  const clauses = groups.flatMap((group) => {
+    const predicate = predicateOf(group[0] as Row, agree(group, 'was', 'were'));
+    return predicate === undefined ? [] : `${namesOf(group)} ${predicate}`;
+  });
+  return clauses.join(clauses.length > 2 ? '; ' : ', and ');
+}
+
+const LOSSES: Readonly<Record<string, string>> = {
+  wiped: 'in a disk wipe',
+  imported: 'in a disk import',
+  replaced: 'to disk corruption',
+  unreadable: 'to disk corruption',
+  'not-recovered': 'in a restart',
+  expired: 'when the hint expired',
+  lost: 'with a corrupt hint',
+  purged: 'when the tombstone was purged',
+};
+
+const rejectionTexts = (was: string): Readonly<Record<Rejection, string>> => ({
+  'hint-limit': `${was} at the hint limit`,
+  overloaded: `${was} overloaded`,
+  'disk-full': 'had a full disk',
+  rebuilding: `${was} rebuilding lost data`,
+  'newer-ring': 'had a newer ring',
+});
+
+function missText(because: MissReason, from: NodeId, write: string, was: string): string {
+  if (because === 'in-flight') return `had not yet stored ${write}`;
+
+  const states = {
+    ...rejectionTexts(was),
+    down: `${was} down`,
+    paused: `${was} paused`,
+    cut: `${was} cut off from ${from}`,
+    dropped: 'missed a dropped message',
+    skipped: `${was} believed to be down`,
+    'not-replica': `${was} not among the home replicas`,
+    'old-ring': `${was} left out by ${from}’s outdated ring`,
+    unsent: `${was} sent no copy`,
+    stopped: 'stopped',
+  };
+  return `${states[because]} during ${write}`;
+}
+
+/** Says why a node does not have the version, if its row shows that. */
+function lackText(row: Row, version: Named, was: string): string | undefined {
+  const { clauses } = row;
+  const stored = clauses.findLastIndex(
+    (clause) =>
+      (clause.kind === 'stored' || clause.kind === 'hinted') && clause.versions.some(({ id }) => id === version.id),
+  );
+  if (stored >= 0) {
+    const next = clauses
+      .slice(stored)
+      .map(subjectOf)
+      .find((subject) => subject in LOSSES || ['delivered', 'handed-off', 'removed'].includes(subject));
+    if (next === 'delivered') return 'had delivered and deleted the hint';
+    if (next === 'removed') return 'left the ring';
+    if (next !== undefined) return LOSSES[next] && `lost ${writeText(version)} ${LOSSES[next]}`;
+  }
+
+  const miss = clauses.find((clause) => clause.kind === 'missed' && clause.version.id === version.id);
+  if (miss?.kind === 'missed') return missText(miss.because, miss.from, operationText(version), was);
+  return row.standsInFor && `stood in for a home replica without having ${writeText(version)}`;
+}
+
+function staleRead(
+  { rows, writes, allowedBy, rules }: Answer,
+  { quorum, missed }: RequestSummary,
+  version: Named,
+): Opening {
+  const readers = rows.filter(({ reply }) => reply.is === 'read');
+  const reasons = describeNodes(
+    readers,
+    (row, was) => lackText(row, version, was) ?? `responded without ${writeText(version)}`,
+  );
+  const only = readers.length < rules.n ? 'only ' : '';
+  const cause =
+    reasons && `It heard ${only}from ${namesOf(readers)}${quorum ? ` (${quorumText(quorum)})` : ''}: ${reasons}.`;
+
+  if (allowedBy.length > 0) return { cause, arithmetic: `Here ${allowedBy.map(quorumGapText).join(', and ')}.` };
+
+  const write = writes.find((each) => each.version.id === version.id);
+  if (missed?.earlier && write && rules.consistency === 'ap') {
+    const state = write.reported ? 'did not succeed, but was not rolled back' : 'had not been acknowledged';
+    return {
+      cause,
+      arithmetic: `That write ${state}, and an ap read returns a value without first copying it to a quorum.`,
+    };
+  }
+
+  const r = quorum?.needed ?? 0;
+  const w = write?.quorum?.needed ?? 0;
+  if (write?.acknowledgedBy === undefined || r + w <= rules.n) return { cause };
+
+  const writers = rows.filter(({ node }) => write.acknowledgedBy?.includes(node));
+  const outsiders = writers.filter(({ isHome }) => !isHome);
+  const overlap = `R + W > N (${r} + ${w} > ${rules.n}) did not help, because`;
+  if (writers.some((row) => readers.includes(row)))
+    return { cause, arithmetic: `${overlap} it assumes that a replica keeps what it has acknowledged.` };
+  if (outsiders.length === 0) return { cause };
+  return {
+    cause,
+    arithmetic: `${overlap} the write counted ${namesOf(outsiders)}, which the read’s ring does not list for this key.`,
+  };
+}
+
+const ENDINGS: Readonly<Record<string, readonly string[]>> = {
+  down: ['restarted'],
+  paused: ['resumed', 'restarted'],
+  cut: ['healed'],
+  'cut-in': ['healed'],
+  'cut-out': ['healed'],
+};
+
+/** Says what kept a node from serving the request, if its row shows that. */
+function obstacleText(row: Row, { at, request }: Answer, was: string): string | undefined {
+  const { reply, clauses } = row;
+  if (has(row, 'not-written-back')) return 'did not acknowledge the write-back that a cp read makes before it responds';
+  if (reply.is === 'read' || reply.is === 'acknowledged') return undefined;
+  if (reply.is === 'rejected') return reply.because && rejectionTexts(was)[reply.because];
+
+  const sentAt = at - (request?.tookUs ?? 0);
+  const hasEnded = (fault: Clause) =>
+    clauses.some((end) => end.at > fault.at && end.at <= sentAt && ENDINGS[subjectOf(fault)]?.includes(subjectOf(end)));
+  const current = clauses.filter((clause) => clause.at <= at && !hasEnded(clause));
+  const find = (...subjects: string[]) => current.find((clause) => subjects.includes(subjectOf(clause)));
+
+  const stop = find('down', 'paused');
+  const cut = find('cut', 'cut-in', 'cut-out');
+  const link = find('slow-link');
+  if (stop) return `${was} ${subjectOf(stop)}${find('leaving') ? ' and not yet removed from the ring' : ''}`;
+  if (cut?.kind === 'peer') return `${was} cut off from ${cut.peer}`;
+  if (find('reachable')) return `${was} believed to be down, although reachable by then`;
+  if (find('dropped')) return `${was} not heard because a message was dropped`;
+  if (find('queued')) return `${was} busy with other requests`;
+  if (reply.is !== 'timed-out' && !find('unheard')) return find('slow-disk') && 'had a slow disk';
+  if (find('slow-disk')) return 'had a slow disk';
+  if (link?.kind === 'slow-link') return `${was} behind a ${link.loss > 0 ? 'lossy' : 'slow'} link`;
+  return 'did not respond in time';
+}
+
+function failure(answer: Answer, summary: RequestSummary): Opening {
+  const { quorum, reported, request } = summary;
+  if (reported?.reasonData?.code === 'conflict')
+    return {
+      cause: 'The key has a version that the client had not read, so the client should read again and retry.',
+      arithmetic: `In ${answer.rules.consistency} mode, a write with a context is a compare-and-set.`,
+    };
+
+  const obstacles = describeNodes(answer.rows, (row, was) => obstacleText(row, answer, was));
+  const { storedOn = [] } = answer.writes.find((write) => write.request === request) ?? {};
+  const sentences = [
+    obstacles && `${quorum ? `It needed ${quorumText(quorum)}, but ` : ''}${obstacles}.`,
+    storedOn.length > 0 && `The write was not rolled back: it took effect, and is stored on ${nodesText(storedOn)}.`,
+  ];
+  return { cause: sentences.filter(Boolean).join(' '), arithmetic: obstacles && toleranceText(answer, summary) };
+}
+
+function toleranceText({ rules }: Answer, { quorum, op }: RequestSummary): string | undefined {
+  const { n, members, consistency, hintedHandoff, replication } = rules;
+  if (op !== 'get' && replication === 'primary-secondary') return 'Only the key’s primary can coordinate a write.';
+  if (quorum === undefined) return undefined;
+  if (quorum.homeLevel) return `P${quorum.name} counts only home replicas, of which the key has N=${n}.`;
+  if (quorum.level === 'each_quorum') return 'That level needs a majority of the replicas in every datacenter.';
+  if (quorum.level === 'local_quorum') return 'That level counts only replicas in the client’s datacenter.';
+
+  const spare = n - quorum.needed;
+  const tolerance = `${quorumText(quorum)} tolerates ${spare === 0 ? 'no failure' : countText(spare, 'failure')}`;
+  if (members <= n) return `With N=${n} and no other node to fall back on, ${tolerance}.`;
+  if (consistency === 'ap' && hintedHandoff) return undefined;
+  return `Only N=${n} of the ${members} nodes ${n === 1 ? 'stores' : 'store'} this key and the others cannot count, so ${tolerance}.`;
+}
+
+function loss({ rows, rules }: Answer, { version, quorum, acknowledgedBy }: Write): Opening {
+  const reasons = describeNodes(rows, (row, was) => lackText(row, version, was));
+  return {
+    cause: `No copy is left${reasons && `: ${reasons}`}.`,
+    arithmetic:
+      quorum &&
+      acknowledgedBy &&
+      `With ${quorumText(quorum)} of N=${rules.n}, the write succeeded as soon as ${nodesText(acknowledgedBy) || 'a quorum'} had it.`,
+  };
+}
+
+function discard(answer: Answer, loser: Write): Opening {
+  const { writes, rules } = answer;
+  if (rules.conflicts !== 'last-write-wins') return { arithmetic: 'In cp mode, a key keeps only one version.' };
+
+  const arithmetic = 'Last-write-wins keeps only the highest timestamp.';
+  const earlier = writes.findLast(
+    ({ at, stamp }) => at < loser.at && stamp && loser.stamp && stamp.ms > loser.stamp.ms,
+  );
+  if (earlier === undefined) return { cause: unseenText(answer, loser.version), arithmetic };
+
+  const skews = [earlier, loser].flatMap(({ coordinator: node, stamp }) =>
+    stamp?.skewMs ? skewText({ node, ms: stamp.skewMs }) : [],
+  );
+  const because = skews.length > 0 ? `, because ${joinWithAnd(skews)}` : '';
+  return {
+    cause: `Although ${operationText(earlier.version)} came first, it has the higher timestamp${because}.`,
+    arithmetic,
+  };
+}
+
+function resurrection({ rows, writes, rules }: Answer, { version, at }: Write): Opening {
+  const deletion = writes.findLast((write) => write.version.digest === undefined && write.at >= at);
+  const purgers = rows.filter((row) => has(row, 'purged'));
+  const cause = describeNodes(rows, (row, was) => {
+    if (has(row, 'imported')) return `${was} restored from a disk image`;
+    if (row.clauses.some((clause) => clause.kind === 'hinted' && clause.versions.some(({ id }) => id === version.id)))
+      return `had kept ${version.text} as a hint`;
+    return deletion && !purgers.includes(row) ? lackText(row, deletion.version, was) : undefined;
+  });
+
+  const purge = `${namesOf(purgers)} purged the tombstone after its grace period of ${timeSpanText(1000 * rules.tombstoneGraceMs)}`;
+  return {
+    cause: cause && `${cause}.`,
+    arithmetic: purgers.length > 0 ? `${purge}, so nothing there marked ${version.text} as deleted.` : undefined,
+  };
+}
+
+/** Names the last write that had not seen `version`, or any other version. */
+function unseenText({ writes, rows }: Answer, version?: Named): string | undefined {
+  const write = writes.findLast(({ unseen }) => unseen.some(({ id }) => id === (version?.id ?? id)));
+  if (write === undefined) return undefined;
+
+  const isCut = rows.some(
+    ({ node, clauses }) =>
+      node === write.coordinator &&
+      clauses.some(
+        (each) =>
+          each.kind === 'missed' && each.because === 'cut' && write.unseen.some(({ id }) => id === each.version.id),
+      ),
+  );
+  const sent = `The client sent ${operationText(write.version)}${isCut ? ` to ${write.coordinator}, which had been cut off,` : ''}`;
+  if (write.isBlind)
+    return `${sent} without a context: it should read first, and send that read’s context with its write.`;
+  return `${sent} with a context that did not include ${joinWithAnd(write.unseen.map(writeText))}, so the writes are concurrent.`;
+}
+
+function conflict(answer: Answer): Opening {
+  const { consistency, conflicts } = answer.rules;
+  const policies = {
+    siblings: 'A write replaces only the versions in its context, and the others stay as siblings.',
+    merge: 'A read merges concurrent writes if it can.',
+    'last-write-wins': 'Last-write-wins keeps only the highest timestamp.',
+  };
+  return {
+    cause: unseenText(answer),
+    arithmetic: consistency === 'cp' ? 'In cp mode, a key keeps only one version.' : policies[conflicts],
+  };
+}
+
+function success(answer: Answer, { op, quorum, request }: RequestSummary): Opening {
+  const { rows, writes } = answer;
+  const { acknowledgedBy } = writes.find((write) => write.request === request) ?? {};
+  const responders = rows.filter(({ node, reply }) =>
+    op === 'get' ? reply.is === 'read' : acknowledgedBy?.includes(node),
+  );
+  if (quorum === undefined || responders.length === 0) return {};
+
+  const obstacles = describeNodes(
+    rows.filter((row) => row.isHome && !responders.includes(row)),
+    (row, was) => obstacleText(row, answer, was),
+  );
+  const busy = responders.filter((row) => has(row, 'queued'));
+  const wait = busy.length > 0 ? ` It was queued behind other requests on ${namesOf(busy)}.` : '';
+  const cause = `It heard from ${namesOf(responders)} (${quorumText(quorum)})${obstacles && `, while ${obstacles}`}.${wait}`;
+
+  const nodes = responders.flatMap(({ node, standsInFor }) => (standsInFor ? node : []));
+  if (nodes.length === 0 || quorum.homeLevel || responders.length > quorum.needed) return { cause };
+
+  const towards = op === 'get' ? 'read' : 'write';
+  return {
+    cause,
+    arithmetic: `${quorumGapText({ kind: 'fallback-counted', nodes, towards })}, and the ${towards} set no P${quorum.name}.`,
+  };
+}
+
+function emptyKey(answer: Answer): Opening {
+  const { rejected, rows, rules } = answer;
+  if (rejected.length === 1) return { cause: `Its only write, ${rejected[0]}, did not succeed.` };
+  if (rejected.length > 1) return { cause: `None of its writes succeeded. The last was ${rejected.at(-1)}.` };
+
+  const blockers = rows.filter((row) => has(row, 'blocks-purge'));
+  if (blockers.length === 0) return {};
+
+  const obstacles = describeNodes(blockers, (row, was) => obstacleText(row, answer, was) ?? `${was} unreachable`);
+  return {
+    cause: `The tombstone’s grace period of ${timeSpanText(1000 * rules.tombstoneGraceMs)} is over, but ${obstacles}.`,
+    arithmetic: 'With tombstoneReap: confirmed, a purge waits for every node that might hold the old value or a hint.',
+  };
+}

@@ -1,0 +1,75 @@
+// Fills the stage with the answer to "why?". The answer stays while the playhead visits its events.
+import { useEffect, useMemo, useRef, useState } from 'react';
+import type { LabTime } from '../../../../base/ids';
+import { isLoadRequest } from '../../../../base/load-request-ids';
+import type { LabEvent } from '../../../../trace/events/event';
+import { whyKey, whyRequest } from '../../../../trace/why/why';
+import { answerText } from '../../../../trace/why/why-text';
+import { Button } from '../../../components/button';
+import { useLab } from '../../../context/lab-context';
+import { useStoryStore } from '../../../state/story-store';
+import { type Question, useUiStore } from '../../../state/ui-store';
+import { ViewFrame } from '../../../views/common/view-frame';
+import { WhyRows } from '../../../views/why/why-rows';
+import { WhyExperiments } from './why-experiments';
+
+export function WhyView({ question }: { readonly question: Question }) {
+  const { trace } = useLab();
+  const { goTo, choose } = useUiStore.getState();
+  const selectedAt = useUiStore(({ viewPosition }) => (viewPosition === 'live' ? undefined : viewPosition.at));
+
+  const found = useMemo(() => {
+    const { until } = question;
+    return 'key' in question ? whyKey(trace, question.key, until) : whyRequest(trace, question.request, until);
+  }, [trace, question]);
+  const answer = useMemo(() => found && answerText(found), [found]);
+
+  // The story's caption may be about another request, until the user goes to an event of this answer.
+  const [visitedAt, setVisitedAt] = useState<LabTime>();
+  const isVisiting = visitedAt !== undefined && visitedAt === selectedAt;
+  useEffect(() => {
+    if (isVisiting) return;
+    useStoryStore.setState({ viewCaption: '' });
+    return () => useStoryStore.setState({ viewCaption: undefined });
+  }, [isVisiting]);
+
+  const visit = (at: LabTime) => {
+    setVisitedAt(at);
+    goTo({ at });
+  };
+
+  // The user's next request needs the stage.
+  useEffect(
+    () =>
+      trace.subscribe((events) => {
+        const isByHand = (event: LabEvent) => event.kind === 'RequestReceived' && !isLoadRequest(event.request);
+        if (events.some(isByHand)) choose({ question: undefined });
+      }),
+    [trace, choose],
+  );
+
+  // The link that opened the answer may have gone with the view that it replaces.
+  const section = useRef<HTMLElement>(null);
+  useEffect(() => section.current?.focus({ preventScroll: true }), []);
+
+  return (
+    <section ref={section} aria-label="Why" tabIndex={-1} className="flex min-h-0 flex-1 flex-col outline-none">
+      <ViewFrame
+        name="versions"
+        headline={answer?.outcome ?? 'The trace no longer has the beginning of this request'}
+        controls={<Button onClick={() => choose({ question: undefined })}>Close</Button>}
+      >
+        {found && answer && (
+          <div className="flex flex-col gap-[0.7em] pb-2 text-[clamp(0.875rem,min(1.6cqw,3.2cqh),1.5rem)] leading-snug wrap-anywhere">
+            {answer.opening && <p>{answer.opening}</p>}
+            <WhyExperiments key={JSON.stringify(question)} answer={found} until={question.until} />
+            <div className="text-[max(0.8125rem,0.85em)]">
+              <p className="text-ink-2">{answer.reference}</p>
+              <WhyRows answer={answer} selectedAt={selectedAt} onSelect={visit} />
+            </div>
+          </div>
+        )}
+      </ViewFrame>
+    </section>
+  );
+}
