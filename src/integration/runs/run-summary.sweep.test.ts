@@ -77,8 +77,11 @@ it.each<[string, SettingsInput, ScriptStep[]]>([
 it('is the same after the trace has dropped the writes’ events', async () => {
   const lab = await open({ conflicts: 'last-write-wins' });
   await runScript(lab, { steps: [...split, ...heal] });
-  const short = new TraceLog({ ...TRACE_LIMITS, events: 200 });
-  for (const event of lab.events()) short.append([event]);
+  const whole = new TraceLog();
+  whole.append(lab.events());
+  const { head, events } = whole.split(200);
+  const short = new TraceLog(TRACE_LIMITS, { ...head, thinned: undefined });
+  short.append(events);
 
   expect(short.firstIndex).toBeGreaterThan(0);
   expect(summariseRun(short)).toEqual(summariseRun(lab.trace));

@@ -76,8 +76,8 @@ describe('TraceLog', () => {
             log.append(events.slice(given, given + batch));
             given = Math.min(given + batch, events.length);
             for (const index of indices) {
-              const shown = Math.min(Math.max(index, log.firstIndex), given);
-              expect(plain(log.atIndex(index))).toBe(plain(foldOf(events.slice(0, shown))));
+              const shown = Math.min(Math.max(index, log.completeFrom), given);
+              expect(plain(log.atIndex(shown))).toBe(plain(foldOf(events.slice(0, shown))));
             }
             expect(plain(log.latest())).toBe(plain(foldOf(events.slice(0, given))));
           }
