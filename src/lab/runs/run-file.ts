@@ -34,13 +34,15 @@ const VERSIONS = {
   dcLinks: 11,
   clientRetries: 11,
   fromStart: 12,
+  views: 13,
 } as const;
-export const NEWEST_VERSION = VERSIONS.fromStart;
+export const NEWEST_VERSION = VERSIONS.views;
 /**
  * Increment this when a protocol fix changes the trace of some runs. It is used only to explain why a replay differs.
  * The protocol never reads it, and the trace hash does not cover it.
  */
 export const PROTOCOL_REVISION = 8;
+export const MAX_VIEW_CHANGES = 1000;
 const MAX_COMMANDS = 1_000_000;
 const MAX_SESSIONS_BYTES = 64 * 1024 * 1024;
 
@@ -78,17 +80,51 @@ export interface RunSelection {
   readonly stage?: string | undefined;
   /** The run opens at its beginning, with its title and a Play button. `at` and `index` are then ignored. */
   readonly fromStart?: true | undefined;
+  /** The views that were open, oldest first. Without them, the whole run is shown in `stage`. */
+  readonly views?: readonly ViewChange[] | undefined;
 }
 
+/** A view that was open from `at` until the next change. */
+export interface ViewChange {
+  readonly at: LabTime;
+  /** How many events of the time `at` came before the change. Default: 0. */
+  readonly after?: number | undefined;
+  readonly stage: string;
+  /** The node that the view was about. */
+  readonly node?: NodeId | undefined;
+  /** The selected key, if the view is about one. */
+  readonly key?: string | undefined;
+}
+
+const shownTime = z.int().min(0).transform(labTime);
+const shownKey = z.string().min(1).max(1024).optional();
+const shownNode = z.string().min(1).max(32).transform(nodeId).optional();
+
+export const viewChangesSchema = z
+  .array(
+    exactObject('field', {
+      at: shownTime,
+      after: z.int().min(0).optional(),
+      stage: z.string().max(20),
+      node: shownNode,
+      key: shownKey,
+    }),
+    'must be a list',
+  )
+  .min(1, 'must have at least one view')
+  .max(MAX_VIEW_CHANGES, `must have at most ${MAX_VIEW_CHANGES} views`)
+  .refine((views) => views.every(({ at }, i) => at >= (views[i - 1]?.at ?? 0)), 'must be in order of time');
+
 const shownSchema = exactObject('field', {
-  at: z.int().min(0).transform(labTime).optional(),
+  at: shownTime.optional(),
   index: z.int().optional(),
-  key: z.string().min(1).max(1024).optional(),
-  node: z.string().min(1).max(32).transform(nodeId).optional(),
+  key: shownKey,
+  node: shownNode,
   request: requestName.optional(),
   tab: z.string().max(20).optional(),
   stage: z.string().max(20).optional(),
   fromStart: z.literal(true).optional(),
+  views: viewChangesSchema.optional(),
 });
 
 const runSchema = exactObject('field', {
@@ -237,6 +273,7 @@ export function runToJson(run: Run): Record<string, unknown> {
 /** Returns the lowest format version that can represent the run, so that older releases can open it where possible. */
 function formatVersionOf({ settings, commands, protocol, shown, sessions = [] }: Run): number {
   const logs = [commands, ...sessions.map((session) => session.commands)];
+  if (shown?.views !== undefined) return VERSIONS.views;
   if (shown?.fromStart) return VERSIONS.fromStart;
   if (needsDcLinks(settings)) return VERSIONS.dcLinks;
   if (needsMergeModules(settings)) return VERSIONS.mergeModules;

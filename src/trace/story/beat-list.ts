@@ -43,6 +43,8 @@ export class BeatList {
   private readonly main: Entry[] = [];
   /** Kept apart, so that hours of gossip do not evict the user's story. */
   private readonly background: Entry[] = [];
+  /** The beats that have left `background`, and for which `keeps` returned true. */
+  private readonly kept: Entry[] = [];
   private readonly bursts = new Map<string, { readonly first: string; readonly lastAt: LabTime }>();
   private readonly summaries = new Map<string, Summary>();
   private readonly mentions = new Map<string, number>();
@@ -50,6 +52,7 @@ export class BeatList {
   constructor(
     public selectedKey: string | undefined,
     private readonly limit: number,
+    private readonly keeps?: (beat: Beat) => boolean,
   ) {}
 
   /** Sets the event that the following calls describe. */
@@ -59,7 +62,7 @@ export class BeatList {
   }
 
   all(): readonly Beat[] {
-    return [...this.main, ...this.background].sort((a, b) => a.at - b.at || a.id - b.id);
+    return [...this.main, ...this.kept, ...this.background].sort((a, b) => a.at - b.at || a.id - b.id);
   }
 
   /** Adds a beat for the current event, which also describes the `earlier` events. */
@@ -74,6 +77,8 @@ export class BeatList {
       events: [...earlier, index],
       messages: [],
     };
+    const evicted = beat.onlyIn !== undefined && this.background.length >= this.limit && this.background.shift();
+    if (evicted && this.keeps?.(evicted)) pushBounded(this.kept, evicted, this.limit);
     pushBounded(this.listOf(beat), beat, this.limit);
     this.revision++;
     return beat;

@@ -5,6 +5,7 @@ import { getOrInsert } from '../../base/collections';
 import type { LabTime, RequestId } from '../../base/ids';
 import type { RequestView } from '../views/views';
 import type { Beat } from './beat';
+import { isFillWrite } from './fill-writes';
 import { momentText, type Telling } from './moment-text';
 import type { Statement } from './statements/statement';
 
@@ -18,9 +19,6 @@ export interface KeyMoment extends Beat, Telling {
 
 type Kinds = readonly Statement['kind'][];
 type Requests = ReadonlyMap<RequestId, RequestView>;
-
-/** The client that fills memtables for the Storage view. */
-export const FILL_CLIENT = 'filler';
 
 const MAX_PER_REQUEST = 3;
 /** Messages that were sent longer before a moment do not lead up to it. */
@@ -110,11 +108,9 @@ class Chooser {
     else if (!isOneOf(SILENT, step)) this.tell('step', [step]);
   }
 
-  /** The read behind the Resolve dialog and the writes that fill a memtable only prepare what the user wants to see. */
+  /** The writes that fill a memtable only prepare what the user wants to see. */
   private isSetUp({ request, topic }: Beat): boolean {
-    const { client, all, outcome } = (request && this.requests.get(request)) ?? {};
-    const isResolving = all === true && client !== undefined && (outcome === 'ok' || outcome === 'running');
-    return (topic === 'request' || topic === 'hint') && (isResolving || client === FILL_CLIENT);
+    return topic === 'hint' && isFillWrite((request && this.requests.get(request)) ?? {});
   }
 
   private followRequest(request: RequestId, step: Beat, next: Beat | undefined): void {

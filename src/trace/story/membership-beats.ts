@@ -30,6 +30,7 @@ export class MembershipBeats {
   private suspicion: { readonly by: NodeId; readonly of: NodeId; readonly at: number } | undefined;
   private recovery = { at: Number.NEGATIVE_INFINITY, wasDown: false };
   private gossip: GossipSample | undefined;
+  private lastSampled: NodeId | undefined;
   private readonly news: NewsBeats;
 
   constructor(
@@ -123,8 +124,12 @@ export class MembershipBeats {
     const { view } = this.facts;
     if (event.kind === 'HeartbeatRaised') {
       const gap = GOSSIP_GAP_US[this.facts.isHealthy ? 'healthy' : 'faulty'];
-      if (gossip === undefined || at - gossip.at >= gap) this.gossip = { from: node, heartbeat: event.heartbeat, at };
-      else if (gossip.from === node) gossip.isOver = true;
+      // The gap is a multiple of the gossip interval, so the same node would be sampled every time, like a leader.
+      const isDue = gossip === undefined || at - gossip.at >= (node === this.lastSampled ? 2 * gap : gap);
+      if (isDue) {
+        this.gossip = { from: node, heartbeat: event.heartbeat, at };
+        this.lastSampled = node;
+      } else if (gossip.from === node) gossip.isOver = true;
     } else if (event.kind === 'MessageSent' && event.type === 'Gossip') {
       if (gossip?.from !== node || gossip.at !== at || gossip.isOver) return;
       if (obstacleBetween(view, node, event.to) === undefined) gossip.to ??= event.to;

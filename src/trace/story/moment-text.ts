@@ -53,7 +53,9 @@ function sentTexts([sent, step, loss]: Parts, { isNewKey }: Telling): readonly s
   if (step.kind === 'read-sent' && op !== 'get')
     return [`${action}. ${step.node} first reads from ${nodesText(step.to)}.`, through];
 
-  return [...sequelTexts(step).map((sequel) => `${action}. ${sequel}`), through];
+  // Without the forwarding, the caption would name another node than the picture's coordinator.
+  const actions = step.kind === 'request-forwarded' ? [action, `${clientText(sent.client)} sends a ${op}`] : [action];
+  return [...actions.flatMap((each) => sequelTexts(step).map((sequel) => `${each}. ${sequel}`)), through];
 }
 
 function replacementTexts(step: StatementOfKind<'write-replaces'>, write: string): readonly string[] {
@@ -89,7 +91,7 @@ function sequelTexts(step: Statement): readonly string[] {
     case 'read-sent':
       return [`${step.node} asks ${nodesText(step.to)} for ${agree(step.to, 'its value', 'their values')}.`];
     case 'request-forwarded':
-      return [`${step.node} forwards it to ${step.to}, to be its coordinator.`];
+      return [', to be its coordinator', ''].map((why) => `${step.node} forwards it to ${step.to}${why}.`);
     case 'node-skipped': {
       const { node, skipped } = step;
       return [...wordingsOf(step), `${node} believes that ${nodesText(skipped)} ${agree(skipped, 'is', 'are')} down.`];

@@ -9,6 +9,7 @@ import { pushBounded, setBounded } from '../views/bounded';
 import type { Beat } from './beat';
 import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
+import { isFillWrite } from './fill-writes';
 import { describeResponse, describeRoutineRequest, explainReplacement, type Sentence } from './response-beats';
 import type { AfterTimeout, Surplus } from './statements/request-statements';
 import type { Statement } from './statements/statement';
@@ -75,7 +76,9 @@ export class RequestBeats {
     const { key } = received;
     if (this.open.has(received.request)) return;
     const isInBatch = this.latest?.at === received.at && this.latest.key !== key;
+    if (isFillWrite(received)) this.announceFilling(received);
     const isFollowed =
+      !isFillWrite(received) &&
       this.followed.filter(({ isAnswered }) => !isAnswered).length <= MAX_FOLLOWED &&
       ((this.open.size < MAX_FOLLOWED && !isInBatch) || this.list.isSelected(key));
     const isFamiliar = (this.timesSeen.get(kindOf(received)) ?? 0) >= TIMES_IN_FULL && this.facts.isHealthy;
@@ -113,6 +116,15 @@ export class RequestBeats {
     const wasStalled = nodes.length > 0 && this.facts.stalledAt.has(received.request);
     const statement = { kind: 'request-sent', ...operationOf(request, this.facts), via: nodes[0], wasStalled } as const;
     request.opening = this.list.add(draftOf(request, { statement, nodes }));
+  }
+
+  /** The writes of one press of the button follow each other closely, and share one beat. */
+  private announceFilling({ node, at }: NodeEvent<'RequestReceived'>): void {
+    const { latest } = this;
+    const maxGapUs = 2000 * (this.facts.settings?.replicaTimeoutMs ?? 0);
+    const continues = latest?.node === node && isFillWrite(latest) && at - latest.at <= maxGapUs;
+    if (!continues && String(node) !== LAB)
+      this.list.add({ statement: { kind: 'memtable-filling', node }, topic: 'storage', nodes: [node] });
   }
 
   /** Records what the response's beat needs, for summarised requests too. */
@@ -189,6 +201,7 @@ export class RequestBeats {
         const isRetry = ({ kind, request }: Beat) =>
           request === event.request && (kind === 'timed-out' || kind === 'replica-rejected');
         if (this.list.current(isRetry) !== undefined) return; // that beat names the next coordinator
+        markUnusual(request);
         this.step(request, { statement: { kind: 'request-forwarded', node, to: event.to }, nodes: [node, event.to] });
         return;
       }
@@ -438,7 +451,8 @@ export class RequestBeats {
     request.isClosed ||= event.node === LAB || request.coordinator === undefined;
     this.open.delete(received.request);
     if (opening === undefined) {
-      this.list.summarise('requests', 'request', event.outcome !== 'ok');
+      const hasFailed = event.outcome !== 'ok';
+      if (hasFailed || !isFillWrite(received)) this.list.summarise('requests', 'request', hasFailed);
       return;
     }
     const [response, ...causes] = describeResponse(request, event, this.facts);

@@ -23,7 +23,7 @@ export function addStorageBeat(event: NodeEvent, list: BeatList, requests: Reque
       say({ kind: 'memtable-full', node });
       return;
     case 'TableWritten':
-      if (event.level === 0) say({ kind: 'memtable-flushed', node, entries: event.entries, table: event.table });
+      if (event.level === 0) say({ kind: 'memtable-flushed', node, table: event.table });
       return;
 
     case 'CompactionStarted': {

@@ -31,6 +31,8 @@ interface StoryScope {
   readonly start?: ClusterView;
   /** Narrates this request in full, even if it is a load's, and no other. */
   readonly only?: RequestId;
+  /** Chooses the background beats that later ones do not evict. */
+  readonly keeps?: (beat: Beat) => boolean;
 }
 
 export class Story {
@@ -48,11 +50,11 @@ export class Story {
   private readonly opening = new SessionOpening();
 
   /** With many requests or repairs at once, those of `key` are followed. Only the last `limit` beats are kept. */
-  constructor(key?: string, limit = Number.POSITIVE_INFINITY, { start, only }: StoryScope = {}) {
+  constructor(key?: string, limit = Number.POSITIVE_INFINITY, { start, only, keeps }: StoryScope = {}) {
     const facts = new ClusterFacts(start);
     this.facts = facts;
     this.only = only;
-    this.list = new BeatList(key, limit);
+    this.list = new BeatList(key, limit, keeps);
     this.traffic = new TrafficBeats(this.list, facts);
     this.requests = new RequestBeats(this.list, facts);
     this.faults = new FaultBeats(this.list, facts);

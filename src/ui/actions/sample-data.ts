@@ -3,7 +3,7 @@ import type { NodeId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import type { ObservableLab, PlainValue } from '../../lab/api/lab-api';
 import { preferenceListOf } from '../../lab/settings/ring-queries';
-import { FILL_CLIENT } from '../../trace/story/key-moments';
+import { FILL_CLIENT, SMALL_PRINT } from '../../trace/story/fill-writes';
 
 export interface Sample {
   readonly key: string;
@@ -24,8 +24,6 @@ export const MAX_FILLED_BYTES = 4 * 1024 * 1024;
 const PRODUCTS = ['mug', 'bag', 'tea', 'cup', 'pen', 'hat', 'rug', 'ink', 'jam', 'oil', 'map', 'fan', 'pot', 'toy'];
 /** The values are so large that a memtable, and so an SSTable, has few enough entries to draw them all. */
 const ENTRIES_PER_MEMTABLE = 3;
-/** Follows each price. Spaces then fill the value, because they keep a run's link short. */
-const SMALL_PRINT = 'including tax and delivery within two working days';
 const MAX_VALUE_BYTES = 96 * 1024;
 /** With this many keys for each entry of a memtable, some keys are in two SSTables. */
 const KEYS_PER_ENTRY = 2.7;
@@ -66,6 +64,7 @@ export async function writeUntil(lab: ObservableLab, node: NodeId, goal: Storage
     if (key === undefined || i - first === MAX_MEMTABLES * entries)
       throw new LabError('not-written', `${node} stores too few of the writes for a ${goal}. Choose another node.`);
 
+    // Spaces fill the value, because they keep a run's link short.
     const offer = `${10 + ((7 * i) % 89)} €, ${SMALL_PRINT}`.padEnd(size);
     await withoutPlayback(lab, writer.put(key, offer, { via: node, w: 1 }));
   }

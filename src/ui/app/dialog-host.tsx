@@ -63,7 +63,7 @@ export function DialogHost({ onClose }: { readonly onClose: (() => void) | undef
   if (dialog === undefined || onClose === undefined) return null;
   switch (dialog) {
     case 'share':
-      return <ShareDialog slidesDialog={(name) => <SlidesDialog name={name} onClose={onClose} />} onClose={onClose} />;
+      return <ShareDialog slidesDialog={(run) => <SlidesDialog run={run} onClose={onClose} />} onClose={onClose} />;
     case 'add-node':
       return <AddNodeDialog replaces={undefined} onClose={onClose} />;
     case 'replace-node':

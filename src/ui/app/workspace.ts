@@ -23,6 +23,7 @@ import { endAwaitingShownRun } from '../state/restoring';
 import { labOf, MAIN_RUN, type OpenRun, reopenRun, rootRunId, useRuns, waitFor } from '../state/runs';
 import { STAGES, useUiStore } from '../state/ui-store';
 import { withoutHistoryEntry } from '../state/view-history';
+import { recordViews, viewsOf } from '../state/view-log';
 import { playbackSchema, readWorkspace, WORKSPACE_KEY } from '../state/workspace-record';
 
 /** The run files are stored apart, so that the rest is saved even if they exceed the storage quota. */
@@ -80,6 +81,7 @@ export async function resumeWorkspace(): Promise<void> {
     await restore(saved, await waitFor(useRuns, () => useRuns.getState().mainLab));
   // Added only now, so that a reload during the restore keeps the complete record.
   onPageHidden(save);
+  recordViews();
 }
 
 function save(): void {
@@ -150,7 +152,9 @@ function runText({ source, lab, rest }: OpenRun): string {
 
   const commands = lab.commandLog();
   const until = labTime(Math.max(lab.now(), addTime(commands.at(-1)?.at ?? labTime(0), 1)));
-  return serialiseRun({ ...source, commands, until, trace: undefined });
+  const views = viewsOf(lab);
+  const shown = views.length > 1 ? { ...source.shown, views } : source.shown;
+  return serialiseRun({ ...source, shown, commands, until, trace: undefined });
 }
 
 async function restore(saved: Workspace, mainLab: ObservableLab): Promise<void> {

@@ -181,9 +181,12 @@ export const STORAGE_CHECKS: Checks<StatementOf<typeof STORAGE_WORDINGS>> = {
     areThoseVersions: areSame(idsIn(m.described('VersionStored')[0]), idsOf(versions)),
     isOnItsDisk: m.replica(node).some((set) => areSame(idsIn(set), idsOf(versions))),
   }),
+  'memtable-filling': ({ node }, m) => ({
+    isWrittenTo: m.eventsOf(node, 'RequestReceived').some(({ op }) => op === 'put'),
+  }),
   'memtable-full': ({ node }, m) => ({ isRotated: m.eventsOf(node, 'MemtableRotated').length > 0 }),
-  'memtable-flushed': ({ node, entries, table }, m) => ({
-    isWritten: m.eventsOf(node, 'TableWritten').some((each) => each.table === table && each.entries === entries),
+  'memtable-flushed': ({ node, table }, m) => ({
+    isWritten: m.eventsOf(node, 'TableWritten').some((each) => each.table === table),
     isNoCompaction: !m
       .events('CompactionEnded', m.witness.boots.findLast((boot) => boot.node === node && boot.at <= m.at)?.at)
       .some((end) => end.node === node && tablesOf(end).includes(table)),

@@ -10,10 +10,11 @@ export const STORAGE_WORDINGS = {
     [versionsText(versions), 'the write'].map(
       (what) => `${node} appends ${what} to its write-ahead log on disk, and keeps it in its memtable in memory.`,
     ),
+  'memtable-filling': ({ node }: OfNode) => `Sample prices are written to ${node}, to fill its memtable.`,
   'memtable-full': ({ node }: OfNode) =>
     `${node}’s memtable is full, so ${node} starts a new memtable and a new write-ahead log.`,
-  'memtable-flushed': ({ node, entries, table }: OfNode & { entries: number; table: number }) =>
-    `${node} flushes ${countText(entries, 'entry', 'entries')} from memory to a sorted file on disk, SSTable ${table}.`,
+  'memtable-flushed': ({ node, table }: OfNode & { table: number }) =>
+    `${node} flushes its full memtable to a sorted file on disk, SSTable ${table}.`,
   'compaction-started': (start: OfNode & { level: number; isFull: boolean; inputs: number; outputLevel: number }) =>
     `Level ${start.level} ${start.isFull ? 'has too many SSTables' : 'is too large'}, so ${start.node} starts to merge ${countText(start.inputs, 'SSTable')} into level ${start.outputLevel}.`,
   'compaction-ended': ({
@@ -22,7 +23,7 @@ export const STORAGE_WORDINGS = {
     outputs,
     dropped,
   }: OfNode & { inputs: number; outputs: number; dropped: number }) =>
-    `${node} has merged ${countText(inputs, 'SSTable')} into ${outputs} and dropped ${countText(dropped, 'obsolete version')}.`,
+    `${node} has merged ${countText(inputs, 'SSTable')} into ${outputs} and dropped ${countText(dropped, 'obsolete entry', 'obsolete entries')}.`,
 
   'memtable-lost': ({ node }: OfNode) =>
     `The crash erases ${node}’s memtable, which was only in memory. Its files on disk remain.`,

@@ -80,7 +80,7 @@ export function ViewFrame(props: ViewFrameProps) {
             )}
             {notices}
           </div>
-          <div className="relative flex min-h-0 grow flex-col">
+          <div aria-busy={isLoading || undefined} className="relative flex min-h-0 grow flex-col">
             {typeof children !== 'function' ? children : room !== undefined && room.width > 0 && children(room)}
             {isLoading && (
               <p role="status" className="absolute inset-0 flex items-center justify-center gap-2 text-base text-ink-2">

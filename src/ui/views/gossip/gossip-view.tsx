@@ -133,8 +133,9 @@ const GossipPicture = memo(function GossipPicture(props: GossipPictureProps) {
   };
   const legend = (
     <>
-      Numbers: heartbeat counters. <b className="text-accent">Blue: gossip, and the entries it updated.</b> Bars:
-      silence, suspicious after {durationText(lab.config.suspectAfterMs)}.
+      Every node gossips; one is drawn at a time. Numbers: heartbeat counters.{' '}
+      <b className="text-accent">Blue: gossip, and the entries it updated.</b> Bars: silence, suspicious after{' '}
+      {durationText(lab.config.suspectAfterMs)}.
     </>
   );
   const verdict = headline.kind === 'marked-down' ? describeVerdict(state, focus.subject) : undefined;

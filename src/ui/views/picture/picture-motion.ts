@@ -1,7 +1,8 @@
 // Moves the boxes of a `Picture` from one layout to the next. Each box that has an id is measured after every change,
 // and glides from where it was. Nothing runs between two changes.
-import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { type RefObject, useContext, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { frameClock } from '../../browser/frame-clock';
+import { OnSlide } from '../../session/use-screen';
 import type { Point } from '../ring/geometry/ring-geometry';
 
 export const MOVE_MS = 700;
@@ -124,13 +125,14 @@ export function useMotion(): RefObject<HTMLDivElement | null> {
 }
 
 /**
- * Counts from 0 to `last`, one step every `stepMs`, and starts again for another `id`. With reduced motion, it is at
- * `last` at once.
+ * Counts from 0 to `last`, one step every `stepMs`, and starts again for another `id`. With reduced motion or on a
+ * slide, it is at `last` at once.
  */
 export function useSteps(id: string, last: number, stepMs: number): number {
   const [reached, setReached] = useState({ id, step: 0 });
   if (reached.id !== id) setReached({ id, step: 0 });
-  const step = frameClock.reducedMotion.matches ? last : Math.min(last, reached.id === id ? reached.step : 0);
+  const isStill = useContext(OnSlide) || frameClock.reducedMotion.matches;
+  const step = isStill ? last : Math.min(last, reached.id === id ? reached.step : 0);
 
   useEffect(() => {
     if (step === last) return;

@@ -10,7 +10,7 @@ import {
   useMemo,
 } from 'react';
 import type { Size } from '../../browser/use-size';
-import { MainDiagram } from '../../session/use-screen';
+import { MainDiagram, OnSlide } from '../../session/use-screen';
 import { useTheme } from '../common/use-theme';
 import type { Box } from '../ring/geometry/label-placement';
 import type { Point } from '../ring/geometry/ring-geometry';
@@ -72,12 +72,13 @@ interface PictureProps extends ComponentProps<'div'> {
 export function Picture({ fitted: { layout, scale }, isStill = false, className = '', style, ...rest }: PictureProps) {
   const size = { width: Math.floor(layout.width * scale), height: Math.floor(layout.height * scale) };
   const picture = useMotion();
+  const isOnSlide = useContext(OnSlide);
 
   return (
     <div
       {...rest}
       ref={picture}
-      data-still={isStill ? '' : undefined}
+      data-still={isStill || isOnSlide ? '' : undefined}
       className={`relative m-auto shrink-0 leading-tight whitespace-nowrap data-still:**:transition-none! ${className}`}
       style={{ ...scaledStyle(scale), ...size, ...style }}
     />

@@ -3,6 +3,7 @@
 import { ChevronDown } from 'lucide-react';
 import type { FormEvent } from 'react';
 import { type NodeId, nodeId } from '../../../../base/ids';
+import { preferenceListOf } from '../../../../lab/settings/ring-queries';
 import { quorumOptionsText } from '../../../../trace/text/shared-text';
 import { prefetchedComponent } from '../../../browser/lazy-component';
 import { ignoreDoubleClick } from '../../../browser/single-click';
@@ -17,7 +18,7 @@ import { nodesInView } from '../../../context/nodes';
 import { useCanAct } from '../../../context/page-context';
 import { datacenterNames } from '../../../selectors/datacenters';
 import { useScreen, useShows } from '../../../session/use-screen';
-import { activateClient, KEY_INPUT_ID, regionOfClient, viaRegion } from '../../../state/clients';
+import { activateClient, formOf, KEY_INPUT_ID, regionOfClient, viaRegion } from '../../../state/clients';
 import { useUiStore } from '../../../state/ui-store';
 import { partitionSides } from '../../../views/ring/scene/partition-sides';
 import { QuorumDisclosure } from '../request-quorum/quorum-disclosure';
@@ -241,11 +242,15 @@ function ViaNodeMenuItems({ via, onChange }: { readonly via: string; readonly on
   const { view } = useView();
   const nodes = nodesInView(view, lab);
   const sides = partitionSides(nodes, view);
+  const key = useUiStore((ui) => formOf(ui, ui.client).key);
+  const replicas = key === '' ? [] : preferenceListOf(lab.config, key, view.ring.changes);
   const sideOf = (node: NodeId) => sides.find((side) => side.nodes.includes(node))?.name;
   return nodes.map((node) => {
     const isDown = (view.nodes.get(node)?.state ?? 'live') !== 'live';
     const isJoining = view.ring.joining.includes(node);
-    const hint = [sideOf(node), isDown && 'down', isJoining && 'still joining'].filter(Boolean).join(' · ');
+    const hint = [replicas.includes(node) && 'replica', sideOf(node), isDown && 'down', isJoining && 'still joining']
+      .filter(Boolean)
+      .join(' · ');
     return (
       <MenuItem key={node} checked={via === node} onSelect={() => onChange(node)} {...(hint === '' ? {} : { hint })}>
         <NodeName node={node} />

@@ -5,7 +5,7 @@ import { type ReactNode, useState } from 'react';
 import { KEY_EXPORT_FORMATS, type KeyExportFormat } from '../../../../interop/data/key-export';
 import { EXPORTERS, type ExportFormat, exportTrace } from '../../../../interop/exporters/exporters';
 import { exportKeysInWorker } from '../../../../interop/files/files-client';
-import { type Run, serialiseRun } from '../../../../lab/runs/run-file';
+import { type Run, serialiseRun, type ViewChange } from '../../../../lab/runs/run-file';
 import { saveRun } from '../../../../lab/runs/saved-runs';
 import { pageUrl } from '../../../browser/address';
 import { withChunkRetry } from '../../../browser/chunk-retry';
@@ -13,7 +13,7 @@ import { download, saveJson } from '../../../browser/download';
 import { showError, withErrorToast } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
-import { Input, Labelled } from '../../../components/fields';
+import { Input, Labelled, Select } from '../../../components/fields';
 import { Menu } from '../../../components/menu';
 import { MenuItem } from '../../../components/menu-item';
 import { SegmentedControl } from '../../../components/segmented-control';
@@ -25,7 +25,7 @@ import { shownExerciseOf, shownLessonOf } from '../../../session/session';
 import { useSession } from '../../../session/store';
 import { useScreen } from '../../../session/use-screen';
 import { shownRun, useRuns } from '../../../state/runs';
-import { openDialog } from '../../../state/ui-store';
+import { openDialog, STAGE_NAMES, STAGES } from '../../../state/ui-store';
 import { type EmbedContent, EmbedForm, SHARE_FORMATS } from './embed-form';
 import { LessonShareDialog } from './lesson-share-dialog';
 import { LinkField } from './link-field';
@@ -34,8 +34,8 @@ import { UnansweredNotice } from './unanswered-notice';
 import { type CapturedRun, useSharedRun } from './use-shared-run';
 
 interface ShareDialogProps {
-  /** Returns the dialog that saves the named run as slides. It draws the views, which this folder must not import. */
-  readonly slidesDialog: (name: string) => ReactNode;
+  /** Returns the dialog that saves the run as slides. It draws the views, which this folder must not import. */
+  readonly slidesDialog: (run: Run) => ReactNode;
   readonly onClose: () => void;
 }
 
@@ -88,18 +88,31 @@ function fromBeginning({ shown: { key, stage } = {}, ...run }: Run): Run {
   return { ...run, shown: { key, stage, tab: 'story', fromStart: true } };
 }
 
+const AS_SHOWN = 'as shown';
+const VIEW_CHOICES = [
+  [AS_SHOWN, 'The views as shown'] as const,
+  ...STAGES.map((stage) => [stage, `Only ${STAGE_NAMES[stage]}`] as const),
+];
+
+/** A run that was shown in one view needs no list of views, so that earlier releases can open it. */
+function withViews(run: Run, choice: string, views: readonly ViewChange[]): Run {
+  if (choice !== AS_SHOWN) return { ...run, shown: { ...run.shown, stage: choice } };
+  return views.length > 1 ? { ...run, shown: { ...run.shown, views } } : run;
+}
+
 interface SharedRunDialogProps extends ShareDialogProps {
   readonly captured: CapturedRun;
   readonly onRunOn: () => Promise<void>;
 }
 
 function SharedRunDialog({
-  captured: { run, sketch, unanswered },
+  captured: { run, sketch, unanswered, views },
   onRunOn,
   slidesDialog,
   onClose,
 }: SharedRunDialogProps) {
   const [start, setStart] = useState<'beginning' | 'moment'>('beginning');
+  const [viewChoice, setViewChoice] = useState(AS_SHOWN);
   const [wantsSlides, setWantsSlides] = useState(false);
   const isLesson = useScreen(({ guide }) => guide !== undefined); // it has a handout instead
   const [format, setFormat] = useState<'link' | 'embed'>('link');
@@ -109,14 +122,15 @@ function SharedRunDialog({
   const [isSaving, setSaving] = useState(false);
 
   const name = typed.trim();
-  const named = { ...(start === 'beginning' ? fromBeginning(run) : run), name: name === '' ? defaultName : name };
+  const opened = start === 'beginning' ? fromBeginning(run) : run;
+  const named = { ...withViews(opened, viewChoice, isLesson ? [] : views), name: name === '' ? defaultName : name };
   const saveInBrowser = async () => {
     setSaving(true); // prevent a double click from saving twice
     await saveRun(named, sketch).then(() => setSaved(named.name), showError);
     setSaving(false);
   };
 
-  if (wantsSlides) return slidesDialog(named.name);
+  if (wantsSlides) return slidesDialog(named);
 
   const opening =
     start === 'beginning'
@@ -147,9 +161,14 @@ function SharedRunDialog({
           <SegmentedControl label="Share as" value={format} options={SHARE_FORMATS} onChange={setFormat} />
           <SegmentedControl label="Opens" value={start} options={STARTS} onChange={setStart} />
         </div>
-        <Labelled label="Name">
-          <Input value={typed} placeholder={defaultName} maxLength={100} onChange={setTyped} />
-        </Labelled>
+        <div className="grid gap-3 sm:grid-cols-[1fr_auto]">
+          <Labelled label="Name">
+            <Input value={typed} placeholder={defaultName} maxLength={100} onChange={setTyped} />
+          </Labelled>
+          <Labelled label="Shows">
+            <Select value={viewChoice} options={VIEW_CHOICES} onChange={setViewChoice} />
+          </Labelled>
+        </div>
         {format === 'embed' ? (
           <EmbedForm contents={embedContents(named)} />
         ) : (

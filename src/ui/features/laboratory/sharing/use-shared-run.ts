@@ -4,14 +4,16 @@ import { nodeId } from '../../../../base/ids';
 import { thrownMessage } from '../../../../base/lab-error';
 import { isLoadRequest } from '../../../../base/load-request-ids';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
-import { captureRun, type Run } from '../../../../lab/runs/run-file';
+import { captureRun, type Run, type ViewChange } from '../../../../lab/runs/run-file';
 import { buildThumbnail, type ThumbnailData } from '../../../../lab/runs/run-thumbnail';
 import type { ClusterView, RequestRecord } from '../../../../trace/views/views';
 import { useLab } from '../../../context/lab-context';
 import { captureViewState } from '../../../state/ui-store';
+import { viewsOf } from '../../../state/view-log';
 
 export interface CapturedRun {
   readonly run: Run;
+  readonly views: readonly ViewChange[];
   readonly sketch: ThumbnailData;
   /** The requests that have no response when the run ends, without those of generated traffic. */
   readonly unanswered: readonly RequestRecord[];
@@ -33,7 +35,7 @@ export function useSharedRun() {
         const shown = captureViewState(lab.trace);
         const run = await captureRun(lab, undefined, shown);
         const unanswered = unansweredIn(lab.trace.copyAtIndex(lab.trace.indexAfter(run.until ?? lab.now())));
-        setShared({ is: 'ready', run, sketch: buildThumbnail(lab, shown.at), unanswered });
+        setShared({ is: 'ready', run, views: viewsOf(lab), sketch: buildThumbnail(lab, shown.at), unanswered });
       } catch (thrown) {
         setShared({ is: 'failed', message: thrownMessage(thrown) });
       }

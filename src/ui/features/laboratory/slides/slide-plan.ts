@@ -32,6 +32,33 @@ export function planSlides(name: string, beats: readonly CaptionedBeat[], trace:
   ];
 }
 
+/** The slides of one action of the user, and of all that followed from it. */
+export type Scene = readonly [Slide, ...Slide[]];
+
+/** A request, a fault, a change of the ring, traffic and a filled memtable each begin a scene. */
+export function scenesOf(slides: readonly Slide[]): readonly Scene[] {
+  const scenes: [Slide, ...Slide[]][] = [];
+  const begun = new Set<string>();
+
+  const beginsScene = (slide: Slide): boolean => {
+    if (slide.kind !== 'caption') return slide.kind !== 'versions';
+
+    const { topic, kind, request } = slide.beat;
+    const isNewRequest = request !== undefined && !begun.has(request);
+    if (request !== undefined) begun.add(request);
+    return isNewRequest || topic === 'fault' || ACTION_KINDS.includes(kind);
+  };
+
+  for (const slide of slides) {
+    const scene = scenes.at(-1);
+    if (beginsScene(slide) || scene === undefined || scene[0].kind === 'title') scenes.push([slide]);
+    else scene.push(slide);
+  }
+  return scenes;
+}
+
+const ACTION_KINDS = ['view-opened', 'memtable-filling', 'node-added', 'removal-proposed', 'load-started'];
+
 /** A hint's delivery is told when the hint is stored. Its still shows the hint, and not the acknowledgement. */
 const messagesOf = ({ form, parts, messages }: CaptionedBeat): CaptionedBeat['messages'] =>
   (form === 'hint-delivered' && parts?.[0]?.messages) || messages;

@@ -21,6 +21,7 @@ import { replayProgressOf } from '../../../state/runs';
 import { type StoryNavigator, useStoryStore } from '../../../state/story-store';
 import { useUiStore } from '../../../state/ui-store';
 import { mainEventBefore } from '../../../state/view-at';
+import { followCaption } from './follow-caption';
 import { StoryFeed } from './story-feed';
 import { storyTempo } from './story-pace';
 
@@ -44,6 +45,7 @@ function connect(lab: ObservableLab): () => void {
   };
 
   const stops = [
+    followCaption(lab, feed),
     playback.store.subscribe((now, before) => publish(lab, now, before)),
     lab.on('events', () => useStoryStore.getState().steppedTo && useStoryStore.setState({ steppedTo: undefined })),
     useUiStore.subscribe((now, before) => STORY_CHOICES.some((choice) => now[choice] !== before[choice]) && tick()),

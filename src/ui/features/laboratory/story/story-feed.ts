@@ -1,29 +1,46 @@
 // Keeps a story up to date with a lab's trace.
+
+import { getOrInsert } from '../../../../base/collections';
+import type { LabTime } from '../../../../base/ids';
+import type { ViewChange } from '../../../../lab/runs/run-file';
 import type { TraceLog } from '../../../../trace/log/trace-log';
 import type { Beat } from '../../../../trace/story/beat';
 import { Story, type StoryFocus } from '../../../../trace/story/story';
 import type { CaptionedBeat } from '../../../state/story-store';
 import { captionsOf, type Depth } from './captions';
+import { captionsAsShown, isNarratedIn, viewOfBeat } from './recorded-views';
 
 /** The page keeps this many of the latest beats. */
-const MAX_BEATS = 500;
+const MAX_BEATS = 1000;
+
+/** The views that were open in a run, up to its end. */
+interface Recording {
+  readonly views: readonly ViewChange[];
+  readonly until: LabTime;
+}
 
 export class StoryFeed {
-  story = new Story(undefined, MAX_BEATS);
+  /** If set, the captions are those of the recorded views. REQUIRES: it is set before the first `catchUp`, or unset. */
+  recording: Recording | undefined;
+  /** The user's own key, while the selection follows the captions. Those must not change with the selection in turn. */
+  chosen: { readonly key: string | undefined } | undefined;
+  story = new Story(undefined, MAX_BEATS, { keeps: (beat) => this.wasShown(beat) });
   /** The range of trace indexes that the story has read. */
   private read = { from: 0, to: 0 };
   private cached: { readonly id: string; readonly story: Story; readonly beats: readonly Beat[] } | undefined;
   private readonly captioned = new Map<Depth, { source: readonly Beat[]; id: string; captions: readonly Beat[] }>();
+  private readonly recorded = new Map<Depth, { story: Story; id: string; captions: readonly Beat[] }>();
 
   constructor(private readonly trace: TraceLog) {}
 
   /** Reads the new events. Starts again if sessions were attached or unread events dropped, or another key matters. */
-  catchUp(key: string | undefined): void {
+  catchUp(selectedKey: string | undefined): void {
+    const key = this.chosen === undefined ? selectedKey : this.chosen.key;
     const { trace } = this;
     const { firstIndex, length } = trace;
     const hasOtherKey = key !== this.story.key;
     if (firstIndex < this.read.from || firstIndex > this.read.to || (hasOtherKey && this.story.dependsOnKey)) {
-      this.story = new Story(key, MAX_BEATS, { start: trace.earliestView() });
+      this.story = new Story(key, MAX_BEATS, { start: trace.earliestView(), keeps: (beat) => this.wasShown(beat) });
       this.read = { from: firstIndex, to: firstIndex };
     } else if (hasOtherKey) this.story.key = key;
     for (let index = Math.max(firstIndex, this.read.to); index < length; index = trace.nextIndex(index)) {
@@ -35,6 +52,37 @@ export class StoryFeed {
 
   /** Returns the same array until a beat or the view changes, or a write that has no caption yet is stored. */
   captions(focus: StoryFocus, depth: Depth = 'key-moments'): readonly CaptionedBeat[] {
+    if (this.recording === undefined) return this.captionsInView(focus, depth);
+
+    const { until } = this.recording;
+    const recorded = this.recordedCaptions(this.recording, depth);
+    if (this.trace.lastAt < until) return recorded;
+    return [...recorded, ...this.captionsInView(focus, depth).filter(({ at }) => at >= until)];
+  }
+
+  private recordedCaptions({ views, until }: Recording, depth: Depth): readonly CaptionedBeat[] {
+    const { story, trace } = this;
+    const id = `${trace.firstIndex} ${trace.indexAfter(until - 1)}`;
+    const known = this.recorded.get(depth);
+    if (known?.story === story && known.id === id) return known.captions;
+
+    const byView = new Map<string, readonly CaptionedBeat[]>();
+    const captions = captionsAsShown(views, trace, ({ stage, node }) =>
+      getOrInsert(byView, `${stage} ${node}`, () =>
+        this.captionsInView({ view: stage, node }, depth).filter(({ at }) => at < until),
+      ),
+    );
+    this.recorded.set(depth, { story, id, captions });
+    return captions;
+  }
+
+  /** Whether a background beat must outlast the gossip that follows it. */
+  private wasShown(beat: Beat): boolean {
+    if (this.recording === undefined) return beat.onlyIn !== 'gossip';
+    return isNarratedIn(viewOfBeat(this.recording.views, beat, this.trace), beat);
+  }
+
+  private captionsInView(focus: StoryFocus, depth: Depth): readonly CaptionedBeat[] {
     const source = this.beats(focus);
     const { recent } = this.trace.latest().requests;
     const last = source.at(-1)?.request;

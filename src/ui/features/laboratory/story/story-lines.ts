@@ -3,6 +3,7 @@
 import type { LabTime, RequestId } from '../../../../base/ids';
 import { isLoadRequest } from '../../../../base/load-request-ids';
 import type { Beat, BeatTopic } from '../../../../trace/story/beat';
+import { isFillWrite } from '../../../../trace/story/fill-writes';
 import { isOutcome } from '../../../../trace/story/key-moments';
 import type { RequestView } from '../../../../trace/views/views';
 
@@ -50,7 +51,8 @@ export function storyLines(
 ): readonly StoryLine[] {
   const byRequest = new Map<RequestId, OpenLine>();
   for (const [id, request] of requests)
-    if (!isLoadRequest(id)) byRequest.set(id, { id, at: request.startedAt, request, beats: [], faults: [] });
+    if (!isLoadRequest(id) && !isFillWrite(request))
+      byRequest.set(id, { id, at: request.startedAt, request, beats: [], faults: [] });
   const lines: OpenLine[] = [];
   const unplaced = [...byRequest.values()].reverse();
   const work = new Map<BeatTopic, OpenLine>();
@@ -62,6 +64,8 @@ export function storyLines(
     }
   };
   for (const beat of beats) {
+    if (beat.kind === 'view-opened') continue;
+
     const own = beat.request === undefined ? undefined : byRequest.get(beat.request);
     const isPartOfRequest = own?.request !== undefined && belongsTo(beat, own.request);
     if (isPartOfRequest) own.beats.push(beat);

@@ -6,6 +6,7 @@ import { isLoadRequest } from '../../../../base/load-request-ids';
 import type { DiagramPart } from '../../../../course/parts';
 import { covers, versionId } from '../../../../trace/events/causality';
 import type { Settings, SiblingSummary } from '../../../../trace/events/event';
+import { isFillWrite } from '../../../../trace/story/fill-writes';
 import { MIN_CHARACTERS, shortKey, shortValue, valuesOfKey } from '../../../../trace/text/short-value';
 import type { ClusterView, RequestView } from '../../../../trace/views/views';
 import { countText } from '../../../format/numbers';
@@ -178,7 +179,8 @@ function lastRequestPerClient({ requests }: ClusterView): readonly RequestView[]
   const last = new Map<string, RequestView>();
   for (const request of [...requests.recent.values()].reverse()) {
     if (last.size === MAX_CLIENTS) break;
-    if (isLoadRequest(request.request) || (request.client === undefined && last.size > 0)) continue;
+    if (isLoadRequest(request.request) || isFillWrite(request) || (request.client === undefined && last.size > 0))
+      continue;
     if (!last.has(clientName(request))) last.set(clientName(request), request);
   }
   return [...last.values()].reverse();
@@ -212,8 +214,8 @@ function clientPlaces({ requests }: ClusterView, count: number): readonly string
   const places: string[] = [];
   let byLastUse: readonly string[] = [];
 
-  for (const { client, request } of requests.recent.values()) {
-    if (client === undefined || isLoadRequest(request)) continue;
+  for (const { client, request, value } of requests.recent.values()) {
+    if (client === undefined || isLoadRequest(request) || isFillWrite({ client, value })) continue;
     if (!places.includes(client)) {
       const idle = byLastUse.at(-count) ?? '';
       places[places.length < count ? places.length : places.indexOf(idle)] = client;

@@ -1,0 +1,77 @@
+// The captions of a run whose views were recorded. Each part of the run is narrated as it was in the view that was open.
+import type { ViewChange } from '../../../../lab/runs/run-file';
+import type { TraceLog } from '../../../../trace/log/trace-log';
+import type { Beat } from '../../../../trace/story/beat';
+import type { CaptionedBeat } from '../../../state/story-store';
+import { parseStage, type Stage } from '../../../state/ui-store';
+import { eventsBefore } from '../../../state/view-log';
+
+/** Routine gossip is narrated only for this long after its view opens, because a lecturer can leave it open for hours. */
+const GOSSIP_SAMPLE_US = 5_000_000;
+
+/** The captions of views in which nothing happened. */
+const INTRODUCTIONS: Readonly<Record<Stage, string | undefined>> = {
+  ring: undefined,
+  traffic: 'The plot shows each request by its time and latency.',
+  messages: 'The diagram shows the messages between the nodes, in order of time.',
+  versions: 'The graph shows which versions of the key descend from which.',
+  gossip: 'Every node gossips its table of heartbeats, from which the others learn who is running.',
+  merkle: 'Replicas compare trees of hashes to find the keys that differ.',
+  storage: 'A node keeps new writes in its memtable and its log, and older ones in SSTables.',
+};
+
+/** An introduction has a negative id, which gives its view's position in the list. */
+export const isIntroduction = ({ id }: Beat): boolean => id < 0;
+
+/** Returns the view that was open when the beat happened. */
+export function viewOfBeat(views: readonly ViewChange[], beat: Beat, trace: TraceLog): ViewChange | undefined {
+  if (isIntroduction(beat)) return views[-1 - beat.id];
+
+  const isOpened = ({ at, after = 0 }: ViewChange) =>
+    at < beat.at || (at === beat.at && eventsBefore(trace, at, beat.index) > after);
+  return views.findLast(isOpened) ?? views[0];
+}
+
+/** Whether the view that was open narrates the beat, if that is background work. */
+export function isNarratedIn(view: ViewChange | undefined, { onlyIn, at, nodes: [node] }: Beat): boolean {
+  if (onlyIn === undefined) return true;
+  if (onlyIn !== view?.stage) return false;
+  return onlyIn === 'gossip' ? at - view.at < GOSSIP_SAMPLE_US : onlyIn !== 'storage' || node === (view.node ?? node);
+}
+
+/** `captionsIn` returns the captions of the whole run in one view. */
+export function captionsAsShown(
+  views: readonly ViewChange[],
+  trace: TraceLog,
+  captionsIn: (view: ViewChange) => readonly CaptionedBeat[],
+): readonly CaptionedBeat[] {
+  const captions: CaptionedBeat[] = [];
+
+  for (const [position, view] of views.entries()) {
+    const from = position === 0 ? 0 : view.at;
+    const to = views[position + 1]?.at ?? Number.POSITIVE_INFINITY;
+    const own = captionsIn(view).filter(
+      (beat) => from <= beat.at && beat.at <= to && viewOfBeat(views, beat, trace) === view && isNarratedIn(view, beat),
+    );
+    captions.push(...(own.length > 0 ? own : introduction(view, position, captions.at(-1), trace)));
+  }
+  return captions;
+}
+
+/** The view was opened to look at what `previous` left behind, so its caption is still about that beat. */
+function introduction(view: ViewChange, position: number, previous: Beat | undefined, trace: TraceLog): Beat[] {
+  const { at, after = 0, stage, key = previous?.key } = view;
+  const text = INTRODUCTIONS[parseStage(stage) ?? 'ring'];
+  if (text === undefined || previous === undefined) return [];
+
+  const { statement, topic, request, nodes } = previous;
+  const index = Math.max(previous.index, Math.min(trace.length, trace.indexAfter(at - 1) + after));
+  const about = { statement, topic, request, nodes, key, details: [], events: [], messages: [] };
+  return [{ ...about, id: -1 - position, kind: 'view-opened', tone: 'neutral', text, at, index }];
+}
+
+/** A caption that names no key, such as a crash, keeps the key of the one before it, or else takes the first. */
+export function keyOfCaption(caption: Beat, captions: readonly Beat[]): string | undefined {
+  const withKeys = captions.filter(({ key }) => key !== undefined);
+  return caption.key ?? (withKeys.findLast(({ index }) => index <= caption.index) ?? withKeys[0])?.key;
+}

@@ -1,0 +1,100 @@
+// Records which view the user had open in each run, and from when, so that a shared run and its slides can show the same.
+import { getOrInsert } from '../../base/collections';
+import { type LabTime, labTime } from '../../base/ids';
+import type { ObservableLab } from '../../lab/api/lab-api';
+import { MAX_VIEW_CHANGES, type ViewChange, viewChangesSchema } from '../../lab/runs/run-file';
+import { WatchedLab } from '../../lab/tabs/watched-lab';
+import type { TraceLog } from '../../trace/log/trace-log';
+import { readStored, writeStored } from '../browser/local-storage';
+import { currentNodes } from '../context/nodes';
+import { storageNode } from '../selectors/subject';
+import { labOf, useRuns } from './runs';
+import { useUiStore } from './ui-store';
+
+const STORAGE_KEY = 'ringside.views';
+/** A view that is left sooner, without a command, was only on the way to another. */
+const MIN_SHOWN_MS = 1000;
+
+interface ViewLog {
+  readonly views: readonly ViewChange[];
+  /** The wall-clock time and the number of commands when the last view was opened, if that was in this session. */
+  readonly opened?: { readonly atMs: number; readonly commands: number };
+}
+
+const logs = new WeakMap<ObservableLab, ViewLog>();
+
+const logOf = (lab: ObservableLab): ViewLog => getOrInsert(logs, lab, () => ({ views: earlierViews(lab) }));
+
+/** Returns the views that were open in the lab, oldest first. There is at least one. */
+export const viewsOf = (lab: ObservableLab): readonly ViewChange[] => logOf(lab).views;
+
+/** Counts the events of the time `at` before a trace index. Unlike the index, this is the same after a reload. */
+export const eventsBefore = (trace: TraceLog, at: LabTime, index: number): number =>
+  Math.max(0, index - trace.nextIndex(trace.indexAfter(at - 1) - 1));
+
+/** A run continues the views of its file or its parent, and the main cluster those from before the reload. */
+function earlierViews(lab: ObservableLab): readonly ViewChange[] {
+  const { source, fork } = useRuns.getState().runs.find((run) => run.lab === lab) ?? {};
+  const parent = fork && labOf(fork.run);
+  const isResumed = source === undefined && lab.view('cluster').session > 1;
+  const stored = isResumed ? readStored(STORAGE_KEY, viewChangesSchema) : source?.shown?.views;
+  if (stored !== undefined) return stored;
+
+  const inherited = parent === undefined ? [] : viewsOf(parent).filter(({ at }) => at <= lab.now());
+  return inherited.length > 0 ? inherited : [{ at: labTime(0), stage: source?.shown?.stage ?? 'ring' }];
+}
+
+/** Records the views of the displayed run from now on. */
+export function recordViews(): void {
+  // Switching runs changes both stores, and only the result counts.
+  const recordSoon = () => queueMicrotask(record);
+  useUiStore.subscribe(recordSoon);
+  useRuns.subscribe(recordSoon);
+  record();
+}
+
+function record(): void {
+  const { shown, mainLab } = useRuns.getState();
+  const lab = labOf(shown);
+  if (lab?.status().phase !== 'open' || useUiStore.getState().viewPosition !== 'live') return;
+
+  const before = logs.get(lab);
+  const log = withView(logOf(lab), openView(lab), lab);
+  logs.set(lab, log);
+
+  const survivesReload = lab === mainLab && lab.executor === 'workers' && !(lab instanceof WatchedLab);
+  if (log !== before && survivesReload) writeStored(STORAGE_KEY, log.views);
+}
+
+type OpenView = Omit<ViewChange, 'at' | 'after'>;
+
+function openView(lab: ObservableLab): OpenView {
+  const { stage, selectedNode: node, selectedKey: key } = useUiStore.getState();
+  if (stage === 'gossip' || stage === 'merkle') return { stage, node };
+  if (stage === 'versions') return { stage, key: lab.view('versions').has(key ?? '') ? key : undefined };
+  if (stage !== 'storage') return { stage };
+
+  const cluster = { view: lab.trace.latest(), nodes: currentNodes(lab), settings: lab.config };
+  return { stage, node: storageNode(cluster, { node, key }, false) };
+}
+
+const isSameView = (a: OpenView, b: OpenView | undefined): boolean =>
+  a.stage === b?.stage && a.node === b.node && a.key === b.key;
+
+/** At the limit, the oldest change is dropped. */
+function withView(log: ViewLog, view: OpenView, lab: ObservableLab): ViewLog {
+  const last = log.views.at(-1);
+  if (last === undefined || isSameView(view, last)) return log;
+
+  // A reload can resume the cluster slightly before the last change.
+  const at = labTime(Math.max(lab.now(), last.at));
+  const opened = { atMs: performance.now(), commands: lab.commandLog().length };
+  const wasPassed =
+    log.opened?.commands === opened.commands &&
+    Math.max(opened.atMs - log.opened.atMs, (at - last.at) / 1000) < MIN_SHOWN_MS;
+  const kept = wasPassed ? log.views.slice(0, -1) : log.views;
+  if (isSameView(view, kept.at(-1))) return { views: kept };
+
+  const after = eventsBefore(lab.trace, at, lab.trace.length) || undefined;
+  return { views: [...kept, { at, after, ...view }].slice(-MAX_VIEW_CHANGES), opened };
+}
