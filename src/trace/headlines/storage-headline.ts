@@ -125,6 +125,14 @@ function costText({ tookPlace, blocks, cached }: ReadCost): string {
   return `with ${countOf(blocks - cached, tookPlace ? 'disk read' : 'block read')}`;
 }
 
+/** The headline while the picture is still playing the operation. It does not give away the result. */
+export function operationInProgressText(headline: StorageHeadline): string {
+  const { node, kind } = headline;
+  if (kind === 'found' || kind === 'not-found') return `${node} is looking for “${headline.name}”`;
+  if (kind === 'flushed') return `${node} is flushing a full memtable`;
+  return storageHeadlineText(kind === 'compacted' ? { ...headline, kind: 'compacting' } : headline);
+}
+
 export function storageHeadlineText(headline: StorageHeadline): string {
   const { node } = headline;
   switch (headline.kind) {

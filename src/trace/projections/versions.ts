@@ -308,6 +308,7 @@ function applyVersionStored(view: KeyView, event: EventOf<'VersionStored'>, limi
   const holds = event.siblings.map((sibling) => versionId(sibling.dot));
   const known = withUntracedVersions(view, event, { holds }, limit);
   const [other] = known.holders.values();
+  const before = known.holders.get(event.node as NodeId)?.holds;
   const holder: HolderView = {
     clock: internClock(event.clock, other?.clock),
     holds,
@@ -315,6 +316,7 @@ function applyVersionStored(view: KeyView, event: EventOf<'VersionStored'>, limi
     hasValue: event.siblings.some((sibling) => sibling.value !== undefined),
     cause: event.cause,
     since: event.at,
+    ...(before?.length === holds.length && before.every((id) => holds.includes(id)) && { isUnchanged: true }),
   };
   return { ...known, holders: new Map(known.holders).set(event.node as NodeId, holder) };
 }

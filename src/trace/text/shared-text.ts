@@ -62,3 +62,19 @@ export function explainDiskKept({ damage, lost }: Pick<EventOf<'DiskKept'>, 'dam
       : `${lost.join(', ')} lost data too, and anti-entropy has not completed since`;
   return `${damage}. Its disk may hold the only copy of some data, because ${why}: wipe it to accept the loss`;
 }
+
+/** Why a node writes under another actor ID, by the last mark in that ID. */
+const ACTOR_REASONS: Readonly<Record<string, string>> = {
+  '~': 'after it lost data on its disk',
+  "'": 'after a stored record was unreadable',
+  '@': 'after it handed keys to new owners',
+  '+': 'acting as a fallback',
+};
+
+/** Explains each actor of a clock that is not a plain node name, such as `n1@1`. */
+export function actorNotes(actors: readonly string[]): readonly string[] {
+  return actors.flatMap((actor) => {
+    const [, node, mark = ''] = /^([^~'@+]+).*([~'@+])/.exec(actor) ?? [];
+    return node === undefined ? [] : `${actor} is ${node} ${ACTOR_REASONS[mark]}, with a new counter.`;
+  });
+}

@@ -36,13 +36,19 @@ export function valuesOfKey(
 const cachedSets = new Map<string, readonly ShortText[]>();
 
 /**
- * Shortens a value to `characters` (at least 8), without quotes: `pen, cup` if it fits, otherwise what differs, such as
- * `qty: 3`, `+ stapler` or `…the blue one…`. Values that still look alike, for example because they differ only beyond
+ * Shortens a value to `characters` (at least 8), without quotes: `pen, cup` if it fits, otherwise an excerpt with what
+ * differs, such as `…qty: 3…`, `…cup, stapler` or `…the blue one…`. With `lines` = 2, a value stays whole if it can be
+ * wrapped to that width. Values that still look alike, for example because they differ only beyond
  * the preview, end in the start of their digest: `#3fa2`. An undefined value is a tombstone.
  *
  * Different members of `others` get different texts, so pass the same `others` for values that appear together.
  */
-export function shortValue(value: ValueSummary | undefined, others: OtherValues, characters = 16): ShortText {
+export function shortValue(
+  value: ValueSummary | undefined,
+  others: OtherValues,
+  characters = 16,
+  lines: 1 | 2 = 1,
+): ShortText {
   if (value === undefined) return unmarked(TOMBSTONE);
   const distinct = new Map<string, Subject>();
   for (const each of [...others, value]) {
@@ -51,12 +57,21 @@ export function shortValue(value: ValueSummary | undefined, others: OtherValues,
   }
   const subjects = [...distinct.values()];
   const width = Math.max(MIN_CHARACTERS, Math.floor(characters));
-  const name = `${width} ${subjects.map(({ serial }) => serial).join()}`;
-  const texts = cachedSets.get(name) ?? makeDistinct(subjects, width, (one) => contrast(one, subjects, width));
+  const name = `${width} ${lines} ${subjects.map(({ serial }) => serial).join()}`;
+  const widthOf = ({ line, fields = line }: Subject) =>
+    lines === 2 && wrapsWithin(fields, width) ? Math.max(width, fields.length) : width;
+  const texts = cachedSets.get(name) ?? makeDistinct(subjects, width, (one) => contrast(one, subjects, widthOf(one)));
   if (cachedSets.size >= MAX_CACHED_SETS) cachedSets.clear();
   cachedSets.set(name, texts);
   return texts[[...distinct.keys()].indexOf(subjectOf(value).identity)] ?? unmarked('');
 }
+
+/** Returns each way to break a text into two lines between its words. */
+export const lineBreaksOf = (text: string): readonly (readonly [string, string])[] =>
+  [...text.matchAll(/ /g)].map(({ index }) => [text.slice(0, index), text.slice(index + 1)]);
+
+const wrapsWithin = (text: string, width: number): boolean =>
+  text.length <= 2 * width + 1 && lineBreaksOf(text).some((lines) => lines.every(({ length }) => length <= width));
 
 /** The plain text of `shortValue`. Leave out `others` only where no other value of the key can appear. */
 export const shortValueText = (value: ValueSummary | undefined, characters = 16, others: OtherValues = []): string =>
@@ -86,6 +101,8 @@ interface Subject {
   readonly serial: number;
   /** The whole preview on one line, with a flat list as `pen, cup`. */
   readonly line: string;
+  /** The same without quotes and brackets, if it is a flat object. */
+  readonly fields: string | undefined;
   readonly exact: string;
   readonly items: readonly string[] | undefined;
   readonly parts: ValueParts | undefined;
@@ -112,6 +129,7 @@ function parse(value: Subject['value']): Subject {
     serial: serials++,
     line: line.trim() === '' ? exact : line,
     items,
+    fields: flatObjectText(value),
     parts: type === 'json' ? partsOfJson(preview) : undefined,
   };
 }
@@ -176,7 +194,7 @@ function contrast(one: Subject, all: readonly Subject[], width: number): ShortTe
 
   // The first value is the baseline: it has neither gained nor lost items, unless a later one has others instead.
   const isBaseline = isFirst && !change.isInFields && (change.own.length === 0 || change.isSuperset);
-  const own = isBaseline ? [] : change.own;
+  const own = isBaseline ? [] : [...change.own, ...mergedItems(one, change.own, earlier)];
   if (fits && one.items !== undefined) {
     const isOwn = (item: string) =>
       own.length < (one.items?.length ?? 0) && own.some(({ text }) => oneLine(text) === item);
@@ -186,37 +204,60 @@ function contrast(one: Subject, all: readonly Subject[], width: number): ShortTe
   }
   const isUnrelated = own.length === one.parts?.size && own.every(({ isItem }) => isItem);
   if (isBaseline || isUnrelated) return unmarked(shortenAlone(one, width));
-  if (change.size === 0)
-    return excerpt(
-      one.line,
-      neighbours.map(({ line }) => line),
-      width,
-    );
+  if (one.fields !== undefined && one.fields.length <= width) return withMarkedParts(one.fields, own);
 
-  const merged = mergedItems(one, own, earlier);
-  if (merged.length > 0) return joined([[`+ ${listWithin(merged, width - 2)}`, true]]);
-
-  const texts = own.map(({ text, isItem }) => (isItem ? `+ ${text}` : text));
-  const lacking = change.removed.map(([name, { text }]) => (isFirst ? `no ${name}` : `− ${text}`));
-  return joined([[listWithin((own.length > 0 ? texts : lacking).map(oneLine), width), true]]);
+  const rivals = neighbours.map(({ line }) => line);
+  return excerptOfParts(one, own, width) ?? excerpt(one.line, rivals, width);
 }
 
 /**
- * If the value unites two earlier ones, returns the items that it has from each. `gained`, its difference from the more
- * similar of them, would read as if only the other one had survived.
+ * If the value unites two earlier ones, returns the items that it has from the more similar one. `gained`, its difference
+ * from that one, would read as if only the other had survived.
  */
-function mergedItems(one: Subject, gained: readonly ValuePart[], earlier: readonly Subject[]): readonly string[] {
-  const itemsIn = (parts: readonly ValuePart[]) => parts.filter(({ isItem }) => isItem);
-  const ours = itemsIn(gained);
-  if (ours.length === 0) return [];
+function mergedItems(one: Subject, gained: readonly ValuePart[], earlier: readonly Subject[]): readonly ValuePart[] {
+  if (!gained.some(({ isItem }) => isItem)) return [];
 
-  for (const other of earlier) {
-    const change = changeFrom(other, one);
-    const theirs = change?.removed.length === 0 ? itemsIn(change.own) : [];
-    if (theirs.length > 0 && !theirs.some((part) => ours.includes(part)))
-      return [...ours, ...theirs].map(({ item = '' }) => oneLine(item));
+  const fromEach = earlier.map((other) => changeFrom(other, one)?.own.filter(({ isItem }) => isItem) ?? []);
+  return fromEach.find((theirs) => theirs.length > 0 && !theirs.some((part) => gained.includes(part))) ?? [];
+}
+
+/** Marks the changed fields and items in the text of a flat object. */
+function withMarkedParts(fields: string, changed: readonly ValuePart[]): ShortText {
+  const texts = changed.flatMap(({ text, item }) => [text, item]);
+  return joined(fields.split(/([,;] )/).map((piece) => [piece, texts.includes(piece)]));
+}
+
+/** Ever shorter texts of a part. A field's value says more than its name. */
+const PART_TEXTS: readonly ((part: ValuePart) => string)[] = [
+  ({ text, item }) => item ?? text,
+  ({ text, item }) => item ?? text.replace(/^[^\s:]+: /, ''),
+];
+
+/** Keeps as many `changed` parts as fit, and then a list's other items. Undefined if no changed part fits. */
+function excerptOfParts(one: Subject, changed: readonly ValuePart[], width: number): ShortText | undefined {
+  const all = [...(one.parts?.values() ?? [])];
+
+  for (const textOf of PART_TEXTS) {
+    const excerptOf = (kept: readonly ValuePart[]): ShortText => {
+      const places = all.flatMap((part, place) => (kept.includes(part) ? { part, place } : []));
+      const pieces = places.flatMap(({ part, place }, i) => {
+        const followsGap = place > (places[i - 1]?.place ?? -1) + 1;
+        const start = followsGap || one.items === undefined ? '…' : '';
+        const separator = followsGap ? ', …, ' : ', ';
+        return [
+          [i === 0 ? start : separator, false] as const,
+          [oneLine(textOf(part)), changed.includes(part)] as const,
+        ];
+      });
+      return joined([...pieces, [places.at(-1)?.part === all.at(-1) ? '' : '…', false]]);
+    };
+    const addIfFits = (kept: readonly ValuePart[], part: ValuePart) =>
+      excerptOf([...kept, part]).text.length <= width ? [...kept, part] : kept;
+
+    const kept = changed.reduce(addIfFits, []);
+    if (kept.length > 0) return excerptOf(one.items === undefined ? kept : all.reduceRight(addIfFits, kept));
   }
-  return [];
+  return undefined;
 }
 
 /** True if the value is closer to a later one than to any earlier one, from which it differs too much to show. */
@@ -252,29 +293,11 @@ function changeFrom(base: Subject, one: Subject) {
   const removed = [...before].filter(([name]) => !after.has(name));
   return {
     own: own.map(([, part]) => part),
-    removed,
     // A removal weighs slightly more, so that a sibling is compared with its parent and not with the other sibling.
     size: own.length + 1.1 * removed.length,
     isInFields: own.length + removed.length > 0 && [...own, ...removed].every(([, { isItem }]) => !isItem),
     isSuperset: removed.length === 0 && own.every(([name]) => !before.has(name)),
   };
-}
-
-/** Joins as many of `texts` as fit. */
-function listWithin(texts: readonly string[], width: number): string {
-  for (let kept = Math.min(texts.length, width); kept > 0; kept--) {
-    const text = [...texts.slice(0, kept), ...(kept < texts.length ? ['…'] : [])].join(', ');
-    if (text.length <= width) return text;
-  }
-
-  // A field's value says more than its name: `+ ink` and `…Bergen`, not `+ it…ink` and `city:…en`.
-  const [first = ''] = texts;
-  const item = first.replace(/^\+ [^\s:]+: /, '+ ');
-  if (first.length > width && item.length <= width) return item;
-
-  const shortened = truncateMiddle(first, width);
-  const value = /^[^\s:]+: (.+)$/.exec(first)?.[1] ?? '';
-  return value.length < width && !shortened.endsWith(value) ? `…${value}` : shortened;
 }
 
 /** Shows the words of `text` that differ from the most similar of `rivals`, with as much around them as fits. */
@@ -320,12 +343,11 @@ function sharedEnds(a: string, b: string): { readonly head: number; readonly tai
 }
 
 /** Shortens a value that has nothing to be compared with. A list keeps whole items: `pen, …, mug`. */
-function shortenAlone({ value, line, items }: Subject, width: number): string {
+function shortenAlone({ value, line, items, fields }: Subject, width: number): string {
   if (line.length <= width) return line;
   // The end of a truncated preview is not the end of the value, so only its start is worth showing.
   if (value.preview.endsWith('…')) return `${line.slice(0, boundary(line, width - 1, 0))}…`;
 
-  const fields = flatObjectText(value);
   if (fields !== undefined && fields.length <= width) return fields;
 
   const all = items ?? (value.type === 'string' ? line.split(', ') : []);

@@ -92,6 +92,8 @@ export interface HolderView {
   readonly hasValue: boolean;
   readonly cause: StoreCause;
   readonly since: LabTime;
+  /** Set if the node held the same versions before `since`, so that at most its clock changed then. */
+  readonly isUnchanged?: true;
   /** Set if the node has started again at the time `since`, and has not recovered this replica in that start. */
   readonly precedesStart?: true;
 }

@@ -5,6 +5,7 @@ import type { NodeId } from '../../base/ids';
 import { type Ring, ringOf } from '../../lab/settings/ring-queries';
 import type { RingChange, Settings } from '../../trace/events/event';
 import type { ClusterView } from '../../trace/views/views';
+import { countText } from '../format/numbers';
 
 const SAMPLES = 2000;
 const sampleKeys = Array.from({ length: SAMPLES }, (_, i) => `sample:${i}`);
@@ -29,6 +30,18 @@ export function describeKeyMovement(settings: Settings, changes: readonly RingCh
   if (change.kind === 'replace') return `${share}.`; // under any placement, a replacement inherits the old ranges
   if (settings.placement === 'modulo') return `${share}: modulo placement moves nearly all keys.`;
   return `${share}; modulo would move ${formatPercent(movedShareWith(withModuloPlacement(settings))).toLowerCase()}.`;
+}
+
+/** Counts the stored keys that a new node will copy: not only those that it owns, but all of which it is a replica. */
+export function describeKeysCopied(
+  settings: Settings,
+  after: readonly RingChange[],
+  node: NodeId,
+  keys: readonly string[],
+): string {
+  const ring = ringOf(settings, after);
+  const copied = keys.filter((key) => ring.preference(ring.tokenOf(key), settings.n).includes(node)).length;
+  return `${node} will copy ${copied} of the ${countText(keys.length, 'stored key')}, because each key has ${countText(settings.n, 'replica')}.`;
 }
 
 /** The sample is too small to say more about a share below 1 %. */

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../base/ids';
 import { joinWithAnd } from '../../../base/text/format-list';
 import type { Clock, MessageKind, Operation } from '../../events/event';
-import { clockText } from '../../text/shared-text';
+import { actorNotes, clockText } from '../../text/shared-text';
 import { timeSpanText } from '../../text/units';
 import { type KeyName, type Named, type Quorum, quorumText, versionsText, type Wording, writeText } from './terms';
 import { agree, clientText, nodesText } from './wording';
@@ -211,7 +211,8 @@ function versionCreatedText(created: {
   const old = replaced.map((each) => (each.clock === undefined ? each.text : `${each.text} ${clockText(each.clock)}`));
   const what = old.length > 3 ? `${old.length} siblings` : joinWithAnd(old) || 'nothing';
   const name = version.digest === undefined ? 'The tombstone' : version.text;
-  return `${name} has the clock ${clockText(clock)} and replaces ${what} on ${node}.`;
+  const notes = actorNotes(clock.map(({ actor }) => actor));
+  return [`${name} has the clock ${clockText(clock)} and replaces ${what} on ${node}.`, ...notes].join(' ');
 }
 
 const replicaText = ({ replica, dc }: ReplicaResponse): string => (dc === undefined ? replica : `${replica} in ${dc}`);

@@ -14,8 +14,8 @@ import { useUiStore } from '../../state/ui-store';
 import { NodeBox } from '../picture/node-box';
 import { moving } from '../picture/picture-motion';
 import { type Sibling, SiblingChips } from '../picture/sibling-chips';
-import { heldBy } from './key-repair';
-import { type Clocked, describeKeyDifference, shortHashes, staleReplica } from './merkle-text';
+import { findKeyRepair, heldBy, type KeyRepair } from './key-repair';
+import { type Clocked, describeKeyDifference, shortHashes, withOlderClock } from './merkle-text';
 import { Sign } from './merkle-tree';
 import type { ShownMerkle } from './use-merkle';
 
@@ -46,19 +46,15 @@ export function BucketPanel(props: BucketPanelProps) {
   const recordOf = (node: NodeId) => keys.find((each) => each.key === key)?.versions?.[compared.indexOf(node)];
   const siblingsOf = (node: NodeId): readonly Sibling[] =>
     transfer === undefined ? (recordOf(node)?.siblings ?? []) : heldBy(view, transfer.repair.key, node);
-  const stale = transfer?.repair.to ?? (row?.versions && staleReplica(compared, row.versions));
+  const repair = transfer?.repair ?? (row && findKeyRepair(view, { node: pair[0], peer: pair[1] }, row.key));
+  const { to: stale, isMutual } = repair ?? {};
 
   const difference = row?.versions
     ? describeKeyDifference(view, row.key, compared, row.versions)
     : 'a disk is unreadable';
   const lag = key && stale && lagText(view, key, stale);
-  const isStale = (node: NodeId) => node === stale && !isRepaired && lag === LAG_TEXTS.stale;
-  const verdicts = {
-    unsent: `${stale} ${lag}`,
-    travelling: `${transfer?.repair.from} sends its version to ${stale}`,
-    stored: `${stale} is repaired`,
-  };
-  const verdict = transfer === undefined ? difference : verdicts[progress];
+  const isStale = (node: NodeId) => node === stale && !isRepaired && !isMutual && lag === LAG_TEXTS.stale;
+  const verdict = transfer === undefined ? difference : repairTexts(transfer.repair, lag)[progress];
   const total = comparison?.counts?.keys[bucket] ?? keys.length;
   const count = comparison?.counts?.differing[bucket] ?? differing.length;
   const hashes = row && row.key === key ? shortHashes(row.hashes) : undefined;
@@ -69,7 +65,7 @@ export function BucketPanel(props: BucketPanelProps) {
 
   // The clocks show which replica is behind. With details, they have a line of their own.
   const clockedOf = (node: NodeId) => (holders === undefined ? recordOf(node) : holders.get(node));
-  const older = staleReplica(pair, [clockedOf(pair[0]), clockedOf(pair[1])]);
+  const older = withOlderClock(pair, [clockedOf(pair[0]), clockedOf(pair[1])]);
   const noteOf = (node: NodeId): string => {
     if (node === stale && isRepaired) return formerText(transfer?.repair.before);
 
@@ -140,6 +136,7 @@ export function BucketPanel(props: BucketPanelProps) {
                 aria-hidden
                 className={`flex w-full items-center text-accent ${stale === pair[0] ? 'rotate-180' : ''}`}
               >
+                {isMutual && <span className="-mr-1 rotate-180 leading-none">▶</span>}
                 <span className="h-0.75 grow bg-accent" />
                 <span className="-ml-1 leading-none">▶</span>
               </p>
@@ -162,6 +159,16 @@ export function BucketPanel(props: BucketPanelProps) {
       )}
     </section>
   );
+}
+
+function repairTexts({ from, to, isMutual }: KeyRepair, lag: string | undefined) {
+  if (isMutual)
+    return {
+      unsent: 'each lacks the other’s sibling',
+      travelling: `${from} and ${to} exchange their siblings`,
+      stored: `${from} and ${to} exchange their siblings`,
+    };
+  return { unsent: `${to} ${lag}`, travelling: `${from} sends its version to ${to}`, stored: `${to} is repaired` };
 }
 
 const valuesText = (siblings: readonly Sibling[] = []): string => {

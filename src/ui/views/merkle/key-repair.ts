@@ -1,6 +1,7 @@
 // Finds the value that an anti-entropy round moves, from what the two replicas held when the round started.
 
 import type { NodeId } from '../../../base/ids';
+import { keyStateOf, replicaStatus } from '../../../trace/facts/replicas';
 import type { ClusterView, MerkleRoundView, VersionNode } from '../../../trace/views/views';
 
 export interface KeyRepair {
@@ -11,6 +12,8 @@ export interface KeyRepair {
   readonly sent: readonly VersionNode[];
   /** What `to` held before. */
   readonly before: readonly VersionNode[];
+  /** Whether `from` also lacks a sibling that `to` has, so that each sends to the other. */
+  readonly isMutual: boolean;
 }
 
 export function heldBy({ versions }: ClusterView, key: string, replica: NodeId) {
@@ -24,19 +27,19 @@ export function findKeyRepair(
   { node, peer }: Pick<MerkleRoundView, 'node' | 'peer'>,
   key: string,
 ): KeyRepair | undefined {
-  for (const [from, to] of [
-    [node, peer],
-    [peer, node],
-  ] as const) {
-    const held = heldBy(start, key, to);
-    const lacking = heldBy(start, key, from).filter(
-      ({ id, dot }) =>
-        !held.some(
-          (own) =>
-            own.id === id || own.context.some(({ actor, counter }) => actor === dot.actor && counter >= dot.counter),
-        ),
-    );
-    if (lacking.length > 0) return { key, from, to, sent: lacking, before: held };
-  }
-  return undefined;
+  const state = keyStateOf(start, key, (each) => each === node || each === peer, []);
+  const behind = [peer, node].filter((replica) => replicaStatus(state, replica).lacks.length > 0);
+  const [to] = behind;
+  if (to === undefined) return undefined;
+
+  const { lacks } = replicaStatus(state, to);
+  const sent = state.siblings.filter(({ id }) => lacks.includes(id));
+  return {
+    key,
+    from: to === peer ? node : peer,
+    to,
+    sent,
+    before: heldBy(start, key, to),
+    isMutual: behind.length > 1,
+  };
 }

@@ -4,6 +4,7 @@ import type { MerkleComparison, MerkleSurvey, ReplicaSummary } from '../../../la
 import { lagText } from '../../../trace/facts/replicas';
 import type { ClusterView, MerkleRoundView } from '../../../trace/views/views';
 import { clockText, countText } from '../../format/numbers';
+import { findKeyRepair } from './key-repair';
 import { bucketsUnder, isAboveRepair, isEmptyAt, sumBucketsUnder, type TreeScene, treeNodeState } from './merkle-scene';
 
 const numberText = (count: number): string => count.toLocaleString('en');
@@ -112,8 +113,8 @@ const descendsFrom = (one: Clocked, other: Clocked): boolean =>
     one?.clock.some((own) => own.actor === actor && own.counter >= counter),
   );
 
-/** Returns the replica that only lacks writes of the other, if one does. */
-export const staleReplica = (pair: readonly [NodeId, NodeId], [a, b]: Records): NodeId | undefined =>
+/** Returns the replica whose clock is an ancestor of the other's. Under last-write-wins, it may still have the winner. */
+export const withOlderClock = (pair: readonly [NodeId, NodeId], [a, b]: Records): NodeId | undefined =>
   descendsFrom(a, b) === descendsFrom(b, a) ? undefined : pair[descendsFrom(a, b) ? 1 : 0];
 
 /** Says why two replicas of a key differ, e.g. `n2 is stale` or `concurrent`. */
@@ -125,8 +126,11 @@ export function describeKeyDifference(
 ): string {
   if (a === undefined || b === undefined) return `missing on ${pair[a === undefined ? 0 : 1]}`;
 
-  const stale = staleReplica(pair, [a, b]);
-  if (stale !== undefined) return `${stale} ${lagText(view, key, stale)}`;
+  const repair = findKeyRepair(view, { node: pair[0], peer: pair[1] }, key);
+  if (repair !== undefined) return repair.isMutual ? 'concurrent' : `${repair.to} ${lagText(view, key, repair.to)}`;
+
+  const older = withOlderClock(pair, [a, b]);
+  if (older !== undefined) return `${older} has an older clock`;
   return descendsFrom(a, b) ? 'equal clocks, data differs' : 'concurrent';
 }
 

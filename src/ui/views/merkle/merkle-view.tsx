@@ -153,8 +153,12 @@ function useDrawnRoundCaption({ round, transfer, scene }: ShownMerkle): string |
 
   if (round !== undefined) return `${round.node} and ${round.peer} follow the hashes that differ, from the root down.`;
   if (transfer !== undefined) {
-    const { key, from, to } = transfer.repair;
-    return `${from} has sent “${shortKey(key, [], 24).text}” to ${to}, and their trees match.`;
+    const { key, from, to, isMutual } = transfer.repair;
+    const name = `“${shortKey(key, [], 24).text}”`;
+    const sent = isMutual
+      ? `${from} and ${to} have exchanged their siblings of ${name}`
+      : `${from} has sent ${name} to ${to}`;
+    return `${sent}, and their trees match.`;
   }
   return scene && differsAt(scene, 1)
     ? 'Anti-entropy compares one range at a time. This one waits for its turn.'

@@ -2,6 +2,7 @@
 
 import { versionId } from '../../../trace/events/causality';
 import type { SiblingSummary } from '../../../trace/events/event';
+import { MIN_CHARACTERS, shortValue } from '../../../trace/text/short-value';
 import { Popover } from '../../components/popover';
 import { WholeValue } from '../../components/whole-value';
 import { useViewSelector } from '../../context/lab-context';
@@ -9,7 +10,6 @@ import { versionColourIndex } from '../../format/version-colours';
 import { ValueChip } from '../ring/cards/value-chip';
 import { neutralChip } from '../ring/scene/value-chips';
 import { estimateWidth, FONT } from './picture-layout';
-import { shortVersionValue } from './value-change';
 
 export type Sibling = Pick<SiblingSummary, 'dot' | 'value'>;
 
@@ -37,7 +37,7 @@ export function SiblingChips({ keyName, siblings, others = [], width, isOutdated
   const chips = siblings.map(({ dot, value }) => {
     const label = history?.versions.get(versionId(dot))?.label;
     return {
-      short: shortVersionValue(value, [], values, characters),
+      short: shortValue(value, values, characters, 2),
       colour: label ? versionColourIndex(label) : undefined,
     };
   });
@@ -55,6 +55,7 @@ export function SiblingChips({ keyName, siblings, others = [], width, isOutdated
               // biome-ignore lint/suspicious/noArrayIndexKey: two siblings can have the same value
               key={i}
               chip={chip}
+              isWrapped={chips.length <= MAX_CHIPS && chip.short.text.length > Math.max(MIN_CHARACTERS, characters)}
               className={`flex-auto ${isOutdated ? 'border-dashed bg-transparent!' : ''}`}
             >
               {word !== '' && i === shown.length - 1 && <span className="text-xs text-ink">{` ${word}`}</span>}

@@ -1,14 +1,14 @@
 // Plays a compaction key by key: the newest entry of each moves to the new SSTable, and the older ones are dropped.
 
 import { sum } from 'd3';
-import { useContext } from 'react';
+import { useContext, useLayoutEffect } from 'react';
 import { addTime, type NodeId } from '../../../base/ids';
 import type { DiagramPart } from '../../../course/parts';
 import { isClientTombstone } from '../../../trace/headlines/read-steps';
 import { recordKeyLabel } from '../../../trace/headlines/record-text';
-import { entriesText } from '../../../trace/headlines/storage-headline';
+import { entriesText, isClientRecord } from '../../../trace/headlines/storage-headline';
 import { shortKey, shortValueText } from '../../../trace/text/short-value';
-import type { TableView } from '../../../trace/views/views';
+import type { StorageContents, TableView } from '../../../trace/views/views';
 import type { Size } from '../../browser/use-size';
 import { useViewSelector } from '../../context/lab-context';
 import { useInspection } from '../../context/use-inspection';
@@ -30,6 +30,8 @@ interface CompactionDiagramProps {
   readonly compaction: Compaction;
   readonly omitted: readonly DiagramPart[];
   readonly room: Size;
+  /** Reports whether the picture has yet to reach the result. */
+  readonly onPlaying: (isPlaying: boolean) => void;
 }
 
 const MAX_KEYS = 8;
@@ -45,19 +47,26 @@ function useExcerpt(node: NodeId, compaction: Compaction, isBusy: boolean) {
   const past = useInspection(hasEnded ? query : undefined, addTime(at, -1));
 
   const keys = excerptOf(compaction, hasEnded ? past.result : now.result, now.result, MAX_KEYS);
-  return { keys, isPending: past.pending || (now.pending && now.result === undefined) };
+  const listed = [past.result, now.result].flatMap((contents) => contents?.tables ?? []);
+  return {
+    keys,
+    listed,
+    isOutdated: now.pending,
+    isPending: past.pending || (now.pending && now.result === undefined),
+  };
 }
 
-export function CompactionDiagram({ node, compaction, omitted, room }: CompactionDiagramProps) {
+export function CompactionDiagram({ node, compaction, omitted, room, onPlaying }: CompactionDiagramProps) {
   const { outputs, hasEnded, at } = compaction;
   const isLesson = useContext(MainDiagram);
   const isBusy = useViewSelector(({ view }) => isLoaded(view));
-  const { keys, isPending } = useExcerpt(node, compaction, isBusy);
+  const { keys, listed, isPending, isOutdated } = useExcerpt(node, compaction, isBusy);
 
   // Step 0 shows the inputs, each further step merges one key, and the last deletes the inputs.
   const last = hasEnded && keys.length > 0 ? keys.length + 1 : 0;
   const step = useSteps(`${node} ${at} ${keys.length}`, last, STEP_MS[isLesson ? 'lesson' : 'laboratory']);
   const isDone = hasEnded && !isPending && step === last;
+  useLayoutEffect(() => onPlaying(!isDone), [isDone, onPlaying]);
   const current = isDone ? undefined : keys[step - 1];
   useOperationCaption(isBusy ? undefined : captionOf(node, compaction, current, isDone), at);
 
@@ -79,7 +88,12 @@ export function CompactionDiagram({ node, compaction, omitted, room }: Compactio
   const [output] = outputs;
 
   return (
-    <Picture fitted={fitted} isStill={isBusy} aria-busy={isPending} className="mt-0 rounded-[0.7em] bg-(--group)">
+    <Picture
+      fitted={fitted}
+      isStill={isBusy}
+      aria-busy={isPending || isOutdated}
+      className="mt-0 rounded-[0.7em] bg-(--group)"
+    >
       <p className="absolute inset-x-3.5 top-1 truncate">
         <b>Disk</b>{' '}
         <span className="text-xs text-ink-2 max-sm:hidden">
@@ -91,7 +105,7 @@ export function CompactionDiagram({ node, compaction, omitted, room }: Compactio
           key={input.table}
           title={titleOf(input)}
           note={isDone ? 'deleted' : i === 0 ? 'oldest' : i === inputs.length - 1 ? 'newest' : ''}
-          rest={restText([input], all.filter(({ table }) => table === input.table).length)}
+          rest={restText([input], all.filter(({ table }) => table === input.table).length, listed)}
           box={layout.inputs.get(input.table)}
           side="input"
           look={isDone ? 'border-dashed border-ink-2' : 'border-ink-2 bg-panel'}
@@ -100,7 +114,7 @@ export function CompactionDiagram({ node, compaction, omitted, room }: Compactio
       <TableFrame
         title={outputs.length > 1 ? `${outputs.length} new SSTables` : `New ${output ? titleOf(output) : 'SSTable'}`}
         note={outputs.length > 1 ? 'one sorted list, split into files by size' : 'sorted by key'}
-        rest={hasEnded ? restText(outputs, layout.after.size) : 'Waiting for writes'}
+        rest={hasEnded ? restText(outputs, layout.after.size, listed) : 'Waiting for writes'}
         box={layout.output}
         side="output"
         look={`border-accent ${hasEnded ? 'bg-panel ring-1 ring-accent' : 'border-dashed'}`}
@@ -145,13 +159,17 @@ function captionOf(node: NodeId, compaction: Compaction, current: MergedKey | un
   return `${name} has ${entriesText(current.entries.length)}. The compaction keeps the newest, and drops the rest.`;
 }
 
-/** Counts the entries of the tables beyond the `drawn` ones. */
-function restText(tables: readonly TableView[], drawn: number): string {
+/** Counts the entries of the tables beyond the `drawn` ones. The node's own records are counted apart, as on the cards. */
+function restText(tables: readonly TableView[], drawn: number, listed: StorageContents['tables']): string {
   if (tables.some(({ entries }) => entries === undefined)) return '';
 
-  const rest = sum(tables, ({ entries }) => entries) - drawn;
-  if (drawn === 0) return entriesText(rest);
-  return rest === 0 ? '' : `+ ${rest.toLocaleString('en')} more`;
+  const internal = sum(tables, ({ table }) => {
+    const { listing } = listed.find((each) => each.table === table) ?? {};
+    return listing && 'entries' in listing ? listing.entries.filter((entry) => !isClientRecord(entry)).length : 0;
+  });
+  const rest = sum(tables, ({ entries }) => entries) - drawn - internal;
+  const others = drawn === 0 ? entriesText(rest) : rest > 0 && `+ ${rest.toLocaleString('en')} more`;
+  return [others, internal > 0 && `+ ${internal} internal`].filter(Boolean).join(' ');
 }
 
 interface TableFrameProps {

@@ -10,7 +10,7 @@ import { moving } from '../picture/picture-motion';
 import { SiblingChips } from '../picture/sibling-chips';
 import { EntryList, ListedEntries } from './entry-list';
 import { CARD, type PlacedCard } from './storage-layout';
-import { type Card, entriesOf, type StoragePicture, type TableCard } from './storage-picture';
+import { type Card, entriesOf, entryCount, type StoragePicture, type TableCard } from './storage-picture';
 import { diskUseText, keyRangeText, readStepText } from './storage-text';
 
 export interface EngineProps {
@@ -102,6 +102,7 @@ export function EngineCard(props: EngineCardProps) {
         />
       )}
       {lines === 0 && place === 'log' && <LogRecords {...props} />}
+      {lines === 0 && place === 'memtable' && <MemtableKeys {...props} card={card} />}
       <div className="mt-auto shrink-0">
         {step && (explains || table || lines > 0) && <StepOutcome {...{ step, explains }} hasSlot={lines === 0} />}
         {read && !step && table && !props.isReading && (
@@ -173,6 +174,19 @@ function ErasedMemtable({ picture: { log }, placed }: EngineCardProps) {
   );
 }
 
+/** Counts and names the keys in the memtable, if it has a line to spare. */
+function MemtableKeys({ card, placed }: EngineCardProps & { readonly card: Card }) {
+  const count = entryCount(card) ?? 0;
+  if (count < 2 || placed.box.height < CARD.frame + CARD.title + 2 * CARD.line + CARD.slot) return null;
+
+  const names = [...new Set(entriesOf(card).map(({ key }) => recordKeyLabel(key)))].join(', ');
+  return (
+    <p title={names} className={`${LINE} text-ink-2`}>
+      {entriesText(count)}: {names}
+    </p>
+  );
+}
+
 /** Names the log's last records, if it has room for more than one. */
 function LogRecords({ picture: { log }, placed }: EngineCardProps) {
   const count = Math.floor((placed.box.height - CARD.frame - CARD.title - CARD.line - CARD.slot) / CARD.line);
@@ -233,8 +247,7 @@ function KeySlot(props: EngineCardProps & { readonly card: Card | TableCard; rea
   }
 
   if (step === undefined) {
-    const total = card.listing && 'total' in card.listing ? card.listing.total : undefined;
-    const count = total ?? ('entries' in card ? card.entries : undefined);
+    const count = entryCount(card);
     return <p className={`${slot} text-sm text-ink-2`}>{count === undefined ? card.size : entriesText(count)}</p>;
   }
   return (

@@ -1,6 +1,6 @@
 // Paints one engine: its two zones, their cards, and the arrows of the operation that the headline names.
 
-import { useContext, useMemo } from 'react';
+import { useContext, useLayoutEffect, useMemo } from 'react';
 import { groupBy } from '../../../base/collections';
 import type { LabTime } from '../../../base/ids';
 import { type Entry, isClientTombstone } from '../../../trace/headlines/read-steps';
@@ -21,6 +21,8 @@ import { readCaption } from './storage-text';
 
 interface EngineDiagramProps extends EngineProps {
   readonly room: Size;
+  /** Reports whether the picture has yet to reach the result. */
+  readonly onPlaying: (isPlaying: boolean) => void;
   /** The time of the get or flush that the headline names. */
   readonly at: LabTime | undefined;
 }
@@ -31,7 +33,7 @@ const STEP_MS = { read: 2200, lessonRead: 800, flush: 2200 };
 const MIN_WIDTH_WITH_FREED_PX = 660;
 
 /** Plays the headline's read or flush step by step. Returns the picture to lay out, and the one to paint. */
-function usePlayedOperation({ picture, headline, at, room }: EngineDiagramProps) {
+function usePlayedOperation({ picture, headline, at, room, onPlaying }: EngineDiagramProps) {
   const isLesson = useContext(MainDiagram);
   const isBusy = useViewSelector(({ view }) => isLoaded(view));
   const { node } = headline;
@@ -42,6 +44,7 @@ function usePlayedOperation({ picture, headline, at, room }: EngineDiagramProps)
   const stepMs = read ? STEP_MS[isLesson ? 'lessonRead' : 'read'] : STEP_MS.flush;
   const step = useSteps(`${node} ${headline.kind} ${at}`, last, stepMs);
   const isPlaying = step < last;
+  useLayoutEffect(() => onPlaying(isPlaying), [isPlaying, onPlaying]);
 
   // A narrow picture has no room to keep the emptied memtable.
   const hasFlush = flushed !== undefined && (isPlaying || room.width >= MIN_WIDTH_WITH_FREED_PX);

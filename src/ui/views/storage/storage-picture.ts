@@ -196,6 +196,13 @@ export function withoutHiddenParts(picture: StoragePicture, hidden: readonly Dia
 export const entriesOf = (card: Card | undefined): readonly Entry[] =>
   card?.listing && 'entries' in card.listing ? card.listing.entries : [];
 
+/** A card that is listed whole counts only the entries that it lists, and so not the node's hidden records. */
+export function entryCount(card: Card | TableCard): number | undefined {
+  const listing = card.listing && 'entries' in card.listing ? card.listing : undefined;
+  if (listing !== undefined && !listing.hasEarlier && !listing.hasLater) return listing.entries.length;
+  return listing?.total ?? ('entries' in card ? card.entries : undefined);
+}
+
 export const allListedEntries = ({ log, memtable, immutable, levels }: StoragePicture): Entry[] =>
   [log, memtable, immutable, ...levels.flatMap(({ tables }) => tables)].flatMap(entriesOf);
 

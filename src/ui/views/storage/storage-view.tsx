@@ -1,16 +1,17 @@
 // The Storage view: one node's memtables, log and SSTables, and the latest operation's way through them.
 
 import { ChevronDown } from 'lucide-react';
-import { useContext, useId, useMemo, useRef } from 'react';
+import { useContext, useId, useMemo, useRef, useState } from 'react';
 import type { NodeId } from '../../../base/ids';
 import type { DiagramPart } from '../../../course/parts';
 import type { DamagedFile } from '../../../lab/api/lab-api';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import { clientKeyOfRecord } from '../../../trace/headlines/record-text';
-import { storageHeadlineText } from '../../../trace/headlines/storage-headline';
+import { operationInProgressText, storageHeadlineText } from '../../../trace/headlines/storage-headline';
 import { shortKey } from '../../../trace/text/short-value';
 import { MAX_FILLED_BYTES, type StorageGoal } from '../../actions/sample-data';
 import { ignoreDoubleClick } from '../../browser/single-click';
+import { withErrorToast } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { FileInput, Input, PlainSelect } from '../../components/fields';
 import { GlossaryText } from '../../components/glossary-text';
@@ -30,7 +31,8 @@ import { CompactionDiagram } from './compaction-diagram';
 import { DiskNotices } from './disk-notices';
 import { EngineDetails } from './engine-details';
 import { EngineDiagram } from './engine-diagram';
-import { allListedEntries, entriesOf, type StoragePicture } from './storage-picture';
+import { findFilteredKey, pickKeyToRead } from './keys-to-read';
+import { allListedEntries } from './storage-picture';
 import { EXPLANATIONS } from './storage-text';
 import { type EngineSnapshot, useEngineSnapshot } from './use-engine-snapshot';
 
@@ -73,6 +75,9 @@ function NodeStorage({ node, nodes, replicas }: NodeStorageProps) {
   const engine = imported === undefined ? snapshot?.engine : undefined;
   const explanation = snapshot && omitted !== DETAILS ? EXPLANATIONS[snapshot.headline.kind] : undefined;
 
+  const [isPlaying, onPlaying] = useState(false);
+  const headlineText = isPlaying ? operationInProgressText : storageHeadlineText;
+
   const { loadSamples } = useActions();
   const canFill = useLab().config.memtableBytes <= MAX_FILLED_BYTES;
   const needsSamples = useViewSelector(({ view }) => view.versions.size === 0) && snapshot?.headline.kind === 'empty';
@@ -80,7 +85,7 @@ function NodeStorage({ node, nodes, replicas }: NodeStorageProps) {
   return (
     <ViewFrame
       name="storage"
-      headline={snapshot ? storageHeadlineText(snapshot.headline) : `Reading the storage of ${node}…`}
+      headline={snapshot ? headlineText(snapshot.headline) : `Reading the storage of ${node}…`}
       detail={
         imported
           ? `Imported: ${countText(imported.records, 'record')} in ${countText(imported.files, 'file')}, ${bytesText(imported.bytes)}.`
@@ -99,14 +104,14 @@ function NodeStorage({ node, nodes, replicas }: NodeStorageProps) {
           <section aria-label="Engine" aria-busy={isBusy} className="flex grow flex-col">
             {snapshot.compaction === undefined ? (
               <EngineDiagram
-                {...{ room, omitted }}
+                {...{ room, omitted, onPlaying }}
                 picture={engine.picture}
                 headline={snapshot.headline}
                 at={snapshot.operationAt}
                 onFollow={followKey}
               />
             ) : (
-              <CompactionDiagram {...{ node, room, omitted }} compaction={snapshot.compaction} />
+              <CompactionDiagram {...{ node, room, omitted, onPlaying }} compaction={snapshot.compaction} />
             )}
             {omitted !== DETAILS && <EngineDetails storage={engine.storage} />}
           </section>
@@ -183,6 +188,7 @@ interface ToolsProps extends Pick<NodeStorageProps, 'node'>, Pick<EngineSnapshot
 }
 
 function Tools({ node, engine, chosen, canFill, onFollow }: ToolsProps) {
+  const lab = useLab();
   const { readAtOnce, writeUntil } = useActions();
   const select = useUiStore((ui) => ui.select);
   const canAct = useCanAct();
@@ -193,6 +199,8 @@ function Tools({ node, engine, chosen, canFill, onFollow }: ToolsProps) {
   const keys = new Set((picture ? allListedEntries(picture) : []).flatMap(({ key }) => clientKeyOfRecord(key) ?? []));
   const hasTables = picture !== undefined && picture.levels.length > 0;
   const stored = picture && pickKeyToRead(picture);
+  const steps = picture?.read?.tookPlace ? picture.read.steps : [];
+  const offersFiltered = hasTables && steps.length > 0 && !steps.some(({ outcome }) => outcome === 'filtered');
   const sendGet = (key: string) => {
     onFollow('');
     select({ selectedNode: node, selectedKey: key });
@@ -206,7 +214,16 @@ function Tools({ node, engine, chosen, canFill, onFollow }: ToolsProps) {
 
   return (
     <>
-      {stored !== undefined && (
+      {offersFiltered && (
+        <Button
+          size="small"
+          disabled={!canAct}
+          onClick={() => void withErrorToast(async () => sendGet(await findFilteredKey(lab, node, picture)))}
+        >
+          Read a key that a filter rules out
+        </Button>
+      )}
+      {stored !== undefined && !offersFiltered && (
         <Button size="small" disabled={!canAct} onClick={() => sendGet(stored)}>
           Read a key from an SSTable
         </Button>
@@ -239,22 +256,6 @@ function Tools({ node, engine, chosen, canFill, onFollow }: ToolsProps) {
       <DiskMenu node={node} />
     </>
   );
-}
-
-/** Picks a non-deleted key of a table. It prefers one whose read first asks the Bloom filters of many newer tables. */
-function pickKeyToRead({ levels }: StoragePicture): string | undefined {
-  const tables = levels.flatMap((level) => level.tables);
-  const current = tables.flatMap((table, i) =>
-    entriesOf(table)
-      .filter(({ isShadowed, value }) => !isShadowed && value !== undefined)
-      .map(({ key }) => ({
-        key,
-        filters: tables.slice(0, i).filter(({ smallest, largest }) => smallest <= key && key <= largest).length,
-      })),
-  );
-
-  const ranked = current.toSorted((a, b) => b.filters - a.filters).map(({ key }) => key);
-  return [...ranked, ...tables.map(({ smallest }) => smallest)].map(clientKeyOfRecord).find((key) => key !== undefined);
 }
 
 const MENU_NOTE_CLASS = 'max-w-64 px-2 pb-1.5 text-xs text-ink-2';

@@ -103,10 +103,16 @@ const HIT_RADIUS_PX = 16;
 const ANOMALY_BONUS_PX = 7;
 const REPAIRS_SHARE = 0.28;
 
-/** Returns the axis for at most `spanUs` of traffic. Traffic that has ended fills it. */
+/**
+ * Returns the axis for at most `spanUs` of traffic. Traffic that has ended fills it. Only an unlimited axis includes the
+ * requests that were sent by hand before the traffic.
+ */
 export function timeRangeOf({ slices, periods }: TrafficView, now: number, spanUs: number): TimeRange {
   const last = periods.at(-1);
-  const first = Math.min(slices[0]?.from ?? now, periods[0]?.from ?? now);
+  const firstLoad = Number.isFinite(spanUs)
+    ? periods.find(({ conditions }) => conditions.load !== undefined)
+    : undefined;
+  const first = firstLoad?.from ?? Math.min(slices[0]?.from ?? now, periods[0]?.from ?? now);
   const end = last?.conditions.load === undefined ? Math.max(slices.at(-1)?.to ?? now, last?.from ?? now) : now;
 
   if (last?.conditions.load === undefined && periods.some(({ conditions }) => conditions.load !== undefined)) {

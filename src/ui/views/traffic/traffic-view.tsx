@@ -124,7 +124,7 @@ export function TrafficView() {
               onChange={setRegion}
             />
           )}
-          {wholeRange.to - wholeRange.from > RECENT_US && (
+          {wholeRange.from < timeRangeOf(view.traffic, at, RECENT_US).from && (
             <SegmentedControl small label="Time span" value={span} options={SPANS} onChange={setSpan} />
           )}
         </div>

@@ -27,6 +27,7 @@ interface VersionBoxProps {
   readonly clockNote: string | undefined;
   readonly hasHolders: boolean;
   readonly value: ShortText;
+  readonly isWrapped: boolean;
   readonly hasTimestamp: boolean;
   /** Whether to mark what the version did to its list of items. */
   readonly hasItems: boolean;
@@ -129,6 +130,7 @@ export function VersionBox(props: VersionBoxProps) {
             colour,
             short: !hasValue ? plainText('') : hidden.includes('change') ? plainText(value.text) : value,
           }}
+          isWrapped={props.isWrapped}
           isStruck={status === 'overruled'}
           className={`w-full shrink-0 ${hasValue ? '' : 'invisible'}`}
         />

@@ -5,7 +5,8 @@ import { isLoadRequest } from '../../../base/load-request-ids';
 import type { DiagramPart } from '../../../course/parts';
 import { counterOf, versionId } from '../../../trace/events/causality';
 import { heldVersionIds } from '../../../trace/projections/version-graph';
-import { type OtherValues, shortValueText } from '../../../trace/text/short-value';
+import { actorNotes } from '../../../trace/text/shared-text';
+import { type OtherValues, shortValue, shortValueText } from '../../../trace/text/short-value';
 import type { KeyNote, VersionNode } from '../../../trace/views/views';
 import { type Size, useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
@@ -17,7 +18,6 @@ import { shownRun, useRuns } from '../../state/runs';
 import { Arrow, inBox, Lines, Picture, useFitted } from '../picture/picture';
 import { estimateWidth, FONT } from '../picture/picture-layout';
 import { moving } from '../picture/picture-motion';
-import { shortVersionValue } from '../picture/value-change';
 import { useLessonStepScene } from '../ring/scene/use-ring-frame';
 import { comparisonSign } from './clock-comparison';
 import { BOX, type ClockColumns, type GraphLayout, type GraphRequest, layOutVersions } from './graph-layout';
@@ -136,19 +136,15 @@ export function VersionGraph(props: VersionGraphProps) {
           {versions.map((version) => {
             const clock =
               request.clocks === 'none' ? undefined : shownClock(version, model, request.clocks === 'split');
-            const parents = parentsOf(version).map((parent) => ({ label: parent.label, value: wholeValueOf(parent) }));
+            const value = shortValue(wholeValueOf(version), values, characters, hasItems ? 1 : 2);
             return (
               <VersionBox
                 key={version.id}
                 {...{ version, model, hasItems, hasTimestamp }}
                 clock={clock && <ClockCells {...clock} {...decidingEntries(version, comparison)} columns={columns} />}
                 clockNote={clock?.note}
-                value={shortVersionValue(
-                  wholeValueOf(version),
-                  hidden.includes('label') ? [] : parents,
-                  values,
-                  characters,
-                )}
+                value={value}
+                isWrapped={value.text.length > characters}
                 hasHolders={isBrief}
                 isAncestor={merge?.ancestor.includes(version.id) === true}
                 isPicked={picked.includes(version)}
@@ -173,6 +169,8 @@ export function VersionGraph(props: VersionGraphProps) {
               : 'A version replaces another only if its context includes that version’s dot.'}
           </span>
         )}
+        {request.clocks !== 'none' &&
+          actorNotes([...new Set(versions.map(({ dot }) => dot.actor))]).map((note) => <span key={note}>{note}</span>)}
         {(omitted > 0 || isExpanded) && (
           <Button look="link" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
             {omitted > 0 && `${countText(omitted, 'version')} not shown. `}

@@ -1,4 +1,6 @@
 // Shows the active client's causal context for its key, with links to resolve siblings or use the value last read.
+
+import { actorNotes } from '../../../../trace/text/shared-text';
 import { valuesOfKey } from '../../../../trace/text/short-value';
 import { Button } from '../../../components/button';
 import { GlossaryText } from '../../../components/glossary-text';
@@ -44,6 +46,14 @@ export function CausalContextLine({ client }: { readonly client: ReturnType<type
           </Button>
         </>
       )}
+      {!form.blind &&
+        actorNotes(known?.context.map(({ actor }) => actor) ?? [])
+          .slice(-1)
+          .map((note) => (
+            <span key={note} className="block text-ink-2">
+              {note}
+            </span>
+          ))}
     </p>
   );
 }

@@ -17,8 +17,8 @@ import { Menu } from '../../../components/menu';
 import { MenuItem } from '../../../components/menu-item';
 import { useHeldClock } from '../../../playback/store';
 import { startDesignTask } from '../../../state/design-task-source';
-import { CLUSTER_ROUTE, experimentRoute } from '../../../state/routes';
-import { labOf, MAIN_RUN, useRuns } from '../../../state/runs';
+import { CLUSTER_ROUTE, experimentRoute, isDesignRoute } from '../../../state/routes';
+import { labOf, MAIN_RUN, shownRun, useRuns } from '../../../state/runs';
 import { compareFile, comparisonOfRun, openComparison, useComparison } from './comparison-source';
 import { ComparisonView } from './comparison-view';
 import { openInLaboratory } from './open-design';
@@ -35,12 +35,16 @@ export function ComparePage({ replayProgress }: { readonly replayProgress: React
   const displayedLab = useRuns(({ shown }) => labOf(shown));
   useHeldClock(displayedLab, 'compare'); // which also frees its processors for the designs
   const [comparison, setComparison] = useComparison();
+  // The address of the main cluster would leave the branch or shared run from which the user came.
+  const origin = useRuns(shownRun);
+  const isFromRun = origin !== undefined && origin.activity === undefined && !isDesignRoute(origin.route);
+  const backRoute = isFromRun ? origin.route || '#' : CLUSTER_ROUTE;
   const [isSharing, setSharing] = useState(false);
 
   return (
     <div className="relative flex h-full flex-col">
       <header className="flex min-h-11 shrink-0 items-center gap-x-3 border-b border-line bg-bg px-4 py-1 max-sm:gap-x-2 max-sm:px-3">
-        <a href={CLUSTER_ROUTE} title="To the cluster">
+        <a href={backRoute} title="To the cluster">
           <Logo />
         </a>
         <h1 className="font-semibold max-sm:sr-only">Compare designs</h1>
@@ -49,8 +53,8 @@ export function ComparePage({ replayProgress }: { readonly replayProgress: React
           Set as homework…
         </Button>
         <Button onClick={() => setSharing(true)}>Share</Button>
-        <a href={CLUSTER_ROUTE} className="font-medium whitespace-nowrap text-ink-2 hover:text-ink">
-          Back<span className="max-sm:sr-only"> to my cluster</span>
+        <a href={backRoute} className="font-medium whitespace-nowrap text-ink-2 hover:text-ink">
+          Back<span className="max-sm:sr-only"> to {isFromRun ? 'the run' : 'my cluster'}</span>
         </a>
       </header>
       {comparison && (

@@ -11,8 +11,9 @@ import { useActions, useLab, useView } from '../../../context/lab-context';
 import { useNodes } from '../../../context/nodes';
 import { useCanAct } from '../../../context/page-context';
 import { datacenterNames } from '../../../selectors/datacenters';
-import { describeKeyMovement, nextNodeName } from '../../../selectors/ring-change-summary';
+import { describeKeyMovement, describeKeysCopied, nextNodeName } from '../../../selectors/ring-change-summary';
 import { useAllows } from '../../../session/use-screen';
+import { listStoredKeys } from '../../../views/ring/scene/keys-held';
 import { partitionSides } from '../../../views/ring/scene/partition-sides';
 
 interface AddNodeDialogProps {
@@ -157,6 +158,8 @@ const toAddNodeOptions = (fields: Fields): AddNodeOptions => ({
   ...(fields.seed === '' ? {} : { seed: fields.seed }),
 });
 
+const MAX_COUNTED_KEYS = 2000;
+
 /** Shows the share of keys that would move. Renders nothing if the node name is already in use. */
 function KeyMovementLine({ fields, replaces }: { readonly fields: Fields; readonly replaces: NodeId | undefined }) {
   const { config } = useLab();
@@ -169,5 +172,17 @@ function KeyMovementLine({ fields, replaces }: { readonly fields: Fields; readon
     replaces === undefined
       ? ({ kind: 'add', member } as const)
       : ({ kind: 'replace', node: replaces, member } as const);
-  return <p className="text-ink-2">{describeKeyMovement(config, changes, change)}</p>;
+
+  // Modulo placement also moves keys between the old nodes, and a load's keys may be missing from the trace.
+  const isCountable =
+    config.placement !== 'modulo' &&
+    [...view.loads.all.values()].every(({ plan }) => plan.trace === 'all') &&
+    view.versions.size <= MAX_COUNTED_KEYS;
+  const keys = isCountable ? listStoredKeys(view).map(({ key }) => key) : [];
+  return (
+    <>
+      {keys.length > 0 && <p>{describeKeysCopied(config, [...changes, change], id, keys)}</p>}
+      <p className="text-ink-2">A key’s owner is its first replica. {describeKeyMovement(config, changes, change)}</p>
+    </>
+  );
 }

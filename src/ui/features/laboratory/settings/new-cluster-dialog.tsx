@@ -6,6 +6,7 @@ import { thrownMessage } from '../../../../base/lab-error';
 import type { ExecutorName } from '../../../../lab/api/lab-api';
 import { PAGE_THREE_REGIONS, PAGE_TWO_REGIONS } from '../../../../lab/settings/region-presets';
 import { checkSettings, defaultSettings } from '../../../../lab/settings/validate-settings';
+import { navigate } from '../../../browser/address';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { SegmentedControl } from '../../../components/segmented-control';
@@ -13,6 +14,7 @@ import { useLab, useViewSelector } from '../../../context/lab-context';
 import { type ConfigInput, usePage } from '../../../context/page-context';
 import { countText } from '../../../format/numbers';
 import { prepareClientsFor } from '../../../state/request-quorum';
+import { COMPARE_ROUTE } from '../../../state/routes';
 import { MAIN_RUN, useRuns } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
 import { type ClusterForm, clusterFormOf, configFromForm, parseNumberField } from './cluster-form';
@@ -150,6 +152,21 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
       }
     >
       <form id="new-cluster" onSubmit={(event) => void submit(event)} noValidate>
+        {lab.commandLog().length > 0 && (
+          <p className="mb-3">
+            To keep this run and replay it under other settings, use{' '}
+            <Button
+              look="link"
+              onClick={() => {
+                onClose();
+                navigate(COMPARE_ROUTE);
+              }}
+            >
+              Compare designs
+            </Button>
+            .
+          </p>
+        )}
         <section aria-label="Presets" className="mb-4 flex flex-wrap items-center gap-2">
           <span className="text-ink-2 max-sm:basis-full">Load a preset</span>
           {Object.entries(PRESETS).map(([name, preset]) => (

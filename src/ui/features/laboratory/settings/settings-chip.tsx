@@ -20,6 +20,7 @@ export function SettingsChip({ hasSteppers = false }: { readonly hasSteppers?: b
   // With regions, a consistency level takes the place of R and W, and N alone would be obscure.
   const isSimplified = !useShows('secondary-controls') || regions > 1;
   const isSimulation = isMainRun && lab.executor === 'in-process';
+  const isLastWriteWins = lab.config.conflicts === 'last-write-wins' && lab.config.consistency !== 'cp';
   const brief = summarizeSettings(lab.config);
   if (isHidden) return <span className="min-w-0 truncate px-1 text-ink-2">settings hidden</span>;
   return (
@@ -35,6 +36,7 @@ export function SettingsChip({ hasSteppers = false }: { readonly hasSteppers?: b
           {countText(nodes.length, 'node')} ·{' '}
         </span>
         {isSimplified ? `${countText(lab.config.n, 'replica')} per key` : hasMode && brief.mode}
+        {hasMode && isLastWriteWins && ' · last-write-wins'}
         {isSimulation && ' · Simulation'}
         {!isSimplified && hasMode && ' ·'}
       </span>{' '}

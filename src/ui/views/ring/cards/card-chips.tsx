@@ -59,7 +59,7 @@ const LOOKS: Partial<Readonly<Record<LabelledValue['status'], string>>> = {
 
 function HeldValue({ value, content }: { readonly value: LabelledValue; readonly content: CardContent }) {
   const { node, keyName, hasStamps } = content;
-  const { status, word, stacked, id } = value;
+  const { status, word, stacked, id, isWrapped, isTall } = value;
   const attributes = {
     [holderAttribute(value)]: node,
     'data-status': status,
@@ -72,9 +72,14 @@ function HeldValue({ value, content }: { readonly value: LabelledValue; readonly
     return (
       <div
         {...attributes}
-        className={`flex h-[1.75em] min-w-0 flex-1 items-center gap-[0.25em] rounded-[0.42em] border-[0.09em] border-warn pr-[0.3em] pl-[0.08em] text-warn ${status === 'hint' ? `bg-warn-soft ${SETTLES}` : 'border-dashed'}`}
+        className={`flex min-h-[1.75em] min-w-0 flex-1 items-center gap-[0.25em] rounded-[0.42em] border-[0.09em] border-warn pr-[0.3em] pl-[0.08em] text-warn ${status === 'hint' ? `bg-warn-soft ${SETTLES}` : 'border-dashed'}`}
       >
-        <ValueChip chip={value} isStruck={status === 'delivered'} className="h-[1.42em]! rounded-[0.3em]! px-[0.35em]!">
+        <ValueChip
+          {...{ isWrapped, isTall }}
+          chip={value}
+          isStruck={status === 'delivered'}
+          className={`rounded-[0.3em]! px-[0.35em]! ${isWrapped ? '' : 'h-[1.42em]!'}`}
+        >
           {count}
         </ValueChip>{' '}
         <span className={`ml-auto flex shrink-0 empty:hidden items-center gap-[0.25em] font-semibold ${SMALL_TEXT}`}>
@@ -91,6 +96,7 @@ function HeldValue({ value, content }: { readonly value: LabelledValue; readonly
   return (
     <ValueChip
       {...attributes}
+      {...{ isWrapped, isTall }}
       chip={value}
       isStruck={isFormer(value)}
       className={`flex-auto ${look} ${stacked ? STACK : ''} ${hasStamps ? '@max-[14em]/chips:gap-0.5 @max-[14em]/chips:px-0.5' : ''}`}

@@ -16,7 +16,7 @@ import { type KeyLoad, keyLoadOf } from '../scene/key-load';
 import { type NodeStatus, nodeStatus } from '../scene/node-status';
 import { CHIP_CHARACTERS } from '../scene/value-chips';
 import { arrangeNotes, type CardNote, cardNotes, loadNote, type NoteContext, roleOf } from './card-notes';
-import { CARD_PADDING_EM, CHIP_FRAME_EM, NAME_EM, smallTextEm, textEm } from './card-text';
+import { CARD_PADDING_EM, CHIP_FRAME_EM, NAME_EM, smallTextEm, textEm, twoLinesEm, wrappedTextEm } from './card-text';
 import { type CardValue, cardValues, versionsHeld } from './card-values';
 import { lostValues, valuesGoneSince } from './former-values';
 import { joinRows } from './join-values';
@@ -91,6 +91,8 @@ const WIDTHS = {
 /** In a larger cluster, nodes that play no part have only a heading. */
 const MAX_NODES_WITH_EQUAL_CARDS = 6;
 const MAX_TILE_VERSIONS = 3;
+/** The share of its second line that a tall chip leaves free. */
+const UNUSED_BY_TALL_CHIP = 0.5;
 
 /** Returns the nodes, and the length to which their values were shortened. */
 export function nodeContents(context: CardContext, layout: NetworkLayout) {
@@ -171,7 +173,8 @@ function cardOf(
   const isExpecting =
     isAwaited || (scene.request !== undefined && scene.request.op !== 'get' && !hidden.includes('replica'));
   const hasEmptySlot = chips.length === 0 && !hasLoad && isExpecting && roleOf(node, config, scene) !== undefined;
-  const used = rows.length + (hasLoad || hasEmptySlot ? 1 : 0);
+  const isTall = chips.some((chip) => chip.isTall);
+  const used = rows.length + (hasLoad || hasEmptySlot || isTall ? 1 : 0);
   const shown = {
     siblings: count((value) => value.status === 'sibling'),
     labelledHints: new Set(chips.flatMap(({ word, owners = [] }) => (word === '' ? [] : owners))).size,
@@ -205,7 +208,10 @@ function cardOf(
     ].map((em) => em / smallTextEm(fontPx)),
   );
   const filled = below.filter((line) => line.length > 0);
-  const height = cardHeight(isSmall ? 0 : Math.max(1, used + filled.length), fontPx);
+  const height = cardHeight(
+    isSmall ? 0 : Math.max(1, used + filled.length - (isTall ? UNUSED_BY_TALL_CHIP : 0)),
+    fontPx,
+  );
 
   return {
     ...look,
@@ -237,8 +243,10 @@ const REPAIR_WORDS: Readonly<Record<string, string>> = {
 const REPAIR_WORD_US = 100_000;
 
 /** The width of a chip with its count, in em. A word or an icon gets only the room that the value leaves. */
-function valueEm({ short, status, stacked }: CardValue, fontPx: number): number {
-  const text = short.parts.reduce((sum, { text, isMarked }) => sum + textEm(text, isMarked ? 700 : 600), 0);
+function valueEm({ short, status, stacked, isWrapped, isTall }: CardValue, fontPx: number): number {
+  const text = isWrapped
+    ? twoLinesEm(short.text) * (isTall ? 1 : wrappedTextEm(fontPx))
+    : short.parts.reduce((sum, { text, isMarked }) => sum + textEm(text, isMarked ? 700 : 600), 0);
   const count = stacked === undefined ? 0 : WIDTHS.gap + smallTextEm(fontPx) * textEm(`+${stacked}`);
   return text + count + CHIP_FRAME_EM + (status === 'hint' || status === 'delivered' ? WIDTHS.envelope : 0);
 }
@@ -255,11 +263,11 @@ function labelled(
   if (word === 'lost') return { ...value, word };
 
   const key = scene.selectedKey?.name ?? '';
-  const { cause = '', since = 0, holds = [] } = view.versions.get(key)?.holders.get(node) ?? {};
+  const { cause = '', since = 0, holds = [], isUnchanged } = view.versions.get(key)?.holders.get(node) ?? {};
   const isFresh = scene.beat?.key === key && scene.beat.at - since < REPAIR_WORD_US && holds.length === 1;
   const owners = value.owners && nodeListText(value.owners);
   const hasStamp = frame.stage.shape === 'wide';
-  const repairWord = isFresh && !hasStamp ? REPAIR_WORDS[cause] : undefined;
+  const repairWord = isFresh && !hasStamp && !isUnchanged ? REPAIR_WORDS[cause] : undefined;
   const words = owners ? [`hint for ${owners}`, `for ${owners}`] : [word ?? repairWord ?? ''];
 
   const taken = valueEm(value, fontPx) + (owners ? 0 : WIDTHS.gap) + (hasStamp ? WIDTHS.stamp : 0);
@@ -295,10 +303,21 @@ function fittingValues({ view, before, frame, scene, hidden }: CardContext, { ca
   const isShown = ([first]: readonly CardValue[]) => !hidden.includes(first?.status === 'hint' ? 'hint' : 'replica');
   const fits = (row: readonly CardValue[]) => row.reduce((sum, value) => sum + valueEm(value, card.fontPx), 0) <= room;
 
+  // Only a whole value is worth two lines. A card that says why its node is down needs its second line for that.
+  const wrap = (node: NodeId, rows: readonly (readonly CardValue[])[]) =>
+    rows.map((row) => {
+      const [value] = row;
+      if (value === undefined || row.length > 1 || hasStamps || fits(row) || value.short.text.includes('…')) return row;
+
+      const tall = [{ ...value, isWrapped: true, isTall: true }];
+      const hasRoom = rows.length === 1 && card.lines > 1 && view.nodes.get(node)?.state === 'live';
+      return hasRoom && fits(tall) ? tall : [{ ...value, isWrapped: true }];
+    });
+
   for (let characters = Math.floor(room / WIDTHS.character); ; characters = Math.max(MIN_CHARACTERS, characters - 3)) {
     const rowsOf = (node: NodeId) =>
       cardValues(view, name, node, replicas.home.includes(node), { ...style, characters }, formerOf(node));
-    values = new Map([...withCards].map((node) => [node, rowsOf(node).filter(isShown)]));
+    values = new Map([...withCards].map((node) => [node, wrap(node, rowsOf(node).filter(isShown))]));
 
     const isDone = hasStamps || characters <= MIN_CHARACTERS || [...values.values()].flat().every(fits);
     if (isDone) return { values, characters };

@@ -1,4 +1,6 @@
 // The type of the cards: how wide their text is, and the classes that they share.
+
+import { lineBreaksOf } from '../../../../trace/text/short-value';
 import type { Box } from '../geometry/label-placement';
 import { LABEL_FONT_PX, textWidth } from '../geometry/text-fit';
 import { MIN_FONT_PX } from '../layout/card-sizes';
@@ -14,6 +16,14 @@ export const SMALL_TEXT = 'text-[max(12px,0.85em)]';
 export const smallTextEm = (fontPx: number): number => Math.max(0.85, MIN_FONT_PX / fontPx);
 
 export const textEm = (text: string, weight = 600): number => textWidth(text, weight) / LABEL_FONT_PX;
+
+/** Two lines of this class fit in a chip. */
+export const WRAPPED_TEXT = 'text-[max(12px,0.78em)] leading-none';
+export const wrappedTextEm = (fontPx: number): number => Math.max(0.78, MIN_FONT_PX / fontPx);
+
+/** The least width of a value that may take two lines. */
+export const twoLinesEm = (text: string): number =>
+  Math.min(...[[text], ...lineBreaksOf(text)].map((lines) => Math.max(...lines.map((line) => textEm(line, 700)))));
 
 export const CARD_SHAPE = 'flex-col rounded-[0.75em] px-[0.45em]';
 export const TILE_SHAPE = 'items-center justify-center rounded-[0.5em]';

@@ -23,6 +23,9 @@ export interface CardValue extends Chip {
   readonly id: string | undefined;
   /** The number of older versions that are stacked beneath this one. */
   readonly stacked?: number;
+  /** The value takes two lines of text. A tall one also takes two of its card's lines. */
+  readonly isWrapped?: boolean;
+  readonly isTall?: boolean;
   /** For a hint, the nodes that it is meant for. */
   readonly owners?: readonly NodeId[];
 }
@@ -78,7 +81,7 @@ export function cardValues(
     state.siblings.every(({ value }) => value === undefined || fitsWithKey(shortValueText(value, characters, others)));
 
   const chipOf = (version: VersionNode, mayNameKey: boolean, length = characters): Chip & Pick<CardValue, 'id'> => {
-    const chip = { ...versionChip(version, others, length), id: version.id };
+    const chip = { ...versionChip(version, others, length, hasStamps || length < characters ? 1 : 2), id: version.id };
     if (naming === 'version') return { ...chip, short: plainText(version.label) };
     if (hasStamps) return { ...chip, short: plainText(chip.short.text) };
     if (!mayNameKey || !showsKey || version.value === undefined || !fitsWithKey(chip.short.text)) return chip;

@@ -1,10 +1,21 @@
 // A client's card: its request and value, one slot for each response that R or W needs, and the outcome.
+
+import { sum } from 'd3';
 import { memo, type ReactNode, useContext } from 'react';
 import { OnStage, WhyButton } from '../../why/why-button';
 import type { Box } from '../geometry/label-placement';
 import type { ClientAnnotation, IntroducedValues } from '../scene/annotations';
-import { type Chip, chipsText } from '../scene/value-chips';
-import { boxStyle, CARD_FRAME, CHIP_FRAME_EM, SMALL_TEXT, smallTextEm, textEm } from './card-text';
+import type { Chip } from '../scene/value-chips';
+import {
+  boxStyle,
+  CARD_FRAME,
+  CHIP_FRAME_EM,
+  SMALL_TEXT,
+  smallTextEm,
+  textEm,
+  twoLinesEm,
+  wrappedTextEm,
+} from './card-text';
 import { ValueChip } from './value-chip';
 
 export interface PlacedClient {
@@ -24,6 +35,7 @@ export const TONE_COLOURS: Readonly<Record<ClientAnnotation['tone'], string>> = 
 };
 export const CLIENT_LINE = 'flex h-[2.05em] shrink-0 items-center gap-[0.4em]';
 const CLIENT_PADDING_EM = 1.6;
+const CHIP_GAP_EM = 0.8;
 
 /** The card with its heading. `suffix` follows the request. */
 export function ClientFrame({
@@ -71,7 +83,13 @@ export const ClientCard = memo(function ClientCard(placed: PlacedClient) {
     </span>
   );
   const values = returned ?? others;
-  const result = values && <Returned {...{ values, tone, room, small }} isStruck={others?.areReplaced === true} />;
+  const result = values && (
+    <Returned
+      {...{ values, tone, room, small }}
+      wrapped={wrappedTextEm(fontPx)}
+      isStruck={others?.areReplaced === true}
+    />
+  );
 
   if (written === undefined)
     return (
@@ -92,7 +110,11 @@ export const ClientCard = memo(function ClientCard(placed: PlacedClient) {
   return (
     <ClientFrame {...placed}>
       <div className={CLIENT_LINE}>
-        <ValueChip chip={written} className="flex-1" />
+        <ValueChip
+          chip={written}
+          isWrapped={textEm(written.short.text, 700) + CHIP_FRAME_EM > room}
+          className="flex-1"
+        />
       </div>{' '}
       <div className={CLIENT_LINE}>
         {result ?? (
@@ -111,18 +133,24 @@ interface ReturnedProps extends Pick<ClientAnnotation, 'tone'> {
   /** In em. */
   readonly room: number;
   readonly small: number;
+  readonly wrapped: number;
 }
 
 /** The values of a response, after the longest introduction that fits. */
-function Returned({ values, isStruck, tone, room, small }: ReturnedProps) {
+function Returned({ values, isStruck, tone, room, small, wrapped }: ReturnedProps) {
   const { leadIns, shortChips } = values;
-  const fittingLeadIn = (shown: readonly Chip[]) => {
-    const spare = room - textEm(chipsText(shown)) - shown.length * CHIP_FRAME_EM;
+  const oneLineEm = ({ short }: Chip) => textEm(short.text);
+  const wrappedEm = ({ short }: Chip) => wrapped * twoLinesEm(short.text);
+  const fittingLeadIn = (shown: readonly Chip[], widthOf: typeof oneLineEm) => {
+    const spare = room - sum(shown, widthOf) - shown.length * (CHIP_FRAME_EM + CHIP_GAP_EM) + CHIP_GAP_EM;
     return leadIns.find((text) => small * textEm(text) <= spare);
   };
 
-  const chips = fittingLeadIn(values.chips) === undefined ? shortChips : values.chips;
-  const leadIn = fittingLeadIn(chips) ?? leadIns.at(-1);
+  const inOneLine = fittingLeadIn(values.chips, oneLineEm);
+  const inFull = inOneLine ?? fittingLeadIn(values.chips, wrappedEm);
+  const chips = inFull === undefined ? shortChips : values.chips;
+  const leadIn = inFull ?? fittingLeadIn(chips, oneLineEm) ?? leadIns.at(-1);
+  const isWrapped = inOneLine === undefined && inFull !== undefined;
 
   return (
     <>
@@ -130,7 +158,7 @@ function Returned({ values, isStruck, tone, room, small }: ReturnedProps) {
       {chips.map((chip) => (
         <span key={`${chip.colour} ${chip.short.text}`} className="contents">
           {' '}
-          <ValueChip chip={chip} isStruck={isStruck} className="flex-auto" />
+          <ValueChip chip={chip} {...{ isStruck, isWrapped }} className="flex-auto" />
         </span>
       ))}
     </>

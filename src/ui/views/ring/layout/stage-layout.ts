@@ -41,19 +41,21 @@ export interface StageRequest extends Size {
   readonly hasJoin?: boolean;
   /** `heal` is only the buttons that take a fault back. */
   readonly toolbar: 'none' | 'heal' | 'full';
+  /** Whether the top right corner has the guarantees indicator even without a toolbar. */
+  readonly hasIndicator?: boolean;
   /** Whether the top left corner names the selected key. */
   readonly hasTitle: boolean;
   /** The page's text size relative to the default. It is above 1 on a projector. */
   readonly textScale: number;
 }
 
-const FONT_PX = { least: 13, most: 25, largeType: 20, client: 20 };
+const FONT_PX = { least: 13, most: 25, largeType: 20, client: 20, besideLens: 14 };
 /** The font grows by 1 px for this many px of the stage's mean side. */
 const STAGE_PX_PER_FONT_PX = 46;
 /** A stage with at least this mean side, in px, has a laptop's font. */
 const LAPTOP_SIDE_PX = 700;
 /** In px at the default text size. */
-const TOOLBAR = { height: 48, smallHeight: 34, width: 500, indicatorWidth: 300 };
+const TOOLBAR = { height: 48, smallHeight: 34, width: 500, indicatorWidth: 300, indicatorHeight: 42 };
 const TOOLBAR_COLUMNS = { none: 0, heal: 42, full: 80 };
 const TITLE_EM = 2.2;
 const MIN_WIDE = { widthEm: 41, largeRingWidthEm: 56, ratio: 1.2 };
@@ -67,7 +69,8 @@ const LARGE_RING_SHARE = { plain: 0.52, join: 0.43 };
 const MIN_OVAL_PX = 160;
 /** The first screen's text above the magnified walk has four lines. */
 const HEADING_EM = { plain: 2, introduced: 6.2 };
-const MIN_RING_BELOW_LENS_PX = 130;
+/** The clients' cards shrink to give the ring its `wanted` height, and the text above the walk gives way to it. */
+const RING_BELOW_LENS_PX = { least: 64, wanted: 116 };
 /** As a share of the walk's width. */
 const MAX_RING_BELOW_LENS = 0.75;
 const CLIENT_LINES = 2;
@@ -91,7 +94,9 @@ export function layoutStage(request: StageRequest): StageLayout {
 
   const bar = (isNarrowStage(request, textScale) ? TOOLBAR.smallHeight : TOOLBAR.height) * textScale;
   const margin = width < 500 ? 5 : 12;
-  const top = hasToolbar ? bar + margin / 2 : hasTitle ? TITLE_EM * fontPx : margin;
+  const belowTitle = hasTitle ? TITLE_EM * fontPx : margin;
+  const belowIndicator = request.hasIndicator ? TOOLBAR.indicatorHeight * textScale : 0;
+  const top = hasToolbar ? bar + margin / 2 : Math.max(belowTitle, belowIndicator);
   const corners = hasToolbar
     ? [
         { x: 0, y: 0, width: TOOLBAR.width * textScale, height: bar },
@@ -121,10 +126,10 @@ function layoutCompact(request: StageRequest) {
 
 /** The ring stands between two clients in a column, and the network has the rest. */
 function sideBySide(request: StageRequest, area: Box, fontPx: number, corners: readonly Box[]) {
-  const isRoomy = area.height - 2 * cardHeight(CLIENT_LINES, fontPx) >= ROOMY_SIDE_RING_PX;
-  const clientFontPx = isRoomy ? fontPx : Math.max(FONT_PX.least, 0.92 * fontPx);
+  const clientFontPx = sideClientFontPx(request, area, fontPx);
   const column = { ...area, width: Math.round(0.3 * area.width) };
-  const client = { width: Math.min(column.width, 16 * clientFontPx), height: cardHeight(CLIENT_LINES, clientFontPx) };
+  const widthPx = 16 * (request.ring === 'beside' && request.hasWalk ? fontPx : clientFontPx);
+  const client = { width: Math.min(column.width, widthPx), height: cardHeight(CLIENT_LINES, clientFontPx) };
   const slotAt = (y: number, x = column.x + (column.width - client.width) / 2) => ({ ...client, x, y });
   const bottom = area.y + area.height - client.height;
   const labelsPx = ringLabelsPx(fontPx);
@@ -175,6 +180,15 @@ function sideBySide(request: StageRequest, area: Box, fontPx: number, corners: r
   };
 }
 
+function sideClientFontPx({ ring, hasWalk, textScale }: StageRequest, area: Box, fontPx: number): number {
+  const cardsPx = 2 * cardHeight(CLIENT_LINES, fontPx);
+  const usual = area.height - cardsPx >= ROOMY_SIDE_RING_PX ? fontPx : Math.max(FONT_PX.least, 0.92 * fontPx);
+  if (ring !== 'beside' || !hasWalk) return usual;
+
+  const freePx = area.height - MAGNIFIED_HEIGHT_EM * fontPx - RING_BELOW_LENS_PX.wanted;
+  return Math.min(usual, Math.max(FONT_PX.besideLens * textScale, (fontPx * freePx) / cardsPx));
+}
+
 /** Puts the magnified walk above the ring in `area`, or in place of the `whole` ring if both do not fit. */
 function withLens(request: StageRequest, area: Box, fontPx: number, whole: RingLayout) {
   const height = MAGNIFIED_HEIGHT_EM * fontPx;
@@ -182,9 +196,11 @@ function withLens(request: StageRequest, area: Box, fontPx: number, whole: RingL
   const rest = area.height - height - wanted;
   if (!request.hasWalk || rest < (request.hasClients ? -wanted : 0)) return { ring: whole };
 
-  const hasRing = rest >= MIN_RING_BELOW_LENS_PX;
-  const side = hasRing ? Math.min(rest, MAX_RING_BELOW_LENS * area.width) : 0;
-  const headingHeight = rest < 0 ? 0 : wanted;
+  const dropsHeading = request.hasClients && rest < RING_BELOW_LENS_PX.wanted;
+  const headingHeight = dropsHeading ? 0 : wanted;
+  const below = area.height - height - headingHeight;
+  const hasRing = below >= RING_BELOW_LENS_PX.least;
+  const side = hasRing ? Math.min(below, MAX_RING_BELOW_LENS * area.width) : 0;
   const heading = { ...area, y: area.y + (area.height - headingHeight - height - side) / 2, height: headingHeight };
   const walk = { ...area, y: heading.y + heading.height, height };
   const ring = hasRing ? layoutRing(request, { ...area, y: walk.y + height, height: side }, fontPx / 2) : whole;

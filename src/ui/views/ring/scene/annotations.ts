@@ -232,7 +232,7 @@ function otherValuesOf(write: RequestView, view: ClusterView, characters: number
 
   const introduce = (siblings: readonly SiblingSummary[], verb: string) => ({
     chips: siblingChips(view, key, siblings, characters),
-    shortChips: siblingChips(view, key, siblings, MIN_CHARACTERS),
+    shortChips: siblingChips(view, key, siblings, MIN_CHARACTERS, 1),
     leadIns: [`ok, ${verb}`, verb],
     areReplaced: verb === 'replaces',
   });
@@ -300,7 +300,7 @@ function clientAnnotationOf(
 
   const { siblings = [], merged } = request;
   const chips = merged
-    ? [{ short: shortValue(merged.value, valuesOfKey(view, key), characters), colour: undefined }]
+    ? [{ short: shortValue(merged.value, valuesOfKey(view, key), characters, 2), colour: undefined }]
     : siblingChips(view, key, siblings, characters);
   const leadIn = `${prefix}${chips.length === 2 && !isPlain ? '2 siblings:' : 'returns'}`;
   return {
@@ -309,7 +309,7 @@ function clientAnnotationOf(
     response: `${leadIn} ${chipsText(chips)}`,
     returned: {
       chips,
-      shortChips: chips.length === 2 ? siblingChips(view, key, siblings, MIN_CHARACTERS) : chips,
+      shortChips: chips.length === 2 ? siblingChips(view, key, siblings, MIN_CHARACTERS, 1) : chips,
       leadIns: [leadIn, prefix.trim()],
     },
   };

@@ -14,7 +14,7 @@ import { useLab, useViewSelector } from '../../../context/lab-context';
 import { colourIndexOf, useNodes } from '../../../context/nodes';
 import { datacenterNames } from '../../../selectors/datacenters';
 import { type ActiveLesson, currentScene } from '../../../session/active-lesson';
-import { useScreen, useShows } from '../../../session/use-screen';
+import { OnSlide, useScreen, useShows } from '../../../session/use-screen';
 import type { Scene } from '../../../state/lesson-scene';
 import { labOf, useRuns } from '../../../state/runs';
 import { useStoryStore } from '../../../state/story-store';
@@ -186,7 +186,9 @@ export function useRingFrame(
   const wantsWalk = step === undefined ? isPreview || hasSelection : step.highlight.includes('preference-list');
 
   const keepsToolbar = useShows('small-ring-toolbar');
-  const hasToolbar = useShows('ring-toolbar') && hasControls(step);
+  const isOnSlide = useContext(OnSlide);
+  const hasToolbar = useShows('ring-toolbar') && hasControls(step) && !isOnSlide;
+  const hasIndicator = useScreen(({ shows, size }) => shows.guarantees && size !== 'phone');
   const request = useStableValue<StageRequest>({
     ...size,
     isCompact,
@@ -196,6 +198,7 @@ export function useRingFrame(
     hasWalk: wantsWalk && facts.ring.slotOf === undefined,
     hasJoin: joining !== undefined,
     toolbar: !hasToolbar ? 'none' : isCompact && !keepsToolbar ? 'heal' : 'full',
+    hasIndicator: hasIndicator && lesson === undefined && !isOnSlide,
     hasTitle: hidesBand && step?.highlight.includes('contexts') !== true,
     textScale: useTheme().scale,
   });

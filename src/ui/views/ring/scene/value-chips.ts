@@ -20,8 +20,13 @@ const MAX_LISTED_VERSIONS = 2;
 export const plainText = (text: string): ShortText => ({ text, parts: [{ text, isMarked: false }] });
 export const neutralChip = (text: string): Chip => ({ short: plainText(text), colour: undefined });
 
-export const versionChip = ({ value, label }: VersionNode, others: OtherValues, characters: number): Chip => ({
-  short: shortValue(value, others, characters),
+export const versionChip = (
+  { value, label }: VersionNode,
+  others: OtherValues,
+  characters: number,
+  lines: 1 | 2 = 2,
+): Chip => ({
+  short: shortValue(value, others, characters, lines),
   colour: versionColourIndex(label),
 });
 
@@ -31,19 +36,23 @@ export function siblingChips(
   key: string,
   siblings: readonly Pick<VersionNode, 'dot' | 'value'>[],
   characters: number,
+  lines: 1 | 2 = 2,
 ): readonly Chip[] {
   if (siblings.length > MAX_LISTED_VERSIONS) return [neutralChip(`${siblings.length} siblings`)];
 
   const others = valuesOfKey(view, key);
   return siblings.map(({ dot, value }) => {
     const label = view.versions.get(key)?.versions.get(versionId(dot))?.label;
-    return { short: shortValue(value, others, characters), colour: label ? versionColourIndex(label) : undefined };
+    return {
+      short: shortValue(value, others, characters, lines),
+      colour: label ? versionColourIndex(label) : undefined,
+    };
   });
 }
 
 /** Returns the value of a put. Until a coordinator has stored it, it has the colour that its version will get. */
 export function putChip(view: ClusterView, put: RequestView, characters: number): Chip {
-  const short = shortValue(put.value, valuesOfKey(view, put.key), characters);
+  const short = shortValue(put.value, valuesOfKey(view, put.key), characters, 2);
   const key = view.versions.get(put.key);
   const label = [...(key?.versions.values() ?? [])].findLast(({ request }) => request === put.request)?.label;
   if (label !== undefined) return { short, colour: versionColourIndex(label) };
