@@ -89,7 +89,7 @@ test('a partition opens a gap that closes again, and cards show what differs and
   const colourOf = (part: Locator) => part.evaluate((element) => getComputedStyle(element).color);
   const [two, three] = await Promise.all(['n1', 'n4'].map((node) => colourOf(page.locator(`[data-replica=${node}]`))));
   expect(two).not.toBe(three);
-  expect(await colourOf(page.locator('[data-ring-client=laptop]').getByTitle('qty: 3', { exact: true }))).toBe(three);
+  expect(await colourOf(page.locator('[data-ring-client=laptop]').getByTitle(/^(?!laptop).*qty: 3/))).toBe(three);
 
   await page.locator('[data-replica=n4]').click();
   await expect(page.getByRole('dialog', { name: 'Values on n4' })).toContainText(/Alice.*3.*Oslo/s);

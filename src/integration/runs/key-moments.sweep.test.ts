@@ -6,7 +6,8 @@ import type { ObservableLab } from '../../lab/api/lab-api';
 import { create } from '../../lab/node-lab';
 import { parseScript, runScript } from '../../lab/scripts/script';
 import type { LabEvent } from '../../trace/events/event';
-import { FILL_CLIENT, isOutcome, keyMoments } from '../../trace/story/key-moments';
+import { FILL_CLIENT, SMALL_PRINT } from '../../trace/story/fill-writes';
+import { isOutcome, keyMoments } from '../../trace/story/key-moments';
 import { beatsOf, Story } from '../../trace/story/story';
 import { PRESETS, playRandomHistory } from '../testing/random-history';
 
@@ -71,12 +72,49 @@ it('names every hint that counts, and the delivery of a hint that changes nothin
   expect(texts).toContain('n3 has acknowledged the hint, so n2 deletes it.');
 });
 
-it('has no caption for Resolve’s read, or for the writes that fill a memtable', async () => {
+it('has one caption for all the writes that fill a memtable', async () => {
+  const texts = await textsOf(async (lab) => {
+    for (const key of ['mug', 'bag', 'tea'])
+      await lab.client(FILL_CLIENT).put(key, `10 €, ${SMALL_PRINT}`, { via: 'n1' });
+  });
+  expect(texts).toEqual(['Sample prices are written to n1, to fill its memtable.']);
+});
+
+it('narrates a user’s client that is called filler, and a get from all replicas', async () => {
   const texts = await textsOf(async (lab) => {
     await lab.client(FILL_CLIENT).put('mug', '10 €');
     await lab.client('phone').get('mug', { all: true });
   });
-  expect(texts).toEqual([]);
+  expect(texts.join('\n')).toMatch(/^filler puts .*\n.*succeeds.*\nphone asks for mug.*\n.*“10 €”/);
+});
+
+it('says each time that a node which is no replica forwards a put, however long the value', async () => {
+  const texts = await textsOf(async (lab) => {
+    for (const value of ['pen', 'ink', 'cup', 'a b c d e f g h i j k l'])
+      await lab.client('phone').put('cart:alice', value, { via: 'n2' });
+  });
+  expect(texts.filter((text) => text.includes('n2 forwards it to n1'))).toHaveLength(4);
+});
+
+it('samples the gossip of every node in turn', async () => {
+  const lab = await create();
+  await lab.runFor(20_000);
+  const samples = beatsOf(lab.events(), { view: 'gossip' }).filter(({ kind }) => kind === 'gossip-sent');
+  expect(new Set(samples.map(({ nodes }) => nodes[0])).size).toBe(5);
+  await lab.close();
+});
+
+it('explains a node’s new actor ID with the clock in which it appears', async () => {
+  const lab = await create();
+  await lab.wipe('n1');
+  await lab.runFor(3000);
+  await lab.put('cart:alice', 'pen', { via: 'n1' });
+  expect(
+    beatsOf(lab.events())
+      .map(({ detail }) => detail)
+      .join(),
+  ).toMatch(/\[(n1~\d+):1\].* \1 is n1 after it lost data/);
+  await lab.close();
 });
 
 it.each(['ap', 'cp'] as const)(

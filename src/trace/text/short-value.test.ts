@@ -14,9 +14,9 @@ function summarise(value: unknown): ValueSummary {
 }
 
 const marked = ({ parts }: ShortText) => parts.map(({ text, isMarked }) => (isMarked ? `«${text}»` : text)).join('');
-function shorten(values: readonly unknown[], characters: number): ShortText[] {
+function shorten(values: readonly unknown[], characters: number, lines: 1 | 2 = 1): ShortText[] {
   const all = values.map((value) => summarise(value));
-  return all.map((value) => shortValue(value, all, characters));
+  return all.map((value) => shortValue(value, all, characters, lines));
 }
 /** What a browser shows of a text. */
 const visible = ({ text }: ShortText) => text.normalize().replaceAll('\u200b', '').replace(/\s+/g, ' ').trim();
@@ -28,22 +28,22 @@ const alice = (qty: number, city = 'Oslo') => ({ name: 'Alice', qty, city });
 describe('a value shortened against the other versions of its key', () => {
   it.each([
     [CARTS, 30, ['pen, ink, cup', 'pen, ink, cup, «notebook»', 'pen, ink, cup, «stapler»']],
-    [CARTS, 16, ['pen, ink, cup', '«+ notebook»', '«+ stapler»']],
+    [CARTS, 16, ['pen, ink, cup', '…cup, «notebook»', '…cup, «stapler»']],
     [[{ items: ['pen'] }], 10, ['items: pen']],
     [[{ items: ['pen', 'ink'], paid: true }], 30, ['items: pen, ink; paid: true']],
     [[{ items: [], paid: true }], 21, ['{"items":[],…d":true}']],
-    [CARTS.slice(1), 16, ['«+ notebook»', '«+ stapler»']],
+    [CARTS.slice(1), 16, ['…cup, «notebook»', '…cup, «stapler»']],
     [
       [
         [...CART, 'mug', 'jar'],
         ['pen', 'ink', 'mug', 'jar'],
       ],
       16,
-      ['pen, ink, …, jar', '«− cup»'],
+      ['pen, ink, …, jar', '…, ink, mug, jar'],
     ],
-    [[alice(2), alice(3), alice(2, 'Bergen')], 16, ['«qty: 2»', '«qty: 3»', '«city: Bergen»']],
-    [[alice(2), alice(3), alice(2, 'Bergen')], 8, ['«qty: 2»', '«qty: 3»', '«…Bergen»']],
-    [[[{ sku: 'pen', count: 1 }], [{ sku: 'pen', count: 2 }]], 16, ['«pen.count: 1»', '«pen.count: 2»']],
+    [[alice(2), alice(3), alice(2, 'Bergen')], 16, ['…«qty: 2»…', '…«qty: 3»…', '…«city: Bergen»']],
+    [[alice(2), alice(3), alice(2, 'Bergen')], 8, ['…«qty: 2»…', '…«qty: 3»…', '…«Bergen»']],
+    [[[{ sku: 'pen', count: 1 }], [{ sku: 'pen', count: 2 }]], 16, ['…«pen.count: 1»', '…«pen.count: 2»']],
     [
       ['please send the red one by Friday', 'please send the blue one by Friday'],
       16,
@@ -61,7 +61,7 @@ describe('a value shortened against the other versions of its key', () => {
       shorten([older, alice(2), alice(3)], 18)
         .slice(1)
         .map(marked),
-    ).toEqual(['«qty: 2»', '«qty: 3»']);
+    ).toEqual(['…«qty: 2»…', '…«qty: 3»…']);
   });
 
   it('shows what differs in both siblings if they are longer than the preview', () => {
@@ -76,12 +76,7 @@ describe('a value shortened against the other versions of its key', () => {
   it('shows the items of both siblings in their merge, and only the new item in the next version', () => {
     const added = [[], ['map'], ['jar'], ['map', 'jar'], ['map', 'jar', 'tea']];
     const carts = added.map((items) => ({ items: [...CART, ...items] }));
-    expect(shorten(carts, 16).slice(1).map(marked)).toEqual([
-      '«+ items: map»',
-      '«+ items: jar»',
-      '«+ map, jar»',
-      '«+ items: tea»',
-    ]);
+    expect(shorten(carts, 16).slice(1).map(marked)).toEqual(['…«map»', '…«jar»', '…«map», «jar»', '…«tea»']);
   });
 
   it.each([8, 11, 16])('keeps the %i-character texts of two siblings after they are merged', (characters) => {
@@ -91,14 +86,24 @@ describe('a value shortened against the other versions of its key', () => {
     const before = shorten(versions, characters).map(marked);
     const after = shorten([...versions, cart(3, 'ink', 'cup')], characters).map(marked);
 
-    expect(before[2]).toMatch(/^«\+ (items: )?cup/);
+    expect(before[2]).toMatch(/^…«cup»/);
     expect(after.slice(0, 3)).toEqual(before);
   });
 
-  it('shows a field that only one of two values has in both', () => {
+  it('shows a field that only one of two values has, and its place in the other', () => {
     const without = { name: 'Alice', city: 'Oslo' };
-    expect(shorten([without, alice(3)], 18).map(marked)).toEqual(['«no qty»', '«qty: 3»']);
-    expect(shorten([alice(3), without], 18).map(marked)).toEqual(['«qty: 3»', '«− qty: 3»']);
+    expect(shorten([without, alice(3)], 18).map(marked)).toEqual(['…ice","city":"Osl…', '…«qty: 3»…']);
+    expect(shorten([alice(3), without], 18).map(marked)).toEqual(['…«qty: 3»…', '…ice","city":"Osl…']);
+  });
+
+  it('stays whole if it fits in two lines, with the items of both siblings marked in their merge', () => {
+    const carts = [CART, [...CART, 'hat'], ['pen', 'cup', 'mug'], ['pen', 'cup', 'hat', 'mug']].map(summarise);
+    expect(carts.map((cart) => marked(shortValue(cart, carts, 13, 2)))).toEqual([
+      'pen, ink, cup',
+      'pen, ink, cup, «hat»',
+      'pen, cup, «mug»',
+      'pen, cup, «hat», «mug»',
+    ]);
   });
 
   it('ends in its digest if the difference lies beyond the preview', () => {
@@ -148,8 +153,8 @@ describe('a value shortened against the other versions of its key', () => {
       fc.property(family, fc.integer({ min: 8, max: 40 }), (values, characters) => {
         const texts = shorten(values, characters);
         const digests = values.map((value) => summarise(value).digest);
-        const looks = texts.map(visible);
-        expect(looks.map((look) => looks.indexOf(look))).toEqual(digests.map((digest) => digests.indexOf(digest)));
+        for (const looks of [texts.map(visible), shorten(values, characters, 2).map(visible)])
+          expect(looks.map((look) => looks.indexOf(look))).toEqual(digests.map((digest) => digests.indexOf(digest)));
         for (const { text, parts } of texts) {
           expect([...new Intl.Segmenter().segment(text)].length).toBeLessThanOrEqual(characters);
           for (const part of parts) expect(part.text).not.toMatch(/\p{Surrogate}/u);

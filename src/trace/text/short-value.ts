@@ -207,7 +207,9 @@ function contrast(one: Subject, all: readonly Subject[], width: number): ShortTe
   if (one.fields !== undefined && one.fields.length <= width) return withMarkedParts(one.fields, own);
 
   const rivals = neighbours.map(({ line }) => line);
-  return excerptOfParts(one, own, width) ?? excerpt(one.line, rivals, width);
+  const around = excerpt(one.line, rivals, width);
+  const hasOnlyLost = own.length === 0 && change.size > 0;
+  return hasOnlyLost ? unmarked(around.text) : (excerptOfParts(one, own, width) ?? around);
 }
 
 /**

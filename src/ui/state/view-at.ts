@@ -1,7 +1,10 @@
 // Converts between playhead positions, trace indexes and views. The view at index i reflects the first i events.
+
+import type { LabTime } from '../../base/ids';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import type { LabEvent } from '../../trace/events/event';
 import { severityOf } from '../../trace/events/event-class';
+import type { TraceLog } from '../../trace/log/trace-log';
 import type { ClusterView } from '../../trace/views/views';
 import type { ViewPosition } from './ui-store';
 
@@ -46,6 +49,10 @@ export function mainEventBefore(lab: ObservableLab, index: number): LabEvent | u
   const events = Array.from({ length: index - start }, (_, i) => lab.trace.eventAt(start + i) ?? []).flat();
   return events.findLast((event) => severityOf(event) !== 'noise') ?? events[0];
 }
+
+/** Counts the events of the time `at` before a trace index. Unlike the index, this is the same after a reload. */
+export const eventsBefore = (trace: TraceLog, at: LabTime, index: number): number =>
+  Math.max(0, index - trace.nextIndex(trace.indexAfter(at - 1) - 1));
 
 const isSameStep = (a: LabEvent | undefined, b: LabEvent | undefined): boolean =>
   a !== undefined && a.at === b?.at && a.node === b.node;

@@ -1,15 +1,15 @@
 // Records which view the user had open in each run, and from when, so that a shared run and its slides can show the same.
 import { getOrInsert } from '../../base/collections';
-import { type LabTime, labTime } from '../../base/ids';
+import { labTime } from '../../base/ids';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { MAX_VIEW_CHANGES, type ViewChange, viewChangesSchema } from '../../lab/runs/run-file';
 import { WatchedLab } from '../../lab/tabs/watched-lab';
-import type { TraceLog } from '../../trace/log/trace-log';
 import { readStored, writeStored } from '../browser/local-storage';
 import { currentNodes } from '../context/nodes';
 import { storageNode } from '../selectors/subject';
 import { labOf, useRuns } from './runs';
 import { useUiStore } from './ui-store';
+import { eventsBefore } from './view-at';
 
 const STORAGE_KEY = 'ringside.views';
 /** A view that is left sooner, without a command, was only on the way to another. */
@@ -27,10 +27,6 @@ const logOf = (lab: ObservableLab): ViewLog => getOrInsert(logs, lab, () => ({ v
 
 /** Returns the views that were open in the lab, oldest first. There is at least one. */
 export const viewsOf = (lab: ObservableLab): readonly ViewChange[] => logOf(lab).views;
-
-/** Counts the events of the time `at` before a trace index. Unlike the index, this is the same after a reload. */
-export const eventsBefore = (trace: TraceLog, at: LabTime, index: number): number =>
-  Math.max(0, index - trace.nextIndex(trace.indexAfter(at - 1) - 1));
 
 /** A run continues the views of its file or its parent, and the main cluster those from before the reload. */
 function earlierViews(lab: ObservableLab): readonly ViewChange[] {

@@ -28,3 +28,23 @@ it('moves a value towards the replica that lacks it, whichever of the two starts
   expect(findKeyRepair(view, { node: N1, peer: N2 }, 'cart')).toBeUndefined();
   await lab.close();
 });
+
+it.each([
+  [{ conflicts: 'last-write-wins' }, { from: N3, to: N2, isMutual: false }],
+  [{}, { isMutual: true }],
+] as const)('with %j, the repair of two concurrent writes is %j', async (settings, expected) => {
+  const lab = await create({ nodes: 3, hintedHandoff: false, ...settings });
+  await lab.partition([['n2']]);
+  await lab.put('cart', 'old', { via: 'n2', w: 1 });
+  await lab.put('cart', 'new', { via: 'n1' });
+
+  expect(findKeyRepair(lab.trace.latest(), { node: N2, peer: N3 }, 'cart')).toMatchObject(expected);
+  expect(findKeyRepair(lab.trace.latest(), { node: N3, peer: N2 }, 'cart')).toMatchObject(expected);
+
+  // A replica that had the winner only gains a clock entry, so its card must not call it repaired.
+  await lab.heal();
+  await lab.runFor(20_000);
+  const holders = lab.view('versions').get('cart')?.holders;
+  expect([N2, N3].map((node) => holders?.get(node)?.isUnchanged === true)).toEqual([false, !expected.isMutual]);
+  await lab.close();
+});

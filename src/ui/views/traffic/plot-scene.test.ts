@@ -18,3 +18,16 @@ it('a finished run fills the axis, and a wipe is shaded only until the replicas 
   expect(wiped?.shadedTo).toBeLessThan(10_000_000);
   await lab.close();
 });
+
+it('traffic that starts late fills the axis, and the whole run still has the earlier requests', async () => {
+  const lab = await create();
+  await lab.put('cart', 'pen');
+  await lab.runFor(10_000);
+  await lab.startLoad({ perSecond: 10, keys: 20, durationMs: 16_000 });
+  await lab.runFor(500);
+
+  const { traffic } = lab.trace.latest();
+  expect(timeRangeOf(traffic, lab.now(), RECENT_US).from).toBeGreaterThan(10_000_000);
+  expect(timeRangeOf(traffic, lab.now(), Number.POSITIVE_INFINITY).from).toBe(0);
+  await lab.close();
+});

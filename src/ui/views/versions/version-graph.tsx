@@ -169,8 +169,7 @@ export function VersionGraph(props: VersionGraphProps) {
               : 'A version replaces another only if its context includes that version’s dot.'}
           </span>
         )}
-        {request.clocks !== 'none' &&
-          actorNotes([...new Set(versions.map(({ dot }) => dot.actor))]).map((note) => <span key={note}>{note}</span>)}
+        {request.clocks !== 'none' && actorNotes(columns.actors).map((note) => <span key={note}>{note}</span>)}
         {(omitted > 0 || isExpanded) && (
           <Button look="link" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
             {omitted > 0 && `${countText(omitted, 'version')} not shown. `}

@@ -4,7 +4,7 @@ import type { TraceLog } from '../../../../trace/log/trace-log';
 import type { Beat } from '../../../../trace/story/beat';
 import type { CaptionedBeat } from '../../../state/story-store';
 import { parseStage, type Stage } from '../../../state/ui-store';
-import { eventsBefore } from '../../../state/view-log';
+import { eventsBefore } from '../../../state/view-at';
 
 /** Routine gossip is narrated only for this long after its view opens, because a lecturer can leave it open for hours. */
 const GOSSIP_SAMPLE_US = 5_000_000;

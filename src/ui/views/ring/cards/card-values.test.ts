@@ -50,10 +50,10 @@ it('a card shows a hint’s value, and what differs between siblings on one line
   for (const qty of [2, 3]) await lab.client(`c${qty}`).put(KEY, { name: 'Alice', qty, city: 'Oslo' }, { via: 'n1' });
   await lab.runFor(500);
   expect(shown(lab).slice(0, 4)).toEqual([
-    'n1 qty: 2 (sibling)',
-    'n1 qty: 3 (sibling)',
-    'n2 qty: 2 (hint)',
-    'n2 qty: 3 (hint)',
+    'n1 name: Alice; qty: 2; city: Oslo (sibling)',
+    'n1 name: Alice; qty: 3; city: Oslo (sibling)',
+    'n2 name: Alice; qty: 2; city: Oslo (hint)',
+    'n2 name: Alice; qty: 3; city: Oslo (hint)',
   ]);
   expect(shown(lab, { lines: 1 })[0]).toBe('n1 qty: 2 | qty: 3 (sibling)');
   expect(shown(lab, { lines: 1, characters: 10 })[0]).toBe('n1 qty: 3 +1 (sibling)');
@@ -108,7 +108,7 @@ it.each(['phone', 'laptop'])('a replica that missed a write stays stale while %s
 it('two objects that share a line are shortened until both fit', async () => {
   const lab = await create({}, { seed: 1 });
   for (const item of ['ink', 'cup']) await lab.client(item).put(KEY, { items: ['pen', item] }, { via: 'n1' });
-  expect(shown(lab, { lines: 1, characters: 16 })[0]).toBe('n1 + ink | + cup (sibling)');
+  expect(shown(lab, { lines: 1, characters: 16 })[0]).toBe('n1 …ink | …cup (sibling)');
   await lab.close();
 });
 

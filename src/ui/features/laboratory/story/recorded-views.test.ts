@@ -1,0 +1,76 @@
+import { expect, it } from 'vitest';
+import { labTime, nodeId } from '../../../../base/ids';
+import { create } from '../../../../lab/node-lab';
+import { captureRun, parseRun, runToJson, serialiseRun, type ViewChange } from '../../../../lab/runs/run-file';
+import { writeUntil } from '../../../actions/sample-data';
+import { eventsBefore } from '../../../state/view-at';
+import { keyOfCaption, viewOfBeat } from './recorded-views';
+import { StoryFeed } from './story-feed';
+
+async function openLecture() {
+  const lab = await create({ nodes: 3 });
+  const { trace } = lab;
+  const views: ViewChange[] = [{ at: labTime(0), stage: 'ring' }];
+  const open = (stage: string) =>
+    views.push({ stage, at: lab.now(), after: eventsBefore(trace, lab.now(), trace.length) });
+
+  const moments = () => {
+    const feed = new StoryFeed(trace);
+    feed.recording = { views, until: labTime(lab.now() + 1) };
+    feed.catchUp(undefined);
+    const captions = feed.captions({ view: 'ring' });
+    return captions.map(
+      (each) => `${viewOfBeat(views, each, trace)?.stage} ${each.kind} ${keyOfCaption(each, captions)}`,
+    );
+  };
+  return { lab, views, open, moments };
+}
+
+it('gives each caption its key and its view, even if the view changed while the clock stood still', async () => {
+  const { lab, open, moments } = await openLecture();
+  await lab.put('cart', 'pen', { w: 3 });
+  open('versions');
+  open('messages');
+  await lab.kill('n3');
+  await lab.runFor(1);
+  open('ring');
+  await lab.put('bob', 'tea');
+
+  expect(moments()).toEqual([
+    'ring request-sent cart',
+    'ring write-succeeded cart',
+    'versions view-opened cart',
+    'messages node-crashed cart',
+    'ring request-sent bob',
+    'ring write-succeeded bob',
+  ]);
+  await lab.close();
+});
+
+it('keeps a flush, and only a sample of the gossip, through a long pause', { tags: 'long' }, async () => {
+  const { lab, open, moments } = await openLecture();
+  open('storage');
+  await writeUntil(lab, nodeId('n1'), 'flush');
+  open('gossip');
+  await lab.runFor(1_500_000);
+
+  const all = moments();
+  expect(all).toContainEqual(expect.stringContaining('storage memtable-flushed'));
+  const gossip = all.filter((moment) => moment.startsWith('gossip'));
+  expect(gossip.length).toBeGreaterThan(0);
+  expect(gossip.length).toBeLessThanOrEqual(6);
+  await lab.close();
+});
+
+it('needs run version 13 only for recorded views, which must be in order', async () => {
+  const { lab, views, open } = await openLecture();
+  await lab.runFor(10);
+  open('gossip');
+  const run = await captureRun(lab, 'Lecture', { fromStart: true });
+  const withViews = (list: readonly ViewChange[]) => ({ ...run, shown: { views: list } });
+
+  expect([run, withViews(views)].map((each) => runToJson(each).version)).toEqual([12, 13]);
+  expect(parseRun(serialiseRun(withViews(views)))).toMatchObject({ trace: run.trace, shown: { views } });
+  expect(() => parseRun(serialiseRun(withViews(views.toReversed())))).toThrow('must be in order of time');
+  await lab.close();
+});
