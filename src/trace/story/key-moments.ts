@@ -97,7 +97,7 @@ class Chooser {
     const { statement, topic, request, key } = step;
     this.untold.push(step);
     if (statement.kind === 'hint-sent') this.hints.set(`${statement.owner} ${key}`, step);
-    if (this.isSetUp(step)) return;
+    if (this.isSetUp(step) || isOvertaken(step, next)) return;
 
     if (step.onlyIn !== undefined || topic === MECHANISMS[this.view ?? '']) this.tell('step', [step]);
     else if (statement.kind === 'siblings-explained') this.explainSiblings(step);
@@ -212,6 +212,12 @@ class Chooser {
 }
 
 const MECHANISMS: Readonly<Record<string, Beat['topic']>> = { merkle: 'anti-entropy', storage: 'storage' };
+
+/** One write can flush a memtable and run a whole compaction. The engine can be inspected only after all of that. */
+const isOvertaken = (step: Beat, next: Beat | undefined): boolean =>
+  isOneOf(['memtable-flushed', 'compaction-started'], step) &&
+  next?.at === step.at &&
+  isOneOf(['compaction-started', 'compaction-ended'], next);
 
 export const isSetback = (step: Beat): boolean => isOneOf([...SETBACKS, 'message-lost'], step);
 

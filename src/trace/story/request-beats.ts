@@ -29,6 +29,7 @@ export class RequestBeats {
   readonly followed: StoryRequest[] = [];
   private readonly timesSeen = new Map<string, number>();
   private latest: NodeEvent<'RequestReceived'> | undefined;
+  private lastFill: Pick<NodeEvent, 'node' | 'at'> | undefined;
   /** The followed request of each message in flight. */
   private readonly messages = new Map<string, StoryRequest>();
   /** The nodes that the latest beat lists, which further events of the same instant add to. */
@@ -52,6 +53,7 @@ export class RequestBeats {
       this.track(request, event);
       if (event.kind === 'RequestAnswered') this.answer(request, event);
       else if (request.opening !== undefined) this.narrate(request, event);
+      else if (event.kind === 'VersionMinted' && isFillWrite(request.received)) this.announceFilling(event);
     }
   }
 
@@ -76,7 +78,7 @@ export class RequestBeats {
     const { key } = received;
     if (this.open.has(received.request)) return;
     const isInBatch = this.latest?.at === received.at && this.latest.key !== key;
-    if (isFillWrite(received)) this.announceFilling(received);
+    if (!isFillWrite(received)) this.lastFill = undefined;
     const isFollowed =
       !isFillWrite(received) &&
       this.followed.filter(({ isAnswered }) => !isAnswered).length <= MAX_FOLLOWED &&
@@ -119,12 +121,11 @@ export class RequestBeats {
   }
 
   /** The writes of one press of the button follow each other closely, and share one beat. */
-  private announceFilling({ node, at }: NodeEvent<'RequestReceived'>): void {
-    const { latest } = this;
+  private announceFilling({ node, at }: NodeEvent): void {
     const maxGapUs = 2000 * (this.facts.settings?.replicaTimeoutMs ?? 0);
-    const continues = latest?.node === node && isFillWrite(latest) && at - latest.at <= maxGapUs;
-    if (!continues && String(node) !== LAB)
-      this.list.add({ statement: { kind: 'memtable-filling', node }, topic: 'storage', nodes: [node] });
+    const continues = this.lastFill?.node === node && at - this.lastFill.at <= maxGapUs;
+    this.lastFill = { node, at };
+    if (!continues) this.list.add({ statement: { kind: 'memtable-filling', node }, topic: 'storage', nodes: [node] });
   }
 
   /** Records what the response's beat needs, for summarised requests too. */

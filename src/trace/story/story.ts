@@ -69,7 +69,7 @@ export class Story {
     return this.list.selectedKey;
   }
 
-  /** REQUIRES: `dependsOnKey` is false, so that the beats so far are also those of the new key. */
+  /** Applies to later events. Unless `dependsOnKey`, the beats so far are also those of the new key. */
   set key(key: string | undefined) {
     this.list.selectedKey = key;
   }
@@ -136,7 +136,12 @@ export class Story {
   private isNews(event: NodeEvent): boolean {
     if (event.kind === 'LabOpened' && event.session > 1)
       this.list.add({ statement: { kind: 'reloaded' }, topic: 'fault', nodes: [] });
-    return !this.opening.includes(event);
+    if (!this.opening.includes(event)) return true;
+
+    // The picture of the reload has its nodes running again.
+    const reload = event.kind === 'NodeStarted' ? this.list.current(({ kind }) => kind === 'reloaded') : undefined;
+    if (reload !== undefined) this.list.extend(reload, reload);
+    return false;
   }
 }
 

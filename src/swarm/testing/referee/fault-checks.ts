@@ -182,7 +182,7 @@ export const STORAGE_CHECKS: Checks<StatementOf<typeof STORAGE_WORDINGS>> = {
     isOnItsDisk: m.replica(node).some((set) => areSame(idsIn(set), idsOf(versions))),
   }),
   'memtable-filling': ({ node }, m) => ({
-    isWrittenTo: m.eventsOf(node, 'RequestReceived').some(({ op }) => op === 'put'),
+    isWrittenTo: m.eventsOf(node, 'VersionMinted').length > 0,
   }),
   'memtable-full': ({ node }, m) => ({ isRotated: m.eventsOf(node, 'MemtableRotated').length > 0 }),
   'memtable-flushed': ({ node, table }, m) => ({

@@ -133,9 +133,8 @@ const GossipPicture = memo(function GossipPicture(props: GossipPictureProps) {
   };
   const legend = (
     <>
-      Every node gossips; one is drawn at a time. Numbers: heartbeat counters.{' '}
-      <b className="text-accent">Blue: gossip, and the entries it updated.</b> Bars: silence, suspicious after{' '}
-      {durationText(lab.config.suspectAfterMs)}.
+      All nodes gossip. <b className="text-accent">Blue: one node’s turn.</b> Numbers: heartbeat counters. Bars:
+      silence, suspicious after {durationText(lab.config.suspectAfterMs)}.
     </>
   );
   const verdict = headline.kind === 'marked-down' ? describeVerdict(state, focus.subject) : undefined;

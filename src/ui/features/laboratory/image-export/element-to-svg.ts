@@ -157,7 +157,8 @@ class DomConverter {
         'font-weight': style.fontWeight,
         fill: hex,
         ...(alpha < 1 ? { 'fill-opacity': alpha } : {}),
-        ...(style.textDecorationLine !== 'none' && style.textDecorationStyle === 'solid'
+        ...(style.textDecorationLine !== 'none' &&
+        (style.textDecorationStyle === 'solid' || parent.matches('[data-differs]'))
           ? { 'text-decoration': style.textDecorationLine }
           : {}),
         ...(style.fontVariantNumeric === 'normal' ? {} : { style: `font-variant-numeric:${style.fontVariantNumeric}` }),
@@ -214,8 +215,10 @@ function inlineSvgStyles(original: SVGSVGElement): SVGSVGElement {
     const clone = copies[i];
     if (!(clone instanceof SVGElement)) continue;
     const style = getComputedStyle(element);
-    if (style.display === 'none' && element.closest('defs') === null) hidden.push(clone);
+    if ((style.display === 'none' || style.scale === '0') && element.closest('defs') === null) hidden.push(clone);
     for (const { name } of [...clone.attributes]) if (DROPPED.test(name)) clone.removeAttribute(name);
+    if (element.style.transform !== '')
+      clone.setAttribute('transform', new DOMMatrix(element.style.transform).toString());
     if (style.opacity !== '1') clone.setAttribute('opacity', style.opacity);
     if (element === original && style.overflow === 'visible') clone.setAttribute('overflow', 'visible');
     if (!element.matches(SHAPES)) continue;

@@ -40,6 +40,7 @@ function planDeck(run: Run, lab: ObservableLab) {
 
   const feed = new StoryFeed(lab.trace);
   feed.recording = views && { views, until };
+  feed.followsRequests = true;
   feed.catchUp(selectedKey);
   const all = feed.captions({ view: fixed, node }, showsEveryStep ? 'every-step' : 'key-moments');
   const beats = all.filter(({ at }) => at <= until);

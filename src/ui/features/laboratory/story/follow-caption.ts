@@ -38,7 +38,8 @@ class Follower {
   connect(): () => void {
     const { shared, feed, lab } = this;
     if (shared?.shown?.views !== undefined && !overridden.has(lab))
-      feed.recording = { views: shared.shown.views, until: endOfRun(shared) };
+      feed.recording = { views: shared.shown.views, until: endOfRun(shared), reached: () => lab.now() };
+    feed.followsRequests = shared?.shown?.fromStart === true;
 
     // The stores change while playback handles an input, so the selection waits until that is over.
     let isConnected = true;

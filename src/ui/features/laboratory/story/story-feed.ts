@@ -2,9 +2,12 @@
 
 import { getOrInsert } from '../../../../base/collections';
 import type { LabTime } from '../../../../base/ids';
+import { isLoadRequest } from '../../../../base/load-request-ids';
 import type { ViewChange } from '../../../../lab/runs/run-file';
+import type { EventOf } from '../../../../trace/events/event';
 import type { TraceLog } from '../../../../trace/log/trace-log';
 import type { Beat } from '../../../../trace/story/beat';
+import { isFillWrite } from '../../../../trace/story/fill-writes';
 import { Story, type StoryFocus } from '../../../../trace/story/story';
 import type { CaptionedBeat } from '../../../state/story-store';
 import { captionsOf, type Depth } from './captions';
@@ -17,13 +20,20 @@ const MAX_BEATS = 1000;
 interface Recording {
   readonly views: readonly ViewChange[];
   readonly until: LabTime;
+  /** How far the run has been replayed, if it may still be loading. */
+  readonly reached?: () => LabTime;
 }
+
+const isSentByHand = (event: EventOf<'RequestReceived'>): boolean =>
+  event.client !== undefined && !isLoadRequest(event.request) && !isFillWrite(event);
 
 export class StoryFeed {
   /** If set, the captions are those of the recorded views. REQUIRES: it is set before the first `catchUp`, or unset. */
   recording: Recording | undefined;
   /** The user's own key, while the selection follows the captions. Those must not change with the selection in turn. */
   chosen: { readonly key: string | undefined } | undefined;
+  /** Follows the key of each named client's request in turn, as the page did when the user sent it. */
+  followsRequests = false;
   story = new Story(undefined, MAX_BEATS, { keeps: (beat) => this.wasShown(beat) });
   /** The range of trace indexes that the story has read. */
   private read = { from: 0, to: 0 };
@@ -38,7 +48,7 @@ export class StoryFeed {
     const key = this.chosen === undefined ? selectedKey : this.chosen.key;
     const { trace } = this;
     const { firstIndex, length } = trace;
-    const hasOtherKey = key !== this.story.key;
+    const hasOtherKey = key !== this.story.key && !(this.followsRequests && this.story.key !== undefined);
     if (firstIndex < this.read.from || firstIndex > this.read.to || (hasOtherKey && this.story.dependsOnKey)) {
       this.story = new Story(key, MAX_BEATS, { start: trace.earliestView(), keeps: (beat) => this.wasShown(beat) });
       this.read = { from: firstIndex, to: firstIndex };
@@ -46,6 +56,7 @@ export class StoryFeed {
     for (let index = Math.max(firstIndex, this.read.to); index < length; index = trace.nextIndex(index)) {
       const event = trace.eventAt(index);
       if (event !== undefined) this.story.add(event, index, trace.eventAt(index + 1));
+      if (this.followsRequests && event?.kind === 'RequestReceived' && isSentByHand(event)) this.story.key = event.key;
     }
     this.read.to = length;
   }
@@ -60,9 +71,10 @@ export class StoryFeed {
     return [...recorded, ...this.captionsInView(focus, depth).filter(({ at }) => at >= until)];
   }
 
-  private recordedCaptions({ views, until }: Recording, depth: Depth): readonly CaptionedBeat[] {
+  private recordedCaptions({ views: all, until, reached }: Recording, depth: Depth): readonly CaptionedBeat[] {
     const { story, trace } = this;
-    const id = `${trace.firstIndex} ${trace.indexAfter(until - 1)}`;
+    const views = all.filter(({ at }, i) => i === 0 || at <= (reached?.() ?? until));
+    const id = `${views.length} ${trace.firstIndex} ${trace.indexAfter(until - 1)}`;
     const known = this.recorded.get(depth);
     if (known?.story === story && known.id === id) return known.captions;
 

@@ -55,8 +55,8 @@ it('a card shows a hint’s value, and what differs between siblings on one line
     'n2 name: Alice; qty: 2; city: Oslo (hint)',
     'n2 name: Alice; qty: 3; city: Oslo (hint)',
   ]);
-  expect(shown(lab, { lines: 1 })[0]).toBe('n1 qty: 2 | qty: 3 (sibling)');
-  expect(shown(lab, { lines: 1, characters: 10 })[0]).toBe('n1 qty: 3 +1 (sibling)');
+  expect(shown(lab, { lines: 1 })[0]).toBe('n1 …qty: 2… | …qty: 3… (sibling)');
+  expect(shown(lab, { lines: 1, characters: 10 })[0]).toBe('n1 …qty: 3… +1 (sibling)');
   await lab.close();
 });
 

@@ -158,7 +158,12 @@ function Returned({ values, isStruck, tone, room, small, wrapped }: ReturnedProp
       {chips.map((chip) => (
         <span key={`${chip.colour} ${chip.short.text}`} className="contents">
           {' '}
-          <ValueChip chip={chip} {...{ isStruck, isWrapped }} className="flex-auto" />
+          <ValueChip
+            chip={chip}
+            {...{ isStruck, isWrapped }}
+            className="flex-auto"
+            style={isWrapped ? { flexBasis: `${wrappedEm(chip) + CHIP_FRAME_EM}em` } : {}}
+          />
         </span>
       ))}
     </>

@@ -24,7 +24,7 @@ export function ValueChip({
   children,
   ...rest
 }: ValueChipProps) {
-  const lines = isWrapped ? `min-w-0 whitespace-normal ${isTall ? '' : WRAPPED_TEXT}` : 'truncate';
+  const lines = isWrapped ? `min-w-0 text-balance whitespace-normal ${isTall ? '' : WRAPPED_TEXT}` : 'truncate';
 
   return (
     <div
