@@ -34,8 +34,9 @@ interface CompactionDiagramProps {
   readonly onPlaying: (isPlaying: boolean) => void;
 }
 
-const MAX_KEYS = 8;
-const STEP_MS = { laboratory: 1800, lesson: 900 };
+const MAX_KEYS = 10;
+/** In a replay, the whole compaction has the time of one caption. */
+const STEP_MS = { laboratory: 1800, lesson: 900, replay: 150 };
 const VALUE_CHARACTERS = 24;
 
 /** Reads the inputs from the past, since the compaction has deleted them. Under load, that would cost too much. */
@@ -60,11 +61,12 @@ export function CompactionDiagram({ node, compaction, omitted, room, onPlaying }
   const { outputs, hasEnded, at } = compaction;
   const isLesson = useContext(MainDiagram);
   const isBusy = useViewSelector(({ view }) => isLoaded(view));
+  const pace = useViewSelector(({ live }) => (live ? 'laboratory' : 'replay'));
   const { keys, listed, isPending, isOutdated } = useExcerpt(node, compaction, isBusy);
 
   // Step 0 shows the inputs, each further step merges one key, and the last deletes the inputs.
   const last = hasEnded && keys.length > 0 ? keys.length + 1 : 0;
-  const step = useSteps(`${node} ${at} ${keys.length}`, last, STEP_MS[isLesson ? 'lesson' : 'laboratory']);
+  const step = useSteps(`${node} ${at} ${keys.length}`, last, STEP_MS[isLesson ? 'lesson' : pace]);
   const isDone = hasEnded && !isPending && step === last;
   useLayoutEffect(() => onPlaying(!isDone), [isDone, onPlaying]);
   const current = isDone ? undefined : keys[step - 1];

@@ -182,7 +182,8 @@ function MemtableKeys({ card, placed }: EngineCardProps & { readonly card: Card 
   const names = [...new Set(entriesOf(card).map(({ key }) => recordKeyLabel(key)))].join(', ');
   return (
     <p title={names} className={`${LINE} text-ink-2`}>
-      {entriesText(count)}: {names}
+      {entriesText(count)}
+      {count > entriesOf(card).length && ', counting internal ones'}: {names}
     </p>
   );
 }

@@ -197,11 +197,15 @@ function renderedLinesOf(node: Text, parent: Element, style: CSSStyleDeclaration
     else lines.push({ left: box.left, top: box.top, height: box.height, text: word.replace(/\s+/g, ' ') });
   }
   const [first] = lines;
-  const isCut = style.textOverflow === 'ellipsis' && parent.scrollWidth > parent.clientWidth;
-  if (isCut && first !== undefined) {
-    const shown = Math.floor((first.text.length * parent.clientWidth) / parent.scrollWidth) - 1;
-    first.text = `${first.text.slice(0, Math.max(1, shown))}…`;
-  }
+  const frame = style.display === 'inline' ? (parent.parentElement ?? parent) : parent;
+  const isCut = getComputedStyle(frame).textOverflow === 'ellipsis' && frame.scrollWidth > frame.clientWidth;
+  if (!isCut || first === undefined) return lines;
+
+  // A marked value has several text nodes, of which only one reaches the edge.
+  range.selectNode(node);
+  const share = (frame.getBoundingClientRect().right - first.left) / range.getBoundingClientRect().width;
+  if (share <= 0) return [];
+  if (share < 1) first.text = `${first.text.slice(0, Math.max(1, Math.floor(first.text.length * share) - 1))}…`;
   return lines;
 }
 
