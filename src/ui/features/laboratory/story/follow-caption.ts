@@ -41,8 +41,14 @@ class Follower {
       feed.recording = { views: shared.shown.views, until: endOfRun(shared), reached: () => lab.now() };
     feed.followsRequests = shared?.shown?.fromStart === true;
 
+    // Opening a run goes on to restore its selection in the same task. That is no choice of the user.
+    let isConnected = false;
+    const start = setTimeout(() => {
+      isConnected = true;
+      this.follow();
+    });
+
     // The stores change while playback handles an input, so the selection waits until that is over.
-    let isConnected = true;
     const followSoon = () => queueMicrotask(() => isConnected && this.follow());
     const stops = [
       useStoryStore.subscribe(followSoon),
@@ -53,6 +59,7 @@ class Follower {
     ];
     return () => {
       isConnected = false;
+      clearTimeout(start);
       for (const stop of stops) stop();
     };
   }
