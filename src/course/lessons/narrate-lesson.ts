@@ -307,7 +307,8 @@ function narrateCaptions(
   if (to === from || show?.hide?.includes('caption')) return [];
   const captions: TimedCaption[] = [];
   const events = trace.events({ to });
-  const beats = beatsOf(events, { key: show?.key, node: show?.node, view: show?.stage });
+  // If the author captions every round of gossip, the story's samples would repeat some.
+  const beats = beatsOf(events, { key: show?.key, node: show?.node, view: show?.stage }).filter(({ topic }) => topic !== 'gossip' || typeof rules.HeartbeatRaised !== 'string');
   const captionedEvents = events
     .filter(({ kind }) => typeof rules[kind] === 'string')
     .map((event) => ({ ...event, tone: 'neutral' as const, text: '' }));

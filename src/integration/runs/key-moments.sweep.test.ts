@@ -74,7 +74,7 @@ it('names every hint that counts, and the delivery of a hint that changes nothin
 
 it('has one caption for all the writes that fill a memtable', async () => {
   const texts = await textsOf(async (lab) => {
-    for (const key of ['mug', 'bag', 'tea'])
+    for (const key of ['bag', 'tea', 'cup'])
       await lab.client(FILL_CLIENT).put(key, `10 €, ${SMALL_PRINT}`, { via: 'n1' });
   });
   expect(texts).toEqual(['Sample prices are written to n1, to fill its memtable.']);

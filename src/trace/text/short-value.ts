@@ -194,7 +194,8 @@ function contrast(one: Subject, all: readonly Subject[], width: number): ShortTe
 
   // The first value is the baseline: it has neither gained nor lost items, unless a later one has others instead.
   const isBaseline = isFirst && !change.isInFields && (change.own.length === 0 || change.isSuperset);
-  const own = isBaseline ? [] : [...change.own, ...mergedItems(one, change.own, earlier)];
+  const merged = mergedItems(one, change.own, earlier);
+  const own = isBaseline ? [] : [...change.own, ...merged];
   if (fits && one.items !== undefined) {
     const isOwn = (item: string) =>
       own.length < (one.items?.length ?? 0) && own.some(({ text }) => oneLine(text) === item);
@@ -209,7 +210,11 @@ function contrast(one: Subject, all: readonly Subject[], width: number): ShortTe
   const rivals = neighbours.map(({ line }) => line);
   const around = excerpt(one.line, rivals, width);
   const hasOnlyLost = own.length === 0 && change.size > 0;
-  return hasOnlyLost ? unmarked(around.text) : (excerptOfParts(one, own, width) ?? around);
+  if (hasOnlyLost) return unmarked(around.text);
+
+  const found = excerptOfParts(one, own, width) ?? around;
+  const hidesOneSide = merged.length > 0 && !merged.some(({ item = '' }) => found.text.includes(item));
+  return hidesOneSide ? unmarked(shortenAlone(one, width)) : found;
 }
 
 /**

@@ -11,6 +11,7 @@ import { parseRun, serialiseRun } from '../../lab/runs/run-file';
 import { currentHash } from '../browser/address';
 import { readStored, writeStored } from '../browser/local-storage';
 import { toast } from '../browser/toast';
+import { recordViews, viewsOf } from '../features/laboratory/sharing/view-log';
 import { parseValueInput, toValueInput } from '../format/values';
 import { isPausedByUser, isRunning } from '../playback/clock';
 import { actionText, queuedActions } from '../playback/queue';
@@ -23,7 +24,6 @@ import { endAwaitingShownRun } from '../state/restoring';
 import { labOf, MAIN_RUN, type OpenRun, reopenRun, rootRunId, useRuns, waitFor } from '../state/runs';
 import { STAGES, useUiStore } from '../state/ui-store';
 import { withoutHistoryEntry } from '../state/view-history';
-import { recordViews, viewsOf } from '../state/view-log';
 import { playbackSchema, readWorkspace, WORKSPACE_KEY } from '../state/workspace-record';
 
 /** The run files are stored apart, so that the rest is saved even if they exceed the storage quota. */

@@ -9,7 +9,7 @@ import { buildThumbnail, type ThumbnailData } from '../../../../lab/runs/run-thu
 import type { ClusterView, RequestRecord } from '../../../../trace/views/views';
 import { useLab } from '../../../context/lab-context';
 import { captureViewState } from '../../../state/ui-store';
-import { viewsOf } from '../../../state/view-log';
+import { viewsOf } from './view-log';
 
 export interface CapturedRun {
   readonly run: Run;

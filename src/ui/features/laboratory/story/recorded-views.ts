@@ -21,7 +21,7 @@ const INTRODUCTIONS: Readonly<Record<Stage, string | undefined>> = {
 };
 
 /** An introduction has a negative id, which gives its view's position in the list. */
-export const isIntroduction = ({ id }: Beat): boolean => id < 0;
+const isIntroduction = ({ id }: Beat): boolean => id < 0;
 
 /** Returns the view that was open when the beat happened. */
 export function viewOfBeat(views: readonly ViewChange[], beat: Beat, trace: TraceLog): ViewChange | undefined {

@@ -1,15 +1,15 @@
 // Records which view the user had open in each run, and from when, so that a shared run and its slides can show the same.
-import { getOrInsert } from '../../base/collections';
-import { labTime } from '../../base/ids';
-import type { ObservableLab } from '../../lab/api/lab-api';
-import { MAX_VIEW_CHANGES, type ViewChange, viewChangesSchema } from '../../lab/runs/run-file';
-import { WatchedLab } from '../../lab/tabs/watched-lab';
-import { readStored, writeStored } from '../browser/local-storage';
-import { currentNodes } from '../context/nodes';
-import { storageNode } from '../selectors/subject';
-import { labOf, useRuns } from './runs';
-import { useUiStore } from './ui-store';
-import { eventsBefore } from './view-at';
+import { getOrInsert } from '../../../../base/collections';
+import { labTime } from '../../../../base/ids';
+import type { ObservableLab } from '../../../../lab/api/lab-api';
+import { MAX_VIEW_CHANGES, type ViewChange, viewChangesSchema } from '../../../../lab/runs/run-file';
+import { WatchedLab } from '../../../../lab/tabs/watched-lab';
+import { readStored, writeStored } from '../../../browser/local-storage';
+import { currentNodes } from '../../../context/nodes';
+import { storageNode } from '../../../selectors/subject';
+import { labOf, useRuns } from '../../../state/runs';
+import { useUiStore } from '../../../state/ui-store';
+import { eventsBefore } from '../../../state/view-at';
 
 const STORAGE_KEY = 'ringside.views';
 /** A view that is left sooner, without a command, was only on the way to another. */
