@@ -126,6 +126,8 @@ test.describe('on a phone', () => {
       await dialog.getByRole('button', { name: 'Close' }).tap();
       await expect(dialog).toBeHidden();
     }
+    // A line that has scrolled out of the list would count as lying beneath the form.
+    await page.getByRole('region', { name: 'Story' }).evaluate((list) => list.scrollTo(0, 0));
     for (const part of ['Story', 'Versions']) {
       await viewTab(page, part).tap();
       expect(await interceptedTaps(page), part).toEqual([]);

@@ -124,7 +124,7 @@ test('the hash ring names the key’s owners, and takes the stage on a click and
   );
   await page.getByRole('button', { name: 'Shrink the hash ring' }).click();
   await expect(walk).toBeVisible();
-  await expect(page.locator('[data-band]')).toHaveCount(0);
+  await expect.poll(() => ringDiameter(page)).toBeLessThan(150);
 
   await inPage(page, async (lab) => {
     await lab.pause();
@@ -134,7 +134,7 @@ test('the hash ring names the key’s owners, and takes the stage on a click and
   await expect.poll(() => ringDiameter(page)).toBeGreaterThanOrEqual(350);
   await inPage(page, (lab) => lab.runFor(30_000));
   await expect(walk).toBeVisible();
-  await expect(page.locator('[data-band]')).toHaveCount(0);
+  await expect.poll(() => ringDiameter(page)).toBeLessThan(150);
 });
 
 test('the two clients start with different values and replicas, and each card has a heartbeat', {
