@@ -94,6 +94,13 @@ const VIEW_CHOICES = [
   ...STAGES.map((stage) => [stage, `Only ${STAGE_NAMES[stage]}`] as const),
 ];
 
+/** A moment that the user is looking at in another view than it had keeps that view, and so its caption. */
+function defaultChoiceAt(run: Run, views: readonly ViewChange[]): string {
+  const { at = Number.POSITIVE_INFINITY, stage = 'ring' } = run.shown ?? {};
+  const recorded = views.findLast((view) => view.at < at) ?? views[0];
+  return recorded?.stage === stage ? AS_SHOWN : stage;
+}
+
 /** A run that was shown in one view needs no list of views, so that earlier releases can open it. */
 function withViews(run: Run, choice: string, views: readonly ViewChange[]): Run {
   if (choice !== AS_SHOWN) return { ...run, shown: { ...run.shown, stage: choice } };
@@ -112,7 +119,8 @@ function SharedRunDialog({
   onClose,
 }: SharedRunDialogProps) {
   const [start, setStart] = useState<'beginning' | 'moment'>('beginning');
-  const [viewChoice, setViewChoice] = useState(AS_SHOWN);
+  const [chosenView, setViewChoice] = useState<string>();
+  const viewChoice = chosenView ?? (start === 'moment' ? defaultChoiceAt(run, views) : AS_SHOWN);
   const [wantsSlides, setWantsSlides] = useState(false);
   const isLesson = useScreen(({ guide }) => guide !== undefined); // it has a handout instead
   const [format, setFormat] = useState<'link' | 'embed'>('link');
