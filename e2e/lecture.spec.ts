@@ -75,7 +75,9 @@ async function giveLecture(page: Page): Promise<readonly Moment[]> {
       const before = (await caption.textContent()) ?? '';
       await button(page, 'Next').dispatchEvent('click');
       await expect(caption).not.toHaveText(before);
-      await idle(0.001); // a caption can gain more events of its own instant
+      // Next can stop between two events of one instant, such as the timeouts of n3 and n4, which share a caption.
+      await idle(0.001);
+      await expect(caption).not.toContainText('n3 has not responded');
       await note(/./);
       expect(moments.length, `no caption matches ${last}`).toBeLessThan(100);
     } while (!last.test((await caption.textContent()) ?? ''));

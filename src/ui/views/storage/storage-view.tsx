@@ -93,7 +93,7 @@ function NodeStorage({ node, nodes, replicas }: NodeStorageProps) {
       }
       notices={<Notices {...{ node, replicas }} problem={snapshot?.problem} />}
       controls={<NodeTiles {...{ node, nodes, replicas }} />}
-      details="keys, Bloom bits and statistics"
+      details="keys and Bloom bits"
       footer={<Tools {...{ node, chosen, canFill }} engine={engine} onFollow={followKey} />}
       isLoading={snapshot === undefined}
       action={needsSamples && !canFill ? { label: 'Write sample keys', run: () => void loadSamples() } : undefined}
@@ -220,10 +220,10 @@ function Tools({ node, engine, chosen, canFill, onFollow }: ToolsProps) {
           disabled={!canAct}
           onClick={() => void withErrorToast(async () => sendGet(await findFilteredKey(lab, node, picture)))}
         >
-          Read a key that a filter rules out
+          Read a ruled-out key
         </Button>
       )}
-      {stored !== undefined && !offersFiltered && (
+      {stored !== undefined && (
         <Button size="small" disabled={!canAct} onClick={() => sendGet(stored)}>
           Read a key from an SSTable
         </Button>
