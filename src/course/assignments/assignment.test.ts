@@ -41,7 +41,7 @@ it('a student id gives the same exercise variant in every release, regardless of
   expect([exercise.goal, exercise.hints[2]]).toMatchInlineSnapshot(`
     [
       "Make a fallback node store a hint for an unreachable replica, deliver it, and then delete it. Use the key cart:leo166. The hint must be for lhr.",
-      "Kill lhr and put cart:leo166. Start lhr and wait until the hint is delivered.",
+      "Crash lhr with its power button, and put cart:leo166. Restart lhr, and wait until the hint is delivered.",
     ]
   `);
 });
@@ -75,7 +75,7 @@ it.each([
     exerciseItem('bring-it-home', { settings: { n: 5 } }),
     /Hinted handoff” cannot be assigned.*does not reach the goal/,
   ],
-  [exerciseItem('bring-it-home', { allow: [] }), /cannot kill/],
+  [exerciseItem('bring-it-home', { allow: [] }), /cannot crash/],
   [exerciseItem('two-truths', { settings: { r: 4 } }), /r is 4 but n is 3/],
   [customItem({ formula: 'HintStored.count > 5' }), /does not hold/],
   [customItem({ formula: 'HintStord' }), /HintStored/],

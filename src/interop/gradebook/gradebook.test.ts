@@ -260,7 +260,7 @@ it('grading uses the teacher’s exercise rules, not the student’s, and reject
     strict,
   );
   expect(students.map(({ points }) => points)).toEqual([0, 0]);
-  expect(students[0]?.items[0]?.reason).toContain('cannot kill');
+  expect(students[0]?.items[0]?.reason).toContain('cannot crash');
   expect(students[1]?.items[1]?.reason).toContain('60 minutes');
 });
 
