@@ -15,9 +15,17 @@ import { assignmentOf } from '../assignments/testing/simulated-students';
 import { verifyAssignment } from '../assignments/verify-assignment';
 import { EXERCISES } from '../content/exercises/index';
 import { createVariant } from '../exercises/variant';
+import { gradeJob } from '../grading/grading-job';
 import { parseLesson, validateLesson } from '../lessons/lesson';
 import { narrateLesson } from '../lessons/narrate-lesson';
-import { canComplete, countDesigns, type DesignTask, designsToTry, MAX_TRIED_DESIGNS } from './design-task';
+import {
+  canComplete,
+  countDesigns,
+  type DesignTask,
+  designJobText,
+  designsToTry,
+  MAX_TRIED_DESIGNS,
+} from './design-task';
 import { verdictOf, verdictText } from './design-verdict';
 import { judgeDesign } from './judge-design';
 import { withDrainedEnd } from './task-scenarios';
@@ -78,7 +86,17 @@ describe('a design', () => {
 
   it('runs every seed, also after one has failed', async () => {
     const task = taskOf({ limits: [{ figure: 'p99Ms', max: 1 }] });
-    expect(await judgeDesign(task, { w: '2' })).toMatchObject({ failures: [0, 1, 2], seed: 1 });
+    expect(await judgeDesign(task, { w: '2' })).toMatchObject({ failures: [0, 1, 2] });
+  });
+
+  it('is graded with the figure of the seed that an appeal opens', async () => {
+    const limit: Limit = { figure: 'p99Ms', max: 1 };
+    const task = taskOf({ limits: [{ figure: 'lostWrites', max: 0 }, limit] });
+    const { reason, seed = 1 } = await gradeJob({ text: designJobText(task, { w: '2' }), isDesign: true });
+    const appeal = await runDesign(validateScenario(SHORT), { config: { w: 2 } }, seed);
+
+    expect(seed).toBeGreaterThan(1); // seed 1 fails too, but is not the worst
+    expect(reason).toContain(`not met, ${checkLimit(limit, appeal).text} on seed ${seed}.`);
   });
 
   it('is not offered if it is impossible', () => {

@@ -55,5 +55,10 @@ export function verdictText({ isPassed, runs, failures, limits, error }: DesignV
   return `This design breaks ${broken} of ${countText(limits.length, 'limit')}, and fails on ${seeds}.`;
 }
 
-export const limitResultText = ({ limit, isMet, text }: LimitResult): string =>
-  `${limitText(limit)}: ${isMet ? 'met' : 'not met'}, ${text}.`;
+/** Each limit has its own worst seed. The text names it, so that an appeal can reproduce the figure. */
+export function limitResultTexts({ limits }: DesignVerdict, seeds: readonly number[]): readonly string[] {
+  return limits.map(({ limit, isMet, text, value, run }) => {
+    const where = value > 0 && seeds.length > 1 ? ` on seed ${seeds[run]}` : '';
+    return `${limitText(limit)}: ${isMet ? 'met' : 'not met'}, ${text}${where}.`;
+  });
+}

@@ -3,7 +3,10 @@ import { runDesign } from '../../analysis/comparison/run-design';
 import { type Choices, type DesignTask, designOf, impossibilityOf, validateDesignTask } from './design-task';
 import { type DesignVerdict, invalidVerdict, type SeedRun, taskSeeds, verdictOf } from './design-verdict';
 
-/** `seed` is the first that failed, or else the last. Rejects with a LabError if the task does not allow the choices. */
+/**
+ * `seed` is the one with the worst figure for the first broken limit, or else for the first limit. Rejects with a
+ * LabError if the task does not allow the choices.
+ */
 export async function judgeDesign(
   task: DesignTask,
   choices: Choices,
@@ -18,5 +21,6 @@ export async function judgeDesign(
   for (const seed of seeds) runs.push(await runDesign(scenario, design, seed));
 
   const verdict = verdictOf(task, choices, runs);
-  return { ...verdict, seed: seeds.at(verdict.failures[0] ?? -1) };
+  const deciding = verdict.limits.find(({ isMet }) => !isMet) ?? verdict.limits[0];
+  return { ...verdict, seed: seeds.at(deciding?.run ?? -1) };
 }

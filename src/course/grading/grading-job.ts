@@ -9,8 +9,8 @@ import { gradeCode } from '../coding/check';
 import { parseCodeResult } from '../coding/code-result';
 import { buildCodingRun } from '../coding/fault-runs';
 import { findCodingExercise } from '../content/coding/index';
-import { choicesText, type DesignJob } from '../design/design-task';
-import { limitResultText, verdictText } from '../design/design-verdict';
+import { choicesText, type DesignJob, validateDesignTask } from '../design/design-task';
+import { limitResultTexts, taskSeeds, verdictText } from '../design/design-verdict';
 import { judgeDesign } from '../design/judge-design';
 import { buildAttemptRun, checkAttemptLimits, countCommands, passesWithSeed } from './attempt';
 import { canStillPass, GRADED_SEEDS, type Grade, gradeAcrossSeeds, isPassed } from './grading';
@@ -77,7 +77,8 @@ export async function gradeJob({ text, sampleKey, isDesign }: GradingJob): Promi
 async function gradeDesign({ task, choices }: DesignJob): Promise<Outcome> {
   try {
     const verdict = await judgeDesign(task, choices);
-    const lines = [`${choicesText(task, choices)}.`, verdictText(verdict), ...verdict.limits.map(limitResultText)];
+    const seeds = taskSeeds(task, validateDesignTask(task));
+    const lines = [`${choicesText(task, choices)}.`, verdictText(verdict), ...limitResultTexts(verdict, seeds)];
     return { status: verdict.isPassed ? 'solved' : 'failed', reason: lines.join(' '), seed: verdict.seed };
   } catch (thrown) {
     if (!(thrown instanceof LabError)) throw thrown;
