@@ -23,6 +23,9 @@ test('a wrong solution to a coding exercise shows a run that loses a write; a co
   await check(page, COMPARE_CLOCKS.solution.replace('(y[node] ?? 0)', 'y[node]'));
   const card = result(page);
   const run = page.getByRole('region', { name: 'Run with your function' });
+  await expect(card).toContainText('Not yet. The examples pass, but in a cluster your function loses a write.');
+  await expect(card.getByRole('definition')).toHaveCount(0);
+  await card.getByText('What went wrong in the cluster').click();
   await expect(card).toContainText(/Lost write\..*Expected"\w+"Returned"\w+"/);
   // Grading ran without workers. The displayed run uses them, and must show the same compareClocks call.
   const [a, b, , returned] = (await card.getByRole('definition').allTextContents()).map((text) =>
@@ -32,11 +35,10 @@ test('a wrong solution to a coding exercise shows a run that loses a write; a co
   await expect(run).toContainText(`compareClocks(${a},${b}), which returned ${returned}`);
 
   await expect(editor(page)).toBeInViewport({ ratio: 1 });
-  await expect(result(page)).toContainText('4 of 4 examples passed');
   // A second wrong attempt replaces the displayed run, and the exercise stays open.
   await check(page, COMPARE_CLOCKS.solution.replace('(y[node] ?? 0)', '(y[node] ?? 1)'));
   await expect(page.getByRole('button', { name: 'Check', exact: true })).toHaveAttribute('aria-disabled', 'false');
-  await expect(result(page)).toContainText('A fault run failed');
+  await expect(result(page)).toContainText('What went wrong in the cluster');
   await expect(run).toBeVisible();
   await expect(page).toHaveURL(/#code=compare-clocks$/);
   await run.getByRole('button', { name: 'Open in the lab' }).click();
@@ -60,6 +62,14 @@ test('a wrong solution to a coding exercise shows a run that loses a write; a co
   await page.getByRole('link', { name: 'Back to the course' }).click();
   await page.locator('[data-chapter="8"] summary').click();
   await expect(page.getByRole('link', { name: `done Coding: ${COMPARE_CLOCKS.title}` })).toBeVisible();
+});
+
+test('a failing example comes before the cluster’s long arguments', { tag: '@nightly' }, async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await page.goto('/#code=preference-list');
+  await check(page, 'function preferenceList(ring, key, n) { return ["n1", "n2", "n3"].slice(0, n); }');
+  await expect(result(page)).toContainText('wrong result for the example “Two tokens of one node”');
+  await expect(page.getByRole('listitem').filter({ hasText: 'Two tokens of one node' })).toBeInViewport({ ratio: 1 });
 });
 
 test.describe('student code that runs too long inside a built-in function', () => {

@@ -10,6 +10,19 @@ import { Button } from '../../../components/button';
 import { clockText, countText } from '../../../format/numbers';
 import type { CheckedCode } from './use-code-check';
 
+const EFFECTS: Readonly<Record<Failure['consequence']['kind'], string>> = {
+  'Lost write': 'loses a write',
+  'Misplaced replica': 'stores a key on the wrong node',
+  'Failed request': 'makes a request fail',
+  'Wrong read': 'makes a get return the wrong values',
+  'Missing replica': 'leaves a replica without its key',
+  'Stale replica': 'leaves a replica stale',
+  'Wrong hint': 'stores a wrong hint',
+  'Unnecessary messages': 'causes unnecessary messages',
+  'Function error': 'fails with an error',
+  'No visible damage': 'returns a wrong result',
+};
+
 interface CheckResultProps {
   readonly exercise: CodingExercise;
   readonly result: CheckedCode;
@@ -18,13 +31,9 @@ interface CheckResultProps {
   readonly onOpenRun: (() => void) | undefined;
 }
 
-export function CheckResult({
-  exercise,
-  result: { isPassed, examples, failure },
-  isOutdated,
-  onOpenRun,
-}: CheckResultProps) {
-  const error = examples.find((example) => example.error !== undefined)?.error;
+export function CheckResult({ exercise, result, isOutdated, onOpenRun }: CheckResultProps) {
+  const { isPassed, failure } = result;
+
   return (
     <div className="space-y-1.5">
       {isOutdated && <p className="text-ink-2">The code has changed since this check.</p>}
@@ -32,17 +41,35 @@ export function CheckResult({
         <strong className={`font-semibold ${isPassed ? 'text-ok' : 'text-warn'}`}>
           {isPassed ? 'Solved.' : 'Not yet.'}
         </strong>{' '}
-        {examples.filter(({ isCorrect }) => isCorrect).length} of {exercise.examples.length} examples
-        {isPassed && ` and all ${SEEDS.length} fault runs`} passed. {error !== undefined && errorText(error)}
-        {failure !== undefined && ' A fault run failed:'}
+        {summaryText(exercise, result)}
       </p>
       {isPassed && <p>{exercise.explanation}</p>}
-      {failure !== undefined && <FailureDetails exercise={exercise} failure={failure} />}
+      {failure !== undefined && (
+        <details className="space-y-1.5">
+          <summary className="cursor-pointer text-ink-2 hover:text-ink">What went wrong in the cluster</summary>
+          <FailureDetails exercise={exercise} failure={failure} />
+        </details>
+      )}
       {(isPassed || failure !== undefined) && onOpenRun !== undefined && (
         <Button onClick={onOpenRun}>{isPassed ? 'Open a run with your function' : 'Open the failing run'}</Button>
       )}
     </div>
   );
+}
+
+/** Names the simplest thing that is wrong: an example if one fails, and otherwise the damage in a cluster. */
+function summaryText(exercise: CodingExercise, { examples, failure }: CheckedCode): string {
+  const failed = examples.findIndex(({ isCorrect }) => !isCorrect);
+  if (failed !== -1) {
+    const error = examples[failed]?.error;
+    const title = exercise.examples[failed]?.title;
+    return error === undefined
+      ? `Your function returns the wrong result for the example “${title}”.`
+      : errorText(error);
+  }
+
+  if (failure === undefined) return `All ${examples.length} examples and all ${SEEDS.length} fault runs passed.`;
+  return `The examples pass, but in a cluster your function ${EFFECTS[failure.consequence.kind]}.`;
 }
 
 function FailureDetails({ exercise, failure }: { readonly exercise: CodingExercise; readonly failure: Failure }) {
