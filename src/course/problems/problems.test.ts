@@ -167,6 +167,7 @@ it('a version fixes what each seed generates', () => {
       "compare-clocks 1 86e555b5",
       "gossip-merge 1 3e49f78b",
       "merkle-descent 1 aecabe4a",
+      "read-path 2 6270fe9b",
       "read-path 1 7e922c18",
     ]
   `);

@@ -80,7 +80,7 @@ const REPEATED_ANSWERS: Partial<Record<ChapterName, readonly (string | undefined
   'quorum-overlap': ['2', '1', '1'],
   'vector-clocks': [undefined, undefined, 'D2', undefined, 'D3', undefined, 'D4'],
   'merkle-trees': ['1, 2, 3, 6, 7'],
-  'write-path': ['T8', 'T6'],
+  'write-path': ['T3', 'T2'],
 };
 
 /** Solutions other than the lesson's own, with the text that each must show. */

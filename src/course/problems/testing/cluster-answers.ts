@@ -160,7 +160,8 @@ const OBSERVERS: Readonly<Record<string, (steps: readonly Step[], problem: Probl
   ],
   'read-path'([step]) {
     const probes = eventsOf(step, 'ReadServed').flatMap(({ tables }) => tables);
-    const named = (bloom: string) => probes.flatMap((probe) => (probe.bloom === bloom ? `T${probe.table}` : []));
+    // A get reaches the newest of the three SSTables first.
+    const named = (bloom: string) => probes.flatMap((probe, i) => (probe.bloom === bloom ? `T${3 - i}` : []));
     const [value] = step?.results[0]?.siblings ?? [];
     return [sorted(named('no')), named('maybe'), [value === undefined ? 'not found' : String(value).slice(0, 2)]];
   },

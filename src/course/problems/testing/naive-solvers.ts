@@ -140,7 +140,8 @@ export const NAIVE_SOLVERS: Readonly<Record<string, (problem: Problem) => Answer
     const key = /k\d+/.exec(problem.question)?.[0];
     const skipped = [] as string[];
     const read = [] as string[];
-    for (const [place = '', contents = '', filter] of rowsOf(problem).reverse()) {
+    for (const [title = '', contents = '', filter] of rowsOf(problem)) {
+      const place = /T\d/.exec(title)?.[0] ?? '';
       if (filter === 'absent') skipped.unshift(place);
       if (filter === 'maybe') read.push(place);
       const value = new RegExp(`${key}\\s=\\s(\\w+)`).exec(contents)?.[1];

@@ -139,12 +139,12 @@ function pose({ peers, checkedAt }: Numbers, { asks }: Choices): Problem {
     steps: [
       {
         setup: setupOf(peers),
-        say: 'Row A is A’s table, and row B is the message that B has just sent. All other gossip is blocked, so B has not heard from A.',
+        say: 'Row A is A’s table, and row B is the message that B has just sent. Each column is one node’s heartbeat. All other gossip is blocked, so B has not heard from A.',
         show,
       },
       {
         do: [{ at: NOW * 1000 + 100 }, { cut: ['B', 'A'] }, { runFor: 1 }],
-        say: `A merges B’s message, and has the heartbeats ${answerText({ type: 'clock' }, merged)}. Only the rows of ${joinWithAnd(risen)} get a new time.`,
+        say: `A merges B’s message, and has the heartbeats ${answerText({ type: 'clock' }, merged)}. It records a new time only for ${joinWithAnd(risen)}.`,
         show,
       },
       {

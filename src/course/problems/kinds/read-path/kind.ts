@@ -24,6 +24,8 @@ interface Numbers {
   readonly key: string;
   /** The SSTables from the oldest, then the memtable. */
   readonly layers: readonly (readonly Entry[])[];
+  /** The numbers in the SSTables' names, from the oldest. Default: the engine's file numbers. */
+  readonly labels?: readonly number[];
 }
 
 /** The engine numbers logs and SSTables in one sequence, and the Storage view shows these numbers. */
@@ -76,7 +78,7 @@ function generate(random: RandomStream): Numbers {
 }
 
 /** Writes the entries to a storage engine in memory, and returns the tables that its get checks and the result. */
-function serveGet({ key, layers }: Numbers) {
+function serveGet({ key, layers, labels = TABLE_NUMBERS }: Numbers) {
   const probes: TableProbe[] = [];
   const engine = expectSync(
     openEngine(memoryDisk(), {
@@ -92,7 +94,7 @@ function serveGet({ key, layers }: Numbers) {
   for (const entry of layers.flat()) append(dataKey(entry.key), entry.value?.toString().padEnd(RECORD_BYTES));
   const value = expectSync(engine.get(utf8(dataKey(key))));
   const named = (bloom: TableProbe['bloom']): Values =>
-    probes.flatMap((probe) => (probe.bloom === bloom ? `T${probe.table}` : []));
+    probes.flatMap((probe) => (probe.bloom === bloom ? `T${labels[TABLE_NUMBERS.indexOf(probe.table)]}` : []));
   return { skipped: sorted(named('no')), read: named('maybe'), result: value ? textOf(value).trim() : NOT_FOUND };
 }
 
@@ -101,10 +103,11 @@ function questionOf(asks: Choices['asks']): string {
   return `Which SSTables does it ${asks('read') ? 'read' : 'skip'}${asks('result') ? ', and what does it return' : ''}?`;
 }
 
-function pose({ key, layers }: Numbers, { asks }: Choices): Problem {
+function pose(numbers: Numbers, { asks }: Choices): Problem {
+  const { key, layers, labels = TABLE_NUMBERS } = numbers;
   const places = layers
     .map((entries, layer) => ({
-      name: layer === TABLES ? 'the memtable' : `T${TABLE_NUMBERS[layer]}`,
+      name: layer === TABLES ? 'the memtable' : `T${labels[layer]}`,
       isTable: layer < TABLES,
       entries,
       entry: entries.find((one) => one.key === key),
@@ -112,7 +115,7 @@ function pose({ key, layers }: Numbers, { asks }: Choices): Problem {
     }))
     .reverse();
   const source = places.find(({ entry }) => entry !== undefined);
-  const { skipped, read, result } = serveGet({ key, layers });
+  const { skipped, read, result } = serveGet(numbers);
   const reached = places.filter(({ name }) => skipped.includes(name) || read.includes(name));
   const names = places.slice(1).map(({ name }) => name);
 
@@ -144,7 +147,7 @@ function pose({ key, layers }: Numbers, { asks }: Choices): Problem {
   return {
     question: `A node serves a get of ${key}. ${questionOf(asks)}`,
     rules: [
-      'The SSTable T4 was flushed first, and T8 last. Nothing is cached, and no SSTables are merged.',
+      `SSTable ${labels[0]} (T${labels[0]}) was flushed first, and ${names[0]} last. Nothing is cached, and no SSTables are merged.`,
       'The node checks an SSTable’s Bloom filter only when the search reaches that table.',
     ],
     figure: {
@@ -153,13 +156,11 @@ function pose({ key, layers }: Numbers, { asks }: Choices): Problem {
         {
           title: 'The node’s storage',
           columns: ['Place', 'Entries', `Bloom filter for ${key}`],
-          rows: places
-            .toReversed()
-            .map(({ name, isTable, entries, passes }) =>
-              isTable
-                ? [name, entriesText(entries), passes ? 'maybe' : 'absent']
-                : ['Memtable', entriesText(entries), 'no filter'],
-            ),
+          rows: places.map(({ name, isTable, entries, passes }) =>
+            isTable
+              ? [`SSTable ${name.slice(1)} (${name})`, entriesText(entries), passes ? 'maybe' : 'absent']
+              : ['Memtable', entriesText(entries), 'no filter'],
+          ),
         },
       ],
     },
@@ -205,14 +206,15 @@ function pose({ key, layers }: Numbers, { asks }: Choices): Problem {
           request: 'wanted',
           key,
           highlight: ['bloom'],
-          hide: ['metadata', 'legend', 'log'],
+          // Headlines and captions use the engine's file numbers.
+          hide: ['metadata', 'legend', 'log', ...(numbers.labels ? ['numbers', 'headline', 'caption'] : [])],
         },
       },
     ],
   };
 }
 
-export const READ_PATH = defineKind({
+export const READ_PATH = defineKind<Numbers>({
   name: 'read-path',
   title: 'The read path',
   chapter: 'write-path',
@@ -221,6 +223,7 @@ export const READ_PATH = defineKind({
     { name: 'read', title: 'The SSTables that are read' },
     { name: 'result', title: 'The result' },
   ],
-  generate,
+  earlier: [{ generate, pose }],
+  generate: (random) => ({ ...generate(random), labels: [1, 2, 3] }),
   pose,
 });
