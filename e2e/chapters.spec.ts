@@ -243,7 +243,7 @@ test('on a small phone, a step’s text and what it asks about are in view toget
     for (const text of texts) await expect(page.getByText(text).last()).toBeInViewport({ ratio: 0.99 });
   };
   await page.goto('/#chapter=13/4');
-  await expectInView('Your turn', 'Failed requests', 'Open the shop');
+  await expectInView('Your turn', 'Unsuccessful', 'Open the shop');
   await page.goto('/#chapter=7/5');
   await button(page, 'Put').click();
   await button(page, 'Show the result').click();

@@ -394,7 +394,7 @@ test('the Storage tab exports a node’s disk as a zip and imports it into a sto
   await nodeName(page, owner).click();
   await openMenu();
   await expect(disk.getByRole('menuitem', { name: 'Import disk' })).toBeDisabled();
-  await expect(disk).toContainText(`Kill ${owner} before importing.`);
+  await expect(disk).toContainText(`${owner} must be down first.`);
   const downloading = page.waitForEvent('download');
   await disk.getByRole('menuitem', { name: 'Export disk' }).click();
   const download = await downloading;

@@ -1,7 +1,7 @@
 // What the views single out, above all in the course: the node and the key that each step's text names.
 import { describe, expect, it } from 'vitest';
 import { type NodeId, nodeId } from '../../base/ids';
-import { CHAPTER_NAMES } from '../../course/content/lessons/chapter-names';
+import { CHAPTERS } from '../../course/content/lessons/chapters';
 import { LESSONS } from '../../course/content/lessons/index';
 import { validateLesson } from '../../course/lessons/lesson';
 import { type NarratedShow, narrateLesson } from '../../course/lessons/narrate-lesson';
@@ -36,7 +36,9 @@ const FOLLOWED: Readonly<Record<string, readonly string[]>> = {
   'failure-detection': ['n2', 'n3', 'n3', 'n2', 'n4'],
 };
 
-it.each(CHAPTER_NAMES)('each picture of %s singles out what its step names', { tags: 'long' }, async (name) => {
+const LISTED = CHAPTERS.flatMap(({ name, topics }) => [name, ...topics]);
+
+it.each(LISTED)('each picture of %s singles out what its step names', { tags: 'long' }, async (name) => {
   const { steps } = await narrateLesson(validateLesson(LESSONS.find((lesson) => Object(lesson).name === name)));
   const labs = new Map<unknown, ObservableLab>();
   const followed: (NodeId | undefined)[] = [];
@@ -60,8 +62,8 @@ it.each(CHAPTER_NAMES)('each picture of %s singles out what its step names', { t
       const namedKeys = [...lab.view('versions').keys()].filter((each) => text.includes(`“${each}”`));
 
       const where = `step ${i + 1}: ${text}`;
-      if (namedNodes.length > 0) expect(namedNodes, where).toEqual(expect.arrayContaining(nodes));
-      if (namedKeys.length > 0 && key !== undefined) expect(text, where).toContain(key);
+      if (namedNodes.length > 0) expect.soft(namedNodes, where).toEqual(expect.arrayContaining(nodes));
+      if (namedKeys.length > 0 && key !== undefined) expect.soft(text, where).toContain(key);
       followed[i] = node;
     }
   }

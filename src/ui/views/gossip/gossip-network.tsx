@@ -13,7 +13,7 @@ import { gossipSender } from '../../selectors/subject';
 import { useAllows, useScreen, useShows } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { useCaptionBeat, useViewCaption } from '../common/use-subject';
-import { inBox, Lines, Picture, useFitted } from '../picture/picture';
+import { Arrow, inBox, Lines, Picture, useFitted } from '../picture/picture';
 import { useStableValue } from '../ring/scene/use-stable-value';
 import { GossipCard } from './gossip-card';
 import { changedAt, isAboutGossipRound, recentRounds, roundsOf, roundText, roundToShow } from './gossip-rounds';
@@ -137,6 +137,8 @@ interface LinksProps {
 }
 
 const LINK_TARGET_WIDTH = 18;
+/** Points of the arrow for the direction that a one-way cut leaves open, as shares of the link from its sender. */
+const OPEN_PART = [0.45, 0.6, 0.8, 1];
 
 /** In a larger cluster, only the cut links are drawn. The gap between two sides stands for all links across it. */
 const Links = memo(function Links({ layout, nodes, sides, cut }: LinksProps) {
@@ -168,6 +170,11 @@ const Links = memo(function Links({ layout, nodes, sides, cut }: LinksProps) {
           strokeDasharray={isCut ? '3 6' : undefined}
           opacity={isMarked ? 1 : 0.6}
         />
+        {forth !== back && (
+          <g data-open-direction={forth ? `${b}>${a}` : `${a}>${b}`}>
+            <Arrow points={OPEN_PART.map((share) => path.at(forth ? 1 - share : share))} colour="var(--ok)" />
+          </g>
+        )}
         {isMarked && <path d={`M${x - 7} ${y - 7}l14 14m0 -14l-14 14`} strokeWidth="3" />}
         {canCut && (
           // biome-ignore lint/a11y/noStaticElementInteractions: the ring's node list cuts links by keyboard

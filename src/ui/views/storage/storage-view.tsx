@@ -287,7 +287,7 @@ function DiskMenu({ node }: { readonly node: NodeId }) {
         </MenuItem>
         <p className={MENU_NOTE_CLASS}>
           Import takes a zip of a Ringside node’s LevelDB directory.{' '}
-          {isLive ? `Kill ${node} before importing.` : 'It replaces all data on the node.'}
+          {isLive ? `${node} must be down first.` : 'It replaces all data on the node.'}
         </p>
         {FILES.map(([file, label]) => (
           <MenuItem

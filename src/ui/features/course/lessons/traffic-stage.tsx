@@ -73,12 +73,12 @@ export function TrafficStage({ lesson }: { readonly lesson: ActiveLesson }) {
 
 /** The totals in `goals` are emphasized, also before the learner's first move. */
 function Totals({ traffic, goals }: { readonly traffic: TrafficView; readonly goals: readonly DiagramPart[] }) {
-  const { requests, failed, unknown, unanswered, lost, stale } = traffic.slices.reduce(addTotals, NO_TOTALS).counts;
+  const { requests, failed, unanswered, lost, stale } = traffic.slices.reduce(addTotals, NO_TOTALS).counts;
   const unserved = failed + unanswered;
   const served = servedReadShare(traffic);
 
   const totals = [
-    ['failed', unknown + unanswered > 0 ? 'Unsuccessful' : 'Failed requests', unserved, unserved > 0 && 'text-bad'],
+    ['failed', 'Unsuccessful', unserved, unserved > 0 && 'text-bad'],
     ['lost', 'Lost writes', lost, lost > 0 && 'text-bad'],
     ['stale', 'Stale reads', stale, stale > 0 && 'text-warn'],
     ['served', 'Reads served', served === undefined ? '–' : `${Math.round(100 * served)} %`, false],

@@ -15,7 +15,7 @@ const BOUNDS = { x: 0, y: 0, width: 500, height: 500 };
 const GAP = { axis: 'x', a: { x: 250, y: 0 }, b: { x: 250, y: 500 } } as const;
 
 /** Draws a message on its link, and returns the box of its label. */
-function labelAmong(fixed: readonly Box[], along = 0.5, lostAt?: number): Box | undefined {
+function labelAmong(fixed: readonly Box[], along = 0.5, lostAt?: number, changes: Partial<Flow> = {}): Box | undefined {
   const boxes: Box[] = [];
   const methods: Record<string | symbol, unknown> = {
     measureText: (text: string) => ({ width: 6 * text.length }),
@@ -31,7 +31,9 @@ function labelAmong(fixed: readonly Box[], along = 0.5, lostAt?: number): Box | 
     ]),
     lostAt === undefined ? [] : [GAP],
   );
-  drawFlows({ context, theme, fontPx: 14, paths, bounds: BOUNDS, fixed, marked: undefined }, [{ ...flow, lostAt }]);
+  drawFlows({ context, theme, fontPx: 14, paths, bounds: BOUNDS, fixed, marked: undefined }, [
+    { ...flow, lostAt, ...changes },
+  ]);
   return boxes[0];
 }
 
@@ -57,4 +59,11 @@ it('a message has no label if there is no room for one', () => {
 it('a lost message’s label is left out rather than drawn beyond the partition', () => {
   expect(labelAmong([], 0.45, 0.5)?.x).toBeLessThan(GAP.a.x);
   expect(labelAmong([{ ...BOUNDS, width: 240 }], 0.45, 0.5)).toBeUndefined();
+});
+
+it('a label that has arrived is left out if it would hide most of its arrow', () => {
+  const wide = { name: 'w'.repeat(30), chips: [], isKept: true };
+  expect(labelAmong([], 0.5, undefined, wide)).toBeDefined();
+  expect(labelAmong([], 0.5, undefined, { isKept: true, hasArrived: true })).toBeDefined();
+  expect(labelAmong([], 0.5, undefined, { ...wide, hasArrived: true })).toBeUndefined();
 });

@@ -23,6 +23,7 @@ export interface FlowCanvas {
 /** Lines have their default width beside values of this font size. */
 const BASE_FONT_PX = 15;
 const CLEARANCE_PX = 4;
+const MAX_COVERED_SHARE = 0.4;
 const offsets = (count: number, step: number): number[] =>
   Array.from({ length: 2 * count + 1 }, (_, i) => step * (i - count));
 /** Where a label goes if its place is taken, nearest first. It prefers its right-hand side, and so keeps to it. */
@@ -65,6 +66,8 @@ export function drawFlows(canvas: FlowCanvas, flows: readonly Flow[]): void {
     drawArrow(canvas, flow, a, b, angle);
 
     for (const label of flowLabels(canvas, flow)) {
+      if (flow.isKept && flow.hasArrived && hidesArrow(label, a, b)) continue;
+
       const at = placeOnLink(paths, flow, label) ?? interpolatePoint(a, b, 0.5);
       const detours = detoursFrom(at, angle, scale, label);
       const box = place(flow.lostAt === undefined ? detours : onSideOf(a, paths, detours));
@@ -82,6 +85,12 @@ export function drawFlows(canvas: FlowCanvas, flows: readonly Flow[]): void {
     label.draw(box, marked !== undefined && flow.message?.id === marked);
     if (flow.message !== undefined && !flow.hasArrived) paths.drawn.set(flow.message.id, { flight: flow.message, box });
   }
+}
+
+/** A label that has arrived no longer moves, so it must leave enough of its arrow to show the direction. */
+function hidesArrow({ width, height }: FlowLabel, a: Point, b: Point): boolean {
+  const covered = Math.min(width / Math.abs(b.x - a.x), height / Math.abs(b.y - a.y));
+  return covered > MAX_COVERED_SHARE;
 }
 
 /** A label travels from just outside its sender to just outside its receiver. Undefined if it does not fit between them. */

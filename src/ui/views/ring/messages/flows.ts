@@ -29,6 +29,8 @@ export interface Flow {
   readonly tone: 'accent' | 'ok' | 'warn' | 'bad' | 'ink2';
   readonly message?: MessageView;
   readonly hasArrived?: boolean;
+  /** Whether the arrow stays after the arrival, when the receiver's card shows what it carried. */
+  readonly isKept?: boolean;
   /** For a timer, the fraction of it that is left. */
   readonly remaining?: number;
   /** The position at which the message was lost. */
@@ -124,7 +126,7 @@ export function copyFlows(view: ClusterView, followed: Followed, since: number):
     .map((flight): MessageSprite => ({ flight, along: flight.end ? 0.7 : 0, phase: 'flying', strength: 1 }));
 
   const flows = messageFlows(sprites, view, { ...followed, beat: undefined });
-  return flows.map((flow) => ({ ...flow, hasArrived: flow.message?.end !== undefined }));
+  return flows.map((flow) => ({ ...flow, isKept: true, hasArrived: flow.message?.end !== undefined }));
 }
 
 /** Where a message is lost. The playhead can lie between its sending on a cut link and its loss. */
