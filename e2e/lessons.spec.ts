@@ -100,8 +100,36 @@ test('completing a custom lesson does not mark the built-in lesson of the same n
     await page.keyboard.press('PageDown');
     await expect(card).toContainText('Read it.', { timeout: 100 });
   }).toPass();
-  await expect(card.getByRole('button', { name: 'Next lesson' })).toBeHidden();
+  await expect(card.getByRole('button', { name: 'Next chapter' })).toBeHidden();
   expect(await page.evaluate(() => localStorage.getItem('ringside.progress') ?? '')).not.toContain('replication');
+});
+
+test('a further lesson ends on its picture, offers its experiment and leads on within its chapter', async ({
+  page,
+}) => {
+  const card = page.getByRole('region', { name: 'Lesson', exact: true });
+  await page.setViewportSize(LAPTOP);
+  await page.goto('/#lesson=asymmetric-failures/2');
+  await expect(card.getByRole('heading')).toHaveText('Chapter 10 · Asymmetric network failures');
+  await solveStep(page, pointer('click'), { ask: { go: 'Wait ten seconds' } });
+  await expect(page.locator('[data-open-direction^="n5>"]')).toHaveCount(4);
+  await expect(async () => {
+    await page.keyboard.press('PageDown');
+    await expect(card).toHaveAttribute('data-lesson-done', 'true', { timeout: 100 });
+  }).toPass();
+
+  await expect(stage(page)).toHaveAttribute('data-stage', 'gossip');
+  await expect(client(page)).toBeHidden();
+  await expect(card.getByText('Cut the four links out of n5')).toBeInViewport({ ratio: 1 });
+  await expect(card.getByRole('link', { name: /^Next: / })).toHaveAttribute('href', '#lesson=thousand-nodes');
+
+  await press(page, 'Open this cluster in the full laboratory');
+  await expect(page.getByRole('region', { name: 'Your lesson' })).toContainText('Try it: Cut the four links');
+  await showTab(page, 'Ring');
+  await expect(page.getByTitle('Crash n3')).toBeAttached();
+  await press(page, 'Back to the lesson');
+  await press(page, 'Back to chapter 10');
+  await expect(page).toHaveTitle(/^Chapter 10/);
 });
 
 test('a lesson with a misspelt part opens with a warning', async ({ page }) => {

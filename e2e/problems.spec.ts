@@ -54,6 +54,14 @@ test('a figure is saved in dark ink on white, also from the dark theme', { tag: 
   await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
 });
 
+test('a problem names its chapter, and leads back to it', { tag: '@nightly' }, async ({ page }) => {
+  await page.goto('/#problem=preference-list&seed=1');
+  await expect(page.getByRole('link', { name: 'Chapter 4 practice' })).toBeVisible();
+  await page.getByRole('textbox').fill((await solveRing(page)).join());
+  await button(page, 'Check').click();
+  await expect(feedback(page).getByRole('link')).toHaveText([/^Next: Primary/, 'Back to chapter 4']);
+});
+
 test('a teacher’s numbers get feedback, play on a cluster and print', async ({ page }) => {
   await page.goto('/#lessons');
   await page

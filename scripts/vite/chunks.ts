@@ -19,7 +19,7 @@ export const WORKER_STARTUP = [...CLUSTER_WORKERS, CONDUCTOR];
 /** Fetched on first use. */
 const ON_DEMAND = [
   'src/ui/features/course/overview/course-page.tsx',
-  'src/ui/features/course/lessons/built-in-lessons.ts',
+  'src/ui/features/course/items',
   'src/ui/features/laboratory/file-import/import-dialog.tsx',
   'src/ui/features/course/overview/handout-page.tsx',
   'src/ui/features/laboratory/file-import/open-files.ts',

@@ -1,5 +1,6 @@
 // The state of an open lesson, and what follows from it.
 
+import { CHAPTERS, type Chapter } from '../../course/content/lessons/chapters';
 import type { NarratedStep } from '../../course/lessons/narrate-lesson';
 import type { PreparedLesson } from '../../course/lessons/narration-client';
 import type { Move } from '../../course/lessons/task-schema';
@@ -65,8 +66,13 @@ export function progressNameOf(lesson: Pick<ActiveLesson, 'hash' | 'story'>): st
 export const stepRoute = ({ step, hash }: Pick<ActiveLesson, 'step' | 'hash'>): string =>
   isBuiltInLesson({ hash }) ? `${hash}/${step + 1}` : hash;
 
+/** Returns the chapter that lists this lesson as a further lesson, if any. */
+export const parentChapterOf = (lesson: ActiveLesson): Chapter | undefined =>
+  isBuiltInLesson(lesson) ? CHAPTERS.find(({ topics }) => topics.includes(lesson.story.name)) : undefined;
+
 /** Whether the lesson ends with a “Try it” in the full laboratory, rather than on its last picture. */
-export const endsInLaboratory = ({ story }: ActiveLesson): boolean => story.try !== undefined;
+export const endsInLaboratory = (lesson: ActiveLesson): boolean =>
+  lesson.story.try !== undefined && parentChapterOf(lesson) === undefined;
 
 export const isLessonFinished = ({ step, story }: ActiveLesson): boolean => step >= story.steps.length;
 

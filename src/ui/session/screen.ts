@@ -55,7 +55,7 @@ export interface Screen {
   /** Whether the lesson continues only after a prediction. */
   readonly awaitsAnswer: boolean;
   readonly actions: readonly Action[] | 'all';
-  /** An exercise stops and starts a node with the chapters' words, and the laboratory with those of the API. */
+  /** Exercises and copies of a lesson's cluster use the chapters' words, and the laboratory those of the API. */
   readonly verbs: { readonly kill: string; readonly start: string };
   /** The displayed lesson, unless it has handed over its cluster. */
   readonly guide: ActiveLesson | undefined;
@@ -94,7 +94,7 @@ export function screenOf(session: Session, viewport: Viewport): Screen {
     remembersLanes: situation.task === undefined,
     awaitsAnswer: guide !== undefined && mustAnswer(guide, situation.isPresenting),
     actions: situation.task?.exercise.actions ?? 'all',
-    verbs: situation.task === undefined ? API_VERBS : COURSE_VERBS,
+    verbs: situation.task !== undefined || situation.isExperiment ? COURSE_VERBS : API_VERBS,
     guide,
   };
 }

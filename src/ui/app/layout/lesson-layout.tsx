@@ -16,7 +16,7 @@ import { EventsTab } from '../../features/laboratory/side-column/events-tab';
 import { SelectionCards } from '../../features/laboratory/side-column/side-column';
 import { SelectedRequest } from '../../features/laboratory/story/request-line';
 import { StoryList } from '../../features/laboratory/story/story-list';
-import { type ActiveLesson, currentScene, visibleComparisonRuns } from '../../session/active-lesson';
+import { type ActiveLesson, currentScene, isLessonFinished, visibleComparisonRuns } from '../../session/active-lesson';
 import { LESSON_STAGE_NAMES, type Scene } from '../../state/lesson-scene';
 import { parseStage, useUiStore } from '../../state/ui-store';
 import { RingDiagram } from '../../views/ring-diagram';
@@ -88,8 +88,8 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
 
   // Feedback must not move the diagram while the learner is tapping it.
   const isFixed = task && (!task.isChecked || scene.stage === 'ring' || task.controls.some(isTapControl));
-  const cardHeight =
-    isFixed && isNarrow && !needsHeight ? 'h-[36%]' : ask !== undefined ? 'max-h-[55%]' : 'max-h-[45%]';
+  const hasLongText = ask !== undefined || (isLessonFinished(lesson) && lesson.story.try !== undefined);
+  const cardHeight = isFixed && isNarrow && !needsHeight ? 'h-[36%]' : hasLongText ? 'max-h-[55%]' : 'max-h-[45%]';
   const roomyClass = hasColumn ? 'course-column' : `${cardHeight} border-b border-line`;
   const cardClass = captionClass ?? (isLow ? 'low-lesson' : roomyClass);
   const columnWidth = isLow ? 'w-[min(42%,24rem)]' : 'w-[24rem] in-data-presents:w-[20rem]';

@@ -8,7 +8,7 @@ import { useActions } from '../../context/lab-context';
 import { usePage } from '../../context/page-context';
 import { RecordingStrip, useRecordingRun } from '../../features/teaching/lesson-editor/recording-strip';
 import { clockText } from '../../format/numbers';
-import type { ActiveLesson } from '../../session/active-lesson';
+import { type ActiveLesson, isLessonFinished } from '../../session/active-lesson';
 import { leaveLesson, returnToLesson } from '../../session/commands';
 import { lessonOf } from '../../session/session';
 import { useSession } from '../../session/store';
@@ -54,16 +54,24 @@ interface BackgroundLessonProps {
 
 /** Shown while a lesson is open but another run is displayed. */
 function BackgroundLessonStrip({ lesson, isTrial }: BackgroundLessonProps) {
-  const { title, steps } = lesson.story;
+  const { title, steps, here, beside } = lesson.story;
+  const suggestion = isTrial && isLessonFinished(lesson) ? lesson.story.try : undefined;
+
   return (
     <section aria-label="Your lesson" className={STRIP_CLASS}>
-      <p className="min-w-0 flex-1 truncate">
-        <strong className="font-semibold">{title}</strong>{' '}
-        <span className="text-ink-2">
-          is paused at step {Math.min(lesson.step + 1, steps.length)} of {steps.length}.
-          {isTrial && ' This is a copy of its cluster at that step, so your actions do not affect the lesson.'}
-        </span>
-      </p>
+      {suggestion === undefined ? (
+        <p className="min-w-0 flex-1 truncate">
+          <strong className="font-semibold">{title}</strong>{' '}
+          <span className="text-ink-2">
+            is paused at step {Math.min(lesson.step + 1, steps.length)} of {steps.length}.
+            {isTrial && ' This is a copy of its cluster at that step, so your actions do not affect the lesson.'}
+          </span>
+        </p>
+      ) : (
+        <p className="min-w-0 flex-1 max-sm:basis-full">
+          <strong className="font-semibold">Try it{beside.length > 0 && ` on “${here ?? title}”`}:</strong> {suggestion}
+        </p>
+      )}
       <Button look="primary" onClick={returnToLesson}>
         Back to the lesson
       </Button>

@@ -14,7 +14,7 @@ import { toFileName } from '../../../format/file-name';
 import { useShows } from '../../../session/use-screen';
 import { assignmentRoute } from '../../../state/routes';
 
-const ChapterLinks = lazyComponent(async () => (await import('../lessons/chapter-links')).ChapterLinks);
+const ChapterLinks = lazyComponent(async () => (await import('../items/chapter-links')).ChapterLinks);
 
 /** Untrusted text, kept until the page closes. */
 const useStudentName = create<string>()(() => '');

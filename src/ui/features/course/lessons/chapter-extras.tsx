@@ -3,7 +3,7 @@
 import type { Chapter } from '../../../../course/content/lessons/chapters';
 import { Heading } from '../../../components/heading';
 import { useProgress } from '../../../state/course-progress';
-import { itemsAfter } from './course-items';
+import { itemsAfter } from '../items/course-items';
 import { CourseList } from './course-list';
 
 export function ChapterExtras({ chapter }: { readonly chapter: Chapter }) {

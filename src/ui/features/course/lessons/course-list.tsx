@@ -3,7 +3,7 @@
 import { Printer } from 'lucide-react';
 import type { Lesson } from '../../../../course/lessons/lesson';
 import { handoutRoute } from '../../../state/routes';
-import type { CourseItem } from './course-items';
+import type { CourseItem } from '../items/course-items';
 
 interface CourseListProps {
   readonly name: string;

@@ -16,6 +16,7 @@ import {
   hasOpenTask,
   isBuiltInLesson,
   isLessonFinished,
+  parentChapterOf,
 } from '../../../session/active-lesson';
 import {
   branchFromLesson,
@@ -52,6 +53,7 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
   const canLeave = useShows('lesson-links');
   const isProblem = narration?.problem !== undefined;
   const chapter = chapterOf(lesson);
+  const parent = hasLinks ? parentChapterOf(lesson) : undefined;
   const back = parseBackRoute(lesson.hash);
   const leaveLabel = back === undefined ? 'Leave' : `Back to the ${back.to}`;
   const isEditable = hasLinks && !isBuiltInLesson(lesson) && back === undefined;
@@ -69,6 +71,7 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
       <header className="flex items-center gap-x-3">
         <StepNumber lesson={lesson} />
         <h2 className="min-w-0 flex-1 leading-tight font-semibold">
+          {parent !== undefined && `Chapter ${parent.number} · `}
           {chapter === undefined || isLessonFinished(lesson) ? story.title : chapter.problem}
         </h2>
         {isEditable && canLeave && <TextButton onClick={() => openDialog('make-lesson')}>Edit</TextButton>}

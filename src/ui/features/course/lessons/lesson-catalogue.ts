@@ -3,6 +3,7 @@
 import { useEffect, useState } from 'react';
 import { LabError } from '../../../../base/lab-error';
 import { CHAPTER_NAMES } from '../../../../course/content/lessons/chapter-names';
+import { CHAPTERS } from '../../../../course/content/lessons/chapters';
 import type { Lesson } from '../../../../course/lessons/lesson';
 import { currentHash } from '../../../browser/address';
 import { reportUnlessCancelled, withChunkRetry } from '../../../browser/chunk-retry';
@@ -12,24 +13,24 @@ import { DEMO_ROUTE, type LinkedLesson, lessonRoute } from '../../../state/route
 
 /** Returns the lessons in course order. */
 export const loadLessons = async (): Promise<readonly Lesson[]> =>
-  (await withChunkRetry(() => import('./built-in-lessons'))).BUILT_IN_LESSONS;
+  (await withChunkRetry(() => import('../items/built-in-lessons'))).BUILT_IN_LESSONS;
 
-/** Returns the next chapter after a chapter or the demo, otherwise the next lesson. Undefined if there is none. */
+/** Returns the next chapter after a chapter or the demo, otherwise the next lesson on the course page, if any. */
 export function lessonAfter(active: ActiveLesson, lessons: readonly Lesson[]): Lesson | undefined {
   const path: readonly string[] = ['demo', ...CHAPTER_NAMES];
-  const names = path.includes(active.story.name) ? path : lessons.map(({ name }) => name);
+  const names = path.includes(active.story.name) ? path : CHAPTERS.flatMap(({ name, topics }) => [name, ...topics]);
   const index = isBuiltInLesson(active) ? names.indexOf(active.story.name) : -1;
   return index === -1 ? undefined : lessons.find(({ name }) => name === names[index + 1]);
 }
 
 /** Returns a lesson's JSON source, or undefined for an unknown name. */
 export const loadLessonSource = async (name: string): Promise<string | undefined> =>
-  (await withChunkRetry(() => import('./built-in-lessons'))).LESSON_SOURCES.get(name);
+  (await withChunkRetry(() => import('../items/built-in-lessons'))).LESSON_SOURCES.get(name);
 
 /** Resolves to false if the user navigates elsewhere first. Rejects with a LabError. */
 export async function startBuiltInLesson({ name, step }: LinkedLesson): Promise<boolean> {
   const address = currentHash();
-  const { LESSON_SOURCES, readAttempts } = await withChunkRetry(() => import('./built-in-lessons'));
+  const { LESSON_SOURCES, readAttempts } = await withChunkRetry(() => import('../items/built-in-lessons'));
   const text = LESSON_SOURCES.get(name);
   if (currentHash() !== address) return false;
   if (text === undefined)

@@ -5,22 +5,23 @@ import { navigate } from '../../../browser/address';
 import { lazyComponent } from '../../../browser/lazy-component';
 import { Button } from '../../../components/button';
 import { IconButton } from '../../../components/icon-button';
-import { type ActiveLesson, endsInLaboratory, isBuiltInLesson } from '../../../session/active-lesson';
+import { type ActiveLesson, endsInLaboratory, isBuiltInLesson, parentChapterOf } from '../../../session/active-lesson';
 import { goToPreviousStep, leaveToOrigin } from '../../../session/commands';
 import { useShows } from '../../../session/use-screen';
 import { readEnrolments } from '../../../state/enrolments';
 import { assignmentRoute, COURSE_ROUTE, DEMO_ROUTE, lessonRoute, parseBackRoute } from '../../../state/routes';
-import { chapterOf } from './chapter-progress';
 import { ClosingNotes } from './closing-notes';
 import { lessonAfter, useLessons } from './lesson-catalogue';
 import { LessonFooter } from './lesson-footer';
 
+const ChapterLinks = lazyComponent(async () => (await import('../items/chapter-links')).ChapterLinks);
 const LessonSummary = lazyComponent(async () => (await import('./lesson-summary')).LessonSummary);
 
 export function LessonEnd({ lesson }: { readonly lesson: ActiveLesson }) {
   const hasLinks = useShows('course-links');
   const { story } = lesson;
   const { takeaway, ...references } = story;
+  const isFurther = parentChapterOf(lesson) !== undefined;
   const next = lessonAfter(lesson, useLessons() ?? []);
   const back = parseBackRoute(lesson.hash);
   const assignment = readEnrolments().find(({ lessons }) => isBuiltInLesson(lesson) && lessons.includes(story.name));
@@ -42,6 +43,9 @@ export function LessonEnd({ lesson }: { readonly lesson: ActiveLesson }) {
         <LessonSummary lesson={lesson} />
       )}
       <LessonFooter>
+        {isFurther && hasLinks && (assignment ?? back) === undefined && (
+          <ChapterLinks kind="Lesson" name={story.name} />
+        )}
         <IconButton icon={ChevronLeft} framed label="Back to the last step" onClick={goToPreviousStep} />
         {assignment !== undefined && (
           <Button onClick={() => navigate(assignmentRoute(assignment.id))}>Back to the assignment</Button>
@@ -52,9 +56,9 @@ export function LessonEnd({ lesson }: { readonly lesson: ActiveLesson }) {
           </Button>
         )}
         {hasLinks && <Button onClick={() => navigate(COURSE_ROUTE)}>All lessons</Button>}
-        {next !== undefined && hasLinks && (
+        {next !== undefined && hasLinks && !isFurther && (
           <Button look="primary" title={next.title} onClick={() => navigate(lessonRoute(next.name))}>
-            {lesson.hash === DEMO_ROUTE ? 'Start the course' : chapterOf(lesson) ? 'Next chapter' : 'Next lesson'}
+            {lesson.hash === DEMO_ROUTE ? 'Start the course' : 'Next chapter'}
           </Button>
         )}
       </LessonFooter>

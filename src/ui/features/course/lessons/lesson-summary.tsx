@@ -5,7 +5,7 @@ import { EXPERIMENTS } from '../../../../analysis/comparison/experiments';
 import { CHAPTERS, type Chapter } from '../../../../course/content/lessons/chapters';
 import { Button } from '../../../components/button';
 import { useActions } from '../../../context/lab-context';
-import { type ActiveLesson, isBuiltInLesson } from '../../../session/active-lesson';
+import type { ActiveLesson } from '../../../session/active-lesson';
 import { branchFromLesson } from '../../../session/commands';
 import { useShows } from '../../../session/use-screen';
 import { useProgress } from '../../../state/course-progress';
@@ -25,7 +25,12 @@ export function LessonSummary({ lesson }: { readonly lesson: ActiveLesson }) {
     <div>
       {chapter?.number === CHAPTERS.length && <CourseCompletion />}
       <p className="mt-3 text-[0.9375rem] leading-snug in-[.course-column]:text-[1.0625rem]">{takeaway}</p>
-      {isBuiltInLesson(lesson) && hasLinks && <Review except={story.name} />}
+      {story.try !== undefined && (
+        <p className="mt-3 leading-snug">
+          <strong className="font-semibold">Try it in the laboratory:</strong> {story.try}
+        </p>
+      )}
+      {chapter !== undefined && hasLinks && <Review except={story.name} />}
       {chapter !== undefined && hasLinks && (
         <div className="mt-3 empty:hidden">
           <ChapterExtras chapter={chapter} />

@@ -4,7 +4,7 @@ import { lessonKeywords } from '../../../../course/lessons/lesson-text';
 import { splitTermLinks } from '../../../../course/lessons/term-links';
 import { findTerm } from '../../../components/glossary/terms';
 import { paletteMatchScore } from '../../laboratory/command-palette/palette-item';
-import { BUILT_IN_LESSONS } from '../lessons/built-in-lessons';
+import { BUILT_IN_LESSONS } from '../items/built-in-lessons';
 
 it.each(BUILT_IN_LESSONS)(
   'the lesson $name has a takeaway and further reading, and links each of its terms to the glossary',

@@ -9,12 +9,12 @@ import { Heading } from '../../../components/heading';
 import { useProgress } from '../../../state/course-progress';
 import { chapterRoute } from '../../../state/routes';
 import { paletteMatchScore } from '../../laboratory/command-palette/palette-item';
-import { BUILT_IN_LESSONS } from '../lessons/built-in-lessons';
+import { BUILT_IN_LESSONS } from '../items/built-in-lessons';
+import { type CourseItem, exerciseItem, lessonItem, lessonsNamed, problemItem } from '../items/course-items';
+import { EXERCISE_LINKS } from '../items/exercise-links';
 import { ChapterExtras } from '../lessons/chapter-extras';
 import { type ChapterStatus, chapterStatus } from '../lessons/chapter-progress';
-import { type CourseItem, exerciseItem, lessonItem, lessonsNamed, problemItem } from '../lessons/course-items';
 import { CourseList, HandoutLink } from '../lessons/course-list';
-import { EXERCISE_LINKS } from '../lessons/exercise-links';
 import { ChapterPicture } from './chapter-picture';
 
 /** `children` are shown beside the search field. */

@@ -4,12 +4,14 @@ import { useState } from 'react';
 import { thrownMessage } from '../../../../base/lab-error';
 import type { AssignedProblem } from '../../../../course/assignments/assigned-problem';
 import { parseAssignmentLink } from '../../../../course/assignments/assignment-file';
+import { CHAPTERS } from '../../../../course/content/lessons/chapters';
 import { getProblemKind } from '../../../../course/problems/kinds/index';
 import { parseAddressFields } from '../../../../course/problems/kinds/parse-address';
 import { answerKey } from '../../../../course/problems/marking';
 import { check, type Figure, type Problem, type ProblemKind } from '../../../../course/problems/problem';
 import { addressFields, type ProblemSource, problemFrom } from '../../../../course/problems/problem-address';
 import { navigate } from '../../../browser/address';
+import { lazyComponent } from '../../../browser/lazy-component';
 import { useRemovePlaceholder } from '../../../browser/use-remove-shell';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
@@ -17,13 +19,15 @@ import { NoticePage } from '../../../components/notice-page';
 import { findEnrolment } from '../../../state/enrolments';
 import { COURSE_ROUTE, problemRoute } from '../../../state/routes';
 import { SaveImageButtons } from '../../laboratory/image-export/save-image-buttons';
+import { markProblemSolved, solvedCount } from '../items/solved-problems';
 import { AssignedProblemPage } from './assigned-problem-page';
 import { ProblemDialog } from './problem-dialog';
 import { StaticFigure } from './problem-figure';
 import { ProblemSheet } from './problem-sheet';
-import { markProblemSolved, solvedCount } from './solved-problems';
 import { useDraftAnswers } from './use-draft-answers';
 import { Worksheet } from './worksheet';
+
+const ChapterLinks = lazyComponent(async () => (await import('../items/chapter-links')).ChapterLinks);
 
 interface Practice {
   readonly kind: ProblemKind;
@@ -105,6 +109,7 @@ function PracticePage({ kind, problem, source, hash }: Practice & { readonly has
   const [isSavingFigure, setSavingFigure] = useState(false);
   const { seed, numbers: texts } = source;
   const solved = solvedCount(kind.name);
+  const chapter = CHAPTERS.find(({ name }) => name === kind.chapter)?.number;
 
   // Wording that was written for a teacher's numbers may not fit generated ones.
   const renew = (): void =>
@@ -120,7 +125,7 @@ function PracticePage({ kind, problem, source, hash }: Practice & { readonly has
       <ProblemSheet
         kind={kind}
         problem={problem}
-        origin={{ label: 'Practice', hash: COURSE_ROUTE }}
+        origin={{ label: `Chapter ${chapter} practice`, hash: COURSE_ROUTE }}
         status={solved === 0 ? '' : `${solved} solved`}
         {...draft}
         onType={(typed) => setDraft({ typed, isChecked: false })}
@@ -134,6 +139,7 @@ function PracticePage({ kind, problem, source, hash }: Practice & { readonly has
               <Button onClick={() => setDraft({ typed: [], isChecked: false })}>Try again</Button>
             )}
             <Button onClick={renew}>New numbers</Button>
+            <ChapterLinks kind="Problem" name={kind.name} />
           </>
         }
       >
