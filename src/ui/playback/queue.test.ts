@@ -40,7 +40,7 @@ describe('while the lab plays', () => {
     expect(lab.events({ kind: 'NodeKilled' })[0]?.at).toBeGreaterThanOrEqual(Number(requests()[0]?.closedAt));
   });
 
-  it.each(['auto', 0.001, 1] as const)('at the speed %s, a get follows the hint within two seconds', async (speed) => {
+  it.each(['auto', 0.001, 1] as const)('at the speed %s, a get follows the hint within two seconds', { tags: 'long' }, async (speed) => {
     const { get, start, send, pass, requests } = await withHint();
     send({ kind: 'SetSpeed', speed });
     start();
@@ -149,6 +149,15 @@ describe('while the lab plays', () => {
 });
 
 describe('while the clock is stopped', () => {
+  it('between actions, a second fault does not let the repair run', async () => {
+    const { lab, fault, start, change, pass } = await withHint();
+    change({ waitsBetweenActions: true });
+    start();
+    void fault('kill n5', () => lab.kill('n5'));
+    await pass(10_000);
+    expect([lab.events({ kind: 'NodeKilled' }).length, lab.view('hints').held.size]).toEqual([2, 1]);
+  });
+
   it('a fault acts at once, so it can kill a coordinator in mid-write', async () => {
     const { lab, put, fault, send, pass } = await openSimulatedPage();
     const written = put('phone', 'pen');

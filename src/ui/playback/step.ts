@@ -157,8 +157,11 @@ class Transition {
       return;
     }
 
-    const asks = turn.kind === 'request' && now.page.waitsBetweenActions && !now.page.isCovered;
-    const action: Action = { ...turn, id, state: 'queued', pressedAtMs: now.ms, asks };
+    // Between actions, a repair runs only if the user chooses that. So a request asks, and a fault goes ahead.
+    const { waitsBetweenActions, isCovered } = now.page;
+    const asks = waitsBetweenActions && turn.kind === 'request' && !isCovered;
+    const skipsRepair = turn.skipsRepair === true || (waitsBetweenActions && turn.kind === 'change');
+    const action: Action = { ...turn, id, state: 'queued', pressedAtMs: now.ms, asks, skipsRepair };
     state.clock = clock;
     state.queue = { ...queue, actions: [...queue.actions, action] };
     if (actsAtOnce) this.start(action);
