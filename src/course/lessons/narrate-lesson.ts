@@ -308,7 +308,9 @@ function narrateCaptions(
   const captions: TimedCaption[] = [];
   const events = trace.events({ to });
   // If the author captions every round of gossip, the story's samples would repeat some.
-  const beats = beatsOf(events, { key: show?.key, node: show?.node, view: show?.stage }).filter(({ topic }) => topic !== 'gossip' || typeof rules.HeartbeatRaised !== 'string');
+  const beats = beatsOf(events, { key: show?.key, node: show?.node, view: show?.stage }).filter(
+    ({ topic }) => topic !== 'gossip' || typeof rules.HeartbeatRaised !== 'string',
+  );
   const captionedEvents = events
     .filter(({ kind }) => typeof rules[kind] === 'string')
     .map((event) => ({ ...event, tone: 'neutral' as const, text: '' }));
