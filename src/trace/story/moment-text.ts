@@ -117,7 +117,9 @@ function successTexts(parts: Parts, { isFirst }: Telling): readonly string[] {
 
   const { by, op, quorum, stragglers } = success;
   const value = (routine ?? partOf(parts, 'request-sent'))?.value?.text;
-  const acknowledge = `${nodesText(by)} ${agree(by, 'acknowledges', 'acknowledge')}`;
+  // Further replicas can acknowledge while a forwarded write's response travels. The picture ticks only W of them.
+  const who = by.length > Math.max(1, quorum.needed) ? 'Enough replicas' : nodesText(by);
+  const acknowledge = `${who} ${agree(by, 'acknowledges', 'acknowledge')}`;
   const acknowledged = value === undefined ? acknowledge : `${acknowledge} ${value}`;
   const result = `(${quorumText(quorum)}), so ${clientText(success.client)}’s ${op} succeeds`;
   const plain = [`${acknowledged} ${result}.`, `${acknowledge} ${result}.`];
