@@ -118,6 +118,15 @@ describe('a waiting ring change', () => {
   });
 });
 
+it('a node has the new heartbeat at the moment when the story says that it sees one', async () => {
+  const { lab } = await play('resumed-node-never-up');
+  const beat = beatsOf(lab.events()).findLast(({ kind }) => kind === 'seen-up');
+  if (beat?.statement.kind !== 'seen-up') throw new Error('The story has no recovery.');
+
+  const { node, of } = beat.statement;
+  expect(lab.trace.atIndex(beat.index).membership.get(node)?.get(of)?.roseAt).toBe(beat.at);
+});
+
 it('the story says that a resumed node is marked up again', async () => {
   const { lab } = await play('resumed-node-never-up');
 

@@ -47,6 +47,7 @@ export class MembershipBeats {
     const isFollowed = 'of' in event && this.suspicion?.by === node && this.suspicion.of === event.of;
     const isLarge = isLargeCluster(this.facts.view.nodes.size);
     this.news.add(event);
+    if (event.kind === 'MembershipMerged') this.addHeartbeat(event);
 
     switch (event.kind) {
       case 'NodeSuspected': {
@@ -100,6 +101,16 @@ export class MembershipBeats {
     const statement = { ...beat.statement, suspects, silenceUs: Math.min(beat.statement.silenceUs, at - lastRoseAt) };
     this.list.extend(beat, { statement, topic: beat.topic, tone: beat.tone, nodes: [node, ...suspects] });
     return true;
+  }
+
+  /** A node reports a recovery before the heartbeat that caused it. The beat's picture must show that heartbeat. */
+  private addHeartbeat({ node, rose, at }: NodeEvent<'MembershipMerged'>): void {
+    if (at !== this.recovery.at) return;
+
+    const beat = this.list.current(
+      ({ kind, nodes }) => kind === 'seen-up' && nodes[0] === node && rose.some(([of]) => of === nodes[1]),
+    );
+    if (beat !== undefined) this.list.extend(beat, beat);
   }
 
   /** Returns whether to narrate the recovery. The end of a mere suspicion does not hide that of a `down` verdict. */
