@@ -12,7 +12,7 @@ export const STORAGE_WORDINGS = {
     ),
   'memtable-filling': ({ node }: OfNode) => `Sample prices are written to ${node}, to fill its memtable.`,
   'memtable-full': ({ node }: OfNode) =>
-    `${node}’s memtable is full, so ${node} starts a new memtable and a new write-ahead log.`,
+    `${node}’s memtable is full, so ${node} starts a new one. Its write-ahead log covers both.`,
   'memtable-flushed': ({ node, table }: OfNode & { table: number }) =>
     `${node} flushes its full memtable to a sorted file on disk, SSTable ${table}.`,
   'compaction-started': (start: OfNode & { level: number; isFull: boolean; inputs: number; outputLevel: number }) =>
