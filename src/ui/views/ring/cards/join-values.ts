@@ -19,8 +19,10 @@ export function joinRows(view: ClusterView, keys: readonly MovingKey[], node: No
     if (isHeldBy(view, key, node) && (node === from || node === to)) {
       const source = `from ${truncateMiddle(from, MAX_NAME_CHARACTERS)}`;
       const task = has.includes(from) ? 'to copy' : 'to move';
-      const word = node === to ? source : isHeldBy(view, key, to) ? 'copied' : task;
-      return [[{ ...chip, status: 'stored', word: others === 0 ? word : `${1 + others} ${word}` }]];
+      const isCopied = isHeldBy(view, key, to);
+      const word = node === to ? source : isCopied ? 'copied' : task;
+      const counted = isCopied ? others.filter((other) => isHeldBy(view, other, to)) : others;
+      return [[{ ...chip, status: 'stored', word: others.length === 0 ? word : `${1 + counted.length} ${word}` }]];
     }
 
     return node === from && deleted !== undefined

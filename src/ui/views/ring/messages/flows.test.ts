@@ -225,7 +225,8 @@ describe('the ring during a membership change', () => {
           event.kind === 'VersionStored' && event.cause === 'streamed' ? `${event.key}>${event.node}` : [],
         );
       expect(keys.length).toBeGreaterThanOrEqual(3);
-      if (kind === 'ring') expect(keys.reduce((sum, { others }) => sum + 1 + others, 0)).toBe(new Set(copied).size);
+      if (kind === 'ring')
+        expect(keys.reduce((sum, { others }) => sum + 1 + others.length, 0)).toBe(new Set(copied).size);
       expect(copied).toEqual(expect.arrayContaining(keys.map(({ key, to }) => `${key}>${to}`)));
       const asking = shownAt(lab, timeOf(lab, 'StreamRange', 0, keys[0]?.from));
       expect(texts(keyFlows(keys, asking.sprites, asking.view))[0]).toBe(

@@ -207,7 +207,8 @@ export function keyFlows(keys: readonly MovingKey[], sprites: readonly MessageSp
     const batch = batchBetween(sprites, from, to);
     const chips = [keyChip(view, key)];
     const along = isStored ? 1 : (batch?.along ?? 0);
-    const [sending, sent] = others === 0 ? ['copy', '✓ copied'] : [`+${others} more`, `+${others} more ✓`];
+    const [sending, sent] =
+      others.length === 0 ? ['copy', '✓ copied'] : [`+${others.length} more`, `+${others.length} more ✓`];
     return { from, to, along, name: isStored ? sent : sending, chips, tone: isStored ? 'ok' : 'accent' };
   });
 }

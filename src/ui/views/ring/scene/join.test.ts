@@ -63,11 +63,23 @@ describe('the picture of a join', () => {
     for (const { key, from, others } of samples) {
       const deleted = handedOff().filter(({ node }) => node === from);
       expect(deleted.map((event) => event.key)).toContain(key);
-      expect(others + 1).toBe(deleted.length);
+      expect(others.length + 1).toBe(deleted.length);
       expect(joinRows(whenBegun(), samples, from)).toMatchObject([[{ id: key, status: 'stored' }]]);
       expect(joinRows(lab.trace.latest(), samples, from)).toMatchObject([
         [{ id: key, status: 'replaced', word: `${deleted.length} deleted` }],
       ]);
+    }
+  });
+
+  it('counts only the keys that the new node has stored so far', () => {
+    const arrivals = eventsOf().flatMap(({ kind, node }, i) => (kind === 'VersionStored' && node === n6 ? i + 1 : []));
+    expect(arrivals.length).toBeGreaterThan(5);
+
+    for (const index of arrivals) {
+      const view = lab.trace.atIndex(index);
+      const rows = joinRows(view, samplesIn(view), n6).flat();
+      const shown = rows.reduce((sum, { word }) => sum + (Number.parseInt(word, 10) || 1), 0);
+      expect(shown).toBeLessThanOrEqual(KEYS.filter((key) => view.versions.get(key)?.holders.has(n6)).length);
     }
   });
 

@@ -13,8 +13,8 @@ export interface MovingKey {
   /** The key's preference lists before and after the change. */
   readonly had: readonly NodeId[];
   readonly has: readonly NodeId[];
-  /** The other keys that `from` gives up to `to`. Zero if there are too many keys to count. */
-  readonly others: number;
+  /** The other keys that `from` gives up to `to`. Empty if there are too many keys to examine. */
+  readonly others: readonly string[];
   /** Set for the one key whose preference list the picture of a join shows. */
   readonly isFollowed?: boolean;
 }
@@ -31,7 +31,7 @@ export const keyChip = (view: ClusterView, key: string): Chip =>
 
 /** The chip for a key and the others that move with it. */
 export const batchChip = (view: ClusterView, { key, others, isFollowed = false }: MovingKey): Chip => ({
-  ...neutralChip(`${keyChip(view, key).short.text}${others === 0 ? '' : ', …'}`),
+  ...neutralChip(`${keyChip(view, key).short.text}${others.length === 0 ? '' : ', …'}`),
   isAccented: isFollowed,
 });
 
@@ -66,7 +66,7 @@ export function movingKeys(view: ClusterView, settings: Settings, selected: stri
     if (from === undefined || moving.length === MAX_MOVING_KEYS) continue;
 
     const given = moves.filter((move) => move.giver === from && move.to === to && move.key !== key);
-    moving.push({ key, from, to, had, has, others: isComplete ? given.length : 0 });
+    moving.push({ key, from, to, had, has, others: isComplete ? given.map((move) => move.key) : [] });
   }
   return moving;
 }
