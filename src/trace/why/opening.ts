@@ -212,7 +212,8 @@ function failure(answer: Answer, summary: RequestSummary): Opening {
   const { storedOn = [] } = answer.writes.find((write) => write.request === request) ?? {};
   const sentences = [
     obstacles && `${quorum ? `It needed ${quorumText(quorum)}, but ` : ''}${obstacles}.`,
-    storedOn.length > 0 && `The write was not rolled back: it took effect, and is stored on ${nodesText(storedOn)}.`,
+    storedOn.length > 0 &&
+      `The client cannot know it, but the write was not rolled back: it took effect, and is stored on ${nodesText(storedOn)}.`,
   ];
   return { cause: sentences.filter(Boolean).join(' '), arithmetic: obstacles && toleranceText(answer, summary) };
 }

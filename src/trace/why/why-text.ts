@@ -236,12 +236,22 @@ function surpriseText(write: string, fate: keyof typeof FATES, returned: string 
   return fate === 'resurrected' && write === returned ? ', although it was deleted' : `, but ${write} ${FATES[fate]}`;
 }
 
+/** A cp read that fails in its write-back counts the replicas that have the newest version, and not all responses. */
+function failureText(reported: NonNullable<RequestSummary['reported']>, rows: readonly Row[]): string | undefined {
+  if (reported.reasonData?.code === 'conflict') return reported.reason;
+
+  const reason = shortReason(reported);
+  const isInWriteBack = rows.some(({ clauses }) => clauses.some((clause) => subjectOf(clause) === 'not-written-back'));
+  return isInWriteBack ? reason.replace('replicas answered', 'replicas confirmed the newest version') : reason;
+}
+
 function headlineOf({
   key,
   at,
   request: summary,
   values,
   writes,
+  rows,
 }: Answer): Pick<AnswerText, 'headline' | 'facts' | 'outcome' | 'reference'> {
   const result = values.length === 0 ? 'no value' : versionsText(values);
   if (summary === undefined)
@@ -262,7 +272,7 @@ function headlineOf({
   const survival = left.length > 0 ? `, but ${versionsText(left)} ${agree(left, 'survives', 'survive')}` : '';
   const surprise =
     fate && version ? surpriseText(writeText(version), fate, op === 'get' ? result : undefined) : survival;
-  const reason = reported?.reasonData?.code === 'conflict' ? reported.reason : reported && shortReason(reported);
+  const reason = reported && failureText(reported, rows);
   const ending = {
     ok: `${op === 'get' ? `returned ${result}` : 'succeeded'}${missed ? `, and missed ${writeText(missed.version)}` : surprise}`,
     failed: `failed: ${reason}`,
