@@ -87,8 +87,8 @@ function replayUntilReady(
     const progress = new ReplayProgress();
     const offStatus = lab.on('status', ({ now }) => {
       progress.report(now / end);
-      if (now < readyAt) onProgress?.(now, readyAt);
-      else if (now < end) resolve({ isSame: true, rest: { progress, outcome } });
+      if (now <= readyAt) onProgress?.(now, readyAt);
+      if (now >= readyAt && now < end) resolve({ isSame: true, rest: { progress, outcome } });
     });
     void outcome.then(resolve, reject).then(() => {
       offStatus();
