@@ -163,7 +163,7 @@ async function giveLecture(page: Page): Promise<readonly Moment[]> {
 
   await test.step('a join', async () => {
     await showTab(page, 'Ring');
-    await inPage(page, (lab) => void lab.addNode());
+    await inPage(page, (lab) => lab.addNode());
     await stepTo(/has joined/);
     await idle(5000);
     await get('cart:alice', /gets|returns|reads/);

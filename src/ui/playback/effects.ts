@@ -49,7 +49,11 @@ export class PlaybackRunner {
     lab.on('status', () => this.onLabUpdate());
     lab.on('events', (events) => {
       this.dispatch({ kind: 'EventsArrived', events });
-      this.onLabUpdate();
+
+      // A command or a step in a paused lab gets its caption at once, so that Next starts from the caption on screen.
+      const isOneInstant = events[0]?.at === events.at(-1)?.at;
+      if (isOneInstant && lab.status().transport === 'paused') this.dispatch({ kind: 'Tick' });
+      else this.onLabUpdate();
     });
 
     // A branch can begin in the middle of a repair.

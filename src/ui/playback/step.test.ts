@@ -83,6 +83,14 @@ describe('captions', () => {
     expect(playback.state.caption.current?.text).toContain('The network splits');
   });
 
+  it('in a paused lab, a program’s fault gets its caption at once, also at a fixed speed', async () => {
+    const { lab, playback } = await openSimulatedPage();
+    await lab.pause();
+    await lab.speed(1);
+    await lab.kill('n5');
+    expect(playback.state.caption.current?.text).toBe('n5 crashes.');
+  });
+
   it('the latest caption is shown if the view changes before the story has read its events', async () => {
     const { lab, send, change, playback, pass } = await openSimulatedPage();
     send({ kind: 'SetSpeed', speed: 1 });
