@@ -143,8 +143,10 @@ function isHeld(lab: ObservableLab): boolean {
 /** A program's pause and speed are not kept, because it expects the lab to play again after a reload. */
 function mainPlayback(lab: ObservableLab) {
   const { clock } = playbackOf(lab).state;
+  // A lab that has stopped is reloaded to get it running again.
+  const isPaused = lab.status().phase !== 'failed' && (isPausedByUser(clock) || isHeld(lab));
   const isUsersSpeed = JSON.stringify(lab.status().speed) === JSON.stringify(clock.usersSpeed);
-  return { speed: isUsersSpeed ? clock.usersSpeed : 'auto', isPaused: isPausedByUser(clock) || isHeld(lab) };
+  return { speed: isUsersSpeed ? clock.usersSpeed : 'auto', isPaused };
 }
 
 function runText({ source, lab, rest }: OpenRun): string {
@@ -181,7 +183,7 @@ async function restore(saved: Workspace, mainLab: ObservableLab): Promise<void> 
       ids.set(run.id, id);
       if (isShown) restoreView(saved.view, lab);
       playbackOf(lab).dispatch({ kind: 'SetSpeed', speed: run.speed });
-      restoreLabState(lab, run);
+      restoreLabState(lab, { ...run, isPaused: true, isAutoPaused: run.isAutoPaused || !run.isPaused }); // it opens paused
     } catch (thrown) {
       if (!(thrown instanceof LabError && thrown.code === 'cancelled'))
         toast.error(`The run “${run.name}” could not be reopened after the reload. ${thrownMessage(thrown)}`);

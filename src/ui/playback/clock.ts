@@ -72,8 +72,9 @@ export function followPage(clock: Clock, before: Page, now: Now): Clock {
   return next;
 }
 
+/** REQUIRES: the lab opened as `isPaused` says. A choice that the user or a program has made since then stays. */
 export function restore(clock: Clock, { speed, isPaused, isAutoPaused }: SavedPlayback, { page }: Now): Clock {
-  if (clock.chosenBy === 'user' && clock.choice !== (isPaused ? 'paused' : 'playing')) return clock; // the user was quicker
+  if (clock.choice !== (isPaused ? 'paused' : 'playing')) return { ...clock, usersSpeed: speed };
 
   const isWaiting = isAutoPaused && page.waitsBetweenActions;
   const choice = isPaused && !isAutoPaused ? 'paused' : 'playing';

@@ -33,6 +33,13 @@ describe('holds', () => {
     expect([mode(), lab.status().transport]).toEqual(['playing', 'playing']);
   });
 
+  it('restoring the playback after a reload does not undo a pause that came first', async () => {
+    const { lab, send, mode } = await openSimulatedPage();
+    await lab.pause();
+    send({ kind: 'Restore', saved: { speed: 'auto', isPaused: false, isAutoPaused: false } });
+    expect(mode()).toBe('paused');
+  });
+
   it('a hidden embed pauses a replay until it is visible again', async () => {
     const { playback, send, change } = await openSimulatedPage();
     send({ kind: 'Hold', reason: 'hidden-embed' });
