@@ -5,7 +5,7 @@ import { execaSync } from 'execa';
 import { unzipSync } from 'fflate';
 import { serve } from '../src/cli/serve.mjs';
 import { startHostSite } from './support/host-site';
-import { liveNodes } from './support/lab-page';
+import { liveNodes, showTab } from './support/lab-page';
 import { expect, ownOrigins, test } from './support/test';
 
 test.use({ serviceWorkers: 'allow', ownPage: true, allowedErrors: /Failed to load resource|fetching the script/ });
@@ -32,6 +32,7 @@ test('the unpacked site zip serves an embed, and opens a lesson and an exercise 
     await expect(page.getByRole('region', { name: 'Lesson', exact: true })).toBeVisible();
     await page.goto(`${address}#exercise=${exercise}`);
     await expect(page.getByRole('complementary', { name: 'Exercise' })).toBeVisible();
+    await showTab(page, 'Ring');
     await expect(liveNodes(page)).toHaveCount(5);
   };
   try {
