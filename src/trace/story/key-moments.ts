@@ -7,7 +7,7 @@ import type { RequestView } from '../views/views';
 import type { Beat } from './beat';
 import { isFillWrite } from './fill-writes';
 import { momentText, type Telling } from './moment-text';
-import type { Statement } from './statements/statement';
+import { isOneOf, isOutcome, isSetback, type Kinds, SETBACKS } from './step-kinds';
 
 /** It has the id and the position of the step at which it is shown. */
 export interface KeyMoment extends Beat, Telling {
@@ -17,30 +17,12 @@ export interface KeyMoment extends Beat, Telling {
   readonly leadInAt: LabTime | undefined;
 }
 
-type Kinds = readonly Statement['kind'][];
 type Requests = ReadonlyMap<RequestId, RequestView>;
 
 const MAX_PER_REQUEST = 3;
 /** Messages that were sent longer before a moment do not lead up to it. */
 const MAX_LEAD_IN_US = 50_000;
 
-const OUTCOMES: Kinds = [
-  'write-succeeded',
-  'routine-write',
-  'routine-read',
-  'read-returned',
-  'read-resurrected',
-  'read-survivor',
-  'read-reveals-write',
-  'read-overlaps-write',
-  'read-merged',
-  'read-siblings',
-  'read-stale',
-  'request-failed',
-  'request-unknown',
-  'write-interrupted',
-];
-const SETBACKS: Kinds = ['timed-out', 'node-skipped', 'replica-rejected', 'coordinator-silent', 'request-queued'];
 const EXPLANATIONS: Kinds = ['stale-read-explained', 'read-went-back', 'quorum-explained', 'merge-failed'];
 /** With one of these, a request has left the node that received it. */
 const DEPARTURES: Kinds = ['write-stored', 'read-sent', 'newest-sent', 'request-forwarded', 'request-queued'];
@@ -59,10 +41,6 @@ const SILENT: Kinds = [
   'log-replayed',
   'stream-started',
 ];
-
-const isOneOf = (kinds: Kinds, { statement }: Beat): boolean => kinds.includes(statement.kind);
-
-export const isOutcome = (beat: Beat): boolean => isOneOf(OUTCOMES, beat);
 
 /** `view` is the view on the stage. Every step of the mechanism that it draws is a moment. */
 export function keyMoments(steps: readonly Beat[], requests: Requests, view?: string): readonly KeyMoment[] {
@@ -218,8 +196,6 @@ const isOvertaken = (step: Beat, next: Beat | undefined): boolean =>
   isOneOf(['memtable-flushed', 'compaction-started'], step) &&
   next?.at === step.at &&
   isOneOf(['compaction-started', 'compaction-ended'], next);
-
-export const isSetback = (step: Beat): boolean => isOneOf([...SETBACKS, 'message-lost'], step);
 
 /** Whether a write leaves a sibling, or merges siblings. */
 const isSurprising = ({ statement }: Beat): boolean =>

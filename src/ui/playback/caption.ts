@@ -3,7 +3,7 @@ import { isLargeCluster } from '../../base/cluster-size';
 import { isAutoSpeed } from '../../lab/playback/replay-pace';
 import { requestsUnderWay } from '../../trace/facts/request-progress';
 import type { Beat } from '../../trace/story/beat';
-import { isOutcome, isSetback } from '../../trace/story/key-moments';
+import { isOutcome, isSetback } from '../../trace/story/step-kinds';
 import type { CaptionedBeat } from '../state/story-store';
 import type { ViewPosition } from '../state/ui-store';
 import { traceIndexOf } from '../state/view-at';

@@ -5,7 +5,6 @@ import { lazyComponent, prefetchedComponent } from '../../browser/lazy-component
 import { ErrorBoundary } from '../../components/error-boundary';
 import { useLab } from '../../context/lab-context';
 import { GuaranteeSlot } from '../../features/laboratory/guarantees/guarantee-slot';
-import { NextAction } from '../../features/laboratory/playback/next-action';
 import { shownExerciseOf } from '../../session/session';
 import { useSession } from '../../session/store';
 import { useScreen } from '../../session/use-screen';
@@ -28,6 +27,9 @@ const RingChangeCard = prefetchedComponent(
 );
 const OwnershipCard = prefetchedComponent(
   async () => (await import('../../features/laboratory/placement/ownership-card')).OwnershipCard,
+);
+const NextAction = prefetchedComponent(
+  async () => (await import('../../features/laboratory/playback/next-action')).NextAction,
 );
 const DiskShares = lazyComponent(async () => (await import('../../features/course/lessons/disk-shares')).DiskShares);
 const WhyView = prefetchedComponent(async () => (await import('../../features/laboratory/why/why-view')).WhyView);

@@ -4,7 +4,7 @@ import type { LabTime, RequestId } from '../../../../base/ids';
 import { isLoadRequest } from '../../../../base/load-request-ids';
 import type { Beat, BeatTopic } from '../../../../trace/story/beat';
 import { isFillWrite } from '../../../../trace/story/fill-writes';
-import { isOutcome } from '../../../../trace/story/key-moments';
+import { isOutcome } from '../../../../trace/story/step-kinds';
 import type { RequestView } from '../../../../trace/views/views';
 
 export interface StoryLine {

@@ -1,0 +1,35 @@
+// Which steps of the story end a request, and which are setbacks on its way.
+import type { Beat } from './beat';
+import type { Statement } from './statements/statement';
+
+export type Kinds = readonly Statement['kind'][];
+
+const OUTCOMES: Kinds = [
+  'write-succeeded',
+  'routine-write',
+  'routine-read',
+  'read-returned',
+  'read-resurrected',
+  'read-survivor',
+  'read-reveals-write',
+  'read-overlaps-write',
+  'read-merged',
+  'read-siblings',
+  'read-stale',
+  'request-failed',
+  'request-unknown',
+  'write-interrupted',
+];
+export const SETBACKS: Kinds = [
+  'timed-out',
+  'node-skipped',
+  'replica-rejected',
+  'coordinator-silent',
+  'request-queued',
+];
+
+export const isOneOf = (kinds: Kinds, { statement }: Beat): boolean => kinds.includes(statement.kind);
+
+export const isOutcome = (beat: Beat): boolean => isOneOf(OUTCOMES, beat);
+
+export const isSetback = (step: Beat): boolean => isOneOf([...SETBACKS, 'message-lost'], step);
