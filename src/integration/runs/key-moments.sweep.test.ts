@@ -7,7 +7,8 @@ import { create } from '../../lab/node-lab';
 import { parseScript, runScript } from '../../lab/scripts/script';
 import type { LabEvent } from '../../trace/events/event';
 import { FILL_CLIENT, SMALL_PRINT } from '../../trace/story/fill-writes';
-import { isOutcome, keyMoments } from '../../trace/story/key-moments';
+import { keyMoments } from '../../trace/story/key-moments';
+import { isOutcome } from '../../trace/story/step-kinds';
 import { beatsOf, Story } from '../../trace/story/story';
 import { PRESETS, playRandomHistory } from '../testing/random-history';
 
