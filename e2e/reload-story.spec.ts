@@ -198,8 +198,8 @@ test('a reload returns to the displayed branch, with its name, its own commands 
   await inPage(page, (lab) => lab.runFor(1000));
   await runCommand(page, 'Branch from here');
   await strip(page).getByLabel('Name of this run').fill('what if');
-  await runCommand(page, 'Kill n2');
   await putByHand(page, 'branch only', 'pen');
+  await runCommand(page, 'Kill n2');
   await inPage(page, (lab) => lab.runFor(1000));
   const hash = await inPage(page, (lab) => lab.traceHash());
   for (const _ of [1, 2]) {
