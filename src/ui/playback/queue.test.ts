@@ -40,16 +40,20 @@ describe('while the lab plays', () => {
     expect(lab.events({ kind: 'NodeKilled' })[0]?.at).toBeGreaterThanOrEqual(Number(requests()[0]?.closedAt));
   });
 
-  it.each(['auto', 0.001, 1] as const)('at the speed %s, a get follows the hint within two seconds', { tags: 'long' }, async (speed) => {
-    const { get, start, send, pass, requests } = await withHint();
-    send({ kind: 'SetSpeed', speed });
-    start();
-    const read = get('laptop', 'n3', { r: 1 });
-    await pass(2000);
-    expect(requests()).toHaveLength(3);
-    await pass(20_000);
-    expect((await read).siblings).toEqual(['new']);
-  });
+  it.each(['auto', 0.001, 1] as const)(
+    'at the speed %s, a get follows the hint within two seconds',
+    { tags: 'long' },
+    async (speed) => {
+      const { get, start, send, pass, requests } = await withHint();
+      send({ kind: 'SetSpeed', speed });
+      start();
+      const read = get('laptop', 'n3', { r: 1 });
+      await pass(2000);
+      expect(requests()).toHaveLength(3);
+      await pass(20_000);
+      expect((await read).siblings).toEqual(['new']);
+    },
+  );
 
   it('a get waits for the read repair of the get before it', async () => {
     const { lab, put, get, fault, pass } = await openSimulatedPage({ hintedHandoff: false, antiEntropy: false });

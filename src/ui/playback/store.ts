@@ -16,6 +16,9 @@ const INPUT_EVENTS = ['pointerdown', 'pointermove', 'keydown', 'wheel', 'click',
 /** The pointer reports its movement far more often than playback needs to know. */
 const INPUT_INTERVAL_MS = 1000;
 
+/** Tests of actions use this module in Node. */
+const HAS_DOCUMENT = typeof document !== 'undefined';
+
 const runners = new WeakMap<ObservableLab, PlaybackRunner>();
 
 const displayedLab = (): ObservableLab | undefined => labOf(useRuns.getState().shown);
@@ -29,7 +32,7 @@ function pageFor(lab: ObservableLab): Page {
     isDisplayed,
     position: isDisplayed ? viewPosition : 'live',
     stage,
-    isTabHidden: document.hidden,
+    isTabHidden: HAS_DOCUMENT && document.hidden,
     isCovered: dialog === 'resolve',
     waitsBetweenActions,
     hasLiveClass: useTeaching.getState().isTeaching && lab === useRuns.getState().mainLab,
@@ -93,8 +96,7 @@ function onInput(): void {
 for (const store of [useRuns, useUiStore, useTeaching]) store.subscribe(onPageChange);
 onFirstProgramCall(onPageChange);
 
-// Tests in Node import this module through the session.
-if (typeof document !== 'undefined') {
+if (HAS_DOCUMENT) {
   document.addEventListener('visibilitychange', onPageChange);
   for (const type of INPUT_EVENTS) document.addEventListener(type, onInput, { capture: true, passive: true });
 }

@@ -1,15 +1,15 @@
-import { expect, it, vi } from 'vitest';
+import { afterEach, expect, it, vi } from 'vitest';
 import { nodeId } from '../../../base/ids';
 import { create } from '../../../lab/node-lab';
 import type { Actions } from '../../actions/actions';
-import { setMainLab } from '../../state/runs';
+import { useRuns } from '../../state/runs';
 import { addKeys, nextStep, watchRepair } from './merkle-actions';
 
-vi.stubGlobal('document', { hidden: false });
+afterEach(() => useRuns.setState({ mainLab: undefined })); // test files share their modules
 
 it.each(['n1', 'n2'])('lets the displayed pair, %s and n3, make the repair, and heals every link', async (peer) => {
   const lab = await create({ nodes: 3, hintedHandoff: false });
-  setMainLab(lab); // only the displayed lab plays
+  useRuns.setState({ mainLab: lab }); // only the displayed lab plays
   await lab.partition([['n3']]);
   await lab.put('cart', 'pen', { via: 'n1' });
   const actions: Partial<Actions> = { healLink: (a, b) => lab.heal(a, b), healAll: () => lab.heal() };
