@@ -25,7 +25,7 @@ export interface TextChanges {
   /** A word of the base that the result lacks, although no side removed it. */
   readonly missingWord?: string | undefined;
   /** A line that the result has more often than the edits explain. */
-  readonly repeatedLine?: { readonly text: string } | undefined;
+  readonly repeatedLine?: { readonly text: string; readonly allowed: number } | undefined;
 }
 
 /** The base and the siblings, each with one final newline. */
@@ -167,7 +167,7 @@ function findRepeatedLine(texts: Texts, merged: string): TextChanges['repeatedLi
     return line.trim() !== '' && mostWithoutRemovals > 0 && found > mostWithoutRemovals;
   };
   const text = merged.split('\n').find(isRepeated);
-  return text === undefined ? undefined : { text };
+  return text === undefined ? undefined : { text, allowed: count(text).mostWithoutRemovals };
 }
 
 /** True for a correct merge of changes that meet, such as two insertions at one place that have a line in common. */
