@@ -6,6 +6,7 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { execaNode } from 'execa';
+import { STAGES } from '../../src/base/view-names';
 import { root } from '../install.mjs';
 import { firstMinuteOf, measureLink, measureReload, overnightRun } from './age-scenes';
 import { measureTenThousandNodes, measureThousandNodes } from './large-scenes';
@@ -20,7 +21,6 @@ import {
   measureTraffic,
   measureUnattendedPage,
   measureViews,
-  VIEWS,
 } from './page-scenes';
 import { REPLAY_SCENES } from './replay';
 import { median } from './variants';
@@ -33,13 +33,13 @@ const { values } = parseArgs({
     base: { type: 'string' },
     rounds: { type: 'string', default: '3' },
     only: { type: 'string', default: 'idle,rest,class,load,traffic,start,scale,calls' },
-    views: { type: 'string', default: VIEWS.join(',') },
+    views: { type: 'string', default: STAGES.join(',') },
   },
 });
 if (values.base === undefined) throw new Error('Pass --base with a checkout whose dependencies are installed.');
 const checkouts = { base: resolve(values.base), current: root };
 const wanted = values.only.split(',').map((name) => (name === 'page' ? 'load' : name));
-const views = VIEWS.filter((view) => values.views.split(',').includes(view));
+const views = STAGES.filter((view) => values.views.split(',').includes(view));
 
 type Variants = Record<string, () => Promise<Figures>>;
 

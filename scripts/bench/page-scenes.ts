@@ -3,14 +3,12 @@
 
 import { join } from 'node:path';
 import type { Page } from 'playwright';
+import type { Stage } from '../../src/base/view-names';
 import { withProfile, withSite } from '../browsers/automation.mjs';
 import { createHeapSampler } from '../soak/heaps';
 import { createCpuMeter, openPage } from './page-startup';
 
 export type Figures = Readonly<Record<string, number>>;
-
-export const VIEWS = ['ring', 'versions', 'gossip', 'merkle', 'storage', 'messages', 'traffic'] as const;
-type View = (typeof VIEWS)[number];
 
 interface Bench {
   readonly page: Page;
@@ -53,7 +51,7 @@ async function createBenchPage(page: Page, address: string): Promise<Bench> {
 }
 
 /** Shows the view in the page's main area (`data-stage`). Older builds lack that area and show views in tabs. */
-export async function showView(page: Page, view: View): Promise<void> {
+export async function showView(page: Page, view: Stage): Promise<void> {
   const name = new RegExp(`^${view}$`, 'i');
   if ((await page.locator('[data-stage]').count()) > 0) await page.getByRole('radio', { name }).click();
   else if (view !== 'ring') await page.getByRole('tab', { name }).click();
@@ -62,7 +60,7 @@ export async function showView(page: Page, view: View): Promise<void> {
 /** Clicks Get, which selects the client form's default key, `cart:alice`. */
 const selectCart = (page: Page): Promise<void> => page.getByRole('button', { name: 'Get', exact: true }).click();
 
-export const measureIdlePage = (checkout: string, view: View): Promise<Figures> =>
+export const measureIdlePage = (checkout: string, view: Stage): Promise<Figures> =>
   withBenchPage(checkout, async ({ page, address, measure }) => {
     await openPage(page, address);
     await page.evaluate(() => window.ringside?.speed(1));
@@ -182,7 +180,7 @@ export const measureTraffic = (checkout: string, preset?: string): Promise<Figur
  * Visits each view while the cluster is idle, and again under the default traffic. The requests come in seeded bursts,
  * so every run measures a view in the same lab seconds of the traffic.
  */
-export const measureViews = (checkout: string, views: readonly View[]): Promise<Figures> =>
+export const measureViews = (checkout: string, views: readonly Stage[]): Promise<Figures> =>
   withBenchPage(checkout, async ({ page, address, measure }) => {
     const figures: Record<string, number> = {};
     const visit = async (scene: string) => {
@@ -278,7 +276,7 @@ async function growClusterAndKeepWriting(factor: number): Promise<void> {
   setInterval(() => void lab.client('writer').put('key:0:0', lab.now()), 500);
 }
 
-export const measureScaledCluster = (checkout: string, factor: number, views: readonly View[]): Promise<Figures> =>
+export const measureScaledCluster = (checkout: string, factor: number, views: readonly Stage[]): Promise<Figures> =>
   withBenchPage(checkout, async ({ page, address, measure }) => {
     await openPage(page, address);
     await page.evaluate(growClusterAndKeepWriting, factor);

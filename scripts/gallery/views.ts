@@ -1,4 +1,6 @@
 // The combinations of viewport size, theme and panel to capture for each cluster.
+
+import { STAGES } from '../../src/base/view-names';
 import type { CLUSTERS } from './clusters';
 
 export const SIZES = {
@@ -33,7 +35,7 @@ const viewsAtSizes = (look: Theme, ...sizes: readonly View['size'][]): readonly 
 
 const COMMON_VIEWS = [...viewsAtSizes('light', 'hall', 'desk', 'tablet', 'phone'), ...viewsAtSizes('dark', 'laptop')];
 
-const STAGE_VIEWS = ['ring', 'traffic', 'messages', 'versions', 'gossip', 'merkle', 'storage'].flatMap((stage) =>
+const STAGE_VIEWS = STAGES.flatMap((stage) =>
   (['notebook', 'hall', 'phone'] as const)
     .flatMap((size) => [...viewsAtSizes('light', size), ...viewsAtSizes('dark', size)])
     .map((view) => ({ ...view, stage })),

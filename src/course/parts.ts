@@ -1,6 +1,8 @@
 // The names of the page's parts. Lessons hide and highlight them, exercises list those that they need, and views ask
 // whether they show. Lesson and exercise files contain these names, so never rename one.
 
+import type { Stage } from '../base/view-names';
+
 /** The parts of a lesson's diagram, by view. A view reads the name, or has it in a `data-part` attribute. */
 export const DIAGRAM_PARTS = {
   any: ['headline', 'caption', 'beside'],
@@ -35,7 +37,7 @@ export type DiagramPart =
 type OptionalControl = 'requests' | 'delete' | 'context' | 'mode' | 'extras';
 
 /** A control or a view that an exercise can do without. `extras` also brings the guarantee checks. */
-export type ExercisePart = OptionalControl | 'versions' | 'gossip' | 'merkle' | 'storage';
+export type ExercisePart = OptionalControl | Exclude<Stage, 'ring' | 'traffic' | 'messages'>;
 
 export type FramePart =
   | 'top-bar'

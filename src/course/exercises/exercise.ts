@@ -1,5 +1,6 @@
 // An exercise is cluster settings plus a goal. A goal is a predicate over the trace and never depends on UI actions.
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
+import type { Stage } from '../../base/view-names';
 import type { LoggedCommand } from '../../cluster/conductor/commands/command';
 import type { Settings, SettingsInput } from '../../protocol/settings';
 import type { LabEvent } from '../../trace/events/event';
@@ -84,7 +85,7 @@ export interface Exercise {
   readonly needs?: readonly ExercisePart[] | undefined;
   /** The picture that the exercise opens with. Default: the ring. */
   readonly show?: {
-    readonly stage?: 'versions' | 'gossip' | 'merkle' | 'storage' | 'traffic';
+    readonly stage?: Exclude<Stage, 'ring' | 'messages'>;
     /** The machines' true capacities. The Ring then shows each node's share as the fill of its disk. */
     readonly capacities?: Readonly<Record<string, number>>;
   };

@@ -2,6 +2,7 @@
 // See docs/lessons.md.
 import { z } from 'zod';
 import { exactObject } from '../../base/text/exact-object';
+import { STAGES } from '../../base/view-names';
 import { problemOptionsSchema } from '../problems/problem-options';
 import type { Action } from './lesson-actions';
 import { stepResultSchema } from './step-result';
@@ -12,15 +13,11 @@ export const LESSON_VERSION = 8;
 export const MAX_STEPS = 50;
 export const MAX_ANSWERS = 5;
 
+/** The side tabs that older lesson files name. A new view does not belong here. */
 const TABS = ['versions', 'gossip', 'merkle', 'storage', 'events'] as const;
 /** What a step can show in the main area: a cluster view, the request history, a request's timing or each node's keys. */
 export const LESSON_STAGES = [
-  'ring',
-  'messages',
-  'versions',
-  'gossip',
-  'merkle',
-  'storage',
+  ...STAGES,
   'history',
   'waterfall',
   'keys',
@@ -28,7 +25,6 @@ export const LESSON_STAGES = [
   'shares',
   'system',
   'day',
-  'traffic',
   'designs',
   'design-space',
   'merkle-build',

@@ -1,5 +1,6 @@
 // A beat is a few trace events with one cause, and one sentence that says who did what and why.
 import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
+import type { Stage } from '../../base/view-names';
 import type { Statement } from './statements/statement';
 
 export type BeatTopic =
@@ -43,5 +44,5 @@ export interface Beat {
   /** More for readers who want it: a new version's clock, an anomaly's cause or a period's other counts. */
   readonly detail?: string | undefined;
   /** Routine background work, which is narrated only while the stage shows this view. */
-  readonly onlyIn?: 'gossip' | 'merkle' | 'storage' | undefined;
+  readonly onlyIn?: Stage | undefined;
 }

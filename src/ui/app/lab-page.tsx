@@ -2,6 +2,7 @@
 
 import { useEffect, useInsertionEffect, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
+import { STAGE_NAMES } from '../../base/view-names';
 import { currentHash, onHashChange } from '../browser/address';
 import { lazyComponent, prefetchedComponent } from '../browser/lazy-component';
 import { usePageTitle } from '../browser/use-page-title';
@@ -18,7 +19,7 @@ import { useLastFault } from '../state/fault-history';
 import { parseDialogRoute } from '../state/routes';
 import { MAIN_RUN, shownRun, useRuns } from '../state/runs';
 import { useTeaching } from '../state/teaching';
-import { STAGE_NAMES, useUiStore } from '../state/ui-store';
+import { useUiStore } from '../state/ui-store';
 import { AccessibleNodeList } from '../views/ring/nodes/accessible-node-list';
 import { useShortcuts } from './keyboard/use-shortcuts';
 import { LabLayout, PhoneLayout } from './layout/lab-layout';

@@ -4,6 +4,7 @@
 import { z } from 'zod';
 import { addTime, labTime, nodeId, requestId } from '../../base/ids';
 import { LabError, thrownMessage } from '../../base/lab-error';
+import { STAGES } from '../../base/view-names';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { onPageHidden } from '../../lab/browser-session/page-hidden';
 import { pendingHistory } from '../../lab/browser-session/restore-history';
@@ -22,7 +23,7 @@ import { openMainLab } from '../state/main-lab';
 import { isRecording, presentRecording, useReplay } from '../state/rerun-playback';
 import { endAwaitingShownRun } from '../state/restoring';
 import { labOf, MAIN_RUN, type OpenRun, reopenRun, rootRunId, useRuns, waitFor } from '../state/runs';
-import { STAGES, useUiStore } from '../state/ui-store';
+import { useUiStore } from '../state/ui-store';
 import { withoutHistoryEntry } from '../state/view-history';
 import { playbackSchema, readWorkspace, WORKSPACE_KEY } from '../state/workspace-record';
 

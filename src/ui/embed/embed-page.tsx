@@ -3,6 +3,7 @@
 
 import { EllipsisVertical, Eye, RotateCcw } from 'lucide-react';
 import { type ReactNode, useEffect, useSyncExternalStore } from 'react';
+import { STAGE_NAMES, STAGES } from '../../base/view-names';
 import { Announcer } from '../app/announcer';
 import { trackFocus } from '../app/keyboard/focus';
 import { useShortcuts } from '../app/keyboard/use-shortcuts';
@@ -23,7 +24,7 @@ import { SideColumn } from '../features/laboratory/side-column/side-column';
 import { useHeldClock } from '../playback/store';
 import { useScreen, useShows } from '../session/use-screen';
 import { shownRun, useRuns } from '../state/runs';
-import { openDialog, type PhoneTab, STAGE_NAMES, STAGES, showTab, useUiStore } from '../state/ui-store';
+import { openDialog, type PhoneTab, showTab, useUiStore } from '../state/ui-store';
 import { AccessibleNodeList } from '../views/ring/nodes/accessible-node-list';
 import { EmbedDialogs } from './embed-dialogs';
 import { RunCaption } from './run-caption';

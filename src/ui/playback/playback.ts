@@ -1,10 +1,11 @@
 // The state of one lab's playback, and what `step` may know about the present.
 import { type LabTime, labTime, type NodeId, type RequestId } from '../../base/ids';
+import type { Stage } from '../../base/view-names';
 import type { LabStatus, ObservableLab, Speed } from '../../lab/api/lab-api';
 import type { TraceLog } from '../../trace/log/trace-log';
 import type { Beat } from '../../trace/story/beat';
 import type { CaptionedBeat } from '../state/story-store';
-import type { Stage, ViewPosition } from '../state/ui-store';
+import type { ViewPosition } from '../state/ui-store';
 
 export type Transport = LabStatus['transport'];
 export type Narration = NonNullable<Parameters<NonNullable<ObservableLab['narrate']>>[0]>;

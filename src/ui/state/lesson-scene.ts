@@ -1,6 +1,7 @@
 // What a lesson step shows. It depends only on the step, not on how the student reached it.
 
 import type { LabTime, RequestId } from '../../base/ids';
+import { parseStage, STAGE_NAMES } from '../../base/view-names';
 import type { LessonPanel, LessonStage } from '../../course/lessons/lesson-schema';
 import type { NarratedShow } from '../../course/lessons/narrate-lesson';
 import type { PreparedLesson } from '../../course/lessons/narration-client';
@@ -8,7 +9,7 @@ import { DIAGRAM_PARTS, type DiagramPart } from '../../course/parts';
 import type { Run } from '../../lab/runs/run-file';
 import { withValue } from './client-form';
 import { changeForm } from './clients';
-import { parseStage, STAGE_NAMES, useUiStore } from './ui-store';
+import { useUiStore } from './ui-store';
 
 export const LESSON_STAGE_NAMES: Readonly<Record<LessonStage, string>> = {
   ...STAGE_NAMES,

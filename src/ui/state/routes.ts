@@ -2,10 +2,11 @@
 // here and a case in src/ui/app/app.tsx. Links that encode a run, a task or an assignment are parsed by their own layer.
 
 import { useSyncExternalStore } from 'react';
+import { parseStage, type Stage } from '../../base/view-names';
 import { CHAPTER_NAMES } from '../../course/content/lessons/chapter-names';
 import { currentLessonName } from '../../course/content/lessons/former-names';
 import { currentHash, onHashChange } from '../browser/address';
-import { type Dialog, parseStage, type Stage } from './ui-store';
+import type { Dialog } from './ui-store';
 
 export const COURSE_ROUTE = '#lessons';
 export const BUILDER_ROUTE = '#assign';

@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { create } from 'zustand';
 import { omitUndefined } from '../../base/collections';
 import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
+import { parseStage, type Stage } from '../../base/view-names';
 import type { Tempo } from '../../lab/playback/lesson-tempo';
 import type { RunSelection } from '../../lab/runs/run-file';
 import { EVENT_CLASS_NAMES } from '../../trace/events/event-class';
@@ -13,24 +14,11 @@ import { type ClientForm, MAX_CLIENTS, validateClientName } from './client-form'
 export type Theme = Preferences['theme'];
 export const SIDE_TABS = ['story', 'events'] as const;
 export type SideTab = (typeof SIDE_TABS)[number];
-/** The views that can fill the centre of the page. */
-export const STAGES = ['ring', 'traffic', 'messages', 'versions', 'gossip', 'merkle', 'storage'] as const;
-export type Stage = (typeof STAGES)[number];
-export const STAGE_NAMES: Readonly<Record<Stage, string>> = {
-  ring: 'Ring',
-  traffic: 'Traffic',
-  messages: 'Messages',
-  versions: 'Versions',
-  gossip: 'Gossip',
-  merkle: 'Merkle',
-  storage: 'Storage',
-};
 /** What a phone or an embed shows: the stage (`ring`) or a panel. On a phone, every panel is the side column. */
 export type PhoneTab = 'ring' | 'client' | 'inspect' | 'timeline';
 
 /** Validates a tab name read from a URL, a run or a lesson file. */
 export const parseSideTab = (name: string | undefined): SideTab | undefined => SIDE_TABS.find((tab) => tab === name);
-export const parseStage = (name: string | undefined): Stage | undefined => STAGES.find((stage) => stage === name);
 
 /** A span of history, such as a lesson step, that plays at its own tempo and pauses at its end. */
 export interface PlaybackSegment {

@@ -2,11 +2,12 @@
 // one. For the main cluster, the address also names the view (`#stage=…`) or the dialog (`#placement`).
 
 import { z } from 'zod';
+import { parseStage } from '../../base/view-names';
 import { setBounded } from '../../trace/views/bounded';
 import { currentHash, entryState, onEntryChange, traverse, writeEntry } from '../browser/address';
 import { CLUSTER_ROUTE, dialogRoute, parseDialogRoute, parseStageRoute, stageRoute } from './routes';
 import { MAIN_RUN, rootRunId, shownRun, useRuns } from './runs';
-import { type Dialog, parseStage, type UiState, useUiStore } from './ui-store';
+import { type Dialog, type UiState, useUiStore } from './ui-store';
 
 /** History does not reopen these: the palette only leads to other views, and Resolve sends a read when it opens. */
 const TRANSIENT_DIALOGS: readonly (Dialog | undefined)[] = ['palette', 'resolve'];

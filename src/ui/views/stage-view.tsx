@@ -1,8 +1,8 @@
 // Draws the selected main view. Each fills a flex column.
 import type { ComponentType } from 'react';
+import { STAGE_NAMES, type Stage } from '../../base/view-names';
 import { prefetchedComponent } from '../browser/lazy-component';
 import { ErrorBoundary } from '../components/error-boundary';
-import { STAGE_NAMES, type Stage } from '../state/ui-store';
 import { RingDiagram } from './ring-diagram';
 
 const VIEWS: Readonly<Record<Stage, ComponentType>> = {

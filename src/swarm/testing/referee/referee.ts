@@ -2,6 +2,7 @@
 // against what happened. It gets the statements from the product, but none of the facts.
 
 import { isLoadRequest } from '../../../base/load-request-ids';
+import { STAGES } from '../../../base/view-names';
 import { reasonText } from '../../../checks/trace-model/check-reasons';
 import { loadOverrides } from '../../../cluster/node/custom-function/load';
 import type { LabEvent } from '../../../cluster/wire/lab-event';
@@ -110,7 +111,7 @@ function storyOf(events: readonly LabEvent[], trace: TraceLog, end: Moment): rea
   const momentOf = ({ at, key, request, events: indexes }: Beat) =>
     end.with({ at, key, request, events: indexes.flatMap((index) => events[index] ?? []) });
 
-  const inAnyView = new Set(['gossip', 'merkle', 'storage'].flatMap((view) => story.beats({ view })));
+  const inAnyView = new Set(STAGES.flatMap((view) => story.beats({ view })));
   const steps = [...inAnyView].flatMap((beat) => [
     utterance(beat.statement, momentOf(beat), (said) => firstThatFits(wordingsOf(said))),
     ...beat.details.map((detail) => utterance(detail, momentOf(beat), (said) => wordingsOf(said)[0] ?? '')),

@@ -3,6 +3,7 @@
 // text in a column that scrolls, so that the diagram keeps the full height. If it is narrow too, the whole step scrolls.
 
 import { useEffect, useRef } from 'react';
+import { parseStage } from '../../../base/view-names';
 import { useSize } from '../../browser/use-size';
 import { ErrorBoundary } from '../../components/error-boundary';
 import { SegmentedControl } from '../../components/segmented-control';
@@ -18,7 +19,7 @@ import { SelectedRequest } from '../../features/laboratory/story/request-line';
 import { StoryList } from '../../features/laboratory/story/story-list';
 import { type ActiveLesson, currentScene, isLessonFinished, visibleComparisonRuns } from '../../session/active-lesson';
 import { LESSON_STAGE_NAMES, type Scene } from '../../state/lesson-scene';
-import { parseStage, useUiStore } from '../../state/ui-store';
+import { useUiStore } from '../../state/ui-store';
 import { RingDiagram } from '../../views/ring-diagram';
 import { StageView } from '../../views/stage-view';
 import { TimelineDiagram } from '../../views/timeline/timeline-diagram';

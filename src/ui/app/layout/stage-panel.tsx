@@ -1,6 +1,7 @@
 // The stage is the centre of the page. It shows the chosen view, with notices above and below.
 
 import { Loader } from 'lucide-react';
+import { STAGE_NAMES, type Stage } from '../../../base/view-names';
 import { lazyComponent, prefetchedComponent } from '../../browser/lazy-component';
 import { ErrorBoundary } from '../../components/error-boundary';
 import { useLab } from '../../context/lab-context';
@@ -9,7 +10,7 @@ import { shownExerciseOf } from '../../session/session';
 import { useSession } from '../../session/store';
 import { useScreen } from '../../session/use-screen';
 import { useIsRestoring, useWillBeReplaced } from '../../state/restoring';
-import { STAGE_NAMES, type Stage, useUiStore } from '../../state/ui-store';
+import { useUiStore } from '../../state/ui-store';
 import { StageView } from '../../views/stage-view';
 import { OnStage } from '../../views/why/why-button';
 

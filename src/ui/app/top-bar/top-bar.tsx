@@ -2,6 +2,7 @@
 
 import { ChevronDown } from 'lucide-react';
 import { ToggleGroup } from 'radix-ui';
+import { parseStage, STAGE_NAMES, type Stage } from '../../../base/view-names';
 import { navigate } from '../../browser/address';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { Button } from '../../components/button';
@@ -15,7 +16,7 @@ import { datacenterNames } from '../../selectors/datacenters';
 import type { ScreenSize } from '../../session/screen';
 import { useScreen, useShows } from '../../session/use-screen';
 import { COURSE_ROUTE } from '../../state/routes';
-import { openDialog, parseStage, STAGE_NAMES, type Stage, showTab, useUiStore } from '../../state/ui-store';
+import { openDialog, showTab, useUiStore } from '../../state/ui-store';
 import { HelpMenu } from './appearance-menu';
 
 const QuorumSteppers = prefetchedComponent(

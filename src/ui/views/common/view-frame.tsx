@@ -2,13 +2,14 @@
 
 import { Loader } from 'lucide-react';
 import { type ReactNode, useContext } from 'react';
+import type { Stage } from '../../../base/view-names';
 import type { DiagramPart } from '../../../course/parts';
 import { type Size, useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
 import { useCanAct } from '../../context/page-context';
 import { NO_PARTS } from '../../session/screen';
 import { MainDiagram, useHiddenParts, useShows } from '../../session/use-screen';
-import { type Stage, useUiStore } from '../../state/ui-store';
+import { useUiStore } from '../../state/ui-store';
 
 interface ViewFrameProps {
   /** Identifies the view for image export. */

@@ -1,6 +1,7 @@
 // A coding exercise: the task and editor on the left; the check result and a run or the examples on the right.
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { STAGE_NAMES, STAGES, type Stage } from '../../../../base/view-names';
 import { codeResultText } from '../../../../course/coding/code-result';
 import { type CodingExercise, starterCode } from '../../../../course/coding/coding-exercise';
 import type { CheckedCall, Failure } from '../../../../course/coding/trial';
@@ -13,7 +14,7 @@ import { SegmentedControl } from '../../../components/segmented-control';
 import { LabProvider } from '../../../context/lab-context';
 import { markExerciseSolved } from '../../../state/course-progress';
 import { shownRun, useRuns } from '../../../state/runs';
-import { STAGE_NAMES, STAGES, type Stage, useUiStore } from '../../../state/ui-store';
+import { useUiStore } from '../../../state/ui-store';
 import { isCodeUnsaved, readSavedCode, type StoredCode, updateSavedCode } from '../../../state/work-store';
 import { StageView } from '../../../views/stage-view';
 import { CodeEditor } from '../../debugger/code-editor';

@@ -2,6 +2,7 @@
 
 import { sum } from 'd3';
 import { useState } from 'react';
+import { parseStage } from '../../../../base/view-names';
 import { controlValue } from '../../../../course/lessons/task-schema';
 import { quorumOptionsText } from '../../../../trace/text/shared-text';
 import { shortValue, valuesOfKey } from '../../../../trace/text/short-value';
@@ -17,7 +18,7 @@ import { currentAttempt, makeMove } from '../../../session/lesson-attempt';
 import { MainDiagram } from '../../../session/use-screen';
 import { LESSON_STAGE_NAMES, type Scene } from '../../../state/lesson-scene';
 import { labOf, runName, useRuns } from '../../../state/runs';
-import { parseStage, useUiStore } from '../../../state/ui-store';
+import { useUiStore } from '../../../state/ui-store';
 import { MAX_STAMP_NODES, VersionStamp } from '../../../views/ring/cards/version-stamp';
 import { type MovableToken, MovableTokenContext } from '../../../views/ring/scene/movable-token';
 import { StageView } from '../../../views/stage-view';

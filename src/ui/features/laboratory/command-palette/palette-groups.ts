@@ -1,5 +1,6 @@
 // Builds the command palette's groups for the current cluster state.
 
+import { STAGES } from '../../../../base/view-names';
 import { EXERCISES } from '../../../../course/content/exercises';
 import { lessonKeywords } from '../../../../course/lessons/lesson-text';
 import type { Speed } from '../../../../lab/api/lab-api';
@@ -13,7 +14,7 @@ import { MAX_CLIENTS } from '../../../state/client-form';
 import { activateClient, addClient, focusClientForm, formOf } from '../../../state/clients';
 import { COMPARE_ROUTE, COURSE_ROUTE, DEBUG_CONFLICT_ROUTE, exerciseRoute, lessonRoute } from '../../../state/routes';
 import type { StepMode } from '../../../state/step-modes';
-import { openDialog, SIDE_TABS, STAGES, showTab, type Theme, useUiStore } from '../../../state/ui-store';
+import { openDialog, SIDE_TABS, showTab, type Theme, useUiStore } from '../../../state/ui-store';
 import { openDynamoExample } from '../../../views/versions/dynamo-example';
 import { clientRequestHandlers } from '../client-panel/use-client';
 import { nodeItems } from './node-items';

@@ -1,9 +1,10 @@
 // Dialog for saving any visible diagram as an image.
 import { useState } from 'react';
+import { STAGE_NAMES, STAGES } from '../../../../base/view-names';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { useView } from '../../../context/lab-context';
 import { clockText } from '../../../format/numbers';
-import { STAGE_NAMES, STAGES, useUiStore } from '../../../state/ui-store';
+import { useUiStore } from '../../../state/ui-store';
 import { SaveImageButtons } from './save-image-buttons';
 
 const DIAGRAMS: readonly { readonly diagram: string; readonly name: string; readonly elsewhere: string }[] = [

@@ -2,6 +2,7 @@
 
 import { ChevronDown } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
+import { STAGE_NAMES, STAGES } from '../../../../base/view-names';
 import { KEY_EXPORT_FORMATS, type KeyExportFormat } from '../../../../interop/data/key-export';
 import { EXPORTERS, type ExportFormat, exportTrace } from '../../../../interop/exporters/exporters';
 import { exportKeysInWorker } from '../../../../interop/files/files-client';
@@ -25,7 +26,7 @@ import { shownExerciseOf, shownLessonOf } from '../../../session/session';
 import { useSession } from '../../../session/store';
 import { useScreen } from '../../../session/use-screen';
 import { shownRun, useRuns } from '../../../state/runs';
-import { openDialog, STAGE_NAMES, STAGES } from '../../../state/ui-store';
+import { openDialog } from '../../../state/ui-store';
 import { type EmbedContent, EmbedForm, SHARE_FORMATS } from './embed-form';
 import { LessonShareDialog } from './lesson-share-dialog';
 import { LinkField } from './link-field';

@@ -1,9 +1,11 @@
 // Restores the view state stored with a shared run: playhead, selection, view and side tab.
+
+import { parseStage } from '../../../../base/view-names';
 import type { Run } from '../../../../lab/runs/run-file';
 import { changeForm } from '../../../state/clients';
 import { presentRecording } from '../../../state/rerun-playback';
 import { labOf, type openRun, useRuns } from '../../../state/runs';
-import { parseSideTab, parseStage, type UiState, useUiStore } from '../../../state/ui-store';
+import { parseSideTab, type UiState, useUiStore } from '../../../state/ui-store';
 
 /** Replays a run and restores its view state. Resolves and rejects like `openRun`. */
 export async function openSharedRun(open: typeof openRun, run: Run, name = run.name): Promise<boolean> {

@@ -1,6 +1,7 @@
 // Saves the story as slides, each with its picture. Like a handout, the browser prints them.
 import { type RefObject, useEffect, useRef, useState } from 'react';
 import { createPortal, flushSync } from 'react-dom';
+import { parseStage } from '../../../../base/view-names';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { endOfRun, type Run } from '../../../../lab/runs/run-file';
 import { showError } from '../../../browser/toast';
@@ -14,7 +15,7 @@ import { countText } from '../../../format/numbers';
 import { storageNode } from '../../../selectors/subject';
 import { OnSlide } from '../../../session/use-screen';
 import { useStoryStore } from '../../../state/story-store';
-import { parseStage, type UiState, useUiStore } from '../../../state/ui-store';
+import { type UiState, useUiStore } from '../../../state/ui-store';
 import { withoutHistoryEntry } from '../../../state/view-history';
 import { StageView } from '../../../views/stage-view';
 import { useKeyModel } from '../../../views/versions/use-key-model';

@@ -1,11 +1,13 @@
 // Keeps the picture on the subject of its caption: the caption's key and, in a shared run, the view that was open.
+
+import { parseStage } from '../../../../base/view-names';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { endOfRun, type Run } from '../../../../lab/runs/run-file';
 import type { Beat } from '../../../../trace/story/beat';
 import { isLoaded } from '../../../selectors/subject';
 import { shownRun, useRuns } from '../../../state/runs';
 import { useStoryStore } from '../../../state/story-store';
-import { parseStage, type UiState, useUiStore } from '../../../state/ui-store';
+import { type UiState, useUiStore } from '../../../state/ui-store';
 import { withoutHistoryEntry } from '../../../state/view-history';
 import { keyOfCaption, viewOfBeat } from './recorded-views';
 import type { StoryFeed } from './story-feed';

@@ -1,9 +1,10 @@
 // The captions of a run whose views were recorded. Each part of the run is narrated as it was in the view that was open.
+
+import { parseStage, type Stage } from '../../../../base/view-names';
 import type { ViewChange } from '../../../../lab/runs/run-file';
 import type { TraceLog } from '../../../../trace/log/trace-log';
 import type { Beat } from '../../../../trace/story/beat';
 import type { CaptionedBeat } from '../../../state/story-store';
-import { parseStage, type Stage } from '../../../state/ui-store';
 import { eventsBefore } from '../../../state/view-at';
 
 /** Routine gossip is narrated only for this long after its view opens, because a lecturer can leave it open for hours. */

@@ -2,6 +2,7 @@
 
 import { ArrowDown, ArrowUp, type LucideIcon, Merge, Play, Trash2 } from 'lucide-react';
 import { useState } from 'react';
+import { STAGES } from '../../../../base/view-names';
 import {
   deleteStep,
   endsEarly,
@@ -29,18 +30,7 @@ import { DraftQuestion } from './draft-question';
 import { editButton, setStep } from './draft-store';
 import { StepActions } from './step-actions';
 
-const STAGES: readonly LessonStage[] = [
-  'ring',
-  'messages',
-  'versions',
-  'gossip',
-  'merkle',
-  'storage',
-  'traffic',
-  'history',
-  'keys',
-  'shares',
-];
+const CLUSTER_STAGES: readonly LessonStage[] = [...STAGES, 'history', 'keys', 'shares'];
 const REQUEST_STAGES: readonly LessonStage[] = ['waterfall', 'system'];
 const MAX_WAIT_SECONDS = 3600;
 const SMALL_CONTROL = 'h-6 rounded-md border border-field-line bg-panel px-1 text-ink';
@@ -200,7 +190,7 @@ function withoutFormulas(step: StepFile, played: NarratedStep | undefined): Step
 
 function ViewSelect({ step, index }: StepProps) {
   const { stage = 'ring', request } = step.show ?? {};
-  const stages = [...new Set([...STAGES, ...(request === undefined ? [] : REQUEST_STAGES), stage])];
+  const stages = [...new Set([...CLUSTER_STAGES, ...(request === undefined ? [] : REQUEST_STAGES), stage])];
 
   const choose = (chosen: string) => {
     // The highlighted and hidden parts belong to the previous view.
