@@ -176,6 +176,13 @@ const generalRules = [
     to: { path: '^src/(trace|checks|lab)/', dependencyTypesNot: ['type-only'] },
   },
   {
+    name: 'views-below-features',
+    comment: 'Features use views, and not the reverse. Pass the control in through ui/context/view-controls.ts.',
+    severity: 'error',
+    from: { path: inside('ui/views') },
+    to: { path: inside('ui/(features|app|embed)') },
+  },
+  {
     name: 'shipped-libraries-only',
     comment: 'A library used by product code is bundled. List it in IN_ALL or ONLY_IN.',
     severity: 'error',

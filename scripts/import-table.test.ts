@@ -60,6 +60,8 @@ test('each import rule reports a file that violates it', () => {
   const violations = violationsOf({
     'src/base/ids.ts': thing,
     'src/storage/storage-event.ts': thing,
+    'src/ui/features/share.ts': thing,
+    'src/ui/views/ring.ts': "export const share = () => import('../features/share');\n",
     'src/base/up.ts': "export * from '../storage/storage-event';\n",
     'src/protocol/value.ts': "export type { Thing } from '../storage/storage-event';\n",
     'src/protocol/lazy.ts': "export const later = () => import('../storage/storage-event');\n",
@@ -110,5 +112,6 @@ test('each import rule reports a file that violates it', () => {
     'test-libraries-only-in-tests: protocol/tested.ts',
     'trace-imports-types: trace/events/values.ts',
     'ui-imports: ui/view.tsx',
+    'views-below-features: ui/views/ring.ts',
   ]);
 });

@@ -3,15 +3,19 @@
 import { createRoot } from 'react-dom/client';
 import { watchForBlockedForms } from '../browser/frame-sandbox';
 import { ErrorBoundary } from '../components/error-boundary';
+import { ViewControlsContext } from '../context/view-controls';
 import { persistForms } from '../state/persist-forms';
 import { App } from './app';
+import { FEATURE_CONTROLS } from './feature-controls';
 
 export function mountApp(root: HTMLElement): void {
   persistForms();
   watchForBlockedForms();
   createRoot(root).render(
     <ErrorBoundary name="Ringside" look="page">
-      <App />
+      <ViewControlsContext value={FEATURE_CONTROLS}>
+        <App />
+      </ViewControlsContext>
     </ErrorBoundary>,
   );
 }

@@ -1,9 +1,11 @@
 // Mounts an embed: one lesson, exercise or run in another page's frame, without the visitor's own cluster.
 
 import { createRoot } from 'react-dom/client';
+import { FEATURE_CONTROLS } from '../app/feature-controls';
 import { currentHash, onHashChange, queryParameter, reloadPage } from '../browser/address';
 import { watchForBlockedForms } from '../browser/frame-sandbox';
 import { ErrorBoundary } from '../components/error-boundary';
+import { ViewControlsContext } from '../context/view-controls';
 import { useUiStore } from '../state/ui-store';
 import styles from './embed.css?inline';
 import { EmbedApp } from './embed-app';
@@ -21,7 +23,9 @@ export function mountEmbed(root: HTMLElement): void {
     <>
       <style>{styles}</style>
       <ErrorBoundary name="Ringside" look="page">
-        <EmbedApp hash={currentHash()} />
+        <ViewControlsContext value={FEATURE_CONTROLS}>
+          <EmbedApp hash={currentHash()} />
+        </ViewControlsContext>
       </ErrorBoundary>
     </>,
   );

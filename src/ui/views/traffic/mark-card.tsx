@@ -8,13 +8,14 @@ import { whyRequest } from '../../../trace/why/why';
 import { answerText } from '../../../trace/why/why-text';
 import { Button } from '../../components/button';
 import { useLab } from '../../context/lab-context';
-import { watchRequest } from '../../features/laboratory/traffic/watch-request';
+import { useViewControls } from '../../context/view-controls';
 import { markTitle } from '../../format/traffic-marks';
 import { useShows } from '../../session/use-screen';
 import { WhyButton } from '../why/why-button';
 
 export function MarkCard({ mark, onClose }: { readonly mark: TrafficMark; readonly onClose: () => void }) {
   const lab = useLab();
+  const { watchRequest } = useViewControls();
   const canWatch = useShows('view-controls');
   const { trace } = lab;
   const { request, lostAt, response } = mark;

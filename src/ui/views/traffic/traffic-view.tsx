@@ -16,7 +16,7 @@ import { offeredIn, trafficOfDatacenter } from '../../../trace/traffic/outcomes'
 import type { TrafficMark, TrafficPeriod } from '../../../trace/views/views';
 import { SegmentedControl } from '../../components/segmented-control';
 import { useLab, useQuietView, useViewSelector } from '../../context/lab-context';
-import { TrafficControls } from '../../features/laboratory/traffic/traffic-controls';
+import { useViewControls } from '../../context/view-controls';
 import { datacenterNames } from '../../selectors/datacenters';
 import { useShows } from '../../session/use-screen';
 import { COMPARE_ROUTE } from '../../state/routes';
@@ -56,6 +56,7 @@ export function TrafficView() {
     [whole, region],
   );
   const regions = datacenterNames(config);
+  const { TrafficControls } = useViewControls();
   const hasActions = useShows('view-actions');
   const hasLinks = useShows('course-links');
   const selectedRequest = useUiStore((ui) => ui.selectedRequest);

@@ -2,17 +2,16 @@
 
 import type { NodeId } from '../../../base/ids';
 import { KEY } from '../../../trace/headlines/versions-headline';
-import { reportUnlessCancelled, withChunkRetry } from '../../browser/chunk-retry';
 import { Button } from '../../components/button';
 import { NodeName } from '../../components/node-name';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
+import { useViewControls } from '../../context/view-controls';
 import { clockText, durationText } from '../../format/numbers';
 import { useShows } from '../../session/use-screen';
 import { selectKeyAndFillForm } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';
 import { ViewFrame } from '../common/view-frame';
-import { DynamoExampleButton } from './dynamo-example';
 import { keyHeadline } from './headline';
 import { KeyChooser } from './key-chooser';
 import type { KeyModel } from './key-model';
@@ -106,17 +105,30 @@ function ResolveButton({ name }: { readonly name: string }) {
 function DebugButton({ name, ids }: { readonly name: string; readonly ids: readonly string[] }) {
   const isShown = useShows('debug-button');
   const lab = useLab();
-  const debug = () =>
-    withChunkRetry(() => import('../../features/debugger/open-siblings')).then(
-      ({ debugVersions }) => debugVersions(lab, name, ids),
-      reportUnlessCancelled,
-    );
+  const { debugVersions } = useViewControls();
   if (!isShown) return null;
 
   return (
-    <Button aria-label="Debug this conflict" className="in-[.lesson-stage]:hidden" onClick={() => void debug()}>
+    <Button
+      aria-label="Debug this conflict"
+      className="in-[.lesson-stage]:hidden"
+      onClick={() => debugVersions(lab, name, ids)}
+    >
       Debug
     </Button>
+  );
+}
+
+function DynamoExampleButton() {
+  const { openDynamoExample } = useViewControls();
+  if (!useShows('view-actions')) return null;
+
+  return (
+    <p data-controls="" data-optional="" className="shrink-0 text-xs in-[.lesson-stage]:hidden">
+      <Button look="link" className="min-h-6" onClick={openDynamoExample}>
+        Open Dynamo’s example, D1 to D5
+      </Button>
+    </p>
   );
 }
 

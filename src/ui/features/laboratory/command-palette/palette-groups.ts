@@ -15,8 +15,8 @@ import { activateClient, addClient, focusClientForm, formOf } from '../../../sta
 import { COMPARE_ROUTE, COURSE_ROUTE, DEBUG_CONFLICT_ROUTE, exerciseRoute, lessonRoute } from '../../../state/routes';
 import type { StepMode } from '../../../state/step-modes';
 import { openDialog, SIDE_TABS, showTab, type Theme, useUiStore } from '../../../state/ui-store';
-import { openDynamoExample } from '../../../views/versions/dynamo-example';
 import { clientRequestHandlers } from '../client-panel/use-client';
+import { openDynamoExample } from '../sharing/dynamo-example';
 import { nodeItems } from './node-items';
 import { keysForSearch, type PaletteContext, type PaletteItem } from './palette-item';
 

@@ -3,20 +3,17 @@
 import { Undo2 } from 'lucide-react';
 import { isLargeCluster } from '../../../../base/cluster-size';
 import type { ClusterView } from '../../../../trace/views/views';
-import { withChunkRetry } from '../../../browser/chunk-retry';
-import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { Menu } from '../../../components/menu';
 import { MenuItem } from '../../../components/menu-item';
 import { useActions, useLab } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
-import { TrafficButton } from '../../../features/laboratory/traffic/traffic-button';
+import { useViewControls } from '../../../context/view-controls';
 import { countText } from '../../../format/numbers';
 import { usePlayback } from '../../../playback/store';
 import { describeRingChange } from '../../../selectors/ring-change-summary';
 import { useAllows, useShows } from '../../../session/use-screen';
 import { useLastFault } from '../../../state/fault-history';
-import { useRuns } from '../../../state/runs';
 import { openDialog, useUiStore } from '../../../state/ui-store';
 import { useTheme } from '../../common/use-theme';
 import type { LayerProps, Network } from '../cards/use-network';
@@ -34,6 +31,7 @@ export function RingToolbar({ frame, scene, network, view, onEnlarge }: RingTool
   const hasRegions = mode === 'regions';
   const lab = useLab();
   const { healAll, undoLastFault } = useActions();
+  const { TrafficButton, compareLevels } = useViewControls();
   const select = useUiStore((ui) => ui.select); // a selected node gets a card
   const disabled = !useCanAct();
   const mayCut = useAllows('cut');
@@ -121,10 +119,4 @@ function healLabel({ nodes, links }: ClusterView): string {
 
   const pairs = new Set([...links.cut.values()].map(({ from, to }) => [from, to].sort().join(' ')));
   return `heal ${countText(pairs.size, 'link')}`;
-}
-
-function compareLevels(): void {
-  withChunkRetry(() => import('../../../features/laboratory/compare/comparison-source'))
-    .then((source) => source.compareLevels(useRuns.getState().shown))
-    .catch(showError);
 }

@@ -1,7 +1,7 @@
 // The run of Figure 3 in the Dynamo paper (§4.4): two writes at A, one each at B and C, and their reconciliation at A.
-import { validateRun } from '../../../lab/runs/run-file';
-import { openSharedRun } from '../../features/laboratory/sharing/shared-view-state';
-import { openRun } from '../../state/runs';
+import { validateRun } from '../../../../lab/runs/run-file';
+import { openRun } from '../../../state/runs';
+import { openSharedRun } from './shared-view-state';
 
 const KEY = 'cart';
 const GAP_US = 200_000;

@@ -1,0 +1,27 @@
+// The controls that a view offers on behalf of a feature. The page passes them in, because views do not import features.
+
+import { type ComponentProps, type ComponentType, createContext, useContext } from 'react';
+import type { ObservableLab } from '../../lab/api/lab-api';
+import type { Beat } from '../../trace/story/beat';
+import type { TrafficMark } from '../../trace/views/views';
+import type { Button } from '../components/button';
+
+export interface ViewControls {
+  readonly TrafficButton: ComponentType<Pick<ComponentProps<typeof Button>, 'look' | 'size' | 'className'>>;
+  readonly TrafficControls: ComponentType;
+  /** Replays one request of the traffic on the ring. `beats` are the request's own. */
+  watchRequest(lab: ObservableLab, mark: TrafficMark, beats: readonly Beat[]): void;
+  /** Opens Compare with a design for each consistency level. */
+  compareLevels(): void;
+  /** Opens these versions of a key in the conflict debugger. */
+  debugVersions(lab: ObservableLab, key: string, ids: readonly string[]): void;
+  openDynamoExample(): void;
+}
+
+export const ViewControlsContext = createContext<ViewControls | undefined>(undefined);
+
+export function useViewControls(): ViewControls {
+  const controls = useContext(ViewControlsContext);
+  if (controls === undefined) throw new Error('broken invariant: a view was rendered outside ViewControlsContext');
+  return controls;
+}
