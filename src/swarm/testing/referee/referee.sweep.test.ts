@@ -56,6 +56,16 @@ it('rejects “not read since the last fault” while a key has been', () => {
   expect(claimsAgainst(statement, end)).toEqual([]); // a full disk has had room again since
 });
 
+it('rejects “has seen” for a version that no attempt returned to the client', () => {
+  const rulings = [35, 127, 137].flatMap((seed) =>
+    hearPlan(savedStoryPlan(seed)).utterances.flatMap(({ statement, moment }) =>
+      statement.kind === 'write-replaces' ? [claimsAgainst({ ...statement, replaced: [statement.value] }, moment)] : [],
+    ),
+  );
+  expect(rulings).not.toEqual([]);
+  for (const claims of rulings) expect(claims).toContain('hasSeenThem');
+});
+
 it('rejects a period that does not count its stale reads', () => {
   const claims = hearPlan(savedStoryPlan(20440)).utterances.flatMap(({ statement, moment }) => {
     if (statement.kind !== 'traffic-period') return [];
