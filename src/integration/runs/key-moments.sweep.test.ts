@@ -78,7 +78,7 @@ it('has one caption for all the writes that fill a memtable', async () => {
     for (const key of ['bag', 'tea', 'cup'])
       await lab.client(FILL_CLIENT).put(key, `10 €, ${SMALL_PRINT}`, { via: 'n1' });
   });
-  expect(texts).toEqual(['Sample prices are written to n1, to fill its memtable.']);
+  expect(texts).toEqual(['Large sample values are written to n1, to fill its memtable.']);
 });
 
 it('narrates a user’s client that is called filler, and a get from all replicas', async () => {

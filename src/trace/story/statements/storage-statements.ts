@@ -10,9 +10,9 @@ export const STORAGE_WORDINGS = {
     [versionsText(versions), 'the write'].map(
       (what) => `${node} appends ${what} to its write-ahead log on disk, and keeps it in its memtable in memory.`,
     ),
-  'memtable-filling': ({ node }: OfNode) => `Sample prices are written to ${node}, to fill its memtable.`,
+  'memtable-filling': ({ node }: OfNode) => `Large sample values are written to ${node}, to fill its memtable.`,
   'memtable-full': ({ node }: OfNode) =>
-    `${node}’s memtable is full, so ${node} starts a new one. Its write-ahead log covers both.`,
+    `${node}’s full memtable becomes immutable, and a new memtable takes the writes.`,
   'memtable-flushed': ({ node, table }: OfNode & { table: number }) =>
     `${node} flushes its full memtable to a sorted file on disk, SSTable ${table}.`,
   'compaction-started': (start: OfNode & { level: number; isFull: boolean; inputs: number; outputLevel: number }) =>

@@ -117,6 +117,18 @@ export function describeVerdict({ view }: GossipState, only?: NodeId): string | 
   return `${believer} marked ${subject} down after ${joinWithAnd(confirmed.map(({ by }) => by))} confirmed its silence.`;
 }
 
+/** Explains why a low heartbeat can replace a high one, while some node still has the count from before a restart. */
+export function describeRestart({ view }: GossipState, subject: NodeId): string | undefined {
+  const own = view.membership.get(subject)?.get(subject);
+  const isCountingAgain = [...view.membership.values()].some((table) => {
+    const entry = table.get(subject);
+    return own && entry && entry.incarnation < own.incarnation && entry.heartbeat > own.heartbeat;
+  });
+  if (!isCountingAgain) return undefined;
+
+  return `${subject} has restarted and counts from 1 again. Its higher incarnation number marks these heartbeats as newer.`;
+}
+
 function describeTables({ view, nodes }: GossipState): string {
   const tables = nodes.map((node) => {
     if (view.nodes.get(node)?.state !== 'live') return `${node} is down`;

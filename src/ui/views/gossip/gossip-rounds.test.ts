@@ -34,6 +34,19 @@ describe('rounds of gossip', () => {
     await lab.close();
   });
 
+  it('do not repeat old news beside a node that has just restarted', async () => {
+    const lab = await create({ antiEntropy: false }, { seed: 1 });
+    const finished = () =>
+      recentRounds(lab.trace, lab.trace.length).filter(({ flights }) => flights.every(({ end }) => end));
+    await lab.kill('n3');
+    await lab.runFor(10_000);
+    expect(finished()).not.toEqual([]);
+
+    await lab.start('n3');
+    expect(finished()).toEqual([]);
+    await lab.close();
+  });
+
   it('give way to confirmation requests, which stay until the decision has spread', async () => {
     const lab = await create({ antiEntropy: false }, { seed: 1 });
     await lab.runFor(3000);

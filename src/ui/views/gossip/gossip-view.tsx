@@ -32,7 +32,7 @@ import { useTheme } from '../common/use-theme';
 import { useOmittedParts, ViewFrame } from '../common/view-frame';
 import { MAX_NODES_WITH_LINKS } from '../ring/geometry/ring-geometry';
 import { GossipMatrix } from './gossip-matrix';
-import { describeVerdict, GossipNetwork } from './gossip-network';
+import { describeRestart, describeVerdict, GossipNetwork } from './gossip-network';
 import { HeartbeatChart } from './heartbeat-chart';
 import { CELL_COLOURS, CELL_SHAPES } from './membership-text';
 import { MAX_TABLE_COLUMNS } from './network-layout';
@@ -139,7 +139,10 @@ const GossipPicture = memo(function GossipPicture(props: GossipPictureProps) {
   );
   const verdict = headline.kind === 'marked-down' ? describeVerdict(state, focus.subject) : undefined;
   const summary =
-    verdict === undefined ? legend : `${verdict} Numbers are heartbeat counters, and arrows are messages.`;
+    verdict === undefined
+      ? legend
+      : (describeRestart(state, focus.subject) ??
+        `${verdict} Numbers are heartbeat counters, and arrows are messages.`);
 
   return (
     <ViewFrame
