@@ -54,6 +54,9 @@ test('the Storage view shows overwritten keys being compacted, and a read from a
   await expect(read.getByRole('listitem').last()).toContainText(/SSTable \d+: Found: Bloom filter match; block/);
   await expect(engine.locator('[data-filter]').filter({ hasText: 'All 6 tested bits are 1“maybe”' })).toHaveCount(1);
   await expect(caption).toHaveText(/^The Bloom filter of SSTable \d+ says “maybe”, so n1 reads one block/);
+
+  await page.getByRole('button', { name: 'Read a ruled-out key' }).click();
+  await expect(engine.locator('[data-filter]').filter({ hasText: '“absent”' }).first()).toBeVisible();
 });
 
 test('a flush moves the entries from the memtable into the file, and then nothing moves', async ({ page }) => {

@@ -2,6 +2,7 @@
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { findSiblingAncestry, type SiblingAncestry } from '../../../analysis/merging/common-ancestor';
 import type { OperationResult, PlainValue } from '../../../lab/api/lab-api';
+import { actorNotes } from '../../../trace/text/shared-text';
 import { reportUnlessCancelled, withChunkRetry } from '../../browser/chunk-retry';
 import { lazyComponent } from '../../browser/lazy-component';
 import { Button } from '../../components/button';
@@ -135,7 +136,8 @@ export function ResolveDialog({ onClose }: { readonly onClose: () => void }) {
             </p>
           )}
           <p className="text-xs text-ink-2">
-            context: <span className="font-mono text-ink">{vectorClockText(read?.context ?? [])}</span>
+            context: <span className="font-mono text-ink">{vectorClockText(read?.context ?? [])}</span>{' '}
+            {actorNotes(read?.context?.map(({ actor }) => actor) ?? []).join(' ')}
           </p>
         </div>
       )}

@@ -4,6 +4,7 @@ import type { CSSProperties } from 'react';
 import type { NodeId } from '../../../base/ids';
 import type { MerkleComparison } from '../../../lab/inspection/queries';
 import { LAG_TEXTS, lagText } from '../../../trace/facts/replicas';
+import { actorNotes } from '../../../trace/text/shared-text';
 import { shortKey, shortValueText } from '../../../trace/text/short-value';
 import { Button } from '../../components/button';
 import { TableHead } from '../../components/table-head';
@@ -74,6 +75,8 @@ export function BucketPanel(props: BucketPanelProps) {
     return older === undefined ? clock : `${node === older ? 'older' : 'newer'} ${clock}`;
   };
 
+  const actors = new Set(pair.flatMap((node) => clockedOf(node)?.clock.map(({ actor }) => actor) ?? []));
+
   const middle = width > 500 ? 90 : 40;
   const cardWidth = (width - middle - 20) / 2;
   const card = (node: NodeId, name: string) => (
@@ -125,7 +128,7 @@ export function BucketPanel(props: BucketPanelProps) {
         </span>
       </h3>
       {key !== undefined && (
-        <div className="flex">
+        <div className="flex" title={actorNotes([...actors]).join(' ') || undefined}>
           {card(pair[0], key)}
           <div
             className="flex shrink-0 flex-col items-center justify-end px-1.5 pb-3"
