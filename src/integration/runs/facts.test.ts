@@ -6,7 +6,7 @@ import { create } from '../../lab/node-lab';
 import { runScript, validateScript } from '../../lab/scripts/script';
 import type { SettingsInput } from '../../protocol/settings';
 import { keyStateOf, replicaStatus } from '../../trace/facts/replicas';
-import { findBackwardRead, missedVersionOf, returnsLaterWrite } from '../../trace/facts/stale-reads';
+import { findBackwardRead, missedVersionOf, quorumGaps, returnsLaterWrite } from '../../trace/facts/stale-reads';
 import { fateOfWrite, lostWrites } from '../../trace/facts/write-fate';
 import { FactTracker } from '../../trace/projections/fact-tracker';
 import { MAX_VERSIONS } from '../../trace/projections/version-graph';
@@ -127,6 +127,17 @@ describe('last-write-wins', () => {
     const verdict = checkRun(reversed).find(({ check }) => check === 'highest-timestamp');
     expect(verdict).toMatchObject({ kind: 'must', violations: [{ request: 'r1' }] });
   });
+});
+
+it('blames the read’s fallback first if the write has since reached more home replicas', async () => {
+  const steps = [isolate('n1', 'n4'), put('a', { via: 'n2', w: 3 }), get()];
+  const { view, last } = await play(SLOPPY, steps);
+  const write = view.requests.recent.get(requestId('r1'));
+
+  expect(write && quorumGaps(view, last, write)).toMatchObject([
+    { nodes: ['n4'], towards: 'read' },
+    { nodes: ['n5'], towards: 'write' },
+  ]);
 });
 
 const HINTS_DELIVERED = [isolate('n2', 'n3'), put('a', { w: 3 }), HEAL, WAIT];

@@ -54,15 +54,19 @@ export function quorumGaps(view: FactView, read: RequestView, write: RequestView
   if (consistency !== 'ap') return [];
 
   const sides = (['write', 'read'] as const).map((towards) => {
-    const { quorum, via, counted, preference } = { read, write }[towards];
+    const { quorum, via, counted, preference, replicas } = { read, write }[towards];
     const level = quorum?.r ?? quorum?.w;
     const dc = level === 'local_quorum' ? view.nodes.get(via as NodeId)?.dc : undefined;
-    return { towards, level, dc, nodes: counted.filter((node) => !preference.includes(node)) };
+    const reached = replicas.filter(({ node, state }) => state === 'acknowledged' && preference.includes(node)).length;
+    return { towards, level, dc, reached, nodes: counted.filter((node) => !preference.includes(node)) };
   });
   const local = sides.flatMap(({ dc, towards }): QuorumGap | [] => (dc ? { kind: 'local-quorum', dc, towards } : []));
-  const sloppy = sides.flatMap(({ nodes, towards }): QuorumGap | [] =>
-    nodes.length > 0 ? { kind: 'fallback-counted', nodes, towards } : [],
-  );
+  // If both used fallbacks, the request that reached fewer home replicas is the better explanation.
+  const sloppy = sides
+    .toSorted((a, b) => a.reached - b.reached)
+    .flatMap(({ nodes, towards }): QuorumGap | [] =>
+      nodes.length > 0 ? { kind: 'fallback-counted', nodes, towards } : [],
+    );
 
   // Two majorities of one datacenter overlap even if R + W ≤ N.
   const needSameDatacenter =
