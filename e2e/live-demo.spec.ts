@@ -95,11 +95,11 @@ test('the via menu names the sides of a partition, and a blind put leaves the Va
   await client(page).getByRole('button', { name: /via/ }).click();
   await expect(page.getByRole('menuitemcheckbox')).toHaveText([
     /^auto/,
-    'n1Side A',
-    'n2Side B',
+    'n1replica · Side A',
+    'n2replica · Side B',
     'n3Side B',
     'n4Side A',
-    'n5Side B · down',
+    'n5replica · Side B · down',
   ]);
 });
 
