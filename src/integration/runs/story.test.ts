@@ -164,7 +164,7 @@ it('follows one round of a rebuild, and summarises the others', { tags: 'long' }
   expect(story.filter((text) => text.includes(' find that '))).toEqual([
     expect.stringContaining('several keys differ'),
   ]);
-  expect(story).toContainEqual(expect.stringMatching(/other Merkle comparisons repair keys/));
+  expect(story).toContainEqual(expect.stringMatching(/Merkle comparisons repair keys in the background/));
 });
 
 it('gives a beat of failure detection no message that a partition stops', async () => {

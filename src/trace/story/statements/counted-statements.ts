@@ -9,7 +9,7 @@ const COUNTED = {
     'more writes have no context, and replace nothing',
   ],
   hints: ['other hint is delivered', 'other hints are delivered'],
-  repairs: ['other Merkle comparison repairs keys', 'other Merkle comparisons repair keys'],
+  repairs: ['Merkle comparison repairs keys in the background', 'Merkle comparisons repair keys in the background'],
   losses: ['other acknowledged write is lost or discarded', 'other acknowledged writes are lost or discarded'],
   resurrections: ['other deleted value returns', 'other deleted values return'],
   recoveries: ['other lost write is back', 'other lost writes are back'],

@@ -81,7 +81,9 @@ export const REPAIR_WORDINGS = {
     regions: readonly { readonly dc: string; readonly keys: readonly string[] }[];
   }) => {
     const clauses = regions.map(({ dc, keys }, i) =>
-      i === 0 ? `${dc} lacks acknowledged writes to ${countText(keys.length, 'key')}` : `${dc} to ${keys.length}`,
+      i === 0
+        ? `${dc} lacks acknowledged writes to ${countText(keys.length, 'key')}`
+        : `${dc} lacks writes to ${countText(keys.length, 'key')}`,
     );
     return [`${joinWithAnd(clauses)}.`, `${clauses[0]}.`];
   },

@@ -28,6 +28,8 @@ function describeWait({ queue, clock, page }: Playback) {
   const cause = after === 'repair' ? 'the repair' : actionText({ ...after, name: after.shortName ?? after.name });
   const canRace = requestBefore(queue, action) === undefined && (after === 'repair' || after.kind !== 'change');
   const isRequest = action.kind === 'request';
+  // With Wait between actions, a request waits for a repair only if the user has chosen that.
+  const isChosen = isRequest && after === 'repair' && page.waitsBetweenActions;
 
   return {
     action: actionText(action),
@@ -37,8 +39,7 @@ function describeWait({ queue, clock, page }: Playback) {
     isStuck: phase === 'stuck',
     isRepair: after === 'repair',
     offersChoice: canRace && (mode === 'paused' || mode === 'between-actions'),
-    // With Wait between actions, a request waits for a repair only if the user has chosen that.
-    advisesPause: canRace && mode === 'playing' && !(isRequest && after === 'repair' && page.waitsBetweenActions),
+    advisesPause: canRace && mode === 'playing' && !isChosen && action.kind !== 'batch',
   };
 }
 
