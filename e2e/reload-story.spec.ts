@@ -24,6 +24,8 @@ const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const RESTARTED_VIEWS = ['Ring', 'Gossip', 'Merkle', 'Storage'];
 /** The narration and the guarantees report the restart itself, which is a kill in one run and a reload in the other. */
 const ABOUT_THE_RESTART = '[data-caption], [aria-label=Guarantees], [aria-label=Story]';
+/** Each run has its own undo history, so this button is compared before and after the reload instead. */
+const UNDO = 'button[title^=Undo]';
 
 // Tall enough that no list is shortened.
 test.use({ viewport: { width: 1440, height: 1400 } });
@@ -91,7 +93,7 @@ async function viewText(page: Page, view: string): Promise<string> {
     while (walker.nextNode())
       if (walker.currentNode.parentElement?.closest(ignored) === null) lines.push(walker.currentNode.textContent);
     return lines.join('\n');
-  }, ABOUT_THE_RESTART);
+  }, `${ABOUT_THE_RESTART}, ${UNDO}`);
 }
 
 /** What no restart may change: a key's history, the story, the requests, and each client's form and context. */
@@ -106,6 +108,7 @@ async function storyText(page: Page) {
   // A restart resets the count of a hint's delivery attempts.
   const versions = (await viewText(page, 'Versions')).replace(/^sent( \d+×)?$/gm, 'waiting');
   await viewText(page, 'Ring');
+  const undo = await page.locator(UNDO).allTextContents();
   // Which line is open depends on the caption, so compare the lines' headings.
   const beats = await page.getByRole('region', { name: 'Story' }).locator('li > button').allTextContents();
   const story = beats
@@ -113,7 +116,14 @@ async function storyText(page: Page) {
     .slice(-5)
     .map((beat) => beat.replace(/^([A-Z][\w -]+): .*/, '$1'));
   expect(story).not.toEqual([]);
-  return { now, clients, versions, story, requests: await operations(page).locator('> button').allTextContents() };
+  return {
+    now,
+    clients,
+    versions,
+    undo,
+    story,
+    requests: await operations(page).locator('> button').allTextContents(),
+  };
 }
 
 for (const seed of seeds([1, 2], 4))
