@@ -91,6 +91,9 @@ function publish(lab: ObservableLab, playback: Playback, before: Playback): void
   const hasJumped = position !== before.page.position && !(isReplaying(position) && isReplaying(before.page.position));
   if (hasJumped || before.story === undefined)
     useStoryStore.setState({ steppedTo: steppedEvent(lab, playback), tempo: replayTempo(lab, playback) });
+  // Another view can have a caption for the same event, or lack one.
+  else if (position !== 'live' && !isReplaying(position) && current !== before.caption.current)
+    useStoryStore.setState({ steppedTo: steppedEvent(lab, playback) });
 }
 
 /** A position with an index was reached by stepping, unless it is that of a beat. */
