@@ -5,7 +5,7 @@ import { timeSpanText } from '../../trace/text/units';
 import { isUnserved, kindOfMark } from '../../trace/traffic/outcomes';
 import type { MarkKind, TrafficMark } from '../../trace/views/views';
 import { whyRequest } from '../../trace/why/why';
-import { type AnswerText, answerText } from '../../trace/why/why-text';
+import { type AnswerText, answerText, latencyText } from '../../trace/why/why-text';
 import { type LimitResult, metricOf } from './limits';
 import type { Metric } from './metrics';
 
@@ -62,5 +62,6 @@ export function causeOf(trace: TraceLog, { limit, value, region }: LimitResult):
   const opening = period === undefined ? 'In this run' : namePeriod(view, period).opening;
   const request = `a ${mark.op ?? 'request'}${mark.via === 'lab' ? '' : ` via ${mark.via}`}`;
   const wait = kind === 'ok' ? ` ${timeSpanText(mark.latencyUs)}` : '';
-  return { mark, example: `${opening}, ${request} ${OUTCOMES[kind]}${wait}.`, why: answer && answerText(answer) };
+  const why = answer && (kind === 'ok' ? latencyText(answer) : answerText(answer));
+  return { mark, example: `${opening}, ${request} ${OUTCOMES[kind]}${wait}.`, why };
 }

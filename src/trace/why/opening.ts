@@ -313,12 +313,39 @@ function conflict(answer: Answer): Opening {
   };
 }
 
-function success(answer: Answer, { op, quorum, request }: RequestSummary): Opening {
-  const { rows, writes } = answer;
+/** The nodes whose responses made a request succeed. */
+function respondersOf({ rows, writes }: Answer, { op, request }: RequestSummary): readonly Row[] {
   const { acknowledgedBy } = writes.find((write) => write.request === request) ?? {};
-  const responders = rows.filter(({ node, reply }) =>
-    op === 'get' ? reply.is === 'read' : acknowledgedBy?.includes(node),
-  );
+  return rows.filter(({ node, reply }) => (op === 'get' ? reply.is === 'read' : acknowledgedBy?.includes(node)));
+}
+
+/** Says what a successful request waited for, whatever it returned. */
+export function waitSentences(answer: Answer, summary: RequestSummary): readonly string[] {
+  const { op, quorum } = summary;
+  const waitOf = ({ reply }: Row) => ('afterUs' in reply ? reply.afterUs : 0);
+  const last = respondersOf(answer, summary)
+    .toSorted((a, b) => waitOf(a) - waitOf(b))
+    .at(-1);
+  if (quorum === undefined || last === undefined) return [`The ${op} succeeded.`];
+
+  const need = `The ${op} needed ${quorumText(quorum)}`;
+  const after = `after ${timeSpanText(waitOf(last))}`;
+  const silent = answer.rows.find(({ node, reply }) => node === last.standsInFor && reply.is === 'timed-out');
+  if (silent)
+    return [
+      `${need}, but ${silent.node} ${obstacleText(silent, answer, 'was')}.`,
+      `Only when ${silent.node} had timed out did it go to the fallback ${last.node}, which responded ${after}.`,
+    ];
+
+  const wait = `${need}, and the last response came from ${last.node}${last.dc ? ` in ${last.dc}` : ''} ${after}.`;
+  const busy = answer.rows.filter((row) => has(row, 'queued'));
+  return busy.length > 0 ? [wait, `It was queued behind other requests on ${namesOf(busy)}.`] : [wait];
+}
+
+function success(answer: Answer, summary: RequestSummary): Opening {
+  const { rows } = answer;
+  const { op, quorum } = summary;
+  const responders = respondersOf(answer, summary);
   if (quorum === undefined || responders.length === 0) return {};
 
   const obstacles = describeNodes(

@@ -10,7 +10,7 @@ import { countText, momentText, percentText, timeSpanText } from '../text/units'
 import type { Answer, Clause, Load, RequestSummary, Row, Write } from './answer';
 import { subjectOf } from './answer';
 import { clauseText, REJECTIONS } from './clause-text';
-import { openingOf } from './opening';
+import { openingOf, waitSentences } from './opening';
 
 export interface Sentence {
   readonly text: string;
@@ -319,6 +319,16 @@ export function answerText(answer: Answer, remedies: readonly string[] = []): An
     settings: settings.filter(Boolean).join(' ') || undefined,
     gap: gaps.filter(Boolean).join(' ') || undefined,
   };
+}
+
+/** Words the answer to "why was it slow?", which leaves out the key's versions. */
+export function latencyText(answer: Answer): AnswerText {
+  if (answer.request?.outcome !== 'ok') return answerText(answer);
+
+  const isAboutVersions = (clause: Clause) => 'version' in clause || 'versions' in clause;
+  const rows = answer.rows.map((row) => ({ ...row, clauses: row.clauses.filter((each) => !isAboutVersions(each)) }));
+  const [outcome = '', opening = ''] = waitSentences(answer, answer.request);
+  return { ...answerText({ ...answer, rows, unlisted: 0 }), outcome, opening, writes: answer.loads.map(loadSentence) };
 }
 
 /** Pads the cells so that they form columns. */
