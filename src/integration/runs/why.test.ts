@@ -57,6 +57,18 @@ it('the answer says that the trace has dropped the write, or the request', async
   await lab.close();
 });
 
+it('a conflict in cp is explained by its context, and not as a compare-and-set', async () => {
+  const lab = await create({ nodes: 3, consistency: 'cp' }, { seed: 1 });
+  const phone = lab.client('phone');
+  await phone.put('cart', 'pen');
+  await lab.put('cart', 'ink');
+  const { request } = await phone.put('cart', 'cup');
+
+  const answer = whyRequest(lab.trace, request);
+  expect(answer && answerText(answer).opening).toContain('a write whose context is out of date is rejected');
+  await lab.close();
+});
+
 it('the answer says that a load was not traced', async () => {
   const lab = await create({}, { seed: 1 });
   await lab.put('k1', 'pen');

@@ -205,7 +205,7 @@ function failure(answer: Answer, summary: RequestSummary): Opening {
   if (reported?.reasonData?.code === 'conflict')
     return {
       cause: 'The key has a version that the client had not read, so the client should read again and retry.',
-      arithmetic: `In ${answer.rules.consistency} mode, a write with a context is a compare-and-set.`,
+      arithmetic: `In ${answer.rules.consistency} mode, a write whose context is out of date is rejected.`,
     };
 
   const obstacles = describeNodes(answer.rows, (row, was) => obstacleText(row, answer, was));
