@@ -13,6 +13,7 @@ import {
   operations,
   putByHand,
   runCommand,
+  showTab,
 } from './support/lab-page';
 import { expect, test } from './support/test';
 
@@ -175,6 +176,8 @@ test('Undo names its fault, each queued Undo acts, and a write withdraws it', as
 
   await runCommand(page, 'Kill n2');
   await expect(button(page, 'Undo kill n2')).toBeVisible();
+  await showTab(page, 'Versions');
+  await expect(button(page, 'Undo kill n2')).toHaveText('Undo'); // the small ring has no room for more
   await putByHand(page, 'cart:alice', 'typo');
   await expect(page.getByRole('button', { name: /^Undo/ })).toBeHidden();
   await runCommand(page, 'Undo last fault');

@@ -97,11 +97,22 @@ export function RingToolbar({ frame, scene, network, view, onEnlarge }: RingTool
         </Button>
       )}
       {lastFault !== undefined && (
-        <Button {...look} look="quiet" title={undoText} disabled={disabled} onClick={() => void undoLastFault()}>
+        <Button
+          {...look}
+          look="quiet"
+          title={undoText}
+          aria-label={undoText}
+          disabled={disabled}
+          onClick={() => void undoLastFault()}
+        >
           {!isSmall && <Undo2 aria-hidden size="1rem" />}
-          <span className={`truncate ${isSmall ? 'max-w-[clamp(2rem,100cqw_-_18rem,8rem)]' : 'max-w-44'}`}>
-            {undoText}
-          </span>
+          {isCompact ? (
+            'Undo'
+          ) : (
+            <span className={`truncate ${isSmall ? 'max-w-[clamp(2rem,100cqw_-_18rem,8rem)]' : 'max-w-44'}`}>
+              {undoText}
+            </span>
+          )}
         </Button>
       )}
       {isFull && !isSmall && lastChange !== undefined && (
