@@ -238,6 +238,9 @@ test('the CLI debugs a function with its imports, and the page follows a saved f
   await page.getByText('Also tried').click();
   await shows('invented situations');
 
+  await page.getByRole('textbox', { name: 'Local' }).fill('');
+  await page.reload();
+  await shows('The call is guessed once');
   await page.getByRole('textbox', { name: 'Local' }).fill('["jam", "rye"]');
   await page.reload();
   await shows('3 edits, none lost.');

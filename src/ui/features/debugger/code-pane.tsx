@@ -125,7 +125,12 @@ export function ModuleSummary({ status, run }: { readonly status: ModuleStatus; 
         </Button>
       </div>
       <code className="block min-h-7 rounded-md bg-raised p-1.5 wrap-anywhere">{call}</code>
-      {status.call === undefined && <p className="text-ink-2">This call is a guess. To change it, give --call.</p>}
+      {status.call === undefined && (
+        <p className="text-ink-2">
+          {call ? 'This call is a guess.' : 'The call is guessed once the function has run on your data.'} To change it,
+          give --call.
+        </p>
+      )}
       <ConsoleOutput lines={consoleLines(run)} />
       {showsSource && (
         <DialogFrame
