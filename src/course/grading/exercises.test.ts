@@ -8,7 +8,7 @@ import { TWO_TRUTHS } from '../content/exercises/conflicts';
 import { ZOMBIE } from '../content/exercises/failures';
 import { EXERCISES, getExercise } from '../content/exercises/index';
 import { forbiddenReason } from '../exercises/allowed-actions';
-import { cut, get, kill, put, remove, start } from '../exercises/commands';
+import { cut, get, kill, put, remove, setClock, start } from '../exercises/commands';
 import { buildAttemptRun, checkGoal, checkGoalWithSeed, countCommands } from './attempt';
 import { prepareGrading } from './grading';
 import { REFERENCE_ATTEMPTS, workOf } from './testing/solutions';
@@ -56,6 +56,24 @@ it('the feedback explains that a delete without a context leaves the value in pl
   expect(checkGoalWithSeed(work, 1).says).toBe(
     'The delete left ["pen"] in place: laptop had not read it. Get the key, then delete it.',
   );
+});
+
+const putVia = (via: string, client = 'phone') => put(client, 'cart:alice', via, via);
+
+it.each([
+  ['explosion', 'phone wrote twice in a row', [putVia('n1'), putVia('n1')]],
+  ['explosion', 'its put replaced nothing', [putVia('n1'), putVia('n1'), putVia('n3', 'laptop')]],
+  ['false-alarm', 'no replica kept the old value', [putVia('n3'), putVia('n4')]],
+  ['false-alarm', 'n4 still holds the old value', [putVia('n3'), putVia('n4'), kill('n4'), putVia('n1')]],
+  ['false-alarm', 'still covers the old value', [putVia('n3'), putVia('n1'), kill('n4'), putVia('n1')]],
+  ['lost-by-the-clock', 'n1 timestamped both', [setClock('n3', -60_000), putVia('n1'), putVia('n1')]],
+  ['lost-by-the-clock', 'n2 only forwarded', [setClock('n2', -60_000), putVia('n1'), putVia('n2')]],
+  ['lost-by-the-clock', 'and lost to “n1”', [putVia('n1'), setClock('n3', -60_000), putVia('n3')]],
+  ['zombie', 'was written again', [remove('phone', 'cart:alice'), putVia('n1')]],
+  ['zombie', 'purged, and n4 still has the value', [kill('n4'), remove('phone', 'cart:alice')]],
+])('the feedback of %s describes the latest try: %s', { tags: 'long' }, (name, expected, commands) => {
+  const steps = commands.map((command) => [1000, command] as const);
+  expect(checkGoalWithSeed(workOf(getExercise(name), steps), 1).says).toContain(expected);
 });
 
 it.each([

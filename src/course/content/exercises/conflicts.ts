@@ -56,7 +56,7 @@ export const BACK_TO_ONE: Exercise = {
     'Get cart:alice, then put the resolved value as the same client.',
   ],
   explains:
-    'A read returns the siblings with one context that covers them all. A write with that context descends from every sibling and replaces them.',
+    'A read returns the siblings with one context that covers them all. A write with that context replaces every sibling, so any item that the client leaves out of its value is gone.',
   goalOf: areSiblingsResolved,
   variation: { key: 'cart:alice' },
 };

@@ -57,7 +57,7 @@ export const ZOMBIE: Exercise = {
   name: 'zombie',
   title: 'Tombstones and data resurrection',
   line: 'Make a deleted key reappear',
-  goal: 'Delete cart:alice, then make its value reappear without writing it again.',
+  goal: 'Make the value of cart:alice reappear after you delete it, without another put. Replicas purge a tombstone after 5 s.',
   settings: { tombstoneReap: 'grace-only', tombstoneGraceMs: 5000, hintedHandoff: false, antiEntropyIntervalMs: 2000 },
   given: () => scheduleSteps([[500, put('phone', 'cart:alice', ['pen'])]]),
   takesMs: 20_000,
@@ -66,7 +66,7 @@ export const ZOMBIE: Exercise = {
   show: { stage: 'versions' },
   par: 3,
   hints: [
-    'A delete writes a tombstone. This cluster purges tombstones after a grace period of five seconds.',
+    'A delete writes a tombstone. Until it is purged, it replaces the value on every replica that it reaches.',
     'One replica must miss the delete and stay unreachable until the others purge the tombstone.',
     'Crash n4 from its menu, and delete cart:alice as phone. Press “Wait 10 s”, restart n4, and wait again until anti-entropy has run.',
   ],

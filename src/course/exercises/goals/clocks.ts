@@ -1,7 +1,7 @@
 // Goals about clocks: skewed wall clocks, and plain or truncated vector clocks.
 
 import { joinWithAnd } from '../../../base/text/format-list';
-import { versionId } from '../../../trace/events/causality';
+import { covers, versionId } from '../../../trace/events/causality';
 import type { LabEvent } from '../../../trace/events/event';
 import type { KeyView, RequestView } from '../../../trace/views/views';
 import type { Attempt, Goal, GoalResult } from '../exercise';
@@ -11,6 +11,7 @@ import {
   goalReached,
   quotedValue,
   responsePosition,
+  returnedValues,
   type SuccessfulRequest,
   studentRequests,
   successfulRequests,
@@ -27,7 +28,9 @@ export const hasWriteLostToSkew: Goal = (attempt) => {
     return winner === undefined ? [] : [{ loser, winner }];
   });
   const wrong = lost.find(({ loser, winner }) => winner.answeredAt <= loser.startedAt);
-  const discarded = lost.find(({ loser }) => !loser.isOverwritten);
+  const discarded = lost.find(
+    ({ loser, winner }) => !loser.isOverwritten && [loser, winner].some((put) => put === puts.at(-1)),
+  );
   if (wrong === undefined) return whyNoWriteLost(attempt, puts, discarded);
   const { loser, winner } = wrong;
   return goalReached(
@@ -44,28 +47,43 @@ function whyNoWriteLost(
   puts: readonly SuccessfulRequest[],
   lost: { readonly loser: SuccessfulRequest; readonly winner: SuccessfulRequest } | undefined,
 ): GoalResult {
-  if (lost !== undefined) {
+  if (lost !== undefined && lost.winner.startedAt < lost.loser.answeredAt) {
     const { loser, winner } = lost;
-    const because = winner.startedAt >= loser.answeredAt ? 'was written later' : 'overlapped it in time';
     return goalMissed(
-      `${quotedValue(loser.value)} lost to ${quotedValue(winner.value)}, but the winner ${because}, at ${timeText(winner.startedAt)}. The winner must complete before the loser begins.`,
+      `${quotedValue(loser.value)} lost to ${quotedValue(winner.value)}, but the two puts overlapped in time. The winner must complete before the loser begins.`,
       { at: winner.startedAt, request: winner.request },
     );
   }
+
   const last = puts.at(-1);
   if (last === undefined) return goalMissed('No write has succeeded yet.');
   const where = responsePosition(last);
-  const ofKey = puts.filter(({ key }) => key === last.key);
-  if (ofKey.length === 1) return goalMissed(`${last.key} was written only once. Write it again.`, where);
-  const clocks = [...view.nodes.values()].filter(({ clock }) => clock !== undefined);
-  if (clocks.length === 0)
+  const previous = puts.filter(({ key }) => key === last.key).at(-2);
+  if (previous === undefined)
     return goalMissed(
-      `${quotedValue(last.value)} was written last and won. No clock is skewed, so the latest write has the highest timestamp.`,
+      `${last.key} was written only once. Write it again, so that the second value gets a lower timestamp.`,
       where,
     );
-  const stamps = ofKey.map(({ value, coordinator }) => `${quotedValue(value)} by ${coordinator}`);
+
+  const won = `${quotedValue(last.value)} was written last and won`;
+  const skewed = [...view.nodes.values()].flatMap(({ node, clock }) => (clock === undefined ? [] : node));
+  if (skewed.length === 0) return goalMissed(`${won}, because all clocks agree. Skew a clock in a node’s menu.`, where);
+
+  const forwarded = [last, previous].find(
+    ({ via, coordinator }) => via !== coordinator && skewed.some((node) => node === via),
+  );
+  if (forwarded !== undefined)
+    return goalMissed(
+      `${forwarded.via} only forwarded the put, and the replica ${forwarded.coordinator} gave it its timestamp. Skew the clock of a replica.`,
+      responsePosition(forwarded),
+    );
+  if (previous.coordinator === last.coordinator)
+    return goalMissed(
+      `${won}: ${last.coordinator} timestamped both puts, so use “via” to send them to different replicas.`,
+      where,
+    );
   return goalMissed(
-    `The clock of ${joinWithAnd(clocks.map(({ node }) => node))} is skewed. Each write is timestamped by its coordinator: ${joinWithAnd(stamps)}. The later write still got the higher timestamp.`,
+    `${won}: to make it lose, ${last.coordinator}’s clock had to be behind ${previous.coordinator}’s by more than the ${timeText(last.startedAt - previous.startedAt)} between the puts.`,
     where,
   );
 }
@@ -117,7 +135,7 @@ export const hasSiblingExplosion: Goal = (attempt) => {
   );
   if (blind !== undefined)
     return goalMissed(
-      `${clientLabel(blind)} put ${quotedValue(blind.value)} at ${timeText(blind.startedAt)} without a context. A blind write creates a sibling with any kind of vector clock. Start over and send the context with each put.`,
+      `Start over, because ${clientLabel(blind)} put ${quotedValue(blind.value)} without a context. A blind write creates a sibling with any kind of vector clock.`,
       { at: blind.startedAt, request: blind.request },
     );
   if (clients.length > 2)
@@ -133,17 +151,20 @@ export const hasSiblingExplosion: Goal = (attempt) => {
   );
 };
 
+/** Explains only the latest put, because an earlier mistake does not prevent a solution. */
 function whyTooFewSiblings(attempt: Attempt, puts: readonly SuccessfulRequest[]): string {
-  const reader = studentRequests(attempt).find(
-    (get) =>
-      get.op === 'get' && puts.some((put) => clientLabel(put) === clientLabel(get) && put.startedAt > get.startedAt),
+  const last = puts.at(-1);
+  const previous = puts.at(-2);
+  if (last === undefined || previous === undefined) return '.';
+  if (returnedValues(last).length > 1)
+    return `: the context of ${clientLabel(last)} missed a write, so its put replaced nothing.`;
+
+  const hasRead = studentRequests(attempt).some(
+    ({ op, client, startedAt }) =>
+      op === 'get' && client === last.client && startedAt > previous.startedAt && startedAt < last.startedAt,
   );
-  if (reader !== undefined)
-    return `: ${clientLabel(reader)} read the key at ${timeText(reader.startedAt)} before it wrote again, so its write replaced the siblings it had read.`;
-  const repeated = puts.find((put, i) => i > 0 && clientLabel(put) === clientLabel(puts[i - 1] as SuccessfulRequest));
-  return repeated === undefined
-    ? '.'
-    : `: ${clientLabel(repeated)} wrote twice in a row, at ${timeText(repeated.startedAt)}. Alternate between the clients.`;
+  if (!hasRead && previous.client !== last.client) return '.';
+  return `: ${clientLabel(last)} ${hasRead ? 'read the key first' : 'wrote twice in a row'}, so its context was up to date and its put replaced every value.`;
 }
 
 /** Met when clock truncation makes a version a sibling of its own descendant. */
@@ -162,30 +183,39 @@ export const hasFalseSiblings: Goal = ({ view, settings }) => {
   return whyNoFalseSiblings([...view.versions.values()].at(-1), settings.clockLimit);
 };
 
+/** Explains only the latest write, which is the student's current try. */
 function whyNoFalseSiblings(key: KeyView | undefined, limit: number): GoalResult {
-  if (key === undefined) return goalMissed('No write has succeeded yet.');
-  const versions = [...key.versions.values()];
-  const successor = versions.find(({ parents }) => parents.length > 0);
-  const last = versions.at(-1);
-  const where = last === undefined ? {} : { at: last.mintedAt, request: last.request };
-  if (successor === undefined)
-    return versions.length < 2
+  const last = [...(key?.versions.values() ?? [])].at(-1);
+  if (key === undefined || last === undefined) return goalMissed('No write has succeeded yet.');
+  const where = { at: last.mintedAt, request: last.request };
+  if (last.parents.length === 0)
+    return key.versions.size < 2
       ? goalMissed(`${key.key} was written once: it has no successor yet.`, where)
-      : goalMissed('Neither writer had seen the other’s value: these are true siblings.', where);
-  const cut = key.notes.find((note) => note.kind === 'truncated');
-  if (cut?.kind !== 'truncated') {
-    const coordinators = [...new Set(versions.map(({ coordinator }) => coordinator))];
+      : goalMissed(
+          'Neither writer had seen the other’s value: these are true siblings. Write both values as the same client.',
+          where,
+        );
+
+  const cut = key.notes.find(({ kind, at }) => kind === 'truncated' && at >= last.mintedAt);
+  if (cut?.kind !== 'truncated')
     return goalMissed(
-      `The vector clock was not truncated: all writes of ${key.key} went through ${joinWithAnd(coordinators)}, so it has ${coordinators.length} of at most ${limit} entries.`,
+      `The vector clock was not truncated: it has one entry per coordinator, and the limit is ${limit}. Put via a replica other than ${last.coordinator}.`,
       where,
     );
-  }
-  const forgot = `${cut.node} dropped ${joinWithAnd(cut.dropped.map(versionId))} from the vector clock at ${timeText(cut.at)}`;
-  const old = [...key.holders].filter(([, { holds }]) => holds.includes(successor.parents[0] ?? ''));
+
+  const dropped = `Truncation dropped ${joinWithAnd(cut.dropped.map(versionId))}`;
+  const stale = [...key.holders].filter(([, { holds }]) => holds.length > 0 && !holds.includes(last.id));
+  if (stale.length === 0)
+    return goalMissed(
+      `${dropped}, but no replica kept the old value. One must miss the next put, via a replica other than ${last.coordinator}.`,
+      where,
+    );
+
+  const [node] = stale.find(([, { clock }]) => clock.some((entry) => !covers(cut.kept, entry))) ?? [];
   return goalMissed(
-    old.length === 0
-      ? `${forgot}, but no replica still stores the old value.`
-      : `${forgot}, and ${joinWithAnd(old.map(([node]) => node))} still holds the old value. The replicas have not synchronized yet.`,
-    { at: cut.at, node: cut.node },
+    node === undefined
+      ? `${dropped}, but the rest of the clock still covers the old value. Put via a replica other than ${last.coordinator}.`
+      : `${dropped}, and ${node} still holds the old value. Make sure that ${node} is up and connected, and wait for a repair.`,
+    where,
   );
 }

@@ -38,26 +38,24 @@ export const isKeyResurrected: Goal = (attempt) => {
     );
 
   const key = view.versions.get(deletion.key);
-  const holders = [...(key?.holders ?? [])];
-  const alive = holders.find(([node, { hasValue }]) => hasValue && view.nodes.get(node)?.state !== 'live');
-  const reaped = events({ kind: 'TombstoneReaped' }).at(-1);
-  if (alive !== undefined)
+  if ([...(key?.versions.values() ?? [])].at(-1)?.value !== undefined)
     return goalMissed(
-      `${alive[0]} is down and still has ${deletion.key} on its disk. ${reaped === undefined ? 'The others keep the tombstone until the grace period ends.' : 'Another replica has already purged its tombstone.'}`,
+      `${deletion.key} was written again, which is not a resurrection. Delete it while one replica is unreachable.`,
+    );
+
+  const holders = [...(key?.holders ?? [])];
+  const [stale] = holders.find(([, { hasValue }]) => hasValue) ?? [];
+  if (stale === undefined)
+    return goalMissed(
+      'Every replica received the tombstone before it was purged. Start over, and keep one replica unreachable until the purge.',
       where,
     );
 
-  const value = holders.find(([, { hasValue }]) => hasValue);
-  if (value !== undefined)
-    return goalMissed(
-      `${value[0]} still has ${deletion.key}, and has not synchronized with the other replicas yet.`,
-      where,
-    );
-  const holder = holders.find(([, { holds }]) => holds.length > 0);
+  const hasTombstone = holders.some(([, { holds, hasValue }]) => holds.length > 0 && !hasValue);
   return goalMissed(
-    holder === undefined
-      ? `Every replica received the tombstone before it was purged, so none still stores ${quotedValue([...(key?.versions.values() ?? [])].find(({ value: written }) => written !== undefined)?.value)}.`
-      : `Every replica of ${deletion.key} received the tombstone before its grace period ended.`,
+    hasTombstone
+      ? `${stale} missed the delete, but the tombstone would still replace its value. Wait until the other replicas have purged it.`
+      : `The tombstone is purged, and ${stale} still has the value. Make sure that ${stale} is up and connected, and wait for a repair.`,
     where,
   );
 };

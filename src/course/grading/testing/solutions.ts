@@ -109,7 +109,7 @@ const NEAR_MISSES: Readonly<Record<string, NearMiss>> = {
       [1000, put('phone', CART, 'pen', 'n1')],
       [1000, put('phone', CART, 'ink', 'n3')],
     ],
-    reason: /^The clock of n3 is skewed. .*“pen” by n1 and “ink” by n3/,
+    reason: /^“ink” was written last and won: .* n3’s clock had to be behind n1’s by more than the 1\.000 s/,
     empty: /^No write has succeeded/,
   },
   explosion: {

@@ -24,7 +24,7 @@ export function ClockAndDiskDialog({ node, onClose }: { readonly node: NodeId; r
   );
 }
 
-const OFFSETS = [-2000, -250, 0, 250, 2000] as const;
+const OFFSETS = [-60_000, -2000, -250, 0, 250, 2000, 60_000] as const;
 
 function ClockSkewForm({ node }: { readonly node: NodeId }) {
   const { view } = useView();
