@@ -119,7 +119,7 @@ test('Versions opens Dynamo’s example, and says why a higher counter of one no
     await window.ringside?.play();
     for (const value of ['pen', 'ink']) await window.ringside?.put('cart', value, { via: 'A' });
   });
-  await expect(page.getByText('A:5 does not replace A:4: both writes went through A, but D7’s writer')).toBeVisible();
+  await expect(page.getByText('D7 does not replace D6: both writes went through A, but D7’s writer')).toBeVisible();
 });
 
 test('a Merkle tree is built upwards from the hashes of the keys', { tag: '@nightly' }, async ({ page }) => {

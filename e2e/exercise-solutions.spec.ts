@@ -169,6 +169,25 @@ for (const { name, par } of EXERCISES)
       await expectGoalAndVerdictInView(page);
     });
 
+test('the Versions picture shows every sibling whole, and an outdated plain context promises nothing', async ({
+  page,
+}) => {
+  const expectWholeCards = async (count: number) => {
+    const cards = page.locator('[data-version][data-part~=sibling]');
+    await expect(cards).toHaveCount(count);
+    for (const one of await cards.all()) await expect(one).toBeInViewport({ ratio: 0.99 });
+  };
+  await page.goto('/#exercise=explosion');
+  for (const step of LAST_TIPS.explosion ?? []) await step(page);
+  await expectWholeCards(10);
+  await expect(client(page)).toContainText('a put replaces all');
+  await as('phone')(page);
+  await expect(client(page)).toContainText('phone has an outdated context');
+
+  await page.goto('/#exercise=back-to-one');
+  await expectWholeCards(2);
+});
+
 test('a repair that is still cheap at its start does not solve Merkle trees and repair cost', async ({ page }) => {
   await page.goto('/#exercise=cheap-rescue');
   await choose('16 buckets')(page);

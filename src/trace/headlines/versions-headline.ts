@@ -56,8 +56,11 @@ export function versionsHeadline(facts: KeyFacts, staleRead?: StaleRead): Versio
 
   const [current] = summary.siblings;
   if (current === undefined) return { kind: 'gone', version: newest };
-  const fate = fates.get(current.id);
-  if (fate?.kind === 'current' && fate.undoes !== undefined) return { kind: 'resurrected', version: current };
+  const resurrected = summary.siblings.find(({ id }) => {
+    const fate = fates.get(id);
+    return fate?.kind === 'sibling' ? fate.undoes?.purge : fate?.kind === 'current' && fate.undoes;
+  });
+  if (resurrected !== undefined) return { kind: 'resurrected', version: resurrected };
 
   const falseSiblings = new Set([...key.holders.values()].flatMap((holder) => holder.falseSiblings));
   if (falseSiblings.size > 0)

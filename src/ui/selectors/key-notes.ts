@@ -73,6 +73,10 @@ export const findMergeNote = (key: KeyView, siblings: readonly VersionNode[]) =>
 export const falseSiblingsIn = (key: KeyView): ReadonlySet<string> =>
   new Set([...key.holders.values()].flatMap((holder) => holder.falseSiblings));
 
+/** Counts the versions on the node that holds the most, including false siblings. */
+export const mostSiblingsHeld = ({ holders }: KeyView): number =>
+  Math.max(0, ...Array.from(holders.values(), ({ holds }) => holds.length));
+
 /**
  * Whether two concurrent versions have clocks that look ordered: one clock covers a dot that its writer had not seen.
  * This happens to siblings from the same coordinator.

@@ -34,7 +34,7 @@ export interface ClockColumns {
   /** Whether other actors had no room. */
   readonly isPartial: boolean;
   readonly fontSize: number;
-  /** The width of the words “vector clock” before the cells, or 0 if they have no room. */
+  /** The width of the label before the cells, such as “vector clock”, or 0 if it has no room. */
   readonly labelWidth: number;
 }
 
@@ -58,7 +58,7 @@ export interface GraphLayout extends PictureLayout {
 
 /** The heights of a box's parts. The heading reaches into the frame, which is also its padding at the sides. */
 export const BOX = { frame: 18, heading: 18, value: 32, clock: 36, line: 26 } as const;
-const WIDTH = { least: 150, sideways: 176, usual: 250, most: 380, tile: 128 } as const;
+const WIDTH = { least: 150, sideways: 176, usual: 250, most: 380, tile: 156 } as const;
 const GAP = { rank: 40, mostRank: 130, track: 10, signs: 62, title: 28 } as const;
 const CELL_FRAME = 12;
 const MAX_CELLS = 6;
@@ -89,7 +89,7 @@ export function layOutVersions(request: GraphRequest, room: Size): GraphLayout {
   const [columns, rows] = isSideways ? [shown.ranks, shown.tracks] : [shown.tracks, shown.ranks];
   const leastGap = isSideways ? GAP.rank : GAP.track;
   const needed = BOX.frame + Math.max(valueWidth, CLOCK_LABEL_WIDTH + clockWidth(shown.versions, FONT.large));
-  const wanted = clamp(needed, extent === 'tiles' ? least : WIDTH.usual, WIDTH.most);
+  const wanted = clamp(needed, WIDTH.usual, WIDTH.most);
   const boxWidth = Math.max(least, Math.min(wanted, (width + leastGap) / columns - leastGap));
 
   const [upper, lower] = request.compared.map(({ id }) => shown.cells.get(id));
@@ -97,7 +97,7 @@ export function layOutVersions(request: GraphRequest, room: Size): GraphLayout {
     request.hasSigns && isSideways && shown.tracks === 2 && lower !== undefined && upper?.rank === lower.rank;
   const spare = (length: number, box: number, count: number) => (length - count * box) / Math.max(1, count - 1);
   const gapX = clamp(spare(width, boxWidth, columns), leastGap, isSideways ? GAP.mostRank : 3 * GAP.track);
-  const signsGap = request.hasTimestamp ? GAP.title : GAP.signs;
+  const signsGap = request.hasTimestamp || clocks === 'split' ? GAP.title : GAP.signs;
   const leastGapY = hasSigns ? signsGap : isSideways || extent === 'tiles' ? GAP.track : GAP.rank - 10;
   const gapY = clamp(spare(height, boxHeight, rows), leastGapY, extent === 'tiles' ? GAP.track : leastGapY + 24);
 
@@ -128,10 +128,12 @@ function gridThatFits(request: GraphRequest, room: Size, box: Size, isSideways: 
   const count = (length: number, side: number, gap: number) =>
     extent === 'whole' ? MAX_VERSIONS : Math.max(2, Math.floor((length + gap) / (side + gap)));
   const across = count(room.width, box.width, isSideways ? GAP.rank : GAP.track);
-  if (extent === 'tiles')
-    return tileVersions(versions, Math.min(across, Math.ceil(Math.sqrt(2 * versions.length)) || 1));
+  const down = count(room.height, box.height, isSideways || extent === 'tiles' ? GAP.track : GAP.rank - 10);
+  if (extent === 'tiles') {
+    const wanted = Math.max(1, Math.sqrt(2 * versions.length), versions.length / down);
+    return tileVersions(versions, Math.min(across, Math.ceil(wanted)));
+  }
 
-  const down = count(room.height, box.height, isSideways ? GAP.track : GAP.rank - 10);
   const grid = isSideways ? { ranks: across, tracks: down } : { ranks: down, tracks: across };
   return layoutVersionsThatFit(versions, siblings, compared, grid, hasMergeBox);
 }
@@ -156,7 +158,8 @@ function columnsOf(shown: readonly VersionNode[], { compared, clocks }: GraphReq
 
   const fontSize = [FONT.large, 16].find((font) => capacity(font) >= ranked.length) ?? FONT.small;
   const actors = ranked.slice(0, Math.max(1, capacity(fontSize)));
-  const hasLabel = clocks === 'whole' && width - ranked.length * cellWidth(shown, fontSize) >= CLOCK_LABEL_WIDTH;
+  const hasLabel =
+    clocks !== 'none' && width - (ranked.length + dotCells) * cellWidth(shown, fontSize) >= CLOCK_LABEL_WIDTH;
   return {
     actors: actors.sort((a, b) => a.localeCompare(b, 'en', { numeric: true })),
     isPartial: actors.length < ranked.length,

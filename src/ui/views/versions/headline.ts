@@ -8,6 +8,7 @@ import {
   versionsHeadlineText,
 } from '../../../trace/headlines/versions-headline';
 import type { VersionNode } from '../../../trace/views/views';
+import { mostSiblingsHeld } from '../../selectors/key-notes';
 import { replicaStatus } from '../../selectors/key-summary';
 import type { KeyModel } from './key-model';
 import { describeFate, labelsWithValue, originText, shortLabels } from './version-text';
@@ -40,7 +41,9 @@ function causeText(headline: VersionsHeadline, model: KeyModel): string {
     case 'resurrected':
       return headline.version === undefined ? '' : describeFate(headline.version, model);
     case 'false-siblings':
-      return 'The stored clock no longer shows which version replaced which.';
+      return model.settings.versioning === 'plain'
+        ? `${mostSiblingsHeld(key)} siblings share one clock, which cannot show that clients had already overwritten the false ones.`
+        : 'The stored clock no longer shows which version replaced which.';
     case 'siblings': {
       if (headline.shareClock)
         return `With plain clocks, a replica keeps one clock for all of a key’s siblings. ${lacking}`;
@@ -53,7 +56,7 @@ function causeText(headline: VersionsHeadline, model: KeyModel): string {
       return `${describeFate(headline.version, model)} ${lacking}`;
     case 'agree':
     case 'purging':
-      return originText(headline.version, key);
+      return originText(headline.version, model);
     case 'stale-replicas':
       return lacking;
   }
@@ -66,7 +69,7 @@ function sameCoordinatorText(siblings: readonly VersionNode[]): string | undefin
   // Without the write in the trace, its context is unknown.
   if (lower === undefined || higher?.request === undefined || covers(higher.context, lower.dot)) return undefined;
 
-  return `${higher.id} does not replace ${lower.id}: both writes went through ${higher.coordinator}, but ${higher.label}’s writer had not read ${lower.label}.`;
+  return `${higher.label} does not replace ${lower.label}: both writes went through ${higher.coordinator}, but ${higher.label}’s writer had not read ${lower.label}.`;
 }
 
 /** Groups the replicas by what they lack: `n1 and n2 lack D4; n5 lacks D3.` */

@@ -97,6 +97,9 @@ describe('the explanation of a key’s versions', () => {
       relation: { kind: 'timestamps', explanation: expect.stringContaining('D2 descends from D1, but') },
     });
     expect(rows()).toMatch(/n2 .*Discarded D2 in favour of D1[\s\S]*n2’s clock was 2 s behind/);
+
+    await lab.client('phone').put('k', 'third', { via: 'n1', w: 3 });
+    expect(story(model()).detail).toMatch(/^Written by phone via n1 with the timestamp [\d.]+ s\./);
     await lab.close();
   });
 
@@ -165,7 +168,7 @@ describe('the explanation of a key’s versions', () => {
     for (const client of ['phone', 'laptop', 'phone']) await lab.client(client).put('k', client, { via: 'n1' });
     await lab.whenIdle();
     const shown = clocksOf(model()).map(
-      ({ clock, dot, note }) => `[${vectorClockText(clock)}] ${dot ? `+ ${versionId(dot)}` : note}`,
+      ({ clock, dot, isShared }) => `[${vectorClockText(clock)}] ${dot ? `+ ${versionId(dot)}` : isShared && 'shared'}`,
     );
     expect(shown.slice(1)).toEqual(clocks);
     expect(story(model()).relation?.explanation).toMatch(explanation);
@@ -177,6 +180,23 @@ describe('the explanation of a key’s versions', () => {
     for (const client of ['phone', 'laptop']) await lab.client(client).put('k', client, { via: 'n1' });
     await lab.whenIdle();
     expect(story(model()).headline).toBe('{key} has 2 siblings, stored under one shared clock');
+    await lab.close();
+  });
+
+  it('reports a resurrection although the value returns with a sibling', async () => {
+    const { lab, model } = await open({
+      ...QUIET,
+      readRepair: true,
+      tombstoneReap: 'grace-only',
+      tombstoneGraceMs: 100,
+    });
+    for (const client of ['phone', 'laptop']) await lab.client(client).put('k', client, { w: 3 });
+    await lab.kill('n3');
+    await lab.client('laptop').delete('k');
+    await lab.runFor(10_000);
+    await lab.start('n3');
+    await lab.runFor(1000);
+    expect(story(model()).headline).toBe('A deleted value of {key} is back');
     await lab.close();
   });
 

@@ -220,7 +220,7 @@ function VersionCard({ version, model, wholeValueOf }: VersionCardProps) {
       </p>
       {grace === undefined ? <WholeValue name={model.name} value={version.value} /> : <p>{grace}</p>}
       <p className="text-ink-2">
-        {originText(version, model.key)}
+        {originText(version, model)}
         {changes.length > 0 && ` Change: ${truncateEnd(changes.join(', '), MAX_CHANGE_CHARACTERS)}.`}
       </p>
     </section>

@@ -23,8 +23,6 @@ interface VersionBoxProps {
   readonly version: VersionNode;
   readonly model: KeyModel;
   readonly clock: ReactNode;
-  /** What is special about the clock, such as `shared`. */
-  readonly clockNote: string | undefined;
   readonly hasHolders: boolean;
   readonly value: ShortText;
   readonly isWrapped: boolean;
@@ -60,7 +58,7 @@ const TAGS: Partial<Readonly<Record<VersionStatus, string>>> = {
   lost: 'lost',
 };
 /** A narrower box names either its writer or its status. */
-const ROOMY_WIDTH = 180;
+const ROOMY_WIDTH = 170;
 const VIA_WIDTH = 240;
 const HEADING_FRAME = 30;
 /** A narrower box has no room for the word “timestamp”. */
@@ -69,8 +67,7 @@ const HOLDER_WIDTH = 38;
 const HOLDERS_FRAME = 32;
 
 export function VersionBox(props: VersionBoxProps) {
-  const { version, model, clock, clockNote, value, hasTimestamp, hasItems, hasHolders, isAncestor, isPicked, width } =
-    props;
+  const { version, model, clock, value, hasTimestamp, hasItems, hasHolders, isAncestor, isPicked, width } = props;
   const hidden = useHiddenParts();
   const isNeutral = hidden.includes('status');
   const isPlain = hidden.includes('label') && hidden.includes('clock');
@@ -91,12 +88,14 @@ export function VersionBox(props: VersionBoxProps) {
   const isSibling = status === 'sibling' || status === 'false-sibling';
   const isUsual = status === 'sibling' || status === 'superseded';
   const statusTag = isUsual && (isNeutral || width < ROOMY_WIDTH) ? undefined : TAGS[status];
-  const tag = isAncestor ? 'ancestor' : (isUsual || status === 'current') && clockNote ? clockNote : statusTag;
+  const tag = isAncestor ? 'ancestor' : statusTag;
   const via = isPlain || version.request === undefined ? '' : ` via ${version.coordinator}`;
   // The coordinator explains the clock, so a box without room for both leaves out the client.
   const named = `${version.client ?? ''}${via}`;
-  const hasRoom = estimateWidth(`${version.label} ${named} ${tag ?? ''}`, FONT.small) + HEADING_FRAME <= width;
-  const writer = hasRoom ? named : (!hidden.includes('clock') && via) || version.client;
+  const fits = (text = '') =>
+    estimateWidth(`${version.label} ${text} ${tag ?? ''}`, FONT.small) + HEADING_FRAME <= width;
+  const writer = fits(named) ? named : (!hidden.includes('clock') && via) || version.client;
+  const hasWriter = status !== 'false-sibling' || fits(writer);
   const colour = versionColourIndex(version.label);
 
   return (
@@ -117,7 +116,7 @@ export function VersionBox(props: VersionBoxProps) {
         <b data-part="label" className="text-(--version)">
           {version.label}
         </b>{' '}
-        <span className="truncate text-xs leading-6">{writer}</span>{' '}
+        {hasWriter && <span className="truncate text-xs leading-6">{writer}</span>}{' '}
         <span className={`ml-auto shrink-0 text-xs ${isUsual ? 'text-ink-2' : 'font-semibold'}`}>{tag}</span>{' '}
       </span>
       {changes ? (
@@ -143,13 +142,18 @@ export function VersionBox(props: VersionBoxProps) {
           {clockText(Math.round(version.writtenMs * 1000))}
         </span>
       )}
-      {hasHolders && <Holders {...{ version, model, width }} />}
+      {hasHolders && <Holders {...{ version, model, width, isAncestor }} />}
     </button>
   );
 }
 
 /** Names the nodes that store the version, and then those that have it in a hint. */
-function Holders({ version: { id }, model, width }: Pick<VersionBoxProps, 'version' | 'model' | 'width'>) {
+function Holders({
+  version: { id },
+  model,
+  width,
+  isAncestor,
+}: Pick<VersionBoxProps, 'version' | 'model' | 'width' | 'isAncestor'>) {
   const { key, summary } = model;
   const stored = summary.nodes
     .filter((node) => key.holders.get(node)?.holds.includes(id))
@@ -157,6 +161,7 @@ function Holders({ version: { id }, model, width }: Pick<VersionBoxProps, 'versi
   const hinted = [...new Set(summary.hints.flatMap(({ holder, holds }) => (holds.includes(id) ? holder : [])))];
   const text = [stored.length > 0 && `on ${stored.join(' ')}`, hinted.length > 0 && `hint on ${hinted.join(' ')}`];
 
+  const absence = isAncestor ? 'kept with the siblings' : 'no node stores it';
   const verb = width < VIA_WIDTH ? 'on' : 'stored on';
   const room = Math.floor((width - HOLDERS_FRAME - estimateWidth(verb, FONT.small)) / HOLDER_WIDTH);
 
@@ -170,7 +175,7 @@ function Holders({ version: { id }, model, width }: Pick<VersionBoxProps, 'versi
       title={text.filter(Boolean).join(', ')}
       className="mt-1 flex h-5.5 w-full shrink-0 items-center gap-1 overflow-hidden px-0.5 text-xs"
     >
-      <span className="text-ink-2">{stored.length + hinted.length === 0 ? 'no node stores it' : verb}</span>
+      <span className="text-ink-2">{stored.length + hinted.length === 0 ? absence : verb}</span>
       {shown.map((node) => (
         <span key={node} className={`h-full ${nodeTile('plain')}`}>
           {node}
@@ -189,8 +194,11 @@ function Holders({ version: { id }, model, width }: Pick<VersionBoxProps, 'versi
 /** Shows a tombstone's remaining grace period. Only this part of the graph re-renders as lab time passes. */
 function Tombstone({ version, model }: Pick<VersionBoxProps, 'version' | 'model'>) {
   const status = model.statusOf(version);
+  // A replica purges a tombstone only if it holds no value beside it.
+  const isKept = [...model.key.holders.values()].some(({ holds, hasValue }) => hasValue && holds.includes(version.id));
   const note = useViewSelector(({ at }) => {
     if (status !== 'current' && status !== 'sibling') return status === 'reaped' ? ' · purged' : '';
+    if (isKept) return ' · kept as a sibling';
     const left = graceLeftUs(version, at, model.settings);
     return left > 0 ? ` · ${graceText(left)} left` : ' · grace expired';
   });

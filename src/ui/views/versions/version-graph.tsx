@@ -12,7 +12,7 @@ import { type Size, useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
 import { countText } from '../../format/numbers';
 import { vectorClockText } from '../../format/values';
-import { findMergeNote, hasMisleadingClockOrder } from '../../selectors/key-notes';
+import { findMergeNote, hasMisleadingClockOrder, mostSiblingsHeld } from '../../selectors/key-notes';
 import { useHiddenParts } from '../../session/use-screen';
 import { shownRun, useRuns } from '../../state/runs';
 import { Arrow, inBox, Lines, Picture, useFitted } from '../picture/picture';
@@ -25,7 +25,7 @@ import type { Pair, Relation } from './relation';
 import type { FollowedKey } from './use-key-model';
 import { VersionBox } from './version-box';
 import { MAX_VERSIONS, MERGE } from './version-layout';
-import { mergedClock, type ShownClock, shownClock } from './version-text';
+import { isOrderedByTimestamp, mergedClock, type ShownClock, shownClock } from './version-text';
 
 interface Comparison {
   readonly pair: Pair;
@@ -50,13 +50,15 @@ const MAX_CHARACTERS = 36;
 function requestOf(props: VersionGraphProps, hidden: readonly DiagramPart[], hasItems: boolean, isExpanded: boolean) {
   const { model, isBrief, comparison, picked } = props;
   const { key, summary, settings } = model;
-  const held = hidden.includes('ancestry') ? heldVersionIds(key.holders) : undefined;
+  // The ancestry of a sibling explosion would leave room for only a few of its siblings.
+  const isExploding = isBrief && settings.versioning === 'plain' && mostSiblingsHeld(key) > 2;
+  const held = hidden.includes('ancestry') || isExploding ? heldVersionIds(key.holders) : undefined;
   const versions = [...key.versions.values()].filter(({ id }) => held?.has(id) ?? true);
   const recent = versions.slice(-MAX_VERSIONS);
 
   const values = recent.slice(-8).map(({ value }) => value);
   const widths = values.map((value) => estimateWidth(shortValueText(value, MAX_CHARACTERS, values), FONT.large));
-  const hasTimestamp = settings.conflicts === 'last-write-wins' && settings.consistency !== 'cp';
+  const hasTimestamp = isOrderedByTimestamp(settings);
   const splitsDot = settings.versioning !== 'plain' && hasMisleadingClockOrder(recent);
   const merge = findMergeNote(key, summary.siblings);
 
@@ -68,7 +70,7 @@ function requestOf(props: VersionGraphProps, hidden: readonly DiagramPart[], has
     hasMergeBox: !hidden.includes(merge === undefined ? 'next-put' : 'merge'),
     hasSigns: isBrief,
     hasTimestamp,
-    clocks: hidden.includes('clock') ? 'none' : splitsDot ? 'split' : 'whole',
+    clocks: hidden.includes('clock') || (isBrief && hasTimestamp) ? 'none' : splitsDot ? 'split' : 'whole',
     extraLines: [hasTimestamp, hasItems, isBrief].filter(Boolean).length,
     valueWidth: CHIP_FRAME + Math.max(0, ...widths),
   };
@@ -84,12 +86,9 @@ export function VersionGraph(props: VersionGraphProps) {
   const [scroller, size] = useSize<HTMLDivElement>();
 
   const { request, merge, hasTimestamp } = requestOf(props, hidden, hasItems, isExpanded);
-  const fitted = useFitted(
-    size ?? room,
-    (within) => layOutVersions(request, within),
-    room,
-    isBrief && !hasTimestamp ? 'fixed' : 'shrinks',
-  );
+  // On its own, the graph shrinks only to avoid being clipped, and not to show more versions.
+  const layOut = (within: Size) => ({ ...layOutVersions(request, within), ...(isBrief && { isCrowded: false }) });
+  const fitted = useFitted(size ?? room, layOut, room, 'shrinks');
   const { layout, scale } = fitted;
   const { versions, boxes, edges, columns, width, height } = layout;
 
@@ -106,6 +105,7 @@ export function VersionGraph(props: VersionGraphProps) {
   const placeOf = (id: string) => inBox(boxes.get(id) ?? { x: 0, y: 0, width: 0, height: 0 });
 
   const omitted = request.extent === 'tiles' ? 0 : Math.max(key.seen, key.versions.size) - versions.length;
+  const isTruncated = request.clocks !== 'none' && versions.some((one) => shownClock(one, model, false).dropped);
   const concurrent = summary.siblings.length > 1 ? `, ${summary.siblings.length} concurrent now` : '';
 
   return (
@@ -141,8 +141,15 @@ export function VersionGraph(props: VersionGraphProps) {
               <VersionBox
                 key={version.id}
                 {...{ version, model, hasItems, hasTimestamp }}
-                clock={clock && <ClockCells {...clock} {...decidingEntries(version, comparison)} columns={columns} />}
-                clockNote={clock?.note}
+                clock={
+                  clock && (
+                    <ClockCells
+                      {...clock}
+                      {...(!clock.isShared && decidingEntries(version, comparison))}
+                      columns={columns}
+                    />
+                  )
+                }
                 value={value}
                 isWrapped={value.text.length > characters}
                 hasHolders={isBrief}
@@ -163,12 +170,13 @@ export function VersionGraph(props: VersionGraphProps) {
       <p className="flex flex-wrap justify-center gap-x-3 text-xs text-ink-2 empty:hidden @2xl:text-sm">
         {request.clocks === 'split' && (
           <span>
-            Context + dot: what the writer had seen, plus the ID of its own write.{' '}
+            Context: what the writer had seen. Dot: the ID of its write.{' '}
             {hasTimestamp
               ? 'The higher timestamp wins, whatever the context.'
-              : 'A version replaces another only if its context includes that version’s dot.'}
+              : 'A write replaces the dots that its context covers.'}
           </span>
         )}
+        {isTruncated && <span>Struck through: a clock entry that truncation dropped.</span>}
         {request.clocks !== 'none' && actorNotes(columns.actors).map((note) => <span key={note}>{note}</span>)}
         {(omitted > 0 || isExpanded) && (
           <Button look="link" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
@@ -254,10 +262,11 @@ function MergeBox({ place, characters, columns, values, siblings, merge }: Merge
         className={`${frame} border-line-strong text-ink-2`}
       >
         <p className="text-sm">
-          To replace {siblings.length === 2 ? 'both' : 'all'},<br />
+          To replace them,
+          <br />
           put with context
         </p>
-        <ClockCells clock={mergedClock(siblings.map(({ clock }) => clock))} columns={columns} />
+        <ClockCells clock={mergedClock(siblings.map(({ clock }) => clock))} columns={{ ...columns, labelWidth: 0 }} />
       </div>
     );
   const isMerged = merge.outcome === 'merged';
@@ -318,7 +327,7 @@ interface ClockCellsProps extends ShownClock {
 const CELL = 'min-w-0 flex-1 truncate rounded-md text-center leading-8 font-semibold';
 const DECIDING = 'bg-ink text-bg';
 
-function ClockCells({ clock, dot, dropped = [], columns, deciding = [], isDotDeciding }: ClockCellsProps) {
+function ClockCells({ clock, dot, isShared, dropped = [], columns, deciding = [], isDotDeciding }: ClockCellsProps) {
   return (
     <span
       data-part="clock"
@@ -328,7 +337,7 @@ function ClockCells({ clock, dot, dropped = [], columns, deciding = [], isDotDec
     >
       {columns.labelWidth > 0 && (
         <span aria-hidden className="w-11.5 shrink-0 text-right text-xs leading-4 whitespace-normal text-ink-2">
-          vector clock
+          {dot ? 'context +\u00a0dot' : `${isShared ? 'shared' : 'vector'} clock`}
         </span>
       )}
       {columns.actors.map((actor) => {

@@ -27,7 +27,8 @@ export interface ShownClock {
   readonly dot?: VersionNode['dot'];
   /** The actors whose entries were dropped when the vector clock was truncated. */
   readonly dropped?: readonly string[];
-  readonly note?: string;
+  /** Set if this is the one plain clock of several siblings. */
+  readonly isShared?: true;
 }
 
 /** Returns a version's clock as the replicas store it or, with `splitsDot`, its context and its dot. */
@@ -38,7 +39,7 @@ export function shownClock(
 ): ShownClock {
   if (settings.versioning === 'plain') {
     const holder = [...key.holders.values()].find(({ holds }) => holds.length > 1 && holds.includes(id));
-    if (holder !== undefined) return { clock: holder.clock, note: 'shared' };
+    if (holder !== undefined) return { clock: holder.clock, isShared: true };
   }
   const isOwnDot = ({ actor, counter }: Clock[number]) => actor === dot.actor && counter === dot.counter;
   const truncation = key.notes.find(
@@ -47,7 +48,7 @@ export function shownClock(
   const lost = truncation?.kind === 'truncated' ? truncation.dropped.map(({ actor }) => actor) : [];
   const dropped = lost.filter((actor) => clock.some((entry) => entry.actor === actor));
   const shown = splitsDot ? { clock: context, dot } : { clock };
-  return dropped.length > 0 ? { ...shown, dropped, note: 'dropped' } : shown;
+  return dropped.length > 0 ? { ...shown, dropped } : shown;
 }
 
 const MAX_LABELS = 3;
@@ -79,7 +80,7 @@ export const scaledTextVariables = (unit: number) => ({
 const STATUS_LABELS: Readonly<Record<VersionStatus, string>> = {
   current: 'current',
   sibling: 'one of several concurrent versions',
-  'false-sibling': 'a false sibling (superseded, but vector clock truncation lost that ordering)',
+  'false-sibling': 'a false sibling (superseded, but the stored clock no longer shows that)',
   superseded: 'superseded',
   losing: 'still stored, but losing to another write',
   overruled: 'discarded in favour of another write',
@@ -97,14 +98,23 @@ export function describeVersion(version: VersionNode, status: VersionStatus, key
   return `${version.label} has the context [${version.context.length === 0 ? '' : vectorClockText(version.context)}] and the dot ${actor}:${counter}, ${STATUS_LABELS[status]}: ${value}. Created by ${version.coordinator} at ${clockText(version.mintedAt)}${by}${of}.`;
 }
 
-/** Says who wrote a version, and gives its clock with the clocks of the versions that it replaced. */
-export function originText({ request, client, coordinator, clock, parents }: VersionNode, key: KeyView): string {
+export const isOrderedByTimestamp = ({ conflicts, consistency }: KeyModel['settings']): boolean =>
+  conflicts === 'last-write-wins' && consistency !== 'cp';
+
+/** Says who wrote a version. Gives its timestamp if that decides, or else its clock and the versions that it replaced. */
+export function originText(version: VersionNode, { key, settings }: KeyModel): string {
+  const { request, client, coordinator, clock, parents, writtenMs } = version;
   if (request === undefined) return '';
+
+  const written = `Written${client === undefined ? '' : ` by ${client}`} via ${coordinator}`;
+  if (isOrderedByTimestamp(settings) && writtenMs !== undefined)
+    return `${written} with the timestamp ${clockText(Math.round(writtenMs * 1000))}. The highest timestamp wins.`;
+
   const replaced = parents.flatMap((id) => key.versions.get(id) ?? []);
   const names = replaced.map((parent) => `${parent.label} [${vectorClockText(parent.clock)}]`);
   const replacing =
     names.length === 0 ? '' : `, replacing ${names.length > 2 ? `${names.length} siblings` : names.join(' and ')}`;
-  return `Written${client === undefined ? '' : ` by ${client}`} via ${coordinator} with the clock [${vectorClockText(clock)}]${replacing}.`;
+  return `${written} with the clock [${vectorClockText(clock)}]${replacing}.`;
 }
 
 /** Says what became of a version, in a sentence that starts with its label. */

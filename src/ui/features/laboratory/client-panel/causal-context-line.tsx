@@ -10,12 +10,21 @@ import { adoptLastValue, canAdoptLastValue } from '../../../state/client-form';
 import { changeForm } from '../../../state/clients';
 import { useIsRestoring } from '../../../state/restoring';
 import { openDialog } from '../../../state/ui-store';
-import { describeCausalContext, returnedValuesText, unmergedSiblingCount } from './causal-context-text';
+import {
+  describeCausalContext,
+  isBehindStoredClock,
+  returnedValuesText,
+  unmergedSiblingCount,
+} from './causal-context-text';
 import type { useClient } from './use-client';
 
 export function CausalContextLine({ client }: { readonly client: ReturnType<typeof useClient> }) {
   const { name, form, known } = client;
-  const { consistency, conflicts } = useLab().config;
+  const { consistency, conflicts, versioning } = useLab().config;
+  const sharesClock = versioning === 'plain' && consistency !== 'cp' && conflicts !== 'last-write-wins';
+  const isOutdated = useViewSelector(
+    ({ view }) => sharesClock && known !== undefined && isBehindStoredClock(known, view.versions.get(form.key)),
+  );
   const values = useViewSelector(({ view }) => known && returnedValuesText(known, valuesOfKey(view, form.key)));
   const reloaded = useViewSelector(({ view }) => view.cluster.firstSession > 1);
   const canAct = useCanAct();
@@ -27,9 +36,17 @@ export function CausalContextLine({ client }: { readonly client: ReturnType<type
   return (
     <p className={`text-xs break-words ${hasSiblings ? 'text-warn' : 'text-ink-2'}`} data-testid="known">
       <GlossaryText
-        text={describeCausalContext({ client: name, known, blind: form.blind, consistency, conflicts, reloaded })}
+        text={describeCausalContext({
+          client: name,
+          known,
+          blind: form.blind,
+          consistency,
+          conflicts,
+          reloaded,
+          isOutdated,
+        })}
       />
-      {hasSiblings && values !== undefined && `, ${values}`}
+      {hasSiblings && !isOutdated && values !== undefined && `, ${values}`}
       {hasSiblings && (
         <>
           {' · '}

@@ -1,8 +1,9 @@
 // Describes a client's causal context for a key, which determines what its next put supersedes (rule 9).
+import { covers } from '../../../../trace/events/causality';
 import type { Settings } from '../../../../trace/events/event';
 import { quoted } from '../../../../trace/story/statements/wording';
 import type { OtherValues } from '../../../../trace/text/short-value';
-import type { ClientContextView } from '../../../../trace/views/views';
+import type { ClientContextView, KeyView } from '../../../../trace/views/views';
 import { vectorClockText } from '../../../format/values';
 
 interface CausalContextInput {
@@ -13,7 +14,12 @@ interface CausalContextInput {
   readonly conflicts: Settings['conflicts'];
   /** The page was reloaded, which cleared the clients' contexts. */
   readonly reloaded: boolean;
+  /** Set if the key's siblings share a plain clock that the context does not cover. */
+  readonly isOutdated?: boolean;
 }
+
+export const isBehindStoredClock = ({ context }: ClientContextView, key: KeyView | undefined): boolean =>
+  [...(key?.holders.values() ?? [])].some(({ clock }) => !clock.every((entry) => covers(context, entry)));
 
 /** Counts the siblings that the client saw. An automatic merge counts as one. */
 export const unmergedSiblingCount = ({ siblings, merged }: ClientContextView): number =>
@@ -30,6 +36,7 @@ export function describeCausalContext({
   consistency,
   conflicts,
   reloaded,
+  isOutdated,
 }: CausalContextInput): string {
   const blindEffect =
     consistency === 'cp'
@@ -45,6 +52,10 @@ export function describeCausalContext({
   const count = unmergedSiblingCount(known);
   const what = vectorClockText(known.context);
   const from = `from its last ${known.op}`;
+  if (isOutdated)
+    return `${client} has an outdated context (${what}) ${from}: a put replaces nothing on a node with a newer clock`;
   if (count < 2) return `${client} has context ${what} ${from}`;
-  return `${client} has the context of ${count} siblings (${what}) ${from}: a put replaces ${count === 2 ? 'both' : 'all'}`;
+
+  const source = known.op === 'get' ? from : `from its ${known.op}’s response`;
+  return `${client} has the context of ${count} siblings (${what}) ${source}: a put replaces ${count === 2 ? 'both' : 'all'}`;
 }
