@@ -22,6 +22,24 @@ it.each([
   expect(checkGoalWithSeed(work, 1)).toMatchObject({ holds, says: expect.stringContaining(feedback) });
 });
 
+const ISOLATE = cut('n4', 'n1 n2 n3 n5');
+const PUT_ON_ONE = [ISOLATE, put('phone', CART, 'ink', 'n4', { w: 1 })];
+const HEALED = [...PUT_ON_ONE, heal('n4', 'n1 n2 n3 n5')];
+
+it.each([
+  ['was not acknowledged', [ISOLATE, put('phone', CART, 'ink', 'n4')]],
+  ['Heal the links', PUT_ON_ONE],
+  ['Now get the key with R = 2', HEALED],
+  ['n4, which was among the first two', [...HEALED, get('phone', CART, 'n4')]],
+  ['repeat it via n1 with R = 3', [...HEALED, get('phone', CART, 'n1')]],
+])('the read-quorums exercise responds to each step: %s', (feedback, steps) => {
+  const work = workOf(
+    READ_QUORUMS,
+    steps.map((step) => [1000, step]),
+  );
+  expect(checkGoalWithSeed(work, 1)).toMatchObject({ holds: false, says: expect.stringContaining(feedback) });
+});
+
 it.each([
   ['n5 n6 n7 n8', 'laptop', 'n5', true, 'Both datacenters accepted a write while isolated'],
   ['n5 n6 n7 n8', 'laptop', 'n2', false, 'Only east'],

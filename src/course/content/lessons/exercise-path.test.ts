@@ -55,6 +55,9 @@ it('defines a fallback and a hint when an exercise before their chapter meets th
   await lab.put('cart:alice', 'old');
   expect(noteIn('read-the-past')).toBeUndefined();
   await lab.partition([['n4']]);
+  await lab.put('cart:alice', 'alone', { via: 'n4' });
+  await lab.runFor(500);
+  expect(noteIn('read-the-past')).toBeUndefined(); // n4 tried fallbacks, but reached none
   await lab.put('cart:alice', 'new', { via: 'n1' });
   await lab.runFor(1500);
   expect(noteIn('read-the-past')).toMatch(/^n2 acted as a fallback: it took the place of n4.* hint.*chapter 7/);

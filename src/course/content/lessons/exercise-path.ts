@@ -41,7 +41,7 @@ export function fallbackNote(name: string, { requests }: ClusterView): string | 
   if (!CHAPTERS.some(({ number, exercises }) => number < HINTS_CHAPTER && exercises.includes(name))) return undefined;
   const fallback = [...requests.recent.values()]
     .flatMap(({ replicas }) => replicas)
-    .findLast(({ role }) => role === 'fallback');
+    .findLast(({ role, state }) => role === 'fallback' && state === 'acknowledged');
   return (
     fallback &&
     `${fallback.node} acted as a fallback: it took the place of ${fallback.standsInFor}, which was unreachable. A fallback keeps a write as a hint, and delivers it when the replica is back (chapter ${HINTS_CHAPTER}).`

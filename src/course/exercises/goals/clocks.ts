@@ -92,19 +92,15 @@ function whyNoWriteLost(
 export const areSkewedNodesKilled: Goal = ({ view, events, begins }) => {
   const before = { from: 0, to: begins };
   const skewedNodes = [...new Set(events({ ...before, kind: 'NodeClockSet' }).flatMap(subjectsOf))];
-  const killed = events({ from: begins, kind: 'NodeKilled' }).flatMap(subjectsOf);
+  const killed = [...new Set(events({ from: begins, kind: 'NodeKilled' }).flatMap(subjectsOf))];
   const [last] = killed;
-  if (last === undefined) return goalMissed('You have not crashed a node yet.');
+  if (last === undefined) return goalMissed('You have not crashed a node yet. Look for the lost puts in the Story.');
   const wrong = killed.find((node) => !skewedNodes.includes(node));
-  if (wrong !== undefined) {
-    const away = events({ ...before, kind: 'NodeKilled' }).find((event) => subjectsOf(event).includes(wrong));
+  if (wrong !== undefined)
     return goalMissed(
-      away === undefined
-        ? `The clock of ${wrong} was always correct. Start over to get a new scenario.`
-        : `${wrong} crashed at ${timeText(away.at)}, but its clock was correct. Start over to get a new scenario.`,
-      { at: away?.at, node: wrong },
+      `You crashed ${wrong}, whose clock was correct, so press “Start over” for a new scenario. Look for the nodes that timestamped the lost puts: their coordinators.`,
+      { node: wrong },
     );
-  }
   if (!skewedNodes.every((node) => killed.includes(node)))
     return goalMissed(`${joinWithAnd(killed)} had a skewed clock. Find the other node.`, { node: last });
   const lost = [...view.requests.recent.values()].filter(

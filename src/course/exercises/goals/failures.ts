@@ -142,7 +142,10 @@ export const isHintDelivered: Goal = (attempt) => {
       `${kept}. ${owner} is up, but its link to ${holder} has been cut since ${timeText(cut.since)}.`,
       where,
     );
-  return goalMissed(`${kept}, and ${owner} is up. Wait for ${holder} to detect that and deliver the hint.`, where);
+  return goalMissed(
+    `${kept}, and ${owner} is up. Wait until ${owner} acknowledges the hint and ${holder} deletes it.`,
+    where,
+  );
 };
 
 function whyNoHint(attempt: Attempt): GoalResult {

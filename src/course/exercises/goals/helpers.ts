@@ -24,7 +24,7 @@ export const successfulRequests = (requests: readonly RequestView[]): readonly S
   );
 
 /** Returns the time at which the coordinator received the replica's response. */
-export const responseTime = ({ startedAt }: RequestView, { ms }: ReplicaView): LabTime | undefined =>
+const responseTime = ({ startedAt }: RequestView, { ms }: ReplicaView): LabTime | undefined =>
   ms === undefined ? undefined : ((startedAt + Math.round(ms * 1000)) as LabTime);
 
 export const returnedValues = ({ siblings = [] }: RequestView): readonly ValueSummary[] =>

@@ -1,7 +1,9 @@
 // Goals about quorums: stale reads, rejections by a minority and per-request quorums.
 
+import type { NodeId } from '../../../base/ids';
 import { joinWithAnd } from '../../../base/text/format-list';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
+import { versionId } from '../../../trace/events/causality';
 import type { AcknowledgedWrite } from '../../../trace/views/acknowledged-writes';
 import type { RequestView } from '../../../trace/views/views';
 import type { Attempt, Goal, GoalResult } from '../exercise';
@@ -12,7 +14,6 @@ import {
   goalReached,
   quotedValue,
   responsePosition,
-  responseTime,
   returnedValues,
   type SuccessfulRequest,
   studentRequests,
@@ -79,10 +80,11 @@ function describeQuorum(request: RequestView, quorum: 'R' | 'W'): string {
 
 function whyNotStale(attempt: Attempt): GoalResult {
   const puts = successfulWrites(attempt);
-  if (puts.length === 0)
+  const last = puts.at(-1);
+  if (last === undefined)
     return goalMissed('No write has succeeded yet. A stale read needs an old value and a newer one.');
-  const get = studentRequests(attempt).findLast(({ op }) => op === 'get');
-  if (get === undefined) return goalMissed('No client has read the key yet.', { at: puts.at(-1)?.answeredAt });
+  const get = studentRequests(attempt).findLast(({ op, startedAt }) => op === 'get' && startedAt >= last.startedAt);
+  if (get === undefined) return goalMissed(nextStepAfter(last, attempt));
   const where = { at: get.answeredAt ?? get.startedAt, request: get.request };
   if (get.outcome !== 'ok' || get.answeredAt === undefined)
     return goalMissed(
@@ -107,19 +109,23 @@ function whyNotStale(attempt: Attempt): GoalResult {
       `Fewer than two writes of ${get.key} were acknowledged before the get, so there was no older value to read.`,
       where,
     );
-  return goalMissed(explainFreshRead(newest, get), where);
+  const readers = joinWithAnd(acknowledgedBy(get, get.answeredAt));
+  return goalMissed(`The get read the latest value from ${readers}. ${nextStepAfter(newest, attempt)}`, where);
 }
 
-/** Explains why a read was fresh by naming a responding replica that had the newest value. */
-function explainFreshRead(put: SuccessfulRequest, get: RequestView): string {
-  const answeredAt = get.answeredAt ?? get.startedAt;
-  const readers = acknowledgedBy(get, answeredAt);
-  const replica = put.replicas.find(({ node, state }) => state === 'acknowledged' && readers.includes(node));
-  const at = replica && responseTime(put, replica);
-  const who = replica?.node ?? joinWithAnd(readers);
-  return at !== undefined && at < answeredAt
-    ? `${who} acknowledged ${quotedValue(put.value)} at ${timeText(at)} and responded to the get at ${timeText(answeredAt)}, so the read was not stale.`
-    : `The get at ${timeText(answeredAt)} read from ${joinWithAnd(readers)} and did not miss an acknowledged write.`;
+/** Splits the key's home replicas by what they store now, which includes any repair since the put. */
+function replicasAfter({ key, minted }: RequestView, { settings, view }: Attempt) {
+  const replicas = preferenceListOf(settings, key, view.ring.changes);
+  const heldBy = (node: NodeId) => view.versions.get(key)?.holders.get(node)?.holds ?? [];
+  const fresh = replicas.filter((node) => minted !== undefined && heldBy(node).includes(versionId(minted)));
+  return { fresh, behind: replicas.filter((node) => !fresh.includes(node) && heldBy(node).length > 0) };
+}
+
+function nextStepAfter(put: RequestView, attempt: Attempt): string {
+  const { fresh, behind } = replicasAfter(put, attempt);
+  return behind.length > 0
+    ? `${quotedValue(put.value)} was acknowledged, but has not reached ${joinWithAnd(behind)}. Make a get miss it before it arrives.`
+    : `${quotedValue(put.value)} is on ${joinWithAnd(fresh) || 'fallbacks'}, and no replica has an older value. Make a replica that has it miss the next put.`;
 }
 
 /** Met when one side of a partition rejects a put for lack of a quorum, while the other side can read the key. */
@@ -157,7 +163,7 @@ export const isRejectedByMinority: Goal = (attempt) => {
   }
 
   const put = requests.filter(({ op }) => op === 'put').at(-1);
-  if (put === undefined) return goalMissed('No client has tried to write yet.');
+  if (put === undefined) return goalMissed('You have not sent a put yet.');
   const where = { at: put.answeredAt ?? put.startedAt, request: put.request };
   if (put.outcome !== 'ok')
     return goalMissed(
@@ -182,22 +188,45 @@ export const isStaleOnlyWithSmallerQuorum: Goal = (attempt) => {
   const gets = successfulGets(attempt);
   const results = gets.flatMap((get, i) => {
     const next = gets.slice(i + 1).find(({ client, key }) => client === get.client && key === get.key);
-    return get.needed === 2 && next?.needed === 3 ? [checkStaleThenFreshRead(attempt, get, next)] : [];
+    return get.needed === 2 && get.missed !== undefined && next?.needed === 3
+      ? [checkStaleThenFreshRead(attempt, get, next)]
+      : [];
   });
+  const latest = studentRequests(attempt).at(-1)?.request;
   return (
     results.find(({ holds }) => holds) ??
-    results.at(-1) ??
-    goalMissed('No client has read a key successfully with R = 2 and then with R = 3 yet.')
+    results.find(({ request }) => request === latest) ??
+    goalMissed(nextQuorumStep(attempt))
   );
 };
 
+/** Names the first thing that is missing since the student's latest put. */
+function nextQuorumStep(attempt: Attempt): string {
+  const requests = studentRequests(attempt);
+  const put = requests.findLast(({ op }) => op === 'put');
+  if (put === undefined) return 'You have not put a new value yet. It must not reach every replica.';
+
+  const value = quotedValue(put.value);
+  if (put.outcome !== 'ok')
+    return `The put of ${value} did not reach W replicas, so it was not acknowledged. Put again via a replica, with a W that its side of the partition can meet.`;
+
+  const { fresh } = replicasAfter(put, attempt);
+  const stored = `${value} is on ${joinWithAnd(fresh) || 'no replica'}`;
+  if (fresh.length > 1)
+    return `${stored}, so any two replicas include it. Use a partition to keep the next put on one.`;
+  if (attempt.view.links.cut.size > 0)
+    return `${stored} only. Heal the links before both gets, because R = 3 needs every replica.`;
+
+  const get = requests.at(-1);
+  if (get?.op !== 'get' || get.needed !== 2) return `${stored} only. Now get the key with R = 2.`;
+  if (get.outcome !== 'ok') return `The get did not succeed: ${get.reason ?? 'no response yet'}.`;
+  return get.missed === undefined
+    ? `${stored}, which was among the first two to respond to the get. Only the slowest replica may have the value, and the get must go via another node.`
+    : `The get with R = 2 missed ${value}. Now repeat it via ${get.via} with R = 3.`;
+}
+
 function checkStaleThenFreshRead(attempt: Attempt, first: SuccessfulRequest, second: SuccessfulRequest): GoalResult {
   const responders = joinWithAnd(acknowledgedBy(first, first.answeredAt));
-  if (first.missed === undefined)
-    return goalMissed(
-      `The get with R = 2 read from ${responders} and did not miss an acknowledged write.`,
-      responsePosition(first),
-    );
   if (second.missed !== undefined) return goalMissed('The get with R = 3 was stale too.', responsePosition(second));
   const from = first.startedAt;
   const to = second.answeredAt;
@@ -219,7 +248,10 @@ function checkStaleThenFreshRead(attempt: Attempt, first: SuccessfulRequest, sec
 export const writesInBothDatacenters: Goal = (attempt) => {
   const requests = successfulRequests(studentRequests(attempt));
   const local = requests.filter(({ op, quorum }) => op === 'put' && [quorum?.w, quorum?.pw].includes('local_quorum'));
-  if (local.length === 0) return goalMissed('No put with W = local_quorum has succeeded yet.');
+  if (local.length === 0)
+    return goalMissed(
+      'No put has succeeded with the level for a local majority. Choose it in the list that shows R and W.',
+    );
   const { nodes } = attempt.settings;
   const dcOf = ({ via }: SuccessfulRequest) => nodes.find(({ id }) => id === via)?.dc;
   const isolated = local.filter((put) =>

@@ -1,8 +1,9 @@
 // Goals that are met by choosing the right settings. The exercise's setup supplies the workload.
 
 import { joinWithAnd } from '../../../base/text/format-list';
-import { ringOf } from '../../../lab/settings/ring-queries';
+import { preferenceListOf, ringOf } from '../../../lab/settings/ring-queries';
 import { ownedShares } from '../../../protocol/ring/ring';
+import { countText } from '../../../trace/text/units';
 import type { Goal } from '../exercise';
 import { acknowledgedBy, clientLabel, goalMissed, goalReached, quotedValue, timeText } from './helpers';
 
@@ -25,23 +26,28 @@ export const balancedOwnershipGoal =
     const [most] = loads;
     if (most === undefined) return goalMissed('No node is running.');
     const share = Math.round((shares.get(most.node) ?? 0) * 100);
-    const says = `${most.node} owns ${share} % of the ring, which is ${most.load.toFixed(2)} times its fair share.`;
+    const fair = ((100 * sizeOf(most.node)) / all).toFixed(1);
+    const says = `${most.node} owns ${share} % of the ring, which is ${most.load.toFixed(2)} times its fair share of ${fair} %.`;
     return most.load <= MAX_IMBALANCE
       ? goalReached(`${says} That is the highest ratio of any node.`, { node: most.node })
       : goalMissed(`${says} The limit is ${MAX_IMBALANCE}.`, { node: most.node });
   };
 
 /** Met when every request succeeded while each node was down in turn, with no more replicas than necessary. */
-export const toleratesOneFailure: Goal = ({ settings, view }) => {
+export const toleratesOneFailure: Goal = ({ settings, view, trace }) => {
   const requests = [...view.requests.recent.values()];
   const failed = requests.find(({ outcome }) => outcome !== 'ok');
   if (failed !== undefined) {
     const { op, key, startedAt, reason = 'no response', request } = failed;
-    const reads = requests.every((one) => one.op !== 'get' || one.outcome === 'ok');
-    return goalMissed(
-      `${reads ? 'All reads succeeded, but a write did not. ' : ''}At ${timeText(startedAt)} a ${op} of ${key} did not succeed: ${reason}.`,
-      { at: failed.answeredAt ?? startedAt, request },
-    );
+    const replicas = preferenceListOf(settings, key, view.ring.changes);
+    const down = replicas.find((node) => trace.at(startedAt).nodes.get(node)?.state === 'dead');
+    const [quorum, needed] = op === 'get' ? ['R', settings.r] : ['W', settings.w];
+    const left = replicas.length - 1;
+    const says =
+      down === undefined || left >= needed
+        ? `At ${timeText(startedAt)} a ${op} of ${key} did not succeed: ${reason}.`
+        : `${key} is stored only on ${joinWithAnd(replicas)}. With ${down} down, a ${op} could reach ${countText(left, 'replica')}, fewer than ${quorum} = ${needed}.`;
+    return goalMissed(says, { at: failed.answeredAt ?? startedAt, request });
   }
   const says = `All ${requests.length} requests succeeded while each node in turn was down.`;
   return settings.n > 3
@@ -64,8 +70,12 @@ export const readsOwnWrites: Goal = ({ view }) => {
     );
   const responders = acknowledgedBy(first, first.answeredAt ?? Number.POSITIVE_INFINITY);
   const put = first.missed === undefined ? undefined : view.requests.recent.get(first.missed.request);
-  return goalMissed(
-    `${gets.length - stale.length} of ${gets.length} gets saw the preceding put. The get at ${timeText(first.startedAt)} ${first.outcome === 'ok' ? `read from ${joinWithAnd(responders)} and missed ${quotedValue(put?.value)}` : 'did not succeed'}.`,
-    { at: first.answeredAt ?? first.startedAt, request: first.request },
-  );
+  const cause =
+    put?.answeredAt === undefined
+      ? `The get at ${timeText(first.startedAt)} did not succeed.`
+      : `The put of ${quotedValue(put.value)} waited for ${joinWithAnd(acknowledgedBy(put, put.answeredAt))} (W = ${put.needed}), and the get for ${joinWithAnd(responders)} (R = ${first.needed}). No replica was in both quorums.`;
+  return goalMissed(`${stale.length} of ${gets.length} gets missed the preceding put. ${cause}`, {
+    at: first.answeredAt ?? first.startedAt,
+    request: first.request,
+  });
 };

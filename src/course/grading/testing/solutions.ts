@@ -39,7 +39,7 @@ const NEAR_MISSES: Readonly<Record<string, NearMiss>> = {
       [1000, put('phone', CART, 'new', 'n1')],
       [1000, get('laptop', CART, 'n1')],
     ],
-    reason: /^n1 acknowledged “new” at \d+\.\d{3} s and responded to the get/,
+    reason: /^The get read the latest value from n1. “new” is on n1, n3 and n4/,
     empty: /^No write has succeeded/,
   },
   'read-quorums': {
@@ -48,8 +48,8 @@ const NEAR_MISSES: Readonly<Record<string, NearMiss>> = {
       [1000, get('laptop', CART, 'n1', { r: 2 })],
       [1000, get('laptop', CART, 'n1', { r: 3 })],
     ],
-    reason: /^The get with R = 2 read from n1 and n3 and did not miss/,
-    empty: /^No client has read/,
+    reason: /^“ink” is on n1, n3 and n4, so any two/,
+    empty: /^You have not put/,
   },
   'isolated-datacenters': {
     nearMiss: [
@@ -59,7 +59,7 @@ const NEAR_MISSES: Readonly<Record<string, NearMiss>> = {
       [1000, get('phone', CART, 'n1', { r: 'each_quorum' })],
     ],
     reason: /no get with R = each_quorum has succeeded/,
-    empty: /^No put with W = local_quorum/,
+    empty: /^No put has succeeded with the level/,
   },
   'bring-it-home': {
     nearMiss: [
@@ -76,7 +76,7 @@ const NEAR_MISSES: Readonly<Record<string, NearMiss>> = {
       [2000, get('laptop', CART, 'n3')],
     ],
     reason: /a write quorum, so the put by phone succeeded/,
-    empty: /^No client has tried to write/,
+    empty: /^You have not sent a put/,
   },
   'strict-and-stale': {
     nearMiss: [
@@ -149,14 +149,14 @@ const NEAR_MISSES: Readonly<Record<string, NearMiss>> = {
   'any-one-may-die': {
     nearMissChoice: 2,
     nearMiss: [],
-    reason: /^All reads succeeded, but a write did not/,
-    empty: /did not succeed/,
+    reason: /With n1 down, a put could reach 2 replicas, fewer than W = 3/,
+    empty: /stored only on n1. With n1 down/,
   },
   'read-your-own': {
     nearMissChoice: 1,
     nearMiss: [],
-    reason: /of 10 gets saw/,
-    empty: /of 10 gets saw/,
+    reason: /waited for n1 and n3 \(W = 2\), and the get for n4 \(R = 1\)/,
+    empty: /^10 of 10 gets missed/,
   },
   'cheap-rescue': {
     nearMissChoice: 4,
@@ -174,7 +174,7 @@ const NEAR_MISSES: Readonly<Record<string, NearMiss>> = {
       [1000, kill('n4')],
       [1000, kill('n1')],
     ],
-    reason: /crashed at .* its clock was correct/,
+    reason: /^You crashed n1, whose clock was correct/,
     empty: /^You have not crashed a node yet/,
   },
   'crash-recovery': {
