@@ -124,6 +124,34 @@ test('an exercise shows only what it needs, and leads back to the course', async
   await expect(page.getByText('Chapter 4 of')).toBeVisible();
 });
 
+test('a choice moves no control, and the headline covers the whole workload', async ({ page }) => {
+  await page.goto('/#exercise=any-one-may-die');
+  await expect(page.getByText('In the whole run, 2 of 22 requests failed')).toBeVisible();
+  const tops = await page.getByTestId('check-exercise').evaluateHandle(() => {
+    const seen = new Set<number>();
+    new MutationObserver(() => {
+      const button = document.querySelector('[data-testid=check-exercise]');
+      if (button !== null) seen.add(button.getBoundingClientRect().top);
+    }).observe(document.body, { childList: true, subtree: true });
+    return seen;
+  });
+  await card(page).getByLabel('2 replicas').check();
+  await expect(card(page)).toContainText('fewer than W = 2');
+  expect(await tops.evaluate(({ size }) => size)).toBe(1);
+});
+
+test('Diagnosing clock skew opens with the first client, and without its answer', async ({ page }) => {
+  await page.goto('/#exercise=two-truths');
+  await expect(card(page)).toBeVisible();
+  await clientTab(page, 'laptop').click();
+  await page.goto('/#exercise=find-the-liar');
+  const story = page.getByRole('region', { name: 'Story' });
+  await expect(story).toContainText('Last-write-wins discards');
+  await expect(story).not.toContainText('behind');
+  await client(page).getByRole('button', { name: 'Get', exact: true }).click();
+  await expect(operations(page).last()).toContainText('phone get');
+});
+
 test('in Failure detection, a click in Gossip cuts or heals a link', {
   tag: '@nightly',
 }, async ({ page }) => {

@@ -6,6 +6,7 @@ import type { Settings, SettingsInput } from '../../protocol/settings';
 import type { LabEvent } from '../../trace/events/event';
 import type { EventFilter } from '../../trace/events/event-filter';
 import type { TraceLog } from '../../trace/log/trace-log';
+import type { BeatClass } from '../../trace/story/beat';
 import type { ClusterView } from '../../trace/views/views';
 import type { ExercisePart } from '../parts';
 
@@ -86,6 +87,8 @@ export interface Exercise {
   /** The picture that the exercise opens with. Default: the ring. */
   readonly show?: {
     readonly stage?: Exclude<Stage, 'ring' | 'messages'>;
+    /** What the story leaves out, because it gives the answer away or is beside the point. */
+    readonly omits?: readonly BeatClass[];
     /** The machines' true capacities. The Ring then shows each node's share as the fill of its disk. */
     readonly capacities?: Readonly<Record<string, number>>;
   };

@@ -15,6 +15,9 @@ export type BeatTopic =
   | 'ring'
   | 'storage';
 
+/** Selects beats by their topic or their kind of statement. */
+export type BeatClass = BeatTopic | Statement['kind'];
+
 export interface Beat {
   /** Increases in the order in which beats begin. A beat keeps its id when later events extend it. */
   readonly id: number;

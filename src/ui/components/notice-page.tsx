@@ -16,7 +16,7 @@ export function NoticePage({ title, children, actions }: NoticePageProps) {
   usePageTitle(title);
   return (
     <main className="relative z-10 grid h-full place-items-center overflow-auto bg-stage p-4">
-      <section className="w-full max-w-lg rounded-xl border border-line bg-panel p-6 shadow-raised">
+      <section className="w-full max-w-lg min-w-0 rounded-xl border border-line bg-panel p-6 shadow-raised">
         <Logo />
         <h1 className="mt-4 text-base font-semibold">{title}</h1>
         <div className="mt-2 space-y-2 break-words text-ink-2">{children}</div>

@@ -37,7 +37,7 @@ export const STRICT_AND_STALE: Exercise = {
   name: 'strict-and-stale',
   title: 'Sloppy quorums and stale reads',
   line: 'Cause a stale read although R + W > N',
-  goal: 'Make a get return an old value after a newer write was acknowledged, although R + W > N.',
+  goal: 'Although R + W > N, make a get return an old value after a newer write was acknowledged.',
   settings: {},
   actions: ['kill', 'cut'],
   actsBeforeRepair: true,
@@ -79,7 +79,7 @@ export const READ_QUORUMS: Exercise = {
   name: 'read-quorums',
   title: 'Choosing a quorum per request',
   line: 'Read different values with R = 2 and R = 3',
-  goal: 'Make one client read a stale value of cart:alice with R = 2, then the latest value with R = 3. Change only R between the two gets, under “Request quorum”. The links to n4 are slow, and all repair is off.',
+  goal: 'Put a new value of cart:alice successfully, so that a get with R = 2 misses it and the same get with R = 3 returns it. Set R and W under “Request quorum”. The links to n4 are slow, and all repair is off.',
   settings: { hintedHandoff: false, readRepair: false, antiEntropy: false },
   given: () =>
     scheduleSteps([
@@ -91,7 +91,7 @@ export const READ_QUORUMS: Exercise = {
   par: 5,
   hints: [
     'A get returns after the R fastest responses. Find the replica that responds last.',
-    'Only the slowest replica may have the new value. A put with W = one succeeds on a single replica.',
+    'Only the slowest replica may have the new value. A put with W = 1 succeeds on a single replica.',
     'Partition n4 from the rest, lower W to 1, and put a new value via n4. Heal the links. Then get the key via n1 with R = 2, and again with R = 3.',
   ],
   explains:

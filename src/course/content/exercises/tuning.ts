@@ -65,7 +65,7 @@ export const ANY_ONE_MAY_DIE: Exercise = {
     ]),
   actions: [],
   needs: [],
-  show: { stage: 'traffic' },
+  show: { stage: 'traffic', omits: ['failure-detection'] },
   par: 1,
   hints: [
     'Select a failed request in the plot. How many responses did it need, and how many arrived?',
@@ -83,7 +83,7 @@ export const READ_YOUR_OWN: Exercise = {
   name: 'read-your-own',
   title: 'Read-your-writes consistency',
   line: 'Choose quorums so that a client reads its own writes',
-  goal: 'Choose R and W so that phone always reads its own write. Ten times, it puts cart:alice via n1 and immediately gets it via n4. The link between n1 and n4 is slow.',
+  goal: 'Choose R and W so that phone always reads its own write. Ten times, it puts cart:alice via n1 and immediately gets it via n4. The replicas are n1, n3 and n4, and the link n1–n4 is slow.',
   settings: {},
   choices: [
     { label: 'R 1, W 1', settings: { r: 1, w: 1 } },
@@ -101,7 +101,7 @@ export const READ_YOUR_OWN: Exercise = {
     ]),
   actions: [],
   needs: [],
-  show: { stage: 'traffic' },
+  show: { stage: 'traffic', omits: ['hint', 'read-repair', 'anti-entropy'] },
   par: 1,
   hints: [
     'Select a stale read in the plot. Which replicas responded, and which had acknowledged the preceding put?',

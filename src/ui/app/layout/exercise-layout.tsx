@@ -29,8 +29,8 @@ export function ExerciseLayout() {
 
   return (
     <div className="flex h-full">
-      <div className="flex w-[min(24rem,36%)] shrink-0 flex-col overflow-y-auto border-r border-line bg-panel">
-        <CourseCard className="course-column max-h-full" />
+      <div className="flex w-[min(24rem,36%)] shrink-0 flex-col overflow-y-auto border-r border-line bg-panel 2xl:w-[30rem]">
+        <CourseCard className="course-column max-h-full 2xl:text-base" />
         <div className="flex min-h-36 flex-1 flex-col border-t border-line">
           <SideTabs />
         </div>

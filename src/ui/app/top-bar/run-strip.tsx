@@ -24,6 +24,9 @@ const STRIP_CLASS = 'flex items-center gap-x-3 border-b border-line bg-raised px
 /** CSS classes that, on phones, move a button to a second line below the run's name. */
 const SECOND_LINE = 'max-sm:order-1 max-sm:grow';
 
+/** Each choice in an exercise opens a run. A strip above the card would move the choices under the pointer. */
+const OVER_TOP_BAR = 'fixed inset-x-0 top-0 z-30 min-h-12';
+
 export function RunStrip() {
   const shown = useRuns(shownRun);
   const lesson = useSession(lessonOf);
@@ -31,6 +34,7 @@ export function RunStrip() {
   const isTrial = useShows('experiment-note');
   const isRecording = useRecordingRun((run) => run !== undefined && run === shown?.id);
   const isOpening = useShows('replay-progress');
+  const hasCard = useShows('course-card');
   const hasTitle = useShows('run-title');
   return (
     <>
@@ -38,7 +42,7 @@ export function RunStrip() {
       {isRecording && <RecordingStrip className={STRIP_CLASS} />}
       {shown !== undefined && hasTitle && !isRecording && <ShownRunStrip run={shown} />}
       {isOpening && (
-        <section aria-label="Opening a run" className={STRIP_CLASS}>
+        <section aria-label="Opening a run" className={`${STRIP_CLASS} ${hasCard ? OVER_TOP_BAR : ''}`}>
           <ReplayProgress />
         </section>
       )}

@@ -3,7 +3,7 @@
 import type { LabTime } from '../../../base/ids';
 import { hasManySiblings, offeredIn } from '../../../trace/traffic/outcomes';
 import type { TrafficCounts } from '../../../trace/views/views';
-import { useScreen } from '../../session/use-screen';
+import { useScreen, useShows } from '../../session/use-screen';
 import type { Band, PlotScene } from './plot-scene';
 
 interface BandLabelsProps {
@@ -29,6 +29,7 @@ export function BandLabels({
   onSelect,
 }: BandLabelsProps) {
   const hidesStale = useScreen(({ hidden }) => hidden.includes('stale'));
+  const hasSiblings = useShows('context');
 
   return bands.map(({ period, label, shortLabel, kind, from, to }, i) => {
     const left = Math.round(x(from));
@@ -36,7 +37,7 @@ export function BandLabels({
     if (width < MIN_LABEL_PX) return null;
 
     const isSelected = period.from === selected;
-    const shown = hidesStale ? { ...period.counts, reads: 0 } : period.counts;
+    const shown = { ...period.counts, ...(hidesStale && { reads: 0 }), ...(!hasSiblings && { siblings: 0 }) };
     const roomAt = (scale: number) => Math.max(1, Math.floor(width / scale / COUNT_PX)) * countRows;
     const nonZero = countTexts(shown, period.postponed, 0).filter((text) => !isZero(text));
     const zoom = hasLargeLabels && width >= MIN_LARGE_LABEL_PX && nonZero.length <= roomAt(LARGE_ZOOM) ? LARGE_ZOOM : 1;
@@ -60,7 +61,10 @@ export function BandLabels({
         <span className={`w-full shrink-0 truncate font-semibold ${LABEL_TONES[kind]}`}>
           {width < zoom * FULL_LABEL_PX ? shortLabel : label}
         </span>
-        <span className="flex w-full flex-wrap gap-x-2 text-ink-2 tabular-nums">
+        <span
+          style={{ maxHeight: `${countRows}lh` }}
+          className="flex w-full flex-wrap gap-x-2 overflow-hidden text-ink-2 tabular-nums"
+        >
           {counts.map((text) => (
             <span key={text} className={`truncate ${isZero(text) ? '' : 'font-semibold text-ink'}`}>
               {text}

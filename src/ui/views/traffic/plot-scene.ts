@@ -93,8 +93,9 @@ const MARGIN = {
   lane: 18,
 };
 const NARROW_PX = 560;
-/** A narrower plot has two rows of counts above each band. */
+/** A plot that is narrower, or has more bands, has two rows of counts above each band. */
 const ONE_COUNT_ROW_PX = 660;
+const ONE_COUNT_ROW_BANDS = 8;
 /** A plot of this width names its periods and marks its anomalies large enough for a lecture hall. */
 const LARGE_LABELS_PX = 860;
 const AGGREGATE_PX = 5;
@@ -183,7 +184,7 @@ export function layoutPlot(data: PlotData, { width, height }: Size, scale: numbe
     sliceWidthFor(range.to - range.from, Math.max(1, (right - left) / AGGREGATE_PX)),
   );
 
-  const countRows = width < ONE_COUNT_ROW_PX * scale ? 2 : 1;
+  const countRows = width < ONE_COUNT_ROW_PX * scale || data.bands.length > ONE_COUNT_ROW_BANDS ? 2 : 1;
   const hasLargeLabels = width >= LARGE_LABELS_PX * scale;
   const labelRow = hasLargeLabels ? MARGIN.largeLabelRow : MARGIN.labelRow;
   const labelsHeight = (isNarrow ? MARGIN.narrowLabels : (1 + countRows) * labelRow) * scale;

@@ -12,7 +12,7 @@ import {
   slowdownText,
   type TrafficFacts,
 } from '../../../trace/story/statements/traffic-text';
-import { offeredIn, trafficOfDatacenter } from '../../../trace/traffic/outcomes';
+import { addCounts, offeredIn, trafficOfDatacenter } from '../../../trace/traffic/outcomes';
 import type { TrafficMark, TrafficPeriod } from '../../../trace/views/views';
 import { SegmentedControl } from '../../components/segmented-control';
 import { useLab, useQuietView, useViewSelector } from '../../context/lab-context';
@@ -34,6 +34,8 @@ const SPANS = [
   { value: 'all', label: 'Whole run' },
 ] as const;
 const INVITATION = 'Start traffic, then select a node on the small ring to kill it, or partition the network.';
+const SIBLINGS_NOTE =
+  'A put after a stale read does not replace the value that the read missed. Both stay, as siblings.';
 
 const selectMark = (mark?: TrafficMark): void => useUiStore.getState().select({ selectedRequest: mark?.request });
 
@@ -58,6 +60,7 @@ export function TrafficView() {
   const regions = datacenterNames(config);
   const { TrafficControls } = useViewControls();
   const hasActions = useShows('view-actions');
+  const hasSiblings = useShows('context');
   const hasLinks = useShows('course-links');
   const selectedRequest = useUiStore((ui) => ui.selectedRequest);
   const [selectedFrom, setSelectedFrom] = useState<LabTime>();
@@ -78,12 +81,14 @@ export function TrafficView() {
   const selected = data.bands.find(({ period }) => period.from === selectedFrom)?.period;
   const period =
     selected ?? view.traffic.periods.findLast(({ counts, earlierLost }) => offeredIn(counts) + earlierLost > 0);
-  const detail = period && otherFacts(view, period);
+  // An exercise judges its whole workload, and may come before the chapter on siblings.
+  const total = period && !hasActions && selected === undefined ? describeRun(view, period, hasSiblings) : undefined;
+  const detail = total ? total.others : period && otherFacts(view, period);
 
   return (
     <ViewFrame
       name="traffic"
-      headline={period === undefined ? 'No requests yet' : mainFact(view, period)}
+      headline={period === undefined ? 'No requests yet' : (total?.main ?? mainFact(view, period))}
       detail={
         period === undefined ? (
           INVITATION
@@ -140,6 +145,14 @@ export function TrafficView() {
       <PeriodTable data={data} />
     </ViewFrame>
   );
+}
+
+function describeRun({ traffic }: TrafficFacts, last: TrafficPeriod, hasSiblings: boolean) {
+  const sum = traffic.periods.map(({ counts }) => counts).reduce(addCounts);
+  const counts = hasSiblings ? sum : { ...sum, siblings: 0 };
+  const { main, others } = describeCounts({ ...last, counts, earlierLost: 0, postponed: 0 });
+  const note = sum.siblings > counts.siblings && SIBLINGS_NOTE;
+  return { main: `In the whole run, ${main}`, others: [others, note].filter(Boolean).join(' ') };
 }
 
 /** Returns what the headline leaves out. */

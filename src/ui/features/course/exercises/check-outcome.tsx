@@ -7,13 +7,15 @@ import { GRADED_SEEDS, isPassed, type Miss } from '../../../../course/grading/gr
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import type { Check } from '../../../session/open-exercise';
+import { useScreen } from '../../../session/use-screen';
 import { openRun } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
 
 /** Longer feedback shows only its first sentence until it is unfolded. */
-const MAX_UNFOLDED_CHARACTERS = 130;
+const MAX_UNFOLDED_CHARACTERS = { phone: 170, tablet: 260, desk: 260 };
 
-const BOX = 'shrink-0 space-y-1 rounded-lg border px-3 py-1.5 leading-snug wrap-anywhere max-sm:px-2 max-sm:py-1';
+const BOX =
+  'shrink-0 space-y-1 rounded-lg border px-3 py-1.5 leading-snug wrap-anywhere max-sm:min-h-[calc(2lh+0.625rem)] max-sm:px-2 max-sm:py-1';
 
 export function CheckOutcome({ check }: { readonly check: Check | undefined }) {
   const isSolved = check?.is === 'graded' && isPassed(check.grade);
@@ -67,7 +69,8 @@ const Folded = ({ children }: { readonly children: ReactNode }) => (
 
 function GoalFeedback({ title, finding }: { readonly title: string; readonly finding: GoalResult }) {
   const { says, holds } = finding;
-  const [lead, ...rest] = says.length > MAX_UNFOLDED_CHARACTERS ? says.split(/(?<=\.) /) : [says];
+  const limit = useScreen(({ size }) => MAX_UNFOLDED_CHARACTERS[size]);
+  const [lead, ...rest] = says.length > limit ? says.split(/(?<=\.) /) : [says];
 
   return (
     <>

@@ -35,7 +35,7 @@ interface OpenExerciseProps {
   readonly open: OpenExercise;
 }
 
-/** While the playhead is in the past, the card shows only the header, the goal and the verdict. */
+/** The controls are above the verdict, whose height changes. The buttons and tips need the playhead to be live. */
 function OpenExerciseCard({ open }: OpenExerciseProps) {
   const live = useViewSelector((shown) => shown.live);
   const note = useViewSelector(({ view }) => fallbackNote(open.task.exercise.name, view));
@@ -65,13 +65,20 @@ function OpenExerciseCard({ open }: OpenExerciseProps) {
       className="flex min-h-0 flex-col gap-2 overflow-y-auto px-4 py-2.5 outline-none max-sm:gap-1 max-sm:px-3 max-sm:py-1.5 max-sm:text-xs"
     >
       <CardHeader open={open} />
-      <p data-goal="" className="leading-snug font-semibold in-[.course-column]:text-base">
+      <p
+        data-goal=""
+        className="leading-snug font-semibold max-sm:font-medium in-[.course-column]:text-base 2xl:in-[.course-column]:text-xl"
+      >
         {exercise.goal}
       </p>
-      {live && <SettingsChoices open={open} />}
+      <SettingsChoices open={open} />
+      {live && <ExerciseButtons open={open} isSolved={solved !== undefined} />}
       <CheckOutcome check={check} />
       {live && (
-        <div ref={more} className="space-y-1.5 overflow-y-auto has-[li,form,a]:min-h-9 max-sm:has-[li]:max-h-13">
+        <div
+          ref={more}
+          className="space-y-1.5 overflow-y-auto has-[li,form,a]:min-h-9 max-sm:not-has-[form,a]:max-h-13 max-sm:has-[li]:max-h-13"
+        >
           {solved === undefined ? (
             <>
               {hints === 0 && (
@@ -89,7 +96,6 @@ function OpenExerciseCard({ open }: OpenExerciseProps) {
           )}
         </div>
       )}
-      {live && <ExerciseButtons open={open} isSolved={solved !== undefined} />}
     </aside>
   );
 }

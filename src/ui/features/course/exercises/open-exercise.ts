@@ -59,7 +59,8 @@ function loadExercise({ task, restart }: EffectOf<'LoadExercise'>): Promise<bool
       };
       dispatch({ kind: 'ExerciseOpened', exercise: open, hasAttempt: attempt !== undefined });
 
-      useUiStore.getState().choose({ stage: task.exercise.show?.stage ?? 'ring' });
+      const { choose, clients, client } = useUiStore.getState();
+      choose({ stage: task.exercise.show?.stage ?? 'ring', client: clients[0] ?? client });
       const key = task.personal?.key ?? task.exercise.variation?.key;
       if (key !== undefined) selectKeyAndFillForm(key);
       reportCommands(lab, run);

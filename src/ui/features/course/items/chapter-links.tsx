@@ -18,7 +18,7 @@ export function ChapterLinks({ kind, name }: Pick<CourseItem, 'kind' | 'name'>) 
   const next = items.slice(items.findIndex(isOwn) + 1).find(({ isDone }) => !isDone);
   const following = CHAPTERS[chapter.number];
   const onward = next
-    ? { href: next.href, text: `Next: ${next.title}` }
+    ? { href: next.href, text: `Next${next.kind === 'Exercise' ? ' exercise' : ''}: ${next.title}` }
     : following && { href: chapterRoute(following.number), text: `Continue with chapter ${following.number}` };
 
   return (

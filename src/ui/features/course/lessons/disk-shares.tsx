@@ -6,7 +6,7 @@ import { useLab, useView } from '../../../context/lab-context';
 import { countText } from '../../../format/numbers';
 
 const MAX_NODES = 8;
-/** The load at the top of the diagram, as a multiple of the fair share. A higher load is cut off there. */
+/** The load at the top of the diagram, as a multiple of the fair share. A higher load fades out there. */
 const TOP_LOAD = 2;
 
 const heightOf = (load: number): string => `${(100 * Math.min(load, TOP_LOAD)) / TOP_LOAD}%`;
@@ -38,7 +38,10 @@ export function DiskShares({ sizes = {} }: { readonly sizes: Readonly<Record<str
             >
               <div className="relative flex-1">
                 <div
-                  style={{ height: heightOf(load) }}
+                  style={{
+                    height: heightOf(load),
+                    maskImage: load > TOP_LOAD ? 'linear-gradient(#0000, #000 20%)' : 'none',
+                  }}
                   className={`absolute inset-x-0 bottom-0 rounded-b-lg motion-safe:transition-[height] motion-safe:duration-500 ${isOver ? 'bg-bad/35' : 'bg-accent/30'}`}
                 />
                 <div

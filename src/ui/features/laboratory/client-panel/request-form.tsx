@@ -98,6 +98,7 @@ export function RequestForm({ isRow = false }: { readonly isRow?: boolean }) {
       {!isSimplified && <LevelControl />}
       <RequestQueueLine client={client.name}>
         {!isSimplified && hasContext && <CausalContextLine client={client} />}
+        {isRow && !hasContext && <p className="h-lh text-xs" />}
       </RequestQueueLine>
       <RequestOptions client={client} />
     </form>

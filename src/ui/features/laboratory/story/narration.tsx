@@ -15,6 +15,8 @@ import { flightTimes } from '../../../playback/caption-time';
 import { isReplaying, type Playback, type StoryView } from '../../../playback/playback';
 import { playbackOf } from '../../../playback/store';
 import { storageNode } from '../../../selectors/subject';
+import { shownExerciseOf } from '../../../session/session';
+import { useSession } from '../../../session/store';
 import { useScreen } from '../../../session/use-screen';
 import { playableUntil } from '../../../state/rerun-playback';
 import { replayProgressOf } from '../../../state/runs';
@@ -73,6 +75,7 @@ function readStory(lab: ObservableLab, feed: StoryFeed): StoryView {
   const selected = { node: selectedNode, key: selectedKey };
   const focus = { view: stage, node: stage === 'storage' ? storageNode(cluster(), selected, isLesson) : undefined };
 
+  feed.omits = shownExerciseOf(useSession.getState())?.task.exercise.show?.omits ?? [];
   feed.catchUp(selectedKey);
   const steps = isLesson ? feed.beats(focus) : feed.captions(focus, 'every-step');
   const beats = isLesson || showsEveryStep ? steps : feed.captions(focus);

@@ -8,6 +8,7 @@ import { type Anomaly, anomalyOf } from '../../../../trace/story/anomaly-text';
 import type { Beat } from '../../../../trace/story/beat';
 import { byValue, fateText } from '../../../../trace/story/fate-text';
 import { clientText, quoted } from '../../../../trace/story/statements/wording';
+import { quorumOptionsText } from '../../../../trace/text/shared-text';
 import { shortKey, shortValue, valuesOfKey } from '../../../../trace/text/short-value';
 import type { RequestView } from '../../../../trace/views/views';
 import { ignoreDoubleClick } from '../../../browser/single-click';
@@ -52,6 +53,7 @@ export function RequestLine(props: RequestLineProps) {
   const [isClosed, setClosed] = useState(false);
   const isOpen = isSelected || (currentId !== undefined && !isClosed);
   const anomaly = useAnomaly(request);
+  const hasQuorums = useShows('quorum-fields');
   const key = useViewSelector(({ view }) => shortKey(request.key, view.versions.keys(), 28).text);
 
   const toggle = () => {
@@ -85,7 +87,8 @@ export function RequestLine(props: RequestLineProps) {
         <Disclosure isOpen={isOpen} />
         <span className={`line-clamp-2 min-w-0 flex-1 ${isOpen ? 'font-semibold' : ''}`}>
           {request.client !== undefined && `${request.client} `}
-          {request.op}{' '}
+          {request.op}
+          {hasQuorums && quorumOptionsText(request.quorum)}{' '}
           <span className={hasNewKey ? '' : 'sr-only'} title={request.key}>
             {key}{' '}
           </span>
@@ -291,7 +294,8 @@ function RerunButton({ request }: { readonly request: RequestView }) {
 /** A separate component, so that a change in cluster state re-renders only the advice and not the whole row. */
 function AdviceLine({ request }: { readonly request: RequestView }) {
   const advice = useViewSelector(({ view }) => diagnoseMissedQuorum(request, view)?.advice);
-  return advice === undefined ? null : <p>{advice}</p>;
+  const isWanted = useShows('view-actions'); // an exercise may ask for the failure
+  return advice === undefined || !isWanted ? null : <p>{advice}</p>;
 }
 
 /** Offered if the request met siblings, or a value that is concurrent with a deletion. */

@@ -6,7 +6,7 @@ import { isLoadRequest } from '../../../../base/load-request-ids';
 import type { ViewChange } from '../../../../lab/runs/run-file';
 import type { EventOf } from '../../../../trace/events/event';
 import type { TraceLog } from '../../../../trace/log/trace-log';
-import type { Beat } from '../../../../trace/story/beat';
+import type { Beat, BeatClass } from '../../../../trace/story/beat';
 import { isFillWrite } from '../../../../trace/story/fill-writes';
 import { Story, type StoryFocus } from '../../../../trace/story/story';
 import type { CaptionedBeat } from '../../../state/story-store';
@@ -34,6 +34,7 @@ export class StoryFeed {
   chosen: { readonly key: string | undefined } | undefined;
   /** Follows the key of each named client's request in turn, as the page did when the user sent it. */
   followsRequests = false;
+  omits: readonly BeatClass[] = [];
   story = new Story(undefined, MAX_BEATS, { keeps: (beat) => this.wasShown(beat) });
   /** The range of trace indexes that the story has read. */
   private read = { from: 0, to: 0 };
@@ -111,9 +112,10 @@ export class StoryFeed {
   beats(focus: StoryFocus): readonly Beat[] {
     const { story, cached } = this;
     const { firstIndex } = this.trace;
-    const id = [story.revision, focus.view, focus.node, firstIndex].join();
+    const id = [story.revision, focus.view, focus.node, firstIndex, this.omits].join();
     if (cached?.story === story && cached.id === id) return cached.beats;
-    const beats = story.beats(focus).filter(({ index }) => index > firstIndex);
+    const isOmitted = ({ topic, statement }: Beat) => this.omits.includes(topic) || this.omits.includes(statement.kind);
+    const beats = story.beats(focus).filter((beat) => beat.index > firstIndex && !isOmitted(beat));
     const isSame = cached?.beats.length === beats.length && beats.every((beat, i) => beat === cached.beats[i]);
     this.cached = { id, story, beats: isSame ? cached.beats : beats };
     return this.cached.beats;
