@@ -52,7 +52,7 @@ test('the Storage view shows overwritten keys being compacted, and a read from a
   await page.getByRole('button', { name: 'Read a key from an SSTable' }).click();
   const read = page.getByRole('region', { name: 'Last read' });
   await expect(read.getByRole('listitem').last()).toContainText(/SSTable \d+: Found: Bloom filter match; block/);
-  await expect(engine.locator('[data-filter]').filter({ hasText: 'All 6 tested bits are 1“maybe”' })).toHaveCount(1);
+  await expect(engine.locator('[data-filter]').filter({ hasText: 'Every tested bit is 1“maybe”' })).toHaveCount(1);
   await expect(caption).toHaveText(/^The Bloom filter of SSTable \d+ says “maybe”, so n1 reads one block/);
 
   await page.getByRole('button', { name: 'Read a ruled-out key' }).click();

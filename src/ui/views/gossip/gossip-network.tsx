@@ -14,10 +14,11 @@ import { useAllows, useScreen, useShows } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { useCaptionBeat, useViewCaption } from '../common/use-subject';
 import { Arrow, inBox, Lines, Picture, useFitted } from '../picture/picture';
+import type { Point } from '../ring/geometry/ring-geometry';
 import { useStableValue } from '../ring/scene/use-stable-value';
 import { GossipCard } from './gossip-card';
 import { changedAt, isAboutGossipRound, recentRounds, roundsOf, roundText, roundToShow } from './gossip-rounds';
-import { type GossipLayout, layOutGossip, linkPath, MAX_TABLE_COLUMNS } from './network-layout';
+import { type GossipLayout, type LinkPath, layOutGossip, linkPath, MAX_TABLE_COLUMNS } from './network-layout';
 import { partOf, RoundMessages } from './round-messages';
 
 interface GossipNetworkProps {
@@ -149,8 +150,30 @@ interface LinksProps {
 }
 
 const LINK_TARGET_WIDTH = 18;
-/** Points of the arrow for the direction that a one-way cut leaves open, as shares of the link from its sender. */
-const OPEN_PART = [0.45, 0.6, 0.8, 1];
+/** The distance in px between a link and the arrow for each of its directions. */
+const LANE_OFFSET = 11;
+const LANE_SHARES = [0, 0.2, 0.4, 0.6, 0.8, 1];
+
+const crossAt = ({ x, y }: Point) => <path d={`M${x - 7} ${y - 7}l14 14m0 -14l-14 14`} strokeWidth="3" />;
+
+/** Draws a link that is cut one way as two arrows side by side. `path` runs in the direction that is open. */
+function oneWayArrows({ at, length }: LinkPath) {
+  const beside = (share: number, offset: number): Point => ({
+    x: at(share).x + (offset * (at(1).y - at(0).y)) / length,
+    y: at(share).y - (offset * (at(1).x - at(0).x)) / length,
+  });
+  return (
+    <>
+      <Arrow points={LANE_SHARES.map((share) => beside(share, LANE_OFFSET))} colour="var(--ok)" />
+      <Arrow
+        points={LANE_SHARES.map((share) => beside(1 - share, -LANE_OFFSET))}
+        colour="var(--bad)"
+        strokeDasharray="3 6"
+      />
+      {crossAt(beside(0.6, -LANE_OFFSET))}
+    </>
+  );
+}
 
 /** In a larger cluster, only the cut links are drawn. The gap between two sides stands for all links across it. */
 const Links = memo(function Links({ layout, nodes, sides, cut }: LinksProps) {
@@ -164,30 +187,28 @@ const Links = memo(function Links({ layout, nodes, sides, cut }: LinksProps) {
     const back = cut.includes(`${b}>${a}`);
     const isCut = forth || back;
     const isMarked = isCut && !(forth && back && sides.some((side) => side.includes(a) !== side.includes(b)));
-    const path = isMarked || nodes.length <= MAX_TABLE_COLUMNS ? linkPath(layout, a, b) : undefined;
+    const [from, to] = forth && !back ? [b, a] : [a, b];
+    const path = isMarked || nodes.length <= MAX_TABLE_COLUMNS ? linkPath(layout, from, to) : undefined;
     if (path === undefined) return null;
 
-    // A link that is cut in one direction has its cross near the node that no longer hears. None is in the middle,
-    // where diagonal links meet.
-    const { x, y } = path.at(forth === back ? 0.4 : forth ? 0.75 : 0.25);
     return (
       <g
         key={`${a} ${b}`}
         data-cut={isCut ? `${a}-${b}` : undefined}
         stroke={`var(--${isMarked ? 'bad' : 'line-strong'})`}
       >
-        <path
-          d={path.d}
-          strokeWidth={isMarked ? 2 : 1}
-          strokeDasharray={isCut ? '3 6' : undefined}
-          opacity={isMarked ? 1 : 0.6}
-        />
-        {forth !== back && (
-          <g data-open-direction={forth ? `${b}>${a}` : `${a}>${b}`}>
-            <Arrow points={OPEN_PART.map((share) => path.at(forth ? 1 - share : share))} colour="var(--ok)" />
-          </g>
+        {forth === back ? (
+          <path
+            d={path.d}
+            strokeWidth={isMarked ? 2 : 1}
+            strokeDasharray={isCut ? '3 6' : undefined}
+            opacity={isMarked ? 1 : 0.6}
+          />
+        ) : (
+          <g data-open-direction={`${from}>${to}`}>{oneWayArrows(path)}</g>
         )}
-        {isMarked && <path d={`M${x - 7} ${y - 7}l14 14m0 -14l-14 14`} strokeWidth="3" />}
+        {/* The cross avoids the middle, where diagonal links meet. */}
+        {isMarked && forth === back && crossAt(path.at(0.4))}
         {canCut && (
           // biome-ignore lint/a11y/noStaticElementInteractions: the ring's node list cuts links by keyboard
           <path

@@ -21,7 +21,7 @@ import { nodesInView, useNodes } from '../../context/nodes';
 import { durationText } from '../../format/numbers';
 import { isResponsive } from '../../selectors/node-conditions';
 import { gossipSubject } from '../../selectors/subject';
-import { MainDiagram } from '../../session/use-screen';
+import { MainDiagram, useShows } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import type { ShownView } from '../../state/view-source';
 import { CrashButton } from '../common/crash-button';
@@ -121,6 +121,7 @@ const GossipPicture = memo(function GossipPicture(props: GossipPictureProps) {
   const { shown, index, subject, observer, onChoose, omitted, hasCards } = props;
   const lab = useLab();
   const caption = useCaptionBeat();
+  const hasActions = useShows('view-actions');
   const { view, at } = shown;
   const state = { view, at, nodes: gossipingNodes(view, lab), settings: lab.config };
   const focus = gossipSubject(state, { node: subject, peer: observer }, caption);
@@ -138,11 +139,13 @@ const GossipPicture = memo(function GossipPicture(props: GossipPictureProps) {
     </>
   );
   const verdict = headline.kind === 'marked-down' ? describeVerdict(state, focus.subject) : undefined;
-  const summary =
-    verdict === undefined
-      ? legend
-      : (describeRestart(state, focus.subject) ??
-        `${verdict} Numbers are heartbeat counters, and arrows are messages.`);
+  const colours = (verdict !== undefined || headline.kind === 'suspected') && (
+    <>
+      {verdict ?? 'Numbers: heartbeat counters.'} <b className="text-warn">Amber: suspected.</b>{' '}
+      <b className="text-bad">Red: marked down.</b>
+    </>
+  );
+  const summary = (verdict && describeRestart(state, focus.subject)) || colours || legend;
 
   return (
     <ViewFrame
@@ -155,7 +158,7 @@ const GossipPicture = memo(function GossipPicture(props: GossipPictureProps) {
           <GlossaryText text={gossipDetailText(headline, state)} />
         )
       }
-      controls={headline.kind === 'quiet' ? <CrashButton node={focus.subject} /> : undefined}
+      controls={headline.kind === 'quiet' && hasActions ? <CrashButton node={focus.subject} /> : undefined}
       details={DETAILS_TEXT}
       footer={
         <>

@@ -87,7 +87,7 @@ export function growthText(small: ReferenceSpread | undefined, own: ReferenceSpr
 
   const factorText = (factor: number) => factor.toLocaleString('en', { maximumFractionDigits: 1 });
   const growth = own.nodes / small.nodes;
-  const size = `With ${factorText(growth)} times as many nodes, the news took`;
+  const size = `Compared with ${countText(small.nodes, 'node')}, the news took`;
   if (own.completeUs <= small.completeUs) return `${size} no longer in this run.`;
 
   const stepUs = (own.completeUs - small.completeUs) / Math.log10(growth);

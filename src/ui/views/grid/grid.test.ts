@@ -113,7 +113,7 @@ describe('the grid', () => {
     const textFor = (completeUs?: number) =>
       growthText({ nodes: 10, points: [], completeUs: 4e5 }, { nodes: 1000, points: [], completeUs });
 
-    expect(textFor(16e5)).toMatch(/100 times as many nodes.* 4 times as long.* 0\.6\ss/);
+    expect(textFor(16e5)).toMatch(/Compared with 10 nodes.* 4 times as long.* 0\.6\ss/);
     expect(textFor(3e5)).toContain('no longer');
     expect(textFor()).toBeUndefined();
   });

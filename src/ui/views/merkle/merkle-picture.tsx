@@ -104,8 +104,7 @@ function RoundCost({ round }: { readonly round: MerkleRoundView }) {
   const { sentBytes, fullCopyBytes, keysDiffering, levels } = round;
   const compared = levels.reduce((sum, { nodes }) => sum + nodes.length, 0);
   const sent = `${hashCountText(Math.max(round.hashes, compared))}, ${countText(keysDiffering, 'key')}`;
-  if (sentBytes === 0)
-    return <CostBars title="Exchanged so far" own={[0, sent]} full={[0, countText(round.keysHere, 'key')]} />;
+  if (sentBytes === 0) return <CostBars title="Exchanged so far" own={[0, sent]} full={[0, 'every key']} />;
   return (
     <CostBars
       title={`Cost of the round at ${clockText(round.startedAt)}`}

@@ -43,6 +43,7 @@ export function MerkleView() {
   const { round, survey, comparison, pending, problem } = shown;
   const omitted = useOmittedParts(DETAILS);
   const hasControls = useShows('view-controls');
+  const canAddKeys = useShows('view-actions');
   const scene = useMemo(() => {
     const looks = {
       // A round learns how many keys differ only when it reaches their buckets.
@@ -102,7 +103,7 @@ export function MerkleView() {
 
   // Lessons ask the student to work out what a round would cost. With few keys, the cost says nothing about trees.
   const shownRound = round ?? (differsAt(scene, 1) ? undefined : lastRepair);
-  const hasCost = !omitted.includes('cost') && (!isSparse(scene) || !hasControls);
+  const hasCost = !omitted.includes('cost') && (!isSparse(scene) || !hasControls || !canAddKeys);
   const predicts = hasCost && hasControls && differsAt(scene, 1);
   const headline = round ? roundHeadline(round) : comparison && comparisonHeadline(comparison, predicts);
 
@@ -183,12 +184,13 @@ function useDetailText(shown: ShownMerkle, hasDetails: boolean): string {
   const { round, survey, comparison, scene, transfer, problem } = shown;
   const { config } = useLab();
   const hasControls = useShows('view-controls'); // the advice refers to the picker for the replica pair
+  const isExercise = !useShows('view-actions');
   const obstacle = useViewSelector(({ view }) => scene && whyRoundCannotRun(view, scene.pair));
   if (round !== undefined) return [roundDetail(round), problem].join(' ');
   if (comparison === undefined || survey === undefined) return '';
 
   return [
-    hasDetails && `The range stored on ${rangeReplicasText(comparison.range)}.`,
+    (hasDetails || isExercise) && `This is the tree of the range stored on ${rangeReplicasText(comparison.range)}.`,
     transfer && repairsText(transfer.round),
     obstacle,
     !config.antiEntropy && 'Anti-entropy is off in this cluster, so this is what a comparison would find.',

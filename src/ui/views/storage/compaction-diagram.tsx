@@ -21,7 +21,7 @@ import { Arrow, inBox, Lines, Picture, useFitted } from '../picture/picture';
 import { bottomOf } from '../picture/picture-layout';
 import { moving, useSteps } from '../picture/picture-motion';
 import { type Box, centreOf } from '../ring/geometry/label-placement';
-import { type Compaction, excerptOf, type MergedEntry, type MergedKey, oldestFirst } from './compaction-excerpt';
+import { type Compaction, excerptOf, type MergedEntry, type MergedKey, newestFirst } from './compaction-excerpt';
 import { layOutCompaction } from './compaction-layout';
 import { FRAME } from './engine-card';
 
@@ -72,7 +72,7 @@ export function CompactionDiagram({ node, compaction, omitted, room, onPlaying }
   const current = isDone ? undefined : keys[step - 1];
   useOperationCaption(isBusy ? undefined : captionOf(node, compaction, current, isDone), at);
 
-  const inputs = oldestFirst(compaction.inputs);
+  const inputs = newestFirst(compaction.inputs);
   const fitted = useFitted(
     room,
     (within) =>
@@ -86,7 +86,8 @@ export function CompactionDiagram({ node, compaction, omitted, room, onPlaying }
   );
   const { layout } = fitted;
   const all = keys.flatMap(({ entries }) => entries);
-  const titleOf = ({ table }: TableView) => (omitted.includes('numbers') ? 'SSTable' : `SSTable ${table}`);
+  const titleOf = ({ table }: TableView) =>
+    `SSTable ${omitted.includes('numbers') ? inputs.filter((input) => input.table < table).length + 1 : table}`;
   const [output] = outputs;
 
   return (
@@ -106,7 +107,7 @@ export function CompactionDiagram({ node, compaction, omitted, room, onPlaying }
         <TableFrame
           key={input.table}
           title={titleOf(input)}
-          note={isDone ? 'deleted' : i === 0 ? 'oldest' : i === inputs.length - 1 ? 'newest' : ''}
+          note={isDone ? 'deleted' : i === 0 ? 'newest' : i === inputs.length - 1 ? 'oldest' : ''}
           rest={restText([input], all.filter(({ table }) => table === input.table).length, listed)}
           box={layout.inputs.get(input.table)}
           side="input"
@@ -161,7 +162,7 @@ function captionOf(node: NodeId, compaction: Compaction, current: MergedKey | un
   return `${name} has ${entriesText(current.entries.length)}. The compaction keeps the newest, and drops the rest.`;
 }
 
-/** Counts the entries of the tables beyond the `drawn` ones. The node's own records are counted apart, as on the cards. */
+/** Counts the entries of the tables beyond the `drawn` ones. The node's own records are left out, as on the cards. */
 function restText(tables: readonly TableView[], drawn: number, listed: StorageContents['tables']): string {
   if (tables.some(({ entries }) => entries === undefined)) return '';
 
@@ -170,8 +171,8 @@ function restText(tables: readonly TableView[], drawn: number, listed: StorageCo
     return listing && 'entries' in listing ? listing.entries.filter((entry) => !isClientRecord(entry)).length : 0;
   });
   const rest = sum(tables, ({ entries }) => entries) - drawn - internal;
-  const others = drawn === 0 ? entriesText(rest) : rest > 0 && `+ ${rest.toLocaleString('en')} more`;
-  return [others, internal > 0 && `+ ${internal} internal`].filter(Boolean).join(' ');
+  if (drawn === 0) return entriesText(rest);
+  return rest > 0 ? `+ ${rest.toLocaleString('en')} more` : '';
 }
 
 interface TableFrameProps {
@@ -247,7 +248,9 @@ function MovingEntry({ merged: { entry }, names, from, to, isMerged, isCurrent }
       >
         {content}
         {isDropped && (
-          <b className={from.width < MIN_WORDED_WIDTH ? 'sr-only' : 'ml-auto text-xs text-bad'}>older: dropped</b>
+          <b className={from.width < MIN_WORDED_WIDTH ? 'sr-only' : 'ml-auto text-xs text-bad'}>
+            {isTombstone ? 'dropped' : 'older: dropped'}
+          </b>
         )}
       </p>
     </>

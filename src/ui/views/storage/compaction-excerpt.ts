@@ -29,8 +29,8 @@ export interface MergedKey {
 }
 
 /** Deeper levels are older. Within level 0, a higher number is newer, and within another level, keys decide. */
-export const oldestFirst = (tables: readonly TableView[]): readonly TableView[] =>
-  tables.toSorted((a, b) => b.level - a.level || a.table - b.table);
+export const newestFirst = (tables: readonly TableView[]): readonly TableView[] =>
+  tables.toSorted((a, b) => a.level - b.level || (a.level === 0 ? b.table - a.table : a.table - b.table));
 
 /** Undefined if a table could not be listed. */
 function listingsOf(tables: readonly TableView[], contents: StorageContents | undefined) {

@@ -86,7 +86,7 @@ export function EngineCard(props: EngineCardProps) {
       <div className={`flex h-6.5 shrink-0 items-center gap-2 ${number > 0 ? 'pl-2' : ''}`}>
         <h3 className={`shrink-0 font-bold ${read && !step ? 'text-ink-2' : ''}`}>{card.title}</h3>
         <span title={card.size} className="ml-auto truncate text-xs text-ink-2">
-          {title ?? (box.width >= MIN_SIZED_WIDTH && (lines > 0 || kind === 'memtable') ? card.size : '')}
+          {title ?? (box.width >= MIN_SIZED_WIDTH && (lines > 0 || (kind === 'memtable' && !tag)) ? card.size : '')}
         </span>
       </div>
       <Subtitle {...{ card, table, tag }} isLog={place === 'log'} />
@@ -116,7 +116,7 @@ export function EngineCard(props: EngineCardProps) {
 
 /** Says what the headline's change did to a card. */
 function tagOf({ picture, headline, placed: { place } }: EngineCardProps): string | undefined {
-  if (headline.kind === 'down' && place === 'log' && !headline.isEmpty) return 'survived the crash';
+  if (headline.kind === 'down' && !headline.isEmpty) return 'survived the crash';
   if (headline.kind === 'replayed' && place === 'memtable') return 'refilled from the log';
   if (headline.kind === 'flushed' && place === headline.table) return 'new file, sorted by key';
   if (place === 'immutable' && picture.immutable?.isFreed) return 'emptied, to free its memory';
@@ -147,7 +147,7 @@ function Subtitle({ card, table, tag, isLog }: SubtitleProps) {
     );
   }
 
-  if (card.share === undefined) return <p className={`${LINE} text-ink-2`}>full, and awaits its flush</p>;
+  if (card.share === undefined) return <p className={`${LINE} text-ink-2`}>a later write flushes it</p>;
   return (
     <div aria-hidden className="my-1.25 h-2.75 shrink-0 rounded-sm bg-line">
       <div className="h-full rounded-sm bg-ink-2 forced-color-adjust-none" style={{ width: `${100 * card.share}%` }} />

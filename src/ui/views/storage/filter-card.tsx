@@ -45,7 +45,7 @@ export function FilterCard({ placed, table, step, isPassed, hasBits }: FilterCar
         <div className="mt-auto">
           {bloom && (
             <p className={LINE} title={`Tested bits: ${bloom.probes.join(', ')}`}>
-              {isAbsent ? `Bit ${bloom.probes.at(-1)} is 0` : `All ${bloom.probes.length} tested bits are 1`}
+              {isAbsent ? `Bit ${bloom.probes.at(-1)} is 0` : 'Every tested bit is 1'}
             </p>
           )}
           <p className={`flex h-8.5 items-center font-bold ${isAbsent ? '' : 'text-accent'}`}>

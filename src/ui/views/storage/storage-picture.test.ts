@@ -200,6 +200,13 @@ describe('the Storage view', () => {
     await lab.close();
   });
 
+  it('does not show an empty disk for a read that searched no table', async () => {
+    const lab = await create({ nodes: 1, n: 1, r: 1, w: 1, memtableBytes: 512 });
+    for (const key of ['a', 'b', 'c']) await lab.put(key, 'x'.repeat(600));
+    expect(withoutHiddenParts((await shown(lab, N1, 'c')).picture, ['unsearched']).levels).not.toEqual([]);
+    await lab.close();
+  });
+
   it('shows no size for a memtable with hidden records, and can number the tables from 1', async () => {
     const lab = await create({ nodes: 1, n: 1, r: 1, w: 1, memtableBytes: 512 });
     const inLesson = async () => withoutHiddenParts((await shown(lab, N1, '')).picture, ['metadata', 'numbers']);

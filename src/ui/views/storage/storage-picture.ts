@@ -166,8 +166,10 @@ export function withoutHiddenParts(picture: StoragePicture, hidden: readonly Dia
     const empty = listing.total !== undefined && total === 0 && { size: '', share: 0 };
     return { ...card, ...empty, ...(largest && { largest }), listing: { ...listing, entries, total } };
   };
+  // Hiding every table would show an empty disk.
+  const searched = read?.steps.flatMap(({ place }) => (typeof place === 'number' ? place : [])) ?? [];
   const isShown = ({ table }: TableCard) =>
-    !hidden.includes('unsearched') || read === undefined || read.steps.some(({ place }) => place === table);
+    !hidden.includes('unsearched') || searched.length === 0 || searched.includes(table);
   const shown = levels.map(({ level, tables }) => ({ level, tables: tables.filter(isShown).map(withoutMetadata) }));
   const all = shown.flatMap(({ tables }) => tables);
   const axis = keyAxis(all, read);

@@ -16,7 +16,7 @@ export const EXPLANATIONS: Partial<Readonly<Record<StorageHeadline['kind'], stri
   contents: WRITE_PATH,
   flushed: 'SSTables are sorted by record type, then key, and never modified.',
   compacting: 'Each write advances the compaction.',
-  compacted: 'Compaction merges sorted SSTables and keeps only the newest entry of each key.',
+  compacted: 'Compaction keeps each key’s newest entry, unless that is a tombstone with nothing left to hide.',
 };
 
 /** Returns display text for one step of a read: the outcome, and the reason for it. */
