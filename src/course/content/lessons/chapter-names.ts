@@ -23,4 +23,5 @@ export const UNLISTED_LESSONS: readonly string[] = [
   'timed-out-write',
   'sloppy-quorums',
   'read-repair',
+  'read-path',
 ];

@@ -81,7 +81,7 @@ const CONTENTS: Readonly<Record<ChapterName, Omit<Chapter, 'name' | 'number'>>> 
   'write-path': {
     problem: 'A crash empties memory',
     exercises: ['crash-recovery'],
-    topics: ['read-path', 'compaction'],
+    topics: ['compaction'],
   },
   'whole-design': { problem: 'The shop’s busiest day', exercises: [], topics: [], experiment: 'regions' },
 };

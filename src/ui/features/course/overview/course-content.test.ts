@@ -29,7 +29,7 @@ it.each([
   ['preference list', 'replication'],
   ['clock skew', 'last-write-wins'],
   ['WAL', 'write-path'],
-  ['false positive', 'read-path'],
+  ['false positive', 'write-path'],
   ['virtual nodes', 'consistent-hashing'],
   ['sloppy quorums', 'hinted-handoff'],
   ['p99', 'tail-latency'],
