@@ -107,6 +107,25 @@ it('the crash-recovery exercise is not solved if the memtable was never flushed'
   expect(checkGoalWithSeed(work, 1)).toMatchObject({ holds: false, says: expect.stringContaining('no SSTable') });
 });
 
+const FILL = [put('phone', 'cart:alice', 'x'.repeat(1100)), put('phone', 'cart:alice', 'pen')];
+const FLUSH = [...FILL, put('phone', 'cart:alice', 'ink')];
+
+it.each([
+  ['crash-recovery', /^The memtable is full on n1, n3 and n4/, FILL],
+  ['crash-recovery', /^There is an SSTable on n1, n3 and n4/, FLUSH],
+  ['crash-recovery', /Restart n4/, [...FLUSH, kill('n4')]],
+  ['crash-recovery', /^n4 crashed before its flush/, [...FILL, kill('n4'), start('n4')]],
+  ['crash-recovery', /^n4 still had its flushed writes/, [...FLUSH, kill('n4'), start('n4')]],
+  ['living-dead', /^No peer hears n3/, [cut('n3', 'n1 n2 n4 n5')]],
+  ['living-dead', /^n[234] marked n[15] down/, [cut('n1 n5', 'n2 n3 n4')]],
+])('the feedback of %s follows the attempt: %s', { tags: 'long' }, (name, says, steps) => {
+  const work = workOf(
+    getExercise(name),
+    steps.map((step) => [1000, step]),
+  );
+  expect(checkGoalWithSeed(work, 1).says).toMatch(says);
+});
+
 it('the read-the-past exercise accepts the solution described in its last hint', () => {
   const work = workOf(getExercise('read-the-past'), [
     [1000, put('phone', 'cart:alice', 'old')],

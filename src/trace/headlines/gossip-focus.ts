@@ -120,7 +120,7 @@ export function resolveFocus(state: GossipState, subject?: NodeId, observer?: No
 }
 
 /** Returns the responsive nodes that the subject's heartbeats cannot reach, not even through other peers. */
-export function unreachedBy({ view, nodes }: GossipState, subject: NodeId): readonly NodeId[] {
+export function unreachedBy({ view, nodes }: Pick<GossipState, 'view' | 'nodes'>, subject: NodeId): readonly NodeId[] {
   const reached = new Set([subject]);
   const remaining = new Set(nodes.filter((node) => node !== subject && isResponsive(view, node)));
   for (const from of reached) {

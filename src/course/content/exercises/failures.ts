@@ -43,12 +43,12 @@ export const LIVING_DEAD: Exercise = {
   show: { stage: 'gossip' },
   par: 1,
   hints: [
-    'The Gossip view shows each node’s membership view. Click a link to cut or heal it.',
-    'A node marks a peer down only after two others confirm its suspicion. Some other node must still reach that peer.',
+    'Each card shows what one node knows about its peers. Click a link to cut or heal it.',
+    'A node marks a peer down only after others confirm its suspicion. Some other node must still reach that peer.',
     'Partition n1 and n2 from the other three nodes. Then press “Wait 10 s”.',
   ],
   explains:
-    'A failure detector sees only missing heartbeats. It cannot distinguish a crashed node from an unreachable one, so membership views can disagree.',
+    'A failure detector sees only missing heartbeats. It cannot distinguish a crashed node from an unreachable one, so the two sides disagree. The smaller side has fewer peers to confirm a suspicion, so some of its verdicts take longer.',
   goalOf: isFalselyMarkedDown,
   variation: { target: markedDownTarget('n1') },
 };
@@ -87,12 +87,12 @@ export const CRASH_RECOVERY: Exercise = {
   show: { stage: 'storage' },
   par: 4,
   hints: [
-    'Select a replica of the key and watch its Storage view while you write.',
-    'A full memtable is frozen by the next write and flushed to an SSTable during later writes or at a restart.',
+    'Only the key’s three replicas store your writes. Watch one of them while you fill its memtable.',
+    'Waiting does not flush an immutable memtable here. The next put does, and so does the recovery after a crash.',
     'Press “Fill the memtable”. Select n4, whose full memtable is now immutable. Then crash and restart n4.',
   ],
   explains:
-    'A crash loses the memtable. Flushed writes survive in immutable SSTables, and the LSM engine restores the rest by replaying its write-ahead log.',
+    'A crash loses the memtable. Flushed writes survive in immutable SSTables, and the LSM engine restores the rest by replaying its write-ahead log. All files share one counter, so SSTable numbers have gaps.',
   goalOf: hasRecoveredSSTable,
   variation: { key: 'cart:alice', target: restartedNodeTarget('n4') },
 };

@@ -117,7 +117,7 @@ export const CHEAP_RESCUE: Exercise = {
   name: 'cheap-rescue',
   title: 'Merkle trees and repair cost',
   line: 'Rebuild a wiped disk with few hash comparisons',
-  goal: 'Choose a Merkle tree size, wipe a node’s disk, and let anti-entropy rebuild it by comparing at most 50 hashes.',
+  goal: 'Choose a Merkle tree size, wipe a node’s disk, and let anti-entropy rebuild it by comparing at most 50 hashes in total. Each key range has its own tree.',
   settings: {},
   choices: [1024, 256, 64, 16, 4].map((merkleBuckets) => ({
     label: `${merkleBuckets} buckets`,
@@ -131,7 +131,7 @@ export const CHEAP_RESCUE: Exercise = {
   show: { stage: 'merkle' },
   par: 2,
   hints: [
-    'The Merkle view shows how many hashes each comparison used.',
+    'A tree with 16 buckets has 31 hashes. The picture shows the tree of one range, and the limit is for all of them.',
     'After a wipe, every bucket that contains a key differs, so a deeper tree saves no data transfer.',
     'Choose 4 buckets. Wipe n4 from its menu, and press “Wait 10 s”.',
   ],

@@ -2,7 +2,8 @@
 
 import type { NodeId } from '../../../base/ids';
 import { joinWithAnd } from '../../../base/text/format-list';
-import type { ClusterView, MemberStatusView } from '../../../trace/views/views';
+import { unreachedBy } from '../../../trace/headlines/gossip-focus';
+import type { ClusterView, MemberStatusView, StorageView } from '../../../trace/views/views';
 import type { Attempt, Goal, GoalResult } from '../exercise';
 import {
   clientLabel,
@@ -17,6 +18,8 @@ import {
 } from './helpers';
 
 const MAX_HASHES = 50;
+/** The feedback gives only the total of more rounds than this. */
+const MAX_LISTED_ROUNDS = 8;
 
 /** Met when a deleted value reappears after its tombstone was purged. */
 export const isKeyResurrected: Goal = (attempt) => {
@@ -62,39 +65,31 @@ export const isKeyResurrected: Goal = (attempt) => {
 
 /** Met when one peer considers a running node down while another peer considers it up. */
 export const isFalselyMarkedDown: Goal = ({ view, events, begins }) => {
-  for (const [believer, beliefs] of view.membership) {
-    for (const [subject, belief] of beliefs) {
-      const areRunning = isNodeRunning(view, subject) && isNodeRunning(view, believer);
-      if (belief.status !== 'down' || !areRunning || subject === believer) continue;
-      const friend = peersThatSeeStatus(view, subject, 'up').find((node) => node !== subject && node !== believer);
-      if (friend === undefined) continue;
-      return goalReached(
-        `${believer} marked ${subject} down at ${timeText(belief.statusSince)}, but ${subject} is running and ${friend} considers it up.`,
-        { at: belief.statusSince, node: subject },
-      );
-    }
+  const verdicts = [...view.membership].flatMap(([believer, beliefs]) =>
+    [...beliefs].flatMap(([subject, belief]) => (belief.status === 'down' ? { ...belief, believer, subject } : [])),
+  );
+  // Both sides of a partition mark nodes down. The verdict of the larger side is the clearer example.
+  verdicts.sort((a, b) => b.confirmers.length - a.confirmers.length);
+
+  for (const { believer, subject, statusSince: at } of verdicts) {
+    if (!isNodeRunning(view, subject) || !isNodeRunning(view, believer) || subject === believer) continue;
+    const friend = peersThatSeeStatus(view, subject, 'up')[0];
+    if (friend === undefined) continue;
+    return goalReached(
+      `${believer} marked ${subject} down at ${timeText(at)}, but ${subject} is running and ${friend} considers it up.`,
+      { at, node: subject },
+    );
   }
 
   const killed = events({ from: begins, kind: 'NodeKilled' }).at(-1);
-  const suspicion = view.suspicions.suspicions.findLast(({ since, ended }) => since >= begins && ended === undefined);
   if (killed?.kind === 'NodeKilled' && !isNodeRunning(view, killed.subject)) {
     const { subject: node, at } = killed;
-    const says = `${node} crashed at ${timeText(at)}. The node that is marked down must still be running.`;
-    return goalMissed(says, { at, node });
+    return goalMissed(`${node} really is down. Restart it: a running node must only look as if it had crashed.`, {
+      at,
+      node,
+    });
   }
-  if (suspicion === undefined) return goalMissed(whyNoSuspicion(view));
-
-  const { believer, subject, confirmed, denied, since, verdict } = suspicion;
-  const where = { at: since, node: subject };
-  if (verdict !== undefined) {
-    const all = peersThatSeeStatus(view, subject, 'down');
-    return goalMissed(`${joinWithAnd(all)} marked ${subject} down, and no other node considers it up.`, where);
-  }
-  const no = denied.length === 0 ? '' : `, and ${joinWithAnd(denied.map(({ by }) => by))} had heard from it`;
-  return goalMissed(
-    `${believer} has suspected ${subject} since ${timeText(since)}, but ${confirmed.length === 0 ? 'nobody' : `only ${joinWithAnd(confirmed.map(({ by }) => by))}`} confirmed it${no}. More confirmations are needed.`,
-    where,
-  );
+  return goalMissed(whyNoDisagreement(view));
 };
 
 const isNodeRunning = (view: ClusterView, node: NodeId): boolean => view.nodes.get(node)?.state === 'live';
@@ -108,11 +103,23 @@ const peersThatSeeStatus = (
     node !== subject && isNodeRunning(view, node) && beliefs.get(subject)?.status === status ? [node] : [],
   );
 
-function whyNoSuspicion({ links }: ClusterView): string {
-  const since = [...links.cut.values()][0]?.since;
-  return since === undefined
-    ? 'No link is cut, and no node suspects another.'
-    : `Links have been cut since ${timeText(since)}, but no node suspects another. Either gossip takes another route or the failure detector needs more time.`;
+function whyNoDisagreement(view: ClusterView): string {
+  if (view.links.cut.size === 0) return 'No link is cut, so heartbeats can reach every node.';
+
+  const nodes = [...view.nodes.keys()].filter((node) => isNodeRunning(view, node));
+  const reach = nodes.map((node) => ({ node, unreached: unreachedBy({ view, nodes }, node) }));
+  if (reach.every(({ unreached }) => unreached.length === 0))
+    return 'Heartbeats still reach every node, because gossip takes another route. Cut every route between two groups of nodes.';
+
+  // A verdict needs one node that suspects and another that confirms.
+  const alone = reach.filter(({ unreached }) => unreached.length === nodes.length - 1).map(({ node }) => node);
+  const canDisagree = reach.some(
+    ({ node, unreached }) => !alone.includes(node) && unreached.filter((peer) => !alone.includes(peer)).length > 1,
+  );
+  if (canDisagree) return 'Some heartbeats no longer get through. Wait until the silence is noticed and confirmed.';
+  return alone.length > 0
+    ? `No peer hears ${alone[0]}, so none will go on considering it up. Heal the links, and leave a second node on its side.`
+    : 'Only one node misses heartbeats, and no peer can confirm its suspicion. Cut off a second node with it.';
 }
 
 /** Met when a fallback node has stored a hint, delivered it to the intended replica and deleted it. */
@@ -178,9 +185,14 @@ export const isRebuiltWithFewHashes: Goal = ({ view, events, begins }) => {
   const own = rounds.filter(({ node, peer }) => node === subject || peer === subject);
   const end = own.at(-1)?.endedAt;
   if (end === undefined || copies.length === 0)
-    return goalMissed(`${subject} was wiped at ${timeText(at)}, and anti-entropy has not rebuilt it yet.`, where);
+    return goalMissed(
+      `${subject} was wiped at ${timeText(at)}, and anti-entropy has not rebuilt it yet. Wait for it.`,
+      where,
+    );
   const hashes = own.reduce((sum, round) => sum + round.hashes, 0);
-  const says = `${subject} recovered ${copies.length} keys by ${timeText(end)} after comparing ${hashes} hashes`;
+  const terms =
+    own.length > 1 && own.length <= MAX_LISTED_ROUNDS ? `${own.map((round) => round.hashes).join(' + ')} = ` : '';
+  const says = `${subject} recovered ${copies.length} keys, range by range, by comparing ${terms}${hashes} hashes`;
   return hashes <= MAX_HASHES
     ? goalReached(`${says}.`, { at: end, node: subject })
     : goalMissed(`${says}. At most ${MAX_HASHES} are allowed.`, { at: end, node: subject });
@@ -190,17 +202,34 @@ export const isRebuiltWithFewHashes: Goal = ({ view, events, begins }) => {
  * Met when a restarted node recovered at least one SSTable. The write-ahead log needs no check: the write that triggers
  * a flush always leaves a record to replay.
  */
-export const hasRecoveredSSTable: Goal = ({ events, begins }) => {
+export const hasRecoveredSSTable: Goal = ({ view, events, begins }) => {
   const recoveries = events({ from: begins, kind: 'EngineRecovered' }).filter(
     (event) => event.kind === 'EngineRecovered',
   );
   const recovery = recoveries.find(({ tables }) => tables.length > 0) ?? recoveries.at(-1);
-  if (recovery === undefined) return goalMissed('No node has restarted yet.');
-  const { node, at, tables, records } = recovery;
-  const restarted = `${node} restarted at ${timeText(at)}`;
-  if (tables.length === 0)
-    return goalMissed(`${restarted} with no SSTable. Fill its memtable, then write again before the crash.`, { at });
-  return goalReached(`${restarted}. SSTables after recovery: ${tables.length}. Log records replayed: ${records}.`, {
-    at,
-  });
+  if (recovery === undefined) return goalMissed(nextRecoveryStep(view));
+  const { node, at, tables } = recovery;
+  if (tables.length === 0) return goalMissed(`${node} restarted with no SSTable. ${nextRecoveryStep(view)}`, { at });
+
+  const crash = events({ to: at, kind: 'NodeKilled' }).findLast(
+    (event) => 'subject' in event && event.subject === node,
+  );
+  const says =
+    events({ to: crash?.at ?? at, kind: 'TableWritten', node }).length > 0
+      ? `${node} still had its flushed writes on disk, and replayed only the later ones from its log.`
+      : `${node} crashed before its flush, but the log had every write. The replay produced both the SSTable and the memtable.`;
+  return goalReached(says, { at });
 };
+
+function nextRecoveryStep({ storage }: ClusterView): string {
+  const nodesWhere = (test: (engine: StorageView) => boolean): string =>
+    joinWithAnd([...storage].flatMap(([node, engine]) => (test(engine) ? node : [])).sort());
+
+  const down = nodesWhere(({ isOpen }) => !isOpen);
+  if (down) return `The crash erased the memory of ${down}, but not the disk. Restart ${down}.`;
+  const flushed = nodesWhere(({ tables }) => tables.length > 0);
+  if (flushed) return `There is an SSTable on ${flushed}. Crash one such node, and see what survives.`;
+  const full = nodesWhere(({ immutable }) => immutable !== undefined);
+  if (full) return `The memtable is full on ${full}. Put once more to flush it, or crash before the flush.`;
+  return 'Only a full memtable becomes an SSTable, so write more first.';
+}

@@ -90,7 +90,7 @@ const NEAR_MISSES: Readonly<Record<string, NearMiss>> = {
   'living-dead': {
     nearMiss: [[1000, cut('n1', 'n2')]],
     reason: /gossip takes another route/,
-    empty: /^No link is cut, and no node suspects/,
+    empty: /^No link is cut/,
   },
   'keep-writing': {
     nearMiss: [
@@ -183,8 +183,8 @@ const NEAR_MISSES: Readonly<Record<string, NearMiss>> = {
       [1000, kill('n4')],
       [1000, start('n4')],
     ],
-    reason: /^n4 restarted .* no SSTable/,
-    empty: /^No node has restarted/,
+    reason: /^n4 restarted with no SSTable/,
+    empty: /^Only a full memtable/,
   },
   'save-the-cart': {
     nearMissChoice: 1,

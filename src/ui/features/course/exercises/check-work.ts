@@ -14,6 +14,7 @@ import { activeExercise, changeExercise } from '../../../session/commands';
 import type { Check, OpenExercise } from '../../../session/open-exercise';
 import { markExerciseSolved } from '../../../state/course-progress';
 import { labOf, waitUntilNoRunOpening } from '../../../state/runs';
+import { useUiStore } from '../../../state/ui-store';
 import { saveSolution } from './saved-work';
 
 export function captureStudentWork(lab: ObservableLab, { task, choice, variant, begins }: OpenExercise): StudentWork {
@@ -112,6 +113,9 @@ async function checkAttempt(lab: ObservableLab, open: OpenExercise): Promise<voi
     if (JSON.stringify(check) !== JSON.stringify(open.check)) changeExercise(open.run, { check });
     return;
   }
+
+  // The Gossip view follows one node, which must be the one that the verdict names.
+  if (open.task.exercise.show?.stage === 'gossip') useUiStore.getState().select({ selectedNode: finding.node });
 
   // The goal has only just been met, and other seeds may need longer.
   await gradeAttempt(open, { ...work, until: labTime(Math.max(work.until, dueTimeOf(work))) }, finding);
