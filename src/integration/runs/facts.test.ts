@@ -140,6 +140,19 @@ it('blames the read’s fallback first if the write has since reached more home 
   ]);
 });
 
+it('does not say where a write is stored once an untraced load may have replaced it', async () => {
+  const lab = await create({ nodes: 3 }, { seed: 1 });
+  await lab.partition([['n1']]);
+  await lab.put('k1', 'a', { via: 'n1' });
+  const why = () => whyRequest(lab.trace, requestId('r1'));
+  expect(why()).toMatchObject({ gap: undefined, writes: [{ storedOn: ['n1'] }] });
+
+  await lab.heal();
+  await lab.load({ prefix: 'k', keys: 1, perSecond: 30, durationMs: 300, trace: 'counts' });
+  expect(why()).toMatchObject({ gap: 'untraced', writes: [{ storedOn: [] }] });
+  await lab.close();
+});
+
 const HINTS_DELIVERED = [isolate('n2', 'n3'), put('a', { w: 3 }), HEAL, WAIT];
 
 it.each<Row<RegExp>>([

@@ -131,6 +131,10 @@ function isBeingWritten(view: FactView, { request }: VersionNode, node: NodeId):
   return replica === undefined ? write.targets.some((target) => target.node === node) : replica.state === 'waiting';
 }
 
+/** Whether a load that is not fully traced may have changed the key's replicas. */
+export const hasUntracedLoad = ({ cluster }: FactView, key: string): boolean =>
+  cluster.untracedPrefixes.some((prefix) => key.startsWith(prefix));
+
 /** Like `replicaStatus`, for what the node would respond to a read: its replica merged with its hints. */
 export function responseStatus(view: FactView, name: string, node: NodeId): ReplicaStatus {
   const state = keyStateOf(view, name);

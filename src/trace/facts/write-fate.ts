@@ -6,7 +6,7 @@ import { covers, versionId } from '../events/causality';
 import type { FactView, HintView, KeyView, Removal, VersionNode } from '../views/views';
 import { isCut, isGone, isResponsive } from './faults';
 import { descendsFrom, isLateRepeatOver, isSameWrite } from './overwrite';
-import { type KeyState, keyStateOf, outranks } from './replicas';
+import { hasUntracedLoad, type KeyState, keyStateOf, outranks } from './replicas';
 import { travellingWrites } from './travelling-writes';
 
 /** Where and when the last copies of a version went, or those of a write that had replaced it. */
@@ -276,7 +276,7 @@ export class KeyFates {
 
   private asMissing(version: VersionNode, gone: readonly NodeId[]): Outcome | undefined {
     // An untraced request may have copied the version to another node.
-    if (this.view.cluster.untracedPrefixes.some((prefix) => this.name.startsWith(prefix))) return undefined;
+    if (hasUntracedLoad(this.view, this.name)) return undefined;
 
     if (this.isOnItsWay(version)) return undefined;
 

@@ -15,7 +15,7 @@ import {
 import { changesFaults } from '../facts/faults';
 import { homeReplicasOf } from '../facts/home-replicas';
 import { descendsFrom, isOverwrite } from '../facts/overwrite';
-import { responseStatus } from '../facts/replicas';
+import { keyStateOf, responseStatus } from '../facts/replicas';
 import type { TraceLog } from '../log/trace-log';
 import { FactTracker } from '../projections/fact-tracker';
 import { isReplacement } from '../projections/versions';
@@ -83,7 +83,7 @@ export class Evidence {
   private readonly tracker: FactTracker;
   private readonly messages = new Map<MessageId, RequestId>();
   /** What each node has held since it was asked to read. It may have read any of these. */
-  private readonly readable = new Map<NodeId, (readonly SiblingSummary[])[]>();
+  private readonly readable = new Map<NodeId, (readonly SiblingSummary[] | undefined)[]>();
   private readonly rangeSenders = new Map<NodeId, Set<NodeId>>();
   private readonly haveRead = new Set<NodeId>();
   private readonly haveForwarded = new Set<NodeId>();
@@ -448,8 +448,12 @@ export class Evidence {
     else this.note(node, { kind: 'state', what: 'reachable', at });
   }
 
-  private responseOf(node: NodeId): readonly SiblingSummary[] {
+  /** Undefined if the node must merge a hint after a clock was truncated: that merge can keep false siblings. */
+  private responseOf(node: NodeId): readonly SiblingSummary[] | undefined {
     const { key } = this.inquiry;
+    const isTruncated = this.view.versions.get(key)?.notes.some(({ kind }) => kind === 'truncated');
+    if (isTruncated && keyStateOf(this.view, key).hints.some(({ holder }) => holder === node)) return undefined;
+
     return responseStatus(this.view, key, node).holds.flatMap(
       (id) => this.view.versions.get(key)?.versions.get(id) ?? [],
     );
@@ -464,7 +468,10 @@ export class Evidence {
     if (!found) return [];
 
     const { context, name } = this.inquiry;
-    const states = (this.readable.get(replica) ?? []).filter(
+    const readable = this.readable.get(replica) ?? [];
+    if (!readable.every((state) => state !== undefined)) return undefined;
+
+    const states = readable.filter(
       (state) => state.length > 0 && state.every(({ dot }) => context === undefined || covers(context, dot)),
     );
     const distinct = new Set(states.map((state) => state.map(({ dot }) => versionId(dot)).join()));

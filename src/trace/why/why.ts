@@ -8,7 +8,7 @@ import { covers, versionId } from '../events/causality';
 import { type EventOf, LAB, type LabEvent, type SiblingSummary } from '../events/event';
 import { homeReplicasOf, purgeBlockers } from '../facts/home-replicas';
 import { descendsFrom } from '../facts/overwrite';
-import { keyStateOf } from '../facts/replicas';
+import { hasUntracedLoad, keyStateOf } from '../facts/replicas';
 import { hasSiblings } from '../facts/request-results';
 import { ringWaitCause } from '../facts/ring-wait';
 import { quorumGaps } from '../facts/stale-reads';
@@ -51,7 +51,7 @@ export function whyRequest(trace: TraceLog, id: RequestId, until = trace.length)
   const name = namerOf(later, key);
   const result = op === 'get' && response?.outcome === 'ok' ? response : undefined;
 
-  const { evidence, gap } = gather(trace, moment, start, {
+  const { evidence, gap } = gather(trace, later, start, {
     followed,
     key,
     request: id,
@@ -256,8 +256,7 @@ function gather(
     Math.min(start, latest, ...followed.map(({ mintedAt }) => trace.indexAfter(mintedAt - 1))),
   );
   const evidence = new Evidence(trace, from, { ...inquiry, writes, ids: new Set(followed.map(({ id }) => id)) });
-  if (view.cluster.untracedPrefixes.some((prefix) => inquiry.key.startsWith(prefix)))
-    return { evidence, gap: 'untraced' };
+  if (hasUntracedLoad(view, inquiry.key)) return { evidence, gap: 'untraced' };
   return { evidence, gap: unseen.size > 0 || followed.some(({ request }) => !request) ? 'dropped' : undefined };
 }
 
@@ -302,6 +301,7 @@ function writesOf(view: FactView, evidence: Evidence, showsOverwrites: boolean):
 
     const fate = fates[i];
     const isBack = fate !== undefined && 'undoes' in fate && fate.undoes !== undefined;
+    const holders = isLoss(fate) || hasUntracedLoad(view, key) ? [] : (fate?.holders ?? []);
     const sent = evidence.requests.get(request);
     const response = evidence.responses.get(request);
 
@@ -322,7 +322,7 @@ function writesOf(view: FactView, evidence: Evidence, showsOverwrites: boolean):
       quorum: sent?.needed ? quorumOf(sent, sent.needed) : undefined,
       reported: response && response.outcome !== 'ok' ? failureOf(response) : undefined,
       acknowledgedBy: acknowledged?.by,
-      storedOn: response && response.outcome !== 'ok' && !isLoss(fate) ? (fate?.holders.toSorted() ?? []) : [],
+      storedOn: response && response.outcome !== 'ok' ? holders.toSorted() : [],
       unseen: followed
         .slice(0, i)
         .filter((other) => sent !== undefined && isRival(other) && !covers(context, other.dot))

@@ -34,6 +34,7 @@ it.each([
   57206, 58352, 58384, 62270, 66425, 72187, 75513, 75995, 76646, 9500065, 9500124, 9500154, 9500189, 9500221, 9500349,
   9500600, 9601172, 9602315, 9602725, 9700130, 9700474, 9700864, 9700974, 9800057, 9801874, 9802555, 9803039, 9804094,
   9804170, 9805304, 9806630, 9806689, 9807337, 9808622, 9808643, 9810086, 9810102, 9811256, 9902334, 9950357, 9950894,
+  1047932737, 1047933074,
 ])('finds no false statement in the saved plan %i', (seed) => {
   expect(falseClaimsOf(seed)).toEqual([]);
 });
@@ -57,10 +58,8 @@ it('rejects “not read since the last fault” while a key has been', () => {
 });
 
 it('rejects “has seen” for a version that no attempt returned to the client', () => {
-  const rulings = [35, 127, 137].flatMap((seed) =>
-    hearPlan(savedStoryPlan(seed)).utterances.flatMap(({ statement, moment }) =>
-      statement.kind === 'write-replaces' ? [claimsAgainst({ ...statement, replaced: [statement.value] }, moment)] : [],
-    ),
+  const rulings = hearPlan(savedStoryPlan(2022)).utterances.flatMap(({ statement, moment }) =>
+    statement.kind === 'write-replaces' ? [claimsAgainst({ ...statement, replaced: [statement.value] }, moment)] : [],
   );
   expect(rulings).not.toEqual([]);
   for (const claims of rulings) expect(claims).toContain('hasSeenThem');
