@@ -1,13 +1,12 @@
 // The controls that a view offers on behalf of a feature. The page passes them in, because views do not import features.
 
-import { type ComponentProps, type ComponentType, createContext, useContext } from 'react';
+import { type ComponentType, createContext, useContext } from 'react';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import type { Beat } from '../../trace/story/beat';
 import type { TrafficMark } from '../../trace/views/views';
-import type { Button } from '../components/button';
 
 export interface ViewControls {
-  readonly TrafficButton: ComponentType<Pick<ComponentProps<typeof Button>, 'look' | 'size' | 'className'>>;
+  readonly TrafficButton: ComponentType<{ readonly size?: 'small'; readonly className?: string }>;
   readonly TrafficControls: ComponentType;
   /** Replays one request of the traffic on the ring. `beats` are the request's own. */
   watchRequest(lab: ObservableLab, mark: TrafficMark, beats: readonly Beat[]): void;
