@@ -1,5 +1,6 @@
 // The sentences that the story gives for typical situations on a real cluster.
 import { expect, it } from 'vitest';
+import { nodeId } from '../../base/ids';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { create } from '../../lab/node-lab';
 import type { SettingsInput } from '../../protocol/settings';
@@ -361,4 +362,20 @@ it('keeps the order of disks that are wiped one after another while the clock is
     'n1 restarts with an empty disk.',
     'n2 crashes.',
   ]);
+});
+
+it('does not tell of a flush between a crash and the replay of the log', async () => {
+  const play = async (lab: ObservableLab) => {
+    while (lab.view('storage').get(nodeId('n1'))?.immutable === undefined) await lab.put('big', 'x'.repeat(9000));
+    await lab.kill('n1');
+    await lab.runFor(100);
+    await lab.start('n1');
+    await lab.runFor(100);
+    expect(lab.events({ kind: 'TableWritten' })).toHaveLength(1);
+  };
+  const settings = { nodes: 1, n: 1, r: 1, w: 1, memtableBytes: 16_384, conflicts: 'last-write-wins' } as const;
+  const story = (await narrate(play, { settings, view: 'storage' })).join('\n');
+
+  expect(story).toContain('n1 replays its write-ahead log');
+  expect(story).not.toContain('flushes');
 });

@@ -56,9 +56,13 @@ export function addStorageBeat(event: NodeEvent, list: BeatList, requests: Reque
       if (crash !== undefined) list.remove(crash);
       return;
     }
-    case 'EngineRecovered':
+    case 'EngineRecovered': {
+      // A flush during the replay would be narrated before it, just after the crash has erased the memtable.
+      const flush = list.current(({ kind, nodes }) => kind === 'memtable-flushed' && nodes[0] === node);
+      if (flush !== undefined) list.remove(flush);
       if (event.records > 0) say({ kind: 'log-replayed', node }, { tone: 'success', onlyIn: undefined });
       return;
+    }
     case 'CorruptionFound':
       if (list.mention(`corruption ${node} ${event.where}`) > 1 || !list.follows('corruption', node)) return;
       say({ kind: 'corruption-found', node, where: event.where }, { tone: 'failure', onlyIn: undefined });
