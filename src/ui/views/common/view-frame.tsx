@@ -92,7 +92,10 @@ export function ViewFrame(props: ViewFrameProps) {
         </div>
       </div>
       {details !== undefined && (
-        <div data-controls="" className="flex shrink-0 items-center gap-2 overflow-x-auto px-3.5 pb-1.5 @2xl:px-5">
+        <div
+          data-controls=""
+          className="flex shrink-0 items-center gap-x-2 overflow-x-auto px-3.5 pb-1.5 @2xl:px-5 @4xl:flex-wrap @4xl:justify-end"
+        >
           <DetailsSwitch adds={details} />
           {footer}
         </div>
