@@ -230,9 +230,18 @@ test('the link and the slides of a lecture show the views, keys and contents tha
   const slides = await test.step('slides', () => printSlides(page));
   expect(new Set(slides.map(({ view }) => view))).toEqual(new Set(['ring', 'gossip', 'merkle', 'storage']));
 
+  const svgOf = (hasText: string) =>
+    page
+      .locator('[data-slide]', { hasText })
+      .locator('img')
+      .evaluate(async ({ src }: HTMLImageElement) => (await fetch(src)).text());
+
+  // A picture that is older than its caption says so.
+  expect(await svgOf('From the exchange')).toContain('before:');
+  expect(await svgOf('announces a new ring')).toContain('its old replicas');
+
   // The replicas of a join's key stand in a row. Their places come from CSS, which the export must keep.
-  const join = page.locator('[data-slide]', { hasText: 'has joined' }).locator('img');
-  const svg = await join.evaluate(async ({ src }: HTMLImageElement) => (await fetch(src)).text());
+  const svg = await svgOf('has joined');
   expect(new Set(svg.match(/matrix\(1, 0, 0, 1, [-\d.]+, 22\)/g)).size).toBe(4);
 
   let from = 0;

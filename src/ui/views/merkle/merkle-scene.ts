@@ -19,6 +19,8 @@ export interface TreeScene {
   readonly counts: MerkleComparison['counts'];
   /** If set, captions give the number of keys but not how many of them differ. */
   readonly onlyTotals?: boolean;
+  /** Set once a round has repaired the key on display. The hashes are still those that the round compared. */
+  readonly isBeforeRepair?: boolean;
   /** The buckets that have just been repaired. The nodes that the round compared on the way are drawn as matching. */
   readonly repaired?: readonly number[] | undefined;
 }

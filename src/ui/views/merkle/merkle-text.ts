@@ -89,6 +89,7 @@ export function captionOf(scene: TreeScene, id: number): readonly [what: string,
   const what = keys ? countText(keys, 'key') : countText(end - first, 'bucket');
   if (isAboveRepair(scene, id)) return ['repaired', ''];
   if (!countsDifferingKeys(scene, id)) return [what, state === 'matches' ? 'skipped' : ''];
+  if (scene.isBeforeRepair) return [what, 'differed'];
   if (!keys) return [what, end - first === 1 ? 'differs' : 'to search'];
   return [what, keys === 1 ? 'differs' : 'differ'];
 }

@@ -214,6 +214,7 @@ function Hashes({ scene, id, state, shape }: HashesProps) {
   return (
     <>
       {number}
+      {id === 1 && shape !== 'stack' && scene.isBeforeRepair && <span className="truncate">before:</span>}
       {shape === 'stack' ? (
         <span className="text-right">
           {first}

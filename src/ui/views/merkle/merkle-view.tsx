@@ -44,14 +44,16 @@ export function MerkleView() {
   const omitted = useOmittedParts(DETAILS);
   const hasControls = useShows('view-controls');
   const canAddKeys = useShows('view-actions');
+  const isBeforeRepair = round !== undefined && shown.progress === 'stored';
   const scene = useMemo(() => {
     const looks = {
       // A round learns how many keys differ only when it reaches their buckets.
       onlyTotals: omitted.includes('difference-count') || round?.bucketsListed.length === 0,
       numbersBoxes: omitted.includes('bucket-numbers'),
+      isBeforeRepair,
     };
     return shown.scene && { ...inNameOrder(shown.scene), ...looks };
-  }, [shown.scene, omitted, round]);
+  }, [shown.scene, omitted, round, isBeforeRepair]);
   useViewCaption(useDrawnRoundCaption(shown));
   const detail = useDetailText(shown, omitted !== DETAILS);
   const lastRepair = useViewSelector(({ view }) =>

@@ -16,6 +16,8 @@ const ROW = { y: 22, width: 232, height: 36, gap: 8 };
 const FONT = { large: 20, small: 17 };
 const MAX_NAME_CHARACTERS = 4;
 
+const hasStreamed = ({ transfers }: LayerProps['view']): boolean => transfers.size > 0;
+
 export function JoinWalk({ frame: { join, layout }, scene, view }: Pick<LayerProps, 'frame' | 'scene' | 'view'>) {
   const { beat, samples } = scene;
   const followed = samples.find(({ isFollowed }) => isFollowed);
@@ -31,6 +33,7 @@ export function JoinWalk({ frame: { join, layout }, scene, view }: Pick<LayerPro
 
   const { centre, inner } = layout;
   const hasRacks = view.ring.members.some(({ rack }) => rack !== undefined);
+  const walkText = ({ has }: MovingKey) => (hasRacks ? 'nodes, by rack' : `${countText(has.length, 'node')} clockwise`);
 
   return (
     <g
@@ -52,9 +55,10 @@ export function JoinWalk({ frame: { join, layout }, scene, view }: Pick<LayerPro
       {followed && (
         <g data-sample={followed.key}>
           <text y={-46}>
-            <tspan fill={JOIN_COLOUR}>{keyChip(view, followed.key).short.text}</tspan> is on the next
+            <tspan fill={JOIN_COLOUR}>{keyChip(view, followed.key).short.text}</tspan>{' '}
+            {hasStreamed(view) ? 'is on the next' : 'is still on'}
           </text>
-          <text y={-21}>{hasRacks ? 'nodes, by rack' : `${countText(followed.has.length, 'node')} clockwise`}</text>
+          <text y={-21}>{hasStreamed(view) ? walkText(followed) : 'its old replicas'}</text>
           <PreferenceRow moving={followed} view={view} />
         </g>
       )}
@@ -65,7 +69,7 @@ export function JoinWalk({ frame: { join, layout }, scene, view }: Pick<LayerPro
 /** Shows the old list until the streaming starts. The node that drops out then stands behind the new list. */
 function PreferenceRow({ moving: { key, to, had, has }, view }: Pick<LayerProps, 'view'> & { moving: MovingKey }) {
   const dropped = had.find((node) => !has.includes(node));
-  const hasStarted = view.transfers.size > 0;
+  const hasStarted = hasStreamed(view);
   const row = hasStarted ? [...has, ...(dropped === undefined ? [] : [dropped])] : had;
   const pitch = ROW.width / (has.length + 1);
   const left = 14 - ROW.width / 2;
