@@ -277,12 +277,14 @@ it('the views agree when a fallback responds to a read with its hint', () => {
   expect([...seen]).toEqual(expect.arrayContaining(['response with a hint', 'current replica', 'stale replica']));
 });
 
-it.each(['an expired node restarts', 'a hint outlives a purge', 'a register’s last write is outranked'])(
-  'the views agree when %s',
-  (name) => {
-    expect(findDisagreements(savedPlan(name), new Set())).toEqual([]);
-  },
-);
+it.each([
+  'an expired node restarts',
+  'a hint outlives a purge',
+  'a register’s last write is outranked',
+  'a load discards an earlier write',
+])('the views agree when %s', (name) => {
+  expect(findDisagreements(savedPlan(name), new Set())).toEqual([]);
+});
 
 describe('the fates of the writes in a swarm run', { tags: 'nightly' }, () => {
   it.each(Object.entries({ ...MODES, ...WIPED_MODES }))(

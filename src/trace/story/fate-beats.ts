@@ -40,6 +40,8 @@ export class FateBeats {
   private readonly beforeImport = new Map<NodeId, Held>();
   /** The keys with an acknowledged write whose only copies are on their way. A lost message or a crash can lose it. */
   private readonly atRisk = new Set<string>();
+  /** Under last-write-wins: the keys with an acknowledged write that is not a load's. */
+  private readonly handWritten = new Map<string, true>();
   private removedCount = 0;
   private burst = { since: Number.NEGATIVE_INFINITY, beats: 0 };
 
@@ -124,8 +126,11 @@ export class FateBeats {
         this.review(event, [event.key]);
         return;
       case 'RequestAnswered': {
-        const mayBeDiscarded = this.facts.settings?.conflicts === 'last-write-wins' || this.damaged.has(event.key);
-        if (event.op !== 'get' && event.outcome === 'ok' && mayBeDiscarded) this.review(event, [event.key]);
+        if (event.op === 'get' || event.outcome !== 'ok') return;
+
+        const isLww = this.facts.settings?.conflicts === 'last-write-wins';
+        if (isLww) setBounded(this.handWritten, event.key, true, MAX_KEYS);
+        if (isLww || this.damaged.has(event.key)) this.review(event, [event.key]);
         return;
       }
 
@@ -138,6 +143,12 @@ export class FateBeats {
         return;
       default:
     }
+  }
+
+  /** A load's work gets no beats, but it can discard a write that was made by hand. REQUIRES: as for `add`. */
+  addLoadEvent(event: NodeEvent): void {
+    if (!('key' in event) || !this.handWritten.has(event.key ?? '')) return;
+    if (['WriteOverruled', 'VersionStored', 'HintStored', 'HintDeleted'].includes(event.kind)) this.add(event);
   }
 
   // A replica reports no WriteOverruled if the winner arrives with a clock that already covers the loser.

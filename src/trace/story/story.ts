@@ -89,9 +89,11 @@ export class Story {
     const event = labEvent as NodeEvent; // the lab's own events name their node in `subject`
     const { list } = this;
     list.moveTo(event.at, index);
+    this.fates.prepare(event);
     if (this.isLeftOut(event)) {
       this.facts.apply(event);
       this.traffic.add(event);
+      if (this.only === undefined) this.fates.addLoadEvent(event);
       this.traffic.addEffects(event);
       this.datacenters.add(event, next);
       if (event.kind === 'VersionStored') this.ring.add(event, index); // counts the keys that a ring change copies
@@ -100,7 +102,6 @@ export class Story {
 
     const isNews = this.isNews(event);
     if (isNews) this.repairs.add(event);
-    this.fates.prepare(event);
     this.facts.apply(event);
     this.traffic.add(event);
     this.requests.add(event);
