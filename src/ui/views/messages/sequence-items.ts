@@ -71,6 +71,8 @@ class ItemBuilder {
   private readonly lostHints = new Map<string, { readonly arrow: Arrow; count: number }>();
   private readonly lastNotes = new Map<string, Note>();
   private readonly quorate = new Set<RequestId>();
+  /** How many responses count towards each request's quorum so far. A joining node's may not. */
+  private readonly counted = new Map<RequestId, number>();
   private readonly answered = new Set<RequestId>();
   /** The coordinators that have reported a forwarded write's outcome, as `node request`. */
   private readonly reported = new Set<string>();
@@ -247,11 +249,13 @@ class ItemBuilder {
 
       case 'CoordinationStarted':
         this.storing.set(`${node} coordinated`, request);
+        this.counted.delete(request);
         if (event.targets.some((target) => target.node === node))
           this.begin('disk', node, op === 'get' ? 'disk read' : 'disk write', { request });
         break;
       case 'StorePhaseStarted':
         this.quorate.delete(request);
+        this.counted.delete(request);
         break;
       case 'ReplicaAnswered':
         this.onReplicaAnswered(event, view);
@@ -311,7 +315,10 @@ class ItemBuilder {
       const isStored = read === undefined && stored?.request === request && stored.tone === 'ok';
       response = isStored ? stored : this.note(node, read ?? 'ack', read?.tone ?? 'ok', request);
     } else if (found === false && response !== undefined) Object.assign(response, read);
-    if (response?.request === request) response.text += isLate ? ' · late' : ` · ${answered} of ${needed}`;
+
+    const count = answered === this.counted.get(request) ? 'not counted' : `${answered} of ${needed}`;
+    this.counted.set(request, answered);
+    if (response?.request === request) response.text += ` · ${isLate ? 'late' : count}`;
     if (isLate || answered < needed) return;
     this.quorate.add(request);
     const text = `${quorumName(view)} = ${needed} reached`;

@@ -218,6 +218,18 @@ describe('the events of a story', () => {
 });
 
 describe('the sequence diagram of one request', () => {
+  it('gives no number to a response that does not count, such as a joining node’s', async () => {
+    const lab = await create({ nodes: 3 }, { seed: 1 });
+    await lab.addNode();
+    while (lab.events({ kind: 'RingAdopted' }).every(({ node }) => node !== 'n4')) await lab.runFor(1);
+    const puts = await Promise.all(Array.from({ length: 20 }, () => lab.put(KEY, 1)));
+
+    const acks = puts.flatMap((put) => diagramOf(lab, put).items.map(({ text }) => text));
+    expect(acks).toContain('ack · not counted');
+    expect(acks.filter((text) => text.endsWith('1 of 2'))).toHaveLength(puts.length);
+    await lab.close();
+  });
+
   it('shows the fan-out, the quorum, a late response and each disk access', async () => {
     const lab = await create();
     const put = await lab.put(KEY, 1, VIA_N1);
