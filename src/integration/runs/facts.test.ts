@@ -153,6 +153,15 @@ it('does not say where a write is stored once an untraced load may have replaced
   await lab.close();
 });
 
+it.each([
+  ['plain', 'siblings share one clock'],
+  ['dotted', 'only the versions in its context'],
+] as const)('explains siblings by the rule of %s clocks', async (versioning, rule) => {
+  const { last, trace } = await play({ versioning }, [put('a', ANN), put('b'), put('c', ANN)]);
+  const answer = whyRequest(trace, last.request);
+  expect(answer && answerLines(answer).join('\n')).toContain(rule);
+});
+
 const HINTS_DELIVERED = [isolate('n2', 'n3'), put('a', { w: 3 }), HEAL, WAIT];
 
 it.each<Row<RegExp>>([

@@ -162,7 +162,7 @@ export interface RequestSummary {
 /** What the opening sentences need to know about the cluster. */
 export type Rules = Pick<
   Settings,
-  'n' | 'consistency' | 'replication' | 'conflicts' | 'hintedHandoff' | 'tombstoneGraceMs'
+  'n' | 'consistency' | 'replication' | 'conflicts' | 'versioning' | 'hintedHandoff' | 'tombstoneGraceMs'
 > & { readonly members: number };
 
 /** A load that was running, and that the request belongs to or waited behind. */

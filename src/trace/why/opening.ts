@@ -301,9 +301,12 @@ function unseenText({ writes, rows }: Answer, version?: Named): string | undefin
 }
 
 function conflict(answer: Answer): Opening {
-  const { consistency, conflicts } = answer.rules;
+  const { consistency, conflicts, versioning } = answer.rules;
   const policies = {
-    siblings: 'A write replaces only the versions in its context, and the others stay as siblings.',
+    siblings:
+      versioning === 'plain'
+        ? 'With plain clocks, siblings share one clock, so a write whose context is behind it replaces none of them.'
+        : 'A write replaces only the versions in its context, and the others stay as siblings.',
     merge: 'A read merges concurrent writes if it can.',
     'last-write-wins': 'Last-write-wins keeps only the highest timestamp.',
   };

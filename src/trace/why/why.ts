@@ -115,8 +115,17 @@ const countUnlisted = (siblings: readonly SiblingSummary[], writes: readonly Wri
 
 function rulesOf({ cluster, ring }: FactView): Rules {
   assert(cluster.settings !== undefined, 'a trace with requests must have settings');
-  const { n, consistency, replication, conflicts, hintedHandoff, tombstoneGraceMs } = cluster.settings;
-  return { n, consistency, replication, conflicts, hintedHandoff, tombstoneGraceMs, members: ring.members.length };
+  const { n, consistency, replication, conflicts, versioning, hintedHandoff, tombstoneGraceMs } = cluster.settings;
+  return {
+    n,
+    consistency,
+    replication,
+    conflicts,
+    versioning,
+    hintedHandoff,
+    tombstoneGraceMs,
+    members: ring.members.length,
+  };
 }
 
 function entryOf({ requests }: FactView, request: RequestId): NodeId | undefined {
