@@ -4,6 +4,7 @@ import { assertUnreachable } from '../../base/assert';
 import type { NodeId } from '../../base/ids';
 import { joinWithAnd } from '../../base/text/format-list';
 import type { Settings } from '../events/event';
+import { descendsFrom } from '../facts/overwrite';
 import { type KeyState, replicaStatus } from '../facts/replicas';
 import type { WriteFate } from '../facts/write-fate';
 import type { KeyView, VersionNode } from '../views/views';
@@ -28,7 +29,13 @@ export type VersionsHeadline =
       readonly isPending: boolean;
     }
   | { readonly kind: 'agree'; readonly version: VersionNode; readonly replicas: number }
-  | { readonly kind: 'stale-replicas'; readonly nodes: readonly NodeId[]; readonly replicas: number };
+  /** With `isDeleted`, what they lack is a deleted value whose tombstone has been purged. */
+  | {
+      readonly kind: 'stale-replicas';
+      readonly nodes: readonly NodeId[];
+      readonly replicas: number;
+      readonly isDeleted: boolean;
+    };
 
 export interface KeyFacts {
   readonly key: KeyView;
@@ -79,7 +86,11 @@ export function versionsHeadline(facts: KeyFacts, staleRead?: StaleRead): Versio
     return { kind: 'discarded', version, byCounter: settings.consistency === 'cp', isPending };
   }
 
-  if (behind.length > 0) return { kind: 'stale-replicas', nodes: behind, replicas: home.length };
+  if (behind.length > 0) {
+    const isDeleted =
+      current.value !== undefined && [...key.versions.values()].some((one) => one.purge && descendsFrom(one, current));
+    return { kind: 'stale-replicas', nodes: behind, replicas: home.length, isDeleted };
+  }
   // A replica that has purged the tombstone is not stale, but it no longer holds the tombstone either.
   return home.some((node) => replicaStatus(summary, node).status === 'empty')
     ? { kind: 'purging', version: current }
@@ -135,7 +146,9 @@ export function versionsHeadlineText(headline: VersionsHeadline): string {
       return `${replicas === 2 ? 'Both' : `All ${replicas}`} replicas of ${KEY} hold ${held}`;
     }
     case 'stale-replicas': {
-      const { nodes, replicas } = headline;
+      const { nodes, replicas, isDeleted } = headline;
+      if (isDeleted) return `A deleted value of ${KEY} has outlived its tombstone`;
+
       const who = nodes.length > MAX_NAMED_NODES ? `${nodes.length} of ${replicas} nodes` : joinWithAnd(nodes);
       return `${who} ${nodes.length === 1 ? 'has a stale replica' : 'have stale replicas'} of ${KEY}`;
     }

@@ -58,7 +58,9 @@ function causeText(headline: VersionsHeadline, model: KeyModel): string {
     case 'purging':
       return originText(headline.version, model);
     case 'stale-replicas':
-      return lacking;
+      return headline.isDeleted
+        ? 'Nothing records the delete any more, so a repair would copy that value back.'
+        : lacking;
   }
 }
 

@@ -200,6 +200,16 @@ describe('the explanation of a key’s versions', () => {
     await lab.close();
   });
 
+  it('does not call the replicas stale that have purged a tombstone', async () => {
+    const { lab, model } = await open({ ...QUIET, tombstoneReap: 'grace-only', tombstoneGraceMs: 100 });
+    await lab.client('phone').put('k', 'pen', { w: 3 });
+    await lab.kill('n3');
+    await lab.client('phone').delete('k');
+    await lab.runFor(10_000);
+    expect(story(model()).headline).toBe('A deleted value of {key} has outlived its tombstone');
+    await lab.close();
+  });
+
   it('marks a stale replica and a stale read', async () => {
     const { lab, model, rows } = await open({ ...QUIET, r: 1, w: 1, readRepair: true });
     await lab.client('shop').put('k', 10, { via: 'n1' });
