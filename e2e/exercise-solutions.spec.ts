@@ -211,3 +211,18 @@ test('on a phone, every goal and verdict stays in view beside three tips', { tag
     await openWithTips(page, name);
   }
 });
+
+test('no fault can be injected while another option’s cluster is being prepared', async ({ page }) => {
+  await page.goto('/#exercise=cheap-rescue');
+  await expect(card(page)).toContainText('Not yet.');
+  const seen = await page.getByRole('group', { name: 'Faults' }).evaluateHandle((faults: HTMLFieldSetElement) => {
+    const states: boolean[] = [];
+    new MutationObserver(() => states.push(faults.disabled)).observe(faults, { attributeFilter: ['disabled'] });
+    return states;
+  });
+
+  await choose('16 buckets')(page);
+  await expect.poll(() => seen.jsonValue()).toContain(true);
+  await inMenu('n4', 'Wipe')(page);
+  await expect(card(page)).toContainText(/n4 (was wiped|recovered)/);
+});

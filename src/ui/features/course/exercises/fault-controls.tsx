@@ -6,6 +6,7 @@ import { Menu } from '../../../components/menu';
 import { useActions, useQuietView } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
 import { useAllows, useScreen } from '../../../session/use-screen';
+import { useRuns } from '../../../state/runs';
 import { openDialog, useUiStore } from '../../../state/ui-store';
 import { NodeMenuItems } from '../../../views/ring/cards/node-menu-items';
 
@@ -16,16 +17,21 @@ export function FaultControls() {
   const mayCut = useAllows('cut');
   const hasFaults = useScreen(({ actions }) => actions.length > 0);
   const isStorage = useUiStore((ui) => ui.stage === 'storage'); // it has buttons for the node that it draws
+  const isBeingReplaced = useRuns((runs) => runs.opening !== undefined); // a fault would go to the old cluster
   if (!hasFaults || isStorage) return null;
 
   return (
-    <fieldset aria-label="Faults" className="flex flex-wrap items-center gap-1.5 px-3.5 pt-1.5 last:pb-1.5">
+    <fieldset
+      aria-label="Faults"
+      disabled={isBeingReplaced}
+      className="flex flex-wrap items-center gap-1.5 px-3.5 pt-1.5 last:pb-1.5"
+    >
       {[...view.nodes.values()].map(({ node, state }) => (
         <Menu
           key={node}
           align="start"
           trigger={
-            <Button size="small">
+            <Button size="small" disabled={isBeingReplaced}>
               {node}
               {state !== 'live' && <span className="text-bad"> down</span>}
               <ChevronDown aria-hidden size="0.75rem" />
