@@ -126,7 +126,7 @@ test('an exercise shows only what it needs, and leads back to the course', async
 
 test('a choice moves no control, and the headline covers the whole workload', async ({ page }) => {
   await page.goto('/#exercise=any-one-may-die');
-  await expect(page.getByText('In the whole run, 2 of 22 requests failed')).toBeVisible();
+  await expect(page.getByText('Since the start, 2 of 22 requests failed')).toBeVisible();
   const tops = await page.getByTestId('check-exercise').evaluateHandle(() => {
     const seen = new Set<number>();
     new MutationObserver(() => {

@@ -278,6 +278,7 @@ function showPartitionTip(): void {
   const { clients, forms, stage } = useUiStore.getState();
   if (stage === 'traffic') return; // generated clients already use every node
   if (useTeaching.getState().isTeaching) return; // in a live class, each student already has a node
+  if (!useScreen.getState().shows.requests) return;
   if (useScreen.getState().size === 'phone') return; // the tip would cover the picture
   if (clients.some((name) => (forms.get(name)?.via ?? 'auto') !== 'auto')) return;
   toast('Clients can reach both sides. Use “via”, next to Put, to choose which node gets the request.', {

@@ -28,7 +28,7 @@ export const EXPLOSION: Exercise = {
   name: 'explosion',
   title: 'Sibling explosion',
   line: 'Create ten siblings with only two clients',
-  goal: 'Create ten siblings of one key with two clients. Each put must carry the context of its client’s last response, as it does by default.',
+  goal: 'Create ten siblings of one key with two clients and plain vector clocks. Each put must carry the context of its client’s last response, as it does by default.',
   settings: { versioning: 'plain' },
   actions: [],
   needs: ['requests', 'context'],

@@ -203,7 +203,7 @@ function whyNoFalseSiblings(key: KeyView | undefined, limit: number): GoalResult
   const stale = [...key.holders].filter(([, { holds }]) => holds.length > 0 && !holds.includes(last.id));
   if (stale.length === 0)
     return goalMissed(
-      `${dropped}, but no replica kept the old value. One must miss the next put, via a replica other than ${last.coordinator}.`,
+      `${dropped}, but no replica kept the old value. Cut off one replica. Then put via another, but not via ${last.coordinator}.`,
       where,
     );
 

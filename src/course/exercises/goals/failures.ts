@@ -50,14 +50,14 @@ export const isKeyResurrected: Goal = (attempt) => {
   const [stale] = holders.find(([, { hasValue }]) => hasValue) ?? [];
   if (stale === undefined)
     return goalMissed(
-      'Every replica received the tombstone before it was purged. Start over, and keep one replica unreachable until the purge.',
+      'The tombstone reached every replica before its last copy was purged. Start over, and keep one replica unreachable until then.',
       where,
     );
 
   const hasTombstone = holders.some(([, { holds, hasValue }]) => holds.length > 0 && !hasValue);
   return goalMissed(
     hasTombstone
-      ? `${stale} missed the delete, but the tombstone would still replace its value. Wait until the other replicas have purged it.`
+      ? `${stale} missed the delete, but a repair would still give it the tombstone. It must be down or cut off until the other replicas have purged that.`
       : `The tombstone is purged, and ${stale} still has the value. Make sure that ${stale} is up and connected, and wait for a repair.`,
     where,
   );

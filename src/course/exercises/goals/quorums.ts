@@ -124,7 +124,7 @@ function replicasAfter({ key, minted }: RequestView, { settings, view }: Attempt
 function nextStepAfter(put: RequestView, attempt: Attempt): string {
   const { fresh, behind } = replicasAfter(put, attempt);
   return behind.length > 0
-    ? `${quotedValue(put.value)} was acknowledged, but has not reached ${joinWithAnd(behind)}. Make a get miss it before it arrives.`
+    ? `${quotedValue(put.value)} was acknowledged, but has not reached ${joinWithAnd(behind)}. Use “via” to send a get where it is still missing.`
     : `${quotedValue(put.value)} is on ${joinWithAnd(fresh) || 'fallbacks'}, and no replica has an older value. Make a replica that has it miss the next put.`;
 }
 

@@ -137,7 +137,7 @@ const NEAR_MISSES: Readonly<Record<string, NearMiss>> = {
       [1000, remove('phone', CART)],
       [1000, start('n4')],
     ],
-    reason: /received the tombstone before/,
+    reason: /tombstone reached every replica before/,
     empty: /^No delete has succeeded/,
   },
   'even-load': {

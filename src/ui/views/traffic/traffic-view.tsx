@@ -152,7 +152,7 @@ function describeRun({ traffic }: TrafficFacts, last: TrafficPeriod, hasSiblings
   const counts = hasSiblings ? sum : { ...sum, siblings: 0 };
   const { main, others } = describeCounts({ ...last, counts, earlierLost: 0, postponed: 0 });
   const note = sum.siblings > counts.siblings && SIBLINGS_NOTE;
-  return { main: `In the whole run, ${main}`, others: [others, note].filter(Boolean).join(' ') };
+  return { main: `Since the start, ${main}`, others: [others, note].filter(Boolean).join(' ') };
 }
 
 /** Returns what the headline leaves out. */
