@@ -58,7 +58,7 @@ export const isKeyResurrected: Goal = (attempt) => {
   return goalMissed(
     hasTombstone
       ? `${stale} missed the delete, but a repair would still give it the tombstone. It must be down or cut off until the other replicas have purged that.`
-      : `The tombstone is purged, and ${stale} still has the value. Make sure that ${stale} is up and connected, and wait for a repair.`,
+      : `The tombstone is purged, and ${stale} still has the value. A repair will spread it to the others, as long as ${stale} is up and connected.`,
     where,
   );
 };
