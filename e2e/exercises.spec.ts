@@ -94,7 +94,7 @@ test('the Check button of an exercise waits for the chosen settings to apply and
     element.querySelectorAll('input')[3]?.click();
     element.querySelector<HTMLElement>('[data-testid=check-exercise]')?.click();
   });
-  await expect(card(page)).toContainText(/Solved\..*1 command ·/);
+  await expect(card(page)).toContainText(/1 command ·.*Solved\./);
 
   await page.goto('/#exercise=two-truths');
   await expect(card(page)).toContainText('0 commands · target 3');
