@@ -36,14 +36,14 @@ describe('rounds of gossip', () => {
 
   it('do not repeat old news beside a node that has just restarted', async () => {
     const lab = await create({ antiEntropy: false }, { seed: 1 });
-    const finished = () =>
-      recentRounds(lab.trace, lab.trace.length).filter(({ flights }) => flights.every(({ end }) => end));
+    const rounds = () => recentRounds(lab.trace, lab.trace.length);
     await lab.kill('n3');
     await lab.runFor(10_000);
-    expect(finished()).not.toEqual([]);
+    const isInFlight = () => rounds().some(({ flights }) => flights.some(({ end }) => end === undefined));
+    while (!isInFlight()) await lab.runFor(2);
 
     await lab.start('n3');
-    expect(finished()).toEqual([]);
+    expect(rounds()).toEqual([]);
     await lab.close();
   });
 

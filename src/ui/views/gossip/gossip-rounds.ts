@@ -45,7 +45,7 @@ const MAX_MESSAGES = 48;
 const isDrawn = (type: string): type is Flight['type'] =>
   type === 'Gossip' || type === 'AskSuspicion' || type === 'AnswerSuspicion';
 
-/** Returns the last few rounds before the trace index, oldest first. A node's start outdates the finished ones. */
+/** Returns the last few rounds before the trace index, oldest first. A node's start outdates the earlier ones. */
 export function recentRounds(trace: GrowingTrace, index: number): readonly Round[] {
   let start = index;
   for (let sent = 0; sent < MAX_MESSAGES && start > Math.max(trace.firstIndex, index - MAX_EVENTS_READ); ) {
@@ -68,7 +68,7 @@ export function recentRounds(trace: GrowingTrace, index: number): readonly Round
       if (event.kind === 'MessageRetimed') flight.due = event.due;
       else flight.end = { at: event.at, how: event.kind === 'MessageLost' ? event.because : 'delivered' };
     } else if (event.kind === 'NodeStarted') {
-      rounds = rounds.filter((round) => round.flights.some(({ end }) => end === undefined));
+      rounds = [];
     } else if (arrived?.to === event.node && arrived.end?.at === event.at) recordEffect(arrived, event);
   }
   return rounds;
