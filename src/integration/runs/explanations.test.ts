@@ -58,7 +58,7 @@ it.each([
   ],
   ['catch-up-time-reset', ['dr has the surviving writes that it missed.'], /dr lacks[\s\S]*dr lacks/],
   ['catches-up-with-repair-off', ['west lacks acknowledged writes'], /has the surviving/],
-  ['replaced-by-unknown-write', ['and west to 1', 'west has the surviving writes'], /BROKEN/],
+  ['replaced-by-unknown-write', ['and west lacks writes to 1 key', 'west has the surviving writes'], /BROKEN/],
   [
     'discarded-write-returns',
     [

@@ -337,7 +337,7 @@ it('tells why a disk crashed its node, and the return of a value whose purge tha
   const story = beatsOf(runPlan(savedPlan('seed-52020685')).events, { key: 'purged 0' }).map(({ text }) => text);
   expect(story).toContain('n3 crashes: the disk could not be written.');
   expect(story).toContain(
-    'The deleted “old 0” on n5 returns as the value of purged 0, because its tombstone was lost.',
+    'The deleted “old 0” returns as the value of purged 0 from n5, because its tombstone was lost.',
   );
 });
 

@@ -59,7 +59,7 @@ export const FATE_WORDINGS = {
 
   'tombstone-purged': purgeText,
   'key-resurrected': (value: { key: KeyName; version: Named; holders: Nodes; tombstone: Undone }) => [
-    `The deleted ${value.version.text} on ${nodesText(value.holders)} returns as the value of ${value.key.text}, because ${undoneText(value.tombstone)}.`,
+    `The deleted ${value.version.text} returns as the value of ${value.key.text} from ${nodesText(value.holders)}, because ${undoneText(value.tombstone)}.`,
     `The deleted ${value.key.text} returns, because ${undoneText(value.tombstone)}.`,
   ],
   'resurrection-spread': ({ node, version }: { node: NodeId; version: Named }) =>
