@@ -168,7 +168,7 @@ async function playHandoff(page: Page): Promise<void> {
   await press('Put');
   await captionShown('hint-stored', 1500);
   await page.screenshot({ path: join(target, 'public/screenshot.png') });
-  await page.waitForTimeout(2000);
+  await page.waitForTimeout(4500); // until the put is over, or the click would be queued with a notice
   await press('Start n5');
   await captionShown('hint-delivery-stored', 2500);
 }
