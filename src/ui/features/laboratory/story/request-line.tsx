@@ -68,7 +68,6 @@ export function RequestLine(props: RequestLineProps) {
     anomaly !== undefined ||
     wentBack !== undefined ||
     (request.op === 'get' && request.merged !== undefined) || // a merge can bring back a removed item
-    (request.op === 'get' && request.merged !== undefined) ||
     beats.some(({ statement }) => statement.kind === 'read-resurrected');
   const hasWhy = !isLater && outcome !== 'running' && (isNotable || isSelected);
 

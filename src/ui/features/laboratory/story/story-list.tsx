@@ -33,10 +33,12 @@ export function StoryList({ requestsOnly = false }: { readonly requestsOnly?: bo
   const shown = hasRequests ? view.requests.recent : NO_REQUESTS;
   const told = live ? stepsUpTo(current, beats, steps) : steps;
   const captioned = new Set([current, ...beats].map((beat) => beat?.id));
-  const lines = storyLines(
-    told,
-    live || !hasRequests || steps.length === 0 ? shown : trace.latest().requests.recent,
-  ).filter((line) => line.request !== undefined || line.beats.some(({ id }) => captioned.has(id)));
+  // In a long run, the latest requests no longer include those at the playhead.
+  const listsLater = !live && hasRequests && steps.length > 0;
+  const requests = listsLater ? new Map([...shown, ...trace.latest().requests.recent]) : shown;
+  const lines = storyLines(told, requests).filter(
+    (line) => line.request !== undefined || line.beats.some(({ id }) => captioned.has(id)),
+  );
 
   const currentIndex = lines.findIndex((line) => line.beats.some(({ id }) => id === current?.id));
   const latestIndex = lines.findLastIndex(({ request }) => request !== undefined && shown.has(request.request));
@@ -55,7 +57,9 @@ export function StoryList({ requestsOnly = false }: { readonly requestsOnly?: bo
     >
       {lines.length === 0 && (
         <p className="p-2 text-ink-2">
-          No requests {view.cluster.firstSession > 1 ? 'since the reload' : 'yet'}.
+          {shown.size > 0
+            ? 'All recent requests were generated, and Story does not list those.'
+            : `No requests ${view.cluster.firstSession > 1 ? 'since the reload' : 'yet'}.`}
           {canAct && !hasTask && ' Put a value or crash a node, and each step that follows is explained here.'}
         </p>
       )}
