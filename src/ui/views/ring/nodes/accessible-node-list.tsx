@@ -56,6 +56,8 @@ function AccessibleNodeRow({ node, nodes }: AccessibleNodeRowProps) {
   const { toggleNode, isolateNode } = useActions();
   const select = useUiStore((ui) => ui.select);
   const canAct = useCanAct();
+  // A lesson's task has its own Crash buttons, and a disabled one of the same name would come first.
+  const hasFaults = useScreen(({ guide }) => guide === undefined) || canAct;
   const [open, setOpen] = useState(false);
   return (
     <li>
@@ -64,12 +66,16 @@ function AccessibleNodeRow({ node, nodes }: AccessibleNodeRowProps) {
         <Button size="small" onClick={() => select({ selectedNode: node })}>
           Select {node}
         </Button>
-        <Button size="small" disabled={!canAct} onClick={() => void toggleNode(node)}>
-          {powerVerb(isLive)} {node}
-        </Button>
-        <Button size="small" disabled={!canAct} onClick={() => void isolateNode(node)}>
-          Isolate {node}
-        </Button>
+        {hasFaults && (
+          <>
+            <Button size="small" disabled={!canAct} onClick={() => void toggleNode(node)}>
+              {powerVerb(isLive)} {node}
+            </Button>
+            <Button size="small" disabled={!canAct} onClick={() => void isolateNode(node)}>
+              Isolate {node}
+            </Button>
+          </>
+        )}
         <Button size="small" aria-expanded={open} onClick={() => setOpen(!open)}>
           Links of {node}
         </Button>
