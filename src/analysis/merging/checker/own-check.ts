@@ -137,8 +137,10 @@ function expectationGround({ isMet, headline }: Expectation, divergence: string 
 }
 
 function editsGround(own: OwnConflict, divergence: string | undefined): Ground {
-  const [worst] = findingsAsGiven(own);
-  const text = worst === undefined ? own.edits : `${own.edits.slice(0, -1)}: ${worst.text}.`;
+  const [worst, ...others] = findingsAsGiven(own);
+  // After several counts, a colon alone would attach the worst finding to the last of them.
+  const label = others.some(({ fate }) => fate !== worst?.fate) ? '. The most serious' : '';
+  const text = worst === undefined ? own.edits : `${own.edits.slice(0, -1)}${label}: ${worst.text}.`;
   if (worst !== undefined && isDefect(worst)) return { kind: 'loss', text: alsoDivergent(text, divergence) };
   if (worst?.fate === 'left unresolved') return { kind: 'unresolved', text: alsoDivergent(text, divergence) };
 

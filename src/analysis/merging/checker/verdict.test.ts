@@ -122,7 +122,7 @@ it.each<[Json, Json[], Json, string, string]>([
     ],
     { updatedAt: 1, tags: ['b'] },
     'bad',
-    '1 lost, 1 unexplained: remote set updatedAt',
+    '1 lost, 1 unexplained. The most serious: remote set updatedAt',
   ],
   [
     { updatedAt: 1, steps: ['a', 'b'] },
