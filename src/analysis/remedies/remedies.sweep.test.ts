@@ -22,7 +22,28 @@ import { type Question, questionOf } from './question';
 const STEPS = 14;
 const VARIANTS = 8;
 
-function randomScript(seed: number, random: RandomStream): Script {
+/** Random steps hardly ever lose a write or undo a delete, so some seeds have the steps that can do so among them. */
+const RARE_ANOMALIES = [
+  {
+    problem: 'lost',
+    config: { w: 1, consistency: 'ap' },
+    steps: (via: string) => [{ partition: [[via]] }, { put: ['k', 'v99'], via }, { wipe: via }, { heal: [] }],
+  },
+  {
+    problem: 'resurrected',
+    config: { w: 2, tombstoneReap: 'grace-only', tombstoneGraceMs: 1000 },
+    steps: (via: string) => [
+      { put: ['k', 'v99'], client: 'ann' },
+      { kill: via },
+      { delete: 'k', client: 'ann' },
+      { runFor: 5000 },
+      { start: via },
+      { get: 'k', via, r: 'all' },
+    ],
+  },
+];
+
+function randomScript(seed: number, random: RandomStream, rare?: (typeof RARE_ANOMALIES)[number]): Script {
   const nodes = pick(random, [
     ['n1', 'n2', 'n3'],
     ['n1', 'n2', 'n3', 'n4'],
@@ -36,6 +57,7 @@ function randomScript(seed: number, random: RandomStream): Script {
     antiEntropy: pick(random, [true, false]),
     ...pick<object>(random, [{}, {}, { conflicts: 'last-write-wins' }, { consistency: 'cp' }]),
     ...pick<object>(random, [{}, { tombstoneGraceMs: 1000 }, { tombstoneReap: 'grace-only', tombstoneGraceMs: 1000 }]),
+    ...rare?.config,
   };
 
   const names: string[] = [];
@@ -61,6 +83,7 @@ function randomScript(seed: number, random: RandomStream): Script {
     if (chosen === put || chosen === get) names.push(sender.as);
     return chosen;
   });
+  if (rare) steps.splice(pick(random, [0, 1, 3, 6]), 0, rare.steps(pick(random, nodes)));
   return validateScript({ config, seed, steps: steps.flat() });
 }
 
@@ -229,10 +252,11 @@ it.for(sweep({ whole: 200, sample: 6 }))(
   },
 );
 
-/** Draws scripts until one has an anomaly. Each kind of anomaly in it is equally likely to be chosen. */
+/** Draws scripts until one has an anomaly. Two seeds in five need a rare one; the others choose among the script's. */
 async function randomAnomaly(seed: number, random: RandomStream) {
+  const rare = RARE_ANOMALIES[seed % 5];
   for (;;) {
-    const script = randomScript(seed, random);
+    const script = randomScript(seed, random, rare);
     const lab = await play(script);
     const found = new Map<string, Question>();
     for (const request of lab.view('requests').recent.keys()) {
@@ -241,9 +265,10 @@ async function randomAnomaly(seed: number, random: RandomStream) {
       if (typeof question === 'object') found.set(problemsOf(answer)[0] ?? '', question);
     }
     await lab.close();
-    if (found.size === 0) continue;
+    const wanted = [...found].filter(([problem]) => rare === undefined || problem === rare.problem);
+    if (wanted.length === 0) continue;
 
-    const [problem, question] = pick(random, [...found]);
+    const [problem, question] = pick(random, wanted);
     return { script, question, problem };
   }
 }
