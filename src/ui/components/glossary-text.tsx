@@ -26,20 +26,27 @@ export function LinkedText({ spans }: { readonly spans: readonly TextSpan[] }) {
   return renderParts(parts, false);
 }
 
+const punctuationIn = (part: TextPart | undefined, pattern: RegExp): string =>
+  part === undefined || part.term !== undefined ? '' : (pattern.exec(part.text)?.[0] ?? '');
+const opening = (part: TextPart | undefined): string => punctuationIn(part, /[(“]+$/);
+const closing = (part: TextPart | undefined): string => punctuationIn(part, /^[,.:;”)]+/);
+
+/** Browsers may break a line on either side of a button, so each term is kept together with its punctuation. */
 function renderParts(parts: readonly TextPart[], skipTabStops: boolean) {
   let at = 0;
-  // Browsers may break a line after a button, so keep each term together with the punctuation that follows it.
-  const leadingPunctuation = (part: TextPart | undefined): string =>
-    part === undefined || part.term !== undefined ? '' : (/^[,.:;”]+/.exec(part.text)?.[0] ?? '');
   return parts.map((part, i) => {
     const key = at;
     at += part.text.length;
-    if (part.term === undefined)
-      return parts[i - 1]?.term ? part.text.slice(leadingPunctuation(part).length) : part.text;
+    const [before, after] = [parts[i - 1], parts[i + 1]];
+    if (part.term === undefined) {
+      const end = part.text.length - (after?.term ? opening(part).length : 0);
+      return part.text.slice(before?.term ? closing(part).length : 0, end);
+    }
     return (
       <span key={key} className="whitespace-nowrap">
+        {opening(before)}
         <TermPopover text={part.text} term={part.term} skipTabStops={skipTabStops} />
-        {leadingPunctuation(parts[i + 1])}
+        {closing(after)}
       </span>
     );
   });
