@@ -62,8 +62,8 @@ const lessonItems = ({ lessons }: PaletteContext): readonly PaletteItem[] =>
 
 const playbackItems = ({ actions, playing }: PaletteContext): readonly PaletteItem[] => [
   { label: playing ? 'Pause' : 'Play', isCommon: true, key: 'Space', run: () => void actions.togglePlay() },
-  { label: 'Next beat of the story', isCommon: true, key: 'PgDn', run: () => void actions.nextBeat() },
-  { label: 'Previous beat of the story', isCommon: true, key: 'PgUp', run: () => void actions.previousBeat() },
+  { label: 'Next caption', isCommon: true, key: 'PgDn', run: () => void actions.nextBeat() },
+  { label: 'Previous caption', isCommon: true, key: 'PgUp', run: () => void actions.previousBeat() },
   { label: 'Step one event', key: '→', run: () => void actions.step() },
   { label: 'Back one event', key: '←', words: ['past', 'rewind'], run: () => void actions.back() },
   {

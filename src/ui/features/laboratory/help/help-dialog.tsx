@@ -9,7 +9,7 @@ const SHORTCUTS: readonly { readonly keys: readonly string[]; readonly does: str
   { keys: ['←'], does: 'Back one event' },
   { keys: ['Home', 'End'], does: 'Jump to the beginning or to now' },
   { keys: ['1', '–', '9'], does: 'Select a node' },
-  { keys: ['PgUp', 'PgDn'], does: 'Previous or next beat or lesson step' },
+  { keys: ['PgUp', 'PgDn'], does: 'Previous or next caption or lesson step' },
   { keys: ['k'], does: 'Crash or restart the selected node' },
   { keys: ['c'], does: 'Cut or heal a link of the selected node' },
   { keys: ['p'], does: 'Make a partition: cut some nodes off from the others' },

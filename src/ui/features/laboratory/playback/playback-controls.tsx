@@ -31,7 +31,7 @@ export function PlaybackControls({ compact }: { readonly compact: boolean }) {
       <Button
         disabled={isEmpty}
         onClick={() => void previousBeat()}
-        title="Previous beat of the story (PgUp)"
+        title="Previous caption (PgUp)"
         aria-label="Back"
         size={compact ? 'square' : 'narrow'}
       >
@@ -52,7 +52,7 @@ export function PlaybackControls({ compact }: { readonly compact: boolean }) {
       <Button
         disabled={off}
         onClick={() => void nextBeat()}
-        title="Next beat of the story (PgDn)"
+        title="Next caption (PgDn)"
         aria-label="Next"
         size={compact ? 'square' : 'narrow'}
       >
