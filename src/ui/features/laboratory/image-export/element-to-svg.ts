@@ -32,21 +32,15 @@ const DEFAULT_STYLES: Readonly<Record<string, string>> = {
 const DROPPED = /^(class|style|tabindex|role|data-.*|aria-.*|on.*|fill-opacity|stroke-opacity|dominant-baseline)$/;
 const SHAPES = 'path,rect,circle,ellipse,line,polyline,polygon,text,tspan,use';
 
-export interface SvgImage {
-  readonly svg: string;
-  readonly width: number;
-  readonly height: number;
-}
-
-export const toSvgBlob = ({ svg }: SvgImage): Blob => new Blob([svg], { type: 'image/svg+xml' });
+export const toSvgBlob = (svg: string): Blob => new Blob([svg], { type: 'image/svg+xml' });
 
 const MARGIN = 12;
 
 /** Controls, and the side panels of Versions and Merkle. */
 const OMITTED = '[data-controls], [data-part="details"], [data-part="tree"] ~ *';
 
-/** The element must be in the document. The image is cropped to what is drawn, unless it `keepsSize`. */
-export async function elementToSvg(part: Element, keepsSize = false): Promise<SvgImage> {
+/** Returns SVG text. The element must be in the document. The image is cropped to what is drawn, unless it `keepsSize`. */
+export async function elementToSvg(part: Element, keepsSize = false): Promise<string> {
   const box = part.getBoundingClientRect();
   const drawing = svgElement('g', {});
   withPaperTheme((recolouring) => new DomConverter(box.left, box.top, recolouring).convertElement(part, drawing));
@@ -60,7 +54,7 @@ export async function elementToSvg(part: Element, keepsSize = false): Promise<Sv
   const style = document.createElementNS(SVG, 'style');
   style.textContent = await embeddedFontRules(root);
   root.prepend(style);
-  return { svg: replaceControlCharacters(new XMLSerializer().serializeToString(root)), width, height };
+  return replaceControlCharacters(new XMLSerializer().serializeToString(root));
 }
 
 /** Replaces control characters, which keys may contain but XML forbids. */
@@ -84,8 +78,6 @@ function frameOf(drawing: SVGElement, box: DOMRect) {
 }
 
 class DomConverter {
-  private ids = 0;
-
   constructor(
     private readonly left: number,
     private readonly top: number,
@@ -105,7 +97,7 @@ class DomConverter {
     if (element instanceof HTMLCanvasElement) {
       const group = svgElement('g', { transform: `translate(${this.x(box.left)} ${this.y(box.top)})` });
       // The cast is safe: SvgContext implements the canvas methods that the diagrams use.
-      const context = new SvgContext(group, () => `clip${this.ids++}`) as unknown as CanvasRenderingContext2D;
+      const context = new SvgContext(group) as unknown as CanvasRenderingContext2D;
       lastDrawingOf(element)?.(context);
       recolour(group, this.recolouring);
       into.append(group);

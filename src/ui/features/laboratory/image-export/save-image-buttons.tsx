@@ -5,7 +5,7 @@ import { download } from '../../../browser/download';
 import { toast } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { toFileName } from '../../../format/file-name';
-import { elementToSvg, type SvgImage, toSvgBlob } from './element-to-svg';
+import { elementToSvg, toSvgBlob } from './element-to-svg';
 
 interface SaveImageButtonsProps {
   /** The diagram's `data-diagram` attribute. */
@@ -39,15 +39,15 @@ const PIXEL_RATIO = 2;
 
 async function saveImage(element: Element, name: string, format: ImageFormat): Promise<void> {
   try {
-    const image = await elementToSvg(element);
-    const file = format === 'svg' ? toSvgBlob(image) : await toPngBlob(image);
+    const svg = await elementToSvg(element);
+    const file = format === 'svg' ? toSvgBlob(svg) : await toPngBlob(svg);
     download(file, `${toFileName(name, 'diagram')}.${format}`);
   } catch (thrown) {
     toast.error(`The diagram could not be exported: ${thrownMessage(thrown)}`);
   }
 }
 
-async function toPngBlob(svg: SvgImage): Promise<Blob> {
+async function toPngBlob(svg: string): Promise<Blob> {
   const url = URL.createObjectURL(toSvgBlob(svg));
   try {
     const image = new Image();

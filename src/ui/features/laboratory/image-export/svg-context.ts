@@ -11,7 +11,7 @@ export function svgElement(name: string, attributes: Readonly<Record<string, str
 
 const TEXT_ANCHORS: Readonly<Record<string, string>> = { center: 'middle', right: 'end', end: 'end' };
 /** Vertical offsets that emulate the canvas `textBaseline` values. */
-const BASELINES: Readonly<Record<string, string>> = { middle: '0.35em', top: '0.95em', bottom: '-0.2em' };
+const BASELINES: Readonly<Record<string, string>> = { middle: '0.35em' };
 
 export class SvgContext {
   fillStyle = '#000000';
@@ -25,38 +25,14 @@ export class SvgContext {
   textBaseline = 'alphabetic';
   private dashes: readonly number[] = [];
   private path = '';
-  /** The drawing states that `save` pushed. */
-  private readonly saved: object[] = [];
   private readonly measuring = document.createElement('canvas').getContext('2d');
 
-  constructor(
-    private group: SVGElement,
-    private readonly nextClipId: () => string,
-  ) {}
-
-  save(): void {
-    const { fillStyle, strokeStyle, globalAlpha, lineWidth, lineCap, lineJoin, font, textAlign, textBaseline } = this;
-    const style = { fillStyle, strokeStyle, globalAlpha, lineWidth, lineCap, lineJoin, font, textAlign, textBaseline };
-    this.saved.push({ ...style, dashes: this.dashes, group: this.group });
-  }
-
-  restore(): void {
-    Object.assign(this, this.saved.pop());
-  }
+  constructor(private group: SVGElement) {}
 
   translate(x: number, y: number): void {
     const moved = svgElement('g', { transform: `translate(${round(x)} ${round(y)})` });
     this.group.append(moved);
     this.group = moved;
-  }
-
-  clip(): void {
-    const id = this.nextClipId();
-    const area = svgElement('clipPath', { id });
-    area.append(svgElement('path', { d: this.path }));
-    const clipped = svgElement('g', { 'clip-path': `url(#${id})` });
-    this.group.append(area, clipped);
-    this.group = clipped;
   }
 
   beginPath(): void {
