@@ -22,16 +22,10 @@ export function LabLayout() {
   const hasSmallRing = useShows('small-ring') && !isRestoring;
   const hasTitle = useReplay() === 'title';
   return (
-    // A new `key` remounts the panels, so that they read the sizes saved for that layout.
+    // A new `key` remounts the panel, so that it reads the width saved for that layout.
     <div key={storageKey} className="flex h-full">
       {!hasTitle && (
-        <ResizablePanel
-          storageKey={storageKey}
-          name="client"
-          label="Resize the side column"
-          defaultSize="18.75rem"
-          className="max-w-[32rem] min-w-[15rem]"
-        >
+        <ResizablePanel storageKey={storageKey}>
           <SideColumn>
             <HistoryBanner />
             {hasSmallRing && <SmallRing />}

@@ -1,4 +1,5 @@
-// A panel whose width is resizable by dragging or by keyboard. Its size is saved in px, so it does not depend on the window size.
+// The panel of the side column, which is resizable by dragging or by keyboard. Its width is saved in px, so it does not
+// depend on the window size.
 
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { z } from 'zod';
@@ -6,7 +7,10 @@ import { readStored, writeStored } from '../../browser/local-storage';
 import { useShows } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
 
-const sizesSchema = z.record(z.string(), z.number().positive());
+/** `client` is the stored name of this panel. */
+const sizesSchema = z.object({ client: z.number().positive().optional() });
+
+const DEFAULT_WIDTH = '18.75rem';
 
 /** How far each key moves the resize handle, in twentieths of the container's size. */
 const KEY_STEPS = new Map([
@@ -19,22 +23,15 @@ const KEY_STEPS = new Map([
 ]);
 
 interface ResizablePanelProps {
-  /** The localStorage key for this layout's panel sizes. */
+  /** The localStorage key for this layout's width. */
   readonly storageKey: string;
-  readonly name: string;
-  readonly label: string;
-  /** CSS size used until the user resizes the panel. */
-  readonly defaultSize: string;
-  /** Classes that set the minimum and maximum size. */
-  readonly className: string;
   readonly children: ReactNode;
 }
 
-export function ResizablePanel({ storageKey, name, label, defaultSize, className, children }: ResizablePanelProps) {
+export function ResizablePanel({ storageKey, children }: ResizablePanelProps) {
   const panel = useRef<HTMLDivElement>(null);
-  const [remembered] = useState(() => readStored(storageKey, sizesSchema)?.[name]);
-  const saveSize = (size: number | undefined) =>
-    writeStored(storageKey, { ...readStored(storageKey, sizesSchema), [name]: size });
+  const [remembered] = useState(() => readStored(storageKey, sizesSchema)?.client);
+  const saveSize = (client: number | undefined) => writeStored(storageKey, { client });
 
   const widthOf = (element: Element | null | undefined): number => element?.getBoundingClientRect().width ?? 0;
   const containerSize = () => widthOf(panel.current?.parentElement?.closest(':not(.contents)'));
@@ -68,7 +65,7 @@ export function ResizablePanel({ storageKey, name, label, defaultSize, className
     <div className="w-px shrink-0 bg-line" />
   ) : (
     <hr
-      aria-label={label}
+      aria-label="Resize the side column"
       aria-orientation="vertical"
       aria-valuenow={percent}
       tabIndex={0}
@@ -83,7 +80,7 @@ export function ResizablePanel({ storageKey, name, label, defaultSize, className
       }}
       onLostPointerCapture={endResize}
       onDoubleClick={() => {
-        resize(defaultSize);
+        resize(DEFAULT_WIDTH);
         saveSize(undefined);
       }}
       onKeyDown={(event) => {
@@ -101,8 +98,8 @@ export function ResizablePanel({ storageKey, name, label, defaultSize, className
     <>
       <div
         ref={panel}
-        className={className}
-        style={{ flexBasis: remembered === undefined ? defaultSize : `${remembered}px` }}
+        className="max-w-[32rem] min-w-[15rem]"
+        style={{ flexBasis: remembered === undefined ? DEFAULT_WIDTH : `${remembered}px` }}
       >
         {children}
       </div>
@@ -111,5 +108,5 @@ export function ResizablePanel({ storageKey, name, label, defaultSize, className
   );
 }
 
-/** Projector mode saves its panel sizes separately. */
+/** Projector mode saves its width separately. */
 export const useSizesKey = (): string => `ringside.${useUiStore((ui) => (ui.projector ? 'projector' : 'desk'))}.sizes`;
