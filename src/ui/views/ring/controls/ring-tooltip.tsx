@@ -1,12 +1,12 @@
 // The ring's tooltip, placed near the pointer so that it does not cover a node.
 
 import type { NodeId } from '../../../../base/ids';
+import { LOSS_REASONS, MESSAGE_NAMES } from '../../../../trace/text/message-names';
 import { shortKey } from '../../../../trace/text/short-value';
-import type { ClusterView } from '../../../../trace/views/views';
+import type { ClusterView, MessageView } from '../../../../trace/views/views';
 import { useView } from '../../../context/lab-context';
-import { countText } from '../../../format/numbers';
+import { countText, durationText } from '../../../format/numbers';
 import { useScreen } from '../../../session/use-screen';
-import { describeMessage } from '../../common/message-text';
 import { type Box, boxAround, placeOverlay } from '../geometry/label-placement';
 import type { Point, RingLayout } from '../geometry/ring-geometry';
 import { nodeStatus } from '../scene/node-status';
@@ -66,4 +66,14 @@ function ringTooltipText(target: Target, view: ClusterView, live: boolean, hides
       return `${countText(keys, 'key')}, ${countText(requests, 'request')} recently${hottestText}`;
     }
   }
+}
+
+/** Gives the message's type, sender and receiver, and its latency or the cause of its loss. */
+function describeMessage({ type, from, to, key, sentAt, due, end, copy }: MessageView, keys: Iterable<string>): string {
+  const keyText = key === undefined ? '' : ` · ${shortKey(key, keys).text}`;
+  const outcome =
+    end === undefined || end.how === 'delivered'
+      ? durationText(((end?.at ?? due) - sentAt) / 1000)
+      : `lost: ${LOSS_REASONS[end.how]}`;
+  return `${MESSAGE_NAMES[type]}${copy ? ' (duplicate)' : ''} ${from} → ${to}${keyText} · ${outcome}`;
 }
