@@ -19,7 +19,6 @@ it('moves a value towards the replica that lacks it, whichever of the two starts
     key: 'cart',
     from: N1,
     to: N3,
-    sent: [{ value: { preview: 'ink' } }],
     before: [{ value: { preview: 'pen' } }],
   };
   expect(findKeyRepair(view, { node: N1, peer: N3 }, 'cart')).toMatchObject(update);

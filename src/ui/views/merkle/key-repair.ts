@@ -8,8 +8,6 @@ export interface KeyRepair {
   readonly key: string;
   readonly from: NodeId;
   readonly to: NodeId;
-  /** The versions that `to` lacks. */
-  readonly sent: readonly VersionNode[];
   /** What `to` held before. */
   readonly before: readonly VersionNode[];
   /** Whether `from` also lacks a sibling that `to` has, so that each sends to the other. */
@@ -32,14 +30,5 @@ export function findKeyRepair(
   const [to] = behind;
   if (to === undefined) return undefined;
 
-  const { lacks } = replicaStatus(state, to);
-  const sent = state.siblings.filter(({ id }) => lacks.includes(id));
-  return {
-    key,
-    from: to === peer ? node : peer,
-    to,
-    sent,
-    before: heldBy(start, key, to),
-    isMutual: behind.length > 1,
-  };
+  return { key, from: to === peer ? node : peer, to, before: heldBy(start, key, to), isMutual: behind.length > 1 };
 }

@@ -26,7 +26,7 @@ async function compact(keys: number, valueBytes: number) {
     const after = await inspect();
     await lab.close();
     return {
-      compaction: { inputs, outputs, dropped: lastMerge.droppedVersions, at: lastMerge.at, hasEnded: true },
+      compaction: { inputs, outputs, at: lastMerge.at, hasEnded: true },
       before,
       after,
     };

@@ -9,7 +9,6 @@ export interface Compaction {
   readonly inputs: readonly TableView[];
   /** Empty until it has ended. */
   readonly outputs: readonly TableView[];
-  readonly dropped: number;
   /** When it ended, or else when it began. */
   readonly at: LabTime;
   readonly hasEnded: boolean;

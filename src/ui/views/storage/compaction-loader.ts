@@ -78,7 +78,7 @@ export class CompactionLoader {
     if (lastMerge === undefined) return undefined;
 
     const { trace } = this;
-    const { at, droppedVersions: dropped } = lastMerge;
+    const { at } = lastMerge;
     const earlier = at > trace.beginsAt ? trace.at(addTime(at, -1)).storage.get(node)?.tables : undefined;
     // An input may have been written at the same instant.
     const written = trace
@@ -90,13 +90,13 @@ export class CompactionLoader {
     const all = [...(earlier ?? []), ...written];
     const inputs = lastMerge.inputs.flatMap(({ table }) => all.find((each) => each.table === table) ?? []);
     const outputs = tables.filter(({ table }) => lastMerge.outputs.includes(table));
-    return inputs.length < lastMerge.inputs.length ? undefined : { inputs, outputs, dropped, at, hasEnded: true };
+    return inputs.length < lastMerge.inputs.length ? undefined : { inputs, outputs, at, hasEnded: true };
   }
 }
 
 function runningCompaction({ merging, tables }: StorageView): Compaction | undefined {
   const inputs = tables.filter(({ table }) => merging?.inputs.some((input) => input.table === table));
-  return merging && { inputs, outputs: [], dropped: 0, at: merging.since, hasEnded: false };
+  return merging && { inputs, outputs: [], at: merging.since, hasEnded: false };
 }
 
 const loaders = new WeakMap<ObservableLab, CompactionLoader>();

@@ -19,8 +19,6 @@ export interface TimeRange {
 /** What the plot shows of the traffic, whatever its size. */
 export interface PlotData {
   readonly range: TimeRange;
-  /** The time up to which the run is shown. */
-  readonly now: number;
   readonly bands: readonly Band[];
   /** In time order. */
   readonly marks: readonly TrafficMark[];
@@ -154,7 +152,6 @@ export function plotDataOf(view: TrafficFacts, range: TimeRange, at: number, mar
   const before = slices.findLast(({ to }) => to <= range.from);
   return {
     range,
-    now,
     bands,
     marks: retained.filter((mark) => mark.at >= range.from),
     aggregates: visible.filter((slice) => !isComplete(slice)),

@@ -19,8 +19,6 @@ export interface Relation {
   readonly explanation: string;
   /** Each actor's counter in the two clocks or, if `kind` is `dots`, in the two contexts. */
   readonly rows: readonly { readonly actor: string; readonly left: number; readonly right: number }[];
-  /** Set if one version is discarded although the other does not descend from it. */
-  readonly loser?: VersionNode;
 }
 
 export function compareVersions([a, b]: Pair, { key, settings }: Pick<KeyModel, 'key' | 'settings'>): Relation {
@@ -47,7 +45,7 @@ export function compareVersions([a, b]: Pair, { key, settings }: Pick<KeyModel, 
   const hasTimes = a.writtenMs !== undefined && b.writtenMs !== undefined;
   if (settings.consistency !== 'cp' && settings.conflicts === 'last-write-wins' && hasTimes) {
     const [loser, winner] = isWrittenLater(a, b) ? [b, a] : [a, b];
-    if (!descends || loser === late) return { rows, loser, ...explainTimestampOrder(winner, loser, descends) };
+    if (!descends || loser === late) return { rows, ...explainTimestampOrder(winner, loser, descends) };
   }
   if (looksConcurrentAfterTruncation(early, late, descends, key)) {
     const title = `${a.label} and ${b.label} only look concurrent`;
@@ -68,7 +66,7 @@ export function compareVersions([a, b]: Pair, { key, settings }: Pick<KeyModel, 
   if (settings.consistency === 'cp') {
     const [loser, winner] = compareCpVersions(a.dot, b.dot) > 0 ? [b, a] : [a, b];
     const explanation = `The writes were concurrent. A linearizable store keeps no siblings: it orders ${loser.id} before ${winner.id} by counter, then by node name.`;
-    return { kind: 'counters', rows, loser, title: `${winner.label} wins by its counter`, explanation };
+    return { kind: 'counters', rows, title: `${winner.label} wins by its counter`, explanation };
   }
   const isShared = [...key.holders.values()].some(({ holds }) => holds.includes(a.id) && holds.includes(b.id));
   if (settings.versioning === 'plain' && isShared) {
