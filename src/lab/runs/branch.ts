@@ -12,7 +12,13 @@ import type { Lab, ObservableLab } from '../api/lab-api';
 import { RingLab } from '../facade/ring-lab';
 import { WatchedLab } from '../tabs/watched-lab';
 import { checkJournal } from './command-schema';
-import { hasInitialDiskData, incompleteJournalError, type Run, withoutLastCommands } from './run-file';
+import {
+  hasInitialDiskData,
+  incompleteJournalError,
+  type Run,
+  withClientsOwnContext,
+  withoutLastCommands,
+} from './run-file';
 
 /** A larger journal would take too long to replay. */
 const MAX_JOURNAL_BYTES = 64 * 1024 * 1024;
@@ -64,18 +70,6 @@ function stopsAtReload(commands: readonly LoggedCommand[], next: ReplaySession |
     if (command.kind === 'StopLoad') running.delete(command.load);
   }
   return [...running].map((load) => ({ at, command: { kind: 'StopLoad', load } }));
-}
-
-/**
- * After a reload, a client's context is logged as a vector clock. That clock does not apply to a rerun, which has no
- * reload, so there the client sends the context that it has.
- */
-function withClientsOwnContext(logged: LoggedCommand): LoggedCommand {
-  const { command } = logged;
-  if (command.kind !== 'Request') return logged;
-  const { request } = command;
-  if (request.op === 'get' || request.client === undefined || !Array.isArray(request.context)) return logged;
-  return { ...logged, command: { ...command, request: { ...request, context: 'known' } } };
 }
 
 /** Returns all sessions, including the current session's commands. */

@@ -1,4 +1,4 @@
-// Replays a run synchronously in this thread, for callers such as grading and seed search that need only its events.
+// Replays a run synchronously in this thread, for callers such as grading that need only its events.
 import { append } from '../../base/collections';
 import type { LabTime } from '../../base/ids';
 import { isPromise } from '../../base/maybe-promise';

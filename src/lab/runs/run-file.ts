@@ -363,3 +363,15 @@ function nonDefaultSettings(settings: Settings): SettingsInput {
   );
   return Object.fromEntries(changed) as SettingsInput;
 }
+
+/**
+ * After a reload, a client's context is logged as a vector clock. That clock does not apply to a rerun or a lesson,
+ * which have no reload, so there the client sends the context that it has.
+ */
+export function withClientsOwnContext(logged: LoggedCommand): LoggedCommand {
+  const { command } = logged;
+  if (command.kind !== 'Request') return logged;
+  const { request } = command;
+  if (request.op === 'get' || request.client === undefined || !Array.isArray(request.context)) return logged;
+  return { ...logged, command: { ...command, request: { ...request, context: 'known' } } };
+}

@@ -5,7 +5,7 @@ import { textDigest } from '../../../base/sha256';
 import { parseJsonFile } from '../../../base/text/json-text';
 import type { LoggedCommand } from '../../../cluster/conductor/commands/command';
 import { commandText } from '../../../lab/runs/command-text';
-import { type Run, runToJson } from '../../../lab/runs/run-file';
+import { type Run, runToJson, withClientsOwnContext } from '../../../lab/runs/run-file';
 import { parseLesson } from '../lesson';
 import { appendCommands, emptyLesson, type Recording, TICK_US } from '../lesson-from-run';
 import { LESSON_VERSION, type LessonFile, lessonSchema, type StepFile } from '../lesson-schema';
@@ -107,14 +107,5 @@ function runDigest(run: Run, count: number): string {
 /** Returns the run's commands as if the page had never been reloaded. */
 export function commandsOf({ sessions, commands }: Run): readonly LoggedCommand[] {
   if (sessions === undefined) return commands;
-  return [...sessions.flatMap((session) => session.commands), ...commands].map(withRememberedContext);
-}
-
-/** A client's context from before a reload is logged as a clock. In the lesson, the client still remembers it. */
-function withRememberedContext(logged: LoggedCommand): LoggedCommand {
-  const { command } = logged;
-  if (command.kind !== 'Request' || command.request.op === 'get') return logged;
-  if (command.request.client === undefined || !Array.isArray(command.request.context)) return logged;
-
-  return { ...logged, command: { ...command, request: { ...command.request, context: 'known' } } };
+  return [...sessions.flatMap((session) => session.commands), ...commands].map(withClientsOwnContext);
 }
