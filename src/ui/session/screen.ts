@@ -199,7 +199,7 @@ function controlParts(situation: Situation): Record<ControlPart, boolean> {
     'node-details': stage !== 'storage' && stage !== 'traffic', // Storage describes its node; Traffic needs the room
     'view-actions': task === undefined, // they could solve the exercise
     'view-controls': true,
-    'view-footer': !situation.isLow || task === undefined, // the faults take its room
+    'view-footer': situation.size !== 'phone' || task === undefined, // the faults take its room
     'debug-button': !situation.isEmbed,
   };
 }

@@ -35,8 +35,9 @@ export function SmallLayout() {
       {live ? hasQuickForm && <QuickForm /> : <HistoryBanner />}
     </ErrorBoundary>
   );
+  // Below a card, the stage of a narrow window is as low as that of a low one.
   const stage = (
-    <div className={`flex min-w-0 flex-1 flex-col ${isLow ? 'low-stage' : ''}`}>
+    <div className={`flex min-w-0 flex-1 flex-col ${isLow || hasCard ? 'low-stage' : ''}`}>
       <div className="min-h-0 flex-1">{isStage ? <StagePanel /> : <SideColumn />}</div>
       <ErrorBoundary name="The exercise’s controls" look="bar">
         {hasFaults && <FaultControls />}
