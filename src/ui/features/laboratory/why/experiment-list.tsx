@@ -48,7 +48,7 @@ export function ExperimentList({
 }
 
 function ExperimentLine({ experiment, op }: { readonly experiment: Experiment; readonly op: string }) {
-  const { change, result, isUsualPrice, run } = experiment;
+  const { change, result, isFault, isUsualPrice, run } = experiment;
   const price = priceLabelOf(experiment);
   const reason = reasonText(experiment);
 
@@ -56,6 +56,7 @@ function ExperimentLine({ experiment, op }: { readonly experiment: Experiment; r
     <li className="flex items-baseline gap-x-3 py-[0.15em]">
       <div className="min-w-0 flex-1">
         <p>
+          {isFault && hasHelped(experiment) && 'With '}
           <strong className="font-semibold">
             <GlossaryText text={change} />
           </strong>

@@ -64,6 +64,9 @@ export function WhyExperiments({ answer, until }: WhyExperimentsProps) {
   const findings = state?.result ?? state?.partial;
   const { groups = [], moreLines = [], others = [], notes = [] } = findings ? findingsText(findings) : {};
   const isFolded = groups.length > 0 || status === 'running';
+  const foldedSettings = [...moreLines, ...others.flatMap(({ changes }) => changes)]
+    .filter(({ isFault }) => !isFault)
+    .map(({ change }) => change);
   const op = answer.request?.op ?? 'request';
 
   return (
@@ -97,7 +100,9 @@ export function WhyExperiments({ answer, until }: WhyExperimentsProps) {
       {!isFolded && <p className="text-ink-2">{notes.join(' ')}</p>}
       {isFolded && moreLines.length + others.length > 0 && (
         <details>
-          <summary className="min-h-6 cursor-pointer text-[max(0.8125rem,0.85em)] text-ink-2">Other changes</summary>
+          <summary className="min-h-6 cursor-pointer truncate text-[max(0.8125rem,0.85em)] text-ink-2">
+            Other changes{foldedSettings.length > 0 && `: ${foldedSettings.join(', ')}`}
+          </summary>
           <p className="text-ink-2">{notes.join(' ')}</p>
           {[{ title: 'Also changed it', changes: moreLines }, ...others].map(({ title, changes }) => (
             <section key={title} hidden={changes.length === 0} className="mt-[0.4em]">
