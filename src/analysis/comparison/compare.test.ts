@@ -211,6 +211,15 @@ test('a design survives the form and the file, and names only what differs', asy
   expect(labelDesigns(comparison)[1]?.differences).toEqual(['node list 2', 'R = 1', 'serviceRate = unlimited']);
 });
 
+test('a design is not named after an R and a W that its requests do not use', () => {
+  const scenario = validateScript({ steps: [{ get: 'cart', r: 1 }] });
+  const designs = [{}, { config: { r: 3, w: 1 }, quorum: 'cluster' as const }];
+  expect(labelDesigns({ scenario, designs }).map(({ name }) => name)).toEqual([
+    'each request’s own R and W',
+    'R = 3, W = 1',
+  ]);
+});
+
 test('a difference that holds on 13 of 20 seeds is within the noise, and one on 19 is not', async () => {
   const scenario = validateScript({ steps: SPLIT });
   const { figures } = await runDesign(scenario, {}, 1);

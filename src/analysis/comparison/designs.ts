@@ -94,9 +94,12 @@ export function labelDesigns({ scenario, designs }: Comparison): readonly Design
 
   const labels = designs.map(({ name, quorum, keys }, i) => {
     const values = all[i] ?? new Map();
-    const differences = shown.flatMap((path) => settingText(path, values.get(path), all));
-    if (doQuorumsDiffer && quorum === undefined && hasOwnQuorums(scenario))
-      differences.push('each request’s own R and W');
+    const keepsOwn = doQuorumsDiffer && quorum === undefined && hasOwnQuorums(scenario);
+    // Its cluster's R and W would name quorums that its requests did not use. They are needed only to tell it from its like.
+    const omitsQuorums = keepsOwn && designs.filter((each) => each.quorum === undefined).length === 1;
+    const named = omitsQuorums ? shown.filter((path) => path !== 'r' && path !== 'w') : shown;
+    const differences = named.flatMap((path) => settingText(path, values.get(path), all));
+    if (keepsOwn) differences.push('each request’s own R and W');
     if (doQuorumsDiffer && quorum === 'cluster' && !shown.includes('r')) differences.push(`R = ${values.get('r')}`);
     if (doQuorumsDiffer && quorum === 'cluster' && !shown.includes('w')) differences.push(`W = ${values.get('w')}`);
     if (quorum !== undefined && quorum !== 'cluster') differences.push(`R = W = ${quorum}`);
