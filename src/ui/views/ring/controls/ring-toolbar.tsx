@@ -51,11 +51,13 @@ export function RingToolbar({ frame, scene, network, view, onEnlarge }: RingTool
   const hasAllCards =
     isCompact || network === undefined || network.nodes.filter(({ kind }) => kind === 'card').length === hosts.length;
   const lastChange = view.ring.changes.at(-1);
+  // Regions add two buttons, which would push Undo under the guarantees in the opposite corner.
+  const wrapping = hasRegions && !isSmall ? '@max-5xl:max-w-[calc(100%-12rem)] @max-5xl:flex-wrap gap-y-0' : '';
 
   return (
     <div
       data-controls=""
-      className={`absolute flex! ${isSmall ? 'top-1 left-1 gap-1' : 'top-2.5 left-3 gap-1.5'} ${isCompact ? `flex-col ${isFull ? 'w-19' : ''}` : ''}`}
+      className={`absolute flex! ${wrapping} ${isSmall ? 'top-1 left-1 gap-1' : 'top-2.5 left-3 gap-1.5'} ${isCompact ? `flex-col ${isFull ? 'w-19' : ''}` : ''}`}
     >
       {hasTrafficButton && <TrafficButton {...look} />}
       {mayCut && (isFull || hasCuts) && (
