@@ -18,6 +18,7 @@ import { decodeRunLink } from '../src/lab/runs/run-link';
 import { seriousViolations } from './support/accessibility';
 import { inPage, liveNodes } from './support/lab-page';
 import { test as base, expect, ownOrigins } from './support/test';
+import { translatePages } from './support/translator';
 
 type Server = Awaited<ReturnType<typeof startClassProcess>>;
 
@@ -62,7 +63,11 @@ test('a teacher and three students hold a poll and edit one cart across a partit
     await joinClass(browser, `${server.url}join.html`, 'Cy', code),
   ] as const;
   await clickButton(page, 'Continue');
-  const [ann] = students;
+  const [ann, bo, cy] = students;
+  // The steps below wait for each new text, so they also show that a translated page follows the class.
+  await translatePages(bo, 'chrome');
+  await translatePages(cy, 'firefox');
+  for (const phone of [bo, cy]) await phone.reload();
   const inspect = async (scene: string) => {
     if (scene === 'poll-open') await expect(page.getByRole('list', { name: 'Votes' })).toHaveCount(0);
     if (scene === 'poll-revealed') await expect(ann.locator('body')).not.toContainText(/✓|stale read/);
@@ -72,6 +77,9 @@ test('a teacher and three students hold a poll and edit one cart across a partit
   await runPoll(page, students, inspect);
   await editSharedCart(page, students, inspect);
 
+  await expect(bo.getByText('Last response: 5 items')).toContainText('~');
+  await expect(cy.getByText('Your requests go to')).toContainText('~');
+  await expect(bo.locator('bdi font')).toHaveCount(0); // names and items
   expect(ann.workers()).toEqual([]);
   const downloaded = await ann.evaluate(() =>
     performance

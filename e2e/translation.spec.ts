@@ -6,11 +6,10 @@ import { button, card, solveStep, type WrittenStep } from './support/chapter-ste
 import { pointer } from './support/input-devices';
 import { client, clientTab, inPage, openPage, operations, putByHand, ringNode } from './support/lab-page';
 import { expect, test } from './support/test';
-import { expectCurrentTranslation, type Translator, translatePages } from './support/translator';
+import { expectCurrentTranslation, translatePages } from './support/translator';
 
 test.use({ simulated: true, viewport: { width: 1366, height: 650 } });
 
-const TRANSLATORS: readonly Translator[] = ['chrome', 'firefox'];
 const CHAPTER_IN_CI = 8;
 
 const stepsOf = (name: string): readonly WrittenStep[] =>
@@ -39,11 +38,17 @@ for (const [i, name] of CHAPTER_NAMES.entries()) {
   });
 }
 
-for (const translator of [...TRANSLATORS, 'widget'] as const)
-  test(`an exercise can be solved under the translator of ${translator}`, async ({ page }) => {
+for (const { translator, path, tag } of [
+  { translator: 'chrome', path: '/', tag: [] },
+  { translator: 'firefox', path: '/?embed', tag: [] },
+  { translator: 'widget', path: '/', tag: ['@nightly'] },
+] as const)
+  test(`an exercise at ${path} can be solved under the translator of ${translator}`, { tag: [...tag] }, async ({
+    page,
+  }) => {
     const exercise = page.getByRole('complementary', { name: 'Exercise' });
     await translatePages(page, translator);
-    await page.goto('/#exercise=two-truths');
+    await page.goto(`${path}#exercise=two-truths`);
     await expect(exercise).toBeVisible();
 
     for (const [name, value] of Object.entries({ phone: 'pen', laptop: 'ink' })) {
