@@ -82,6 +82,12 @@ test('every dialog opens with its title in view, and passes axe', async ({ page 
       await expect(dialog.getByRole('term').getByText('vector clock', { exact: true })).toBeInViewport();
     await check(name);
   }
+
+  await button(page, 'Course').click();
+  await button(page, 'Teach').click();
+  await button(page, 'Assign an exercise…').click();
+  await expect(dialog).toHaveAccessibleName('Assign an exercise');
+  await check('assign');
 });
 
 test('every menu and popover opens within the window, and passes axe', async ({ page }) => {
@@ -111,6 +117,11 @@ test('every menu and popover opens within the window, and passes axe', async ({ 
   }
   await button(page, 'Share').click();
   await check(button(page, 'Export'));
+  await button(page, 'Save in this browser').click();
+  await expect(button(page, 'Saved')).toBeDisabled();
+  await button(page, 'Close').click();
+  await runCommand(page, 'Open a run…');
+  await check(page.getByRole('list', { name: 'Saved runs' }).getByRole('button', { name: 'More actions for' }));
   await page.keyboard.press('Escape');
 
   await button(page, 'Course').click();

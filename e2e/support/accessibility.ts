@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import axe from 'axe-core';
 
-/** Returns the serious and critical violations within `part`, as `rule: selectors`. */
+/** Returns the violations within `part`, as `rule: selectors`. Of axe's advice beyond WCAG, only the serious counts. */
 export async function seriousViolations(part: Locator, rules: readonly string[] | 'all'): Promise<readonly string[]> {
   const page = part.page();
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source);
@@ -10,7 +10,9 @@ export async function seriousViolations(part: Locator, rules: readonly string[] 
     const { axe: loaded } = window as unknown as { readonly axe: typeof axe };
     const runOnly = only === 'all' ? {} : { runOnly: [...only] };
     const { violations } = await loaded.run(element, { resultTypes: ['violations'], ...runOnly });
-    const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
+    const serious = violations.filter(
+      ({ impact, tags }) => impact === 'serious' || impact === 'critical' || !tags.includes('best-practice'),
+    );
     return serious.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target.join(' ')).join(', ')}`);
   }, rules);
 }
