@@ -192,7 +192,7 @@ test('on a phone, both clients write without leaving the picture', { tag: '@nigh
   await page.setViewportSize({ width: 390, height: 700 });
   await openQuiet(page);
   await button(client(page), 'Put').click();
-  await button(client(page), 'Client: phone').click();
+  await button(client(page), 'Client: phone via auto').click();
   await page.getByRole('menuitemcheckbox', { name: 'laptop' }).click();
   await button(client(page), 'Put').click();
   await expect(page.locator('[data-ring-client]')).toContainText([/^laptop.*cup.*reads.*ink/, /^phone.*ink/]);

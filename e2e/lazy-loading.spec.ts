@@ -109,7 +109,8 @@ test('keys pressed while a menu or dialog loads are passed to it and trigger no 
   const release = host.delay(PALETTE);
   await open(page, host);
   await page.getByRole('button', { name: 'Help and appearance' }).press('Enter');
-  await press(page, '1', 'k', 'ArrowDown', 'ArrowDown', 'ArrowDown', 'Enter', 'p', 'Space', 'ArrowRight', 'Space');
+  const toDarkTheme = Array(4).fill('ArrowDown');
+  await press(page, '1', 'k', ...toDarkTheme, 'Enter', 'p', 'Space', 'ArrowRight', 'Space');
   await expect(page.getByRole('menu')).toHaveCount(0);
   release();
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');

@@ -15,6 +15,7 @@ import {
   runCommand,
   toast,
 } from './support/lab-page';
+import { expectOpenRuns, showOpenRun } from './support/runs';
 import { seeds } from './support/samples';
 import { expect, test } from './support/test';
 
@@ -29,7 +30,6 @@ const UNDO = 'button[title^=Undo]';
 // Tall enough that no list is shortened.
 test.use({ viewport: { width: 1440, height: 1400 } });
 
-const tracks = (page: Page) => page.getByRole('list', { name: 'Runs' }).getByRole('listitem');
 const strip = (page: Page) => page.getByRole('region', { name: 'Run', exact: true });
 
 async function openPaused(page: Page, seed: number): Promise<void> {
@@ -148,18 +148,18 @@ for (const seed of seeds([1, 2], 4))
       await reload(page);
       // A card words its notes to fit, and a branch has an extra bar. Give both runs a stage of the same size.
       await page.addStyleTag({ content: '[data-stage] { max-height: 900px }' });
-      await expect(tracks(page), `round ${round}`).toHaveCount(2);
+      await expectOpenRuns(page, 2);
       await expect(async () => expect(await storyText(page)).toEqual(before)).toPass();
       for (const view of RESTARTED_VIEWS)
         await expect(async () => {
-          await tracks(page).nth(1).getByRole('button').first().click();
+          await showOpenRun(page, 1);
           await expect(strip(page)).toBeVisible();
           const restarted = await viewText(page, view);
           await page.getByRole('button', { name: 'Back to my cluster' }).click();
           await expect(strip(page)).toBeHidden();
           expect(await viewText(page, view), `${view}, round ${round}`).toBe(restarted);
         }).toPass();
-      await tracks(page).nth(1).getByRole('button').first().click();
+      await showOpenRun(page, 1);
       await strip(page).getByRole('button', { name: 'Close this run' }).click();
     }
   });
