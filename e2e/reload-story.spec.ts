@@ -107,7 +107,8 @@ async function storyText(page: Page) {
   // A restart resets the count of a hint's delivery attempts.
   const versions = (await viewText(page, 'Versions')).replace(/^sent( \d+×)?$/gm, 'waiting');
   await viewText(page, 'Ring');
-  const undo = await page.locator(UNDO).allTextContents();
+  // A fault can still be undone after a reload. A branch from before a write is offered only until then.
+  const undo = await page.locator(UNDO).filter({ hasNotText: 'the write' }).allTextContents();
   // Which line is open depends on the caption, so compare the lines' headings.
   const beats = await page.getByRole('region', { name: 'Story' }).locator('li > button').allTextContents();
   const story = beats
