@@ -162,6 +162,7 @@ for (const seed of seeds([1, 2], 4))
         }).toPass();
       await showOpenRun(page, 1);
       await strip(page).getByRole('button', { name: 'Close this run' }).click();
+      await expect(strip(page)).toBeHidden(); // it closes once it has been saved
     }
   });
 
