@@ -217,6 +217,16 @@ test('a repair that is still cheap at its start does not solve Merkle trees and 
   await expect(card(page)).toContainText(/Not yet\..*At most 50/);
 });
 
+test('in an exercise, the Merkle view draws the pair that the caption names', async ({ page }) => {
+  await page.goto('/#exercise=cheap-rescue');
+  const caption = page.locator('[data-caption=merkle-roots-agree]');
+  await expect(caption).toBeVisible();
+  await inPage(page, (lab) => lab.pause());
+
+  const pair = (await caption.textContent())?.match(/n\d/g)?.sort().join(' and ');
+  await expect(page.locator('[data-headline]')).toContainText(`${pair} agree`);
+});
+
 /** CI solves one exercise in each window. */
 const SMALL_WINDOWS = [
   { width: 844, height: 340, inCi: 'strict-and-stale' },

@@ -19,13 +19,14 @@ import type { StoryFeed } from './story-feed';
 /** The runs in which the recipient has chosen a view of their own. */
 const overridden = new WeakSet<ObservableLab>();
 
-/** Returns a function that stops following. Lessons and exercises choose their own subjects. */
+/** Returns a function that stops following. A lesson chooses its own subjects, and an exercise its own key. */
 export function followCaption(lab: ObservableLab, feed: StoryFeed): () => void {
   const run = shownRun(useRuns.getState());
+  if (run?.activity === 'exercise') return new Follower(lab, feed, undefined, false).connect();
   if (run?.activity !== undefined) return () => undefined;
 
   const isShared = run?.source.shown !== undefined && run.fork === undefined;
-  return new Follower(lab, feed, isShared ? run.source : undefined).connect();
+  return new Follower(lab, feed, isShared ? run.source : undefined, true).connect();
 }
 
 class Follower {
@@ -44,6 +45,7 @@ class Follower {
     private readonly lab: ObservableLab,
     private readonly feed: StoryFeed,
     private readonly shared: Run | undefined,
+    private readonly followsKeys: boolean,
   ) {}
 
   connect(): () => void {
@@ -91,7 +93,7 @@ class Follower {
     if (this.isOpeningView || now.dialog === 'share' || this.last === undefined || !this.isShown()) return;
 
     const { key } = formOf(now, now.client);
-    if (key !== formOf(before, before.client).key) this.typed = key;
+    if (this.followsKeys && key !== formOf(before, before.client).key) this.typed = key;
     if (now.selectedNode !== before.selectedNode) releaseSubject('node', 'peer');
     if (
       now.selectedKey !== before.selectedKey ||
@@ -153,7 +155,8 @@ class Follower {
     const isNarrated = lab.status().transport !== 'on-demand' && !isLoaded(lab.trace.latest());
     const isOwn = position === 'live' ? isNarrated : !isSharedMoment;
     const from = position === 'live' && !isRecorded ? this.selectedAt : Number.NEGATIVE_INFINITY;
-    const named = isRecorded || (isOwn && selectedKey !== undefined) ? beats.filter(({ index }) => index > from) : [];
+    const takesKey = this.followsKeys && (isRecorded || (isOwn && selectedKey !== undefined));
+    const named = takesKey ? beats.filter(({ index }) => index > from) : [];
 
     const view = { ...(recorded ?? { stage, node: selectedNode }), isRecorded };
     const { key, ...rest } = caption === undefined ? {} : subjectOfCaption(caption, named, view);
