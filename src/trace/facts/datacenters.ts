@@ -4,7 +4,7 @@ import type { NodeId } from '../../base/ids';
 import { covers } from '../events/causality';
 import type { LinkSettings } from '../events/event';
 import type { ClusterView, FactView, MessageView, VersionNode } from '../views/views';
-import { hasCutLink, isCut, isDown, isGone, obstacleBetween } from './faults';
+import { hasCutLink, isCut, isCutEitherWay, isDown, isGone, obstacleBetween } from './faults';
 import { homeReplicasOf } from './home-replicas';
 import { descendsFrom } from './overwrite';
 import { outranks } from './replicas';
@@ -67,8 +67,7 @@ export function isUnreachable(view: Cluster, dc: string): boolean {
     return members.every(isBridge) ? members : members.filter((node) => !isBridge(node));
   };
   const own = membersOf(dc);
-  const isCutFrom = (other: string) =>
-    membersOf(other).every((b) => own.every((a) => isCut(view, a, b) || isCut(view, b, a)));
+  const isCutFrom = (other: string) => membersOf(other).every((b) => own.every((a) => isCutEitherWay(view, a, b)));
   return !hasLiveNode(view, dc) || others.some(isCutFrom);
 }
 

@@ -74,6 +74,9 @@ export const isResponsive = (view: Pick<Cluster, 'nodes'>, node: NodeId): boolea
 export const isCut = ({ links }: Pick<Cluster, 'links'>, from: NodeId, to: NodeId): boolean =>
   links.cut instanceof CutMatrix ? links.cut.isCut(from, to) : links.cut.has(`${from}>${to}`);
 
+export const isCutEitherWay = (view: Pick<Cluster, 'links'>, a: NodeId, b: NodeId): boolean =>
+  isCut(view, a, b) || isCut(view, b, a);
+
 /** Returns the fault that keeps `to` from handling a message that `from` sends now, if there is one. */
 export function obstacleBetween(view: Cluster, from: NodeId, to: NodeId): 'down' | 'cut' | 'paused' | undefined {
   if (isDown(view, to)) return 'down';
@@ -82,4 +85,4 @@ export function obstacleBetween(view: Cluster, from: NodeId, to: NodeId): 'down'
 }
 
 export const hasCutLink = (view: Cluster, node: NodeId): boolean =>
-  [...view.nodes.keys()].some((other) => isCut(view, node, other) || isCut(view, other, node));
+  [...view.nodes.keys()].some((other) => isCutEitherWay(view, node, other));

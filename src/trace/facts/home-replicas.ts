@@ -2,7 +2,7 @@
 import type { NodeId } from '../../base/ids';
 import { sharedRing } from '../../protocol/ring/shared-ring';
 import type { FactView } from '../views/views';
-import { isCut, isDown, isResponsive } from './faults';
+import { isCutEitherWay, isDown, isResponsive } from './faults';
 import { keyStateOf } from './replicas';
 
 /** Returns the preference list in the ring that serves requests. */
@@ -42,5 +42,5 @@ export function purgeBlockers(view: FactView, key: string, at: number): readonly
 
   const asksAll = (settings.consistency === 'ap' && settings.hintedHandoff) || view.ring.changes.length > 0;
   const asked = asksAll ? view.ring.members.map(({ id }) => id) : home;
-  return asked.filter((node) => !isResponsive(view, node) || isCut(view, leader, node) || isCut(view, node, leader));
+  return asked.filter((node) => !isResponsive(view, node) || isCutEitherWay(view, leader, node));
 }

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../base/ids';
 import type { Reason } from '../../base/reasons';
 import type { FactView } from '../views/views';
-import { isCut, isDown, isResponsive } from './faults';
+import { isCutEitherWay, isDown, isResponsive } from './faults';
 
 type Link = readonly [NodeId, NodeId];
 
@@ -52,7 +52,7 @@ function faultsOn(view: FactView, links: readonly Link[]): RingWaitCause | undef
   const cut = new Map<string, Link>();
   for (const [a, b] of links) {
     const areRunning = isResponsive(view, a) && isResponsive(view, b);
-    if (areRunning && (isCut(view, a, b) || isCut(view, b, a))) cut.set([a, b].sort().join(), [a, b]);
+    if (areRunning && isCutEitherWay(view, a, b)) cut.set([a, b].sort().join(), [a, b]);
   }
   if (stopped.length + cut.size === 0) return undefined;
 

@@ -261,7 +261,7 @@ async function notifyIfFailed(lab: ObservableLab, op: Operation, key: string, re
   const shortfall = await import('../selectors/quorum-shortfall').catch(() => undefined);
   const view = lab.trace.latest();
   const request = view.requests.recent.get(result.request);
-  const advice = request && shortfall?.diagnoseMissedQuorum(request, view)?.advice;
+  const advice = request && shortfall?.adviceForMissedQuorum(request, view);
   toast.error(`${op} ${truncateEnd(key, 40)}: ${result.outcome}`, {
     id: REQUEST_TOAST,
     description: [result.reason, advice].filter((part) => part !== undefined).join('. '),

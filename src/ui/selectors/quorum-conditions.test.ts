@@ -5,13 +5,13 @@ import { create } from '../../lab/node-lab';
 import { TWO_REGIONS } from '../../lab/settings/region-presets';
 import { anomalyOf } from '../../trace/story/anomaly-text';
 import { whyRequest } from '../../trace/why/why';
-import { diagnoseMissedQuorum } from './quorum-shortfall';
+import { adviceForMissedQuorum } from './quorum-shortfall';
 
 function explain(lab: ObservableLab, result: OperationResult) {
   const view = lab.trace.latest();
   const request = view.requests.recent.get(result.request);
   if (request === undefined) throw new Error('the request is not in the trace');
-  return { ...request, anomaly: anomalyOf(request, view), shortfall: diagnoseMissedQuorum(request, view) };
+  return { ...request, anomaly: anomalyOf(request, view), advice: adviceForMissedQuorum(request, view) };
 }
 
 it('a stale read is explained by the quorums of the read and the write, not the cluster’s defaults', async () => {
@@ -30,8 +30,8 @@ it('a stale read is explained by the quorums of the read and the write, not the 
 it('advice for a failed local_quorum read counts only local replicas and suggests the other datacenter', async () => {
   const lab = await create(TWO_REGIONS);
   for (const node of ['n2', 'n3', 'n4']) await lab.kill(node);
-  const { shortfall } = explain(lab, await lab.get('k', { via: 'n1', r: 'local_quorum' }));
-  expect(shortfall).toMatchObject({ needed: 2, advice: expect.stringMatching(/^Restart n[2-4].*retry via n[5-8]/) });
+  const { advice } = explain(lab, await lab.get('k', { via: 'n1', r: 'local_quorum' }));
+  expect(advice).toMatch(/^Restart n[2-4].*retry via n[5-8]/);
   await lab.close();
 });
 
@@ -39,7 +39,7 @@ it('the explanation of a missed PW quorum does not count fallbacks', async () =>
   const lab = await create();
   const [via = '', down = ''] = explain(lab, await lab.get('k')).preference;
   await lab.kill(down);
-  const { shortfall } = explain(lab, await lab.put('k', 1, { via, pw: 'all' }));
-  expect(shortfall).toMatchObject({ needed: 3, reached: 2, advice: expect.stringContaining(`Restart ${down}.`) });
+  const { advice } = explain(lab, await lab.put('k', 1, { via, pw: 'all' }));
+  expect(advice).toContain(`Restart ${down}.`);
   await lab.close();
 });

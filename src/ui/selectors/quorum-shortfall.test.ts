@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { create } from '../../lab/node-lab';
 import { RELOADED } from '../../trace/projections/requests';
-import { diagnoseMissedQuorum } from './quorum-shortfall';
+import { adviceForMissedQuorum } from './quorum-shortfall';
 
-async function lastShortfall(lab: Awaited<ReturnType<typeof create>>) {
+async function lastAdvice(lab: Awaited<ReturnType<typeof create>>) {
   const request = [...lab.trace.latest().requests.recent.values()].at(-1);
-  return request === undefined ? undefined : diagnoseMissedQuorum(request, lab.trace.latest());
+  return request === undefined ? undefined : adviceForMissedQuorum(request, lab.trace.latest());
 }
 
 describe('advice for a missed quorum', () => {
@@ -16,25 +16,23 @@ describe('advice for a missed quorum', () => {
     const view = lab.trace.latest();
     const [request] = view.requests.recent.values();
 
-    expect(request && diagnoseMissedQuorum(request, view)).toBeDefined();
-    expect(request && diagnoseMissedQuorum({ ...request, reason: RELOADED }, view)).toBeUndefined();
+    expect(request && adviceForMissedQuorum(request, view)).toBeDefined();
+    expect(request && adviceForMissedQuorum({ ...request, reason: RELOADED }, view)).toBeUndefined();
     await lab.close();
   });
 
-  it('reports required and reached replicas in cp mode, and suggests the majority side (rule 18)', async () => {
+  it('suggests the majority side in cp mode (rule 18)', async () => {
     const lab = await create({ consistency: 'cp' }, { seed: 3 });
     const { replicas } = await lab.put('cart:alice', 'one');
     const [first, second, third] = replicas.map(({ node }) => node);
     await lab.partition([[first ?? '']]);
     await lab.runFor(8000);
     await lab.put('cart:alice', 'two', { via: first ?? '' });
-    expect(await lastShortfall(lab)).toEqual({
-      needed: 2,
-      reached: 1,
-      advice: `Heal ${first} – ${second} and ${first} – ${third}, or retry via ${second}, which can reach enough replicas.`,
-    });
+    expect(await lastAdvice(lab)).toBe(
+      `Heal ${first} – ${second} and ${first} – ${third}, or retry via ${second}, which can reach enough replicas.`,
+    );
     await lab.heal();
-    expect((await lastShortfall(lab))?.advice).toMatch(/^Retry via n\d, which can reach enough replicas\.$/);
+    expect(await lastAdvice(lab)).toMatch(/^Retry via n\d, which can reach enough replicas\.$/);
     await lab.close();
   });
 
@@ -44,12 +42,10 @@ describe('advice for a missed quorum', () => {
     const last = replicas.at(-1)?.node ?? '';
     await lab.kill(last);
     await lab.put('cart:alice', 'two');
-    const unknown = await lastShortfall(lab);
-    expect(unknown).toMatchObject({ needed: 3, reached: 2 });
-    expect(unknown?.advice).toBe(`Restart ${last}. The write may still have been stored: get the key to check.`);
+    expect(await lastAdvice(lab)).toBe(`Restart ${last}. The write may still have been stored: get the key to check.`);
     await lab.runFor(8000);
     await lab.put('cart:alice', 'three');
-    expect(await lastShortfall(lab)).toMatchObject({ needed: 3, reached: 2, advice: `Restart ${last}.` });
+    expect(await lastAdvice(lab)).toBe(`Restart ${last}.`);
     await lab.close();
   });
 
@@ -59,19 +55,19 @@ describe('advice for a missed quorum', () => {
     await lab.kill('n1');
     await lab.wipe('n2');
     await lab.get('k', { via: 'n3' });
-    expect(await lastShortfall(lab)).toMatchObject({ needed: 2, reached: 1, advice: 'Restart n1.' });
+    expect(await lastAdvice(lab)).toBe('Restart n1.');
     await lab.start('n1');
     await lab.wipe('n1');
-    expect((await lastShortfall(lab))?.advice).toBe('Wait until n1 and n2 have rebuilt the lost data.');
+    expect(await lastAdvice(lab)).toBe('Wait until n1 and n2 have rebuilt the lost data.');
     await lab.runFor(20_000);
-    expect((await lastShortfall(lab))?.advice).toMatch(/^Retry via n\d, which can reach enough replicas\.$/);
+    expect(await lastAdvice(lab)).toMatch(/^Retry via n\d, which can reach enough replicas\.$/);
     await lab.close();
   });
 
   it('is omitted for successful requests', async () => {
     const lab = await create();
     await lab.put('cart:alice', 'one');
-    expect(await lastShortfall(lab)).toBeUndefined();
+    expect(await lastAdvice(lab)).toBeUndefined();
     await lab.close();
   });
 });

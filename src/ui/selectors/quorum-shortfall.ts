@@ -2,18 +2,12 @@
 
 import type { NodeId } from '../../base/ids';
 import { countsOnlyHomeReplicas, resolveQuorum } from '../../lab/settings/quorum-queries';
-import { isCut } from '../../trace/facts/faults';
+import { isCutEitherWay, isDown } from '../../trace/facts/faults';
 import { RELOADED } from '../../trace/projections/requests';
 import type { ClusterView, RequestView } from '../../trace/views/views';
 
-export interface Shortfall {
-  readonly needed: number;
-  readonly reached: number;
-  readonly advice: string;
-}
-
 /** Returns undefined unless the request failed, or has an unknown outcome, for lack of replicas. */
-export function diagnoseMissedQuorum(request: RequestView, view: ClusterView): Shortfall | undefined {
+export function adviceForMissedQuorum(request: RequestView, view: ClusterView): string | undefined {
   if (request.outcome === 'ok' || request.outcome === 'running' || request.preference.length === 0) return undefined;
   if (request.reason === RELOADED) return undefined;
 
@@ -22,12 +16,7 @@ export function diagnoseMissedQuorum(request: RequestView, view: ClusterView): S
   if (unmet === undefined) return undefined;
   const replicas = request.preference.filter(unmet.counts);
   const missing = replicas.filter((node) => !reached.has(node));
-  if (missing.length === 0) return undefined;
-  return {
-    needed: unmet.needed,
-    reached: [...reached].filter(unmet.counts).length,
-    advice: recoveryAdviceFor(request, missing, view),
-  };
+  return missing.length === 0 ? undefined : recoveryAdviceFor(request, missing, view);
 }
 
 function nodesReachedBy(request: RequestView): ReadonlySet<NodeId> {
@@ -37,9 +26,9 @@ function nodesReachedBy(request: RequestView): ReadonlySet<NodeId> {
 
 function recoveryAdviceFor(request: RequestView, missing: readonly NodeId[], view: ClusterView): string {
   const coordinator = request.coordinator;
-  const dead = missing.filter((node) => view.nodes.get(node)?.state !== 'live');
+  const dead = missing.filter((node) => isDown(view, node));
   const cutOff = missing.filter(
-    (node) => !dead.includes(node) && coordinator !== undefined && isLinkCut(view, coordinator, node),
+    (node) => !dead.includes(node) && coordinator !== undefined && isCutEitherWay(view, coordinator, node),
   );
   const full = missing.filter((node) => !dead.includes(node) && isDiskFull(view, node) && request.op !== 'get');
   const rebuilding = missing.filter((node) => !dead.includes(node) && isRebuilding(view, node));
@@ -66,9 +55,9 @@ function recoveryAdviceFor(request: RequestView, missing: readonly NodeId[], vie
 function findAlternativeCoordinator(request: RequestView, view: ClusterView): NodeId | undefined {
   const { op, preference, coordinator } = request;
   const isUsableReplica = (node: NodeId) =>
-    view.nodes.get(node)?.state === 'live' && !isRebuilding(view, node) && (op === 'get' || !isDiskFull(view, node));
+    !isDown(view, node) && !isRebuilding(view, node) && (op === 'get' || !isDiskFull(view, node));
   const reachableFrom = (node: NodeId) =>
-    preference.filter((other) => other === node || (isUsableReplica(other) && !isLinkCut(view, node, other)));
+    preference.filter((other) => other === node || (isUsableReplica(other) && !isCutEitherWay(view, node, other)));
   return preference.find(
     (node) =>
       node !== coordinator &&
@@ -84,8 +73,6 @@ function isRebuilding(view: ClusterView, node: NodeId): boolean {
 }
 
 const isDiskFull = (view: ClusterView, node: NodeId): boolean => view.nodes.get(node)?.full !== undefined;
-
-const isLinkCut = (view: ClusterView, a: NodeId, b: NodeId): boolean => isCut(view, a, b) || isCut(view, b, a);
 
 const toSentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
 

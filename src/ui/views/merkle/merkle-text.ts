@@ -1,6 +1,7 @@
 // The Merkle view's sentences and captions.
 import type { NodeId } from '../../../base/ids';
 import type { MerkleComparison, MerkleSurvey, ReplicaSummary } from '../../../lab/inspection/queries';
+import { isCutEitherWay, isDown, isResponsive } from '../../../trace/facts/faults';
 import { lagText } from '../../../trace/facts/replicas';
 import type { ClusterView, MerkleRoundView } from '../../../trace/views/views';
 import { clockText, countText } from '../../format/numbers';
@@ -24,16 +25,13 @@ export function shortHashes([a, b]: readonly [string, string]): readonly [string
 }
 
 /** Returns the reason, if any, why two replicas cannot run a round. */
-export function whyRoundCannotRun(
-  { nodes, links }: ClusterView,
-  [a, b]: readonly [NodeId, NodeId],
-): string | undefined {
+export function whyRoundCannotRun(view: ClusterView, [a, b]: readonly [NodeId, NodeId]): string | undefined {
   for (const node of [a, b]) {
-    if (nodes.get(node)?.state !== 'live') return `${node} is down, so its tree is built from its disk.`;
-    if (nodes.get(node)?.paused === true) return `${node} is paused, so no round can finish.`;
+    if (isDown(view, node)) return `${node} is down, so its tree is built from its disk.`;
+    if (!isResponsive(view, node)) return `${node} is paused, so no round can finish.`;
   }
-  const isCut = links.cut.has(`${a}>${b}`) || links.cut.has(`${b}>${a}`);
-  return isCut ? `The link between ${a} and ${b} is cut, so they cannot run anti-entropy.` : undefined;
+  if (!isCutEitherWay(view, a, b)) return undefined;
+  return `The link between ${a} and ${b} is cut, so they cannot run anti-entropy.`;
 }
 
 export function roundDetail(round: MerkleRoundView): string {

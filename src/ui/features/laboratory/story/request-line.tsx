@@ -19,7 +19,7 @@ import { useQuietView, useViewSelector } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
 import { clockText, countText, durationText } from '../../../format/numbers';
 import { valuePreviewText, vectorClockText } from '../../../format/values';
-import { diagnoseMissedQuorum } from '../../../selectors/quorum-shortfall';
+import { adviceForMissedQuorum } from '../../../selectors/quorum-shortfall';
 import { countReturnedValues, hasDeletion, type Tone, verdictOf } from '../../../selectors/request-summary';
 import { useShows } from '../../../session/use-screen';
 import { useUiStore } from '../../../state/ui-store';
@@ -264,7 +264,7 @@ function useAnomaly(request: RequestView): Anomaly | undefined {
 
 /** A separate component, so that a change in cluster state re-renders only the advice and not the whole row. */
 function AdviceLine({ request }: { readonly request: RequestView }) {
-  const advice = useViewSelector(({ view }) => diagnoseMissedQuorum(request, view)?.advice);
+  const advice = useViewSelector(({ view }) => adviceForMissedQuorum(request, view));
   const isWanted = useShows('view-actions'); // an exercise may ask for the failure
   return advice === undefined || !isWanted ? null : <p>{advice}</p>;
 }

@@ -9,6 +9,7 @@ import type { NodeId } from '../../../../base/ids';
 import { ringOf } from '../../../../lab/settings/ring-queries';
 import { checkSettings } from '../../../../lab/settings/validate-settings';
 import type { Settings } from '../../../../trace/events/event';
+import { isCutEitherWay, isResponsive } from '../../../../trace/facts/faults';
 import { designName } from '../../../../trace/text/shared-text';
 import type { ClusterView } from '../../../../trace/views/views';
 import { Button } from '../../../components/button';
@@ -20,7 +21,6 @@ import { MenuItem } from '../../../components/menu-item';
 import { NodeName } from '../../../components/node-name';
 import { SegmentedControl } from '../../../components/segmented-control';
 import { useLab, useView } from '../../../context/lab-context';
-import { isResponsive } from '../../../selectors/node-conditions';
 import { useShows } from '../../../session/use-screen';
 import { withFormLabels } from '../settings/validation-text';
 import { SideCard } from './side-card';
@@ -267,7 +267,7 @@ interface FaultScenario {
 
 /** Builds a scenario from the cluster's actual faults. Each connected component is one side. */
 function scenarioFromView(nodes: readonly NodeId[], view: ClusterView): FaultScenario {
-  const isLinkOpen = (a: NodeId, b: NodeId) => !view.links.cut.has(`${a}>${b}`) && !view.links.cut.has(`${b}>${a}`);
+  const isLinkOpen = (a: NodeId, b: NodeId) => !isCutEitherWay(view, a, b);
   const sides = new Map(
     connectedGroups(nodes, isLinkOpen).flatMap((side, i) => side.map((node) => [node, i] as const)),
   );
