@@ -8,15 +8,15 @@ import type { OptionalJson } from '../../protocol/versions/three-way';
 import { versionId } from '../../trace/events/causality';
 import { commonAncestors } from '../../trace/projections/version-graph';
 import type { KeyView, VersionNode } from '../../trace/views/views';
-import { type MergeOrder, mergeInOrder, mergeOrders, threeWayMerge } from './model/merge-order';
+import { type MergeOrder, mergeInOrder, threeWayMerge } from './model/merge-order';
 
 export interface SiblingAncestry {
   /** The common ancestor's value; undefined if there is none or it is a tombstone. */
   readonly base: PlainValue | undefined;
   /** The three-way merge; undefined if edits conflict or the result is a deletion. */
   readonly together: PlainValue | undefined;
-  /** The orders in which the siblings can be merged, starting with the one the store uses. */
-  readonly orders: readonly MergeOrder[];
+  /** The order in which the store merges the siblings. */
+  readonly order: MergeOrder;
 }
 
 /**
@@ -32,12 +32,10 @@ export function findKeyAncestry(lab: ObservableLab, name: string, ids: readonly 
   const key = lab.trace.latest().versions.get(name);
   if (key === undefined || ids.length < 2) return undefined;
   const base = findCommonAncestor(lab, key, ids);
-  const idOrders = mergeOrders(ids.length).map((order) => order.map((i) => ids[i] as string));
-  const orders = idOrders.map((order) => findMergeOrder(lab, key, order));
-  const [first] = orders;
-  if (base === undefined || first === undefined || !orders.every((order) => order !== undefined)) return undefined;
-  const together = mergeInOrder(first, threeWayMerge);
-  return { base: base.part, together: together.ok ? together.value : undefined, orders };
+  const order = findMergeOrder(lab, key, ids);
+  if (base === undefined || order === undefined) return undefined;
+  const together = mergeInOrder(order, threeWayMerge);
+  return { base: base.part, together: together.ok ? together.value : undefined, order };
 }
 
 function findMergeOrder(lab: ObservableLab, key: KeyView, ids: readonly string[]): MergeOrder | undefined {

@@ -6,8 +6,7 @@ import { alternativeProposal, describeProposal, findResurrected, proposeMerge, s
 const ancestryOf = (base: PlainValue, together: PlainValue | undefined) => ({
   base,
   together,
-  latest: undefined,
-  orders: [],
+  order: { first: undefined, rest: [] },
 });
 const CARTS = [['ink'], ['pen', 'ink', 'cup']];
 

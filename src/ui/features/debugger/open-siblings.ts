@@ -10,7 +10,7 @@ import { formFromExample, replaceForm, useConflictForm } from './conflict-form';
 
 /** Builds the conflict from the siblings' ancestry if it is known, because a read's values omit the tombstones. */
 export function conflictFromRead(values: readonly PlainValue[], ancestry: SiblingAncestry | undefined): Conflict {
-  const length = Math.max(2, values.length, 1 + (ancestry?.orders[0]?.rest.length ?? 0));
+  const length = Math.max(2, values.length, 1 + (ancestry?.order.rest.length ?? 0));
   return { base: ancestry?.base, siblings: Array.from({ length }, (_, i) => values[i]) } as Conflict;
 }
 
@@ -28,10 +28,10 @@ export function debugConflict(lab: ObservableLab, key: string, conflict: Conflic
 /** If the page no longer has the values of the versions `ids`, opens the dialog that reads them from the replicas. */
 export function debugVersions(lab: ObservableLab, key: string, ids: readonly string[]): void {
   const ancestry = findKeyAncestry(lab, key, ids);
-  const [order] = ancestry?.orders ?? [];
-  if (order === undefined) openDialog('resolve', { selectedKey: key });
+  if (ancestry === undefined) openDialog('resolve', { selectedKey: key });
   else {
+    const { base, order } = ancestry;
     const siblings = [order.first, ...order.rest.map(({ sibling }) => sibling)];
-    debugConflict(lab, key, { base: ancestry?.base, siblings } as Conflict);
+    debugConflict(lab, key, { base, siblings } as Conflict);
   }
 }
