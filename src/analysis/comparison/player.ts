@@ -3,11 +3,9 @@ import { addTime, type LabTime, type MessageId, type RequestId, usFromMs } from 
 import { LabError } from '../../base/lab-error';
 import { type Steps, wait } from '../../base/maybe-promise';
 import type { Command, LoggedCommand } from '../../cluster/conductor/commands/command';
-import { replayEarlierSessions } from '../../cluster/conductor/replay/replay-sessions';
-import { ClusterRun } from '../../cluster/conductor/run/cluster-run';
-import { createInProcessExecutor } from '../../lab/conductor-client/in-process';
+import type { ClusterRun } from '../../cluster/conductor/run/cluster-run';
+import { openReplayedCluster } from '../../lab/runs/replayed-cluster';
 import { endOfRun, type Run } from '../../lab/runs/run-file';
-import { memoryDisk } from '../../storage/disk/memory-disk';
 import type { LabEvent } from '../../trace/events/event';
 
 /** A request is closed once its slowest replica has responded or timed out. `ended` is for a load. */
@@ -54,17 +52,7 @@ export class Player {
 
   /** `onWindow` receives the events of each scheduling window. REQUIRES: `prepareReplay` has finished. */
   static *open(run: Run, onWindow: (events: readonly LabEvent[]) => void): Steps<Player> {
-    const { settings, seed, commands, sessions = [] } = run;
-    const disks = yield* replayEarlierSessions(run, sessions, {
-      executorFor: createInProcessExecutor,
-      events: () => undefined,
-    });
-
-    const executor = createInProcessExecutor((node) => disks.get(node) ?? memoryDisk());
-    const options = { settings, seed, standing: sessions.at(-1)?.standing, hashing: false };
-    const cluster = new ClusterRun(options, executor, commands);
-    yield* wait(cluster.open());
-    return new Player(run, cluster, onWindow);
+    return new Player(run, yield* openReplayedCluster(run), onWindow);
   }
 
   /** The run so far, which gives the same results on any lab. */

@@ -1,9 +1,10 @@
 // Worker that replays a run to inspect its past. Each call cancels the one before it.
 import type { LabTime } from '../../base/ids';
 import { realClock } from '../../cluster/wall-clock';
+import type { ReplayedRun } from '../runs/replayed-cluster';
 import { serveWorker } from '../workers/worker-rpc';
 import type { Query } from './queries';
-import { type Replayed, type ReplayedRun, ReplayInspector } from './replay-inspector';
+import { type Replayed, ReplayInspector } from './replay-inspector';
 
 let inspector: ReplayInspector | undefined;
 let calls = 0;

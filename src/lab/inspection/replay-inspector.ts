@@ -1,19 +1,14 @@
 // Inspects a run's past by replaying it on in-memory disks. A query for a later time continues the same replay.
 import type { LabTime } from '../../base/ids';
 import { runSteps } from '../../base/maybe-promise';
-import { replayEarlierSessions } from '../../cluster/conductor/replay/replay-sessions';
-import { ClusterRun } from '../../cluster/conductor/run/cluster-run';
+import type { ClusterRun } from '../../cluster/conductor/run/cluster-run';
 import type { WallClock } from '../../cluster/wall-clock';
 import type { Query, ResultOf } from '../../cluster/wire/inspection';
-import { memoryDisk } from '../../storage/disk/memory-disk';
 import { LAB, type LabEvent } from '../../trace/events/event';
-import { createInProcessExecutor } from '../conductor-client/in-process';
-import type { Run } from '../runs/run-file';
+import { openReplayedCluster, type ReplayedRun } from '../runs/replayed-cluster';
 
 /** How long the replay runs before it checks whether it was cancelled. */
 const SLICE_MS = 20;
-
-export type ReplayedRun = Pick<Run, 'settings' | 'seed' | 'commands' | 'sessions'>;
 
 export interface Replayed<Q extends Query> {
   readonly result: ResultOf<Q>;
@@ -36,7 +31,10 @@ export class ReplayInspector {
     until: LabTime,
     isCancelled: () => boolean,
   ): Promise<Replayed<Q> | undefined> {
-    if (this.#replay === undefined || this.#replay.now > until) this.#replay = await this.#startReplay();
+    if (this.#replay === undefined || this.#replay.now > until) {
+      this.#replay = await runSteps(openReplayedCluster(this.run));
+      this.#lastEvent = undefined;
+    }
     const replay = this.#replay;
     let sliceStartMs = this.clock.nowMs();
     for (let more = true; more; ) {
@@ -49,17 +47,5 @@ export class ReplayInspector {
       sliceStartMs = this.clock.nowMs();
     }
     return { result: await replay.inspect(query), lastEvent: this.#lastEvent };
-  }
-
-  async #startReplay(): Promise<ClusterRun> {
-    const { settings, seed, commands, sessions = [] } = this.run;
-    const ports = { executorFor: createInProcessExecutor, events: () => undefined };
-    const disks = await runSteps(replayEarlierSessions(this.run, sessions, ports));
-    const executor = createInProcessExecutor((node) => disks.get(node) ?? memoryDisk());
-    const standing = sessions.at(-1)?.standing;
-    const replay = new ClusterRun({ settings, seed, standing, hashing: false }, executor, commands);
-    this.#lastEvent = undefined;
-    await replay.open();
-    return replay;
   }
 }
