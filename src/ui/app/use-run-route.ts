@@ -13,7 +13,7 @@ import { activeLesson, leaveLesson, returnToLesson, startLesson } from '../sessi
 import { stopAwaitingRun } from '../state/rerun-playback';
 import { endAwaitingShownRun } from '../state/restoring';
 import { CLUSTER_ROUTE, COURSE_ROUTE, parseLessonRoute, parseStageRoute } from '../state/routes';
-import { MAIN_RUN, openRun, restoreRunUrl, shownRun, showRun, useRuns, waitUntilNoRunOpening } from '../state/runs';
+import { MAIN_RUN, restoreRunUrl, shownRun, showRun, useRuns, waitUntilNoRunOpening } from '../state/runs';
 import { useUiStore } from '../state/ui-store';
 import { recordViewHistory, withoutHistoryEntry } from '../state/view-history';
 import { readMainPlayback } from '../state/workspace-record';
@@ -121,7 +121,7 @@ async function openEncodedLink(hash: string, signal: AbortSignal): Promise<boole
   const lesson = decodeLessonLink(hash);
   if (lesson !== undefined) return startLesson(lesson, { hash });
   const run = decodeRunLink(hash);
-  return run === undefined || openSharedRun((shared, options) => openRun(shared, { ...options, route: hash }), run);
+  return run === undefined || openSharedRun(run, { route: hash });
 }
 
 /** Shows the main cluster's live view. A finished lesson is closed; an unfinished one stays open in the background. */

@@ -25,7 +25,7 @@ import { useSession } from '../session/store';
 import { useScreen } from '../session/use-screen';
 import { stopAwaitingRun, useAwaitsLinkedRun } from '../state/rerun-playback';
 import { isCompareRoute, parseLessonRoute } from '../state/routes';
-import { openRun, shownRun, useRuns } from '../state/runs';
+import { shownRun, useRuns } from '../state/runs';
 import { UNAVAILABLE } from './embed-dialogs';
 import { EmbedPage } from './embed-page';
 import { useIsVisible } from './visibility';
@@ -123,7 +123,7 @@ async function openContent(hash: string): Promise<unknown> {
   const lesson = decodeLessonLink(hash);
   if (lesson !== undefined) return startLesson(lesson, { hash, step: reloadedStep() });
   const run = decodeRunLink(hash);
-  if (run !== undefined) return openSharedRun(openRun, run);
+  if (run !== undefined) return openSharedRun(run);
   const [{ parseTaskLink }, { openExercise }] = await withChunkRetry(() =>
     Promise.all([import('../../course/grading/task'), import('../features/course/exercises/open-exercise')]),
   );

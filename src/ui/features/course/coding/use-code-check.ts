@@ -10,7 +10,7 @@ import { navigate } from '../../../browser/address';
 import { withChunkRetry } from '../../../browser/chunk-retry';
 import { showError } from '../../../browser/toast';
 import { CLUSTER_ROUTE } from '../../../state/routes';
-import { closeRun, openRun } from '../../../state/runs';
+import { closeRun } from '../../../state/runs';
 import { openSharedRun } from '../../laboratory/sharing/shared-view-state';
 
 export interface CheckedCode extends CodeCheck {
@@ -46,10 +46,7 @@ export function useCodeCheck(exercise: CodingExercise, onPassed: (source: string
   const runToDisplay = ({ source, failure }: CheckedCode) => failure?.run ?? buildCodingRun(exercise, source);
   const openCheckedRun = async (checked: CheckedCode, signal: AbortSignal): Promise<void> => {
     setStage('opening');
-    await openSharedRun(
-      (shared, options) => openRun(shared, { ...options, activity: 'coding', signal, onShow: setRun }),
-      runToDisplay(checked),
-    );
+    await openSharedRun(runToDisplay(checked), { activity: 'coding', signal, onShow: setRun });
   };
   const check = async (source: string, signal: AbortSignal): Promise<void> => {
     setStage('examples');
@@ -74,7 +71,7 @@ export function useCodeCheck(exercise: CodingExercise, onPassed: (source: string
     openRun: (checked: CheckedCode) => startExclusiveTask((signal) => openCheckedRun(checked, signal)),
     openInLab: (checked: CheckedCode) => {
       navigate(CLUSTER_ROUTE);
-      openSharedRun(openRun, runToDisplay(checked)).catch(showError);
+      openSharedRun(runToDisplay(checked)).catch(showError);
     },
     stop: () => running.current?.abort(),
   };

@@ -8,7 +8,7 @@ import { endOfRun, type Run } from '../../../../lab/runs/run-file';
 import type { TrafficMark } from '../../../../trace/views/views';
 import { navigate } from '../../../browser/address';
 import { DESIGN_ROUTE, isDesignRoute } from '../../../state/routes';
-import { closeRun, openRun, setRunRoute, useRuns } from '../../../state/runs';
+import { closeRun, setRunRoute, useRuns } from '../../../state/runs';
 import { openSharedRun } from '../sharing/shared-view-state';
 
 export type Target = Cell['place'] & { readonly mark?: TrafficMark | undefined };
@@ -52,7 +52,7 @@ export async function openInLaboratory(run: Run, address = DESIGN_ROUTE): Promis
     else setRunRoute(id, '');
   }
 
-  const isOpen = await openSharedRun((shared, options) => openRun(shared, { ...options, executor: 'in-process' }), run);
+  const isOpen = await openSharedRun(run, { executor: 'in-process' });
   if (!isOpen) return;
 
   // The address changes only now, in a new history entry, so that Back returns to the comparison.

@@ -14,7 +14,6 @@ import { toast } from '../../../browser/toast';
 import { startLesson } from '../../../session/commands';
 import { importProgress } from '../../../state/course-progress';
 import { CLUSTER_ROUTE, COURSE_ROUTE, isCompareRoute } from '../../../state/routes';
-import { openRun } from '../../../state/runs';
 import { openDialog, useUiStore } from '../../../state/ui-store';
 import { openSharedRun } from '../sharing/shared-view-state';
 import type { DroppedItems } from './dropped-items';
@@ -80,7 +79,7 @@ async function openContent(name: string, content: FileContent, options?: OpenOpt
   terminateFileWorker();
   useUiStore.getState().choose({ dialog: undefined });
   if (opened.is === 'result') {
-    await openSharedRun(openRun, opened.run);
+    await openSharedRun(opened.run);
     return;
   }
   const { is, text } = opened;
@@ -93,6 +92,6 @@ async function openContent(name: string, content: FileContent, options?: OpenOpt
     toast('The progress in this file was merged with your progress in this browser.');
   } else {
     const run = is === 'script' ? await playScript(text) : parseRun(text);
-    await openSharedRun(openRun, { ...run, name: run.name ?? name.replace(/\.json$/i, '') });
+    await openSharedRun({ ...run, name: run.name ?? name.replace(/\.json$/i, '') });
   }
 }

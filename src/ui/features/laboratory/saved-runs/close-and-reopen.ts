@@ -5,15 +5,7 @@ import { loadSavedRun, type SavedRun } from '../../../../lab/runs/saved-runs';
 import { saveJson } from '../../../browser/download';
 import { ask } from '../../../browser/question-toast';
 import { toast, withErrorToast } from '../../../browser/toast';
-import {
-  closeRun,
-  hasUnsavedCommands,
-  type OpenRun,
-  type OpenRunOptions,
-  openRun,
-  showRun,
-  useRuns,
-} from '../../../state/runs';
+import { closeRun, hasUnsavedCommands, type OpenRun, type OpenRunOptions, showRun, useRuns } from '../../../state/runs';
 import { runFileName } from '../sharing/run-names-and-links';
 import { openSharedRun } from '../sharing/shared-view-state';
 import { resumableRun, saveNow } from './autosave';
@@ -63,14 +55,12 @@ export function offerReopen(closing: OpenRun, message: string): void {
 /** An automatic record is continued. A run that the user saved stays as it is. */
 export function openSavedRun({ id, about }: SavedRun): Promise<void> {
   const record = about?.isAutomatic ? { id, savedAt: about.savedAt } : undefined;
-  return reopen(() => loadSavedRun(id), { record }, about?.name);
+  return reopen(() => loadSavedRun(id), { record, ...(about && { name: about.name }) });
 }
 
-async function reopen(load: () => Promise<Run>, options: OpenRunOptions, name?: string): Promise<void> {
+async function reopen(load: () => Promise<Run>, options: OpenRunOptions): Promise<void> {
   const open = useRuns.getState().runs.find(({ record }) => record !== undefined && record.id === options.record?.id);
   if (open !== undefined) return showRun(open.id);
 
-  await withErrorToast(async () =>
-    openSharedRun((run, shared) => openRun(run, { ...shared, ...options }), await load(), name),
-  );
+  await withErrorToast(async () => openSharedRun(await load(), options));
 }

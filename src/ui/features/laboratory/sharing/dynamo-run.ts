@@ -1,6 +1,5 @@
 // The run of Figure 3 in the Dynamo paper (§4.4): two writes at A, one each at B and C, and their reconciliation at A.
 import { validateRun } from '../../../../lab/runs/run-file';
-import { openRun } from '../../../state/runs';
 import { openSharedRun } from './shared-view-state';
 
 const KEY = 'cart';
@@ -35,5 +34,5 @@ export function openDynamoRun(): Promise<boolean> {
     shown: { key: KEY, stage: 'versions' },
     commands,
   });
-  return openSharedRun((shared, options) => openRun(shared, { ...options, executor: 'in-process' }), run);
+  return openSharedRun(run, { executor: 'in-process' });
 }

@@ -4,11 +4,11 @@ import { parseStage } from '../../../../base/view-names';
 import type { Run } from '../../../../lab/runs/run-file';
 import { changeForm } from '../../../state/clients';
 import { presentRecording } from '../../../state/rerun-playback';
-import { labOf, type openRun, useRuns } from '../../../state/runs';
+import { labOf, type OpenRunOptions, openRun, useRuns } from '../../../state/runs';
 import { parseSideTab, type UiState, useUiStore } from '../../../state/ui-store';
 
 /** Replays a run and restores its view state. Resolves and rejects like `openRun`. */
-export async function openSharedRun(open: typeof openRun, run: Run, name = run.name): Promise<boolean> {
+export async function openSharedRun(run: Run, options: OpenRunOptions = {}): Promise<boolean> {
   const { at, index, key, node, request, tab, stage, fromStart } = run.shown ?? {};
 
   // A view that the user chooses while the run is being replayed is meant for that run.
@@ -17,11 +17,8 @@ export async function openSharedRun(open: typeof openRun, run: Run, name = run.n
   const unsubscribe = useUiStore.subscribe((now, before) => {
     if (now.stage !== before.stage && useRuns.getState().shown === previousRun) chosenStage = now.stage;
   });
-  const isOpen = await open(run, {
-    opensEarly: fromStart,
-    ...(at === undefined ? {} : { at }),
-    ...(name === undefined ? {} : { name }),
-  }).finally(unsubscribe);
+  const opening = { opensEarly: fromStart, ...(at === undefined ? {} : { at }), ...options };
+  const isOpen = await openRun(run, opening).finally(unsubscribe);
   if (!isOpen) return false;
 
   const { viewPosition, client, goTo, select, choose } = useUiStore.getState();

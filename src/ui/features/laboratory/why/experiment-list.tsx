@@ -7,7 +7,7 @@ import { showError } from '../../../browser/toast';
 import { GlossaryText } from '../../../components/glossary-text';
 import { playHistory } from '../../../playback/replay';
 import { presentRerun } from '../../../state/rerun-playback';
-import { closeRun, openRun, useRuns } from '../../../state/runs';
+import { closeRun, useRuns } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
 import { hasOwnCommands } from '../saved-runs/autosave';
 import { openSharedRun } from '../sharing/shared-view-state';
@@ -20,9 +20,7 @@ async function watch(run: Run): Promise<void> {
 
   const fork = { run: shown, at: labTime(0) };
   const onShow = () => useUiStore.getState().choose({ question: undefined });
-  const open: typeof openRun = (shared, options) =>
-    openRun(shared, { ...options, executor: 'in-process', fork, onShow });
-  if (!(await openSharedRun(open, run))) return;
+  if (!(await openSharedRun(run, { executor: 'in-process', fork, onShow }))) return;
 
   playHistory(run.shown?.at ?? labTime(0));
   presentRerun();
