@@ -180,12 +180,14 @@ test('selecting a situation draws it, and its loss can be marked as intended and
   const row = rows.first();
   await row.getByRole('button', { name: /tags: local empties it, remote adds an item.*kept.*lost/ }).click();
   await expect(graph).toContainText(/^tags: local empties it.*"oil" ✗ lost/);
+  await expect(verdict).toHaveText('Your conflict: 2 edits, none lost.');
   await expect(graph).toBeInViewport({ ratio: 1 });
   await expect(field('Merge function')).toBeInViewport();
   await row.getByRole('button', { name: 'Mark as intended' }).click();
   await expect(others).toContainText(/Passed.*excuses a loss in 1 of/);
   await row.getByRole('button', { name: 'Unmark' }).click();
   await expect(others).toContainText(/Can these.*0 fixed, 1 new/);
+  await page.getByRole('button', { name: 'Draw your conflict' }).click();
   await expect(verdict).toHaveText('2 edits, none lost.');
 });
 
@@ -389,6 +391,7 @@ test('the user approves a draft for a test, and accepts a fix that differs in or
   await expect.poll(copied).toContain("test('items: ");
   await expect(field('Expected')).toHaveValue('');
 
+  await button('Draw your conflict').click();
   await button('Copy as a test').first().click();
   await button('Approve and copy the test').click();
   await expect(field('Expected')).toHaveValue('{"items":["jam","oil"]}');

@@ -62,7 +62,8 @@ function OwnConflictDetails({ state, own }: { readonly state: DebuggerState; rea
         </p>
       )}
       <p>
-        <span className="font-medium">With the arguments swapped:</span> {own.swapped ?? 'the same result'}.
+        <span className="font-medium">Your conflict with the arguments swapped:</span>{' '}
+        {own.swapped ?? 'the same result'}.
       </p>
       {work?.observed === undefined && (
         <div className="flex flex-wrap items-center gap-x-2 gap-y-1">

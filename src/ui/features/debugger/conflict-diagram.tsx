@@ -156,6 +156,7 @@ export function ConflictDiagram({ state, selected, onSelect }: ResultProps) {
           className={`line-clamp-4 shrink-0 font-semibold wrap-anywhere 2xl:text-lg ${isStale || !headline ? 'text-ink-2' : TONE_COLOURS[headline.tone]}`}
         >
           {headline && problem !== undefined && 'Out of date: '}
+          {headline && other && 'Your conflict: '}
           {headline?.text ?? (problem === undefined && 'Running…')}
         </p>
         {problem === undefined && <VerdictNotes state={state} />}

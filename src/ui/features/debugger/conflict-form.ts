@@ -285,7 +285,7 @@ export function importConflict(text: string): Partial<ConflictForm> | undefined 
     `Read "${key}" as ${file.format}.`,
     ...(conflicts.length > 1 ? [`It is the first of ${conflicts.length} keys with siblings.`] : []),
     ...notes,
-    ...(base === undefined ? ['Add the base if you have it.'] : []),
+    ...(base === undefined ? ['The export does not include the base.'] : []),
   ];
   return { ...toBaseAndSiblingFields({ base, siblings } as Conflict), model: '', note: note.join(' ') };
 }
