@@ -13,6 +13,12 @@ import { atEndOf, endedSo } from './traffic-checks';
 const operationOf = ({ request }: Pick<RequestName, 'request'>, m: Moment) =>
   m.with({ request }).operation as Operation;
 
+/** Whether the read has no value, and the version is a delete that replaced every value written so far. */
+const isHarmlessToMiss = ({ created: missed }: Version, read: Moment): boolean =>
+  missed.value === undefined &&
+  !read.operation?.response?.siblings?.some(({ value }) => value) &&
+  read.versions.every(({ created }) => created.value === undefined || hasSeen(missed.context, created.dot));
+
 function lostDisksClaims({ removed, abandoned, damaged }: LostDisks, m: Moment): Claims {
   const harmed = (['Wipe', 'FlipBit', 'ImportDisk'] as const).flatMap((kind) => m.commands(kind, 0));
   const asked = [
@@ -254,10 +260,16 @@ export const SUMMARY_CHECKS: Checks<SummaryStatement> = {
     ofAll(statement.reads, (read) => {
       const { key, versions = [], response, op } = m.with({ request: read.earlier }).operation ?? {};
       const end = atEndOf(operationOf(read, m), m);
+      const missed = versions.filter((version) => isStale(end, version));
       const hasMissed = statement.isStale
-        ? versions.some((version) => isStale(end, version))
+        ? missed.length > 0
         : op === 'get' && idsIn(response).some((id) => goesBackwards(end, { id }));
-      return { missedThatRequestsVersion: key === read.key && hasMissed };
+      return {
+        missedThatRequestsVersion: key === read.key && hasMissed,
+        saysWhetherItIsRight: statement.isStale
+          ? missed.some((version) => isHarmlessToMiss(version, end) === (read.isRight === true))
+          : read.isRight === undefined,
+      };
     }),
 
   'requests-unanswered': ({ requests, cause }, m) => ({
