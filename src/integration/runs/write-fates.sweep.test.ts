@@ -282,6 +282,7 @@ it.each([
   'a hint outlives a purge',
   'a register’s last write is outranked',
   'a load discards an earlier write',
+  'an unacknowledged successor is lost on its way',
 ])('the views agree when %s', (name) => {
   expect(findDisagreements(savedPlan(name), new Set())).toEqual([]);
 });

@@ -169,8 +169,16 @@ export class KeyFates {
     });
   }
 
+  /** Whether the version, or an unacknowledged write that has replaced it, exists only in messages, which can be lost. */
+  isAtRisk(version: VersionNode): boolean {
+    const fate = this.of(version);
+    if (fate === undefined) return this.isOnItsWay(version);
+    if (fate.kind !== 'replaced' || fate.holders.length > 0 || fate.by.acknowledged !== undefined) return false;
+    return fate.by.mintedAt > version.mintedAt && this.isAtRisk(fate.by);
+  }
+
   /** Whether no disk has the version, but a replica that its coordinator sent it to can still store it. */
-  isOnItsWay(version: VersionNode): boolean {
+  private isOnItsWay(version: VersionNode): boolean {
     const { replicas = [] } = (version.request && this.view.requests.recent.get(version.request)) ?? {};
     if (replicas.every(({ state }) => state === 'acknowledged') || this.nodesWith(version).length > 0) return false;
 

@@ -38,7 +38,7 @@ export class FateBeats {
   private overwritten: readonly VersionNode[] | undefined;
   /** What each node held before a disk import. Only its next start shows how much of that is left. */
   private readonly beforeImport = new Map<NodeId, Held>();
-  /** The keys with an acknowledged write whose only copies are on their way. A lost message or a crash can lose it. */
+  /** The keys with an acknowledged write that a lost message or a crash can lose. */
   private readonly atRisk = new Set<string>();
   /** Under last-write-wins: the keys with an acknowledged write that is not a load's. */
   private readonly handWritten = new Map<string, true>();
@@ -184,7 +184,7 @@ export class FateBeats {
         const before = said.get(version.id);
         if (!isCurrent(version) && (before === 'settled' || version.acknowledged === undefined)) continue;
         const fate = fates.of(version);
-        if (fate === undefined && fates.isOnItsWay(version)) this.atRisk.add(key);
+        if (fates.isAtRisk(version)) this.atRisk.add(key);
         const now = fate && this.narrate(event, fate, before, fates);
         if (now !== undefined) setBounded(said, version.id, now, MAX_VERSIONS);
         else said.delete(version.id);

@@ -143,7 +143,7 @@ function reviewWrites({ reviewed, changed }: KeyReview, fates: KeyFates): readon
     const { at, node } = acknowledged;
     const fate = fates.of(version);
     const isLost = isLoss(fate) && !fates.hasSurvivingDuplicate(version);
-    if (fate === undefined && fates.isOnItsWay(version)) changed.add(key); // its message may be lost without a change
+    if (fates.isAtRisk(version)) changed.add(key); // its message may be lost without a change
     if (isLost) lost.push(request);
     if (isLost !== before.lost.includes(request)) changes.push({ request, key, at, node, isLost });
 
