@@ -102,7 +102,8 @@ function Float({
   useLayoutEffect(place);
   useEffect(() => {
     const listening = new AbortController();
-    for (const type of ['resize', 'transitionend', 'click'])
+    // A node's menu can load after the card has opened, and then takes the focus.
+    for (const type of ['resize', 'transitionend', 'click', 'focusin'])
       window.addEventListener(type, place, { signal: listening.signal });
     return () => listening.abort();
   });
