@@ -188,6 +188,20 @@ test('a node can be killed and started from the ring, from its card and with the
   await isLive();
 });
 
+test('a node’s card makes room for a menu that opens after it', async ({ page }) => {
+  await openQuiet(page);
+  await page.keyboard.press('2');
+  await expect(page.getByText('0 hints for other nodes')).toBeVisible();
+  // A menu that loads late appears after the click, so the card must not rely on that event.
+  await page.evaluate(() =>
+    window.addEventListener('click', (event) => event.stopPropagation(), { capture: true, once: true }),
+  );
+  await clickOnRing(page, ringNode(page, 'n2'));
+
+  await page.getByRole('menuitem', { name: 'Crash n2' }).click();
+  await expect(ringNode(page, 'n2')).toHaveAttribute('data-state', 'dead');
+});
+
 test('a write that misses its quorum shows which replicas responded and how many were required', async ({ page }) => {
   await openQuiet(page, { hintedHandoff: false });
   await inPage(page, (lab) => lab.partition([['n1'], ['n2'], ['n3'], ['n4'], ['n5']]));
