@@ -1,6 +1,7 @@
 // Extracts every attempt that a node received from a trace. client-operations.ts has the same from the clients' side.
 import type { RequestId } from '../../base/ids';
 import type { ValueSummary } from '../../protocol/value';
+import { returnedValues } from '../facts/response-values';
 import { type EventOf, LAB, type LabEvent } from './event';
 
 export interface TracedRequest {
@@ -26,7 +27,7 @@ export function collectAttempts(events: readonly LabEvent[]): readonly TracedReq
 
 /** Returns the values in the response, excluding tombstones. */
 export const responseValues = ({ answered }: TracedRequest): readonly ValueSummary[] =>
-  (answered?.merged === undefined ? (answered?.siblings ?? []) : [answered.merged]).flatMap(({ value }) => value ?? []);
+  answered === undefined ? [] : returnedValues(answered);
 
 /** Returns the preview text of each value in the response. */
 export const responsePreviews = (traced: TracedRequest): readonly string[] =>

@@ -2,6 +2,7 @@
 
 import { assertUnreachable } from '../../base/assert';
 import { countOf } from '../../base/text/count-of';
+import { returnedValues } from '../facts/response-values';
 import { shortKey } from '../text/short-value';
 import { timeSpanText } from '../text/units';
 import type { FactView, RequestView } from '../views/views';
@@ -37,8 +38,7 @@ export function requestHeadline(request: RequestView, { versions }: FactView): R
     return { ...ended, kind: 'written', fallbacks: fallbacks.length };
   }
 
-  const returned = request.merged === undefined ? (request.siblings ?? []) : [request.merged];
-  const values = returned.filter(({ value }) => value !== undefined).length;
+  const values = returnedValues(request).length;
   return { ...ended, kind: 'read', values, isStale: request.missed !== undefined };
 }
 

@@ -3,6 +3,7 @@
 import { firstAttemptOf } from '../../base/attempts';
 import type { RequestId } from '../../base/ids';
 import { versionId } from '../events/causality';
+import { siblingValues } from '../facts/response-values';
 import { missedVersionOf } from '../facts/stale-reads';
 import { fateOfWrite, isLoss } from '../facts/write-fate';
 import type { FactView, RequestRecord, RequestView } from '../views/views';
@@ -32,7 +33,7 @@ export function anomalyOf(request: RequestView, view: FactView, name: Namer = by
     const explanation = fateText(fate, name).slice(0, -1);
     return { kind: 'lost', label: isLww ? 'ok, but lost to last-write-wins' : 'ok, but lost', explanation };
   }
-  const values = request.siblings?.filter(({ value }) => value !== undefined).length ?? 0;
+  const values = siblingValues(request).length;
   if (request.op === 'delete' && values > 0) {
     const explanation =
       request.given === undefined

@@ -1,6 +1,7 @@
 // Decides what a request's record counts as. Marks, counts, the story and a load's result all use this one definition.
 import { addHistograms, bucketOf } from '../../base/latency-histogram';
 import type { LoadCount } from '../../cluster/wire/lab-event';
+import { returnedVersions } from '../facts/response-values';
 import type {
   ClusterView,
   MarkKind,
@@ -59,7 +60,7 @@ export function totalsOfRecord(record: RequestRecord, isFollowed = true): Traffi
     return { counts, latencies: [] };
   }
 
-  counts.siblings = Number(end.merged === undefined && (end.siblings?.length ?? 0) > 1);
+  counts.siblings = Number(returnedVersions(end).length > 1);
   counts.stale = Number(record.missed !== undefined);
   counts.backward = Number(record.wentBack !== undefined);
   if (op === 'get') counts.reads = 1;

@@ -3,6 +3,7 @@ import type { LabTime, RequestId } from '../../base/ids';
 import { isLoadRequest } from '../../base/load-request-ids';
 import { versionId } from '../events/causality';
 import type { Operation, ResponseEvent, ValueSummary } from '../events/event';
+import { returnedVersions } from '../facts/response-values';
 import { missesOnlyTombstone } from '../facts/stale-reads';
 import { deleteUndoneBy, fateOfWrite, isLoss, KeyFates, lostWrites, type WriteFate } from '../facts/write-fate';
 import { addCounts, NO_COUNTS, totalsOfRecord } from '../traffic/outcomes';
@@ -40,8 +41,8 @@ export interface RequestResult {
 }
 
 /** A write leaves siblings on disk even if its response merges them. */
-const valuesIn = ({ op, merged, siblings = [] }: ResponseEvent) =>
-  (op === 'get' && merged ? [merged] : siblings).map(({ value }) => value);
+const valuesIn = (response: ResponseEvent) =>
+  (response.op === 'get' ? returnedVersions(response) : (response.siblings ?? [])).map(({ value }) => value);
 
 export const hasSiblings = (response: ResponseEvent): boolean =>
   valuesIn(response).length > 1 && valuesIn(response).some(Boolean);

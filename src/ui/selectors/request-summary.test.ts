@@ -82,6 +82,15 @@ describe('request outcome text', () => {
     expect(verdictOf(getVerdict)).toEqual({ text: 'ok · merged 2 siblings', tone: 'ok' });
   });
 
+  it('reports a missing key if the merge of its siblings is a deletion', () => {
+    const value = { type: 'json', preview: '{}', sizeBytes: 2, digest: '' } as const;
+    for (const other of [undefined, value]) {
+      const siblings = [value, other].map((each, i) => ({ dot: { actor: 'n1', counter: i + 1 }, value: each }));
+      const get = request({ op: 'get', outcome: 'ok', answered: 2, siblings, merged: { value: undefined } });
+      expect(verdictOf(get).text).toBe('not found · 2 replies (R=2)');
+    }
+  });
+
   it('reports siblings and missing keys', () => {
     const value = { type: 'string', preview: 'x', sizeBytes: 1, digest: '' } as const;
     const sibling = { dot: { actor: 'n1', counter: 1 }, value };

@@ -1,4 +1,6 @@
 // Describes a request from the trace: its outcome, replica responses and fallbacks.
+
+import { returnedValues, returnedVersions, siblingValues } from '../../trace/facts/response-values';
 import type { ReplicaView, RequestView } from '../../trace/views/views';
 import { durationText } from '../format/numbers';
 
@@ -40,21 +42,14 @@ export function verdictOf(request: RequestView): Verdict {
 
 function okVerdict(request: RequestView): Verdict {
   if (request.op !== 'get') return { text: `ok · ${quorumText(request)}`, tone: 'ok' };
-  const found = countReturnedValues(request);
+  if (returnedValues(request).length === 0) return { text: `not found · ${quorumText(request)}`, tone: 'ok' };
+
+  const found = siblingValues(request).length;
   if (found > 1 && request.merged !== undefined) return { text: `ok · merged ${found} siblings`, tone: 'ok' };
   if (found > 1) return { text: `${found} siblings`, tone: 'warn' };
-  if (found === 1 && request.merged === undefined && hasDeletion(request))
-    return { text: '1 value, 1 deletion', tone: 'warn' };
-  return { text: `${found === 0 ? 'not found' : 'ok'} · ${quorumText(request)}`, tone: 'ok' };
+  if (returnedVersions(request).length > 1) return { text: '1 value, 1 deletion', tone: 'warn' };
+  return { text: `ok · ${quorumText(request)}`, tone: 'ok' };
 }
-
-/** Counts the values that a get returned, excluding tombstones. */
-export const countReturnedValues = (request: RequestView): number =>
-  request.siblings?.filter((sibling) => sibling.value !== undefined).length ?? 0;
-
-/** Whether a get returned a tombstone. Alongside a value, this means a concurrent put and delete. */
-export const hasDeletion = (request: RequestView): boolean =>
-  request.siblings?.some((sibling) => sibling.value === undefined) === true;
 
 /** Describes coordinator failover. Undefined if the first node contacted accepted the request. */
 export function failoverText({ silent, handedTo, coordinator }: RequestView): string | undefined {

@@ -3,6 +3,7 @@
 import { joinWithAnd } from '../../../base/text/format-list';
 import { covers, versionId } from '../../../trace/events/causality';
 import type { LabEvent } from '../../../trace/events/event';
+import { siblingValues } from '../../../trace/facts/response-values';
 import type { KeyView, RequestView } from '../../../trace/views/views';
 import type { Attempt, Goal, GoalResult } from '../exercise';
 import {
@@ -11,7 +12,6 @@ import {
   goalReached,
   quotedValue,
   responsePosition,
-  returnedValues,
   type SuccessfulRequest,
   studentRequests,
   successfulRequests,
@@ -152,7 +152,7 @@ function whyTooFewSiblings(attempt: Attempt, puts: readonly SuccessfulRequest[])
   const last = puts.at(-1);
   const previous = puts.at(-2);
   if (last === undefined || previous === undefined) return '.';
-  if (returnedValues(last).length > 1)
+  if (siblingValues(last).length > 1)
     return `: the context of ${clientLabel(last)} missed a write, so its put replaced nothing.`;
 
   const hasRead = studentRequests(attempt).some(

@@ -2,6 +2,7 @@
 
 import type { NodeId } from '../../../base/ids';
 import { joinWithAnd } from '../../../base/text/format-list';
+import { siblingValues } from '../../../trace/facts/response-values';
 import { unreachedBy } from '../../../trace/headlines/gossip-focus';
 import type { ClusterView, MemberStatusView, StorageView } from '../../../trace/views/views';
 import type { Attempt, Goal, GoalResult } from '../exercise';
@@ -11,7 +12,6 @@ import {
   goalReached,
   quotedValue,
   responsePosition,
-  returnedValues,
   studentRequests,
   successfulRequests,
   timeText,
@@ -33,7 +33,7 @@ export const isKeyResurrected: Goal = (attempt) => {
   const deletion = successfulRequests(studentRequests(attempt)).findLast(({ op }) => op === 'delete');
   if (deletion === undefined) return goalMissed('No delete has succeeded yet.');
   const where = responsePosition(deletion);
-  const left = returnedValues(deletion);
+  const left = siblingValues(deletion);
   if (left.length > 0)
     return goalMissed(
       `The delete left ${joinWithAnd(left.map(quotedValue))} in place: ${clientLabel(deletion)} had not read it. Get the key, then delete it.`,

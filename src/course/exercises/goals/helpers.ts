@@ -23,9 +23,6 @@ export const successfulRequests = (requests: readonly RequestView[]): readonly S
     (request): request is SuccessfulRequest => request.outcome === 'ok' && request.answeredAt !== undefined,
   );
 
-export const returnedValues = ({ siblings = [] }: RequestView): readonly ValueSummary[] =>
-  siblings.flatMap(({ value }) => (value === undefined ? [] : [value]));
-
 /** Returns the request's id and response time, so that feedback can link to that point in the trace. */
 export const responsePosition = ({ answeredAt, request }: RequestView) => ({ at: answeredAt, request });
 

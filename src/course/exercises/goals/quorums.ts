@@ -2,6 +2,7 @@
 
 import { joinWithAnd } from '../../../base/text/format-list';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
+import { siblingValues } from '../../../trace/facts/response-values';
 import type { Attempt, Goal, GoalResult } from '../exercise';
 import {
   clientLabel,
@@ -9,7 +10,6 @@ import {
   goalReached,
   quotedValue,
   responsePosition,
-  returnedValues,
   type SuccessfulRequest,
   studentRequests,
   successfulRequests,
@@ -74,7 +74,7 @@ export const isRejectedByMinority: Goal = (attempt) => {
   );
 };
 
-const valuesText = (get: SuccessfulRequest): string => joinWithAnd(returnedValues(get).map(quotedValue)) || 'nothing';
+const valuesText = (get: SuccessfulRequest): string => joinWithAnd(siblingValues(get).map(quotedValue)) || 'nothing';
 
 /** Met when a get with R = 2 is stale and the same client's next get, with R = 3, is not. */
 export const isStaleOnlyWithSmallerQuorum: Goal = (attempt) => {

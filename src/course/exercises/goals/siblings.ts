@@ -3,6 +3,7 @@
 import { joinWithAnd } from '../../../base/text/format-list';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import { covers, versionId } from '../../../trace/events/causality';
+import { returnedValues, siblingValues } from '../../../trace/facts/response-values';
 import type { KeyView, VersionNode } from '../../../trace/views/views';
 import type { Attempt, Goal, GoalResult } from '../exercise';
 import {
@@ -11,7 +12,6 @@ import {
   goalReached,
   quotedValue,
   responsePosition,
-  returnedValues,
   type SuccessfulRequest,
   studentRequests,
   successfulRequests,
@@ -21,10 +21,10 @@ import {
 
 export const hasReadSiblings: Goal = (attempt) => {
   const requests = successfulRequests(studentRequests(attempt));
-  const both = requests.find((request) => request.op === 'get' && returnedValues(request).length > 1);
+  const both = requests.find((request) => request.op === 'get' && siblingValues(request).length > 1);
   if (both !== undefined)
     return goalReached(
-      `At ${timeText(both.answeredAt)} ${clientLabel(both)} read the siblings ${joinWithAnd(returnedValues(both).map(quotedValue))}.`,
+      `At ${timeText(both.answeredAt)} ${clientLabel(both)} read the siblings ${joinWithAnd(siblingValues(both).map(quotedValue))}.`,
       responsePosition(both),
     );
   return whyNoSiblings(attempt, requests);
@@ -58,7 +58,7 @@ function whyNoSiblings({ view }: Attempt, requests: readonly SuccessfulRequest[]
       where,
     );
   return goalMissed(
-    `${quotedValue(a.value)} and ${quotedValue(b.value)} are siblings, but the get at ${timeText(get.answeredAt)} returned ${joinWithAnd(returnedValues(get).map(quotedValue)) || 'nothing'}.`,
+    `${quotedValue(a.value)} and ${quotedValue(b.value)} are siblings, but the get at ${timeText(get.answeredAt)} returned ${joinWithAnd(siblingValues(get).map(quotedValue)) || 'nothing'}.`,
     responsePosition(get),
   );
 }
@@ -208,8 +208,7 @@ export const bothEditsKeptGoal =
   ({ view }) => {
     const get = [...view.requests.recent.values()].find(({ op, client }) => op === 'get' && client === reader);
     const where = { at: get?.answeredAt, request: get?.request };
-    const [cart, ...others] =
-      get?.merged === undefined ? (get === undefined ? [] : returnedValues(get)) : [get.merged.value];
+    const [cart, ...others] = get === undefined ? [] : returnedValues(get);
     if (cart === undefined) return goalMissed(`${reader} read no cart.`, where);
     if (others.length > 0)
       return goalMissed(

@@ -6,24 +6,17 @@ import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import { versionId } from '../../../trace/events/causality';
 import { isDown, obstacleBetween } from '../../../trace/facts/faults';
 import { keyStateOf } from '../../../trace/facts/replicas';
+import { siblingValues } from '../../../trace/facts/response-values';
 import type { RequestView } from '../../../trace/views/views';
 import { whyRequest } from '../../../trace/why/why';
 import { answerText } from '../../../trace/why/why-text';
 import type { Attempt, Goal, GoalResult } from '../exercise';
-import {
-  goalMissed,
-  goalReached,
-  quotedValue,
-  responsePosition,
-  returnedValues,
-  studentRequests,
-  successfulRequests,
-} from './helpers';
+import { goalMissed, goalReached, quotedValue, responsePosition, studentRequests, successfulRequests } from './helpers';
 
 /** The goal asks for a stale read that returns an old value, not for one that finds nothing. */
 export const hasStaleRead: Goal = (attempt) => {
   const stale = successfulRequests(studentRequests(attempt)).findLast(
-    (get) => get.op === 'get' && get.missed !== undefined && returnedValues(get).length > 0,
+    (get) => get.op === 'get' && get.missed !== undefined && siblingValues(get).length > 0,
   );
   return stale ? goalReached(accountOf(stale, attempt), responsePosition(stale)) : whyNotStale(attempt);
 };

@@ -2,6 +2,7 @@
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { findSiblingAncestry, type SiblingAncestry } from '../../../analysis/merging/common-ancestor';
 import type { OperationResult, PlainValue } from '../../../lab/api/lab-api';
+import { returnedVersions } from '../../../trace/facts/response-values';
 import { actorNotes } from '../../../trace/text/shared-text';
 import { reportUnlessCancelled, withChunkRetry } from '../../browser/chunk-retry';
 import { Button } from '../../components/button';
@@ -39,7 +40,7 @@ export function ResolveDialog({ onClose }: { readonly onClose: () => void }) {
 
   const siblings = response?.outcome === 'ok' ? (response.siblings ?? []) : undefined;
   // A tombstone also counts as a sibling.
-  const hasNoConflict = read?.merged !== undefined || (read?.siblings?.length ?? 0) < 2;
+  const hasNoConflict = read === undefined || returnedVersions(read).length < 2;
   const ancestry = useMemo(
     () => (request === undefined ? undefined : findSiblingAncestry(lab, request)),
     [lab, request],

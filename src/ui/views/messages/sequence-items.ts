@@ -3,13 +3,14 @@
 import { labTime, type MessageId, nodeId, type RequestId } from '../../../base/ids';
 import { type EventOf, LAB, type LabEvent, type MessageKind, type StoreCause } from '../../../trace/events/event';
 import { countOfResponse } from '../../../trace/facts/quorum-count';
+import { returnedValues, returnedVersions } from '../../../trace/facts/response-values';
 import { SessionOpening } from '../../../trace/facts/session-opening';
 import type { Downtime } from '../../../trace/log/fault-history';
 import type { Held, StoryEvent } from '../../../trace/log/story-events';
 import { MESSAGE_NAMES } from '../../../trace/text/message-names';
 import type { FactView, RequestView } from '../../../trace/views/views';
 import { durationText } from '../../format/numbers';
-import { countReturnedValues, quorumName, verdictOf } from '../../selectors/request-summary';
+import { quorumName, verdictOf } from '../../selectors/request-summary';
 import { type Arrow, clientLane, type Item, isOutage, type Moment, type Note, type Span, type Tone } from './sequence';
 import { ValueLabels } from './value-labels';
 
@@ -472,15 +473,15 @@ class ItemBuilder {
 }
 
 function responseLabel(request: RequestView, at: number, labels: ValueLabels): Label {
-  const { op, key, outcome, siblings = [], merged, missed, startedAt } = request;
+  const { op, key, outcome, missed, startedAt } = request;
   const took = durationText((at - startedAt) / 1000);
   if (outcome === 'failed') return { text: `${verdictOf(request).text} · ${took}`, tone: 'bad' };
   if (outcome !== 'ok') return { text: `outcome unknown · ${took}`, tone: 'warn' };
   if (op !== 'get') return { text: `ok · ${took}`, tone: 'ok' };
-  const values = merged === undefined ? siblings : [merged];
+  const values = returnedVersions(request);
   const miss = request.missesLostWrite ? 'misses a lost write: ' : 'stale: ';
   const prefix = missed !== undefined ? miss : values.length === 2 ? 'siblings ' : '';
   const tone = missed !== undefined || values.length > 1 ? 'warn' : 'ok';
-  if (countReturnedValues(request) === 0) return { text: `${prefix}not found · ${took}`, tone };
+  if (returnedValues(request).length === 0) return { text: `${prefix}not found · ${took}`, tone };
   return { ...labels.quote(key, values, prefix, ` · ${took}`), tone };
 }

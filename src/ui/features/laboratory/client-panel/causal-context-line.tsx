@@ -1,5 +1,6 @@
 // Shows the active client's causal context for its key, with links to resolve siblings or use the value last read.
 
+import { returnedVersions } from '../../../../trace/facts/response-values';
 import { actorNotes } from '../../../../trace/text/shared-text';
 import { Button } from '../../../components/button';
 import { GlossaryText } from '../../../components/glossary-text';
@@ -9,12 +10,7 @@ import { adoptLastValue, canAdoptLastValue } from '../../../state/client-form';
 import { changeForm } from '../../../state/clients';
 import { useIsRestoring } from '../../../state/restoring';
 import { openDialog } from '../../../state/ui-store';
-import {
-  describeCausalContext,
-  isBehindStoredClock,
-  returnedValuesText,
-  unmergedSiblingCount,
-} from './causal-context-text';
+import { describeCausalContext, isBehindStoredClock, returnedValuesText } from './causal-context-text';
 import type { useClient } from './use-client';
 
 export function CausalContextLine({ client }: { readonly client: ReturnType<typeof useClient> }) {
@@ -29,7 +25,7 @@ export function CausalContextLine({ client }: { readonly client: ReturnType<type
   const canAct = useCanAct();
   if (useIsRestoring(useLab())) return null; // the contexts come back with the history
 
-  const hasSiblings = !form.blind && known !== undefined && unmergedSiblingCount(known) > 1;
+  const hasSiblings = !form.blind && known !== undefined && returnedVersions(known).length > 1;
   const hasRead = known !== undefined && form.given?.request === known.request;
   const openResolveDialog = () => openDialog('resolve', { selectedKey: form.key });
   return (

@@ -1,6 +1,7 @@
 // Describes a client's causal context for a key, which determines what its next put supersedes (rule 9).
 import { covers } from '../../../../trace/events/causality';
 import type { Settings } from '../../../../trace/events/event';
+import { returnedVersions } from '../../../../trace/facts/response-values';
 import { versionName } from '../../../../trace/text/version-names';
 import type { ClientContextView, KeyView } from '../../../../trace/views/views';
 import { vectorClockText } from '../../../format/values';
@@ -19,10 +20,6 @@ interface CausalContextInput {
 
 export const isBehindStoredClock = ({ context }: ClientContextView, key: KeyView | undefined): boolean =>
   [...(key?.holders.values() ?? [])].some(({ clock }) => !clock.every((entry) => covers(context, entry)));
-
-/** Counts the siblings that the client saw. An automatic merge counts as one. */
-export const unmergedSiblingCount = ({ siblings, merged }: ClientContextView): number =>
-  merged === undefined ? siblings.length : 1;
 
 /** Names two siblings. More are listed by Resolve. */
 export const returnedValuesText = ({ siblings }: ClientContextView, key: KeyView | undefined): string | undefined =>
@@ -48,7 +45,7 @@ export function describeCausalContext({
     const since = reloaded ? ' since the reload' : '';
     return `${client} has no context for this key${since}: a put is blind and ${blindEffect}`;
   }
-  const count = unmergedSiblingCount(known);
+  const count = returnedVersions(known).length;
   const what = vectorClockText(known.context);
   const from = `from its last ${known.op}`;
   if (isOutdated)

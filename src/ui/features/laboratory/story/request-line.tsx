@@ -2,6 +2,7 @@
 
 import { useState } from 'react';
 import { writeOverlapping } from '../../../../trace/facts/request-progress';
+import { returnedValues, returnedVersions } from '../../../../trace/facts/response-values';
 import { fateOfWrite } from '../../../../trace/facts/write-fate';
 import { type Anomaly, anomalyOf } from '../../../../trace/story/anomaly-text';
 import type { Beat } from '../../../../trace/story/beat';
@@ -20,7 +21,7 @@ import { useCanAct } from '../../../context/page-context';
 import { clockText, countText, durationText } from '../../../format/numbers';
 import { valuePreviewText, vectorClockText } from '../../../format/values';
 import { adviceForMissedQuorum } from '../../../selectors/quorum-shortfall';
-import { countReturnedValues, hasDeletion, type Tone, verdictOf } from '../../../selectors/request-summary';
+import { type Tone, verdictOf } from '../../../selectors/request-summary';
 import { useShows } from '../../../session/use-screen';
 import { useUiStore } from '../../../state/ui-store';
 import { WhyButton } from '../../../views/why/why-button';
@@ -229,8 +230,8 @@ function FateLine({ request: { key, request } }: { readonly request: RequestView
 
 /** The route, the values or context, and each replica's response. */
 function RequestFacts({ request }: { readonly request: RequestView }) {
-  const { via, coordinator, startedAt, answeredAt, given, merged, siblings = [] } = request;
-  const values = request.op === 'get' ? (merged === undefined ? siblings : [merged]) : [request];
+  const { via, coordinator, startedAt, answeredAt, given } = request;
+  const values = request.op === 'get' ? returnedVersions(request) : [request];
   return (
     <div className="text-ink-2">
       {values.map(
@@ -272,10 +273,10 @@ function AdviceLine({ request }: { readonly request: RequestView }) {
 /** Offered if the request met siblings, or a value that is concurrent with a deletion. */
 function ResolveButton({ request }: { readonly request: RequestView }) {
   const canAct = useCanAct();
-  const { op, outcome, merged } = request;
-  const found = countReturnedValues(request);
-  const hasConflict = found > 1 || (op === 'get' && found === 1 && hasDeletion(request));
-  if (outcome !== 'ok' || op === 'delete' || merged !== undefined || !hasConflict) return null;
+  const { op, outcome } = request;
+  const found = returnedValues(request).length;
+  const hasConflict = found > 1 || (op === 'get' && found === 1 && returnedVersions(request).length > 1);
+  if (outcome !== 'ok' || op === 'delete' || !hasConflict) return null;
   // Switch to the client that read the siblings, because its causal context covers them all.
   const openResolveDialog = () => {
     const { clients, client, select, choose } = useUiStore.getState();

@@ -6,11 +6,12 @@ import { isLoadRequest } from '../../../../base/load-request-ids';
 import type { DiagramPart } from '../../../../course/parts';
 import { covers, versionId } from '../../../../trace/events/causality';
 import type { Settings, SiblingSummary } from '../../../../trace/events/event';
+import { returnedValues } from '../../../../trace/facts/response-values';
 import { isFillWrite } from '../../../../trace/story/fill-writes';
 import { MIN_CHARACTERS, shortKey, shortValue, valuesOfKey } from '../../../../trace/text/short-value';
 import type { ClusterView, RequestView } from '../../../../trace/views/views';
 import { countText } from '../../../format/numbers';
-import { countReturnedValues, quorumName, type Tone, verdictOf } from '../../../selectors/request-summary';
+import { quorumName, type Tone, verdictOf } from '../../../selectors/request-summary';
 import { inDifferentGroups, type NodeGroup } from '../geometry/node-groups';
 import { availabilityLabel, type SideSummary, storedValuesText, summarizeSide } from './side-summary';
 import type { RingFrame } from './use-ring-frame';
@@ -301,7 +302,7 @@ function clientAnnotationOf(
 
   const tone = isStale ? 'warn' : isPlain && outcome === 'unknown' ? 'bad' : verdictOf(request).tone;
   const prefix = isStale ? 'stale: ' : '';
-  if (op !== 'get' || outcome !== 'ok' || countReturnedValues(request) === 0)
+  if (op !== 'get' || outcome !== 'ok' || returnedValues(request).length === 0)
     return { ...client, tone, response: prefix + responseText(request, isPlain) };
 
   const { siblings = [], merged } = request;
