@@ -12,3 +12,6 @@ export function truncateMiddle(text: string, characters: number): string {
   const tail = characters - 1 - head;
   return `${all.slice(0, head).join('')}…${tail > 0 ? all.slice(-tail).join('') : ''}`;
 }
+
+export const truncateEnd = (text: string, characters: number): string =>
+  text.length > characters ? `${text.slice(0, characters - 1)}…` : text;

@@ -2,7 +2,7 @@
 // that change the cluster are disabled while the user views history.
 
 import type { MessageId, NodeId, RequestId } from '../../base/ids';
-import { truncateMiddle } from '../../base/text/truncate';
+import { truncateEnd, truncateMiddle } from '../../base/text/truncate';
 import type {
   ClientPutOptions,
   GetOptions,
@@ -18,7 +18,6 @@ import type { Operation } from '../../trace/events/event';
 import { nodesOfDatacenter } from '../../trace/facts/datacenters';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { showError, toast } from '../browser/toast';
-import { truncateEnd } from '../format/truncate';
 import { toValueInput } from '../format/values';
 import { modeOf } from '../playback/clock';
 import { playbackOf } from '../playback/store';

@@ -1,13 +1,13 @@
 // Actions that branch a new run from the displayed one.
 import { type LabTime, labTime } from '../../base/ids';
 import { LabError, thrownMessage } from '../../base/lab-error';
+import { truncateEnd } from '../../base/text/truncate';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import type { branchOf } from '../../lab/runs/branch';
 import type { Run } from '../../lab/runs/run-file';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { toast } from '../browser/toast';
 import { clockText } from '../format/numbers';
-import { truncateEnd } from '../format/truncate';
 import { playbackOf, startPlaying } from '../playback/store';
 import { resetRequestQuorum } from '../state/request-quorum';
 import { labOf, type OpenRunOptions, openRun, useRuns } from '../state/runs';

@@ -1,12 +1,13 @@
 // Node actions (kill, start, pause, wipe, clock and disk faults) and membership actions (add, remove, replace).
 import { type NodeId, nodeId } from '../../base/ids';
+import { countOf } from '../../base/text/count-of';
 import { MAX_ZIP_BYTES } from '../../lab/api/arguments';
 import type { AddNodeOptions, DamagedFile, ObservableLab } from '../../lab/api/lab-api';
 import type { DiskLatency } from '../../trace/events/event';
 import { nodesOfDatacenter } from '../../trace/facts/datacenters';
 import { download } from '../browser/download';
 import { toast } from '../browser/toast';
-import { countText, nodeListText } from '../format/numbers';
+import { nodeListText } from '../format/numbers';
 import { powerVerb } from '../selectors/node-conditions';
 import { nextNodeName } from '../selectors/ring-change-summary';
 import { faultHistory, snapshotDisk } from '../state/fault-history';
@@ -67,9 +68,7 @@ function lifecycleActions(lab: ObservableLab, run: ActionRunner) {
         await changeDisk(node, `import a disk for ${node}`, () => lab.importDisk(node, bytes));
         const imported = lab.view('storage').get(node)?.imported;
         if (imported !== undefined)
-          toast(
-            `Imported a disk with ${countText(imported.records, 'record')} for ${node}. Restart ${node} to use it.`,
-          );
+          toast(`Imported a disk with ${countOf(imported.records, 'record')} for ${node}. Restart ${node} to use it.`);
       }, `import a disk for ${node}`),
     /** Resuming never waits, because queued requests may be waiting for that node. */
     togglePause: (node: NodeId) => {

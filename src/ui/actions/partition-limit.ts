@@ -1,7 +1,7 @@
 // Keeps the page's controls from making a partition that would exhaust the tab's memory. The API has no such limit.
 import type { NodeId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
-import { countText } from '../format/numbers';
+import { countOf } from '../../base/text/count-of';
 
 /** Each direction of a cut link is an event. This allows any partition of 1,000 nodes. */
 const MAX_DIRECTIONS = 1_000_000;
@@ -16,6 +16,6 @@ export function checkPartitionSize(nodeCount: number, groups: readonly (readonly
   const largestSide = Math.floor((nodeCount - Math.sqrt(Math.max(0, nodeCount ** 2 - 2 * MAX_DIRECTIONS))) / 2);
   throw new LabError(
     'bad-partition',
-    `This partition cuts too many links for the page. Cut off one group of at most ${countText(largestSide, 'node')}, or crash the nodes instead.`,
+    `This partition cuts too many links for the page. Cut off one group of at most ${countOf(largestSide, 'node')}, or crash the nodes instead.`,
   );
 }

@@ -1,9 +1,10 @@
 // Undo. A fault is reverted. A write cannot be, so Undo offers a branch from before it.
+
+import { countOf } from '../../base/text/count-of';
+import { truncateEnd } from '../../base/text/truncate';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { ask, type Choice } from '../browser/question-toast';
 import { toast } from '../browser/toast';
-import { countText } from '../format/numbers';
-import { truncateEnd } from '../format/truncate';
 import { applyUndo, faultHistory, type Undo } from '../state/fault-history';
 import { labOf, useRuns } from '../state/runs';
 import { sendingLoads } from '../state/workload';
@@ -107,7 +108,7 @@ function lossText(lab: ObservableLab, undo: DiskUndo): string {
   const keys = [...new Set(writesFrom(lab, before.commands).map(({ key }) => key))].filter((key) => stored.has(key));
   if (keys.length === 0) return `${restart}. It has no replica of the later writes, but will lose any hints for them.`;
 
-  const named = keys.length > MAX_NAMED_KEYS ? countText(keys.length, 'key') : keys.map(keyText).join(', ');
+  const named = keys.length > MAX_NAMED_KEYS ? countOf(keys.length, 'key') : keys.map(keyText).join(', ');
   return `${restart}, and lose its replicas of the later writes to ${named}.`;
 }
 

@@ -1,5 +1,7 @@
-// Formats lab times, durations, speeds, sizes, counts and lists of nodes.
+// Formats lab times, durations, speeds, sizes and lists of nodes.
 
+import { countOf } from '../../base/text/count-of';
+import { joinWithAnd } from '../../base/text/format-list';
 import type { Speed } from '../../lab/api/lab-api';
 import { instantText } from '../../trace/text/units';
 
@@ -33,17 +35,8 @@ export function bytesText(bytes: number): string {
   return `${(bytes / 1024 / 1024).toFixed(1)} MiB`;
 }
 
-/** One shared formatter, because constructing one costs more than formatting a thousand numbers. */
-const grouped = new Intl.NumberFormat('en');
-
-/** Formats a count with its noun, such as `1 key` or `3 keys`. */
-export const countText = (count: number, noun: string): string =>
-  `${grouped.format(count)} ${noun}${count === 1 ? '' : 's'}`;
-
 const MAX_NAMES = 3;
 
 /** Lists nodes as `n1`, `n1 and n2` or `n1, n2 and n3`, and counts a longer list: `4 nodes`. */
-export function nodeListText(nodes: readonly string[]): string {
-  if (nodes.length > MAX_NAMES) return countText(nodes.length, 'node');
-  return nodes.length < 2 ? nodes.join('') : `${nodes.slice(0, -1).join(', ')} and ${nodes.at(-1)}`;
-}
+export const nodeListText = (nodes: readonly string[]): string =>
+  nodes.length > MAX_NAMES ? countOf(nodes.length, 'node') : joinWithAnd(nodes);

@@ -1,8 +1,9 @@
 // Describes stored hints: holder, intended recipient, age and expiry (rule 26).
 import type { NodeId } from '../../base/ids';
+import { countOf } from '../../base/text/count-of';
 import type { Settings } from '../../trace/events/event';
 import type { HintsView, HintView } from '../../trace/views/views';
-import { countText, durationText } from '../format/numbers';
+import { durationText } from '../format/numbers';
 
 export const hintsHeldBy = (hints: HintsView, holder: NodeId): readonly HintView[] =>
   [...hints.held.values()].filter((hint) => hint.holder === holder);
@@ -25,7 +26,7 @@ export function describePendingHints(hints: HintsView, owner: NodeId): string | 
   if (total === 0) return undefined;
   const places = waiting.map(({ holder, count }) => (waiting.length === 1 ? holder : `${count} at ${holder}`));
   const verb = total === 1 ? 'is pending' : 'are pending';
-  return `${countText(total, 'hint')} ${verb} for ${owner}${waiting.length === 1 ? ` at ${places[0]}` : `: ${places.join(', ')}`}`;
+  return `${countOf(total, 'hint')} ${verb} for ${owner}${waiting.length === 1 ? ` at ${places[0]}` : `: ${places.join(', ')}`}`;
 }
 
 /**

@@ -3,8 +3,8 @@
 import type { SiblingAncestry } from '../../analysis/merging/common-ancestor';
 import { findIdentityField, itemIdOf } from '../../base/identity-field';
 import { joinWithAnd } from '../../base/text/format-list';
+import { truncateMiddle } from '../../base/text/truncate';
 import type { PlainValue } from '../../lab/api/lab-api';
-import { truncateMiddle } from '../format/truncate';
 import { isJsonObject, unionOf } from './sibling-union';
 
 export interface MergeProposal {

@@ -1,7 +1,8 @@
 // Short descriptions of a node's clock and disk faults and its role in a ring change.
 import type { NodeId } from '../../base/ids';
+import { countOf } from '../../base/text/count-of';
 import type { ClusterView, NodeView } from '../../trace/views/views';
-import { clockText, countText, durationText } from '../format/numbers';
+import { clockText, durationText } from '../format/numbers';
 
 type Clock = NonNullable<NodeView['clock']>;
 type Disk = NonNullable<NodeView['disk']>;
@@ -25,7 +26,7 @@ export const clockAndDiskLabels = ({ clock, disk }: Pick<NodeView, 'clock' | 'di
 
 /** Formats the key count, e.g. `12 keys`, or `2,000+ keys` if the trace omits some. */
 export const keyCountText = ({ keys, hasMoreKeys }: Pick<NodeView, 'keys' | 'hasMoreKeys'>): string =>
-  countText(keys, 'key').replace(' ', hasMoreKeys ? '+ ' : ' ');
+  countOf(keys, 'key').replace(' ', hasMoreKeys ? '+ ' : ' ');
 
 type Rebuilding = NonNullable<NodeView['rebuilding']>;
 

@@ -2,10 +2,10 @@
 // cluster, and is compared with `modulo` placement (rule 5).
 import { getOrInsert } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
+import { countOf } from '../../base/text/count-of';
 import { type Ring, ringOf } from '../../lab/settings/ring-queries';
 import type { RingChange, Settings } from '../../trace/events/event';
 import type { ClusterView } from '../../trace/views/views';
-import { countText } from '../format/numbers';
 
 const SAMPLES = 2000;
 const sampleKeys = Array.from({ length: SAMPLES }, (_, i) => `sample:${i}`);
@@ -41,7 +41,7 @@ export function describeKeysCopied(
 ): string {
   const ring = ringOf(settings, after);
   const copied = keys.filter((key) => ring.preference(ring.tokenOf(key), settings.n).includes(node)).length;
-  return `${node} will copy ${copied} of the ${countText(keys.length, 'stored key')}, because each key has ${countText(settings.n, 'replica')}.`;
+  return `${node} will copy ${copied} of the ${countOf(keys.length, 'stored key')}, because each key has ${countOf(settings.n, 'replica')}.`;
 }
 
 /** The sample is too small to say more about a share below 1 %. */

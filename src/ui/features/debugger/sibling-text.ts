@@ -2,12 +2,12 @@
 
 import { findIdentityField, itemIdOf } from '../../../base/identity-field';
 import { joinWithAnd } from '../../../base/text/format-list';
+import { truncateMiddle } from '../../../base/text/truncate';
 import type { PlainValue } from '../../../lab/api/lab-api';
 import { covers, versionId } from '../../../trace/events/causality';
 import { keyStateOf } from '../../../trace/facts/replicas';
 import type { ClusterView, RequestView } from '../../../trace/views/views';
 import { clockText } from '../../format/numbers';
-import { truncateMiddle } from '../../format/truncate';
 import { versionColourIndex } from '../../format/version-colours';
 import { versionLabelsText } from '../../selectors/key-summary';
 import { isJsonObject } from '../../selectors/sibling-union';

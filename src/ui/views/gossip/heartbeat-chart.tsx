@@ -1,6 +1,7 @@
 // Plots one node's heartbeat counter over time. Each line shows the latest value that one node knows.
 import { scaleLinear } from 'd3';
 import { type NodeId, usFromMs } from '../../../base/ids';
+import { countOf } from '../../../base/text/count-of';
 import {
   type Focus,
   type GossipState,
@@ -10,7 +11,7 @@ import {
 import type { FaultPeriod } from '../../../trace/log/fault-history';
 import type { HeartbeatHistory, HeartbeatSample } from '../../../trace/log/heartbeat-history';
 import type { Size } from '../../browser/use-size';
-import { countText, nodeListText } from '../../format/numbers';
+import { nodeListText } from '../../format/numbers';
 import { boxAround, centreOf, labelPlacer } from '../ring/geometry/label-placement';
 
 interface HeartbeatChartProps {
@@ -125,7 +126,7 @@ export function HeartbeatChart({ state, focus, history, size, scale }: Heartbeat
             <tspan fill="var(--ink)" fontWeight="700">
               {heartbeat}
             </tspan>
-            {named.length > 0 ? ' at' : ` at ${countText(nodes.length, 'node')}`}
+            {named.length > 0 ? ' at' : ` at ${countOf(nodes.length, 'node')}`}
             {named.map((node) => (
               <tspan key={node} fill={colourOf(node)} fontWeight="600">{` ${node}`}</tspan>
             ))}

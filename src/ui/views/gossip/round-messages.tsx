@@ -1,10 +1,10 @@
 // Draws one round's messages. They travel with the frame clock, and then rest on their links until the next round.
 import { useEffect, useRef } from 'react';
 import type { MessageId, NodeId } from '../../../base/ids';
+import { truncateMiddle } from '../../../base/text/truncate';
 import type { GossipState } from '../../../trace/headlines/gossip-focus';
 import { frameClock, useFrame } from '../../browser/frame-clock';
 import { useLab, useViewSelector } from '../../context/lab-context';
-import { truncateMiddle } from '../../format/truncate';
 import { Arrow, inBox, Lines } from '../picture/picture';
 import { estimateWidth, type Fitted, FONT } from '../picture/picture-layout';
 import { boxAround, centreOf, insetBox, labelPlacer } from '../ring/geometry/label-placement';

@@ -1,7 +1,8 @@
 // Groups suspicions into episodes. An episode runs from the first suspicion of a node until no peer suspects it.
 import type { LabTime, NodeId } from '../../../base/ids';
+import { countOf } from '../../../base/text/count-of';
 import type { RefutationView, SelfDoubtView, SuspicionsView, SuspicionView } from '../../../trace/views/views';
-import { countText, durationText } from '../../format/numbers';
+import { durationText } from '../../format/numbers';
 
 export interface EpisodeLine {
   readonly id: string;
@@ -62,8 +63,8 @@ function episodeOf({ subject, suspicions }: SuspicionGroup, refutations: readonl
   const lines = [...suspicions.map(suspicionLine), ...refuted.map(refutationLine)].sort((a, b) => a.at - b.at);
   const episode = (state: SuspicionEpisode['state'], summary: string) => ({ subject, since, state, summary, lines });
 
-  if (down.length > 0) return episode('down', `marked down by ${countText(down.length, 'node')}`);
-  if (open.length > 0) return episode('suspected', `suspected by ${countText(open.length, 'node')}`);
+  if (down.length > 0) return episode('down', `marked down by ${countOf(down.length, 'node')}`);
+  if (open.length > 0) return episode('suspected', `suspected by ${countOf(open.length, 'node')}`);
   return episode(isSeenUp ? 'up' : 'unknown', isRemoved ? 'removed from the ring' : 'no longer suspected');
 }
 

@@ -1,10 +1,10 @@
 // Groups the grid's cells by the side of a partition, or else by region.
 import { useMemo } from 'react';
 import type { NodeId } from '../../../base/ids';
+import { countOf } from '../../../base/text/count-of';
 import { nodesOfDatacenter } from '../../../trace/facts/datacenters';
 import type { ClusterView } from '../../../trace/views/views';
 import { useNodes } from '../../context/nodes';
-import { countText } from '../../format/numbers';
 import { datacenterNames } from '../../selectors/datacenters';
 import type { NodeGroup } from '../ring/geometry/node-groups';
 import { partitionSides } from '../ring/scene/partition-sides';
@@ -37,7 +37,7 @@ function groupsOf(nodes: readonly NodeId[], named: readonly Pick<NodeGroup, 'nam
   const rest = named.slice(MAX_GROUPS).flatMap((group) => group.nodes);
   return [...named.slice(0, MAX_GROUPS), { name: 'Others', nodes: rest }]
     .filter((group) => group.nodes.length > 0)
-    .map((group) => ({ title: `${group.name}: ${countText(group.nodes.length, 'node')}`, nodes: group.nodes }));
+    .map((group) => ({ title: `${group.name}: ${countOf(group.nodes.length, 'node')}`, nodes: group.nodes }));
 }
 
 function regionsOf(view: ClusterView) {

@@ -1,9 +1,10 @@
 // What the Ring view's grid shows: the few nodes that work on a key, or those that take part in a ring change.
 import type { NodeId } from '../../../base/ids';
+import { countOf } from '../../../base/text/count-of';
 import { isDown } from '../../../trace/facts/faults';
 import { shareText } from '../../../trace/text/units';
 import type { ClusterView, RingMovesView } from '../../../trace/views/views';
-import { countText, nodeListText } from '../../format/numbers';
+import { nodeListText } from '../../format/numbers';
 import { classify, type GridPicture } from './grid-picture';
 
 export interface ClusterPicture extends GridPicture {
@@ -38,7 +39,7 @@ export function keyPicture(nodes: readonly NodeId[], view: ClusterView, key: Key
     return helpers.includes(node) ? 'soft' : 'plain';
   });
 
-  const all = countText(nodes.length, 'node');
+  const all = countOf(nodes.length, 'node');
   return {
     headline: key ? `${key.name} belongs on ${home.length} of ${all}` : `${all}, one cell for each`,
     classes,
@@ -57,8 +58,8 @@ export function transferPicture(nodes: readonly NodeId[], view: ClusterView, mov
     return sources.has(node) ? 'strong' : 'plain';
   });
 
-  const from = sources.size === 0 ? '' : ` from ${countText(sources.size, 'node')}`;
-  const copied = `${countText(moves.keysStreamed, 'key')} copied`;
+  const from = sources.size === 0 ? '' : ` from ${countOf(sources.size, 'node')}`;
+  const copied = `${countOf(moves.keysStreamed, 'key')} copied`;
   return {
     headline: `${shareText(moves.share)} of the key space moves${from} to ${nodeListText([...gainers])} (${copied})`,
     classes,

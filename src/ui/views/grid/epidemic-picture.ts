@@ -3,10 +3,11 @@
 import { monitorsOf } from '../../../analysis/epidemic/monitors';
 import type { ReferenceSpread } from '../../../analysis/epidemic/reference-spread';
 import { type NodeId, usFromMs } from '../../../base/ids';
+import { countOf } from '../../../base/text/count-of';
 import type { NewsSpread } from '../../../trace/facts/news-spread';
 import { type SpreadState, spreadHeadline, spreadHeadlineText } from '../../../trace/headlines/spread-headline';
 import { timeSpanText } from '../../../trace/text/units';
-import { countText, nodeListText } from '../../format/numbers';
+import { nodeListText } from '../../format/numbers';
 import { classify, type GridPicture } from './grid-picture';
 
 export interface EpidemicState extends SpreadState {
@@ -64,14 +65,14 @@ function describePath({ subject, informed }: NewsSpread, node: NodeId, arrows: G
 
   const [first] = informed.keys();
   const role = origin === first ? 'the first monitor to mark' : 'another monitor that marked';
-  return `Arrows: ${node} heard in ${countText(arrows.length, 'hop')} from ${origin}, ${role} ${subject} down.`;
+  return `Arrows: ${node} heard in ${countOf(arrows.length, 'hop')} from ${origin}, ${role} ${subject} down.`;
 }
 
 function detailText({ view, spread: { informed, suspecting }, isSilent }: EpidemicState): string {
   const { fanout = 0, suspectAfterMs = 0 } = view.cluster.settings ?? {};
   if (informed.size > 0)
     return isSilent
-      ? `Each node that has heard gossips the news to its monitors and to ${countText(fanout, 'random node')}.`
+      ? `Each node that has heard gossips the news to its monitors and to ${countOf(fanout, 'random node')}.`
       : 'The news that it is up spreads by gossip too.';
   if (!isSilent)
     return 'Each cell is a node. A few monitors follow each node’s heartbeat, and the rest hear of a crash by gossip.';
@@ -87,7 +88,7 @@ export function growthText(small: ReferenceSpread | undefined, own: ReferenceSpr
 
   const factorText = (factor: number) => factor.toLocaleString('en', { maximumFractionDigits: 1 });
   const growth = own.nodes / small.nodes;
-  const size = `Compared with ${countText(small.nodes, 'node')}, the news took`;
+  const size = `Compared with ${countOf(small.nodes, 'node')}, the news took`;
   if (own.completeUs <= small.completeUs) return `${size} no longer in this run.`;
 
   const stepUs = (own.completeUs - small.completeUs) / Math.log10(growth);

@@ -1,11 +1,11 @@
 // The main picture of a large cluster: a grid of all nodes, beside the cards of those that work on the selected key.
 import { useMemo, useState } from 'react';
 import type { NodeId } from '../../../base/ids';
+import { truncateMiddle } from '../../../base/text/truncate';
 import { isRoutineMessage } from '../../../trace/events/routine';
 import type { ClusterView, MessageView } from '../../../trace/views/views';
 import { type Size, useSize } from '../../browser/use-size';
 import { useView } from '../../context/lab-context';
-import { truncateMiddle } from '../../format/truncate';
 import { useShows } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { useTheme } from '../common/use-theme';

@@ -2,10 +2,10 @@
 
 import { type PointerEvent, useEffect, useMemo, useRef, useState } from 'react';
 import type { NodeId } from '../../../base/ids';
+import { countOf } from '../../../base/text/count-of';
 import { type Size, useSize } from '../../browser/use-size';
 import { useActions } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
-import { countText } from '../../format/numbers';
 import { useUiStore } from '../../state/ui-store';
 import { beginDrawing, drawAndRecord, pointerPosition } from '../common/canvas';
 import { useTheme } from '../common/use-theme';
@@ -61,7 +61,7 @@ export function NodeGrid({ grouping, picture, note, isCompact = false }: NodeGri
 function compactTitle({ nodes, sides }: Grouping, { classes }: GridPicture): string {
   const down = classes.find(({ tone }) => tone === 'down')?.nodes.length ?? 0;
   const state = down === 0 ? 'all running' : `${down.toLocaleString('en')} down`;
-  return `${countText(nodes.length, 'node')}${sides.length > 0 ? ` on ${sides.length} sides` : ''}, ${state}`;
+  return `${countOf(nodes.length, 'node')}${sides.length > 0 ? ` on ${sides.length} sides` : ''}, ${state}`;
 }
 
 function Legend({ picture }: Pick<NodeGridProps, 'picture'>) {

@@ -1,12 +1,12 @@
 // Finds nodes by name, and kills, starts or cuts off the selected ones.
 import { useState } from 'react';
 import type { NodeId } from '../../../base/ids';
+import { countOf } from '../../../base/text/count-of';
 import { isDown } from '../../../trace/facts/faults';
 import { Button } from '../../components/button';
 import { Input } from '../../components/fields';
 import { useActions, useView } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
-import { countText } from '../../format/numbers';
 import { useAllows } from '../../session/use-screen';
 import { findNodes } from './find-nodes';
 
@@ -16,7 +16,7 @@ interface SelectionBarProps {
   readonly onSelect: (nodes: readonly NodeId[]) => void;
 }
 
-const nameOf = (nodes: readonly NodeId[]) => (nodes.length === 1 ? nodes[0] : countText(nodes.length, 'node'));
+const nameOf = (nodes: readonly NodeId[]) => (nodes.length === 1 ? nodes[0] : countOf(nodes.length, 'node'));
 
 export function SelectionBar({ nodes, selected, onSelect }: SelectionBarProps) {
   const { view } = useView();

@@ -5,11 +5,11 @@ import { referenceSpreads } from '../../../analysis/epidemic/epidemic-client';
 import type { ReferenceSpread } from '../../../analysis/epidemic/reference-spread';
 import { usFromMs } from '../../../base/ids';
 import { thrownMessage } from '../../../base/lab-error';
+import { countOf } from '../../../base/text/count-of';
 import type { ObservableLab } from '../../../lab/api/lab-api';
 import type { SpreadCurve } from '../../../trace/facts/news-spread';
 import { type Size, useSize } from '../../browser/use-size';
 import { useLab } from '../../context/lab-context';
-import { countText } from '../../format/numbers';
 import { useTheme } from '../common/use-theme';
 import { growthText, secondsText } from './epidemic-picture';
 
@@ -56,7 +56,7 @@ export function SpreadChart({ curve, nodeCount }: { readonly curve: SpreadCurve;
             <svg aria-hidden width="22" height="4">
               <path d="M0 2H22" {...line} />
             </svg>
-            {countText(nodes, 'node')}
+            {countOf(nodes, 'node')}
             {line === OWN_LINE && ' (this cluster)'}
             {completeUs !== undefined && `: all know after ${secondsText(completeUs)}`}
           </li>
@@ -139,7 +139,7 @@ function Plot({
           return (
             point && (
               <text key={`${nodes} ${line.stroke}`} x={x(point.us)} y={y(share)} fill={line.stroke}>
-                {countText(nodes, 'node')}
+                {countOf(nodes, 'node')}
               </text>
             )
           );

@@ -2,6 +2,7 @@
 
 import type { CSSProperties } from 'react';
 import type { NodeId } from '../../../base/ids';
+import { countOf } from '../../../base/text/count-of';
 import type { MerkleComparison } from '../../../lab/inspection/queries';
 import { LAG_TEXTS, lagText } from '../../../trace/facts/replicas';
 import { actorNotes } from '../../../trace/text/shared-text';
@@ -9,7 +10,6 @@ import { shortKey, shortValueText } from '../../../trace/text/short-value';
 import { Button } from '../../components/button';
 import { TableHead } from '../../components/table-head';
 import { useViewSelector, useViewSource } from '../../context/lab-context';
-import { countText } from '../../format/numbers';
 import { vectorClockText } from '../../format/values';
 import { useUiStore } from '../../state/ui-store';
 import { useSubject } from '../common/use-subject';
@@ -125,7 +125,7 @@ export function BucketPanel(props: BucketPanelProps) {
           className={`ml-auto shrink-0 text-xs text-ink-2 ${key !== undefined && (width < 500 || isRepaired || total === 0) ? 'hidden' : ''}`}
         >
           Bucket {bucket}: {count > 0 && `${count} of `}
-          {countText(total, 'key')} {count > 0 && (count === 1 ? 'differs' : 'differ')}
+          {countOf(total, 'key')} {count > 0 && (count === 1 ? 'differs' : 'differ')}
         </span>
       </h3>
       {key !== undefined && (
@@ -219,7 +219,7 @@ export function DifferingKeys({ comparison: { pair, listed, counts } }: { readon
           ))}
         </tbody>
       </table>
-      {unlisted > 0 && <p className="text-ink-2">and {countText(unlisted, 'more differing key')}</p>}
+      {unlisted > 0 && <p className="text-ink-2">and {countOf(unlisted, 'more differing key')}</p>}
     </div>
   );
 }

@@ -1,12 +1,13 @@
 // The Merkle view's picture: the tree, the bucket that it leads to, and what the search costs.
 
+import { countOf } from '../../../base/text/count-of';
 import type { DiagramPart } from '../../../course/parts';
 import type { MerkleComparison } from '../../../lab/inspection/queries';
 import { comparisonHeadline } from '../../../trace/headlines/merkle-headline';
 import type { MerkleRoundView } from '../../../trace/views/views';
 import type { Size } from '../../browser/use-size';
 import { useViewSelector } from '../../context/lab-context';
-import { bytesText, clockText, countText } from '../../format/numbers';
+import { bytesText, clockText } from '../../format/numbers';
 import { isLoaded } from '../../selectors/subject';
 import { inBox, Picture, useFitted } from '../picture/picture';
 import { BUCKET_HEIGHT, BucketPanel, DifferingKeys } from './bucket-keys';
@@ -103,7 +104,7 @@ const COST_HEIGHT = 104;
 function RoundCost({ round }: { readonly round: MerkleRoundView }) {
   const { sentBytes, fullCopyBytes, keysDiffering, levels } = round;
   const compared = levels.reduce((sum, { nodes }) => sum + nodes.length, 0);
-  const sent = `${hashCountText(Math.max(round.hashes, compared))}, ${countText(keysDiffering, 'key')}`;
+  const sent = `${hashCountText(Math.max(round.hashes, compared))}, ${countOf(keysDiffering, 'key')}`;
   if (sentBytes === 0) return <CostBars title="Exchanged so far" own={[0, sent]} full={[0, 'every key']} />;
   return (
     <CostBars
@@ -119,10 +120,10 @@ function PredictedCost({ comparison }: { readonly comparison: MerkleComparison |
   const found = comparison && comparisonHeadline(comparison, true);
   if (found?.kind !== 'differ' || found.search === undefined) return null;
 
-  const sent = `${hashCountText(found.search.hashes)}, ${countText(found.differing, 'key')}`;
+  const sent = `${hashCountText(found.search.hashes)}, ${countOf(found.differing, 'key')}`;
   return (
     <div data-optional="">
-      <CostBars title="A round now would exchange" own={[0, sent]} full={[0, countText(found.keys, 'key')]} />
+      <CostBars title="A round now would exchange" own={[0, sent]} full={[0, countOf(found.keys, 'key')]} />
     </div>
   );
 }

@@ -1,10 +1,11 @@
 // The Merkle view's sentences and captions.
 import type { NodeId } from '../../../base/ids';
+import { countOf } from '../../../base/text/count-of';
 import type { MerkleComparison, MerkleSurvey, ReplicaSummary } from '../../../lab/inspection/queries';
 import { isCutEitherWay, isDown, isResponsive } from '../../../trace/facts/faults';
 import { lagText } from '../../../trace/facts/replicas';
 import type { ClusterView, MerkleRoundView } from '../../../trace/views/views';
-import { clockText, countText } from '../../format/numbers';
+import { clockText } from '../../format/numbers';
 import { findKeyRepair } from './key-repair';
 import { bucketsUnder, isAboveRepair, isEmptyAt, sumBucketsUnder, type TreeScene, treeNodeState } from './merkle-scene';
 
@@ -45,7 +46,7 @@ export function repairsText({ node, peer, repairedHere, repairedThere }: MerkleR
     [node, repairedHere],
     [peer, repairedThere],
   ] as const;
-  const repaired = repairs.flatMap(([name, count]) => (count === 0 ? [] : `${countText(count, 'key')} on ${name}`));
+  const repaired = repairs.flatMap(([name, count]) => (count === 0 ? [] : `${countOf(count, 'key')} on ${name}`));
   return repaired.length === 0 ? '' : `The round repaired ${repaired.join(' and ')}.`;
 }
 
@@ -58,7 +59,7 @@ const OUTCOMES: Readonly<Record<Exclude<MerkleRoundView['outcome'], 'exchanged'>
 };
 
 export const roundLabel = ({ node, peer, startedAt, outcome, keysDiffering }: MerkleRoundView): string =>
-  `${clockText(startedAt)} ${node} → ${peer}: ${outcome === 'exchanged' ? countText(keysDiffering, 'key') : OUTCOMES[outcome]}`;
+  `${clockText(startedAt)} ${node} → ${peer}: ${outcome === 'exchanged' ? countOf(keysDiffering, 'key') : OUTCOMES[outcome]}`;
 
 export function treeNodeName(id: number, { depth, numbersBoxes }: TreeScene): string {
   if (numbersBoxes) return `box ${id}`;
@@ -84,7 +85,7 @@ export function captionOf(scene: TreeScene, id: number): readonly [what: string,
   if (isEmptyAt(scene, id)) return ['empty', ''];
   const [first, end] = bucketsUnder(id, depth);
   const keys = captionedKeys(scene, id);
-  const what = keys ? countText(keys, 'key') : countText(end - first, 'bucket');
+  const what = keys ? countOf(keys, 'key') : countOf(end - first, 'bucket');
   if (isAboveRepair(scene, id)) return ['repaired', ''];
   if (!countsDifferingKeys(scene, id)) return [what, state === 'matches' ? 'skipped' : ''];
   if (scene.isBeforeRepair) return [what, 'differed'];
@@ -139,7 +140,7 @@ export function otherPairsText(
   shown: MerkleComparison,
 ): string | undefined {
   const count = differingCount - Number(shown.hashes[0][1] !== shown.hashes[1][1]);
-  if (count > 1) return `${countText(count, 'other pair')} of replicas differ.`;
+  if (count > 1) return `${countOf(count, 'other pair')} of replicas differ.`;
   const other = differing.find(
     ({ range, pair }) => range !== shown.range || !pair.every((node) => shown.pair.includes(node)),
   );

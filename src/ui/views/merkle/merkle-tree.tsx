@@ -1,7 +1,7 @@
 // Paints a Merkle tree into a `Picture`. The tree is one tab stop: arrow keys move within it, and Enter opens a bucket.
 
 import { type KeyboardEvent, useState } from 'react';
-import { truncateMiddle } from '../../format/truncate';
+import { truncateMiddle } from '../../../base/text/truncate';
 import { inBox, Lines } from '../picture/picture';
 import { bottomOf, pathThrough } from '../picture/picture-layout';
 import { moving } from '../picture/picture-motion';

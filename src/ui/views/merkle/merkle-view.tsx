@@ -2,6 +2,7 @@
 
 import { useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { thrownMessage } from '../../../base/lab-error';
+import { countOf } from '../../../base/text/count-of';
 import type { DiagramPart } from '../../../course/parts';
 import type { MerkleSurvey } from '../../../lab/inspection/queries';
 import { comparisonHeadline, merkleHeadlineText, roundHeadline } from '../../../trace/headlines/merkle-headline';
@@ -10,7 +11,6 @@ import { toast } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
-import { countText } from '../../format/numbers';
 import { useShows } from '../../session/use-screen';
 import { openDialog, useUiStore } from '../../state/ui-store';
 import { type MerkleChoice, NOW } from '../../state/view-choices';
@@ -217,7 +217,7 @@ function MainActions({ survey, offersKeys, isBusy, run, onChoose }: MainActionsP
     <>
       {offersKeys && hasActions && !isBlocked && (
         <Button disabled={isDisabled} onClick={() => run(() => addKeys(lab, range))}>
-          Add {countText(ADDED_KEYS, 'key')}
+          Add {countOf(ADDED_KEYS, 'key')}
         </Button>
       )}
       {step.kind === 'make-difference' && hasActions && (

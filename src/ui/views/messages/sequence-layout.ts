@@ -1,6 +1,8 @@
 // Positions a sequence diagram. Time runs down; it is spaced by order, one row per message, or by lab time. In both,
 // a quiet period is folded into one row. Lengths are in px at the default font size.
-import { countText, durationText } from '../../format/numbers';
+
+import { countOf } from '../../../base/text/count-of';
+import { durationText } from '../../format/numbers';
 import { type Box, labelPlacer } from '../ring/geometry/label-placement';
 import {
   type Arrow,
@@ -216,7 +218,7 @@ function stopsOf(items: readonly Item[], from: number): readonly Stop[] {
     const quietUs = stop.moment.at - before.at;
     const gossip = stop.moment.gossip - before.gossip;
     if (quietUs > QUIET_US && inFlight === 0)
-      stop.fold = `${durationText(quietUs / 1000)} later${gossip > 0 ? `; ${countText(gossip, 'gossip message')} not shown` : ''}`;
+      stop.fold = `${durationText(quietUs / 1000)} later${gossip > 0 ? `; ${countOf(gossip, 'gossip message')} not shown` : ''}`;
     if (stop.item.kind === 'arrow' && stop.item.id !== undefined) inFlight += stop.isEnd ? -1 : 1;
   }
   return stops;

@@ -1,8 +1,8 @@
 // A space-time diagram, virtualised to handle thousands of rows.
 import { useEffect, useState } from 'react';
+import { truncateMiddle } from '../../../base/text/truncate';
 import type { SpaceTime } from '../../../interop/histories/space-time';
 import { useSize } from '../../browser/use-size';
-import { truncateMiddle } from '../../format/truncate';
 
 const ROW = 22;
 /** Extra rows rendered outside the viewport for smooth scrolling. */

@@ -1,10 +1,11 @@
 // Explains a full, failed, corrupt or replaced disk and its effect on the node.
 import type { NodeId } from '../../../base/ids';
+import { countOf } from '../../../base/text/count-of';
 import type { ClusterView, StorageView } from '../../../trace/views/views';
 import { Button } from '../../components/button';
 import { useActions, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
-import { bytesText, clockText, countText } from '../../format/numbers';
+import { bytesText, clockText } from '../../format/numbers';
 
 export function DiskNotices({ node }: { readonly node: NodeId }) {
   const { wipeNode } = useActions();
@@ -47,7 +48,7 @@ function CorruptionList({ storage: { corruptions, unreadable } }: { readonly sto
     <details aria-label="Corruption" className="mb-2 text-xs wrap-anywhere">
       <summary className="text-bad">
         Corruption in {corruptions.at(-1)?.where}
-        {unreadable.length > 0 && `: ${restored} of ${countText(unreadable.length, 'unreadable key')} restored`}
+        {unreadable.length > 0 && `: ${restored} of ${countOf(unreadable.length, 'unreadable key')} restored`}
       </summary>
       <ul className="mt-1 space-y-1">
         {corruptions.map(({ where, detail, at }) => (
@@ -81,6 +82,6 @@ function replacedDiskText({ storage, nodes, cluster }: ClusterView, node: NodeId
   const progress =
     rebuilding === undefined && cluster.settings?.antiEntropy
       ? 'and was rebuilt from the other replicas'
-      : `and ${filling}: ${countText(keys, 'key')} so far`;
-  return `Disk corruption was detected at ${clockText(at)}: ${damage}. ${node} switched to an empty disk, ${progress}. A disk export also includes the corrupt disk (${countText(files, 'file')}, ${bytesText(bytes)}).`;
+      : `and ${filling}: ${countOf(keys, 'key')} so far`;
+  return `Disk corruption was detected at ${clockText(at)}: ${damage}. ${node} switched to an empty disk, ${progress}. A disk export also includes the corrupt disk (${countOf(files, 'file')}, ${bytesText(bytes)}).`;
 }

@@ -2,6 +2,7 @@
 
 import type { LabTime } from '../../../base/ids';
 import { spaceAmplification } from '../../../base/space-amplification';
+import { countOf } from '../../../base/text/count-of';
 import { type TracedRead, tracedReadToSteps } from '../../../trace/headlines/read-steps';
 import { rangeText, recordKeyLabel } from '../../../trace/headlines/record-text';
 import { readLocationText } from '../../../trace/headlines/storage-headline';
@@ -9,7 +10,7 @@ import type { StorageView } from '../../../trace/views/views';
 import { Button } from '../../components/button';
 import { GlossaryText } from '../../components/glossary-text';
 import { TableHead } from '../../components/table-head';
-import { bytesText, clockText, countText } from '../../format/numbers';
+import { bytesText, clockText } from '../../format/numbers';
 import { useUiStore } from '../../state/ui-store';
 import { readStepText } from './storage-text';
 
@@ -23,15 +24,15 @@ export function EngineDetails({ storage }: { readonly storage: StorageView }) {
       {lastFlush !== undefined && (
         <p>
           last flush: memtable full <SeekLink at={lastFlush.fullAt} />, table {lastFlush.table} written{' '}
-          <SeekLink at={lastFlush.at} />, {countText(lastFlush.entries, 'record')}, {bytesText(lastFlush.bytes)}
+          <SeekLink at={lastFlush.at} />, {countOf(lastFlush.entries, 'record')}, {bytesText(lastFlush.bytes)}
         </p>
       )}
       {lastMerge !== undefined && (
         <p>
-          last compaction <SeekLink at={lastMerge.at} />: {countText(lastMerge.inputs.length, 'table')} →{' '}
-          {countText(lastMerge.outputs.length, 'table')} at level {lastMerge.outputLevel}
+          last compaction <SeekLink at={lastMerge.at} />: {countOf(lastMerge.inputs.length, 'table')} →{' '}
+          {countOf(lastMerge.outputs.length, 'table')} at level {lastMerge.outputLevel}
           {movedTablesText(storage)}, {bytesText(lastMerge.readBytes)} → {bytesText(lastMerge.writtenBytes)},{' '}
-          {countText(lastMerge.droppedVersions, 'obsolete version')} dropped
+          {countOf(lastMerge.droppedVersions, 'obsolete version')} dropped
         </p>
       )}
       {cost !== undefined && (

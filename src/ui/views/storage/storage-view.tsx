@@ -3,6 +3,7 @@
 import { ChevronDown } from 'lucide-react';
 import { useContext, useId, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import type { NodeId } from '../../../base/ids';
+import { countOf } from '../../../base/text/count-of';
 import type { DiagramPart } from '../../../course/parts';
 import type { DamagedFile } from '../../../lab/api/lab-api';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
@@ -24,7 +25,7 @@ import { ClusterActionMenuItem, MenuItem } from '../../components/menu-item';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
 import { useCanAct } from '../../context/page-context';
-import { bytesText, countText } from '../../format/numbers';
+import { bytesText } from '../../format/numbers';
 import { storageKey, storageNode } from '../../selectors/subject';
 import { MainDiagram, useShows } from '../../session/use-screen';
 import { releaseSubject, useStoryStore } from '../../state/story-store';
@@ -128,7 +129,7 @@ function NodeStorage({ node, nodes, replicas }: NodeStorageProps) {
       headline={snapshot ? headlineText(headline ?? snapshot.headline) : `Reading the storage of ${node}…`}
       detail={
         imported
-          ? `Imported: ${countText(imported.records, 'record')} in ${countText(imported.files, 'file')}, ${bytesText(imported.bytes)}.`
+          ? `Imported: ${countOf(imported.records, 'record')} in ${countOf(imported.files, 'file')}, ${bytesText(imported.bytes)}.`
           : explanation && <GlossaryText text={explanation} />
       }
       notices={<Notices {...{ node, replicas }} problem={snapshot?.problem} />}

@@ -2,6 +2,7 @@
 
 import { useMemo, useState } from 'react';
 import type { LabTime } from '../../../base/ids';
+import { truncateEnd } from '../../../base/text/truncate';
 import type { DiagramPart } from '../../../course/parts';
 import type { KeyNote, KeyView, VersionNode } from '../../../trace/views/views';
 import { whyKey, whyRequest } from '../../../trace/why/why';
@@ -9,7 +10,6 @@ import { answerText } from '../../../trace/why/why-text';
 import type { Size } from '../../browser/use-size';
 import { WholeValue } from '../../components/whole-value';
 import { useLab, useViewSelector, useViewSource } from '../../context/lab-context';
-import { truncateEnd } from '../../format/truncate';
 import { describeKeyNote } from '../../selectors/key-notes';
 import { describeTombstone } from '../../selectors/tombstones';
 import { useScreen } from '../../session/use-screen';

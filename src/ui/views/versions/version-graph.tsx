@@ -2,6 +2,7 @@
 
 import { type CSSProperties, useLayoutEffect, useState } from 'react';
 import { isLoadRequest } from '../../../base/load-request-ids';
+import { countOf } from '../../../base/text/count-of';
 import type { DiagramPart } from '../../../course/parts';
 import { counterOf, versionId } from '../../../trace/events/causality';
 import { heldVersionIds } from '../../../trace/projections/version-graph';
@@ -10,7 +11,6 @@ import { type OtherValues, shortValue, shortValueText } from '../../../trace/tex
 import type { KeyNote, VersionNode } from '../../../trace/views/views';
 import { type Size, useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
-import { countText } from '../../format/numbers';
 import { vectorClockText } from '../../format/values';
 import { findMergeNote, hasMisleadingClockOrder, mostSiblingsHeld } from '../../selectors/key-notes';
 import { useHiddenParts } from '../../session/use-screen';
@@ -119,7 +119,7 @@ export function VersionGraph(props: VersionGraphProps) {
           fitted={fitted}
           isStill={versions.slice(-1).some(({ request }) => request !== undefined && isLoadRequest(request))}
           role="group"
-          aria-label={`History of ${name}: ${countText(versions.length + omitted, 'version')}${concurrent}`}
+          aria-label={`History of ${name}: ${countOf(versions.length + omitted, 'version')}${concurrent}`}
         >
           <Lines size={layout}>
             {edges.map(({ child, d, end }) =>
@@ -184,7 +184,7 @@ export function VersionGraph(props: VersionGraphProps) {
         {request.clocks !== 'none' && actorNotes(columns.actors).map((note) => <span key={note}>{note}</span>)}
         {(omitted > 0 || isExpanded) && (
           <Button look="link" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
-            {omitted > 0 && `${countText(omitted, 'version')} not shown. `}
+            {omitted > 0 && `${countOf(omitted, 'version')} not shown. `}
             {isExpanded ? 'Show fewer' : 'Show more'}
           </Button>
         )}

@@ -1,13 +1,14 @@
 // The result of checking a student's code: details of the failing run, or the solution's explanation.
 
 import { Fragment } from 'react';
+import { countOf } from '../../../../base/text/count-of';
 import { errorText, valueText } from '../../../../course/coding/call-text';
 import type { CodingExercise } from '../../../../course/coding/coding-exercise';
 import { SEEDS } from '../../../../course/coding/fault-runs';
 import type { CheckedCall, Failure } from '../../../../course/coding/trial';
 import { commandText } from '../../../../lab/runs/command-text';
 import { Button } from '../../../components/button';
-import { clockText, countText } from '../../../format/numbers';
+import { clockText } from '../../../format/numbers';
 import type { CheckedCode } from './use-code-check';
 
 const EFFECTS: Readonly<Record<Failure['consequence']['kind'], string>> = {
@@ -85,7 +86,7 @@ function FailureDetails({ exercise, failure }: { readonly exercise: CodingExerci
       </p>
       <FunctionCallDetails parameters={exercise.parameters} call={call} />
       <details className="text-ink-2">
-        <summary className="cursor-pointer">{countText(run.commands.length, 'command')} in this run</summary>
+        <summary className="cursor-pointer">{countOf(run.commands.length, 'command')} in this run</summary>
         <ol>
           {run.commands.map((logged) => (
             <li key={logged.at}>

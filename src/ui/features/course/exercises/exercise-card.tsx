@@ -1,6 +1,7 @@
 // The exercise card: the goal and the verdict, which stay in view where there is room, and the tips and buttons.
 
 import { useEffect, useRef } from 'react';
+import { countOf } from '../../../../base/text/count-of';
 import { chapterOfExercise, fallbackNote } from '../../../../course/content/lessons/exercise-path';
 import { describeAllowedActions } from '../../../../course/exercises/allowed-actions';
 import { buildAttemptRun, buildSetupRun, countCommands } from '../../../../course/grading/attempt';
@@ -11,7 +12,6 @@ import { mayMoveFocus } from '../../../browser/embedding';
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { useActions, useLab, useViewSelector } from '../../../context/lab-context';
-import { countText } from '../../../format/numbers';
 import { changeExercise } from '../../../session/commands';
 import type { OpenExercise, Solution } from '../../../session/open-exercise';
 import { shownExerciseOf } from '../../../session/session';
@@ -217,7 +217,7 @@ function ExerciseButtons({ open, isSolved }: OpenExerciseProps & { readonly isSo
         </>
       )}
       <p className="text-xs text-ink-2">
-        {countText(count, 'command')}
+        {countOf(count, 'command')}
         {!task.hides.includes('par') && ` · target ${par}`}
         {!task.hides.includes('par') && <span className="small:hidden"> (optional)</span>}
       </p>
@@ -232,7 +232,7 @@ function SavedSolution({ work, grade }: Solution) {
   return (
     <section aria-label="Saved solution" className="space-y-1 border-t border-line pt-1.5">
       <p>
-        You solved this exercise with {countText(countCommands(work), 'command')}.{' '}
+        You solved this exercise with {countOf(countCommands(work), 'command')}.{' '}
         <Button look="link" onClick={() => void replay().catch(showError)}>
           Open solution
         </Button>

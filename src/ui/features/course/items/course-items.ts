@@ -1,12 +1,12 @@
 // Describes the course's lessons, exercises and problems in one form, with the learner's progress in each.
 
+import { countOf } from '../../../../base/text/count-of';
 import type { Chapter } from '../../../../course/content/lessons/chapters';
 import { pathThrough } from '../../../../course/content/lessons/exercise-path';
 import type { Lesson } from '../../../../course/lessons/lesson';
 import { PROBLEM_KINDS } from '../../../../course/problems/kinds/index';
 import type { ProblemKind } from '../../../../course/problems/problem';
 import { addressFields } from '../../../../course/problems/problem-address';
-import { countText } from '../../../format/numbers';
 import type { Progress } from '../../../state/course-progress';
 import { lessonRoute, problemRoute } from '../../../state/routes';
 import { BUILT_IN_LESSONS } from './built-in-lessons';
@@ -54,7 +54,7 @@ export function exerciseItem(exercise: (typeof EXERCISE_LINKS)[number], { exerci
     name,
     href,
     title,
-    about: `${line} (target: ${countText(par, 'command')})`,
+    about: `${line} (target: ${countOf(par, 'command')})`,
     isDone,
     result: isDone ? `your best: ${exercises[name]}` : undefined,
   };

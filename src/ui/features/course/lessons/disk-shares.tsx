@@ -1,9 +1,9 @@
 // Draws each node's disk at its size, filled with the node's share of the ring.
 import { sum } from 'd3';
+import { countOf } from '../../../../base/text/count-of';
 import { MAX_IMBALANCE } from '../../../../course/exercises/goals/settings';
 import { ownedShares, ringOf } from '../../../../lab/settings/ring-queries';
 import { useLab, useView } from '../../../context/lab-context';
-import { countText } from '../../../format/numbers';
 
 const MAX_NODES = 8;
 /** The load at the top of the diagram, as a multiple of the fair share. A higher load fades out there. */
@@ -63,7 +63,7 @@ export function DiskShares({ sizes = {} }: { readonly sizes: Readonly<Record<str
               <p>
                 <strong className="block text-[1.2em] font-semibold">{node}</strong>
                 <span className="block h-[2.5em] text-ink-2">
-                  {countText(ring.tokens.filter((token) => token.node === node).length, 'token')}
+                  {countOf(ring.tokens.filter((token) => token.node === node).length, 'token')}
                 </span>
               </p>
             </li>

@@ -2,6 +2,7 @@
 
 import { sum } from 'd3';
 import { useState } from 'react';
+import { countOf } from '../../../../base/text/count-of';
 import { parseStage } from '../../../../base/view-names';
 import { controlValue } from '../../../../course/lessons/task-schema';
 import { lastResponseOf } from '../../../../trace/projections/client-contexts';
@@ -11,7 +12,6 @@ import { lazyComponent } from '../../../browser/lazy-component';
 import { useSize } from '../../../browser/use-size';
 import { MarkedText } from '../../../components/marked-text';
 import { LabProvider, useLab, useView, useViewSelector } from '../../../context/lab-context';
-import { countText } from '../../../format/numbers';
 import { summarizeSettings } from '../../../format/settings-summary';
 import { verdictOf } from '../../../selectors/request-summary';
 import { type ActiveLesson, visibleComparisonRuns } from '../../../session/active-lesson';
@@ -195,7 +195,7 @@ function MovedKeys() {
       className={`shrink-0 px-3.5 pt-1 text-center sm:pt-3 sm:text-lg low:pt-1 low:text-sm beside-ring:absolute beside-ring:right-2 beside-ring:bottom-6 beside-ring:w-52 ${total === 0 ? 'invisible' : ''}`}
     >
       <strong className="font-semibold sm:block sm:text-2xl low:inline low:text-sm">
-        {isReplicated ? `${total} ${total === 1 ? 'copy' : 'copies'} sent` : `${countText(total, 'key')} moved`}
+        {isReplicated ? `${total} ${total === 1 ? 'copy' : 'copies'} sent` : `${countOf(total, 'key')} moved`}
       </strong>
       <span className="sm:hidden low:inline">:</span> {where}
     </p>

@@ -2,10 +2,10 @@
 
 import { group } from 'd3';
 import type { NodeId } from '../../../../base/ids';
+import { countOf } from '../../../../base/text/count-of';
 import { keyLocations } from '../../../../course/lessons/key-locations';
 import { useSize } from '../../../browser/use-size';
 import { useLab, useView } from '../../../context/lab-context';
-import { countText } from '../../../format/numbers';
 import { useHiddenParts } from '../../../session/use-screen';
 import { useUiStore } from '../../../state/ui-store';
 
@@ -51,7 +51,7 @@ export function StoredKeys() {
           >
             <strong className="block text-xl font-semibold">{node}</strong>
             <span className={state === 'live' ? 'text-ink-2' : 'font-semibold text-bad'}>
-              {state === 'live' ? countText(byNode.get(node)?.length ?? 0, 'key') : 'down'}
+              {state === 'live' ? countOf(byNode.get(node)?.length ?? 0, 'key') : 'down'}
             </span>
           </div>
         ))}

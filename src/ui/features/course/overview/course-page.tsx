@@ -2,6 +2,7 @@
 
 import { ChevronDown } from 'lucide-react';
 import { useEffect, useState } from 'react';
+import { countOf } from '../../../../base/text/count-of';
 import { decodeText } from '../../../../base/text/decode-text';
 import { CODING_EXERCISES } from '../../../../course/content/coding';
 import { CHAPTERS } from '../../../../course/content/lessons/chapters';
@@ -13,7 +14,6 @@ import { Button } from '../../../components/button';
 import { FileButton } from '../../../components/fields';
 import { PageHeader } from '../../../components/page-header';
 import { Popover } from '../../../components/popover';
-import { countText } from '../../../format/numbers';
 import {
   importProgress,
   markExerciseSolved,
@@ -123,7 +123,7 @@ function ReviewOffer() {
   if (count === 0) return null;
   return (
     <Button className="mt-3" onClick={() => setOpen(true)}>
-      Review {countText(count, 'question')} that you missed
+      Review {countOf(count, 'question')} that you missed
     </Button>
   );
 }

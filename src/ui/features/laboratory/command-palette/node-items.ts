@@ -1,8 +1,8 @@
 // Command palette items for each node and datacenter.
 
 import type { NodeId } from '../../../../base/ids';
+import { countOf } from '../../../../base/text/count-of';
 import { currentNodes } from '../../../context/nodes';
-import { countText } from '../../../format/numbers';
 import { datacenterNames } from '../../../selectors/datacenters';
 import { hintsHeldBy } from '../../../selectors/held-hints';
 import { openDialog, type UiState, useUiStore } from '../../../state/ui-store';
@@ -73,7 +73,7 @@ function diskItems({ view, actions, canAct }: PaletteContext, node: NodeId): rea
       ? []
       : [
           {
-            label: `Show the ${countText(hints.length, 'hint')} stored on ${node}`,
+            label: `Show the ${countOf(hints.length, 'hint')} stored on ${node}`,
             words: ['hinted handoff', ...hints.map(({ owner }) => owner)],
             run: () => showForNode({}),
           },

@@ -1,5 +1,6 @@
 // Builds the command palette's groups for the current cluster state.
 
+import { truncateMiddle } from '../../../../base/text/truncate';
 import { STAGES } from '../../../../base/view-names';
 import { EXERCISES } from '../../../../course/content/exercises';
 import { lessonKeywords } from '../../../../course/lessons/lesson-text';
@@ -8,7 +9,6 @@ import { MESSAGE_ACTIONS } from '../../../actions/message-actions';
 import { navigate } from '../../../browser/address';
 import { TERMS } from '../../../components/glossary/terms';
 import { speedText } from '../../../format/numbers';
-import { truncateMiddle } from '../../../format/truncate';
 import { MAX_CLIENTS } from '../../../state/client-form';
 import { activateClient, addClient, focusClientForm, formOf } from '../../../state/clients';
 import { COMPARE_ROUTE, COURSE_ROUTE, DEBUG_CONFLICT_ROUTE, exerciseRoute, lessonRoute } from '../../../state/routes';

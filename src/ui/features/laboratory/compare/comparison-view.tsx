@@ -9,11 +9,11 @@ import {
 } from '../../../../analysis/comparison/comparison';
 import { contrastingDesign } from '../../../../analysis/comparison/designs';
 import { summarise } from '../../../../analysis/comparison/report';
+import { countOf } from '../../../../base/text/count-of';
 import type { Run } from '../../../../lab/runs/run-file';
 import { Button } from '../../../components/button';
 import { Checkbox } from '../../../components/fields';
 import { SegmentedControl } from '../../../components/segmented-control';
-import { countText } from '../../../format/numbers';
 import { DesignDialog } from './design-dialog';
 import { DesignRows } from './design-rows';
 import { runShowing, type Target } from './open-design';
@@ -43,7 +43,7 @@ export function ComparisonView({ comparison, results, onChange, onOpenRun, child
   const summary = summarise(comparison, results.rows);
   const isFinished = results.status === 'finished';
   const isTable = !hasLoad(scenario) && results.rows.every(({ drawn }) => !drawn || drawn.outcomes !== undefined);
-  const title = comparison.title ?? `The same workload and faults under ${countText(designs.length, 'design')}`;
+  const title = comparison.title ?? `The same workload and faults under ${countOf(designs.length, 'design')}`;
 
   const replaceDesign = (index: number, ...by: readonly Design[]) =>
     onChange({ ...comparison, designs: designs.toSpliced(index, 1, ...by) });

@@ -1,7 +1,7 @@
 // A design's name, the settings in which it differs, and its actions.
 import type { ReactNode } from 'react';
 import type { DesignSummary } from '../../../../analysis/comparison/report';
-import { countText } from '../../../format/numbers';
+import { countOf } from '../../../../base/text/count-of';
 
 interface DesignCardProps {
   readonly design: DesignSummary;
@@ -30,7 +30,7 @@ export function Omissions({ design: { skipped } }: { readonly design: DesignSumm
       {first !== undefined && <p className="text-warn">Skipped {first}</p>}
       {more.length > 0 && (
         <details className="text-warn">
-          <summary>{countText(more.length, 'more skipped command')}</summary>
+          <summary>{countOf(more.length, 'more skipped command')}</summary>
           <p className="max-h-32 overflow-y-auto whitespace-pre-line">{more.join('\n')}</p>
         </details>
       )}

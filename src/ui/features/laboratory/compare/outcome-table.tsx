@@ -3,8 +3,8 @@
 import { useState } from 'react';
 import { basisText, figureText, NOT_MEASURED, rangeText } from '../../../../analysis/comparison/metrics';
 import { type Cell, type OutcomeLine, outcomeLines } from '../../../../analysis/comparison/outcomes';
+import { countOf } from '../../../../base/text/count-of';
 import { Button } from '../../../components/button';
-import { countText } from '../../../format/numbers';
 import { useScreen } from '../../../session/use-screen';
 import { DesignCard, Omissions } from './design-card';
 import { MARK_TONES, MissingResult, type PictureProps } from './design-rows';
@@ -55,7 +55,7 @@ export function OutcomeTable({ summary: { designs, metrics }, results, actionsOf
             <tr className="border-t border-line">
               <td colSpan={designs.length + 1} className={LABEL}>
                 <Button look="link" onClick={() => setUnfolded(true)}>
-                  Show {countText(folded, 'earlier line')} with equal outcomes
+                  Show {countOf(folded, 'earlier line')} with equal outcomes
                 </Button>
               </td>
             </tr>

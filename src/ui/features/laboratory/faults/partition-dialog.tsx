@@ -3,6 +3,7 @@
 import { useState } from 'react';
 import { isLargeCluster } from '../../../../base/cluster-size';
 import type { NodeId } from '../../../../base/ids';
+import { countOf } from '../../../../base/text/count-of';
 import { joinWithAnd } from '../../../../base/text/format-list';
 import { preferenceListOf } from '../../../../lab/settings/ring-queries';
 import { shortKey } from '../../../../trace/text/short-value';
@@ -11,7 +12,6 @@ import { DialogFrame } from '../../../components/dialog-frame';
 import { useActions, useLab, useViewSelector } from '../../../context/lab-context';
 import { useNodes } from '../../../context/nodes';
 import { useCanAct } from '../../../context/page-context';
-import { countText } from '../../../format/numbers';
 import { useShows } from '../../../session/use-screen';
 import { useActiveClientForm } from '../../../state/clients';
 import { useStoryStore } from '../../../state/story-store';
@@ -39,7 +39,7 @@ export function PartitionDialog({ onClose }: { readonly onClose: () => void }) {
   const side = nodes.filter((node) => members.has(node));
   const others = nodes.filter((node) => !members.has(node));
   const sideText = (all: readonly NodeId[]) =>
-    isLargeCluster(nodes.length) ? countText(all.length, 'node') : all.join(' ');
+    isLargeCluster(nodes.length) ? countOf(all.length, 'node') : all.join(' ');
   const hasEmptySide = side.length === 0 || others.length === 0;
   return (
     <DialogFrame

@@ -2,6 +2,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { thrownMessage } from '../../../../base/lab-error';
 import { countOf } from '../../../../base/text/count-of';
+import { truncateMiddle } from '../../../../base/text/truncate';
 import {
   describeLayout,
   type Entry,
@@ -19,7 +20,6 @@ import { DialogFrame } from '../../../components/dialog-frame';
 import { Labelled, Select } from '../../../components/fields';
 import { useLab } from '../../../context/lab-context';
 import { useCanAct, usePage } from '../../../context/page-context';
-import { truncateMiddle } from '../../../format/truncate';
 import { toValueInput } from '../../../format/values';
 import { selectKeyAndFillForm } from '../../../state/clients';
 import { useUiStore } from '../../../state/ui-store';

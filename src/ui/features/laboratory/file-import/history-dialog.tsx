@@ -2,6 +2,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { thrownMessage } from '../../../../base/lab-error';
 import { countOf } from '../../../../base/text/count-of';
+import { truncateMiddle } from '../../../../base/text/truncate';
 import { checkHistoryInWorker, minimiseInWorker } from '../../../../interop/files/files-client';
 import type { HistoryVerdict } from '../../../../interop/histories/check-history';
 import type { HistoryFile } from '../../../../interop/histories/history-file';
@@ -15,7 +16,6 @@ import { filterRows, type SpaceTime } from '../../../../interop/histories/space-
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { Checkbox, Input, Labelled, Select } from '../../../components/fields';
-import { truncateMiddle } from '../../../format/truncate';
 import { SpaceTimeDiagram } from '../../../views/space-time/space-time-diagram';
 import { FormatField } from './format-field';
 

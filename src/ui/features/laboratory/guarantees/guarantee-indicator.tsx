@@ -1,10 +1,10 @@
 // One indicator for all guarantees. It states the most important thing, and opens each guarantee with its evidence.
 
+import { countOf } from '../../../../base/text/count-of';
 import type { GuaranteeState } from '../../../../checks/guarantee-status';
 import type { WriteFate } from '../../../../trace/facts/write-fate';
 import { Popover } from '../../../components/popover';
 import { useGuarantees, useViewSelector } from '../../../context/lab-context';
-import { countText } from '../../../format/numbers';
 import { useUiStore } from '../../../state/ui-store';
 import { sendingLoads } from '../../../state/workload';
 import { GuaranteeList, STYLES, useLosses } from './guarantee-list';
@@ -68,7 +68,7 @@ function guaranteeHeadline(
   const exempt = first('exempt');
   if (losses.length > 0) {
     const fate = losses.every(({ kind }) => kind === 'discarded') ? 'discarded' : 'lost';
-    const writes = hasTraffic ? 'Acknowledged writes' : countText(losses.length, 'acknowledged write');
+    const writes = hasTraffic ? 'Acknowledged writes' : countOf(losses.length, 'acknowledged write');
     return { state: broken ? 'broken' : 'lost', text: `${writes} ${fate}` };
   }
   if (broken !== undefined) return { state: 'broken', text: `Violated: ${broken}` };

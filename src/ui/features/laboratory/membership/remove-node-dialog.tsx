@@ -1,11 +1,11 @@
 // Confirms the removal of a node and previews the share of keys that would move.
 import type { NodeId } from '../../../../base/ids';
+import { countOf } from '../../../../base/text/count-of';
 import type { ClusterView } from '../../../../trace/views/views';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { useActions, useLab, useView } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
-import { countText } from '../../../format/numbers';
 import { isRemoved } from '../../../selectors/node-conditions';
 import { describeKeyMovement } from '../../../selectors/ring-change-summary';
 
@@ -68,5 +68,5 @@ function removalObstacle(view: ClusterView, node: NodeId, n: number): string | u
     return `${node} is still joining: wait until it is a member, or crash it first.`;
   const remaining = members.length + joining.length - leaving.length - 1;
   if (remaining >= n) return undefined;
-  return `That would leave ${countText(remaining, 'node')} for N=${n} replicas. Add a node first, or replace ${node} with a new node instead.`;
+  return `That would leave ${countOf(remaining, 'node')} for N=${n} replicas. Add a node first, or replace ${node} with a new node instead.`;
 }

@@ -1,7 +1,7 @@
 // Text for the placement comparison.
 import type { PlacementComparison, PlacementStats } from '../../../../analysis/placement/compare-placements';
 import type { PlacementStep } from '../../../../analysis/placement/hypothetical-cluster';
-import { countText } from '../../../format/numbers';
+import { countOf } from '../../../../base/text/count-of';
 
 export function placementTitle({ placement, ring }: PlacementStats, { cluster }: PlacementComparison): string {
   switch (placement) {
@@ -10,9 +10,9 @@ export function placementTitle({ placement, ring }: PlacementStats, { cluster }:
     case 'consistent-hash':
       return 'one token per node';
     case 'virtual-nodes':
-      return `${countText(cluster.tokensPerNode, 'token')} per node`;
+      return `${countOf(cluster.tokensPerNode, 'token')} per node`;
     case 'equal-partitions':
-      return countText(cluster.partitions, 'equal partition');
+      return countOf(cluster.partitions, 'equal partition');
   }
 }
 
@@ -28,7 +28,7 @@ export function describePlacementChange(step: PlacementStep | undefined, { clust
     case 'weigh':
       return `${step.node} has capacity ${step.capacity}. Keys that moved are drawn closer to the centre.`;
     case 'tokens':
-      return `With virtual nodes, each node has ${countText(step.perNode, 'token')} per unit of capacity. Keys that moved are drawn closer to the centre.`;
+      return `With virtual nodes, each node has ${countOf(step.perNode, 'token')} per unit of capacity. Keys that moved are drawn closer to the centre.`;
     case 'partitions':
       return `With equal partitions, the ring has ${step.count} ranges. Keys that moved are drawn closer to the centre.`;
   }

@@ -3,6 +3,7 @@
 import { type FormEvent, useEffect, useState } from 'react';
 import { isLargeCluster, MAX_SMALL_CLUSTER_SIZE } from '../../../../base/cluster-size';
 import { thrownMessage } from '../../../../base/lab-error';
+import { countOf } from '../../../../base/text/count-of';
 import type { ExecutorName } from '../../../../lab/api/lab-api';
 import { PAGE_THREE_REGIONS, PAGE_TWO_REGIONS } from '../../../../lab/settings/region-presets';
 import { checkSettings, defaultSettings } from '../../../../lab/settings/validate-settings';
@@ -12,7 +13,6 @@ import { DialogFrame } from '../../../components/dialog-frame';
 import { SegmentedControl } from '../../../components/segmented-control';
 import { useLab, useViewSelector } from '../../../context/lab-context';
 import { type ConfigInput, usePage } from '../../../context/page-context';
-import { countText } from '../../../format/numbers';
 import { prepareClientsFor } from '../../../state/request-quorum';
 import { COMPARE_ROUTE } from '../../../state/routes';
 import { MAIN_RUN, useRuns } from '../../../state/runs';
@@ -184,7 +184,7 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
 function StartProgress({ started, total }: { readonly started: number; readonly total: number }) {
   return (
     <div className="flex basis-full flex-wrap justify-between gap-x-3 gap-y-1">
-      <p role="status">Starting {countText(total, 'node')}. Cancel keeps the current cluster.</p>
+      <p role="status">Starting {countOf(total, 'node')}. Cancel keeps the current cluster.</p>
       <span className="text-ink-2 tabular-nums">
         {started > 1 ? `${started.toLocaleString('en')} started` : 'Building the hash ring…'}
       </span>

@@ -1,8 +1,8 @@
 // One-line summary of the settings and node count. Opens the settings dialog.
 
+import { countOf } from '../../../../base/text/count-of';
 import { useLab } from '../../../context/lab-context';
 import { useNodes } from '../../../context/nodes';
-import { countText } from '../../../format/numbers';
 import { summarizeSettings } from '../../../format/settings-summary';
 import { datacenterNames } from '../../../selectors/datacenters';
 import { useShows } from '../../../session/use-screen';
@@ -33,9 +33,9 @@ export function SettingsChip({ hasSteppers = false }: { readonly hasSteppers?: b
       <span className="truncate">
         <span className={isSimplified && regions < 2 && !isSimulation ? '' : 'max-sm:hidden'}>
           {regions > 1 && `${regions} regions · `}
-          {countText(nodes.length, 'node')} ·{' '}
+          {countOf(nodes.length, 'node')} ·{' '}
         </span>
-        {isSimplified ? `${countText(lab.config.n, 'replica')} per key` : hasMode && brief.mode}
+        {isSimplified ? `${countOf(lab.config.n, 'replica')} per key` : hasMode && brief.mode}
         {hasMode && isLastWriteWins && ' · last-write-wins'}
         {isSimulation && ' · Simulation'}
         {!isSimplified && hasMode && ' ·'}

@@ -1,6 +1,7 @@
 // Lists the running cluster's settings. They are read-only so that the run stays reproducible.
 
 import { Lock } from 'lucide-react';
+import { countOf } from '../../../../base/text/count-of';
 import type { Settings } from '../../../../trace/events/event';
 import { copyText } from '../../../browser/clipboard';
 import { toast } from '../../../browser/toast';
@@ -9,7 +10,6 @@ import { DialogFrame } from '../../../components/dialog-frame';
 import { GlossaryText } from '../../../components/glossary-text';
 import { Heading } from '../../../components/heading';
 import { useLab } from '../../../context/lab-context';
-import { countText } from '../../../format/numbers';
 import { datacenterNames } from '../../../selectors/datacenters';
 import { useShows } from '../../../session/use-screen';
 import { openDialog } from '../../../state/ui-store';
@@ -109,7 +109,7 @@ function settingSections(settings: Settings) {
     const isAboutMerging = described.some(({ name }) => name === 'conflicts') && settings.mergeFunction !== undefined;
     const merging = {
       name: 'Merge function',
-      value: countText(settings.mergeFunction?.split('\n').length ?? 0, 'line'),
+      value: countOf(settings.mergeFunction?.split('\n').length ?? 0, 'line'),
       description: 'Custom function that replaces the three-way merge. Use “Copy as JSON” to see its source.',
     };
     return {

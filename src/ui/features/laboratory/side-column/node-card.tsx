@@ -1,13 +1,14 @@
 // Card for the selected node: status, stored keys and hints, and cut links.
 
 import type { NodeId } from '../../../../base/ids';
+import { countOf } from '../../../../base/text/count-of';
 import { isCut } from '../../../../trace/facts/faults';
 import type { ClusterView, HintView } from '../../../../trace/views/views';
 import { Button } from '../../../components/button';
 import { NodeName } from '../../../components/node-name';
 import { useActions, useLab, useView } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
-import { clockText, countText } from '../../../format/numbers';
+import { clockText } from '../../../format/numbers';
 import { attemptsText, describePendingHints, hintAge, hintsHeldBy } from '../../../selectors/held-hints';
 import {
   clockOffsetText,
@@ -52,7 +53,7 @@ export function NodeCard() {
         state: `${state.paused ? 'paused' : state.state} since ${clockText(state.since)} · incarnation ${state.incarnation}`,
         holds:
           view.storage.get(node)?.imported === undefined
-            ? `${keyCountText(state)}, ${countText(state.hintsHeld, 'hint')} for other nodes`
+            ? `${keyCountText(state)}, ${countOf(state.hintsHeld, 'hint')} for other nodes`
             : 'an imported disk, loaded when the node starts',
         links: cutsText(view, node),
       }}

@@ -1,6 +1,7 @@
 // One printed slide. Its size depends only on the paper's width, so it fits any paper in either orientation.
+
+import { countOf } from '../../../../base/text/count-of';
 import { useLab } from '../../../context/lab-context';
-import { countText } from '../../../format/numbers';
 import { summarizeSettings } from '../../../format/settings-summary';
 import { datacenterNames } from '../../../selectors/datacenters';
 import type { Slide } from './slide-plan';
@@ -50,11 +51,11 @@ function ClusterDescription() {
     <div className="text-[2.1cqw] text-ink-2">
       <p>
         A key-value store with {nodes}
-        {regions > 1 && ` in ${regions} regions`} and {countText(config.n, 'replica')} per key ({mode})
+        {regions > 1 && ` in ${regions} regions`} and {countOf(config.n, 'replica')} per key ({mode})
       </p>
       {regions < 2 && (
         <p>
-          Default quorums: W={countText(config.w, 'node')} for a write, and R={config.r} for a read
+          Default quorums: W={countOf(config.w, 'node')} for a write, and R={config.r} for a read
         </p>
       )}
     </div>

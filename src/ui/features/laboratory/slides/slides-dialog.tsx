@@ -2,6 +2,7 @@
 import { type RefObject, useEffect, useRef, useState } from 'react';
 import { createPortal, flushSync } from 'react-dom';
 import type { RequestId } from '../../../../base/ids';
+import { countOf } from '../../../../base/text/count-of';
 import { parseStage, type Stage } from '../../../../base/view-names';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { endOfRun, type Run } from '../../../../lab/runs/run-file';
@@ -12,7 +13,6 @@ import { DialogFrame } from '../../../components/dialog-frame';
 import { Checkbox } from '../../../components/fields';
 import { useActions, useLab } from '../../../context/lab-context';
 import { currentNodes } from '../../../context/nodes';
-import { countText } from '../../../format/numbers';
 import { storageNode, subjectOfCaption } from '../../../selectors/subject';
 import { OnSlide } from '../../../session/use-screen';
 import { type Subject, useStoryStore } from '../../../state/story-store';
@@ -113,7 +113,7 @@ export function SlidesDialog({ run, onClose }: { readonly run: Run; readonly onC
             {isDrawing && `Drawing slide ${chosen.indexOf(drawing) + 1} of ${chosen.length}…`}
           </p>
           <Button look="primary" disabled={isDrawing || chosen.length === 0} onClick={() => void print(chosen)}>
-            Print {countText(chosen.length, 'slide')}
+            Print {countOf(chosen.length, 'slide')}
           </Button>
         </>
       }

@@ -1,11 +1,11 @@
 // Adds the captions that no event of the trace marks: the keys of a compaction, and the end of a round of gossip.
 
+import { countOf } from '../../../../base/text/count-of';
 import { clientKeyOfRecord, recordKeyLabel } from '../../../../trace/headlines/record-text';
 import { entriesText } from '../../../../trace/headlines/storage-headline';
 import type { Beat } from '../../../../trace/story/beat';
 import { SMALL_PRINT } from '../../../../trace/story/fill-writes';
 import { shortKey } from '../../../../trace/text/short-value';
-import { countText } from '../../../format/numbers';
 import type { CaptionedBeat } from '../../../state/story-store';
 import type { MergedKey } from '../../../views/storage/compaction-excerpt';
 import type { CompactionLoader } from '../../../views/storage/compaction-loader';
@@ -54,7 +54,7 @@ function mergeSteps(ended: CaptionedBeat, compactions: CompactionLoader | undefi
   if (!compaction) return [];
 
   const { inputs, keys, isLoading } = compaction;
-  const start = `${node} merges ${countText(inputs.length, 'SSTable')} in key order, so that a get has fewer files to search.`;
+  const start = `${node} merges ${countOf(inputs.length, 'SSTable')} in key order, so that a get has fewer files to search.`;
   return [start, ...keys.map(mergedKeyText)].map((text, step) => ({
     ...ended,
     key: userKeyIn(keys[step - 1]),

@@ -1,6 +1,7 @@
 // A request's line in the story: its outcome, and when open its beats, offers and replica responses.
 
 import { useState } from 'react';
+import { countOf } from '../../../../base/text/count-of';
 import { writeOverlapping } from '../../../../trace/facts/request-progress';
 import { returnedValues, returnedVersions } from '../../../../trace/facts/response-values';
 import { fateOfWrite } from '../../../../trace/facts/write-fate';
@@ -18,7 +19,7 @@ import { GlossaryText } from '../../../components/glossary-text';
 import { WholeValue } from '../../../components/whole-value';
 import { useQuietView, useViewSelector } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
-import { clockText, countText, durationText } from '../../../format/numbers';
+import { clockText, durationText } from '../../../format/numbers';
 import { valuePreviewText, vectorClockText } from '../../../format/values';
 import { adviceForMissedQuorum } from '../../../selectors/quorum-shortfall';
 import { type Tone, verdictOf } from '../../../selectors/request-summary';
@@ -175,7 +176,7 @@ function Outcome({ request, anomaly }: NotesProps) {
     <span className={`max-w-[55%] shrink-0 pl-1 text-right text-xs ${TONE_CLASSES[tone]}`} title={text}>
       {word}
       <span className="sr-only">{count}</span>
-      {op !== 'get' && outcome === 'ok' && hints > 0 && ` · ${countText(hints, 'hint')}`}
+      {op !== 'get' && outcome === 'ok' && hints > 0 && ` · ${countOf(hints, 'hint')}`}
     </span>
   );
 }

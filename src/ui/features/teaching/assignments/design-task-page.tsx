@@ -7,6 +7,7 @@ import type { Limit } from '../../../../analysis/comparison/limit-schema';
 import { type LimitResult, limitText, metricOf } from '../../../../analysis/comparison/limits';
 import { summarise } from '../../../../analysis/comparison/report';
 import type { Measurement } from '../../../../analysis/comparison/run-design';
+import { countOf } from '../../../../base/text/count-of';
 import { type DesignWork, MAX_REASON_CHARACTERS, mergeDesignWork } from '../../../../course/design/design-answer';
 import { jobsFor } from '../../../../course/design/design-pool';
 import {
@@ -23,7 +24,6 @@ import { currentHash } from '../../../browser/address';
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { Labelled, Select, TextArea } from '../../../components/fields';
-import { countText } from '../../../format/numbers';
 import { assignmentRoute, DESIGN_ROUTE, withBackRoute } from '../../../state/routes';
 import { WhyRows } from '../../../views/why/why-rows';
 import { DesignTable } from '../../course/designs/design-table';
@@ -63,7 +63,7 @@ function TaskWork({ assigned, stored }: { readonly assigned: AssignedDesign; rea
   const shown = isSame(tried, choices) ? verdict : undefined;
   // The chart is of the seed that gave the first broken limit its figure.
   const pictured = shown && measurements[(shown.limits.find(({ isMet }) => !isMet) ?? shown.limits[0])?.run ?? 0];
-  let status = `A design must pass on ${countText(task.seeds, 'seed')} of random delays and requests. Try as often as you like.`;
+  let status = `A design must pass on ${countOf(task.seeds, 'seed')} of random delays and requests. Try as often as you like.`;
   if (shown !== undefined) status = `${shown.isPassed ? 'Solved.' : 'Not yet.'} ${verdictText(shown)}`;
   if (runs.status === 'running') status = `Running seed ${measurements.length + 1} of ${task.seeds}…`;
 

@@ -2,6 +2,7 @@
 
 import { create } from 'zustand';
 import { textDigest } from '../../../../base/sha256';
+import { countOf } from '../../../../base/text/count-of';
 import {
   type Draft,
   draftFromFile,
@@ -16,7 +17,6 @@ import type { Recording } from '../../../../course/lessons/lesson-from-run';
 import type { LessonFile, StepFile } from '../../../../course/lessons/lesson-schema';
 import type { NarratedStep } from '../../../../course/lessons/narrate-lesson';
 import { readStored, writeStored } from '../../../browser/local-storage';
-import { countText } from '../../../format/numbers';
 import { LESSON_DRAFT_KEY } from '../../../state/lesson-draft-origin';
 
 const MAX_UNDOABLE = 50;
@@ -106,7 +106,7 @@ export function takeActions(recording: Recording): void {
 
   const next = withNewActions(draft, recording);
   const added = next.lesson.steps.length - draft.lesson.steps.length;
-  if (added > 0) setDraft(next, [{ what: `Added ${countText(added, 'step')} at the end.`, before: draft.lesson }]);
+  if (added > 0) setDraft(next, [{ what: `Added ${countOf(added, 'step')} at the end.`, before: draft.lesson }]);
   else if (next !== draft) setDraft(next);
 }
 

@@ -2,13 +2,13 @@
 
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { textDigest } from '../../../../base/sha256';
+import { countOf } from '../../../../base/text/count-of';
 import { type Draft, withSource } from '../../../../course/lessons/editing/draft';
 import { type LessonTextField, withLessonText } from '../../../../course/lessons/editing/text-edits';
 import type { Run } from '../../../../lab/runs/run-file';
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
-import { countText } from '../../../format/numbers';
 import { startPlaying } from '../../../playback/store';
 import { leaveLesson, startLesson } from '../../../session/commands';
 import { closeRun, labOf, openRun, useRuns } from '../../../state/runs';
@@ -139,7 +139,7 @@ function DraftStatus({ check, onShowMistake }: { readonly check: DraftCheck; rea
       )}
       {mistakes.length > 0 && (
         <Button look="link" className={isUnfinished ? '' : 'text-bad!'} onClick={onShowMistake}>
-          {isUnfinished ? 'Fill in' : 'Fix'} {countText(mistakes.length, isUnfinished ? 'field' : 'mistake')} to share
+          {isUnfinished ? 'Fill in' : 'Fix'} {countOf(mistakes.length, isUnfinished ? 'field' : 'mistake')} to share
         </Button>
       )}
       {mistakes.length === 0 && rehearsal === undefined && 'Checking…'}

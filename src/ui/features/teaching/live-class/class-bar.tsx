@@ -3,6 +3,7 @@
 import { sum } from 'd3';
 import { Check, EyeOff, QrCode, Snowflake, Users } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
+import { countOf } from '../../../../base/text/count-of';
 import { mergeText } from '../../../../classroom/client/shared-cart';
 import { assignedSideAndNode, CART_KEY } from '../../../../classroom/wire/cart';
 import { REJECTIONS, type Rejection } from '../../../../classroom/wire/rejections';
@@ -14,7 +15,6 @@ import { DialogFrame } from '../../../components/dialog-frame';
 import { useActions, useLab, useViewSelector } from '../../../context/lab-context';
 import { currentNodes } from '../../../context/nodes';
 import { useCanAct } from '../../../context/page-context';
-import { countText } from '../../../format/numbers';
 import type { ActiveLesson } from '../../../session/active-lesson';
 import { replayStep } from '../../../session/commands';
 import { shownLessonOf } from '../../../session/session';
@@ -61,7 +61,7 @@ export function ClassBar() {
       </Button>
       <Button onClick={() => showClassDialog('students')}>
         <Users aria-hidden size="1rem" />
-        {countText(students.length, 'student')}
+        {countOf(students.length, 'student')}
       </Button>
       <div className="flex min-w-0 flex-auto flex-wrap items-center gap-2">
         {status === 'connecting' ? (
@@ -181,7 +181,7 @@ function ActiveCartControls({ live }: { readonly live: LiveClass }) {
   const studentsOnSide = (name: string) =>
     students.filter(({ number }) => assignedSideAndNode(number, sides).side.name === name).length;
   const facts = [
-    ...(sides.length > 1 ? sides.map(({ name }) => `${name}: ${countText(studentsOnSide(name), 'student')}`) : []),
+    ...(sides.length > 1 ? sides.map(({ name }) => `${name}: ${countOf(studentsOnSide(name), 'student')}`) : []),
     ...(live.requests.size > 0 ? [`${live.requests.size} waiting${isPaused ? ' until you press Play' : ''}`] : []),
   ];
 

@@ -2,10 +2,10 @@
 
 import { useMemo } from 'react';
 import { encode } from 'uqr';
+import { countOf } from '../../../../base/text/count-of';
 import { currentUrl } from '../../../browser/address';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
-import { countText } from '../../../format/numbers';
 import type { LiveClass } from './class-store';
 
 export function JoinDialog({ live, onClose }: { readonly live: LiveClass; readonly onClose: () => void }) {
@@ -21,7 +21,7 @@ export function JoinDialog({ live, onClose }: { readonly live: LiveClass; readon
       footer={
         <>
           <p role="status" className="mr-auto text-base tabular-nums">
-            {countText(students.length, 'student')} joined{state?.isLocked && '. The class is closed to new students.'}
+            {countOf(students.length, 'student')} joined{state?.isLocked && '. The class is closed to new students.'}
           </p>
           <Button look="primary" onClick={onClose}>
             Continue

@@ -1,6 +1,6 @@
 // The centre of the heat map: a dot per node, totals and the legend.
 import type { NodeId } from '../../../../base/ids';
-import { countText } from '../../../format/numbers';
+import { countOf } from '../../../../base/text/count-of';
 import type { LayerProps } from '../cards/use-network';
 import type { HeatSlice } from '../scene/heat';
 import { ALL_SHADES, type HeatMetric, peakSliceCount, shadeColour } from './heat-band';
@@ -17,7 +17,7 @@ export function HeatSummary({ frame, view, heat, marked, network }: HeatSummaryP
   const cuts = view.links.cut.size;
   const dot = Math.min(2, (0.7 * Math.PI * layout.inner) / nodes.length); // keep adjacent dots from touching
   const state = [
-    countText(view.versions.size, 'key'),
+    countOf(view.versions.size, 'key'),
     down === 0 ? 'all live' : `${down} down`,
     ...(cuts === 0 ? [] : [`${cuts.toLocaleString('en')} link directions cut`]),
   ];
@@ -50,10 +50,10 @@ export function HeatSummary({ frame, view, heat, marked, network }: HeatSummaryP
         transform={`translate(${layout.centre.x} ${layout.centre.y}) scale(${layout.inner > 180 ? scale : 1})`}
       >
         <text y="-30" fontSize="20" fontWeight="650" fill="var(--ink)">
-          {marked ?? countText(nodes.length, 'node')}
+          {marked ?? countOf(nodes.length, 'node')}
         </text>
         <text y="-10" fontSize="12" fill="var(--ink-2)">
-          {marked === undefined ? state.join(' · ') : countText(view.nodes.get(marked)?.keys ?? 0, 'key')}
+          {marked === undefined ? state.join(' · ') : countOf(view.nodes.get(marked)?.keys ?? 0, 'key')}
         </text>
         <Legend metric="keys" label="outside: keys" peak={peakSliceCount(heat, 'keys')} y={16} />
         <Legend metric="requests" label="inside: requests" peak={peakSliceCount(heat, 'requests')} y={38} />

@@ -1,7 +1,7 @@
 // The middle of the ring during a join: one key's preference list, into which the new node pushes.
 import type { NodeId } from '../../../../base/ids';
-import { countText } from '../../../format/numbers';
-import { truncateMiddle } from '../../../format/truncate';
+import { countOf } from '../../../../base/text/count-of';
+import { truncateMiddle } from '../../../../base/text/truncate';
 import { Arrow } from '../../picture/picture';
 import type { LayerProps } from '../cards/use-network';
 import { NODE_LOOKS } from '../geometry/label';
@@ -23,7 +23,7 @@ export function JoinWalk({ frame: { join, layout }, scene, view }: Pick<LayerPro
 
   const { centre, inner } = layout;
   const hasRacks = view.ring.members.some(({ rack }) => rack !== undefined);
-  const walkText = ({ has }: MovingKey) => (hasRacks ? 'nodes, by rack' : `${countText(has.length, 'node')} clockwise`);
+  const walkText = ({ has }: MovingKey) => (hasRacks ? 'nodes, by rack' : `${countOf(has.length, 'node')} clockwise`);
 
   return (
     <g
@@ -101,7 +101,7 @@ function PreferenceRow({ moving: { key, to, had, has }, view }: Pick<LayerProps,
         strokeWidth={2}
       />
       <text x={left + (pitch * has.length) / 2} y={below + 22} fontSize={FONT.small}>
-        {countText(has.length, 'replica')}
+        {countOf(has.length, 'replica')}
       </text>
       {hasStarted && dropped !== undefined && (
         <text y={below + 52} fill="var(--bad)" fontSize={FONT.small}>

@@ -1,10 +1,11 @@
 // The words on a node's card: its state, role and hints.
 
 import type { NodeId } from '../../../../base/ids';
+import { countOf } from '../../../../base/text/count-of';
 import type { DiagramPart } from '../../../../course/parts';
 import type { Settings } from '../../../../trace/events/event';
 import type { ClusterView } from '../../../../trace/views/views';
-import { countText, nodeListText } from '../../../format/numbers';
+import { nodeListText } from '../../../format/numbers';
 import { clockAndDiskLabels, keyCountText } from '../../../selectors/node-conditions';
 import { ringSizeIn } from '../layout/ring-mode';
 import type { KeyLoad } from '../scene/key-load';
@@ -27,7 +28,7 @@ export interface CardNote {
 }
 
 export function loadNote({ keys, limit }: KeyLoad): CardNote {
-  const count = countText(keys, 'key');
+  const count = countOf(keys, 'key');
   if (keys <= limit) return { text: count, shorter: [`${keys}`], tone: 'plain' };
   return { text: `${count} · overloaded`, shorter: [`${keys} · overloaded`, count, `${keys}`], tone: 'bad' };
 }
@@ -145,7 +146,7 @@ function hintNote({ hints, nodes }: ClusterView, node: NodeId, labelled: number)
   const areKept = held.every(({ kept }) => kept !== undefined);
   if (held.length === 0 || (held.length <= labelled && !areKept)) return undefined;
 
-  const count = held.length === 1 ? 'hint' : countText(held.length, 'hint');
+  const count = held.length === 1 ? 'hint' : countOf(held.length, 'hint');
   const text = `${count} for ${nodeListText([...new Set(held.map(({ owner }) => owner))])}`;
   const kept = areKept ? [`${text}, kept past expiry`, `${count} past expiry`] : [];
   return { text: kept[0] ?? text, shorter: [...kept, text, count], tone: 'hint', part: 'hint' };

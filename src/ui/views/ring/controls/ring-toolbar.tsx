@@ -2,6 +2,7 @@
 
 import { Undo2 } from 'lucide-react';
 import { isLargeCluster } from '../../../../base/cluster-size';
+import { countOf } from '../../../../base/text/count-of';
 import type { ClusterView } from '../../../../trace/views/views';
 import { Button } from '../../../components/button';
 import { Menu } from '../../../components/menu';
@@ -9,7 +10,6 @@ import { MenuItem } from '../../../components/menu-item';
 import { useActions, useLab } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
 import { useViewControls } from '../../../context/view-controls';
-import { countText } from '../../../format/numbers';
 import { usePlayback } from '../../../playback/store';
 import { describeRingChange } from '../../../selectors/ring-change-summary';
 import { useAllows, useShows } from '../../../session/use-screen';
@@ -132,5 +132,5 @@ function healLabel({ nodes, links }: ClusterView): string {
   if (isLargeCluster(nodes.size)) return 'heal all links'; // counting them would slow every refresh
 
   const pairs = new Set([...links.cut.values()].map(({ from, to }) => [from, to].sort().join(' ')));
-  return `heal ${countText(pairs.size, 'link')}`;
+  return `heal ${countOf(pairs.size, 'link')}`;
 }

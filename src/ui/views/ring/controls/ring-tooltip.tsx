@@ -1,11 +1,12 @@
 // The ring's tooltip, placed near the pointer so that it does not cover a node.
 
 import type { NodeId } from '../../../../base/ids';
+import { countOf } from '../../../../base/text/count-of';
 import { LOSS_REASONS, MESSAGE_NAMES } from '../../../../trace/text/message-names';
 import { shortKey } from '../../../../trace/text/short-value';
 import type { ClusterView, MessageView } from '../../../../trace/views/views';
 import { useView } from '../../../context/lab-context';
-import { countText, durationText } from '../../../format/numbers';
+import { durationText } from '../../../format/numbers';
 import { useScreen } from '../../../session/use-screen';
 import { type Box, boxAround, placeOverlay } from '../geometry/label-placement';
 import type { Point, RingLayout } from '../geometry/ring-geometry';
@@ -63,7 +64,7 @@ function ringTooltipText(target: Target, view: ClusterView, live: boolean, hides
         hottest === undefined
           ? ''
           : ` · ${requests === 0 ? 'including' : 'most requested:'} ${shortKey(hottest, view.versions.keys()).text}`;
-      return `${countText(keys, 'key')}, ${countText(requests, 'request')} recently${hottestText}`;
+      return `${countOf(keys, 'key')}, ${countOf(requests, 'request')} recently${hottestText}`;
     }
   }
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { nodeId } from '../../../../base/ids';
-import { truncateMiddle } from '../../../format/truncate';
+import { truncateMiddle } from '../../../../base/text/truncate';
 import { shortToken, spreadAngles, spreadAnglesAfter, walkPreferenceList } from './key-walk';
 import { TURN } from './ring-geometry';
 

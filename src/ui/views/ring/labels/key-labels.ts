@@ -1,6 +1,8 @@
 // The labels that say where the selected key belongs: its name, the text inside a small ring, and the first screen's.
+
+import { countOf } from '../../../../base/text/count-of';
 import type { DiagramPart } from '../../../../course/parts';
-import { countText, nodeListText } from '../../../format/numbers';
+import { nodeListText } from '../../../format/numbers';
 import type { KeyMarks } from '../geometry/key-marks';
 import { type Label, type Line, labelSize, NODE_LOOKS } from '../geometry/label';
 import {
@@ -122,8 +124,8 @@ function summary({ frame, scene: { selectedKey }, hidden }: KeyLabelContext): La
   ];
   const forms =
     nodes.length === 0
-      ? [[{ text: 'Hash ring' }, { text: countText(ring.tokens.length, 'range'), ...QUIET }]]
-      : [listed((list) => list.join(', ')), listed(({ length }) => countText(length, 'node'))];
+      ? [[{ text: 'Hash ring' }, { text: countOf(ring.tokens.length, 'range'), ...QUIET }]]
+      : [listed((list) => list.join(', ')), listed(({ length }) => countOf(length, 'node'))];
 
   const fontPx = Math.max(LABEL_FONT_PX, Math.min(ringFontPx(frame), layout.inner / 5));
   const clearsArrow = (lines: readonly Line[]) => labelSize(lines, fontPx, false).width <= 1.45 * layout.inner;
@@ -142,9 +144,7 @@ function introduction(frame: RingFrame, key: SelectedKey, names: readonly string
     ({ node, token }) => !home.includes(node) && (angleOf(token) - start + TURN) % TURN < length,
   );
 
-  const walk = skipsNodes
-    ? `${countText(home.length, 'node')}, skipping some`
-    : countText(home.length, 'distinct node');
+  const walk = skipsNodes ? `${countOf(home.length, 'node')}, skipping some` : countOf(home.length, 'distinct node');
   const stepsIn = (first: readonly string[], second: readonly string[]): Line[] => [
     ...first.map((text) => ({ text })),
     ...second.map((text) => ({ text, fill: REPLICAS.fill })),
@@ -170,7 +170,7 @@ function introduction(frame: RingFrame, key: SelectedKey, names: readonly string
     return frame.stage.clientSlots.map((slot) => ({ fontPx: smallPx, forms, zones: [centredAt(centreOf(slot))] }));
   }
 
-  const name = ['Hash ring, shared', `by ${countText(ring.nodes.length, 'node')}`].map((text) => ({ text, ...QUIET }));
+  const name = ['Hash ring, shared', `by ${countOf(ring.nodes.length, 'node')}`].map((text) => ({ text, ...QUIET }));
   if (key.magnified !== undefined && frame.stage.lens !== undefined) {
     const { heading, hasRing } = frame.stage.lens;
     const at = (share: number) => [centredAt({ ...centreOf(heading), y: heading.y + share * heading.height })];

@@ -1,8 +1,8 @@
 // Places all of the Ring's labels, as a pure function of what it shows.
 import { mean } from 'd3';
+import { countOf } from '../../../../base/text/count-of';
+import { truncateMiddle } from '../../../../base/text/truncate';
 import { nodeTextColour } from '../../../format/node-colours';
-import { countText } from '../../../format/numbers';
-import { truncateMiddle } from '../../../format/truncate';
 import { pointOnArrow, type RequestArrow } from '../cards/client-routes';
 import type { Network } from '../cards/use-network';
 import { tokenLabel } from '../geometry/key-walk';
@@ -143,7 +143,7 @@ function linkLabels({ frame, network, transfers }: LabelContext): Label[] {
   });
   const sizes = transfers.map((arrow) => ({
     ...look,
-    forms: [[{ text: countText(arrow.keys, 'key') }]],
+    forms: [[{ text: countOf(arrow.keys, 'key') }]],
     zones: [besideLine(arrow, [0, -8, 8])],
   }));
   return [...settings, ...sizes];

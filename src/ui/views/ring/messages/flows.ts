@@ -1,11 +1,11 @@
 // Flows are the labelled movements between nodes: followed messages, timers, and the keys that a ring change moves.
 import type { NodeId } from '../../../../base/ids';
 import { isLoadRequest } from '../../../../base/load-request-ids';
+import { truncateMiddle } from '../../../../base/text/truncate';
 import type { MessageKind } from '../../../../trace/events/event';
 import type { Beat } from '../../../../trace/story/beat';
 import type { ClusterView, MessageView } from '../../../../trace/views/views';
 import { durationText } from '../../../format/numbers';
-import { truncateMiddle } from '../../../format/truncate';
 import { CUT_MARK, lossPosition } from '../../common/loss-position';
 import { messageTone } from '../../common/message-styles';
 import { batchChip, isHeldBy, keyChip, type MovingKey } from '../scene/moving-keys';

@@ -1,10 +1,10 @@
 // The label of a followed message: what it is, and the value that it carries.
 
 import type { NodeId } from '../../../../base/ids';
+import { truncateMiddle } from '../../../../base/text/truncate';
 import { keyStateOf } from '../../../../trace/facts/replicas';
 import { MESSAGE_NAMES } from '../../../../trace/text/message-names';
 import type { ClusterView, MessageView, VersionNode } from '../../../../trace/views/views';
-import { truncateMiddle } from '../../../format/truncate';
 import { type Chip, neutralChip, putChip, siblingChips } from '../scene/value-chips';
 
 export interface MessageLabel {

@@ -1,13 +1,14 @@
 // A region's name, state and switches, and below its nodes what its clients see.
 import { Cable, Play, Power, Unplug } from 'lucide-react';
 import { useShallow } from 'zustand/react/shallow';
+import { countOf } from '../../../../base/text/count-of';
 import { directionBetween, hasLiveNode, isFullyCut } from '../../../../trace/facts/datacenters';
 import { latencyText } from '../../../../trace/story/statements/traffic-text';
 import { offeredIn } from '../../../../trace/traffic/outcomes';
 import type { ClusterView, TrafficTotals } from '../../../../trace/views/views';
 import { useActions, useLab } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
-import { countText, durationText } from '../../../format/numbers';
+import { durationText } from '../../../format/numbers';
 import { datacenterNames } from '../../../selectors/datacenters';
 import { useAllows, useShows } from '../../../session/use-screen';
 import { activateClient, addClient, changeForm, regionOfClient, viaRegion } from '../../../state/clients';
@@ -55,10 +56,10 @@ export function RegionPanel({ panel, view, hasControls, keyName, hasTiles, lacke
   const isSmall = footer.height === 0;
   const fault = isUp ? isCutOff && 'cut off' : 'down';
 
-  const replicas = countText(config.replicasPerDc?.[dc] ?? 0, 'replica');
+  const replicas = countOf(config.replicasPerDc?.[dc] ?? 0, 'replica');
   const freeEm = heading.width / fontPx - NAME_EM * textEm(dc, 700) - SWITCHES_EM;
   const notes = keyName === undefined ? [replicas] : [`${replicas} of ${keyName}`, replicas];
-  const keys = countText(lackedKeys, 'key');
+  const keys = countOf(lackedKeys, 'key');
   const lacks = lackedKeys === 0 ? [] : [`lacks writes to ${keys}`, `lacks ${keys}`, `lacks ${lackedKeys}`];
   const wanted = fault ? [...lacks.map((text) => `${fault} · ${text}`), ...lacks, fault] : [...lacks, ...notes];
   const note = wanted.find(
@@ -165,7 +166,7 @@ function Figures({ totals }: { readonly totals: TrafficTotals }) {
       <span className={unserved > 0 ? 'font-semibold text-bad' : ''}>
         {unserved} of {offeredIn(totals.counts)} {unknown + unanswered > 0 ? 'not ok' : 'failed'}
       </span>{' '}
-      <span className={stale > 0 ? 'font-semibold text-warn' : ''}>{countText(stale, 'stale read')}</span>
+      <span className={stale > 0 ? 'font-semibold text-warn' : ''}>{countOf(stale, 'stale read')}</span>
     </div>
   );
 }

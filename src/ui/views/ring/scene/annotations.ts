@@ -3,6 +3,7 @@
 import { group } from 'd3';
 import type { NodeId, RequestId } from '../../../../base/ids';
 import { isLoadRequest } from '../../../../base/load-request-ids';
+import { countOf } from '../../../../base/text/count-of';
 import type { DiagramPart } from '../../../../course/parts';
 import { covers, versionId } from '../../../../trace/events/causality';
 import type { Settings, SiblingSummary } from '../../../../trace/events/event';
@@ -10,7 +11,6 @@ import { returnedValues } from '../../../../trace/facts/response-values';
 import { isFillWrite } from '../../../../trace/story/fill-writes';
 import { MIN_CHARACTERS, shortKey, shortValue, valuesOfKey } from '../../../../trace/text/short-value';
 import type { ClusterView, RequestView } from '../../../../trace/views/views';
-import { countText } from '../../../format/numbers';
 import { quorumName, type Tone, verdictOf } from '../../../selectors/request-summary';
 import { inDifferentGroups, type NodeGroup } from '../geometry/node-groups';
 import { availabilityLabel, type SideSummary, storedValuesText, summarizeSide } from './side-summary';
@@ -327,7 +327,7 @@ function withShortfall(client: ClientAnnotation, { refusal, needed, outcome }: R
   if (outcome !== 'failed' || refusal === undefined || refusal.reached.length >= needed) return client;
   return {
     ...client,
-    response: `${client.response}: needs ${countText(needed, 'replica')}, can reach ${refusal.reached.length}`,
+    response: `${client.response}: needs ${countOf(needed, 'replica')}, can reach ${refusal.reached.length}`,
   };
 }
 
@@ -349,7 +349,7 @@ function hintsByHolder({ hints }: ClusterView): readonly HintAnnotation[] {
 }
 
 const describeHints = ({ node, owners, count }: HintAnnotation): string =>
-  `${node} holds ${countText(count, 'hint')} for ${owners.join(', ')}.`;
+  `${node} holds ${countOf(count, 'hint')} for ${owners.join(', ')}.`;
 
 function describeClient({ name, node, request, response, quorum, others }: ClientAnnotation): string {
   const outcome = others === undefined ? response : `${others.leadIns[0]} ${chipsText(others.chips)}`;

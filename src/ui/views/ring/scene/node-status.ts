@@ -1,10 +1,10 @@
 // A node's status, for its marks on the ring, its card and the lists: its actual state and what its peers believe.
 
 import type { NodeId } from '../../../../base/ids';
+import { countOf } from '../../../../base/text/count-of';
 import { isCut } from '../../../../trace/facts/faults';
 import { MAX_OBSERVERS } from '../../../../trace/projections/membership';
 import type { ClusterView, NodeView } from '../../../../trace/views/views';
-import { countText } from '../../../format/numbers';
 import { describePendingHints, hintsWaitingFor } from '../../../selectors/held-hints';
 import {
   clockAndDiskLabels,
@@ -73,7 +73,7 @@ export function nodeStatus(
   ].flatMap((condition): Condition[] => (condition ? [condition] : []));
   const settings = shown === undefined ? [] : clockAndDiskLabels(shown);
   const pending = isLive ? 0 : hintsWaitingFor(view.hints, node).reduce((sum, { count }) => sum + count, 0);
-  const pendingHints = pending > 0 ? `${countText(pending, 'hint')} pending` : undefined;
+  const pendingHints = pending > 0 ? `${countOf(pending, 'hint')} pending` : undefined;
   const utilisation = utilisationOf(view, node);
 
   const texts = [
@@ -87,7 +87,7 @@ export function nodeStatus(
     ...settings,
     utilisation?.description,
     ...peers.descriptions,
-    shown?.hintsHeld && `holds ${countText(shown.hintsHeld, 'hint')}`,
+    shown?.hintsHeld && `holds ${countOf(shown.hintsHeld, 'hint')}`,
     describePendingHints(view.hints, node),
   ];
 
@@ -134,7 +134,7 @@ function peerBeliefs(subject: NodeId, view: ClusterView, sides: readonly NodeGro
     const { incarnation = 0, startedAt = 0 } = nodes.get(subject) ?? {};
     const unreachable = [...nodes.keys()].filter((other) => isCut(view, subject, other));
     const cutOff = doubts.filter(({ observer }) => unreachable.includes(observer)).length;
-    if (cutOff === doubts.length) return ['cut off', `up, cut off from ${countText(unreachable.length, 'node')}`, ''];
+    if (cutOff === doubts.length) return ['cut off', `up, cut off from ${countOf(unreachable.length, 'node')}`, ''];
 
     const predatesRestart =
       doubts.every((doubt) => doubt.incarnation < incarnation) &&

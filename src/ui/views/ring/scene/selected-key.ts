@@ -1,9 +1,9 @@
 // Where the selected key belongs: its token, its replicas and fallbacks, and their marks on the hash ring.
 import type { NodeId } from '../../../../base/ids';
+import { truncateMiddle } from '../../../../base/text/truncate';
 import type { DiagramPart } from '../../../../course/parts';
 import { shortKey } from '../../../../trace/text/short-value';
 import { nodeColour } from '../../../format/node-colours';
-import { truncateMiddle } from '../../../format/truncate';
 import { type KeyMarks, layoutKeyMarks, type MarkedStop } from '../geometry/key-marks';
 import { ordinal, passedTokens, tokenLabel, type WalkStop, walkPreferenceList } from '../geometry/key-walk';
 import { colouredLook, NODE_LOOKS } from '../geometry/label';
