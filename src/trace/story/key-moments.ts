@@ -7,7 +7,7 @@ import type { RequestView } from '../views/views';
 import type { Beat } from './beat';
 import { isFillWrite } from './fill-writes';
 import { momentText, putValueIn, type Telling } from './moment-text';
-import { isOneOf, isOutcome, isSetback, type Kinds, SETBACKS } from './step-kinds';
+import { involvesSiblings, isOneOf, isOutcome, isSetback, type Kinds, SETBACKS } from './step-kinds';
 
 /** It has the id and the position of the step at which it is shown. */
 export interface KeyMoment extends Beat, Telling {
@@ -197,9 +197,7 @@ const isOvertaken = (step: Beat, next: Beat | undefined): boolean =>
   next?.at === step.at &&
   isOneOf(['compaction-started', 'compaction-ended'], next);
 
-/** Whether a write leaves a sibling, or merges siblings. */
-const isSurprising = ({ statement }: Beat): boolean =>
-  statement.kind === 'write-replaces' && (statement.concurrent.length > 0 || statement.replaced.length > 1);
+const isSurprising = ({ statement }: Beat): boolean => involvesSiblings(statement);
 
 /** Returns the steps that a request's first caption adds to what was sent. */
 function mostTelling(steps: readonly Beat[]): readonly Beat[] {

@@ -33,3 +33,7 @@ export const isOneOf = (kinds: Kinds, { statement }: Beat): boolean => kinds.inc
 export const isOutcome = (beat: Beat): boolean => isOneOf(OUTCOMES, beat);
 
 export const isSetback = (step: Beat): boolean => isOneOf([...SETBACKS, 'message-lost'], step);
+
+/** Whether a write leaves a sibling, or merges siblings. */
+export const involvesSiblings = (statement: Statement): boolean =>
+  statement.kind === 'write-replaces' && (statement.concurrent.length > 0 || statement.replaced.length > 1);

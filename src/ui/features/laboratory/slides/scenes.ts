@@ -2,7 +2,7 @@
 import type { Beat } from '../../../../trace/story/beat';
 import type { Statement } from '../../../../trace/story/statements/statement';
 import { clientText } from '../../../../trace/story/statements/wording';
-import { isOutcome, isSetback } from '../../../../trace/story/step-kinds';
+import { involvesSiblings, isOutcome, isSetback } from '../../../../trace/story/step-kinds';
 import type { CaptionedBeat } from '../../../state/story-store';
 import { membershipActionOf, TOPIC_TITLES } from '../story/story-lines';
 import type { Slide } from './slide-plan';
@@ -152,7 +152,7 @@ export function defaultSlides(slides: readonly Slide[]): readonly Slide[] {
     const statements = statementsOf(beat);
     const own = captions.filter((each) => each.request === request && each.topic === 'request');
     const outcome = own.find(isOutcome);
-    if (statements.some(isConflict) || (beat.form === 'sent' && beat.parts?.some(isSetback) && isNew('setback')))
+    if (statements.some(involvesSiblings) || (beat.form === 'sent' && beat.parts?.some(isSetback) && isNew('setback')))
       return true;
     if (outcome?.statement.kind === 'request-unknown') return true;
 
@@ -171,9 +171,6 @@ export function defaultSlides(slides: readonly Slide[]): readonly Slide[] {
 }
 
 const isSuspicion = ({ kind }: Beat): boolean => kind === 'node-suspected';
-
-const isConflict = (statement: Statement): boolean =>
-  statement.kind === 'write-replaces' && (statement.concurrent.length > 0 || statement.replaced.length > 1);
 
 /** A crash and its restart are left out if no slide comes between them. A restart is shown if a request then needs its node. */
 function hasConsequence(fault: Beat, captions: readonly Beat[], kept: ReadonlySet<Beat>): boolean {

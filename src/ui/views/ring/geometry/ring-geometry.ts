@@ -1,5 +1,7 @@
 // Ring geometry, as pure functions of container size and tokens. Angles are radians clockwise from twelve o'clock, as
 // in d3. The smallest token is at the top.
+
+import { countWhile } from '../../../../base/collections';
 import type { NodeId } from '../../../../base/ids';
 
 export interface Point {
@@ -63,15 +65,8 @@ export const angleOf = (token: bigint): number => (Number(BigInt.asUintN(64, tok
 /** Returns the index of the range at an angle, which is the index of the next token clockwise. */
 export function rangeAt(tokens: readonly Token[], angle: number): number {
   const place = BigInt(Math.floor((angle / TURN) * ALL_TOKENS)) - HALF_TOKENS;
-  let low = 0;
-  let high = tokens.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    const at = tokens[middle];
-    if (at !== undefined && at.token < place) low = middle + 1;
-    else high = middle;
-  }
-  return low === tokens.length ? 0 : low;
+  const next = countWhile(tokens, ({ token }) => token < place);
+  return next === tokens.length ? 0 : next;
 }
 
 export const pointAtAngle = (centre: Point, radius: number, angle: number): Point => ({
