@@ -4,18 +4,18 @@ import { joinWithAnd } from '../../../base/text/format-list';
 import { covers, versionId } from '../../../trace/events/causality';
 import type { LabEvent } from '../../../trace/events/event';
 import { siblingValues } from '../../../trace/facts/response-values';
+import { valueText } from '../../../trace/text/shared-text';
+import { momentText } from '../../../trace/text/units';
 import type { KeyView, RequestView } from '../../../trace/views/views';
 import type { Attempt, Goal, GoalResult } from '../exercise';
 import {
   clientLabel,
   goalMissed,
   goalReached,
-  quotedValue,
   responsePosition,
   type SuccessfulRequest,
   studentRequests,
   successfulRequests,
-  timeText,
 } from './helpers';
 
 const TARGET_SIBLINGS = 10;
@@ -34,7 +34,7 @@ export const hasWriteLostToSkew: Goal = (attempt) => {
   if (wrong === undefined) return whyNoWriteLost(attempt, puts, discarded);
   const { loser, winner } = wrong;
   return goalReached(
-    `${quotedValue(loser.value)} was acknowledged at ${timeText(loser.answeredAt)} and lost to ${quotedValue(winner.value)}, which had been acknowledged at ${timeText(winner.answeredAt)}.`,
+    `${valueText(loser.value)} was acknowledged at ${momentText(loser.answeredAt)} and lost to ${valueText(winner.value)}, which had been acknowledged at ${momentText(winner.answeredAt)}.`,
     responsePosition(loser),
   );
 };
@@ -50,7 +50,7 @@ function whyNoWriteLost(
   if (lost !== undefined && lost.winner.startedAt < lost.loser.answeredAt) {
     const { loser, winner } = lost;
     return goalMissed(
-      `${quotedValue(loser.value)} lost to ${quotedValue(winner.value)}, but the two puts overlapped in time. The winner must complete before the loser begins.`,
+      `${valueText(loser.value)} lost to ${valueText(winner.value)}, but the two puts overlapped in time. The winner must complete before the loser begins.`,
       { at: winner.startedAt, request: winner.request },
     );
   }
@@ -65,7 +65,7 @@ function whyNoWriteLost(
       where,
     );
 
-  const won = `${quotedValue(last.value)} was written last and won`;
+  const won = `${valueText(last.value)} was written last and won`;
   const skewed = [...view.nodes.values()].flatMap(({ node, clock }) => (clock === undefined ? [] : node));
   if (skewed.length === 0) return goalMissed(`${won}, because all clocks agree. Skew a clock in a node’s menu.`, where);
 
@@ -82,8 +82,10 @@ function whyNoWriteLost(
       `${won}: ${last.coordinator} timestamped both puts, so use “via” to send them to different replicas.`,
       where,
     );
+
+  const gapMs = Math.floor((last.startedAt - previous.startedAt) / 1000);
   return goalMissed(
-    `${won}: to make it lose, ${last.coordinator}’s clock had to be behind ${previous.coordinator}’s by more than the ${timeText(last.startedAt - previous.startedAt)} between the puts.`,
+    `${won}: to make it lose, ${last.coordinator}’s clock had to be behind ${previous.coordinator}’s by more than the ${(gapMs / 1000).toFixed(3)} s between the puts.`,
     where,
   );
 }
@@ -107,7 +109,7 @@ export const areSkewedNodesKilled: Goal = ({ view, events, begins }) => {
     ({ overruledBy, isOverwritten }) => overruledBy !== undefined && !isOverwritten,
   );
   return goalReached(
-    `The clocks of ${joinWithAnd(skewedNodes)} were slow. Last-write-wins discarded ${joinWithAnd(lost.map(({ value }) => quotedValue(value)))} in favour of earlier writes.`,
+    `The clocks of ${joinWithAnd(skewedNodes)} were slow. Last-write-wins discarded ${joinWithAnd(lost.map(({ value }) => valueText(value)))} in favour of earlier writes.`,
     { at: lost[0]?.answeredAt, request: lost[0]?.request },
   );
 };
@@ -131,7 +133,7 @@ export const hasSiblingExplosion: Goal = (attempt) => {
   );
   if (blind !== undefined)
     return goalMissed(
-      `Start over, because ${clientLabel(blind)} put ${quotedValue(blind.value)} without a context. A blind write creates a sibling with any kind of vector clock.`,
+      `Start over, because ${clientLabel(blind)} put ${valueText(blind.value)} without a context. A blind write creates a sibling with any kind of vector clock.`,
       { at: blind.startedAt, request: blind.request },
     );
   if (clients.length > 2)
@@ -142,7 +144,7 @@ export const hasSiblingExplosion: Goal = (attempt) => {
       where,
     );
   return goalReached(
-    `${node} has held ${holds.length} siblings of ${key} since ${timeText(since)}, all written by ${joinWithAnd(clients)}.`,
+    `${node} has held ${holds.length} siblings of ${key} since ${momentText(since)}, all written by ${joinWithAnd(clients)}.`,
     where,
   );
 };
@@ -171,7 +173,7 @@ export const hasFalseSiblings: Goal = ({ view, settings }) => {
       const newer = holds.map((id) => versions.get(id)).find((version) => version?.id !== older?.id);
       if (older === undefined || newer === undefined) continue;
       return goalReached(
-        `Since ${timeText(since)} ${node} has held ${quotedValue(older.value)} as a sibling of its own successor, ${quotedValue(newer.value)}.`,
+        `Since ${momentText(since)} ${node} has held ${valueText(older.value)} as a sibling of its own successor, ${valueText(newer.value)}.`,
         { at: since, node },
       );
     }

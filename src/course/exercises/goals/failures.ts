@@ -4,18 +4,11 @@ import type { NodeId } from '../../../base/ids';
 import { joinWithAnd } from '../../../base/text/format-list';
 import { siblingValues } from '../../../trace/facts/response-values';
 import { unreachedBy } from '../../../trace/headlines/gossip-focus';
+import { valueText } from '../../../trace/text/shared-text';
+import { momentText } from '../../../trace/text/units';
 import type { ClusterView, MemberStatusView, StorageView } from '../../../trace/views/views';
 import type { Attempt, Goal, GoalResult } from '../exercise';
-import {
-  clientLabel,
-  goalMissed,
-  goalReached,
-  quotedValue,
-  responsePosition,
-  studentRequests,
-  successfulRequests,
-  timeText,
-} from './helpers';
+import { clientLabel, goalMissed, goalReached, responsePosition, studentRequests, successfulRequests } from './helpers';
 
 const MAX_HASHES = 50;
 /** The feedback gives only the total of more rounds than this. */
@@ -27,7 +20,7 @@ export const isKeyResurrected: Goal = (attempt) => {
   const back = events({ kind: 'KeyResurrected' })[0];
   if (back?.kind === 'KeyResurrected') {
     const { key, node, at } = back;
-    return goalReached(`${key} reappeared on ${node} at ${timeText(at)}, after its tombstone was purged.`, { at });
+    return goalReached(`${key} reappeared on ${node} at ${momentText(at)}, after its tombstone was purged.`, { at });
   }
 
   const deletion = successfulRequests(studentRequests(attempt)).findLast(({ op }) => op === 'delete');
@@ -36,7 +29,7 @@ export const isKeyResurrected: Goal = (attempt) => {
   const left = siblingValues(deletion);
   if (left.length > 0)
     return goalMissed(
-      `The delete left ${joinWithAnd(left.map(quotedValue))} in place: ${clientLabel(deletion)} had not read it. Get the key, then delete it.`,
+      `The delete left ${joinWithAnd(left.map(valueText))} in place: ${clientLabel(deletion)} had not read it. Get the key, then delete it.`,
       where,
     );
 
@@ -76,7 +69,7 @@ export const isFalselyMarkedDown: Goal = ({ view, events, begins }) => {
     const friend = peersThatSeeStatus(view, subject, 'up')[0];
     if (friend === undefined) continue;
     return goalReached(
-      `${believer} marked ${subject} down at ${timeText(at)}, but ${subject} is running and ${friend} considers it up.`,
+      `${believer} marked ${subject} down at ${momentText(at)}, but ${subject} is running and ${friend} considers it up.`,
       { at, node: subject },
     );
   }
@@ -132,13 +125,13 @@ export const isHintDelivered: Goal = (attempt) => {
   });
   if (home?.kind === 'HintDeleted') {
     const { node, key, owner, at } = home;
-    const says = `${node} delivered ${key} to ${owner} and deleted its hint at ${timeText(at)}.`;
+    const says = `${node} delivered ${key} to ${owner} and deleted its hint at ${momentText(at)}.`;
     return goalReached(says, { at, node: node as NodeId });
   }
   const hint = [...view.hints.held.values()][0];
   if (hint === undefined) return whyNoHint(attempt);
   const { holder, owner, key, storedAt } = hint;
-  const kept = `${holder} has held a hint of ${key} for ${owner} since ${timeText(storedAt)}`;
+  const kept = `${holder} has held a hint of ${key} for ${owner} since ${momentText(storedAt)}`;
   const where = { at: storedAt, node: holder };
   if (!isNodeRunning(view, owner)) return goalMissed(`${kept}, and ${owner} is still down.`, where);
   if (!isNodeRunning(view, holder))
@@ -146,7 +139,7 @@ export const isHintDelivered: Goal = (attempt) => {
   const cut = view.links.cut.get(`${holder}>${owner}`) ?? view.links.cut.get(`${owner}>${holder}`);
   if (cut !== undefined)
     return goalMissed(
-      `${kept}. ${owner} is up, but its link to ${holder} has been cut since ${timeText(cut.since)}.`,
+      `${kept}. ${owner} is up, but its link to ${holder} has been cut since ${momentText(cut.since)}.`,
       where,
     );
   return goalMissed(
@@ -186,7 +179,7 @@ export const isRebuiltWithFewHashes: Goal = ({ view, events, begins }) => {
   const end = own.at(-1)?.endedAt;
   if (end === undefined || copies.length === 0)
     return goalMissed(
-      `${subject} was wiped at ${timeText(at)}, and anti-entropy has not rebuilt it yet. Wait for it.`,
+      `${subject} was wiped at ${momentText(at)}, and anti-entropy has not rebuilt it yet. Wait for it.`,
       where,
     );
   const hashes = own.reduce((sum, round) => sum + round.hashes, 0);

@@ -1,14 +1,7 @@
 // Trace queries and feedback formatting shared by the goals.
 import type { LabTime } from '../../../base/ids';
-import type { ValueSummary } from '../../../trace/events/event';
-import { valueText } from '../../../trace/text/shared-text';
 import type { RequestView } from '../../../trace/views/views';
 import type { Attempt, GoalResult } from '../exercise';
-
-/** Formats a time as `4.203 s`, the precision of the clock in the UI. */
-export const timeText = (at: number): string => `${(Math.floor(at / 1000) / 1000).toFixed(3)} s`;
-
-export const quotedValue = (value: ValueSummary | undefined): string => valueText(value);
 
 export const clientLabel = ({ client }: Pick<RequestView, 'client'>): string => client ?? 'an unnamed client';
 

@@ -3,17 +3,17 @@
 import { joinWithAnd } from '../../../base/text/format-list';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import { siblingValues } from '../../../trace/facts/response-values';
+import { valueText } from '../../../trace/text/shared-text';
+import { momentText } from '../../../trace/text/units';
 import type { Attempt, Goal, GoalResult } from '../exercise';
 import {
   clientLabel,
   goalMissed,
   goalReached,
-  quotedValue,
   responsePosition,
   type SuccessfulRequest,
   studentRequests,
   successfulRequests,
-  timeText,
   wasLinkCut,
 } from './helpers';
 import { replicasAfter } from './stale-reads';
@@ -33,7 +33,7 @@ export const isRejectedByMinority: Goal = (attempt) => {
     );
     if (get === undefined) continue;
     return goalReached(
-      `${put.via} rejected ${quotedValue(put.value)} at ${timeText(put.answeredAt ?? put.startedAt)} (${put.reason ?? 'no quorum'}), and ${get.via} returned ${quotedValue(get.siblings?.[0]?.value)} at ${timeText(get.answeredAt)}.`,
+      `${put.via} rejected ${valueText(put.value)} at ${momentText(put.answeredAt ?? put.startedAt)} (${put.reason ?? 'no quorum'}), and ${get.via} returned ${valueText(get.siblings?.[0]?.value)} at ${momentText(get.answeredAt)}.`,
       responsePosition(put),
     );
   }
@@ -44,7 +44,7 @@ export const isRejectedByMinority: Goal = (attempt) => {
     const get = requests.filter(({ op, key }) => op === 'get' && key === last.key).at(-1);
     if (get === undefined)
       return goalMissed(
-        `${quotedValue(last.value)} was rejected by ${last.via}. No client has read ${last.key} on the other side yet.`,
+        `${valueText(last.value)} was rejected by ${last.via}. No client has read ${last.key} on the other side yet.`,
         where,
       );
     return goalMissed(
@@ -69,12 +69,12 @@ export const isRejectedByMinority: Goal = (attempt) => {
   const homeReplicas = preferenceListOf(settings, put.key, view.ring.changes);
   const reachable = put.replicas.filter(({ state }) => state === 'acknowledged').map(({ node }) => node);
   return goalMissed(
-    `${put.via} reached ${joinWithAnd(reachable)} of ${joinWithAnd(homeReplicas)}. That is a write quorum, so the put by ${clientLabel(put)} succeeded at ${timeText(where.at)}.`,
+    `${put.via} reached ${joinWithAnd(reachable)} of ${joinWithAnd(homeReplicas)}. That is a write quorum, so the put by ${clientLabel(put)} succeeded at ${momentText(where.at)}.`,
     where,
   );
 };
 
-const valuesText = (get: SuccessfulRequest): string => joinWithAnd(siblingValues(get).map(quotedValue)) || 'nothing';
+const valuesText = (get: SuccessfulRequest): string => joinWithAnd(siblingValues(get).map(valueText)) || 'nothing';
 
 /** Met when a get with R = 2 is stale and the same client's next get, with R = 3, is not. */
 export const isStaleOnlyWithSmallerQuorum: Goal = (attempt) => {
@@ -99,7 +99,7 @@ function nextQuorumStep(attempt: Attempt): string {
   const put = requests.findLast(({ op }) => op === 'put');
   if (put === undefined) return 'You have not put a new value yet. It must not reach every replica.';
 
-  const value = quotedValue(put.value);
+  const value = valueText(put.value);
   if (put.outcome !== 'ok')
     return `The put of ${value} did not reach W replicas, so it was not acknowledged. Put again via a replica, with a W that its side of the partition can meet.`;
 

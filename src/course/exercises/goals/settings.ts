@@ -3,9 +3,9 @@
 import { joinWithAnd } from '../../../base/text/format-list';
 import { preferenceListOf, ringOf } from '../../../lab/settings/ring-queries';
 import { ownedShares } from '../../../protocol/ring/ring';
-import { countText } from '../../../trace/text/units';
+import { countText, momentText } from '../../../trace/text/units';
 import type { Goal } from '../exercise';
-import { clientLabel, goalMissed, goalReached, timeText } from './helpers';
+import { clientLabel, goalMissed, goalReached } from './helpers';
 import { accountOf } from './stale-reads';
 
 export const MAX_IMBALANCE = 1.15;
@@ -46,7 +46,7 @@ export const toleratesOneFailure: Goal = ({ settings, view, trace }) => {
     const left = replicas.length - 1;
     const says =
       down === undefined || left >= needed
-        ? `At ${timeText(startedAt)} a ${op} of ${key} did not succeed: ${reason}.`
+        ? `At ${momentText(startedAt)} a ${op} of ${key} did not succeed: ${reason}.`
         : `${key} is stored only on ${joinWithAnd(replicas)}. With ${down} down, a ${op} could reach ${countText(left, 'replica')}, fewer than ${quorum} = ${needed}.`;
     return goalMissed(says, { at: failed.answeredAt ?? startedAt, request });
   }

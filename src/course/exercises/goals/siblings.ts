@@ -4,18 +4,18 @@ import { joinWithAnd } from '../../../base/text/format-list';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import { covers, versionId } from '../../../trace/events/causality';
 import { returnedValues, siblingValues } from '../../../trace/facts/response-values';
+import { valueText } from '../../../trace/text/shared-text';
+import { momentText } from '../../../trace/text/units';
 import type { KeyView, VersionNode } from '../../../trace/views/views';
 import type { Attempt, Goal, GoalResult } from '../exercise';
 import {
   clientLabel,
   goalMissed,
   goalReached,
-  quotedValue,
   responsePosition,
   type SuccessfulRequest,
   studentRequests,
   successfulRequests,
-  timeText,
   wasLinkCut,
 } from './helpers';
 
@@ -24,7 +24,7 @@ export const hasReadSiblings: Goal = (attempt) => {
   const both = requests.find((request) => request.op === 'get' && siblingValues(request).length > 1);
   if (both !== undefined)
     return goalReached(
-      `At ${timeText(both.answeredAt)} ${clientLabel(both)} read the siblings ${joinWithAnd(siblingValues(both).map(quotedValue))}.`,
+      `At ${momentText(both.answeredAt)} ${clientLabel(both)} read the siblings ${joinWithAnd(siblingValues(both).map(valueText))}.`,
       responsePosition(both),
     );
   return whyNoSiblings(attempt, requests);
@@ -38,7 +38,7 @@ function whyNoSiblings({ view }: Attempt, requests: readonly SuccessfulRequest[]
     return goalMissed('No write has succeeded yet. A conflict needs two writes of one key.');
   if (puts.length === 1)
     return goalMissed(
-      `Only ${quotedValue(first.value)} was written: a conflict needs a second write of ${first.key}.`,
+      `Only ${valueText(first.value)} was written: a conflict needs a second write of ${first.key}.`,
       responsePosition(first),
     );
   const where = responsePosition(last);
@@ -54,11 +54,11 @@ function whyNoSiblings({ view }: Attempt, requests: readonly SuccessfulRequest[]
   const get = requests.findLast(({ op, startedAt }) => op === 'get' && startedAt >= since);
   if (get === undefined)
     return goalMissed(
-      `${quotedValue(a.value)} and ${quotedValue(b.value)} have been siblings since ${timeText(since)}, and no client has read them yet.`,
+      `${valueText(a.value)} and ${valueText(b.value)} have been siblings since ${momentText(since)}, and no client has read them yet.`,
       where,
     );
   return goalMissed(
-    `${quotedValue(a.value)} and ${quotedValue(b.value)} are siblings, but the get at ${timeText(get.answeredAt)} returned ${joinWithAnd(siblingValues(get).map(quotedValue)) || 'nothing'}.`,
+    `${valueText(a.value)} and ${valueText(b.value)} are siblings, but the get at ${momentText(get.answeredAt)} returned ${joinWithAnd(siblingValues(get).map(valueText)) || 'nothing'}.`,
     responsePosition(get),
   );
 }
@@ -77,7 +77,7 @@ function whySuperseded(puts: readonly SuccessfulRequest[], key: KeyView | undefi
   const last = puts.at(-1) as SuccessfulRequest;
   const versions = [...(key?.versions.values() ?? [])];
   const replaced = versions.findLast(({ dot, request }) => request !== last.request && covers(last.given ?? [], dot));
-  return `${clientLabel(last)} put ${quotedValue(last.value)} at ${timeText(last.startedAt)} with a context that covered ${quotedValue(replaced?.value)}, so it replaced that value.`;
+  return `${clientLabel(last)} put ${valueText(last.value)} at ${momentText(last.startedAt)} with a context that covered ${valueText(replaced?.value)}, so it replaced that value.`;
 }
 
 /** Met when all home replicas hold the same single value, written by the student. */
@@ -100,14 +100,14 @@ function checkSingleVersion(attempt: Attempt, key: string | undefined): GoalResu
   if (isSame && version?.value !== undefined && version.mintedAt >= begins) {
     const since = Math.max(...homeReplicas.map((node) => known.holders.get(node)?.since ?? 0));
     return goalReached(
-      `${joinWithAnd(homeReplicas)} have held ${quotedValue(version.value)} as the only version since ${timeText(since)}.`,
+      `${joinWithAnd(homeReplicas)} have held ${valueText(version.value)} as the only version since ${momentText(since)}.`,
       { at: since as GoalResult['at'], request: version.request },
     );
   }
   if (last === undefined) {
     const many = held.find(({ holds }) => holds.length > 1);
     return goalMissed(
-      `${many?.node ?? joinWithAnd(homeReplicas)} still holds ${joinWithAnd((many?.holds ?? []).map((id) => quotedValue(known.versions.get(id)?.value)))}, and no write has resolved them.`,
+      `${many?.node ?? joinWithAnd(homeReplicas)} still holds ${joinWithAnd((many?.holds ?? []).map((id) => valueText(known.versions.get(id)?.value)))}, and no write has resolved them.`,
     );
   }
   if (isSame && version?.value === undefined) return goalMissed(`${key} is deleted. Put a value instead.`, where);
@@ -124,16 +124,16 @@ function whyNotSingleVersion(
   if (many === undefined) {
     const behind = held.find(({ holds }) => holds[0] !== held[0]?.holds[0]) ?? held[0];
     const isDown = view.nodes.get(behind?.node as never)?.state !== 'live';
-    return `${behind?.node} has not received ${quotedValue(last.value)} yet${isDown ? ', because it is down' : ''}.`;
+    return `${behind?.node} has not received ${valueText(last.value)} yet${isDown ? ', because it is down' : ''}.`;
   }
-  const names = many.holds.map((id) => quotedValue(known.versions.get(id)?.value));
+  const names = many.holds.map((id) => valueText(known.versions.get(id)?.value));
   const left = many.holds
     .map((id) => known.versions.get(id))
     .find((version) => version !== undefined && version.request !== last.request);
   const count = `${many.node} holds ${names.length} siblings, ${joinWithAnd(names)}`;
   return last.given === undefined || last.given.length === 0
-    ? `${count}: ${clientLabel(last)} put ${quotedValue(last.value)} at ${timeText(last.startedAt)} without a context, so the write added a sibling.`
-    : `${count}: ${clientLabel(last)} had not read ${quotedValue(left?.value)} when it put ${quotedValue(last.value)} at ${timeText(last.startedAt)}.`;
+    ? `${count}: ${clientLabel(last)} put ${valueText(last.value)} at ${momentText(last.startedAt)} without a context, so the write added a sibling.`
+    : `${count}: ${clientLabel(last)} had not read ${valueText(left?.value)} when it put ${valueText(last.value)} at ${momentText(last.startedAt)}.`;
 }
 
 /**
@@ -158,12 +158,12 @@ export const wroteOnBothSides: Goal = (attempt) => {
     return goalMissed('The history of that key is too long to check.', where);
   if (covers(right.context, left.dot))
     return goalMissed(
-      `${clientLabel(b)} had seen ${quotedValue(left.value)} when it put ${quotedValue(right.value)} on the other side, so the writes are not concurrent.`,
+      `${clientLabel(b)} had seen ${valueText(left.value)} when it put ${valueText(right.value)} on the other side, so the writes are not concurrent.`,
       where,
     );
   if (view.links.cut.size > 0)
     return goalMissed(
-      `Both sides accepted a write: ${quotedValue(left.value)} and ${quotedValue(right.value)}. ${view.links.cut.size === 1 ? 'A link is' : 'Links are'} still cut.`,
+      `Both sides accepted a write: ${valueText(left.value)} and ${valueText(right.value)}. ${view.links.cut.size === 1 ? 'A link is' : 'Links are'} still cut.`,
       where,
     );
   const one = checkSingleVersion(attempt, a.key);
@@ -175,7 +175,7 @@ export const wroteOnBothSides: Goal = (attempt) => {
   );
   return lost === undefined
     ? one
-    : goalMissed(`${quotedValue(lost.value)} was overwritten by a client that had not read it.`, where);
+    : goalMissed(`${valueText(lost.value)} was overwritten by a client that had not read it.`, where);
 };
 
 /** True if the link between the two coordinators was cut when each request began. */
@@ -190,10 +190,10 @@ function whyNotWrittenOnBothSides(attempt: Attempt, puts: readonly SuccessfulReq
     ({ op, outcome }) => op === 'put' && outcome !== 'ok' && outcome !== 'running',
   );
   if (refused !== undefined)
-    return `The put of ${quotedValue(refused.value)} through ${refused.via} was not accepted: ${refused.reason ?? 'no response'}.`;
+    return `The put of ${valueText(refused.value)} through ${refused.via} was not accepted: ${refused.reason ?? 'no response'}.`;
   const last = puts.at(-1);
   if (last === undefined) return 'Links were cut, but no write has succeeded yet.';
-  return `${quotedValue(last.value)} was coordinated by ${last.coordinator}. Both sides must accept a write of ${last.key} during the partition.`;
+  return `${valueText(last.value)} was coordinated by ${last.coordinator}. Both sides must accept a write of ${last.key} during the partition.`;
 }
 
 interface Edited {
@@ -211,11 +211,8 @@ export const bothEditsKeptGoal =
     const [cart, ...others] = get === undefined ? [] : returnedValues(get);
     if (cart === undefined) return goalMissed(`${reader} read no cart.`, where);
     if (others.length > 0)
-      return goalMissed(
-        `${reader} read ${joinWithAnd([cart, ...others].map(quotedValue))}: they are not merged.`,
-        where,
-      );
-    const says = `At ${timeText(get?.answeredAt ?? 0)} ${reader} read ${quotedValue(cart)}.`;
+      return goalMissed(`${reader} read ${joinWithAnd([cart, ...others].map(valueText))}: they are not merged.`, where);
+    const says = `At ${momentText(get?.answeredAt ?? 0)} ${reader} read ${valueText(cart)}.`;
     const hasItem = (item: string): boolean => cart.preview.includes(JSON.stringify(item));
     if (hasItem(removed.item))
       return goalMissed(`${says} “${removed.item}” reappeared although ${removed.by} removed it.`, where);

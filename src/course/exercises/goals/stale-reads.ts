@@ -7,11 +7,12 @@ import { versionId } from '../../../trace/events/causality';
 import { isDown, obstacleBetween } from '../../../trace/facts/faults';
 import { keyStateOf } from '../../../trace/facts/replicas';
 import { siblingValues } from '../../../trace/facts/response-values';
+import { valueText } from '../../../trace/text/shared-text';
 import type { RequestView } from '../../../trace/views/views';
 import { whyRequest } from '../../../trace/why/why';
 import { answerText } from '../../../trace/why/why-text';
 import type { Attempt, Goal, GoalResult } from '../exercise';
-import { goalMissed, goalReached, quotedValue, responsePosition, studentRequests, successfulRequests } from './helpers';
+import { goalMissed, goalReached, responsePosition, studentRequests, successfulRequests } from './helpers';
 
 /** The goal asks for a stale read that returns an old value, not for one that finds nothing. */
 export const hasStaleRead: Goal = (attempt) => {
@@ -55,7 +56,7 @@ function adviceAfter(get: RequestView, put: RequestView, attempt: Attempt): stri
   const { behind } = replicasAfter(put, attempt);
   if (repaired.length === 0 || behind.length > 0) return nextStepAfter(put, attempt);
 
-  return `A hint has brought ${quotedValue(put.value)} to ${joinWithAnd(repaired)}, so a get races with hinted handoff. Cut a replica off with a partition, which no hint can cross, and put again.`;
+  return `A hint has brought ${valueText(put.value)} to ${joinWithAnd(repaired)}, so a get races with hinted handoff. Cut a replica off with a partition, which no hint can cross, and put again.`;
 }
 
 /** Splits the key's home replicas by what they store now, which includes any repair since the put. */
@@ -70,7 +71,7 @@ export function replicasAfter({ key, minted }: RequestView, { settings, view }: 
 function nextStepAfter(put: RequestView, attempt: Attempt): string {
   const { view, settings } = attempt;
   const { fresh, behind } = replicasAfter(put, attempt);
-  const value = quotedValue(put.value);
+  const value = valueText(put.value);
   if (behind.length === 0)
     return `${value} is on ${joinWithAnd(fresh) || 'fallbacks'}, and no replica has an older value. Make a replica that has it miss the next put.`;
 
