@@ -65,7 +65,7 @@ export const measureIdlePage = (checkout: string, view: Stage): Promise<Figures>
     await openPage(page, address);
     await page.evaluate(() => window.ringside?.speed(1));
     await showView(page, view);
-    await page.waitForTimeout(SETTLE_MS + 6000); // wait until the timeline is full
+    await page.waitForTimeout(SETTLE_MS);
     const { wall, browser, main } = await measure(() => page.waitForTimeout(SAMPLE_MS));
     return { '% of a core, browser': (100 * browser) / wall, '% of a core, main thread': (100 * main) / wall };
   });
