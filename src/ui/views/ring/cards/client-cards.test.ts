@@ -73,3 +73,19 @@ it('a put that succeeded during a partition is not dated before it when a node j
   expect(annotationsOf(view, lab.config, frame, 'cart').clients).toMatchObject([{ response: 'ok' }]);
   await lab.close();
 });
+
+it('a write’s card shows the merged value that its client received, and not the siblings', async () => {
+  const mergeFunction = '(base, [a, b]) => (a === undefined || b === undefined ? undefined : a + b)';
+  const lab = await create({ conflicts: 'merge', mergeFunction }, { seed: 1 });
+  const [phone, laptop] = [lab.client('phone'), lab.client('laptop')];
+  const shown = () => cardsOf(lab).find(({ name }) => name === 'laptop')?.others;
+
+  await phone.put('count', 1);
+  expect((await laptop.put('count', 2)).siblings).toEqual([3]);
+  expect(chipsText(shown()?.chips ?? [])).toBe('3');
+
+  await phone.put('count', 4);
+  expect((await laptop.delete('count')).siblings).toEqual([]);
+  expect(shown()).toBeUndefined();
+  await lab.close();
+});

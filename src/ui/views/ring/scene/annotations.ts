@@ -9,13 +9,13 @@ import { covers, versionId } from '../../../../trace/events/causality';
 import type { Settings, SiblingSummary } from '../../../../trace/events/event';
 import { returnedValues } from '../../../../trace/facts/response-values';
 import { isFillWrite } from '../../../../trace/story/fill-writes';
-import { MIN_CHARACTERS, shortKey, shortValue, valuesOfKey } from '../../../../trace/text/short-value';
+import { MIN_CHARACTERS, shortKey } from '../../../../trace/text/short-value';
 import type { ClusterView, RequestView } from '../../../../trace/views/views';
 import { quorumName, type Tone, verdictOf } from '../../../selectors/request-summary';
 import { inDifferentGroups, type NodeGroup } from '../geometry/node-groups';
 import { availabilityLabel, type SideSummary, storedValuesText, summarizeSide } from './side-summary';
 import type { RingFrame } from './use-ring-frame';
-import { CHIP_CHARACTERS, type Chip, chipsText, putChip, siblingChips } from './value-chips';
+import { CHIP_CHARACTERS, type Chip, chipsText, putChip, responseChips } from './value-chips';
 
 export interface IntroducedValues {
   readonly chips: readonly Chip[];
@@ -232,15 +232,17 @@ function otherValuesOf(write: RequestView, view: ClusterView, characters: number
   if (op === 'get' || outcome !== 'ok' || client === undefined) return undefined;
 
   const introduce = (siblings: readonly SiblingSummary[], verb: string) => ({
-    chips: siblingChips(view, key, siblings, characters),
-    shortChips: siblingChips(view, key, siblings, MIN_CHARACTERS, 1),
+    chips: responseChips(view, { key, siblings, merged }, characters),
+    shortChips: responseChips(view, { key, siblings, merged }, MIN_CHARACTERS, 1),
     leadIns: [`ok, ${verb}`, verb],
     areReplaced: verb === 'replaces',
   });
 
+  if (merged !== undefined) return merged.value === undefined ? undefined : introduce([], 'reads');
+
   const returned = valuesBesideOwn(write);
   if (returned.length > 0) {
-    const hasOwn = merged === undefined && returned.length < (write.siblings?.length ?? 0);
+    const hasOwn = returned.length < (write.siblings?.length ?? 0);
     return introduce(returned, hasOwn ? 'also reads' : 'reads');
   }
 
@@ -305,10 +307,7 @@ function clientAnnotationOf(
   if (op !== 'get' || outcome !== 'ok' || returnedValues(request).length === 0)
     return { ...client, tone, response: prefix + responseText(request, isPlain) };
 
-  const { siblings = [], merged } = request;
-  const chips = merged
-    ? [{ short: shortValue(merged.value, valuesOfKey(view, key), characters, 2), colour: undefined }]
-    : siblingChips(view, key, siblings, characters);
+  const chips = responseChips(view, request, characters);
   const leadIn = `${prefix}${chips.length === 2 && !isPlain ? '2 siblings:' : 'returns'}`;
   return {
     ...client,
@@ -316,7 +315,7 @@ function clientAnnotationOf(
     response: `${leadIn} ${chipsText(chips)}`,
     returned: {
       chips,
-      shortChips: chips.length === 2 ? siblingChips(view, key, siblings, MIN_CHARACTERS, 1) : chips,
+      shortChips: chips.length === 2 ? responseChips(view, request, MIN_CHARACTERS, 1) : chips,
       leadIns: [leadIn, prefix.trim()],
     },
   };

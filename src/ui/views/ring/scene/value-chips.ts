@@ -52,6 +52,17 @@ export function siblingChips(
   });
 }
 
+/** A merged value takes the place of the siblings. It is not a stored version, so it has no colour. */
+export function responseChips(
+  view: ClusterView,
+  { key, siblings = [], merged }: Pick<RequestView, 'key' | 'siblings' | 'merged'>,
+  characters: number,
+  lines: 1 | 2 = 2,
+): readonly Chip[] {
+  if (merged === undefined) return siblingChips(view, key, siblings, characters, lines);
+  return [{ short: shortValue(merged.value, valuesOfKey(view, key), characters, lines), colour: undefined }];
+}
+
 /** Returns the value of a put. Until a coordinator has stored it, it has the colour that its version will get. */
 export function putChip(view: ClusterView, put: RequestView, characters: number): Chip {
   const key = view.versions.get(put.key);
