@@ -1,8 +1,8 @@
 // Extracts every attempt that a node received from a trace. client-operations.ts has the same from the clients' side.
 import type { RequestId } from '../../base/ids';
 import type { ValueSummary } from '../../protocol/value';
-import { returnedValues } from '../facts/response-values';
 import { type EventOf, LAB, type LabEvent } from './event';
+import { returnedValues } from './response-values';
 
 export interface TracedRequest {
   readonly received: EventOf<'RequestReceived'>;

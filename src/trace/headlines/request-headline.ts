@@ -2,7 +2,7 @@
 
 import { assertUnreachable } from '../../base/assert';
 import { countOf } from '../../base/text/count-of';
-import { returnedValues } from '../facts/response-values';
+import { returnedValues } from '../events/response-values';
 import { shortKey } from '../text/short-value';
 import { timeSpanText } from '../text/units';
 import type { FactView, RequestView } from '../views/views';

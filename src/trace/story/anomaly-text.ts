@@ -3,7 +3,7 @@
 import { firstAttemptOf } from '../../base/attempts';
 import type { RequestId } from '../../base/ids';
 import { versionId } from '../events/causality';
-import { siblingValues } from '../facts/response-values';
+import { siblingValues } from '../events/response-values';
 import { missedVersionOf } from '../facts/stale-reads';
 import { fateOfWrite, isLoss } from '../facts/write-fate';
 import type { FactView, RequestRecord, RequestView } from '../views/views';

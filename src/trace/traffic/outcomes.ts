@@ -1,7 +1,7 @@
 // Decides what a request's record counts as. Marks, counts, the story and a load's result all use this one definition.
 import { addHistograms, bucketOf } from '../../base/latency-histogram';
 import type { LoadCount } from '../../cluster/wire/lab-event';
-import { returnedVersions } from '../facts/response-values';
+import { returnedVersions } from '../events/response-values';
 import type {
   ClusterView,
   MarkKind,

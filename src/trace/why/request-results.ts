@@ -3,7 +3,7 @@ import type { LabTime, RequestId } from '../../base/ids';
 import { isLoadRequest } from '../../base/load-request-ids';
 import { versionId } from '../events/causality';
 import type { Operation, ResponseEvent, ValueSummary } from '../events/event';
-import { returnedVersions } from '../facts/response-values';
+import { returnedVersions } from '../events/response-values';
 import { missesOnlyTombstone } from '../facts/stale-reads';
 import { deleteUndoneBy, fateOfWrite, isLoss, KeyFates, lostWrites, type WriteFate } from '../facts/write-fate';
 import { addCounts, NO_COUNTS, totalsOfRecord } from '../traffic/outcomes';

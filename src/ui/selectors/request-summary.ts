@@ -1,6 +1,6 @@
 // Describes a request from the trace: its outcome, replica responses and fallbacks.
 
-import { returnedValues, returnedVersions, siblingValues } from '../../trace/facts/response-values';
+import { returnedValues, returnedVersions, siblingValues } from '../../trace/events/response-values';
 import type { ReplicaView, RequestView } from '../../trace/views/views';
 import { durationText } from '../format/numbers';
 

@@ -3,7 +3,7 @@
 import { joinWithAnd } from '../../../base/text/format-list';
 import { covers, versionId } from '../../../trace/events/causality';
 import type { LabEvent } from '../../../trace/events/event';
-import { siblingValues } from '../../../trace/facts/response-values';
+import { siblingValues } from '../../../trace/events/response-values';
 import { valueText } from '../../../trace/text/shared-text';
 import { momentText } from '../../../trace/text/units';
 import type { KeyView, RequestView } from '../../../trace/views/views';

@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../../base/ids';
 import { joinWithAnd } from '../../../base/text/format-list';
-import { siblingValues } from '../../../trace/facts/response-values';
+import { siblingValues } from '../../../trace/events/response-values';
 import { unreachedBy } from '../../../trace/headlines/gossip-focus';
 import { valueText } from '../../../trace/text/shared-text';
 import { momentText } from '../../../trace/text/units';

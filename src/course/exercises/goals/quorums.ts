@@ -2,7 +2,7 @@
 
 import { joinWithAnd } from '../../../base/text/format-list';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
-import { siblingValues } from '../../../trace/facts/response-values';
+import { siblingValues } from '../../../trace/events/response-values';
 import { valueText } from '../../../trace/text/shared-text';
 import { momentText } from '../../../trace/text/units';
 import type { Attempt, Goal, GoalResult } from '../exercise';

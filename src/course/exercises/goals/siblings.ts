@@ -3,7 +3,7 @@
 import { joinWithAnd } from '../../../base/text/format-list';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import { covers, versionId } from '../../../trace/events/causality';
-import { returnedValues, siblingValues } from '../../../trace/facts/response-values';
+import { returnedValues, siblingValues } from '../../../trace/events/response-values';
 import { valueText } from '../../../trace/text/shared-text';
 import { momentText } from '../../../trace/text/units';
 import type { KeyView, VersionNode } from '../../../trace/views/views';

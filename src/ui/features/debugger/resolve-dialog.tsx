@@ -2,7 +2,7 @@
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { findSiblingAncestry, type SiblingAncestry } from '../../../analysis/merging/common-ancestor';
 import type { OperationResult, PlainValue } from '../../../lab/api/lab-api';
-import { returnedVersions } from '../../../trace/facts/response-values';
+import { returnedVersions } from '../../../trace/events/response-values';
 import { actorNotes } from '../../../trace/text/shared-text';
 import { reportUnlessCancelled, withChunkRetry } from '../../browser/chunk-retry';
 import { Button } from '../../components/button';

@@ -2,8 +2,8 @@
 
 import { labTime, type MessageId, nodeId, type RequestId } from '../../../base/ids';
 import { type EventOf, LAB, type LabEvent, type MessageKind, type StoreCause } from '../../../trace/events/event';
+import { returnedValues, returnedVersions } from '../../../trace/events/response-values';
 import { countOfResponse } from '../../../trace/facts/quorum-count';
-import { returnedValues, returnedVersions } from '../../../trace/facts/response-values';
 import { SessionOpening } from '../../../trace/facts/session-opening';
 import type { Downtime } from '../../../trace/log/fault-history';
 import type { Held, StoryEvent } from '../../../trace/log/story-events';

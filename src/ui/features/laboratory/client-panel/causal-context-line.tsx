@@ -1,6 +1,6 @@
 // Shows the active client's causal context for its key, with links to resolve siblings or use the value last read.
 
-import { returnedVersions } from '../../../../trace/facts/response-values';
+import { returnedVersions } from '../../../../trace/events/response-values';
 import { actorNotes } from '../../../../trace/text/shared-text';
 import { Button } from '../../../components/button';
 import { GlossaryText } from '../../../components/glossary-text';

@@ -1,7 +1,7 @@
 // Describes a client's causal context for a key, which determines what its next put supersedes (rule 9).
 import { covers } from '../../../../trace/events/causality';
 import type { Settings } from '../../../../trace/events/event';
-import { returnedVersions } from '../../../../trace/facts/response-values';
+import { returnedVersions } from '../../../../trace/events/response-values';
 import { versionName } from '../../../../trace/text/version-names';
 import type { ClientContextView, KeyView } from '../../../../trace/views/views';
 import { vectorClockText } from '../../../format/values';

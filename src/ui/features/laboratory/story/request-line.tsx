@@ -2,8 +2,8 @@
 
 import { useState } from 'react';
 import { countOf } from '../../../../base/text/count-of';
+import { returnedValues, returnedVersions } from '../../../../trace/events/response-values';
 import { writeOverlapping } from '../../../../trace/facts/request-progress';
-import { returnedValues, returnedVersions } from '../../../../trace/facts/response-values';
 import { fateOfWrite } from '../../../../trace/facts/write-fate';
 import { type Anomaly, anomalyOf } from '../../../../trace/story/anomaly-text';
 import type { Beat } from '../../../../trace/story/beat';

@@ -7,7 +7,7 @@ import { countOf } from '../../../../base/text/count-of';
 import type { DiagramPart } from '../../../../course/parts';
 import { covers, versionId } from '../../../../trace/events/causality';
 import type { Settings, SiblingSummary } from '../../../../trace/events/event';
-import { returnedValues } from '../../../../trace/facts/response-values';
+import { returnedValues } from '../../../../trace/events/response-values';
 import { isFillWrite } from '../../../../trace/story/fill-writes';
 import { MIN_CHARACTERS, shortKey } from '../../../../trace/text/short-value';
 import type { ClusterView, RequestView } from '../../../../trace/views/views';

@@ -1,5 +1,5 @@
 // What a response contains. With `conflicts: 'merge'`, the client receives one merged value in place of the siblings.
-import type { ValueSummary } from '../events/event';
+import type { ValueSummary } from './event';
 
 /** The value of a tombstone is undefined. */
 interface Version {
