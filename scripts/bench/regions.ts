@@ -3,6 +3,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { create } from '../../src/lab/node-lab';
 import type { SettingsInput } from '../../src/protocol/settings';
+import { median } from './variants';
 
 const NODES = 3000;
 const ROUNDS = 3;
@@ -25,7 +26,7 @@ const CLUSTERS: Readonly<Record<string, SettingsInput>> = {
   },
 };
 
-/** Prints the least CPU time and memory that each cluster took to start and serve one put, in interleaved rounds. */
+/** Prints each cluster's least CPU time and median memory to start and serve one put, in interleaved rounds. */
 export async function benchmarkRegions(): Promise<void> {
   const clusters = Object.entries(CLUSTERS).map(([name, config]) => ({ name, config, costs: [] as Cost[] }));
   for (let round = 0; round < ROUNDS; round++)
@@ -33,7 +34,8 @@ export async function benchmarkRegions(): Promise<void> {
 
   for (const { name, costs } of clusters) {
     const seconds = Math.min(...costs.map((cost) => cost.seconds));
-    const megabytes = Math.min(...costs.map((cost) => cost.bytes)) / 1e6;
+    // A round in which an earlier benchmark's cluster is freed appears to use too little.
+    const megabytes = median(costs.map((cost) => cost.bytes)) / 1e6;
     console.log(`${NODES} nodes ${name.padEnd(30)}${seconds.toFixed(2)} s  ${megabytes.toFixed(0)} MB`);
   }
 }
