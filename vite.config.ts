@@ -4,6 +4,7 @@ import { defineConfig, type Plugin, type Rolldown } from 'vite';
 import { moduleId, pageChunks, STARTUP, WORKER_STARTUP } from './scripts/vite/chunks.ts';
 import { retryableImports } from './scripts/vite/retryable-imports.ts';
 import { serviceWorker } from './scripts/vite/service-worker.ts';
+import { zodWithoutJsonSchema } from './scripts/vite/zod-without-json-schema.ts';
 
 const chunksOf = (bundle: Rolldown.OutputBundle) => Object.values(bundle).filter((file) => file.type === 'chunk');
 
@@ -46,6 +47,7 @@ export default defineConfig(({ command }) => ({
   plugins: [
     react(),
     tailwindcss(),
+    zodWithoutJsonSchema,
     pageChunks(),
     resourceHints,
     retryableImports([...STARTUP, ...WORKER_STARTUP]),

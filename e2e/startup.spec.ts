@@ -1,6 +1,6 @@
 // Startup in unsupported or restricted environments: the page explains the problem and the remedy instead of hanging.
 
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
@@ -64,6 +64,15 @@ test('the startup scripts stay within their size budget', () => {
   const { ofPage, ofWorkers, gzippedBytes } = startupScripts(dist);
   expect([ofPage.length, ofWorkers.length]).toEqual([6, 4]);
   expect(gzippedBytes).toBeLessThan(450_000); // the size budget of the start-up scripts
+});
+
+test('the startup scripts leave out d3, JSON Schema output and the wording of all events', () => {
+  const { ofPage, ofWorkers } = startupScripts(dist);
+  const maps = [...ofPage, ...ofWorkers].map((file) => join(dist, 'assets', `${file}.map`)).filter(existsSync);
+  const sources: string[] = maps.flatMap((path) => JSON.parse(readFileSync(path, 'utf8')).sources);
+
+  expect(sources).toContainEqual(expect.stringContaining('/zod/'));
+  expect(sources.filter((path) => /\/d3-|to-json-schema|describe-event/.test(path))).toEqual([]);
 });
 
 test('an unknown URL path still opens the page', async ({ page, baseURL }) => {

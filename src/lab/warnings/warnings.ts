@@ -7,8 +7,7 @@ import type { LabEvent, RingChange } from '../../trace/events/event';
 import { awaitedOwners } from '../../trace/facts/home-replicas';
 import { ringWaitCause } from '../../trace/facts/ring-wait';
 import type { TraceLog } from '../../trace/log/trace-log';
-import { describeEvent } from '../../trace/text/describe-event';
-import { awaitedOwnersText, ringWaitCauseText } from '../../trace/text/ring-text';
+import { awaitedOwnersText, RING_DESCRIPTIONS, ringWaitCauseText } from '../../trace/text/ring-text';
 import type { ClusterView } from '../../trace/views/views';
 import type { LabListeners } from '../api/lab-api';
 import { warnInConsole } from './console';
@@ -118,7 +117,7 @@ export class RingChangeWarnings {
       const rule = isVote ? ' A node that is down, or has lost its disk, has no vote on the ring.' : '';
       this.warnings.warnOnce(
         `ring ${name} at ${event.node}`, // warn per node: a member may know the cause, while a joining node only sees no response
-        `${describeEvent(event)}.${rule}${ringWaitNote(this.latestView())}`,
+        `${RING_DESCRIPTIONS.RingChangeWaits(event, event.node)}.${rule}${ringWaitNote(this.latestView())}`,
       );
     }
   }

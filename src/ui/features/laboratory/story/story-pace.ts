@@ -1,6 +1,5 @@
 // Times a replay of history by its captions.
 
-import { scaleLinear } from 'd3';
 import type { LabTime } from '../../../../base/ids';
 import type { Tempo } from '../../../../lab/playback/lesson-tempo';
 import { MESSAGE_SECONDS } from '../../../../lab/playback/replay-pace';
@@ -42,6 +41,16 @@ export function storyTempo(
   skipTo(to);
   const seconds = walls.at(-1) ?? 0;
   if (times.length < 2) return { after: () => to, seconds };
-  const wallOf = scaleLinear(times, walls).clamp(true);
-  return { after: (us, elapsed) => wallOf.invert(wallOf(us) + elapsed), seconds };
+  return { after: (us, elapsed) => interpolate(walls, times, interpolate(times, walls, us) + elapsed), seconds };
+}
+
+/** Maps `x` linearly between two ascending lists, clamped at their ends. d3's scales would add 9 kB to start-up. */
+function interpolate(xs: readonly number[], ys: readonly number[], x: number): number {
+  const next = xs.findIndex((each) => each > x);
+  if (next === 0) return ys[0] ?? 0;
+  if (next === -1) return ys.at(-1) ?? 0;
+
+  const [x0 = 0, x1 = 0] = xs.slice(next - 1, next + 1);
+  const [y0 = 0, y1 = 0] = ys.slice(next - 1, next + 1);
+  return y0 + ((y1 - y0) * (x - x0)) / (x1 - x0);
 }

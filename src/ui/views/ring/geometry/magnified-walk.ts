@@ -1,6 +1,5 @@
 // Lays out a key's clockwise walk as an enlarged piece of the ring, so that each token on the way can be read. The
 // tokens are in their order, but not to scale.
-import { sum } from 'd3';
 import type { KeyMarks, MarkedStop } from './key-marks';
 import { type Line, labelSize, NODE_LOOKS, type PlacedLabel } from './label';
 import { type Box, boxAround } from './label-placement';
@@ -70,7 +69,8 @@ function arrange<Stop extends MarkedStop>(
     const width = Math.max(labelSize(badge, fontPx, true).width, labelSize(role, rolePx, false).width) + 2;
     return { stop, badge, role, width };
   });
-  const spare = area.width - (END_EM.key + END_EM.arrow) * fontPx - sum(columns, ({ width }) => width);
+  const columnsWidth = columns.reduce((sum, { width }) => sum + width, 0);
+  const spare = area.width - (END_EM.key + END_EM.arrow) * fontPx - columnsWidth;
   if (spare < 0) return undefined;
 
   const onArc = (x: number): Point => {
