@@ -44,7 +44,7 @@ function isMostlyLibraries({ modules, code }) {
 /** Builds the library if a source has changed since the last build. */
 export async function ensureLibrary() {
   if (isNewerThanSources(types)) return;
-  console.log('Building the command and the library …');
+  console.error('Building the command and the library …'); // stdout belongs to the command that needs them
   await build({
     root,
     configFile: false,

@@ -1,6 +1,6 @@
 // Builds dist/ with Vite. `ensureBuild` and `--if-changed` skip the build when no source has changed.
 import { spawnSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync, statSync, utimesSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { isMainModule, requirePackages, root } from './install.mjs';
 import { completeLicenses } from './licenses.mjs';
@@ -12,6 +12,7 @@ const SOURCES = [
   'package-lock.json',
   'tsconfig.json',
   'scripts/build.mjs',
+  'scripts/bundles.mjs',
   'scripts/licenses.mjs',
   'scripts/vite',
   'src',
@@ -33,7 +34,8 @@ export function ensureBuild() {
 
 /** @param {string} built */
 export function isNewerThanSources(built) {
-  return existsSync(built) && SOURCES.every((source) => newestModifiedMs(join(root, source)) < statSync(built).mtimeMs);
+  const builtMs = statSync(built, { throwIfNoEntry: false })?.mtimeMs;
+  return builtMs !== undefined && listSources().every(({ stat }) => stat.mtimeMs < builtMs);
 }
 
 function build() {
@@ -61,16 +63,17 @@ export function bundledPackageNames() {
 }
 
 /**
- * Returns the latest modification time under `path`. Includes the times of folders, which reveal deleted files.
- * @param {string} path
- * @returns {number}
+ * Lists the source files, and their folders, whose modification times reveal deleted files.
+ * @returns {{ path: string, stat: import('node:fs').Stats }[]}
  */
-function newestModifiedMs(path) {
-  if (!existsSync(path)) return 0;
-  const stat = statSync(path);
-  if (!stat.isDirectory()) return stat.mtimeMs;
-  const sources = readdirSync(path).filter((name) => !TEST_ONLY.test(name));
-  return Math.max(stat.mtimeMs, ...sources.map((name) => newestModifiedMs(join(path, name))));
+export function listSources(paths = SOURCES) {
+  return paths.flatMap((path) => {
+    const stat = statSync(join(root, path), { throwIfNoEntry: false });
+    if (stat === undefined) return [];
+
+    const names = stat.isDirectory() ? readdirSync(join(root, path)).filter((name) => !TEST_ONLY.test(name)) : [];
+    return [{ path, stat }, ...listSources(names.map((name) => `${path}/${name}`))];
+  });
 }
 
 if (isMainModule(import.meta.url)) {

@@ -72,7 +72,7 @@ function printRates(measured: readonly Measured[]): void {
 
 // The profiler can attribute time to modules only if they are built as separate files.
 function showCpuProfile(): void {
-  spawnSync(process.execPath, ['scripts/run-bundled.mjs', '--modules', 'scripts/bench/show-shares.ts'], {
+  spawnSync(process.execPath, ['scripts/run.mjs', '--modules', 'scripts/bench/show-shares.ts'], {
     stdio: 'inherit',
   });
 }

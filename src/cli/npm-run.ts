@@ -1,4 +1,4 @@
-// Entry point for npm scripts such as `npm run lab`: runs a subcommand from source in a checkout.
+// Entry point for npm scripts such as `npm run lab`: runs a subcommand in a checkout.
 import { runSubcommand } from './subcommands';
 
 const [name = '', ...args] = process.argv.slice(2);

@@ -63,7 +63,7 @@ const bundleSizeSeries = (folder: string): Series => ({
 const OUT = join(root, 'bench-table');
 
 function measureInNode(program: string): readonly Series[] {
-  const args = ['scripts/run-bundled.mjs', `scripts/bench/table/${program}`];
+  const args = ['scripts/run.mjs', `scripts/bench/table/${program}`];
   const options = { cwd: root, encoding: 'utf8', maxBuffer: 2 ** 26 } as const;
   const { stdout, stderr, status } = spawnSync(process.execPath, args, options);
   if (status !== 0) throw new Error(`The Node benchmarks failed:\n${stderr}`);
