@@ -1,10 +1,10 @@
 // Node lists for the live cluster and the displayed time, and colour indexes that stay stable as nodes join and leave.
-import { useMemo } from 'react';
-import { type NodeId, nodeId } from '../../base/ids';
+import type { NodeId } from '../../base/ids';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { nodesRemovedBy } from '../../trace/projections/ring';
 import type { ClusterView } from '../../trace/views/views';
-import { useLab, useViewSelector } from './lab-context';
+import type { ViewSource } from '../state/view-source';
+import { useLab, useViewSelector, useViewSource } from './lab-context';
 
 /** Returns every node of a view, including removed ones. Before the first event, returns the configured nodes. */
 const hostsInView = (view: ClusterView, lab: ObservableLab): readonly NodeId[] =>
@@ -34,6 +34,34 @@ const colourIndexFromName = (node: string): number => Number(/^n(\d+)$/.exec(nod
  */
 export function useNodes({ withRemoved = false } = {}): readonly NodeId[] {
   const lab = useLab();
-  const names = useViewSelector(({ view }) => (withRemoved ? hostsInView : nodesInView)(view, lab).join(' ')); // node ids contain no spaces
-  return useMemo(() => (names === '' ? [] : names.split(' ').map(nodeId)), [names]);
+  const source = useViewSource();
+  return useViewSelector(() => nodeListsOf(source, lab)[withRemoved ? 'hosts' : 'nodes']);
 }
+
+interface NodeLists {
+  /** Differs whenever the lists may. It is computed without visiting every node, of which there can be 10,000. */
+  readonly membership: string;
+  readonly hosts: readonly NodeId[];
+  readonly nodes: readonly NodeId[];
+}
+
+const latestLists = new WeakMap<ViewSource, NodeLists>();
+
+function nodeListsOf(source: ViewSource, lab: ObservableLab): NodeLists {
+  const { view } = source.snapshot();
+  const removed = [...nodesRemovedBy(view.ring.changes)].map((node) => [node, view.nodes.get(node)?.state]);
+  const membership = [view.cluster.session, view.cluster.numbers.size, view.nodes.size, removed].join();
+  const before = latestLists.get(source);
+  if (before?.membership === membership) return before;
+
+  const lists = {
+    membership,
+    hosts: reuseIfEqual(before?.hosts, hostsInView(view, lab)),
+    nodes: reuseIfEqual(before?.nodes, nodesInView(view, lab)),
+  };
+  latestLists.set(source, lists);
+  return lists;
+}
+
+const reuseIfEqual = (before: readonly NodeId[] | undefined, now: readonly NodeId[]): readonly NodeId[] =>
+  before?.length === now.length && before.every((node, i) => node === now[i]) ? before : now;

@@ -150,7 +150,9 @@ export class ViewSource {
     this.pending = 'background';
     this.lastStatus = { ...this.lab.status() };
     this.shown = this.takeSnapshot(this.shown);
-    this.isRoutineOnly = this.shown.live && this.lastStatus.transport === 'playing';
+    // A paused cluster is stepped message by message, unless it is too large for its messages to be drawn.
+    const skipsRoutine = this.lastStatus.transport === 'playing' || isLargeCluster(this.shown.view.nodes.size);
+    this.isRoutineOnly = this.shown.live && skipsRoutine;
     this.updateFrameClock();
     for (const listener of this.listeners) listener();
   }

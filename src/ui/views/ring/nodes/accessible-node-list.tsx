@@ -1,11 +1,11 @@
 // Screen-reader and keyboard alternative to the ring diagram. It is visually hidden until focused, and then overlays
 // the side column so that the ring stays visible.
 
-import { useState } from 'react';
+import { memo, useState } from 'react';
 import type { NodeId } from '../../../../base/ids';
 import { prefetchedComponent } from '../../../browser/lazy-component';
 import { Button } from '../../../components/button';
-import { useActions, useViewSelector } from '../../../context/lab-context';
+import { useActions, useQuietView } from '../../../context/lab-context';
 import { useNodes } from '../../../context/nodes';
 import { useCanAct } from '../../../context/page-context';
 import { powerVerb } from '../../../selectors/node-conditions';
@@ -20,6 +20,7 @@ const MAX_NODES = 100;
 
 export function AccessibleNodeList() {
   const nodes = useNodes();
+  const { view } = useQuietView();
   const hasForm = useScreen(({ guide, shows }) => guide === undefined && shows.requests && shows['client-form']);
 
   return (
@@ -38,7 +39,13 @@ export function AccessibleNodeList() {
       <h2 className="mt-2 text-sm font-semibold">Cluster as a list</h2>
       <ul className="mt-2 space-y-1">
         {nodes.slice(0, MAX_NODES).map((node) => (
-          <AccessibleNodeRow key={node} node={node} nodes={nodes} />
+          <AccessibleNodeRow
+            key={node}
+            node={node}
+            nodes={nodes}
+            statusText={nodeStatus(node, view).text}
+            isLive={view.nodes.get(node)?.state === 'live'}
+          />
         ))}
       </ul>
     </nav>
@@ -48,11 +55,11 @@ export function AccessibleNodeList() {
 interface AccessibleNodeRowProps {
   readonly node: NodeId;
   readonly nodes: readonly NodeId[];
+  readonly statusText: string;
+  readonly isLive: boolean;
 }
 
-function AccessibleNodeRow({ node, nodes }: AccessibleNodeRowProps) {
-  const statusText = useViewSelector(({ view }) => nodeStatus(node, view).text);
-  const isLive = useViewSelector(({ view }) => view.nodes.get(node)?.state === 'live');
+const AccessibleNodeRow = memo(({ node, nodes, statusText, isLive }: AccessibleNodeRowProps) => {
   const { toggleNode, isolateNode } = useActions();
   const select = useUiStore((ui) => ui.select);
   const canAct = useCanAct();
@@ -83,4 +90,4 @@ function AccessibleNodeRow({ node, nodes }: AccessibleNodeRowProps) {
       {open && <LinkButtons node={node} others={nodes.filter((each) => each !== node)} />}
     </li>
   );
-}
+});
