@@ -8,6 +8,7 @@ import { settingsFrom } from '../../protocol/settings';
 import type { ExecutorName, ObservableLab } from '../api/lab-api';
 import { openWorkerConductor } from '../conductor-client/worker-conductor';
 import { RingLab } from '../facade/ring-lab';
+import { isQuickOnWorkers } from '../runs/replay-work';
 import { endOfRun, matchesTraceHash, mismatchText, type Run } from '../runs/run-file';
 import { ReplayProgress, SETTLED_AFTER_US } from './replay-progress';
 import { ReplayThrottle } from './replay-throttle';
@@ -42,9 +43,6 @@ export interface PageRun {
 }
 
 type Outcome = Pick<PageRun, 'isSame' | 'mismatch'>;
-
-/** Longer runs are replayed in process rather than on workers. That avoids disk I/O and is over ten times as fast. */
-const MAX_WORKER_REPLAY_US = 600_000_000;
 
 /** Replays a run at full speed. Rejects with a LabError, whose code is `cancelled` if the signal aborted. */
 export async function openPageRun(
@@ -106,11 +104,11 @@ function replayUntilReady(
 type OpenedRun = Pick<PageRun, 'close'> & { readonly lab: RingLab };
 
 /**
- * Opens a lab for the run on Web Workers. Returns undefined if the run must be replayed in process instead: it is long,
- * has too many nodes or spans page reloads, or storage is unavailable.
+ * Opens a lab for the run on Web Workers. Returns undefined if the run must be replayed in process instead: it is too
+ * much work, has too many nodes or spans page reloads, or storage is unavailable.
  */
 async function tryOpenOnWorkers(run: Run): Promise<OpenedRun | undefined> {
-  if (run.sessions !== undefined || endOfRun(run) > MAX_WORKER_REPLAY_US) return undefined;
+  if (run.sessions !== undefined || !isQuickOnWorkers(run)) return undefined;
   try {
     settingsFrom({ ...run.settings, nodes: [...run.settings.nodes] }, 'workers');
     await removeOrphanedRunDisks();

@@ -248,13 +248,19 @@ export function onSurplusRun(listener: (run: OpenRun) => void): void {
   surplusListener = listener;
 }
 
+/** Each step of the progress bar costs a layout and a frame. */
+const PROGRESS_STEPS = 25;
+
 /** Sets `opening` to a new run and cancels the previous one. The returned `end` clears it and aborts `signal`. */
 function beginOpeningRun(name: string, { activity, isRerun = false, signal: outerSignal }: OpeningOptions) {
   const previous = useRuns.getState().opening;
   const controller = new AbortController();
   const { signal } = controller;
-  const report = (done: number): void => {
-    if (!signal.aborted) useRuns.setState({ opening: { name, activity, isRerun, done, cancel: end } });
+  const report = (exact: number): void => {
+    const done = Math.floor(exact * PROGRESS_STEPS) / PROGRESS_STEPS;
+    const { opening } = useRuns.getState();
+    if (signal.aborted || (opening?.cancel === end && opening.done === done)) return;
+    useRuns.setState({ opening: { name, activity, isRerun, done, cancel: end } });
   };
   const end = (): void => {
     controller.abort();

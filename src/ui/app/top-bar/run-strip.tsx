@@ -109,8 +109,16 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
         maxLength={200}
         onChange={(event) => changeRun(id, { name: event.target.value })}
         onBlur={() => name.trim() === '' && changeRun(id, { name: id })}
-        className="field-sizing-content max-w-72 min-w-16 truncate max-sm:max-w-none max-sm:flex-1 max-sm:basis-2/3 rounded-sm border border-transparent bg-transparent px-1 font-semibold hover:border-line focus:border-accent"
+        className="field-sizing-content max-w-72 min-w-16 truncate max-sm:max-w-none max-sm:flex-1 max-sm:basis-1/2 rounded-sm border border-transparent bg-transparent px-1 font-semibold hover:border-line focus:border-accent"
       />
+      {run.lab.executor === 'in-process' && (
+        <span
+          title="This run’s nodes share one thread and have their disks in memory. The results are the same as in Web Workers."
+          className="shrink-0 rounded-sm border border-line px-1.5 text-xs text-ink-2"
+        >
+          Simulation
+        </span>
+      )}
       <p className="min-w-0 flex-1 text-ink-2 max-sm:hidden">
         {runOriginText(fork)} {isSaved ? 'Saved automatically.' : 'Your own cluster is not affected.'}
       </p>
