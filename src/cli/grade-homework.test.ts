@@ -87,21 +87,16 @@ it('a version 5 assignment keeps its points, tries and reasons', async () => {
   ]);
 });
 
-it('homework from release 45c0b4f1 keeps its partial credit', async () => {
-  const file = (name: string) => fixturePath('released/45c0b4f1/homework', `${name}.json`);
+it.each([
+  ['45c0b4f1', '5', '0.67'],
+  ['d6ebba60', '10', '2.67'],
+  ['490dd679', '7', '1.5'],
+])('homework from release %s keeps its points and partial credit', async (release, all, partial) => {
+  const file = (name: string) => fixturePath('released', release, 'homework', `${name}.json`);
 
   expect(await grade(file('student-a'), file('student-b'), '--assignment', file('assignment'))).toMatchObject([
-    { student: 'Student A', points: '5', 'out of': '5', flags: '' },
-    { student: 'Student B', points: '0.67', flags: '' },
-  ]);
-});
-
-it('the homework of release d6ebba60 keeps its points', async () => {
-  const file = (name: string) => fixturePath('released/d6ebba60/homework', `${name}.json`);
-
-  expect(await grade(file('student-a'), file('student-b'), '--assignment', file('assignment'))).toMatchObject([
-    { student: 'Student A', points: '10', 'out of': '10', flags: '' },
-    { student: 'Student B', points: '2.67', flags: '' },
+    { student: 'Student A', points: all, 'out of': all, flags: '' },
+    { student: 'Student B', points: partial, flags: '' },
   ]);
 });
 

@@ -15,7 +15,7 @@ import { run as lab } from './lab';
 const released = (...path: string[]) => fixturePath('released', ...path);
 const links = readFileSync(released('b12e556/links.txt'), 'utf8').trim().split('\n');
 const WITH_LESSON = ['b12e556', '00dde93', '3992a629', 'ada1fe61', 'cf2f4f18', 'f3726980', 'ece28458', '75c538af'];
-const runs = [...WITH_LESSON, '45c0b4f1', 'd6ebba60'].flatMap((release) =>
+const runs = [...WITH_LESSON, '45c0b4f1', 'd6ebba60', '490dd679'].flatMap((release) =>
   readdirSync(released(release, 'runs')).map((name) => `${release}/runs/${name}`),
 );
 
@@ -88,6 +88,17 @@ test('--vary keeps the recorded times of a run, and so its figures', async () =>
 
   const { designs } = JSON.parse(readFileSync(released('d6ebba60/comparison.json'), 'utf8'));
   expect(JSON.parse(log.mock.lastCall?.[0]).designs).toEqual(designs);
+});
+
+test('the link to a comparison of a hand-made run keeps its figures', { tags: 'long' }, async () => {
+  const [link = ''] = readFileSync(released('490dd679/comparison-link.txt'), 'utf8').split('\n');
+  expect(await play(link)).toMatchObject({
+    designs: [
+      { failed: 0, staleReads: 1 },
+      { failed: 2, staleReads: 0 },
+      { failed: 1, staleReads: 1 },
+    ],
+  });
 });
 
 test('a comparison in format 1 runs both of its designs', { tags: 'long' }, async () => {
