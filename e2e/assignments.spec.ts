@@ -288,7 +288,7 @@ test.describe(() => {
     const site = await startHostSite();
     const frame = page.frameLocator('iframe');
     // Clear the saved assignments on every load, in case the browser lets a cross-site frame keep storage.
-    await page.addInitScript('try { localStorage.removeItem("ringside.assignments") } catch {}');
+    await page.addInitScript('try { localStorage.clear(); indexedDB.deleteDatabase("ringside-work") } catch {}');
     const openInFrame = (sandbox: string) =>
       page.goto(site.publish(`<iframe sandbox="${sandbox}" src="${baseURL}${RELEASED_LINK}" width=900 height=800>`));
     const save = async () => {

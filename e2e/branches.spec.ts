@@ -14,6 +14,7 @@ import {
   toast,
 } from './support/lab-page';
 import { expectOpenRuns, runsButton, showOpenRun } from './support/runs';
+import { asksBeforeClosing } from './support/stored-work';
 import { expect, test } from './support/test';
 
 const strip = (page: Page) => page.getByRole('region', { name: 'Run', exact: true });
@@ -202,6 +203,7 @@ test.describe(() => {
     await expect(strip(page)).toBeVisible();
     await inPage(page, (lab) => lab.kill('n1'));
     await expect(strip(page)).toContainText('Not saved. This browser has no room left');
+    expect(await asksBeforeClosing(page)).toBe(true);
 
     await button(page, 'Close this run').click();
     await button(page, 'Keep it open').click();
@@ -209,9 +211,41 @@ test.describe(() => {
     await button(page, 'Close this run').click();
     await button(page, 'Close anyway').click();
     await expect(strip(page)).toBeHidden();
+    expect(await asksBeforeClosing(page)).toBe(false);
     await button(page, 'Reopen').click();
     await expect(strip(page)).toContainText('Not saved.');
     expect(await commandsOf(page)).toEqual(['Kill']);
+  });
+
+  test('a branch is saved when it is named or loses its parent, and is unsaved once its record is deleted', async ({
+    page,
+  }) => {
+    await openQuiet(page, { nodes: 3 });
+    await inPage(page, (lab) => lab.put('k', 'v'));
+    await page.keyboard.press('b');
+    await page.getByLabel('Name of this run').fill('Lecture 3');
+    await expect(strip(page)).toContainText('Saved automatically');
+    expect(await asksBeforeClosing(page)).toBe(false);
+
+    await runCommand(page, 'Open a run');
+    await button(page, 'More actions for Lecture 3').click();
+    await page.getByRole('menuitem', { name: 'Delete' }).click();
+    await expect(page.getByText('Not saved. Its saved copy was deleted.')).toBeAttached();
+    await page.getByRole('dialog').getByRole('button', { name: 'Close' }).first().click();
+    for (let i = 0; i < 4; i++) {
+      await button(page, 'Back to my cluster').click();
+      await expect(strip(page)).toBeHidden();
+      await page.keyboard.press('b');
+    }
+    await expect(toast(page)).toContainText('Closed “Branch after');
+
+    await createLab(page, { nodes: 4 }, { executor: 'in-process' });
+    await expect(strip(page)).toBeHidden();
+    await showOpenRun(page, 2);
+    await expect(strip(page)).toContainText('Saved automatically');
+    await showOpenRun(page, 1);
+    await button(page, 'Close this run').click();
+    await expect(page.getByText('Close “Lecture 3” without saving it?')).toBeVisible();
   });
 
   test('a branch of an exercise is not saved', async ({ page }) => {

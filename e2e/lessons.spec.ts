@@ -9,6 +9,7 @@ import { pointer } from './support/input-devices';
 import { client, inPage, openPage, openQuiet, operations, showTab, viewTab } from './support/lab-page';
 import { watchCanvases } from './support/readable';
 import { cardFontPx, LAPTOP, ringDiameter } from './support/ring-size';
+import { storedWork } from './support/stored-work';
 import { expect, test } from './support/test';
 import { expectReadable, WINDOW_SIZES } from './support/window-sizes';
 
@@ -101,7 +102,7 @@ test('completing a custom lesson does not mark the built-in lesson of the same n
     await expect(card).toContainText('Read it.', { timeout: 100 });
   }).toPass();
   await expect(card.getByRole('button', { name: 'Next chapter' })).toBeHidden();
-  expect(await page.evaluate(() => localStorage.getItem('ringside.progress') ?? '')).not.toContain('replication');
+  expect(await storedWork(page, 'progress')).not.toContain('replication');
 });
 
 test('a further lesson ends on its picture, offers its experiment and leads on within its chapter', async ({

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { encodeLessonLink } from '../src/lab/runs/run-link';
+import { storedWork } from './support/stored-work';
 import { expect, test } from './support/test';
 
 test.use({ simulated: true });
@@ -49,7 +50,7 @@ test('the course ends on the two designs that met their goals, even after a late
       await page.getByRole('combobox', { name, exact: true }).selectOption({ label });
   };
   const total = (name: string) => page.locator(`[data-total=${name}] dd`).textContent();
-  const storedTasks = () => page.evaluate(() => JSON.parse(localStorage['ringside.progress'] ?? '{}').tasks ?? {});
+  const storedTasks = async () => JSON.parse((await storedWork(page, 'progress')) || '{}').value?.tasks ?? {};
 
   await page.goto('/#chapter=13/4');
   await choose({ W: '1', Quorum: 'sloppy (fallbacks)', Conflicts: 'keep siblings' });
@@ -65,7 +66,7 @@ test('the course ends on the two designs that met their goals, even after a late
   await choose({ W: '3', Quorum: 'strict (no fallbacks)' });
   await openTheShop(page, 'solved');
   const failed = await total('failed');
-  expect(await storedTasks()).toEqual({ 'whole-design': 'solved' });
+  await expect.poll(storedTasks).toEqual({ 'whole-design': 'solved' });
 
   await button(page, 'Next').click();
   await expect(page).toHaveURL(/\/6$/);

@@ -58,7 +58,7 @@ export async function createLab(page: Page, config: SettingsInput, options: Crea
  * as JSON.
  */
 export function inPage<Result, Given = undefined>(
-  page: Page,
+  page: Pick<Page, 'evaluate'>,
   work: (lab: NonNullable<Window['ringside']>, given: Given) => Result | Promise<Result>,
   given?: Given,
 ): Promise<Result> {

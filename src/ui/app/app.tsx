@@ -18,6 +18,7 @@ import { DropHandler } from '../features/laboratory/file-import/drop-handler';
 import { shownLessonOf } from '../session/session';
 import { useSession } from '../session/store';
 import { useScreen } from '../session/use-screen';
+import { withWork } from '../state/load-work';
 import { useAwaitsLinkedRun } from '../state/rerun-playback';
 import { parseTeacherRoute, useRoute } from '../state/routes';
 import { useTeaching } from '../state/teaching';
@@ -30,7 +31,7 @@ import { useAppearance } from './use-appearance';
 import { usePageState } from './use-page-state';
 import { useRunRoute } from './use-run-route';
 
-const lazyPage: typeof lazyComponent = (load) => lazyComponent(load, <LoadingPage />);
+const lazyPage: typeof lazyComponent = (load) => lazyComponent(() => withWork(load()), <LoadingPage />);
 
 const Toaster = prefetchedComponent(async () => (await import('../components/toaster')).Toaster);
 const CoursePage = lazyPage(async () => (await import('../features/course/overview/course-page')).CoursePage);
@@ -38,10 +39,12 @@ const CodingPage = lazyPage(async () => (await import('../features/course/coding
 const AssignmentPage = lazyPage(
   async () => (await import('../features/teaching/assignments/assignment-page')).AssignmentPage,
 );
-const BuilderPage = lazyPage(async () => (await import('../features/teaching/assignments/builder-page')).BuilderPage);
+const BuilderPage = lazyPage(async () =>
+  (await import('../features/teaching/assignments/builder-page')).loadBuilderPage(),
+);
 const GradingPage = lazyPage(async () => (await import('../features/teaching/gradebook/grading-page')).GradingPage);
 const ProblemPage = lazyPage(async () => (await import('../features/course/problems/problem-page')).ProblemPage);
-const ConflictPage = lazyPage(async () => (await import('../features/debugger/conflict-page')).ConflictPage);
+const ConflictPage = lazyPage(async () => (await import('../features/debugger/conflict-page')).loadConflictPage());
 const ComparePage = lazyPage(async () => (await import('../features/laboratory/compare/compare-page')).ComparePage);
 const HandoutPage = lazyPage(async () => (await import('../features/course/overview/handout-page')).HandoutPage);
 

@@ -19,13 +19,14 @@ import { SettingsDialog } from '../features/laboratory/settings/settings-dialog'
 import { ShareDialog } from '../features/laboratory/sharing/share-dialog';
 import { SlidesDialog } from '../features/laboratory/slides/slides-dialog';
 import { WhatIfDialog } from '../features/laboratory/what-if/what-if-dialog';
+import { withWork } from '../state/load-work';
 import { type Dialog, useUiStore } from '../state/ui-store';
 
 const ImportDialog = lazyComponent(
   async () => (await import('../features/laboratory/file-import/import-dialog')).ImportDialog,
 );
 const LessonEditorDialog = lazyComponent(
-  async () => (await import('../features/teaching/lesson-editor/lesson-editor-dialog')).LessonEditorDialog,
+  async () => (await withWork(import('../features/teaching/lesson-editor/lesson-editor-dialog'))).LessonEditorDialog,
 );
 
 /** The dialogs that need only `onClose`. */

@@ -10,6 +10,7 @@ import { startBuiltInLesson } from '../features/course/lessons/lesson-catalogue'
 import { openSharedRun } from '../features/laboratory/sharing/shared-view-state';
 import { isBuiltInLesson, isLessonFinished } from '../session/active-lesson';
 import { activeLesson, leaveLesson, returnToLesson, startLesson } from '../session/commands';
+import { loadWork } from '../state/load-work';
 import { stopAwaitingRun } from '../state/rerun-playback';
 import { endAwaitingShownRun } from '../state/restoring';
 import { CLUSTER_ROUTE, COURSE_ROUTE, parseLessonRoute, parseStageRoute } from '../state/routes';
@@ -91,7 +92,12 @@ async function openLink(hash: string, signal: AbortSignal): Promise<boolean> {
   else if (builtIn !== undefined) return startBuiltInLesson(builtIn);
   else if (/[#&]exercise=/.test(hash)) {
     const [{ parseTaskLink }, { openExercise }] = await withChunkRetry(
-      () => Promise.all([import('../../course/grading/task'), import('../features/course/exercises/open-exercise')]),
+      () =>
+        Promise.all([
+          import('../../course/grading/task'),
+          import('../features/course/exercises/open-exercise'),
+          loadWork(),
+        ]),
       { signal },
     );
     const task = parseTaskLink(hash);

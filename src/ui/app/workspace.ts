@@ -24,9 +24,10 @@ import { faultHistory } from '../state/fault-history';
 import { openMainLab } from '../state/main-lab';
 import { isRecording, presentRecording, useReplay } from '../state/rerun-playback';
 import { endAwaitingShownRun } from '../state/restoring';
-import { labOf, MAIN_RUN, type OpenRun, onSurplusRun, reopenRun, useRuns, waitFor } from '../state/runs';
+import { labOf, MAIN_RUN, NOTHING_SAFE, type OpenRun, onSurplusRun, reopenRun, useRuns, waitFor } from '../state/runs';
 import { useUiStore } from '../state/ui-store';
 import { withoutHistoryEntry } from '../state/view-history';
+import { copyLegacyWork } from '../state/work-document';
 import { playbackSchema, readWorkspace, WORKSPACE_KEY } from '../state/workspace-record';
 
 /** The run files are stored apart, so that the rest is saved even if they exceed the storage quota. */
@@ -83,6 +84,7 @@ type Workspace = z.output<typeof workspaceSchema>;
 
 /** Restores the saved workspace, if any, and saves it from then on. Never rejects. */
 export async function resumeWorkspace(): Promise<void> {
+  void copyLegacyWork();
   startAutosave();
   onSurplusRun((run) => offerReopen(run, `Closed “${run.name}” to make room for another run.`));
 
@@ -211,10 +213,12 @@ async function restoreRun(
 ): Promise<OpenRun> {
   if (text === undefined)
     throw new LabError('no-room', 'It was too large to keep in the tab. If you had acted in it, it is under Runs.');
-  const { name, route, isSame, mismatch, skippedCommands, executor, record, safeCommands } = saved;
+  const { name, route, isSame, mismatch, skippedCommands, executor, record } = saved;
   const origin = { ...saved.origin, run: ids.get(saved.origin.run) ?? MAIN_RUN };
   const parent = saved.fork && ids.get(saved.fork.run);
   const fork = saved.fork === undefined || parent === undefined ? undefined : { ...saved.fork, run: parent };
+  const isOrphan = saved.fork !== undefined && fork === undefined && record === undefined;
+  const safeCommands = isOrphan ? NOTHING_SAFE : saved.safeCommands;
   return reopenRun(
     parseRun(text),
     { executor, opensEarly },

@@ -26,6 +26,12 @@ export const pageUrl = (hash = ''): string => location.origin + location.pathnam
 export const queryParameter = (name: string): string | undefined =>
   isInBrowser ? (new URLSearchParams(location.search).get(name) ?? undefined) : undefined;
 
+export function removeQueryParameter(name: string): void {
+  const url = new URL(location.href);
+  url.searchParams.delete(name);
+  history.replaceState(history.state, '', url);
+}
+
 /** Opens `hash` in a new history entry, as a link does. */
 export function navigate(hash: string): void {
   writer.flush();

@@ -1,7 +1,13 @@
 // Whether this page is an embed (docs/hosting.md). An embed uses no browser storage, so it shares nothing with other
 // embeds or with the visitor's own cluster and progress.
 
-import { queryParameter } from './address';
+import { currentHash, queryParameter, removeQueryParameter } from './address';
+
+const EMBEDDABLE = /(lesson|chapter|exercise|run)(=|%3D)|^#compare/i;
+
+// Moodle adds `embed=1` to the address of a file that it shows in a frame. If the parameter stayed, a reload inside a
+// chapter would turn the page into an embed.
+if (queryParameter('embed') === '1' && !EMBEDDABLE.test(currentHash())) removeQueryParameter('embed');
 
 export const IS_EMBED = queryParameter('embed') !== undefined;
 

@@ -20,10 +20,12 @@ export function readStored<Schema extends z.ZodType>(
   }
 }
 
+/** Undefined removes the entry. */
 export function writeStored(name: string, value: unknown, area: Area = 'localStorage'): void {
   if (IS_EMBED) return;
   try {
-    globalThis[area].setItem(name, JSON.stringify(value));
+    if (value === undefined) globalThis[area].removeItem(name);
+    else globalThis[area].setItem(name, JSON.stringify(value));
   } catch {
     // Storage is blocked or full, so the value lasts only until the page closes.
   }

@@ -13,6 +13,7 @@ import { playHistory } from '../playback/replay';
 import { startPlaying } from '../playback/store';
 import { markLessonDone, markTask, recordPrediction } from '../state/course-progress';
 import { showScene } from '../state/lesson-scene';
+import { withWork } from '../state/load-work';
 import { closeRun, labOf, openRuns, setRunRoute, showRun, useRuns } from '../state/runs';
 import { useUiStore } from '../state/ui-store';
 import { type ActiveLesson, ATTEMPTS_KEY, attemptsId, progressNameOf, stepRoute } from './active-lesson';
@@ -175,7 +176,7 @@ const loadLesson = (
   dispatch: Dispatch,
 ): Promise<boolean> =>
   openRuns('lesson', { activity: 'lesson' }, async (replay, signal) => {
-    const solved = await withChunkRetry(() => prepareLesson(text), { signal });
+    const solved = await withChunkRetry(() => withWork(prepareLesson(text)), { signal });
     const step = Math.max(0, Math.min(wanted, solved.steps.length - 1));
 
     let story = solved;

@@ -1,11 +1,10 @@
-// Tracks completed lessons and exercises. Progress stays in localStorage unless the user exports it to a file.
+// Tracks completed lessons and exercises. Progress stays in this browser unless the user exports it to a file.
 
 import { z } from 'zod';
-import { create } from 'zustand';
 import { exactObject } from '../../base/text/exact-object';
 import { parseFile } from '../../base/text/parse-file';
 import { currentLessonName, currentQuestionId } from '../../course/content/lessons/former-names';
-import { readStored, writeStored } from '../browser/local-storage';
+import { WorkDocument } from './work-document';
 
 export interface Progress {
   readonly lessons: readonly string[];
@@ -17,7 +16,6 @@ export interface Progress {
   readonly predictions: Readonly<Record<string, { readonly answers: number; readonly isRight: boolean }>>;
 }
 
-const STORAGE_KEY = 'ringside.progress';
 const FORMAT = 'ringside-progress';
 const VERSION = 2;
 const MAX_LESSONS = 1000;
@@ -32,7 +30,8 @@ const done = {
     .record(name.transform(currentQuestionId), exactObject('field', { answers: commands, isRight: z.boolean() }))
     .default({}),
 };
-const storedSchema = z.object(done);
+/** Merged progress may have more lessons than a file. */
+const storedSchema = z.object({ ...done, lessons: z.array(done.lessons.element) });
 const fileSchema = exactObject('field', {
   format: z.literal(FORMAT, `must be "${FORMAT}"`),
   version: z.literal([1, VERSION], `this version is not supported: Ringside reads versions 1 to ${VERSION}`),
@@ -41,9 +40,14 @@ const fileSchema = exactObject('field', {
 
 export const NO_PROGRESS: Progress = { lessons: [], exercises: {}, tasks: {}, predictions: {} };
 
-const loadProgress = (): Progress => readStored(STORAGE_KEY, storedSchema) ?? NO_PROGRESS;
+export const storedProgress = new WorkDocument<Progress>({
+  name: 'progress',
+  schema: storedSchema,
+  empty: NO_PROGRESS,
+  merge: mergeProgress,
+});
 
-export const useProgress = create<Progress>()(loadProgress);
+export const useProgress = storedProgress.useValue;
 
 /** The name under which a teacher's own lesson counts as done. It cannot be that of a built-in lesson. */
 export const assignedLessonName = (assignmentRoute: string, lesson: string): string => `${assignmentRoute}/${lesson}`;
@@ -59,7 +63,7 @@ export const markTask = (lesson: string, result: Progress['tasks'][string]): voi
 
 export function recordPrediction(lesson: string, step: number, isRight: boolean): void {
   const id = `${lesson}/${step}`;
-  const answers = mergeProgress(useProgress.getState(), loadProgress()).predictions[id]?.answers ?? 0;
+  const answers = storedProgress.value.predictions[id]?.answers ?? 0;
   if (answers > 0 || !isRight) addProgress({ predictions: { [id]: { answers: answers + 1, isRight } } });
 }
 
@@ -87,18 +91,8 @@ export function importProgress(text: string): void {
   addProgress(parseFile(text, fileSchema, 'bad-progress', 'The progress file is invalid', advice));
 }
 
-/** Keeps this tab's progress up to date with other tabs. Returns an unsubscribe function. */
-export function syncProgressAcrossTabs(): () => void {
-  const reloadProgress = (): void => useProgress.setState(mergeProgress(useProgress.getState(), loadProgress()));
-  reloadProgress();
-  window.addEventListener('storage', reloadProgress);
-  return () => window.removeEventListener('storage', reloadProgress);
-}
-
 function addProgress(more: Partial<Progress>): void {
-  const all = mergeProgress(mergeProgress(useProgress.getState(), loadProgress()), { ...NO_PROGRESS, ...more });
-  useProgress.setState(all);
-  writeStored(STORAGE_KEY, all);
+  storedProgress.set(mergeProgress(storedProgress.value, { ...NO_PROGRESS, ...more }));
 }
 
 function mergeProgress(one: Progress, other: Progress): Progress {

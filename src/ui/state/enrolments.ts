@@ -2,9 +2,8 @@
 
 import { z } from 'zod';
 import { currentLessonName } from '../../course/content/lessons/former-names';
-import { readStored, writeStored } from '../browser/local-storage';
+import { isEqual, WorkDocument } from './work-document';
 
-const STORAGE_KEY = 'ringside.assignments';
 const MAX_ENROLMENTS = 50;
 
 const enrolmentSchema = z.object({
@@ -19,15 +18,23 @@ const enrolmentSchema = z.object({
 
 type Enrolment = z.output<typeof enrolmentSchema>;
 
-/** Holds the enrolments if storage is blocked. */
-let inMemory: readonly Enrolment[] = [];
+const withNewest = (all: readonly Enrolment[], newest: readonly Enrolment[]): readonly Enrolment[] =>
+  [...newest, ...all.filter(({ id }) => !newest.some((each) => each.id === id))].slice(0, MAX_ENROLMENTS);
+
+export const storedEnrolments = new WorkDocument<readonly Enrolment[]>({
+  name: 'enrolments',
+  schema: z.array(enrolmentSchema),
+  empty: [],
+  merge(stored, changed, base) {
+    const isEdited = (enrolment: Enrolment): boolean => !base.some((before) => isEqual(before, enrolment));
+    return withNewest(stored, isEqual(stored, base) ? changed : changed.filter(isEdited));
+  },
+});
 
 /** Returns the enrolments, most recently opened first. */
-export const readEnrolments = (): readonly Enrolment[] => readStored(STORAGE_KEY, z.array(enrolmentSchema)) ?? inMemory;
+export const readEnrolments = (): readonly Enrolment[] => storedEnrolments.value;
 
 export const findEnrolment = (id: string): Enrolment | undefined => readEnrolments().find((each) => each.id === id);
 
-export function saveEnrolment(enrolment: Enrolment): void {
-  inMemory = [enrolment, ...readEnrolments().filter(({ id }) => id !== enrolment.id)].slice(0, MAX_ENROLMENTS);
-  writeStored(STORAGE_KEY, inMemory);
-}
+export const saveEnrolment = (enrolment: Enrolment): void =>
+  storedEnrolments.set(withNewest(readEnrolments(), [enrolment]));

@@ -1,35 +1,21 @@
-// The user's merge function, its call and its imports, persisted in localStorage.
+// The merge function that the user last wrote for a key of the cluster, with its call and its imports.
 import { z } from 'zod';
-import { create } from 'zustand';
-import { readStored, writeStored } from '../browser/local-storage';
+import { WorkDocument } from './work-document';
 
-const STORAGE_KEY = 'ringside-merge-function';
-const OPTIONS_KEY = 'ringside-merge-options';
-
-const optionsSchema = z.object({
-  mergeCall: z.string().optional(),
-  mergeImports: z.record(z.string(), z.string()).optional(),
-});
-type MergeOptions = z.output<typeof optionsSchema>;
-
-interface MergeFunctionDraft {
+const draftSchema = z.object({
   /** Undefined until the user writes one. */
-  readonly text: string | undefined;
-  readonly options: MergeOptions;
-  write(text: string | undefined): void;
-  setOptions(change: MergeOptions): void;
-}
+  text: z.string().optional().catch(undefined),
+  options: z
+    .object({ mergeCall: z.string().optional(), mergeImports: z.record(z.string(), z.string()).optional() })
+    .catch({}),
+});
 
-export const useMergeFunctionDraft = create<MergeFunctionDraft>()((set, get) => ({
-  text: readStored(STORAGE_KEY, z.string()),
-  write: (text) => {
-    writeStored(STORAGE_KEY, text);
-    set({ text });
-  },
-  options: readStored(OPTIONS_KEY, optionsSchema) ?? {},
-  setOptions: (change) => {
-    const options = { ...get().options, ...change };
-    writeStored(OPTIONS_KEY, options);
-    set({ options });
-  },
-}));
+export const storedMergeFunction = new WorkDocument<z.output<typeof draftSchema>>({
+  name: 'merge-function',
+  schema: draftSchema,
+  empty: { options: {} },
+  merge: (_, changed) => changed, // the debugger keeps the other tab's function among its earlier work
+  fromLegacy: ([text, options]) => ({ text, options }),
+});
+
+export const useMergeFunctionDraft = storedMergeFunction.useValue;

@@ -21,6 +21,9 @@ export const MAIN_RUN = 'own';
 /** The number of open runs is limited because each has a worker per node. */
 const MAX_RUNS = 4;
 
+/** The `safeCommands` of a run that has no other copy, and so must be saved even if it has no commands. */
+export const NOTHING_SAFE = -1;
+
 /** A branch's parent run and branch time. */
 export interface Fork {
   readonly run: string;
@@ -60,7 +63,7 @@ export interface OpenRun extends PageRun {
   readonly origin: Origin;
   /** Whether the commands given to this run are saved. Those of lessons, exercises, their branches and embeds are not. */
   readonly isAutosaved: boolean;
-  /** How many of its commands can be had again after it closes, from its source or from `record`. */
+  /** How many of its commands were written to `record`, or else are in its source. See also `isSafeToClose`. */
   readonly safeCommands: number;
   readonly record: AutosaveRecord | undefined;
   /** Why the last autosave failed. */
@@ -84,6 +87,8 @@ export interface Runs {
   readonly shown: string;
   /** The run that is being opened. Opening another run, or navigating to another URL, cancels it. */
   readonly opening: Opening | undefined;
+  /** The ids of the open runs' records that `checkRecords` did not find in the database. */
+  readonly missingRecords: readonly number[];
 }
 
 export const useRuns = create<Runs>()(() => ({
@@ -91,6 +96,7 @@ export const useRuns = create<Runs>()(() => ({
   runs: [],
   shown: MAIN_RUN,
   opening: undefined,
+  missingRecords: [],
 }));
 
 /** Returns the displayed run, or undefined if it is the main cluster. */
@@ -182,6 +188,7 @@ export async function openRuns(
   let shown: ShowOptions;
   try {
     shown = await prepare(async (run, options) => {
+      await checkRecords();
       signal.throwIfAborted();
       if (findSurplus(opened.length + 1) === undefined)
         throw new LabError(
@@ -198,6 +205,7 @@ export async function openRuns(
       opened.push(replayed);
       return replayed;
     }, signal);
+    await checkRecords();
     signal.throwIfAborted();
   } catch (thrown) {
     for (const run of opened) void run.close();
@@ -228,6 +236,27 @@ function currentOrigin(): Origin {
 
 export const hasUnsavedCommands = ({ lab, safeCommands }: OpenRun): boolean => lab.commandLog().length > safeCommands;
 
+export const isRecordMissing = ({ record }: OpenRun, { missingRecords } = useRuns.getState()): boolean =>
+  record !== undefined && missingRecords.includes(record.id);
+
+/** Call `checkRecords` first, because any tab can delete a record. */
+export const isSafeToClose = (run: OpenRun): boolean => !hasUnsavedCommands(run) && !isRecordMissing(run);
+
+/** Returns why the run has work that is not being saved, or undefined if it has none. */
+export function unsavedReason(run: OpenRun, state = useRuns.getState()): string | undefined {
+  if (isRecordMissing(run, state)) return run.saveError ?? 'Its saved copy was deleted.';
+  return hasUnsavedCommands(run) ? run.saveError : undefined;
+}
+
+/** Looks up the open runs' records in the database. If it cannot be read, all are missing. */
+export async function checkRecords(): Promise<void> {
+  const ids = useRuns.getState().runs.flatMap(({ record }) => record?.id ?? []);
+  if (ids.length === 0) return;
+
+  const stored = await import('../../lab/runs/saved-runs').then(({ listSavedRuns }) => listSavedRuns()).catch(() => []);
+  useRuns.setState({ missingRecords: ids.filter((id) => !stored.some((saved) => saved.id === id)) });
+}
+
 /**
  * Returns the oldest runs that must close before `count` more can open, or undefined if too few can close without loss.
  * The displayed run stays, because the user will return to it.
@@ -237,7 +266,7 @@ function runsToClose(count: number, willBeReplaced: (run: OpenRun) => boolean): 
   const staying = runs.filter((run) => !willBeReplaced(run));
   const excess = Math.max(0, staying.length + count - MAX_RUNS);
 
-  const closable = staying.filter((run) => run.isAutosaved && run.id !== shown && !hasUnsavedCommands(run));
+  const closable = staying.filter((run) => run.isAutosaved && run.id !== shown && isSafeToClose(run));
   return closable.length < excess ? undefined : closable.slice(0, excess);
 }
 

@@ -4,6 +4,7 @@
 import { z } from 'zod';
 import { IS_EMBED } from '../browser/embedding';
 import { drainObsoleteDatabase, lazyDatabase } from '../browser/lazy-database';
+import { createRecordStore } from '../browser/record-store';
 
 const connect = lazyDatabase('ringside-exercises', 2, ['attempts', 'solutions', 'code']);
 
@@ -34,54 +35,20 @@ export function requestPersistence(): void {
   void navigator.storage?.persist?.().catch(() => undefined);
 }
 
-/**
- * Wraps one IndexedDB object store. Blocked storage reads as empty, and damaged records are skipped. A failed write
- * rejects, but its record stays in memory until the page closes, so that a submission still includes it. A write
- * replaces the stored record unless `merge` is given.
- */
-function createRecordStore<T>(store: string, schema: z.ZodType<T>, merge?: (stored: T, written: T) => T) {
-  const unsaved = new Map<string, T>();
-  const mergeWithStored = (stored: T | undefined, written: T): T =>
-    stored === undefined || merge === undefined ? written : merge(stored, written);
-  const load = async (key?: string): Promise<readonly T[]> => {
-    if (IS_EMBED) return [];
-    const records = await connect()
-      .then((database) => database.getAll(store, key))
-      .catch(() => []);
-    return records.flatMap((record) => schema.safeParse(record).data ?? []);
+function createWorkStore<T>(store: string, schema: z.ZodType<T>, merge?: (stored: T, written: T) => T) {
+  const records = createRecordStore(connect, store, schema, merge);
+  const write = (key: string, record: T): Promise<void> => {
+    if (!IS_EMBED) requestPersistence();
+    return records.write(key, record);
   };
-  return {
-    isUnsaved: (key: string): boolean => unsaved.has(key),
-    readAll: async (): Promise<readonly T[]> => [...(await load()), ...unsaved.values()],
-    async read(key: string): Promise<T | undefined> {
-      const before = unsaved.get(key); // a pending write may commit and clear this entry during the load
-      const [stored] = await load(key);
-      const written = unsaved.get(key) ?? before;
-      return written === undefined ? stored : mergeWithStored(stored, written);
-    },
-    async write(key: string, record: T): Promise<void> {
-      const written = mergeWithStored(unsaved.get(key), record);
-      unsaved.set(key, written);
-      if (IS_EMBED) return;
-      requestPersistence();
-      const transaction = (await connect()).transaction(store, 'readwrite', { durability: 'strict' });
-      const put = async (): Promise<void> => {
-        const stored = merge && schema.safeParse(await transaction.store.get(key)).data;
-        const request = transaction.store.put(mergeWithStored(stored, written), key);
-        transaction.commit(); // completes even if the page unloads now
-        await request;
-      };
-      await Promise.all([put(), transaction.done]);
-      if (unsaved.get(key) === written) unsaved.delete(key);
-    },
-  };
+  return { ...records, write };
 }
 
-const attempts = createRecordStore('attempts', attemptSchema);
-const solutions = createRecordStore('solutions', solutionSchema, (best, next) =>
+const attempts = createWorkStore('attempts', attemptSchema);
+const solutions = createWorkStore('solutions', solutionSchema, (best, next) =>
   next.commands <= best.commands ? next : best,
 );
-const code = createRecordStore('code', codeSchema, (stored, change) => ({ ...stored, ...change }));
+const code = createWorkStore('code', codeSchema, (stored, change) => ({ ...stored, ...change }));
 
 export const readAttempt = attempts.read;
 export const writeAttempt = attempts.write;

@@ -23,6 +23,7 @@ import {
   type Origin,
   shownRun,
   showRun,
+  unsavedReason,
   useRuns,
 } from '../../state/runs';
 import { useUiStore } from '../../state/ui-store';
@@ -97,7 +98,8 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
   const { playFromStart, backToNow, takeOver } = useActions();
   const replay = useReplay();
   const { id, name, fork, isSame, skippedCommands } = run;
-  const isSaved = run.record !== undefined && run.saveError === undefined;
+  const whyUnsaved = useRuns((state) => unsavedReason(run, state));
+  const isSaved = run.record !== undefined && whyUnsaved === undefined;
 
   return (
     <section aria-label="Run" className={`${STRIP_CLASS} flex-wrap gap-y-1`}>
@@ -155,7 +157,7 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
           </a>
         </p>
       )}
-      {run.saveError !== undefined && <p className="basis-full text-bad">Not saved. {run.saveError}</p>}
+      {whyUnsaved !== undefined && <p className="basis-full text-bad">Not saved. {whyUnsaved}</p>}
       {!isSame && (
         <p className="basis-full">
           {fork === undefined

@@ -14,12 +14,10 @@ import { readLiteral } from '../../../analysis/merging/values/read-literal';
 import { LabError, thrownMessage, tryIgnoringLabError } from '../../../base/lab-error';
 import { tryParseJson } from '../../../base/text/json-text';
 import { detectDatabaseExport } from '../../../interop/data/database-export';
-import { readStored, writeStored } from '../../browser/local-storage';
-import { useMergeFunctionDraft } from '../../state/merge-function-draft';
+import { storedMergeFunction } from '../../state/merge-function-draft';
+import { isEqual, WorkDocument } from '../../state/work-document';
 import { importsFromFolder } from './dropped-folder';
 
-const STORAGE_KEY = 'ringside.conflict';
-const REPLACED_KEY = 'ringside.conflict-replaced';
 const MAX_REPLACED = 5;
 
 const formSchema = z.object({
@@ -80,25 +78,55 @@ interface FormState extends ConflictForm {
   readonly folder?: ProjectFolder | undefined;
 }
 
+const workSchema = z.object({ form: formSchema.catch(STARTER), replaced: z.array(formSchema).readonly().catch([]) });
+type Work = z.output<typeof workSchema>;
+
+/** Each tab has its own form. What another tab has saved meanwhile becomes earlier work. */
+function mergeWork(stored: Work, changed: Work, base: Work): Work {
+  const has = ({ form, replaced }: Work, one: ConflictForm) => [form, ...replaced].some((each) => isEqual(each, one));
+  const others = [stored.form, ...stored.replaced].filter(
+    (one) => one.isEdited && !has(base, one) && !has(changed, one),
+  );
+  const own = changed.replaced.filter((one) => has(stored, one) || !has(base, one));
+  return { form: changed.form, replaced: [...others, ...own].slice(0, MAX_REPLACED) };
+}
+
+const storedWork = new WorkDocument<Work>({
+  name: 'conflict',
+  schema: workSchema,
+  empty: { form: STARTER, replaced: [] },
+  merge: mergeWork,
+  fromLegacy: ([form, replaced]) => ({ form, replaced }),
+  isPerTab: true,
+});
+
+let loading: Promise<void> | undefined;
+
+/** Fills the form with the stored work. Wait for it before showing or changing the form. Never rejects. */
+export function loadForm(): Promise<void> {
+  loading ??= Promise.all([storedWork.load(), storedMergeFunction.load()]).then(() => {
+    const { form, replaced } = storedWork.value;
+    useConflictForm.setState({ code: undefined, ...form, replaced });
+  });
+  return loading;
+}
+
 export const useConflictForm = create<FormState>()(() => ({
-  ...(readStored(STORAGE_KEY, formSchema) ?? STARTER),
+  ...STARTER,
   generation: 0,
-  replaced: readStored(REPLACED_KEY, z.array(formSchema)) ?? [],
+  replaced: [],
   shownFile: '',
 }));
 
 useConflictForm.subscribe((state, before) => {
-  writeStored(STORAGE_KEY, formSchema.parse(state));
-  if (state.replaced !== before.replaced) writeStored(REPLACED_KEY, state.replaced);
+  storedWork.set({ form: formSchema.parse(state), replaced: state.replaced });
 
   const hasNewCode = state.code !== before.code || state.call !== before.call || state.imports !== before.imports;
   if (!hasNewCode || state.generation !== state.clusterGeneration) return;
 
   // The settings of a new cluster offer the function that the user wrote for this one.
-  const draft = useMergeFunctionDraft.getState();
   const mergeImports = Object.keys(state.imports).length > 0 ? state.imports : undefined;
-  draft.write(state.code);
-  draft.setOptions({ mergeCall: state.call?.trim() || undefined, mergeImports });
+  storedMergeFunction.set({ text: state.code, options: { mergeCall: state.call?.trim() || undefined, mergeImports } });
 });
 
 export function editForm(change: Partial<ConflictForm>): void {

@@ -11,7 +11,7 @@ import { CLUSTER_ROUTE, DEBUG_CONFLICT_ROUTE } from '../../state/routes';
 import { CodePane, ModuleSummary } from './code-pane';
 import { ConflictDetails } from './conflict-details';
 import { ConflictDiagram } from './conflict-diagram';
-import { formFromFile, replaceForm } from './conflict-form';
+import { formFromFile, loadForm, replaceForm } from './conflict-form';
 import { ConflictInputs } from './conflict-inputs';
 import { ModelEditor } from './model-editor';
 import { linkedToken } from './node-module';
@@ -38,7 +38,9 @@ const COLUMNS = {
   module: 'lg:grid-cols-[minmax(0,3.5fr)_minmax(0,10.5fr)]',
 };
 
-export function ConflictPage() {
+export const loadConflictPage = () => loadForm().then(() => ConflictPage);
+
+function ConflictPage() {
   useEffect(() => {
     openLinkedConflict();
     return onHashChange(openLinkedConflict);

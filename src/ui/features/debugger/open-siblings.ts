@@ -6,7 +6,7 @@ import { navigate } from '../../browser/address';
 import { useMergeFunctionDraft } from '../../state/merge-function-draft';
 import { DEBUG_CONFLICT_ROUTE } from '../../state/routes';
 import { openDialog, useUiStore } from '../../state/ui-store';
-import { formFromExample, replaceForm, useConflictForm } from './conflict-form';
+import { formFromExample, loadForm, replaceForm, useConflictForm } from './conflict-form';
 
 /** Builds the conflict from the siblings' ancestry if it is known, because a read's values omit the tombstones. */
 export function conflictFromRead(values: readonly PlainValue[], ancestry: SiblingAncestry | undefined): Conflict {
@@ -14,7 +14,9 @@ export function conflictFromRead(values: readonly PlainValue[], ancestry: Siblin
   return { base: ancestry?.base, siblings: Array.from({ length }, (_, i) => values[i]) } as Conflict;
 }
 
-export function debugConflict(lab: ObservableLab, key: string, conflict: Conflict): void {
+export async function debugConflict(lab: ObservableLab, key: string, conflict: Conflict): Promise<void> {
+  await loadForm();
+
   const draft = useMergeFunctionDraft.getState();
   const code = lab.config.mergeFunction ? lab.config : { mergeFunction: draft.text, ...draft.options };
   const { mergeFunction, mergeCall: call, mergeImports: imports } = code;
@@ -32,6 +34,6 @@ export function debugVersions(lab: ObservableLab, key: string, ids: readonly str
   else {
     const { base, order } = ancestry;
     const siblings = [order.first, ...order.rest.map(({ sibling }) => sibling)];
-    debugConflict(lab, key, { base, siblings } as Conflict);
+    void debugConflict(lab, key, { base, siblings } as Conflict);
   }
 }

@@ -9,9 +9,9 @@ import type { ProblemKind } from '../../../../course/problems/problem';
 import { addressFields } from '../../../../course/problems/problem-address';
 import type { Progress } from '../../../state/course-progress';
 import { lessonRoute, problemRoute } from '../../../state/routes';
+import { solvedCount } from '../../../state/solved-problems';
 import { BUILT_IN_LESSONS } from './built-in-lessons';
 import { type EXERCISE_LINKS, exerciseLinks } from './exercise-links';
-import { solvedCount } from './solved-problems';
 
 export interface CourseItem {
   readonly kind: 'Lesson' | 'Exercise' | 'Coding' | 'Problem';

@@ -33,7 +33,7 @@ import {
 import { currentAttempt } from '../../../session/lesson-attempt';
 import { useSession } from '../../../session/store';
 import { useScreen, useShows } from '../../../session/use-screen';
-import { isDraftOfThisBrowser } from '../../../state/lesson-draft-origin';
+import { isDraftOfThisBrowser } from '../../../state/lesson-draft';
 import { DEMO_ROUTE, parseBackRoute } from '../../../state/routes';
 import { openDialog, useUiStore } from '../../../state/ui-store';
 import { chapterOf } from './chapter-progress';

@@ -19,7 +19,6 @@ import {
   markExerciseSolved,
   missedPredictions,
   serializeProgress,
-  syncProgressAcrossTabs,
   useProgress,
 } from '../../../state/course-progress';
 import { readEnrolments } from '../../../state/enrolments';
@@ -37,8 +36,7 @@ import { Review } from '../lessons/review';
 import { CoursePath } from './course-path';
 
 export function CoursePage() {
-  useEffect(syncProgressAcrossTabs, []);
-  // Restore progress from the saved solutions, because a killed browser can lose recent localStorage writes.
+  // Restore progress from the saved solutions, because earlier releases could lose it with localStorage.
   useEffect(() => {
     void readSolutions().then((solutions) => {
       for (const solution of solutions) markExerciseSolved(solution.name, solution);

@@ -1,4 +1,4 @@
-// Keeps every branch or opened run that has commands of its own among the saved runs, so that it outlives its tab.
+// Keeps every branch or opened run that has commands or a name of its own, or has lost its parent, among the saved runs.
 import { addTime, labTime } from '../../../../base/ids';
 import { thrownMessage } from '../../../../base/lab-error';
 import { isLoadRequest } from '../../../../base/load-request-ids';
@@ -7,7 +7,18 @@ import type { Run } from '../../../../lab/runs/run-file';
 import { buildThumbnail } from '../../../../lab/runs/run-thumbnail';
 import { type AutosaveRecord, autosaveRun } from '../../../../lab/runs/saved-runs';
 import type { LabEvent } from '../../../../trace/events/event';
-import { changeRun, hasUnsavedCommands, type OpenRun, useRuns } from '../../../state/runs';
+import { setUnsaved } from '../../../browser/unsaved-work';
+import {
+  changeRun,
+  checkRecords,
+  hasUnsavedCommands,
+  isRecordMissing,
+  labOf,
+  NOTHING_SAFE,
+  type OpenRun,
+  unsavedReason,
+  useRuns,
+} from '../../../state/runs';
 import { viewsOf } from '../sharing/view-log';
 
 /** After a save, the next one waits this many times as long as it took, so that a busy run spends little on saving. */
@@ -46,6 +57,7 @@ interface Saved {
 export function saveNow(open: OpenRun): Promise<Saved> {
   const previous = saves.get(open.lab) ?? Promise.resolve({ record: open.record, saveError: undefined });
   if (!open.isAutosaved || !hasOwnCommands(open)) return previous;
+  if (isRecordMissing(open) && !hasUnsavedCommands(open)) return previous; // only new work undoes a deletion
 
   const run = resumableRun(open);
   const sketch = buildThumbnail(open.lab);
@@ -69,16 +81,34 @@ export function startAutosave(): void {
   const follow = (runs: readonly OpenRun[], before: readonly OpenRun[]): void => {
     for (const run of runs) {
       if (run.isAutosaved && !requestSave.has(run.lab)) requestSave.set(run.lab, watchRun(run));
-      if (before.some(({ id, name }) => id === run.id && name !== run.name)) requestSave.get(run.lab)?.();
+
+      const was = before.find(({ id }) => id === run.id);
+      if (run.isAutosaved && was !== undefined && (was.name !== run.name || hasLostParent(run, was, before))) {
+        changeRun(run.id, { safeCommands: NOTHING_SAFE });
+        requestSave.get(run.lab)?.();
+      }
+      if (was === undefined && run.record !== undefined) void checkRecords();
     }
     for (const run of before) if (!runs.some(({ id }) => id === run.id) && hasUnsavedCommands(run)) void saveNow(run);
+
+    setUnsaved(
+      'runs',
+      useRuns.getState().runs.some((run) => unsavedReason(run) !== undefined),
+    );
   };
 
   follow(useRuns.getState().runs, []);
   useRuns.subscribe((now, before) => follow(now.runs, before.runs));
+  window.addEventListener('focus', () => void checkRecords());
   onPageHidden(() => {
     for (const run of useRuns.getState().runs) if (hasUnsavedCommands(run)) void saveNow(run);
   });
+}
+
+/** Whether a branch without a record has just become the only copy of its parent's commands. */
+function hasLostParent({ fork, record }: OpenRun, was: OpenRun, before: readonly OpenRun[]): boolean {
+  if (record !== undefined || was.fork === undefined) return false;
+  return fork === undefined || (labOf(fork.run) === undefined && before.some(({ id }) => id === fork.run));
 }
 
 /** A run that ended at its last command would reopen with that request still waiting. */

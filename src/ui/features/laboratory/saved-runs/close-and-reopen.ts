@@ -5,7 +5,17 @@ import { loadSavedRun, type SavedRun } from '../../../../lab/runs/saved-runs';
 import { saveJson } from '../../../browser/download';
 import { ask } from '../../../browser/question-toast';
 import { toast, withErrorToast } from '../../../browser/toast';
-import { closeRun, hasUnsavedCommands, type OpenRun, type OpenRunOptions, showRun, useRuns } from '../../../state/runs';
+import {
+  checkRecords,
+  closeRun,
+  isSafeToClose,
+  NOTHING_SAFE,
+  type OpenRun,
+  type OpenRunOptions,
+  showRun,
+  unsavedReason,
+  useRuns,
+} from '../../../state/runs';
 import { runFileName } from '../sharing/run-names-and-links';
 import { openSharedRun } from '../sharing/shared-view-state';
 import { resumableRun, saveNow } from './autosave';
@@ -22,13 +32,16 @@ export async function closeSafely(id: string): Promise<void> {
     closeRun(id);
   };
 
+  await checkRecords();
+  const closing = find();
+  if (closing !== undefined) await saveNow(closing);
+
   const run = find();
-  if (run === undefined) return;
-  const { saveError } = await saveNow(run);
-  if (saveError === undefined || !hasUnsavedCommands(run)) return close();
+  const reason = run && unsavedReason(run);
+  if (run === undefined || reason === undefined) return close();
 
   const download = () => saveJson(serialiseRun(resumableRun(run)), runFileName(run.name));
-  ask(`close ${id}`, `Close “${run.name}” without saving it?`, saveError, [
+  ask(`close ${id}`, `Close “${run.name}” without saving it?`, reason, [
     { label: 'Keep it open' },
     { label: 'Download file', choose: download },
     { label: 'Close anyway', choose: close },
@@ -38,8 +51,10 @@ export async function closeSafely(id: string): Promise<void> {
 /** REQUIRES: the run is still open. */
 export function offerReopen(closing: OpenRun, message: string): void {
   const run = resumableRun(closing);
-  const { record, safeCommands, lab } = closing;
-  const isSaved = record !== undefined && !hasUnsavedCommands(closing);
+  const { record, fork, lab } = closing;
+  // A branch reopens without its parent.
+  const safeCommands = fork !== undefined && record === undefined ? NOTHING_SAFE : closing.safeCommands;
+  const isSaved = record !== undefined && isSafeToClose(closing);
 
   toast(message, {
     description: isSaved ? 'It is saved under Runs.' : undefined,

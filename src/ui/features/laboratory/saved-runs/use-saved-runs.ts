@@ -11,6 +11,7 @@ import {
 } from '../../../../lab/runs/saved-runs';
 import { saveJson } from '../../../browser/download';
 import { withErrorToast } from '../../../browser/toast';
+import { checkRecords } from '../../../state/runs';
 import { runFileName } from '../sharing/run-names-and-links';
 
 export interface SavedRunActions {
@@ -39,7 +40,8 @@ export function useSavedRuns() {
   );
   useEffect(() => void read(), [read]);
   const actions = useMemo<SavedRunActions>(() => {
-    const runAndRefresh = (change: () => Promise<unknown>): Promise<void> => withErrorToast(change).then(read);
+    const runAndRefresh = (change: () => Promise<unknown>): Promise<void> =>
+      withErrorToast(change).then(checkRecords).then(read);
     return {
       rename: ({ id }, name) => void runAndRefresh(() => renameSavedRun(id, name)),
       downloadFile: (saved) =>

@@ -1,12 +1,12 @@
 // The form for the settings of a new cluster or a design. The main trade-offs come first, and the rest is folded away.
 
-import { type ReactNode, useId } from 'react';
+import { type ReactNode, useEffect, useId } from 'react';
 import { MAX_CLUSTER_NODES } from '../../../../base/cluster-size';
 import type { SettingsCheck } from '../../../../lab/settings/validate-settings';
 import { Button } from '../../../components/button';
 import { Input, Select, TextArea } from '../../../components/fields';
 import { Heading } from '../../../components/heading';
-import { useMergeFunctionDraft } from '../../../state/merge-function-draft';
+import { storedMergeFunction, useMergeFunctionDraft } from '../../../state/merge-function-draft';
 import {
   type ClusterForm,
   datacentersInForm,
@@ -222,6 +222,7 @@ interface MergeFunctionFieldProps {
 function MergeFunctionField({ values, onChange }: MergeFunctionFieldProps) {
   const id = useId();
   const { text: draft, options } = useMergeFunctionDraft();
+  useEffect(() => void storedMergeFunction.load(), []);
   const text = String(values.mergeFunction ?? '');
   if (values.conflicts !== 'merge') return null;
 

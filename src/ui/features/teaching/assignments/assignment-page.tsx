@@ -17,7 +17,6 @@ import { Alert } from '../../../components/alert';
 import { Button } from '../../../components/button';
 import { FileButton, Input } from '../../../components/fields';
 import { LoadingPage } from '../../../components/loading-page';
-import { syncProgressAcrossTabs } from '../../../state/course-progress';
 import { findEnrolment } from '../../../state/enrolments';
 import { assignmentRoute, designTaskRoute } from '../../../state/routes';
 import { requestPersistence } from '../../../state/work-store';
@@ -133,7 +132,6 @@ function AssignmentOverview({ hash }: { readonly hash: string }) {
 
 function AssignmentProgress({ assignment, student }: { readonly assignment: Assignment; readonly student: Student }) {
   const [work, setWork] = useState<Work>();
-  useEffect(syncProgressAcrossTabs, []);
   useEffect(() => {
     const refresh = (): void => void collectWork(assignment, student.id).then(setWork, showError);
     void carryTriesTo(assignment, student.id)
@@ -201,7 +199,7 @@ function AssignmentProgress({ assignment, student }: { readonly assignment: Assi
 function SaveStatus({ hashes, savedHashes }: Readonly<Record<'hashes' | 'savedHashes', readonly string[]>>) {
   const unsaved = hashes.filter((hash) => !savedHashes.includes(hash)).length;
   useEffect(() => {
-    if (unsaved > 0) requestPersistence(); // finished lessons are not in the work store, which requests it too
+    if (unsaved > 0) requestPersistence(); // finishing a lesson does not request it
   }, [unsaved]);
   return (
     <p role="status" className={unsaved > 0 ? 'text-warn' : 'text-ink-2'}>

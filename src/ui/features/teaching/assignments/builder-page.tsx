@@ -34,13 +34,14 @@ import { Checkbox, FileButton, Input, Select } from '../../../components/fields'
 import { IconButton } from '../../../components/icon-button';
 import { clearTaskSource, useTaskSource } from '../../../state/design-task-source';
 import { GRADING_ROUTE } from '../../../state/routes';
+import { randomId } from '../../../state/work-document';
 import { ProblemDialog } from '../../course/problems/problem-dialog';
 import { Worksheet } from '../../course/problems/worksheet';
 import { LinkField } from '../../laboratory/sharing/link-field';
 import { localhostWarning } from '../../laboratory/sharing/run-names-and-links';
 import { DesignTaskDialog } from '../design-tasks/design-task-dialog';
 import { CustomExerciseDialog } from './custom-exercise-dialog';
-import { addItem, changeDraft, randomId, replaceDraft, useDraft } from './draft';
+import { addItem, changeDraft, replaceDraft, storedDraft, useDraft } from './draft';
 import { Field, HEADING_CLASS, LINK_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
 import { useVerification } from './use-verification';
 
@@ -64,7 +65,9 @@ function addLessonFile(text: string): void {
   changeDraft({ items: earlier === undefined ? [...items, item] : items.with(items.indexOf(earlier), item) });
 }
 
-export function BuilderPage() {
+export const loadBuilderPage = () => storedDraft.load().then(() => BuilderPage);
+
+function BuilderPage() {
   const draft = useDraft();
   const { title, hints, items } = draft;
   const [isWriting, setWriting] = useState(false);

@@ -22,7 +22,8 @@ import { capturePageRun } from '../../../playback/capture';
 import { startDesignTask } from '../../../state/design-task-source';
 import { CLUSTER_ROUTE } from '../../../state/routes';
 import { labOf, useRuns } from '../../../state/runs';
-import { addItem, randomId, useDraft } from './draft';
+import { randomId } from '../../../state/work-document';
+import { addItem, useDraft } from './draft';
 import { Field } from './page-frame';
 import { useVerification } from './use-verification';
 

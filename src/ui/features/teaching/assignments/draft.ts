@@ -1,7 +1,5 @@
-// The teacher's draft assignment. It is kept in localStorage, because the teacher leaves the builder to record a run.
+// The teacher's draft assignment. It is stored, because the teacher leaves the builder to record a run.
 import { z } from 'zod';
-import { create } from 'zustand';
-import { hexOf } from '../../../../base/bytes';
 import {
   type Assignment,
   assignmentSchema,
@@ -9,21 +7,32 @@ import {
   type Item,
   itemSchema,
 } from '../../../../course/assignments/assignment';
-import { readStored, writeStored } from '../../../browser/local-storage';
 import { toast } from '../../../browser/toast';
+import { isEqual, randomId, WorkDocument } from '../../../state/work-document';
 
-const STORAGE_KEY = 'ringside.assignment-draft';
 const draftSchema = assignmentSchema.extend({ title: z.string(), items: z.array(itemSchema) });
 
-export const randomId = (): string => hexOf(crypto.getRandomValues(new Uint8Array(6)));
+/** Merges edits of different fields. Edits of one field, or of two different drafts, conflict. */
+function mergeDrafts(stored: Assignment, changed: Assignment, base: Assignment): Assignment | undefined {
+  if (isEqual(stored, base)) return changed;
+  if (stored.id !== changed.id) return undefined;
 
-export const useDraft = create<Assignment>()(() => readStored(STORAGE_KEY, draftSchema) ?? emptyAssignment(randomId()));
-
-export function changeDraft(change: Partial<Assignment>): void {
-  useDraft.setState(change);
-  // Store only a valid draft: one invalid number would make the whole stored draft unreadable.
-  if (draftSchema.safeParse(useDraft.getState()).success) writeStored(STORAGE_KEY, useDraft.getState());
+  const edited = draftSchema.keyof().options.filter((field) => !isEqual(changed[field], base[field]));
+  if (edited.some((field) => !isEqual(stored[field], base[field]))) return undefined;
+  return { ...stored, ...Object.fromEntries(edited.map((field) => [field, changed[field]])) };
 }
+
+export const storedDraft = new WorkDocument<Assignment>({
+  name: 'assignment-draft',
+  schema: draftSchema,
+  empty: emptyAssignment(randomId()),
+  merge: mergeDrafts,
+});
+storedDraft.offerDisplaced('draft assignment');
+
+export const useDraft = storedDraft.useValue;
+
+export const changeDraft = (change: Partial<Assignment>): void => storedDraft.set({ ...storedDraft.value, ...change });
 
 /** Replaces the draft and shows a toast with Undo, because the old draft may have exercises that were never saved. */
 export function replaceDraft(next: Assignment): void {

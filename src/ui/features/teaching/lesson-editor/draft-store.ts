@@ -1,4 +1,4 @@
-// The teacher's draft lesson. It is kept in localStorage, and shared by the browser's tabs.
+// The teacher's draft lesson. The browser's tabs share it.
 
 import { create } from 'zustand';
 import { textDigest } from '../../../../base/sha256';
@@ -16,8 +16,7 @@ import { withRecordedResults } from '../../../../course/lessons/editing/ticked-a
 import type { Recording } from '../../../../course/lessons/lesson-from-run';
 import type { LessonFile, StepFile } from '../../../../course/lessons/lesson-schema';
 import type { NarratedStep } from '../../../../course/lessons/narrate-lesson';
-import { readStored, writeStored } from '../../../browser/local-storage';
-import { LESSON_DRAFT_KEY } from '../../../state/lesson-draft-origin';
+import { storedLessonDraft } from '../../../state/lesson-draft';
 
 const MAX_UNDOABLE = 50;
 
@@ -34,17 +33,18 @@ interface DraftState {
   readonly undoable?: readonly Edit[] | undefined;
 }
 
-const readState = (): DraftState => ({ draft: readStored(LESSON_DRAFT_KEY, draftSchema) });
+const readState = (): DraftState => ({ draft: draftSchema.safeParse(storedLessonDraft.value).data });
 
 export const useDraft = create<DraftState>()(readState);
 
-window.addEventListener('storage', ({ key }) => {
-  if (key === LESSON_DRAFT_KEY) useDraft.setState(readState(), true);
+storedLessonDraft.useValue.subscribe((stored) => {
+  if (stored !== useDraft.getState().draft) useDraft.setState(readState(), true);
 });
+storedLessonDraft.offerDisplaced('draft lesson');
 
 export function setDraft(draft: Draft, undoable?: DraftState['undoable']): void {
   useDraft.setState({ draft, undoable }, true);
-  writeStored(LESSON_DRAFT_KEY, draft);
+  storedLessonDraft.set(draft);
 }
 
 /** A change with a description, `what`, can be undone. */

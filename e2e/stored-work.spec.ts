@@ -1,0 +1,208 @@
+// Progress, enrolments and drafts survive an emptied localStorage, a second tab, an earlier release and failing storage.
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import type { Frame, Page } from '@playwright/test';
+import { fixturePath } from '../src/base/testing/fixtures';
+import { serve } from '../src/cli/serve.mjs';
+import { inPage } from './support/lab-page';
+import { asksBeforeClosing, logInAgain, openOtherPage, storedWork } from './support/stored-work';
+import { expect, ownOrigins, test } from './support/test';
+
+test.use({ simulated: true, ownPage: true });
+
+const HOMEWORK = new URL(readFileSync(fixturePath('released/490dd679/homework/link.txt'), 'utf8').trim()).hash;
+const PROBLEM = '#problem=preference-list&seed=1';
+const MERGE = '(base, siblings) => siblings.flat() // mine';
+
+type Tab = Page | Frame;
+const button = (tab: Tab, name: string) => tab.getByRole('button', { name, exact: true });
+const field = (tab: Tab, name: string) => tab.getByRole('textbox', { name, exact: true });
+const titleOf = (tab: Tab) => tab.getByRole('textbox', { name: /^Title/ });
+const open = (tab: Tab, hash: string) => tab.evaluate((to) => location.assign(to), hash);
+
+async function runInCluster(frame: Frame, command: string): Promise<void> {
+  await open(frame, '#cluster');
+  await button(frame, 'Cluster').press('Control+k');
+  await frame.locator('[cmdk-input]').fill(command);
+  await frame.getByRole('option', { name: command }).first().click();
+}
+
+async function makeWork(frame: Frame): Promise<void> {
+  await expect(button(frame, 'Put')).toBeEnabled();
+  await inPage(frame, async (lab) => {
+    await lab.speed(4);
+    await lab.client('phone').put('cart:alice', ['pen']);
+    await lab.client('laptop').put('cart:alice', ['ink']);
+  });
+  await runInCluster(frame, 'Create or edit a lesson');
+  await titleOf(frame).fill('My lesson');
+  await titleOf(frame).press('Escape');
+  await open(frame, '#stage=versions');
+  await button(frame, 'Debug this conflict').click();
+  await field(frame, 'Merge function').fill(MERGE);
+
+  await open(frame, '#assign');
+  await titleOf(frame).fill('My homework');
+  await open(frame, HOMEWORK);
+  await field(frame, 'Your name').fill('Ann');
+  await field(frame, 'Student id').fill('a1');
+  await button(frame, 'Start').click();
+  await expect(frame.getByText('0 of 7 points')).toBeVisible();
+  await open(frame, PROBLEM);
+  await frame.getByRole('textbox').fill('B,A');
+  await button(frame, 'Check').click();
+  await expect(frame.getByText('1 solved')).toBeVisible();
+
+  const lesson = frame.getByRole('region', { name: 'Lesson', exact: true });
+  await open(frame, '#chapter=1/99');
+  await expect(lesson).toBeVisible();
+  await Promise.all([frame.waitForNavigation(), frame.evaluate(() => location.reload())]);
+  await expect(lesson).toBeVisible();
+  await expect(async () => {
+    await lesson.getByRole('button').last().press('PageDown', { timeout: 1000 });
+    expect(await storedWork(frame, 'progress')).toContain('"lessons":["');
+  }).toPass();
+}
+
+async function expectWork(frame: Frame): Promise<void> {
+  await runInCluster(frame, 'New cluster');
+  await frame.getByLabel('Conflicts').selectOption('merge');
+  await button(frame, 'Use the function you wrote').click();
+  await expect(field(frame, 'Merge function')).toHaveValue(MERGE);
+  await button(frame, 'Cancel').click();
+  await runInCluster(frame, 'Create or edit a lesson');
+  await expect(titleOf(frame)).toHaveValue('My lesson');
+
+  await open(frame, '#debug-conflict');
+  await expect(field(frame, 'Merge function')).toHaveText(MERGE);
+  await open(frame, '#assign');
+  await expect(titleOf(frame)).toHaveValue('My homework');
+  await open(frame, HOMEWORK);
+  await expect(frame.getByText('Ann (a1)')).toBeVisible();
+  await open(frame, PROBLEM);
+  await expect(frame.getByText('1 solved')).toBeVisible();
+  await open(frame, '#lessons');
+  await expect(frame.getByText(/^1 of \d+ chapters done/)).toBeVisible();
+}
+
+test('each kind of work outlives its tab and localStorage', { tag: '@nightly' }, async ({ page }) => {
+  await page.goto('/');
+  await makeWork(page.mainFrame());
+
+  const next = await logInAgain(page);
+  await next.goto('/');
+  await expectWork(next.mainFrame());
+});
+
+test('each kind of work outlives a new login where Moodle frames the site as a File resource', async ({
+  page,
+}, info) => {
+  const path = 'pluginfile.php/27/mod_resource/content/1';
+  cpSync('dist', info.outputPath('moodle', path), { recursive: true, filter: (file) => !file.endsWith('.map') });
+  cpSync('dist/favicon.svg', info.outputPath('moodle/favicon.ico'));
+  writeFileSync(
+    info.outputPath('moodle/index.html'),
+    `<iframe name="resource" src="${path}/index.html?embed=1" width=1400 height=860></iframe>`,
+  );
+  const server = await serve(info.outputPath('moodle'), 0);
+  const origin = `http://localhost:${server.port}`;
+  ownOrigins.add(origin);
+  const openResource = async (tab: Page): Promise<Frame> => {
+    await tab.goto(origin);
+    return tab.frame('resource') as Frame;
+  };
+
+  try {
+    await makeWork(await openResource(page));
+    const next = await logInAgain(page);
+    await expectWork(await openResource(next));
+
+    await next.goto(`${origin}/${path}/index.html?embed=1#lesson=hinted-handoff`);
+    await expect(next.getByRole('link', { name: 'Open in Ringside' })).toBeVisible();
+  } finally {
+    server.close();
+  }
+});
+
+test('two tabs share a draft, and keep each other’s work in the debugger', async ({ page, context }) => {
+  const other = await context.newPage();
+  for (const tab of [page, other]) await tab.goto('/#assign');
+  await titleOf(page).fill('Week 1');
+  await expect(titleOf(other)).toHaveValue('Week 1');
+  await other.getByLabel('Tip policy').selectOption('none');
+  await expect(page.getByLabel('Tip policy')).toHaveValue('none');
+
+  for (const tab of [page, other]) {
+    await open(tab, '#debug-conflict');
+    await expect(field(tab, 'Base')).toBeVisible();
+  }
+  for (const [tab, text] of [
+    [page, 'fig'],
+    [other, 'plum'],
+    [page, 'figs'],
+  ] as const) {
+    await field(tab, 'Base').fill(`"${text}"`);
+    await expect.poll(() => storedWork(tab, 'conflict')).toContain(text);
+  }
+  await page.reload();
+  await expect(field(page, 'Base')).toHaveValue('"figs"');
+  await page.getByRole('button', { name: 'Restore your previous work' }).click();
+  await expect(field(page, 'Base')).toHaveValue('"plum"');
+});
+
+test('what an earlier release writes is merged at every start, without undoing a deletion', async ({ page }) => {
+  const items = [{ kind: 'lesson', name: 'replication', points: 1 }];
+  const startAfterOldRelease = async (title: string): Promise<void> => {
+    const draft = JSON.stringify({ format: 'ringside-assignment', version: 1, id: 'a', title, items });
+    await openOtherPage(page);
+    await page.evaluate((text) => localStorage.setItem('ringside.assignment-draft', text), draft);
+    await page.goto('/#assign');
+    await expect(titleOf(page)).toHaveValue(title);
+  };
+
+  await startAfterOldRelease('First');
+  await button(page, 'Remove').click();
+  await startAfterOldRelease('Second');
+  await expect(button(page, 'Remove')).toHaveCount(0);
+
+  await titleOf(page).fill('Mine');
+  await expect.poll(() => storedWork(page, 'assignment-draft')).toContain('Mine');
+  await startAfterOldRelease('Third');
+  await button(page, 'Show the other').click();
+  await expect(titleOf(page)).toHaveValue('Mine');
+});
+
+test('typing survives a reload before it is saved, and the tab asks only after a failure', async ({ page }) => {
+  await page.goto('/#assign');
+  await expect(titleOf(page)).toBeVisible();
+  // A transaction that never ends keeps the page's own from starting.
+  await page.evaluate(async () => {
+    const opening = indexedDB.open('ringside-work');
+    await new Promise((resolve) => opening.addEventListener('success', resolve));
+    const store = opening.result.transaction('documents', 'readwrite').objectStore('documents');
+    const keepBusy = (): void => store.count().addEventListener('success', keepBusy);
+    keepBusy();
+  });
+  await titleOf(page).pressSequentially('Typed');
+  expect(await asksBeforeClosing(page)).toBe(false);
+  await page.reload();
+  await expect(titleOf(page)).toHaveValue('Typed');
+
+  // The database cannot be read at first, so the page starts with an empty draft.
+  await page.addInitScript(() => {
+    const { transaction } = IDBDatabase.prototype;
+    IDBDatabase.prototype.transaction = function (...args) {
+      if (this.name === 'ringside-work' && !sessionStorage.isRepaired) throw new DOMException('', 'UnknownError');
+      return transaction.apply(this, args);
+    };
+  });
+  await page.reload();
+  await titleOf(page).fill('New');
+  await expect(page.getByText('Your work could not be saved')).toBeVisible();
+  expect(await asksBeforeClosing(page)).toBe(true);
+
+  await page.evaluate(() => sessionStorage.setItem('isRepaired', 'yes'));
+  await titleOf(page).fill('Newer');
+  await button(page, 'Show the other').click();
+  await expect(titleOf(page)).toHaveValue('Typed');
+  expect(await asksBeforeClosing(page)).toBe(false);
+});
