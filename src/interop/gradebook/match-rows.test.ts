@@ -151,8 +151,9 @@ async function checkClass(seed: number): Promise<void> {
     expect(row.with(GRADE_COLUMN, ''), where).toEqual(cells);
     const own = course.files.filter(({ group }) => group === student.group);
     const gradeOf = ({ points }: { points: number }) => `${points}`.replace('.', isExcel ? ',' : '.');
-    if (grade === '') expect(notes.filter((note) => note.startsWith('Not filled in')).join(), where).toContain(label);
-    else expect(own.map(gradeOf), where).toContain(grade);
+    if (grade !== '') expect(own.map(gradeOf), where).toContain(grade);
+    else if (notes[0]?.startsWith('No row matches')) expect(text, where).toBe(sheet.text);
+    else expect(notes.filter((note) => note.startsWith('Not filled in')).join(), where).toContain(label);
 
     // A student who is clearly identified must get a grade. Otherwise an empty sheet would pass the checks above.
     const uploader = course.students.find(({ group }) => group === student.group) ?? student;
