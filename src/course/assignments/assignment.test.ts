@@ -1,7 +1,9 @@
 // Building assignments: files and links, variants, solvability and custom exercises.
 
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { labTime } from '../../base/ids';
+import { fixturePath } from '../../base/testing/fixtures';
 import { validateRun } from '../../lab/runs/run-file';
 import { RENAMED_LESSONS } from '../content/lessons/former-names';
 import { get, kill, put, scheduleSteps, start } from '../exercises/commands';
@@ -121,4 +123,12 @@ it('an assignment may use a lesson’s former name, but may not list the lesson 
   expect(parse(...former).items.map(({ name }) => name)).toEqual(former);
   expect(CATALOGUE.lesson.filter(({ name }) => RENAMED_LESSONS.has(name))).toEqual([]);
   expect(() => parse('the-ring', 'consistent-hashing')).toThrow('is listed twice');
+});
+
+it('a link does not spell an emoticon that Moodle would replace', () => {
+  const assignment = parseAssignment(readFileSync(fixturePath('grading/emoticon-assignment.json'), 'utf8'));
+  const link = assignmentLink(assignment);
+
+  expect(link).not.toContain('8-o');
+  expect(parseAssignmentLink(link).id).toBe(assignment.id);
 });

@@ -5,7 +5,7 @@ import { LabError } from '../../base/lab-error';
 import { exactObject } from '../../base/text/exact-object';
 import { parseFile } from '../../base/text/parse-file';
 import { loggedCommandSchema } from '../../lab/runs/command-schema';
-import { decodeLinkParameter, encodeLinkParameter } from '../../lab/runs/run-link';
+import { decodeLinkParameter, encodeKeyParameter } from '../../lab/runs/run-link';
 import { getExercise } from '../content/exercises/index';
 import { ACTIONS, type Exercise, type Goal } from '../exercises/exercise';
 import { goalMissed, goalReached } from '../exercises/goals/helpers';
@@ -64,7 +64,7 @@ export type CustomExercise = z.output<typeof customExerciseSchema>;
 
 /** Encodes the exercise as the `definition` parameter of a task link. */
 export const encodeCustomExercise = (custom: CustomExercise): string =>
-  encodeLinkParameter('definition', JSON.stringify(custom));
+  encodeKeyParameter('definition', JSON.stringify(custom));
 
 /** Returns undefined if the link has no definition. Throws LabError `bad-link`, `bad-task` or `bad-claim`. */
 export function decodeCustomExercise(name: string, link: string): Exercise | undefined {

@@ -25,6 +25,11 @@ const MAX_CHARACTERS = 16_000;
 const MAX_READ_CHARACTERS = 100_000;
 const MAX_DECODE_PASSES = 3;
 
+/** Moodle replaces these with pictures, even inside a link. */
+const EMOTICON = /8-o|xx-P/;
+/** A deflate block without content. Its five bytes shift what follows, so that base64 spells it differently. */
+const EMPTY_BLOCK = Uint8Array.of(0, 0, 0, 0xff, 0xff);
+
 interface PlainCommand {
   readonly at: number;
   readonly command: unknown;
@@ -53,23 +58,35 @@ export const encodeLessonLink = (text: string): string => `own-lesson=${packPayl
 export const encodeLinkParameter = (name: string, text: string, what = name): string =>
   `${name}=${packPayload(utf8(text), what)}`;
 
+/** Like `encodeLinkParameter`, for a link that is a storage key, and so must stay as earlier releases spelled it. */
+export const encodeKeyParameter = (name: string, text: string, what = name): string =>
+  `${name}=${packPayload(utf8(text), what, false)}`;
+
 /** The inverse of `encodeLinkParameter`; undefined if the address has no such parameter. Throws LabError `bad-link`. */
 export function decodeLinkParameter(name: string, address: string): string | undefined {
   const text = extractPayload(new RegExp(`(?:^|[#&?])${name}=(\\w?)([\\w-]*)`), address);
   return text && textOf(text);
 }
 
-function packPayload(text: Uint8Array, what: string): string {
+function packPayload(text: Uint8Array, what: string, avoidsEmoticons = true): string {
   if (text.length > MAX_TEXT_BYTES)
     throw new LabError('long-link', `This ${what} is too large for a link: share it as a file.`);
   const deflated = deflateSync(text, { level: 9, dictionary: LINK_DICTIONARY });
-  const encoded = toBase64(concatBytes([checksumOf(text), deflated]));
+  const checksum = checksumOf(text);
+  const encode = (padding: readonly Uint8Array[]): string =>
+    toBase64(concatBytes([checksum, ...padding, deflated]))
+      .replaceAll('+', '-')
+      .replaceAll('/', '_');
+
+  let encoded = encode([]);
+  for (const padding of [[EMPTY_BLOCK], [EMPTY_BLOCK, EMPTY_BLOCK]])
+    if (avoidsEmoticons && EMOTICON.test(encoded)) encoded = encode(padding);
   if (encoded.length > MAX_CHARACTERS)
     throw new LabError(
       'long-link',
       `A link to this ${what} would have ${encoded.length.toLocaleString('en')} characters, and many apps truncate links longer than ${MAX_CHARACTERS.toLocaleString('en')}: share it as a file.`,
     );
-  return `${VERSION}${encoded.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}`;
+  return `${VERSION}${encoded.replaceAll('=', '')}`;
 }
 
 const checksumOf = (text: Uint8Array): Uint8Array => sha256(text).subarray(0, CHECK_BYTES);
@@ -97,7 +114,7 @@ function extractPayload(name: RegExp, address: string): Uint8Array | undefined {
   return unpackPayload(encoded);
 }
 
-const ASK_AGAIN = 'copy the original link again, or ask for the run as a file';
+const ASK_AGAIN = 'copy the original link again, or ask its sender for a new one';
 const UPDATE = 'open it on the site that created it, or update Ringside';
 
 const linkError = (why: string, advice: string, cause?: unknown): LabError =>

@@ -10,6 +10,21 @@ export async function copyText(text: string): Promise<boolean> {
   }
 }
 
+/** Like `copyText`, but a rich-text editor pastes a link whose text is `title`. */
+export async function copyLink(address: string, title: string): Promise<boolean> {
+  const link = Object.assign(document.createElement('a'), { href: address, textContent: title });
+  const fill = (event: ClipboardEvent): void => {
+    event.clipboardData?.setData('text/plain', address);
+    event.clipboardData?.setData('text/html', link.outerHTML);
+    event.preventDefault();
+  };
+
+  document.addEventListener('copy', fill);
+  const isCopied = copyThroughSelection(address);
+  document.removeEventListener('copy', fill);
+  return isCopied || copyText(address);
+}
+
 function copyThroughSelection(text: string): boolean {
   const focused = document.activeElement;
   const field = Object.assign(document.createElement('textarea'), {

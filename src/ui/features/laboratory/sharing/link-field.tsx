@@ -1,6 +1,6 @@
 // A shareable link with a copy button and an optional warning.
 import { useRef, useState } from 'react';
-import { copyText } from '../../../browser/clipboard';
+import { copyLink, copyText } from '../../../browser/clipboard';
 import { toast } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { Input, Labelled } from '../../../components/fields';
@@ -8,14 +8,16 @@ import type { RunLink } from './run-names-and-links';
 
 interface LinkFieldProps extends RunLink {
   readonly label?: string;
+  /** The link's text when it is pasted into a rich-text editor. */
+  readonly title?: string;
 }
 
-export function LinkField({ address, note, label = 'Link' }: LinkFieldProps) {
+export function LinkField({ address, note, title, label = 'Link' }: LinkFieldProps) {
   const field = useRef<HTMLInputElement>(null);
   const [copied, setCopied] = useState<string>();
   const copy = async (text: string) => {
     field.current?.select();
-    if (await copyText(text)) setCopied(text);
+    if (await (title === undefined ? copyText(text) : copyLink(text, title))) setCopied(text);
     else toast('The browser blocked clipboard access. The text is selected so that you can copy it manually.');
   };
   return (

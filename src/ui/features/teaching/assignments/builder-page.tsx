@@ -286,7 +286,7 @@ function PublishPanel({ draft }: { readonly draft: Assignment }) {
         </a>
         .
       </p>
-      <LinkField address={pageUrl(`#${link}`)} note={localhostWarning()} />
+      <LinkField address={pageUrl(`#${link}`)} title={draft.title} note={localhostWarning()} />
       <Button onClick={() => saveTextFile(assignmentText(draft), `${draft.title} assignment`, 'json')}>
         Save assignment file
       </Button>
