@@ -175,6 +175,11 @@ test('homework goes from its link through a submission to the Canvas sheet', asy
   const link = await page.getByLabel('Link', { exact: true }).inputValue();
   const file = await saveFile(page, 'Save assignment file');
 
+  await press(page, 'Copy link');
+  await page.locator('main').evaluate((main) => main.insertAdjacentHTML('beforeend', '<p contenteditable></p>'));
+  await page.locator('[contenteditable]').press('ControlOrMeta+v');
+  await expect(page.getByRole('link', { name: 'Quorums', exact: true })).toHaveAttribute('href', link);
+
   const work = await handIn(browser, link, async (student) => {
     await enrol(student, 'Ann Lee', 's1');
     await startSiblings(student);
@@ -186,6 +191,26 @@ test('homework goes from its link through a submission to the Canvas sheet', asy
   await upload(page, 'Choose submissions', 'submissions.zip', zipSync({ 'leeann_11_901_work.json': work }));
   await upload(page, 'Choose grade sheet', 'canvas.csv', canvasSheet(['', '', '']));
   expect(String(await saveFile(page, 'Save filled-in sheet'))).toBe(canvasSheet(['10', '', '']));
+});
+
+test('the grader asks for a missing maximum, offers decimal commas and keeps a download anonymous', async ({
+  page,
+}) => {
+  const choose = (label: string, name: string) =>
+    page.getByLabel(label, { exact: true }).setInputFiles(fixturePath('grading/moodle-4.5', name));
+  await page.goto('/#grade');
+  await choose('Choose assignment file', 'assignment.json');
+  await choose('Choose submissions', 'anonymous-folders.zip');
+  await expect(page.getByText('Participant (Moodle 4)')).toBeVisible();
+  await expect(page.locator('main')).not.toContainText(/Namesake|00100\d/);
+
+  await page.getByLabel('Number format').selectOption(',');
+  expect(String(await saveFile(page, 'Save points and feedback'))).toContain(';1,5;7;');
+
+  await choose('Choose grade sheet', 'gradebook-export.csv');
+  await expect(page.getByRole('button', { name: 'Save filled-in sheet' })).toBeDisabled();
+  await page.getByLabel('Maximum grade').fill('100');
+  expect(String(await saveFile(page, 'Save filled-in sheet'))).toContain('sa@example.invalid,100,');
 });
 
 test('an assignment is built, submitted by three students and exported to Canvas and Moodle', {

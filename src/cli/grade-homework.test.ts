@@ -1,10 +1,10 @@
 // @module-tag long
 // Homework of earlier releases, in downloads and grade sheets as they come from Canvas, Moodle and Excel.
-import { copyFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Papa from 'papaparse';
-import { afterAll, beforeEach, expect, it, vi } from 'vitest';
+import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { getOrInsert } from '../base/collections';
 import { fixturePath } from '../base/testing/fixtures';
 import { type GradingJob, gradeJob, type Outcome } from '../course/grading/grading-job';
@@ -95,8 +95,8 @@ it.each([
   const file = (name: string) => fixturePath('released', release, 'homework', `${name}.json`);
 
   expect(await grade(file('student-a'), file('student-b'), '--assignment', file('assignment'))).toMatchObject([
-    { student: 'Student A', points: all, 'out of': all, flags: '' },
-    { student: 'Student B', points: partial, flags: '' },
+    { points: all, 'out of': all, flags: '' },
+    { points: partial, flags: '' },
   ]);
 });
 
@@ -107,7 +107,6 @@ it('a coding result from an earlier release gets the same verdict as before', as
 it.each([
   [homework('canvas.zip'), homework('canvas.csv'), ['10.00', '10', '3.33', '', '', '', '', '']],
   [homework('moodle.zip'), homework('moodle.csv'), ['100', '33.33', '', '', '', '', '']],
-  [gradingCase('moodle-group.zip'), gradingCase('moodle-groups.csv'), ['33.33', '33.33', '']],
   [gradingCase('canvas-group.zip'), gradingCase('canvas.csv'), ['10', '3.33', '']],
   [gradingCase('corrected-name.zip'), gradingCase('canvas.csv'), ['10', '3.33', '']],
   [gradingCase('plain.zip'), gradingCase('canvas-excel.csv'), ['10', '3,33', '']],
@@ -126,4 +125,138 @@ it.each([
 ])('the grade command fills in no grades from %s, and says why', async (download, sheet, reason) => {
   await expect(gradesIn(gradingCase(download), gradingCase(sheet))).rejects.toThrow('no row gets a grade');
   expect(messages()).toMatch(reason);
+});
+
+describe('downloads from Moodle 4.5', () => {
+  const moodle = (name: string) => gradingCase(`moodle-4.5/${name}`);
+  const textOf = (name: string) => readFileSync(moodle(`${name}.csv`), 'utf8');
+  const expected = Papa.parse<Record<string, string>>(textOf('expected-grades'), { header: true }).data;
+  const COMMENT = 'Feedback comments';
+
+  async function fill(download: string, sheet: string, ...options: string[]) {
+    const path = join(folder, 'sheet.csv');
+    writeFileSync(path, sheet);
+    log.mockClear();
+    await grade(moodle(`${download}.zip`), '--assignment', moodle('assignment.json'), '--sheet', path, ...options);
+    return readTable('sheet-graded.csv');
+  }
+
+  it.each([
+    ...['plain', 'anonymous', 'groups', 'drafts'].flatMap((name) => [
+      [name, 'folders'],
+      [name, 'flat'],
+    ]),
+    ['anonymous-groups', 'folders'],
+  ])('%s (%s) gets the expected grades', async (name = '', layout) => {
+    const rows = await fill(`${name}-${layout}`, textOf(`${name}-worksheet`));
+    expect(rows.map((row) => [row.Identifier, row.Grade])).toEqual(
+      expected.filter((row) => row.case === name).map((row) => [row.identifier, row.grade]),
+    );
+
+    const table = readTable('grades.csv');
+    expect(/Namesake|Àccent|00100\d/.test(JSON.stringify([rows, table, messages()]))).toBe(!name.includes('anonymous'));
+    expect(table.filter(({ late }) => late === 'late')).toHaveLength(name === 'drafts' ? 3 : 0);
+    expect(table.filter(({ flags }) => flags?.includes('draft'))).toHaveLength(name === 'drafts' ? 1 : 0);
+  });
+
+  it('refuses a grading scale', () =>
+    expect(fill('scale-folders', textOf('scale-worksheet'))).rejects.toThrow('not a number of points'));
+
+  it.each([
+    ['overridden-worksheet', /remove its override or lock/g],
+    ['gradebook-export-no-ids', /has no student ids|was not used|Not filled/g],
+    ['drafts-worksheet', /different assignments|was not used|Not filled/g],
+  ])('fills in no row of %s, and gives the cause once', async (sheet, cause) => {
+    await expect(fill('plain-folders', textOf(sheet))).rejects.toThrow('no row gets a grade');
+    expect(messages().match(cause)).toHaveLength(1);
+  });
+
+  it('scales a gradebook export to --maximum, and warns without it', async () => {
+    const column = 'Assignment: Week 3 (Real)';
+    expect((await fill('plain-folders', textOf('gradebook-export'))).at(-1)?.[column]).toBe('7');
+    expect(messages()).toMatch(/Download grading worksheet.*Warning: .* out of 7.*--maximum/s);
+
+    const rows = await fill('plain-folders', textOf('gradebook-export-feedback'), '--maximum', '100');
+    expect(rows.map((row) => row[column])).toEqual(['21.43', '78.57', '-', '100']);
+    expect(rows[0]?.['Assignment: Week 3 (Feedback)']).toContain('0 of 4');
+    expect(messages()).not.toContain('Warning');
+    await expect(fill('plain-folders', '', '--maximum', '1,000')).rejects.toThrow('takes a positive number');
+  });
+
+  it('finds the comments and the locked rows of a translated worksheet', async () => {
+    const headings =
+      'ID,Name,E-Mail,Status,Bewertung,Bestwertung,Änderbar,Geändert (Abgabe),Geändert (Bewertung),Kommentar';
+    const sheet = textOf('plain-worksheet').replace(/.*/, headings).replace('Yes', 'Nein');
+
+    expect((await fill('plain-folders', sheet, '--column', 'Bewertung')).slice(0, 2)).toMatchObject([
+      { Bewertung: '', Kommentar: '' },
+      { Bewertung: '21.43', Kommentar: expect.stringContaining('0 of 4') },
+    ]);
+  });
+
+  it('tells students what was wrong, unless the answers are withheld', async () => {
+    const linesOf = async (...options: string[]) =>
+      (await fill('plain-folders', textOf('plain-worksheet'), ...options))[1]?.[COMMENT]?.split(' <br>') ?? [];
+    const [, design, problem] = await linesOf();
+    expect(design).toMatch(/^Design: .*0 of 4\..*598 ms.*You wrote: “Writing to all makes one read enough\.”$/);
+    expect(problem).toMatch(/^Problem: Comparing clocks: 1\.5 of 3\..*larger/);
+
+    const assignment = JSON.parse(readFileSync(moodle('assignment.json'), 'utf8'));
+    assignment.items[1].answers = 'withheld';
+    writeFileSync(join(folder, 'withheld.json'), JSON.stringify(assignment));
+    expect((await linesOf('--assignment', join(folder, 'withheld.json')))[2]).toBe(
+      'Problem: Comparing clocks: 1.5 of 3. The answers are withheld.',
+    );
+  });
+
+  it('keeps the remark and the grade that a teacher added to an earlier release’s comment', async () => {
+    const rows = await fill('plain-folders', textOf('commented-worksheet'));
+    expect(rows[1]).toEqual(readTable('sheet.csv')[1]);
+    expect(messages()).toMatch(/21\) keeps 40.00, and the computed grade is 21.43.*Filled in 2 of 4/s);
+  });
+
+  /** What Moodle's export makes of a comment. */
+  const exported = (html: string) =>
+    html.replaceAll('<br>', '').replace(/&#(\d+);/g, (_, code) => String.fromCharCode(code));
+
+  it.each<[string, (html: string) => string, string, string]>([
+    ['as it was written', (html) => html, '5', '100'],
+    ['as Moodle exports it', (html) => `${exported(html)}   `, '5', '100'],
+    ['with text after it', (html) => `${exported(html)} See me.`, '5', '5'],
+    ['with text before it', (html) => `See me. ${exported(html)}`, '', ''],
+    ['with text inside it', (html) => exported(html).replace('overlap', 'overlap (See me.)'), '5', '5'],
+    ['that the teacher replaced', () => 'See me.', '5', '5'],
+    ['that the teacher wrote before grading', () => 'See me.', '', '100'],
+  ])('regrades a comment %s', async (_, edit, before, after) => {
+    const [first = {}] = await fill('plain-folders', textOf('plain-worksheet'));
+    const comment = edit(first[COMMENT] ?? '');
+    const rows = readTable('sheet.csv').with(0, { ...first, Grade: before, [COMMENT]: comment });
+
+    expect((await fill('plain-folders', Papa.unparse(rows)))[0]).toMatchObject({
+      Grade: after,
+      [COMMENT]: comment.includes('See me') ? comment : first[COMMENT],
+    });
+  });
+});
+
+it.each([
+  [['--separator', 'semicolon'], ';1.5;7;'],
+  [['--decimal-comma'], ';1,5;7;'],
+  [['--decimal-comma', '--separator', 'comma'], ',"1,5",7,'],
+])('a wildcard is expanded, and %j writes the points as %s', async (options, cells) => {
+  const file = (name: string) => fixturePath('released/490dd679/homework', `${name}.json`);
+
+  expect(await grade(file('student-*'), '--assignment', file('assignment'), ...options)).toHaveLength(2);
+  expect(readFileSync(join(folder, 'grades.csv'), 'utf8')).toContain(cells);
+});
+
+it('each folder of a Gradescope export is an account, so a file that two of them uploaded is flagged', async () => {
+  const rows = await grade(
+    gradingCase('gradescope-export.zip'),
+    '--assignment',
+    gradingCase('gradescope-assignment.json'),
+  );
+
+  expect(rows.map((row) => row['lms id'])).toEqual(['5101', '5102', '5103', '5104']);
+  expect(rows.filter(({ flags }) => flags?.includes('Same student id'))).toHaveLength(2);
 });

@@ -1,8 +1,9 @@
 // Reads the files, folders and zips that are to be graded.
-import { createReadStream } from 'node:fs';
+import { createReadStream, existsSync } from 'node:fs';
 import { readdir, readFile, stat } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
+import { LabError } from '../base/lab-error';
 import type { FileEntry } from '../base/zip-entries';
 import {
   type CollectedFile,
@@ -36,6 +37,20 @@ export async function readUploads(
     for (const child of children.sort((a, b) => (a.name < b.name ? -1 : 1)))
       await addPath(join(path, child.name), child.isDirectory());
   };
-  for (const path of paths) await addPath(path, true);
+  for (const pattern of paths) for (const path of await expandWildcards(pattern)) await addPath(path, true);
   return collectFiles(entries, options);
+}
+
+/** Expands `*` and `?` in a file's name, which Windows' shells leave to the program. No match gives the pattern itself. */
+async function expandWildcards(path: string): Promise<readonly string[]> {
+  if (!/[*?]/.test(path) || existsSync(path)) return [path];
+
+  const folder = dirname(path);
+  if (/[*?]/.test(folder) && !existsSync(folder))
+    throw new LabError('usage', `${path}: * and ? work only in a file’s name. Name the folder that has all the files.`);
+
+  const escaped = basename(path).replace(/[.+^${}()|[\]\\]/g, '\\$&');
+  const pattern = new RegExp(`^${escaped.replaceAll('?', '.').replace(/\*+/g, '.*')}$`, 'i');
+  const names = (await readdir(folder).catch(() => [])).filter((name) => pattern.test(name)).sort();
+  return names.length === 0 ? [path] : names.map((name) => join(folder, name));
 }

@@ -4,15 +4,15 @@ import { parseArgs } from 'node:util';
 import { stringify } from 'csv-stringify/sync';
 import { LabError } from '../base/lab-error';
 import { formatOf } from '../base/text/parse-file';
-import type { Assignment } from '../course/assignments/assignment';
+import { type Assignment, sumPoints } from '../course/assignments/assignment';
 import { parseAssignment } from '../course/assignments/assignment-file';
 import type { JobRunner } from '../course/grading/grading-job';
 import { gradeSubmissions, type Submission, type Verdict } from '../course/grading/verdicts';
 import { DEFAULT_TIMEOUT_SECONDS } from '../course/grading/worker-pool';
+import { gradebookToShow } from '../interop/gradebook/anonymity';
 import { answersText } from '../interop/gradebook/answers-report';
-import { fillSheet, findGradeColumn } from '../interop/gradebook/fill-sheet';
+import { fillSheet, findGradeColumn, parseMaximum, statesMaximum } from '../interop/gradebook/fill-sheet';
 import { type Gradebook, gradeClass, studentLabel } from '../interop/gradebook/gradebook';
-import { reconcileWithSheet } from '../interop/gradebook/match-rows';
 import { classSummary, filesCsv, gradesCsv } from '../interop/gradebook/reports';
 import { buildRoster } from '../interop/gradebook/roster';
 import { parseSheet, sheetError } from '../interop/gradebook/sheet';
@@ -38,17 +38,21 @@ const COLUMNS: Readonly<Record<keyof Verdict, string>> = {
 const ASSIGNMENT_OPTIONS = ['sheet', 'column', 'files', 'answers', 'gradescope'] as const;
 const NEEDS_ASSIGNMENT = 'It is a submission for an assignment. Grade it with --assignment and the teacher’s file.';
 
-const parseGradeArguments = (args: readonly string[]) =>
-  parseArgs({
+const SEPARATORS = new Map(Object.entries({ comma: ',', semicolon: ';', tab: '\t' }));
+
+function parseGradeArguments(args: readonly string[]) {
+  const { positionals, values } = parseArgs({
     args: [...args],
     allowPositionals: true,
     options: {
       save: { type: 'string' },
-      separator: { type: 'string', default: ',' },
+      separator: { type: 'string' },
+      'decimal-comma': { type: 'boolean' },
       encoding: { type: 'string' },
       assignment: { type: 'string' },
       sheet: { type: 'string' },
       column: { type: 'string' },
+      maximum: { type: 'string' },
       files: { type: 'string' },
       answers: { type: 'string' },
       gradescope: { type: 'string' },
@@ -59,6 +63,10 @@ const parseGradeArguments = (args: readonly string[]) =>
     },
   });
 
+  const { separator = values['decimal-comma'] ? ';' : ',' } = values;
+  return { positionals, values: { ...values, separator: SEPARATORS.get(separator.toLowerCase()) ?? separator } };
+}
+
 type Arguments = ReturnType<typeof parseGradeArguments>;
 
 export const run: SubcommandMain = (args, { usage }) => runGrade(args, usage, threadPool);
@@ -67,11 +75,16 @@ export async function runGrade(args: readonly string[], usage: string, createPoo
   const parsed = parseGradeArguments(args);
   const { positionals, values } = parsed;
   if (positionals.length === 0 && values.gradescope === undefined) throw new LabError('usage', usage);
-  if (![',', ';', '\t'].includes(values.separator))
+  if (![...SEPARATORS.values()].includes(values.separator))
     throw new LabError('usage', `--separator takes a comma, a semicolon or a tab. ${usage}`);
   for (const option of ['jobs', 'timeout', 'deadline'] as const)
     if (!/^[1-9]\d{0,5}$/.test(values[option]))
       throw new LabError('usage', `--${option} takes a whole number from 1 to 999999.`);
+  if (values.maximum !== undefined && parseMaximum(values.maximum) === undefined)
+    throw new LabError('usage', '--maximum takes a positive number, such as 100.');
+  if (values.maximum !== undefined && values.sheet === undefined)
+    throw new LabError('usage', `--maximum requires --sheet. ${usage}`);
+
   const pool = createPool(Number(values.jobs), Number(values.timeout));
   if (values.assignment === undefined) {
     const option = ASSIGNMENT_OPTIONS.find((name) => values[name] !== undefined);
@@ -127,18 +140,28 @@ async function gradeAssignment(
   const column = sheet && findGradeColumn(sheet, assignment.title, values.column);
   const roster = buildRoster(assignment, await readUploads(positionals, values));
   const graded = await gradeClass(assignment, roster, pool, values['all-seeds']);
-  const gradebook = sheet === undefined ? graded : reconcileWithSheet(graded, sheet);
-  await writeTable(gradesCsv(gradebook, values.separator), values.save);
+  const gradebook = gradebookToShow(graded, sheet);
+  await writeTable(gradesCsv(gradebook, values.separator, values['decimal-comma'] ? ',' : '.'), values.save);
   if (values.files !== undefined) await writeTable(filesCsv(gradebook, values.separator), values.files);
   if (values.answers !== undefined) await writeOutputFile(values.answers, answersText(gradebook));
   printGradingSummary(gradebook);
   if (sheet === undefined || column === undefined) return;
-  const { text, filled, notes } = fillSheet(sheet, column, graded);
+
+  const maximum = parseMaximum(values.maximum ?? '');
+  const { text, filled, notes } = fillSheet(sheet, column, graded, maximum);
   for (const note of notes) printError(note);
   if (filled === 0) throw sheetError('no row gets a grade, for the reasons above');
   const path = `${values.sheet?.replace(/\.csv$/i, '')}-graded.csv`;
   await writeOutputFile(path, text);
   printError(`Filled in ${filled} of ${sheet.students.length} rows: ${path}`);
+
+  const total = sumPoints(assignment.items);
+  const isStated = statesMaximum(sheet, column);
+  if (isStated && maximum !== undefined) printError('--maximum was not used, because the sheet states its own.');
+  if (!isStated && maximum === undefined)
+    printError(
+      `Warning: the sheet states no maximum, so the grades are out of ${total}. If your course site has another (Moodle’s default is 100), run this again with --maximum before you import the sheet.`,
+    );
 }
 
 function printGradingSummary(gradebook: Gradebook): void {

@@ -4,11 +4,9 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { LabError } from '../base/lab-error';
 import { parseFile } from '../base/text/parse-file';
-import { showsAnswersAfter } from '../course/assignments/assigned-problem';
-import { type Assignment, type Item, normalizeStudentId, sumPoints } from '../course/assignments/assignment';
-import type { ProblemGrade } from '../course/assignments/problem-tries';
+import { type Assignment, normalizeStudentId, sumPoints } from '../course/assignments/assignment';
 import type { GradingJob, Outcome } from '../course/grading/grading-job';
-import { type Gradebook, gradeClass, type StudentGrade } from '../interop/gradebook/gradebook';
+import { type Gradebook, gradeClass, isWithheld, type StudentGrade } from '../interop/gradebook/gradebook';
 import { sharesNoNameWord } from '../interop/gradebook/participant';
 import { buildRoster } from '../interop/gradebook/roster';
 import { readText, writeOutputFile } from './files';
@@ -98,10 +96,6 @@ async function gradescopeResults(
     })),
   };
 }
-
-/** Students see a result at once and can upload again, so it must not reveal an answer that the page withholds. */
-const isWithheld = (item: Item | undefined, marked: ProblemGrade | undefined): boolean =>
-  item?.kind === 'problem' && marked !== undefined && !showsAnswersAfter(item, marked.tryCount - 1, marked.score);
 
 /**
  * Flags a submission whose student id does not match the uploading account. The autograder sees only one submission, so

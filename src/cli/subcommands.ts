@@ -53,6 +53,7 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
       '--keys-json FILE': 'exports all keys and values as JSON',
       '--save-csv FILE': 'exports the requests, or the figures of a comparison, as CSV',
       '--csv FILE': 'the same, but npm only prints its version if the "--" separator is missing',
+      '--decimal-comma-csv FILE': 'exports the requests as CSV with semicolons and decimal commas',
       '--perfetto FILE': 'exports a Perfetto trace',
       '--shiviz FILE': 'exports a ShiViz log',
       '--jepsen FILE': 'exports the client operations as a Jepsen history',
@@ -68,8 +69,9 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
     options: {
       'FILES…': 'files saved by students, folders, or zips such as a Canvas or Moodle download',
       '--assignment FILE': "the teacher's assignment file; the table then has points and feedback per student",
-      '--sheet FILE': 'a Canvas or Moodle grade sheet to fill in; the copy is saved as NAME-graded.csv',
+      '--sheet FILE': 'Moodle’s grading worksheet or Canvas’s gradebook export; filled in as NAME-graded.csv',
       '--column NAME': "the sheet's grade column, if it is not detected",
+      '--maximum POINTS': 'the maximum grade on the course site, for a sheet that states none',
       '--answers FILE': 'saves each student’s problems, answers and tries as text',
       '--files FILE': 'saves a CSV that says what happened to each file',
       '--all-seeds': 'replays all 40 seeds of each solution in an assignment instead of a sample',
@@ -79,6 +81,7 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
       '--deadline SECONDS': 'with --gradescope, the time limit for the whole submission, default 540',
       '--save FILE': 'saves the table as CSV',
       '--separator C': 'column separator: comma, semicolon or tab',
+      '--decimal-comma': 'writes points as 2,5 and separates columns with semicolons by default',
       '--encoding NAME':
         "the sheet's encoding, if not UTF-8, UTF-16 or Windows-1252; also the fallback for submissions",
     },

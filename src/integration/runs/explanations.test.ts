@@ -2,7 +2,7 @@
 // @module-tag long
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { exportCsv } from '../../interop/exporters/csv';
+import { exportCsv, exportDecimalCommaCsv } from '../../interop/exporters/csv';
 import { exportJepsen } from '../../interop/exporters/jepsen';
 import { checkLab, formatCheckReport } from '../../lab/guarantees/check-report';
 import { create } from '../../lab/node-lab';
@@ -125,6 +125,7 @@ it('exports a request as its client saw it, and not as a node answered it later'
 
   expect(rows.map((row) => row[8])).toEqual(['unknown', 'unknown', 'unknown']);
   expect(Math.max(...rows.map((row) => Number(row[6])))).toBeLessThan(1000);
+  expect(exportDecimalCommaCsv(events)).toMatch(/;\d+,\d+;/);
   expect(
     exportJepsen(events)
       .match(/:type :\w+/g)

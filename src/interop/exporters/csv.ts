@@ -1,5 +1,5 @@
 // Exports a run's requests as CSV.
-import { stringify } from 'csv-stringify/browser/esm/sync';
+import { type Options, stringify } from 'csv-stringify/browser/esm/sync';
 import type { LabEvent } from '../../trace/events/event';
 import { responsePreviews, type TracedRequest } from '../../trace/events/traced-requests';
 import { collectOperations } from '../../trace/projections/client-operations';
@@ -18,11 +18,17 @@ const COLUMNS = [
   'values',
 ];
 
-export const exportCsv = (events: readonly LabEvent[]): string =>
+const requestsCsv = (events: readonly LabEvent[], options: Options): string =>
   stringify(
     collectOperations(events).map((traced) => requestRow(traced)),
-    { header: true, columns: COLUMNS, escape_formulas: true, bom: true },
+    { header: true, columns: COLUMNS, escape_formulas: true, bom: true, ...options },
   );
+
+export const exportCsv = (events: readonly LabEvent[]): string => requestsCsv(events, {});
+
+/** For spreadsheets that would read 23.439 as 23439, as a German one does. */
+export const exportDecimalCommaCsv = (events: readonly LabEvent[]): string =>
+  requestsCsv(events, { delimiter: ';', cast: { number: (value) => String(value).replace('.', ',') } });
 
 function requestRow(traced: TracedRequest): readonly unknown[] {
   const { received, answered } = traced;

@@ -19,6 +19,12 @@ export const EXPORTERS = {
     type: 'text/csv',
     load: async () => (await import('./csv')).exportCsv,
   },
+  'decimal-comma-csv': {
+    title: 'Requests with decimal commas',
+    extension: 'csv',
+    type: 'text/csv',
+    load: async () => (await import('./csv')).exportDecimalCommaCsv,
+  },
   perfetto: {
     title: 'Trace for Perfetto',
     extension: 'perfetto.json',

@@ -3,7 +3,7 @@ import { LabError, thrownMessage } from '../../base/lab-error';
 import { decodeText } from '../../base/text/decode-text';
 import { formatOf } from '../../base/text/parse-file';
 import { type FileEntry, isZip, zipEntries } from '../../base/zip-entries';
-import { type Participant, participantFromPath, participantKey } from './participant';
+import { gradescopeAccounts, type Participant, participantFromPath, participantKey } from './participant';
 
 const MIB = 1024 * 1024;
 export const MAX_FILES = 20_000;
@@ -92,12 +92,16 @@ export async function collectFiles(
       problem: thrownMessage(thrown),
     }));
     if (typeof content === 'string' || 'problem' in content) files.push({ path, participant, text: content });
-    else
-      for (const inner of content)
-        await collectEntry(inner, { prefix: `${path}/`, depth: depth + 1, participant, owner });
+    else await collectEntries(content, { prefix: `${path}/`, depth: depth + 1, participant, owner });
   };
 
-  for (const entry of entries) await collectEntry(entry, { prefix: '', depth: 0, participant: uploader });
+  const collectEntries = async (siblings: readonly FileEntry[], outer: Container): Promise<void> => {
+    const accountOf = gradescopeAccounts(siblings.map(({ path }) => path));
+    for (const entry of siblings)
+      await collectEntry(entry, { ...outer, participant: outer.participant ?? accountOf(entry.path) });
+  };
+
+  await collectEntries(entries, { prefix: '', depth: 0, participant: uploader });
   return files;
 }
 

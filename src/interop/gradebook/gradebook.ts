@@ -3,6 +3,7 @@
 import { hexOf, utf8 } from '../../base/bytes';
 import { groupBy } from '../../base/collections';
 import { sha256Of } from '../../base/sha256';
+import { showsAnswersAfter } from '../../course/assignments/assigned-problem';
 import {
   type Assignment,
   type Item,
@@ -42,6 +43,10 @@ export interface StudentGrade {
   readonly problem: string;
   /** Warnings about possible copying, a mistyped id or a missing reason. They never change the points. */
   readonly flags: readonly string[];
+  /** The account's submissions under other ids, which scored no more. */
+  readonly others?: readonly { readonly id: string; readonly points: number }[];
+  /** Set if the course site hides who this is. Labels and flags then leave out the typed name and id. */
+  readonly isAnonymous?: boolean;
 }
 
 export interface Gradebook {
@@ -94,11 +99,7 @@ export async function gradeClass(
     const best = grades.reduce((a, b) => ((b.points ?? Infinity) > (a.points ?? Infinity) ? b : a));
     const others = grades.filter((other) => other !== best);
     for (const { file } of others) replaced.set(file, best.file);
-    const flags = others.map(
-      ({ id, items }) =>
-        `Another submission, under the id ${id}, scored ${sumPoints(items)} points. The best submission counts.`,
-    );
-    return { ...best, flags };
+    return { ...best, others: others.map(({ id, items }) => ({ id, points: sumPoints(items) })) };
   });
 
   const files = roster.files.map((file) => {
@@ -143,16 +144,22 @@ function buildStudentGrade(
 }
 
 /** Returns a label that distinguishes students with the same name. */
-export const studentLabel = ({ name, id, participant }: StudentGrade): string =>
-  participant === undefined ? `${name} (${id})` : `${participant.name || name} (${participantKey(participant)})`;
+export function studentLabel({ name, id, participant, isAnonymous }: StudentGrade): string {
+  if (participant === undefined) return `${name} (${id})`;
+  return `${participant.name || (isAnonymous ? 'Anonymous' : name)} (${participantKey(participant)})`;
+}
+
+/** Students can hand in again after they see a result, so it must not reveal an answer that the page withholds. */
+export const isWithheld = (item: Item | undefined, marked: ItemGrade['marked']): boolean =>
+  item?.kind === 'problem' && marked !== undefined && !showsAnswersAfter(item, marked.tryCount - 1, marked.score);
 
 export function reasonFlags({ title, status, reported }: ItemGrade): readonly string[] {
   if (reported?.isReasonCut) return [`The written reason for “${title}” was too long, and is cut off.`];
   return status === 'solved' && reported?.reason === '' ? [`“${title}” passed without the written reason.`] : [];
 }
 
-export const uploaderMismatchFlag = ({ name, participant }: StudentGrade): string | undefined =>
-  sharesNoNameWord(name, participant?.name ?? '')
+export const uploaderMismatchFlag = ({ name, participant, isAnonymous }: StudentGrade): string | undefined =>
+  !isAnonymous && sharesNoNameWord(name, participant?.name ?? '')
     ? `The file names ${name}, but ${participant?.name} uploaded it.`
     : undefined;
 
@@ -167,7 +174,8 @@ function changedIdFlags(student: StudentGrade, students: readonly StudentGrade[]
     const owners = students.filter(
       (other) => other !== student && normalizeStudentId(other.id) === normalizeStudentId(formerId),
     );
-    const change = `The student id was changed from ${formerId} to ${student.id} after answering ${titles.join(', ')}.`;
+    const ids = student.isAnonymous ? '' : ` from ${formerId} to ${student.id}`;
+    const change = `The student id was changed${ids} after answering ${titles.join(', ')}.`;
 
     return owners.length === 0
       ? change
@@ -175,7 +183,13 @@ function changedIdFlags(student: StudentGrade, students: readonly StudentGrade[]
   });
 }
 
-function withFlags(assignment: Assignment, students: readonly StudentGrade[]): readonly StudentGrade[] {
+const otherSubmissionFlags = ({ others = [], isAnonymous }: StudentGrade): readonly string[] =>
+  others.map(
+    ({ id, points }) =>
+      `Another submission, under ${isAnonymous ? 'another id' : `the id ${id}`}, scored ${points} points. The best submission counts.`,
+  );
+
+export function withFlags(assignment: Assignment, students: readonly StudentGrade[]): readonly StudentGrade[] {
   const createDuplicateFinder = (keyOf: (student: StudentGrade) => string | undefined) => {
     const groups = groupBy(students, keyOf);
     return (student: StudentGrade) => (groups.get(keyOf(student)) ?? []).filter((other) => other !== student);
@@ -186,7 +200,7 @@ function withFlags(assignment: Assignment, students: readonly StudentGrade[]): r
     others.length === 0 ? [] : [`${text} ${truncatedNameList(others.map(studentLabel))}.`];
   return students.map((student) => {
     const flags = [
-      ...student.flags,
+      ...otherSubmissionFlags(student),
       ...changedIdFlags(student, students),
       ...flagWithNames('Same student id as', sameId(student)),
       ...sameTiming.flatMap((others, i) =>

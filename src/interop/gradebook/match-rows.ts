@@ -39,6 +39,9 @@ interface Typed {
   readonly withName: Rows;
 }
 
+export const UNKNOWN_ACCOUNT = 'no row has this account number';
+export const UNKNOWN_ID = 'no row has the id that the student typed';
+
 const rowLabels = (rows: Rows): string => truncatedNameList(rows.map(({ label }) => label));
 const commonRows = (rows: Rows, others: Rows): Rows => rows.filter((row) => others.includes(row));
 /** Lets ids match even after Excel has removed their leading zeros. */
@@ -198,7 +201,7 @@ function matchByAccount(candidates: readonly Candidate[], typed: Typed): Match {
   });
   const [only, ...others] = named.length > 0 ? named : confirmed;
   const rows = [...new Set(candidates.map(({ row }) => row))];
-  if (rows.length === 0) return { rows, problem: 'no row has this id' };
+  if (rows.length === 0) return { rows, problem: UNKNOWN_ACCOUNT };
   if (others.some(({ row }) => row !== only?.row)) return { rows, problem: 'several rows have this id' };
   if (only === undefined)
     return {
@@ -211,7 +214,7 @@ function matchByAccount(candidates: readonly Candidate[], typed: Typed): Match {
 /** Matches a row by the id that the student typed. The name must match too, in case the id is mistyped. */
 function matchByTypedId(id: string, uploaders: Rows, typed: Typed): Match {
   const { withId, withName } = typed;
-  if (withId.length === 0) return { rows: [], problem: 'no row has this id' };
+  if (withId.length === 0) return { rows: [], problem: UNKNOWN_ID };
   const borrowed = uploaders.length > 0 ? conflictingStudentMatch(uploaders, typed) : undefined;
   if (borrowed !== undefined) return borrowed;
   const certain = withName.filter((row) => withName.length === 1 || isSameName(row.name, typed.name));
@@ -223,7 +226,8 @@ function matchByTypedId(id: string, uploaders: Rows, typed: Typed): Match {
 }
 
 /**
- * Uses the sheet to resolve ambiguous uploaders, flag suspect submissions and drafts, and unflag name mismatches within a group.
+ * Uses the sheet to resolve ambiguous uploaders, find late work, flag suspect submissions and drafts, and unflag name
+ * mismatches within a group.
  */
 export function reconcileWithSheet(gradebook: Gradebook, sheet: Sheet): Gradebook {
   const match = createRowMatcher(sheet, gradebook.students);
@@ -235,9 +239,11 @@ export function reconcileWithSheet(gradebook: Gradebook, sheet: Sheet): Gradeboo
     const flags = student.flags.filter((flag) => !isGroup || flag !== uploaderMismatchFlag(student));
     if (problem === undefined && rows.some(({ isDraft }) => isDraft))
       flags.push('In the grade sheet, this is a draft that was not submitted.');
+    const participant = account ?? student.participant;
+    const isLate = problem === undefined && rows.some((row) => row.isLate);
     return {
       ...student,
-      participant: account ?? student.participant,
+      participant: participant && isLate ? { ...participant, isLate } : participant,
       flags: isSuspect ? [`In the grade sheet, ${problem}.`, ...flags] : flags,
     };
   });

@@ -2,7 +2,10 @@
 
 export interface Participant {
   readonly lms: 'Canvas' | 'Moodle' | 'Gradescope';
-  /** Canvas: the gradebook's ID. Moodle: the number in the grading worksheet's Identifier, or a group's id. */
+  /**
+   * Canvas: the gradebook's ID. Moodle: the number in the grading worksheet's Identifier, or a group's id.
+   * Gradescope: the number of the account's submission.
+   */
   readonly id: string;
   /** The name of a student or a group. */
   readonly name: string;
@@ -15,6 +18,7 @@ export interface Participant {
 }
 
 const MOODLE = /^(.*?)_(\d+)_assignsubmission_/;
+const GRADESCOPE_METADATA = /(?<=^|[\\/])submission_metadata\.yml$/;
 const CANVAS_ANONYMOUS = /^(LATE_)?anon_([A-Za-z0-9]+)_(?:\d+_|text\.html$|link\.html$)/;
 const CANVAS_USER = /(_LATE|_late)?_(\d+)(?=_(?:\d+_.|text\.html$|link\.html$))/g;
 
@@ -46,6 +50,27 @@ function canvasParticipant(file: string): Participant | undefined {
   if (first === undefined || second === undefined || first.isLate) return first;
   return { ...first, id: readings.map(({ id }) => id).join(' or '), readings };
 }
+
+/** Returns a function that finds a file's account, if `paths` are those of a Gradescope export. */
+export function gradescopeAccounts(paths: readonly string[]): (path: string) => Participant | undefined {
+  const isMetadata = (path: string) => GRADESCOPE_METADATA.test(path) && participantFromPath(path) === undefined;
+  const [metadata] = paths.filter(isMetadata).sort((a, b) => a.length - b.length);
+  const root = metadata?.replace(GRADESCOPE_METADATA, '');
+
+  return (path) => {
+    if (root === undefined || !path.startsWith(root)) return undefined;
+    const id = /^submission_(\d+)[\\/]/.exec(path.slice(root.length))?.[1];
+    return id === undefined ? undefined : { lms: 'Gradescope', id, name: '', isLate: false };
+  };
+}
+
+/** Whether the path alone shows that the course site hides the uploader. */
+export const isAnonymousAccount = (participant: Participant | undefined): boolean =>
+  participant !== undefined && (participant.id.startsWith('anon_') || participant.name === 'Participant');
+
+/** Cuts a download's path after the account, because students put their names into those of their files. */
+export const withoutFileName = (path: string): string =>
+  path.replace(/(_\d+_assignsubmission_[a-z]*|(?:^|[\\/])(?:LATE_)?anon_[A-Za-z0-9]+(?=_\d+_)).*/s, '$1');
 
 export const participantKey = ({ lms, id }: Participant): string => `${lms} ${id}`;
 

@@ -43,7 +43,7 @@ it.each([
     'Identifier,Full name,ID number,Grade,Maximum Grade,Feedback comments\nParticipant 7,S,s,,1,',
     reason,
   );
-  expect(text).toContain(`Tries (self-reported): 1. Reason: “${html}”"`);
+  expect(text).toContain(`You wrote: “${html}” <br>`);
 });
 
 it('a pass without the required reason is flagged, and so is a reason that was too long', () => {
@@ -61,4 +61,9 @@ it('a Canvas sheet gets only the grade, and the teacher is told where the reason
     text: `${sheet}0`,
     notes: [expect.stringContaining('written reasons')],
   });
+});
+
+it('N/A in only some rows of a Canvas sheet may mean that the work is not assigned', () => {
+  const { filled, notes } = fill('Student,ID,SIS User ID,Quorums (5)\nS,7,s,N/A\nT,8,t,', '');
+  expect([filled, notes[0]]).toEqual([0, expect.stringContaining('not assigned to the student')]);
 });

@@ -8,8 +8,15 @@ import type { Gradebook, ItemGrade, StudentGrade } from './gradebook';
 const FORMULA = /^[\t\r]|^\s*[=+\-@＝＋－＠]/;
 
 /** Text is always quoted, so that a spreadsheet that expects another separator does not split it into new cells. */
-const toCsv = (rows: readonly (readonly unknown[])[], delimiter: string): string =>
-  `${Papa.unparse([...rows], { delimiter, newline: '\n', escapeFormulae: FORMULA, quotes: (cell: unknown) => typeof cell === 'string' })}\n`;
+function toCsv(rows: readonly (readonly unknown[])[], delimiter: string, decimalMark = '.'): string {
+  // A number does not become a string here, because it would then be quoted.
+  const localise = (cell: unknown) =>
+    typeof cell === 'number' ? { toString: () => String(cell).replace('.', decimalMark) } : cell;
+  const quotes = (cell: unknown): boolean => typeof cell === 'string';
+
+  const cells = rows.map((row) => row.map(localise));
+  return `${Papa.unparse(cells, { delimiter, newline: '\n', escapeFormulae: FORMULA, quotes })}\n`;
+}
 
 export const scoreText = ({ title, status, points, maxPoints }: ItemGrade): string =>
   `${title}: ${status === 'ungraded' ? 'not graded' : `${points} of ${maxPoints}`}.`;
@@ -35,7 +42,7 @@ const reasonCell = (reason = ''): string =>
 const feedbackOf = ({ items, problem }: StudentGrade): string =>
   problem || items.map((item) => `${scoreText(item)} ${item.reason}`.trim()).join(' ');
 
-export function gradesCsv({ assignment, students }: Gradebook, delimiter = ','): string {
+export function gradesCsv({ assignment, students }: Gradebook, delimiter = ',', decimalMark = '.'): string {
   const explained = assignment.items.flatMap((item) => ('asksReason' in item && item.asksReason ? itemKey(item) : []));
   const header = [
     'student',
@@ -69,7 +76,7 @@ export function gradesCsv({ assignment, students }: Gradebook, delimiter = ','):
       file,
     ];
   });
-  return toCsv([header, ...rows], delimiter);
+  return toCsv([header, ...rows], delimiter, decimalMark);
 }
 
 export const filesCsv = ({ files }: Gradebook, delimiter = ','): string =>

@@ -6,7 +6,14 @@ import { formatOf } from '../../base/text/parse-file';
 import { type Assignment, normalizeStudentId } from '../../course/assignments/assignment';
 import { type AssignmentSubmission, parseSubmission } from '../../course/assignments/submission';
 import type { CollectedFile } from './collect-files';
-import { isSameName, type Participant, participantKey, sharesNoNameWord } from './participant';
+import {
+  isAnonymousAccount,
+  isSameName,
+  type Participant,
+  participantKey,
+  sharesNoNameWord,
+  withoutFileName,
+} from './participant';
 
 const MAX_LISTED_PROBLEMS = 5;
 
@@ -31,7 +38,11 @@ export interface Roster {
 export function buildRoster(assignment: Assignment, collected: readonly CollectedFile[]): Roster {
   const uploads = resolveAmbiguousPaths(collected.map((file) => readUpload(assignment, file)));
   if (!uploads.some(({ submission }) => submission !== undefined)) {
-    const problems = uploads.slice(0, MAX_LISTED_PROBLEMS).map(({ path, note }) => `\n${path}: ${note}`);
+    const problems = uploads
+      .slice(0, MAX_LISTED_PROBLEMS)
+      .map(
+        ({ path, participant, note }) => `\n${isAnonymousAccount(participant) ? withoutFileName(path) : path}: ${note}`,
+      );
     throw new LabError('bad-result', `No readable submission for “${assignment.title}” was found.${problems.join('')}`);
   }
   const uploadRank = ({ submission, status }: Upload): number =>

@@ -24,9 +24,12 @@ export interface SheetStudent {
   readonly group: string;
   /** Normalized ids that the student may have typed. */
   readonly ids: readonly string[];
+  /** Whether one of them is not just an email address. */
+  readonly hasStudentId: boolean;
   readonly label: string;
   /** Whether Moodle's worksheet shows that the student has uploaded work but not submitted it. */
   readonly isDraft: boolean;
+  readonly isLate: boolean;
 }
 
 export interface Sheet {
@@ -54,6 +57,8 @@ const DRAFT_STATUS =
 /** Matches the start of “Submitted for grading” in the same languages. */
 const SUBMITTED_STATUS =
   /^(Submitted for|Zur Bewertung abgegeben|Remis pour|Enviado para (calificar|avaliação)|Submetido para|Consegnato per|Ingestuurd om|Pateikta vertinimui|Отправлено для|مسلمة للتقييم|評定のために提出|已提交)/i;
+/** Matches a status such as “Submitted for grading - 1 hour late”, also in German, Dutch and Portuguese. */
+const LATE_STATUS = / - '?\d[^-]* (late|später|zu spät|laat|atrasado)( -|$)/i;
 /** The English headings of a worksheet, apart from the status and those above. */
 const OTHER_HEADING = /^(Identifier|(Maximum )?Grade.*|Last modified.*|Feedback comments)$/i;
 /** Matches Moodle's identifier `Participant 123` in any language. */
@@ -87,7 +92,11 @@ export function parseSheet(bytes: Uint8Array, encoding?: string): Sheet {
       sheet.rows.every(([first]) => MOODLE_IDENTIFIER.test(first?.value ?? ''));
     if (findColumn(/^Identifier$/i) >= 0)
       return { ...sheet, lms: 'Moodle', students: studentRows(findColumn(/^Identifier$/i)) };
-    if (isTranslated) return { ...sheet, lms: 'Moodle', students: studentRows(0, 1) };
+    if (isTranslated) {
+      // With anonymous marking, the status takes the place of the name.
+      const hasNames = !sheet.rows.some(([, second]) => SUBMITTED_STATUS.test(second?.value ?? ''));
+      return { ...sheet, lms: 'Moodle', students: studentRows(0, hasNames ? 1 : -1) };
+    }
     if (findColumn(STUDENT_ID_HEADING) >= 0) return { ...sheet, lms: undefined, students: studentRows(-1) };
   }
   throw sheetError(
@@ -118,8 +127,10 @@ function readStudentRow(
     name,
     group: cellsUnder(GROUP_HEADING)[0] ?? '',
     ids: ids.flatMap((id) => [stripZeroDecimals(id), id.replace(/@.*/, '')].map(normalizeStudentId)),
+    hasStudentId: ids.some((id) => !id.includes('@')),
     label: `${name} (${identifier || (ids[0] ?? 'no id')})`.trim(),
     isDraft: statuses.some((status) => DRAFT_STATUS.test(status)),
+    isLate: statuses.some((status) => LATE_STATUS.test(status)),
   };
 }
 

@@ -3,6 +3,7 @@
 import { Circle, CircleCheck } from 'lucide-react';
 import { type FormEvent, useCallback, useEffect, useMemo, useState } from 'react';
 import { thrownMessage } from '../../../../base/lab-error';
+import { textDigest } from '../../../../base/sha256';
 import { countOf } from '../../../../base/text/count-of';
 import { type Assignment, itemKey, sumPoints } from '../../../../course/assignments/assignment';
 import { parseAssignmentLink } from '../../../../course/assignments/assignment-file';
@@ -159,7 +160,9 @@ function AssignmentProgress({ assignment, student }: { readonly assignment: Assi
       setWork(latest);
     });
     const text = submissionText(assignment, student, latest, Date.now());
-    saveTextFile(text, `${title} ${student.name} submission`, 'json');
+    // Marking may be anonymous, so a code tells the students' files apart, and not their names.
+    const code = textDigest(`${assignment.id} ${student.id}`).slice(0, 6);
+    saveTextFile(text, `${title} submission ${code}`, 'json');
   };
 
   return (

@@ -19,13 +19,26 @@ import { navigate } from '../../../browser/address';
 import { saveTextFile } from '../../../browser/text-files';
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
+import { Select } from '../../../components/fields';
 import { CLUSTER_ROUTE, GRADING_ROUTE } from '../../../state/routes';
 import { closeRun, openRun, useRuns } from '../../../state/runs';
 import { CompactProblem } from '../../course/problems/compact-problem';
 import { openComparison } from '../../laboratory/compare/comparison-source';
 import { HEADING_CLASS, PANEL_CLASS } from '../assignments/page-frame';
 
-export function ClassResults({ gradebook }: { readonly gradebook: Gradebook }) {
+const NUMBER_FORMATS = [
+  ['.', 'Decimal point (2.5)'],
+  [',', 'Decimal comma (2,5)'],
+] as const;
+
+interface ClassResultsProps {
+  readonly gradebook: Gradebook;
+  readonly defaultDecimalMark: string;
+}
+
+export function ClassResults({ gradebook, defaultDecimalMark }: ClassResultsProps) {
+  const [decimalMark = defaultDecimalMark, setDecimalMark] = useState<string>();
+  const separator = decimalMark === ',' ? ';' : ',';
   const { assignment, students, files } = gradebook;
   const skipped = files.filter(({ status }) => status !== 'graded');
   // Without a BOM, spreadsheets guess the wrong encoding.
@@ -54,7 +67,12 @@ export function ClassResults({ gradebook }: { readonly gradebook: Gradebook }) {
               Save answers as text
             </Button>
           )}
-          <Button onClick={() => saveCsv(gradesCsv(gradebook), 'grades')}>Save points and feedback</Button>
+          <span>
+            <Select aria-label="Number format" value={decimalMark} options={NUMBER_FORMATS} onChange={setDecimalMark} />
+          </span>
+          <Button onClick={() => saveCsv(gradesCsv(gradebook, separator, decimalMark), 'grades')}>
+            Save points and feedback
+          </Button>
         </div>
         <div className="divide-y divide-line border-t border-line">
           {students.map((student) => (
@@ -67,7 +85,7 @@ export function ClassResults({ gradebook }: { readonly gradebook: Gradebook }) {
           <h2 className={HEADING_CLASS}>
             Graded {files.length - skipped.length} of {files.length} files
           </h2>
-          <Button onClick={() => saveCsv(filesCsv(gradebook), 'files')}>Save file list</Button>
+          <Button onClick={() => saveCsv(filesCsv(gradebook, separator), 'files')}>Save file list</Button>
         </div>
         <p className="whitespace-pre-line text-ink-2 empty:hidden">
           {skipped.map(({ path, status, note }) => `${path} (${status}): ${note}`).join('\n')}
@@ -132,7 +150,9 @@ function StudentRow({ student, assignment }: { readonly student: StudentGrade; r
         </span>
         <bdi className="font-medium">{name}</bdi>{' '}
         <bdi className="text-ink-2">
-          {[id, participant && studentLabel(student), participant?.isLate && 'late'].filter(Boolean).join(' · ')}
+          {[id, participant && !student.isAnonymous && studentLabel(student), participant?.isLate && 'late']
+            .filter(Boolean)
+            .join(' · ')}
         </bdi>{' '}
         {flags.length > 0 && <span className="text-warn">flagged</span>}
       </summary>

@@ -2,15 +2,23 @@
 
 import { useState } from 'react';
 import { thrownMessage } from '../../../../base/lab-error';
-import { type FilledSheet, fillSheet, findGradeColumn } from '../../../../interop/gradebook/fill-sheet';
+import { gradebookToShow } from '../../../../interop/gradebook/anonymity';
+import {
+  decimalMarkOf,
+  type FilledSheet,
+  fillSheet,
+  findGradeColumn,
+  parseMaximum,
+  statesMaximum,
+  WHICH_SHEET,
+} from '../../../../interop/gradebook/fill-sheet';
 import type { Gradebook } from '../../../../interop/gradebook/gradebook';
-import { reconcileWithSheet } from '../../../../interop/gradebook/match-rows';
 import type { Sheet } from '../../../../interop/gradebook/sheet';
 import { saveTextFile } from '../../../browser/text-files';
 import { showError } from '../../../browser/toast';
 import { Alert } from '../../../components/alert';
 import { Button } from '../../../components/button';
-import { Checkbox, FileButton, Select } from '../../../components/fields';
+import { Checkbox, FileButton, Input, Select } from '../../../components/fields';
 import { getDroppedItems } from '../../laboratory/file-import/dropped-items';
 import { Field, HEADING_CLASS, PANEL_CLASS, PageFrame } from '../assignments/page-frame';
 import { ClassResults } from './class-results';
@@ -21,6 +29,9 @@ import {
   loadDroppedGradingFiles,
   useGrading,
 } from './grading-state';
+
+const MAXIMUM_NOTE =
+  'This sheet does not state the assignment’s maximum grade. Enter the number from your course site; Moodle’s default is 100.';
 
 export function GradingPage() {
   const { assignment, uploads, sheet, allSeeds, progress, gradebook, error } = useGrading();
@@ -46,7 +57,7 @@ export function GradingPage() {
               : (uploads[0]?.[0] ?? 'The zip from Canvas or Moodle, or the students’ files')}
           </p>
           <FileButton label="Choose grade sheet" onFiles={chooseGradeSheet} />
-          <p>{sheet?.name ?? 'Optional: a Canvas gradebook export or Moodle grading worksheet (CSV)'}</p>
+          <p>{sheet?.name ?? `Optional. ${WHICH_SHEET.Moodle} ${WHICH_SHEET.Canvas}`}</p>
         </div>
         <Checkbox checked={allSeeds} onChange={(isOn) => changeGradingInputs({ allSeeds: isOn })}>
           Replay every seed of each solution instead of a sample (slower)
@@ -69,10 +80,19 @@ export function GradingPage() {
         <GradeSheetPanel key={sheet.content.text} {...sheet} gradebook={gradebook} />
       )}
       {gradebook !== undefined && (
-        <ClassResults gradebook={sheet === undefined ? gradebook : reconcileWithSheet(gradebook, sheet.content)} />
+        <ClassResults
+          gradebook={gradebookToShow(gradebook, sheet?.content)}
+          defaultDecimalMark={likelyDecimalMark(sheet?.content)}
+        />
       )}
     </PageFrame>
   );
+}
+
+/** The teacher's spreadsheet probably expects decimal commas if their sheet or their browser uses them. */
+function likelyDecimalMark(sheet: Sheet | undefined): string {
+  const isCommaLocale = (0.5).toLocaleString().includes(',');
+  return isCommaLocale || (sheet !== undefined && decimalMarkOf(sheet) === ',') ? ',' : '.';
 }
 
 interface SheetPanelProps {
@@ -85,10 +105,13 @@ function tryFillSheet(
   sheet: Sheet,
   gradebook: Gradebook,
   chosen: string | undefined,
-): FilledSheet & { readonly heading: string } {
+  maximum: number | undefined,
+): FilledSheet & { readonly heading: string; readonly asksMaximum?: boolean } {
   try {
     const column = findGradeColumn(sheet, gradebook.assignment.title, chosen);
-    return { ...fillSheet(sheet, column, gradebook), heading: sheet.headings[column] ?? '' };
+    const result = fillSheet(sheet, column, gradebook, maximum);
+    const asksMaximum = result.filled > 0 && !statesMaximum(sheet, column);
+    return { ...result, heading: sheet.headings[column] ?? '', asksMaximum };
   } catch (thrown) {
     return { text: '', filled: 0, notes: [thrownMessage(thrown)], heading: chosen ?? '' };
   }
@@ -97,11 +120,16 @@ function tryFillSheet(
 /** Fills in the teacher's grade sheet and explains why any rows were left out. */
 function GradeSheetPanel({ name, content, gradebook }: SheetPanelProps) {
   const [chosen, setChosen] = useState<string>();
-  const { text, filled, notes, heading } = tryFillSheet(content, gradebook, chosen);
+  const [typedMaximum, setTypedMaximum] = useState('');
+  const maximum = parseMaximum(typedMaximum);
+  const { text, filled, notes, heading, asksMaximum } = tryFillSheet(content, gradebook, chosen, maximum);
+  const lacksMaximum = asksMaximum === true && maximum === undefined;
+
   return (
     <section aria-label="Grade sheet" className={PANEL_CLASS}>
       <h2 className={HEADING_CLASS}>
-        Grade sheet: {filled} of {content.students.length} rows filled in
+        Grade sheet:{' '}
+        {lacksMaximum ? 'enter the maximum grade' : `${filled} of ${content.students.length} rows filled in`}
       </h2>
       <div className="flex flex-wrap items-end gap-3">
         <Field label="Grade column">
@@ -109,16 +137,21 @@ function GradeSheetPanel({ name, content, gradebook }: SheetPanelProps) {
             <option value="" disabled />
           </Select>
         </Field>
+        {asksMaximum && (
+          <Field label="Maximum grade">
+            <Input inputMode="decimal" value={typedMaximum} onChange={setTypedMaximum} />
+          </Field>
+        )}
         <Button
           look="primary"
-          disabled={filled === 0}
+          disabled={filled === 0 || lacksMaximum}
           onClick={() => saveTextFile(text, `${name.replace(/\.csv$/i, '')}-graded`, 'csv')}
         >
           Save filled-in sheet
         </Button>
       </div>
       <ul className="max-h-48 overflow-auto text-warn empty:hidden">
-        {notes.map((note) => (
+        {(lacksMaximum ? [MAXIMUM_NOTE] : notes).map((note) => (
           <li key={note}>{note}</li>
         ))}
       </ul>

@@ -1,0 +1,62 @@
+// Keeps marking anonymous when the course site does. Typed names and ids are still compared, but never shown.
+
+import { type Gradebook, type ItemGrade, type StudentGrade, studentLabel, withFlags } from './gradebook';
+import { reconcileWithSheet } from './match-rows';
+import { isAnonymousAccount, joinedName, sharesNoNameWord, withoutFileName } from './participant';
+import { supersededFile } from './roster';
+import type { Sheet } from './sheet';
+
+function isAnonymousDownload(students: readonly StudentGrade[], sheet: Sheet | undefined): boolean {
+  if (students.some(({ participant }) => isAnonymousAccount(participant))) return true;
+
+  const accounts = students.flatMap(({ participant }) => (participant?.lms === 'Moodle' ? participant : []));
+  const [first] = accounts;
+  if (first === undefined) return false;
+
+  // A group's folder is named as usual, so only the worksheet shows that its members are hidden.
+  const rows = sheet?.lms === 'Moodle' ? sheet.students : [];
+  if (rows.some(({ group }) => group !== '') && rows.every(({ name }) => name === '')) return true;
+
+  // In other languages, every account has the translation of “Participant” as its name.
+  if (rows.some(({ cells }) => joinedName(cells[0]?.value ?? '') === joinedName(first.name + first.id))) return true;
+  return (
+    accounts.some(({ id }) => id !== first.id) &&
+    accounts.every(({ name }) => name === first.name) &&
+    students.some(({ name }) => sharesNoNameWord(name, first.name))
+  );
+}
+
+export function markAnonymous(gradebook: Gradebook, sheet: Sheet | undefined): Gradebook {
+  const { assignment, students } = gradebook;
+  if (!isAnonymousDownload(students, sheet)) return gradebook;
+
+  const marked = students.map((student) => ({ ...student, isAnonymous: student.participant !== undefined }));
+  return { ...gradebook, students: withFlags(assignment, marked) };
+}
+
+function withoutFormerIds(item: ItemGrade): ItemGrade {
+  const { marked } = item;
+  if (marked === undefined) return item;
+
+  const tries = marked.tries.map((each) => ({ ...each, formerId: undefined }));
+  return { ...item, marked: { ...marked, tries, counted: tries.find(({ round }) => round === marked.counted?.round) } };
+}
+
+/** Returns the grades for the screen and the reports: checked against the sheet, and anonymous if the download is. */
+export function gradebookToShow(graded: Gradebook, sheet: Sheet | undefined): Gradebook {
+  const marked = markAnonymous(graded, sheet);
+  const gradebook = sheet === undefined ? marked : reconcileWithSheet(marked, sheet);
+  if (marked === graded) return gradebook;
+
+  const numbers = new Map(gradebook.files.map(({ path }, i) => [path, i + 1]));
+  const hide = (path: string): string => `${withoutFileName(path)} (file ${numbers.get(path)})`;
+  const files = gradebook.files.map(({ path, status, note }) =>
+    status === 'superseded' ? supersededFile(hide(path), 'Another file') : { path: hide(path), status, note },
+  );
+  const students = gradebook.students.map((student) => {
+    if (!student.isAnonymous) return student;
+    const items = student.items.map(withoutFormerIds);
+    return { ...student, name: studentLabel(student), id: '', file: hide(student.file), items };
+  });
+  return { ...gradebook, students, files };
+}
