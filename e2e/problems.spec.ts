@@ -49,8 +49,8 @@ test('a figure is saved in dark ink on white, also from the dark theme', { tag: 
   await button(page, 'Save the figure').click();
   const svg = await saveFile(page, 'Save keys that move as SVG');
 
-  expect(svg).toMatch(/<\/style><rect [^>]*fill="#ffffff"/);
-  expect(svg).toMatch(/<text [^>]*fill="#151922"[^>]*Variable&quot;, Arial[^>]*>lamp: 16</);
+  expect(svg).toMatch(/^<svg [^>]*><rect [^>]*fill="#ffffff"/);
+  expect(svg).toMatch(/<text [^>]*fill="#151922"[^>]*font-family="Arial[^>]*>lamp: 16</);
   await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
 });
 

@@ -10,7 +10,7 @@ export const hasRedis = (): boolean => isInstalled('redis-server');
 /** Skips the test if the program is missing, or fails it in CI. */
 export function requireProgram(program: string, skip: () => void): void {
   if (isInstalled(program)) return;
-  const message = `${program} is not installed, so the classroom server was not tested with it.`;
+  const message = `${program} is not installed, so nothing was tested with it.`;
   if (process.env.CI === 'true') throw new Error(message);
   process.stdout.write(`SKIPPED: ${message}\n`);
   skip();

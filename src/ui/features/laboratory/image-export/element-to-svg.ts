@@ -1,8 +1,9 @@
 // Converts a DOM subtree to a standalone SVG, including nested SVGs, canvases (redrawn as vectors), boxes and text.
 import { lastDrawingOf } from '../../../views/common/canvas';
 import { toHexColour } from './colours';
-import { embeddedFontRules, setFallbackFonts } from './fonts';
+import { HtmlTextWriter } from './html-text';
 import { PAPER_COLOUR, type Recolouring, recolour, withPaperTheme } from './paper-theme';
+import { makeTextPortable } from './portable-text';
 import { SVG, SvgContext, svgElement } from './svg-context';
 
 const COPIED = [
@@ -36,24 +37,31 @@ export const toSvgBlob = (svg: string): Blob => new Blob([svg], { type: 'image/s
 
 const MARGIN = 12;
 
+/** Text has the same width at every scale, and a PDF gets no ligature in place of "fi". */
+const TEXT_SETTINGS = { 'text-rendering': 'geometricPrecision', style: 'font-variant-ligatures:none' };
+
 /** Controls, and the side panels of Versions and Merkle. */
 const OMITTED = '[data-controls], [data-part="details"], [data-part="tree"] ~ *';
 
 /** Returns SVG text. The element must be in the document. The image is cropped to what is drawn, unless it `keepsSize`. */
-export async function elementToSvg(part: Element, keepsSize = false): Promise<string> {
+export function elementToSvg(part: Element, keepsSize = false): string {
   const box = part.getBoundingClientRect();
-  const drawing = svgElement('g', {});
-  withPaperTheme((recolouring) => new DomConverter(box.left, box.top, recolouring).convertElement(part, drawing));
-  setFallbackFonts(drawing);
+  const drawing = svgElement('g', TEXT_SETTINGS);
+  const texts = new HtmlTextWriter(box);
+  withPaperTheme((recolouring) => new DomConverter(box, recolouring, texts).convertElement(part, drawing));
 
-  const { left, top, width, height } = keepsSize ? new DOMRect(0, 0, box.width, box.height) : frameOf(drawing, box);
+  const probe = document.createElementNS(SVG, 'svg');
+  probe.style.cssText = 'all: initial; position: fixed';
+  probe.append(drawing);
+  document.body.append(probe); // only an element in the document can be measured
+  makeTextPortable(drawing, texts.rooms);
+  const drawn = probe.getBBox();
+  probe.remove();
+
+  const { left, top, width, height } = keepsSize ? new DOMRect(0, 0, box.width, box.height) : frameOf(drawn, box);
   const root = svgElement('svg', { xmlns: SVG, width, height, viewBox: `0 0 ${width} ${height}` });
   drawing.setAttribute('transform', `translate(${-left} ${-top})`);
   root.append(svgElement('rect', { width, height, fill: PAPER_COLOUR }), drawing);
-
-  const style = document.createElementNS(SVG, 'style');
-  style.textContent = await embeddedFontRules(root);
-  root.prepend(style);
   return replaceControlCharacters(new XMLSerializer().serializeToString(root));
 }
 
@@ -63,13 +71,7 @@ const replaceControlCharacters = (text: string): string =>
   text.replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]/g, '\ufffd');
 
 /** Returns the area of `box` in which something is drawn, with a margin. */
-function frameOf(drawing: SVGElement, box: DOMRect) {
-  const probe = document.createElementNS(SVG, 'svg');
-  probe.append(drawing);
-  document.body.append(probe); // only an element in the document can be measured
-  const drawn = probe.getBBox();
-  probe.remove();
-
+function frameOf(drawn: DOMRect, box: DOMRect) {
   const left = Math.floor(Math.max(0, drawn.x)) - MARGIN;
   const top = Math.floor(Math.max(0, drawn.y)) - MARGIN;
   const right = Math.ceil(Math.min(box.width, drawn.x + drawn.width)) + MARGIN;
@@ -77,14 +79,17 @@ function frameOf(drawing: SVGElement, box: DOMRect) {
   return { left, top, width: right - left, height: bottom - top };
 }
 
+/** The lengths of a border's dashes and gaps, in multiples of its width. */
+const BORDER_DASHES: Readonly<Record<string, readonly number[]>> = { dashed: [3, 2], dotted: [1, 1] };
+
 class DomConverter {
   constructor(
-    private readonly left: number,
-    private readonly top: number,
+    private readonly origin: DOMRect,
     private readonly recolouring: Recolouring,
+    private readonly texts: HtmlTextWriter,
   ) {}
 
-  convertElement(element: Element, into: SVGElement): void {
+  convertElement(element: Element, into: SVGElement, outerFrame?: Element): void {
     const style = getComputedStyle(element);
     const box = element.getBoundingClientRect();
     const isHidden = style.display === 'none' || style.visibility === 'hidden' || style.opacity === '0';
@@ -103,10 +108,10 @@ class DomConverter {
       into.append(group);
       return;
     }
-    this.drawBox(box, style, into);
+    const frame = this.drawBox(box, style, into) ? element : outerFrame;
     for (const child of element.childNodes) {
-      if (child instanceof Element) this.convertElement(child, into);
-      else if (child instanceof Text) this.drawText(child, element, style, into);
+      if (child instanceof Element) this.convertElement(child, into, frame);
+      else if (child instanceof Text) this.texts.write(child, element, frame, into);
     }
   }
 
@@ -116,12 +121,15 @@ class DomConverter {
     return svg;
   }
 
-  private drawBox(box: DOMRect, style: CSSStyleDeclaration, into: SVGElement): void {
+  /** Returns false if the box has neither a background nor a border. */
+  private drawBox(box: DOMRect, style: CSSStyleDeclaration, into: SVGElement): boolean {
     const background = toHexColour(style.backgroundColor);
     const border = Number.parseFloat(style.borderTopWidth);
     const line = toHexColour(style.borderTopColor);
     const isFramed = border > 0 && Number.parseFloat(style.borderLeftWidth) > 0 && line.alpha > 0;
-    if (background.alpha === 0 && !isFramed) return;
+    if (background.alpha === 0 && !isFramed) return false;
+
+    const dashes = BORDER_DASHES[style.borderTopStyle]?.map((length) => length * border).join(' ');
     const inset = isFramed ? border / 2 : 0;
     const radius = Math.min(Number.parseFloat(style.borderTopLeftRadius) || 0, box.width / 2, box.height / 2);
     into.append(
@@ -134,71 +142,14 @@ class DomConverter {
         fill: background.alpha === 0 ? 'none' : background.hex,
         'fill-opacity': background.alpha,
         ...(isFramed ? { stroke: line.hex, 'stroke-opacity': line.alpha, 'stroke-width': border } : {}),
+        ...(isFramed && dashes !== undefined && { 'stroke-dasharray': dashes }),
       }),
     );
+    return true;
   }
 
-  private drawText(node: Text, parent: Element, style: CSSStyleDeclaration, into: SVGElement): void {
-    const { hex, alpha } = toHexColour(style.color);
-    for (const line of renderedLinesOf(node, parent, style)) {
-      const written = svgElement('text', {
-        x: this.x(line.left),
-        y: this.y(line.top) + line.height * BASELINE,
-        'font-family': style.fontFamily,
-        'font-size': style.fontSize,
-        'font-weight': style.fontWeight,
-        fill: hex,
-        ...(alpha < 1 ? { 'fill-opacity': alpha } : {}),
-        ...(style.textDecorationLine !== 'none' &&
-        (style.textDecorationStyle === 'solid' || parent.matches('[data-differs]'))
-          ? { 'text-decoration': style.textDecorationLine }
-          : {}),
-        ...(style.fontVariantNumeric === 'normal' ? {} : { style: `font-variant-numeric:${style.fontVariantNumeric}` }),
-        ...(style.letterSpacing === 'normal' ? {} : { 'letter-spacing': style.letterSpacing }),
-      });
-      written.textContent = style.textTransform === 'uppercase' ? line.text.toUpperCase() : line.text;
-      into.append(written);
-    }
-  }
-
-  private readonly x = (left: number): number => Math.round((left - this.left) * 100) / 100;
-  private readonly y = (top: number): number => Math.round((top - this.top) * 100) / 100;
-}
-
-/** Baseline position as a fraction of line height. Valid for both page fonts. */
-const BASELINE = 0.79;
-
-interface Line {
-  readonly left: number;
-  readonly top: number;
-  readonly height: number;
-  text: string;
-}
-
-/** Splits a text node into its rendered lines and reproduces ellipsis truncation. */
-function renderedLinesOf(node: Text, parent: Element, style: CSSStyleDeclaration): readonly Line[] {
-  const range = document.createRange();
-  const lines: Line[] = [];
-  for (const { 0: word, index } of node.data.matchAll(/\S+\s*/g)) {
-    range.setStart(node, index);
-    range.setEnd(node, index + word.trimEnd().length);
-    const box = range.getBoundingClientRect();
-    if (box.width === 0) continue;
-    const line = lines.at(-1);
-    if (line !== undefined && Math.abs(line.top - box.top) < box.height / 2) line.text += word.replace(/\s+/g, ' ');
-    else lines.push({ left: box.left, top: box.top, height: box.height, text: word.replace(/\s+/g, ' ') });
-  }
-  const [first] = lines;
-  const frame = style.display === 'inline' ? (parent.parentElement ?? parent) : parent;
-  const isCut = getComputedStyle(frame).textOverflow === 'ellipsis' && frame.scrollWidth > frame.clientWidth;
-  if (!isCut || first === undefined) return lines;
-
-  // A marked value has several text nodes, of which only one reaches the edge.
-  range.selectNode(node);
-  const share = (frame.getBoundingClientRect().right - first.left) / range.getBoundingClientRect().width;
-  if (share <= 0) return [];
-  if (share < 1) first.text = `${first.text.slice(0, Math.max(1, Math.floor(first.text.length * share) - 1))}…`;
-  return lines;
+  private readonly x = (left: number): number => Math.round((left - this.origin.left) * 100) / 100;
+  private readonly y = (top: number): number => Math.round((top - this.origin.top) * 100) / 100;
 }
 
 /** Clones an SVG with its computed styles inlined, so that it renders the same outside the page. */

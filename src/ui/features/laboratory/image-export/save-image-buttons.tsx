@@ -39,7 +39,7 @@ const PIXEL_RATIO = 2;
 
 async function saveImage(element: Element, name: string, format: ImageFormat): Promise<void> {
   try {
-    const svg = await elementToSvg(element);
+    const svg = elementToSvg(element);
     const file = format === 'svg' ? toSvgBlob(svg) : await toPngBlob(svg);
     download(file, `${toFileName(name, 'diagram')}.${format}`);
   } catch (thrown) {

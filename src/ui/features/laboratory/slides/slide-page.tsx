@@ -4,6 +4,7 @@ import { countOf } from '../../../../base/text/count-of';
 import { useLab } from '../../../context/lab-context';
 import { summarizeSettings } from '../../../format/settings-summary';
 import { datacenterNames } from '../../../selectors/datacenters';
+import { SANS_FONT } from '../image-export/portable-text';
 import type { Slide } from './slide-plan';
 
 interface SlidePageProps {
@@ -20,7 +21,11 @@ const FRAME_CLASS = 'flex aspect-[1.79] min-h-0 flex-col overflow-hidden px-[3cq
 
 export function SlidePage({ slide, url, runName, sceneName, number }: SlidePageProps) {
   return (
-    <section data-slide={slide.kind} className="paper @container hidden not-last:break-after-page print:block">
+    <section
+      data-slide={slide.kind}
+      style={{ fontFamily: SANS_FONT }}
+      className="paper @container hidden not-last:break-after-page print:block"
+    >
       {slide.kind === 'title' ? (
         <div className={`${FRAME_CLASS} justify-center gap-[2cqw] text-center`}>
           <h2 className="text-[4.6cqw] leading-tight font-semibold text-balance">{slide.text}</h2>

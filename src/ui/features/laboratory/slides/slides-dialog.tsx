@@ -250,7 +250,7 @@ function usePrinting(name: string, pictureOf: Deck['pictureOf']) {
 
     const diagram = canvas.current?.querySelector('[data-diagram]');
     if (!diagram) return undefined;
-    const url = URL.createObjectURL(toSvgBlob(await elementToSvg(diagram, true)));
+    const url = URL.createObjectURL(toSvgBlob(elementToSvg(diagram, true)));
     urls.current.push(url);
     return url;
   };
