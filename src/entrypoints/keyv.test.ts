@@ -155,3 +155,18 @@ describe('during an outage', () => {
     expect(listener).toHaveBeenCalledWith(expect.objectContaining({ message: expect.stringMatching(REASON) }));
   });
 });
+
+it.each([
+  ['n1', 'n4'],
+  ['n4', 'n1'],
+])('an expired sibling from %s does not hide an unexpired one from %s', async (expiring, lasting) => {
+  const storeAt = (via: string) => new RingsideStore(lab, { client: via, via });
+  await lab.partition([['n1', 'n2']]);
+  await storeAt(expiring).set('cart', 'pen', realClock.epochMs() - 1);
+  await storeAt(lasting).set('cart', 'ink');
+  await lab.heal();
+  await lab.runFor(30_000);
+
+  expect((await lab.get('cart')).siblings).toHaveLength(2);
+  expect(await storeAt('n2').get('cart')).toBe('ink');
+});

@@ -43,9 +43,9 @@ type Capabilities = {
 };
 
 /**
- * Usage: `new Keyv({ store: new RingsideStore(lab) })`. Keyv has one value per key, so `get` returns the first sibling
- * and `set` replaces all siblings that it reads. The store throws if the cluster rejects a request. Keyv 5 passes that
- * error on only with `throwOnErrors: true`.
+ * Usage: `new Keyv({ store: new RingsideStore(lab) })`. Keyv has one value per key, so `get` returns the first unexpired
+ * sibling and `set` replaces all siblings that it reads. The store throws if the cluster rejects a request. Keyv 5 passes
+ * that error on only with `throwOnErrors: true`.
  */
 export class RingsideStore {
   namespace: string | undefined;
@@ -189,7 +189,10 @@ async function mapInBatches<Item, Answer>(
   return answers;
 }
 
-function unexpiredValue({ siblings: [stored] = [] }: OperationResult): unknown {
+const unexpiredValue = ({ siblings = [] }: OperationResult): unknown =>
+  siblings.map(valueUnlessExpired).find((value) => value !== undefined);
+
+function valueUnlessExpired(stored: unknown): unknown {
   if (typeof stored !== 'object' || stored === null) return stored;
   const { value, expires = Number.POSITIVE_INFINITY } = stored as Omit<StoreEntry, 'key'>;
   return expires > realClock.epochMs() ? value : undefined;
