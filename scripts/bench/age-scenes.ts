@@ -19,7 +19,7 @@ export function firstMinuteOf({ sessions, ...run }: Run): Run {
 
 const secondsSinceLoad = (page: Page): Promise<number> => page.evaluate(() => performance.now() / 1000);
 
-async function heapMegabytes(page: Page): Promise<number> {
+export async function heapMegabytes(page: Page): Promise<number> {
   const session = await page.context().newCDPSession(page);
   await session.send('HeapProfiler.collectGarbage');
   return (await session.send('Runtime.getHeapUsage')).usedSize / 1e6;

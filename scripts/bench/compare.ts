@@ -1,7 +1,7 @@
 // Compares this checkout with another in one run: the page's CPU time in several scenarios, and API throughput in Node.
 // Usage: npm run bench:page -- --base CHECKOUT [--rounds 3] [--only idle,rest,class,load,traffic,start,scale,calls]
 // [--views ring,…]. `--only thousand` takes a minute a round, and `replay`, `age`, `views`,
-// `long-traffic` or `ten-thousand` several.
+// `undo`, `launcher`, `run-for`, `long-traffic` or `ten-thousand` several.
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
@@ -9,7 +9,8 @@ import { execaNode } from 'execa';
 import { STAGES } from '../../src/base/view-names';
 import { root } from '../install.mjs';
 import { firstMinuteOf, measureLink, measureReload, overnightRun } from './age-scenes';
-import { measureTenThousandNodes, measureThousandNodes } from './large-scenes';
+import { measureLargeRunFor, measureTenThousandNodes, measureThousandNodes } from './large-scenes';
+import { measureBareReplay, measureUndo } from './lecture-scenes';
 import {
   type Figures,
   measureClassSession,
@@ -22,7 +23,7 @@ import {
   measureUnattendedPage,
   measureViews,
 } from './page-scenes';
-import { REPLAY_SCENES } from './replay';
+import { measureLauncher, REPLAY_SCENES } from './replay';
 import { median } from './variants';
 
 /** Rounds of 2,048 requests. Only the longer program exceeds 400,000 trace events, where hashing starts. */
@@ -141,6 +142,11 @@ if (wanted.includes('calls'))
     );
 if (wanted.includes('replay'))
   for (const [name, scene] of Object.entries(REPLAY_SCENES)) await compareVariants(name, variantPerCheckout(scene));
+if (wanted.includes('undo'))
+  await compareVariants('The end of a lecture', { ...variantPerCheckout(measureUndo), Node: measureBareReplay });
+if (wanted.includes('launcher')) await compareVariants('A second npm run lab', variantPerCheckout(measureLauncher));
+if (wanted.includes('run-for'))
+  await compareVariants('Three lab seconds of 10,000 nodes', variantPerCheckout(measureLargeRunFor));
 if (wanted.includes('age'))
   for (const [name, scene] of Object.entries({ link: measureLink, reload: measureReload }))
     await compareVariants(`A cluster that is three lab hours old: ${name}`, {

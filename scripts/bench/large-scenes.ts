@@ -77,3 +77,14 @@ export const measureTenThousandNodes = (checkout: string): Promise<Figures> =>
     }
     return figures;
   });
+
+export const measureLargeRunFor = (checkout: string): Promise<Figures> =>
+  withBenchPage(checkout, async ({ page, address, measure }) => {
+    await openPage(page, address);
+    await createCluster(page, 10_000);
+    await page.evaluate(() => window.ringside?.pause());
+    await page.waitForTimeout(SETTLE_MS);
+
+    const { main, browser } = await measure(() => page.evaluate(() => window.ringside?.runFor(3000)));
+    return { 'CPU s, main thread': main, 'CPU s, browser': browser };
+  });

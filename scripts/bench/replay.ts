@@ -33,3 +33,10 @@ export const REPLAY_SCENES = {
   '1,000 idle nodes for 20 lab seconds': idleCluster(1000, 20),
   '10,000 idle nodes for 3 lab seconds': idleCluster(10_000, 3),
 };
+
+/** Measures a second call of `npm run lab`, without npm's own process. */
+export async function measureLauncher(checkout: string, file = 'examples/siblings.json') {
+  const call = () => measureNode(join(checkout, 'scripts', 'run.mjs'), 'lab', file);
+  await call();
+  return call();
+}
