@@ -9,10 +9,11 @@ import {
   realpathSync,
   rmSync,
   statSync,
+  symlinkSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { execa, execaSync } from 'execa';
 import { unzipSync } from 'fflate';
@@ -29,6 +30,7 @@ import { bundledPackageNames } from './build.mjs';
 import { pageLaunchOptions } from './find-browser.mjs';
 import { root } from './install.mjs';
 import { killProcessGroup, OWN_PROCESS_GROUP } from './kill-processes.mjs';
+import { codeBlocksOf, completeProgram } from './manual/code-blocks';
 
 const MAX_PACKAGES = 12;
 /** esbuild, which tsx needs, has a binary of 11 MB. */
@@ -170,6 +172,29 @@ test.each([
     expect(JSON.parse(results)).toEqual(['ok', [['pen']], true, 'bad-config', 'hammer', true]);
   },
 );
+
+test('the manual’s programs compile with the settings of a new TypeScript project', () => {
+  const project = join(home, 'new-project');
+  mkdirSync(join(project, 'node_modules'), { recursive: true });
+  for (const name of ['@types', 'keyv'])
+    symlinkSync(join(root, 'node_modules', name), join(project, 'node_modules', name), 'junction');
+
+  const pages = ['README.md', ...readdirSync(join(root, 'docs')).map((name) => `docs/${name}`)];
+  const programs = pages
+    .filter((page) => page.endsWith('.md'))
+    .flatMap((page) =>
+      codeBlocksOf(readFileSync(join(root, page), 'utf8'))
+        .filter(({ language, file }) => language === 'js' && file === undefined)
+        .map(({ text }, i) => ({ name: `${basename(page, '.md')}-${i + 1}.ts`, text })),
+    );
+  programs.push({ name: 'context.ts', text: "await lab.put('k', 'v', { context: (await lab.get('k')).context });" });
+  expect(programs.length).toBeGreaterThan(5);
+  for (const { name, text } of programs) writeFileSync(join(project, name), completeProgram(text));
+
+  const tsc = join(root, 'node_modules', '@typescript/native/bin/tsc');
+  run(process.execPath, [tsc, '--init'], project);
+  expect(run(process.execPath, [tsc, '--noEmit', '--types', 'node'], project)).toBe('');
+});
 
 test('the CLI serves a working page', async () => {
   const browser = await chromium.launch(pageLaunchOptions());

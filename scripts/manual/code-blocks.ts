@@ -18,9 +18,9 @@ export function codeBlocksOf(markdown: string): CodeBlock[] {
   );
 }
 
-/** Splits a command line into words. It understands only single quotes and a trailing comment. */
+/** Splits a command line into words. It understands only double quotes, which all shells share. */
 export function wordsOf(command: string): string[] {
-  return [...command.replace(/(^|\s)#.*/u, '').matchAll(/'([^']*)'|\S+/gu)].map(([word, quoted]) => quoted ?? word);
+  return [...command.matchAll(/"([^"]*)"|\S+/gu)].map(([word, quoted]) => quoted ?? word);
 }
 
 /** Removes indentation, padding and blank lines, which differ between versions of Node. */
@@ -35,4 +35,11 @@ export function normaliseOutput(output: string): string {
 export function outputPattern(shown: string): RegExp {
   const parts = normaliseOutput(shown).split(/\s*…\s*/u);
   return new RegExp(`^${parts.map((part) => part.replace(/[\\^$.*+?()[\]{}|]/gu, '\\$&')).join('.*')}$`, 'su');
+}
+
+/** A fragment may use `create` and a default `lab` without declaring them. */
+export function completeProgram(fragment: string): string {
+  const imports = fragment.includes("from 'ringside-lab'") ? '' : "import { create } from 'ringside-lab';";
+  const lab = /\bconst lab\b/u.test(fragment) ? '' : 'const lab = await create({}, { seed: 1 });';
+  return [imports, lab, fragment].join('\n');
 }

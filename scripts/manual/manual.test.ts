@@ -18,7 +18,7 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { optionNames, SUBCOMMANDS } from '../../src/cli/subcommands';
 import { root } from '../install.mjs';
-import { type CodeBlock, codeBlocksOf, normaliseOutput, outputPattern, wordsOf } from './code-blocks';
+import { type CodeBlock, codeBlocksOf, completeProgram, normaliseOutput, outputPattern, wordsOf } from './code-blocks';
 import { readerFilesOf } from './reader-files';
 
 const textOf = (path: string): string => readFileSync(join(root, path), 'utf8');
@@ -34,6 +34,24 @@ const SHORT_SUBCOMMANDS = ['lab', 'grade', 'check-merge', 'assign'];
 
 /** Commands that install, serve or test Ringside itself, or need another database. */
 const NOT_RUN = /^(npm (start|test|install|init|pack|run)|npx|curl)\b/u;
+
+const OVERLAPPING_REQUESTS = `
+import assert from 'node:assert/strict';
+import { withCluster } from 'ringside-lab/testing';
+import { addItem, readCart } from './cart.mjs';
+import { connect } from './connect.mjs';
+
+await withCluster({ nodes: 5 }, async (lab) => {
+  const server = connect(lab, 'server', 'n1');
+  await Promise.all([addItem(server, 'ink'), lab.client('timer').wait(15).then(() => addItem(server, 'cup'))]);
+  await lab.whenIdle();
+  assert.deepEqual((await readCart(server)).items.sort(), ['cup', 'ink']);
+}, { seeds: 20 })();`;
+
+/** Programs that must succeed with the files that a reader has at the end of a page. */
+const FURTHER_CHECKS: Readonly<Record<string, readonly CodeBlock[]>> = {
+  'docs/test-your-application.md': [{ language: 'js', labels: [], file: undefined, text: OVERLAPPING_REQUESTS }],
+};
 
 let home = '';
 const installed = (...path: string[]): string => join(home, 'node_modules', 'ringside-lab', ...path);
@@ -99,13 +117,6 @@ async function runCommand(folder: string, command: string, block: CodeBlock): Pr
   return undefined;
 }
 
-/** A fragment may use `create` and a default `lab` without declaring them. */
-function completeProgram(fragment: string): string {
-  const imports = fragment.includes("from 'ringside-lab'") ? '' : "import { create } from 'ringside-lab';";
-  const lab = /\bconst lab\b/u.test(fragment) ? '' : 'const lab = await create({}, { seed: 1 });';
-  return [imports, lab, fragment].join('\n');
-}
-
 function expectOutput(actual: string | undefined, shown: string): void {
   expect(actual, `nothing was run that could print:\n${shown}`).toBeDefined();
   expect.soft(normaliseOutput(actual ?? ''), `the real output is:\n${actual}\n`).toMatch(outputPattern(shown));
@@ -149,6 +160,8 @@ describe('the examples of the manual', () => {
       if (block.labels.includes('output')) expectOutput(output, block.text);
       else output = await followBlock(folder, block);
     }
+
+    for (const block of FURTHER_CHECKS[page] ?? []) await followBlock(folder, block);
   });
 });
 

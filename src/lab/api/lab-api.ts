@@ -77,14 +77,14 @@ export interface LabListeners {
 }
 
 export interface GetOptions extends ReadQuorum {
-  readonly via?: string;
+  readonly via?: string | undefined;
   /** Waits for every reachable node that may hold the key, to find siblings that a quorum of R would miss. */
   readonly all?: boolean;
 }
 
 export interface PutOptions extends WriteQuorum {
-  readonly context?: string;
-  readonly via?: string;
+  readonly context?: string | undefined;
+  readonly via?: string | undefined;
 }
 
 export interface ClientPutOptions extends PutOptions {
