@@ -51,6 +51,7 @@ function filesSkippedByTag(): string[] {
 
   return ['src', 'scripts', 'examples']
     .flatMap((folder) => readdirSync(folder, { recursive: true }).map((name) => `${folder}/${name}`))
+    .map((path) => path.replaceAll('\\', '/')) // these become glob patterns
     .filter((path) => path.endsWith('.test.ts') && isSkipped(readFileSync(path, 'utf8')));
 }
 
@@ -136,6 +137,7 @@ export default defineConfig({
       nodeProject('sweep', 'whole', ['src/**/*.sweep.test.ts']),
       { test: { name: 'package', environment: 'node', include: [PACKAGE_TEST], ...COMMON } },
       { test: { name: 'commands', environment: 'node', include: ['scripts/commands/*.smoke.ts'], ...COMMON } },
+      { test: { name: 'wine', environment: 'node', include: ['scripts/wine/*.smoke.ts'], ...COMMON } },
       browserProject('browser', 'sample', {
         include: ['src/**/*.browser.test.{ts,tsx}'],
         exclude: ['src/storage/indexeddb/backend.browser.test.ts', QUOTA_TEST], // these need an on-disk profile

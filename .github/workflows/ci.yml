@@ -1,4 +1,4 @@
-# The CI tier of the tests (docs/testing.md).
+# The tests that must pass before the site is published. more-tests.yml runs the rest of the CI tier (docs/testing.md).
 name: CI
 
 on:
@@ -17,16 +17,14 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 90 # `.ci/run` stops itself after 80, and then reports what was running
+    timeout-minutes: 30
     container:
-      image: node:22-bookworm # Ubuntu has Chromium and Firefox only as snaps
+      image: node:22-bookworm # Ubuntu has Chromium only as a snap
       options: --init --ipc=host
-    env:
-      HOME: /root # Firefox does not start as root in another user's home
     steps:
       - uses: actions/checkout@v7
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: bash .ci/run
+      - run: npm test
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

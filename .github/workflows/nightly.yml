@@ -43,6 +43,7 @@ jobs:
           - { only: "build,smoke,browser,package,firefox,sqlite,torture", shard: 1/1 }
           - { only: "sweep,differential", shard: 1/1 }
           - { only: "build,soak,commands", shard: 1/1 }
+          - { only: "wine", shard: 1/1 }
     container:
       image: node:22-bookworm # Ubuntu has Chromium and Firefox only as snaps
       options: --init --ipc=host
@@ -54,7 +55,11 @@ jobs:
         with:
           fetch-depth: 0 # the benchmarks build an earlier commit
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: bash .ci/install
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+          micromamba-binary-path: /usr/local/bin/micromamba
+      - run: bash .ci/install --nightly
       - run: npm run test:nightly -- --seed "$SEED" --only ${{ matrix.only }} --shard ${{ matrix.shard }}
       - if: failure()
         uses: actions/upload-artifact@v7

@@ -1,5 +1,5 @@
 // The stages of each tier of tests. They start in this order, so the slowest come first.
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { playwrightCounts, vitestCounts } from './reports.mjs';
 import { checkRuleCoverage } from './rule-coverage.mjs';
 
@@ -74,17 +74,20 @@ const QUICK = [
   { name: 'lint:quick', title: 'Lint and format', args: ['--skip=plugin', '--skip=nursery/noFloatingPromises'] },
 ];
 
+/** @type {(seed: number, shard: Shard) => string[]} */
+const shardArgs = (_, { index, count }) => [`--shard=${index}/${count}`];
+
 /** @type {Partial<Stage>} */
 const MANY_PAGE_TESTS = {
   ...END_TO_END,
-  runArgs: (_, { index, count }) => [`--shard=${index}/${count}`],
+  runArgs: shardArgs,
   isSharded: true,
   alone: true, // its workers use every core
 };
 
 /** @type {readonly Stage[]} */
 const CI = [
-  { name: 'unit:long', title: 'Long tests in Node', runner: vitestRunner('long') },
+  { name: 'unit:long', title: 'Long tests in Node', runner: vitestRunner('long'), runArgs: shardArgs, isSharded: true },
   {
     name: 'e2e:long',
     title: 'Each feature in Chromium',
@@ -174,6 +177,13 @@ const NIGHTLY = [
     runner: vitestRunner(),
     alone: true, // it rebuilds lib/
   },
+  {
+    name: 'wine',
+    title: 'Node for Windows, under Wine',
+    skipReason: () => whyMissing('wine', 'micromamba', 'x86_64-w64-mingw32-ld'),
+    runner: vitestRunner(),
+    alone: true, // it runs the quick tests on every core
+  },
 ];
 
 /** A tier runs these stages, and those of the tiers before it. */
@@ -221,4 +231,14 @@ function stagesNamedIn(list) {
 async function whyUnavailable(name) {
   const { lackOfKind } = await import('../browsers/backend-probe.mjs'); // needs the installed packages
   return lackOfKind(name);
+}
+
+/**
+ * In CI a missing program is no reason to skip, so its stage fails.
+ * @param {string[]} programs
+ */
+async function whyMissing(...programs) {
+  const { pathCandidates } = await import('../find-browser.mjs'); // needs the installed packages
+  const missing = programs.filter((name) => !pathCandidates([name]).some(existsSync));
+  return missing.length === 0 || process.env.CI === 'true' ? undefined : `Not installed: ${missing.join(', ')}.`;
 }
