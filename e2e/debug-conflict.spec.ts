@@ -116,7 +116,7 @@ test('an import is ignored or read from the project folder, and an error scrolls
 
   // A package is not read from the folder.
   await field('Merge function').fill(source.replace('../lib/sets', 'sets'));
-  await expect(diagram.getByRole('code')).toHaveText(/^ringside-lab debug src\/merge.js conflict.json --call 'merge\(/);
+  await expect(diagram.getByRole('code')).toHaveText(/^ringside-lab debug src\/merge.js conflict.json --call "merge\(/);
   await expect(button('Copy the command')).toBeVisible();
   await expect(page.getByLabel('Open the project folder')).toHaveCount(0);
 
@@ -310,7 +310,7 @@ test('an edited call, an import and an expected value go from red to green, into
   await field('Merge function').fill('import pick from "./pick"; const sync = (a, b) => ({ doc: pick(a, b) });');
   await expect(page.getByRole('alert')).toContainText('the import "./pick" is missing');
   await expect(page.getByRole('code')).toContainText(
-    "debug YOUR_FILE conflict.json --call 'sync(local, remote, { base }).doc'",
+    'debug YOUR_FILE conflict.json --call "sync(local, remote, { base }).doc"',
   );
   await button('Paste ./pick too').click();
   await field('./pick').fill('export default (a, b) => a;');

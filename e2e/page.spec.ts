@@ -62,10 +62,10 @@ test('a put and a get work by keyboard, and Space activates the focused button',
 }) => {
   await openQuiet(page);
   await client(page).getByLabel('Key').focus();
-  await page.keyboard.press('Control+a');
+  await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type('keys');
   await page.keyboard.press('Tab');
-  await page.keyboard.press('Control+a');
+  await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type('only k? and 1 c');
   await client(page).getByLabel('Key').focus();
   await page.keyboard.press('Enter');

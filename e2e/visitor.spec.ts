@@ -64,7 +64,7 @@ for (const seed of VISITOR_SEEDS ? parseSeeds(VISITOR_SEEDS) : seeds(FIXED_SEEDS
           `${cause instanceof Error ? cause.message : cause}\n`,
           `Actions, in a window of ${viewport.width}×${viewport.height}:`,
           ...visitor.log.map((action, i) => `  ${i}. ${action}`),
-          `\nRepeat with: VISITOR_SEEDS=${seed}..${seed} npx playwright test e2e/visitor.spec.ts -g "random visit"`,
+          `\nRepeat in bash with: VISITOR_SEEDS=${seed}..${seed} npx playwright test e2e/visitor.spec.ts -g "random visit"`,
         ];
         throw new Error(report.join('\n'));
       } finally {

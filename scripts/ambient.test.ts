@@ -85,6 +85,8 @@ function lint(): readonly { readonly category: string; readonly location: { read
 const diagnostics = lint();
 
 test.each(FILES)('the lint rules against globals: %s', (_name, path, _source, broken) => {
-  const found = diagnostics.filter(({ location }) => location.path === path).map(({ category }) => category);
+  const found = diagnostics
+    .filter(({ location }) => location.path.replaceAll('\\', '/') === path)
+    .map(({ category }) => category);
   expect([...new Set(found)].sort()).toEqual(broken);
 });

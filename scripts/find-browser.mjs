@@ -1,5 +1,6 @@
-// Finds a Chromium for the browser tests: Playwright's, then the system's, then a newly installed one. Prefers the
-// headless shell where possible, which uses a third less CPU time. Run this file with `--install` to install manually.
+// Finds a Chromium for the browser tests: Playwright's, then the system's Chromium, Chrome or Edge, then a newly
+// installed one. Prefers the headless shell, which uses a third less CPU time. Run this file with `--install` to install
+// manually.
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync, readFileSync, statSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
@@ -9,17 +10,18 @@ import { isMainModule } from './install.mjs';
 
 const isWindows = process.platform === 'win32';
 
-const NAMES = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
+const NAMES = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'microsoft-edge'];
 
 const SHELL_NAMES = ['chromium-headless-shell', 'chrome-headless-shell'];
 
+const WINDOWS_FOLDERS = ['PROGRAMFILES', 'PROGRAMFILES(X86)', 'LOCALAPPDATA'].flatMap(
+  (name) => process.env[name] ?? [],
+);
+
 const DEFAULT_PATHS = [
-  '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
-  '/Applications/Chromium.app/Contents/MacOS/Chromium',
-  ...['PROGRAMFILES', 'PROGRAMFILES(X86)', 'LOCALAPPDATA']
-    .map((name) => process.env[name])
-    .filter((folder) => folder !== undefined)
-    .map((folder) => join(folder, 'Google', 'Chrome', 'Application', 'chrome.exe')),
+  ...['Google Chrome', 'Chromium', 'Microsoft Edge'].map((name) => `/Applications/${name}.app/Contents/MacOS/${name}`),
+  ...WINDOWS_FOLDERS.map((folder) => join(folder, 'Google', 'Chrome', 'Application', 'chrome.exe')),
+  ...WINDOWS_FOLDERS.map((folder) => join(folder, 'Microsoft', 'Edge', 'Application', 'msedge.exe')),
 ];
 
 /** The path of a Chromium that can be started, or undefined. */
@@ -74,12 +76,19 @@ export function ensureBrowser() {
 }
 
 function installationAdvice() {
-  const isDownloaded = existsSync(playwrightChromiumPath() ?? '');
-  return isDownloaded
-    ? 'Playwright has downloaded Chromium, but it does not start, usually because system libraries are missing. ' +
-        'Install them with "npx playwright install-deps chromium", which asks for root rights, then run this again.'
-    : 'No Chromium could be installed. Install Chromium or Google Chrome so that it is on PATH ' +
-        '(Debian: sudo apt-get install chromium), then run this again.';
+  if (process.platform === 'linux' && existsSync(playwrightChromiumPath() ?? ''))
+    return (
+      'Playwright has downloaded Chromium, but it does not start, usually because system libraries are missing. ' +
+      'Install them with "npx playwright install-deps chromium", which asks for root rights, then run this again.'
+    );
+  return `No browser could be installed. Install ${browserForThisSystem()}, then run this again.`;
+}
+
+function browserForThisSystem() {
+  if (isWindows) return 'Google Chrome or Microsoft Edge';
+  if (process.platform === 'darwin') return 'Google Chrome or Microsoft Edge in the Applications folder';
+  if (isDebian()) return 'Chromium with "sudo apt-get install chromium"';
+  return 'Chromium, Google Chrome or Microsoft Edge so that it is on PATH';
 }
 
 function installWithPlaywright() {
@@ -120,10 +129,9 @@ function canUseApt() {
 function runAndLogCommand(command, ...words) {
   console.log(`> ${[command, ...words].join(' ')}`);
   const env = { DEBIAN_FRONTEND: 'noninteractive' };
-  const { failed, message, stderr } = execaSync(command, words, { env, stdin: 'ignore', reject: false });
-  if (failed)
-    console.error(message); // includes the command's output
-  else if (stderr !== '') console.error(stderr); // Playwright succeeds, and only warns of missing libraries
+  const stdio = /** @type {const} */ (['ignore', 'inherit', 'inherit']); // a download shows its progress
+  const { failed, shortMessage } = execaSync(command, words, { env, stdio, reject: false });
+  if (failed) console.error(shortMessage);
   return !failed;
 }
 

@@ -46,6 +46,11 @@ export function isMainModule(url) {
 
 /** Runs `npm ci` unless every package in the lock file is installed. Returns false if the installation fails. */
 export function ensurePackages() {
+  const [reserved] = /[#?]/.exec(root) ?? [];
+  if (reserved !== undefined) {
+    console.error(`The build tools cannot work in a path that has "${reserved}", so move or rename ${root}`);
+    return false;
+  }
   if (areLockedPackagesInstalled()) return true;
 
   // Progress goes to stderr, because the command's own output may be JSON.
@@ -66,9 +71,12 @@ function areLockedPackagesInstalled() {
   const wanted = packagesIn('package-lock.json');
   const present = packagesIn('node_modules/.package-lock.json');
   if (wanted === undefined || present === undefined) return false;
-  return Object.entries(wanted).every(
-    ([path, { version, optional }]) => path === '' || optional === true || present[path]?.version === version,
-  );
+
+  // Optional packages have each system's binaries. Windows and WSL can share a folder, so one of them is checked too.
+  const binary = `node_modules/@esbuild/${process.platform}-${process.arch}`;
+  return Object.entries(wanted)
+    .filter(([path, { optional }]) => path === binary || (path !== '' && optional !== true))
+    .every(([path, { version }]) => present[path]?.version === version);
 }
 
 /**

@@ -1,5 +1,5 @@
 // The commands in the guides must work in a fresh clone, on every Node version that package.json admits.
-import { cpSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -27,8 +27,8 @@ test('the start-up check accepts exactly the Node versions in package.json’s e
   expect(versions.filter(isSupportedNode)).toEqual(versions.filter((version) => satisfies(version, engines.node)));
 });
 
-function freshClone(): string {
-  const clone = mkdtempSync(join(tmpdir(), 'ringside fresh clone '));
+function freshClone(name = 'ringside fresh clone '): string {
+  const clone = mkdtempSync(join(tmpdir(), name));
   onTestFinished(() => rmSync(clone, { recursive: true }));
   for (const path of ['package.json', 'scripts', 'src/cli', 'e2e'])
     cpSync(join(root, path), join(clone, path), { recursive: true });
@@ -58,6 +58,23 @@ test('the commands in the guides install packages before they need them', { tags
   const clone = freshClone();
   const names = ['prepare', 'lab', 'grade', 'check-merge', 'assign', 'swarm', 'example', 'unit', 'torture'] as const;
   for (const name of names) await expectInstallation(clone, scripts[name]);
+});
+
+test('packages that were installed for another system are installed again', { tags: 'long' }, async () => {
+  const clone = freshClone();
+  const others = Object.entries(packages).filter(([path]) => !path.includes(process.platform));
+  mkdirSync(join(clone, 'node_modules'));
+  cpSync(join(root, 'package-lock.json'), join(clone, 'package-lock.json'));
+  writeFileSync(
+    join(clone, 'node_modules/.package-lock.json'),
+    JSON.stringify({ packages: Object.fromEntries(others) }),
+  );
+  await expectInstallation(clone, scripts.lab);
+});
+
+test('in a folder with # in its name, npm start stops before it installs', { tags: 'long' }, async () => {
+  const result = await execa(scripts.start, { cwd: freshClone('C# course '), shell: true, reject: false });
+  expect(result).toMatchObject({ exitCode: 1, stderr: expect.stringMatching(/^The build .*"#".*C# course.*$/) });
 });
 
 test('the build script runs when it is called through a symbolic link', { tags: 'long' }, async () => {

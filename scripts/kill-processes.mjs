@@ -16,7 +16,10 @@ export const OWN_PROCESS_GROUP = { detached: !isWindows };
 export function killProcessGroup(child) {
   if (child.pid === undefined) return;
   if (!isWindows) kill(-child.pid);
-  else if (isRunning(child)) execaSync('taskkill', ['/pid', String(child.pid), '/t', '/f'], { reject: false });
+  else if (isRunning(child)) {
+    const { failed } = execaSync('taskkill', ['/pid', String(child.pid), '/t', '/f'], { reject: false });
+    if (failed) kill(child.pid); // otherwise the caller would wait for the child forever
+  }
 }
 
 /**

@@ -1,5 +1,7 @@
 // Checks that every rule in docs/semantics.md is named by a passing test (“rule 12”, “rules 10, 12, 25–27”). Tests of
 // checkers, trace projections, the UI and scripts do not count, because they do not exercise the store.
+import { relative, resolve } from 'node:path';
+import { root } from '../install.mjs';
 import { testsIn } from './reports.mjs';
 
 export const RULE_COUNT = 48;
@@ -22,15 +24,15 @@ export function ruleNumbersIn(text) {
   return [...rules].sort((a, b) => a - b);
 }
 
-const EXCLUDED_PATHS = /[\\/](?:scripts|src[\\/](?:checks|trace|ui))[\\/]/u;
+const EXCLUDED_PATHS = /^(?:scripts|src[\\/](?:checks|trace|ui))[\\/]/u;
 
 /**
  * Returns the full names of the passed tests that count, from a Vitest or Playwright JSON report.
  * @param {string} path
  */
-export const passedTests = (path) =>
+export const passedTests = (path, checkout = root) =>
   testsIn(path)
-    .filter(({ file, isPassed }) => isPassed && !EXCLUDED_PATHS.test(file))
+    .filter(({ file, isPassed }) => isPassed && !EXCLUDED_PATHS.test(relative(checkout, resolve(checkout, file))))
     .map(({ name }) => name);
 
 /** @param {readonly string[]} names the names of the passed tests */
@@ -49,7 +51,7 @@ export function checkRuleCoverage(reportPaths, say) {
     say('This stage needs test results from the same run: use --only unit,rules.\n');
     return false;
   }
-  const missing = uncoveredRules(reportPaths.flatMap(passedTests));
+  const missing = uncoveredRules(reportPaths.flatMap((path) => passedTests(path)));
   if (missing.length > 0) say(`No passed test names rule ${missing.join(', ')}.\n`);
   return missing.length === 0;
 }

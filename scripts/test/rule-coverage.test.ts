@@ -26,27 +26,35 @@ test.each([
   expect(ruleNumbersIn(text)).toEqual(rules);
 });
 
-test('rule coverage counts only the passed tests of a Vitest report', () => {
+test('rule coverage counts only the passed tests of a Vitest report, in a clone below any folder', () => {
   const assertionResults = [
     { status: 'passed', fullName: 'rule 1: a' },
     { status: 'failed', fullName: 'rule 2: b' },
     { status: 'skipped', fullName: 'rule 3: c' },
   ];
-  expect(passedTests(reportOf({ testResults: [{ name: '/repo/src/lab/a.test.ts', assertionResults }] }))).toEqual([
-    'rule 1: a',
-  ]);
+  expect(
+    passedTests(
+      reportOf({ testResults: [{ name: '/scripts/repo/src/lab/a.test.ts', assertionResults }] }),
+      '/scripts/repo',
+    ),
+  ).toEqual(['rule 1: a']);
 });
 
-test.each(['/repo/scripts/a.test.ts', '/repo/src/checks/a.test.ts', 'C:\\repo\\src\\trace\\a.test.ts'])(
+test.each(['/repo/scripts/a.test.ts', '/repo/src/checks/a.test.ts', join('/repo/src/trace/a.test.ts')])(
   'rule coverage ignores tests that do not exercise the store: %s',
   (name) => {
     const assertionResults = [{ status: 'passed', fullName: 'rule 1: a' }];
-    expect(passedTests(reportOf({ testResults: [{ name, assertionResults }] }))).toEqual([]);
+    expect(passedTests(reportOf({ testResults: [{ name, assertionResults }] }), '/repo')).toEqual([]);
   },
 );
 
 test('rule coverage counts only the passed tests of a Playwright report, including their suite names', () => {
-  const spec = (title: string, ok: boolean, status: string) => ({ title, ok, tests: [{ status }] });
+  const spec = (title: string, ok: boolean, status: string) => ({
+    title,
+    ok,
+    file: 'page.spec.ts',
+    tests: [{ status }],
+  });
   const inner = { title: 'rule 4:', specs: [spec('holds', true, 'expected'), spec('once', true, 'flaky')] };
   const specs = [spec('fails', false, 'unexpected'), spec('skipped', true, 'skipped')];
   expect(passedTests(reportOf({ suites: [{ title: 'page.spec.ts', specs, suites: [inner] }] }))).toEqual([

@@ -272,8 +272,8 @@ test('without --call, the call of a conflict file is not run, and several candid
   const { failed, stderr } = await start(files, 'a.js').child;
   expect(failed).toBe(true);
   expect(stderr.match(/^ {2}--call .*/gm)?.sort()).toEqual([
-    "  --call 'mergeTags(local, remote, base)'",
-    "  --call 'new Notes().resolve(local, remote)'",
+    '  --call "mergeTags(local, remote, base)"',
+    '  --call "new Notes().resolve(local, remote)"',
   ]);
 
   const { output, run } = await serveProject(files, 'b.js', 'conflict.json');

@@ -18,6 +18,14 @@ it.each([
   expect(classAddresses(host, url, 4173, interfaces)).toEqual({ teacher, students });
 });
 
+it.each(['vEthernet (WSL)', 'utun3', 'docker0'])('the address of the virtual adapter %s comes last', (name) => {
+  const { students } = classAddresses('0.0.0.0', undefined, 4173, () => ({
+    [name]: [ipv4('192.0.2.1')],
+    ...interfaces(),
+  }));
+  expect(students).toEqual(['http://192.0.2.7:4173/', 'http://192.0.2.1:4173/']);
+});
+
 it('parsePublicUrl normalises a URL, or explains the expected format', () => {
   expect(parsePublicUrl('https://example.edu/db?x#y')).toBe('https://example.edu/db/');
   for (const text of ['example.edu', 'example.edu:4173']) expect(() => parsePublicUrl(text)).toThrow('http or https');

@@ -12,6 +12,9 @@ import { openInBrowser, pageOptions } from './page.mjs';
 import { serve } from './serve.mjs';
 import type { SubcommandMain } from './subcommand';
 
+/** The network adapters of WSL, virtual machines, containers and VPNs, which students can rarely reach. */
+const VIRTUAL_ADAPTER = /^(veth|vmnet|vbox|virbr|docker|br-|bridge|u?tun|tap|wg|ppp|zt)|virtual|vmware|vpn|tailscale/i;
+
 export const run: SubcommandMain = async (args, { as, usage }) => {
   const text = { type: 'string' } as const;
   const { values } = parseArgs({
@@ -75,8 +78,9 @@ export function classAddresses(
   if (url !== undefined) return { teacher, students: [url] };
   if (host === undefined || isLoopback(host)) return { teacher, students: [] };
   if (host !== '0.0.0.0' && host !== '::') return { teacher, students: [pageUrl(host)] };
-  const external = Object.values(interfaces())
-    .flatMap((addresses) => addresses ?? [])
+  const external = Object.entries(interfaces())
+    .sort(([a], [b]) => Number(VIRTUAL_ADAPTER.test(a)) - Number(VIRTUAL_ADAPTER.test(b)))
+    .flatMap(([, addresses]) => addresses ?? [])
     .filter(({ family, internal, address }) => family === 'IPv4' && !internal && !address.startsWith('169.254.'));
   return { teacher, students: external.map(({ address }) => pageUrl(address)) };
 }

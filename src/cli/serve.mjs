@@ -2,6 +2,7 @@
 import { lookup } from 'node:dns/promises';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
+import { connect } from 'node:net';
 import { staticFileHandler } from './static-files.mjs';
 
 /** @typedef {(request: import('node:http').IncomingMessage, socket: import('node:stream').Duplex, head: Buffer) => void} UpgradeListener */
@@ -72,6 +73,29 @@ async function addressesFor(host) {
   return address === '0.0.0.0' ? [address, '::1'] : [...new Set([address, ...LOOPBACKS])];
 }
 
+/** Windows takes two seconds to refuse a connection. A server on loopback accepts one at once. */
+const PROBE_TIMEOUT_MS = 300;
+
+/**
+ * macOS and Windows let a server bind loopback while another has the same port on all addresses. It would then take
+ * over that server's local requests.
+ * @param {number} port
+ */
+async function isAnswered(port) {
+  const answers = LOOPBACKS.map(async (host) => {
+    const socket = connect({ port, host });
+    try {
+      await once(socket, 'connect', { signal: AbortSignal.timeout(PROBE_TIMEOUT_MS) });
+      return true;
+    } catch {
+      return false;
+    } finally {
+      socket.destroy();
+    }
+  });
+  return (await Promise.all(answers)).includes(true);
+}
+
 /**
  * @param {() => import('node:http').Server} newServer
  * @param {readonly string[]} hosts
@@ -80,6 +104,8 @@ async function addressesFor(host) {
  */
 async function listenOnAllHosts(newServer, hosts, wanted) {
   if (BROWSER_BLOCKED_PORTS.includes(wanted)) return 'is blocked by browsers';
+  if (wanted !== 0 && (await isAnswered(wanted))) return 'is in use';
+
   /** @type {import('node:http').Server[]} */
   const servers = [];
   const close = () => {

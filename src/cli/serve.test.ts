@@ -4,7 +4,7 @@ import { createServer, request, Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { networkInterfaces, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { BROWSER_BLOCKED_PORTS, serve } from './serve.mjs';
 
 const unconnected = {
@@ -38,9 +38,9 @@ interface Answer {
 }
 
 /** Sends the path verbatim; fetch would normalise it first. */
-function get(path: string, method = 'GET', headers: Record<string, string> = {}): Promise<Answer> {
+function get(path: string, method = 'GET', headers: Record<string, string> = {}, host = '127.0.0.1'): Promise<Answer> {
   return new Promise((resolve, reject) => {
-    const asked = request({ host: '127.0.0.1', port: server.port, path, method, headers }, (response) => {
+    const asked = request({ host, port: server.port, path, method, headers }, (response) => {
       let body = '';
       response.setEncoding('utf8').on('data', (text) => {
         body += text;
@@ -133,14 +133,19 @@ test.for(['127.0.0.1', '0.0.0.0', ...(hasIpv6 ? ['::1', '::'] : [])])(
     const otherPort = await new Promise<number>((resolve) => {
       other.listen(0, host, () => resolve((other.address() as AddressInfo).port));
     });
+    const listen = vi.spyOn(Server.prototype, 'listen');
+    onTestFinished(() => listen.mockRestore());
+
     expect((await serveAnyway(otherPort)).port).toBeGreaterThan(otherPort);
+    // On macOS and Windows, an attempt could succeed.
+    expect(listen).not.toHaveBeenCalledWith(expect.objectContaining({ port: otherPort }));
     other.close();
   },
 );
 
 test('the server listens on both IPv4 and IPv6 loopback', async () => {
-  for (const host of ['127.0.0.1', ...(hasIpv6 ? ['[::1]'] : [])]) {
-    expect(await (await fetch(`http://${host}:${server.port}/`)).text()).toBe('<p>page</p>');
+  for (const host of ['127.0.0.1', ...(hasIpv6 ? ['::1'] : [])]) {
+    expect((await get('/', 'GET', {}, host)).body).toBe('<p>page</p>');
   }
 });
 
@@ -163,8 +168,8 @@ test('the server fails with a readable message when access to the port is denied
     return this;
   });
   try {
-    await expect(serve(parent, 80)).rejects.toThrow(
-      'Port 80 needs administrator rights. Choose port 1024 or higher, such as --port 8080.',
+    await expect(serve(parent, 1023)).rejects.toThrow(
+      'Port 1023 needs administrator rights. Choose port 1024 or higher, such as --port 8080.',
     );
   } finally {
     deny.mockRestore();

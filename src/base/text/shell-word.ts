@@ -1,4 +1,10 @@
-// Quotes the words of the commands that the debugger suggests, for a POSIX shell.
+// Quotes the words of the commands that Ringside suggests.
 
-export const shellWord = (text: string): string =>
-  /^[\w./=-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
+/** bash, PowerShell or Command Prompt gives these a meaning between double quotes. */
+const EXPANDED = /["“”„$`!%\n]|\\\\|\\$/;
+
+/** Double quotes work in all three shells. A word that they would not protect is quoted for bash. */
+export function shellWord(text: string): string {
+  if (/^[\w./=-]+$/.test(text)) return text;
+  return EXPANDED.test(text) ? `'${text.replaceAll("'", String.raw`'\''`)}'` : `"${text}"`;
+}
