@@ -15,6 +15,7 @@ const WHY = { name: 'Why?' };
 test('Why? shows each replica of a stale read, goes to its events, and gives way to the next action', async ({
   page,
 }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
   await openQuiet(page, NO_REPAIR);
   await inPage(page, async (lab) => {
     await lab.kill('n1');
@@ -29,14 +30,31 @@ test('Why? shows each replica of a stale read, goes to its events, and gives way
 
   await page.locator('[data-stage=ring] [data-ring-client=laptop]').getByRole('button', WHY).click();
   await expect(answer(page).getByRole('heading', { level: 2 })).toContainText('The get returned no value, and missed');
+  await expect(answer(page).locator('[data-experiments=finished] dd')).toHaveText([
+    /the crash of n1 and the disk wipe on n2/,
+    /W=3.*Watch.*as long as at most 1 disk is lost/,
+    /does not succeed/,
+  ]);
+  const quorums = answer(page).getByRole('table', { name: 'Quorums' });
+  await expect(quorums).toBeInViewport({ ratio: 1 });
+  await expect(quorums.getByRole('row', { name: 'Acknowledged the write (W=2) no yes yes' })).toBeVisible();
+  await expect(quorums.getByRole('row', { name: 'Answered the read (R=2) yes yes no' })).toBeVisible();
+  const words = (await answer(page).allInnerTexts())
+    .join()
+    .split(/\s+/)
+    .filter((word) => /\w/.test(word));
+  expect(words.length).toBeLessThanOrEqual(100);
+
+  await answer(page).getByRole('button', { name: 'Exceptions' }).click();
+  await expect(page.getByRole('dialog')).toContainText(/^Rule 21: reads.*unless a disk is lost/);
+  await page.keyboard.press('Escape');
+
+  await answer(page).getByText('Replica histories').click();
   await expect(answer(page).locator('[aria-label=Replicas] > li')).toHaveText([
     /^n1.*Missed.*\(down\).*no value/,
     /^n2.*Disk wiped.*no value/,
     /^n3.*Down since.*only copy.*no response/,
   ]);
-  await expect(answer(page).locator('[data-experiments=finished]')).toContainText(
-    /The cause.*no disk wipe on n2.*What prevents it.*W=3.*Guaranteed.*does not succeed.*only in this run/,
-  );
   await expect(page.locator('[data-caption]')).toBeEmpty();
   expect(await seriousViolations(answer(page), 'all')).toEqual([]);
 
@@ -72,8 +90,7 @@ test('Watch plays the request of any experiment from its start, in place of the 
 
   // More than the number of runs that can be open at once.
   for (const change of ['W=2', 'no crash of n1', 'W=2', 'no crash of n1', 'anti-entropy on']) {
-    const isFolded = change === 'anti-entropy on';
-    if (isFolded) await answer(page).getByText('Other changes').click();
+    if (change !== 'W=2') await answer(page).getByText('Other changes').click();
     await answer(page)
       .getByRole('button', { name: `Watch: ${change}` })
       .click();
@@ -98,9 +115,22 @@ test('a merge that brings back a removed item leads to the debugger', async ({ p
   await operations(page).last().getByRole('button').first().click();
   await operations(page).last().getByRole('button', WHY).click();
 
-  await expect(answer(page)).toContainText(/the removed “pen” is back.*the built-in merge/);
+  await expect(answer(page)).toContainText(/the removed “pen” is back.*The built-in merge/);
   await answer(page).getByRole('button', { name: 'Debug this conflict' }).click();
   await expect(page.getByText('These are the siblings of "cart" on the cluster.')).toBeVisible();
+});
+
+test('the remedy for siblings is Resolve', async ({ page }) => {
+  await openQuiet(page, { nodes: 3 });
+  await inPage(page, async (lab) => {
+    await lab.client('phone').put('basket', ['pen']);
+    await lab.client('laptop').put('basket', ['ink']);
+    await lab.client('phone').get('basket');
+    await lab.runFor(200);
+  });
+  await operations(page).last().getByRole('button', WHY).click();
+  await answer(page).getByRole('button', { name: 'Resolve…' }).click();
+  await expect(page.getByRole('dialog', { name: /Resolve.*basket/ })).toContainText(/pen.*ink|ink.*pen/);
 });
 
 test('a mark in Compare leads to the answer for its request', async ({ page }) => {

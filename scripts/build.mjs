@@ -17,6 +17,7 @@ const SOURCES = [
   'scripts/vite',
   'src',
   'public',
+  'docs/semantics.md',
 ];
 
 /** Names of files and folders that only tests use. Editing them needs no rebuild. */

@@ -36,9 +36,9 @@ test.each([
     'r3',
     [
       'n2 counted as a fallback',
-      'no crash of n3: the get returns “new”',
-      /R=2: the get returns “new”.\n.*No guarantee: fallbacks count.*\n.*Usual price: reads wait/,
-      /strict quorum.*returns “old”, but misses no acknowledged write.\n.*Guaranteed.*\n.*the put of “new” does not succeed/,
+      'Cause: The crash of n3.',
+      /returns “new”\):\n . R=2.\n.*Not enough in general: PR . PW ≤ N.*\n.*Usual price: reads wait/,
+      /returns “old”, and the missing write was never.*\n . strict quorum.*\n.*overlap.*\n.*“new” does not succeed/,
       'linearizable (cp), with R≥2',
       /No difference.*anti-entropy every 2.5 s/,
     ],
@@ -48,8 +48,8 @@ test.each([
     'r2',
     [
       'R + W > N (3 + 1 > 3) did not help',
-      'no partition: the get returns “oak”',
-      /W=2: .*\n.*the ring changes.\n.*the put of “oak” does not succeed/,
+      'the addition of n6 and the partition',
+      /Remedy: W=2.*\nPrice: The put of “oak” does not succeed/,
       /No difference.*hinted handoff.*anti-entropy/,
       'Joined the ring at 5.609 s. Missed “oak” at 12.002 s (n3 used an outdated ring)',
     ],
@@ -59,20 +59,19 @@ test.each([
     'r2',
     [
       'Only N=3 of the 18 nodes',
-      'of n4: the put succeeds',
-      'of n8: the put succeeds',
-      'W=1: the put succeeds',
-      'handoff on): the put succeeds',
-      /No difference alone: (no crash of n[1257]; ){4}/,
+      'Several together: the crash of n4 and the crash of n8.',
+      'W=1. In the replay, the put succeeds',
+      '(the put succeeds):\n | sloppy quorum',
+      /No difference alone: .*(no crash of n[1257]; ){4}/,
     ],
   ],
-  ['race', 'r4', ['depends on message delays', 'R=5: the get returns “new”', /only with some message delays: R=4/]],
+  ['race', 'r4', ['depends on message delays', 'Remedy: R=5', /only with some message delays: R=4/]],
   [
     'dead-link-called-reachable',
     'r1',
     [
       'loses every message. Running when skipped, but no heartbeat had arrived for 5 s',
-      'no link fault between n1 and n2: the put succeeds',
+      'Cause: The link fault between n1 and n2.',
     ],
   ],
   ['ended-link-fault-omitted', 'r1', ['lost every message from 0.000 s to 9.000 s. Marked down']],
@@ -94,10 +93,10 @@ test.each([
     'blind-put-unmarked',
     'r6',
     [
-      'should read first',
+      'write back with the read’s context',
       /put r2 .*without a context/,
       '1 earlier write is not listed',
-      /last-write-wins: .*\n.*\n.*Usual price: concurrent writes are discarded/,
+      /last-write-wins.*\n.*the acknowledged “oak”, “elm” and “ash” are dropped/,
     ],
   ],
   ['delete-leaves-value', 'r3', ['The delete succeeded, but “elm” survives.', /No difference.*merge on read/]],
@@ -171,37 +170,27 @@ test.each([
   ['local-quorums', 'r3', /only replicas in east, .* only replicas in west[\s\S]*healed[\s\S]*W=local_quorum/],
   ['failed-write-wins', 'r3', /n3 .*Discarded “1, 2”[\s\S]*not succeed .*PW=2: 1 of 2 required home replicas/],
   ['hot-key', 'r2', /queued behind other requests[\s\S]*60 operations per second on the one key hot:1/],
-  ['slow-disks', 'r2', /handoff on\): the put succeeds[\s\S]*A disk access takes up to 4000 ms/],
+  ['slow-disks', 'r2', /A disk access takes up to 4000 ms[\s\S]*succeeds\):\n . sloppy quorum/],
   ['rebuilt-from-stale', 'r3', /Disk wiped[\s\S]*Has the only copy/],
   ['stale-replacements', 'r3', /n6 .*“old” from n1 in a range transfer.*in place of n2[\s\S]*Replaced by n6/],
   ['hint-outlives-purge', 'r4', /n4 had kept “row” as a hint[\s\S]*n4 .*Down since 0.133 s. Restarted at 6/],
   [
     'empty-fallback',
     'r2',
-    /PR=1: the get returns[\s\S]*n1 n3 \| not awaited \| Stored “block” by [\s\S]*A fallback has only hints/,
+    /n1 n3 \| not awaited \| Stored “block” by [\s\S]*A fallback has only hints[\s\S]*What helped[\s\S]*PR=1.\n/,
   ],
 ])('--why names each cause in %s', { tags: 'long' }, async (name, request, expected) => {
   expect(await outputOf(name, '--why', request)).toMatch(expected);
 });
 
-const NEXT_LINE = '\\.\\n \\| ';
-
 test.each([
-  [
-    'quorum-without-overlap',
-    'r2',
-    `prevents it:.*W=3: .*only in this run:\\n . W=2: .*?${NEXT_LINE}No guarantee: R . W ≤ N`,
-  ],
-  ['regions-without-overlap', 'r2', 'prevents it:.*W=each_quorum: .*only in this run:.*W=quorum: '],
-  ['repair-slower-than-grace', 'r3', 'prevents it:\\n . purges wait.*anti-entropy on: .*must finish within the grace'],
-  ['cp-is-not-compare-and-set', 'r3', 'only in this run:\\n . linearizable.*two concurrent puts can both succeed'],
-  ['price-discarded', 'r2', '^(?!.*is discarded).*sloppy quorum.*a read can miss a write'],
-  ['price-overwritten', 'r2', '^(?!.*Price in this run).*linearizable'],
-  [
-    'price-after-ten-seconds',
-    'r2',
-    `R=2: [^\\n]*${NEXT_LINE}Guaranteed[^\\n]*${NEXT_LINE}Price in this run: get r3 does not`,
-  ],
+  ['quorum-without-overlap', 'r2', 'prevents it.*W=3.*What helped.* W=2.\\n . Not enough in general: R . W ≤ N'],
+  ['regions-without-overlap', 'r2', 'prevents it.*W=each_quorum.*What helped.*W=quorum.\\n'],
+  ['repair-slower-than-grace', 'r3', 'Remedy: Purges wait.*What helped[^\\n]*\\n . anti-entropy on'],
+  ['cp-is-not-compare-and-set', 'r3', 'What helped[^\\n]*\\n . linearizable'],
+  ['price-discarded', 'r2', '^(?!.*is (discarded|dropped)).*Sloppy quorum.*reads can be stale'],
+  ['price-overwritten', 'r2', '^(?!.*(Price in this run|is dropped)).*inearizable'],
+  ['price-after-ten-seconds', 'r2', 'Remedy: R=2.*Price: A later get does not succeed'],
   ['told-to-read-first', 'r5', '^(?!.*read first).*a read that had found no value'],
   ['healed-after-cut', 'r2', 'healed at 0.107 s. Cut off from n1 since 0.107 s'],
   [
@@ -210,29 +199,29 @@ test.each([
     '^(?!.*(backwards|missed the|prevents))(.*which is right, although no responder){2}',
   ],
   ['two-nodes-need-a-third', 'r1', '^(?!.*client’s datacenter).*tolerates no failure. With a third replica'],
-  ['one-copy-needs-a-second', 'r2', 'because n2 was down.*N=2: the get returns “oak”'],
-  ['merge-never-tried', 'r5', 'keep siblings: .*merge on read: the get returns “oak, ash, elm”'],
+  ['one-copy-needs-a-second', 'r2', 'because n2 was down.*returns “oak”.:\\n . N=2'],
+  ['merge-never-tried', 'r5', 'Keep siblings.*returns “oak, ash, elm”.:\\n . merge on read'],
   [
     'merge-restores-removed-item',
     'r5',
-    'removed “oak” is back.*function “merge”.*prevents it:\\n . the built-in merge.*(alone|no better):[^\\n]*last-write-wins',
+    'removed “oak” is back.*function “merge”.*Remedy: The built-in merge.*no better.*last-write-wins',
   ],
   [
     'undone-delete-unexplained',
     'r2',
-    'later undone: “oak” is back.*n3 was down during the delete.*prevents it:\\n . purges wait',
+    'later undone: “oak” is back.*Remedy: Purges wait.*n3 was down during the delete',
   ],
-  ['cut-blamed-for-siblings', 'r5', '^(?!.*had been cut off).*also happens in a replay without any'],
-  ['region-outage-split-up', 'r1', '^(?!.*no crash).*no outage of west: the put succeeds'],
+  ['cut-blamed-for-siblings', 'r5', '^(?!.*had been cut off).*also happens without any'],
+  ['region-outage-split-up', 'r1', '^(?!.*no crash).*Cause: The outage of west'],
   ['named-context', 'r5', 'No difference alone: no partition'],
 ])('--check --why is right about %s', { tags: 'long' }, async (name, request, expected) => {
   expect(await outputOf(name, '--check', '--why', request)).toMatch(new RegExp(expected, 's'));
 });
 
 test.each([
-  ['lecture-run', 'r6', /^(?!.*budget).*What prevents it:\n . strict quorum/s],
-  ['lecture-run', 'r9', /^(?!.*budget).*What prevents it:\n . last-write-wins/s],
-  ['idle-100-minutes', 'r3', /^(?!.*budget).*What prevents it:\n . R=2.*anti-entropy on, every 2.5 s: /s],
+  ['lecture-run', 'r6', /^(?!.*budget).*Remedy: Strict quorum/s],
+  ['lecture-run', 'r9', /^(?!.*budget).*Remedy: Read the siblings.*merge on read/s],
+  ['idle-100-minutes', 'r3', /^(?!.*budget).*Remedy: R=2.*anti-entropy on, every 2.5 s.\n/s],
 ])('--why tries every change for %s, %s', { tags: 'nightly', timeout: 120_000 }, async (name, request, expected) => {
   expect(await outputOf(name, '--why', request)).toMatch(expected);
 });

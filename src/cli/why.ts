@@ -1,13 +1,23 @@
 // `lab --why`: the answer for each named request or key, with its experiments.
 import { findRemedies } from '../analysis/remedies/find-remedies';
-import { findingsLines, findingsText, othersLines } from '../analysis/remedies/findings';
+import {
+  type Experiment,
+  findingsText,
+  type Group,
+  hasHelped,
+  priceLabelOf,
+  reasonText,
+} from '../analysis/remedies/findings';
 import { questionOf } from '../analysis/remedies/question';
+import type { Reason } from '../analysis/remedies/rules';
 import type { RequestId } from '../base/ids';
 import { LabError } from '../base/lab-error';
 import type { ObservableLab } from '../lab/api/lab-api';
 import type { Answer } from '../trace/why/answer';
 import { whyKey, whyRequest } from '../trace/why/why';
 import { answerLines, answerText } from '../trace/why/why-text';
+
+const MAX_LISTED_CHANGES = 16;
 
 interface Explanation {
   readonly text: string;
@@ -41,37 +51,68 @@ function answersTo({ trace }: ObservableLab, name: string): readonly Answer[] {
 
 async function withExperiments(lab: ObservableLab, answer: Answer, isScript: boolean): Promise<Explanation> {
   const question = await questionOf(lab, answer);
-  if (typeof question !== 'object') {
-    const notes = question === undefined ? [] : [question];
+  if (typeof question !== 'object' || answer.request === undefined) {
+    const notes = typeof question === 'string' ? [question] : [];
     return {
       text: answerLines(answer, notes).join('\n'),
       json: { ...answerText(answer), experiments: { notes, lines: [], others: [] } },
     };
   }
 
-  const findings = findingsText(
-    await findRemedies({ ...question, namesContexts: isScript }, (done) =>
-      showProgress(`Replaying with changes: ${Math.round(100 * done)} %`),
-    ),
+  const findings = await findRemedies({ ...question, namesContexts: isScript }, (done) =>
+    showProgress(`Replaying with changes: ${Math.round(100 * done)} %`),
   );
   showProgress('');
 
-  const { groups, moreLines, notes } = findings;
-  const lines = [...groups.flatMap((group) => group.lines), ...moreLines].map(({ run: _, ...line }) => line);
+  const { cause, remedy, replayed = '', rule, price, groups, notes } = findingsText(findings, answer.request);
+  const helped = ['cause', 'prevents', 'helped'].flatMap((verdict) =>
+    findings.experiments.filter((each) => each.verdict === verdict),
+  );
+  const text = answerText(
+    answer,
+    helped.map(({ change }) => change),
+  );
+  const summary = [
+    `Cause: ${cause} ${text.gist}`.trim(),
+    `Remedy: ${remedy} ${replayed}`.trim(),
+    rule?.reason ? `  ${ruleText(rule)}` : [],
+    price ? `Price: ${price}` : [],
+  ].flat();
+
+  const others = groups.filter(({ lines }) => !lines.flat().some(hasHelped));
   return {
-    text: answerLines(answer, findingsLines(findings, answer.request?.op ?? 'request')).join('\n'),
+    text: [...answerLines(answer, summary), '', ...groups.flatMap(groupLines), ...notes].join('\n'),
     json: {
-      ...answerText(
-        answer,
-        lines.map(({ change }) => change),
-      ),
+      ...text,
       experiments: {
-        notes: [...groups.flatMap(({ conclusion }) => conclusion ?? []), ...notes],
-        lines,
-        others: othersLines(findings),
+        summary: { cause, remedy, replayed, rule: rule?.reason ?? '', price },
+        notes: [...(findings.faultRole ? [cause] : []), ...notes],
+        lines: helped.map(jsonLine),
+        others: others.map((group) =>
+          groupLines(group)
+            .map((line) => line.trim())
+            .join(' '),
+        ),
       },
     },
   };
+}
+
+function jsonLine({ change, fault, reason, result, isTradeOff, price, isUsualPrice, verdict }: Experiment): object {
+  return { change, isFault: fault !== undefined, reason, result, isTradeOff, price, isUsualPrice, verdict };
+}
+
+const ruleText = (rule: Reason): string =>
+  `${reasonText(rule)}${rule.section ? ` (docs/semantics.md#${rule.section})` : ''}`;
+
+function groupLines({ title, lines }: Group): readonly string[] {
+  const texts = lines.flatMap((changes) => {
+    const listed = changes.slice(0, MAX_LISTED_CHANGES).map(({ change }) => change);
+    const more = changes.length > listed.length ? `; and ${changes.length - listed.length} more` : '';
+    const details = changes.slice(0, 1).flatMap((first) => [ruleText(first), priceLabelOf(first)]);
+    return [`${listed.join('; ')}${more}.`, ...details.filter(Boolean).map((detail) => `  ${detail}`)];
+  });
+  return texts.length === 1 ? [`${title}: ${texts[0]}`] : [`${title}:`, ...texts.map((line) => `  ${line}`)];
 }
 
 function showProgress(text: string): void {

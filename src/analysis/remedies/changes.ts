@@ -7,16 +7,20 @@ import { endOfRun, type Run } from '../../lab/runs/run-file';
 import { checkQuorum, type QuorumLevel, type QuorumOptions, resolveQuorum } from '../../protocol/quorum-levels';
 import { type Settings, settingsFrom } from '../../protocol/settings';
 import { designName } from '../../trace/text/shared-text';
-import { timeSpanText } from '../../trace/text/units';
+import { countText, timeSpanText } from '../../trace/text/units';
 import { checkDesign, isSame } from '../comparison/designs';
 import type { Variation } from './experimenter';
-import { hasFallbacks } from './guarantees';
 import type { Question } from './question';
+import { hasFallbacks } from './rules';
 
 export interface Change extends Variation {
   readonly name: string;
-  /** What it usually costs. Undefined for a fault that is left out. */
+  /** The fault that it leaves out, if it is no change of settings. */
+  readonly fault?: string;
+  /** What follows from the new settings in any run. */
   readonly price?: string;
+  /** How many settings it changes. */
+  readonly size?: number;
 }
 
 /** Related changes, nearest first. They are tried until one prevents the anomaly. */
@@ -24,27 +28,25 @@ export type Ladder = readonly Change[];
 
 type Alternative = readonly [name: string, config: Partial<Settings>, price: string];
 
-/** The price of raising each option, and of lowering it. */
-const QUORUM_PRICES = {
-  r: ['reads wait for more replicas, and tolerate fewer failures', 'a read is more likely to miss a write'],
-  w: [
-    'writes wait for more replicas, and tolerate fewer failures',
-    'an acknowledged write is easier to lose, and reads can miss it',
-  ],
-  pr: ['reads fail while too few home replicas are reachable', 'a fallback without the value can answer a read'],
-  pw: ['writes fail while too few home replicas are reachable', 'a read can miss a write that only fallbacks hold'],
-} as const;
-
 const DEFAULTS = settingsFrom({});
 const BUILT_IN_MERGE = { mergeFunction: undefined, mergeCall: undefined, mergeImports: undefined };
 const STRICT = 'strict quorum';
-const STRICT_PRICE = 'fewer failures are tolerated';
+const STRICT_PRICE = 'requests fail if too few home replicas respond';
+const SLOPPY_PRICE = 'quorums with fallbacks need not overlap, so reads can be stale';
+const MERGE_PRICE = 'numbers merge as counters, and conflicting edits stay siblings';
+const PURGE: Alternative = [
+  'purges wait for confirmation',
+  { tombstoneReap: 'confirmed' },
+  'one unreachable node blocks purging',
+];
+/** Another consistency mode is a larger change than any quorum. */
+const MODE_SIZE = 4;
+
 const span = (ms: number): string => timeSpanText(1000 * ms);
 
 /** Each entry is a ladder. An alternative that the run already has is skipped. */
 function alternatives(s: Settings, hasSucceeded: boolean, runMs: number): readonly (readonly Alternative[])[] {
-  const { hintWindowMs, tombstoneGraceMs } = DEFAULTS;
-  const n = Math.min(DEFAULTS.n, s.nodes.length);
+  const { hintWindowMs, tombstoneGraceMs, clockLimit } = DEFAULTS;
   const only = (applies: boolean, ...alternative: Alternative) => (applies ? [alternative] : []);
   const isAp = s.consistency === 'ap';
   const modeName = (consistency: Settings['consistency']) => designName({ ...s, consistency });
@@ -54,36 +56,48 @@ function alternatives(s: Settings, hasSucceeded: boolean, runMs: number): readon
   const suspectAfterMs = 10 * s.suspectAfterMs;
   const maySuspect = !hasSucceeded && s.suspectAfterMs < runMs;
 
+  // A majority of the next odd N tolerates one more failure.
+  const n = Math.min(DEFAULTS.n, s.nodes.length);
+  const majority = Math.ceil(s.n / 2) + 1;
+  const larger = {
+    n: 2 * majority - 1,
+    ...(s.r + s.w > s.n && { r: Math.max(s.r, majority), w: Math.max(s.w, majority) }),
+  };
+  const copies = (count: number) => `each key is stored ${count} times instead of ${s.n}`;
+
   return [
-    only(isAp, 'sloppy quorum (hinted handoff on)', { hintedHandoff: true }, QUORUM_PRICES.pw[1]),
-    only(hasSucceeded, 'the built-in merge', BUILT_IN_MERGE, 'conflicting edits stay siblings'),
+    only(isAp, 'sloppy quorum (hinted handoff on)', { hintedHandoff: true }, SLOPPY_PRICE),
+    only(true, 'dotted version vectors', { versioning: 'dotted' }, 'each sibling stores the ID of its write (a dot)'),
+    only(s.clockLimit < clockLimit, `a clock limit of ${clockLimit}`, { clockLimit }, 'clocks can take more space'),
     only(true, 'keep siblings', { conflicts: 'siblings' }, 'clients must merge siblings'),
-    only(hasSucceeded, 'merge on read', { conflicts: 'merge' }, 'conflicting edits stay siblings'),
+    only(hasSucceeded, 'the built-in merge', BUILT_IN_MERGE, MERGE_PRICE),
+    only(hasSucceeded, 'merge on read', { conflicts: 'merge' }, MERGE_PRICE),
     only(hasSucceeded, 'last-write-wins', { conflicts: 'last-write-wins' }, 'concurrent writes are discarded'),
-    only(true, 'read repair on', { readRepair: true }, 'reads cause extra writes'),
+    only(true, 'read repair on', { readRepair: true }, 'reads can cause extra writes'),
     [
       ...only(true, 'anti-entropy on', { antiEntropy: true }, 'replicas keep comparing their data'),
       ...only(hasSucceeded, fasterRepair, { antiEntropy: true, antiEntropyIntervalMs }, 'more background traffic'),
     ],
     only(s.hintWindowMs < hintWindowMs, 'hints last 3 hours', { hintWindowMs }, 'more disk space'),
     only(s.tombstoneGraceMs < tombstoneGraceMs, 'tombstones last 10 days', { tombstoneGraceMs }, 'more disk space'),
-    only(true, 'purges wait for confirmation', { tombstoneReap: 'confirmed' }, 'one unreachable node blocks purging'),
+    [PURGE],
     only(
       true,
       `${modeName('cp')} (cp)`,
       { consistency: 'cp', conflicts: 'siblings' },
-      'requests are slower, and need a majority',
+      'writes take two round trips, and requests fail without a majority',
     ),
     only(true, `${modeName('ap')} (ap)`, { consistency: 'ap' }, 'reads can be stale, and writes can conflict'),
     (hasSucceeded ? [10] : [10, 100]).map((factor) => [
       `timeouts ${factor} times as long`,
       { replicaTimeoutMs: factor * s.replicaTimeoutMs, requestTimeoutMs: factor * s.requestTimeoutMs },
-      'clients wait longer when a node has failed',
+      'clients can wait longer when a node has failed',
     ]),
     only(maySuspect, `suspect a node after ${span(suspectAfterMs)}`, { suspectAfterMs }, 'failures are detected later'),
     only(true, 'any replica coordinates', { replication: 'peer-to-peer' }, 'no single node orders the writes'),
     only(true, 'unlimited service rate', { serviceRate: null }, 'faster nodes cost more'),
-    only(true, `N=${n}`, { n }, s.n < n ? 'more disk space and messages' : 'fewer copies of each key'),
+    only(true, `N=${n}`, { n }, copies(n)),
+    only(!hasSucceeded && s.n >= DEFAULTS.n, `N=${larger.n}`, larger, copies(larger.n)),
   ];
 }
 
@@ -103,7 +117,7 @@ const NOT_RESET = [
 ];
 
 /** Returns the changes of settings for this question, the most instructive first. */
-export function settingChanges(question: Question): readonly Ladder[] {
+export function settingChanges(question: Question, isResurrected: boolean): readonly Ladder[] {
   const { run, hasSucceeded } = question;
   const [r = [], w = [], pr = [], pw = []] = OPTIONS.map((option) => quorumLadder(question, option));
   const strict = changeFor(run, [`${STRICT} (hinted handoff off)`, { hintedHandoff: false }, STRICT_PRICE]);
@@ -115,6 +129,7 @@ export function settingChanges(question: Question): readonly Ladder[] {
     w,
     pr,
     [...pw, ...overlapping.home],
+    isResurrected ? [...r.slice(0, 1), ...overlapping.plain, ...overlapping.home].flatMap(withConfirmedPurge) : [],
   ];
   const table = alternatives(run.settings, hasSucceeded, endOfRun(run) / 1000).map((ladder) =>
     ladder.flatMap((each) => changeFor(run, each)),
@@ -128,11 +143,20 @@ export function settingChanges(question: Question): readonly Ladder[] {
       const value = DEFAULTS[name];
       const text =
         value === undefined || typeof value === 'object' ? `the default ${name}` : `${name}: ${value} (the default)`;
-      return changeFor(run, [text, { [name]: value }, `gives up what this run’s ${name} was chosen for`]);
+      return changeFor(run, [text, { [name]: value }, '']);
     })
     .filter(({ settings }) => ![strict, ...table].flat().some((other) => isSame(other.settings, settings)));
 
   return [...options, ...table, ...resets.map((change) => [change])].filter(({ length }) => length > 0);
+}
+
+/** A confirmed purge makes a delete last, but only overlapping quorums make every read see it. */
+function withConfirmedPurge({ name, price, settings, size = 1, ...rest }: Change): Change | [] {
+  if (settings?.tombstoneReap !== 'grace-only') return [];
+
+  const [purge, config, purgePrice] = PURGE;
+  const texts = { name: `${purge}, with ${name}`, price: `${purgePrice}; ${price}` };
+  return { ...rest, ...texts, settings: { ...settings, ...config }, size: size + 1 };
 }
 
 /** Returns nothing if the alternative is impossible or changes nothing. A mode names what else it has to change. */
@@ -152,7 +176,8 @@ function changeFor(run: Run, [name, config, price]: Alternative): Change | [] {
     r: isAllowed(settings, { r }) ? r : undefined,
     w: isAllowed(settings, { w }) ? w : undefined,
   }));
-  return { name: needs.length > 0 ? `${name}, with ${joinWithAnd(needs)}` : name, price, settings, edit };
+  const size = (config.consistency ? MODE_SIZE : Object.keys(config).length) + needs.length;
+  return { name: needs.length > 0 ? `${name}, with ${joinWithAnd(needs)}` : name, price, settings, edit, size };
 }
 
 const OPTIONS = ['r', 'w', 'pr', 'pw'] as const;
@@ -166,7 +191,8 @@ const sizeOf = (settings: Settings, level: QuorumLevel): number =>
 /** The quorum of an unsuccessful request is lowered, and otherwise it is raised. */
 function isBeyond({ run: { settings }, hasSucceeded }: Question, level: QuorumLevel, other: QuorumLevel): boolean {
   const difference = sizeOf(settings, level) - sizeOf(settings, other);
-  return hasSucceeded ? difference > 0 : difference < 0 || (level === 'quorum' && other === 'each_quorum');
+  const countsAnyDatacenter = level === 'quorum' && (other === 'each_quorum' || other === 'local_quorum');
+  return hasSucceeded ? difference > 0 : difference < 0 || countsAnyDatacenter;
 }
 
 /** Requests that are already beyond a level keep theirs. Returns nothing if the levels are not allowed. */
@@ -189,7 +215,7 @@ function quorumChange(question: Question, levels: QuorumOptions, price: string, 
     ),
   );
   const name = joinWithAnd(given.map(([option, level]) => `${option.toUpperCase()}=${level}`));
-  return [{ name, price, settings, edit }];
+  return [{ name, price, settings, edit, size: given.length + Object.keys(config).length }];
 }
 
 function quorumLadder(question: Question, option: Option): Ladder {
@@ -213,7 +239,26 @@ function quorumLadder(question: Question, option: Option): Ladder {
   return (hasSucceeded ? levels : levels.toReversed())
     .filter((level) => isBeyond(question, level, current))
     .filter((level) => isPlain(option) || !hasSucceeded || sizeOf(settings, level) <= plainSize)
-    .flatMap((level) => quorumChange(question, { [option]: level }, QUORUM_PRICES[option][hasSucceeded ? 0 : 1]));
+    .flatMap((level) => quorumChange(question, { [option]: level }, quorumPrice(settings, option, level, current)));
+}
+
+function quorumPrice(settings: Settings, option: Option, level: QuorumLevel, current: QuorumLevel): string {
+  const size = sizeOf(settings, level);
+  if (size > sizeOf(settings, current)) {
+    const replicas = countText(
+      size,
+      `${level === 'local_quorum' ? 'local ' : ''}${isPlain(option) ? '' : 'home '}replica`,
+    );
+    const awaited = level === 'each_quorum' ? 'a majority in every datacenter' : replicas;
+    return `${option.endsWith('r') ? 'reads' : 'writes'} wait for ${awaited}, and fail with fewer`;
+  }
+  if (!isPlain(option)) return 'fallbacks can fill more of the quorum';
+
+  const { n, r, w } = settings;
+  if (option === 'r') return size + w > n ? '' : `reads can miss a write with W=${w}`;
+
+  const place = level === 'local_quorum' ? 'in only one datacenter' : `on only ${countText(size, 'node')}`;
+  return `an acknowledged write may be ${place}${size + r > n ? '' : `, and reads with R=${r} can miss it`}`;
 }
 
 /** The textbook's remedies that need two settings: majorities of home replicas for both reads and writes. */
@@ -224,7 +269,7 @@ function overlapChanges(question: Question): Readonly<Record<'plain' | 'strict' 
 
   const majority = Math.floor(settings.n / 2) + 1;
   const raised = { ...(r < majority && { r: majority }), ...(w < majority && { w: majority }) };
-  const price = 'requests wait for a majority of the home replicas, and fail without one';
+  const price = `requests wait for ${majority} home replicas, and fail with fewer`;
   if (!hasFallbacks(settings))
     return { plain: raised.r && raised.w ? quorumChange(question, raised, price) : [], strict: [], home: [] };
 

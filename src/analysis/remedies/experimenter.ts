@@ -1,16 +1,15 @@
 // Replays a question's run with and without changes, within a budget, and keeps only the results of its requests.
-import { addTime, type NodeId, type RequestId } from '../../base/ids';
+import { addTime } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import type { Steps } from '../../base/maybe-promise';
 import type { Command } from '../../cluster/conductor/commands/command';
 import type { Run } from '../../lab/runs/run-file';
 import type { Settings } from '../../protocol/settings';
-import { faultsOfNode, isDown } from '../../trace/facts/faults';
 import { FactTracker } from '../../trace/projections/fact-tracker';
-import type { FactView, TrafficCounts } from '../../trace/views/views';
-import { type RequestResult, RequestResults } from '../../trace/why/request-results';
+import { RequestResults, type RunResults } from '../../trace/why/request-results';
 import { CommandAdapter } from '../comparison/adapt-commands';
 import { type Order, Player } from '../comparison/player';
+import { COMMAND_KINDS } from './command-kinds';
 import { MIN_AFTERMATH_US, type Question } from './question';
 import { QuietStretches } from './quiet-stretches';
 
@@ -20,14 +19,9 @@ export interface Variation {
   readonly edit?: (command: Command, index: number) => Command | undefined;
 }
 
-export interface Replay {
+export interface Replay extends RunResults {
   /** Gives the same results on any lab. */
   readonly run: Run;
-  readonly results: ReadonlyMap<RequestId, RequestResult>;
-  readonly generated: TrafficCounts;
-  readonly view: FactView;
-  /** The faults in force when the question's request got its response. */
-  readonly faults: { readonly down: readonly NodeId[]; readonly hasOthers: boolean };
 }
 
 export class BudgetExceeded extends Error {}
@@ -93,8 +87,8 @@ export class Experimenter {
         if (!(result instanceof LabError) || results.hasResponse(request)) return;
 
         // A node that never joins has no faults.
-        const { kind = '' } = order.run.commands[i]?.command ?? {};
-        isPossible &&= result.code === 'no-such-node' && !['Request', 'Load', 'AddNode'].includes(kind);
+        const { kind = 'Request' } = order.run.commands[i]?.command ?? {};
+        isPossible &&= result.code === 'no-such-node' && !COMMAND_KINDS[kind].isRequired;
       },
     });
     return isPossible ? snapshot() : undefined;
@@ -113,7 +107,6 @@ export class Experimenter {
     const { view } = tracker;
     const results = new RequestResults(view);
     const quiet = new QuietStretches(this.question.run, run.settings, view);
-    let faults: Replay['faults'] | undefined;
 
     const player = yield* Player.open(run, (events) => {
       this.spend(1 + events.length);
@@ -121,7 +114,6 @@ export class Experimenter {
         tracker.apply(event);
         results.update();
         quiet.observe(event);
-        if (event.kind === 'RequestAnswered' && event.request === this.question.request) faults = faultsIn(view);
       }
     });
 
@@ -130,17 +122,7 @@ export class Experimenter {
       results: results.byHand(),
       generated: results.generated(),
       view,
-      faults: faults ?? faultsIn(view),
     });
     return { player, results, quiet, snapshot };
   }
-}
-
-function faultsIn(view: FactView): Replay['faults'] {
-  const { nodes, links } = view;
-  const ofNodes = [...nodes.values()].flatMap(faultsOfNode);
-  return {
-    down: [...nodes.keys()].filter((node) => isDown(view, node)),
-    hasOthers: links.cut.size + links.changed.size > 0 || ofNodes.some((kind) => kind !== 'down'),
-  };
 }

@@ -3,25 +3,28 @@ import { labTime, type RequestId } from '../../base/ids';
 import { runSteps, type Steps } from '../../base/maybe-promise';
 import { prepareReplay } from '../../lab/runs/replay-sync';
 import { endOfRun } from '../../lab/runs/run-file';
-import type { Anomaly, RequestResult } from '../../trace/why/request-results';
+import type { RequestResult } from '../../trace/why/request-results';
+import {
+  digestsOf,
+  harmsOf,
+  hasSummedNumbers,
+  haveSameResponse,
+  isImproved,
+  keepsDeletedValue,
+  persists,
+  type ResultPair,
+} from '../../trace/why/result-comparison';
+import { priceText, resultText } from '../../trace/why/result-text';
 import { hasLoad } from '../comparison/comparison';
 import { isSame } from '../comparison/designs';
 import type { Order } from '../comparison/player';
 import { type Change, type Ladder, settingChanges } from './changes';
 import { BudgetExceeded, Experimenter, type Replay, type Variation } from './experimenter';
 import { faultChanges } from './fault-changes';
-import {
-  digestsOf,
-  type Experiment,
-  type Findings,
-  hasHelped,
-  haveSameResponse,
-  priceText,
-  resultText,
-} from './findings';
-import { type Assurance, assuranceOf } from './guarantees';
+import { type Experiment, type Findings, hasHelped } from './findings';
 import type { Question } from './question';
 import { mayBeShortened } from './quiet-stretches';
+import { type Reason, reasonFor } from './rules';
 
 /** The budget is the work of this many replays, within the two bounds. */
 const BUDGET_REPLAYS = 28;
@@ -35,10 +38,9 @@ const MIN_RECURRENCES = 2;
 const MAX_RECURRENCES = 8;
 const RECURRENCES_WORK = 20_000;
 const MAX_SEEDS_PER_RECURRENCE = 4;
-/** The latest faults are tried before the settings that promise nothing, and any others after them. */
+/** The latest faults are tried before the settings without a rule, and any others after them. */
 const FIRST_FAULTS = 8;
 
-const WRONG_VALUES: readonly Anomaly[] = ['resurrected', 'stale', 'backward', 'restored-item'];
 const NOTHING = { seeds: { tried: 0, recurred: 0 }, experiments: [] };
 
 /** Receives the share of the work that is done, and the findings so far. */
@@ -100,8 +102,6 @@ function* withinBudget<Result>(steps: Steps<Result>): Steps<Result | undefined> 
   }
 }
 
-const hasWrongValue = ({ anomalies }: RequestResult): boolean => anomalies.some((each) => WRONG_VALUES.includes(each));
-
 const contextOf = ({ results }: Replay, request: RequestId) => JSON.stringify(results.get(request)?.response?.context);
 
 class Search {
@@ -141,8 +141,8 @@ class Search {
     }
 
     const faults = each.length > 1 && this.faultRole === undefined ? each.map((change) => [change]) : [];
-    const settings = settingChanges(this.question);
-    const likely = settings.filter((ladder) => ladder.some((change) => this.assuranceOf(change).isPromised));
+    const settings = settingChanges(this.question, this.before.anomalies[0] === 'resurrected');
+    const likely = settings.filter((ladder) => ladder.some((change) => this.reasonIn(this.original, change)?.section));
     const rest = settings.filter((ladder) => !likely.includes(ladder));
     const ladders = [...likely, ...faults.slice(0, FIRST_FAULTS), ...rest, ...faults.slice(FIRST_FAULTS)];
 
@@ -160,50 +160,36 @@ class Search {
       status,
       seeds: { tried: this.seeds.length, recurred: this.recurred },
       experiments: [...this.experiments],
+      before: this.before,
       faultRole: this.faultRole,
       isShortened: this.original.run.commands.some(({ at }, i) => at < (this.order.run.commands[i]?.at ?? 0)),
       endsAt: end < endOfRun(this.question.run) ? end : undefined,
     };
   }
 
-  /** A rule that the original run satisfies too has evidently not kept its promise, so it is not relied on. */
-  private assuranceOf(change: Variation): Assurance {
-    const under = (variation: Variation) =>
-      assuranceOf(this.question, this.original, this.before, this.decidedAt, variation);
-    return under({}).isPromised ? { isPromised: false, reason: '' } : under(change);
+  /** A rule that applies to the original run too does not say why a change helped, and is left out. */
+  private reasonIn(replay: Replay, variation?: Variation): Reason | undefined {
+    const [anomaly] = this.before.anomalies;
+    const under = (run: Replay, change?: Variation) => {
+      const result = run.results.get(this.question.request);
+      return (
+        anomaly && result && reasonFor(anomaly, run, result, this.followsFate ? endOfRun(run.run) : result.at, change)
+      );
+    };
+
+    const found = under(replay, variation);
+    return found?.section && found.reason === under(this.original)?.reason ? undefined : found;
   }
 
-  /** Whether the request still has its anomaly. One wrong value in place of another is no improvement. */
-  private persistsIn(replay: Replay): boolean {
-    const { before } = this;
-    const [anomaly] = before.anomalies;
-    const result = replay.results.get(this.question.request);
-    if (result === undefined || hasWrongValue(result)) return anomaly !== 'unsuccessful' || result?.outcome !== 'ok';
-
-    switch (anomaly) {
-      case 'unsuccessful':
-        return result.outcome !== 'ok';
-      case 'siblings':
-        return result.anomalies.includes(anomaly) || (result.op === 'get' && haveSameResponse(result, before));
-      case 'resurrected':
-        return result.op === 'get' && this.survivesDelete(result, replay);
-      case 'restored-item':
-        return result.lostWrites.length > 0;
-      case 'lost':
-      case 'discarded':
-        return result.lostWrites.some((write) => write === before.lostWrites.at(-1));
-      default:
-        return result.lostWrites.length > 0 && haveSameResponse(result, before);
-    }
+  private pairWith(changed: Replay): ResultPair | undefined {
+    const result = changed.results.get(this.question.request);
+    return result && { original: this.original, before: this.before, changed, result };
   }
 
-  /** Another conflict policy may return a deleted value as concurrent with its delete, which is no improvement. */
-  private survivesDelete({ key, values }: RequestResult, { results }: Replay): boolean {
-    const isReturned = this.before.values.every((old) => !old || values.some((value) => value?.digest === old.digest));
-    return (
-      isReturned &&
-      [...results.values()].some((each) => each.key === key && each.op === 'delete' && each.outcome === 'ok')
-    );
+  /** A change of settings must also leave the client better off. */
+  private persistsIn(replay: Replay, { settings }: Variation): boolean {
+    const pair = this.pairWith(replay);
+    return pair === undefined || (settings ? !isImproved(pair) : persists(pair));
   }
 
   /**
@@ -230,7 +216,7 @@ class Search {
   /** Returns undefined if the run's commands are impossible with this seed. */
   private *persistsWith(change: Variation, seed: number): Steps<boolean | undefined> {
     const replay = yield* this.experimenter.varied(this.order, change, seed, () => !this.followsFate);
-    return replay && this.persistsIn(replay);
+    return replay && this.persistsIn(replay, change);
   }
 
   private *trySeeds(work: number): Steps<void> {
@@ -244,11 +230,11 @@ class Search {
     }
   }
 
-  /** After a step that has helped, only one that a rule promises is worth its higher price. */
+  /** After a step that has helped, only one with a rule is worth its higher price. */
   private *climb(ladder: Ladder): Steps<void> {
     let isHelped = false;
     for (const change of ladder) {
-      if (isHelped && !this.assuranceOf(change).isPromised) continue;
+      if (isHelped && !this.reasonIn(this.original, change)?.section) continue;
 
       const experiment = yield* this.test(change);
       if (experiment.verdict === 'prevents') return;
@@ -258,42 +244,54 @@ class Search {
 
   private *test(change: Change): Steps<Experiment> {
     const outcome = (yield* withinBudget(this.outcomeOf(change))) ?? { verdict: 'untried' };
-    const blank = { reason: '', result: '', isTradeOff: false, price: '', isUsualPrice: false };
-    const experiment = { change: change.name, isFault: change.price === undefined, ...blank, ...outcome };
+    const blank = { reason: '', result: '', isTradeOff: false, price: '', isUsualPrice: false, rank: [] };
+    const experiment = { change: change.name, fault: change.fault, ...blank, ...outcome };
     this.experiments.push(experiment);
     return experiment;
   }
 
   private *outcomeOf(change: Change): Steps<Partial<Experiment> & Pick<Experiment, 'verdict'>> {
-    const { question, original, before } = this;
+    const { question, before } = this;
     const { request } = question;
-    const isFault = change.price === undefined;
+    const isFault = change.fault !== undefined;
 
     // Only a setting that helps has to be replayed to the end, for its price.
-    const isEnough = (soFar: Replay) => !this.followsFate && (isFault || this.persistsIn(soFar));
+    const isEnough = (soFar: Replay) => !this.followsFate && (isFault || this.persistsIn(soFar, change));
     const replay = yield* this.experimenter.varied(this.order, change, question.run.seed, isEnough);
-    const result = replay?.results.get(request);
-    if (replay === undefined || result === undefined) return { verdict: 'impossible' };
+    const pair = replay && this.pairWith(replay);
+    if (replay === undefined || pair === undefined) return { verdict: 'impossible' };
     if (this.dependsOnGuess(replay)) return { verdict: 'ambiguous' };
 
+    const { result } = pair;
     const shown = { at: labTime(Math.max(0, result.sentAt - 1)), request, key: result.key };
     const run = { ...replay.run, name: `Experiment: ${change.name}`, shown };
-    if (this.persistsIn(replay)) return { verdict: haveSameResponse(result, before) ? 'same' : 'different', run };
+    const reason = isFault ? undefined : this.reasonIn(replay);
+    const price = isFault ? '' : priceText(pair);
+    const isTradeOff = before.outcome === 'ok' ? result.outcome !== 'ok' : result.anomalies.includes('stale');
+    const described = { run, price, isTradeOff, result: resultText(pair) };
 
-    const { isPromised, reason } = isFault ? { isPromised: false, reason: '' } : this.assuranceOf(change);
-    const doubt = isPromised ? undefined : yield* this.doubtAbout(change);
+    if (this.persistsIn(replay, change)) {
+      if (keepsDeletedValue(pair) && result.anomalies[0] === 'siblings')
+        return { ...described, verdict: 'different', reason: 'with siblings, a delete needs the context of a read' };
+      if (!haveSameResponse(result, before)) return { ...described, verdict: 'different' };
+      return { verdict: 'same', run, ...(before.anomalies[0] === 'resurrected' && reason) };
+    }
+
+    const doubt = reason?.section ? undefined : yield* this.doubtAbout(change);
     if (doubt !== undefined) return { verdict: doubt, run };
+    if (isFault) return { ...described, verdict: 'cause' };
 
-    const price = isFault ? '' : priceText(replay, original, request);
-    const unpromised = isFault ? 'cause' : 'helped';
+    const harms = harmsOf(pair).map(({ kind }) => kind);
+    const more = (name: 'lost' | 'failed') => replay.generated[name] > this.original.generated[name];
+    const losesData = harms.includes('dropped') || more('lost') || hasSummedNumbers(pair);
+    const hasFailures = harms.includes('failed') || more('failed');
     return {
-      verdict: isPromised ? 'prevents' : unpromised,
-      reason,
-      result: resultText(result, before, original),
-      isTradeOff: result.outcome !== 'ok' || hasWrongValue(result),
+      ...described,
+      ...reason,
+      verdict: reason?.section ? 'prevents' : 'helped',
+      rank: [losesData, !reason?.section, hasFailures, isTradeOff, change.size].map(Number),
       price: price || (change.price ?? ''),
-      isUsualPrice: price === '' && !isFault,
-      run,
+      isUsualPrice: price === '',
     };
   }
 

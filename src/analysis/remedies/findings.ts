@@ -1,23 +1,20 @@
 // The results of the experiments, and their wording for the terminal and the page.
-import type { LabTime, RequestId } from '../../base/ids';
+import { groupBy } from '../../base/collections';
+import type { LabTime } from '../../base/ids';
+import { joinWithAnd } from '../../base/text/format-list';
 import type { Run } from '../../lab/runs/run-file';
-import { versionsText } from '../../trace/story/statements/terms';
 import { countText, momentText } from '../../trace/text/units';
-import { putName, valueName } from '../../trace/text/version-names';
-import type { Anomaly, RequestResult } from '../../trace/why/request-results';
-import type { Replay } from './experimenter';
+import type { RequestSummary } from '../../trace/why/answer';
+import type { RequestResult } from '../../trace/why/request-results';
 import { USE_COMPARE } from './question';
+import type { Reason } from './rules';
 
-/** The verdicts on a change that removed the anomaly. */
-const GROUPS = {
-  cause: 'The cause',
+const VERDICTS = {
   prevents: 'What prevents it',
-  helped: 'What helped only in this run',
-};
-
-const OTHER_VERDICTS = {
-  same: 'No difference alone',
+  helped: 'What helped in the replay',
+  cause: 'Without the cause',
   different: 'Another result, but no better',
+  same: 'No difference alone',
   lucky: 'Helped only with some message delays',
   unproven: 'Helped, but possibly by luck',
   ambiguous: 'Not judged, because the run does not say which response supplied a context',
@@ -25,16 +22,18 @@ const OTHER_VERDICTS = {
   untried: 'Not tried within the budget',
 };
 
-export interface Experiment {
+export interface Experiment extends Reason {
   readonly change: string;
-  readonly isFault: boolean;
-  readonly verdict: keyof typeof GROUPS | keyof typeof OTHER_VERDICTS;
-  /** Why the change prevents the anomaly, or why it is no guarantee. This and the next four are for one that helped. */
-  readonly reason: string;
-  /** What the request then does. */
+  /** What it leaves out, such as "the partition". Undefined for a change of settings. */
+  readonly fault: string | undefined;
+  /** `prevents`: the change helped, and its rule applies. */
+  readonly verdict: keyof typeof VERDICTS;
+  /** What the request then does. Empty unless the change helped or gave another result. */
   readonly result: string;
-  /** Whether the request then fails, or returns a wrong value. */
+  /** Whether the request then fails instead of returning a wrong value, or the reverse. */
   readonly isTradeOff: boolean;
+  /** Remedies are ordered by the first of these numbers that differs, the lowest first. */
+  readonly rank: readonly number[];
   /** What else got worse in that run or, if nothing did, what the change usually costs. */
   readonly price: string;
   readonly isUsualPrice: boolean;
@@ -48,6 +47,8 @@ export interface Findings {
   readonly seeds: { readonly tried: number; readonly recurred: number };
   /** If the run has faults, the first leaves out all of them. */
   readonly experiments: readonly Experiment[];
+  /** What was wrong with the request. */
+  readonly before?: Pick<RequestResult, 'anomalies' | 'isUnreachable'>;
   /** Set if the run has no fault, or the anomaly also happens without any. */
   readonly faultRole?: 'absent' | 'unneeded' | undefined;
   /** Whether the replays skipped quiet stretches. */
@@ -56,160 +57,113 @@ export interface Findings {
   readonly endsAt?: LabTime | undefined;
 }
 
-export const hasHelped = ({ verdict }: Experiment): boolean => verdict in GROUPS;
+export const hasHelped = ({ verdict }: Experiment): boolean => ['cause', 'prevents', 'helped'].includes(verdict);
 
-const MAX_LINES_PER_GROUP = 3;
-const MAX_LISTED_CHANGES = 16;
-const MAX_LISTED_PRICES = 2;
+const MAX_LISTED_CAUSES = 3;
 
-const READ_NOTES: Partial<Record<Anomaly, string>> = {
-  resurrected: ', although it was deleted',
-  stale: ', and misses an acknowledged write',
-  backward: ', and goes backwards',
-  'restored-item': ', with a removed item',
-};
-
-/** Values have the names that they have in the original run. */
-function valuesText({ key, values, response }: RequestResult, { view }: Replay): string {
-  if (!values.some(Boolean)) return 'no value';
-
-  const inputs = response?.siblings?.map(({ value }) => value);
-  const textOf = (value: RequestResult['written']) =>
-    valueName(view.versions.get(key), value, inputs, response?.merged && 'a merged value');
-  return versionsText(values.map((value) => ({ id: undefined, digest: value?.digest, text: textOf(value) })));
-}
-
-export const digestsOf = ({ values }: RequestResult): readonly string[] =>
-  values.flatMap((value) => value?.digest ?? []).sort();
-
-export const haveSameResponse = (one: RequestResult, other: RequestResult): boolean =>
-  one.outcome === other.outcome && digestsOf(one).join() === digestsOf(other).join();
-
-/** Says what the request does after a change that helped. `before` is its result in the original run. */
-export function resultText(result: RequestResult, before: RequestResult, original: Replay): string {
-  const { op, outcome, fate } = result;
-  const [anomaly] = result.anomalies;
-  const [cured] = before.anomalies;
-  if (outcome === 'failed') return 'fails instead';
-  if (outcome !== 'ok') return outcome === 'unknown' ? 'has an unknown outcome instead' : 'gets no response instead';
-
-  if (op === 'get') {
-    const unchanged = haveSameResponse(result, before)
-      ? `, but ${cured === 'backward' ? 'does not go backwards' : 'misses no acknowledged write'}`
-      : '';
-    return `returns ${valuesText(result, original)}${anomaly ? (READ_NOTES[anomaly] ?? '') : unchanged}`;
-  }
-
-  const wasLost = cured === 'lost' || cured === 'discarded';
-  if (anomaly === 'lost' || anomaly === 'discarded') return `succeeds, but is ${anomaly}`;
-  if (anomaly === 'siblings' || (fate === 'sibling' && wasLost)) return 'succeeds, as a sibling';
-  if (cured === 'unsuccessful') return 'succeeds';
-  if (cured === 'resurrected') return 'succeeds, and is not undone';
-  if (!wasLost) return 'succeeds, and leaves no sibling';
-  return fate === 'replaced' ? 'succeeds, and a later write replaces it' : 'succeeds, and is kept';
-}
-
-const GENERATED_PRICES = [
-  ['failed', 'more generated request fails', 'more generated requests fail'],
-  ['stale', 'more generated read is stale', 'more generated reads are stale'],
-  ['lost', 'more generated write is lost', 'more generated writes are lost'],
-  ['siblings', 'more generated response has siblings', 'more generated responses have siblings'],
-] as const;
-
-/** Says what got worse for the requests other than `asked`. Empty if nothing did. */
-export function priceText(replay: Replay, original: Replay, asked: RequestId): string {
-  const { key = '' } = original.results.get(asked) ?? {};
-  const harmed = [...replay.results].flatMap(([request, result]) => {
-    const before = original.results.get(request);
-    const harm = request !== asked && before?.outcome === 'ok' && harmText(result, before);
-    return harm ? { request, harm, ...result } : [];
-  });
-
-  const prices = harmed
-    .sort((a, b) => Number(b.key === key) - Number(a.key === key))
-    .map(({ request, harm, op, key: own, written: value }) => {
-      if (own !== key) return `${op} ${request} of another key ${harm}`;
-      const name = value && putName(original.view.versions.get(key), { request, value });
-      return `${name ? `the put of ${name}` : `${op} ${request}`} ${harm}`;
-    });
-
-  const unlisted = prices.length - MAX_LISTED_PRICES;
-  return [
-    ...prices.slice(0, MAX_LISTED_PRICES),
-    unlisted > 0 && countText(unlisted, 'more request is affected', 'more requests are affected'),
-    ...GENERATED_PRICES.map(([name, one, many]) => {
-      const more = replay.generated[name] - original.generated[name];
-      return more > 0 && countText(more, one, many);
-    }),
-  ]
-    .filter(Boolean)
-    .join('; ');
-}
-
-function harmText({ op, outcome, fate, counts, lostWrites }: RequestResult, before: RequestResult): string | undefined {
-  if (outcome !== 'ok') return 'does not succeed';
-  if (op !== 'get' && lostWrites.length > before.lostWrites.length) return `is ${fate}`;
-  if (counts.stale > before.counts.stale) return 'is stale';
-  if (counts.siblings > before.counts.siblings) return op === 'get' ? 'returns siblings' : 'leaves siblings';
-  return undefined;
-}
-
+/** The changes with one verdict and result. Those of a line also have the same reason and price. */
 export interface Group {
   readonly title: string;
-  readonly lines: readonly Experiment[];
-  /** Stands in place of the lines if there are none. */
-  readonly conclusion: string | undefined;
+  readonly lines: readonly (readonly Experiment[])[];
 }
 
-export interface FindingsText {
-  /** Empty if no change was tried. The first note then says why. */
+interface RemedyText {
+  readonly remedy: string;
+  readonly price: string;
+  /** What the client got in the replay. */
+  readonly replayed?: string;
+  readonly rule?: Reason;
+  /** The experiment to watch, or `resolve` for siblings. */
+  readonly action?: Experiment | 'resolve';
+}
+
+export interface FindingsText extends RemedyText {
+  readonly cause: string;
+  /** All experiments but the remedy's. */
   readonly groups: readonly Group[];
-  /** The changes that helped, but that their group has no room for. */
-  readonly moreLines: readonly Experiment[];
-  /** The other changes, by their verdict. */
-  readonly others: readonly { readonly title: string; readonly changes: readonly Experiment[] }[];
   /** About the search. */
   readonly notes: readonly string[];
 }
 
-export function findingsText(findings: Findings): FindingsText {
-  const { experiments, status } = findings;
-  const withVerdict = (verdict: string) =>
-    experiments.filter((each) => each.verdict === verdict).sort((a, b) => Number(a.isTradeOff) - Number(b.isTradeOff));
+const sentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
 
-  // That all faults together are a cause adds nothing to a single one that is.
-  const [first] = experiments;
-  const causes = withVerdict('cause').filter((each, _, { length }) => length === 1 || each !== first);
-  const conclusions = conclusionsOf(findings);
-  const groups = (Object.keys(GROUPS) as (keyof typeof GROUPS)[]).flatMap((verdict): Group | [] => {
-    const lines = (verdict === 'cause' ? causes : withVerdict(verdict)).slice(0, MAX_LINES_PER_GROUP);
-    const conclusion = lines.length === 0 ? conclusions[verdict] : undefined;
-    return lines.length > 0 || conclusion ? { title: GROUPS[verdict], lines, conclusion } : [];
+export function findingsText(findings: Findings, request: RequestSummary): FindingsText {
+  const remedy = remedyText(findings, request);
+  const others = findings.experiments.filter((each) => each !== remedy.action);
+  const groups = Object.entries(VERDICTS).flatMap(([verdict, title]) => {
+    const own = others.filter((each) => each.verdict === verdict);
+    return [...groupBy(own, ({ result }) => result)].map(([result, alike]) => ({
+      title: result ? `${title} (the ${request.op} ${result})` : title,
+      lines: [...groupBy(alike, ({ reason, price }) => reason + price).values()],
+    }));
   });
-
-  return {
-    groups: status === 'running' || status === 'finished' ? groups : [],
-    moreLines: experiments.filter((each) => hasHelped(each) && !groups.some(({ lines }) => lines.includes(each))),
-    others: Object.entries(OTHER_VERDICTS)
-      .map(([verdict, title]) => ({ title, changes: withVerdict(verdict) }))
-      .filter(({ changes }) => changes.length > 0),
-    notes: notesOf(findings),
-  };
+  return { cause: causeText(findings), ...remedy, groups, notes: notesOf(findings) };
 }
 
-function conclusionsOf({ status, faultRole, experiments }: Findings): Partial<Record<keyof typeof GROUPS, string>> {
-  const causes = {
-    absent: 'No fault was injected, so the settings and the requests alone allow this.',
-    unneeded: 'No fault is to blame: this also happens in a replay without any.',
-  };
-  const cause = faultRole && causes[faultRole];
-  if (status === 'running') return cause ? { cause } : {};
+const isComplete = ({ status, experiments }: Findings): boolean =>
+  status === 'finished' && experiments.every(({ verdict }) => verdict !== 'untried');
 
-  const isComplete = experiments.every(({ verdict }) => verdict !== 'untried');
-  return {
-    cause: cause ?? 'The replays do not show whether a fault is to blame.',
-    prevents: `No change that was tried is guaranteed to prevent this${isComplete ? '' : ', but the search is incomplete'}.`,
-  };
+function causeText(findings: Findings): string {
+  if (findings.faultRole === 'absent') return 'No fault was injected.';
+  if (findings.faultRole === 'unneeded') return 'No fault: it also happens without any.';
+
+  const [all, ...each] = findings.experiments.filter(({ fault }) => fault !== undefined);
+  const listed = (faults: readonly Experiment[]) =>
+    faults.length > MAX_LISTED_CAUSES
+      ? `${faults.length} faults`
+      : joinWithAnd(faults.map(({ fault = '' }) => fault).reverse());
+  const causes = each.filter(hasHelped);
+  if (causes.length > 0) return sentence(`${causes.length > 1 ? 'several together: ' : ''}${listed(causes)}`);
+
+  const isEachCleared =
+    each.length > 0 && each.every(({ verdict }) => ['same', 'different', 'lucky'].includes(verdict));
+  if (all?.verdict === 'cause' && isEachCleared && isComplete(findings)) return `Several, among ${listed(each)}.`;
+  if (all?.verdict === 'cause') return sentence(all.fault ?? '');
+  return isComplete(findings) ? 'The replays do not show whether a fault is to blame.' : 'Not found so far.';
+}
+
+const DELETE_AGAIN = 'Read the siblings, and delete again or write back with the read’s context.';
+const RESOLVE: RemedyText = {
+  remedy: 'Read the siblings, merge them, and write back with the read’s context.',
+  price: 'The application must decide what to keep.',
+  rule: {
+    reason: 'the store keeps siblings by design. That write replaces them, as long as no other is concurrent',
+    section: 'rule-9-put-and-its-context',
+  },
+  action: 'resolve',
+};
+
+function remedyText(findings: Findings, { op, outcome, hasSiblings, missed, undeleted }: RequestSummary): RemedyText {
+  const { experiments, before } = findings;
+  const changes = experiments.filter(({ fault }) => fault === undefined);
+  const remedies = changes.filter(hasHelped);
+  const [best] = remedies.sort((a, b) => a.rank.map((own, i) => own - (b.rank[i] ?? 0)).find(Boolean) ?? 0);
+
+  // A rule applies only to false siblings, which a setting should remove.
+  const isAboutSiblings = before ? before.anomalies[0] === 'siblings' : hasSiblings && !missed;
+  if (isAboutSiblings && best?.verdict !== 'prevents')
+    return undeleted.length > 0 ? { ...RESOLVE, remedy: DELETE_AGAIN } : RESOLVE;
+
+  const isDilemma =
+    isComplete(findings) && changes.some((each) => each.isTradeOff) && remedies.every((each) => each.isTradeOff);
+  const dilemma =
+    isDilemma && (missed || outcome !== 'ok') ? 'The only choice found is between a stale answer and none.' : '';
+  if (best !== undefined) {
+    const unfinished = isComplete(findings) ? '' : ' The search is unfinished.';
+    return {
+      remedy: sentence(best.change) + unfinished,
+      replayed: `In the replay, the ${op} ${best.result}.`,
+      price: `${sentence(best.price || 'nothing got worse in the replay')} ${dilemma}`.trim(),
+      rule: best,
+      action: best,
+    };
+  }
+
+  if (!isComplete(findings)) return { remedy: 'None so far: the search is unfinished.', price: '' };
+  const why = before?.isUnreachable
+    ? 'no setting can read the value while all its replicas are down or paused'
+    : 'no change that was tried is shown to help';
+  return { remedy: `None: ${why}.`, price: dilemma };
 }
 
 function notesOf({ status, seeds, experiments, isShortened, endsAt }: Findings): readonly string[] {
@@ -231,35 +185,8 @@ function notesOf({ status, seeds, experiments, isShortened, endsAt }: Findings):
   return notes.filter((note) => typeof note === 'string');
 }
 
-/** Empty unless a setting helped. */
-export function reasonText({ verdict, reason }: Experiment): string {
-  if (verdict === 'prevents') return `Guaranteed: ${reason}.`;
-  return verdict === 'helped' ? `No guarantee${reason && `: ${reason}`}.` : '';
-}
+export const reasonText = ({ reason, section }: Reason): string =>
+  reason && sentence(section ? reason : `not enough in general: ${reason}`);
 
 export const priceLabelOf = ({ price, isUsualPrice }: Experiment): string =>
   price && `${isUsualPrice ? 'Usual price' : 'Price in this run'}: ${price}.`;
-
-export const othersLines = ({ others }: FindingsText): readonly string[] =>
-  others.map(({ title, changes }) => {
-    const listed = changes.slice(0, MAX_LISTED_CHANGES).map(({ change }) => change);
-    const more = changes.length > listed.length ? `; and ${changes.length - listed.length} more` : '';
-    return `${title}: ${listed.join('; ')}${more}.`;
-  });
-
-export function findingsLines(text: FindingsText, op: string): readonly string[] {
-  const linesOf = (experiment: Experiment) => [
-    `  ${experiment.change}: the ${op} ${experiment.result}.`,
-    ...[reasonText(experiment), priceLabelOf(experiment)].flatMap((detail) => (detail ? `    ${detail}` : [])),
-  ];
-
-  const groups = [...text.groups, { title: 'Also changed it', lines: text.moreLines, conclusion: undefined }];
-  return [
-    ...groups.flatMap(({ title, lines, conclusion }) => {
-      if (conclusion !== undefined) return [`${title}:`, `  ${conclusion}`];
-      return lines.length > 0 ? [`${title}:`, ...lines.flatMap(linesOf)] : [];
-    }),
-    ...othersLines(text),
-    ...text.notes,
-  ];
-}

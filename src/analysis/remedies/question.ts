@@ -5,7 +5,7 @@ import { isLoadRequest } from '../../base/load-request-ids';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { branchOf, withoutReloads } from '../../lab/runs/branch';
 import type { Run } from '../../lab/runs/run-file';
-import { type Answer, fatedWrites, subjectOf } from '../../trace/why/answer';
+import { type Answer, fatedWrites, hasAnomaly } from '../../trace/why/answer';
 
 export interface Question {
   readonly run: Run;
@@ -36,19 +36,15 @@ export async function questionOf(
   answer: Answer,
   until: LabTime = lab.now(),
 ): Promise<Question | string | undefined> {
-  const { request: summary, writes, values, rows, restored } = answer;
-  if (summary === undefined) return undefined;
+  const { request: summary, writes, values } = answer;
+  if (summary === undefined || !hasAnomaly(answer)) return undefined;
 
-  const { request, op, outcome, missed, hasSiblings, quorum } = summary;
+  const { request, op, outcome, missed, quorum } = summary;
   const hasSucceeded = outcome === 'ok';
-  const isFated = fatedWrites(answer).length > 0;
-  const isStalled = rows.some(({ clauses }) => clauses.map(subjectOf).includes('paused'));
-  if (outcome === 'unanswered' && !isStalled) return undefined;
-  if (hasSucceeded && (!missed || missed.isRight) && !isFated && !hasSiblings && !restored) return undefined;
   if (isLoadRequest(request))
     return `No change was tried, because generated traffic sends other requests in a changed run. ${USE_COMPARE}`;
 
-  const followsFate = op !== 'get' && hasSucceeded && isFated;
+  const followsFate = op !== 'get' && hasSucceeded && fatedWrites(answer).length > 0;
   const at = followsFate ? until : answer.at;
   const end = followsFate ? Math.min(lab.now(), until + MIN_AFTERMATH_US) : lab.now();
   const relevant = writes.filter(({ version }) => !missed || version.id === missed.version.id);

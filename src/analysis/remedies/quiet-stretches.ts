@@ -2,7 +2,6 @@
 // another setting may need the time for a repair, an expiry or a purge.
 import { addTime, type LabTime, usFromMs } from '../../base/ids';
 import type { Steps } from '../../base/maybe-promise';
-import type { Command } from '../../cluster/conductor/commands/command';
 import { endOfRun, type Run } from '../../lab/runs/run-file';
 import type { Settings } from '../../protocol/settings';
 import type { LabEvent } from '../../trace/events/event';
@@ -10,22 +9,21 @@ import { isRoutine } from '../../trace/events/routine';
 import { isResponsive, obstacleBetween } from '../../trace/facts/faults';
 import { homeReplicasOf } from '../../trace/facts/home-replicas';
 import type { FactView, KeyView } from '../../trace/views/views';
+import { hasLoad } from '../comparison/comparison';
 import type { Player } from '../comparison/player';
+import { COMMAND_KINDS } from './command-kinds';
 
 /** A smaller saving is not worth a run whose times differ from the original's. */
 const MIN_SKIP_US = 60_000_000;
 /** The longest timer of failure detection, the end of a search (rule 48), lasts a little over six such periods. */
 const CALM_SUSPECT_PERIODS = 7;
 
-/** Under a skewed clock, time decides which write wins. After the others, the trace may not show what a disk holds. */
-const KEEPS_ITS_TIME: readonly Command['kind'][] = ['SetClock', 'FlipBit', 'ImportDisk'];
-
 export function mayBeShortened(run: Run): boolean {
   const { commands, sessions } = run;
   const times = [0, ...commands.map(({ at }) => at), endOfRun(run)];
   return (
     sessions === undefined &&
-    !commands.some(({ command }) => KEEPS_ITS_TIME.includes(command.kind)) &&
+    !commands.some(({ command }) => COMMAND_KINDS[command.kind].keepsTime) &&
     times.some((at, i) => at - (times[i - 1] ?? 0) >= MIN_SKIP_US)
   );
 }
@@ -65,7 +63,11 @@ export class QuietStretches {
     const { settings, view } = this;
     const calmUs = usFromMs(CALM_SUSPECT_PERIODS * settings.suspectAfterMs + settings.requestTimeoutMs);
     if (cluster.log.length === 0) return true;
-    if (cluster.now - this.busyAt < calmUs || cluster.pendingWorkDescriptions().length > 0) return false;
+    if (cluster.now - this.busyAt < calmUs) return false;
+
+    // Work that waits for a paused node does not advance with time.
+    const ignoresPaused = !hasLoad(this.run) && [...view.nodes.values()].some(({ paused }) => paused);
+    if (ignoresPaused ? cluster.scene.busy : cluster.pendingWorkDescriptions().length > 0) return false;
     if (view.ring.change !== undefined || view.cluster.untracedPrefixes.length > 0) return false;
 
     const keys = [...view.versions.values()];

@@ -1,6 +1,6 @@
 // @module-tag long
-// Tests the experiments of random scripts. The run behind each line must have the printed outcome, and a change that
-// "prevents it" must also do so in the edited script, with other seeds, slow links and shifted faults.
+// Tests the experiments of random scripts. The run behind each line must have the printed outcome, and each printed
+// rule must hold within its printed condition, with other coordinators, partitions, crashes, lost disks and delays.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { requestId } from '../../base/ids';
@@ -11,6 +11,9 @@ import type { ObservableLab } from '../../lab/api/lab-api';
 import { create, replay } from '../../lab/node-lab';
 import { parseRun, type Run, serialiseRun } from '../../lab/runs/run-file';
 import { parseScript, runScript, type Script, type ScriptStep, validateScript } from '../../lab/scripts/script';
+import type { Settings } from '../../protocol/settings';
+import { covers, versionId } from '../../trace/events/causality';
+import { homeReplicasOf } from '../../trace/facts/home-replicas';
 import { fateOfWrite, isLoss } from '../../trace/facts/write-fate';
 import type { RequestView } from '../../trace/views/views';
 import { type Answer, fatedWrites } from '../../trace/why/answer';
@@ -44,13 +47,14 @@ const RARE_ANOMALIES = [
 ];
 
 function randomScript(seed: number, random: RandomStream, rare?: (typeof RARE_ANOMALIES)[number]): Script {
-  const nodes = pick(random, [
-    ['n1', 'n2', 'n3'],
-    ['n1', 'n2', 'n3', 'n4'],
-    ['n1', 'n2', 'n3', 'n4', 'n5'],
-  ]);
+  const nodes = Array.from({ length: pick(random, [3, 4, 5, 6, 8]) }, (_, i) => `n${i + 1}`);
+  const regions = nodes.length > 5 && {
+    nodes: nodes.map((id, i) => ({ id, dc: i % 2 ? 'west' : 'east' })),
+    replicasPerDc: { east: 3, west: 3 },
+  };
   const config = {
     nodes: nodes.length,
+    ...regions,
     r: pick(random, [1, 1, 2]),
     w: pick(random, [1, 2, 3]),
     hintedHandoff: pick(random, [true, false]),
@@ -60,12 +64,13 @@ function randomScript(seed: number, random: RandomStream, rare?: (typeof RARE_AN
     ...rare?.config,
   };
 
+  const level = regions && !('consistency' in config) && { w: pick(random, ['local_quorum', 'each_quorum']) };
   const names: string[] = [];
   const steps = Array.from({ length: STEPS }, (_, i): object[] => {
     const via = pick(random, nodes);
     const sender = { via, client: pick(random, ['ann', 'ben']), as: `s${i}` };
     const context = names.length > 0 && pick(random, [{}, { context: pick(random, names) }]);
-    const put = [{ put: ['k', `v${i}`], ...sender, ...context }];
+    const put = [{ put: ['k', `v${i}`], ...sender, ...context, ...level }];
     const get = [{ get: 'k', ...sender }];
     const faults = [{ kill: via }, { wipe: via }, { partition: [[via]] }, { setLink: ['n1', 'n2', { loss: 0.5 }] }];
     const missedDelete = [{ kill: via }, { delete: 'k', client: sender.client }, { runFor: 3000 }, { start: via }];
@@ -98,7 +103,9 @@ const isRequest = (step: ScriptStep | undefined) => ['get', 'put', 'delete'].som
 /** Gives the script the settings of an experiment's run, and the quorums of its requests. */
 function edited(script: Script, { settings, commands }: Run): Script {
   const quorums = commands.flatMap(({ command }) => (command.kind === 'Request' ? [command.request.quorum] : []));
-  const steps = script.steps.map((step) => (isRequest(step) ? { ...step, ...quorums.shift() } : step));
+  const steps = script.steps.map((step) =>
+    isRequest(step) ? { ...step, ...('w' in step && { w: undefined }), ...quorums.shift() } : step,
+  );
   return { ...script, config: settings, steps };
 }
 
@@ -107,7 +114,9 @@ function problemsOf(answer: Answer | undefined): readonly string[] {
   const { outcome, missed, hasSiblings } = answer?.request ?? {};
   if (answer === undefined || outcome !== 'ok') return ['unsuccessful'];
 
-  const fates = fatedWrites(answer).flatMap(({ fate }) => fate ?? []);
+  const fates = fatedWrites(answer).flatMap(
+    ({ fate, acknowledgedBy }) => ((acknowledgedBy || fate === 'resurrected') && fate) || [],
+  );
   return [
     ...fates.filter((fate) => fate === 'resurrected'),
     ...(missed && !missed.isRight ? [missed.earlier ? 'backward' : 'stale'] : []),
@@ -117,55 +126,104 @@ function problemsOf(answer: Answer | undefined): readonly string[] {
   ];
 }
 
-/**
- * Slows links, adds waits and moves faults. A fault stays on its side of the key's first write and of the request,
- * because the rules count lost disks between those. Availability is promised only for the same crashes and timely links.
- */
-function disturbed(script: Script, request: string, problem: string, random: RandomStream): Script {
-  const steps = [...script.steps];
-  const asked = steps.filter(isRequest)[Number(request.slice(1)) - 1];
-  const fixed = [asked, steps.find((step) => 'put' in step || 'delete' in step)];
-  const isTimely = problem === 'unsuccessful';
+const someOf = <Item>(random: RandomStream, items: readonly Item[]) => items.filter(() => pick(random, [true, false]));
 
-  for (let i = 1; i < steps.length; i++) {
-    const pair = steps.slice(i - 1, i + 1);
-    const isMovable = pair.filter(isRequest).length === 1 && !pair.some((step) => fixed.includes(step));
-    if (isMovable && pick(random, [true, false])) steps.splice(i - 1, 2, ...pair.reverse());
-  }
+/** Changes coordinators, delays and faults, as far as the printed condition allows. */
+function disturbed(script: Script, reason: string, random: RandomStream): Script {
+  const { nodes } = script.config as Settings;
+  const ids = nodes.map(({ id }) => id);
+  const region = /go through (\w+)/.exec(reason)?.[1];
+  const entries = nodes.flatMap(({ id, dc }) => (dc === (region ?? dc) ? id : []));
 
-  const slowLinks = [
-    ['n1', 'n2'],
-    ['n1', 'n3'],
-    ['n2', 'n3'],
-  ].map(([a, b]) => {
-    const ms = pick(random, isTimely ? [5, 20, 40] : [5, 5, 40, 40, 300]);
-    return { setLink: [a, b, { latency: { minMs: ms, maxMs: ms } }] };
+  const steps = script.steps.flatMap((step): object[] => {
+    const node = pick(random, ids);
+    const side = [
+      node,
+      ...someOf(
+        random,
+        ids.slice(2).filter((id) => id !== node),
+      ),
+    ];
+    const ms = pick(random, [5, 40, 300]);
+    const slowLink = { setLink: ['n1', pick(random, ids.slice(1)), { latency: { minMs: ms, maxMs: ms } }] };
+    const extras = [{ partition: [side] }, { heal: [] }, { kill: node }, { start: node }, { runFor: 2500 }, slowLink];
+    const own =
+      isRequest(step) && pick(random, [true, region !== undefined]) ? { ...step, via: pick(random, entries) } : step;
+    return [...pick(random, [[], [], [pick(random, extras)]]), ...('wipe' in step ? [] : [own])];
   });
-  const waits = steps.flatMap((step) => [step, ...pick(random, [[], [], [], [{ runFor: 300 }], [{ runFor: 2500 }]])]);
-  return validateScript({
-    ...script,
-    seed: pick(random, [1, 2, 3, 4, 5, 6]) + (script.seed ?? 0),
-    steps: [...slowLinks, ...waits],
-  });
+  for (let disks = Number(/at most (\d) disk/.exec(reason)?.[1] ?? 0); disks > 0; disks--)
+    steps.splice(pick(random, [...steps.keys()]), 0, { wipe: pick(random, ids) });
+
+  return validateScript({ ...script, seed: pick(random, [1, 2, 3, 4, 5, 6]) + (script.seed ?? 0), steps });
 }
 
-/** Returns a variant of the edited script in which the request has its problem again. */
-async function findRelapse(
+/** Undefined if the variant does not test the rule, because the request fails or rule 21 names an exception. */
+async function holdsIn(variant: Script, request: string, problem: string): Promise<boolean | undefined> {
+  const lab = await play(variant);
+  const problems = problemsOf(whyRequest(lab.trace, requestId(request)));
+  const isPurgedEarly = lab
+    .events()
+    .some((event) => event.kind === 'TombstoneReaped' && event.because === 'grace-only');
+  const { siblings = [], key = '' } = lab.view('requests').recent.get(requestId(request)) ?? {};
+  const versions = siblings.flatMap(({ dot }) => lab.view('versions').get(key)?.versions.get(versionId(dot)) ?? []);
+  await lab.close();
+
+  if (problems.includes('unsuccessful') || (isPurgedEarly && ['stale', 'backward'].includes(problem))) return undefined;
+  if (problem !== 'siblings') return !problems.includes(problem);
+  return versions.every(({ context }) => versions.every(({ dot }) => !covers(context, dot)));
+}
+
+/** Leaves only the nodes that the rule asks for on the request's side, and waits out the exceptions of rule 46. */
+async function barelyReachable(script: Script, request: string, reason: string, random: RandomStream): Promise<Script> {
+  const { nodes, suspectAfterMs } = script.config as Settings;
+  const { context: _, ...asked } = script.steps.filter(isRequest)[Number(request.slice(1)) - 1] as {
+    put?: [string];
+    context?: string;
+  };
+  const lab = await play({ ...script, steps: [] });
+  const home = homeReplicasOf(lab.trace.latest(), asked.put?.[0] ?? 'k');
+  await lab.close();
+
+  const side = new Set<string>();
+  for (const [, needed, region, fallbacks] of [
+    ...reason.matchAll(/(\d) of (?:the|(\w+)’s) \d replicas( or)?/g),
+  ].reverse()) {
+    // A fallback stands in only for a replica of its own datacenter (rule 42).
+    const spare = pick(random, [1, 2, 3, 4, 5, 6, 7]);
+    const ids = [...nodes.slice(spare), ...nodes.slice(0, spare)]
+      .filter(({ id, dc }) => dc === (region ?? dc) && (fallbacks || home.includes(id)))
+      .flatMap(({ id, dc }, i, all) => (dc && all.slice(0, i).filter((each) => each.dc === dc).length > 2 ? [] : id));
+    while (ids.filter((id) => side.has(id)).length < Number(needed)) side.add(pick(random, ids));
+  }
+
+  const others = nodes.filter(({ id }) => !side.has(id));
+  const faults =
+    others.length > 0 ? [{ partition: [[...side]] }, ...someOf(random, others).map(({ id }) => ({ kill: id }))] : [];
+  const sent = { ...asked, via: pick(random, [...side]) };
+  return validateScript({ ...script, steps: [...faults, { runFor: 3 * suspectAfterMs }, sent] });
+}
+
+/** Tries variants of the edited script. Returns one that refutes the rule, or else the number that tested it. */
+async function refute(
   script: Script,
-  { run }: Experiment,
+  { run, reason }: Experiment,
   request: string,
   problem: string,
   random: RandomStream,
+  variants = VARIANTS,
 ) {
   const changed = edited(script, run ?? expect.unreachable());
-  for (let i = 0; i <= VARIANTS; i++) {
-    const variant = i === 0 ? changed : disturbed(changed, request, problem, random);
-    const lab = await play(variant);
-    const problems = problemsOf(whyRequest(lab.trace, requestId(request)));
-    await lab.close();
-    if (problems.includes(problem)) return JSON.stringify({ problem, request, variant });
+  let tested = 0;
+  for (let i = 0; i < variants; i++) {
+    const isAvailability = problem === 'unsuccessful';
+    const variant = isAvailability
+      ? await barelyReachable(changed, request, reason, random)
+      : disturbed(changed, reason, random);
+    const holds = await holdsIn(variant, isAvailability ? 'r1' : request, problem);
+    if (isAvailability ? !holds : holds === false) return JSON.stringify({ reason, request, variant });
+    if (holds) tested++;
   }
-  return undefined;
+  return tested;
 }
 
 function expectResult(
@@ -190,7 +248,7 @@ function expectResult(
   }
 
   const values = (merged ? [merged] : siblings).flatMap(({ value }) => value?.preview.match(/v\d+/) ?? []);
-  if (text.includes('siblings')) expect(text).toContain(`${siblings.length} siblings`);
+  if (/\d siblings/.test(text)) expect(text).toContain(`${siblings.length} siblings`);
   else expect([...(text.match(/v\d+/g) ?? [])]).toEqual(values);
 
   // A get that finds no value after a delete has the right answer, whether or not it saw the tombstone.
@@ -199,42 +257,45 @@ function expectResult(
     expect(/misses an|goes backwards/.test(text)).toBe((missed ?? wentBack) !== undefined);
 }
 
-async function expectLine({ run, result, price, isFault }: Experiment, { request }: Question): Promise<void> {
+async function expectLine({ run, result, price }: Experiment, { request }: Question): Promise<void> {
   const lab = await replay(parseRun(serialiseRun(run ?? expect.unreachable())));
   const { recent } = lab.view('requests');
   expectResult(result, recent.get(request) as RequestView, lab);
 
-  if (!isFault) expect(price).not.toBe('');
-  for (const [, name] of price.matchAll(/([rv]\d+)”? does not succeed/g)) {
-    const other = [...recent.values()].find(
-      (each) => each.request === name || each.value?.preview.match(/v\d+/)?.[0] === name,
-    );
+  for (const [, name] of price.matchAll(/(v\d+)” does not succeed/g)) {
+    const other = [...recent.values()].find((each) => each.value?.preview.match(/v\d+/)?.[0] === name);
     expect(other?.outcome).toMatch(/failed|unknown/);
   }
   await lab.close();
 }
 
 it.each([
-  ['quorum-without-overlap', 'r2', 'W=2', 'helped'],
-  ['quorum-without-overlap', 'r2', 'W=3', 'prevents'],
-  ['regions-without-overlap', 'r2', 'W=each_quorum', 'prevents'],
-  ['repair-slower-than-grace', 'r3', 'purges wait for confirmation', 'prevents'],
-  ['merge-restores-removed-item', 'r5', 'the built-in merge', 'prevents'],
-])('in %s, the sweep agrees for %s that %s is in the group “%s” (rule 21)', async (name, id, change, verdict) => {
-  const { script } = parseScript(readFileSync(fixturePath('why', `${name}.json`), 'utf8'));
-  const lab = await play(script);
-  const answer = whyRequest(lab.trace, requestId(id)) as Answer;
-  const question = (await questionOf(lab, answer)) as Question;
-  await lab.close();
+  ['other-region', 'r2', 'R=local_quorum', 'both go through east', ''],
+  ['early-wipe', 'r2', 'R=2', 'replicas keep their data', 'at most 2 disks are lost'],
+  ['local-quorum', 'r1', 'W=local_quorum', 'east’s 3', 'the 6'],
+  ['sibling-explosion', 'r8', 'dotted version vectors', '', ''],
+  ['merge-restores-removed-item', 'r5', 'the built-in merge', '', ''],
+  ['read-all', 'r4', 'R=3', '', ''],
+])(
+  'in %s, the rule for %s with %s holds, but not with a weaker condition (rule 21)',
+  async (name, id, change, condition, weaker) => {
+    const { script } = parseScript(readFileSync(fixturePath('why', `${name}.json`), 'utf8'));
+    const lab = await play(script);
+    const answer = whyRequest(lab.trace, requestId(id)) as Answer;
+    const question = (await questionOf(lab, answer)) as Question;
+    await lab.close();
 
-  const { experiments } = await findRemedies(question);
-  const experiment = experiments.find((each) => each.change === change) ?? expect.unreachable();
-  const relapse = await findRelapse(script, experiment, id, problemsOf(answer)[0] ?? '', randomStream(1, 'remedies'));
-  expect([experiment.verdict, relapse !== undefined]).toEqual([verdict, verdict === 'helped']);
-});
+    const { experiments } = await findRemedies(question);
+    const experiment = experiments.find((each) => each.change === change) ?? expect.unreachable();
+    const attempt = (reason: string, variants: number) =>
+      refute(script, { ...experiment, reason }, id, problemsOf(answer)[0] ?? '', randomStream(1, 'remedies'), variants);
+    expect(await attempt(experiment.reason, 3 * VARIANTS)).toBeGreaterThan(0);
+    if (condition) expect(await attempt(experiment.reason.replace(condition, weaker), 100)).toBeTypeOf('string');
+  },
+);
 
 it.for(sweep({ whole: 200, sample: 6 }))(
-  'each line of seed %i has the printed outcome, and no prevented anomaly returns',
+  'each line of seed %i has the printed outcome, and no rule is refuted',
   { timeout: 120_000 },
   async (seed, { annotate }) => {
     const random = randomStream(seed, 'remedies');
@@ -245,10 +306,11 @@ it.for(sweep({ whole: 200, sample: 6 }))(
     for (const line of experiments.filter(hasHelped))
       await expect(expectLine(line, question), `${line.change}: ${line.result}`).resolves.toBeUndefined();
 
-    const promised = experiments.filter(({ verdict }) => verdict === 'prevents');
-    for (const line of promised)
-      expect(await findRelapse(script, line, question.request, problem, random), line.change).toBeUndefined();
-    await annotate(`${problem}: ${promised.length} promised`);
+    const results: (string | number)[] = [];
+    for (const line of experiments.filter(({ section }) => section))
+      results.push(await refute(script, line, question.request, problem, random));
+    expect(results.filter((result) => typeof result === 'string')).toEqual([]);
+    await annotate(`${problem}: variants that tested each rule: [${results}]`);
   },
 );
 

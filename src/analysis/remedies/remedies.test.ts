@@ -3,11 +3,11 @@ import { expect, it, onTestFinished } from 'vitest';
 import { requestId } from '../../base/ids';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { create, replay } from '../../lab/node-lab';
-import type { Answer } from '../../trace/why/answer';
+import type { Answer, RequestSummary } from '../../trace/why/answer';
 import { whyRequest } from '../../trace/why/why';
 import { answerText } from '../../trace/why/why-text';
 import { findRemedies } from './find-remedies';
-import { type Findings, findingsText, hasHelped, othersLines } from './findings';
+import { type Findings, findingsText, hasHelped } from './findings';
 import { type Question, questionOf } from './question';
 
 async function open(config: object): Promise<ObservableLab> {
@@ -21,6 +21,8 @@ const ask = async (lab: ObservableLab, request: string) =>
 
 const verdictsOf = ({ experiments }: Findings) =>
   Object.fromEntries(experiments.map(({ change, verdict }) => [change, verdict]));
+
+const textOf = (findings: Findings) => findingsText(findings, { op: 'put' } as RequestSummary);
 
 async function slowPut(): Promise<Question> {
   const lab = await open({ w: 3 });
@@ -46,10 +48,11 @@ it('reports lines as they are found, and says what the budget left untried', asy
   await findRemedies(question, (_, { experiments }) => counts.add(experiments.filter(hasHelped).length));
   expect([...counts]).toEqual(expect.arrayContaining([1, 2]));
 
-  const text = findingsText(await findRemedies(question, undefined, 1400));
+  const text = textOf(await findRemedies(question, undefined, 1400));
   expect(text.notes.join()).toMatch(/The budget ran out.*Compare/);
-  expect(othersLines(text).join()).toMatch(/Not tried within the budget: .*timeouts/);
-  expect(findingsText(await findRemedies(question, undefined, 100)).notes.join()).toMatch(/too long.*Compare/);
+  expect(text.remedy).toContain('search is unfinished');
+  expect(text.groups.at(-1)?.title).toBe('Not tried within the budget');
+  expect(textOf(await findRemedies(question, undefined, 100)).notes.join()).toMatch(/too long.*Compare/);
 });
 
 it('finds that faults cause a loss only together, and says that nothing prevents it', async () => {
@@ -60,10 +63,11 @@ it('finds that faults cause a loss only together, and says that nothing prevents
     await lab.runFor(2);
   }
 
-  expect(findingsText(await findRemedies(await ask(lab, 'r1'))).groups).toMatchObject([
-    { title: 'The cause', lines: [{ change: 'no fault at all' }] },
-    { title: 'What prevents it', conclusion: 'No change that was tried is guaranteed to prevent this.' },
-  ]);
+  expect(textOf(await findRemedies(await ask(lab, 'r1')))).toMatchObject({
+    cause: 'Several, among 6 faults.',
+    remedy: expect.stringMatching(/^None: /),
+    price: '',
+  });
 });
 
 it('drops the same message in every replay', async () => {
@@ -128,7 +132,7 @@ it.each([
   expect(verdictsOf(await findRemedies(await ask(lab, 'r2')))).toMatchObject({ [change]: 'prevents' });
 });
 
-it('promises that a write survives fewer lost disks than its W', async () => {
+it('says that a write survives fewer lost disks than its W', async () => {
   const lab = await open({ w: 1, antiEntropy: false });
   await lab.partition([['n1']]);
   await lab.put('k', 'pen', { via: 'n1' });
@@ -136,7 +140,7 @@ it('promises that a write survives fewer lost disks than its W', async () => {
 
   const { experiments } = await findRemedies(await ask(lab, 'r1'));
   expect(experiments).toContainEqual(
-    expect.objectContaining({ change: 'W=2', verdict: 'prevents', reason: 'W=2 survives 1 lost disk' }),
+    expect.objectContaining({ change: 'W=2', verdict: 'prevents', reason: expect.stringContaining('at most 1 disk') }),
   );
 });
 
@@ -152,7 +156,7 @@ it('judges no change whose result depends on which response a program took a con
   await lab.get('k');
 
   const verdicts = verdictsOf(await findRemedies(await ask(lab, 'r5')));
-  expect(verdicts).toMatchObject({ 'no partition': 'ambiguous', 'last-write-wins': 'prevents' });
+  expect(verdicts).toMatchObject({ 'no partition': 'ambiguous', 'last-write-wins': 'different' });
 });
 
 /** n3 misses a write, and is read after five quiet minutes. */
@@ -163,8 +167,8 @@ async function readAfterPause(config: object, between: (lab: ObservableLab) => P
   await lab.delete('k', { context });
   await between(lab);
   await lab.runFor(300_000);
-  await lab.get('k', { via: 'n3' });
-  return findRemedies(await ask(lab, 'r3'));
+  const { request } = await lab.get('k', { via: 'n3' });
+  return findRemedies(await ask(lab, request));
 }
 
 it('skips a quiet stretch, but not the repair that a changed run makes in it', async () => {
@@ -173,6 +177,15 @@ it('skips a quiet stretch, but not the repair that a changed run makes in it', a
 
   expect(result).toBe('returns no value');
   expect(run?.until).toBeLessThan(200_000_000);
+});
+
+it('skips a stretch in which only a paused node has work', async () => {
+  const findings = await readAfterPause({}, async (lab) => {
+    await lab.start('n3');
+    await lab.pauseNode('n2');
+    await lab.put('other', 'ink', { via: 'n1' });
+  });
+  expect(findings.isShortened).toBe(true);
 });
 
 it('does not skip the time that a purge needs', async () => {

@@ -95,14 +95,13 @@ export function sawOnlyDuplicate(view: FactView, key: string, other: VersionNode
   return versions.some((twin) => isSameWrite(twin, version) && covers(other.context, twin.dot));
 }
 
+/** Whether `other` is a delete that was made after the write of `version`. */
+export const isLaterDelete = (view: FactView, key: string, other: VersionNode, version: VersionNode): boolean =>
+  other.value === undefined && (other.mintedAt > version.mintedAt || sawOnlyDuplicate(view, key, other, version));
+
 /** Whether the version is a sibling of a delete that was made after its write. */
 export const survivesDelete = (view: FactView, fate: WriteFate): boolean =>
-  fate.kind === 'sibling' &&
-  fate.others.some(
-    (other) =>
-      other.value === undefined &&
-      (other.mintedAt > fate.version.mintedAt || sawOnlyDuplicate(view, fate.key, other, fate.version)),
-  );
+  fate.kind === 'sibling' && fate.others.some((other) => isLaterDelete(view, fate.key, other, fate.version));
 
 /** Lists the acknowledged writes that are lost or discarded, oldest first. It scans `keys`, so cache the result. */
 export function lostWrites(view: FactView, keys: Iterable<string> = view.versions.keys()): readonly LossFate[] {

@@ -133,6 +133,8 @@ export interface Write {
   readonly hadReadNothing: boolean;
   /** Its client had already given up on this attempt. */
   readonly isLate: boolean;
+  /** A retry stored the write twice, and its client was told of the other version. */
+  readonly isDuplicate: boolean;
   /** If timestamps decided between these writes: its timestamp, and how far its coordinator's clock was ahead. */
   readonly stamp: { readonly ms: number; readonly skewMs: number } | undefined;
   readonly fate: 'lost' | 'discarded' | 'resurrected' | undefined;
@@ -156,6 +158,8 @@ export interface RequestSummary {
   /** The reason that the deciding node gave. */
   readonly reported: Failure | undefined;
   readonly hasSiblings: boolean;
+  /** The values that a get returned as siblings of a later delete. */
+  readonly undeleted: Versions;
   /** The other versions in the response to a successful write, which it did not replace. */
   readonly survivors: Versions;
   /**
@@ -213,6 +217,17 @@ export function fatedWrites({ request: summary, writes }: Pick<Answer, 'request'
   const { op = 'get', request } = summary ?? {};
   const isConcern = (write: Write) => (write.fate === 'resurrected' ? op === 'delete' : write.request === request);
   return writes.filter((write) => write.fate && (op === 'get' || isConcern(write)));
+}
+
+/** Whether something went wrong with the request. One that has no response yet counts only if a node is paused. */
+export function hasAnomaly(answer: Answer): boolean {
+  const { request, rows, restored } = answer;
+  if (request === undefined) return false;
+
+  const { outcome, missed, hasSiblings } = request;
+  if (outcome === 'unanswered') return rows.some(({ clauses }) => clauses.map(subjectOf).includes('paused'));
+  if (outcome !== 'ok' || hasSiblings || restored !== undefined) return true;
+  return missed?.isRight === false || fatedWrites(answer).length > 0;
 }
 
 /** Returns the word that says what happened, such as `wiped` or `queued`. */

@@ -23,6 +23,8 @@ interface Opening {
   readonly cause?: string | undefined;
   /** The rule that applies, such as R + W ≤ N. */
   readonly arithmetic?: string | undefined;
+  /** The mechanism in a few words. */
+  readonly gist?: string | undefined;
 }
 
 export function openingOf(answer: Answer): Opening {
@@ -39,9 +41,20 @@ export function openingOf(answer: Answer): Opening {
 
   const truncators = answer.rows.filter((row) => has(row, 'truncated'));
   const holdsSiblings = answer.rows.some(({ reply }) => reply.is === 'held' && reply.versions.length > 1);
-  if (truncators.length > 0 && (values.length > 1 || holdsSiblings)) {
-    const arithmetic = `${namesOf(truncators)} truncated the key’s clock, so a replaced version can return as a false sibling.`;
-    return { cause: unseenText(answer), arithmetic };
+  const hasSiblings = values.length > 1 || holdsSiblings || request?.hasSiblings;
+  const duplicate = hasSiblings && writes.find(({ isDuplicate }) => isDuplicate);
+  if (duplicate) {
+    const gist = `A retry duplicated ${operationText(duplicate.version)}.`;
+    return { cause: gist, gist, arithmetic: 'A write that has seen only one of the two versions leaves the other.' };
+  }
+  if (truncators.length > 0 && hasSiblings) {
+    const returning = request?.undeleted.length ? 'a deleted value' : 'a replaced version';
+    const gist = `${namesOf(truncators)} truncated the key’s clock`;
+    return {
+      cause: unseenText(answer),
+      gist: `${gist}.`,
+      arithmetic: `${gist}, so ${returning} can return as a false sibling.`,
+    };
   }
 
   const hasConflict = values.length > 1 || writes.some(({ unseen }) => unseen.length > 0);
@@ -140,7 +153,11 @@ function staleRead(answer: Answer, { quorum, missed }: RequestSummary, version: 
     `It heard ${only}from ${namesOf(readers)}${quorum ? ` (${quorumText(quorum)})` : ''}: ${reasons}.${obstacles && ` It used a fallback because ${obstacles}.`}`;
 
   if (missed?.isRight) return { cause, arithmetic: 'They had no older value to return either.' };
-  if (allowedBy.length > 0) return { cause, arithmetic: `Here ${allowedBy.map(quorumGapText).join(', and ')}.` };
+  if (allowedBy.length > 0) {
+    const gist =
+      allowedBy[0]?.kind === 'fallback-counted' ? 'Fallbacks counted as replicas.' : 'The quorums need not overlap.';
+    return { cause, gist, arithmetic: `Here ${allowedBy.map(quorumGapText).join(', and ')}.` };
+  }
 
   const write = writes.find((each) => each.version.id === version.id);
   if (missed?.earlier && write && rules.consistency === 'ap') {
@@ -220,7 +237,14 @@ function failure(answer: Answer, summary: RequestSummary): Opening {
     storedOn.length > 0 &&
       `The client cannot know it, but the write was not rolled back: it took effect, and is stored on ${nodesText(storedOn)}.`,
   ];
-  return { cause: sentences.filter(Boolean).join(' '), arithmetic: obstacles && toleranceText(answer, summary) };
+
+  // That a node was down adds nothing to naming its crash.
+  const kinds = new Set(answer.rows.flatMap((row) => obstacleText(row, answer, 'was') ?? []));
+  return {
+    gist: kinds.size === 1 && !kinds.has('was down') ? `${obstacles}.` : undefined,
+    cause: sentences.filter(Boolean).join(' '),
+    arithmetic: obstacles && toleranceText(answer, summary),
+  };
 }
 
 function toleranceText({ rules, rows }: Answer, { quorum, op }: RequestSummary): string | undefined {
@@ -263,7 +287,14 @@ function discard(answer: Answer, loser: Write): Opening {
   const earlier = writes.findLast(
     ({ at, stamp }) => at < loser.at && stamp && loser.stamp && stamp.ms > loser.stamp.ms,
   );
-  if (earlier === undefined) return { cause: unseenText(answer, loser.version), arithmetic };
+  if (earlier === undefined) {
+    const cause = unseenText(answer, loser.version);
+    return {
+      cause,
+      gist: cause ? 'The writes were concurrent, and last-write-wins keeps only one.' : arithmetic,
+      arithmetic: `${arithmetic} A context does not change which write wins.`,
+    };
+  }
 
   const skews = [earlier, loser].flatMap(({ coordinator: node, stamp }) =>
     stamp?.skewMs ? skewText({ node, ms: stamp.skewMs }) : [],
@@ -271,6 +302,7 @@ function discard(answer: Answer, loser: Write): Opening {
   const because = skews.length > 0 ? `, because ${joinWithAnd(skews)}` : '';
   return {
     cause: `Although ${operationText(earlier.version)} came first, it has the higher timestamp${because}.`,
+    gist: 'The earlier write has the higher timestamp, so last-write-wins keeps it.',
     arithmetic,
   };
 }
@@ -293,20 +325,24 @@ function resurrection(answer: Answer, { version, at }: Write): Opening {
   const purge = `${namesOf(purgers)} purged the tombstone after its grace period of ${timeSpanText(1000 * rules.tombstoneGraceMs)}`;
   return {
     cause: cause && `${cause}.`,
+    gist:
+      purgers.length > 0
+        ? `${namesOf(purgers)} purged the tombstone while a copy of ${version.text} remained.`
+        : undefined,
     arithmetic: purgers.length > 0 ? `${purge}, so nothing there marked ${version.text} as deleted.` : undefined,
   };
 }
 
 /** Names the last write that had not seen `version`, or any other version. */
-function unseenText({ writes }: Answer, version?: Named): string | undefined {
+function unseenText({ writes, rules }: Answer, version?: Named): string | undefined {
   const write = writes.findLast(({ unseen }) => unseen.some(({ id }) => id === (version?.id ?? id)));
   if (write === undefined) return undefined;
 
   const sent = `The client sent ${operationText(write.version)}`;
   if (write.hadReadNothing)
     return `${sent} after a read that had found no value, so its context was empty and the writes are concurrent.`;
-  if (write.isBlind)
-    return `${sent} without a context: it should read first, and send that read’s context with its write.`;
+  const isOverwrite = rules.conflicts === 'last-write-wins' && write.stamp === undefined;
+  if (write.isBlind) return `${sent} without a context${isOverwrite ? '' : ', so the writes are concurrent'}.`;
   return `${sent} with a context that did not include ${joinWithAnd(write.unseen.map(writeText))}, so the writes are concurrent.`;
 }
 
@@ -315,6 +351,7 @@ function restoredItems({ items, removedBy, siblings, functionName }: NonNullable
     functionName === undefined ? 'The built-in merge' : `The merge function${functionName && ` “${functionName}”`}`;
   const inputs = joinWithAnd(siblings.map(writeText));
   return {
+    gist: `${merge} kept the removed ${itemsText(items)}.`,
     cause: `${merge} combined the siblings ${inputs}, and kept ${itemsText(items)} although ${operationText(removedBy)} had removed ${agree(items, 'it', 'them')}.`,
     arithmetic:
       'A merge can tell a removal from an addition only by comparing the siblings with their common ancestor.',
@@ -339,8 +376,13 @@ function conflict(answer: Answer): Opening {
     merge: 'A read merges concurrent writes if it can.',
     'last-write-wins': 'Last-write-wins keeps only the highest timestamp.',
   };
+  const cause = unseenText(answer);
   return {
-    cause: unseenText(answer),
+    cause,
+    gist:
+      versioning === 'plain'
+        ? 'Plain version vectors cannot tell siblings apart.'
+        : cause && 'The writes were concurrent.',
     arithmetic: consistency === 'cp' ? 'In cp mode, a key keeps only one version.' : policies[conflicts],
   };
 }

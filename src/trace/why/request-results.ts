@@ -1,13 +1,23 @@
 // What each request of a run returned and what was wrong with that, in a form that can be compared between runs.
-import type { LabTime, RequestId } from '../../base/ids';
+import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { isLoadRequest } from '../../base/load-request-ids';
-import { versionId } from '../events/causality';
+import { covers, versionId } from '../events/causality';
 import type { Operation, ResponseEvent, ValueSummary } from '../events/event';
 import { returnedVersions } from '../events/response-values';
-import { missesOnlyTombstone } from '../facts/stale-reads';
-import { deleteUndoneBy, fateOfWrite, isLoss, KeyFates, lostWrites, type WriteFate } from '../facts/write-fate';
+import { isSameWrite } from '../facts/overwrite';
+import { missesOnlyTombstone, readersOf } from '../facts/stale-reads';
+import {
+  deleteUndoneBy,
+  fateOfWrite,
+  isLaterDelete,
+  isLoss,
+  KeyFates,
+  lostWrites,
+  type WriteFate,
+} from '../facts/write-fate';
 import { addCounts, NO_COUNTS, totalsOfRecord } from '../traffic/outcomes';
-import type { FactView, RecordChange, RequestRecord, TrafficCounts } from '../views/views';
+import type { FactView, RecordChange, RequestRecord, TrafficCounts, VersionNode } from '../views/views';
+import { isRingSettled } from './key-hazards';
 import { restoredItemsOf } from './restored-items';
 
 export type Anomaly =
@@ -21,9 +31,13 @@ export type Anomaly =
   | 'siblings';
 
 export interface RequestResult {
+  readonly request: RequestId;
   readonly op: Operation;
   readonly key: string;
   readonly sentAt: LabTime;
+  /** The datacenter of its entry node. */
+  readonly dc: string | undefined;
+  readonly isRingSettled: boolean;
   readonly at: LabTime;
   readonly outcome: RequestRecord['outcome'];
   readonly response: ResponseEvent | undefined;
@@ -38,6 +52,18 @@ export interface RequestResult {
   readonly lostWrites: readonly RequestId[];
   /** What became of a successful write. */
   readonly fate?: WriteFate['kind'] | undefined;
+  /** The write that its first anomaly is about: one that was missed, lost or undone. */
+  readonly missing?: RequestId | undefined;
+  /** For an acknowledged put: its value is lost, or was overwritten by a client that had not read it. */
+  readonly isDropped?: boolean;
+  /** For an unsuccessful get: every node with a current version was down or paused. */
+  readonly isUnreachable?: boolean;
+}
+
+export interface RunResults {
+  readonly results: ReadonlyMap<RequestId, RequestResult>;
+  readonly generated: TrafficCounts;
+  readonly view: FactView;
 }
 
 /** A write leaves siblings on disk even if its response merges them. */
@@ -53,6 +79,44 @@ export function valueUndoing(view: FactView, key: string, deletion: RequestId): 
   return fates.state.siblings
     .map((version) => fates.of(version))
     .find((fate) => fate !== undefined && 'undoes' in fate && fate.undoes?.request === deletion);
+}
+
+/** Returns the acknowledged writes that a read received and left out by timestamp, before any replica discarded them. */
+export function discardedByRead(
+  view: FactView,
+  { request, op, key, context, siblings = [] }: ResponseEvent,
+): readonly WriteFate[] {
+  const read = view.requests.recent.get(request);
+  if (op !== 'get' || read === undefined || view.cluster.settings?.conflicts !== 'last-write-wins') return [];
+
+  const fates = new KeyFates(view, key);
+  return fates.versions.flatMap((version) => {
+    const fate = version.acknowledged && covers(context, version.dot) ? fates.of(version) : undefined;
+    if (fate?.kind !== 'sibling' || !fate.isLosing || fates.hasSurvivingDuplicate(version)) return [];
+
+    const returnsWinner = siblings.some(({ dot }) => versionId(dot) === fate.others[0]?.id);
+    return returnsWinner && readersOf(read).some((node) => fate.holders.includes(node)) ? fate : [];
+  });
+}
+
+/** Returns the values that a read returned as siblings of a later delete. */
+export function undeletedValues(view: FactView, { key, merged, siblings = [] }: ResponseEvent): readonly VersionNode[] {
+  const versions = merged
+    ? []
+    : siblings.flatMap(({ dot }) => view.versions.get(key)?.versions.get(versionId(dot)) ?? []);
+  return versions.filter(
+    (version) => version.value && versions.some((other) => isLaterDelete(view, key, other, version)),
+  );
+}
+
+function isDropped({ requests, cluster }: FactView, fate: WriteFate): boolean {
+  if (fate.kind !== 'replaced') return isLoss(fate) || (fate.kind === 'sibling' && fate.isLosing);
+
+  // In `cp`, a version's context is what its coordinator knew. A blind delete means to remove whatever is there.
+  const { by, version } = fate;
+  const sent = cluster.settings?.consistency === 'cp' && by.request && requests.recent.get(by.request);
+  const context = sent ? (sent.given ?? []) : by.context;
+  return !isSameWrite(by, version) && !covers(context, version.dot) && (by.value !== undefined || context.length > 0);
 }
 
 export class RequestResults {
@@ -93,31 +157,41 @@ export class RequestResults {
   private resultOf(record: RequestRecord): RequestResult {
     const { request, op = 'get', key = '', at: sentAt, outcome, end, missed, wentBack } = record;
     const response = end?.kind === 'RequestAnswered' ? end : undefined;
-    const written = this.view.requests.recent.get(request)?.value;
+    const { value: written, via } = this.view.requests.recent.get(request) ?? {};
     const { counts } = totalsOfRecord(record);
-    const common = { op, key, outcome, sentAt, at: end?.at ?? sentAt, response, written, counts };
-    if (outcome !== 'ok' || response === undefined)
-      return { ...common, values: [], anomalies: ['unsuccessful'], lostWrites: [] };
+    const common = {
+      ...{ request, op, key, outcome, sentAt, response, written, counts },
+      at: end?.at ?? sentAt,
+      dc: this.view.nodes.get(via as NodeId)?.dc,
+      isRingSettled: isRingSettled(this.view) && this.results.get(request)?.isRingSettled !== false,
+    };
+
+    const ofKey = op === 'get' && end ? new KeyFates(this.view, key) : undefined;
+    if (outcome !== 'ok' || response === undefined) {
+      const current = ofKey?.state.siblings ?? [];
+      const isUnreachable = current.length > 0 && current.every((each) => ofKey?.of(each)?.kind === 'unreachable');
+      return { ...common, values: [], anomalies: ['unsuccessful'], lostWrites: [], isUnreachable };
+    }
 
     const { siblings = [] } = response;
-    const ofKey = op === 'get' ? new KeyFates(this.view, key) : undefined;
     const fates = ofKey?.versions.flatMap((version) => ofKey.of(version) ?? []) ?? [];
     const returned = fates.filter(({ version }) => siblings.some(({ dot }) => versionId(dot) === version.id));
-    const losses = fates
-      .filter(isLoss)
+    const losses = [...fates.filter(isLoss), ...discardedByRead(this.view, response)]
       .filter((fate) => fate.version.acknowledged && !returned.includes(fate))
       .filter(({ version }) => version.request && !ofKey?.hasSurvivingDuplicate(version));
     const isRight = missesOnlyTombstone(this.view, record);
+    const [undone] = returned.flatMap((fate) => deleteUndoneBy(this.view, fate) ?? []);
 
     const anomalies: Anomaly[] = [];
-    if (returned.some((fate) => deleteUndoneBy(this.view, fate))) anomalies.push('resurrected');
+    if (undone) anomalies.push('resurrected');
     if (missed && !isRight) anomalies.push('stale');
     if (wentBack && !isRight) anomalies.push('backward');
-    anomalies.push(...losses.slice(-1).map(({ kind }) => kind));
+    anomalies.push(...losses.slice(-1).map(({ kind }) => (kind === 'lost' ? kind : 'discarded')));
     if (restoredItemsOf(this.view, response)) anomalies.push('restored-item');
     if (hasSiblings(response)) anomalies.push('siblings');
     const lostWrites = losses.flatMap(({ version }) => version.request ?? []);
-    return { ...common, values: valuesIn(response), anomalies, lostWrites };
+    const missing = (undone ?? missed)?.request ?? lostWrites.at(-1);
+    return { ...common, values: valuesIn(response), anomalies, lostWrites, missing };
   }
 
   private withFate(request: RequestId, result: RequestResult): RequestResult {
@@ -125,9 +199,11 @@ export class RequestResults {
     const fate = op !== 'get' && outcome === 'ok' && fateOfWrite(this.view, key, request);
     if (!fate) return result;
 
+    const fated = { ...result, fate: fate.kind, isDropped: op === 'put' && isDropped(this.view, fate) };
     if (isLoss(fate))
-      return { ...result, fate: fate.kind, anomalies: [fate.kind, ...anomalies], lostWrites: [request] };
+      return { ...fated, anomalies: [fate.kind, ...anomalies], lostWrites: [request], missing: request };
+
     const isUndone = op === 'delete' && valueUndoing(this.view, key, request) !== undefined;
-    return { ...result, fate: fate.kind, anomalies: isUndone ? ['resurrected', ...anomalies] : anomalies };
+    return isUndone ? { ...fated, anomalies: ['resurrected', ...anomalies], missing: request } : fated;
   }
 }

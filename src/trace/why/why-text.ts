@@ -39,6 +39,8 @@ export interface AnswerText {
   readonly outcome: string;
   /** Who responded, and why they lacked the value or could not be reached. */
   readonly opening: string;
+  /** The mechanism in a few words, to go with the cause that the experiments find. It may be empty. */
+  readonly gist: string;
   /** Identifies the request or key, with its numbers and times. */
   readonly reference: string;
   /** The writes that the rows refer to, and the loads that were running. */
@@ -188,7 +190,8 @@ const FATES = { lost: 'is lost', discarded: 'was discarded', resurrected: 'is ba
 const ownerText = ({ client }: Pick<Write, 'client'>): string =>
   client === undefined ? '' : `${clientText(client)}’s `;
 
-function resultText({ acknowledgedBy, reported }: Write): string {
+function resultText({ acknowledgedBy, reported, isDuplicate }: Write): string {
+  if (isDuplicate) return 'a duplicate of a write that succeeded';
   if (acknowledgedBy !== undefined) return `acknowledged by ${nodesText(acknowledgedBy) || 'a quorum'}`;
   return reported ? `did not succeed (${shortReason(reported)})` : 'not acknowledged to its client';
 }
@@ -267,7 +270,7 @@ function headlineOf({
       reference: `At ${momentText(at)}`,
     };
 
-  const { request, op, via, quorum, outcome, tookUs, reported, missed, survivors } = summary;
+  const { request, op, via, quorum, outcome, tookUs, reported, missed, survivors, undeleted } = summary;
   const { fate, version } = fatedWrites({ request: summary, writes })[0] ?? {};
   const { earlier: read } = missed ?? {};
   const earlier = read
@@ -275,12 +278,14 @@ function headlineOf({
     : '';
   const left = survivors.filter(({ digest }) => digest !== undefined);
   const survival = left.length > 0 ? `, but ${versionsText(left)} ${agree(left, 'survives', 'survive')}` : '';
+  const which = undeleted.length === values.length ? 'which' : `of which ${versionsText(undeleted)}`;
+  const undeletion = undeleted.length > 0 ? `, ${which} survived a delete` : undefined;
   const restoration =
     restored && `, in which the removed ${itemsText(restored.items)} ${agree(restored.items, 'is', 'are')} back`;
   const surprise =
     fate && version
       ? surpriseText(writeText(version), fate, op === 'get' ? result : undefined)
-      : (restoration ?? survival);
+      : (restoration ?? undeletion ?? survival);
   const miss = missed?.isRight
     ? ', which is right, although no responder had the tombstone'
     : missed && `, and missed ${writeText(missed.version)}`;
@@ -316,7 +321,7 @@ const GAPS = {
 
 /** `remedies` are the changes that helped in an experiment. */
 export function answerText(answer: Answer, remedies: readonly string[] = []): AnswerText {
-  const { cause, arithmetic } = openingOf(answer);
+  const { cause, arithmetic, gist = '' } = openingOf(answer);
   const settings = [arithmetic, remedies.length > 0 && `Changes that helped: ${remedies.join('; ')}.`];
   const gaps = [
     answer.unlisted > 0 && `${countText(answer.unlisted, 'earlier write is', 'earlier writes are')} not listed.`,
@@ -326,6 +331,7 @@ export function answerText(answer: Answer, remedies: readonly string[] = []): An
   return {
     ...headlineOf(answer),
     opening: [cause, arithmetic].filter(Boolean).join(' '),
+    gist,
     writes: [...answer.writes.map((write) => writeSentence(write, answer)), ...answer.loads.map(loadSentence)],
     rows: joinRows(answer),
     settings: settings.filter(Boolean).join(' ') || undefined,
@@ -354,8 +360,8 @@ function tableLines(cells: readonly (readonly string[])[]): readonly string[] {
   );
 }
 
-/** Returns the answer as lines of plain text. `experiments` go between its opening and its rows. */
-export function answerLines(answer: Answer, experiments: readonly string[] = []): readonly string[] {
+/** Returns the answer as lines of plain text. `summary` goes under its headline. */
+export function answerLines(answer: Answer, summary: readonly string[] = []): readonly string[] {
   const { outcome, opening, reference, writes, rows, gap } = answerText(answer);
   const cells = rows.map(({ nodes, role, reply, when, sentences }) => [
     `${nodes.join(' ')}${role && ` (${role})`}`,
@@ -365,8 +371,8 @@ export function answerLines(answer: Answer, experiments: readonly string[] = [])
 
   return [
     outcome,
+    summary.length > 0 ? [...summary, ''] : [],
     opening || [],
-    experiments.length > 0 ? ['', ...experiments] : [],
     '',
     `${reference}:`,
     tableLines(cells),

@@ -7,7 +7,7 @@ import { isOverload } from '../../base/reasons';
 import { covers, versionId } from '../events/causality';
 import { type EventOf, LAB, type LabEvent, type ResponseEvent, type SiblingSummary } from '../events/event';
 import { homeReplicasOf, purgeBlockers } from '../facts/home-replicas';
-import { descendsFrom } from '../facts/overwrite';
+import { descendsFrom, isSameWrite } from '../facts/overwrite';
 import { hasUntracedLoad, keyStateOf } from '../facts/replicas';
 import { ringWaitCause } from '../facts/ring-wait';
 import { missesOnlyTombstone, quorumGaps } from '../facts/stale-reads';
@@ -20,7 +20,7 @@ import { valueName, versionName } from '../text/version-names';
 import type { ClusterView, FactView, RequestView, VersionNode } from '../views/views';
 import type { Answer, Clause, Load, RequestSummary, Row, Rules, Write } from './answer';
 import { Evidence, type Inquiry } from './evidence';
-import { hasSiblings, valueUndoing } from './request-results';
+import { discardedByRead, hasSiblings, undeletedValues, valueUndoing } from './request-results';
 import { restoredItemsOf } from './restored-items';
 
 const MAX_WRITES = 4;
@@ -89,6 +89,7 @@ export function whyRequest(trace: TraceLog, id: RequestId, until = trace.length)
     tookUs: at - found.at,
     reported: response && response.outcome !== 'ok' ? failureOf(response) : undefined,
     hasSiblings: response !== undefined && hasSiblings(response),
+    undeleted: result ? undeletedValues(moment, result).map(name) : [],
     survivors: siblings.some(isOwn) ? siblings.filter((each) => !isOwn(each)).map(name) : [],
     missed: missed && {
       version: name(missed),
@@ -105,7 +106,7 @@ export function whyRequest(trace: TraceLog, id: RequestId, until = trace.length)
     ({ load, prefix }) => isBusy || load === loadOf(id) || key.startsWith(prefix),
   );
   // A write that was losing at its response is no loss if a client has read and replaced it since.
-  const writes = writesOf(later, evidence, missed === undefined).map((write) =>
+  const writes = writesOf(later, evidence, missed === undefined, result).map((write) =>
     write.request === id && ownFate !== undefined && !followsFate ? { ...write, fate: undefined } : write,
   );
   const restored = result && restoredOf(moment, result, name);
@@ -185,6 +186,7 @@ function versionsBehind(
 
   const behind = withRivals(view, key, [
     ...(missed ? [missed] : versions.filter(({ request }) => request === id)),
+    ...(response ? discardedByRead(view, response).slice(-1) : []).map(({ version }) => version),
     ...(op === 'get' && response?.outcome === 'ok' ? lastLostWrite(view, key) : []),
     ...siblings,
     ...(response?.merged && siblings.length > 1 ? versions.filter(isAncestor) : []),
@@ -325,14 +327,22 @@ function withRivals(view: FactView, key: string, versions: readonly VersionNode[
 }
 
 /** With `showsOverwrites`, a write that replaced another without a context says so even under last-write-wins. */
-function writesOf(view: FactView, evidence: Evidence, showsOverwrites: boolean): readonly Write[] {
+function writesOf(
+  view: FactView,
+  evidence: Evidence,
+  showsOverwrites: boolean,
+  read?: ResponseEvent,
+): readonly Write[] {
   const { key, followed, name } = evidence.inquiry;
   const { conflicts, consistency } = view.cluster.settings ?? {};
   const fates = followed.map(({ id }) => fateOfVersion(view, key, id));
+  const leftOut = read ? discardedByRead(view, read).map(({ version }) => version) : [];
+  const all = [...(view.versions.get(key)?.versions.values() ?? [])];
   const isOutranked = ({ mintedAt, writtenMs = 0 }: VersionNode) =>
     followed.some((other) => other.mintedAt < mintedAt && (other.writtenMs ?? 0) > writtenMs);
   const doStampsDecide =
-    conflicts === 'last-write-wins' && (fates.some((fate) => fate?.kind === 'discarded') || followed.some(isOutranked));
+    conflicts === 'last-write-wins' &&
+    (leftOut.length > 0 || fates.some((fate) => fate?.kind === 'discarded') || followed.some(isOutranked));
 
   return followed.flatMap((version, i): Write | [] => {
     const { request, coordinator, mintedAt: at, acknowledged, writtenMs = 0, skewMs = 0 } = version;
@@ -340,6 +350,7 @@ function writesOf(view: FactView, evidence: Evidence, showsOverwrites: boolean):
 
     const fate = fates[i];
     const isBack = fate !== undefined && 'undoes' in fate && fate.undoes !== undefined;
+    const loss = isLoss(fate) ? fate.kind : leftOut.includes(version) && 'discarded';
     const holders = isLoss(fate) || hasUntracedLoad(view, key) ? [] : (fate?.holders ?? []);
     const sent = evidence.requests.get(request);
     const response = evidence.responses.get(request);
@@ -369,8 +380,9 @@ function writesOf(view: FactView, evidence: Evidence, showsOverwrites: boolean):
       isBlind: context.length === 0,
       hadReadNothing: context.length === 0 && hadReadNothing(view, key, version),
       isLate: version.late !== undefined,
+      isDuplicate: !acknowledged && all.some((twin) => twin.acknowledged && isSameWrite(twin, version)),
       stamp: doStampsDecide ? { ms: writtenMs, skewMs } : undefined,
-      fate: isLoss(fate) ? fate.kind : isBack ? 'resurrected' : undefined,
+      fate: loss || (isBack ? 'resurrected' : undefined),
     };
   });
 }

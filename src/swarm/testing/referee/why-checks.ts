@@ -72,6 +72,7 @@ function writeClaims(write: Write, m: Moment): Claims {
     wasLate:
       write.isLate === (outcomeOf(attempt) === 'unknown' && (attempt.end?.at ?? created.at) < created.at) ||
       attempt.end?.at === created.at,
+    hasATwin: !write.isDuplicate || (acknowledgedBy === undefined && operation.versions.length > 1),
     hasThatStamp:
       stamp === undefined || (stamp.ms === created.writtenMs && Math.abs(stamp.skewMs - (clock?.offsetMs ?? 0)) < 1),
     hasThatFate: fate === undefined || fates[fate](),
@@ -79,7 +80,7 @@ function writeClaims(write: Write, m: Moment): Claims {
 }
 
 function summaryClaims(
-  { request, op, client, via, quorum, outcome, tookUs, reported, missed, survivors }: RequestSummary,
+  { request, op, client, via, quorum, outcome, tookUs, reported, missed, survivors, undeleted }: RequestSummary,
   m: Moment,
 ): Claims {
   const { attempt, operation } = m;
@@ -97,6 +98,14 @@ function summaryClaims(
       areDistinct(idsOf(survivors)) &&
       survivors.every(
         (each) => idsIn(operation?.response).includes(each.id ?? '') && m.version(each)?.attempt !== attempt,
+      ),
+    areSiblingsOfADelete:
+      areDistinct(idsOf(undeleted)) &&
+      undeleted.every(
+        (each) =>
+          m.version(each)?.created.value !== undefined &&
+          idsIn(operation?.response).includes(each.id ?? '') &&
+          operation?.response?.siblings?.some(({ value }) => value === undefined),
       ),
     isThatQuorum: quorum === undefined || isQuorumRight(quorum, m),
     missedIt: missed === undefined || (missed.earlier ? goesBackwards(m, missed.version) : isStale(m, missed.version)),

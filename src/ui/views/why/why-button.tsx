@@ -22,7 +22,7 @@ export function WhyButton({ request, until, className = '' }: WhyButtonProps) {
     <button
       type="button"
       data-controls=""
-      title="Show what happened at each replica"
+      title="Explain this request"
       className={`min-h-6 min-w-6 shrink-0 rounded-sm font-semibold text-accent hover:underline ${className}`}
       onClick={() => askWhy({ request, until })}
     >

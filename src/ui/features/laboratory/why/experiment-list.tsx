@@ -1,9 +1,10 @@
 // The changes that were tried on a request's run, each with a button that plays the run that was tested.
-import { type Experiment, hasHelped, priceLabelOf, reasonText } from '../../../../analysis/remedies/findings';
+import { type Experiment, type Group, priceLabelOf } from '../../../../analysis/remedies/findings';
 import { labTime } from '../../../../base/ids';
 import type { Run } from '../../../../lab/runs/run-file';
 import { IS_EMBED } from '../../../browser/embedding';
 import { showError } from '../../../browser/toast';
+import { Button } from '../../../components/button';
 import { GlossaryText } from '../../../components/glossary-text';
 import { playHistory } from '../../../playback/replay';
 import { presentRerun } from '../../../state/rerun-playback';
@@ -11,6 +12,7 @@ import { closeRun, useRuns } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
 import { hasOwnCommands } from '../saved-runs/autosave';
 import { openSharedRun } from '../sharing/shared-view-state';
+import { RuleText } from './rule-text';
 
 /** Replaces the run that was watched last, unless the user has given it commands or is asking about it. */
 async function watch(run: Run): Promise<void> {
@@ -26,57 +28,57 @@ async function watch(run: Run): Promise<void> {
   presentRerun();
 }
 
-/** `op` is the operation of the request that the answer is about. */
-export function ExperimentList({
-  experiments,
-  op,
-}: {
-  readonly experiments: readonly Experiment[];
-  readonly op: string;
-}) {
-  if (experiments.length === 0) return null;
+interface WatchButtonProps {
+  readonly experiment: Experiment;
+  readonly look: 'primary' | 'link';
+}
+
+export function WatchButton({ experiment: { change, run }, look }: WatchButtonProps) {
+  if (run === undefined || IS_EMBED) return null;
 
   return (
-    <ul className="divide-y divide-line border-t border-line wrap-break-word">
-      {experiments.map((experiment) => (
-        <ExperimentLine key={experiment.change} {...{ experiment, op }} />
-      ))}
-    </ul>
+    <Button
+      look={look}
+      data-controls=""
+      aria-label={`Watch: ${change}`}
+      className="min-h-6"
+      onClick={() => void watch(run).catch(showError)}
+    >
+      Watch
+    </Button>
   );
 }
 
-function ExperimentLine({ experiment, op }: { readonly experiment: Experiment; readonly op: string }) {
-  const { change, result, isFault, isUsualPrice, run } = experiment;
-  const price = priceLabelOf(experiment);
-  const reason = reasonText(experiment);
+export function ExperimentList({ group: { title, lines } }: { readonly group: Group }) {
+  return (
+    <section className="mt-[0.6em]">
+      <h3 className="font-semibold">{title}</h3>
+      <ul className="divide-y divide-line border-t border-line wrap-break-word">
+        {lines.map((changes) => (
+          <ExperimentLine key={changes[0]?.change} changes={changes} />
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function ExperimentLine({ changes }: { readonly changes: readonly Experiment[] }) {
+  const [first] = changes;
+  if (first === undefined) return null;
 
   return (
-    <li className="flex items-baseline gap-x-3 py-[0.15em]">
-      <div className="min-w-0 flex-1">
-        <p>
-          {isFault && hasHelped(experiment) && 'With '}
-          <strong className="font-semibold">
-            <GlossaryText text={change} />
-          </strong>
-          {hasHelped(experiment) && `: the ${op} ${result}.`}
-        </p>
-        {(reason || price) && (
-          <p className="text-[max(0.8125rem,0.85em)] text-ink-2">
-            <GlossaryText text={reason} skipTabStops /> <span className={isUsualPrice ? '' : 'text-bad'}>{price}</span>
-          </p>
-        )}
-      </div>
-      {run && !IS_EMBED && (
-        <button
-          type="button"
-          data-controls=""
-          aria-label={`Watch: ${change}`}
-          className="min-h-6 shrink-0 rounded-sm font-semibold text-accent hover:underline"
-          onClick={() => void watch(run).catch(showError)}
-        >
-          Watch
-        </button>
-      )}
+    <li className="py-[0.15em]">
+      <p className="flex flex-wrap gap-x-[1.5em]">
+        {changes.map((experiment) => (
+          <span key={experiment.change}>
+            <GlossaryText text={experiment.change} skipTabStops /> <WatchButton experiment={experiment} look="link" />
+          </span>
+        ))}
+      </p>
+      <p className="text-[max(0.8125rem,0.85em)] text-ink-2">
+        <RuleText rule={first} />{' '}
+        <span className={`block ${first.isUsualPrice ? '' : 'text-bad'}`}>{priceLabelOf(first)}</span>
+      </p>
     </li>
   );
 }

@@ -1,11 +1,12 @@
-// Runs the experiments for an answer to "why?" in Compare's workers, and shows their lines as they are found.
-import { useEffect, useState } from 'react';
+// Runs the experiments for an answer to "why?" in Compare's workers, and lays the answer out around their findings.
+import { type ReactNode, useEffect, useState } from 'react';
 import { type Findings, findingsText } from '../../../../analysis/remedies/findings';
 import { type Question, questionOf } from '../../../../analysis/remedies/question';
 import { textDigest } from '../../../../base/sha256';
 import type { Job } from '../../../../course/design/design-pool';
 import { runToJson } from '../../../../lab/runs/run-file';
-import type { Answer } from '../../../../trace/why/answer';
+import { type Answer, hasAnomaly } from '../../../../trace/why/answer';
+import { quorumDiagramOf } from '../../../../trace/why/quorum-diagram';
 import { useRethrow } from '../../../browser/use-rethrow';
 import { Button } from '../../../components/button';
 import { useLab } from '../../../context/lab-context';
@@ -13,6 +14,8 @@ import { isDesignRoute, parseBackRoute } from '../../../state/routes';
 import { type Runs, rootRunId, useRuns } from '../../../state/runs';
 import { useDesignRuns } from '../../course/designs/use-design-runs';
 import { ExperimentList } from './experiment-list';
+import { QuorumTable } from './quorum-table';
+import { WhySummary } from './why-summary';
 
 /** Experiments would give away the answer to an exercise or a design task. */
 function showsTask({ runs, shown }: Runs): boolean {
@@ -28,15 +31,18 @@ const jobFor = (question: Question): Job<Findings> => ({
   run: (worker, onProgress) => worker.call('findRemedies', question, onProgress),
 });
 
-const HEADING = 'text-[max(0.8125rem,0.85em)] font-semibold text-ink-2';
+const FOLD = 'min-h-6 w-fit cursor-pointer text-ink-2';
 
 interface WhyExperimentsProps {
   readonly answer: Answer;
   /** The trace index up to which a write's fate is followed. */
   readonly until: number | undefined;
+  readonly gist: string;
+  /** What happened at each replica. It is folded away if there are experiments. */
+  readonly children: ReactNode;
 }
 
-export function WhyExperiments({ answer, until }: WhyExperimentsProps) {
+export function WhyExperiments({ answer, until, gist, children }: WhyExperimentsProps) {
   const lab = useLab();
   const isTask = useRuns(showsTask);
   const rethrow = useRethrow();
@@ -58,26 +64,24 @@ export function WhyExperiments({ answer, until }: WhyExperimentsProps) {
   const [state, { status, done, error, canRetry, cancel, resume }] = useDesignRuns((stateOf) =>
     typeof job === 'object' ? stateOf(job) : undefined,
   );
-  if (job === undefined || isTask) return null;
-  if (typeof job === 'string') return <p className="text-ink-2">{job}</p>;
+  const diagram = quorumDiagramOf(answer);
+  const quorums = diagram && <QuorumTable diagram={diagram} />;
+  if (isTask || typeof job === 'string' || !hasAnomaly(answer))
+    return (
+      <>
+        {quorums}
+        {children}
+        {!isTask && typeof job === 'string' && <p className="text-ink-2">{job}</p>}
+      </>
+    );
 
-  const findings = state?.result ?? state?.partial;
-  const { groups = [], moreLines = [], others = [], notes = [] } = findings ? findingsText(findings) : {};
-  const isFolded = groups.length > 0 || status === 'running';
-  const foldedSettings = [...moreLines, ...others.flatMap(({ changes }) => changes)]
-    .filter(({ isFault }) => !isFault)
-    .map(({ change }) => change);
-  const op = answer.request?.op ?? 'request';
+  const found = state?.result ?? state?.partial;
+  const findings = found && answer.request && findingsText(found, answer.request);
+  const notes = <p className="text-ink-2">{findings?.notes.join(' ')}</p>;
 
   return (
-    <section aria-label="Experiments" data-experiments={status} className="flex flex-col gap-[0.4em]">
-      {groups.map(({ title, lines, conclusion }) => (
-        <section key={title} aria-label={title}>
-          <h3 className={HEADING}>{title}</h3>
-          {conclusion && <p className="border-t border-line py-[0.15em]">{conclusion}</p>}
-          <ExperimentList experiments={lines} op={op} />
-        </section>
-      ))}
+    <div data-experiments={job && status} className="flex flex-col gap-[0.7em]">
+      {findings && <WhySummary {...{ answer, gist, findings }} />}
       {status === 'running' && (
         <p data-controls="" className="flex flex-wrap items-center gap-x-3 text-ink-2">
           Replaying with changes…
@@ -97,21 +101,23 @@ export function WhyExperiments({ answer, until }: WhyExperimentsProps) {
           )}
         </p>
       )}
-      {!isFolded && <p className="text-ink-2">{notes.join(' ')}</p>}
-      {isFolded && moreLines.length + others.length > 0 && (
+      {status === 'finished' && findings?.groups.length === 0 && notes}
+      {quorums}
+      <div className="flex flex-wrap gap-x-[2em] gap-y-[0.4em] *:open:w-full">
         <details>
-          <summary className="min-h-6 cursor-pointer truncate text-[max(0.8125rem,0.85em)] text-ink-2">
-            Other changes{foldedSettings.length > 0 && `: ${foldedSettings.join(', ')}`}
-          </summary>
-          <p className="text-ink-2">{notes.join(' ')}</p>
-          {[{ title: 'Also changed it', changes: moreLines }, ...others].map(({ title, changes }) => (
-            <section key={title} hidden={changes.length === 0} className="mt-[0.4em]">
-              <h3 className={HEADING}>{title}</h3>
-              <ExperimentList experiments={changes} op={op} />
-            </section>
-          ))}
+          <summary className={FOLD}>Replica histories</summary>
+          {children}
         </details>
-      )}
-    </section>
+        {findings && findings.groups.length > 0 && (
+          <details>
+            <summary className={FOLD}>Other changes</summary>
+            {notes}
+            {findings.groups.map((group) => (
+              <ExperimentList key={group.title} group={group} />
+            ))}
+          </details>
+        )}
+      </div>
+    </div>
   );
 }

@@ -75,16 +75,17 @@ export function WhyView({ question }: { readonly question: Question }) {
       >
         {found && answer && (
           <div className="flex flex-col gap-[0.7em] pb-2 text-[clamp(0.875rem,min(1.6cqw,3.2cqh),1.5rem)] leading-snug wrap-anywhere">
-            {answer.opening && (
-              <p>
-                <GlossaryText text={answer.opening} />
-              </p>
-            )}
-            <div className="text-[max(0.8125rem,0.85em)]">
-              <p className="text-ink-2">{answer.reference}</p>
-              <WhyRows answer={answer} selectedAt={selectedAt} onSelect={visit} />
-            </div>
-            <WhyExperiments key={JSON.stringify(question)} answer={found} until={question.until} />
+            <WhyExperiments key={JSON.stringify(question)} answer={found} until={question.until} gist={answer.gist}>
+              {answer.opening && (
+                <p className="mb-[0.4em]">
+                  <GlossaryText text={answer.opening} />
+                </p>
+              )}
+              <div className="text-[max(0.8125rem,0.85em)]">
+                <p className="text-ink-2">{answer.reference}</p>
+                <WhyRows answer={answer} selectedAt={selectedAt} onSelect={visit} />
+              </div>
+            </WhyExperiments>
           </div>
         )}
       </ViewFrame>

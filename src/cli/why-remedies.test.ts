@@ -1,0 +1,86 @@
+// @module-tag long
+// The cause, remedy and price of runs in which Why? once claimed too much, or too little.
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { fixturePath } from '../base/testing/fixtures';
+import { create } from '../lab/node-lab';
+import { parseScript, runScript } from '../lab/scripts/script';
+import { explain } from './why';
+
+const read = (name: string) => readFileSync(fixturePath('why', `${name}.json`), 'utf8');
+
+async function explanationOf(name: string, request: string) {
+  const { script } = parseScript(read(name));
+  const lab = await create(script.config, { seed: script.seed ?? 1 });
+  await runScript(lab, script);
+
+  const [explanation] = (await explain(lab, [request], true)) ?? [];
+  await lab.close();
+  return explanation ?? expect.unreachable();
+}
+
+async function expectAnswer(name: string, request: string, summary: RegExp, details = /./): Promise<void> {
+  const { text } = await explanationOf(name, request);
+  const [first = '', ...rest] = text.split('\n\n').map((part) => part.replace(/\s+/g, ' '));
+  expect(first).toMatch(/^The .* Cause: .* Remedy: .* Price: /);
+  expect(first).toMatch(summary);
+  expect(rest.join(' ')).toMatch(details);
+
+  const headings = readFileSync('docs/semantics.md', 'utf8').match(/(?<=^#+ ).*/gm) ?? [];
+  const anchors = headings.map((heading) => heading.toLowerCase().replace(/\W+/g, '-'));
+  expect(anchors).toEqual(expect.arrayContaining(text.match(/(?<=semantics\.md#)[\w-]+/g) ?? []));
+}
+
+type Case = [name: string, request: string, summary: RegExp, details?: RegExp];
+
+test.for<Case>([
+  ['local-quorum', 'r1', /outage of west.*W=local_quorum.*reaches 2 of east’s 3 replicas in time/],
+  ['purge-early-read', 'r3', /confirmation, with R=2/, /delete lasts.*reads also need overlapping/],
+  ['clock-limit-counter', 'r4', /survived a delete.*truncated.*clock limit of 10/, /a deleted value can return/],
+  ['other-region', 'r2', /R=local_quorum.*as long as both go through east/],
+  ['delete-still-ignored', 'r3', /Linearizable.*no value.*as long as/, /^(?!.*What (prev|help)).*needs the context/],
+  ['text-cart', 'r4', /as siblings. Price/, /^(?!.*What prevents)/],
+  ['siblings-by-loss', 'r3', /write back with/, /no better.*last-write-wins; linearizable.*“tea” is dropped/],
+  ['empty-read', 'r2', /Several.*None: no setting can read.*stale answer and none/, /no better.*sloppy quorum/],
+  ['negative-price', 'r4', /Keep siblings/, /-30.*in this run: numbers merge as counters/],
+  ['partition', 'r1', /The partition.*W=1.*reaches 1 of the 3.*reads with R=2 can miss it/],
+  ['finished-join', 'r2', /No fault.*R \+ W > N overlap/],
+  ['clock-offset', 'r1', /W=2.*reaches 2 of the 3/],
+  ['read-all', 'r4', /Linearizable/, /R=3. Reads of all replicas cannot go backwards/],
+  ['sibling-explosion', 'r8', /Remedy: Dotted version vectors/],
+  ['overlap-remains', 'r1', /Several together.*W=2.*on only 2 nodes.$/, /N=5. A put succeeds/],
+  ['forwarded-twice', 'r3', /survived a delete.*retry duplicated/, /^(?!.*(read first|not acknowledged))/],
+  ['read-discards', 'r3', /“tea” was discarded.*concurrent.*Keep siblings/, /context does not change which/],
+  ['early-wipe-counter', 'r2', /R=3.*at most 1 disk is lost/],
+])('%s, %s', (each) => expectAnswer(...each));
+
+test.for<Case>([
+  ['local-quorum-counter', 'r1', /W=quorum.*4 of the 6/],
+  ['purge', 'r3', /delete lasts.*reads also need overlapping/, /confirmation, with R=2/],
+  ['clock-limit', 'r4', /no clock is truncated/],
+  ['region-preset', 'r1', /2 of east’s 3 replicas or their fallbacks/],
+  ['context-under-lww', 'r3', /concurrent.*Keep siblings/, /context does not change which/],
+  ['context-under-lww-counter', 'r4', /concurrent.*Keep siblings/, /context does not change which/],
+  ['seat-in-partition', 'r4', /The partition.*Strict quorum.*“held by a” does not succeed/],
+  ['seat-in-partition', 'r6', /The partition.*write back with/],
+  ['four-remedies', 'r3', /“b” does not succeed/, /What prevents it \(the get fails instead\): R=3/],
+  ['idle-with-paused-node', 'r3', /The crash of n3/, /^(?!.*budget).*skip the stretches/],
+])('%s, %s', { tags: 'nightly', timeout: 120_000 }, (each) => expectAnswer(...each));
+
+/** Replaces each text by a matcher for any text, except the names of changes and their verdicts. */
+function shapeOf(value: unknown, name = ''): unknown {
+  if (Array.isArray(value)) return expect.arrayContaining(value.map((each) => shapeOf(each)));
+  if (typeof value === 'string') return name === 'change' || name === 'verdict' ? value : expect.any(String);
+  if (typeof value !== 'object' || value === null) return value;
+  return expect.objectContaining(
+    Object.fromEntries(Object.entries(value).map(([key, own]) => [key, shapeOf(own, key)])),
+  );
+}
+
+test('--json keeps the fields, lines and verdicts of an earlier release', async () => {
+  const [released] = JSON.parse(read('early-wipe-output-490dd679')).why;
+  const { json } = await explanationOf('early-wipe', 'r2');
+
+  expect(json).toEqual(shapeOf(released));
+  expect(json).toHaveProperty('experiments.lines.length', released.experiments.lines.length);
+});
