@@ -274,13 +274,18 @@ function sampleBacklog(state: TrafficState, { kind, at }: LabEvent, whole: Clust
   for (const change of reviewKeys(review, whole))
     if (!isSample(change.request, whole)) recordLoss(state, change, lostAt, whole);
 
-  let hints = 0;
-  for (const { node, hintsHeld } of whole.nodes.values()) if (!isGone(whole, node)) hints += hintsHeld;
+  const hints = hintsWaiting(whole);
   const differing = backlog.differing === undefined ? undefined : review.differing.size;
   if (hints === backlog.hints && differing === backlog.differing) return;
 
   state.backlog = { hints, differing };
   addToSeries(state, at, NO_TOTALS);
+}
+
+export function hintsWaiting(view: ClusterView): number {
+  let hints = 0;
+  for (const { node, hintsHeld } of view.nodes.values()) if (!isGone(view, node)) hints += hintsHeld;
+  return hints;
 }
 
 function recordLoss(state: TrafficState, change: LossChange, now: LabTime, whole: ClusterView): void {

@@ -4,7 +4,7 @@
 import { getOrInsert } from '../../base/collections';
 import type { LabTime, RequestId } from '../../base/ids';
 import type { RequestView } from '../views/views';
-import type { Beat } from './beat';
+import type { Beat, BeatTopic } from './beat';
 import { isFillWrite } from './fill-writes';
 import { momentText, putValueIn, type Telling } from './moment-text';
 import { involvesSiblings, isOneOf, isOutcome, isSetback, type Kinds, SETBACKS } from './step-kinds';
@@ -42,9 +42,9 @@ const SILENT: Kinds = [
   'stream-started',
 ];
 
-/** `view` is the view on the stage. Every step of the mechanism that it draws is a moment. */
-export function keyMoments(steps: readonly Beat[], requests: Requests, view?: string): readonly KeyMoment[] {
-  const chooser = new Chooser(requests, view);
+/** Every step of the `mechanism` that the stage draws is a moment. */
+export function keyMoments(steps: readonly Beat[], requests: Requests, mechanism?: BeatTopic): readonly KeyMoment[] {
+  const chooser = new Chooser(requests, mechanism);
   for (const [position, step] of steps.entries()) chooser.consider(step, steps[position + 1]);
   return chooser.moments;
 }
@@ -68,7 +68,7 @@ class Chooser {
 
   constructor(
     private readonly requests: Requests,
-    private readonly view: string | undefined,
+    private readonly mechanism: BeatTopic | undefined,
   ) {}
 
   consider(step: Beat, next: Beat | undefined): void {
@@ -77,7 +77,7 @@ class Chooser {
     if (statement.kind === 'hint-sent') this.hints.set(`${statement.owner} ${key}`, step);
     if (this.isSetUp(step) || isOvertaken(step, next)) return;
 
-    if (step.onlyIn !== undefined || topic === MECHANISMS[this.view ?? '']) this.tell('step', [step]);
+    if (step.onlyIn !== undefined || topic === this.mechanism) this.tell('step', [step]);
     else if (statement.kind === 'siblings-explained') this.explainSiblings(step);
     else if (request !== undefined && topic !== 'traffic' && topic !== 'read-repair')
       this.followRequest(request, step, next);
@@ -188,8 +188,6 @@ class Chooser {
     return this.untold.find((step) => step.at < at && leads(step))?.at;
   }
 }
-
-const MECHANISMS: Readonly<Record<string, Beat['topic']>> = { merkle: 'anti-entropy', storage: 'storage' };
 
 /** One write can flush a memtable and run a whole compaction. The engine can be inspected only after all of that. */
 const isOvertaken = (step: Beat, next: Beat | undefined): boolean =>

@@ -65,7 +65,7 @@ export function useView(): ShownView {
 }
 
 /** Like `useView`, but does not re-render for gossip, Merkle comparisons that find nothing, or the passing of time. */
-export function useQuietView(): Pick<ShownView, 'view' | 'live'> {
+export function useQuietView(): ShownView {
   useViewSelector(({ revision }) => revision);
   return useViewSource().snapshot();
 }

@@ -1,7 +1,10 @@
 // The inputs and effects of playback's `step`.
+
+import type { Stage } from '../../base/view-names';
 import type { Speed } from '../../lab/api/lab-api';
 import type { LabEvent } from '../../trace/events/event';
 import type { Beat } from '../../trace/story/beat';
+import type { Subject } from '../state/story-store';
 import type { ViewPosition } from '../state/ui-store';
 import type { FeatureHold, Narration, Turn } from './playback';
 
@@ -38,9 +41,20 @@ export type Input =
   // The caption
   | { readonly kind: 'Pin'; readonly position: ViewPosition; readonly beat: Beat }
   | { readonly kind: 'SeekCaption' }
-  | { readonly kind: 'ShowNextCaption' };
+  | { readonly kind: 'ShowNextCaption' }
+  // Its picture
+  | { readonly kind: 'Follow' }
+  | { readonly kind: 'ReleaseSubject'; readonly fields: readonly (keyof Subject)[] };
+
+export type ViewEffect =
+  | { readonly kind: 'OpenView'; readonly stage: Stage }
+  /** The recipient of a shared run has chosen a view, so the recorded ones no longer apply. */
+  | { readonly kind: 'LeaveRecording' };
 
 export type Effect =
+  | ViewEffect
+  /** Asks for a `Follow` once the current gesture is over, because one click can change the selection and the playhead. */
+  | { readonly kind: 'FollowSoon' }
   /** Its end comes back as `TransportSet`. */
   | { readonly kind: 'SetTransport'; readonly transport: 'playing' | 'paused'; readonly reportsError: boolean }
   | { readonly kind: 'SetSpeed'; readonly speed: Speed }

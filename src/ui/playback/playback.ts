@@ -2,10 +2,12 @@
 import { type LabTime, labTime, type NodeId, type RequestId } from '../../base/ids';
 import type { Stage } from '../../base/view-names';
 import type { LabStatus, ObservableLab, Speed } from '../../lab/api/lab-api';
+import type { ViewChange } from '../../lab/runs/run-file';
 import type { TraceLog } from '../../trace/log/trace-log';
 import type { Beat } from '../../trace/story/beat';
-import type { CaptionedBeat } from '../state/story-store';
+import type { CaptionedBeat, StoryState, Subject } from '../state/story-store';
 import type { ViewPosition } from '../state/ui-store';
+import type { ViewChoices } from '../state/view-choices';
 
 export type Transport = LabStatus['transport'];
 export type Narration = NonNullable<Parameters<NonNullable<ObservableLab['narrate']>>[0]>;
@@ -137,6 +139,38 @@ export interface Page {
   readonly isInOtherTab: boolean;
 }
 
+/** What the user has chosen on the page. */
+export interface Choices extends Pick<Subject, 'key' | 'node' | 'request'>, ViewChoices {
+  /** The key in the client's form. */
+  readonly formKey?: string;
+  readonly isSharing?: boolean;
+  /** Why?, the ownership panel or a watched request decides the picture. */
+  readonly isExplaining?: boolean;
+}
+
+/** How the pictures of a run follow its captions. */
+export interface Following {
+  readonly choices: Choices;
+  /** False in an exercise, which chooses its own key. */
+  readonly followsKeys: boolean;
+  readonly isBranch: boolean;
+  /** Set for a shared run. At the moment `at`, it shows the selection of its author. */
+  readonly shared?: { readonly at?: LabTime | undefined } | undefined;
+  readonly recordedView?: ((caption: Beat) => ViewChange | undefined) | undefined;
+}
+
+/** What the caption has put on display. */
+export interface Focus extends Pick<StoryState, 'subject' | 'typedKey' | 'recalled'> {
+  /** What was last followed. */
+  readonly seen:
+    | (Choices & { readonly stage: Stage; readonly captionId: number | undefined; readonly isLive: boolean })
+    | undefined;
+  /** In the live lab, only captions after this trace index can take the place of the selected key. */
+  readonly selectedAt: number;
+  /** A key that was typed, until no request is being narrated. */
+  readonly waitingKey: string | undefined;
+}
+
 /** The story as it has been read so far. */
 export interface StoryView {
   /** The captions, and the same story with every step. */
@@ -150,6 +184,8 @@ export interface StoryView {
   readonly subject: string;
   /** Whether these are the beats of one watched request of the traffic. */
   readonly isWatched: boolean;
+  /** Undefined in a lesson, which chooses its own subjects. */
+  readonly following?: Following | undefined;
 }
 
 /** The present. `step` only reads it. */
@@ -167,6 +203,7 @@ export interface Playback {
   readonly clock: Clock;
   readonly queue: Queue;
   readonly caption: Caption;
+  readonly focus: Focus;
   readonly pace: Pace;
   /** The page and the story as the previous step saw them. */
   readonly page: Page;
@@ -186,6 +223,15 @@ export const NO_CAPTION: Caption = {
   isSeeking: false,
 };
 
+export const NO_FOCUS: Focus = {
+  subject: {},
+  typedKey: undefined,
+  recalled: undefined,
+  seen: undefined,
+  selectedAt: Number.NEGATIVE_INFINITY,
+  waitingKey: undefined,
+};
+
 /** The first step adds the holds that the page calls for. */
 export const initialPlayback = ({ ms, status, trace, page }: Now): Playback => ({
   clock: {
@@ -202,6 +248,7 @@ export const initialPlayback = ({ ms, status, trace, page }: Now): Playback => (
   },
   queue: { actions: [], wait: undefined, reconnectedAt: undefined },
   caption: NO_CAPTION,
+  focus: NO_FOCUS,
   pace: {
     seen: { at: trace.lastAt, length: trace.length },
     follow: NOT_FOLLOWING,

@@ -1,10 +1,11 @@
 // Playback as a pure function. Each step catches up with the present, applies its input, and then decides in turn on the
-// caption, the queue, the holds and the pace.
+// caption, the queue, the picture, the holds and the pace.
 import { assertUnreachable } from '../../base/assert';
 import { isAutoSpeed } from '../../lab/playback/replay-pace';
 import { hasWorkUnderWay } from '../../trace/facts/request-progress';
 import * as captions from './caption';
 import * as clocks from './clock';
+import * as focuses from './focus';
 import type { Effect, Input } from './messages';
 import * as paces from './pace';
 import {
@@ -13,6 +14,7 @@ import {
   hasEnded,
   isReplaying,
   type Narration,
+  NO_FOCUS,
   NOT_FOLLOWING,
   type Now,
   type Playback,
@@ -24,7 +26,7 @@ import * as queues from './queue';
 /** The results of what an action has waited for are shown until this long after its press. */
 const MAX_DELAY_MS = 1800;
 
-const AUTOMATIC_INPUTS: readonly Input['kind'][] = ['Tick', 'TransportSet', 'ActionEnded'];
+const AUTOMATIC_INPUTS: readonly Input['kind'][] = ['Tick', 'TransportSet', 'ActionEnded', 'Follow'];
 
 export function step(state: Playback, input: Input, now: Now): { state: Playback; effects: readonly Effect[] } {
   if (input.kind === 'EventsArrived') {
@@ -37,6 +39,7 @@ export function step(state: Playback, input: Input, now: Now): { state: Playback
   transition.apply(input);
   transition.chooseCaption();
   transition.advanceQueue();
+  transition.followCaption(input);
   transition.decideHolds();
   transition.sendPace();
   transition.sendTransport(input.kind === 'Play' || input.kind === 'Toggle');
@@ -73,6 +76,7 @@ class Transition {
     const { state, now } = this;
     switch (input.kind) {
       case 'Tick':
+      case 'Follow':
       case 'UserActive':
       case 'TransportSet':
         break;
@@ -128,6 +132,9 @@ class Transition {
         break;
       case 'ShowNextCaption':
         this.showNextCaption();
+        break;
+      case 'ReleaseSubject':
+        state.focus = focuses.release(state.focus, input.fields, now);
         break;
       default:
         assertUnreachable(input);
@@ -252,6 +259,30 @@ class Transition {
     if (position !== 'live') state.caption = captions.choosePastCaption(state.caption, position, now);
     else if (!now.story.isWatched && state.clock.advancesTo !== 'end-of-caption')
       this.setLiveCaption(captions.chooseLiveCaption(state.caption, this.captioning, now));
+  }
+
+  followCaption({ kind }: Input): void {
+    const { state, now } = this;
+    const following = now.story?.following;
+    if (following === undefined || !now.page.isDisplayed) {
+      state.focus = NO_FOCUS;
+      return;
+    }
+
+    if (focuses.isOutdated(state.focus, state.caption, following, now)) {
+      if (kind !== 'Follow') {
+        this.effects.push({ kind: 'FollowSoon' });
+        return;
+      }
+      const { focus, effects } = focuses.follow(state.focus, state.caption, following, now);
+      state.focus = focus;
+      this.effects.push(...effects);
+    }
+
+    const atMs = focuses.typedKeyDueMs(state.focus, state.caption, now);
+    if (atMs === undefined) return;
+    if (atMs > now.ms) this.effects.push({ kind: 'Wake', atMs });
+    else state.focus = { ...state.focus, typedKey: state.focus.waitingKey || undefined, waitingKey: undefined };
   }
 
   advanceQueue(): void {

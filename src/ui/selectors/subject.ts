@@ -1,7 +1,6 @@
 // Decides what a view is about. The selection chooses the captions, and the caption chooses the picture. Only where no
 // caption concerns a view does it choose from the selection and the state of the cluster.
 import type { NodeId } from '../../base/ids';
-import type { ViewChange } from '../../lab/runs/run-file';
 import { preferenceListOf } from '../../lab/settings/ring-queries';
 import type { Settings } from '../../trace/events/event';
 import { type Focus, type GossipState, resolveFocus } from '../../trace/headlines/gossip-focus';
@@ -11,45 +10,12 @@ import { clientKeyOfRecord } from '../../trace/headlines/record-text';
 import type { Beat, RoundSubject } from '../../trace/story/beat';
 import { cutsBySender } from '../../trace/views/cut-matrix';
 import type { ClusterView, MerkleRoundView } from '../../trace/views/views';
-import type { Subject } from '../state/story-store';
 
 export interface Selected {
   readonly node?: NodeId | undefined;
   /** The node from whose point of view `node` is shown. */
   readonly peer?: NodeId | undefined;
   readonly key?: string | undefined;
-}
-
-/**
- * Returns what the picture of a caption is about, in place of the selection. The page, links and slides all use this.
- * `view` is the open view. If it was `recorded`, its subjects are those of the run's author.
- */
-export function subjectOfCaption(
-  caption: Beat,
-  captions: readonly Beat[],
-  view: Omit<ViewChange, 'at'> & { readonly isRecorded?: boolean },
-): Subject {
-  const { node, peer, range, pair, stage } = view;
-  const { subject, statement, topic } = caption;
-  const key = keyOfCaption(caption, captions, view);
-  const chosen = { ...(key !== undefined && { key }), ...(view.isRecorded && { node, peer, range, pair }) };
-
-  if (stage === 'merkle' && subject?.view === stage) return { ...chosen, range: subject.range, pair: subject.pair };
-  if (stage === 'storage' && caption.onlyIn === stage) return { ...chosen, node: caption.nodes[0] };
-
-  const suspect = statement.kind === 'node-suspected' ? statement.suspects[0] : 'of' in statement && statement.of;
-  const isAboutOther = stage === 'gossip' && topic === 'failure-detection' && suspect !== node;
-  return isAboutOther ? { ...chosen, node: undefined, peer: undefined } : chosen;
-}
-
-const keyNamedBy = ({ key, subject }: Beat): string | undefined =>
-  key ?? (subject?.view === 'merkle' ? subject.key : undefined);
-
-/** In a recording, a caption that names no key, such as a crash, keeps the one before it, or else takes the first. */
-function keyOfCaption(caption: Beat, captions: readonly Beat[], { isRecorded }: { readonly isRecorded?: boolean }) {
-  const withKeys = captions.filter((each) => each.onlyIn === undefined && keyNamedBy(each) !== undefined);
-  const earlier = withKeys.findLast(({ index }) => index <= caption.index) ?? (isRecorded ? withKeys[0] : undefined);
-  return keyNamedBy(caption) ?? (earlier && keyNamedBy(earlier));
 }
 
 /** Returns the node whose heartbeat the Gossip view follows, and its observer. Undefined for an empty cluster. */

@@ -1,6 +1,7 @@
 // The story that the page is narrating. It is derived from the trace after start-up; views only read it.
 
 import { create } from 'zustand';
+import type { RequestId } from '../../base/ids';
 import type { Tempo } from '../../lab/playback/lesson-tempo';
 import type { ViewChange } from '../../lab/runs/run-file';
 import type { LabEvent } from '../../trace/events/event';
@@ -16,7 +17,9 @@ export interface CaptionedBeat extends Beat, Partial<Pick<KeyMoment, 'form' | 'p
 }
 
 /** What a picture is about. `node` is seen from `peer` in Gossip, and `pair` are two replicas of `range` in Merkle. */
-export type Subject = Pick<ViewChange, 'key' | 'node' | 'peer' | 'range' | 'pair'>;
+export type Subject = Pick<ViewChange, 'key' | 'node' | 'peer' | 'range' | 'pair'> & {
+  readonly request?: RequestId | undefined;
+};
 
 export const captionText = ({ story, text }: Pick<CaptionedBeat, 'story' | 'text'>): string =>
   story === undefined ? text : `${story}: ${text}`;
@@ -29,9 +32,10 @@ export interface StoryNavigator {
   neighbour(direction: -1 | 1): Beat | undefined;
   /** Moves the playhead to a still of the beat, with its messages on their way. */
   goTo(beat: Beat): void;
+  release(fields: readonly (keyof Subject)[]): void;
 }
 
-interface StoryState {
+export interface StoryState {
   /** Undefined while nothing is narrated. */
   readonly navigator: StoryNavigator | undefined;
   /** The captions of the displayed run for the selected key and view, oldest first, including any after the playhead. */
@@ -44,6 +48,8 @@ interface StoryState {
   readonly subject: Subject;
   /** The key in the client's form, while the Ring shows it in place of the caption's. */
   readonly typedKey: string | undefined;
+  /** Takes the place of `current` on the stage, while that shows a request which the user has selected. */
+  readonly recalled: { readonly caption: CaptionedBeat | undefined } | undefined;
   /** Why? hides the caption, which may be about another request. */
   readonly isCaptionHidden: boolean;
   /** The event that the user has just stepped to. The caption describes it in place of the beat. */
@@ -64,6 +70,7 @@ export const useStoryStore = create<StoryState>()(() => ({
   isCaptionHidden: false,
   subject: {},
   typedKey: undefined,
+  recalled: undefined,
   steppedTo: undefined,
   tempo: undefined,
   watched: undefined,
@@ -72,8 +79,8 @@ export const useStoryStore = create<StoryState>()(() => ({
 
 /** Lets the user's new choice take the place of the caption's, until the next caption. */
 export function releaseSubject(...fields: readonly (keyof Subject)[]): void {
-  const { subject, typedKey } = useStoryStore.getState();
-  const kept = Object.entries(subject).filter(([field]) => !fields.some((each) => each === field));
-  if (kept.length < Object.keys(subject).length) useStoryStore.setState({ subject: Object.fromEntries(kept) });
-  if (typedKey !== undefined && fields.includes('key')) useStoryStore.setState({ typedKey: undefined });
+  useStoryStore.getState().navigator?.release(fields);
 }
+
+export const shownCaption = ({ recalled, current }: Pick<StoryState, 'recalled' | 'current'>) =>
+  recalled === undefined ? current : recalled.caption;

@@ -1,10 +1,15 @@
 // What a view needs to share its subject with the page: the user's choices inside it, and the caption.
-import { useCallback, useEffect, useState } from 'react';
+import { useCallback, useEffect, useMemo, useState } from 'react';
 import type { Beat } from '../../../trace/story/beat';
+import { useLab } from '../../context/lab-context';
+import { useNodes } from '../../context/nodes';
 import { useScreen, useShows } from '../../session/use-screen';
-import { type Subject, useStoryStore } from '../../state/story-store';
+import { type Subject, shownCaption, useStoryStore } from '../../state/story-store';
 import { useUiStore } from '../../state/ui-store';
 import { useViewChoices, type ViewChoices } from '../../state/view-choices';
+import type { ShownView } from '../../state/view-source';
+import type { Moment } from './moment';
+import { shownIndexOf } from './shown-index';
 
 /** Holds a choice that the user makes inside a view. A lesson's next step clears it, and so does another `scope`. */
 export function useChoice<Choice>(scope: unknown): readonly [Choice | undefined, (choice: Choice | undefined) => void] {
@@ -29,7 +34,7 @@ export function useNarratedChoice<View extends keyof ViewChoices>(view: View, sc
 /** Returns the beat that the caption describes. A lesson's diagram has none, because the lesson has its own captions. */
 export function useCaptionBeat(): Beat | undefined {
   const followsBeat = useShows('current-beat');
-  return useStoryStore(({ current }) => (followsBeat ? current : undefined));
+  return useStoryStore((story) => (followsBeat ? shownCaption(story) : undefined));
 }
 
 /** Returns what the view is to draw: the caption's subject, or else the selection. */
@@ -37,5 +42,21 @@ export function useSubject(): Subject {
   const followsBeat = useShows('current-beat');
   const key = useUiStore((ui) => ui.selectedKey);
   const node = useUiStore((ui) => ui.selectedNode);
-  return { key, node, ...useStoryStore(({ subject }) => (followsBeat ? subject : undefined)) };
+  const request = useUiStore((ui) => ui.selectedRequest);
+  const subject = useStoryStore((story) => (followsBeat ? story.subject : undefined));
+  return useMemo(() => ({ key, node, request, ...subject }), [key, node, request, subject]);
+}
+
+/** Returns the input of a view's model. It is the same object until one of its parts changes. */
+export function useMoment(shown: ShownView): Moment {
+  const { trace, config: settings } = useLab();
+  const nodes = useNodes();
+  const selection = useSubject();
+  const caption = useCaptionBeat();
+  const index = useMemo(() => shownIndexOf(trace, shown), [trace, shown]);
+
+  return useMemo(
+    () => ({ trace, settings, view: shown.view, at: shown.at, index, nodes, selection, caption }),
+    [trace, settings, shown, index, nodes, selection, caption],
+  );
 }

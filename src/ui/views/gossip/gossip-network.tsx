@@ -1,22 +1,21 @@
 // Paints the nodes' cards and links, and the latest round of messages between them.
 
-import { memo, useCallback, useMemo } from 'react';
+import { memo, useCallback } from 'react';
 import type { NodeId } from '../../../base/ids';
 import { joinWithAnd } from '../../../base/text/format-list';
 import type { DiagramPart } from '../../../course/parts';
 import { type Sides, sidesOf } from '../../../trace/facts/partition';
 import type { GossipState } from '../../../trace/headlines/gossip-focus';
 import type { Size } from '../../browser/use-size';
-import { useActions, useLab, useViewSelector } from '../../context/lab-context';
+import { useActions, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
-import { gossipSender } from '../../selectors/subject';
-import { useAllows, useScreen, useShows } from '../../session/use-screen';
-import { useCaptionBeat, useSubject } from '../common/use-subject';
+import { useAllows, useScreen } from '../../session/use-screen';
+import { useCaptionBeat } from '../common/use-subject';
 import { Arrow, inBox, Lines, Picture, useFitted } from '../picture/picture';
 import type { Point } from '../ring/geometry/ring-geometry';
 import { useStableValue } from '../ring/scene/use-stable-value';
 import { GossipCard } from './gossip-card';
-import { changedAt, lastRoundIndex, recentRounds, roundsOf, roundToShow } from './gossip-rounds';
+import { changedAt } from './gossip-rounds';
 import { type GossipLayout, type LinkPath, layOutGossip, linkPath, MAX_TABLE_COLUMNS } from './network-layout';
 import { partOf, RoundMessages } from './round-messages';
 
@@ -24,8 +23,7 @@ interface GossipNetworkProps {
   readonly state: GossipState;
   /** The node in question. */
   readonly subject: NodeId;
-  /** The number of trace events before the playhead. */
-  readonly index: number;
+  readonly round: Round | undefined;
   readonly omitted: readonly DiagramPart[];
   readonly hasAllBars: boolean;
   /** The picture's room, and that of the whole view. */
@@ -36,19 +34,11 @@ interface GossipNetworkProps {
 /** In px. */
 const VERDICT_HEIGHT = 22;
 
-export function GossipNetwork({ state, subject, index, omitted, hasAllBars, room, whole }: GossipNetworkProps) {
-  const { trace } = useLab();
+export function GossipNetwork({ state, subject, round, omitted, hasAllBars, room, whole }: GossipNetworkProps) {
   const { view, nodes } = state;
 
   const beat = useCaptionBeat();
-  const followsBeat = useShows('current-beat');
-  const { node: selected } = useSubject();
   const narrated = beat?.messages ?? [];
-  const until = lastRoundIndex(trace, index, beat);
-  const rounds = useMemo(() => recentRounds(trace, until), [trace, until]);
-
-  const sender = followsBeat ? gossipSender(view, { node: selected }, beat) : undefined;
-  const round = roundToShow(roundsOf(rounds, sender), narrated);
   const isRoundNarrated = round?.flights.some(({ id }) => narrated.includes(id));
   const actor = (isRoundNarrated ? undefined : beat?.nodes[0]) ?? round?.sender;
 

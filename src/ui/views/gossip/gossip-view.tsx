@@ -5,36 +5,34 @@ import { type MouseEvent, memo, type ReactNode, useContext, useEffect, useMemo, 
 import { isLargeCluster } from '../../../base/cluster-size';
 import { type NodeId, nodeId } from '../../../base/ids';
 import type { DiagramPart } from '../../../course/parts';
-import type { ObservableLab } from '../../../lab/api/lab-api';
 import { type Focus, type GossipState, unreachedBy } from '../../../trace/headlines/gossip-focus';
-import { gossipDetailText, gossipHeadline, gossipHeadlineText } from '../../../trace/headlines/gossip-headline';
+import { gossipDetailText, gossipHeadlineText } from '../../../trace/headlines/gossip-headline';
 import { HeartbeatHistory } from '../../../trace/log/heartbeat-history';
-import { nodesRemovedBy } from '../../../trace/projections/ring';
-import type { ClusterView, SuspicionsView } from '../../../trace/views/views';
+import type { SuspicionsView } from '../../../trace/views/views';
 import { lazyComponent } from '../../browser/lazy-component';
 import { type Size, useSize } from '../../browser/use-size';
 import { PlainSelect } from '../../components/fields';
 import { GlossaryText } from '../../components/glossary-text';
 import { NodeName } from '../../components/node-name';
 import { useLab, useStatus, useView } from '../../context/lab-context';
-import { nodesInView, useNodes } from '../../context/nodes';
+import { useNodes } from '../../context/nodes';
 import { durationText } from '../../format/numbers';
 import { isResponsive } from '../../selectors/node-conditions';
-import { gossipSubject } from '../../selectors/subject';
 import { MainDiagram, useShows } from '../../session/use-screen';
 import { releaseSubject } from '../../state/story-store';
 import { useUiStore } from '../../state/ui-store';
-import type { ViewChoices } from '../../state/view-choices';
 import type { ShownView } from '../../state/view-source';
 import { CrashButton } from '../common/crash-button';
+import type { Moment } from '../common/moment';
 import { goToNode, MomentRow } from '../common/moment-row';
-import { shownIndexOf } from '../common/shown-index';
-import { useCaptionBeat, useNarratedChoice, useSubject } from '../common/use-subject';
+import { useMoment, useNarratedChoice } from '../common/use-subject';
 import { useTheme } from '../common/use-theme';
 import { useOmittedParts, ViewFrame } from '../common/view-frame';
 import { MAX_NODES_WITH_LINKS } from '../ring/geometry/ring-geometry';
 import { GossipMatrix } from './gossip-matrix';
+import { gossipingNodes, gossipModel } from './gossip-model';
 import { describeRestart, describeVerdict, GossipNetwork } from './gossip-network';
+import type { Round } from './gossip-rounds';
 import { HeartbeatChart } from './heartbeat-chart';
 import { CELL_COLOURS, CELL_SHAPES } from './membership-text';
 import { MAX_TABLE_COLUMNS } from './network-layout';
@@ -66,23 +64,13 @@ export function GossipView() {
 }
 
 function GossipTables({ omitted }: { readonly omitted: readonly DiagramPart[] }) {
-  const lab = useLab();
+  const nodes = gossipingNodes({ view: useView().view, nodes: useNodes() });
   // Details shows whole tables, for which the cards of a larger cluster have no room.
   const maxCards = useContext(MainDiagram) || omitted === DETAILS ? MAX_NODES_WITH_LINKS : MAX_TABLE_COLUMNS;
-  const hasCards = gossipingNodes(useView().view, lab).length <= maxCards && !omitted.includes('network');
-  const shown = useThrottledView(!hasCards);
-  const { node, peer } = useSubject();
-  const [chosen, choose] = useNarratedChoice('gossip');
-  const index = useMemo(() => shownIndexOf(lab.trace, shown), [lab, shown]);
-  const observer = peer ?? (chosen?.node === node ? chosen?.peer : undefined);
+  const hasCards = nodes.length <= maxCards && !omitted.includes('network');
+  const moment = useMoment(useThrottledView(!hasCards));
 
-  return <GossipPicture {...{ shown, index, observer, omitted, hasCards }} subject={node} onChoose={choose} />;
-}
-
-/** Membership tables omit removed nodes. */
-function gossipingNodes(view: ClusterView, lab: ObservableLab): readonly NodeId[] {
-  const removed = nodesRemovedBy(view.ring.changes);
-  return nodesInView(view, lab).filter((node) => !removed.has(node));
+  return <GossipPicture {...{ moment, omitted, hasCards }} />;
 }
 
 /** Returns the displayed cluster view. If `throttles`, it updates only twice a second during live playback. */
@@ -106,28 +94,22 @@ function useThrottledView(throttles: boolean): ShownView {
 }
 
 interface GossipPictureProps {
-  readonly shown: ShownView;
-  /** The number of trace events before the playhead. */
-  readonly index: number;
-  readonly subject: NodeId | undefined;
-  readonly observer: NodeId | undefined;
-  readonly onChoose: (entry: ViewChoices['gossip']) => void;
+  readonly moment: Moment;
   readonly omitted: readonly DiagramPart[];
   /** If false, the matrix takes the place of the cards. */
   readonly hasCards: boolean;
 }
 
-const GossipPicture = memo(function GossipPicture(props: GossipPictureProps) {
-  const { shown, index, subject, observer, onChoose, omitted, hasCards } = props;
+const GossipPicture = memo(function GossipPicture({ moment, omitted, hasCards }: GossipPictureProps) {
   const lab = useLab();
-  const caption = useCaptionBeat();
   const hasActions = useShows('view-actions');
-  const { view, at } = shown;
-  const state = { view, at, nodes: gossipingNodes(view, lab), settings: lab.config };
-  const focus = gossipSubject(state, { node: subject, peer: observer }, caption);
-  if (focus === undefined) return <ViewFrame name="gossip" headline="The cluster has no nodes" />;
+  const rounds = useShows('current-beat') ? 'selected' : 'any';
+  const [entry, onChoose] = useNarratedChoice('gossip');
+  const model = gossipModel(moment, { entry, rounds: hasCards ? rounds : 'none' });
+  if (model === undefined) return <ViewFrame name="gossip" headline="The cluster has no nodes" />;
 
-  const headline = gossipHeadline(state, focus);
+  const { state, focus, headline, round } = model;
+  const { index, selection } = moment;
   const chooseFocus = (node: NodeId, by: NodeId) => {
     onChoose({ node, peer: by });
     useUiStore.getState().select({ selectedNode: node });
@@ -166,7 +148,7 @@ const GossipPicture = memo(function GossipPicture(props: GossipPictureProps) {
           <PlainSelect
             aria-label="Observed node"
             className="h-7 max-w-40 rounded-md border border-line bg-panel px-1.5 text-xs"
-            value={subject === focus.subject ? subject : ''}
+            value={selection.node === focus.subject ? focus.subject : ''}
             options={state.nodes.map((node) => [node, `Node: ${node}`])}
             onChange={(value) => {
               releaseSubject('node', 'peer');
@@ -178,12 +160,14 @@ const GossipPicture = memo(function GossipPicture(props: GossipPictureProps) {
         </>
       }
     >
-      {(room) => <GossipPanels {...{ state, focus, index, omitted, hasCards, room }} onChoose={chooseFocus} />}
+      {(room) => <GossipPanels {...{ state, focus, round, index, omitted, hasCards, room }} onChoose={chooseFocus} />}
     </ViewFrame>
   );
 });
 
-interface PanelsProps extends Pick<GossipPictureProps, 'index' | 'omitted' | 'hasCards'> {
+interface PanelsProps extends Pick<GossipPictureProps, 'omitted' | 'hasCards'> {
+  readonly index: number;
+  readonly round: Round | undefined;
   readonly state: GossipState;
   readonly focus: Focus;
   readonly room: Size;
@@ -191,7 +175,7 @@ interface PanelsProps extends Pick<GossipPictureProps, 'index' | 'omitted' | 'ha
 }
 
 function GossipPanels(props: PanelsProps) {
-  const { state, focus, index, omitted, hasCards, room, onChoose } = props;
+  const { state, focus, round, index, omitted, hasCards, room, onChoose } = props;
   const { scale } = useTheme();
   const [isListOpen, setListOpen] = useState(false);
 
@@ -216,7 +200,7 @@ function GossipPanels(props: PanelsProps) {
       >
         {hasTables && hasCards && (
           <GossipNetwork
-            {...{ state, index, omitted }}
+            {...{ state, round, omitted }}
             subject={focus.subject}
             hasAllBars={omitted !== DETAILS}
             room={{ ...room, width }}

@@ -12,7 +12,7 @@ import { isLoaded } from '../../selectors/subject';
 import { inBox, Picture, useFitted } from '../picture/picture';
 import { BUCKET_HEIGHT, BucketPanel, DifferingKeys } from './bucket-keys';
 import { layOutMerkle } from './merkle-layout';
-import { differsAt, type TreeScene } from './merkle-scene';
+import type { TreeScene } from './merkle-scene';
 import { hashCountText } from './merkle-text';
 import { MerkleTree, Sign } from './merkle-tree';
 import type { ShownMerkle } from './use-merkle';
@@ -35,7 +35,7 @@ const LEGEND_HEIGHT = 22;
 export function MerklePicture({ shown, scene, opened, cost, omitted, room, onOpen }: MerklePictureProps) {
   const isBusy = useViewSelector(({ view }) => isLoaded(view));
   const { round, comparison, transfer, progress } = shown;
-  const focus = opened ?? bucketToShow(shown, scene);
+  const focus = opened ?? shown.bucket;
   const hasDetails = !omitted.includes('hash');
 
   // A round that is still descending has not found the bucket. The room for its keys stays free.
@@ -90,12 +90,6 @@ export function MerklePicture({ shown, scene, opened, cost, omitted, room, onOpe
       {hasDetails && hasKeys && isFound && comparison !== undefined && <DifferingKeys comparison={comparison} />}
     </>
   );
-}
-
-/** Returns the bucket of the key in question, or else the first one that differs or was repaired. */
-function bucketToShow({ comparison, outline, subject }: ShownMerkle, scene: TreeScene): number | undefined {
-  if (differsAt(outline ?? scene, 1)) return comparison?.listed[0]?.bucket ?? subject?.bucket;
-  return scene.repaired?.find((bucket) => bucket === subject?.bucket) ?? scene.repaired?.[0];
 }
 
 const COST_HEIGHT = 104;

@@ -5,7 +5,7 @@ import { thrownMessage } from '../../../base/lab-error';
 import { countOf } from '../../../base/text/count-of';
 import type { DiagramPart } from '../../../course/parts';
 import type { MerkleSurvey } from '../../../lab/inspection/queries';
-import { comparisonHeadline, merkleHeadlineText, roundHeadline } from '../../../trace/headlines/merkle-headline';
+import { merkleHeadlineText } from '../../../trace/headlines/merkle-headline';
 import type { MerkleRoundView } from '../../../trace/views/views';
 import { toast } from '../../browser/toast';
 import { Button } from '../../components/button';
@@ -18,6 +18,7 @@ import { useNarratedChoice } from '../common/use-subject';
 import { useOmittedParts, ViewFrame } from '../common/view-frame';
 import { ADDED_KEYS, addKeys, makeReplicasDiffer, nextStep, replayRound, watchRepair } from './merkle-actions';
 import { MerkleControls } from './merkle-controls';
+import { headlineOf } from './merkle-model';
 import { MerklePicture } from './merkle-picture';
 import { differsAt, inNameOrder, isSparse } from './merkle-scene';
 import { otherPairsText, rangeReplicasText, repairsText, roundDetail, whyRoundCannotRun } from './merkle-text';
@@ -32,17 +33,18 @@ export function MerkleView() {
   const selectedKey = useUiStore((ui) => ui.selectedKey);
 
   // The choice is reset when the user selects another key or cluster.
-  const [choice = {}, choose] = useNarratedChoice(
+  const [chosen, choose] = useNarratedChoice(
     'merkle',
     useMemo(() => [lab, selectedKey], [lab, selectedKey]),
   );
+  const choice = chosen ?? {};
   // When the user returns to the live view, stop showing the chosen round.
   const live = useViewSelector((view) => view.live);
   const leaveRound = useEffectEvent(() => (choice.round ?? NOW) === NOW || choose({}));
   useEffect(() => void (live && leaveRound()), [live]);
 
-  const shown = useMerkle(choice);
-  const { round, survey, comparison, pending, problem } = shown;
+  const shown = useMerkle(chosen);
+  const { round, lastRound, survey, comparison, pending, problem } = shown;
   const omitted = useOmittedParts(DETAILS);
   const hasControls = useShows('view-controls');
   const canAddKeys = useShows('view-actions');
@@ -57,11 +59,6 @@ export function MerkleView() {
     return shown.scene && { ...inNameOrder(shown.scene), ...looks };
   }, [shown.scene, omitted, round, isBeforeRepair]);
   const detail = useDetailText(shown, omitted !== DETAILS);
-  const lastRepair = useViewSelector(({ view }) =>
-    [...view.merkle.differed.values()].findLast(
-      ({ range, repairedHere, repairedThere }) => range === comparison?.range && repairedHere + repairedThere > 0,
-    ),
-  );
   const [isBusy, run] = useTaskRunner();
   const controls = <MerkleControls survey={survey} round={round} choice={choice} onChoose={choose} />;
 
@@ -105,10 +102,9 @@ export function MerkleView() {
   };
 
   // Lessons ask the student to work out what a round would cost. With few keys, the cost says nothing about trees.
-  const shownRound = round ?? (differsAt(scene, 1) ? undefined : lastRepair);
   const hasCost = !omitted.includes('cost') && (!isSparse(scene) || !hasControls || !canAddKeys);
   const predicts = hasCost && hasControls && differsAt(scene, 1);
-  const headline = round ? roundHeadline(round) : comparison && comparisonHeadline(comparison, predicts);
+  const headline = headlineOf(shown, predicts);
 
   return (
     <ViewFrame
@@ -123,7 +119,7 @@ export function MerkleView() {
       details="hashes, clocks and other keys"
       footer={
         <>
-          {shownRound?.endedAt !== undefined && <ReplayButton round={shownRound} onChoose={choose} />}
+          {lastRound?.endedAt !== undefined && <ReplayButton round={lastRound} onChoose={choose} />}
           {controls}
         </>
       }
@@ -133,7 +129,7 @@ export function MerkleView() {
           <MerklePicture
             {...{ shown, scene, omitted, room }}
             opened={choice.bucket}
-            cost={hasCost ? (shownRound ?? (predicts ? 'predicted' : undefined)) : undefined}
+            cost={hasCost ? (lastRound ?? (predicts ? 'predicted' : undefined)) : undefined}
             onOpen={openBucket}
           />
         </div>

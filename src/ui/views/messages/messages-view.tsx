@@ -3,32 +3,26 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { MessageId } from '../../../base/ids';
 import type { DiagramPart } from '../../../course/parts';
-import { requestHeadline, requestHeadlineText } from '../../../trace/headlines/request-headline';
-import type { RequestView } from '../../../trace/views/views';
 import { type Size, useSize } from '../../browser/use-size';
 import { SegmentedControl } from '../../components/segmented-control';
-import { useLab, useView, useViewSource } from '../../context/lab-context';
+import { useView } from '../../context/lab-context';
 import { useShows } from '../../session/use-screen';
 import { useStoryStore } from '../../state/story-store';
 import { useUiStore } from '../../state/ui-store';
-import { shownIndexOf } from '../common/shown-index';
-import { useSubject } from '../common/use-subject';
+import { useMoment } from '../common/use-subject';
 import { useTheme } from '../common/use-theme';
 import { useOmittedParts, ViewFrame } from '../common/view-frame';
 import { scalesFor } from '../picture/picture-layout';
+import { type MessagesCache, messagesModel } from './messages-model';
 import type { Sequence } from './sequence';
 import { SequenceDiagram } from './sequence-diagram';
 import { FONT_SIZE, type Spacing } from './sequence-layout';
-import { briefSequence, storySequence, withSides } from './sequence-scope';
-import { useStoryEvents } from './use-story-events';
 
 const DETAILS: readonly DiagramPart[] = ['earlier'];
 const SPACINGS = [
   { value: 'order', label: 'By order', title: 'One row for each message' },
   { value: 'time', label: 'By time', title: 'Vertical distance shows lab time' },
 ] as const;
-/** How many of the latest beats can add background messages to the diagram. */
-const MAX_BEATS = 60;
 /** The view follows new messages unless the user has scrolled further than this from the end, in px. */
 const FOLLOW_DISTANCE = 40;
 /** The font sizes to try in a laptop's window, in px. A long request gives up size before it scrolls. */
@@ -40,7 +34,9 @@ const selectMessage = (selectedMessage: MessageId) => useUiStore.getState().sele
 
 export function MessagesView() {
   const isBrief = useOmittedParts(DETAILS).includes('earlier');
-  const { sequence, headline } = useSequence(isBrief);
+  const steps = useStoryStore((story) => story.steps);
+  const [cache] = useState<MessagesCache>({});
+  const { request, headline, sequence } = messagesModel(useMoment(useView()), { steps, isBrief }, cache);
   const [spacing, setSpacing] = useState<Spacing>('order');
   const [showsDisk, setShowsDisk] = useState(false);
   const hasControls = useShows('view-controls');
@@ -58,8 +54,8 @@ export function MessagesView() {
   return (
     <ViewFrame
       name="messages"
-      headline={headline ?? (isEmpty ? 'No messages yet' : 'No recent request')}
-      detail={isEmpty && hasControls && headline === undefined && 'Put or get a key to see its messages here.'}
+      headline={headline}
+      detail={isEmpty && hasControls && request === undefined && 'Put or get a key to see its messages here.'}
       details="earlier requests, timeouts, hints and failure detection"
       footer={!isBrief && options}
       hasOwnScrolling={!isEmpty}
@@ -128,44 +124,4 @@ function ScrollingDiagram({ sequence, room, isBrief, spacing, showsDisk }: Scrol
       )}
     </section>
   );
-}
-
-/**
- * The subject is the selected request, or else the one that was last narrated, or else the latest. The story follows
- * its key and the selected key.
- */
-function useSequence(isBrief: boolean) {
-  const shown = useView();
-  const source = useViewSource();
-  const { trace } = useLab();
-  const index = shownIndexOf(trace, shown);
-  const beats = useStoryStore((story) => story.steps);
-  const selectedKey = useSubject().key;
-  const selectedRequest = useUiStore((ui) => ui.selectedRequest);
-
-  const count = beats.findLastIndex((beat) => beat.index <= index) + 1;
-  const past = useMemo(() => beats.slice(Math.max(0, count - MAX_BEATS), count), [beats, count]);
-  const narrated = past.findLast((beat) => beat.request !== undefined)?.request;
-  const { recent } = shown.view.requests;
-  let request: RequestView | undefined =
-    (selectedRequest && recent.get(selectedRequest)) ?? (narrated && recent.get(narrated));
-  if (request === undefined) for (request of recent.values());
-
-  const key = request?.key ?? selectedKey;
-  const hinted = past.findLast((beat) => beat.request !== undefined || beat.topic === 'hint')?.key;
-  const otherKey = isBrief ? undefined : [hinted, selectedKey].find((each) => each !== undefined && each !== key);
-  const events = useStoryEvents(index, key, otherKey);
-  const sequence = useMemo(() => {
-    const { view } = source.snapshot();
-    const cited = {
-      messages: new Set(past.flatMap((beat) => beat.messages)),
-      events: new Set(past.flatMap((beat) => beat.events)),
-    };
-    if (request === undefined) return storySequence(isBrief ? [] : events, view, cited);
-
-    const unsided = isBrief ? briefSequence(events, view, request) : storySequence(events, view, cited, request);
-    return withSides(unsided, request.request, (at) => trace.atIndex(at));
-  }, [events, past, source, trace, request, isBrief]);
-
-  return { sequence, headline: request && requestHeadlineText(requestHeadline(request, shown.view)) };
 }

@@ -39,9 +39,10 @@ import { DiskNotices } from './disk-notices';
 import { EngineDetails } from './engine-details';
 import { EngineDiagram } from './engine-diagram';
 import { findFilteredKey, pickKeyToRead } from './keys-to-read';
+import type { EngineSnapshot } from './storage-model';
 import { allListedEntries } from './storage-picture';
 import { EXPLANATIONS } from './storage-text';
-import { type EngineSnapshot, useEngineSnapshot } from './use-engine-snapshot';
+import { useEngineSnapshot } from './use-engine-snapshot';
 
 const DETAILS: readonly DiagramPart[] = ['entries', 'metadata', 'bloom', 'range', 'legend'];
 const MAX_TILES = 5;

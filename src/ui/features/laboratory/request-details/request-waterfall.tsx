@@ -1,6 +1,7 @@
 // The sequence diagram of one request up to the playhead, spaced by time, with its disk accesses.
 
 import { useMemo } from 'react';
+import { StoryEvents } from '../../../../trace/log/story-events';
 import type { RequestView } from '../../../../trace/views/views';
 import { useSize } from '../../../browser/use-size';
 import { useLab, useView, useViewSource } from '../../../context/lab-context';
@@ -9,7 +10,6 @@ import { shownIndexOf } from '../../../views/common/shown-index';
 import { useTheme } from '../../../views/common/use-theme';
 import { SequenceDiagram } from '../../../views/messages/sequence-diagram';
 import { requestSequence } from '../../../views/messages/sequence-scope';
-import { useStoryEvents } from '../../../views/messages/use-story-events';
 
 /** Extra time after the request closes, to include read repair. */
 const READ_REPAIR_MARGIN_US = 1_000_000;
@@ -22,7 +22,8 @@ export function RequestWaterfall({ request, room }: { readonly request: RequestV
   const { trace } = useLab();
   const source = useViewSource();
   const end = trace.indexAfter((request.closedAt ?? Number.POSITIVE_INFINITY) + READ_REPAIR_MARGIN_US);
-  const events = useStoryEvents(Math.min(shownIndexOf(trace, useView()), end), request.key);
+  const reader = useMemo(() => new StoryEvents(trace, [request.key]), [trace, request.key]);
+  const events = reader.before(Math.min(shownIndexOf(trace, useView()), end));
   const omitsLate = useHiddenParts().includes('late');
   const sequence = useMemo(
     () => requestSequence(events, source.snapshot().view, request, omitsLate),

@@ -6,7 +6,7 @@ import { describeEvent } from '../../../../trace/text/describe-event';
 import { ReplayStatus } from '../../../components/replay-status';
 import { useLab } from '../../../context/lab-context';
 import { useIsRestoring, usePercent } from '../../../state/restoring';
-import { useStoryStore } from '../../../state/story-store';
+import { shownCaption, useStoryStore } from '../../../state/story-store';
 
 const TONES: Readonly<Record<Beat['tone'], string>> = {
   neutral: '',
@@ -18,7 +18,7 @@ const TONES: Readonly<Record<Beat['tone'], string>> = {
 /** Fills its parent, which must have a fixed height so that the diagram does not move. */
 export function Caption() {
   const isRestoring = useIsRestoring(useLab());
-  const beat = useStoryStore((story) => (isRestoring || story.isCaptionHidden ? undefined : story.current));
+  const beat = useStoryStore((story) => (isRestoring || story.isCaptionHidden ? undefined : shownCaption(story)));
   const event = useStoryStore((story) => story.steppedTo);
   const text = event === undefined ? beat?.text : describeEvent(event);
 

@@ -10,6 +10,7 @@ import type { Statement } from '../../../../trace/story/statements/statement';
 import { agree, clientText, nodesText } from '../../../../trace/story/statements/wording';
 import type { RequestView } from '../../../../trace/views/views';
 import type { CaptionedBeat } from '../../../state/story-store';
+import { rulesOf } from '../../../views/view-table';
 import { TOPIC_TITLES } from './story-lines';
 
 export type Depth = 'key-moments' | 'every-step';
@@ -23,10 +24,12 @@ export function captionsOf(
   view?: string,
   depth: Depth = 'key-moments',
 ): readonly CaptionedBeat[] {
-  const brief = view === 'gossip' ? beats : withBriefDetection(beats);
-  const steps = view === 'merkle' && depth === 'key-moments' ? withBriefWipes(brief) : brief;
+  const { mechanism } = rulesOf(view);
+  const brief = mechanism === 'gossip' ? beats : withBriefDetection(beats);
+  const steps = mechanism === 'anti-entropy' && depth === 'key-moments' ? withBriefWipes(brief) : brief;
   const byHand = [...requests.values()].filter(({ request }) => !isLoadRequest(request));
-  const chosen = depth === 'key-moments' ? keyMoments(steps, requests, view) : withoutAsides(steps, requests, byHand);
+  const chosen =
+    depth === 'key-moments' ? keyMoments(steps, requests, mechanism) : withoutAsides(steps, requests, byHand);
   return withStoryNames(chosen, requests, byHand);
 }
 

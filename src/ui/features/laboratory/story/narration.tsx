@@ -6,32 +6,39 @@ import { labTime } from '../../../../base/ids';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
 import type { Tempo } from '../../../../lab/playback/lesson-tempo';
 import { MESSAGE_SECONDS, messageSecondsOf } from '../../../../lab/playback/replay-pace';
+import { endOfRun } from '../../../../lab/runs/run-file';
 import type { LabEvent } from '../../../../trace/events/event';
 import type { Beat } from '../../../../trace/story/beat';
 import { useLab } from '../../../context/lab-context';
 import { currentNodes } from '../../../context/nodes';
 import { neighbour } from '../../../playback/caption';
 import { flightTimes } from '../../../playback/caption-time';
-import { isReplaying, type Playback, type StoryView } from '../../../playback/playback';
+import type { ViewEffect } from '../../../playback/messages';
+import { type Choices, type Following, isReplaying, type Playback, type StoryView } from '../../../playback/playback';
 import { playbackOf } from '../../../playback/store';
 import { storageNode } from '../../../selectors/subject';
 import { shownExerciseOf } from '../../../session/session';
 import { useSession } from '../../../session/store';
 import { useScreen } from '../../../session/use-screen';
+import { formOf } from '../../../state/clients';
 import { playableUntil } from '../../../state/rerun-playback';
-import { replayProgressOf } from '../../../state/runs';
+import { replayProgressOf, shownRun, useRuns } from '../../../state/runs';
 import { type StoryNavigator, useStoryStore } from '../../../state/story-store';
-import { useUiStore } from '../../../state/ui-store';
+import { type UiState, useUiStore } from '../../../state/ui-store';
 import { mainEventBefore } from '../../../state/view-at';
 import { useViewChoices } from '../../../state/view-choices';
+import { withoutHistoryEntry } from '../../../state/view-history';
 import { compactionsOf } from '../../../views/storage/compaction-loader';
-import { followCaption } from './follow-caption';
+import { rulesOf } from '../../../views/view-table';
 import { openView } from './open-view';
 import { StoryFeed } from './story-feed';
 import { storyTempo } from './story-pace';
 
-const STORY_CHOICES = ['selectedKey', 'selectedNode', 'showsEveryStep'] as const;
+const STORY_CHOICES = ['showsEveryStep', 'showsDetails'] as const;
 const NO_BEATS: readonly Beat[] = [];
+
+/** The shared runs in which the recipient has chosen a view of their own. */
+const overridden = new WeakSet<ObservableLab>();
 
 export function Narration() {
   const lab = useLab();
@@ -47,18 +54,49 @@ function connect(lab: ObservableLab): () => void {
     latestBeats: () => readStory(lab, feed).beats,
     neighbour: (direction) => neighbour(playback.state.story?.beats ?? [], playback.state.caption.current, direction),
     goTo: (beat) => goToBeat(lab, beat),
+    release: (fields) => playback.dispatch({ kind: 'ReleaseSubject', fields }),
+  };
+
+  const { activity, fork, source } = shownRun(useRuns.getState()) ?? {};
+  const shared = (activity ?? fork) === undefined ? source?.shown : undefined;
+  if (source !== undefined && shared?.views !== undefined && !overridden.has(lab))
+    feed.recording = { views: shared.views, until: endOfRun(source), reached: () => lab.now() };
+  feed.followsRequests = shared?.fromStart === true;
+
+  // Opening a run goes on to restore its selection in the same task. That is no choice of the user.
+  let follows = false;
+  const start = setTimeout(() => {
+    follows = activity === undefined || activity === 'exercise';
+    tick();
+  });
+  const readFollowing = (): Following => ({
+    choices: choicesIn(useUiStore.getState()),
+    followsKeys: activity === undefined,
+    isBranch: fork !== undefined,
+    shared,
+    recordedView: (caption) => feed.recordedView(caption),
+  });
+  const changeView = (effect: ViewEffect): void => {
+    if (effect.kind === 'OpenView') withoutHistoryEntry(() => useUiStore.setState({ stage: effect.stage }));
+    else {
+      overridden.add(lab);
+      feed.recording = undefined;
+    }
   };
 
   const stops = [
-    followCaption(lab, feed),
+    () => clearTimeout(start),
     playback.store.subscribe((now, before) => publish(lab, now, before)),
     lab.on('events', () => useStoryStore.getState().steppedTo && useStoryStore.setState({ steppedTo: undefined })),
-    useUiStore.subscribe((now, before) => STORY_CHOICES.some((choice) => now[choice] !== before[choice]) && tick()),
+    useUiStore.subscribe((now, before) => {
+      const hasOtherStory = STORY_CHOICES.some((choice) => now[choice] !== before[choice]);
+      if (hasOtherStory || !shallow(choicesIn(now), choicesIn(before))) tick();
+    }),
     useViewChoices.subscribe(tick),
     compactionsOf(lab).subscribe(tick),
     useStoryStore.subscribe((now, before) => now.watched !== before.watched && tick()),
   ];
-  playback.setStory(() => readStory(lab, feed));
+  playback.setStory(() => ({ ...readStory(lab, feed), following: follows ? readFollowing() : undefined }), changeView);
   useStoryStore.setState({ navigator });
 
   return () => {
@@ -68,24 +106,38 @@ function connect(lab: ObservableLab): () => void {
   };
 }
 
+const choicesIn = (ui: UiState): Choices => ({
+  ...useViewChoices.getState(),
+  key: ui.selectedKey,
+  node: ui.selectedNode,
+  request: ui.selectedRequest,
+  formKey: formOf(ui, ui.client).key,
+  isSharing: ui.dialog === 'share',
+  isExplaining: (ui.question ?? ui.explained ?? useStoryStore.getState().watched) !== undefined,
+});
+
 function readStory(lab: ObservableLab, feed: StoryFeed): StoryView {
   const { length } = lab.trace;
   const { watched } = useStoryStore.getState();
   if (watched !== undefined)
     return { beats: watched.beats, steps: watched.beats, length, source: watched, subject: '', isWatched: true };
 
-  const { selectedKey, selectedNode, stage, showsEveryStep } = useUiStore.getState();
+  const { selectedKey, selectedNode, stage, showsEveryStep, showsDetails } = useUiStore.getState();
   const isLesson = useScreen.getState().guide !== undefined; // the picture must follow the lesson's own captions
   const cluster = () => ({ view: lab.trace.latest(), nodes: currentNodes(lab), settings: lab.config });
   const selected = { node: selectedNode, key: selectedKey };
-  const focus = { view: stage, node: stage === 'storage' ? storageNode(cluster(), selected, isLesson) : undefined };
+  const focus = {
+    view: stage,
+    node: rulesOf(stage).pictureOf === 'node' ? storageNode(cluster(), selected, isLesson) : undefined,
+  };
 
   feed.omits = shownExerciseOf(useSession.getState())?.task.exercise.show?.omits ?? [];
   feed.followsUser = !isLesson;
+  feed.hasDetails = showsDetails;
   feed.catchUp(selectedKey, openView(lab));
   const steps = isLesson ? feed.beats(focus) : feed.captions(focus, 'every-step');
   const beats = isLesson || showsEveryStep ? steps : feed.captions(focus);
-  const subject = [stage, focus.node, showsEveryStep].join();
+  const subject = [stage, focus.node, showsEveryStep, showsDetails].join();
   return { beats, steps, length, source: feed.story, subject, isWatched: false };
 }
 
@@ -95,6 +147,10 @@ function publish(lab: ObservableLab, playback: Playback, before: Playback): void
   const shown = useStoryStore.getState();
   if (shown.beats !== beats || shown.steps !== steps || shown.current !== current)
     useStoryStore.setState({ beats, steps, current });
+
+  const { subject, typedKey, recalled } = playback.focus;
+  if (subject !== before.focus.subject || typedKey !== before.focus.typedKey || recalled !== before.focus.recalled)
+    useStoryStore.setState({ subject, typedKey, recalled });
 
   const { position } = playback.page;
   const hasJumped = position !== before.page.position && !(isReplaying(position) && isReplaying(before.page.position));

@@ -3,8 +3,8 @@ import { labTime, nodeId } from '../../../../base/ids';
 import { create } from '../../../../lab/node-lab';
 import { captureRun, parseRun, runToJson, serialiseRun, type ViewChange } from '../../../../lab/runs/run-file';
 import { writeUntil } from '../../../actions/sample-data';
-import { subjectOfCaption } from '../../../selectors/subject';
 import { eventsBefore } from '../../../state/view-at';
+import { subjectOfCaption } from '../../../views/view-table';
 import { viewOfBeat } from './recorded-views';
 import { StoryFeed } from './story-feed';
 

@@ -1,11 +1,13 @@
 // The captions of a run whose views were recorded. Each part of the run is narrated as it was in the view that was open.
 
+import { joinWithAnd } from '../../../../base/text/format-list';
 import { parseStage, type Stage } from '../../../../base/view-names';
 import type { ViewChange } from '../../../../lab/runs/run-file';
 import type { TraceLog } from '../../../../trace/log/trace-log';
 import type { Beat } from '../../../../trace/story/beat';
-import type { CaptionedBeat } from '../../../state/story-store';
+import type { CaptionedBeat, Subject } from '../../../state/story-store';
 import { eventsBefore } from '../../../state/view-at';
+import { rulesOf } from '../../../views/view-table';
 
 /** The captions of views in which nothing happened. */
 const INTRODUCTIONS: Readonly<Record<Stage, string | undefined>> = {
@@ -51,21 +53,25 @@ export function captionsAsShown(
     const own = captionsIn(view).filter(
       (beat) => from <= beat.at && beat.at <= to && viewOfBeat(views, beat, trace) === view && isNarratedIn(view, beat),
     );
-    // Versions shows another graph for another key, and Storage another engine for another node.
-    const before = views[position - 1];
-    const isNew =
-      view.stage !== before?.stage ||
-      view.stage === 'versions' ||
-      (view.stage === 'storage' && view.node !== before.node);
+    const isNew = isOtherPicture(view, views[position - 1]);
     captions.push(...(own.length > 0 || !isNew ? own : introduction(view, position, captions.at(-1), trace)));
   }
   return captions;
 }
 
+function isOtherPicture(view: ViewChange & Subject, before: (ViewChange & Subject) | undefined): boolean {
+  const { pictureOf: part } = rulesOf(view.stage);
+  return (
+    view.stage !== before?.stage || (part !== undefined && view[part] !== undefined && view[part] !== before[part])
+  );
+}
+
 /** The view was opened to look at what `previous` left behind, so its caption is still about that beat. */
 function introduction(view: ViewChange, position: number, previous: Beat | undefined, trace: TraceLog): Beat[] {
-  const { at, after = 0, stage, key = previous?.key } = view;
-  const text = INTRODUCTIONS[parseStage(stage) ?? 'ring'];
+  const { at, after = 0, stage, range, key = previous?.key } = view;
+  const text = range
+    ? `Each range of keys has its own tree. This is the range that ${joinWithAnd(range.split(','))} store.`
+    : INTRODUCTIONS[parseStage(stage) ?? 'ring'];
   if (text === undefined || previous === undefined) return [];
 
   const { statement, topic, request, nodes } = previous;

@@ -13,6 +13,7 @@ import { Story, type StoryFocus } from '../../../../trace/story/story';
 import { pushBounded } from '../../../../trace/views/bounded';
 import type { CaptionedBeat } from '../../../state/story-store';
 import type { CompactionLoader } from '../../../views/storage/compaction-loader';
+import { rulesOf } from '../../../views/view-table';
 import { captionsOf, type Depth } from './captions';
 import { withMechanismSteps } from './mechanism-steps';
 import type { OpenView } from './open-view';
@@ -30,7 +31,7 @@ interface Recording {
 }
 
 const replicasIn = ({ stage, node, range, round }: OpenView): SelectedReplicas =>
-  stage === 'merkle' ? { node, range, round } : {};
+  rulesOf(stage).mechanism === 'anti-entropy' ? { node, range, round } : {};
 
 const isSentByHand = (event: EventOf<'RequestReceived'>): boolean =>
   event.client !== undefined && !isLoadRequest(event.request) && !isFillWrite(event);
@@ -42,6 +43,8 @@ export class StoryFeed {
   followsUser = true;
   /** Follows the key of each named client's request in turn, as the page did when the user sent it. */
   followsRequests = false;
+  /** With Details, a view can draw more kinds of caption. */
+  hasDetails = false;
   omits: readonly BeatClass[] = [];
   story = new Story();
   /** The range of trace indexes that the story has read, how many changes of the view, and with which choices. */
@@ -92,7 +95,8 @@ export class StoryFeed {
   private noteGossipView(open: OpenView): void {
     const before = this.open;
     this.open = open;
-    if (open.stage !== 'gossip' || (before?.stage === open.stage && before.node === open.node)) return;
+    if (rulesOf(open.stage).mechanism !== 'gossip' || (before?.stage === open.stage && before.node === open.node))
+      return;
 
     const at = labTime(before === undefined ? 0 : this.trace.lastAt + 1);
     if (this.gossipViews.length === MAX_VIEW_CHANGES) this.read.views = Math.max(0, this.read.views - 1);
@@ -101,11 +105,12 @@ export class StoryFeed {
 
   private openViewsUntil(at: LabTime, views: readonly ViewChange[]): void {
     for (let view = views[this.read.views]; view && view.at <= at; view = views[++this.read.views]) {
-      if (view.stage === 'gossip') this.story.narrateGossip(view.node);
+      const { mechanism } = rulesOf(view.stage);
+      if (mechanism === 'gossip') this.story.narrateGossip(view.node);
       if (this.recording === undefined) continue;
 
       this.story.selectReplicas(replicasIn(view));
-      if (view.stage === 'merkle') this.story.key = view.key ?? this.story.key;
+      if (mechanism === 'anti-entropy') this.story.key = view.key ?? this.story.key;
     }
   }
 
@@ -119,10 +124,16 @@ export class StoryFeed {
     return [...recorded, ...this.captionsInView(focus, depth).filter(({ at }) => at >= until)];
   }
 
+  /** Returns the view that was open during the beat, if that is part of the recording. */
+  recordedView(beat: Beat): ViewChange | undefined {
+    const { recording, trace } = this;
+    return recording !== undefined && beat.at <= recording.until ? viewOfBeat(recording.views, beat, trace) : undefined;
+  }
+
   private recordedCaptions({ views: all, until, reached }: Recording, depth: Depth): readonly CaptionedBeat[] {
     const { story, trace } = this;
     const views = all.filter(({ at }, i) => i === 0 || at <= (reached?.() ?? until));
-    const id = `${views.length} ${trace.firstIndex} ${trace.indexAfter(until - 1)} ${this.compactions?.revision}`;
+    const id = `${views.length} ${this.hasDetails} ${trace.firstIndex} ${trace.indexAfter(until - 1)} ${this.compactions?.revision}`;
     const known = this.recorded.get(depth);
     if (known?.story === story && known.id === id) return known.captions;
 
@@ -146,11 +157,16 @@ export class StoryFeed {
     const source = this.beats(focus);
     const { recent } = this.trace.latest().requests;
     const last = source.at(-1)?.request;
-    const id = `${focus.view} ${last !== undefined && recent.get(last)?.minted === undefined} ${this.compactions?.revision}`;
+    const id = `${focus.view} ${this.hasDetails} ${last !== undefined && recent.get(last)?.minted === undefined} ${this.compactions?.revision}`;
 
     const known = this.captioned.get(depth);
     if (known?.source === source && known.id === id) return known.captions;
-    const captions = withMechanismSteps(captionsOf(source, recent, focus.view, depth), this.compactions);
+
+    const { draws } = rulesOf(focus.view);
+    const drawn = captionsOf(source, recent, focus.view, depth).filter(
+      (beat) => depth === 'every-step' || draws(beat, this.hasDetails),
+    );
+    const captions = withMechanismSteps(drawn, this.compactions);
     this.captioned.set(depth, { source, id, captions });
     return captions;
   }

@@ -2,25 +2,25 @@
 
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { Beat } from '../../../../trace/story/beat';
-import type { RequestsView } from '../../../../trace/views/views';
 import { Button } from '../../../components/button';
 import { useLab, useQuietView } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
 import { useShows } from '../../../session/use-screen';
 import { useStoryStore } from '../../../state/story-store';
 import { useUiStore } from '../../../state/ui-store';
+import { shownIndexOf } from '../../../views/common/shown-index';
 import { BeatsLine } from './beats-line';
 import { RequestLine } from './request-line';
-import { storyLines } from './story-lines';
+import { storyModel } from './story-model';
 
 const LINES = 30;
-const NO_REQUESTS: RequestsView['recent'] = new Map();
 const NO_BEATS: readonly Beat[] = [];
 
 /** `requestsOnly` leaves out the beats, and everything after the playhead, which would give a lesson's answer away. */
 export function StoryList({ requestsOnly = false }: { readonly requestsOnly?: boolean }) {
   const { trace } = useLab();
-  const { view, live } = useQuietView();
+  const shown = useQuietView();
+  const { view, live } = shown;
   const canAct = useCanAct();
   const hasTask = useShows('course-card');
   const beats = useStoryStore((story) => (requestsOnly ? NO_BEATS : story.beats));
@@ -29,21 +29,17 @@ export function StoryList({ requestsOnly = false }: { readonly requestsOnly?: bo
   const selected = useUiStore((ui) => ui.selectedRequest);
   const [earlier, setEarlier] = useState(LINES);
   const hasRequests = useShows('other-requests');
+  const stage = useUiStore((ui) => ui.stage);
 
-  const shown = hasRequests ? view.requests.recent : NO_REQUESTS;
-  const told = live ? stepsUpTo(current, beats, steps) : steps;
-  const captioned = new Set([current, ...beats].map((beat) => beat?.id));
-  // In a long run, the latest requests no longer include those at the playhead.
-  const listsLater = !live && hasRequests && steps.length > 0;
-  const requests = listsLater ? new Map([...shown, ...trace.latest().requests.recent]) : shown;
-  const lines = storyLines(told, requests).filter(
-    (line) => line.request !== undefined || line.beats.some(({ id }) => captioned.has(id)),
-  );
-
-  const currentIndex = lines.findIndex((line) => line.beats.some(({ id }) => id === current?.id));
-  const latestIndex = lines.findLastIndex(({ request }) => request !== undefined && shown.has(request.request));
+  const moment = { trace, view, index: shownIndexOf(trace, shown), caption: current };
+  const { lines, currentIndex, latestIndex, last } = storyModel(moment, {
+    beats,
+    steps,
+    stage,
+    isLive: live,
+    hasRequests,
+  });
   const selectedIndex = lines.findIndex(({ id }) => id === selected);
-  const last = live ? lines.length - 1 : Math.max(currentIndex, latestIndex);
   const start = Math.max(0, Math.min(last - earlier, selectedIndex === -1 ? last : selectedIndex));
 
   const list = useScrollToCurrent(`${current?.id} ${lines[latestIndex]?.id} ${lines[latestIndex]?.request?.outcome}`);
@@ -57,7 +53,7 @@ export function StoryList({ requestsOnly = false }: { readonly requestsOnly?: bo
     >
       {lines.length === 0 && (
         <p className="p-2 text-ink-2">
-          {shown.size > 0
+          {hasRequests && view.requests.recent.size > 0
             ? 'All recent requests were generated, and Story does not list those.'
             : `No requests ${view.cluster.firstSession > 1 ? 'since the reload' : 'yet'}.`}
           {canAct && !hasTask && ' Put a value or crash a node, and each step that follows is explained here.'}
@@ -73,16 +69,16 @@ export function StoryList({ requestsOnly = false }: { readonly requestsOnly?: bo
           const index = start + offset;
           const currentId = index === currentIndex ? current?.id : undefined;
           if (line.request === undefined)
-            return <BeatsLine key={line.id} line={line} currentId={currentId} isLater={index > last} />;
+            return <BeatsLine key={line.id} line={line} currentId={currentId} isLater={line.isLater} />;
           const previous = lines.slice(start, index).findLast(({ request }) => request !== undefined)?.request;
           return (
             <RequestLine
               key={line.id}
-              request={shown.get(line.request.request) ?? line.request}
+              request={line.request}
               beats={line.beats}
               faults={line.faults}
               currentId={currentId}
-              isLater={!shown.has(line.request.request)}
+              isLater={line.isLater}
               isLatest={index === latestIndex}
               hasNewKey={previous?.key !== line.request.key}
             />
@@ -91,14 +87,6 @@ export function StoryList({ requestsOnly = false }: { readonly requestsOnly?: bo
       </ol>
     </section>
   );
-}
-
-/** The live list ends before the next caption, so that it does not give away what waits to be read. */
-function stepsUpTo(current: Beat | undefined, captions: readonly Beat[], steps: readonly Beat[]): readonly Beat[] {
-  const position = captions.findIndex(({ id }) => id === current?.id);
-  const next = captions[position + 1];
-  if (current === undefined || position === -1 || next === undefined) return steps;
-  return steps.filter(({ id, index }) => index < next.index || id <= current.id);
 }
 
 /** Shows the current line whenever `moment` changes, and when the list is resized. */

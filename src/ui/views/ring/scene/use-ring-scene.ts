@@ -1,7 +1,6 @@
 // What the picture is about at this moment: the selected key, the followed request and the beat.
 
 import type { NodeId } from '../../../../base/ids';
-import { isLoadRequest } from '../../../../base/load-request-ids';
 import type { DiagramPart } from '../../../../course/parts';
 import type { Beat } from '../../../../trace/story/beat';
 import { isFillKey } from '../../../../trace/story/fill-writes';
@@ -22,7 +21,8 @@ import { joinSamples } from './join';
 import { listStoredKeys } from './keys-held';
 import type { MovingArc } from './moving-arcs';
 import { type MovingKey, movingKeys } from './moving-keys';
-import { latestQuorums, type Participation, participantsOf, type Quorum, requestInFocus } from './participants';
+import { latestQuorums, type Participation, participantsOf, type Quorum } from './participants';
+import { ringModel } from './ring-model';
 import { isRingReplaced, type KeyPlacement, keyNames, keyPlacement } from './selected-key';
 import { hasControls, type RingFrame, useShownBeat } from './use-ring-frame';
 
@@ -73,11 +73,9 @@ const MAX_KEY_DOTS = 400;
 const MAX_TRANSFER_ARROWS = 6;
 
 export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
-  const displayedKey = useSubject().key;
-  const newKey = useStoryStore((story) => story.typedKey);
-  const selectedKey = newKey ?? displayedKey;
-  const selectedRequest = useUiStore((ui) => ui.selectedRequest);
-  const typedKey = useUiStore((ui) => (frame.isPreview && formOf(ui, ui.client).key) || undefined);
+  const selection = useSubject();
+  const typedKey = useStoryStore((story) => story.typedKey);
+  const previewedKey = useUiStore((ui) => (frame.isPreview && formOf(ui, ui.client).key) || undefined);
   const lesson = useScreen(({ guide }) => guide);
   const hidesUserText = !useShows('user-text');
   const isSimplified = !useShows('secondary-controls');
@@ -87,24 +85,16 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
   // Beside the traffic plot, the ring shows only the faults.
   const isPlain = !useShows('ring-details');
   const { beat: caption, ringBeat } = useShownBeat();
-  const beat = newKey !== undefined && newKey !== (caption?.key ?? newKey) ? undefined : caption;
-
-  const followedKey = selectedKey ?? typedKey ?? (hidesUserText || lesson !== undefined ? undefined : beat?.key);
-  const subject = lesson?.phase === 'finished' ? currentScene(lesson).request : undefined;
-  const inFocus = requestInFocus(view, subject ?? beat?.request ?? selectedRequest, followedKey);
-  const stepStart = lesson?.story.steps[lesson.step]?.from ?? 0;
-  // Ignore a request from an earlier lesson step, unless it is selected.
-  const request =
-    inFocus && (inFocus.request === selectedRequest || inFocus.startedAt >= stepStart) ? inFocus : undefined;
-  const namedKey = followedKey ?? (hidesUserText ? undefined : request?.key);
-  // Without a selection, the cards keep the last request's key through beats that name none, such as a crash.
-  const needsKey = frame.sides.length > 0 || (beat !== undefined && beat.topic !== 'ring');
-  const shownKey = namedKey ?? (needsKey && lesson === undefined ? lastRequestSince(view, 0)?.key : undefined);
 
   const step = lesson && currentScene(lesson);
-  const followed = request?.closedAt === undefined || beat?.request === request.request ? request : undefined;
+  const lessonStep = lesson && {
+    from: lesson.story.steps[lesson.step]?.from ?? 0,
+    request: lesson.phase === 'finished' ? step?.request : undefined,
+  };
+  const choices = { typedKey, previewedKey, hidesUserText, isPartitioned: frame.sides.length > 0, step: lessonStep };
+  const { key: shownKey, isNamed, beat, request, followed, timed } = ringModel({ view, selection, caption }, choices);
+
   const parts = participantsOf(request);
-  const isNamed = !hidesUserText || namedKey !== undefined;
   // During a question or task about a key that is not stored yet, hide its replicas, which may be the answer.
   const isOpen = lesson?.phase === 'asking' || lesson?.story.steps[lesson.step]?.task !== undefined;
   const placementOf = (name: string) =>
@@ -123,7 +113,7 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
   const hasBand = frame.mode === 'beside' ? !isRingReplaced(frame, placement) : hasNodeColours(frame.mode);
 
   const hasSamples = frame.join !== undefined && frame.join.ranges.length > 0 && !isPlain && !hidesUserText;
-  const sampleKey = beat?.key ?? selectedKey;
+  const sampleKey = beat?.key ?? typedKey ?? selection.key;
   const moving = hasSamples ? movingKeys(view, lab.config, sampleKey) : [];
   const samples = joinSamples(moving, frame.hosts, sampleKey, (key) => isFillKey(view, key));
   const dots = () => (frame.join ? layoutSampleDots(frame, samples) : layoutDots(frame, view));
@@ -134,7 +124,7 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
     samples,
     beat,
     request: followed,
-    timed: lesson === undefined ? followed : (request ?? lastRequestSince(view, stepStart)),
+    timed,
     parts,
     // Between a lesson's movements, emphasis could give away which node to choose.
     active: new Set(lesson && lesson.phase !== 'playing' ? [] : (beat?.nodes ?? (followed && parts.keys()))),
@@ -152,9 +142,6 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
     selectedKey: placement,
   };
 }
-
-const lastRequestSince = ({ requests }: ClusterView, from: number): RequestView | undefined =>
-  [...requests.recent.values()].findLast(({ request, startedAt }) => startedAt >= from && !isLoadRequest(request));
 
 function transferStyle({ ring, transfers }: ClusterView, ringBeat: Beat | undefined, step: Scene | undefined) {
   const isSubject = step?.panels.includes('transfers') === true;

@@ -1,0 +1,21 @@
+// What every view's model is computed from. The page, embeds, slides and tests all describe a moment this way.
+import type { LabTime, NodeId } from '../../../base/ids';
+import type { Settings } from '../../../trace/events/event';
+import type { TraceLog } from '../../../trace/log/trace-log';
+import type { Beat } from '../../../trace/story/beat';
+import type { ClusterView } from '../../../trace/views/views';
+import type { Subject } from '../../state/story-store';
+
+export interface Moment {
+  readonly trace: TraceLog;
+  readonly settings: Settings;
+  /** The playhead: its time, and the number of events before it. */
+  readonly at: LabTime;
+  readonly index: number;
+  /** The cluster at the playhead, and its members. */
+  readonly view: ClusterView;
+  readonly nodes: readonly NodeId[];
+  /** The user's selection, except where playback has put the caption's subject in its place. */
+  readonly selection: Subject;
+  readonly caption: Beat | undefined;
+}

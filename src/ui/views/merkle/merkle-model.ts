@@ -1,0 +1,157 @@
+// The model of the Merkle view: a real anti-entropy round, or else a comparison of two replicas at the playhead.
+
+import { getOrInsert } from '../../../base/collections';
+import type { NodeId } from '../../../base/ids';
+import { MAX_INSPECTED_NODES, type MerkleComparison, type MerkleSurvey } from '../../../lab/inspection/queries';
+import { preferenceListOf } from '../../../lab/settings/ring-queries';
+import { comparisonHeadline, pairByName, roundHeadline } from '../../../trace/headlines/merkle-headline';
+import type { MerkleRoundView } from '../../../trace/views/views';
+import { findRound, latestRepair, roundAtStep, runningRound } from '../../selectors/subject';
+import { type MerkleChoice, NOW } from '../../state/view-choices';
+import type { Moment } from '../common/moment';
+import { findKeyRepair, type KeyRepair } from './key-repair';
+import { differsAt, sceneOfComparison, sceneOfRound, type TreeScene } from './merkle-scene';
+
+export interface MerkleModel {
+  /** Undefined when the view shows the replicas' current state instead of a round. */
+  readonly round: MerkleRoundView | undefined;
+  /** `round`, or else the one that has just repaired the replicas. */
+  readonly moving: MerkleRoundView | undefined;
+  /** If a round is shown, `survey` and `comparison` describe the replicas as they were when it started. */
+  readonly survey: MerkleSurvey | undefined;
+  readonly comparison: MerkleComparison | undefined;
+  readonly scene: TreeScene | undefined;
+  /** While a round is shown: the two whole trees as it found them. */
+  readonly outline: TreeScene | undefined;
+  /** The latest comparison that found a difference. The view stays with its key until the user moves on. */
+  readonly difference: MerkleComparison | undefined;
+  /** The bucket of the key in question, or else the first one that differs or was repaired. */
+  readonly bucket: number | undefined;
+  /** The value that `moving` moves, and whether that has arrived. */
+  readonly repair: KeyRepair | undefined;
+  readonly isStored: boolean;
+  /** The same, if the scene shows that round. */
+  readonly transfer: { readonly round: MerkleRoundView; readonly repair: KeyRepair } | undefined;
+  /** The round whose cost can be shown, and that can be replayed. */
+  readonly lastRound: MerkleRoundView | undefined;
+}
+
+interface Inspected {
+  /** The result of the query that `merkleSubject` asks for. While that `isPending`, the previous result. */
+  readonly survey?: MerkleSurvey | undefined;
+  readonly isPending?: boolean;
+  /** The `difference` of the previous model with the same key. */
+  readonly difference?: MerkleComparison | undefined;
+}
+
+const narratedRound = ({ caption }: Moment) =>
+  caption?.subject?.view === 'merkle' && caption.subject.step !== 'ended' ? caption.subject : undefined;
+
+export const merkleKey = (moment: Moment): string | undefined => narratedRound(moment)?.key ?? moment.selection.key;
+
+/** Returns the round to show, and the inspection that the model needs: at the round's start, or else at the playhead. */
+export function merkleSubject(moment: Moment, choice: MerkleChoice, difference?: MerkleComparison) {
+  const { view, nodes, settings, selection } = moment;
+  const narrated = narratedRound(moment);
+  const hasPair = selection.pair !== undefined;
+
+  // Without a caption about a round, the user's choice and the state decide.
+  const followed = selection.range ?? choice.range ?? difference?.range;
+  const id = narrated?.round ?? choice.round ?? (hasPair ? undefined : runningRound(view, followed)?.round);
+  const whole = id === undefined || id === NOW ? undefined : findRound(view, id);
+  const round = whole && roundAtStep(whole, narrated?.step ?? 'ended');
+  const repaired = choice.round !== undefined && !hasPair ? undefined : latestRepair(view, followed);
+
+  const ofRepair = repaired && { range: repaired.range, pair: [repaired.node, repaired.peer] as const };
+  const wanted = hasPair ? selection : (ofRepair ?? { ...choice, range: selection.range ?? choice.range });
+  const pair = wanted.pair && pairByName(wanted.pair);
+
+  // Only the first nodes of a large cluster are inspected, so list the chosen pair and the key's replicas first.
+  const { changes } = view.ring;
+  const key = merkleKey(moment) ?? (nodes.length > MAX_INSPECTED_NODES ? view.versions.keys().next().value : undefined);
+  const first: readonly NodeId[] = [...(pair ?? []), ...(key ? preferenceListOf(settings, key, changes) : [])];
+  const replicas =
+    round === undefined
+      ? { nodes: [...new Set([...first, ...nodes])], range: wanted.range, pair, node: selection.node }
+      : { nodes: [round.node, round.peer], range: round.range, pair: [round.node, round.peer] as const };
+
+  return { round, repaired, query: { kind: 'Merkle' as const, changes, key, bucket: choice.bucket, ...replicas } };
+}
+
+export function merkleModel(moment: Moment, choice: MerkleChoice, inspected: Inspected): MerkleModel {
+  const { view } = moment;
+  const { survey, isPending } = inspected;
+  const { round, repaired } = merkleSubject(moment, choice, inspected.difference);
+  const moving = round ?? repaired;
+  const comparison = round === undefined || survey?.comparison?.range === round.range ? survey?.comparison : undefined;
+  const trees = comparison && treesOf(comparison);
+
+  let { difference } = inspected;
+  if (trees !== undefined && !isPending) difference = differsAt(trees, 1) ? comparison : moving && difference;
+  const own = difference?.range === moving?.range ? difference : undefined;
+
+  const isMatch = trees !== undefined && !differsAt(trees, 1);
+  const outline = round && (trees ?? (own && treesOf(own)));
+  const current = isMatch && repaired ? { ...trees, repaired: repaired.bucketsListed } : trees;
+  const scene = round === undefined ? current : sceneOfRound(round, outline?.counts);
+
+  const known = difference?.listed[0]?.bucket;
+  const bucket =
+    scene && differsAt(outline ?? scene, 1)
+      ? (comparison?.listed[0]?.bucket ?? known)
+      : (scene?.repaired?.find((each) => each === known) ?? scene?.repaired?.[0]);
+
+  const repair = moving && repairIn(moving, moment, own);
+  const holder = repair && view.versions.get(repair.key)?.holders.get(repair.to);
+  const isStored = moving !== undefined && holder !== undefined && holder.since > moving.startedAt;
+  const transfer = (round !== undefined || isMatch) && moving && repair ? { round: moving, repair } : undefined;
+
+  const hasRepaired = ({ range, repairedHere, repairedThere }: MerkleRoundView) =>
+    isMatch && range === comparison?.range && repairedHere + repairedThere > 0;
+  const lastRound = round ?? [...view.merkle.differed.values()].findLast(hasRepaired);
+  return {
+    round,
+    moving,
+    survey,
+    comparison,
+    scene,
+    outline,
+    difference,
+    bucket,
+    repair,
+    isStored,
+    transfer,
+    lastRound,
+  };
+}
+
+/** With `predicts`, the headline of a difference also says what a round would exchange. */
+export const headlineOf = ({ round, comparison }: MerkleModel, predicts: boolean) =>
+  round ? roundHeadline(round) : comparison && comparisonHeadline(comparison, predicts);
+
+const builtTrees = new WeakMap<MerkleComparison, TreeScene>();
+
+const treesOf = (comparison: MerkleComparison): TreeScene =>
+  getOrInsert(builtTrees, comparison, () => sceneOfComparison(comparison));
+
+/** Finding a repair rewinds the trace, so the latest is kept. */
+const latestRepairs = new WeakMap<Moment['trace'], { readonly id: string; readonly repair: KeyRepair | undefined }>();
+
+/** Follows the caption's key, or else the one that was on display, or else the selected one. */
+function repairIn(round: MerkleRoundView, moment: Moment, difference: MerkleComparison | undefined) {
+  const { trace, caption } = moment;
+  const narrated =
+    caption?.subject?.view === 'merkle' && caption.subject.round === round.round ? caption.subject : undefined;
+  const listed = difference?.listed[0];
+  const found = round.differing.find(({ key }) => key === merkleKey(moment)) ?? round.differing[0];
+  const key = narrated?.key ?? (listed && round.bucketsListed.includes(listed.bucket) ? listed.keys[0] : found)?.key;
+  if (key === undefined || round.startedAt < trace.beginsAt) return undefined;
+
+  const id = `${round.round} ${round.startedAt} ${key}`;
+  if (latestRepairs.get(trace)?.id !== id)
+    latestRepairs.set(trace, {
+      id,
+      repair: findKeyRepair(trace.copyAtIndex(trace.indexAfter(round.startedAt)), round, key),
+    });
+  return latestRepairs.get(trace)?.repair;
+}

@@ -1,0 +1,84 @@
+// The model of the Messages view: the request that it is about, its headline and its sequence diagram.
+import { shallow } from 'zustand/shallow';
+import { requestHeadline, requestHeadlineText } from '../../../trace/headlines/request-headline';
+import { StoryEvents } from '../../../trace/log/story-events';
+import type { Beat } from '../../../trace/story/beat';
+import type { RequestView } from '../../../trace/views/views';
+import type { Moment } from '../common/moment';
+import type { Sequence } from './sequence';
+import { briefSequence, storySequence, withSides } from './sequence-scope';
+
+/** How many of the latest beats can add background messages to the diagram. */
+const MAX_BEATS = 60;
+
+export interface MessagesModel {
+  readonly request: RequestView | undefined;
+  readonly headline: string;
+  readonly sequence: Sequence;
+}
+
+interface MessagesChoices {
+  /** The story with every step. */
+  readonly steps: readonly Beat[];
+  /** Draws only the request. Otherwise the diagram follows its key and the selected key through the story. */
+  readonly isBrief: boolean;
+}
+
+/** The work of the previous call, so that a moving playhead reads only new events and keeps an unchanged diagram. */
+export interface MessagesCache {
+  reader?: { readonly inputs: readonly unknown[]; readonly events: StoryEvents };
+  diagram?: { readonly inputs: readonly unknown[]; readonly sequence: Sequence };
+}
+
+export function messagesModel(
+  moment: Moment,
+  { steps, isBrief }: MessagesChoices,
+  cache: MessagesCache = {},
+): MessagesModel {
+  const { trace, view, index, selection } = moment;
+  const count = steps.findLastIndex((beat) => beat.index <= index) + 1;
+  const past = steps.slice(Math.max(0, count - MAX_BEATS), count);
+  const request = requestToDraw(moment, past);
+  const outcome = request && requestHeadlineText(requestHeadline(request, view));
+
+  const key = request?.key ?? selection.key;
+  const hinted = past.findLast((beat) => beat.request !== undefined || beat.topic === 'hint')?.key;
+  const otherKey = isBrief ? undefined : [hinted, selection.key].find((each) => each !== undefined && each !== key);
+  const keys = [key, otherKey].filter((each) => each !== undefined);
+  if (cache.reader === undefined || !shallow(cache.reader.inputs, [trace, ...keys]))
+    cache.reader = { inputs: [trace, ...keys], events: new StoryEvents(trace, keys) };
+  const events = cache.reader.events.before(index);
+
+  const buildSequence = (): Sequence => {
+    const cited = {
+      messages: new Set(past.flatMap((beat) => beat.messages)),
+      events: new Set(past.flatMap((beat) => beat.events)),
+    };
+    if (request === undefined) return storySequence(isBrief ? [] : events, view, cited);
+
+    const unsided = isBrief ? briefSequence(events, view, request) : storySequence(events, view, cited, request);
+    return withSides(unsided, request.request, (at) => trace.atIndex(at));
+  };
+  const inputs = [events, steps, count, request, isBrief];
+  if (cache.diagram === undefined || !shallow(cache.diagram.inputs, inputs))
+    cache.diagram = { inputs, sequence: buildSequence() };
+
+  const { sequence } = cache.diagram;
+  const headline = outcome ?? (sequence.items.length === 0 ? 'No messages yet' : 'No recent request');
+  return { request, headline, sequence };
+}
+
+/** Returns the selected request, or else the one that was last narrated, or else the latest. */
+function requestToDraw({ view, selection, caption }: Moment, past: readonly Beat[]): RequestView | undefined {
+  const { recent } = view.requests;
+  const selected = selection.request && recent.get(selection.request);
+  if (selected) return selected;
+
+  // A read repair names no request, but is drawn with the get that caused it.
+  const all = [...recent.values()];
+  if (caption?.topic === 'read-repair' && caption.key !== undefined)
+    return all.findLast(({ op, key, startedAt }) => op === 'get' && key === caption.key && startedAt <= caption.at);
+
+  const narrated = caption?.request ?? past.findLast((beat) => beat.request !== undefined)?.request;
+  return (narrated && recent.get(narrated)) ?? all.at(-1);
+}
