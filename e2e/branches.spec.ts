@@ -145,7 +145,12 @@ test.describe(() => {
     await button(page, 'Undo the write…').click();
     await button(page, 'Continue from before the put').click();
     const name = page.getByLabel('Name of this run');
-    await expect(name).toHaveValue(/^Branch before: phone puts crat/);
+    await expect(name).toHaveValue(/^My run \(continued\)/);
+    await expect(page.locator('[data-ring]')).toContainText('hash(cart)');
+
+    await page.getByRole('link', { name: 'Course', exact: true }).click();
+    await page.getByTitle('To the cluster').click();
+    await expect(name).toHaveValue('My run (continued)');
 
     await inPage(page, async (lab) => {
       await lab.speed('max');
@@ -170,12 +175,13 @@ test.describe(() => {
       .click();
     await expect(strip(page).getByRole('button', { name: /^Back to/ })).toHaveText(['Back to the answer']);
     await button(page, 'Back to the answer').click();
-    await expect(name).toHaveValue(/^Branch before/);
+    await expect(name).toHaveValue(/^My run \(continued\)/);
     await expect(page.getByRole('region', { name: 'Experiments' })).toBeVisible();
 
     await button(page, 'Close this run').click();
     await button(page, 'Reopen').click();
-    await expect(name).toHaveValue(/^Branch before/);
+    await expect(name).toHaveValue(/^My run \(continued\)/);
+    await page.getByRole('radio', { name: 'Traffic' }).click();
     await inPage(page, (lab) => lab.kill('n1'));
     await button(page, 'Close this run').click();
     await expect(strip(page)).toBeHidden();
@@ -185,9 +191,10 @@ test.describe(() => {
     await page.close();
     await next.goto('/');
     await runsButton(next).click();
-    await expect(next.getByRole('menuitem')).toHaveText([/^Branch before: phone puts crat/, 'Open a run…']);
+    await expect(next.getByRole('menuitem')).toHaveText([/^My run \(continued\)/, 'Open a run…']);
     await next.getByRole('menuitem').first().click();
     await expect(strip(next)).toBeVisible();
+    await expect(next.locator('[data-stage=traffic]')).toBeVisible();
     expect(await commandsOf(next)).toEqual([...work, 'Kill']);
     await expect(operations(next).last()).toContainText('stale');
   });

@@ -10,7 +10,7 @@ import { toast } from '../browser/toast';
 import { clockText } from '../format/numbers';
 import { playbackOf, startPlaying } from '../playback/store';
 import { resetRequestQuorum } from '../state/request-quorum';
-import { labOf, type OpenRunOptions, openRun, useRuns } from '../state/runs';
+import { labOf, type OpenRunOptions, openRun, shownRun, useRuns } from '../state/runs';
 import { openDialog, useUiStore } from '../state/ui-store';
 
 type Changes = Parameters<typeof branchOf>[2];
@@ -22,6 +22,7 @@ interface BranchOptions extends Pick<OpenRunOptions, 'name' | 'executor'> {
 }
 
 const MAX_NAMED_CHARACTERS = 48;
+const CONTINUED = ' (continued)';
 
 export const branchActions = (lab: ObservableLab) => ({
   branchHere: async () => void (await openBranch(lab, {})),
@@ -39,8 +40,11 @@ export const branchActions = (lab: ObservableLab) => ({
 /** Continues in a branch that lacks the command at index `before`, and all later ones. */
 export async function continueBefore(lab: ObservableLab, before: number): Promise<void> {
   const { speed } = lab.status();
+  // The name becomes the title of links and slides, so it does not quote the mistake.
+  const parent = shownRun(useRuns.getState())?.name ?? 'My run';
+  const name = parent.endsWith(CONTINUED) ? parent : parent + CONTINUED;
   const isPlaying = playbackOf(lab).state.clock.choice === 'playing';
-  if ((await openBranch(lab, { before })) && isPlaying) startPlaying(labOf(useRuns.getState().shown), speed);
+  if ((await openBranch(lab, { before, name })) && isPlaying) startPlaying(labOf(useRuns.getState().shown), speed);
 }
 
 async function openBranch(lab: ObservableLab, { changes, before, ...options }: BranchOptions): Promise<boolean> {
@@ -57,11 +61,9 @@ async function openBranch(lab: ObservableLab, { changes, before, ...options }: B
     const run: Run = { ...whole, commands: whole.commands.slice(0, before) };
 
     // People remember what they did, and not when.
-    const landmark = before === undefined ? run.commands.at(-1) : lab.commandLog()[before];
+    const landmark = run.commands.at(-1);
     const action = landmark && truncateEnd(commandText(landmark.command), MAX_NAMED_CHARACTERS);
-    const name = action
-      ? `Branch ${before === undefined ? 'after' : 'before'}: ${action}`
-      : `Branch at ${clockText(at)}`;
+    const name = action ? `Branch after: ${action}` : `Branch at ${clockText(at)}`;
 
     const settingsDiffer = JSON.stringify(lab.config) !== JSON.stringify(run.settings);
     const fork = { run: shown, at: settingsDiffer ? labTime(0) : at }; // changed settings apply from the start

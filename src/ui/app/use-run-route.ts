@@ -14,7 +14,16 @@ import { loadWork } from '../state/load-work';
 import { stopAwaitingRun } from '../state/rerun-playback';
 import { endAwaitingShownRun } from '../state/restoring';
 import { CLUSTER_ROUTE, COURSE_ROUTE, parseLessonRoute, parseStageRoute } from '../state/routes';
-import { MAIN_RUN, restoreRunUrl, shownRun, showRun, useRuns, waitUntilNoRunOpening } from '../state/runs';
+import {
+  labOf,
+  MAIN_RUN,
+  type OpenRun,
+  restoreRunUrl,
+  shownRun,
+  showRun,
+  useRuns,
+  waitUntilNoRunOpening,
+} from '../state/runs';
 import { useUiStore } from '../state/ui-store';
 import { recordViewHistory, withoutHistoryEntry } from '../state/view-history';
 import { readMainPlayback } from '../state/workspace-record';
@@ -23,6 +32,18 @@ const OPENS_A_RUN = /[#&](own-lesson|lesson|exercise|code|run)=/;
 
 /** The workspace is restored only once, even if the app mounts again after an exception. */
 let resumed: Promise<void> | undefined;
+
+/** The run to which a detour returns: the main cluster, or the branch or saved run in which the user last worked. */
+let ownRun = MAIN_RUN;
+
+useRuns.subscribe((runs) => {
+  const run = shownRun(runs);
+  if (run === undefined || isOwnWork(run)) ownRun = runs.shown;
+});
+
+/** Lessons, links, and the experiments of Why? and Compare are detours themselves. */
+const isOwnWork = ({ isAutosaved, route, fork, record, origin }: OpenRun): boolean =>
+  isAutosaved && route === '' && (fork ?? record) !== undefined && (origin.page ?? origin.answer) === undefined;
 
 export function useRunRoute(): void {
   useEffect(() => {
@@ -39,7 +60,7 @@ export function useRunRoute(): void {
       const leavesRun = OPENS_A_RUN.test(previousHash) || (shownRun(useRuns.getState())?.route ?? '') !== '';
       const stage = parseStageRoute(hash) ?? (hash === '' && previousHash.startsWith('#stage=') ? 'ring' : undefined);
       withoutHistoryEntry(() => {
-        if (stage !== undefined || hash === CLUSTER_ROUTE || (hash === '' && leavesRun)) returnToMainCluster();
+        if (stage !== undefined || hash === CLUSTER_ROUTE || (hash === '' && leavesRun)) returnToOwnRun();
         if (stage !== undefined) choose({ stage, phoneTab: 'ring' });
       });
       openCurrentUrl();
@@ -130,13 +151,14 @@ async function openEncodedLink(hash: string, signal: AbortSignal): Promise<boole
   return run === undefined || openSharedRun(run, { route: hash });
 }
 
-/** Shows the main cluster's live view. A finished lesson is closed; an unfinished one stays open in the background. */
-function returnToMainCluster(): void {
+/** Shows the live view of the user's own run. A finished lesson is closed; an unfinished one stays open in the background. */
+function returnToOwnRun(): void {
   const { dialog, choose, goTo } = useUiStore.getState();
   const active = activeLesson();
   if (active !== undefined && isLessonFinished(active)) leaveLesson();
-  if (useRuns.getState().shown !== MAIN_RUN) {
-    showRun(MAIN_RUN);
+  const id = labOf(ownRun) === undefined ? MAIN_RUN : ownRun;
+  if (useRuns.getState().shown !== id) {
+    showRun(id);
     goTo('live');
   }
   choose({ dialog }); // switching runs closed the dialog, so reopen it

@@ -36,11 +36,11 @@ export function snapshotRun({ source, name, lab, rest }: OpenRun): Run {
   return { ...source, name, shown, commands, until, trace: undefined };
 }
 
-/** Returns a snapshot that opens where the work stopped: at its end, on the key of its last request. */
+/** Returns a snapshot that opens where the work stopped: at its end, in its last view, on the key of its last request. */
 export function resumableRun(open: OpenRun): Run {
   const run = snapshotRun(open);
   const key = run.commands.flatMap(({ command }) => (command.kind === 'Request' ? command.request.key : [])).at(-1);
-  return { ...run, shown: { key, views: run.shown?.views } };
+  return { ...run, shown: { key, stage: viewsOf(open.lab).at(-1)?.stage, views: run.shown?.views } };
 }
 
 export const hasOwnCommands = (run: OpenRun): boolean => run.record !== undefined || hasUnsavedCommands(run);
