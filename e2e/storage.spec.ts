@@ -15,10 +15,10 @@ test('the Storage view shows memtable flushes, and a kill loses the memtable but
   await expect(engine.locator('[data-table]').first()).toBeVisible();
   await expect(engine).toContainText('new file, sorted by key');
 
-  await inPage(page, (lab) => lab.get('bag', { via: 'n1' }));
+  await inPage(page, (lab) => lab.get('fill2', { via: 'n1' }));
   const view = page.locator('[data-view=storage]');
-  await expect(view.locator('[data-headline]')).toContainText('found “bag” in');
-  await expect(engine.locator('[data-entry="d/bag"]').first()).toBeVisible();
+  await expect(view.locator('[data-headline]')).toContainText('found “fill2” in');
+  await expect(engine.locator('[data-entry="d/fill2"]').first()).toBeVisible();
   await page.getByRole('button', { name: 'Show n1' }).click();
   await page.getByLabel('Key to follow').fill('zzz');
   await expect(view.locator('[data-headline]')).toContainText('n1 would not find “zzz”');
@@ -47,7 +47,7 @@ test('the Storage view shows overwritten keys being compacted, and a read from a
 
   await showDetails(page);
   await expect(engine).toContainText(/last compaction .* obsolete versions? dropped/);
-  expect((await inPage(page, (lab) => lab.get('mug'))).siblings).toHaveLength(1);
+  expect((await inPage(page, (lab) => lab.get('fill1'))).siblings).toHaveLength(1);
 
   await page.getByRole('button', { name: 'Read a key from an SSTable' }).click();
   const read = page.getByRole('region', { name: 'Last read' });
@@ -77,7 +77,7 @@ test('a flush moves the entries from the memtable into the file, and then nothin
   });
 
   await page.getByRole('button', { name: 'Write until n1 flushes' }).click();
-  await expect(page.locator('[data-table] [data-entry][data-travelled]')).toHaveText([/^bag/, /^mug/, /^tea/]);
+  await expect(page.locator('[data-table] [data-entry][data-travelled]')).toHaveText([/^fill1/, /^fill2/, /^fill3/]);
   await expect(page.locator('[data-place=immutable]')).toContainText('emptied, to free its memory');
   const running = () =>
     page.locator('[data-view=storage]').evaluate((view) => view.getAnimations({ subtree: true }).length);

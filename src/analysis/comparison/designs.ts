@@ -3,6 +3,7 @@
 import { isRecord } from '../../base/collections';
 import { checkSettings, type SettingsCheck } from '../../lab/settings/validate-settings';
 import { type Settings, settingsFrom } from '../../protocol/settings';
+import { FILL_CLIENT } from '../../trace/story/fill-writes';
 import { designName } from '../../trace/text/shared-text';
 import { countText } from '../../trace/text/units';
 import { type Comparison, type Design, hasOwnQuorums, type Scenario } from './comparison';
@@ -94,7 +95,7 @@ export function labelDesigns({ scenario, designs }: Comparison): readonly Design
 
   const labels = designs.map(({ name, quorum, keys }, i) => {
     const values = all[i] ?? new Map();
-    const keepsOwn = doQuorumsDiffer && quorum === undefined && hasOwnQuorums(scenario);
+    const keepsOwn = doQuorumsDiffer && quorum === undefined && hasOwnQuorums(withoutFillWrites(scenario));
     // Its cluster's R and W would name quorums that its requests did not use. They are needed only to tell it from its like.
     const omitsQuorums = keepsOwn && designs.filter((each) => each.quorum === undefined).length === 1;
     const named = omitsQuorums ? shown.filter((path) => path !== 'r' && path !== 'w') : shown;
@@ -112,6 +113,16 @@ export function labelDesigns({ scenario, designs }: Comparison): readonly Design
     const isAmbiguous = labels.some((other) => other !== label && other.name === label.name);
     return isAmbiguous ? { ...label, name: `${label.name} (${i + 1})` } : label;
   });
+}
+
+/** The writes that fill a memtable have their own W, which the user never chose. */
+function withoutFillWrites(scenario: Scenario): Scenario {
+  if ('steps' in scenario) return scenario;
+
+  const commands = scenario.commands.filter(
+    ({ command }) => command.kind !== 'Request' || command.request.client !== FILL_CLIENT,
+  );
+  return { ...scenario, commands };
 }
 
 /** Returns each setting by its path. The nodes become their number and `members`, and the mode becomes `design`. */

@@ -273,7 +273,7 @@ function applyVersionCreated(
   const version: VersionNode = {
     id,
     label,
-    ...nameNewVersion({ label, value }, parentValues, view.versions.values()),
+    ...nameNewVersion({ label, value, context }, parentValues, view.versions.values()),
     dot,
     context,
     clock,

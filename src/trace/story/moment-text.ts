@@ -21,7 +21,8 @@ const partOf = <Kind extends Statement['kind']>(parts: Parts, kind: Kind) =>
 
 /** Names the value of the put that these steps belong to: by its version, once a step has created that. */
 export function putValueIn(parts: Parts): string | undefined {
-  const version = (partOf(parts, 'write-stored') ?? partOf(parts, 'write-replaces'))?.value;
+  const version = (partOf(parts, 'write-stored') ?? partOf(parts, 'write-replaces') ?? partOf(parts, 'write-succeeded'))
+    ?.value;
   const value = version ?? (partOf(parts, 'routine-write') ?? partOf(parts, 'request-sent'))?.value;
   return value?.digest === undefined ? undefined : value.text;
 }

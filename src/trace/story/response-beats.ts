@@ -263,7 +263,7 @@ function describeWrite(request: StoryRequest, response: Response, facts: Cluster
     quorum: quorumOf(request.received, needed),
   };
   const success: Sentence = {
-    statement: { kind: 'write-succeeded', ...write },
+    statement: { kind: 'write-succeeded', ...write, value: request.write?.created.version },
     tone: 'success',
     nodes: nodesOf(request),
   };

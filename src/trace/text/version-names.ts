@@ -1,6 +1,6 @@
 // A version's one name. A value that fits is quoted whole: “pen, ink”. A longer one has its label and what its write
 // changed: D3 (city: Paris). The name is fixed when the version is created, and belongs to one key in one run.
-import { versionId } from '../events/causality';
+import { covers, versionId } from '../events/causality';
 import type { SiblingSummary, ValueSummary } from '../events/event';
 import { ITEM_SEPARATOR } from '../facts/item-changes';
 import type { KeyView, RequestView, VersionNode } from '../views/views';
@@ -11,10 +11,11 @@ type Values = readonly (ValueSummary | undefined)[];
 
 const MAX_QUOTED_CHARACTERS = 24;
 const MAX_CHANGE_CHARACTERS = 28;
+const MAX_COMPARED_SIBLINGS = 4;
 
 /** Names a new version. `earlier` are the key's versions, of which one may have another value that reads the same. */
 export function nameNewVersion(
-  { label, value }: Pick<VersionNode, 'label' | 'value'>,
+  { label, value, context = [] }: Pick<VersionNode, 'label' | 'value'> & Partial<Pick<VersionNode, 'context'>>,
   parents: Values,
   earlier: Iterable<VersionNode>,
 ): Pick<VersionNode, 'name' | 'change'> {
@@ -22,7 +23,8 @@ export function nameNewVersion(
 
   const name = quotedWhole(value);
   if (name === undefined) {
-    const change = changeText(value, parents);
+    const siblings = [...earlier].filter(({ dot }) => !covers(context, dot));
+    const change = changeText(value, parents, siblings);
     return change === undefined ? { name: label } : { name: `${label} (${change})`, change };
   }
 
@@ -32,7 +34,8 @@ export function nameNewVersion(
 
 /**
  * Returns a version's text in a chip of `characters`. If a version of the key is named by its label, all its chips begin
- * with theirs. Then comes the whole value, or else what the write changed.
+ * with theirs. Then comes the whole value, or else the fields in which it differs from its siblings, or else what
+ * the write changed.
  */
 export function shortVersion(
   key: KeyView | undefined,
@@ -48,7 +51,12 @@ export function shortVersion(
   const { label, change } = version;
   const room = characters - label.length - 1;
   const isWhole = value === undefined || wholeText(value, lines * (room - 1)) !== undefined;
-  const changes = change?.split(', ') ?? [];
+  const written = change?.split(', ') ?? [];
+  const isConcurrent = (other: VersionNode) =>
+    other !== version && !covers(version.context, other.dot) && !covers(other.context, version.dot);
+  const differing = differingFields(value, [...(key?.versions.values() ?? [])].filter(isConcurrent));
+  const distinctive = written.filter((each) => differing.includes(each));
+  const changes = [distinctive, differing].find(({ length }) => length > 0) ?? written;
   const text =
     fitted(changes, ', ', room) ??
     fitted(
@@ -117,8 +125,25 @@ function quotedWhole(value: ValueSummary): string | undefined {
 
 const isTruncated = ({ preview }: ValueSummary): boolean => preview.endsWith('…');
 
-/** Returns whole fields, items or words that differ from any parent. Undefined if none can be seen, or none fits. */
-function changeText(value: ValueSummary, parents: Values): string | undefined {
+/** Returns the fields and items of a JSON value that the fewest of its `siblings` share, unless all of them do. */
+function differingFields(value: ValueSummary | undefined, siblings: readonly VersionNode[]): readonly string[] {
+  const partsOf = (each: ValueSummary | undefined) => (each?.type === 'json' ? partsOfJson(each.preview) : undefined);
+  const others = siblings.slice(-MAX_COMPARED_SIBLINGS).flatMap((sibling) => partsOf(sibling.value) ?? []);
+  if (others.length === 0) return [];
+
+  const fields = [...(partsOf(value) ?? [])].map(([name, { text, item }]) => ({
+    text: item ?? text,
+    sharers: others.filter((other) => other.get(name)?.text === text).length,
+  }));
+  const fewest = Math.min(others.length - 1, ...fields.map(({ sharers }) => sharers));
+  return fields.filter(({ sharers }) => sharers === fewest).map(({ text }) => text);
+}
+
+/**
+ * Returns whole fields, items or words that differ from any parent, beginning with those that `siblings` lack. Undefined
+ * if none can be seen, or none fits.
+ */
+function changeText(value: ValueSummary, parents: Values, siblings: readonly VersionNode[] = []): string | undefined {
   const known = parents.filter((parent) => parent !== undefined);
   if (known.length === 0 || [value, ...known].some(({ type }) => type === 'bytes')) return undefined;
 
@@ -133,9 +158,11 @@ function changeText(value: ValueSummary, parents: Values): string | undefined {
   const before = known.flatMap(({ type, preview }) => (type === 'json' && partsOfJson(preview)) || []);
   const changed = [...parts].filter(([name, { text }]) => before.some((old) => old.get(name)?.text !== text));
   const removed = before.flatMap((old) => [...old].filter(([name]) => !parts.has(name)));
+  const texts = changed.map(([, { text, item }]) => item ?? text);
   return fitted(
     [
-      ...changed.map(([, { text, item }]) => item ?? text),
+      ...differingFields(value, siblings).filter((text) => texts.includes(text)),
+      ...texts,
       ...removed.map(([name, { item }]) => `without ${item ?? name}`),
     ],
     ', ',

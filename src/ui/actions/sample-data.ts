@@ -1,4 +1,4 @@
-// Sample keys with values of various types, and products that fill a node's memtables.
+// Sample keys with values of various types, and the writes that fill a node's memtables.
 import type { NodeId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import type { ObservableLab, PlainValue } from '../../lab/api/lab-api';
@@ -21,7 +21,6 @@ export const SAMPLES: readonly Sample[] = [
 
 /** The largest memtable size that the UI offers to fill. Larger ones would take too long. */
 export const MAX_FILLED_BYTES = 4 * 1024 * 1024;
-const PRODUCTS = ['mug', 'bag', 'tea', 'cup', 'pen', 'hat', 'rug', 'ink', 'jam', 'oil', 'map', 'fan', 'pot', 'toy'];
 /** The values are so large that a memtable, and so an SSTable, has few enough entries to draw them all. */
 const ENTRIES_PER_MEMTABLE = 3;
 const MAX_VALUE_BYTES = 96 * 1024;
@@ -30,13 +29,12 @@ const KEYS_PER_ENTRY = 2.7;
 const MAX_MEMTABLES = 40;
 const MAX_TRIED_KEYS = 100_000;
 
-/** Returns `count` products of which `node` is a replica. They have numbers once the plain names run out. */
-function productsOn(lab: ObservableLab, node: NodeId, count: number): readonly string[] {
+/** Returns `count` keys of which `node` is a replica. Their names cannot be mistaken for the user's own data. */
+function fillKeysOn(lab: ObservableLab, node: NodeId, count: number): readonly string[] {
   const { changes } = lab.view('ring');
   const keys: string[] = [];
   for (let i = 0; keys.length < count && i < MAX_TRIED_KEYS; i++) {
-    const round = Math.floor(i / PRODUCTS.length);
-    const key = `${PRODUCTS[i % PRODUCTS.length]}${round === 0 ? '' : round + 1}`;
+    const key = `fill${i + 1}`;
     if (preferenceListOf(lab.config, key, changes).includes(node)) keys.push(key);
   }
   return keys;
@@ -52,7 +50,7 @@ export async function writeUntil(lab: ObservableLab, node: NodeId, goal: Storage
   const { memtableBytes } = lab.config;
   const size = Math.min(MAX_VALUE_BYTES, Math.ceil(memtableBytes / ENTRIES_PER_MEMTABLE));
   const entries = Math.ceil(memtableBytes / size);
-  const keys = productsOn(lab, node, Math.round(KEYS_PER_ENTRY * entries));
+  const keys = fillKeysOn(lab, node, Math.round(KEYS_PER_ENTRY * entries));
   const lastAt = () => lab.view('storage').get(node)?.[goal === 'flush' ? 'lastFlush' : 'lastMerge']?.at;
   const before = lastAt();
 

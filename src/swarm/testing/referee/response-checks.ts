@@ -168,7 +168,8 @@ function failureClaims({ reported }: { reported: Failure }, m: Moment): Claims {
 }
 
 export const RESPONSE_CHECKS: Checks<StatementOf<typeof RESPONSE_WORDINGS>> = {
-  'write-succeeded': ({ node, by, stopped, stragglers, quorum }, m) => ({
+  'write-succeeded': ({ node, by, stopped, stragglers, quorum, value }, m) => ({
+    isItsVersion: value === undefined || m.version(value)?.operation === m.operation,
     ...writeClaims(by, m),
     areOutstanding: areOutstanding(stragglers, m) && areDistinct([...by, ...stragglers]),
     haveStopped: stopped.every((node) => m.is(node, 'down') || m.is(node, 'paused')),

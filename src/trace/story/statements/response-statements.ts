@@ -35,7 +35,9 @@ type UnsuccessfulRequest = {
 };
 
 export const RESPONSE_WORDINGS = {
-  'write-succeeded': (write: Responses & { node: NodeId; client: string | undefined; op: Operation }) =>
+  'write-succeeded': (
+    write: Responses & { node: NodeId; client: string | undefined; op: Operation; value?: ClientOperation['value'] },
+  ) =>
     quorumTexts(
       write,
       'acknowledged',
