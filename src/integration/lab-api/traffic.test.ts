@@ -114,7 +114,7 @@ describe('the traffic view', () => {
     const trace = new TraceLog();
     trace.append(lab.events());
     expect(marksOf(lab).map(kindOfMark)).toEqual(['lost']);
-    expect(factsByPeriod(lab)[1]).toBe('With n1 wiped, 1 earlier write was lost');
+    expect(factsByPeriod(lab)[1]).toBe('After n1 was wiped, 1 earlier write was lost');
     expect(whyOf(trace, marksOf(lab)[0]?.request)).toMatch(/“pen” is lost[\s\S]*n1 .*Disk wiped/);
   });
 

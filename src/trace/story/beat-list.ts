@@ -43,6 +43,7 @@ export class BeatList {
   dependsOnSelection = false;
   private at = labTime(0);
   private index = 0;
+  private keysOnlyIn: Beat['onlyIn'];
   private nextId = 1;
   private readonly main: Entry[] = [];
   /** Kept apart, so that hours of gossip do not evict the user's story. */
@@ -59,8 +60,9 @@ export class BeatList {
     private readonly keeps?: (beat: Beat) => boolean,
   ) {}
 
-  /** Sets the event that the following calls describe. */
-  moveTo(at: LabTime, index: number): void {
+  /** Sets the event that the following calls describe. With `keysOnlyIn`, only that view narrates its beats about a key. */
+  moveTo(at: LabTime, index: number, keysOnlyIn?: Beat['onlyIn']): void {
+    this.keysOnlyIn = keysOnlyIn;
     this.at = at;
     this.index = index;
   }
@@ -75,6 +77,7 @@ export class BeatList {
     const beat: Entry = {
       ...draft,
       ...worded(draft),
+      ...(this.keysOnlyIn && draft.key !== undefined && { onlyIn: this.keysOnlyIn }),
       id: this.nextId++,
       at,
       index: index + 1,

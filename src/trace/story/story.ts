@@ -18,7 +18,7 @@ import { RepairBeats } from './repair-beats';
 import { RequestBeats } from './request-beats';
 import { RingBeats } from './ring-beats';
 import { addReadBeats, addStorageBeat } from './storage-beats';
-import { TrafficBeats } from './traffic-beats';
+import { isAntiEntropy, TrafficBeats } from './traffic-beats';
 
 /** What the user is looking at, which decides the routine background work that is narrated. */
 export interface StoryFocus {
@@ -67,7 +67,7 @@ export class Story {
     this.facts = facts;
     this.only = only;
     this.list = new BeatList(key, limit, keeps);
-    this.traffic = new TrafficBeats(this.list, facts);
+    this.traffic = new TrafficBeats(this.list, facts, followsUser);
     this.requests = new RequestBeats(this.list, facts);
     this.faults = new FaultBeats(this.list, facts);
     this.fates = new FateBeats(this.list, facts, this.requests);
@@ -112,7 +112,8 @@ export class Story {
   add(labEvent: LabEvent, index: number, next: LabEvent | undefined): void {
     const event = labEvent as NodeEvent; // the lab's own events name their node in `subject`
     const { list } = this;
-    list.moveTo(event.at, index);
+    // The Merkle view needs a key as its example, even a generated one.
+    list.moveTo(event.at, index, isAntiEntropy(event) && this.traffic.isAftermath(event) ? 'merkle' : undefined);
     this.fates.prepare(event);
     if (this.isLeftOut(event)) {
       this.facts.apply(event);

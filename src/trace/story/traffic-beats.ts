@@ -9,6 +9,7 @@ import { fateOfWrite, isLoss } from '../facts/write-fate';
 import { hasManySiblings, isLastRejected, offeredIn, totalsOfRecord, worstResponse } from '../traffic/outcomes';
 import { hasFault } from '../traffic/periods';
 import { setBounded } from '../views/bounded';
+import { isGeneratedKey } from '../views/load-views';
 import type { Backlog, RequestRecord, TrafficPeriod, TrafficView } from '../views/views';
 import { writersOf } from './anomaly-text';
 import type { Beat } from './beat';
@@ -43,6 +44,8 @@ export class TrafficBeats {
   constructor(
     private readonly list: BeatList,
     private readonly facts: ClusterFacts,
+    /** A lesson uses a load to create the keys that it then narrates. */
+    private readonly followsUser: boolean,
   ) {
     const { periods, lastLost } = facts.view.traffic;
     this.from = periods.at(-1)?.from;
@@ -53,9 +56,16 @@ export class TrafficBeats {
   /** Whether the event is routine work of the traffic, which gets no beat of its own. */
   absorbs(event: NodeEvent): boolean {
     if ('request' in event && event.request !== undefined) return isLoadRequest(event.request);
-    if (this.load === undefined) return false;
+    if (this.load === undefined) return this.isAftermath(event) && !isAntiEntropy(event);
     if (DETECTION_EVENTS.has(event.kind)) return true;
     return 'round' in event || ('key' in event && typeof event.key === 'string' && !this.handMade.has(event.key));
+  }
+
+  /** Whether the event is work on a generated key, which the user has not selected, after its traffic has ended. */
+  isAftermath(event: NodeEvent): boolean {
+    if (!this.followsUser || this.load !== undefined || event.kind === 'ReadServed') return false;
+    if (!('key' in event) || typeof event.key !== 'string' || this.handMade.has(event.key)) return false;
+    return isGeneratedKey(this.facts.view.loads, event.key) && !this.list.isSelected(event.key);
   }
 
   /** REQUIRES: the facts include the event. */
@@ -86,7 +96,8 @@ export class TrafficBeats {
 
     // A wipe can empty the backlog too, and other nodes may be wiped at the same instant.
     if (kind === 'DiskWiped') this.owed = { hints: 0, differing: 0 };
-    if (conditions?.load !== undefined && !hasFault(conditions)) this.narrateRepair(backlog);
+    const hasTotals = this.followsUser || conditions?.load !== undefined;
+    if (hasTotals && conditions !== undefined && !hasFault(conditions)) this.narrateRepair(backlog);
   }
 
   /** Gives the last period its counts, at the end of the trace. */
@@ -271,6 +282,9 @@ export class TrafficBeats {
     this.list.add({ statement, topic: 'traffic', tone, nodes: [], ...more });
   }
 }
+
+export const isAntiEntropy = (event: NodeEvent): boolean =>
+  'round' in event || (event.kind === 'VersionStored' && event.cause === 'anti-entropy');
 
 function toneOf({ counts, earlierLost, delayed }: TrafficPeriod): Beat['tone'] {
   if (counts.failed + counts.unanswered + counts.lost + earlierLost > 0) return 'failure';

@@ -39,3 +39,7 @@ export interface LoadsView {
 
 /** True while the load is sending requests or awaiting responses. */
 export const isLoadRunning = ({ endedAt }: LoadView): boolean => endedAt === undefined;
+
+/** Whether the key has the form of a load's keys: its prefix and a number. */
+export const isGeneratedKey = ({ all }: LoadsView, key: string): boolean =>
+  [...all.values()].some(({ plan: { prefix } }) => key.startsWith(prefix) && /^\d+$/.test(key.slice(prefix.length)));

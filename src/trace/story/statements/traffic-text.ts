@@ -100,7 +100,10 @@ export function periodName({ period, before }: PeriodInContext): PeriodName {
   }
 
   const kind = hasFault(conditions) || wiped.length + damaged.length > 0 ? 'fault' : 'ring';
-  return { label: states.join(', '), shortLabel: states.join(', '), opening: `With ${joinWithAnd(states)}`, kind };
+  // A wipe's period goes on after the node has been rebuilt.
+  const isOnlyWipe = wiped.length > 0 && states.length === 1;
+  const opening = isOnlyWipe ? `After ${listNodes(wiped)} ${were(wiped.length)} wiped` : `With ${joinWithAnd(states)}`;
+  return { label: states.join(', '), shortLabel: states.join(', '), opening, kind };
 }
 
 function faultStates({ faults, cutLinks, changedLinks, sides, downDcs }: Conditions): readonly string[] {
@@ -157,21 +160,24 @@ export function describeCounts({ counts, earlierLost, postponed }: TrafficPeriod
 
 const were = (count: number): string => (count === 1 ? 'was' : 'were');
 
-/** Words each kind of anomaly, the worst first. `worse` are clauses that go before them. */
+/** Words each kind of anomaly, lost writes first and then the most frequent. `worse` are clauses that go before them. */
 function countClauses(counts: TrafficCounts, worse: readonly string[] = []): string[] {
   const { requests, unanswered, failed, unknown, reads, stale, backward, writes, lost, siblings } = counts;
   const offered = countText(offeredIn(counts), 'request');
 
   const clauses = [...worse];
   if (lost > 0) clauses.push(`${lost} of ${countText(writes, 'acknowledged write')} ${were(lost)} later lost`);
-  if (unanswered > 0) clauses.push(`${unanswered} of ${offered} got no response`);
-  if (failed > unknown) clauses.push(`${failed - unknown} of ${offered} failed`);
-  if (unknown > 0) clauses.push(`${unknown} of ${offered} had an unknown outcome`);
 
   const withSiblings = `${siblings} of ${countText(requests - failed, 'response')} had siblings`;
   const areSiblingsFirst = hasManySiblings(counts) && siblings > stale;
-  if (areSiblingsFirst) clauses.push(withSiblings);
-  if (stale > 0) clauses.push(`${stale} of ${countText(reads, 'read')} ${were(stale)} stale`);
+  const effects = [
+    { count: unanswered, text: `${unanswered} of ${offered} got no response` },
+    { count: failed - unknown, text: `${failed - unknown} of ${offered} failed` },
+    { count: unknown, text: `${unknown} of ${offered} had an unknown outcome` },
+    { count: areSiblingsFirst ? siblings : 0, text: withSiblings },
+    { count: stale, text: `${stale} of ${countText(reads, 'read')} ${were(stale)} stale` },
+  ];
+  for (const { count, text } of effects.sort((a, b) => b.count - a.count)) if (count > 0) clauses.push(text);
   if (backward > 0) clauses.push(`${backward} of ${countText(reads, 'read')} went backwards`);
 
   if (clauses.length === 0) clauses.push(successClause(requests));
