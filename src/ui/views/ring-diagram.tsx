@@ -2,29 +2,36 @@
 
 import { useContext, useEffect, useState } from 'react';
 import { isLargeCluster } from '../../base/cluster-size';
-import { lazyComponent } from '../browser/lazy-component';
+import { lazyComponent, prefetchedComponent } from '../browser/lazy-component';
 import { type Size, useSize } from '../browser/use-size';
 import { ErrorBoundary } from '../components/error-boundary';
-import { useQuietView } from '../context/lab-context';
+import { useQuietView, useViewSelector } from '../context/lab-context';
 import { useNodes } from '../context/nodes';
-import { useScreen } from '../session/use-screen';
+import { useScreen, useShows } from '../session/use-screen';
 import { RingLayers } from './ring/ring-layers';
 import { MovableTokenContext } from './ring/scene/movable-token';
 import { useRingFrame } from './ring/scene/use-ring-frame';
 import { useRingScene } from './ring/scene/use-ring-scene';
 
 const GridDiagram = lazyComponent(async () => (await import('./grid/grid-diagram')).GridDiagram);
+const RingShares = prefetchedComponent(async () => (await import('./ring/band/ring-shares')).RingShares);
 
-/** `compact` draws the small picture beside another view, with tiles for nodes and no labels. */
-export function RingDiagram({ compact = false }: { readonly compact?: boolean }) {
+interface RingDiagramProps {
+  /** Draws the small picture beside another view, with tiles for nodes and no labels. */
+  readonly compact?: boolean;
+  /** Gives the hash ring the stage, as the user can. */
+  readonly enlarged?: true | undefined;
+}
+
+export function RingDiagram(props: RingDiagramProps) {
   return (
     <ErrorBoundary name="The Ring view">
-      <SizedRing compact={compact} />
+      <SizedRing {...props} />
     </ErrorBoundary>
   );
 }
 
-function SizedRing({ compact }: { readonly compact: boolean }) {
+function SizedRing({ compact = false, enlarged }: RingDiagramProps) {
   const [container, size] = useSize<HTMLDivElement>();
   // Nodes, links and cards glide when a partition regroups them, but must follow a resize or a drag at once.
   const [settledSize, setSettledSize] = useState(size);
@@ -33,28 +40,41 @@ function SizedRing({ compact }: { readonly compact: boolean }) {
     return () => cancelAnimationFrame(request);
   }, [size]);
   const glides = useContext(MovableTokenContext) === undefined && size === settledSize;
-  const Picture = isLargeCluster(useNodes().length) ? GridDiagram : SmallCluster;
+  const isLarge = isLargeCluster(useNodes().length);
+
+  // The user's choice lasts until a ring change begins or ends, or the lesson moves on.
+  const step = useScreen(({ guide }) => guide?.step);
+  const isChanging = useViewSelector(({ view }) => view.ring.change !== undefined);
+  const occasion = `${isChanging} ${step}`;
+  const [choice, setChoice] = useState<{ readonly occasion: string; readonly isEnlarged: boolean }>();
+  if (choice !== undefined && choice.occasion !== occasion && (step !== undefined || !choice.isEnlarged))
+    setChoice(undefined);
+  const onEnlarge = (isEnlarged: boolean) => setChoice({ occasion, isEnlarged });
+  const isEnlarged = enlarged ?? choice?.isEnlarged;
+  // The shares could answer a lesson's question, or give away an exercise's hidden settings.
+  const hasShares = useShows('settings') && isEnlarged && step === undefined && !isLarge && !isChanging;
+
   return (
     <div data-diagram="ring" className={`flex h-full min-h-0 w-full flex-col ${glides ? '' : '**:transition-none!'}`}>
       <div ref={container} data-ring="" className="relative isolate min-h-0 flex-1 overflow-hidden select-none">
-        {size !== undefined && <Picture size={size} isCompact={compact} />}
+        {size !== undefined && isLarge && <GridDiagram size={size} isCompact={compact} />}
+        {size !== undefined && !isLarge && <SmallCluster {...{ size, isEnlarged, onEnlarge }} isCompact={compact} />}
       </div>
+      {hasShares && <RingShares />}
     </div>
   );
 }
 
-function SmallCluster({ size, isCompact }: { readonly size: Size; readonly isCompact: boolean }) {
+interface SmallClusterProps {
+  readonly size: Size;
+  readonly isCompact: boolean;
+  readonly isEnlarged: boolean | undefined;
+  readonly onEnlarge: (isEnlarged: boolean) => void;
+}
+
+function SmallCluster({ size, isCompact, isEnlarged, onEnlarge }: SmallClusterProps) {
   const { view } = useQuietView();
-  const lesson = useScreen(({ guide }) => guide);
-
-  // The user's choice lasts until a ring change begins or ends, or the lesson moves on.
-  const occasion = `${view.ring.change === undefined} ${lesson?.step}`;
-  const [choice, setChoice] = useState<{ readonly occasion: string; readonly isEnlarged: boolean }>();
-  if (choice !== undefined && choice.occasion !== occasion && (lesson !== undefined || !choice.isEnlarged))
-    setChoice(undefined);
-  const enlarge = (isEnlarged: boolean) => setChoice({ occasion, isEnlarged });
-
-  const frame = useRingFrame(size, view, isCompact, choice?.isEnlarged);
+  const frame = useRingFrame(size, view, isCompact, isEnlarged);
   const scene = useRingScene(frame, view);
-  return <RingLayers {...{ frame, scene, view }} onEnlarge={enlarge} />;
+  return <RingLayers {...{ frame, scene, view, onEnlarge }} />;
 }

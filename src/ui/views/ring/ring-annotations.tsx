@@ -1,6 +1,8 @@
 // What surrounds the nodes: the labels, the clients, the messages, the toolbar and the hash ring's button.
 
 import { useContext } from 'react';
+import { isFillKey } from '../../../trace/story/fill-writes';
+import { isGeneratedKey } from '../../../trace/views/load-views';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { useLab } from '../../context/lab-context';
 import { visibleComparisonRuns } from '../../session/active-lesson';
@@ -17,9 +19,9 @@ import { RingButton } from './controls/ring-button';
 import { RingToolbar } from './controls/ring-toolbar';
 import { TokenHandle } from './controls/token-handle';
 import { tokenLabel } from './geometry/key-walk';
-import { type Label, NODE_LOOKS } from './geometry/label';
+import { type Label, NODE_LOOKS, type NodeLook } from './geometry/label';
 import { alongBand, boxAround } from './geometry/label-placement';
-import { angleOf } from './geometry/ring-geometry';
+import { angleOf, pointAtAngle } from './geometry/ring-geometry';
 import { LabelLayer } from './labels/label-layer';
 import { type LabelContext, layOutLabels, rangesToLabel } from './labels/ring-labels';
 import { tokensToLabel } from './layout/ring-mode';
@@ -28,7 +30,7 @@ import { transferArrows } from './messages/transfer-lines';
 import { type Annotations, annotationsOf, describeAnnotations, withoutUserText } from './scene/annotations';
 import { MovableTokenContext } from './scene/movable-token';
 import { keyChip } from './scene/moving-keys';
-import { ringFontPx } from './scene/selected-key';
+import { keyNames, ringFontPx } from './scene/selected-key';
 import { useStableValue } from './scene/use-stable-value';
 
 const RegionLayer = prefetchedComponent(async () => (await import('./regions/region-layer')).RegionLayer);
@@ -87,7 +89,7 @@ export function RingAnnotations({ frame, scene, view, network, theme, hovered, o
     keys: () => lab.trace.latest().versions.keys(),
     summaries: annotations.summaries,
     transfers: scene.transfers === 'arrows' ? transferArrows({ view, frame, network }) : [],
-    joinLabels: joinLabels({ frame, scene, view }),
+    dotLabels: dotLabels({ frame, scene, view }),
     movable: useContext(MovableTokenContext)?.node,
   };
   const placed = useStableValue(layOutLabels(context));
@@ -118,15 +120,32 @@ export function RingAnnotations({ frame, scene, view, network, theme, hovered, o
   );
 }
 
-/** During a join, names the followed key on the ring. */
-function joinLabels({ frame, scene, view }: Pick<LayerProps, 'frame' | 'scene' | 'view'>): readonly Label[] {
-  return (frame.join ? scene.dots : []).map(({ key, at }) => ({
-    fontPx: ringFontPx(frame),
-    forms: [[{ text: keyChip(view, key).short.text, fill: NODE_LOOKS.acting.ink }]],
-    zones: alongBand(frame.layout, angleOf(frame.ring.placeOf(frame.ring.tokenOf(key)))),
-    subject: at,
-    frame: NODE_LOOKS.acting.frame,
-  }));
+/** More names than this would crowd the enlarged ring. */
+const MAX_NAMED_KEYS = 10;
+
+/** Names the key that a join follows or, on the enlarged ring, the user's latest keys. */
+function dotLabels({ frame, scene, view }: Pick<LayerProps, 'frame' | 'scene' | 'view'>): readonly Label[] {
+  const { layout, ring, join, isStudied } = frame;
+  const labelOf = (key: string, look: NodeLook): Label => {
+    const angle = angleOf(ring.placeOf(ring.tokenOf(key)));
+    const names = join ? [keyChip(view, key).short.text] : keyNames(key, () => view.versions.keys());
+    return {
+      fontPx: ringFontPx(frame),
+      forms: names.map((text) => [{ text, fill: look.ink }]),
+      zones: alongBand(layout, angle),
+      subject: scene.dots.find((dot) => dot.key === key)?.at ?? pointAtAngle(layout.centre, layout.inner, angle),
+      frame: look.frame,
+    };
+  };
+  if (join) return scene.dots.map(({ key }) => labelOf(key, NODE_LOOKS.acting));
+  if (!isStudied || scene.hidesUserText) return [];
+
+  const { name, magnified } = scene.selectedKey ?? {};
+  const own = scene.dots.filter(({ key }) => key !== name && !isFillKey(view, key) && !isGeneratedKey(view.loads, key));
+  return [
+    ...(name !== undefined && magnified ? [labelOf(name, NODE_LOOKS.plain)] : []),
+    ...own.slice(-MAX_NAMED_KEYS).map(({ key }) => labelOf(key, NODE_LOOKS.bystander)),
+  ];
 }
 
 /** The text alternative for all labels, without truncation. */

@@ -19,7 +19,7 @@ export function RingButton({ frame, onEnlarge }: RingButtonProps) {
     return (
       hasNodeColours(frame.mode) &&
       frame.canShrink && (
-        <div data-controls="" className="absolute bottom-1.5 left-1.5 flex!">
+        <div data-controls="" className="absolute bottom-1.5 left-1.5 z-1 flex!">
           <Button
             size="small"
             aria-label="Shrink the hash ring"

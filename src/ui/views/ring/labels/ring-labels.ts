@@ -27,7 +27,7 @@ import { QUORUM_COLOURS } from '../nodes/node-groups';
 import { regionTextBoxes } from '../regions/region-labels';
 import { LINK_SPOTS } from '../scene/link-lines';
 import { HANDLE_PX } from '../scene/movable-token';
-import { isRingReplaced, ringFontPx } from '../scene/selected-key';
+import { isRingReplaced, ringFontPx, walkArea } from '../scene/selected-key';
 import type { SideSummary } from '../scene/side-summary';
 import type { RingFrame } from '../scene/use-ring-frame';
 import type { RingScene } from '../scene/use-ring-scene';
@@ -41,7 +41,7 @@ export interface LabelContext extends KeyLabelContext {
   readonly summaries: readonly SideSummary[];
   readonly arrows: readonly RequestArrow[];
   readonly transfers: readonly TransferArrow[];
-  readonly joinLabels?: readonly Label[];
+  readonly dotLabels?: readonly Label[];
   /** The node whose token has a handle. */
   readonly movable: string | undefined;
 }
@@ -81,7 +81,7 @@ export function layOutLabels(context: LabelContext): RingLabels {
         ...keyLabels(context),
         ...tokenLabels(frame, scene.selectedKey?.skipped),
         ...rangeLabels(context),
-        ...(context.joinLabels ?? []),
+        ...(context.dotLabels ?? []),
       ];
   const labels = placeLabels([...linkLabels(context), ...onRing, ...quorumLabels(context)], place);
   return { headings, labels, taken: [...occupied, ...labels.map(({ box }) => box)] };
@@ -89,6 +89,7 @@ export function layOutLabels(context: LabelContext): RingLabels {
 
 function occupiedBoxes({ frame, scene, network, transfers, movable }: LabelContext): readonly Box[] {
   const { stage, layout } = frame;
+  const walk = scene.selectedKey?.magnified && walkArea(frame);
   const cuts = network.links.filter(({ cut, crossesPartition }) => cut !== 'no' && !crossesPartition);
   const handles = tokensToLabel(frame).filter(({ node }) => node === movable);
 
@@ -98,7 +99,7 @@ function occupiedBoxes({ frame, scene, network, transfers, movable }: LabelConte
     ...(frame.isPreview ? [] : stage.clientSlots),
     ...network.nodes.map(({ box }) => box),
     ...(scene.selectedKey?.marks?.badges.map(({ box }) => box) ?? []),
-    ...(scene.selectedKey?.magnified && stage.lens ? [stage.lens.walk] : []),
+    ...(walk ? [walk] : []),
     ...cuts.map(({ mark }) => boxAround(mark, CUT_MARK_PX, CUT_MARK_PX)),
     ...transfers.map(({ b }) => boxAround(b, LABEL_FONT_PX, LABEL_FONT_PX)),
     ...handles.map(({ token }) =>

@@ -7,9 +7,9 @@ import { nodeColour } from '../../../format/node-colours';
 import { type KeyMarks, layoutKeyMarks, type MarkedStop } from '../geometry/key-marks';
 import { ordinal, passedTokens, tokenLabel, type WalkStop, walkPreferenceList } from '../geometry/key-walk';
 import { colouredLook, NODE_LOOKS } from '../geometry/label';
-import { diagramBounds, labelPlacer } from '../geometry/label-placement';
-import { type MagnifiedWalk, magnifyWalk } from '../geometry/magnified-walk';
-import { SMALL_RING_PX } from '../geometry/ring-geometry';
+import { type Box, boxAround, diagramBounds, labelPlacer } from '../geometry/label-placement';
+import { MAGNIFIED_HEIGHT_EM, type MagnifiedWalk, magnifyWalk } from '../geometry/magnified-walk';
+import { pointAtAngle, SMALL_RING_PX } from '../geometry/ring-geometry';
 import { LABEL_FONT_PX } from '../geometry/text-fit';
 import { namesTokenOwners } from '../geometry/token-positions';
 import { hasNodeColours, ringSizeIn } from '../layout/ring-mode';
@@ -44,6 +44,7 @@ const MAX_FALLBACK_BADGES = 3;
 const MAX_OWNER_CHARACTERS = 8;
 /** A smaller ring has no room for badges inside it. */
 const MIN_RADIUS_FOR_BADGES_PX = 120;
+const DOT_INSET_PX = 10;
 const PAINTS = { replica: 'var(--accent)', fallback: 'color-mix(in srgb, var(--accent) 40%, var(--stage))' };
 
 const NAME_LENGTHS = [24, 16, 10];
@@ -97,9 +98,24 @@ export function keyPlacement(frame: RingFrame, key: KeyState): KeyPlacement {
     owner: truncateMiddle(node, MAX_OWNER_CHARACTERS),
     stop: stop && { ...stop, role: stop.rank > copies ? 'fallback' : ordinal(stop.rank) },
   }));
-  const magnified =
-    stage.lens && mode === 'beside' ? magnifyWalk(stage.lens.walk, key.names ?? [], columns, stage.fontPx) : undefined;
-  return { ...placement, skipped, magnified, marks: magnified ? { ...marks, badges: [] } : marks };
+  const area = walkArea(frame);
+  const magnified = area && magnifyWalk(area, key.names ?? [], columns, mode === 'beside' ? stage.fontPx : fontPx);
+  if (magnified === undefined) return { ...placement, skipped, marks };
+
+  // On a coloured band, the key's dot would hide the narrow ranges that follow it.
+  const dot = hasNodeColours(mode) ? pointAtAngle(layout.centre, layout.inner - DOT_INSET_PX, start) : marks.dot;
+  return { ...placement, skipped, magnified, marks: { ...marks, dot, badges: [] } };
+}
+
+/** Returns the room for the magnified walk: above a small ring, or inside an enlarged one. */
+export function walkArea(frame: RingFrame): Box | undefined {
+  const { mode, stage, layout, isStudied, ring } = frame;
+  if (mode === 'beside') return stage.lens?.walk;
+  if (mode !== 'placement' || !isStudied || ring.slotOf !== undefined) return undefined;
+
+  const height = MAGNIFIED_HEIGHT_EM * ringFontPx(frame);
+  const diagonal = 2 * (layout.inner - 2 * DOT_INSET_PX);
+  return diagonal > height ? boxAround(layout.centre, Math.sqrt(diagonal ** 2 - height ** 2), height) : undefined;
 }
 
 function markOf({ ring, mode, copies, indexOf }: RingFrame, { isLive, hidden }: KeyState, { node, rank }: WalkStop) {

@@ -40,6 +40,8 @@ export interface RingFrame extends ModeLayout {
   readonly departed: NodeId | undefined;
   /** Whether the user can make a large hash ring small again. A lesson on placement decides that. */
   readonly canShrink: boolean;
+  /** Whether the user has enlarged the ring outside a lesson. It then names their keys, and magnifies the walk. */
+  readonly isStudied?: boolean;
   /** Whether the ring shows where the form's key belongs, because there has been no request and no key is selected. */
   readonly isPreview: boolean;
   /** Whether the picture is small, e.g. beside another view, and so has only tiles. */
@@ -168,6 +170,7 @@ export function useRingFrame(
     ? isEnlarged === true
     : !hidesBand && (isEnlarged ?? (isSubject && sides.length === 0));
   const canShrink = lesson === undefined || !isSubject || isEnlarged === true;
+  const isStudied = isEnlarged === true && lesson === undefined;
 
   const hasForm = useScreen(({ shows }) => shows.requests && shows['user-text']) && lesson === undefined;
   const hasSelection = useUiStore((ui) => ui.selectedKey !== undefined);
@@ -214,7 +217,7 @@ export function useRingFrame(
 
     return {
       ...facts,
-      ...{ mode, stage, fixed, nodes, hosts, departed, datacenters, canShrink, join },
+      ...{ mode, stage, fixed, nodes, hosts, departed, datacenters, canShrink, isStudied, join },
       isPreview: isPreview && stage.ring.outer > 0 && mode !== 'heat',
       isCompact: request.isCompact,
       sides: drawnSides,
@@ -223,7 +226,21 @@ export function useRingFrame(
       scale: clamp(stage.fontPx / BASE_FONT_PX, 1, MAX_LABEL_SCALE),
       indexOf: (node: NodeId) => Math.max(0, colourIndexOf(lab, node)),
     };
-  }, [facts, request, nodes, hosts, departed, datacenters, sides, lab, isAtTokens, canShrink, isPreview, joining]);
+  }, [
+    facts,
+    request,
+    nodes,
+    hosts,
+    departed,
+    datacenters,
+    sides,
+    lab,
+    isAtTokens,
+    canShrink,
+    isStudied,
+    isPreview,
+    joining,
+  ]);
 }
 
 /** The longest name of a partition side. */

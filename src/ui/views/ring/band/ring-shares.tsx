@@ -1,0 +1,62 @@
+// The legend of the enlarged hash ring: each node's colour, its number of tokens and its share of the ring.
+import { useMemo } from 'react';
+import { groupBy } from '../../../../base/collections';
+import { countOf } from '../../../../base/text/count-of';
+import { ownedShares, ringOf } from '../../../../lab/settings/ring-queries';
+import type { Settings } from '../../../../trace/events/event';
+import { Button } from '../../../components/button';
+import { useLab, useViewSelector } from '../../../context/lab-context';
+import { colourIndexOf } from '../../../context/nodes';
+import { nodeColour } from '../../../format/node-colours';
+import { openDialog } from '../../../state/ui-store';
+
+const TERMS: Readonly<Record<Settings['placement'], { readonly unit: string; readonly about: string }>> = {
+  'virtual-nodes': {
+    unit: 'virtual node',
+    about:
+      'A virtual node is one of a node’s places on the ring, and owns the arc before it. More of them even out the shares.',
+  },
+  'consistent-hash': { unit: 'token', about: 'Each node has one place on the ring, and owns the arc before it.' },
+  'equal-partitions': { unit: 'partition', about: 'The ring is cut into equal partitions, which the nodes share out.' },
+  modulo: { unit: 'slot', about: 'The remainder of a key’s hash chooses its slot.' },
+};
+
+export function RingShares() {
+  const lab = useLab();
+  const changes = useViewSelector(({ view }) => view.ring.changes);
+  const { unit, about } = TERMS[lab.config.placement];
+  const owners = useMemo(() => {
+    const ring = ringOf(lab.config, changes);
+    const tokens = groupBy(ring.tokens, ({ node }) => node);
+    return [...ownedShares(ring)].map(([node, share]) => ({ node, share, count: tokens.get(node)?.length ?? 0 }));
+  }, [lab, changes]);
+
+  return (
+    <section
+      aria-label="Shares of the ring"
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it
+      tabIndex={0}
+      className="max-h-[24%] shrink-0 items-center gap-4 overflow-auto px-3 pb-1 text-center text-xs -outline-offset-2 [@container(min-width:60rem)]:text-sm [@container(max-height:24rem)]:flex [@container(max-height:24rem)]:pb-0"
+    >
+      <ul className="flex shrink-0 flex-wrap justify-center gap-x-4">
+        {owners.map(({ node, share, count }) => (
+          <li key={node} className="flex items-center gap-1">
+            <span
+              className="size-3 rounded-sm forced-color-adjust-none"
+              style={{ background: nodeColour(colourIndexOf(lab, node)) }}
+            />
+            <b translate="no">{`${node}:`}</b> {`${countOf(count, unit)}, ${Math.round(100 * share)}%`}
+          </li>
+        ))}
+      </ul>
+      <p className="shrink-0 text-ink-2">
+        <span className="[@container(max-height:24rem)]:hidden">{about} </span>
+        <span data-controls="">
+          <Button look="link" className="min-h-6" onClick={() => openDialog('placement')}>
+            Compare placements…
+          </Button>
+        </span>
+      </p>
+    </section>
+  );
+}
