@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test';
 import {
   chooseVia,
+  clickOnRing,
   client,
   clientTab,
   createLab,
@@ -10,6 +11,7 @@ import {
   liveNodes,
   openPage,
   openQuiet,
+  operations,
   putByHand,
   ringNode,
   runCommand,
@@ -293,10 +295,44 @@ test('the header, the dialogs, the via menu and the ring say what a lecturer nee
   await expect(button(page, 'Close this run')).toBeVisible();
 });
 
-test('the Ring and Partition show the replicas of a typed key, without a request', async ({ page }) => {
+test('on a playing clock, each view draws what its caption or the user names', async ({ page }) => {
+  const caption = page.locator('[data-caption]');
+  const headline = page.locator('[data-headline]');
   await openQuiet(page);
+  await button(page, 'Play').click();
+  await putByHand(page, 'bob', 'tea');
   await putByHand(page, 'cart:alice', 'pen');
-  await expect(page.locator('[data-caption]')).toContainText('succeeds');
+  await expect(caption).toContainText(/pen.*succeeds/);
+
+  await button(page, 'Enlarge the hash ring').click();
+  await expect(page.locator('[data-magnified-walk]')).toContainText('hash(cart:alice)');
+  await expect(stageView(page, 'Ring').getByText('bob', { exact: true })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Shares of the ring' })).toContainText(/n5: \d+ virtual nodes, \d+%/);
+  await button(page, 'Compare placements…').click();
+  await expect(page.getByRole('dialog')).toContainText(/virtual nodes/i);
+  await page.keyboard.press('Escape');
+
+  await operations(page).first().getByRole('button').first().click();
+  await showTab(page, 'Messages');
+  await expect(headline).toContainText('put of bob succeeded');
+  await expect(caption).toContainText('tea');
+  await showTab(page, 'Versions');
+  await expect(stageView(page, 'Versions')).toContainText('tea');
+  await showTab(page, 'Traffic');
+  await expect(headline).toHaveText('With no fault, all 2 requests succeeded');
+  await showTab(page, 'Merkle');
+  await expect(headline).toContainText('The roots match');
+  await showTab(page, 'Gossip');
+  await page.getByLabel('Observed node').selectOption('n3');
+  await expect(caption).toContainText('n3 raises its heartbeat');
+
+  await showTab(page, 'Ring');
+  await expect(ringNode(page, 'n3')).toBeVisible();
+  await expect(page.getByRole('complementary', { name: 'node', exact: true })).toBeHidden();
+  await clickOnRing(page, ringNode(page, 'n3'));
+  await expect(page.getByRole('complementary', { name: 'node', exact: true })).toBeVisible();
+  await page.keyboard.press('Escape');
+
   await client(page).getByLabel('Key').fill('seat:12A');
   await expect(stageView(page, 'Ring')).toContainText('hash(seat:12A)');
 

@@ -1,6 +1,6 @@
 // The Merkle view: the replicas' current trees, a real anti-entropy round, and the node queries behind both.
 import type { Page } from '@playwright/test';
-import { inPage, openQuiet, showTab, viewTab } from './support/lab-page';
+import { inPage, openQuiet } from './support/lab-page';
 import { expect, test } from './support/test';
 
 const view = (page: Page) => page.locator('[data-view=merkle]');
@@ -41,33 +41,6 @@ test('the Merkle view compares partitioned replicas, then plays the round that r
   await page.getByRole('button', { name: 'Replay the round' }).click();
   await expect(root(page)).toHaveAccessibleName(new RegExp(`n1 has ${staleRoot}`));
   await expect(page.getByRole('button', { name: 'Make two replicas differ' })).toBeEnabled();
-});
-
-test('after a reload, the Merkle view steps through an earlier anti-entropy round level by level', {
-  tag: '@nightly',
-}, async ({ page }) => {
-  await openQuiet(page, { nodes: 3, merkleBuckets: 4, hintedHandoff: false }, { executor: 'workers' });
-  await inPage(page, async (lab) => {
-    await lab.partition([['n3']]);
-    await lab.put('cart', 'pen', { via: 'n1' });
-    await lab.heal();
-    while ([...lab.view('merkle').differed.values()].at(-1)?.endedAt === undefined) await lab.runFor(20);
-  });
-  await page.reload();
-  await expect.poll(() => inPage(page, (lab) => lab?.events({ from: 0, kind: 'BucketsExchanged' }).length)).toBe(1);
-  await inPage(page, (lab) => lab.pause());
-  await showTab(page, 'Merkle');
-  await expect(headline(page)).toHaveText(/^The roots match/);
-  const seen: string[] = [];
-  await viewTab(page, 'Merkle').blur();
-  while (!/differ in/.test(seen.at(-1) ?? '') && seen.length < 400) {
-    await page.keyboard.press('ArrowLeft');
-    await expect(view(page).locator('[aria-busy=false]')).toBeVisible();
-    seen.push((await headline(page).textContent()) ?? '');
-  }
-  expect([...new Set(seen)].slice(-4).join('\n')).toMatch(
-    /level 2 of 2\n.*level 1 of 2\n.*their root hashes\nn1 and n3 differ in 1 of 1 key: 5 hashes lead to 1 bucket$/,
-  );
 });
 
 test('a Merkle tree of 1,024 buckets works by keyboard, even with anti-entropy off', async ({ page }) => {

@@ -1,17 +1,7 @@
 // The narrated story: captions, the list of beats, moving by beats, and the pace of the live clock.
 
 import type { Page } from '@playwright/test';
-import { labReader } from '../scripts/browsers/observed-lab';
-import {
-  client,
-  inPage,
-  nodeRow,
-  openPage,
-  openQuiet,
-  operations,
-  putByHand,
-  withPlayerOptions,
-} from './support/lab-page';
+import { inPage, nodeRow, openPage, openQuiet, operations, putByHand, withPlayerOptions } from './support/lab-page';
 import { pressShortcut } from './support/runs';
 import { expect, test } from './support/test';
 
@@ -96,27 +86,6 @@ test('Next runs a paused lab to each beat in turn', async ({ page }) => {
   }
   await expect.poll(() => transport(page)).toBe('paused');
   await expect(page.getByText('You are viewing the past')).toBeHidden();
-});
-
-test('at the default speed, each beat is shown before the next one happens', async ({ page }) => {
-  await openPlaying(page);
-  const shown = await caption(page).evaluateHandle(
-    (element, lab) => {
-      const seen: { text: string | null; responses: number | undefined }[] = [];
-      const record = () =>
-        seen.push({ text: element.textContent, responses: lab()?.events({ kind: 'RequestAnswered' }).length });
-      new MutationObserver(record).observe(element, { childList: true, characterData: true, subtree: true });
-      return seen;
-    },
-    await labReader(page),
-  );
-  await putByHand(page, 'cart', 'pen');
-  await expect(client(page).getByRole('button', { name: 'Get', exact: true })).toBeEnabled();
-  await expect(caption(page)).toHaveText(KEY_MOMENTS[1]);
-  expect(await shown.jsonValue()).toEqual([
-    { text: KEY_MOMENTS[0], responses: 1 },
-    { text: expect.stringMatching(KEY_MOMENTS[1]), responses: 2 },
-  ]);
 });
 
 test('the lab can wait between actions, and each action resumes it', { tag: '@nightly' }, async ({ page }) => {

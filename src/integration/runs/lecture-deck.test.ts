@@ -2,28 +2,53 @@
 // @module-tag long
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import { expect, it } from 'vitest';
+import { assert, expect, it } from 'vitest';
+import { STAGES } from '../../base/view-names';
 import { create, replay } from '../../lab/node-lab';
-import { endOfRun, parseRun } from '../../lab/runs/run-file';
+import { parseRun } from '../../lab/runs/run-file';
+import { keyMoments } from '../../trace/story/key-moments';
 import { beatsOf } from '../../trace/story/story';
-import { defaultSlides, scenesOf } from '../../ui/features/laboratory/slides/scenes';
-import { planSlides } from '../../ui/features/laboratory/slides/slide-plan';
-import { StoryFeed } from '../../ui/features/laboratory/story/story-feed';
+import { planDeck } from '../../ui/features/laboratory/slides/deck';
+import { captionsIn } from '../../ui/features/laboratory/slides/scenes';
 import { storyLines } from '../../ui/features/laboratory/story/story-lines';
 
-it('a lecture has named scenes, a short default deck, and a line for each change of the ring', async () => {
+async function openLecture(name: string) {
   const run = parseRun(
-    gunzipSync(readFileSync(new URL('../fixtures/story/lecture-run.json.gz', import.meta.url))).toString(),
+    gunzipSync(readFileSync(new URL(`../fixtures/story/${name}.json.gz`, import.meta.url))).toString(),
   );
   const lab = await replay(run);
-  const feed = new StoryFeed(lab.trace);
-  feed.recording = { views: run.shown?.views ?? [], until: endOfRun(run) };
-  feed.followsRequests = true;
-  feed.catchUp(run.shown?.key);
-  const captions = feed.captions({ view: 'ring' });
+  return { lab, ...(await planDeck(run, lab, { selectedKey: run.shown?.key })) };
+}
 
-  const slides = planSlides('Lecture', captions, lab.trace, lab.now());
-  expect(scenesOf(slides).map(({ name }) => name)).toEqual(
+it('a default deck has each view, each period of traffic once, the finished merge, and no unknown key', async () => {
+  const { lab, defaults, pictureOf } = await openLecture('lecture-with-traffic');
+  const textsIn = (stage: string) =>
+    defaults.filter((slide) => pictureOf(slide).stage === stage).map(({ text }) => text);
+
+  expect(STAGES.filter((stage) => textsIn(stage).length === 0)).toEqual([]);
+  expect(textsIn('traffic')).toEqual([
+    'With no fault, all 757 requests succeeded.',
+    'During the partition, 78 of 191 reads were stale.',
+  ]);
+  expect(textsIn('merkle').at(-1)).toContain('the range that n1, n3 and n4 store');
+  expect(textsIn('storage')[0]).toContain('put session:5678 = “expired”');
+  expect(defaults.map(({ text }) => text).join()).toMatch(
+    /user:1234 = D1.*D2 does not replace D1.*n5 now has D2 and D1/,
+  );
+
+  const merge = defaults.find((slide) => slide.kind === 'versions' && slide.isMerge);
+  assert(merge?.kind === 'versions');
+  const holders = lab.trace.atIndex(merge.beat.index).versions.get(merge.key)?.holders.values() ?? [];
+  expect([...holders].flatMap(({ holds }) => holds)).toEqual(['n3:2', 'n3:2', 'n3:2']);
+
+  const moments = keyMoments(beatsOf(lab.events({ to: 111e6 })), new Map());
+  expect(moments.at(-2)?.text).toMatch(/^n2 and n3 acknowledge D2/);
+  await lab.close();
+});
+
+it('a lecture has named scenes, a short default deck, and a line for each change of the ring', async () => {
+  const { lab, slides, scenes, defaults: deck } = await openLecture('lecture-run');
+  expect(scenes.map(({ name }) => name)).toEqual(
     expect.arrayContaining([
       'laptop gets price:tea: a stale read',
       'phone puts user:42: a concurrent write',
@@ -31,7 +56,6 @@ it('a lecture has named scenes, a short default deck, and a line for each change
     ]),
   );
 
-  const deck = defaultSlides(slides);
   const text = deck.map((slide) => slide.text).join('\n');
   expect(Math.abs(deck.length - 50)).toBeLessThanOrEqual(5);
   expect(deck[1]?.kind).toBe('ring');
@@ -40,7 +64,7 @@ it('a lecture has named scenes, a short default deck, and a line for each change
   expect(text).toContain('n2 and n5 find that only seat:12A differs');
   expect(text).not.toMatch(/no longer hear|Grace|bag|pen\b/);
 
-  const titles = storyLines(captions, lab.view('requests').recent).map(({ title }) => title);
+  const titles = storyLines(captionsIn(slides), lab.view('requests').recent).map(({ title }) => title);
   expect(titles.filter((title) => title?.startsWith('Ring'))).toEqual([
     'Ring change (add n6)',
     'Ring change (remove n3)',

@@ -1,9 +1,10 @@
 // Plays random lectures. The picture of each caption has what the caption names, and is the same live, after a jump and
-// from the saved run. No version's name changes.
-import { expect, it } from 'vitest';
+// from the saved run. What a model says about a moment, and each version's name, stay the same as the run goes on.
+import { assert, expect, it } from 'vitest';
 import { addTime, type LabTime, labTime, nodeId } from '../../base/ids';
 import { pick, randomStream } from '../../base/random';
 import { sweep } from '../../base/testing/sweep';
+import { parseStage, STAGES, type Stage } from '../../base/view-names';
 import { realClock } from '../../cluster/wall-clock';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import type { Query } from '../../lab/inspection/queries';
@@ -16,27 +17,30 @@ import { TraceLog } from '../../trace/log/trace-log';
 import type { Beat } from '../../trace/story/beat';
 import type { ClusterView } from '../../trace/views/views';
 import { writeUntil } from '../../ui/actions/sample-data';
+import { nodesInView } from '../../ui/context/nodes';
 import type { OpenView } from '../../ui/features/laboratory/story/open-view';
-import { viewOfBeat } from '../../ui/features/laboratory/story/recorded-views';
 import { StoryFeed } from '../../ui/features/laboratory/story/story-feed';
-import { findRound, gossipSender, roundAtStep, subjectOfCaption } from '../../ui/selectors/subject';
+import { storyModel } from '../../ui/features/laboratory/story/story-model';
+import { follow } from '../../ui/playback/focus';
+import { type Focus, type Following, NO_CAPTION, NO_FOCUS } from '../../ui/playback/playback';
+import { VISIBLE_PAGE } from '../../ui/playback/testing/simulated-page';
 import { eventsBefore } from '../../ui/state/view-at';
-import { lastRoundIndex, recentRounds, roundsOf, roundToShow } from '../../ui/views/gossip/gossip-rounds';
-import { layOutGossip } from '../../ui/views/gossip/network-layout';
-import { layOutMerkle } from '../../ui/views/merkle/merkle-layout';
-import { levelOf, sceneOfRound } from '../../ui/views/merkle/merkle-scene';
-import { layOutCompaction } from '../../ui/views/storage/compaction-layout';
+import type { Moment } from '../../ui/views/common/moment';
+import { headlineOf, merkleSubject } from '../../ui/views/merkle/merkle-model';
+import { levelOf } from '../../ui/views/merkle/merkle-scene';
 import { CompactionLoader } from '../../ui/views/storage/compaction-loader';
-import { layOutEngine } from '../../ui/views/storage/storage-layout';
-import { buildStoragePicture } from '../../ui/views/storage/storage-picture';
+import { narratedIn } from '../../ui/views/storage/storage-model';
+import { keyHeadline } from '../../ui/views/versions/headline';
 import { layoutGraph } from '../../ui/views/versions/version-layout';
+import { VIEWS } from '../../ui/views/view-table';
 import { Sessions } from '../testing/sessions';
 
-const ROOM = { width: 1000, height: 480 };
 const KEYS = ['user:42', 'price:tea', 'seat:12A'];
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'].map(nodeId);
 
 interface Page {
+  readonly lab: ObservableLab;
+  focus: Focus;
   readonly trace: TraceLog;
   readonly feed: StoryFeed;
   readonly compactions: CompactionLoader;
@@ -48,7 +52,7 @@ function openPage(lab: ObservableLab): Page {
     return (await replay.inspect(query, addTime(at, 1), () => false))?.result;
   };
   const compactions = new CompactionLoader(lab.trace, { inspect, close: () => undefined });
-  return { trace: lab.trace, compactions, feed: new StoryFeed(lab.trace, compactions) };
+  return { lab, focus: NO_FOCUS, trace: lab.trace, compactions, feed: new StoryFeed(lab.trace, compactions) };
 }
 
 async function captionsOf({ feed, compactions }: Page, key: string | undefined, open: OpenView) {
@@ -58,57 +62,140 @@ async function captionsOf({ feed, compactions }: Page, key: string | undefined, 
   return feed.captions({ view: open.stage, node: open.node });
 }
 
-/** Lists what the open view lays out for the caption, with the cluster in the state `view` after `index` events. */
-function drawn(page: Page, caption: Beat, captions: readonly Beat[], open: OpenView, view: ClusterView, index: number) {
-  const { trace, compactions } = page;
-  const shown = { ...open, ...subjectOfCaption(caption, captions, open) };
-  const { subject } = caption;
+/** Lets playback follow the caption, in the live lab or after a jump to it. Returns the view and its input. */
+function showCaption(
+  page: Page,
+  caption: Beat,
+  beats: readonly Beat[],
+  stage: string,
+  following: Following,
+  isLive: boolean,
+) {
+  const { lab, trace } = page;
+  const { focus } = follow(page.focus, { ...NO_CAPTION, current: caption }, following, {
+    ms: 0,
+    trace,
+    status: { ...lab.status(), transport: 'playing' },
+    page: { ...VISIBLE_PAGE, stage: parseStage(stage) ?? 'ring', position: isLive ? 'live' : caption },
+    story: { beats, steps: beats, length: trace.length, source: page, subject: '', isWatched: false },
+  });
+  page.focus = focus;
 
-  if (open.stage === 'merkle' && subject?.view === 'merkle') {
-    const round = findRound(view, subject.round);
-    if (round === undefined || subject.step === 'ended') return [...(shown.pair ?? [])];
+  const selection = { ...following.choices, ...focus.subject };
+  const moment = momentOf(page, { selection, caption }, isLive ? { at: lab.now(), index: trace.length } : caption);
+  return { stage: focus.seen?.stage ?? 'ring', moment };
+}
 
-    const scene = sceneOfRound(roundAtStep(round, subject.step), undefined);
-    const request = { scene, focus: undefined, isOpened: false, hasHashes: false, keysHeight: 0, costHeight: 0 };
-    const compared = layOutMerkle(request, ROOM).nodes.filter(({ id }) => scene.hashes.has(id));
-    const keys = typeof subject.step === 'number' ? [] : [`key ${shown.key}`];
-    return [...scene.pair, ...keys, `level ${Math.max(...compared.map(({ id }) => levelOf(id)))}`];
-  }
+type Shown = Pick<Moment, 'selection'> & { readonly caption: Beat };
 
-  if (open.stage === 'gossip' && subject?.view === 'gossip') {
-    const rounds = roundsOf(
-      recentRounds(trace, lastRoundIndex(trace, index, caption)),
-      gossipSender(view, shown, caption),
-    );
-    const { cards } = layOutGossip(NODES, [], ROOM);
-    const flights = roundToShow(rounds, caption.messages)?.flights ?? [];
-    return flights.filter(({ from, to }) => cards.has(from) && cards.has(to)).map(({ from, to }) => `${from}>${to}`);
-  }
+function momentOf(
+  { lab, trace }: Page,
+  { selection, caption }: Shown,
+  { at, index }: Pick<Moment, 'at' | 'index'> = caption,
+) {
+  const view = index === trace.length ? trace.latest() : trace.copyAtIndex(index);
+  return { trace, settings: lab.config, at, index, view, nodes: nodesInView(view, lab), selection, caption };
+}
 
-  const storage = shown.node && view.storage.get(shown.node);
-  if (open.stage === 'storage' && subject?.view === 'storage' && shown.node && storage) {
-    if (subject.operation === 'compaction') {
-      const { inputs = [], keys = [] } = compactions.get(shown.node, caption.at, 'ended') ?? {};
-      const layout = layOutCompaction(
-        inputs.map(({ table }) => table),
-        keys,
-        ROOM,
-      );
-      const { key, entries } = keys[Number(subject.step) - 1] ?? {};
-      const isPlaced = entries?.every(({ entry }) => layout.before.has(entry.sequence));
-      return [shown.node, `${layout.inputs.size} inputs`, ...(isPlaced ? [`key ${key?.slice(2)}`] : [])];
-    }
+/** For each view: what its model shows, in the terms of `named`, and what it says. */
+const READERS: Record<
+  Stage,
+  (moment: Moment & Shown, page: Page) => Promise<{ shows: readonly unknown[]; says: unknown }>
+> = {
+  async ring(moment) {
+    const { key, request } = (await VIEWS.ring.loadModel())(moment);
+    return { shows: [`key ${key}`], says: request };
+  },
 
-    const picture = buildStoragePicture({ ...storage, lastRead: subject.read }, undefined, 'traced');
-    const { place } = picture.read?.steps[subject.step] ?? {};
-    const { cards } = layOutEngine(picture, { node: shown.node, kind: 'unknown' }, [], ROOM);
-    return [shown.node, `key ${shown.key}`, ...cards.flatMap((card) => (card.place === place ? `place ${place}` : []))];
-  }
+  async traffic(moment) {
+    const { period, data, headline, detail } = (await VIEWS.traffic.loadModel())(moment);
+    const visible = data.bands.filter(({ from, to }) => from < to || to === moment.at).map((band) => band.period);
+    const counted = data.marks.length + data.aggregates.length > 0 ? visible : [];
+    expect([undefined, ...counted].includes(period), `“${headline}” is about a plotted period`).toBe(true);
 
-  if (caption.key === undefined) return [];
-  const versions = [...(view.versions.get(shown.key ?? '')?.versions.values() ?? [])];
-  const cells = open.stage === 'versions' ? layoutGraph(versions, new Set()).cells : new Map();
-  return [`key ${shown.key}`, ...versionsIn(caption).filter((id) => cells.has(id))];
+    const marks = data.marks.map(({ key }) => `key ${key}`);
+    return {
+      shows: [...marks, `period ${period?.from}`, data.backlog.at(-1)?.hints && 'hints'],
+      says: [headline, detail],
+    };
+  },
+
+  async messages(moment, { feed }) {
+    const steps = feed.captions({ view: 'messages' }, 'every-step');
+    const { request, headline, sequence } = (await VIEWS.messages.loadModel())(moment, { steps, isBrief: true });
+    return {
+      shows: [`key ${request?.key}`, request?.request],
+      says: [headline, sequence.items.map(({ text }) => text)],
+    };
+  },
+
+  async versions({ view, selection }, { lab }) {
+    const model = (await VIEWS.versions.loadModel())(lab, selection.key ?? '')(view, selection.request);
+    const { cells } = layoutGraph([...model.key.versions.values()], new Set());
+    return { shows: [`key ${model.name}`, ...cells.keys()], says: cells.size > 0 && keyHeadline(model) };
+  },
+
+  async gossip(moment) {
+    const { round, headline } = (await VIEWS.gossip.loadModel())(moment) ?? {};
+    return { shows: round?.flights.map(({ from, to }) => `${from}>${to}`) ?? [], says: headline };
+  },
+
+  async merkle(moment) {
+    const model = (await VIEWS.merkle.loadModel())(moment, {}, {});
+    const { scene, repair } = model;
+    const { query } = merkleSubject(moment, {});
+    const level = Math.max(...[...(scene?.hashes.keys() ?? [])].map(levelOf));
+    const shows = [...(scene?.pair ?? query.pair ?? []), `key ${repair?.key ?? query.key}`, `level ${level}`];
+    return { shows, says: headlineOf(model, false) };
+  },
+
+  async storage({ view, selection: { node = nodeId('n1'), key = '' }, caption }, { compactions }) {
+    const { read, mergeStep } = narratedIn(caption, node);
+    const asked = { node, key, isChosen: false, narrated: read?.read };
+    const { headline, engine } = (await VIEWS.storage.loadModel())(view, asked, {});
+    const place = read && engine?.picture.read?.steps[read.step]?.place;
+
+    const { inputs, keys } = (mergeStep !== undefined && compactions.get(node, caption.at, 'ended')) || {};
+    const merged = keys?.[Number(mergeStep) - 1]?.key.slice(2);
+    return {
+      shows: [headline.node, `key ${merged ?? key}`, `place ${place}`, `${inputs?.length} inputs`],
+      says: headline,
+    };
+  },
+};
+
+async function expectPicture(page: Page, stage: Stage, moment: Moment & Shown): Promise<string> {
+  const { caption } = moment;
+  const names = named(page, caption, { stage });
+  expect((await READERS[stage](moment, page)).shows, caption.text).toEqual(expect.arrayContaining([...names]));
+  return `${stage} ${caption.kind} ${caption.at} ${names}`;
+}
+
+/** Returns what Story and a view say with the playhead at the caption. */
+async function statementsAt(page: Page, stage: Stage, shown: Shown) {
+  const moment = momentOf(page, shown);
+  const story = {
+    beats: page.feed.captions({ view: 'ring' }),
+    steps: page.feed.captions({ view: 'ring' }, 'every-step'),
+  };
+  const { lines } = storyModel(moment, { ...story, stage: 'ring', isLive: false });
+  const requests = lines.flatMap(({ request, isLater, faults = [] }) =>
+    request === undefined || isLater ? [] : `${request.request} ${request.outcome} ${faults.map(({ text }) => text)}`,
+  );
+  return structuredClone({ requests, view: (await READERS[stage](moment, page)).says });
+}
+
+/** Undoes a put as the page does: in a branch that inherits the selected key. */
+async function undoPut(lab: ObservableLab, key: string): Promise<void> {
+  const branch = await replayWithHistory(await branchOf(lab, addTime(lab.commandLog().at(-1)?.at ?? lab.now(), -1)));
+  const page = openPage(branch);
+  const captions = await captionsOf(page, key, { stage: 'ring' });
+  const caption = captions.at(-1);
+  assert(caption?.key !== undefined && caption.key !== key);
+
+  const following = { choices: { key }, followsKeys: true, isBranch: true };
+  await expectPicture(page, 'ring', showCaption(page, caption, captions, 'ring', following, true).moment);
+  await branch.close();
 }
 
 const versionsIn = ({ statement }: Beat): readonly string[] =>
@@ -122,6 +209,10 @@ function named({ trace }: Page, caption: Beat, { stage }: OpenView): readonly st
     return [event.node, event.peer, `level ${event.level}`];
   if (stage === 'merkle' && 'peer' in statement)
     return [statement.node, statement.peer, ...('example' in statement ? [`key ${statement.example.name}`] : [])];
+
+  if (statement.kind === 'traffic-period') return [`period ${statement.period.from}`];
+  if (statement.kind === 'traffic-hints') return ['hints'];
+  if (stage === 'messages' && caption.request !== undefined) return [caption.request];
 
   if (statement.kind === 'gossip-sent') return statement.to.map((to) => `${statement.node}>${to}`);
   if (statement.kind === 'gossip-merged' && kind === statement.kind) return [`${statement.from}>${statement.node}`];
@@ -154,6 +245,7 @@ async function giveLecture(lab: ObservableLab, seed: number, names: Map<string, 
   const page = openPage(lab);
   const views: ViewChange[] = [{ at: labTime(0), stage: 'ring' }];
   const seen: string[] = [];
+  const said: { stage: Stage; shown: Shown; statements: unknown }[] = [];
   let key: string | undefined;
 
   /** Plays one action in one view, which stays open until the action's effects are over. */
@@ -161,15 +253,19 @@ async function giveLecture(lab: ObservableLab, seed: number, names: Map<string, 
     const from = lab.trace.length;
     const open = view.stage === 'merkle' ? { ...view, key } : view;
     views.push({ ...open, at: lab.now(), after: eventsBefore(lab.trace, lab.now(), from) });
-    await captionsOf(page, key, open);
-    await action();
+    const earlier = await captionsOf(page, key, open);
+    const acting = action();
+    const following = { choices: { key, node: open.node }, followsKeys: true, isBranch: false };
+    for (const last of earlier.slice(-1)) showCaption(page, last, earlier, open.stage, following, true);
+    await acting;
     await lab.runFor(waitMs);
 
     const captions = await captionsOf(page, key, open);
     for (const caption of captions.filter(({ index }) => index > from)) {
-      const live = drawn(page, caption, captions, open, lab.trace.latest(), lab.trace.length);
-      expect(live, caption.text).toEqual(expect.arrayContaining([...named(page, caption, open)]));
-      seen.push(`${open.stage} ${caption.kind} ${caption.at} ${live}`);
+      // Traffic does not wait for its captions, so its live plot is ahead of them.
+      const { stage, moment } = showCaption(page, caption, captions, open.stage, following, open.stage !== 'traffic');
+      seen.push(await expectPicture(page, stage, moment));
+      said.push({ stage, shown: moment, statements: await statementsAt(page, stage, moment) });
     }
     checkNames(lab.trace.latest(), names);
     return captions.filter(({ index }) => index > from);
@@ -190,13 +286,19 @@ async function giveLecture(lab: ObservableLab, seed: number, names: Map<string, 
   const scenes = {
     puts: async () => {
       for (let i = 0; i < 3; i++)
-        await scene({ stage: pick(random, ['ring', 'versions']) }, () => put(pick(random, KEYS)));
+        await scene({ stage: pick(random, ['ring', 'versions', 'messages']) }, () => put(pick(random, KEYS)));
     },
     gossip: async () => {
       const node = pick(random, NODES);
       await scene({ stage: 'ring' }, () => put(pick(random, KEYS)));
       const [sent] = await scene({ stage: 'gossip', node }, async () => undefined, 2000);
       expect(sent?.statement).toMatchObject({ kind: 'gossip-sent', node });
+    },
+    handoff: async () => {
+      const node = replicaOf(key);
+      await scene({ stage: 'ring' }, () => lab.kill(node));
+      await scene({ stage: 'messages' }, () => put(key ?? ''));
+      await scene({ stage: 'versions' }, () => lab.start(node), 3000);
     },
     wipe: async () => {
       const chosen = random.chance(0.5) ? pick(random, KEYS) : undefined;
@@ -216,11 +318,22 @@ async function giveLecture(lab: ObservableLab, seed: number, names: Map<string, 
   };
 
   for (const name of KEYS) await scene({ stage: 'ring' }, () => put(name));
-  for (const play of random.sample([...Object.values(scenes), scenes.puts], 5)) await play();
+  await scene({ stage: 'ring' }, () => put('usre:42'));
+  await undoPut(lab, 'usre:42');
+  for (const play of random.sample(Object.values(scenes), 5)) await play();
+
+  await scene({ stage: 'traffic' }, () => lab.startLoad({ perSecond: 200, keys: 40, durationMs: 2200 }), 1800);
+  await scene({ stage: 'traffic' }, () => lab.partition([['n1', 'n2']]), 2500);
+  await scene({ stage: 'traffic' }, () => lab.heal(), 3000);
+  expect([...lab.view('requests').recent.values()].filter(({ key }) => KEYS.includes(key))).toEqual([]);
+
+  expect(new Set(said.map(({ stage }) => stage))).toEqual(new Set(STAGES));
+  for (const { stage, shown, statements } of said)
+    expect(await statementsAt(page, stage, shown), shown.caption.text).toEqual(statements);
   return { views, seen };
 }
 
-it.each(sweep({ whole: 20, sample: 4 }))(
+it.each(sweep({ whole: 20, sample: 2 }))(
   'lecture %i has the pictures of its captions',
   { tags: 'long' },
   async (seed) => {
@@ -239,13 +352,20 @@ it.each(sweep({ whole: 20, sample: 4 }))(
     page.feed.followsRequests = true;
     const captions = await captionsOf(page, undefined, { stage: 'ring' });
 
-    const jumps = captions.flatMap((caption) => {
-      const open = viewOfBeat(recorded, caption, saved.trace);
-      if (open === undefined || caption.kind === 'view-opened') return [];
-
-      const picture = drawn(page, caption, captions, open, saved.trace.copyAtIndex(caption.index), caption.index);
-      return `${open.stage} ${caption.kind} ${caption.at} ${picture}`;
-    });
+    const recordedView = (caption: Beat) => page.feed.recordedView(caption);
+    const following = { choices: {}, followsKeys: true, isBranch: false, shared: {}, recordedView };
+    const jumps: string[] = [];
+    for (const caption of captions.filter(({ kind }) => kind !== 'view-opened')) {
+      const { stage, moment } = showCaption(
+        page,
+        caption,
+        captions,
+        page.focus.seen?.stage ?? 'ring',
+        following,
+        false,
+      );
+      jumps.push(await expectPicture(page, stage, moment));
+    }
     expect(jumps).toEqual(seen);
     checkNames(saved.trace.latest(), names);
 

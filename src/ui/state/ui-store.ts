@@ -95,6 +95,8 @@ type Preferences = Readonly<z.output<typeof preferencesSchema>>;
 export interface UiState extends Selection, Preferences {
   readonly viewPosition: ViewPosition;
   readonly stage: Stage;
+  /** The view in which the node was selected. */
+  readonly nodeSelectedIn: Stage | undefined;
   readonly phoneTab: PhoneTab;
   readonly dialog: Dialog | undefined;
   /** The subject of the panel that explains ownership: the selected key, or the index of a token range. */
@@ -167,6 +169,7 @@ export const useUiStore = create<UiState>()((set) => ({
   ...NOTHING_SELECTED,
   viewPosition: 'live',
   stage: formerView ?? 'ring',
+  nodeSelectedIn: undefined,
   phoneTab: 'ring',
   dialog: undefined,
   explained: undefined,
@@ -175,7 +178,8 @@ export const useUiStore = create<UiState>()((set) => ({
   term: undefined,
   client: preferences.clients[0] ?? '',
   forms: new Map(),
-  select: (selection) => set(selection),
+  select: (selection) =>
+    set(({ stage }) => ({ ...selection, ...('selectedNode' in selection && { nodeSelectedIn: stage }) })),
   clearSelection: () => set({ ...NOTHING_SELECTED, explained: undefined, question: undefined }),
   goTo: (viewPosition) => set({ viewPosition }),
   choose: (choice) => set(choice),

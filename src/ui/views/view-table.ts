@@ -84,8 +84,10 @@ export function subjectOfCaption(
 ): Subject {
   const { node, peer, range, pair, stage, isRecorded } = view;
 
-  // A caption that names no key, such as a crash, keeps the one before it. In a recording, it may take the first.
-  const withKeys = captions.filter((each) => each.onlyIn === undefined && keyNamedBy(each) !== undefined);
+  // A caption that names no key, such as a crash, keeps the user's last key. In a recording, it may take the first.
+  const withKeys = captions.filter(
+    (each) => each.onlyIn === undefined && each.topic !== 'traffic' && keyNamedBy(each) !== undefined,
+  );
   const earlier = withKeys.findLast(({ index }) => index <= caption.index) ?? (isRecorded ? withKeys[0] : undefined);
   const key = keyNamedBy(caption) ?? (earlier && keyNamedBy(earlier));
 

@@ -3,13 +3,16 @@ import { ConductorService } from '../../../lab/conductor-client/conductor-servic
 import { createInProcessExecutor } from '../../../lab/conductor-client/in-process';
 import { RingLab } from '../../../lab/facade/ring-lab';
 import { create } from '../../../lab/node-lab';
+import { currentNodes } from '../../context/nodes';
 import { StoryFeed } from '../../features/laboratory/story/story-feed';
+import { shownCaption } from '../../state/story-store';
+import type { Moment } from '../../views/common/moment';
 import { modeOf } from '../clock';
 import { PlaybackRunner } from '../effects';
 import type { Input } from '../messages';
-import type { Page, Turn } from '../playback';
+import type { Choices, Page, Turn } from '../playback';
 
-const VISIBLE_PAGE: Page = {
+export const VISIBLE_PAGE: Page = {
   isDisplayed: true,
   position: 'live',
   stage: 'ring',
@@ -73,6 +76,11 @@ export async function openSimulatedPage(config: object = {}, seed = 1, showError
     page = { ...page, ...changes };
     send({ kind: 'Tick' });
   };
+  let choices: Choices = { key: 'cart:alice' };
+  const choose = (changes: Choices) => {
+    choices = { ...choices, ...changes };
+    send({ kind: 'Tick' });
+  };
   const playback = new PlaybackRunner(lab, {
     ...clock,
     page: () => page,
@@ -83,10 +91,18 @@ export async function openSimulatedPage(config: object = {}, seed = 1, showError
 
   const feed = new StoryFeed(lab.trace);
   playback.setStory(() => {
-    feed.catchUp('cart:alice');
+    feed.catchUp(choices.key);
     const focus = { view: page.stage };
     const captions = { beats: feed.captions(focus), steps: feed.captions(focus, 'every-step') };
-    return { ...captions, length: lab.trace.length, source: feed.story, subject: page.stage, isWatched: false };
+    const following = { choices, followsKeys: true, isBranch: false };
+    return {
+      ...captions,
+      following,
+      length: lab.trace.length,
+      source: feed.story,
+      subject: page.stage,
+      isWatched: false,
+    };
   });
 
   const captions: { readonly kind: string; readonly atMs: number }[] = [];
@@ -100,8 +116,15 @@ export async function openSimulatedPage(config: object = {}, seed = 1, showError
 
   const act = <T>(turn: Turn, work: () => Promise<T>) => playback.act(turn, work);
   return {
-    ...{ lab, playback, captions, pass, send, change, act },
+    ...{ lab, playback, captions, pass, send, change, choose, act },
     nowMs: clock.nowMs,
+    /** The input of the views' models in the live lab. */
+    moment: (): Moment => ({
+      ...{ trace: lab.trace, settings: lab.config, view: lab.trace.latest(), at: lab.now(), index: lab.trace.length },
+      nodes: currentNodes(lab),
+      selection: { ...choices, ...playback.state.focus.subject },
+      caption: shownCaption({ ...playback.state.focus, ...playback.state.caption }),
+    }),
     mode: () => modeOf(playback.state.clock),
     requests: () => [...lab.view('requests').recent.values()],
     put: (client: string, value: string, via = 'n1') =>

@@ -15,6 +15,7 @@ import { Arrow, inBox, Lines, Picture, useFitted } from '../picture/picture';
 import type { Point } from '../ring/geometry/ring-geometry';
 import { useStableValue } from '../ring/scene/use-stable-value';
 import { GossipCard } from './gossip-card';
+import type { Round } from './gossip-rounds';
 import { changedAt } from './gossip-rounds';
 import { type GossipLayout, type LinkPath, layOutGossip, linkPath, MAX_TABLE_COLUMNS } from './network-layout';
 import { partOf, RoundMessages } from './round-messages';

@@ -51,7 +51,7 @@ export function MerklePicture({ shown, scene, opened, cost, omitted, room, onOpe
     costHeight: cost === undefined ? 0 : COST_HEIGHT,
   };
   const free = { ...room, height: room.height - (hasDetails ? LEGEND_HEIGHT * (room.width < 600 ? 2 : 1) : 0) };
-  const fitted = useFitted(free, (within) => layOutMerkle(request, within), room);
+  const fitted = useFitted(free, (within) => layOutMerkle(request, within), room, 'shrinks');
   const { layout } = fitted;
 
   const costs = cost === 'predicted' ? <PredictedCost comparison={comparison} /> : cost && <RoundCost round={cost} />;

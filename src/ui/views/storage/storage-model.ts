@@ -2,11 +2,11 @@
 
 import type { LabTime, NodeId } from '../../../base/ids';
 import type { DiagramPart } from '../../../course/parts';
-import type { StorageContents } from '../../../lab/inspection/queries';
 import type { TracedRead } from '../../../trace/headlines/read-steps';
 import { clientKeyOfRecord } from '../../../trace/headlines/record-text';
 import { type StorageHeadline, storageHeadline } from '../../../trace/headlines/storage-headline';
-import type { ClusterView, StorageView } from '../../../trace/views/views';
+import type { Beat } from '../../../trace/story/beat';
+import type { ClusterView, StorageContents, StorageView } from '../../../trace/views/views';
 import { currentClientRead } from '../../selectors/subject';
 import { buildStoragePicture, type StoragePicture, withoutHiddenParts } from './storage-picture';
 
@@ -62,4 +62,13 @@ export function storageModel(
   const operationAt = times[headline.kind] ?? (whole.read?.tookPlace ? read?.at : undefined);
   const picture = withoutHiddenParts(whole, omitted);
   return { headline, engine: { storage, picture }, operationAt, problem };
+}
+
+/** Returns the get, or the step of a compaction, that the caption describes in this node's engine. */
+export function narratedIn(caption: Beat | undefined, node: NodeId) {
+  const subject = caption?.subject?.view === 'storage' && caption.subject.node === node ? caption.subject : undefined;
+  return {
+    read: subject?.operation === 'read' ? subject : undefined,
+    mergeStep: subject?.operation === 'compaction' ? subject.step : undefined,
+  };
 }

@@ -39,7 +39,7 @@ import { DiskNotices } from './disk-notices';
 import { EngineDetails } from './engine-details';
 import { EngineDiagram } from './engine-diagram';
 import { findFilteredKey, pickKeyToRead } from './keys-to-read';
-import type { EngineSnapshot } from './storage-model';
+import { type EngineSnapshot, narratedIn } from './storage-model';
 import { allListedEntries } from './storage-picture';
 import { EXPLANATIONS } from './storage-text';
 import { useEngineSnapshot } from './use-engine-snapshot';
@@ -76,8 +76,7 @@ interface NodeStorageProps {
 function useShownCompaction(node: NodeId, snapshot: EngineSnapshot | undefined, omitted: readonly DiagramPart[]) {
   const loader = compactionsOf(useLab());
   const caption = useCaptionBeat();
-  const told = caption?.subject?.view === 'storage' && caption.subject.node === node ? caption.subject : undefined;
-  const step = told?.operation === 'compaction' ? told.step : undefined;
+  const step = narratedIn(caption, node).mergeStep;
   const isWanted = (useContext(MainDiagram) || omitted.includes('entries')) && !omitted.includes('compaction');
 
   const compaction = useSyncExternalStore(loader.subscribe, () => {
@@ -93,10 +92,8 @@ function useShownCompaction(node: NodeId, snapshot: EngineSnapshot | undefined, 
 function NodeStorage({ node, nodes, replicas }: NodeStorageProps) {
   const displayedKey = useSubject().key;
   const caption = useCaptionBeat();
-  const told = caption?.subject;
   const [chosen = '', followKey] = useChoice<string>(useUiStore((ui) => ui.selectedKey));
-  const read =
-    told?.view === 'storage' && told.operation === 'read' && told.node === node && !chosen ? told : undefined;
+  const read = chosen ? undefined : narratedIn(caption, node).read;
   const key = useViewSelector(
     ({ view }) =>
       chosen || (clientKeyOfRecord(read?.read.key ?? '') ?? storageKey(view, node, { key: displayedKey }) ?? ''),

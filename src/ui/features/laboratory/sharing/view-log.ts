@@ -5,7 +5,7 @@ import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { MAX_VIEW_CHANGES, type ViewChange, viewChangesSchema } from '../../../../lab/runs/run-file';
 import { WatchedLab } from '../../../../lab/tabs/watched-lab';
 import { readStored, writeStored } from '../../../browser/local-storage';
-import { labOf, useRuns } from '../../../state/runs';
+import { labOf, replayProgressOf, useRuns } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
 import { eventsBefore } from '../../../state/view-at';
 import { useViewChoices } from '../../../state/view-choices';
@@ -54,6 +54,8 @@ function record(): void {
   const { shown, mainLab } = useRuns.getState();
   const lab = labOf(shown);
   if (lab?.status().phase !== 'open' || useUiStore.getState().viewPosition !== 'live') return;
+  // The end of a run that is still being replayed lies in the middle of its recorded views.
+  if (replayProgressOf(lab) !== undefined) return;
 
   const before = logs.get(lab);
   const { round: _, ...view } = openView(lab); // a past round is no part of the run's story

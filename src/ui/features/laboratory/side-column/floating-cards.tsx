@@ -3,6 +3,7 @@ import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 're
 import { useView } from '../../../context/lab-context';
 import { useShows } from '../../../session/use-screen';
 import { useUiStore } from '../../../state/ui-store';
+import { rulesOf } from '../../../views/view-table';
 import { placeBeside } from './card-placement';
 import { MessageCard } from './message-card';
 import { NodeCard } from './node-card';
@@ -25,8 +26,8 @@ export function FloatingCards() {
   const node = useUiStore((ui) => ui.selectedNode);
   const stage = useUiStore((ui) => ui.stage);
   const isCovered = useUiStore((ui) => ui.question !== undefined);
-  // The selected node is the subject of Gossip and Merkle, which describe it themselves.
-  const hasNodeCard = useShows('node-details') && stage !== 'gossip' && stage !== 'merkle';
+  const selectedIn = useUiStore((ui) => ui.nodeSelectedIn);
+  const hasNodeCard = useShows('node-details') && !rulesOf(stage).describesNode && !rulesOf(selectedIn).describesNode;
 
   if (isCovered) return null;
   return (

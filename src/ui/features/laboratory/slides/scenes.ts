@@ -1,8 +1,5 @@
-// Groups slides into named scenes, and chooses the slides that a deck has by default.
-import type { Beat } from '../../../../trace/story/beat';
 import type { Statement } from '../../../../trace/story/statements/statement';
 import { clientText } from '../../../../trace/story/statements/wording';
-import { involvesSiblings, isOutcome, isSetback } from '../../../../trace/story/step-kinds';
 import type { CaptionedBeat } from '../../../state/story-store';
 import { membershipActionOf, TOPIC_TITLES } from '../story/story-lines';
 import type { Slide } from './slide-plan';
@@ -14,10 +11,10 @@ export interface Scene {
   readonly slides: readonly Slide[];
 }
 
-const captionsIn = (slides: readonly Slide[]): readonly CaptionedBeat[] =>
+export const captionsIn = (slides: readonly Slide[]): readonly CaptionedBeat[] =>
   slides.flatMap((slide) => (slide.kind === 'caption' ? slide.beat : []));
 
-const statementsOf = (beat: CaptionedBeat): readonly Statement[] =>
+export const statementsOf = (beat: CaptionedBeat): readonly Statement[] =>
   (beat.parts ?? [beat]).map(({ statement }) => statement);
 
 export function scenesOf(slides: readonly Slide[]): readonly Scene[] {
@@ -51,7 +48,10 @@ function actionOf(beat: CaptionedBeat, captions: readonly CaptionedBeat[]): stri
   if (kind === 'view-opened') return 'Another view';
   if (kind === 'gossip-sent') return previous?.topic === 'fault' ? undefined : `${nodes[0]} gossips`;
   if (kind === 'memtable-filling') return `Writes fill the memtable of ${nodes[0]}`;
+  if (kind === 'place-searched')
+    return previous?.kind === kind || previous?.kind === 'request-sent' ? undefined : `${nodes[0]} reads ${key}`;
   if (kind === 'load-started') return 'Traffic starts';
+  if (topic === 'traffic') return undefined;
   if (topic === 'fault') return kind === 'disk-rebuilt' ? undefined : text.split(/[:,]|\.$/)[0];
   if (request === undefined) return membershipActionOf(beat)?.replace(/^./, (letter) => letter.toUpperCase());
 
@@ -97,93 +97,4 @@ function outcomeOf(statements: readonly Statement[]): string | undefined {
   if (write !== undefined && !hasFailed && write.concurrent.length > 0) return 'a concurrent write';
   if (write !== undefined && !hasFailed && write.replaced.length > 1) return 'it replaces the siblings';
   return OUTCOMES.find(([kind]) => statements.some((statement) => statement.kind === kind))?.[1];
-}
-
-/** The picture of the next slide shows these, or they only prepare what the lecturer wanted to show. */
-const MINOR_KINDS = [
-  'view-opened',
-  'seen-up',
-  'suspicion-confirmed',
-  'gossip-continues',
-  'memtable-filling',
-  'memtable-full',
-  'merkle-roots-agree',
-  'repairs-summarised',
-  'disk-rebuilt',
-  'timed-out',
-  'node-added',
-  'removal-proposed',
-  'keys-sent',
-  'key-copied',
-  'node-left',
-];
-/** One example of each of these is enough for a lecture. */
-const SHOWN_ONCE = [
-  'gossip-sent',
-  'gossip-merged',
-  'node-suspected',
-  'hint-stored',
-  'hint-delivery-stored',
-  'memtable-flushed',
-  'key-handed-off',
-];
-/** A run with no more slides than this is shown whole. */
-const MAX_WHOLE_DECK = 25;
-
-/** Leaves out routine failure detection, filler keys, repeated ordinary requests and the middle levels of a descent. */
-export function defaultSlides(slides: readonly Slide[]): readonly Slide[] {
-  if (slides.length <= MAX_WHOLE_DECK) return slides;
-
-  const captions = captionsIn(slides);
-  const overwritten = captions.filter(({ kind, tone }) => kind === 'key-merged' && tone === 'waiting');
-  const mergedExample = overwritten.find(({ key }) => key !== undefined) ?? overwritten[0];
-  const seen = new Set<string>();
-  const isNew = (subject: string) => !seen.has(subject) && Boolean(seen.add(subject));
-
-  const isWorthShowing = (beat: CaptionedBeat, position: number): boolean => {
-    const { kind, statement, topic, request } = beat;
-    if (MINOR_KINDS.includes(kind) || topic === 'fault') return false;
-    if (kind === 'key-merged') return beat === mergedExample;
-    if (SHOWN_ONCE.includes(kind)) return isNew(kind);
-    if (kind === 'marked-down') return captions.slice(position - 2, position).some(isSuspicion) && isNew(kind);
-    if (statement.kind === 'merkle-level') return statement.level === 1 || statement.isLast;
-    if (request === undefined || topic !== 'request') return true;
-
-    const statements = statementsOf(beat);
-    const own = captions.filter((each) => each.request === request && each.topic === 'request');
-    const outcome = own.find(isOutcome);
-    if (statements.some(involvesSiblings) || (beat.form === 'sent' && beat.parts?.some(isSetback) && isNew('setback')))
-      return true;
-    if (outcome?.statement.kind === 'request-unknown') return true;
-
-    // The first put and the first get are shown in full. Later ones only where the outcome is remarkable.
-    const isOrdinary = outcome?.tone === 'success' && !statementsOf(outcome).some(({ kind }) => kind === 'hint-stored');
-    if (isOrdinary && isNew(`${outcome.kind}`)) seen.add(request);
-    if (isOrdinary) return seen.has(request) || outcome.statement.kind === 'read-reveals-write';
-    return beat.form !== 'sent' && isNew(beat.text);
-  };
-
-  const kept = new Set(captions.filter(isWorthShowing));
-  return slides.filter((slide) => {
-    if (slide.kind !== 'caption') return true;
-    return slide.beat.topic === 'fault' ? hasConsequence(slide.beat, captions, kept) : kept.has(slide.beat);
-  });
-}
-
-const isSuspicion = ({ kind }: Beat): boolean => kind === 'node-suspected';
-
-/** A crash and its restart are left out if no slide comes between them. A restart is shown if a request then needs its node. */
-function hasConsequence(fault: Beat, captions: readonly Beat[], kept: ReadonlySet<Beat>): boolean {
-  if (MINOR_KINDS.includes(fault.kind)) return false;
-
-  const position = captions.indexOf(fault);
-  const sharesNode = (kind: string) => (other: Beat) =>
-    other.kind === kind && other.nodes.some((node) => fault.nodes.includes(node));
-  const next = captions.slice(position + 1).find((each) => kept.has(each) || sharesNode('node-restarted')(each));
-  if (fault.kind === 'node-crashed') return next === undefined || kept.has(next);
-  if (fault.kind !== 'node-restarted') return true;
-
-  const previous = captions.slice(0, position).findLast((each) => kept.has(each) || sharesNode('node-crashed')(each));
-  const isNeeded = next?.request !== undefined && next.nodes.some((node) => fault.nodes.includes(node));
-  return isNeeded && (previous === undefined || kept.has(previous));
 }

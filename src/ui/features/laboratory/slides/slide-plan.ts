@@ -13,7 +13,7 @@ import { type CaptionedBeat, captionText } from '../../../state/story-store';
 export type Slide = { readonly text: string } & (
   | { readonly kind: 'title' }
   | { readonly kind: 'ring' | 'caption' | 'summary'; readonly beat: CaptionedBeat }
-  | { readonly kind: 'versions'; readonly beat: CaptionedBeat; readonly key: string }
+  | { readonly kind: 'versions'; readonly beat: CaptionedBeat; readonly key: string; readonly isMerge?: boolean }
 );
 
 /** `now` is the end of the run. */
@@ -26,9 +26,11 @@ export function planSlides(name: string, beats: readonly CaptionedBeat[], trace:
   return [
     { kind: 'title', text: name },
     ...ringSlide(beats, trace),
-    ...beats.flatMap((beat): Slide[] => [
+    ...beats.flatMap((beat, position): Slide[] => [
       { kind: 'caption', text: captionText(beat), beat: { ...beat, messages: messagesOf(beat) } },
-      ...graphs.filter((graph) => graph.beat === beat),
+      ...graphs
+        .filter((graph) => graph.beat === beat)
+        .map((graph) => (graph.isMerge ? whenReplicated(graph, beats[position + 1], trace) : graph)),
     ]),
     { kind: 'summary', text: runSummaryText(summariseRun(trace)), beat: end },
   ];
@@ -70,7 +72,7 @@ function versionSlides(beats: readonly CaptionedBeat[], trace: TraceLog): readon
   const stored = new Map<string, VersionSlide>();
   const returned = new Map<string, VersionSlide>();
   for (const beat of beats) {
-    if (beat.key === undefined) continue;
+    if (beat.key === undefined || beat.topic === 'traffic') continue;
 
     const view = trace.copyAtIndex(beat.index);
     const key = view.versions.get(beat.key);
@@ -78,7 +80,8 @@ function versionSlides(beats: readonly CaptionedBeat[], trace: TraceLog): readon
 
     const add = (slides: Map<string, VersionSlide>, ids: readonly string[], text: string) => {
       const subject = `${ids.toSorted()} ${key.key}`;
-      if (!slides.has(subject)) slides.set(subject, { kind: 'versions', text, beat, key: key.key });
+      if (!slides.has(subject))
+        slides.set(subject, { kind: 'versions', text, beat, key: key.key, isMerge: ids.length === 1 });
     };
     for (const { holds } of key.holders.values()) if (holds.length > 1) add(stored, holds, siblingsText(key, holds));
 
@@ -95,6 +98,17 @@ function versionSlides(beats: readonly CaptionedBeat[], trace: TraceLog): readon
   // One graph is enough for a caption, and the last one is about its request.
   const slides = [...new Map([...stored, ...returned]).values()];
   return [...new Map(slides.map((slide) => [slide.beat, slide])).values()];
+}
+
+/** A merge succeeds before its last replica has it. Its picture waits for that, but not beyond the next caption. */
+function whenReplicated(merge: VersionSlide, next: CaptionedBeat | undefined, trace: TraceLog): VersionSlide {
+  const { beat } = merge;
+  const closed = trace
+    .events({ kind: 'RequestClosed', from: beat.at, to: next?.at ?? trace.lastAt })
+    .find((event) => 'request' in event && event.request === beat.request);
+  if (closed === undefined) return merge;
+
+  return { ...merge, beat: { ...beat, at: closed.at, index: trace.indexAfter(closed.at), messages: [] } };
 }
 
 const MAX_NAMED_VERSIONS = 3;

@@ -3,78 +3,32 @@ import { type RefObject, useEffect, useRef, useState } from 'react';
 import { createPortal, flushSync } from 'react-dom';
 import type { RequestId } from '../../../../base/ids';
 import { countOf } from '../../../../base/text/count-of';
-import { parseStage, type Stage } from '../../../../base/view-names';
-import type { ObservableLab } from '../../../../lab/api/lab-api';
-import { endOfRun, type Run } from '../../../../lab/runs/run-file';
+import type { Stage } from '../../../../base/view-names';
+import type { Run } from '../../../../lab/runs/run-file';
 import { showError } from '../../../browser/toast';
 import { usePageTitle } from '../../../browser/use-page-title';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { Checkbox } from '../../../components/fields';
 import { useActions, useLab } from '../../../context/lab-context';
-import { currentNodes } from '../../../context/nodes';
-import { storageNode } from '../../../selectors/subject';
 import { OnSlide } from '../../../session/use-screen';
-import { type Subject, useStoryStore } from '../../../state/story-store';
+import { type StoryState, useStoryStore } from '../../../state/story-store';
 import { useUiStore } from '../../../state/ui-store';
 import { withoutHistoryEntry } from '../../../state/view-history';
+import { RingDiagram } from '../../../views/ring-diagram';
 import { StageView } from '../../../views/stage-view';
 import { compactionsOf } from '../../../views/storage/compaction-loader';
 import { useKeyModel } from '../../../views/versions/use-key-model';
 import { VersionGraph } from '../../../views/versions/version-graph';
-import { subjectOfCaption } from '../../../views/view-table';
 import { elementToSvg, toSvgBlob } from '../image-export/element-to-svg';
-import { viewOfBeat } from '../story/recorded-views';
-import { StoryFeed } from '../story/story-feed';
-import { defaultSlides, type Scene, scenesOf } from './scenes';
+import { type Deck, planDeck } from './deck';
+import type { Scene } from './scenes';
 import { SlidePage } from './slide-page';
-import { planSlides, type Slide } from './slide-plan';
+import type { Slide } from './slide-plan';
 
 const LABELS = { title: 'Title: ', ring: '', caption: '', versions: 'Version graph: ', summary: 'Summary: ' } as const;
 
-interface Deck {
-  readonly slides: readonly Slide[];
-  readonly scenes: readonly Scene[];
-  /** The view of a slide's picture, and what that is about. */
-  pictureOf(slide: Slide): { readonly stage: Stage; readonly subject: Subject };
-}
-
-const NO_DECK: Deck = { slides: [], scenes: [], pictureOf: () => ({ stage: 'ring', subject: {} }) };
-
-async function planDeck(run: Run, lab: ObservableLab): Promise<Deck> {
-  const { selectedKey, selectedNode, showsEveryStep } = useUiStore.getState();
-  const { views, stage: fixed = 'ring' } = run.shown ?? {};
-  const cluster = { view: lab.trace.latest(), nodes: currentNodes(lab), settings: lab.config };
-  const node =
-    fixed === 'storage' ? storageNode(cluster, { node: selectedNode, key: selectedKey }, false) : selectedNode;
-  const until = endOfRun(run);
-
-  const feed = new StoryFeed(lab.trace, compactionsOf(lab));
-  feed.recording = views && { views, until };
-  feed.followsRequests = true;
-  feed.catchUp(selectedKey, { stage: fixed, node });
-  const captions = () => feed.captions({ view: fixed, node }, showsEveryStep ? 'every-step' : 'key-moments');
-  if (captions().some(({ isLoading }) => isLoading)) await compactionsOf(lab).loaded;
-  const beats = captions().filter(({ at }) => at <= until);
-
-  const pictureOf = (slide: Slide) => {
-    if (slide.kind === 'title') return NO_DECK.pictureOf(slide);
-
-    // The first slide and the summary are about the replicas, which the Ring shows.
-    const isOnRing = slide.kind === 'ring' || (slide.kind === 'summary' && views !== undefined);
-    const view = isOnRing
-      ? { stage: 'ring' }
-      : ((views && viewOfBeat(views, slide.beat, lab.trace)) ?? { stage: fixed, node });
-    const subject = subjectOfCaption(slide.beat, beats, { ...view, isRecorded: true });
-    return { stage: parseStage(view.stage) ?? 'ring', subject };
-  };
-
-  // With Versions open, the caption's own slide has the graph.
-  const slides = planSlides(run.name ?? '', beats, lab.trace, lab.now()).filter(
-    (slide) => slide.kind !== 'versions' || pictureOf(slide).stage !== 'versions',
-  );
-  return { slides, scenes: scenesOf(slides), pictureOf };
-}
+const NO_DECK: Deck = { slides: [], scenes: [], defaults: [], pictureOf: () => ({ stage: 'ring', subject: {} }) };
 
 export function SlidesDialog({ run, onClose }: { readonly run: Run; readonly onClose: () => void }) {
   const lab = useLab();
@@ -83,10 +37,10 @@ export function SlidesDialog({ run, onClose }: { readonly run: Run; readonly onC
   const [ticked, setTicked] = useState<readonly Slide[]>([]);
   const [opened] = useState(run); // the Share dialog makes a new one whenever it renders
   useEffect(() => {
-    planDeck(opened, lab)
+    planDeck(opened, lab, useUiStore.getState(), compactionsOf(lab))
       .then((planned) => {
         setDeck(planned);
-        setTicked(defaultSlides(planned.slides));
+        setTicked(planned.defaults);
       })
       .catch(showError);
   }, [opened, lab]);
@@ -132,11 +86,7 @@ export function SlidesDialog({ run, onClose }: { readonly run: Run; readonly onC
           {isDrawing && (
             <OnSlide value>
               <div ref={canvas} inert className={CANVAS_CLASS} style={CANVAS_SIZE}>
-                {drawing.kind === 'versions' ? (
-                  <Graph name={drawing.key} />
-                ) : (
-                  <StageView stage={pictureOf(drawing).stage} />
-                )}
+                <SlidePicture slide={drawing} stage={pictureOf(drawing).stage} />
               </div>
             </OnSlide>
           )}
@@ -197,6 +147,11 @@ const CANVAS_SIZE = { width: 1120, height: 540 };
 const CANVAS_CLASS =
   'fixed top-0 right-full flex flex-col bg-stage [container-type:size] **:animate-none! **:transition-none! **:data-heartbeat:hidden';
 
+function SlidePicture({ slide, stage }: { readonly slide: Slide; readonly stage: Stage }) {
+  if (slide.kind === 'versions') return <Graph name={slide.key} />;
+  return slide.kind === 'ring' ? <RingDiagram enlarged /> : <StageView stage={stage} />;
+}
+
 function Graph({ name }: { readonly name: string }) {
   const { model, wholeValueOf } = useKeyModel(name);
   return (
@@ -225,8 +180,12 @@ async function waitUntilDrawn(canvas: RefObject<HTMLElement | null>): Promise<vo
   }
 }
 
-function show(stage: Stage, subject: Subject, selectedRequest?: RequestId): void {
-  useStoryStore.setState({ subject, typedKey: undefined });
+function show(
+  stage: Stage,
+  { subject, typedKey, recalled }: Pick<StoryState, 'subject'> & Partial<StoryState>,
+  selectedRequest?: RequestId,
+): void {
+  useStoryStore.setState({ subject, typedKey, recalled });
   withoutHistoryEntry(() => useUiStore.setState({ stage, selectedRequest }));
 }
 
@@ -245,7 +204,7 @@ function usePrinting(name: string, pictureOf: Deck['pictureOf']) {
   const drawPicture = async (slide: Exclude<Slide, { kind: 'title' }>): Promise<string | undefined> => {
     useStoryStore.getState().navigator?.goTo(slide.beat);
     // The page behind the dialog stays on the Ring, which needs no inspection.
-    show('ring', pictureOf(slide).subject);
+    show('ring', pictureOf(slide));
     flushSync(() => setDrawing(slide));
     await waitUntilDrawn(canvas);
 
@@ -270,13 +229,13 @@ function usePrinting(name: string, pictureOf: Deck['pictureOf']) {
 
   const print = async (slides: readonly Slide[]) => {
     const { viewPosition, goTo, stage, selectedRequest } = useUiStore.getState();
-    const { subject } = useStoryStore.getState();
+    const story = useStoryStore.getState();
     setDrawn([]);
     setDrawing(slides[0]);
     const isComplete = await draw(slides).catch(showError);
 
     flushSync(() => setDrawing(undefined));
-    show(stage, subject, selectedRequest);
+    show(stage, story, selectedRequest);
     if (viewPosition === 'live') backToNow();
     else goTo(viewPosition);
     if (isComplete) window.print();

@@ -5,6 +5,7 @@ import { parseStage, type Stage } from '../../../../base/view-names';
 import type { ViewChange } from '../../../../lab/runs/run-file';
 import type { TraceLog } from '../../../../trace/log/trace-log';
 import type { Beat } from '../../../../trace/story/beat';
+import { shortKey } from '../../../../trace/text/short-value';
 import type { CaptionedBeat, Subject } from '../../../state/story-store';
 import { eventsBefore } from '../../../state/view-at';
 import { rulesOf } from '../../../views/view-table';
@@ -54,7 +55,7 @@ export function captionsAsShown(
       (beat) => from <= beat.at && beat.at <= to && viewOfBeat(views, beat, trace) === view && isNarratedIn(view, beat),
     );
     const isNew = isOtherPicture(view, views[position - 1]);
-    captions.push(...(own.length > 0 || !isNew ? own : introduction(view, position, captions.at(-1), trace)));
+    captions.push(...(own.length > 0 || !isNew ? own : introduction(view, position, captions, trace)));
   }
   return captions;
 }
@@ -66,16 +67,24 @@ function isOtherPicture(view: ViewChange & Subject, before: (ViewChange & Subjec
   );
 }
 
-/** The view was opened to look at what `previous` left behind, so its caption is still about that beat. */
-function introduction(view: ViewChange, position: number, previous: Beat | undefined, trace: TraceLog): Beat[] {
-  const { at, after = 0, stage, range, key = previous?.key } = view;
-  const text = range
-    ? `Each range of keys has its own tree. This is the range that ${joinWithAnd(range.split(','))} store.`
-    : INTRODUCTIONS[parseStage(stage) ?? 'ring'];
+/** The view was opened to look at what the last caption left behind, so its own is still about that beat. */
+function introduction(view: ViewChange, position: number, earlier: readonly Beat[], trace: TraceLog): Beat[] {
+  const drawsRequest = rulesOf(view.stage).pictureOf === 'request';
+  const ofRequest = drawsRequest ? earlier.findLast(({ request }) => request !== undefined) : undefined;
+  const previous = ofRequest ?? earlier.at(-1);
+  const { at, after = 0, key = previous?.key } = view;
+  const text = introductionText(view, ofRequest?.key);
   if (text === undefined || previous === undefined) return [];
 
   const { statement, topic, request, nodes } = previous;
-  const index = Math.max(previous.index, Math.min(trace.length, trace.indexAfter(at - 1) + after));
+  const index = Math.max((earlier.at(-1) ?? previous).index, Math.min(trace.length, trace.indexAfter(at - 1) + after));
   const about = { statement, topic, request, nodes, key, details: [], events: [], messages: [] };
   return [{ ...about, id: -1 - position, kind: 'view-opened', tone: 'neutral', text, at, index }];
+}
+
+function introductionText({ stage, range }: ViewChange, requestedKey: string | undefined): string | undefined {
+  if (range)
+    return `Each range of keys has its own tree. This is the range that ${joinWithAnd(range.split(','))} store.`;
+  if (requestedKey === undefined) return INTRODUCTIONS[parseStage(stage) ?? 'ring'];
+  return `These are the messages of the last request for ${shortKey(requestedKey, []).text}, in order of time.`;
 }

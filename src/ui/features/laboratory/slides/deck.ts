@@ -1,0 +1,67 @@
+// A run's deck: its slides and scenes, the picture of each slide, and the slides that are ticked by default.
+import { parseStage, type Stage } from '../../../../base/view-names';
+import type { ObservableLab } from '../../../../lab/api/lab-api';
+import { endOfRun, type Run } from '../../../../lab/runs/run-file';
+import type { Beat } from '../../../../trace/story/beat';
+import { currentNodes } from '../../../context/nodes';
+import { storageNode } from '../../../selectors/subject';
+import type { Subject } from '../../../state/story-store';
+import type { UiState } from '../../../state/ui-store';
+import type { CompactionLoader } from '../../../views/storage/compaction-loader';
+import { rulesOf, subjectOfCaption } from '../../../views/view-table';
+import { StoryFeed } from '../story/story-feed';
+import { defaultSlides } from './default-slides';
+import { type Scene, scenesOf } from './scenes';
+import { planSlides, type Slide } from './slide-plan';
+
+export interface Deck {
+  readonly slides: readonly Slide[];
+  readonly scenes: readonly Scene[];
+  readonly defaults: readonly Slide[];
+  /** The view of a slide's picture, and what that is about. */
+  pictureOf(slide: Slide): { readonly stage: Stage; readonly subject: Subject };
+}
+
+export async function planDeck(
+  run: Run,
+  lab: ObservableLab,
+  { selectedKey, selectedNode, showsEveryStep, showsDetails = false }: Partial<UiState>,
+  compactions?: CompactionLoader,
+): Promise<Deck> {
+  const { views, stage: fixed = 'ring' } = run.shown ?? {};
+  const cluster = { view: lab.trace.latest(), nodes: currentNodes(lab), settings: lab.config };
+  const needsNode = rulesOf(fixed).pictureOf === 'node';
+  const node = needsNode ? storageNode(cluster, { node: selectedNode, key: selectedKey }, false) : selectedNode;
+  const until = endOfRun(run);
+
+  const feed = new StoryFeed(lab.trace, compactions);
+  feed.recording = views && { views, until };
+  feed.followsRequests = true;
+  feed.hasDetails = showsDetails;
+  feed.catchUp(selectedKey, { stage: fixed, node });
+  feed.story.finish();
+  const captions = () => feed.captions({ view: fixed, node }, showsEveryStep ? 'every-step' : 'key-moments');
+  if (captions().some(({ isLoading }) => isLoading)) await compactions?.loaded;
+  const beats = captions().filter(({ at }) => at <= until);
+
+  // Only Traffic can show a whole period in one still.
+  const viewOf = (beat: Beat) =>
+    beat.kind === 'traffic-period' && views !== undefined
+      ? { stage: 'traffic' }
+      : (feed.recordedView(beat) ?? { stage: fixed, node });
+  const pictureOf: Deck['pictureOf'] = (slide) => {
+    if (slide.kind === 'title') return { stage: 'ring', subject: {} };
+
+    // The first slide and the summary are about the replicas, which the Ring shows.
+    const isOnRing = slide.kind === 'ring' || (slide.kind === 'summary' && views !== undefined);
+    const view = isOnRing ? { stage: 'ring' } : viewOf(slide.beat);
+    const subject = subjectOfCaption(slide.beat, beats, { ...view, isRecorded: true });
+    return { stage: parseStage(view.stage) ?? 'ring', subject };
+  };
+
+  // With Versions open, the caption's own slide has the graph of the siblings.
+  const slides = planSlides(run.name ?? '', beats, lab.trace, lab.now()).filter(
+    (slide) => slide.kind !== 'versions' || slide.isMerge || pictureOf(slide).stage !== 'versions',
+  );
+  return { slides, scenes: scenesOf(slides), defaults: defaultSlides(slides, (beat) => viewOf(beat).stage), pictureOf };
+}
