@@ -55,7 +55,7 @@ it('a card shows a hint’s value, and what differs between siblings on one line
     'n2 D1 name: Alice; qty: 2; city: Oslo (hint)',
     'n2 D2 name: Alice; qty: 3; city: Oslo (hint)',
   ]);
-  expect(shown(lab, { lines: 1 })[0]).toBe('n1 D1 | D2 (sibling)');
+  expect(shown(lab, { lines: 1 })[0]).toBe('n1 D1 2 | D2 3 (sibling)');
   expect(shown(lab, { lines: 1, characters: 10 })[0]).toBe('n1 D1 | D2 (sibling)');
   await lab.close();
 });

@@ -128,7 +128,9 @@ function inRows(
 
   const alone = values.slice(values.length - lines + 1).map((value) => [value]);
   const rest = values.slice(0, values.length - alone.length);
-  const pair = (rest.length === 2 ? [rest, rest.map(withOnlyDifference), rest.map(shortest)] : []).find((row) => {
+  const forms =
+    rest.length === 2 ? [rest, rest.map(withOnlyDifference), rest.map(shortest), rest.map(withOnlyLabel)] : [];
+  const pair = forms.find((row) => {
     const texts = row.map(({ short }) => short.text);
     return (row === rest || texts[0] !== texts[1]) && texts.join('').length + FRAME_CHARACTERS <= characters;
   });
@@ -142,6 +144,11 @@ function withOnlyDifference(value: CardValue): CardValue {
 
   const text = value.short.parts.map(({ text, isMarked }) => (isMarked || /^D\d+ $/.test(text) ? text : '…')).join('');
   return { ...value, short: plainText(text.replace(/…+/g, '…')) };
+}
+
+function withOnlyLabel(value: CardValue): CardValue {
+  const label = value.short.parts[0]?.text ?? '';
+  return /^D\d+ $/.test(label) ? { ...value, short: plainText(label.trim()) } : value;
 }
 
 function shownStatusOf(
