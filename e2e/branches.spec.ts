@@ -148,7 +148,7 @@ test.describe(() => {
     await expect(name).toHaveValue(/^My run \(continued\)/);
     await expect(page.locator('[data-ring]')).toContainText('hash(cart)');
 
-    await page.getByRole('link', { name: 'Course', exact: true }).click();
+    await button(page, 'Course').click();
     await page.getByTitle('To the cluster').click();
     await expect(name).toHaveValue('My run (continued)');
 

@@ -306,7 +306,7 @@ test('on a playing clock, each view draws what its caption or the user names', a
 
   await button(page, 'Enlarge the hash ring').click();
   await expect(page.locator('[data-magnified-walk]')).toContainText('hash(cart:alice)');
-  await expect(stageView(page, 'Ring').getByText('bob', { exact: true })).toBeVisible();
+  await expect(stageView(page, 'Ring').locator('text', { hasText: 'bob' })).toBeVisible();
   await expect(page.getByRole('region', { name: 'Shares of the ring' })).toContainText(/n5: \d+ virtual nodes, \d+%/);
   await button(page, 'Compare placements…').click();
   await expect(page.getByRole('dialog')).toContainText(/virtual nodes/i);

@@ -220,6 +220,12 @@ test('a design is not named after an R and a W that its requests do not use', ()
   ]);
 });
 
+test('the W of the writes that fill a memtable does not name a design', async () => {
+  const scenario = await record([{ put: ['fill1', 1], client: 'filler', w: 1 }]);
+  const designs = [{}, { config: { r: 3, w: 1 }, quorum: 'cluster' as const }];
+  expect(labelDesigns({ scenario, designs })[0]?.name).toBe('R = 2, W = 2');
+});
+
 test('a difference that holds on 13 of 20 seeds is within the noise, and one on 19 is not', async () => {
   const scenario = validateScript({ steps: SPLIT });
   const { figures } = await runDesign(scenario, {}, 1);

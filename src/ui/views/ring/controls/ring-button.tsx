@@ -11,15 +11,20 @@ interface RingButtonProps {
   readonly onEnlarge: (isEnlarged: boolean) => void;
 }
 
+/** In a smaller picture, such as on a phone held sideways, the cards fill the bottom row. In px. */
+const CRAMPED = { width: 600, height: 280 };
+
 export function RingButton({ frame, onEnlarge }: RingButtonProps) {
   const { layout } = frame;
   if (frame.isCompact) return null;
 
+  const isCramped = layout.width < CRAMPED.width && layout.height < CRAMPED.height;
+  const corner = isCramped ? 'top-1.5 right-1.5' : 'bottom-1.5 left-1.5';
   if (frame.mode !== 'beside')
     return (
       hasNodeColours(frame.mode) &&
       frame.canShrink && (
-        <div data-controls="" className="absolute bottom-1.5 left-1.5 z-1 flex!">
+        <div data-controls="" className={`absolute z-1 flex! ${corner}`}>
           <Button
             size="small"
             aria-label="Shrink the hash ring"
