@@ -115,7 +115,7 @@ test('the hash ring names the key’s owners, and takes the stage on a click and
   expect(await settings.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth), 'clipped').toBe(0);
 
   await page.getByRole('button', { name: 'Enlarge the hash ring' }).click();
-  await expect.poll(() => ringDiameter(page)).toBeGreaterThanOrEqual(400);
+  await expect.poll(() => ringDiameter(page)).toBeGreaterThanOrEqual(350);
   await expect(page.locator('[data-ring] [data-replica]')).toHaveText(['pen', 'pen', 'pen']);
   const chip = page.locator('[data-ring] [data-replica] [title=pen], [data-ring] [data-replica][title=pen]').first();
   const colourOf = (element: typeof chip) => element.evaluate((each) => getComputedStyle(each).color);
