@@ -32,7 +32,7 @@ import { CompactionLoader } from '../../ui/views/storage/compaction-loader';
 import { narratedIn } from '../../ui/views/storage/storage-model';
 import { keyHeadline } from '../../ui/views/versions/headline';
 import { layoutGraph } from '../../ui/views/versions/version-layout';
-import { VIEWS } from '../../ui/views/view-table';
+import { rulesOf, subjectOfCaption, VIEWS } from '../../ui/views/view-table';
 import { Sessions } from '../testing/sessions';
 
 const KEYS = ['user:42', 'price:tea', 'seat:12A'];
@@ -77,7 +77,15 @@ function showCaption(
     trace,
     status: { ...lab.status(), transport: 'playing' },
     page: { ...VISIBLE_PAGE, stage: parseStage(stage) ?? 'ring', position: isLive ? 'live' : caption },
-    story: { beats, steps: beats, length: trace.length, source: page, subject: '', isWatched: false },
+    story: {
+      beats,
+      steps: beats,
+      length: trace.length,
+      source: page,
+      subject: '',
+      isWatched: false,
+      views: { rulesOf, subjectOfCaption },
+    },
   });
   page.focus = focus;
 

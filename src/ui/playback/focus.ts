@@ -3,7 +3,6 @@ import { shallow } from 'zustand/shallow';
 import { parseStage } from '../../base/view-names';
 import { hasTraffic } from '../../trace/facts/request-progress';
 import type { Subject } from '../state/story-store';
-import { rulesOf, subjectOfCaption } from '../views/view-table';
 import type { Effect } from './messages';
 import type { Caption, Choices, Focus, Following, Now } from './playback';
 
@@ -46,7 +45,7 @@ export function follow(before: Focus, caption: Caption, following: Following, no
 
   // What the user selects together with a moment takes precedence over that moment's caption.
   const isNew = before.seen === undefined || seen.captionId !== last.captionId || seen.isLive !== last.isLive;
-  const opensRequest = hasOtherView && rulesOf(seen.stage).pictureOf === 'request';
+  const opensRequest = hasOtherView && now.story?.views.rulesOf(seen.stage).pictureOf === 'request';
   if (isNew && !hasSelected(seen, last) && !opensRequest && !seen.isExplaining) {
     const source = leavesRecording ? { ...following, recordedView: undefined } : following;
     const { stage, ...shown } = pictureOf(focus, caption, source, seen.isLive && last.isLive, now);
@@ -91,7 +90,7 @@ function pictureOf(focus: Focus, { current }: Caption, following: Following, sta
   const from = isLive && !isRecorded ? focus.selectedAt : Number.NEGATIVE_INFINITY;
   const named = takesKey ? beats.filter(({ index }) => index > from) : [];
 
-  const { key, ...rest } = caption === undefined ? {} : subjectOfCaption(caption, named, view);
+  const { key, ...rest } = (caption && now.story?.views.subjectOfCaption(caption, named, view)) ?? {};
   const subject = named.length > 0 && key !== undefined && (caption?.index ?? 0) > from ? { key, ...rest } : rest;
   return {
     stage: parseStage(view.stage) ?? 'ring',
@@ -102,7 +101,7 @@ function pictureOf(focus: Focus, { current }: Caption, following: Following, sta
 
 /** A view of one request gets the last caption of the selected request back. */
 function recall({ current }: Caption, { request }: Choices, { page, story }: Now): Focus['recalled'] {
-  if (rulesOf(page.stage).pictureOf !== 'request' || request === undefined || request === current?.request)
+  if (story?.views.rulesOf(page.stage).pictureOf !== 'request' || request === undefined || request === current?.request)
     return undefined;
 
   return { caption: story?.beats.findLast((beat) => beat.request === request && beat.index <= (current?.index ?? 0)) };

@@ -4,7 +4,6 @@ import type { LabEvent } from '../../trace/events/event';
 import { changesFaults } from '../../trace/facts/faults';
 import { hasTraffic, requestsUnderWay } from '../../trace/facts/request-progress';
 import type { Beat } from '../../trace/story/beat';
-import { rulesOf } from '../views/view-table';
 import { unreadBeats } from './caption';
 import { followMessages } from './caption-time';
 import { type Narration, NOT_FOLLOWING, type Now, type Pace, type Playback, type Wait } from './playback';
@@ -39,7 +38,7 @@ const HURRY_MS = 750;
 const HOLD_MARGIN_MS = 300;
 
 const passingKinds = ({ page }: Now): readonly LabEvent['kind'][] =>
-  rulesOf(page.stage).mechanism === 'gossip' ? QUIET_KINDS : QUIET_AND_GOSSIP_KINDS;
+  page.stage === 'gossip' ? QUIET_KINDS : QUIET_AND_GOSSIP_KINDS;
 
 export const markSeen = (pace: Pace, { trace }: Now): Pace => ({
   ...pace,
@@ -83,7 +82,9 @@ export function followLatestStep({ pace, caption }: Playback, now: Now): Pace {
   if (step === undefined || step.at <= pace.followedAt || step.index <= caption.overtakenIndex) return pace;
 
   const isFollowed =
-    FOLLOWED_TOPICS.includes(step.topic) && step.kind !== 'hint-retried' && rulesOf(now.page.stage).draws(step, true);
+    FOLLOWED_TOPICS.includes(step.topic) &&
+    step.kind !== 'hint-retried' &&
+    now.story?.views.rulesOf(now.page.stage).draws(step, true);
   return { ...(isFollowed ? followBeat(pace, step, now) : pace), followedAt: step.at };
 }
 

@@ -148,6 +148,19 @@ export interface Choices extends Pick<Subject, 'key' | 'node' | 'request'>, View
   readonly isExplaining?: boolean;
 }
 
+/** What playback needs from the table of views, which loads with the narration. */
+export interface ViewTable {
+  rulesOf(stage: Stage): {
+    readonly draws: (beat: Beat, hasDetails: boolean) => boolean;
+    readonly pictureOf?: keyof Subject;
+  };
+  subjectOfCaption(
+    caption: Beat,
+    captions: readonly Beat[],
+    view: Omit<ViewChange, 'at'> & { readonly isRecorded: boolean },
+  ): Subject;
+}
+
 /** How the pictures of a run follow its captions. */
 export interface Following {
   readonly choices: Choices;
@@ -184,6 +197,7 @@ export interface StoryView {
   readonly subject: string;
   /** Whether these are the beats of one watched request of the traffic. */
   readonly isWatched: boolean;
+  readonly views: ViewTable;
   /** Undefined in a lesson, which chooses its own subjects. */
   readonly following?: Following | undefined;
 }

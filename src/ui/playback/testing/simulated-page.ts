@@ -7,6 +7,7 @@ import { currentNodes } from '../../context/nodes';
 import { StoryFeed } from '../../features/laboratory/story/story-feed';
 import { shownCaption } from '../../state/story-store';
 import type { Moment } from '../../views/common/moment';
+import { rulesOf, subjectOfCaption } from '../../views/view-table';
 import { modeOf } from '../clock';
 import { PlaybackRunner } from '../effects';
 import type { Input } from '../messages';
@@ -102,6 +103,7 @@ export async function openSimulatedPage(config: object = {}, seed = 1, showError
       source: feed.story,
       subject: page.stage,
       isWatched: false,
+      views: { rulesOf, subjectOfCaption },
     };
   });
 

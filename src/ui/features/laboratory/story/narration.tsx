@@ -29,7 +29,7 @@ import { mainEventBefore } from '../../../state/view-at';
 import { useViewChoices } from '../../../state/view-choices';
 import { withoutHistoryEntry } from '../../../state/view-history';
 import { compactionsOf } from '../../../views/storage/compaction-loader';
-import { rulesOf } from '../../../views/view-table';
+import { rulesOf, subjectOfCaption } from '../../../views/view-table';
 import { openView } from './open-view';
 import { StoryFeed } from './story-feed';
 import { storyTempo } from './story-pace';
@@ -118,9 +118,10 @@ const choicesIn = (ui: UiState): Choices => ({
 
 function readStory(lab: ObservableLab, feed: StoryFeed): StoryView {
   const { length } = lab.trace;
+  const views = { rulesOf, subjectOfCaption };
   const { watched } = useStoryStore.getState();
   if (watched !== undefined)
-    return { beats: watched.beats, steps: watched.beats, length, source: watched, subject: '', isWatched: true };
+    return { beats: watched.beats, steps: watched.beats, length, source: watched, subject: '', isWatched: true, views };
 
   const { selectedKey, selectedNode, stage, showsEveryStep, showsDetails } = useUiStore.getState();
   const isLesson = useScreen.getState().guide !== undefined; // the picture must follow the lesson's own captions
@@ -138,7 +139,7 @@ function readStory(lab: ObservableLab, feed: StoryFeed): StoryView {
   const steps = isLesson ? feed.beats(focus) : feed.captions(focus, 'every-step');
   const beats = isLesson || showsEveryStep ? steps : feed.captions(focus);
   const subject = [stage, focus.node, showsEveryStep, showsDetails].join();
-  return { beats, steps, length, source: feed.story, subject, isWatched: false };
+  return { beats, steps, length, source: feed.story, subject, isWatched: false, views };
 }
 
 function publish(lab: ObservableLab, playback: Playback, before: Playback): void {
