@@ -309,7 +309,7 @@ test('on a playing clock, each view draws what its caption or the user names', a
   await expect(stageView(page, 'Ring').locator('text', { hasText: 'bob' })).toBeVisible();
   await expect(page.getByRole('region', { name: 'Shares of the ring' })).toContainText(/n5: \d+ virtual nodes, \d+%/);
   await button(page, 'Compare placements…').click();
-  await expect(page.getByRole('dialog')).toContainText(/virtual nodes/i);
+  await expect(page.getByRole('dialog')).toContainText('Tokens per node: 16');
   await page.keyboard.press('Escape');
 
   await operations(page).first().getByRole('button').first().click();

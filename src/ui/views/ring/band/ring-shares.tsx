@@ -14,7 +14,7 @@ const TERMS: Readonly<Record<Settings['placement'], { readonly unit: string; rea
   'virtual-nodes': {
     unit: 'virtual node',
     about:
-      'A virtual node is one of a node’s places on the ring, and owns the arc before it. More of them even out the shares.',
+      'A virtual node (token) is a place on the ring, and owns the arc before it. More of them even out the shares.',
   },
   'consistent-hash': { unit: 'token', about: 'Each node has one place on the ring, and owns the arc before it.' },
   'equal-partitions': { unit: 'partition', about: 'The ring is cut into equal partitions, which the nodes share out.' },
