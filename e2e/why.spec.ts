@@ -128,6 +128,7 @@ test('the remedy for siblings is Resolve', async ({ page }) => {
     await lab.client('phone').get('basket');
     await lab.runFor(200);
   });
+  await operations(page).last().getByRole('button').first().click();
   await operations(page).last().getByRole('button', WHY).click();
   await answer(page).getByRole('button', { name: 'Resolve…' }).click();
   await expect(page.getByRole('dialog', { name: /Resolve.*basket/ })).toContainText(/pen.*ink|ink.*pen/);

@@ -41,8 +41,9 @@ export function openingOf(answer: Answer): Opening {
 
   const truncators = answer.rows.filter((row) => has(row, 'truncated'));
   const holdsSiblings = answer.rows.some(({ reply }) => reply.is === 'held' && reply.versions.length > 1);
-  const hasSiblings = values.length > 1 || holdsSiblings || request?.hasSiblings;
-  const duplicate = hasSiblings && writes.find(({ isDuplicate }) => isDuplicate);
+  const hasSiblings =
+    values.length > 1 || holdsSiblings || Boolean(request?.undeleted.length || request?.survivors.length);
+  const duplicate = writes.find((write) => write.isDuplicate && (hasSiblings || write.request === request?.request));
   if (duplicate) {
     const gist = `A retry duplicated ${operationText(duplicate.version)}.`;
     return { cause: gist, gist, arithmetic: 'A write that has seen only one of the two versions leaves the other.' };

@@ -80,7 +80,7 @@ export function WhyExperiments({ answer, until, gist, children }: WhyExperiments
   const notes = <p className="text-ink-2">{findings?.notes.join(' ')}</p>;
 
   return (
-    <div data-experiments={job && status} className="flex flex-col gap-[0.7em]">
+    <section aria-label="Experiments" data-experiments={job && status} className="flex flex-col gap-[0.7em]">
       {findings && <WhySummary {...{ answer, gist, findings }} />}
       {status === 'running' && (
         <p data-controls="" className="flex flex-wrap items-center gap-x-3 text-ink-2">
@@ -118,6 +118,6 @@ export function WhyExperiments({ answer, until, gist, children }: WhyExperiments
           </details>
         )}
       </div>
-    </div>
+    </section>
   );
 }
