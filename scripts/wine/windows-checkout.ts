@@ -37,7 +37,7 @@ export function windowsCheckout(folder: string) {
 
   /** Runs a line as it would be typed in Command Prompt. */
   async function run(line: string) {
-    writeFileSync(join(drive, 'line.cmd'), `@${line}\r\n`);
+    writeFileSync(join(drive, 'line.cmd'), `@echo off\r\n${line}\r\n`);
 
     // Under Wine, Node cannot write to a Unix pipe.
     const path = join(folder, 'output.log');
