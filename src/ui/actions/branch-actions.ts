@@ -8,7 +8,7 @@ import type { Run } from '../../lab/runs/run-file';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { toast } from '../browser/toast';
 import { clockText } from '../format/numbers';
-import { playbackOf, startPlaying } from '../playback/store';
+import { holdClock, playbackOf, startPlaying } from '../playback/store';
 import { resetRequestQuorum } from '../state/request-quorum';
 import { labOf, type OpenRunOptions, openRun, shownRun, useRuns } from '../state/runs';
 import { openDialog, useUiStore } from '../state/ui-store';
@@ -44,7 +44,10 @@ export async function continueBefore(lab: ObservableLab, before: number): Promis
   const parent = shownRun(useRuns.getState())?.name ?? 'My run';
   const name = parent.endsWith(CONTINUED) ? parent : parent + CONTINUED;
   const isPlaying = playbackOf(lab).state.clock.choice === 'playing';
-  if ((await openBranch(lab, { before, name })) && isPlaying) startPlaying(labOf(useRuns.getState().shown), speed);
+
+  const release = holdClock(lab, 'undoing'); // playing on would slow the replay down
+  const isOpen = await openBranch(lab, { before, name }).finally(release);
+  if (isOpen && isPlaying) startPlaying(labOf(useRuns.getState().shown), speed);
 }
 
 async function openBranch(lab: ObservableLab, { changes, before, ...options }: BranchOptions): Promise<boolean> {

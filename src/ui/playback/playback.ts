@@ -13,7 +13,14 @@ export type Transport = LabStatus['transport'];
 export type Narration = NonNullable<Parameters<NonNullable<ObservableLab['narrate']>>[0]>;
 
 /** The reasons to stop the clock that a feature gives and withdraws. `skipping` lets it move the clock itself. */
-export type FeatureHold = 'compare' | 'lesson-editor' | 'hidden-embed' | 'restoring' | 'skipping' | 'capturing';
+export type FeatureHold =
+  | 'compare'
+  | 'lesson-editor'
+  | 'hidden-embed'
+  | 'restoring'
+  | 'skipping'
+  | 'capturing'
+  | 'undoing';
 /** A reason to stop the clock of a lab that would otherwise play. */
 export type Hold = FeatureHold | 'history' | 'other-run' | 'between-actions' | 'rest';
 
