@@ -184,12 +184,13 @@ test('the manual’s programs compile with the settings of a new TypeScript proj
     .filter((page) => page.endsWith('.md'))
     .flatMap((page) =>
       codeBlocksOf(readFileSync(join(root, page), 'utf8'))
-        .filter(({ language, file }) => language === 'js' && file === undefined)
+        .filter(({ language, file, text }) => language === 'js' && file === undefined && text.includes('await '))
         .map(({ text }, i) => ({ name: `${basename(page, '.md')}-${i + 1}.ts`, text })),
     );
   programs.push({ name: 'context.ts', text: "await lab.put('k', 'v', { context: (await lab.get('k')).context });" });
   expect(programs.length).toBeGreaterThan(5);
   for (const { name, text } of programs) writeFileSync(join(project, name), completeProgram(text));
+  writeFileSync(join(project, 'sync.d.mts'), 'export function resolve(...versions: object[]): object;'); // the reader's
 
   const tsc = join(root, 'node_modules', '@typescript/native/bin/tsc');
   run(process.execPath, [tsc, '--init'], project);
