@@ -83,6 +83,7 @@ export type ErrorCode =
   | 'no-lesson'
   | 'no-locks'
   | 'no-outlook'
+  | 'no-database'
   | 'no-port'
   | 'no-redis'
   | 'no-room'

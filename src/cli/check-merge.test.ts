@@ -218,8 +218,8 @@ describe('the user’s own conflict', { tags: 'long' }, () => {
     ['equal-increments', 'merge.mjs', 1, /likes is 6, but as a counter it must be 7/],
     ['equal-increments', 'fixed.mjs', 0, /^2 edits, none lost/],
     ['expected-stays-amber', 'merge.mjs', 3, /^As expected\. Two devices.*"waive": \["commutativity"/s],
-    ['same-insert-twice', 'merge.mjs', 1, /^2 edits, 1 duplicated: both sides inserted "new" at one place/],
-    ['same-insert-before-stop', 'merge.mjs', 1, /^2 edits, 1 duplicated: both sides inserted "today"/],
+    ['same-insert-twice', 'merge.mjs', 1, /^3 edits, 1 duplicated: both sides inserted "new" at one place/],
+    ['same-insert-before-stop', 'merge.mjs', 1, /^3 edits, 1 duplicated: both sides inserted "today"/],
     ['expected-time-replaced', 'merge.mjs', 1, /^Not as expected: messages\[1\]\.timestamp/],
     ['moved-to-two-lists', 'merge.mjs', 3, /to doing and remote moved todo\["a"\] to done, but the result has both/],
     [
@@ -231,7 +231,7 @@ describe('the user’s own conflict', { tags: 'long' }, () => {
     ['summed-identifier', 'merge.mjs', 0, /^2 edits, none lost\. The changes to assigneeId were added up\./],
     ['words-without-spaces', 'merge.mjs', 0, /^2 edits, none lost\./],
     ['options-object-guess', 'merge.mjs', 0, /Called merge\(\{ remote, base, local \}\)/],
-    ['class-advice', 'merge.mjs', 2, /--call 'new Joiner\(…\)\.merge\(base, local, remote\)'/],
+    ['class-advice', 'merge.mjs', 2, /--call "new Joiner\(…\)\.merge\(base, local, remote\)"/],
   ])('--own judges %s with %s, and exits with %i', async (name, module, exit, output) => {
     expect(await check(name, module, '--own')).toEqual({ exit, output: expect.stringMatching(output) });
   });

@@ -1,19 +1,24 @@
 // The `check-merge` subcommand: checks the merge function in a conflict file, or in a module given with `--module`.
 
 import { parseArgs } from 'node:util';
+import { parseMergeCheck } from '../analysis/merging/checker/check-input';
 import { runMergeCheck, runOwnCheck } from '../analysis/merging/checker/check-merge';
-import { type OwnReport, ownReportText, reportText } from '../analysis/merging/checker/report';
-import { isObject } from '../analysis/merging/model/field';
-import { readLiteral } from '../analysis/merging/values/read-literal';
+import { type ListedVerdict, listSummary } from '../analysis/merging/checker/conflict-list';
+import { ownReportText, reportText } from '../analysis/merging/checker/report';
+import { isRecord } from '../base/collections';
 import { LabError } from '../base/lab-error';
-import { readText, writeOutputFile } from './files';
+import { type ConflictExport, deletedLeavesText, obstacleOf } from '../interop/data/database-export';
+import { conflictFileReader, rejectAddresses, scanWithProgress } from './conflict-source';
+import { writeOutputFile } from './files';
 import { ModuleThread, parseTimeout, requireModuleFile } from './merge-module';
 import type { ModuleJob } from './module-jobs';
 import type { SubcommandMain } from './subcommand';
 
 const EXIT_CODES = { passed: 0, counterexample: 1, inconclusive: 3 } as const;
 const OWN_EXIT_CODES = { good: 0, bad: 1, warning: 3, neutral: 3 } as const;
+const UNFINISHED_EXIT_CODE = 2;
 const LOAD_SECONDS = 120;
+const MAX_LISTED = 20;
 
 /** Rejects with LabError `bad-arguments` on bad input, or if a call exceeds the time limit or ends the thread. */
 async function checkModule<Job extends ModuleJob>(path: string, timeoutSeconds: number, job: Job) {
@@ -27,17 +32,40 @@ async function checkModule<Job extends ModuleJob>(path: string, timeoutSeconds: 
   return reply.value;
 }
 
-function printOwnReport(report: OwnReport, { json, all }: { readonly json?: boolean; readonly all?: boolean }): void {
-  console.log(json ? JSON.stringify(report, undefined, 2) : ownReportText(report, all));
-  process.exitCode = OWN_EXIT_CODES[report.own.verdict.tone];
+function listExitCode(verdicts: readonly ListedVerdict[], unfinished: string | undefined): number {
+  if (unfinished !== undefined || verdicts.some(({ group }) => group === 'incomplete')) return UNFINISHED_EXIT_CODE;
+  if (verdicts.some(({ tone }) => tone === 'bad')) return OWN_EXIT_CODES.bad;
+  return verdicts.every(({ group }) => group === 'kept') ? OWN_EXIT_CODES.good : OWN_EXIT_CODES.warning;
 }
 
-export const run: SubcommandMain = async (args, { usage }) => {
+/** Judges every conflict of a database or its export. Returns the exit code. */
+async function checkList({ conflicts, unfinished }: ConflictExport, module: string, options: Options): Promise<number> {
+  const { call, signature, json, all } = options;
+  const job = { kind: 'list', exportName: options.export, call, input: { conflicts, signature } } as const;
+  const verdicts = await checkModule(module, options.timeoutSeconds, job);
+  const summary = listSummary(verdicts);
+
+  const listed = all ? verdicts : verdicts.filter(({ group }) => group !== 'kept').slice(0, MAX_LISTED);
+  const lines = [
+    ...(unfinished === undefined ? [] : [unfinished]),
+    summary,
+    // A document's id or field must not send control codes to the terminal.
+    ...listed.map(({ key, text }) => `  ${key}  ${text}`.replace(/\p{Cc}/gu, ' ')),
+    ...(listed.length === MAX_LISTED && verdicts.length > MAX_LISTED ? ['To list every conflict, add --all.'] : []),
+  ];
+  console.log(json ? JSON.stringify({ summary, unfinished, conflicts: verdicts }, undefined, 2) : lines.join('\n'));
+  return listExitCode(verdicts, unfinished);
+}
+
+type Options = ReturnType<typeof parseOptions>;
+
+function parseOptions(args: readonly string[], usage: string) {
   const { values, positionals } = parseArgs({
     args: [...args],
     allowPositionals: true,
     options: {
       module: { type: 'string' },
+      couchdb: { type: 'string' },
       export: { type: 'string' },
       call: { type: 'string' },
       signature: { type: 'string' },
@@ -54,8 +82,12 @@ export const run: SubcommandMain = async (args, { usage }) => {
   const rejectArguments = (message: string): never => {
     throw new LabError('bad-arguments', `${message}\n${usage}`);
   };
-  const { module, call, signature, save, page } = values;
-  const [path = rejectArguments('Name one file to check.'), ...extra] = positionals;
+  const { module, call, signature, save, couchdb } = values;
+  rejectAddresses(positionals);
+  const [path = '', ...extra] = positionals;
+  if (couchdb === undefined && path === '') rejectArguments('Name one file to check.');
+  if (couchdb !== undefined && (path !== '' || module === undefined || values.accept))
+    rejectArguments('--couchdb needs --module, and takes neither a file nor --accept.');
   if (extra.length > 0) rejectArguments('Name one file to check, and a module with --module.');
   if (module === undefined && values.export !== undefined) rejectArguments('--export needs --module.');
   if (module !== undefined && save !== undefined)
@@ -64,12 +96,14 @@ export const run: SubcommandMain = async (args, { usage }) => {
     rejectArguments('--call names the function and its arguments, so omit --export and --signature.');
   if (values.own && (values.accept || save !== undefined))
     rejectArguments('--own judges only your conflict, so omit --accept and --save.');
-  const timeoutSeconds = parseTimeout(values.timeout, usage);
+  return { ...values, path, timeoutSeconds: parseTimeout(values.timeout, usage) };
+}
 
-  const content = await readText(path, values.encoding);
-  const value = readLiteral(content, path);
+/** Checks the content of a conflict file. Returns the exit code. */
+async function checkConflict(value: unknown, values: Options): Promise<number> {
+  const { module, call, signature, save, page, timeoutSeconds } = values;
   const inputWith = (changes: object) =>
-    isObject(value) ? { ...value, ...(signature !== undefined && { signature, call: undefined }), ...changes } : value;
+    isRecord(value) ? { ...value, ...(signature !== undefined && { signature, call: undefined }), ...changes } : value;
   const job = { exportName: values.export, call, page };
   if (values.own) {
     const input = inputWith({});
@@ -77,7 +111,9 @@ export const run: SubcommandMain = async (args, { usage }) => {
       module === undefined
         ? runOwnCheck(input, { call, page })
         : checkModule(module, timeoutSeconds, { ...job, kind: 'own', input });
-    return printOwnReport(await checking, values);
+    const report = await checking;
+    console.log(values.json ? JSON.stringify(report, undefined, 2) : ownReportText(report, values.all));
+    return OWN_EXIT_CODES[report.own.verdict.tone];
   }
 
   const checkWith = (changes: object) =>
@@ -97,5 +133,37 @@ export const run: SubcommandMain = async (args, { usage }) => {
   const { runFile, replayObstacle } = report.counterexample ?? {};
   if (save !== undefined && runFile) await writeOutputFile(save, runFile);
   if (save !== undefined && replayObstacle) console.error(`${save} was not saved: ${replayObstacle}.`);
-  process.exitCode = EXIT_CODES[report.verdict];
+  return EXIT_CODES[report.verdict];
+}
+
+async function checkExport(exported: ConflictExport, options: Options): Promise<number> {
+  const { module, couchdb, path } = options;
+  if (module === undefined)
+    throw new LabError('bad-arguments', `${path} is a database’s export, so name your function’s file with --module.`);
+
+  const [conflict, another] = exported.conflicts;
+  if (conflict === undefined || another !== undefined || couchdb !== undefined)
+    return checkList(exported, module, options);
+
+  for (const note of [...conflict.notes, deletedLeavesText(conflict)]) if (note !== '') console.error(note);
+  const obstacle = obstacleOf(conflict);
+  if (obstacle !== undefined) throw new LabError('bad-data', obstacle);
+
+  const input = { base: conflict.base, siblings: conflict.siblings };
+  const hasBase = parseMergeCheck(input).base !== undefined;
+  // Without a base, the search would invent conflicts from edits that nobody may have made.
+  const code = await checkConflict(input, hasBase ? options : { ...options, own: true });
+  return code === OWN_EXIT_CODES.good && !hasBase ? OWN_EXIT_CODES.warning : code;
+}
+
+export const run: SubcommandMain = async (args, { usage }) => {
+  const options = parseOptions(args, usage);
+  const { couchdb, module = '', path, encoding } = options;
+  if (couchdb !== undefined) requireModuleFile(module);
+
+  const source =
+    couchdb === undefined ? await conflictFileReader(path, encoding)() : { exported: await scanWithProgress(couchdb) };
+  process.exitCode = await ('file' in source
+    ? checkConflict(source.file, options)
+    : checkExport(source.exported, options));
 };

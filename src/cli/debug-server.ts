@@ -1,6 +1,6 @@
 // The requests that the page of `ringside-lab debug` makes. They contain only data: the module and the call come from
 // the command line.
-import { randomBytes, timingSafeEqual } from 'node:crypto';
+import { randomBytes, randomUUID, timingSafeEqual } from 'node:crypto';
 import { once } from 'node:events';
 import { realpath } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
@@ -10,41 +10,53 @@ import type { DebugRun } from '../analysis/merging/calls/debug-run';
 import type { MergeCheck } from '../analysis/merging/checker/check-input';
 import {
   dataRequestSchema,
+  listRequestSchema,
   type ModuleStatus,
   responseText,
   statusRequestSchema,
+  TOKEN_PARAMETER,
 } from '../analysis/merging/debug-protocol';
 import { thrownMessage } from '../base/lab-error';
 import { tryParseJson } from '../base/text/json-text';
 import { isAllowedOrigin } from '../classroom/server/origin';
+import { MAX_DATA_MIB } from '../interop/data/data-file';
+import type { ConflictExport } from '../interop/data/database-export';
 import { readText } from './files';
 import { findTsconfig } from './import-module';
 import type { JobFailure } from './module-jobs';
 import { findTestProject, folderPrefix } from './test-project';
 import type { WatchedModule } from './watched-module';
 
+/** At most one of the two is set. */
+export interface DebugData {
+  readonly file?: MergeCheck;
+  readonly exported?: ConflictExport | undefined;
+}
+
 export interface DebugTarget {
   readonly path: string;
   readonly module: WatchedModule;
   readonly call: string | undefined;
   /** Reads the conflict file, if there is one. Its `call`, `mergeFunction` and `imports` are never used. */
-  readConflict(): Promise<MergeCheck | undefined>;
+  readConflict(): Promise<DebugData>;
 }
 
 /** An HTTP status, and the value or the error message. */
 type Response = readonly [number, unknown];
 
 const MAX_BODY_BYTES = 4 * 2 ** 20;
+const MAX_LIST_BYTES = 2 * MAX_DATA_MIB * 2 ** 20;
+/** How long the browser may take to open a single-use address. */
+const SINGLE_USE_MS = 60_000;
 /** Shorter than the time after which browsers give up on a request. */
 const LONG_POLL_MS = 25_000;
 const NOT_DATA: Response = [400, 'The request must contain only data.'];
 
 /** The file may be invalid while the user edits it. */
-const tryReadConflict = (target: DebugTarget): Promise<{ file?: MergeCheck | undefined; error?: string }> =>
-  target.readConflict().then(
-    (file) => ({ file }),
-    (thrown: unknown) => ({ error: thrownMessage(thrown) }),
-  );
+const tryReadConflict = (target: DebugTarget): Promise<DebugData & { readonly error?: string }> =>
+  target.readConflict().catch((thrown: unknown) => ({ error: thrownMessage(thrown) }));
+
+const exportIds = new WeakMap<ConflictExport, string>();
 
 async function moduleStatus(target: DebugTarget, seen: number | undefined): Promise<ModuleStatus> {
   const { path, module, call } = target;
@@ -54,14 +66,16 @@ async function moduleStatus(target: DebugTarget, seen: number | undefined): Prom
 
   const { revision } = module;
   const source = await readText(path).catch((thrown: unknown) => `// ${thrownMessage(thrown)}`);
-  const { file, error: conflictError } = await tryReadConflict(target);
-  const conflict = file && { base: file.base, siblings: file.siblings, expected: file.expected, model: file.model };
+  const { file, exported, error: conflictError } = await tryReadConflict(target);
+  if (exported && !exportIds.has(exported)) exportIds.set(exported, randomUUID());
+  const exportId = exported && exportIds.get(exported);
+  const conflict = file && { ...file.asWritten, expected: file.expected, model: file.model };
   const folder = folderPrefix('.', dirname(path));
   const project = findTestProject(path, source);
   const settings = findTsconfig(dirname(resolve(path)));
   const tsconfig =
     settings === undefined || settings === resolve('tsconfig.json') ? undefined : relative('.', settings);
-  return { revision, path, folder, source, project, tsconfig, call, conflict, conflictError };
+  return { revision, path, folder, source, project, tsconfig, call, conflict, exportId, conflictError };
 }
 
 /** The page marks the line of an error only in the source that it shows. */
@@ -70,10 +84,23 @@ async function failedRun({ path, call }: DebugTarget, { error, place }: JobFailu
   return { call, failure: { error, ...(isInSource && { file: '', line: place.line }) } };
 }
 
+async function listVerdicts({ module, call }: DebugTarget, body: unknown, signal: AbortSignal): Promise<Response> {
+  const input = listRequestSchema.safeParse(body).data;
+  if (input === undefined) return NOT_DATA;
+
+  const reply = await module.run({ kind: 'list', input, call, choosesExport: call === undefined }, signal);
+  return 'value' in reply ? [200, reply.value] : [422, reply.error];
+}
+
 async function respond(target: DebugTarget, name: string, body: unknown, signal: AbortSignal): Promise<Response> {
   if (name === 'status') {
     const request = statusRequestSchema.safeParse(body).data;
     return request ? [200, await moduleStatus(target, request.revision)] : NOT_DATA;
+  }
+  if (name === 'list') return listVerdicts(target, body, signal);
+  if (name === 'export') {
+    const { exported, error = 'The command has no export.' } = await tryReadConflict(target);
+    return exported ? [200, exported] : [422, error];
   }
   if (name !== 'run' && name !== 'check') return [404, 'There is no such request.'];
 
@@ -97,19 +124,31 @@ async function respond(target: DebugTarget, name: string, body: unknown, signal:
   return [200, { ...value, loadLogs: warning === undefined ? printed : [`Warning: ${warning}`, ...printed] }];
 }
 
-/** Returns the token that requests must carry, and a handler that leaves only the page's own files to its caller. */
+/** Returns the page's path, with the token that requests must carry, and a handler for all but the page's own files. */
 export function debugServer(target: DebugTarget) {
   const token = randomBytes(16).toString('hex');
   const expected = Buffer.from(`Bearer ${token}`);
+  const pagePath = `/#debug-conflict&${TOKEN_PARAMETER}=${token}`;
+
+  const unusedPaths = new Set<string | undefined>();
+  /** Returns a path that redirects to the page once. */
+  const singleUsePath = () => {
+    const path = `/debug/open-${randomUUID()}`;
+    unusedPaths.add(path);
+    setTimeout(() => unusedPaths.delete(path), SINGLE_USE_MS).unref();
+    return path;
+  };
 
   const handle = async (request: IncomingMessage, name: string, signal: AbortSignal): Promise<Response> => {
     const { headers, method } = request;
     const given = Buffer.from(headers.authorization ?? '');
+    if (name.startsWith('open-')) return [410, 'This address works only once. Open the one that the command printed.'];
     if (method !== 'POST' || !isAllowedOrigin(headers, undefined))
       return [403, 'Only the debugger’s page may ask this.'];
     if (given.length !== expected.length || !timingSafeEqual(given, expected))
       return [403, 'This address is not that of the running command. Open the address that it printed.'];
-    if (!(Number(headers['content-length']) <= MAX_BODY_BYTES)) return [413, 'The request is too large.'];
+    if (!(Number(headers['content-length']) <= (name === 'list' ? MAX_LIST_BYTES : MAX_BODY_BYTES)))
+      return [413, 'The request is too large.'];
 
     return respond(target, name, tryParseJson(await text(request)), signal);
   };
@@ -123,6 +162,10 @@ export function debugServer(target: DebugTarget) {
       send([403, 'Open this page as localhost.']);
       return true;
     }
+    if (unusedPaths.delete(request.url)) {
+      response.writeHead(303, { Location: pagePath, 'Cache-Control': 'no-store' }).end();
+      return true;
+    }
     const name = /^\/debug\/(.*)/.exec(request.url ?? '')?.[1];
     if (name === undefined) return false;
 
@@ -131,5 +174,5 @@ export function debugServer(target: DebugTarget) {
     handle(request, name, closed.signal).then(send, (thrown: unknown) => send([500, thrownMessage(thrown)]));
     return true;
   };
-  return { token, intercept };
+  return { pagePath, singleUsePath, intercept };
 }

@@ -1,6 +1,6 @@
 // Tests the `debug` subcommand through its server, on projects in temporary folders. scripts/package.test.ts opens its page.
 // @module-tag long
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { type IncomingMessage, request } from 'node:http';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -11,6 +11,8 @@ import { execa } from 'execa';
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import type { DebugRun } from '../analysis/merging/calls/debug-run';
 import { type ModuleStatus, parseResponse } from '../analysis/merging/debug-protocol';
+import { fixturePath } from '../base/testing/fixtures';
+import type { ConflictExport } from '../interop/data/database-export';
 import { bundleModule } from './testing/bundle-module';
 
 const DATA = { base: { n: 10 }, siblings: [{ n: 7 }, { n: 12 }] };
@@ -193,19 +195,35 @@ test('what a module prints as it loads is shown, and its processes end with each
   await expect.poll(() => isListening(second), { timeout: 20_000 }).toBe(false);
 });
 
-test.runIf(process.platform === 'linux')('--open gives the browser a private file, and not the token', async () => {
-  const opener = mkdtempSync(join(tmpdir(), 'ringside-'));
-  onTestFinished(() => rmSync(opener, { recursive: true }));
-  writeFileSync(join(opener, 'xdg-open'), '#!/bin/sh\necho "$@" > "$0.tmp" && mv "$0.tmp" "$0.txt"', { mode: 0o755 });
-  vi.stubEnv('PATH', `${opener}:${process.env.PATH}`);
-  onTestFinished(() => void vi.unstubAllEnvs());
+test.runIf(process.platform === 'linux')(
+  '--open gives the browser a single-use address, and not the token',
+  async () => {
+    const opener = mkdtempSync(join(tmpdir(), 'ringside-'));
+    onTestFinished(() => rmSync(opener, { recursive: true }));
+    writeFileSync(join(opener, 'xdg-open'), '#!/bin/sh\necho "$@" > "$0.tmp" && mv "$0.tmp" "$0.txt"', { mode: 0o755 });
+    vi.stubEnv('PATH', `${opener}:${process.env.PATH}`);
+    onTestFinished(() => void vi.unstubAllEnvs());
 
-  const { own } = await serveProject({ 'a.mjs': 'export default (a, b) => b;' }, 'a.mjs', '--open');
-  const token = own.authorization.replace('Bearer ', '');
-  const given = await vi.waitFor(() => readFileSync(join(opener, 'xdg-open.txt'), 'utf8').trim(), 20_000);
-  expect(given).not.toContain(token);
-  expect(readFileSync(new URL(given), 'utf8')).toContain(`token=${token}`);
-  expect(statSync(new URL(given)).mode & 0o077).toBe(0);
+    const { own } = await serveProject({ 'a.mjs': 'export default (a, b) => b;' }, 'a.mjs', '--open');
+    const token = own.authorization.replace('Bearer ', '');
+    const given = await vi.waitFor(() => readFileSync(join(opener, 'xdg-open.txt'), 'utf8').trim(), 20_000);
+    expect(given).not.toContain(token);
+    const open = async () => (await fetch(given, { redirect: 'manual' })).headers.get('location');
+    expect(await open()).toContain(`token=${token}`);
+    expect(await open()).toBeNull();
+  },
+);
+
+test('the conflicts of an export are judged again after a save', async () => {
+  const path = fixturePath('couchdb', 'deep.with-base.json');
+  const { post, save } = await serveProject({ 'a.mjs': 'export default (local, remote) => local;' }, 'a.mjs', path);
+  const exported = await post<ConflictExport>('export', {});
+  const conflicts = exported.conflicts.map(({ key, base, siblings }) => ({ key, base, siblings }));
+  expect(await post('list', { conflicts })).toMatchObject([{ key: 'deep', group: 'brought back' }]);
+  expect(await post('list', { conflicts, call: 'local' })).toContain('only data');
+
+  await save('a.mjs', 'export default (local, remote) => remote;');
+  expect(await post('list', { conflicts })).toMatchObject([{ key: 'deep', group: 'lost' }]);
 });
 
 test('a request without the token, from another origin or with code runs nothing', async () => {

@@ -1,16 +1,10 @@
 // The `debug` subcommand: serves the conflict debugger for a function that runs in Node, with its real imports.
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { validateCall } from '../analysis/merging/calls/module-run';
 import { parseMergeCheck } from '../analysis/merging/checker/check-input';
-import { TOKEN_PARAMETER } from '../analysis/merging/debug-protocol';
-import { readLiteral } from '../analysis/merging/values/read-literal';
 import { LabError, thrownMessage } from '../base/lab-error';
-import { debugServer } from './debug-server';
-import { readText } from './files';
+import { conflictFileReader, rejectAddresses, scanWithProgress } from './conflict-source';
+import { type DebugData, debugServer } from './debug-server';
 import { pageFolder } from './installed-page';
 import { parseTimeout, requireModuleFile } from './merge-module';
 import { openInBrowser, pageOptions } from './page.mjs';
@@ -22,40 +16,43 @@ import { WatchedModule } from './watched-module';
 const LOAD_FACTOR = 3;
 const MIN_LOAD_SECONDS = 30;
 
-/** Other users of this computer can read a command line, so the browser gets a private file that leads to the address. */
-function openPrivately(address: string): void {
-  const folder = mkdtempSync(join(tmpdir(), 'ringside-'));
-  process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
-
-  const file = join(folder, 'open.html');
-  const redirect = `<meta http-equiv="refresh" content="0; url=${address.replaceAll('&', '&amp;')}">`;
-  writeFileSync(file, `<!doctype html><title>Ringside</title>${redirect}`, { mode: 0o600 });
-  openInBrowser(pathToFileURL(file).href);
-}
-
 export const run: SubcommandMain = async (args, { usage }) => {
   const text = { type: 'string' } as const;
   const { values, positionals } = parseArgs({
     args: [...args],
     allowPositionals: true,
-    options: { call: text, timeout: { ...text, default: '10' }, port: text, encoding: text, open: { type: 'boolean' } },
+    options: {
+      call: text,
+      couchdb: text,
+      timeout: { ...text, default: '10' },
+      port: text,
+      encoding: text,
+      open: { type: 'boolean' },
+    },
   });
+  rejectAddresses(positionals);
   const [path, conflictPath, ...extra] = positionals;
   if (path === undefined || path.endsWith('.json') || extra.length > 0)
     throw new LabError('usage', `Name the file with your function, and then at most one conflict file.\n${usage}`);
   const page = pageOptions(values.port === undefined ? [] : [`--port=${values.port}`]);
   if (page === undefined) throw new LabError('usage', `--port must be from 0 (any free port) to 65535.\n${usage}`);
 
-  const { call } = values;
+  const { call, couchdb } = values;
+  if (couchdb !== undefined && conflictPath !== undefined)
+    throw new LabError('usage', `Give either a conflict file or --couchdb.\n${usage}`);
   const timeoutSeconds = parseTimeout(values.timeout, usage);
   requireModuleFile(path);
   if (call !== undefined) validateCall(call);
 
-  const readConflict = async () =>
-    conflictPath === undefined
-      ? undefined
-      : parseMergeCheck(readLiteral(await readText(conflictPath, values.encoding), conflictPath));
-  const file = await readConflict();
+  const scanned = couchdb === undefined ? undefined : await scanWithProgress(couchdb);
+  if (scanned?.unfinished !== undefined) console.error(scanned.unfinished);
+
+  const readFile = conflictPath === undefined ? undefined : conflictFileReader(conflictPath, values.encoding);
+  const readConflict = async (): Promise<DebugData> => {
+    const source = (await readFile?.()) ?? { exported: scanned };
+    return 'file' in source ? { file: parseMergeCheck(source.file) } : source;
+  };
+  const { file } = await readConflict();
   if (file?.call !== undefined && call === undefined)
     console.log(`The call in ${conflictPath} is not used, because a file may not run code. Give it with --call.`);
 
@@ -72,12 +69,13 @@ export const run: SubcommandMain = async (args, { usage }) => {
     console.log('value' in chosen ? `Calling ${chosen.value}. To call it in another way, use --call.` : chosen.error);
   }
 
-  const { token, intercept } = debugServer({ path, module, call, readConflict });
+  const { pagePath, singleUsePath, intercept } = debugServer({ path, module, call, readConflict });
   const { port } = await serve(pageFolder(), page.port, undefined, { intercept }).catch((thrown: unknown) => {
     throw new LabError('no-port', thrownMessage(thrown), { cause: thrown });
   });
-  const address = `http://localhost:${port}/#debug-conflict&${TOKEN_PARAMETER}=${token}`;
+  const address = `http://localhost:${port}${pagePath}`;
   console.log(`\nDebug ${path} at: ${address}\nSave a file to run it again. Stop with Ctrl-C.`);
-  if (values.open === true) openPrivately(address);
+  // Other users of this computer can read the browser's command line, so that must not have the token.
+  if (values.open === true) openInBrowser(`http://localhost:${port}${singleUsePath()}`);
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit());
 };

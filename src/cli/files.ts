@@ -8,10 +8,15 @@ import { type JsonText, parseJsonFile } from '../base/text/json-text';
 
 const MAX_INPUT_MIB = 128;
 
-/** Throws LabError `no-file` or `bad-encoding`. */
-export async function readText(path: string, encoding?: string): Promise<string> {
+/** Throws LabError `no-file` or `bad-encoding`. `checkBytes` may throw a better reason why they are not text. */
+export async function readText(
+  path: string,
+  encoding?: string,
+  checkBytes?: (bytes: Uint8Array) => void,
+): Promise<string> {
   const bytes = await readBytes(path);
   try {
+    checkBytes?.(bytes);
     return decodeText(bytes, { encoding, option: '--encoding' });
   } catch (thrown) {
     throw new LabError('bad-encoding', `${path} cannot be read: ${thrownMessage(thrown)}.`, { cause: thrown });

@@ -6,6 +6,8 @@ import { parentPort } from 'node:worker_threads';
 import type { DebugRun } from '../analysis/merging/calls/debug-run';
 import { chooseExport, findSyntaxError, runModuleCall } from '../analysis/merging/calls/module-run';
 import { runMergeCheck, runOwnCheck } from '../analysis/merging/checker/check-merge';
+import type { ListedVerdict } from '../analysis/merging/checker/conflict-list';
+import { judgeList, type ListInput } from '../analysis/merging/checker/judge-list';
 import type { CallListener } from '../analysis/merging/checker/module-function';
 import type { MergeReport, OwnReport } from '../analysis/merging/checker/report';
 import { LabError, thrownMessage } from '../base/lab-error';
@@ -38,6 +40,8 @@ interface JobResults {
   readonly debug: DebugRun;
   readonly own: OwnReport;
   readonly check: MergeReport;
+  /** Its input is a `ListInput`. */
+  readonly list: readonly ListedVerdict[];
 }
 
 export interface JobFailure {
@@ -154,6 +158,10 @@ export function serveJobs({ path, calls, isCancelled }: ThreadData): void {
 
     const { module, file } = loaded;
     if (kind === 'choose') return { value: await chooseExport(module, input, onCall) };
+    if (kind === 'list') {
+      const chosen = choosesExport ? await chooseExport(module, undefined, onCall) : exportName;
+      return { value: await judgeList(input as ListInput, { module, export: chosen, call }, onCall) };
+    }
     if (kind !== 'debug') {
       const chosen = choosesExport ? await chooseExport(module, input, onCall) : exportName;
       const check = kind === 'own' ? runOwnCheck : runMergeCheck;

@@ -89,9 +89,11 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   },
   'check-merge': {
     summary: 'checks a merge function (exit code 0: passed, 1: counterexample, 2: bad input, 3: inconclusive)',
-    synopsis: 'FILE [--module PATH] [--call CODE] [--own] [--accept] [--json] [--save FILE] …',
+    synopsis: 'FILE|--couchdb URL [--module PATH] [--call CODE] [--own] [--accept] [--json] [--save FILE] …',
     options: {
-      FILE: 'JSON with base, local, remote, mergeFunction and optionally call, expected and model; see docs/merging.md',
+      FILE: 'JSON with base, local, remote, mergeFunction and optionally call, expected and model, or a database’s export; see docs/merging.md',
+      '--couchdb URL':
+        'judges every conflict of this database, which it only reads; login: COUCHDB_USER, COUCHDB_PASSWORD',
       '--module PATH': 'calls a function of this JavaScript or TypeScript file instead, outside the sandbox',
       '--call CODE': 'how to call it, such as "mergeNotes(local, remote, { base }).merged"',
       '--export NAME': 'the function, such as mergeCart or Resolver.resolve; default: the only plausible one',
@@ -110,10 +112,12 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   },
   debug: {
     summary: 'serves the conflict debugger for a function of your project, and runs it again when you save a file',
-    synopsis: 'MODULE [CONFLICT] [--call CODE] [--timeout SECONDS] [--port N] [--open]',
+    synopsis: 'MODULE [CONFLICT|--couchdb URL] [--call CODE] [--timeout SECONDS] [--port N] [--open]',
     options: {
       MODULE: 'a JavaScript or TypeScript file; it runs in Node with its imports, outside the sandbox',
       CONFLICT: 'a file of check-merge, whose data fills the page, also after you save it',
+      '--couchdb URL':
+        'lists every conflict of this database, which it only reads; login: COUCHDB_USER, COUCHDB_PASSWORD',
       '--call CODE': 'such as "mergeNotes(local, remote, base)"; default: the default export or the only candidate',
       '--timeout SECONDS': 'time limit for one call of the function, default 10',
       '--port N': 'default: the first free port from 4173; 0: any free port',

@@ -21,6 +21,8 @@ export interface ModuleStatus {
   readonly call: string | undefined;
   /** The data of the conflict file, if the command line names one. */
   readonly conflict: SharedConflict | undefined;
+  /** Set if the conflicts come from a database or its export. It changes with the response to `export`. */
+  readonly exportId: string | undefined;
   /** Why the conflict file cannot be read any more. */
   readonly conflictError: string | undefined;
 }
@@ -35,6 +37,18 @@ export const dataRequestSchema = z.strictObject({
   model: z.looseObject({ edits: z.never().optional(), invariant: z.never().optional() }).optional(),
   /** Adds the conflict file's `edits` and `invariant` to the model. They run in the sandbox. */
   usesFileCode: z.boolean().optional(),
+});
+
+/** The body of `list`, which judges each conflict. */
+export const listRequestSchema = dataRequestSchema.pick({ model: true }).extend({
+  conflicts: z.array(
+    z.strictObject({
+      key: z.string(),
+      base: z.unknown().optional(),
+      siblings: z.array(z.unknown()),
+      incomplete: z.string().optional(),
+    }),
+  ),
 });
 
 /** A response has `undefined` for each deletion, which JSON would lose. */

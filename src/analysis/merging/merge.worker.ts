@@ -5,6 +5,7 @@ import { sandbox } from '../../sandbox/sandbox';
 import { type DebugRun, runDebugCall } from './calls/debug-run';
 import type { MergeCheckInput } from './checker/check-input';
 import { runMergeCheck } from './checker/check-merge';
+import { judgeList, type ListInput } from './checker/judge-list';
 
 const api = {
   /** Calls `onStart` once the sandbox has loaded, just before the function runs. */
@@ -13,6 +14,7 @@ const api = {
     await onStart();
     return runDebugCall(input);
   },
+  list: (input: ListInput) => judgeList(input),
   check: (input: MergeCheckInput, onProgress: (fraction: number) => void) => runMergeCheck(input, { onProgress }),
 };
 

@@ -1,4 +1,20 @@
-// Imports CouchDB and PouchDB documents. The conflicting leaf revisions of a document become siblings of its `_id`.
+// Reads CouchDB and PouchDB documents, for the cluster's import, the conflict debugger and the scan of a database. The
+// live leaf revisions of a document become siblings of its `_id`.
+import { missingLeavesText } from '../../analysis/merging/model/ancestry';
+import { getOrInsert } from '../../base/collections';
+import {
+  ancestorsOf,
+  generationOf,
+  isDeleted,
+  isRevision,
+  listedConflicts,
+  METADATA,
+  nearestCommonAncestor,
+  type Revision,
+  winnerFirst,
+  withoutMetadata,
+} from '../../base/couchdb-revision';
+import type { Json } from '../../protocol/value';
 import {
   type DataFile,
   type Entry,
@@ -11,126 +27,150 @@ import { validateEntries } from './entries';
 import type { JsonDocuments } from './json-documents';
 import { type Fields, fieldNames, isObject, type Located, omitFields, readRecords } from './records';
 
-type Revision = Fields & { readonly _id: string; readonly _rev: string };
+export const COUCHDB_FORMAT = 'CouchDB or PouchDB documents';
 
 /** The fields under which open_revs, _bulk_get, _all_docs, _changes and _find return documents. */
 const ENVELOPES = ['ok', 'doc', 'docs', 'rows', 'results'];
-const METADATA = [
-  '_id',
-  '_rev',
-  '_revisions',
-  '_revs_info',
-  '_conflicts',
-  '_deleted_conflicts',
-  '_local_seq',
-  '_deleted',
-];
 
-const isRevision = (value: unknown): value is Revision =>
-  isObject(value) && typeof value._id === 'string' && typeof value._rev === 'string' && /^\d+-./.test(value._rev);
+/** What an export says about one document. */
+interface RevisionTree {
+  readonly revisions: Map<string, Located<Revision>>;
+  /** The leaves that `_conflicts` or a row of `_changes` names. */
+  readonly listed: Set<string>;
+  /** The revisions that were requested, but that the database does not have. */
+  readonly missing: Set<string>;
+}
 
-function unwrapDocuments(value: unknown): readonly unknown[] {
-  if (Array.isArray(value)) return value.flatMap(unwrapDocuments);
-  if (!isObject(value) || isRevision(value)) return [value];
-  const inner = ENVELOPES.map((name) => value[name]).find((field) => typeof field === 'object' && field !== null);
-  return inner === undefined ? [value] : unwrapDocuments(inner);
+/** Finds the documents in any response. `items` has everything that stands in a document's place. */
+function readResponses(responses: readonly unknown[]) {
+  const items: Located[] = [];
+  const trees = new Map<string, RevisionTree>();
+  const treeOf = (id: string) =>
+    getOrInsert(trees, id, (): RevisionTree => ({ revisions: new Map(), listed: new Set(), missing: new Set() }));
+  const missingWithoutId: string[] = [];
+
+  const visit = (value: unknown): void => {
+    const location = `item ${items.length + 1}`;
+    if (Array.isArray(value)) {
+      for (const item of value) visit(item);
+    } else if (isRevision(value)) {
+      const { revisions, listed } = treeOf(value._id);
+      // A document may occur twice, and only once with its history.
+      const { _revisions } = revisions.get(value._rev)?.value ?? value;
+      revisions.set(value._rev, { location, value: _revisions ? { ...value, _revisions } : value });
+      for (const rev of listedConflicts(value)) listed.add(rev);
+      items.push({ location, value });
+    } else {
+      const fields = isObject(value) ? value : {};
+      const { id, changes, error, missing, doc, deleted } = fields;
+      // `changes` also lists deleted leaves, so `_conflicts` is the better list.
+      if (typeof id === 'string' && Array.isArray(changes) && changes.length > 1 && !deleted && !Object(doc)._conflicts)
+        for (const change of changes) treeOf(id).listed.add(String(change?.rev));
+      if (isObject(error) && error.error === 'not_found') treeOf(String(error.id)).missing.add(String(error.rev));
+      if (typeof missing === 'string') missingWithoutId.push(missing);
+
+      const inner = ENVELOPES.map((name) => fields[name]).find((field) => typeof field === 'object' && field !== null);
+      if (inner === undefined) items.push({ location, value });
+      else visit(inner);
+    }
+  };
+  visit(responses);
+  return { items, trees, missingWithoutId: new Set(missingWithoutId) };
+}
+
+/** `leaves` keeps the order of the file, and includes the deleted ones. */
+function leavesOf({ revisions }: RevisionTree) {
+  const all = [...revisions.values()].map(({ value }) => value);
+  const ancestors = new Set(all.flatMap(ancestorsOf));
+  return { ancestors, leaves: all.filter(({ _rev }) => !ancestors.has(_rev)) };
 }
 
 /** Returns undefined unless the JSON contains documents with `_id` and `_rev`. Throws LabError `bad-data`. */
 export function parseCouchDbExport({ documents, notes }: Omit<JsonDocuments, 'isLines'>): DataFile | undefined {
-  const items = documents
-    .flatMap(({ value }) => unwrapDocuments(value))
-    .map((value, i) => ({ location: `item ${i + 1}`, value }));
-  const revisions = items.filter((item): item is Located<Revision> => isRevision(item.value));
+  const responses = documents.map(({ value }) => value);
+  const { items, trees } = readResponses(responses);
+  const revisions = items.filter((item): item is Located<Fields> => isRevision(item.value));
   if (revisions.length === 0) return undefined;
   if (items.length > MAX_ENTRIES) return rejectTooManyEntries('documents');
+
   const others = items
     .filter(({ value }) => !isRevision(value))
     .map(({ location }) => ({ location, reason: 'it is not a document with _id and _rev' }));
   const columns = fieldNames(revisions);
   const id = columns.indexOf('_id');
   return {
-    format: 'CouchDB or PouchDB documents',
-    conflicts: () => [...revisionsById(revisions)].flatMap(([key, byRev]) => findLeafConflict(key, byRev)),
+    format: COUCHDB_FORMAT,
+    conflicts: () => findCouchDbConflicts(responses, notes),
     read: ({ key = id }) => {
       // Revisions conflict only if `_id` is the key. If the user picks another key, they are ordinary records.
       const parsed =
         key === id
-          ? { columns, key, keySource: '“_id”', ...leafRevisionEntries(revisions) }
+          ? { columns, key, keySource: '“_id”', ...leafRevisionEntries(trees) }
           : readRecords(revisions, { key });
       return { ...parsed, skipped: [...others, ...parsed.skipped], notes: [...notes, ...parsed.notes] };
     },
   };
 }
 
-function revisionsById(revisions: readonly Located<Revision>[]) {
-  const byId = new Map<string, Map<string, Located<Revision>>>();
-  for (const item of revisions)
-    byId.set(item.value._id, (byId.get(item.value._id) ?? new Map()).set(item.value._rev, item));
-  return byId;
+export const isDesignDocument = (id: string): boolean => id.startsWith('_design/');
+
+/** Puts the content first, where the user looks for it. */
+const shownRevision = ({ _id, _rev, _revisions, ...fields }: Revision): Json =>
+  ({ ...withoutMetadata(fields), _id, _rev, ...(_revisions !== undefined && { _revisions }) }) as Json;
+
+/** Returns each document that has several leaves, even if only one is live. The winner is the first sibling. */
+export function findCouchDbConflicts(
+  responses: readonly unknown[],
+  notes: readonly string[] = [],
+): readonly StoredConflict[] {
+  const { trees, missingWithoutId } = readResponses(responses);
+
+  return [...trees].flatMap(([key, tree]): readonly StoredConflict[] => {
+    if (isDesignDocument(key) && trees.size > 1) return [];
+
+    const { ancestors, leaves } = leavesOf(tree);
+    if ([...tree.listed].some((rev) => !tree.revisions.has(rev) && !ancestors.has(rev)))
+      return [{ key, base: undefined, siblings: [], notes, incomplete: missingLeavesText(key) }];
+    if (leaves.length < 2) return [];
+
+    // The debugger reads `{ missing }` as a base that is gone, because open_revs reports one so.
+    const baseOf = (sides: readonly Revision[]) => {
+      const rev = nearestCommonAncestor(sides) ?? '';
+      const found = tree.revisions.get(rev)?.value;
+      if (found !== undefined) return shownRevision({ ...found, _revisions: undefined });
+      return tree.missing.has(rev) || missingWithoutId.has(rev) ? { missing: rev } : undefined;
+    };
+    const live = leaves.filter((leaf) => !isDeleted(leaf)).sort(winnerFirst);
+    const deletedLeaves = leaves
+      .filter(isDeleted)
+      .sort(winnerFirst)
+      .map((leaf) => ({ rev: leaf._rev, leaf: shownRevision(leaf), base: baseOf([...live, leaf]) }));
+    return [{ key, base: baseOf(live), siblings: live.map(shownRevision), deletedLeaves, notes }];
+  });
 }
 
-const revisionGeneration = ({ _rev }: Revision): number => Number.parseInt(_rev, 10);
-
-/** Returns the conflict among a document's leaf revisions, or an empty list if it has only one leaf. */
-function findLeafConflict(key: string, byRev: ReadonlyMap<string, Located<Revision>>): readonly StoredConflict[] {
-  const all = [...byRev.values()].map(({ value }) => value);
-  const ancestors = new Set(all.flatMap(ancestorsOf));
-  const [oldest, next] = all.toSorted((a, b) => revisionGeneration(a) - revisionGeneration(b));
-  if (oldest === undefined || next === undefined) return [];
-  const listed = all.flatMap(({ _conflicts, _deleted_conflicts }) => [_conflicts, _deleted_conflicts].flat());
-  // If the file has no revision histories, assume that the revision with the lowest generation is the common ancestor.
-  const isAssumed =
-    ancestors.size === 0 &&
-    all.length > 2 &&
-    revisionGeneration(oldest) < revisionGeneration(next) &&
-    !listed.includes(oldest._rev) &&
-    !oldest._deleted &&
-    !oldest._conflicts;
-  const leaves = all.filter((one) => !ancestors.has(one._rev) && !(isAssumed && one === oldest));
-  // Ignore empty histories, because users often paste a deleted leaf without its history.
-  const histories = leaves.map(ancestorsOf).filter((history) => history.length > 0);
-  const shared = histories[0]?.filter((rev) => histories.every((history) => history.includes(rev))) ?? [];
-  const base = isAssumed ? oldest : shared.flatMap((rev) => all.filter(({ _rev }) => _rev === rev))[0];
-  const documentBody = (one: Revision | undefined) =>
-    one === undefined || one._deleted === true ? undefined : omitFields(one, METADATA);
-
-  const notes: string[] = [];
-  const doubt = isAssumed ? ', judging by its generation. Fetch the leaves with ?revs=true to be sure' : '';
-  if (base !== undefined) notes.push(`Revision ${base._rev} is the base${doubt}.`);
-  if (listed.some((rev) => typeof rev === 'string' && !byRev.has(rev)))
-    notes.push('The document lists conflicts that are not in this file. Fetch them with ?open_revs=all.');
-  return leaves.length > 1 ? [{ key, siblings: leaves.map(documentBody), base: documentBody(base), notes }] : [];
-}
-
-function leafRevisionEntries(revisions: readonly Located<Revision>[]) {
+function leafRevisionEntries(trees: ReadonlyMap<string, RevisionTree>) {
   const entries: Entry[] = [];
   const skipped: SkippedEntry[] = [];
   const notes: { missing?: string; ancestry?: string } = {};
-  for (const [key, byRev] of revisionsById(revisions)) {
-    const all = [...byRev.values()];
-    const ancestors = new Set(all.flatMap(({ value }) => ancestorsOf(value)));
-    const leaves: Revision[] = [];
+  for (const [key, tree] of trees) {
+    const all = [...tree.revisions.values()];
+    const { ancestors, leaves } = leavesOf(tree);
     for (const { location, value } of all) {
       const name = `revision ${value._rev} of “${key}”`;
       if (ancestors.has(value._rev)) skipped.push({ location, reason: `${name} is an ancestor of another revision` });
-      else if (value._deleted === true) skipped.push({ location, reason: `${name} is a deletion` });
-      else leaves.push(value);
+      else if (isDeleted(value)) skipped.push({ location, reason: `${name} is a deletion` });
     }
-    if (leaves.some(({ _conflicts }) => Array.isArray(_conflicts) && _conflicts.some((rev) => !byRev.has(rev))))
+
+    const live = leaves.filter((leaf) => !isDeleted(leaf));
+    if (live.flatMap(listedConflicts).some((rev) => !tree.revisions.has(rev)))
       notes.missing ??= `Some documents, such as “${key}”, list conflicts that are not in this file. Fetch them with ?open_revs=all.`;
-    if (ancestors.size === 0 && new Set(all.map(({ value }) => revisionGeneration(value))).size > 1)
+    if (ancestors.size === 0 && new Set(leaves.map(generationOf)).size > 1)
       notes.ancestry ??= `Revisions of different generations, as in “${key}”, are assumed to conflict. Fetch them with ?revs=true to detect ancestors.`;
-    const [first, ...rest] = leaves.map((leaf) => omitFields(leaf, METADATA));
+
+    const [first, ...rest] = live.map((leaf) => omitFields(leaf as Fields, [...METADATA, '_deleted']));
     if (first !== undefined) entries.push({ location: all[0]?.location ?? '', key, values: [first, ...rest] });
   }
   const valid = validateEntries(entries);
   return { entries: valid.entries, skipped: [...skipped, ...valid.skipped], notes: Object.values(notes) };
-}
-
-/** `_revisions.ids` lists the revision's own hash, then those of its ancestors from newest to oldest. */
-function ancestorsOf({ _revisions: path }: Revision): readonly string[] {
-  if (!isObject(path) || !Array.isArray(path.ids)) return [];
-  const start = Number(path.start);
-  return path.ids.slice(1).map((hash, i) => `${start - i - 1}-${hash}`);
 }

@@ -1,6 +1,9 @@
 // Types and limits shared by all data importers.
+
+import type { ListedConflict } from '../../analysis/merging/checker/conflict-list';
 import { LabError } from '../../base/lab-error';
 import type { PlainValue } from '../../lab/api/lab-api';
+import type { Json } from '../../protocol/value';
 
 /** A table's number format: decimal point, decimal comma or integers only. `text` disables number parsing. */
 export type NumberFormat = 'point' | 'comma' | 'digits' | 'text';
@@ -44,12 +47,9 @@ export interface ParsedData {
 }
 
 /** A key's concurrent versions in the source database, including those that an import leaves out. */
-export interface StoredConflict {
-  readonly key: string;
-  /** Undefined stands for a deletion. */
-  readonly siblings: readonly (PlainValue | undefined)[];
-  /** The siblings' common ancestor, if the file has it. */
-  readonly base?: PlainValue | undefined;
+export interface StoredConflict extends ListedConflict {
+  /** CouchDB's deleted leaves, which are not among the siblings. `base` is that of the siblings and this leaf. */
+  readonly deletedLeaves?: readonly { readonly rev: string; readonly leaf: Json; readonly base: Json | undefined }[];
   readonly notes: readonly string[];
 }
 

@@ -1,17 +1,125 @@
 // Recognises the output of other databases: CouchDB, PouchDB, Riak and DynamoDB.
-import { parseCouchDbExport } from './couchdb';
-import type { DataFile } from './data-file';
+import { readLiteral } from '../../analysis/merging/values/read-literal';
+import { isRevision } from '../../base/couchdb-revision';
+import { LabError, thrownMessage, tryIgnoringLabError } from '../../base/lab-error';
+import { countOf } from '../../base/text/count-of';
+import { COUCHDB_FORMAT, findCouchDbConflicts, parseCouchDbExport } from './couchdb';
+import { checkFileSize, type DataFile, rejectData, type StoredConflict } from './data-file';
 import { parseDynamoDbExport } from './dynamodb';
-import { parseJsonDocuments } from './json-documents';
+import { type JsonDocuments, parseJsonDocuments } from './json-documents';
 import { parseMultipartResponse, startsLikeHttpResponse } from './multipart';
+import { isObject } from './records';
 
 /** Matches a CouchDB revision or a typed DynamoDB attribute. Text without either need not be parsed. */
 const MARKER = /"_rev"\s*:|\{\s*"[SNB]"\s*:\s*"/;
+/** Matches a revision id as a console prints it. */
+const LITERAL_MARKER = /[{,]\s*_?rev: ?['"]\d+-/;
+/** Matches the responses of CouchDB that may have no document. */
+const RESPONSE_MARKER = /"(last_seq|total_rows|bookmark|error)"\s*:/;
+const HTTP_HEADERS = /^\s*(?:HTTP\/[\d.]+ \d{3}.*(?:\r\n|\r|\n)(?:[\w-]+:.*(?:\r\n|\r|\n))*\s*)+(?=[[{])/;
+
+/** Removes what `curl -i` prints before a JSON body. */
+export const withoutHttpHeaders = (text: string): string => text.replace(HTTP_HEADERS, '');
+
+/** Parses JSON, JSON Lines or a console's output, after any HTTP headers. Throws LabError `bad-data`. */
+export function parseResponseBody(text: string, mayBeLiteral = LITERAL_MARKER.test(text)): JsonDocuments {
+  const body = withoutHttpHeaders(text);
+  if (!mayBeLiteral) return parseJsonDocuments(body);
+
+  const json = tryIgnoringLabError(() => parseJsonDocuments(body));
+  try {
+    return json ?? { isLines: false, documents: [{ location: 'line 1', value: readLiteral(body, 'it') }], notes: [] };
+  } catch (thrown) {
+    return rejectData(thrownMessage(thrown).replace(/^Cannot read it |\.$/g, ''));
+  }
+}
+
+const mayHaveDocuments = (body: string): boolean =>
+  /^\s*[[{]/.test(body) && (MARKER.test(body) || LITERAL_MARKER.test(body));
 
 /** `fileName` serves as the key of a Riak response that does not show its URL. Throws LabError `bad-data`. */
 export function detectDatabaseExport(text: string, fileName = 'siblings'): DataFile | undefined {
-  if (startsLikeHttpResponse(text)) return parseMultipartResponse(text, fileName);
-  if (!/^\s*[[{]/.test(text) || !MARKER.test(text)) return undefined;
-  const json = parseJsonDocuments(text);
+  const body = withoutHttpHeaders(text);
+  if (startsLikeHttpResponse(body)) return parseMultipartResponse(body, fileName);
+  if (!mayHaveDocuments(body)) return undefined;
+
+  const json = parseResponseBody(body);
   return parseCouchDbExport(json) ?? parseDynamoDbExport(json);
+}
+
+/** The most conflicts that are listed and judged at once. */
+export const MAX_CONFLICTS = 10_000;
+
+export interface ConflictExport {
+  readonly format: string;
+  /** If the export is of one document whose other leaves are deleted, it has that document. */
+  readonly conflicts: readonly StoredConflict[];
+  /** For the scan of a database: why it stopped before the end. */
+  readonly unfinished?: string | undefined;
+}
+
+export const isLiveConflict = ({ siblings, incomplete }: StoredConflict): boolean =>
+  siblings.length > 1 || incomplete !== undefined;
+
+/** Why a document gets no verdict, if it gets none. */
+export const obstacleOf = (conflict: StoredConflict): string | undefined =>
+  isLiveConflict(conflict)
+    ? conflict.incomplete
+    : `"${conflict.key}" has no conflict left: ${conflict.siblings.length === 0 ? 'none' : 'only one'} of its leaves is live.`;
+
+export function deletedLeavesText({ deletedLeaves: { length } = [] }: StoredConflict): string {
+  if (length === 0) return '';
+  return `${length === 1 ? '1 deleted leaf is' : `${length} deleted leaves are`} left out. Resolving a conflict leaves one, and so does deleting the document.`;
+}
+
+const COUCHDB_ERRORS: readonly unknown[] = ['unauthorized', 'forbidden', 'not_found', 'bad_request'];
+
+/** Tells a response of CouchDB from a value that merely holds documents. */
+function isCouchDbResponse(value: unknown): boolean {
+  if (Array.isArray(value)) return isRevision(value[0]?.ok);
+  if (!isObject(value) || isRevision(value)) return false;
+
+  const { results, rows, docs } = value;
+  if (Array.isArray(results)) return 'last_seq' in value || Array.isArray(results[0]?.docs);
+  return (Array.isArray(rows) && 'total_rows' in value) || (Array.isArray(docs) && 'bookmark' in value);
+}
+
+function readJsonConflicts(body: string): ConflictExport | undefined {
+  const isMarked = mayHaveDocuments(body);
+  if (!isMarked && !RESPONSE_MARKER.test(body)) return undefined;
+
+  const { documents = [], notes } =
+    (isMarked ? parseResponseBody(body, true) : tryIgnoringLabError(() => parseResponseBody(body))) ?? {};
+  const responses = documents.map(({ value }) => value);
+  const [first] = responses;
+  if (isObject(first) && COUCHDB_ERRORS.includes(first.error) && Object.keys(first).join() === 'error,reason')
+    return rejectData(`it is an error of the database (${first.error}: ${first.reason})`);
+
+  const conflicts = findCouchDbConflicts(responses, notes);
+  return conflicts.length > 0 || isCouchDbResponse(first) ? { format: COUCHDB_FORMAT, conflicts } : undefined;
+}
+
+function readMultipartConflicts(body: string): ConflictExport | undefined {
+  const file = detectDatabaseExport(body);
+  return file && { format: file.format, conflicts: file.conflicts?.() ?? [] };
+}
+
+/** Returns undefined unless the text is a database's export. Throws LabError `bad-data` if it shows no conflict. */
+export function readConflictExport(text: string, name = 'The export'): ConflictExport | undefined {
+  try {
+    checkFileSize(text.length);
+    const body = withoutHttpHeaders(text);
+    const found = startsLikeHttpResponse(body) ? readMultipartConflicts(body) : readJsonConflicts(body);
+    if (found === undefined) return undefined;
+
+    const conflicts = found.conflicts.length > 1 ? found.conflicts.filter(isLiveConflict) : found.conflicts;
+    const advice = found.format === COUCHDB_FORMAT ? '. To list every leaf, use GET /DB/_changes?style=all_docs' : '';
+    if (conflicts.length === 0) rejectData(`it shows no conflict${advice}`);
+    if (conflicts.length > MAX_CONFLICTS)
+      rejectData(`it has more than ${countOf(MAX_CONFLICTS, 'conflict')}: split it`);
+    return { ...found, conflicts };
+  } catch (thrown) {
+    if (!(thrown instanceof LabError)) throw thrown;
+    throw new LabError('bad-data', `${name} cannot be judged: ${thrown.message}.`, { cause: thrown });
+  }
 }

@@ -1,6 +1,6 @@
 // Imports a multipart/mixed HTTP response from Riak or from CouchDB's open_revs as siblings. MIME libraries do not work
 // here: they need CRLF and the boundary parameter, and a body pasted from a terminal has neither.
-import type { PlainValue } from '../../lab/api/lab-api';
+import type { Json } from '../../protocol/value';
 import { parseCouchDbExport } from './couchdb';
 import { type DataFile, MAX_ENTRIES, rejectData, rejectTooManyEntries } from './data-file';
 import { fixedLayoutFile } from './entries';
@@ -13,8 +13,17 @@ const FIRST_PART = /^(--\S+)[ \t]*(?:\r\n|\r|\n)(?:[\w-]+:.*(?:\r\n|\r|\n))*?con
 
 export const startsLikeHttpResponse = (text: string): boolean => RESPONSE_START.test(text);
 
+/** Throws LabError `bad-data` for CouchDB's leaves with their attachments, whose bytes are usually not text. */
+export function rejectAttachments(content: Uint8Array | string): void {
+  const decode = (end?: number) =>
+    typeof content === 'string' ? content.slice(0, end) : new TextDecoder().decode(content.subarray(0, end));
+  if (startsLikeHttpResponse(decode(SAMPLE_CHARACTERS)) && /^content-type: multipart\/related/im.test(decode()))
+    rejectData('it includes attachments: fetch the leaves with the header “Accept: application/json”');
+}
+
 /** Parses a multipart response; returns undefined if the text is not one. Throws LabError `bad-data`. */
 export function parseMultipartResponse(text: string, fileName: string): DataFile | undefined {
+  rejectAttachments(text);
   const sample = text.slice(0, SAMPLE_CHARACTERS);
   const boundary = FIRST_PART.exec(sample)?.[1];
   if (boundary === undefined) {
@@ -34,7 +43,7 @@ export function parseMultipartResponse(text: string, fileName: string): DataFile
 
 interface Part {
   readonly location: string;
-  readonly value: PlainValue;
+  readonly value: Json;
   readonly isDeleted: boolean;
   /** True if the part is declared as JSON, but is invalid or would lose precision when parsed. */
   readonly isBadJson: boolean;
@@ -52,7 +61,7 @@ function parsePart(section: string, location: string): Part {
   if (gap === null && !isDeleted) return rejectData(`${location} has no blank line between its headers and its body`);
   const isJson = /^content-type:.*json/im.test(headers);
   // curl labels every body as a form unless told otherwise, so JSON is often stored under the wrong type.
-  const json = isJson || /^\s*[[{]/.test(body) ? tryParseExactJson(body) : undefined;
+  const json = isJson || /^\s*[[{]/.test(body) ? (tryParseExactJson(body) as Json | undefined) : undefined;
   return { location, value: json === undefined ? body : json, isDeleted, isBadJson: isJson && json === undefined };
 }
 
@@ -75,5 +84,8 @@ function riakPartsToDataFile(parts: readonly Part[], preamble: string, fileName:
     },
   );
   const siblings = parts.map(({ value, isDeleted }) => (isDeleted ? undefined : value));
-  return { ...file, conflicts: () => (siblings.length > 1 ? [{ key: key ?? '', siblings, notes }] : []) };
+  return {
+    ...file,
+    conflicts: () => (siblings.length > 1 ? [{ key: key ?? '', base: undefined, siblings, notes }] : []),
+  };
 }

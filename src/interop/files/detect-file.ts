@@ -7,13 +7,13 @@ import { isLessonText } from '../../course/lessons/lesson';
 import { parseCouchDbExport } from '../data/couchdb';
 import { parseCsvRows } from '../data/csv-rows';
 import { checkFileSize, type DataFile, rejectData } from '../data/data-file';
-import { detectDatabaseExport } from '../data/database-export';
+import { detectDatabaseExport, parseResponseBody } from '../data/database-export';
 import { parseDynamoDbExport } from '../data/dynamodb';
 import { fixedLayoutFile } from '../data/entries';
 import { jsonToDataFile } from '../data/json-data';
 import { parseJsonDocuments } from '../data/json-documents';
 import { readLevelDbFiles, readZippedLevelDb } from '../data/leveldb-data';
-import { parseMultipartResponse } from '../data/multipart';
+import { parseMultipartResponse, rejectAttachments } from '../data/multipart';
 import { isObject } from '../data/records';
 import { isRingsideCsv, keysFromJson, keysFromTable } from '../data/ringside-format';
 import { readTable } from '../data/table';
@@ -71,6 +71,7 @@ function decodeFile(bytes: Uint8Array, options: DetectOptions): string {
   try {
     return decodeText(bytes, options);
   } catch (thrown) {
+    rejectAttachments(bytes);
     const log = options.encoding === undefined ? decodeJepsenLog(bytes) : undefined;
     if (log === undefined) throw thrown;
     return log;
@@ -85,7 +86,7 @@ const READERS: Readonly<
   jsonl: (text) => jsonToDataFile(parseJsonDocuments(text, true)),
   couchdb: (text, name) =>
     parseMultipartResponse(text, name) ??
-    parseCouchDbExport(parseJsonDocuments(text)) ??
+    parseCouchDbExport(parseResponseBody(text)) ??
     rejectData('it has no CouchDB documents with _id and _rev'),
   riak: (text, name) => parseMultipartResponse(text, name) ?? rejectData('it is not a multipart/mixed response'),
   dynamodb: (text) =>

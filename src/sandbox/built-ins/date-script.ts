@@ -1,6 +1,9 @@
 // The sandbox's Date. QuickJS parses fewer formats than V8 and uses the host's time zone, so this script replaces its
 // parser and every method that depends on the zone. The result behaves like V8 on a machine that is set to UTC.
 
+/** Matches a date that ends in a time of day without a zone, which JavaScript reads in the machine's time zone. */
+export const LOCAL_TIME = /^[ -~]{4,40}[T ]\d\d?:\d\d(:[\d.]{2,12})?( ?[ap]m)? *$/i;
+
 /** Defines `parse`, which returns epoch milliseconds or NaN. It reports a format that it does not know. */
 const PARSER = String.raw`
   const MONTHS = 'janfebmaraprmayjunjulaugsepoctnovdec';
@@ -50,6 +53,7 @@ const PARSER = String.raw`
     return undefined;
   };
   const parse = (text) => {
+    if (${LOCAL_TIME}.test(text)) globalThis.$localTime ??= text;
     const ms = /\d/.test(text) ? (parseIso(text) ?? parseInformal(text)) : NaN;
     if (ms !== undefined) return ms;
     $approximate('the date format of ' + JSON.stringify(text.slice(0, 40)));

@@ -1,14 +1,22 @@
 // Adapts a merge to the user's function signature: builds the arguments and interprets the result. The calling
 // conventions of frameworks follow their source code: rxdb 17 (replication-protocol/conflicts.ts), WatermelonDB 0.28
-// (sync/impl/helpers.js) and pouch-resolve-conflicts 1.2.
+// (sync/impl/helpers.js) and pouch-resolve-conflicts 1.2. scripts/databases compares them with those libraries.
 import { isRecord } from '../../base/collections';
+import { inventRevisionId, isRevision, METADATA, winnerFirst } from '../../base/couchdb-revision';
 import { type Argument, parseSignature, type Signature } from '../../base/text/merge-signature';
 import type { Json } from '../../protocol/value';
 import type { OptionalJson } from '../../protocol/versions/three-way';
 
 type Fields = Readonly<Record<string, Json>>;
 
+/**
+ * Who makes the call. `own`: the debugger, for a conflict that really occurred. `search`: the checker, for one that it
+ * invented. `node`: a cluster, whose siblings have no winner, and whose saved runs depend on the arguments.
+ */
+export type CallOrigin = 'own' | 'search' | 'node';
+
 interface Inputs {
+  readonly origin: CallOrigin;
   readonly base: OptionalJson;
   readonly local: OptionalJson;
   readonly remote: OptionalJson;
@@ -22,6 +30,8 @@ export interface Resolution {
   readonly reportsConflict?: boolean;
   /** Why the framework would not store or replicate this result. Nodes ignore it; the merge checker reports it. */
   readonly flaw?: string | undefined;
+  /** True if the framework resolves this conflict without calling the function. */
+  readonly isUncalled?: boolean;
 }
 
 export interface PreparedCall {
@@ -39,20 +49,23 @@ let last: { readonly text: string; readonly signature: Signature | undefined } |
 
 /**
  * Builds the call's arguments. If RxDB, WatermelonDB or PouchDB would resolve these inputs without calling the
- * function, returns that resolution instead. REQUIRES: the signature is valid.
+ * function, returns that resolution instead. REQUIRES: the signature is valid. For PouchDB, the siblings of
+ * an `own` conflict come from `asPouchDbLeaves`.
  */
 export function prepareCall(
   text: string,
   base: OptionalJson,
   [local, remote]: readonly OptionalJson[],
+  origin: CallOrigin = 'node',
 ): PreparedCall | Resolution {
   if (last?.text !== text) last = { text, signature: parseSignature(text) };
   const { signature } = last;
   if (signature === undefined) throw new Error(`broken invariant: ${text} is a valid signature`);
-  const inputs = { base, local, remote };
+  const inputs = { base, local, remote, origin };
   const { framework, wrapper } = signature;
   const args = signature.args.map((argument) => argumentValue(argument, inputs));
-  if (framework !== undefined && base !== undefined) {
+  // A side that equals the base conflicts only if it was saved again, which nothing but a real conflict shows.
+  if (framework !== undefined && base !== undefined && origin !== 'own') {
     if (isSameJson(remote, base)) return { value: local };
     if (isSameJson(local, base) && framework !== 'watermelondb') return { value: remote };
   }
@@ -119,6 +132,50 @@ function stripMetadataFields(names: readonly string[], result: OptionalJson, { l
   return { value: Object.fromEntries(Object.entries(result).filter(([name]) => name in own || !names.includes(name))) };
 }
 
+/** The only fields of a PouchDB document that may begin with an underscore, apart from those of a replication's. */
+export const POUCHDB_FIELDS = [...METADATA, '_attachments', '_deleted', '_access', '_removed'];
+
+/** Puts the winner first, and lists the other leaves in its `_conflicts`. Deletions go last. */
+export function asPouchDbLeaves(siblings: readonly OptionalJson[]): readonly OptionalJson[] {
+  const leaves = siblings
+    .filter((one) => one !== undefined)
+    .map((one) => ({ _id: 'document', _rev: inventRevisionId(one), ...fieldsOf(one) }));
+  const [winner, ...losers] = leaves.every(isRevision) ? leaves.toSorted(winnerFirst) : leaves;
+  if (losers.length === 0) return siblings;
+
+  const deletions = siblings.filter((one) => one === undefined);
+  return [{ ...winner, _conflicts: losers.map(({ _rev }) => _rev) }, ...losers, ...deletions];
+}
+
+/** pouch-resolve-conflicts passes a losing leaf, and then the winner or the result so far. */
+function pouchDbArguments({ local, remote, origin }: Inputs): readonly Fields[] {
+  const sides = [local, remote];
+  if (origin === 'node')
+    return sides.map((one) => ({ _id: 'document', _rev: inventRevisionId(one, 2), ...fieldsOf(one) }));
+  return (origin === 'own' ? sides : asPouchDbLeaves(sides)).map(fieldsOf).reverse();
+}
+
+function pouchDbFlaw(result: Fields, leaves: readonly Fields[]): string | undefined {
+  const { _id, _rev } = result;
+  if (!_id || !_rev || !leaves.some((leaf) => leaf._id === _id && leaf._rev === _rev))
+    return 'the result lacks the _id and _rev of either revision, so pouch-resolve-conflicts cannot write it and deletes the other revisions';
+
+  const reserved = Object.keys(result).find(
+    (name) => /^_(?!replication_)/.test(name) && !POUCHDB_FIELDS.includes(name),
+  );
+  return (
+    reserved && `PouchDB rejects the field ${reserved}, because it begins with an underscore, so the conflict stays`
+  );
+}
+
+function watermelonDbFlaw({ id, _status }: Fields, local: Fields, isPushNeeded: boolean): string | undefined {
+  if (id !== local.id) return 'the result lacks the record’s id, so WatermelonDB does not update that record';
+  if (_status === 'deleted') return 'the result’s _status is "deleted", so WatermelonDB deletes the record';
+  if (_status === 'synced' && isPushNeeded)
+    return 'the result’s _status is "synced", so WatermelonDB never pushes it to the server';
+  return undefined;
+}
+
 const FRAMEWORKS = {
   rxdb(inputs: Inputs): PreparedCall {
     const { base, local, remote } = inputs;
@@ -142,7 +199,7 @@ const FRAMEWORKS = {
     };
   },
   watermelondb(inputs: Inputs, [table = 'records']: readonly unknown[]): PreparedCall | Resolution {
-    if (inputs.local === undefined || inputs.remote === undefined) return { value: undefined };
+    if (inputs.local === undefined || inputs.remote === undefined) return { value: undefined, isUncalled: true };
     const base = fieldsOf(inputs.base);
     const own = fieldsOf(inputs.local);
     const theirs = fieldsOf(inputs.remote);
@@ -159,14 +216,14 @@ const FRAMEWORKS = {
     return {
       args: [table, local, remote, resolved],
       read(result) {
-        const { id, _status, _changed, ...columns } = fieldsOf(result);
-        const isPushNeeded = changed.some((name) => name in columns && !isSameJson(columns[name], theirs[name]));
-        const flaw =
-          id !== local.id
-            ? 'the result lacks the record’s id, so WatermelonDB does not update that record'
-            : _status === 'synced' && isPushNeeded
-              ? 'the result’s _status is "synced", so WatermelonDB never pushes it to the server'
-              : undefined;
+        const columns = fieldsOf(result);
+        const isPushNeeded = changed.some(
+          (name) =>
+            !FRAMEWORK_FIELDS.watermelondb.includes(name) &&
+            name in columns &&
+            !isSameJson(columns[name], theirs[name]),
+        );
+        const flaw = watermelonDbFlaw(columns, local, isPushNeeded);
         return { ...stripMetadataFields(FRAMEWORK_FIELDS.watermelondb, result, inputs), flaw };
       },
     };
@@ -174,23 +231,13 @@ const FRAMEWORKS = {
   pouchdb(inputs: Inputs): PreparedCall | Resolution {
     const { local, remote } = inputs;
     // In PouchDB, a deleted leaf revision is not listed in _conflicts, and loses to any other revision.
-    if (local === undefined || remote === undefined) return { value: local ?? remote };
-    // As in CouchDB, a revision id depends only on the content.
-    const leafRevision = (value: Json) => {
-      const hash = [...JSON.stringify(value)].reduce(
-        (sum, character) => Math.imul(sum, 31) + character.charCodeAt(0),
-        7,
-      );
-      return { _id: 'document', _rev: `2-${(hash >>> 0).toString(16).padStart(32, '0')}`, ...fieldsOf(value) };
-    };
-    const leaves = [leafRevision(local), leafRevision(remote)];
+    if (local === undefined || remote === undefined) return { value: local ?? remote, isUncalled: true };
+
+    const leaves = pouchDbArguments(inputs);
     return {
       args: leaves,
       read(result) {
-        const { _id, _rev } = fieldsOf(result);
-        const flaw = leaves.some((leaf) => leaf._id === _id && leaf._rev === _rev)
-          ? undefined
-          : 'the result lacks the _id and _rev of either revision, so pouch-resolve-conflicts cannot write it and deletes the other revisions';
+        const flaw = pouchDbFlaw(fieldsOf(result), leaves);
         return { ...stripMetadataFields(FRAMEWORK_FIELDS.pouchdb, result, inputs), flaw };
       },
     };

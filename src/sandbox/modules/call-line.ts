@@ -96,8 +96,16 @@ const isEqualCallerOf = (handler: string): string => `(...$args) => {
   return $result?.then ? 'promise' : Boolean($result);
 }`;
 
+/** A list of conflicts needs the same call thousands of times. */
+let last: { readonly call: string; readonly plan: CallPlan } | undefined;
+
 /** Throws LabError `bad-arguments`. */
 export function parseCall(call: string): CallPlan {
+  if (last?.call !== call) last = { call, plan: planCall(call) };
+  return last.plan;
+}
+
+function planCall(call: string): CallPlan {
   const text = call.trimStart().startsWith('{') ? `(${call}\n)` : call;
   const textOf = ({ start, end }: AnyNode) => text.slice(start, end);
   const whole = parseExpression(text);

@@ -47,6 +47,8 @@ export interface CallOutput {
   readonly logs?: readonly string[] | undefined;
   /** The time that the code read, if it did. */
   readonly nowMs?: number | undefined;
+  /** A time without a zone that the code parsed. */
+  readonly localTime?: string | undefined;
   /** The calls of ignored imports. `name` is the member, such as `log.debug`, and is empty for a default export. */
   readonly ignored?: readonly { readonly path: string; readonly name: string }[] | undefined;
   /** What the code used that the sandbox lacks or only approximates, such as `Intl`. Node's result may differ. */
@@ -116,6 +118,7 @@ const replySchema = z.object({
   thrown: z.unknown().optional(),
   logs: z.array(z.string()).optional(),
   nowMs: z.number().optional(),
+  localTime: z.string().optional(),
   ignored: z.array(z.object({ path: z.string(), name: z.string() })).optional(),
   unsupported: z.string().optional(),
   influence: z.string().optional(),

@@ -211,6 +211,7 @@ export const evaluateScript = ({
     logs: $logs?.splice(0),
     ignored: $ignored?.splice(0),
     nowMs: globalThis.$readsClock,
+    localTime: globalThis.$localTime,
     unsupported: globalThis.$approximated,
     influence: globalThis.$influence,
   });

@@ -63,7 +63,9 @@ const isUseless = (result: MergeResult, { conflict }: CallTrial): boolean =>
 /** Any merge function can merge a version with itself. If this one can, it fails only because of the conflict. */
 function* mergesEqualVersions(call: string, trial: CallTrial): Steps<boolean> {
   const equal = equalVersions(trial.conflict);
-  const result = yield* trial.tryCall(call, equal);
+  const first = yield* trial.tryCall(call, equal);
+  // A function may decline whenever both sides differ from the base.
+  const result = 'declinedWith' in first ? yield* trial.tryCall(call, { ...equal, base: equal.siblings[0] }) : first;
   return 'value' in result && !isUseless(result, trial) && !isEmptied(result.value, equal);
 }
 

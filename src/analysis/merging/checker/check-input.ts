@@ -1,6 +1,7 @@
 // Validates the input of a merge check, whether it comes from a file, the page or a test.
 
 import { z } from 'zod';
+import { REQUESTED_METADATA, withoutMetadata } from '../../../base/couchdb-revision';
 import { LabError, thrownMessage } from '../../../base/lab-error';
 import { exactObject } from '../../../base/text/exact-object';
 import { declaredSignature, parseSignature, withSignature } from '../../../base/text/merge-signature';
@@ -12,6 +13,7 @@ import {
   mergeImportsSchema,
 } from '../../../protocol/versions/merge-function-source';
 import { encodeValue } from '../../../sandbox/value-codec';
+import { type Ancestry, readRevisions } from '../model/ancestry';
 import { type Conflict, isObject } from '../model/field';
 import { type ModelSpec, modelSchema, sourceSchemaUpTo, type UserFunction } from '../model/model-spec';
 import { untagUndefined } from '../model/tagged';
@@ -41,7 +43,11 @@ export type NamedSidesInput = Omit<MergeCheckInput, 'siblings'> & { readonly loc
 
 /** Its values are tagged JSON. */
 export interface MergeCheck extends Conflict, Pick<MergeCheckInput, 'imports' | 'call'> {
-  /** A tagged undefined expects a deletion. */
+  /** Set if the siblings are revisions of a CouchDB document. */
+  readonly ancestry?: Ancestry | undefined;
+  /** The base and the siblings with their revision histories, from which `ancestry` can be found again. */
+  readonly asWritten: Conflict;
+  /** A tagged undefined expects a deletion or, if no side deleted the key, that the conflict is left unresolved. */
   readonly expected?: Json | undefined;
   readonly observed?: z.output<typeof observedSchema> | undefined;
   /** The function's source. A comment in it declares the signature, if the user gave one. */
@@ -72,17 +78,22 @@ const taggedSchema = z
 
 const valueSchema = taggedSchema
   .refine(
-    (value) => JSON.stringify(value).length <= MAX_VALUE_LENGTH,
+    (value) => JSON.stringify(withoutMetadata(value, REQUESTED_METADATA)).length <= MAX_VALUE_LENGTH,
     `must be at most ${MAX_VALUE_LENGTH} characters of JSON; a few items per list are enough`,
   )
   .transform(untagUndefined)
   .optional();
 
 const outcomeSchema = z.union([
-  z.object({ error: z.string() }),
+  z.object({ error: z.string(), declinedWith: taggedSchema.optional() }),
   z
-    .object({ value: taggedSchema.optional(), nowMs: z.number().optional() })
-    .transform(({ value, ...clock }) => ({ value, ...clock })),
+    .object({
+      value: taggedSchema.optional(),
+      nowMs: z.number().optional(),
+      flaw: z.string().optional(),
+      localTime: z.string().optional(),
+    })
+    .transform(({ value, ...rest }) => ({ value, ...rest })),
 ]);
 
 /** What a module returned in both argument orders. The page draws it, because it cannot run the module. */
@@ -128,7 +139,14 @@ function withSiblings(input: unknown): unknown {
 export function parseMergeCheck(input: unknown): MergeCheck {
   const { base, signature, mergeFunction, ...rest } = parse(checkSchema, withSiblings(input), 'input');
   const source = signature === undefined || !mergeFunction ? mergeFunction : withSignature(mergeFunction, signature);
-  return { ...rest, base, mergeFunction: source, signature: declaredSignature(source ?? '') ?? signature };
+  const asWritten = { base, siblings: rest.siblings };
+  return {
+    ...rest,
+    ...readRevisions(asWritten),
+    asWritten,
+    mergeFunction: source,
+    signature: declaredSignature(source ?? '') ?? signature,
+  };
 }
 
 /** Throws LabError `bad-arguments`. */

@@ -34,7 +34,7 @@ import {
   type OwnReport,
   reportText,
 } from './report';
-import { type MergeResult, mergePairwise, type ObservedConflict, observeConflict } from './run-call';
+import { type MergeResult, mergePairwise, observeConflict } from './run-call';
 import {
   baseMayBeMissing,
   callMerge,
@@ -67,9 +67,9 @@ export interface MergeCheckOptions {
   readonly onProgress?: ((fraction: number) => void) | undefined;
 }
 
-async function loadCheck(input: unknown, options: MergeCheckOptions, onCall: CallListener | undefined) {
+/** Throws LabError `bad-arguments` if the options do not fit the input. */
+export function loadCheck(parsed: MergeCheck, options: MergeCheckOptions, onCall: CallListener | undefined) {
   const { module, export: exportName, call } = options;
-  const parsed = parseMergeCheck(input);
   if (module === undefined ? exportName !== undefined : Object(module) !== module)
     throw new LabError('bad-arguments', 'Invalid module: must be an imported module, an object or a function.');
   if (module !== undefined && parsed.call !== undefined && (call ?? exportName) === undefined)
@@ -84,19 +84,25 @@ async function loadCheck(input: unknown, options: MergeCheckOptions, onCall: Cal
 }
 
 /** Merges and judges the user's conflict, as the debugger does. */
-async function judgeOwnConflict(given: MergeCheck, { call, doubt, evaluate, names, readsJson }: LoadedCode) {
+export async function judgeOwnConflict(given: MergeCheck, { call, doubt, evaluate, names, readsJson }: LoadedCode) {
   const observed = await runSteps(observeConflict(evaluate, parseCall(call), given));
   if (given.call !== undefined) requireKnownNames(call, observed.results[0], names);
 
-  const { model, expected } = given;
-  return { observed, own: checkOwnConflict({ ...observed, call, doubt }, { model, expected, readsJson }) };
+  const { model, expected, ancestry } = given;
+  return { observed, own: checkOwnConflict({ ...observed, call, doubt, ancestry }, { model, expected, readsJson }) };
 }
 
 function ownReportOf(own: OwnCheck, verdict: Verdict, isDecisive: boolean) {
   const { conflict, results, diverges, expectation, json, ...described } = own;
   const [result] = results;
   return {
-    own: { ...described, verdict, result: 'value' in result ? result.value : undefined },
+    own: {
+      ...described,
+      verdict,
+      result: 'value' in result ? result.value : undefined,
+      hasResult: 'value' in result,
+      isCalled: !('value' in result && result.isUncalled),
+    },
     expected: expectation && { ...expectation, isDecisive },
     diverges,
     ignored: result.ignored ?? [],
@@ -109,7 +115,7 @@ export async function runOwnCheck(
   options: MergeCheckOptions = {},
   onCall?: CallListener,
 ): Promise<OwnReport> {
-  const { given, load } = await loadCheck(input, options, onCall);
+  const { given, load } = loadCheck(parseMergeCheck(input), options, onCall);
   const code = await load(true);
   const { own } = await judgeOwnConflict(given, code);
 
@@ -126,12 +132,12 @@ export async function runMergeCheck(
   onCall?: CallListener,
 ): Promise<MergeReport> {
   const { page = 'http://localhost:4173/', onProgress } = options;
-  const { given, load } = await loadCheck(input, options, onCall);
+  const { given, load } = loadCheck(parseMergeCheck(input), options, onCall);
   const code = await load(given.call !== undefined);
   const judged = await judgeOwnConflict(given, code);
   // The search has no clock if a cluster's nodes would have none, but the debugger always has one.
   const lacksClock = judged.observed.results.some((one) => 'error' in one && one.name === 'Refused');
-  const { own, observed } = lacksClock ? await judgeOwnConflict(given, await load(true)) : judged;
+  const { own } = lacksClock ? await judgeOwnConflict(given, await load(true)) : judged;
 
   const check = mapConflict(plainConflict(given), code.data.parseText);
   const { call, signature } = code;
@@ -162,7 +168,7 @@ export async function runMergeCheck(
   const verdict = decideVerdict([...ownGrounds, ...searched]);
   const isDecisive = restsOnExpected(verdict);
 
-  const waived = waivedLaws(check.model);
+  const waived = waivedLaws(check.model, signature);
   const report = {
     verdict: verdict.outcome,
     ...ownReportOf(own, decideVerdict(ownGrounds), isDecisive),
@@ -170,7 +176,7 @@ export async function runMergeCheck(
     call: { name: code.name, signature, isDirect: code.isDirect },
     callText: call,
     callOnNodes: code.callOnNodes,
-    conflictLink: code.isDirect ? linkToObserved(page, observed, call, given.expected) : undefined,
+    conflictLink: code.isDirect ? linkToObserved(page, own, call, given) : undefined,
     omitted: omitted.map(({ name }) => name),
     skippedStatements: code.modules?.skipped.flatMap(({ error, isDeferred }) => (isDeferred ? [] : error)) ?? [],
     conflict: await runSteps(mergeConflict(search, check)),
@@ -238,11 +244,14 @@ function explainOwnLoss(search: Search, own: OwnCheck, omitted: Omitted): readon
   return [asQuestion('Fix the loss in your own conflict, or give a model that allows it.', 'loss')];
 }
 
-function linkToObserved(page: string, observed: ObservedConflict, call: string, wanted: OptionalJson) {
-  const { conflict, results, withDates } = observed;
-  const outcomeOf = (one: MergeResult): MergeOutcome =>
-    'value' in one ? { value: one.value, nowMs: one.nowMs } : { error: one.error };
-  const expected = withDates ? tagDates(wanted) : wanted;
+function linkToObserved(page: string, { results, ...own }: OwnCheck, call: string, given: MergeCheck) {
+  const outcomeOf = (one: MergeOutcome): MergeOutcome =>
+    'value' in one
+      ? { value: one.value, nowMs: one.nowMs, flaw: one.flaw, localTime: one.localTime }
+      : { error: one.error, declinedWith: one.declinedWith };
+  const asPassed = (value: OptionalJson) => (parseCall(call).withDates ? tagDates(value) : value);
+  const conflict = given.ancestry ? mapConflict(given.asWritten, asPassed) : own.conflict;
+  const expected = asPassed(given.expected);
 
   return tryIgnoringLabError(() =>
     conflictLink(page, {

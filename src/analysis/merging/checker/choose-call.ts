@@ -68,7 +68,9 @@ export function* chooseModuleCall(
 ): Steps<ChosenCall> {
   const trial = trialOf(evaluate, check);
   const guesses = candidateCalls(found);
+  // A PouchDB resolver never gets histories, so they come from an export, which says nothing about the caller.
   const isPouchDb =
+    !check.ancestry?.hasHistories &&
     ['(a, b)', '(local, remote)'].includes(guesses[0]?.signature ?? '') &&
     check.siblings.every((one) => propertyOf(one, '_rev') !== undefined);
   const { signature = isPouchDb ? 'pouchdb' : undefined } = check;

@@ -1,9 +1,12 @@
 // Compares a result with the one that the user approved, and says which differences it tolerated.
+
+import { METADATA, withoutMetadata } from '../../../base/couchdb-revision';
 import { countOf } from '../../../base/text/count-of';
 import { joinWithAnd } from '../../../base/text/format-list';
 import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { fixedTimeFor } from '../../../sandbox/fixed-time';
+import { hasMetadata } from '../model/ancestry';
 import { locationText, sortArrays } from '../model/diff';
 import { type Conflict, distinct, ROOT, textOf } from '../model/field';
 import type { ModelSpec } from '../model/model-spec';
@@ -90,6 +93,13 @@ function matchHeadline(exceptions: readonly string[]): string {
   return `As expected, except ${joinWithAnd(named)}.`;
 }
 
+/** The metadata fields that are not compared, because the expected value omits them. */
+export const ignoredMetadata = ({
+  conflict,
+  expected,
+}: Pick<ApprovedResult, 'conflict' | 'expected'>): readonly string[] =>
+  hasMetadata(conflict) ? METADATA.filter((name) => !(name in Object(expected))) : [];
+
 export function compareWithExpected(approved: ApprovedResult, result: MergeOutcome): Expectation {
   const { conflict, withDates } = approved;
   const dateTexts = new Map<Json, string>();
@@ -102,9 +112,13 @@ export function compareWithExpected(approved: ApprovedResult, result: MergeOutco
     notes: [],
     headline: `Not as expected: ${reason}.`,
   });
-  if ('error' in result) return failure(result.error);
+  if ('error' in result) {
+    const isMet = result.declinedWith !== undefined && untagUndefined(result.declinedWith) === expected;
+    return { ...failure(result.error), ...(isMet && { isMet, headline: 'As expected: left unresolved.' }) };
+  }
 
-  const { value, flaw, nowMs = fixedTimeFor([conflict.base, conflict.siblings]) } = result;
+  const value = withoutMetadata(result.value, ignoredMetadata(approved));
+  const { flaw, nowMs = fixedTimeFor([conflict.base, conflict.siblings]) } = result;
   const leaves = leavesOf(approved, expected);
   const noteOf = (one: Difference) => noteOn(one, leaves.get(JSON.stringify(one.keys)), nowMs);
   const isAsWritten = (one: Difference) =>

@@ -165,7 +165,7 @@ function instantiate(Class: new () => object, method: string): object {
     return new Class();
   } catch (thrown) {
     const call = `new ${Class.name}(…).${method}(base, local, remote)`;
-    const message = `new ${Class.name}() failed: ${thrownMessage(thrown)}. Give the constructor’s arguments with --call '${call}'.`;
+    const message = `new ${Class.name}() failed: ${thrownMessage(thrown)}. Give the constructor’s arguments with --call "${call}".`;
     throw new LabError('bad-arguments', message, { cause: thrown });
   }
 }
@@ -207,7 +207,8 @@ function evaluatorIn(scope: object, { nowMs, onCall }: CallOptions): Evaluator {
       const outcome = toSuccess(result);
       clock.release();
       onReturn?.();
-      return clock.isRead ? { ...outcome, nowMs } : outcome;
+      const { isRead, localTime } = clock;
+      return { ...outcome, ...(isRead && { nowMs }), ...(localTime && { localTime }) };
     };
     const fail = (thrown: unknown) => {
       clock.release();

@@ -3,9 +3,10 @@
 import { tryIgnoringLabError } from '../../../base/lab-error';
 import { joinWithAnd } from '../../../base/text/format-list';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
+import { type Ancestry, ancestryText } from '../model/ancestry';
 import { locationText, valueText } from '../model/diff';
-import { editedPlaces, isSummed, sortedLists } from '../model/edit-outcomes';
-import { type Conflict, textOf } from '../model/field';
+import { editedPlaces, findSumsAndSorts } from '../model/edit-outcomes';
+import { type Conflict, propertyOf, textOf } from '../model/field';
 import { findJsonStrings, type JsonStrings } from '../model/json-strings';
 import { isModelGiven, type ModelSpec } from '../model/model-spec';
 import { resolveModel } from '../model/resolve-model';
@@ -33,6 +34,9 @@ export interface OwnRun {
   readonly withDates?: boolean;
   readonly call?: string | undefined;
   readonly doubt?: CallDoubt | undefined;
+  readonly ancestry?: Ancestry | undefined;
+  /** The same conflict with other revision ids, if PouchDB needs them and the data has none. */
+  readonly alternatives?: readonly Pick<OwnRun, 'conflict' | 'results'>[];
 }
 
 export interface OwnContext {
@@ -68,6 +72,8 @@ function findDivergence({ conflict, results }: OwnRun, own: OwnConflict, { model
   if ('error' in given) return undefined;
   if ('error' in swapped) return `with the arguments swapped, there is no result (${swapped.error})`;
 
+  if (given === swapped) return undefined;
+
   // Each device puts its own text first between conflict markers, which is no disagreement.
   const isUnresolved = own.findings.some(({ fate }) => fate === 'left unresolved');
   const hasMarkers = (value: OptionalJson) => typeof value === 'string' && hasNewMarkers([], value);
@@ -86,7 +92,7 @@ function summaryOf({ edits }: OwnConflict, [given, swapped]: OwnRun['results'], 
   if ('error' in given || 'error' in swapped) return edits;
   if (divergence !== undefined) return `${edits} Two devices end up different.`;
 
-  const isIdentical = textOf(toPlain(given.value)) === textOf(toPlain(swapped.value));
+  const isIdentical = given === swapped || textOf(toPlain(given.value)) === textOf(toPlain(swapped.value));
   return `${edits} Two devices end up the same${isIdentical ? '' : ', apart from item order or fields that are not compared'}.`;
 }
 
@@ -158,8 +164,9 @@ function editsGround(own: OwnConflict, divergence: string | undefined): Ground {
 function withRemarks(ground: Ground, { conflict, result, stamps }: ReturnType<typeof readResult>): Ground {
   if (ground.kind === 'loss' || 'error' in result) return ground;
 
-  const sums = editedPlaces(conflict, result).flatMap((place) => (isSummed(place) ? locationText(place.at) : []));
-  const unasked = [...stamps, ...sortedLists(conflict, result).map((at) => `${locationText(at)} is sorted`)];
+  const { summed, sorted } = findSumsAndSorts(conflict, result);
+  const sums = summed.map(locationText);
+  const unasked = [...stamps, ...sorted.map((at) => `${locationText(at)} is sorted`)];
   const remarks = [
     ...(sums.length > 0 ? [`The changes to ${joinWithAnd(sums)} were added up.`] : []),
     ...(unasked.length > 0 ? [`No side asked for this: ${joinWithAnd(unasked)}.`] : []),
@@ -186,15 +193,86 @@ function parsingAdvice({ conflict, results: [result], call = '' }: OwnRun): stri
   return ` If the function takes and returns JSON text, convert in the call: JSON.parse(${converted})`;
 }
 
+/** A database's conflict may lack its base through no fault of the function. Only a loss under every base is certain. */
+function missingBaseGrounds(
+  { ancestry, call = '' }: OwnRun,
+  own: OwnConflict,
+  { conflict, result }: ReturnType<typeof readResult>,
+): readonly Ground[] {
+  const defects = findingsAsGiven(own).filter(isDefect);
+  if (ancestry === undefined || conflict.base !== undefined || defects.length === 0) return [];
+  if ('error' in result) {
+    const mayNeedBase = /\b(base|rxdb)\b/.test(call) || result.declinedWith !== undefined;
+    return mayNeedBase
+      ? [cannotJudge('needs-base', `without a base, the function gives no result (${result.error})`)]
+      : [];
+  }
+
+  const oneSided = editedPlaces(conflict, result).filter(
+    ({ edits, kind }) => kind === undefined && edits.length > 0 && edits.length < conflict.siblings.length,
+  );
+  const mayBeRemovals =
+    ancestry.base !== 'never existed' && defects.every(({ at }) => oneSided.some((one) => one.at === at));
+  const reason = `the result lacks ${locationText(defects[0]?.at ?? '')}, which one side may have added or another removed`;
+  return mayBeRemovals ? [cannotJudge('needs-base', reason)] : [];
+}
+
+/** Adds to a verdict what it leaves open. A base that may hide edits allows no green. */
+function withCaveats(verdict: Verdict, run: OwnRun, hasExpected: boolean): Verdict {
+  const {
+    conflict,
+    ancestry,
+    results: [result],
+  } = run;
+  const hasUncheckedRemovals = conflict.base === undefined && 'value' in result && !hasExpected && !isDoubtful(verdict);
+  const isUnverified = ancestry?.base === 'unverified' && !hasExpected;
+  const text = [
+    verdict.text + parsingAdvice(run),
+    'value' in result && result.isUncalled && 'The database resolves a deletion without calling the function.',
+    result.localTime &&
+      `The function parses ${valueText(result.localTime)}, so its result depends on the machine’s time zone.`,
+    hasUncheckedRemovals && 'Without a base, removals were not checked.',
+    ancestry && (!hasExpected || verdict.tone !== 'good' || ancestry.hasSeveralForks) && ancestryText(ancestry),
+  ]
+    .filter(Boolean)
+    .join(' ');
+
+  if (verdict.tone === 'good' && (isUnverified || ancestry?.hasSeveralForks))
+    return decideVerdict([{ kind: 'uncertain-base', text }]);
+  return { ...verdict, text };
+}
+
 export function checkOwnConflict(run: OwnRun, context: OwnContext): OwnCheck {
+  const own = checkRun(run, context);
+  if (own.verdict.tone === 'bad') return own;
+
+  const others = (run.alternatives ?? []).map((one) => checkRun({ ...run, ...one }, context));
+  const wrong = others.find(({ verdict, findings }) => verdict.tone === 'bad' && findings.some(isDefect));
+  const worse = wrong ?? others.find(({ verdict }) => own.verdict.tone === 'good' && verdict.tone !== 'good');
+  if (worse === undefined) return own;
+
+  const revisions = joinWithAnd(worse.conflict.siblings.map((one) => String(propertyOf(one, '_rev') ?? 'a deletion')));
+  if (wrong === undefined && own.expectation?.isMet) {
+    const text = `${own.verdict.text} With the revisions ${revisions}, the result would differ.`;
+    return { ...own, verdict: decideVerdict([{ kind: 'expected-but-divergent', text }]) };
+  }
+  return {
+    ...worse,
+    verdict: { ...worse.verdict, text: `${worse.verdict.text} This is with the revisions ${revisions}.` },
+  };
+}
+
+function checkRun(run: OwnRun, context: OwnContext): OwnCheck {
   const { conflict, results, withDates = false, call, doubt } = run;
   const { model, expected, readsJson } = context;
   const json = readsJson ? findJsonStrings(plainConflict(conflict), model) : undefined;
   const read = (result: MergeOutcome) => readResult(conflict, result, json, model);
-  const [given, swapped] = [read(results[0]), read(results[1])];
+  const given = read(results[0]);
+  const swapped = JSON.stringify(results[0]) === JSON.stringify(results[1]) ? given : read(results[1]);
   const parsed = { conflict: given.conflict, results: [given.result, swapped.result] } as const;
 
-  const own = describeOwnConflict(parsed.conflict, parsed.results, model);
+  const isPouchDb = /^\s*(withDates\()?pouchdb\(/.test(call ?? '');
+  const own = describeOwnConflict(parsed.conflict, parsed.results, isPouchDb ? { declines: true, ...model } : model);
   const describeExpected = () => {
     const { result } = read({ value: untagUndefined(expected) });
     return describeOwnConflict(parsed.conflict, [result, result], model);
@@ -209,9 +287,10 @@ export function checkOwnConflict(run: OwnRun, context: OwnContext): OwnCheck {
   const decided = decideVerdict([
     ...results.flatMap(sandboxGrounds),
     ...callGrounds(doubt, expectation, results[0]),
+    ...(expectation?.isMet || (expectation && 'value' in given.result) ? [] : missingBaseGrounds(run, own, given)),
     expectation ? expectationGround(expectation, undeclared, model) : withRemarks(editsGround(own, undeclared), given),
   ]);
-  const verdict = { ...decided, text: decided.text + parsingAdvice(run) };
+  const verdict = withCaveats(decided, run, expectation !== undefined);
 
   const summary = summaryOf(own, parsed.results, divergence);
   const diverges = undeclared !== undefined && !isDoubtful(verdict);

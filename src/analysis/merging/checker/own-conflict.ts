@@ -1,11 +1,13 @@
 // Says what a merge function did with each edit of the user's own conflict, in both argument orders.
 
+import { withoutMetadata } from '../../../base/couchdb-revision';
 import { countOf } from '../../../base/text/count-of';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import type { CallOutput, CodeFailure } from '../../../sandbox/modules/load-modules';
+import { bodiesOf, hasMetadata } from '../model/ancestry';
 import { diff, locationText, valueText } from '../model/diff';
-import { type EditedPlace, editedPlaces, type SiblingEdit, typeName } from '../model/edit-outcomes';
-import { type Conflict, type Field, isArray, isPresent, ROOT, textOf } from '../model/field';
+import { type EditedPlace, editedPlaces, replacedIndex, type SiblingEdit, typeName } from '../model/edit-outcomes';
+import { type Conflict, distinct, type Field, isArray, isPresent, ROOT, textOf } from '../model/field';
 import { sideName } from '../model/intended';
 import { type JsonStrings, mapConflict } from '../model/json-strings';
 import type { ModelSpec } from '../model/model-spec';
@@ -31,7 +33,7 @@ const FATES = [
 export interface OwnFinding {
   /**
    * `corrupted`: a type is lost. `unexplained`: the result does not follow from the inputs, but may be correct.
-   * `left unresolved`: it has conflict markers or a conflict copy.
+   * `left unresolved`: it has conflict markers or a conflict copy, or the function declined.
    * `overruled`: another side edited the same place, and the result has that edit.
    */
   readonly fate: (typeof FATES)[number];
@@ -54,15 +56,21 @@ export interface OwnConflict {
 }
 
 export type MergeOutcome = (
-  | { readonly value: OptionalJson; readonly flaw?: string | undefined; readonly reportsConflict?: boolean }
-  | Pick<CodeFailure, 'error' | 'needsProgram'>
+  | {
+      readonly value: OptionalJson;
+      readonly flaw?: string | undefined;
+      readonly reportsConflict?: boolean;
+      readonly isUncalled?: boolean;
+    }
+  | (Pick<CodeFailure, 'error' | 'needsProgram'> & { readonly declinedWith?: OptionalJson })
 ) &
-  Pick<CallOutput, 'unsupported' | 'ignored' | 'nowMs'>;
+  Pick<CallOutput, 'unsupported' | 'ignored' | 'nowMs' | 'localTime'>;
 
 export const isDefect = ({ fate }: Pick<OwnFinding, 'fate'>): boolean =>
   FATES.indexOf(fate) < FATES.indexOf('left unresolved');
 
 const fieldNameOf = (at: string): string => /[\w$]+$/.exec(at)?.[0] ?? '';
+const isStamp = (at: string): boolean => NAMES.timestamp(fieldNameOf(at)) || NAMES.clock(fieldNameOf(at));
 const isDeletionMarker = (at: string): boolean => NAMES.deletion(fieldNameOf(at));
 
 /**
@@ -71,8 +79,7 @@ const isDeletionMarker = (at: string): boolean => NAMES.deletion(fieldNameOf(at)
  */
 function rankOf(finding: Pick<OwnFinding, 'fate' | 'at'>): number {
   const { fate, at } = finding;
-  const isStamp = NAMES.timestamp(fieldNameOf(at)) || NAMES.clock(fieldNameOf(at));
-  if (isStamp && fate !== 'corrupted') return FATES.indexOf(isDefect(finding) ? 'reordered' : fate) + 0.5;
+  if (isStamp(at) && fate !== 'corrupted') return FATES.indexOf(isDefect(finding) ? 'reordered' : fate) + 0.5;
   return FATES.indexOf(fate) - (isDeletionMarker(at) ? 0.5 : 0);
 }
 
@@ -90,11 +97,13 @@ function readJsonText(conflict: Conflict, result: MergeOutcome, json: JsonString
 }
 
 /**
- * Gives a conflict and its result the form in which they are judged: JSON text is parsed, and the differences that are
- * only notes are taken out. `unsettled` still has them.
+ * Gives a conflict and its result the form in which they are judged: JSON text is parsed, and a document's metadata
+ * and the differences that are only notes are taken out. `unsettled` still has those differences.
  */
 export function readResult(given: Conflict, returned: MergeOutcome, json: JsonStrings | undefined, model?: ModelSpec) {
-  const { conflict, result } = readJsonText(given, returned, json);
+  const body =
+    hasMetadata(given) && 'value' in returned ? { ...returned, value: withoutMetadata(returned.value) } : returned;
+  const { conflict, result } = readJsonText(bodiesOf(given), body, json);
   if ('error' in result) return { conflict, result, unsettled: result, notes: [], stamps: [] };
 
   const { value, ...noted } = settleNotes(conflict, result, model);
@@ -188,8 +197,11 @@ export function findingsAt(edited: EditedPlace): readonly Omit<OwnFinding, 'orde
   if (edits.length === 0 && merged === undefined)
     return [{ fate: 'lost', at, text: `${place} is missing, although no side removed it` }];
   if (edits.length === 0 || edits.some(({ outcome }) => outcome === 'unknown')) {
-    const found = hasLines(merged) ? 'has words or spacing that' : `is ${valueText(merged, base)}, which`;
-    return [{ fate: 'unexplained', at, text: `${place} ${found} no side wrote` }];
+    const text =
+      edits.length > 0 && (hasLines(merged) || edits.some(({ value }) => value === merged))
+        ? `it is not certain what became of the edits to ${place}`
+        : `${place} is ${valueText(merged, base)}, which no side wrote`;
+    return [{ fate: 'unexplained', at, text }];
   }
 
   return edits.flatMap((edit) => {
@@ -197,6 +209,16 @@ export function findingsAt(edited: EditedPlace): readonly Omit<OwnFinding, 'orde
     if (outcome !== 'dropped') return [];
 
     const fate = fateOfDropped(edited, edit);
+    const index = kind === undefined ? replacedIndex([base, value, merged]) : undefined;
+    if (index !== undefined) {
+      const [before, after, found] = [base, value, merged].filter(isArray).map((list) => list[index]);
+      return {
+        fate,
+        at,
+        text: `${sideName(sibling)} changed ${before} to ${after} in ${place}, but the result has ${found}`,
+      };
+    }
+
     const isAdded = base === undefined && fate !== 'overruled' && merged === undefined;
     const written = isAdded ? `added ${place}` : `set ${place} to ${valueText(value, merged)}`;
     const isDeletion = isDeletionMarker(at) && !base && Boolean(value) && typeof value !== 'object';
@@ -218,17 +240,37 @@ export function divergenceText(root: Field, one: OptionalJson, other: OptionalJs
   return at === '' ? undefined : `${locationText(at)} is ${values}`;
 }
 
-function findingsOf(conflict: Conflict, result: MergeOutcome, model: ModelSpec): readonly Omit<OwnFinding, 'order'>[] {
-  if ('error' in result) return [{ fate: 'no result', at: '', text: result.error }];
+/** True if two sides changed one value in different ways. Their timestamps always differ, so those do not count. */
+export const hasCompetingEdits = (conflict: Conflict): boolean =>
+  editedPlaces(conflict).some(({ at, edits }) => !isStamp(at) && distinct(edits.map(({ value }) => value)).length > 1);
+
+const placesOf = (conflict: Conflict, result: MergeOutcome, model: ModelSpec) =>
+  editedPlaces(conflict, 'value' in result ? result : undefined, model);
+
+function findingsOf(
+  conflict: Conflict,
+  result: MergeOutcome,
+  model: ModelSpec,
+  places = placesOf(conflict, result, model),
+): readonly Omit<OwnFinding, 'order'>[] {
+  if ('error' in result) {
+    const mayDecline = model.declines ?? (conflict.base !== undefined && hasCompetingEdits(conflict));
+    const fate = mayDecline && result.declinedWith !== undefined ? 'left unresolved' : 'no result';
+    return [{ fate, at: '', text: result.error }];
+  }
 
   const lostType = findChangedType(result.value, [conflict.base, ...conflict.siblings]);
-  const places = editedPlaces(conflict, result, model).filter(
-    ({ kind }) => kind !== 'retyped' || lostType === undefined,
-  );
-  const findings = places.flatMap(findingsAt);
+  const findings = places.filter(({ kind }) => kind !== 'retyped' || lostType === undefined).flatMap(findingsAt);
   const damage = result.flaw ?? lostType;
   return damage === undefined ? findings : [{ fate: 'corrupted', at: '', text: damage }, ...findings];
 }
+
+/** The outcome of each edit at a place. In a text, each change is an edit. */
+const outcomesAt = ({ edits, text }: EditedPlace) =>
+  edits.flatMap(({ sibling, outcome }) => {
+    const changes = text?.changes.filter((change) => change.sibling === sibling) ?? [];
+    return changes.length === 0 ? [outcome] : changes.map((change) => change.outcome ?? outcome);
+  });
 
 /** The values are tagged JSON. `swapped` is the result in reverse order. */
 export function describeOwnConflict(
@@ -236,34 +278,41 @@ export function describeOwnConflict(
   [given, swapped]: readonly [MergeOutcome, MergeOutcome],
   model: ModelSpec,
 ): OwnConflict {
-  const first = findingsOf(conflict, given, model);
-  const second = findingsOf(conflict, swapped, model);
+  const places = placesOf(conflict, given, model);
+  const first = findingsOf(conflict, given, model, places);
+  const second = given === swapped ? first : findingsOf(conflict, swapped, model);
   const isIn = (list: typeof first, { text }: (typeof first)[number]) => list.some((one) => one.text === text);
   const findings = [
     ...first.map((one) => ({ ...one, order: isIn(second, one) ? undefined : ('as given' as const) })),
     ...second.flatMap((one) => (isIn(first, one) ? [] : { ...one, order: 'swapped' as const })),
   ].sort((a, b) => rankOf(a) - rankOf(b));
 
-  const made = editedPlaces(conflict, 'value' in given ? given : undefined).flatMap((place) => place.edits);
-  const unresolved = made.filter(({ outcome }) => outcome === 'unresolved');
+  const made = places.flatMap(outcomesAt);
+  // A finding about a text stands for all changes that its side lost.
+  const furtherLosses = places.flatMap((place) =>
+    place.edits.flatMap(({ sibling }) => lostChangesOf(place, sibling).slice(1)),
+  );
+  const found = [...first.map(({ fate }) => fate), ...furtherLosses.map(fateOfChange)];
+  const unresolved = made.filter((outcome) => outcome === 'unresolved');
   const counts = FATES.flatMap((fate) => {
-    const { length } = fate === 'left unresolved' ? unresolved : first.filter((one) => one.fate === fate);
+    const { length } = fate === 'left unresolved' ? unresolved : found.filter((one) => one === fate);
     return length === 0 ? [] : `${length} ${fate}`;
   });
-  const fates = 'value' in given ? counts.join(', ') || 'none lost' : 'but the function fails or declines';
+  const withoutCounts = found.includes('left unresolved') ? 'left unresolved' : 'none lost';
+  const fates = found.includes('no result') ? 'but the function fails or declines' : counts.join(', ') || withoutCounts;
   const edits = `${countOf(made.length, 'edit')}, ${fates}.`;
 
   return {
     edits,
     editCount: made.length,
-    isAllLost: made.length > 0 && made.every(({ outcome }) => outcome === 'dropped'),
+    isAllLost: made.length > 0 && made.every((outcome) => outcome === 'dropped'),
     swapped: findings.find(({ order }) => order === 'swapped')?.text ?? describeOtherResult(given, swapped),
     findings,
   };
 }
 
 function describeOtherResult(given: MergeOutcome, swapped: MergeOutcome): string | undefined {
-  if ('error' in swapped) return undefined;
+  if ('error' in swapped || given === swapped) return undefined;
   if ('error' in given) return `the result is ${valueText(swapped.value)}`;
 
   const [first] = findDifferences(given.value, swapped.value);

@@ -1,5 +1,6 @@
 // Builds a run that reproduces a conflict on a cluster.
 
+import { withoutMetadata } from '../../../base/couchdb-revision';
 import { labTime, type NodeId, requestId, usFromMs } from '../../../base/ids';
 import type { Command } from '../../../cluster/conductor/commands/command';
 import type { Run } from '../../../lab/runs/run-file';
@@ -30,7 +31,7 @@ async function reproduces(conflict: Replayed, code: MergeCode): Promise<boolean>
   const result = mergeInOrder(order, await compileCustomMerge(code));
   if (conflict.error !== undefined) return !result.ok;
   // A Date may come back as the same time in another format.
-  const comparable = (value: OptionalJson) => textOf(tagDates(toPlain(value)));
+  const comparable = (value: OptionalJson) => textOf(tagDates(toPlain(withoutMetadata(value))));
   return result.ok && comparable(result.value) === comparable(conflict.merged);
 }
 
@@ -45,9 +46,10 @@ export async function buildReplay(conflict: Replayed, code: MergeCode): Promise<
   if (law === undefined && toTagAndPayload(valueFrom(base)).payloadBytes > MAX_ANCESTOR_BYTES)
     return { obstacle: `nodes keep only ancestors of up to ${MAX_ANCESTOR_BYTES / 1024} KiB` };
 
-  return (await reproduces(conflict, code))
-    ? { run: conflictRun(conflict, code) }
-    : { obstacle: 'nodes store only JSON, and would get a different result' };
+  if (await reproduces(conflict, code)) return { run: conflictRun(conflict, code) };
+
+  const cause = /\bpouchdb\(/.test(code.mergeCall ?? '') ? 'have no winning revision' : 'store only JSON';
+  return { obstacle: `nodes ${cause}, and would get a different result` };
 }
 
 /** Builds a replayable run in which clients write the siblings and the nodes merge them. */

@@ -77,6 +77,9 @@ export interface MergeReport {
   readonly own: Omit<OwnCheck, 'conflict' | 'results' | 'diverges' | 'expectation' | 'json'> & {
     /** What the function returned for the siblings in their given order. Undefined if it failed, or for a deletion. */
     readonly result: OptionalJson;
+    readonly hasResult: boolean;
+    /** False if the database resolves this conflict without calling the function. */
+    readonly isCalled: boolean;
   };
   /** False if the input has no data model, so that the checker guessed which situations can occur. */
   readonly hasModel: boolean;
@@ -284,7 +287,7 @@ const FIXED_ROLES_ADVICE =
 
 /** Begins with the debugger's headline, which has the first finding or difference. */
 function ownConflictLines({ own, expected, diverges }: OwnReport, limit: number): readonly string[] {
-  const { verdict, result, notes } = own;
+  const { verdict, result, hasResult, notes } = own;
   const line = (label: string, text: string) => `  ${label.padEnd(12)}  ${text}`;
   const found = expected
     ? expected.differences.map((one) => ['unexpected', differenceText(one)] as const)
@@ -294,7 +297,6 @@ function ownConflictLines({ own, expected, diverges }: OwnReport, limit: number)
   );
 
   const isSwappedShown = own.divergence !== undefined || own.findings.some(({ order }) => order === 'swapped');
-  const hasResult = !findingsAsGiven(own).some(({ fate }) => fate === 'no result');
   return [
     verdict.text,
     ...others.slice(0, limit).map(([label, text]) => line(label, text)),
@@ -316,7 +318,7 @@ export function ownReportText(report: OwnReport, isFull = false): string {
     ...ownConflictLines(report, isFull ? Infinity : MAX_OWN_FINDINGS),
     ...(own.verdict.question === undefined ? [] : [own.verdict.question]),
     ...(ignored.length === 0 ? [] : [ignoredCallsText(ignored)]),
-    `Called ${callText}.`,
+    ...(own.isCalled ? [`Called ${callText}.`] : []),
   ]);
 }
 

@@ -102,8 +102,9 @@ export const baseMayBeMissing = ({ model, base }: MergeCheck): boolean =>
   model.missingBase ?? (base === undefined && model.edits === undefined);
 
 export const ORDER_LAWS = ['commutativity', 'associativity'] as const;
-export const waivedLaws = ({ waive = [], winner }: ModelSpec): readonly Law[] => [
-  ...new Set([...(winner === undefined ? [] : ORDER_LAWS), ...waive]),
+/** PouchDB merges the leaves in the same order on every device. */
+export const waivedLaws = ({ waive = [], winner }: ModelSpec, signature = ''): readonly Law[] => [
+  ...new Set([...(winner === undefined && !signature.startsWith('pouchdb') ? [] : ORDER_LAWS), ...waive]),
 ];
 
 export const withModel = (search: Search, model: ModelSpec): Search => ({
@@ -121,7 +122,7 @@ export function buildSubject(search: Search, root: Field, run?: Sandbox): Subjec
     hasSides: waivedLaws(check.model).includes('commutativity') || distinguishesSides(search),
     intended: check.model.intended?.flatMap(parseTitle) ?? [],
     intendedErrors,
-    skipped: new Set([...skipped, ...waivedLaws(check.model)]),
+    skipped: new Set([...skipped, ...waivedLaws(check.model, search.signature)]),
   };
 }
 

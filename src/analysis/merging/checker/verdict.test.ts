@@ -150,8 +150,8 @@ it.each([
   ['stir\n', 'stir\n', 'warning', 'overruled'],
   [`${RECIPE}eat\n`, 'boil salted water\nwait\neat\n', 'bad', 'the word "add" is missing'],
   [`${RECIPE}eat\n`, `${SALTED}eat\neat\n`, 'bad', 'the line "eat" is repeated'],
-  [`${RECIPE}eat\n`, `${SALTED}eat\nmerged by a robot\n`, 'neutral', 'no side wrote'],
-  [`${RECIPE}eat\n`, 'boil salted water\nadd  rice\nwait\neat\n', 'neutral', 'no side wrote'],
+  [`${RECIPE}eat\n`, `${SALTED}eat\nmerged by a robot\n`, 'neutral', 'not certain'],
+  [`${RECIPE}eat\n`, 'boil salted water\nadd  rice\nwait\neat\n', 'neutral', 'not certain'],
   [`${RECIPE}eat\n`, `<<<<<<<\n${SALTED}=======\n${RECIPE}eat\n>>>>>>>`, 'warning', 'left unresolved'],
   [`${RECIPE}eat\n`, `<<<<<<<\n${SALTED}=======\n${RECIPE}>>>>>>>`, 'bad', 'remote added "eat"'],
 ])('with the remote text %j, the result %j is %s', (remote, merged, tone, text) => {
@@ -252,7 +252,7 @@ it.each<[Json, Json[], Json, string, string]>([
   ['a\nthe end', ['a\nthe very end', 'b\nthe very end'], 'b\nthe very very end', 'bad', 'inserted "very"'],
   ['a\nthe end', ['a\nthe very end', 'a\none very end'], 'a\none very very end', 'bad', 'inserted "very"'],
   ['a\nb\nc', ['a\nx\nb\nc', 'a\nx\nb\nd'], 'a\nx\nx\nb\nd', 'bad', 'inserted "x"'],
-  ['a\nb\nc', ['a\nx\nb\nc', 'a\nx\nb\nd'], 'a\nx\nb\nx\nd', 'neutral', 'no side wrote'],
+  ['a\nb\nc', ['a\nx\nb\nc', 'a\nx\nb\nd'], 'a\nx\nb\nx\nd', 'neutral', 'not certain'],
   ['明日は東京で会議', ['今日は東京で会議', '明日は大阪で会議'], '今日は大阪で会議', 'good', 'none lost'],
   ['明日は東京で会議', ['今日は東京で会議', '明日は大阪で会議'], '今日は東京で会議', 'bad', 'changed "東京" to "大阪"'],
   [

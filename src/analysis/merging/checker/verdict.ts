@@ -11,6 +11,8 @@ const PRECEDENCE = {
   'not-reproduced': ['neutral', 'inconclusive'],
   /** The call is a guess, and the result may be the fault of that guess. */
   'uncertain-call': ['neutral', 'inconclusive'],
+  /** The database no longer has the base, or it was not fetched, and the function may need it. */
+  'needs-base': ['neutral', 'inconclusive'],
   unexpected: ['bad', 'counterexample'],
   /** Without a data model, the expected value alone says what is correct. */
   'expected-but-divergent': ['warning', 'passed'],
@@ -23,7 +25,9 @@ const PRECEDENCE = {
   excused: ['warning', 'passed'],
   /** An edit is lost. Only the user can say whether that is a bug. */
   loss: ['bad', 'inconclusive'],
-  /** The result has conflict markers, so that its edits are neither kept nor lost. */
+  /** The base may hide edits, because it is not the nearest ancestor of every pair of leaves. */
+  'uncertain-base': ['neutral', 'inconclusive'],
+  /** The function declined, or left conflict markers, so that the edits are neither kept nor lost. */
   unresolved: ['warning', 'inconclusive'],
   divergent: ['warning', 'passed'],
   /** The result has a value that no side wrote, or there was no edit to look for. */
@@ -67,7 +71,8 @@ export const asQuestion = (question: string, kind: Ground['kind'] = 'question'):
 });
 
 /** True if the verdict says nothing about the function, so that no edit should be marked as kept or lost. */
-export const isDoubtful = ({ kind }: Ground): boolean => kind === 'not-reproduced' || kind === 'uncertain-call';
+export const isDoubtful = ({ kind }: Ground): boolean =>
+  kind === 'not-reproduced' || kind === 'uncertain-call' || kind === 'needs-base';
 
 /** True if the comparison with the expected value outranks what the other sources found. */
 export const restsOnExpected = ({ kind }: Ground): boolean =>

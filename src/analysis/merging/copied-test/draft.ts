@@ -3,7 +3,7 @@
 import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import type { ApprovedResult } from '../checker/expected';
-import { findingsAt, type MergeOutcome, readResult } from '../checker/own-conflict';
+import { findingsAt, hasCompetingEdits, type MergeOutcome, readResult } from '../checker/own-conflict';
 import { locationText } from '../model/diff';
 import { type EditedPlace, editedPlaces, type PlaceStep, parseId, sumOfEdits, valueAt } from '../model/edit-outcomes';
 import { distinct, entriesOf, isArray, isList, isPresent, ROOT, textOf } from '../model/field';
@@ -12,7 +12,7 @@ import type { JsonStrings } from '../model/json-strings';
 import { contentOf, taggedMap, UNDEFINED } from '../model/tagged';
 import { competes, distinctSplices, type TextChange, terminated } from '../model/text-changes';
 import { applySplices } from '../model/text-diff';
-import { withoutFinalNewline } from '../model/text-edits';
+import { hasNewMarkers, withoutFinalNewline } from '../model/text-edits';
 import { isEmpty } from '../values/notes';
 
 export interface DraftInput extends Pick<ApprovedResult, 'conflict' | 'model'> {
@@ -113,6 +113,13 @@ function optionsAt(place: EditedPlace, choose: Choose): readonly Option[] {
     : sides;
 }
 
+/** The expected value of a function that declines this conflict. Undefined if it has no reason to. */
+export function declinedValue({ conflict, result, json }: DraftInput): OptionalJson {
+  if (conflict.siblings.includes(undefined) || !hasCompetingEdits(readResult(conflict, result, json).conflict))
+    return undefined;
+  return 'error' in result && result.declinedWith !== undefined ? result.declinedWith : UNDEFINED;
+}
+
 /** `picks` has the source of the user's choice for each place. */
 export function draftExpected(input: DraftInput, picks: ReadonlyMap<string, string> = new Map()) {
   const { conflict, result, unsettled } = readResult(input.conflict, input.result, input.json);
@@ -145,6 +152,12 @@ export function draftExpected(input: DraftInput, picks: ReadonlyMap<string, stri
     const { at, steps, base, edits, merged, kind } = place;
     const fates = findingsAt(place).map(({ fate }) => fate);
     if (fates.length === 0 || kind === 'copy' || (edits.length === 0 && isEmpty(base) && isEmpty(merged))) return;
+
+    if (fates.every((fate) => fate === 'left unresolved') && hasNewMarkers([], textOf(merged))) {
+      const resolved = { source: 'resolve', value: optionsAt(place, (_, [first]) => first?.value)[0]?.value };
+      const options = [{ source: 'leave unresolved', value: merged }, resolved];
+      if (choose(`the conflict markers in ${locationText(at)}`, options, merged) === merged) return;
+    }
 
     const returned = fates.includes('unexplained') ? [{ source: 'your function', value: merged }] : [];
     const options = [...optionsAt(place, choose), ...returned];

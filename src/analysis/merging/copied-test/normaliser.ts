@@ -1,10 +1,10 @@
 // Writes how a copied test compares its result. That is the runner's deep comparison alone, unless the function's actual
 // result needs more.
 import { isIdentifier } from '../../../sandbox/modules/call-line';
-import { type ApprovedResult, compareWithExpected, leavesOf } from '../checker/expected';
+import { type ApprovedResult, compareWithExpected, ignoredMetadata, leavesOf } from '../checker/expected';
 import type { MergeOutcome } from '../checker/own-conflict';
 import type { ResultShape } from '../checker/run-call';
-import { textOf } from '../model/field';
+import { isObject, textOf } from '../model/field';
 import { tagOf, toPlain, untagUndefined } from '../model/tagged';
 import type { Difference } from '../values/differences';
 import { isTime } from '../values/notes';
@@ -86,14 +86,20 @@ export function normaliserFor(test: TestedResult, runner: Runner) {
   const needsCopy = runner === 'node:test' ? shape !== 'plain' || hasUndefined : shape === 'encoded';
   const hasHelper = hasCollections || needsCopy || (accepting.length > 0 && shape !== 'plain');
   const copyOf = (code: string) => (hasHelper ? `plain(${code})` : code);
+
+  // Other metadata is in a result only if the function itself has put it there.
+  const mayOccur = (name: string) =>
+    ['_id', '_rev'].includes(name) || ('value' in result && name in Object(result.value));
+  const ignored = isObject(expected) ? ignoredMetadata(test).filter(mayOccur) : [];
+  const data = copyOf(ignored.length > 0 ? 'body' : 'result');
   return {
     expected: copyOf(sourceText(expected, 'const expected = plain('.length)),
     isStamped: stamped.length > 0,
-    lines:
-      accepting.length === 0
-        ? []
-        : [`let actual = ${copyOf('result')};`, '// These differences do not count.', ...accepting],
-    actual: accepting.length === 0 ? copyOf('result') : 'actual',
+    lines: [
+      ...(ignored.length > 0 ? [`const { ${ignored.join(', ')}, ...body } = result;`] : []),
+      ...(accepting.length > 0 ? [`let actual = ${data};`, '// These differences do not count.', ...accepting] : []),
+    ],
+    actual: accepting.length === 0 ? data : 'actual',
     helper: hasHelper ? [helperSource(hasCollections)] : [],
   };
 }

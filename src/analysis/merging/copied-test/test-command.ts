@@ -46,6 +46,8 @@ export interface TestSetup {
   readonly testName: string;
   /** Where to save the test, such as `as src/sync.test.ts`. */
   readonly destination: string;
+  /** Such as ` in the folder web`, if the command must run there. Shells differ in how they join a `cd` to a command. */
+  readonly place: string;
   readonly command: string;
 }
 
@@ -86,9 +88,10 @@ export function testSetupFor(file: TestedFile, id: string): TestSetup {
     const testName = `${name}.${suffix}`;
     // TypeScript rejects its own extensions in an import. Both runners treat their argument as a pattern for paths.
     const importPath = sourceFolder + importedName.replace(/\.tsx?$/, '');
-    const command = `${root && `cd ${shellWord(root)} && `}${project.command} ${testName}`;
+    const place = root && ` in the folder ${root.replace(/\s/g, ' ')}`;
+    const command = `${project.command} ${testName}`;
     const destination = `as ${root && `${root}/`}${testFolder}${testName}`;
-    return { runner, importPath, isCommonJs, loading, testName, destination, command };
+    return { runner, importPath, isCommonJs, loading, testName, destination, place, command };
   }
 
   const files = [[importedName, source] as const, ...Object.entries(imports)];
@@ -104,6 +107,7 @@ export function testSetupFor(file: TestedFile, id: string): TestSetup {
     loading: 'import',
     testName,
     destination: file.folder === undefined ? `beside your file as ${testName}` : `as ${path}`,
+    place: '',
     command: `${program}${settings} --test ${shellWord(path)}`,
   };
 }

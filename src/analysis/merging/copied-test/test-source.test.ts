@@ -138,6 +138,37 @@ const CASES: Readonly<Record<string, Case>> = {
     bug: exported('({ __proto__: null, ...local, photo: undefined })'),
     fix: exported('({ __proto__: null, a: local.a, b: remote.b, photo: undefined })'),
   },
+  'a fix that keeps the metadata': {
+    ...RECORDS,
+    siblings: RECORDS.siblings.map((one, i) => ({ ...one, _id: 'record', _rev: `2-${i}` })),
+    bug: exported('{ a: local.a, b: local.b }'),
+    fix: exported('{ ...local, b: remote.b }'),
+  },
+  'a conflict to leave unresolved': {
+    ...TEXT,
+    expected: { $js: 'undefined' },
+    bug: exported('local'),
+    fix: exported('undefined'),
+  },
+  'a PouchDB resolver': {
+    ...RECORDS,
+    call: 'pouchdb(merge)',
+    expected: { a: 2, b: 2 },
+    bug: 'export const merge = (loser, winner) => ({ ...winner, a: 2, b: 2, _merged: true });',
+    fix: 'export const merge = (loser, winner) => winner._conflicts && { ...winner, a: 2, b: 2 };',
+  },
+  'a WatermelonDB resolver': {
+    ...RECORDS,
+    call: 'watermelondb(merge)',
+    bug: 'export const merge = async (table, local, remote, resolved) => resolved;',
+    fix: 'export const merge = (table, local, remote, resolved) => resolved;',
+  },
+  'a change to the master state': {
+    ...RECORDS,
+    call: 'rxdb(merge)',
+    bug: 'export const merge = (i) => Object.assign(i.realMasterState, { a: 2 });',
+    fix: 'export const merge = (i) => ({ ...i.realMasterState, a: 2 });',
+  },
   'an RxDB handler': {
     ...RECORDS,
     bug: 'export const handler = { isEqual: () => false, resolve: (i) => i.realMasterState };',

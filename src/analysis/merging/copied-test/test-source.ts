@@ -5,7 +5,12 @@ import { LabError } from '../../../base/lab-error';
 import { textDigest } from '../../../base/sha256';
 import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
-import { FRAMEWORK_FIELDS, prepareCall } from '../../../sandbox/calls/calling-conventions';
+import {
+  asPouchDbLeaves,
+  FRAMEWORK_FIELDS,
+  POUCHDB_FIELDS,
+  prepareCall,
+} from '../../../sandbox/calls/calling-conventions';
 import { fixedTimeFor } from '../../../sandbox/fixed-time';
 import { type CallPlan, parseCall, withProperty } from '../../../sandbox/modules/call-line';
 import type { Binding } from '../../../sandbox/modules/load-modules';
@@ -114,30 +119,69 @@ const declaration = (head: string, value: OptionalJson): string =>
 
 /** What each framework requires of the `document` that its resolver returns: a condition, and the reason for it. */
 const REQUIREMENTS = {
-  rxdb: [],
+  rxdb: [
+    [
+      'JSON.stringify(passed[0].realMasterState) === JSON.stringify(args[0].realMasterState)',
+      'realMasterState must not change',
+    ],
+  ],
   watermelondb: [
+    ["document._status !== 'deleted'", 'the record must stay'],
     ['document.id === args[1].id', 'the id must stay'],
     [
       "document._status !== 'synced' || args[1]._changed.split(',').every((name) => !(name in document) || JSON.stringify(document[name]) === JSON.stringify(args[2][name]))",
       'unpushed changes must not be marked as synced',
     ],
   ],
-  pouchdb: [['args.some(({ _id, _rev }) => _id === document._id && _rev === document._rev)', '_id and _rev must stay']],
+  pouchdb: [
+    ['args.some(({ _id, _rev }) => _id === document._id && _rev === document._rev)', '_id and _rev must stay'],
+    [
+      `Object.keys(document).every((name) => !/^_(?!replication_|(${POUCHDB_FIELDS.map((name) => name.slice(1)).join('|')})$)/.test(name))`,
+      'PouchDB rejects other fields that begin with an underscore',
+    ],
+  ],
 } as const;
 
 /** Lines that call a framework's resolver with the arguments that the framework builds, and define `result`. */
-function frameworkLines(plan: CallPlan, framework: keyof typeof REQUIREMENTS, conflict: Conflict, equal: Comparison) {
+function frameworkLines(
+  plan: CallPlan,
+  framework: keyof typeof REQUIREMENTS,
+  conflict: Conflict,
+  equal: Comparison,
+  expected: Json,
+) {
   const { base, siblings } = conflict;
-  const prepared = prepareCall(plan.signature, base, siblings);
+  const prepared = prepareCall(
+    plan.signature,
+    base,
+    framework === 'pouchdb' ? asPouchDbLeaves(siblings) : siblings,
+    'own',
+  );
   if (!('args' in prepared))
     return [`// ${framework} resolves this without calling the function.`, declaration('const result', prepared.value)];
 
   const isAdded = (name: string) => siblings.every((one) => !(name in Object(one)));
-  const returned = `await (${plan.caller})(...newArgs())`;
-  return [
+  const returned = `${framework === 'watermelondb' ? '' : 'await '}(${plan.caller})(...passed)`;
+  const whole = plan.wrapper === undefined ? returned : withProperty(`(${returned})`, plan.wrapper);
+  const argumentLines = [
     `const newArgs = () => ${sourceText(prepared.args as Json, 'const newArgs = () => '.length)};`,
+    'const passed = newArgs();',
+  ];
+  if (framework === 'pouchdb' && !untagUndefined(expected))
+    return [
+      ...argumentLines,
+      `const document = ${whole};`,
+      'const result = document?._deleted ? undefined : document;',
+    ];
+
+  const edited = ['newDocumentState', 'realMasterState'].find((_, i) => textOf(siblings[i]) !== textOf(base));
+  const testsIsEqual = plan.isEqualCaller !== undefined && base !== undefined && edited !== undefined;
+  const comparison = `(${plan.isEqualCaller})(args[0].assumedMasterState, args[0].${edited}, 'upstream-check-if-equal')`;
+  return [
+    ...argumentLines,
     'const args = newArgs();',
-    `const whole = ${plan.wrapper === undefined ? returned : withProperty(`(${returned})`, plan.wrapper)};`,
+    ...(testsIsEqual ? [`${equal(comparison, 'false')} // isEqual must notice the edit`] : []),
+    `const whole = ${whole};`,
     `const document = ${framework === 'rxdb' ? 'whole.isEqual === true ? args[0].realMasterState : whole.isEqual === false ? whole.documentData : whole' : 'whole'};`,
     ...REQUIREMENTS[framework].map(([condition, reason]) => `${equal(condition, 'true')} // ${reason}`),
     `const { ${[...FRAMEWORK_FIELDS[framework].filter(isAdded), '...fields'].join(', ')} } = document;`,
@@ -187,6 +231,13 @@ function editName({ at, steps, base, kind, text }: EditedPlace, { sibling, value
 
 /** Names an edit that the expected value has, and preferably one that the result gets wrong. */
 function titleOf({ conflict: given, expected, result = { value: expected }, json }: TestCase): string {
+  if (
+    untagUndefined(expected) === undefined
+      ? !given.siblings.includes(undefined)
+      : 'error' in result && result.declinedWith === expected
+  )
+    return 'leaves the conflict unresolved';
+
   const editsIn = (outcome: typeof result) => {
     const read = readResult(given, outcome, json);
     const places = editedPlaces(read.conflict, 'value' in read.result ? read.result : undefined);
@@ -211,8 +262,6 @@ export function writeTest(test: TestCase, code: TestedCode): TestSetup & { reado
   const { base, siblings } = conflict;
   if (plan.framework !== undefined && siblings.length > 2)
     throw new LabError('bad-arguments', `A test for ${plan.framework} takes two versions. Remove the other siblings.`);
-  if (plan.framework === undefined && untagUndefined(expected) === undefined && !siblings.includes(undefined))
-    throw new LabError('bad-arguments', 'Expected is a deletion, but no side deleted the key. Give the merged value.');
 
   const setup = testSetupFor(code, textDigest(JSON.stringify([code.call, base, siblings])).slice(0, ID_LENGTH));
   const { imports, equal } = RUNNERS[setup.runner];
@@ -235,7 +284,7 @@ expect(JSON.stringify(${compared.actual})).toHaveLength(JSON.stringify(expected)
     ...[
       ...(isDynamic ? loads : []),
       ...(hasClock ? ['setDate(StoppedDate);'] : []),
-      ...(plan.framework ? frameworkLines(plan, plan.framework, inputs, equal) : callLines(plan, inputs)),
+      ...(plan.framework ? frameworkLines(plan, plan.framework, inputs, equal, expected) : callLines(plan, inputs)),
       '',
       `const expected = ${compared.expected};`,
       ...compared.lines,
@@ -245,7 +294,7 @@ expect(JSON.stringify(${compared.actual})).toHaveLength(JSON.stringify(expected)
     '});\n',
   ];
   const text = [
-    `// Run with: ${setup.command}`,
+    `// Run${setup.place} with: ${setup.command}`,
     ...(/\.[cm]?tsx?$/.test(setup.testName) ? ['// @ts-nocheck -- recorded data may lack fields of its types'] : []),
     ...(hasClock ? imports('afterEach') : imports()),
     ...(isDynamic ? [] : loads),

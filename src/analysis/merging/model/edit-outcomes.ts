@@ -5,7 +5,7 @@ import { tryParseJson } from '../../../base/text/json-text';
 import type { Json } from '../../../protocol/value';
 import type { OptionalJson } from '../../../protocol/versions/three-way';
 import { isTimestampValue } from './clock';
-import { findClocks } from './designs';
+import { type Clock, findClocks } from './designs';
 import { entryLocation, inSameOrder, isEquivalent } from './diff';
 import {
   type Conflict,
@@ -29,7 +29,7 @@ import type { FieldSpec, ModelSpec } from './model-spec';
 import { NAMES } from './occurrences';
 import { declaredSpec } from './resolve-model';
 import { contentOf, plainConflict, tagOf, toPlain } from './tagged';
-import { findTextChanges, type TextChanges } from './text-changes';
+import { findTextChanges, type TextChanges, withMarkers } from './text-changes';
 import { UNSPACED } from './text-diff';
 import {
   combinesEdits,
@@ -91,8 +91,8 @@ export interface EditedPlace {
 
 /** The values that the base, each sibling and the result have at one location. */
 interface Parts extends Conflict, Pick<EditedPlace, 'at' | 'steps' | 'merged'> {
-  /** True for the timestamp of a record. */
-  readonly isClock?: boolean;
+  /** True for the timestamp of a record. Finding that out is slow, and seldom needed. */
+  readonly isClock?: () => boolean;
   readonly field?: Field | undefined;
 }
 
@@ -115,9 +115,14 @@ const isJudged = ({ kind }: EditedPlace): boolean => kind !== 'sorted';
 export const editedPlaces = (conflict: Conflict, result?: Result, model: ModelSpec = {}): readonly EditedPlace[] =>
   withCompetingMoves(withConflictCopies(conflict, allPlaces(conflict, result, model).filter(isJudged)));
 
-/** The locations of the lists that the merge sorted, although the sides agree on another order. */
-export const sortedLists = (conflict: Conflict, result: Result): readonly string[] =>
-  allPlaces(conflict, result, {}).flatMap((place) => (isJudged(place) ? [] : place.at));
+/** The locations of the numbers whose changes the merge added up, and of the lists that it sorted unasked. */
+export function findSumsAndSorts(conflict: Conflict, result: Result) {
+  const places = allPlaces(conflict, result, {});
+  return {
+    summed: places.filter(isSummed).map(({ at }) => at),
+    sorted: places.flatMap((place) => (isJudged(place) ? [] : place.at)),
+  };
+}
 
 /** A result that holds a side's whole version in a new place leaves that side's edits for the user to resolve. */
 function withConflictCopies({ siblings }: Conflict, places: readonly EditedPlace[]): readonly EditedPlace[] {
@@ -200,10 +205,25 @@ function placesIn(given: Parts, comparison: Comparison): readonly EditedPlace[] 
   // Treat an item as a single edit if it was removed, or if only one sibling added it and the merge left it alone.
   const isAddition = holders === 0 || (holders === 1 && (at === ROOT || distinct(present).length < 2));
   const isWhole = (base === undefined ? isAddition : holders < siblings.length) || (hasResult && merged === undefined);
-  const spec = isWhole ? undefined : inferContainerSpec(present, merged, field);
+  const names = given.steps.map(({ id }) => id);
+  const isTuple =
+    base !== undefined &&
+    replacedIndex(present) !== undefined &&
+    (field ?? declaredSpec(comparison.model, names)) === undefined;
+  const spec = isWhole || isTuple ? undefined : inferContainerSpec(present, merged, field);
   if (spec === undefined) return [wholePlace(parts, comparison)];
 
   return [...entryPlaces(parts, spec, comparison), ...orderPlace(parts, spec, comparison)];
+}
+
+/** For equally long lists of numbers, such as a page and a page count: the only index at which they differ. */
+export function replacedIndex(values: readonly OptionalJson[]): number | undefined {
+  const [first] = values;
+  if (!isArray(first) || first.length < 2 || !values.every(isArray)) return undefined;
+  if (!values.every((list) => list.length === first.length && list.every(Number.isFinite))) return undefined;
+
+  const indexes = [...first.keys()].filter((i) => values.some((list) => list[i] !== first[i]));
+  return indexes.length === 1 ? indexes[0] : undefined;
 }
 
 /** A word for a value's type, with its article. */
@@ -228,10 +248,11 @@ function wholePlace(
   const types = [base, ...siblings].flatMap((value) => (value === undefined ? [] : typeName(value)));
   const isRetyped = isPresent(merged) && types.length > 0 && !types.includes(typeName(merged));
   // A record's timestamp covers all of its edits, so the later one stands for both.
-  const hasLatestTime = isClock && values.some((value) => textOf(value) === textOf(merged));
+  const hasLatestTime =
+    isTimestampValue(toPlain(merged)) && isClock?.() && values.some((value) => textOf(value) === textOf(merged));
   const isUnresolved = typeof merged === 'string' && hasNewMarkers([base, ...siblings].map(String), merged);
   const found = edited.length > 0 ? textChangesAt({ at, base, siblings, merged }) : undefined;
-  const text = found && isUnresolved ? betweenMarkers(found) : found;
+  const text = found && isUnresolved ? withMarkers(found, merged) : found;
   const sum = missedSum(model, { steps, base, merged }, values);
   const outcomeOf = (value: OptionalJson, sibling: number): EditOutcome => {
     if (field !== undefined && value !== undefined && isEquivalent(field, value, merged)) return 'kept';
@@ -286,11 +307,6 @@ function textChangesAt({ at, base, siblings, merged }: Omit<Parts, 'steps'>): Te
   return findTextChanges(ancestor, sides, typeof merged === 'string' ? merged : undefined);
 }
 
-/** Conflict markers may enclose the base and repeat lines, so only new words that are nowhere in the text count as lost. */
-const betweenMarkers = ({ changes }: TextChanges): TextChanges => ({
-  changes: changes.map((change) => ({ ...change, loss: change.loss && change.added.trim() ? 'lost' : undefined })),
-});
-
 function textOutcomeOf(text: TextChanges, side: number, value: string, merged: string): EditOutcome {
   const { changes, isCombined, repeatedInsertion } = text;
   const own = changes.filter(({ sibling }) => sibling === side);
@@ -309,7 +325,11 @@ function entryPlaces({ at, steps, base, siblings, merged, field }: Parts, spec: 
   const sides = siblings.map((side) => entriesOf(spec, contentOf(side)));
   const now = entriesOf(spec, contentOf(merged));
   const ids = new Set([old, ...sides, now].flatMap((one) => [...one.keys()]));
-  const [clock] = spec.type === 'record' ? findClocks([plainConflict({ base, siblings })]) : [];
+  let clocks: readonly Clock[] | undefined;
+  const clockName = () => {
+    clocks ??= spec.type === 'record' ? findClocks([plainConflict({ base, siblings })]) : [];
+    return clocks[0]?.isLikely ? clocks[0].path : undefined;
+  };
   const tag = tagOf(siblings.find(isPresent));
   const repeated = repeatedIds(spec, merged);
 
@@ -320,7 +340,7 @@ function entryPlaces({ at, steps, base, siblings, merged, field }: Parts, spec: 
       base: old.get(id),
     };
     const values = sides.map((side) => side.get(id));
-    const isClock = clock?.isLikely === true && clock.path === id;
+    const isClock = () => clockName() === id;
     // An item's type cannot say that its absence does not matter.
     const child = field && (now.has(id) ? entryField(field, id) : field.children.get(id));
     if (!isArray(merged) || !repeated.includes(id))

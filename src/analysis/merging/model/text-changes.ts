@@ -1,7 +1,7 @@
 // Says which lines and words each side changed in a text, and which of those changes a merged text lacks. A change
 // counts as lost only if both its phrase and the counts of its words show that.
 import { applySplices, diffText, type Splice, tokensOf } from './text-diff';
-import { combinesEdits, hasLines, withoutFinalNewline } from './text-edits';
+import { combinesEdits, hasLines, markedAlternatives, withoutFinalNewline } from './text-edits';
 
 export interface TextChange extends Splice {
   readonly sibling: number;
@@ -16,6 +16,8 @@ export interface TextChange extends Splice {
   readonly oldPhrase: string | undefined;
   /** Undefined unless the result clearly lacks the change. `overruled`: it has a competing change instead. */
   readonly loss?: 'lost' | 'overruled' | undefined;
+  /** Set if the result has conflict markers, unless the change is lost. Only one between them is `unresolved`. */
+  readonly outcome?: 'kept' | 'unresolved' | 'unknown';
 }
 
 export interface TextChanges {
@@ -127,14 +129,34 @@ function shows(merged: string, { newPhrase, oldPhrase, added }: TextChange): boo
   return added === '' && oldPhrase !== undefined && !merged.includes(oldPhrase);
 }
 
+/** Conflict markers may enclose the base and repeat lines, so only new words that are nowhere in the text count as lost. */
+export function withMarkers({ changes }: TextChanges, merged: string): TextChanges {
+  const alternatives = markedAlternatives(merged);
+  const judge = (change: TextChange): TextChange => {
+    if (change.loss && change.added.trim()) return { ...change, loss: 'lost' };
+
+    const { length } = alternatives.filter((text) => shows(text, change));
+    if (length === 1 || change.isContested) return { ...change, loss: undefined, outcome: 'unresolved' };
+    return { ...change, loss: undefined, outcome: length === 0 ? 'unknown' : 'kept' };
+  };
+  return { changes: changes.map(judge) };
+}
+
 function findLosses(texts: Texts, changes: readonly TextChange[], merged: string) {
   const { base, sides } = texts;
   const count = countsOf(texts, merged, tokensOf);
   const copiedSide = sides.indexOf(merged);
   const isCopy = copiedSide >= 0 || merged === base;
 
+  const copied = changes.filter(({ sibling }) => sibling === copiedSide);
+  // The old phrase of a removed passage is also gone if the copied side has edited that passage.
+  const isEditedInCopy = (removal: TextChange) =>
+    removal.added === '' &&
+    copied.some(
+      (one) => competes(base, removal, one) && (one.added !== '' || one.from > removal.from || one.to < removal.to),
+    );
   const isShown = (change: TextChange) =>
-    shows(merged, change) || changes.some((one) => one.sibling === copiedSide && isSameSplice(one, change));
+    copied.some((one) => isSameSplice(one, change)) || (shows(merged, change) && !isEditedInCopy(change));
   const isAbsent = (change: TextChange) => {
     if (isShown(change)) return false;
     if (isCopy) return true;

@@ -13,6 +13,13 @@ const countConflicts = (text: string): number => text.match(/<{7}.*?={7}.*?>{7}/
 export const hasNewMarkers = (inputs: readonly string[], merged: string): boolean =>
   merged.includes('<<<<<<<') && inputs.every((text) => countConflicts(text) < countConflicts(merged));
 
+const MARKED_LINES = /^<{7}.*\r?\n([\s\S]*?)(?:^\|{7}[\s\S]*?)?^={7,}\r?\n([\s\S]*?)^>{7}.*\r?\n?/gm;
+const MARKED_WORDS = /<{7} ?(.*?) ?={7} ?(.*?) ?>{7}/gs;
+
+/** The two texts that result from taking the first, or the second, alternative of every conflict. */
+export const markedAlternatives = (merged: string): readonly string[] =>
+  ['$1', '$2'].map((part) => merged.replace(MARKED_LINES, part).replace(MARKED_WORDS, part));
+
 interface TextEdit {
   readonly added: readonly string[];
   readonly removed: readonly string[];

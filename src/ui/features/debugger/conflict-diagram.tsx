@@ -4,6 +4,7 @@ import type { Candidate } from '../../../analysis/merging/checker/call-doubt';
 import type { MergeOutcome } from '../../../analysis/merging/checker/own-conflict';
 import { ignoredCallsText, outcomeOf, outcomeOfRow, tableRows } from '../../../analysis/merging/checker/report';
 import { isDoubtful } from '../../../analysis/merging/checker/verdict';
+import { hasMetadata } from '../../../analysis/merging/model/ancestry';
 import { valueText } from '../../../analysis/merging/model/diff';
 import type { Conflict } from '../../../analysis/merging/model/field';
 import { Alert } from '../../components/alert';
@@ -44,7 +45,7 @@ function findSituation({ report }: Checked, selected: string): Situation | undef
   return row && { title: row.members[0]?.title ?? row.title, conflict: row.conflict, result: outcomeOfRow(row) };
 }
 
-const TONE_COLOURS = { good: 'text-ok', warning: 'text-warn', neutral: 'text-ink', bad: 'text-bad' } as const;
+export const TONE_COLOURS = { good: 'text-ok', warning: 'text-warn', neutral: 'text-ink', bad: 'text-bad' } as const;
 const MAX_OFFERED_CALLS = 4;
 
 type Choice = Pick<Candidate, 'call'> & Partial<Candidate>;
@@ -109,7 +110,7 @@ function VerdictNotes({ state: { own, run, node, modelState } }: Pick<ResultProp
       {own?.expectation?.isReordered && result && 'value' in result && (
         <p className="text-ink-2">
           Is the function’s order correct too?{' '}
-          <Button look="link" onClick={() => setExpected(result.value)}>
+          <Button look="link" onClick={() => setExpected(result.value, own.conflict)}>
             Accept this order
           </Button>
           , then copy the test again.
@@ -153,7 +154,7 @@ export function ConflictDiagram({ state, selected, onSelect }: ResultProps) {
           aria-busy={isStale && problem === undefined}
           title={headline?.text}
           data-tone={headline?.tone}
-          className={`line-clamp-4 shrink-0 font-semibold wrap-anywhere 2xl:text-lg ${isStale || !headline ? 'text-ink-2' : TONE_COLOURS[headline.tone]}`}
+          className={`shrink-0 font-semibold wrap-anywhere 2xl:text-lg ${own && hasMetadata(own.conflict) ? '' : 'line-clamp-4'} ${isStale || !headline ? 'text-ink-2' : TONE_COLOURS[headline.tone]}`}
         >
           {headline && problem !== undefined && 'Out of date: '}
           {headline && other && 'Your conflict: '}

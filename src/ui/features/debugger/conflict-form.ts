@@ -2,18 +2,20 @@
 import { applyEdits, format } from 'jsonc-parser';
 import { z } from 'zod';
 import { create } from 'zustand';
-import { observedSchema, parseMergeCheck } from '../../../analysis/merging/checker/check-input';
+import { type MergeCheck, observedSchema, parseMergeCheck } from '../../../analysis/merging/checker/check-input';
 import type { SharedConflict } from '../../../analysis/merging/checker/conflict-link';
-import { type Conflict, isObject } from '../../../analysis/merging/model/field';
+import { hasMetadata, requireAllLeaves } from '../../../analysis/merging/model/ancestry';
+import type { Conflict } from '../../../analysis/merging/model/field';
 import { sideName } from '../../../analysis/merging/model/intended';
 import type { ModelSpec } from '../../../analysis/merging/model/model-spec';
 import { indentedLiteral, UNDEFINED, untagUndefined } from '../../../analysis/merging/model/tagged';
 import { hasLines } from '../../../analysis/merging/model/text-edits';
 import type { ProjectFolder } from '../../../analysis/merging/project-folder';
 import { readLiteral } from '../../../analysis/merging/values/read-literal';
-import { LabError, thrownMessage, tryIgnoringLabError } from '../../../base/lab-error';
+import { withoutMetadata } from '../../../base/couchdb-revision';
+import { thrownMessage } from '../../../base/lab-error';
 import { tryParseJson } from '../../../base/text/json-text';
-import { detectDatabaseExport } from '../../../interop/data/database-export';
+import { readConflictExport, withoutHttpHeaders } from '../../../interop/data/database-export';
 import { storedMergeFunction } from '../../state/merge-function-draft';
 import { isEqual, WorkDocument } from '../../state/work-document';
 import { importsFromFolder } from './dropped-folder';
@@ -44,7 +46,7 @@ const formSchema = z.object({
 type ConflictForm = z.output<typeof formSchema>;
 
 /** A cart whose merge is a union, so a removed item comes back. */
-const STARTER: ConflictForm = {
+export const STARTER: ConflictForm = {
   base: '{"items":["jam","tea"]}',
   siblings: ['{"items":["jam"]}', '{"items":["jam","oil","tea"]}'],
   model: '',
@@ -199,6 +201,8 @@ export const modelText = (model: ModelSpec): string =>
 
 /** The word that the user types in place of a deleted sibling's JSON. */
 const DELETED = 'deleted';
+/** The word in Expected for a function that returns nothing, although no side deleted the key. */
+const UNRESOLVED = 'unresolved';
 
 type Value = Conflict['base'];
 
@@ -214,12 +218,16 @@ export function formatJson(text: string): string {
   return applyEdits(text, format(text, undefined, { insertSpaces: true, tabSize: 1 }));
 }
 
-export const setExpected = (value: Value): void => editForm({ expected: fieldText(value) });
+export const expectedText = (value: Value, { siblings }: Conflict): string =>
+  untagUndefined(value) === undefined && !siblings.includes(undefined) ? UNRESOLVED : fieldText(value);
 
-const toBaseAndSiblingFields = ({ base, siblings }: Conflict) => ({
-  base: base === undefined ? '' : fieldText(base),
-  siblings: siblings.map(fieldText),
-});
+export const setExpected = (value: Value, conflict: Conflict): void =>
+  editForm({ expected: expectedText(hasMetadata(conflict) ? withoutMetadata(value) : value, conflict) });
+
+export function toBaseAndSiblingFields({ base, siblings }: Conflict) {
+  const [local = '', remote = '', ...others] = siblings.map(fieldText);
+  return { base: base === undefined ? '' : fieldText(base), siblings: [local, remote, ...others] };
+}
 
 const OBSERVED_NOTE = 'This result was recorded by check-merge. Paste the code to run it here.';
 
@@ -228,7 +236,7 @@ export function formFromExample(shared: SharedConflict): Partial<ConflictForm> {
   const observed = mergeFunction ? undefined : shared.observed;
   return {
     ...toBaseAndSiblingFields(shared),
-    expected: expected === undefined ? '' : fieldText(expected),
+    expected: expected === undefined ? '' : expectedText(expected, shared),
     model: modelText(model),
     code: observed ? '' : mergeFunction || undefined,
     imports,
@@ -246,74 +254,27 @@ export function openModuleData(conflict: SharedConflict | undefined): void {
 }
 
 /** Reads the content of a `check-merge` file. Throws LabError if it is invalid. */
-export const formFromFile = (file: unknown): Partial<ConflictForm> => formFromExample(parseMergeCheck(file));
+export function formFromFile(file: unknown): Partial<ConflictForm> {
+  const check = parseMergeCheck(file);
+  return formFromExample({ ...check, ...check.asWritten });
+}
 
 const readField = (text: string, name: string): Value =>
-  text.trim() === DELETED ? UNDEFINED : readLiteral(text, name);
+  text.trim() === DELETED ? UNDEFINED : readLiteral(withoutHttpHeaders(text), name);
 
 /** Returns undefined for an empty field. Throws LabError if it is invalid. */
-export const readExpected = (text: string): Value => (text.trim() === '' ? undefined : readField(text, 'Expected'));
+export function readExpected(text: string): Value {
+  if (text.trim() === '') return undefined;
+  return text.trim() === UNRESOLVED ? UNDEFINED : readField(text, 'Expected');
+}
 
 /** Returns undefined until two siblings are filled in. Throws LabError if a field is invalid. */
-export function readConflict(
-  baseText: string,
-  siblingTexts: readonly string[],
-  keepsMetadata: boolean,
-): Conflict | undefined {
-  const value = baseText.trim() === '' ? undefined : readField(baseText, 'the base');
-  const values = siblingTexts.flatMap((text, i) => (text.trim() === '' ? [] : [readField(text, sideName(i))]));
-  if (values.length < 2) return undefined;
+export function readConflict(baseText: string, siblingTexts: readonly string[]): MergeCheck | undefined {
+  const base = baseText.trim() === '' ? undefined : readField(baseText, 'the base');
+  const siblings = siblingTexts.flatMap((text, i) => (text.trim() === '' ? [] : [readField(text, sideName(i))]));
+  // An export that could not be imported stays in its field, and must not be judged as a value.
+  for (const text of siblingTexts) readConflictExport(text);
+  requireAllLeaves(siblings);
 
-  const strip = (one: Value) => readCouchRevision(one, keepsMetadata);
-  const { base, siblings } = parseMergeCheck({
-    base: strip(value),
-    siblings: values.map(strip),
-    mergeFunction: '',
-  });
-  return { base, siblings };
-}
-
-/** True if the code or the result refers to CouchDB's `_id` or `_rev`, so that the data must keep them. */
-export const needsCouchMetadata = ({ code, call, expected, observed }: ConflictForm): boolean =>
-  observed !== undefined || [code, call, expected].some((text) => /\b_(id|rev)\b/.test(text ?? ''));
-
-/** Strips `_id`, `_rev` and other metadata from a pasted CouchDB revision, as a file import does, unless needed. */
-function readCouchRevision(value: unknown, keepsMetadata: boolean): unknown {
-  if (!isObject(value) || typeof value._rev !== 'string') return value;
-  const { _id, _rev, _revisions, _conflicts, _deleted, ...content } = value;
-  if (_deleted === true) return undefined;
-  return keepsMetadata ? value : content;
-}
-
-const CHECK_MERGE_FIELDS = ['base', 'mergeFunction', 'call', 'expected', 'observed'];
-
-/**
- * Reads a whole conflict: a `check-merge` file, CouchDB leaves or Riak siblings. Returns undefined for any other text.
- * Throws LabError if the text is in one of these formats but invalid.
- */
-export function importConflict(text: string): Partial<ConflictForm> | undefined {
-  if (/\b(siblings|remote)"?\s*:/.test(text)) {
-    // Any other data may have a field named `remote`, and its errors are reported as those of a value.
-    const read = () => readLiteral(text, 'the conflict');
-    const file = /\bsiblings"?\s*:/.test(text) ? read() : tryIgnoringLabError(read);
-    const names = isObject(file) ? Object.keys(file) : [];
-    const hasOtherField = names.some((name) => CHECK_MERGE_FIELDS.includes(name));
-    if (names.includes('siblings') && (hasOtherField || names.length === 1)) return formFromFile(file);
-    if (names.includes('local') && names.includes('remote') && hasOtherField) return formFromFile(file);
-  }
-  const file = detectDatabaseExport(text);
-  if (file === undefined) return undefined;
-  const conflicts = file.conflicts?.() ?? [];
-  const [conflict] = conflicts;
-  if (conflict === undefined) return undefined;
-  const { key, base, siblings, notes } = conflict;
-  if (siblings.some((value) => value instanceof Uint8Array))
-    throw new LabError('bad-data', 'A sibling is binary. Merge functions take only JSON and text.');
-  const note = [
-    `Read "${key}" as ${file.format}.`,
-    ...(conflicts.length > 1 ? [`It is the first of ${conflicts.length} keys with siblings.`] : []),
-    ...notes,
-    ...(base === undefined ? ['The export does not include the base.'] : []),
-  ];
-  return { ...toBaseAndSiblingFields({ base, siblings } as Conflict), model: '', note: note.join(' ') };
+  return siblings.length < 2 ? undefined : parseMergeCheck({ base, siblings });
 }

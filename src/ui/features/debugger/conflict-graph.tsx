@@ -10,6 +10,7 @@ import type { JsonStrings } from '../../../analysis/merging/model/json-strings';
 import type { ModelSpec } from '../../../analysis/merging/model/model-spec';
 import { literalText } from '../../../analysis/merging/model/tagged';
 import { getOrInsert } from '../../../base/collections';
+import { isRevision, shortRevisionId, winnerFirst } from '../../../base/couchdb-revision';
 import { type DocumentLine, documentLines } from './document-lines';
 import { expectedRemarks, newValueRemarks, resultRemarks, sideRemarks } from './line-remarks';
 import { isChanged, type Remark, type RemarkedLine, TextDiff } from './text-diff';
@@ -98,6 +99,10 @@ export function ConflictGraph(props: ConflictGraphProps) {
   const names = sides.map((_, i) => sideName(i));
   const baseText = base === undefined ? '' : literalText(base);
 
+  const versions: readonly unknown[] = conflict.siblings;
+  const [winner] = versions.filter(isRevision).sort(winnerFirst);
+  const isDeclined = 'error' in result && result.declinedWith !== undefined;
+
   const renderEdges = (isFork: boolean) => (
     <svg aria-hidden="true" className="block max-h-28 min-h-3 w-full flex-[1_0_0.75rem]">
       {names.map((name, i) => (
@@ -125,7 +130,7 @@ export function ConflictGraph(props: ConflictGraphProps) {
         {children}
       </figcaption>
       <div className="flex min-h-0 grow flex-col justify-center" style={{ minWidth: `${8 * names.length}rem` }}>
-        <VersionBox name="base" look="mx-auto max-h-[40%] w-5/6 shrink-0 border-line bg-panel">
+        <VersionBox name="base" version={conflict.base} look="mx-auto max-h-[40%] w-5/6 shrink-0 border-line bg-panel">
           {base === undefined && 'Unknown. Every difference between the siblings counts as an edit.'}
           {baseText.length <= MAX_INLINE_LENGTH ? (
             <span translate="no" className="font-mono">
@@ -138,14 +143,22 @@ export function ConflictGraph(props: ConflictGraphProps) {
         {renderEdges(true)}
         <div className="grid min-h-14 shrink-4 auto-cols-fr grid-flow-col grid-rows-1 gap-2">
           {sides.map((lines, i) => (
-            <VersionBox key={names[i]} name={sideName(i)} look="flex-col border-warn bg-warn-soft">
+            <VersionBox
+              key={names[i]}
+              name={sideName(i)}
+              version={versions[i]}
+              isWinner={versions[i] === winner}
+              look="flex-col border-warn bg-warn-soft"
+            >
               <TextDiff lines={lines} isShown={isChanged} hidesRemoved={base === undefined} />
             </VersionBox>
           ))}
         </div>
         {renderEdges(false)}
         <VersionBox name="result" look="max-h-[60%] min-h-[3.5em] border-line bg-panel">
-          {'error' in result && <p className={isDoubtful ? 'text-ink-2' : 'text-bad'}>No result: {result.error}.</p>}
+          {'error' in result && (
+            <p className={isDoubtful || isDeclined ? 'text-ink-2' : 'text-bad'}>No result: {result.error}.</p>
+          )}
           <TextDiff lines={resultLines} isShown={shownOfResult(resultLines)} hidesRemoved />
         </VersionBox>
       </div>
@@ -155,18 +168,30 @@ export function ConflictGraph(props: ConflictGraphProps) {
 
 interface VersionProps {
   readonly name: string;
+  /** If it is a database's document, the box shows its revision. */
+  readonly version?: unknown;
+  readonly isWinner?: boolean;
   readonly look: string;
   readonly children: ReactNode;
 }
 
 /** A box that lacks room scrolls its lines, so that no box hides another. */
-function VersionBox({ name, look, children }: VersionProps) {
+function VersionBox({ name, version, isWinner, look, children }: VersionProps) {
   return (
     <div
       data-version={name}
       className={`flex min-w-0 gap-x-2 rounded-lg border-2 px-1.5 py-[0.3em] break-words ${look}`}
     >
-      <p className="shrink-0 px-1 font-semibold first-letter:uppercase">{name}</p>{' '}
+      <p className="shrink-0 px-1 font-semibold first-letter:uppercase">
+        {name}
+        {isRevision(version) && (
+          <span title={version._rev} className="font-normal text-ink-2">
+            {' '}
+            <code translate="no">{shortRevisionId(version._rev)}</code>
+            {isWinner && ', winner'}
+          </span>
+        )}
+      </p>{' '}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard */}
       <div tabIndex={0} className="relative min-h-0 min-w-0 grow overflow-y-auto pb-px">
         {children}

@@ -6,6 +6,8 @@ import { EXAMPLES } from '../../../analysis/merging/examples';
 import { sideName } from '../../../analysis/merging/model/intended';
 import { LabError, thrownMessage } from '../../../base/lab-error';
 import { decodeText } from '../../../base/text/decode-text';
+import { MAX_DATA_MIB } from '../../../interop/data/data-file';
+import { rejectAttachments } from '../../../interop/data/multipart';
 import { Alert } from '../../components/alert';
 import { Button } from '../../components/button';
 import { FileButton, Select } from '../../components/fields';
@@ -16,27 +18,27 @@ import {
   editImport,
   formatJson,
   formFromExample,
-  importConflict,
   openFolder,
   replaceForm,
   restoreForm,
   setExpected,
   useConflictForm,
 } from './conflict-form';
+import { importConflict, setField } from './conflict-import';
 import { DraftDialog } from './draft-dialog';
 import { droppedFolder, SOURCE_FILE } from './dropped-folder';
 
-const MAX_FILE_MIB = 4;
+/** The limit for a file that fills one field. An export may be larger. */
+const MAX_FIELD_MIB = 4;
+
+function requireSize({ name, size }: File, maxMib: number): void {
+  if (size > maxMib * 2 ** 20)
+    throw new LabError('bad-data', `${name} is larger than ${maxMib} MiB. Export fewer keys.`);
+}
 
 /** Formatting after a keystroke would move the cursor. */
 const formatIfPasted = (text: string, before = ''): string =>
   Math.abs(text.length - before.length) > 1 ? formatJson(text) : text;
-
-/** Field 0 is the base; the siblings follow. */
-function setField(index: number, text: string): void {
-  const { siblings } = useConflictForm.getState();
-  editForm(index === 0 ? { base: text } : { siblings: siblings.toSpliced(index - 1, 1, text) });
-}
 
 /**
  * Fills the form from files. A single file that holds one value fills field `target`, if given. Otherwise a source
@@ -44,24 +46,24 @@ function setField(index: number, text: string): void {
  */
 async function loadFiles(files: readonly File[], target?: number): Promise<void> {
   for (const file of files) {
-    if (file.size > MAX_FILE_MIB * 2 ** 20)
-      throw new LabError('bad-data', `${file.name} is larger than ${MAX_FILE_MIB} MiB. Export a single key.`);
-    const text = decodeText(new Uint8Array(await file.arrayBuffer()));
+    requireSize(file, MAX_DATA_MIB);
+    const bytes = new Uint8Array(await file.arrayBuffer());
+    rejectAttachments(bytes);
+    const text = decodeText(bytes);
     if (SOURCE_FILE.test(file.name) && target === undefined) {
+      requireSize(file, MAX_FIELD_MIB);
       const { shownFile } = useConflictForm.getState();
       if (shownFile === '') editForm({ code: text, fileName: file.name, filePath: undefined });
       else editImport(shownFile, text);
       continue;
     }
 
-    const whole = importConflict(text);
     const free = [...useConflictForm.getState().siblings, ''].indexOf('') + 1;
-    if (whole !== undefined) replaceForm(whole);
-    else
-      setField(
-        (files.length === 1 ? target : undefined) ?? (/\b(base|ancestor)\b/i.test(file.name) ? 0 : free),
-        formatJson(text),
-      );
+    const index = (files.length === 1 ? target : undefined) ?? (/\b(base|ancestor)\b/i.test(file.name) ? 0 : free);
+    if (importConflict(text, index === 0)) continue;
+
+    requireSize(file, MAX_FIELD_MIB);
+    setField(index, formatJson(text));
   }
 }
 
@@ -76,7 +78,9 @@ function ExpectedField({ draftInput }: Pick<ConflictInputsProps, 'draftInput'>) 
   const expected = useConflictForm((form) => form.expected);
   const [isDrafting, setDrafting] = useState(false);
   const result = draftInput?.result;
-  const accept = result && 'value' in result ? () => setExpected(result.value) : undefined;
+  const returned = result && ('value' in result ? result.value : result.declinedWith);
+  const canAccept = draftInput !== undefined && ('value' in draftInput.result || returned !== undefined);
+  const accept = canAccept ? () => setExpected(returned, draftInput.conflict) : undefined;
   return (
     <div className="text-xs">
       <p className="flex flex-wrap items-center gap-x-3 font-medium">
@@ -137,9 +141,7 @@ export function ConflictInputs({ draftInput, hasExamples }: ConflictInputsProps)
   const onInput = (index: number, text: string) => {
     setImportError(undefined);
     try {
-      const whole = importConflict(text);
-      if (whole === undefined) setField(index, text);
-      else replaceForm(whole);
+      if (!importConflict(text, index === 0)) setField(index, text);
     } catch (thrown) {
       setField(index, text);
       setImportError(`Import failed: ${thrownMessage(thrown)}`);

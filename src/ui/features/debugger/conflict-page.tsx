@@ -13,6 +13,7 @@ import { ConflictDetails } from './conflict-details';
 import { ConflictDiagram } from './conflict-diagram';
 import { formFromFile, loadForm, replaceForm } from './conflict-form';
 import { ConflictInputs } from './conflict-inputs';
+import { ConflictList } from './conflict-list';
 import { ModelEditor } from './model-editor';
 import { linkedToken } from './node-module';
 import { ShareButton } from './share-button';
@@ -67,6 +68,7 @@ function ConflictPage() {
         <div className="min-h-0 overflow-y-auto lg:contents">
           <div className="relative space-y-2 border-line p-3 lg:col-start-1 lg:row-span-2 lg:row-start-1 lg:overflow-y-auto lg:border-r">
             {node?.status && <ModuleSummary status={node.status} run={state.run} />}
+            <ConflictList node={node} />
             <ConflictInputs draftInput={draftInput} hasExamples={node === undefined} />
             <ModelEditor state={modelState} />
           </div>

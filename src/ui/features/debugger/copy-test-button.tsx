@@ -18,7 +18,7 @@ interface CopyTestProps {
   /** Undefined disables the button. */
   readonly test: (DraftInput & Omit<TestCase, 'expected'>) | undefined;
   readonly expected?: TestCase['expected'] | undefined;
-  readonly onApprove?: (expected: TestCase['expected']) => void;
+  readonly onApprove?: (expected: TestCase['expected'], conflict: TestCase['conflict']) => void;
   readonly code: TestedCode | undefined;
 }
 
@@ -26,13 +26,13 @@ interface CopyTestProps {
 const INSTRUCTIONS_MS = 30_000;
 
 async function copyTest(test: TestCase, code: TestedCode): Promise<void> {
-  const { text, destination, command } = writeTest(test, code);
+  const { text, destination, place, command } = writeTest(test, code);
   const description = [
     ...(code.skippedImports?.length ? [skippedImportsText(code.skippedImports)] : []),
     ...(test.isSymmetric ? ['A second test fails until the swapped arguments give the same result.'] : []),
   ].join(' ');
   if (await copyText(text))
-    toast(`Test copied. Save it ${destination}, and run: ${command}`, {
+    toast(`Test copied. Save it ${destination}, and run${place}: ${command}`, {
       description,
       duration: INSTRUCTIONS_MS,
       closeButton: true,
@@ -46,8 +46,8 @@ export function CopyTestButton({ test, expected, code, onApprove }: CopyTestProp
     if (test && code)
       copyTest({ ...test, expected: approved }, code).catch((thrown: unknown) => toast.error(thrownMessage(thrown)));
   };
-  const approve = (approved: TestCase['expected']) => {
-    onApprove?.(approved);
+  const approve = (approved: TestCase['expected'], conflict: TestCase['conflict']) => {
+    onApprove?.(approved, conflict);
     copy(approved);
   };
 

@@ -1,20 +1,23 @@
 // Shows a draft of a conflict's expected result. Nothing uses the draft until the user approves it.
 import { useMemo, useState } from 'react';
 import { compareWithExpected } from '../../../analysis/merging/checker/expected';
-import { type DraftInput, draftExpected } from '../../../analysis/merging/copied-test/draft';
+import { type DraftInput, declinedValue, draftExpected } from '../../../analysis/merging/copied-test/draft';
 import { valueText } from '../../../analysis/merging/model/diff';
 import { Alert } from '../../components/alert';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
 import { CodeField } from './code-field';
-import { fieldText, readExpected } from './conflict-form';
+import { expectedText, readExpected } from './conflict-form';
 import { attempt } from './use-debugger';
 
 interface DraftDialogProps {
   readonly input: DraftInput;
   /** The label of the button that approves the draft. */
   readonly action: string;
-  readonly onApprove: (expected: ReturnType<typeof draftExpected>['expected']) => void;
+  readonly onApprove: (
+    expected: ReturnType<typeof draftExpected>['expected'],
+    conflict: DraftInput['conflict'],
+  ) => void;
   readonly onClose: () => void;
 }
 
@@ -22,14 +25,16 @@ export function DraftDialog({ input, action, onApprove, onClose }: DraftDialogPr
   const [picks, setPicks] = useState<ReadonlyMap<string, string>>(new Map());
   const [typed, setTyped] = useState<string>();
   const draft = useMemo(() => draftExpected(input, picks), [input, picks]);
+  const declined = useMemo(() => declinedValue(input), [input]);
+  const [declines, setDeclines] = useState(declined !== undefined && 'declinedWith' in input.result);
 
-  const text = typed ?? fieldText(draft.expected);
+  const text = typed ?? expectedText(declines ? declined : draft.expected, input.conflict);
   const { value: expected, error } = attempt(() => readExpected(text));
   const comparison =
     expected === undefined ? undefined : compareWithExpected({ ...input, expected, withDates: false }, input.result);
   const approve = () => {
     onClose();
-    if (expected !== undefined) onApprove(expected);
+    if (expected !== undefined) onApprove(expected, input.conflict);
   };
 
   return (
@@ -44,9 +49,20 @@ export function DraftDialog({ input, action, onApprove, onClose }: DraftDialogPr
       }
     >
       <div className="space-y-3 text-xs wrap-anywhere">
+        {declined !== undefined && (
+          <label className="flex min-h-6 items-center gap-2">
+            <input
+              type="checkbox"
+              checked={declines}
+              disabled={typed !== undefined}
+              onChange={() => setDeclines(!declines)}
+            />
+            Leave unresolved: the function returns no merged value
+          </label>
+        )}
         {draft.choices.map(({ place, options, chosen }) => (
           // A choice would overwrite what the user has typed.
-          <fieldset key={place} disabled={typed !== undefined} className="disabled:text-ink-2">
+          <fieldset key={place} disabled={declines || typed !== undefined} className="disabled:text-ink-2">
             <legend className="font-medium">Choose {place}</legend>
             {options.map(({ source, value }, i) => (
               <label key={source} className="flex min-h-6 items-center gap-2">

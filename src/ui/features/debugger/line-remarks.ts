@@ -39,6 +39,7 @@ export function sideRemarks(line: DocumentLine, place: EditedPlace, side: number
 
   return changes.flatMap((change) => {
     if (!line.segments.some(({ from }) => from === change.from)) return [];
+    if (change.outcome !== undefined) return OUTCOMES[change.outcome];
     if (edit.outcome !== 'dropped') return remark;
     if (change.loss !== undefined) return dropped(fateOfChange(change));
     return change.newPhrase !== undefined && String(place.merged).includes(change.newPhrase) ? OUTCOMES.kept : [];

@@ -2,13 +2,18 @@
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import type { DebugRun } from '../../../analysis/merging/calls/debug-run';
 import { conflictFile, type SharedConflict } from '../../../analysis/merging/checker/conflict-link';
+import type { ListedVerdict } from '../../../analysis/merging/checker/conflict-list';
+import type { ListInput } from '../../../analysis/merging/checker/judge-list';
 import type { MergeReport } from '../../../analysis/merging/checker/report';
 import { type ModuleStatus, parseResponse, TOKEN_PARAMETER } from '../../../analysis/merging/debug-protocol';
 import type { ModelSpec } from '../../../analysis/merging/model/model-spec';
+import { UNDEFINED } from '../../../analysis/merging/model/tagged';
 import { thrownMessage } from '../../../base/lab-error';
 import { textDigest } from '../../../base/sha256';
+import type { ConflictExport } from '../../../interop/data/database-export';
 import { currentHash, entryState, onHashChange, writeEntry } from '../../browser/address';
 import { openModuleData } from './conflict-form';
+import { attachExport, conflictInForm, openExport } from './conflict-import';
 
 export interface NodeModule {
   readonly token: string;
@@ -43,14 +48,25 @@ function openIfChanged(conflict: SharedConflict | undefined): void {
   writeEntry('replace', { state: { conflictDigest } });
 }
 
+function openExportIfChanged(exported: ConflictExport, conflictDigest: string): void {
+  if (entryState().conflictDigest === conflictDigest) attachExport(exported, conflictInForm(exported));
+  else openExport(exported);
+  writeEntry('replace', { state: { conflictDigest } });
+}
+
 /** Reports the module's status after each save, until `signal` aborts. */
 async function watchModule(token: string, signal: AbortSignal, onChange: (module: NodeModule) => void): Promise<void> {
   let status: ModuleStatus | undefined;
   let revision: number | undefined;
+  let openedId: string | undefined;
   while (!signal.aborted) {
     try {
       status = await post<ModuleStatus>(token, 'status', JSON.stringify({ revision }), signal);
-      if (status.conflictError === undefined) openIfChanged(status.conflict);
+      const { exportId, conflictError } = status;
+      if (exportId === undefined && conflictError === undefined) openIfChanged(status.conflict);
+      if (exportId !== undefined && exportId !== openedId)
+        openExportIfChanged(await post(token, 'export', '{}', signal), exportId);
+      openedId = exportId;
 
       if (status.revision !== revision) onChange({ token, status, error: status.conflictError });
       revision = status.revision;
@@ -96,6 +112,20 @@ export const checkInNode = async (
   input: SharedConflict,
   signal: AbortSignal,
 ): Promise<MergeReport> => post(module.token, 'check', requestBody(module, input), signal);
+
+export function listInNode(
+  { token }: NodeModule,
+  input: ListInput,
+  signal: AbortSignal,
+): Promise<readonly ListedVerdict[]> {
+  const conflicts = input.conflicts.map(({ key, base, siblings, incomplete }) => ({
+    key,
+    base,
+    incomplete,
+    siblings: siblings.map((one) => (one === undefined ? UNDEFINED : one)),
+  }));
+  return post(token, 'list', JSON.stringify({ conflicts, model: input.model }), signal);
+}
 
 /** Like `usePreview`, but in Node. It runs again after each save. */
 export function useNodeRun<Request extends SharedConflict>(

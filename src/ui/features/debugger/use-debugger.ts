@@ -6,12 +6,15 @@ import type { SharedConflict } from '../../../analysis/merging/checker/conflict-
 import { checkOwnConflict, type OwnRun, withReportedVerdict } from '../../../analysis/merging/checker/own-check';
 import type { DraftInput } from '../../../analysis/merging/copied-test/draft';
 import type { TestedCode } from '../../../analysis/merging/copied-test/test-source';
+import { bodiesOf, namesMetadata } from '../../../analysis/merging/model/ancestry';
 import type { Conflict } from '../../../analysis/merging/model/field';
 import { mentionsJsonParse } from '../../../analysis/merging/model/json-strings';
 import { plainConflict } from '../../../analysis/merging/model/tagged';
 import { mergeFunctionSourceFor } from '../../../analysis/merging/model-template';
 import { thrownMessage } from '../../../base/lab-error';
-import { codeFor, isOwnCode, needsCouchMetadata, readConflict, readExpected, useConflictForm } from './conflict-form';
+import { obstacleOf } from '../../../interop/data/database-export';
+import { codeFor, isOwnCode, readConflict, readExpected, useConflictForm } from './conflict-form';
+import { useOpenExport } from './conflict-import';
 import { useDataModel } from './model-editor';
 import { useNodeModule, useNodeRun } from './node-module';
 import { useMergeCheck } from './use-merge-check';
@@ -44,36 +47,53 @@ function blockerOf({ observed, failure }: DebugRun, isInNode: boolean): string |
   return isInNode ? error : `${error.charAt(0).toUpperCase()}${error.slice(1)}${/[.?!…]$/.test(error) ? '' : '.'}`;
 }
 
+/** Parses the base and the siblings. While they cannot be read, `conflict` is the last one that could. */
+function useFormData() {
+  const { base, siblings, model } = useConflictForm();
+  const data = useMemo(() => attempt(() => readConflict(base, siblings)), [base, siblings]);
+  const check = useLastDefined(data.value);
+  const conflict = useMemo(() => (check ? { base: check.base, siblings: check.siblings } : NO_CONFLICT), [check]);
+  const keepsMetadata = namesMetadata(model);
+  const plain = useMemo(() => plainConflict(keepsMetadata ? conflict : bodiesOf(conflict)), [conflict, keepsMetadata]);
+
+  const { exported, chosen } = useOpenExport() ?? {};
+  const request =
+    exported?.conflicts.length && !chosen ? 'Choose a conflict from the list.' : 'Fill in Local and Remote.';
+  const whyEmpty = (chosen && obstacleOf(chosen)) ?? request;
+  return { data, conflict, plain, whyEmpty, ancestry: check?.ancestry, asWritten: check?.asWritten ?? NO_CONFLICT };
+}
+
 export function useDebugger() {
   const form = useConflictForm();
-  const { base, siblings, imports, generation } = form;
+  const { imports, generation } = form;
 
   const node = useNodeModule();
   const status = node?.status;
-  const keepsMetadata = needsCouchMetadata(node ? { ...form, code: status?.source, call: status?.call } : form);
-  const data = useMemo(
-    () => attempt(() => readConflict(base, siblings, keepsMetadata)),
-    [base, siblings, keepsMetadata],
-  );
+  const { data, conflict, plain, whyEmpty, ancestry, asWritten } = useFormData();
   const expected = useMemo(() => attempt(() => readExpected(form.expected)), [form.expected]);
-  const conflict = useLastDefined(data.value) ?? NO_CONFLICT;
-  const plain = useMemo(() => plainConflict(conflict), [conflict]);
 
   const modelState = useDataModel(plain, form.model);
   const { root, model } = modelState;
   const template = useMemo(() => mergeFunctionSourceFor(root, plain, model), [root, plain, model]);
   const mergeFunction = codeFor(form.code, conflict) ?? template;
-  // An earlier verdict stays on the page only if it is about an earlier version of this function.
-  const origin = JSON.stringify([generation, isOwnCode(form.code), form.fileName]);
+  // An earlier verdict stays on the page only if it is about an earlier version of this function, and never
+  // beside a database's documents that cannot be judged.
+  const hasRevision = form.siblings.some((text) => /\b_?rev\b/.test(text));
+  const origin = JSON.stringify([
+    generation,
+    isOwnCode(form.code),
+    form.fileName,
+    data.value === undefined && hasRevision,
+  ]);
   const call = form.call?.trim() || undefined;
 
   const record = node ? undefined : form.observed;
-  const recorded = useMemo(() => record && { ...record, conflict }, [record, conflict]);
+  const recorded = useMemo(() => record && { ...record, conflict, ancestry }, [record, conflict, ancestry]);
   const canRun = data.value !== undefined && recorded === undefined && (!node || (status && !node.error));
   // A saved file changes `status`, and so makes a new request.
   const request = useMemo(
-    () => (canRun ? { ...conflict, ...(status ? {} : { mergeFunction, imports, call }) } : undefined),
-    [canRun, conflict, status, mergeFunction, imports, call],
+    () => (canRun ? { ...asWritten, ...(status ? {} : { mergeFunction, imports, call }) } : undefined),
+    [canRun, asWritten, status, mergeFunction, imports, call],
   );
   const { previewed: inSandbox, retry } = usePreview(node ? undefined : request);
   const inNode = useNodeRun(node, request);
@@ -81,8 +101,8 @@ export function useDebugger() {
   const run: DebugRun = (recorded ? { call: recorded.call } : previewed?.preview) ?? {};
 
   const ran = useMemo(
-    () => run.observed && { ...run.observed, call: run.call, doubt: run.doubt },
-    [run.observed, run.call, run.doubt],
+    () => run.observed && { ...run.observed, call: run.call, doubt: run.doubt, ancestry },
+    [run.observed, run.call, run.doubt, ancestry],
   );
   const isCurrent = recorded !== undefined || (previewed?.request === request && run.observed !== undefined);
   const observed = useLastDefined<OwnRun>(isCurrent ? (recorded ?? ran) : undefined, origin);
@@ -93,8 +113,9 @@ export function useDebugger() {
     [observed, model, expected, readsJson],
   );
 
-  // The checker would blame the function for a call that we guessed wrongly.
-  const canCheck = isCurrent && modelState.error === undefined && run.doubt === undefined;
+  // The checker would blame the function for a call that we guessed wrongly, or for a base that the database lacks.
+  const canCheck =
+    isCurrent && modelState.error === undefined && run.doubt === undefined && alone?.verdict.kind !== 'needs-base';
   const checkRequest = useMemo(
     () =>
       canCheck && request ? { input: { ...request, call: run.call, model }, generation, origin, node } : undefined,
@@ -106,7 +127,7 @@ export function useDebugger() {
 
   const isReadable = data.value !== undefined && expected.error === undefined;
   const code = recorded ? { observed: form.observed } : { call: call ?? run.call, mergeFunction, imports };
-  const work: SharedConflict = { ...conflict, expected: expected.value, model, ...code };
+  const work: SharedConflict = { ...asWritten, expected: expected.value, model, ...code };
   const file = status
     ? {
         fileName: status.path.replace(/.*[\\/]/, ''),
@@ -144,8 +165,7 @@ export function useDebugger() {
     isStale: !(isCurrent && isReadable),
     /** Why there will be no current result until the user changes something. */
     problem:
-      node?.error ??
-      (isReadable ? blockerOf(run, node !== undefined) : (data.error ?? expected.error ?? 'Fill in Local and Remote.')),
+      node?.error ?? (isReadable ? blockerOf(run, node !== undefined) : (data.error ?? expected.error ?? whyEmpty)),
     check: { ...check, checked },
     /** What a copied test imports and calls. */
     tested,

@@ -25,7 +25,7 @@ export interface Checked {
   readonly change: string | undefined;
 }
 
-const TYPING_PAUSE_MS = 400;
+export const TYPING_PAUSE_MS = 400;
 
 /** The last report stays until the next one is complete. `progress` is undefined while no check is pending. */
 export function useMergeCheck(request: CheckRequest | undefined) {

@@ -1,0 +1,61 @@
+// The revisions of a CouchDB or PouchDB document: their metadata, their history, and which of them wins.
+import { isRecord } from './collections';
+
+export interface Revision {
+  readonly _id: string;
+  /** The generation and a hash, such as `2-a1`. */
+  readonly _rev: string;
+  readonly [field: string]: unknown;
+}
+
+/** The fields that the database adds only if a request asks for them. */
+export const REQUESTED_METADATA = ['_revisions', '_revs_info', '_conflicts', '_deleted_conflicts', '_local_seq'];
+/** `_attachments` is data. */
+export const METADATA = ['_id', '_rev', ...REQUESTED_METADATA];
+
+export const isRevision = (value: unknown): value is Revision =>
+  isRecord(value) && typeof value._id === 'string' && typeof value._rev === 'string' && /^\d+-./.test(value._rev);
+
+export const isDeleted = (value: unknown): boolean => isRevision(value) && value._deleted === true;
+
+export const generationOf = ({ _rev }: Revision): number => Number.parseInt(_rev, 10);
+
+export const shortRevisionId = (rev: string): string => rev.replace(/(?<=^\d+-.{6}).+/s, '…');
+
+/** Leaves any value but an object as it is. */
+export function withoutMetadata<T>(value: T, names: readonly string[] = METADATA): T {
+  if (!isRecord(value)) return value;
+  return Object.fromEntries(Object.entries(value).filter(([name]) => !names.includes(name))) as T;
+}
+
+/** Sorts leaves as the database ranks them: a live one first, then the longer history, then the higher hash. */
+export const winnerFirst = (a: Revision, b: Revision): number =>
+  Number(isDeleted(a)) - Number(isDeleted(b)) ||
+  generationOf(b) - generationOf(a) ||
+  Number(a._rev < b._rev) - Number(a._rev > b._rev);
+
+/** The ids of a revision's ancestors, newest first. Empty if it was fetched without `revs=true`. */
+export function ancestorsOf({ _revisions: path }: Revision): readonly string[] {
+  if (!isRecord(path) || !Array.isArray(path.ids)) return [];
+
+  const start = Number(path.start);
+  return path.ids.slice(1).map((hash, i) => `${start - i - 1}-${hash}`);
+}
+
+export function nearestCommonAncestor(leaves: readonly Revision[]): string | undefined {
+  const [first = [], ...others] = leaves.map(ancestorsOf);
+  const histories = others.map((history) => new Set(history));
+  return first.find((rev) => histories.every((history) => history.has(rev)));
+}
+
+/** The ids of the other live leaves, if the revision was fetched with `conflicts=true`. */
+export const listedConflicts = ({ _conflicts }: Revision): readonly string[] =>
+  Array.isArray(_conflicts) ? _conflicts.map(String) : [];
+
+const INVENTED_GENERATIONS = 3;
+
+/** An id that depends only on the content. Unless the generation is given, that varies with the content too. */
+export function inventRevisionId(content: unknown, generation?: number): string {
+  const hash = [...JSON.stringify(content)].reduce((sum, one) => Math.imul(sum, 31) + one.charCodeAt(0), 7) >>> 0;
+  return `${generation ?? 2 + (hash % INVENTED_GENERATIONS)}-${hash.toString(16).padStart(32, '0')}`;
+}

@@ -1,0 +1,47 @@
+// Where `debug` and `check-merge` get their conflicts: a conflict file, a database's export, or the database itself.
+import { readLiteral } from '../analysis/merging/values/read-literal';
+import { LabError } from '../base/lab-error';
+import { countOf } from '../base/text/count-of';
+import { type ConflictExport, readConflictExport } from '../interop/data/database-export';
+import { rejectAttachments } from '../interop/data/multipart';
+import { openDatabase } from './couchdb-client';
+import { scanDatabase } from './couchdb-scan';
+import { readText } from './files';
+
+export type ConflictSource = { readonly exported: ConflictExport } | { readonly file: unknown };
+
+/** A message about a missing file would repeat the address with its password. Throws LabError `bad-arguments`. */
+export function rejectAddresses(paths: readonly string[]): void {
+  if (paths.some((path) => /^https?:\/\//i.test(path)))
+    throw new LabError('bad-arguments', 'Write --couchdb before the address of a database.');
+}
+
+/** Returns a function that reads the file again. Its result is the same object while the text is the same. */
+export function conflictFileReader(path: string, encoding: string | undefined): () => Promise<ConflictSource> {
+  let last: { readonly text: string; readonly source: ConflictSource } | undefined;
+  return async () => {
+    const text = await readText(path, encoding, rejectAttachments);
+    if (last?.text !== text) {
+      const exported = readConflictExport(text, path);
+      last = { text, source: exported ? { exported } : { file: readLiteral(text, path) } };
+    }
+    return last.source;
+  };
+}
+
+/** Reports its progress on standard error. */
+export async function scanWithProgress(address: string): Promise<ConflictExport> {
+  const { stderr } = process;
+  let shown = '';
+  try {
+    return await scanDatabase(openDatabase(address), {
+      onProgress({ documents, pending, conflicts }) {
+        const line = `Read ${documents.toLocaleString('en')} of ${countOf(documents + pending, 'document')}, and found ${countOf(conflicts, 'conflict')}.`;
+        if (line !== shown) stderr.write(stderr.isTTY ? `\r${line}` : `${line}\n`);
+        shown = line;
+      },
+    });
+  } finally {
+    if (stderr.isTTY && shown !== '') stderr.write('\n');
+  }
+}

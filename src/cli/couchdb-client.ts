@@ -1,0 +1,109 @@
+// Reads from one CouchDB database. Only this file sees the credentials, and no message has them or the server's own text.
+import { unescape as decodeLeniently } from 'node:querystring';
+import type { z } from 'zod';
+import { LabError } from '../base/lab-error';
+import { tryParseJson } from '../base/text/json-text';
+
+const TIMEOUT_SECONDS = 60;
+const MAX_RESPONSE_MIB = 256;
+const EXAMPLE = 'such as http://localhost:5984/lists';
+const SET_CREDENTIALS = 'the environment variables COUCHDB_USER and COUCHDB_PASSWORD';
+
+/** Rejects with LabError `no-database`. A body makes the request a POST, which `_bulk_get` needs although it only reads. */
+export type ReadDatabase = <T>(
+  path: `_changes?${string}` | `_bulk_get?${string}`,
+  schema: z.ZodType<T>,
+  body?: object,
+) => Promise<T>;
+
+function parseAddress(address: string): URL {
+  const url = URL.canParse(address) ? new URL(address) : undefined;
+  // A slash in a password makes the rest of it a part of the path.
+  if (!url?.protocol.match(/^https?:$/) || !/^\/[^@]+$/.test(url.pathname) || url.search || url.hash)
+    throw new LabError(
+      'bad-arguments',
+      `--couchdb takes the address of one database, ${EXAMPLE}. Give credentials in ${SET_CREDENTIALS}.`,
+    );
+  return url;
+}
+
+/** Returns the Authorization header, and removes the credentials from all that the user's module would inherit. */
+function takeCredentials(address: string, { username, password }: URL): string | undefined {
+  const { env } = process;
+  const user = decodeLeniently(username) || env.COUCHDB_USER;
+  const secret = decodeLeniently(password) || env.COUCHDB_PASSWORD;
+  delete env.COUCHDB_USER;
+  delete env.COUCHDB_PASSWORD;
+
+  if (username || password) {
+    const userInfo = address.slice(address.indexOf('//'), address.lastIndexOf('@') + 1);
+    for (const [name, value] of Object.entries(env)) if (value?.includes(userInfo)) delete env[name];
+    process.argv = process.argv.map((argument) => argument.replace(userInfo, '//'));
+    process.title = 'ringside-lab'; // overwrites the command line that the system shows
+  }
+  return user ? `Basic ${Buffer.from(`${user}:${secret ?? ''}`).toString('base64')}` : undefined;
+}
+
+function statusProblem(status: number, hasCredentials: boolean): string {
+  if (status === 401 && hasCredentials) return 'the user name or password is wrong';
+  if (status === 401) return `it needs a login. Set ${SET_CREDENTIALS}`;
+  if (status === 403) return 'this user may not read it';
+  if (status === 404) return 'there is no such database';
+  if (status < 400) return 'the server redirects to another address, which Ringside does not follow. Give that address';
+  return `the server responded with HTTP status ${status}`;
+}
+
+function connectionProblem(thrown: unknown): string {
+  const { name, cause } = Object(thrown);
+  const code = String(cause?.code ?? 'no response');
+  if (name === 'TimeoutError') return `the server did not respond within ${TIMEOUT_SECONDS} s`;
+  if (code === 'ECONNREFUSED') return 'the connection was refused. Check that CouchDB runs on this port';
+  if (code === 'ENOTFOUND') return 'there is no such host';
+  return /SOCKET|ECONNRESET|EPIPE|CONTENT_LENGTH/.test(code)
+    ? 'the connection dropped. Try again'
+    : `the connection failed (${code})`;
+}
+
+/** Returns undefined if the body is too large. */
+async function readBody({ body }: Response): Promise<string | undefined> {
+  const parts: Uint8Array[] = [];
+  let size = 0;
+  for await (const part of body ?? []) {
+    size += part.length;
+    if (size > MAX_RESPONSE_MIB * 2 ** 20) return undefined;
+    parts.push(part);
+  }
+  return Buffer.concat(parts).toString();
+}
+
+/** Makes no request yet. Call it before loading the user's module. Throws LabError `bad-arguments`. */
+export function openDatabase(address: string): ReadDatabase {
+  const url = parseAddress(address);
+  const authorization = takeCredentials(address, url);
+  const database = url.origin + url.pathname.replace(/\/+$/, '');
+  const headers = {
+    accept: 'application/json',
+    'content-type': 'application/json',
+    ...(authorization && { authorization }),
+  };
+  const fail = (problem: string): never => {
+    throw new LabError('no-database', `${database} cannot be read: ${problem}.`);
+  };
+  const failToConnect = (thrown: unknown) => fail(connectionProblem(thrown));
+
+  return async (path, schema, body) => {
+    const response = await fetch(`${database}/${path}`, {
+      headers,
+      redirect: 'manual',
+      signal: AbortSignal.timeout(TIMEOUT_SECONDS * 1000),
+      ...(body && { method: 'POST', body: JSON.stringify(body) }),
+    }).catch(failToConnect);
+    const text =
+      (await readBody(response).catch(failToConnect)) ?? fail(`a response is larger than ${MAX_RESPONSE_MIB} MiB`);
+    if (!response.ok) fail(statusProblem(response.status, authorization !== undefined));
+
+    return (
+      schema.safeParse(tryParseJson(text)).data ?? fail('the response is cut off, or is not that of a CouchDB database')
+    );
+  };
+}

@@ -1,0 +1,118 @@
+// Fills the debugger's form from pasted or dropped text, and keeps the other conflicts of a database's export.
+import { create } from 'zustand';
+import { EXAMPLES } from '../../../analysis/merging/examples';
+import { isObject } from '../../../analysis/merging/model/field';
+import { readLiteral } from '../../../analysis/merging/values/read-literal';
+import { isRevision } from '../../../base/couchdb-revision';
+import { tryIgnoringLabError } from '../../../base/lab-error';
+import { COUCHDB_FORMAT } from '../../../interop/data/couchdb';
+import type { StoredConflict } from '../../../interop/data/data-file';
+import { type ConflictExport, readConflictExport, withoutHttpHeaders } from '../../../interop/data/database-export';
+import {
+  editForm,
+  fieldText,
+  formFromFile,
+  replaceForm,
+  STARTER,
+  toBaseAndSiblingFields,
+  useConflictForm,
+} from './conflict-form';
+
+interface OpenExport {
+  readonly exported: ConflictExport;
+  /** Undefined until the user, or the first verdicts, have chosen one of several. */
+  readonly chosen: StoredConflict | undefined;
+  /** The form's generation, which ends when other work replaces the export. */
+  readonly generation: number;
+}
+
+/** It is not stored, so only the chosen conflict is kept in the browser. */
+const useExportStore = create<{ readonly open?: OpenExport }>()(() => ({}));
+
+export function useOpenExport(): OpenExport | undefined {
+  const { open } = useExportStore();
+  return useConflictForm((form) => form.generation) === open?.generation ? open : undefined;
+}
+
+/** Shows the export beside the form, without changing the form. */
+export function attachExport(exported: ConflictExport, chosen: StoredConflict | undefined): void {
+  useExportStore.setState({ open: { exported, chosen, generation: useConflictForm.getState().generation } });
+}
+
+export function chooseConflict(
+  exported: ConflictExport,
+  chosen: StoredConflict | undefined,
+  change: { model?: string } = {},
+): void {
+  const { key, base, siblings = [], notes = [] } = chosen ?? {};
+  const baseNote = exported.format === COUCHDB_FORMAT ? [] : ['The export does not include the base.'];
+  const note = chosen ? [`Read "${key}" as ${exported.format}.`, ...notes, ...baseNote].join(' ') : '';
+
+  replaceForm({ ...toBaseAndSiblingFields({ base, siblings }), note, ...change });
+  attachExport(exported, chosen);
+}
+
+export function openExport(exported: ConflictExport): void {
+  const { conflicts } = exported;
+  chooseConflict(exported, conflicts.length === 1 ? conflicts[0] : undefined, { model: '' });
+}
+
+const valueIn = (text: string): unknown =>
+  tryIgnoringLabError(() => readLiteral(withoutHttpHeaders(text), 'the value'));
+
+/** The conflict of the export that the form shows, as after a reload. */
+export function conflictInForm({ conflicts }: ConflictExport): StoredConflict | undefined {
+  const local = valueIn(useConflictForm.getState().siblings[0] ?? '');
+  return conflicts.find(({ key }) => conflicts.length === 1 || (isRevision(local) && local._id === key));
+}
+
+const CHECK_MERGE_FIELDS = ['base', 'mergeFunction', 'call', 'expected', 'observed'];
+
+function readConflictFile(text: string) {
+  if (!/\b(siblings|remote)"?\s*:/.test(text)) return undefined;
+
+  // Any other data may have a field named `remote`, and its errors are reported as those of a value.
+  const file = /\bsiblings"?\s*:/.test(text) ? readLiteral(text, 'the conflict') : valueIn(text);
+  const names = isObject(file) ? Object.keys(file) : [];
+  const hasOtherField = names.some((name) => CHECK_MERGE_FIELDS.includes(name));
+  if (names.includes('siblings') && (hasOtherField || names.length === 1)) return formFromFile(file);
+  return names.includes('local') && names.includes('remote') && hasOtherField ? formFromFile(file) : undefined;
+}
+
+/**
+ * Opens a whole conflict: a `check-merge` file or a database's export. Returns false for a single value. Throws LabError
+ * if the text is in one of these formats but invalid.
+ */
+export function importConflict(text: string, isForBase: boolean): boolean {
+  // A document that lists its conflicts is one side, and the user may paste the others beside it.
+  const value = valueIn(text);
+  if (isRevision(value)) return false;
+
+  // The response to a request for the base shows no conflict, and may be an error.
+  const exported =
+    isForBase && value !== undefined ? tryIgnoringLabError(() => readConflictExport(text)) : readConflictExport(text);
+  if (exported !== undefined) {
+    openExport(exported);
+    return true;
+  }
+
+  const form = readConflictFile(text);
+  if (form !== undefined) replaceForm(form);
+  return form !== undefined;
+}
+
+const isExampleText = (text: string): boolean =>
+  [STARTER.base, ...STARTER.siblings].includes(text) ||
+  Object.values(EXAMPLES).some(({ base, siblings }) =>
+    [base, ...siblings].some((one) => one !== undefined && fieldText(one) === text),
+  );
+
+/** Field 0 is the base; the siblings follow. A database's document is never merged with what is left of an example. */
+export function setField(index: number, text: string): void {
+  const form = useConflictForm.getState();
+  const isDocument = isRevision(valueIn(text));
+  const kept = [form.base, ...form.siblings].map((old) => (isDocument && isExampleText(old) ? '' : old));
+
+  const [base = '', ...siblings] = kept.toSpliced(index, 1, text);
+  editForm({ base, siblings });
+}
