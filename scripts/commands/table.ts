@@ -46,6 +46,10 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
 
   bench: { args: ['--only', 'memory', '--operations', '1000'], prints: /heap without the log +\d/ },
   'bench:class': { args: ['--only', 'votes'], prints: /all at once.*p99 \d/ },
+  'bench:couchdb': {
+    args: ['--documents', '1000', '--conflicts', '10', ...ONE_ROUND],
+    prints: /scan \/ direct reading: \d/,
+  },
   'bench:designs': { args: ONE_ROUND, prints: /ten times the duration \/ page: \d/ },
   'bench:grading': { args: ['--students', '1'], prints: /current: 5 results in \d/ },
   'bench:opening': { args: ONE_ROUND, prints: /64 workers created, a put answered +\d/ },

@@ -183,7 +183,7 @@ it.each(Object.entries(TABLES))('the sandbox agrees with V8 on %s', async (_, ex
   const labelled = (values: unknown) => (values as string[]).map((value, i) => `${expressions[i]} → ${value}`);
 
   const result = await inSandbox(expressions);
-  expect(result).toEqual({ value: expect.any(Array) });
+  expect({ ...result, localTime: undefined }).toEqual({ value: expect.any(Array) });
   expect(labelled('value' in result && result.value)).toEqual(labelled(JSON.parse(stdout)));
 });
 
