@@ -168,6 +168,10 @@ async function mergeEditor(): Promise<void> {
   await expect.poll(() => textOf('[data-version=result]')).toContain('ink+pen');
   await page.evaluate(() => history.back());
   await waitForNode('n1', 'live');
+
+  await page.evaluate(() => localStorage.clear());
+  await page.load('debug-conflict');
+  await expect.poll(() => textOf('[data-version=result]')).toContain('ink+pen');
 }
 
 async function releasedLink(): Promise<void> {
@@ -281,7 +285,7 @@ describe.each(BROWSERS)('%s', (name, packages, launch) => {
     mainJob,
   );
   it('produces the same trace as Node when a merge function overflows the stack', stackOverflow);
-  it('previews a function typed into the merge editor', mergeEditor);
+  it('previews a function typed into the merge editor, and keeps it without localStorage', mergeEditor);
   it('replays a link from an earlier release to its recorded trace hash', releasedLink);
   it('compares designs with the same figures as Node, and opens one in Traffic', comparison);
   it('grades an exercise', exercise);
