@@ -222,6 +222,7 @@ describe('downloads from Moodle 4.5', () => {
   it.each<[string, (html: string) => string, string, string]>([
     ['as it was written', (html) => html, '5', '100'],
     ['as Moodle exports it', (html) => `${exported(html)}   `, '5', '100'],
+    ['with decomposed accents', (html) => exported(html).normalize('NFD'), '5', '100'],
     ['with text after it', (html) => `${exported(html)} See me.`, '5', '5'],
     ['with text before it', (html) => `See me. ${exported(html)}`, '', ''],
     ['with text inside it', (html) => exported(html).replace('overlap', 'overlap (See me.)'), '5', '5'],

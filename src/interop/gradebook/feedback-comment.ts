@@ -12,8 +12,8 @@ const CHECKSUM = /\[ref\.([\da-f]+)\]/;
 /** HTML's own signs, and those that would start a formula if a spreadsheet split the comment at a comma or semicolon. */
 const UNSAFE_SIGNS = /[&<>]|(?<=[&<>,;][\s"=+\-@＝＋－＠]*)[=+\-@＝＋－＠]/g;
 
-/** Moodle's editor and export change the white space. */
-const withoutSpace = (text: string): string => text.replace(CONTROL_CHARACTERS, '').replace(/\s/g, '');
+/** Moodle's editor and export change the white space, and other programs may decompose accents. */
+const withoutSpace = (text: string): string => text.replace(CONTROL_CHARACTERS, '').replace(/\s/g, '').normalize();
 
 /** It is plain text, because Moodle exports comments without their tags. */
 const checksumLine = (text: string): string => `[ref. ${textDigest(withoutSpace(text)).slice(0, CHECKSUM_DIGITS)}]`;

@@ -56,10 +56,9 @@ export function findGradeColumn({ headings, lms }: Sheet, title: string, chosen?
 
 /** Returns -1 if the sheet has no column for comments on the grades in `column`. */
 function findCommentColumn({ headings, lms }: Sheet, column: number): number {
-  const exported = headings[column]?.replace(/\([^()]*\)$/, '(Feedback)').toLowerCase();
-  const named = headings.findIndex(
-    (heading, i) => i !== column && ['feedback comments', exported].includes(heading.toLowerCase()),
-  );
+  const plain = headings.map((heading) => heading.normalize('NFKC').toLowerCase());
+  const exported = plain[column]?.replace(/\([^()]*\)$/, '(feedback)');
+  const named = plain.findIndex((heading, i) => i !== column && ['feedback comments', exported].includes(heading));
   if (named >= 0 || lms !== 'Moodle' || headings.includes('Identifier')) return named;
 
   // In every language, the comments follow “Last modified (grade)”, the last heading with brackets.
