@@ -2,20 +2,19 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
 import type { Page } from 'playwright';
 import { root } from '../install.mjs';
 import { heapMegabytes } from './age-scenes';
 import { type Figures, withBenchPage } from './page-scenes';
 import { measureLauncher } from './replay';
 
-const LECTURE = join(root, 'scripts/bench/lecture-run.json.gz');
+const LECTURE = join(root, 'src/integration/fixtures/released/490dd679/runs/lecture.json');
 const SETTLE_MS = 3000;
 const TIMEOUT_MS = 240_000;
 
 /** Returns the lecture as it is saved automatically, so that it opens at its end. */
 function savedLecture(): string {
-  const run = JSON.parse(gunzipSync(readFileSync(LECTURE)).toString());
+  const run = JSON.parse(readFileSync(LECTURE, 'utf8'));
   return JSON.stringify({ ...run, shown: { key: run.shown.key, views: run.shown.views } });
 }
 
