@@ -117,7 +117,9 @@ test('an import is ignored or read from the project folder, and an error scrolls
 
   // A package is not read from the folder.
   await field('Merge function').fill(source.replace('../lib/sets', 'sets'));
-  await expect(diagram.getByRole('code')).toHaveText(/^ringside-lab debug src\/merge.js conflict.json --call "merge\(/);
+  await expect(diagram.getByRole('code')).toHaveText(
+    /^npx --no ringside-lab debug src\/merge.js conflict.json --call "merge\(/,
+  );
   await expect(button('Copy the command')).toBeVisible();
   await expect(page.getByLabel('Open the project folder')).toHaveCount(0);
 

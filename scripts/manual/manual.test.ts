@@ -165,6 +165,14 @@ describe('the examples of the manual', () => {
   });
 });
 
+it('the manual’s commands use no syntax that PowerShell or Command Prompt reads differently', () => {
+  const blocks = PAGES.flatMap((page) => codeBlocksOf(textOf(page))).filter(({ language }) => language === 'sh');
+  const unquoted = blocks.flatMap(({ text }) => text.replace(/"[^"$%]*"/gu, '""').split('\n'));
+
+  expect(unquoted).toContain('npm start');
+  expect(unquoted.filter((line) => /['#&$%,]|^\S*[=/]|^npx ringside/u.test(line))).toEqual([]);
+});
+
 it('every npm script and subcommand option that the manual names exists', () => {
   const commands = PAGES.flatMap((page) => [...textOf(page).matchAll(/npm run ([a-z][\w:-]*)([^`\n]*)/gu)]);
 

@@ -8,3 +8,9 @@ export function shellWord(text: string): string {
   if (/^[\w./=-]+$/.test(text)) return text;
   return EXPANDED.test(text) ? `'${text.replaceAll("'", String.raw`'\''`)}'` : `"${text}"`;
 }
+
+/** Ends a command with a comment if it needs bash, because of a word from `shellWord` or a program's relative path. */
+export function withShellNote(command: string): string {
+  const needsBash = command.replace(/"[^"]*"/g, '').includes("'") || /^\S*\//.test(command);
+  return needsBash ? `${command} # in bash` : command;
+}

@@ -2,7 +2,7 @@
 import { parse } from 'acorn';
 import { LabError } from '../../../base/lab-error';
 import { runSteps } from '../../../base/maybe-promise';
-import { shellWord } from '../../../base/text/shell-word';
+import { shellWord, withShellNote } from '../../../base/text/shell-word';
 import { fixedTimeFor } from '../../../sandbox/fixed-time';
 import { parseCall } from '../../../sandbox/modules/call-line';
 import { PARSER_OPTIONS } from '../../../sandbox/modules/parse-source';
@@ -83,7 +83,7 @@ export async function chooseExport(module: object, input: unknown, onCall: CallL
   const options = { onCall, nowMs: fixedTimeFor([check?.base, check?.siblings]) };
   const lines = ['The module has several candidates. Add the call that your program makes:'];
   for (const path of [only, ...others])
-    lines.push(`  --call ${shellWord((await suggestCall(module, path, check, options)) ?? '')}`);
+    lines.push(withShellNote(`  --call ${shellWord((await suggestCall(module, path, check, options)) ?? '')}`));
   throw new LabError('bad-arguments', lines.join('\n'));
 }
 

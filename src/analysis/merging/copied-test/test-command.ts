@@ -1,6 +1,6 @@
 // Decides what a copied test is called, how it loads the user's file, and which command can run it.
 
-import { shellWord } from '../../../base/text/shell-word';
+import { shellWord, withShellNote } from '../../../base/text/shell-word';
 import { importPathsOf, parseFile, tryParse } from '../../../sandbox/modules/parse-source';
 
 export type Runner = 'vitest' | 'jest' | 'node:test';
@@ -89,7 +89,7 @@ export function testSetupFor(file: TestedFile, id: string): TestSetup {
     // TypeScript rejects its own extensions in an import. Both runners treat their argument as a pattern for paths.
     const importPath = sourceFolder + importedName.replace(/\.tsx?$/, '');
     const place = root && ` in the folder ${root.replace(/\s/g, ' ')}`;
-    const command = `${project.command} ${testName}`;
+    const command = withShellNote(`${project.command} ${testName}`);
     const destination = `as ${root && `${root}/`}${testFolder}${testName}`;
     return { runner, importPath, isCommonJs, loading, testName, destination, place, command };
   }
@@ -108,6 +108,6 @@ export function testSetupFor(file: TestedFile, id: string): TestSetup {
     testName,
     destination: file.folder === undefined ? `beside your file as ${testName}` : `as ${path}`,
     place: '',
-    command: `${program}${settings} --test ${shellWord(path)}`,
+    command: withShellNote(`${program}${settings} --test ${shellWord(path)}`),
   };
 }

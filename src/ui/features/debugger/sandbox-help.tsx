@@ -1,7 +1,7 @@
 // What to do about an import or a global that the sandbox lacks: run the file in Node, supply the import, or ignore it.
 import { useEffect } from 'react';
 import { IGNORED_IMPORT, isOwnFile } from '../../../analysis/merging/ignored-import';
-import { shellWord } from '../../../base/text/shell-word';
+import { shellWord, withShellNote } from '../../../base/text/shell-word';
 import { copyText } from '../../browser/clipboard';
 import { toast } from '../../browser/toast';
 import { Button } from '../../components/button';
@@ -24,9 +24,8 @@ async function copyCommand(command: string): Promise<void> {
 function DebugCommand({ state: { run, work }, isMain }: HelpProps & { readonly isMain: boolean }) {
   const file = useConflictForm((form) => form.filePath ?? form.fileName ?? 'YOUR_FILE');
   const { call, bindings = [] } = run;
-  const command = ['ringside-lab', 'debug', file, FILE_NAME, ...(call ? ['--call', call] : [])]
-    .map(shellWord)
-    .join(' ');
+  const args = [file, FILE_NAME, ...(call ? ['--call', call] : [])];
+  const command = withShellNote(`npx --no ringside-lab debug ${args.map(shellWord).join(' ')}`);
 
   const words: readonly string[] = call?.match(/(?<![\w$.])[\w$]+/g) ?? [];
   const unexported = bindings.flatMap(({ name, exportedAs }) => (!exportedAs && words.includes(name) ? name : []));
