@@ -329,7 +329,7 @@ test('on a playing clock, each view draws what its caption or the user names', a
   await showTab(page, 'Ring');
   await expect(ringNode(page, 'n3')).toBeVisible();
   await expect(page.getByRole('complementary', { name: 'node', exact: true })).toBeHidden();
-  await clickOnRing(page, ringNode(page, 'n3'));
+  await clickOnRing(page, ringNode(page, 'n3').getByText('n3', { exact: true }));
   await expect(page.getByRole('complementary', { name: 'node', exact: true })).toBeVisible();
   await page.keyboard.press('Escape');
 

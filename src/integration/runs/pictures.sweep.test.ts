@@ -106,17 +106,14 @@ function momentOf(
 }
 
 /** For each view: what its model shows, in the terms of `named`, and what it says. */
-const READERS: Record<
-  Stage,
-  (moment: Moment & Shown, page: Page) => Promise<{ shows: readonly unknown[]; says: unknown }>
-> = {
-  async ring(moment) {
-    const { key, request } = (await VIEWS.ring.loadModel())(moment);
+const READERS: Record<Stage, (moment: Moment & Shown, page: Page) => { shows: readonly unknown[]; says: unknown }> = {
+  ring(moment) {
+    const { key, request } = VIEWS.ring.model(moment);
     return { shows: [`key ${key}`], says: request };
   },
 
-  async traffic(moment) {
-    const { period, data, headline, detail } = (await VIEWS.traffic.loadModel())(moment);
+  traffic(moment) {
+    const { period, data, headline, detail } = VIEWS.traffic.model(moment);
     const visible = data.bands.filter(({ from, to }) => from < to || to === moment.at).map((band) => band.period);
     const counted = data.marks.length + data.aggregates.length > 0 ? visible : [];
     expect([undefined, ...counted].includes(period), `“${headline}” is about a plotted period`).toBe(true);
@@ -128,28 +125,28 @@ const READERS: Record<
     };
   },
 
-  async messages(moment, { feed }) {
+  messages(moment, { feed }) {
     const steps = feed.captions({ view: 'messages' }, 'every-step');
-    const { request, headline, sequence } = (await VIEWS.messages.loadModel())(moment, { steps, isBrief: true });
+    const { request, headline, sequence } = VIEWS.messages.model(moment, { steps, isBrief: true });
     return {
       shows: [`key ${request?.key}`, request?.request],
       says: [headline, sequence.items.map(({ text }) => text)],
     };
   },
 
-  async versions({ view, selection }, { lab }) {
-    const model = (await VIEWS.versions.loadModel())(lab, selection.key ?? '')(view, selection.request);
+  versions({ view, selection }, { lab }) {
+    const model = VIEWS.versions.model(lab, selection.key ?? '')(view, selection.request);
     const { cells } = layoutGraph([...model.key.versions.values()], new Set());
     return { shows: [`key ${model.name}`, ...cells.keys()], says: cells.size > 0 && keyHeadline(model) };
   },
 
-  async gossip(moment) {
-    const { round, headline } = (await VIEWS.gossip.loadModel())(moment) ?? {};
+  gossip(moment) {
+    const { round, headline } = VIEWS.gossip.model(moment) ?? {};
     return { shows: round?.flights.map(({ from, to }) => `${from}>${to}`) ?? [], says: headline };
   },
 
-  async merkle(moment) {
-    const model = (await VIEWS.merkle.loadModel())(moment, {}, {});
+  merkle(moment) {
+    const model = VIEWS.merkle.model(moment, {}, {});
     const { scene, repair } = model;
     const { query } = merkleSubject(moment, {});
     const level = Math.max(...[...(scene?.hashes.keys() ?? [])].map(levelOf));
@@ -157,10 +154,10 @@ const READERS: Record<
     return { shows, says: headlineOf(model, false) };
   },
 
-  async storage({ view, selection: { node = nodeId('n1'), key = '' }, caption }, { compactions }) {
+  storage({ view, selection: { node = nodeId('n1'), key = '' }, caption }, { compactions }) {
     const { read, mergeStep } = narratedIn(caption, node);
     const asked = { node, key, isChosen: false, narrated: read?.read };
-    const { headline, engine } = (await VIEWS.storage.loadModel())(view, asked, {});
+    const { headline, engine } = VIEWS.storage.model(view, asked, {});
     const place = read && engine?.picture.read?.steps[read.step]?.place;
 
     const { inputs, keys } = (mergeStep !== undefined && compactions.get(node, caption.at, 'ended')) || {};
@@ -172,15 +169,15 @@ const READERS: Record<
   },
 };
 
-async function expectPicture(page: Page, stage: Stage, moment: Moment & Shown): Promise<string> {
+function expectPicture(page: Page, stage: Stage, moment: Moment & Shown): string {
   const { caption } = moment;
   const names = named(page, caption, { stage });
-  expect((await READERS[stage](moment, page)).shows, caption.text).toEqual(expect.arrayContaining([...names]));
+  expect(READERS[stage](moment, page).shows, caption.text).toEqual(expect.arrayContaining([...names]));
   return `${stage} ${caption.kind} ${caption.at} ${names}`;
 }
 
 /** Returns what Story and a view say with the playhead at the caption. */
-async function statementsAt(page: Page, stage: Stage, shown: Shown) {
+function statementsAt(page: Page, stage: Stage, shown: Shown) {
   const moment = momentOf(page, shown);
   const story = {
     beats: page.feed.captions({ view: 'ring' }),
@@ -190,7 +187,7 @@ async function statementsAt(page: Page, stage: Stage, shown: Shown) {
   const requests = lines.flatMap(({ request, isLater, faults = [] }) =>
     request === undefined || isLater ? [] : `${request.request} ${request.outcome} ${faults.map(({ text }) => text)}`,
   );
-  return structuredClone({ requests, view: (await READERS[stage](moment, page)).says });
+  return structuredClone({ requests, view: READERS[stage](moment, page).says });
 }
 
 /** Undoes a put as the page does: in a branch that inherits the selected key. */
@@ -202,7 +199,7 @@ async function undoPut(lab: ObservableLab, key: string): Promise<void> {
   assert(caption?.key !== undefined && caption.key !== key);
 
   const following = { choices: { key }, followsKeys: true, isBranch: true };
-  await expectPicture(page, 'ring', showCaption(page, caption, captions, 'ring', following, true).moment);
+  expectPicture(page, 'ring', showCaption(page, caption, captions, 'ring', following, true).moment);
   await branch.close();
 }
 
@@ -272,8 +269,8 @@ async function giveLecture(lab: ObservableLab, seed: number, names: Map<string, 
     for (const caption of captions.filter(({ index }) => index > from)) {
       // Traffic does not wait for its captions, so its live plot is ahead of them.
       const { stage, moment } = showCaption(page, caption, captions, open.stage, following, open.stage !== 'traffic');
-      seen.push(await expectPicture(page, stage, moment));
-      said.push({ stage, shown: moment, statements: await statementsAt(page, stage, moment) });
+      seen.push(expectPicture(page, stage, moment));
+      said.push({ stage, shown: moment, statements: statementsAt(page, stage, moment) });
     }
     checkNames(lab.trace.latest(), names);
     return captions.filter(({ index }) => index > from);
@@ -337,7 +334,7 @@ async function giveLecture(lab: ObservableLab, seed: number, names: Map<string, 
 
   expect(new Set(said.map(({ stage }) => stage))).toEqual(new Set(STAGES));
   for (const { stage, shown, statements } of said)
-    expect(await statementsAt(page, stage, shown), shown.caption.text).toEqual(statements);
+    expect(statementsAt(page, stage, shown), shown.caption.text).toEqual(statements);
   return { views, seen };
 }
 
@@ -372,7 +369,7 @@ it.each(sweep({ whole: 20, sample: 2 }))(
         following,
         false,
       );
-      jumps.push(await expectPicture(page, stage, moment));
+      jumps.push(expectPicture(page, stage, moment));
     }
     expect(jumps).toEqual(seen);
     checkNames(saved.trace.latest(), names);

@@ -1,13 +1,20 @@
 // For each view: the pure function that computes its model, the captions that it can draw, and how it follows them.
+// This loads with the views, so the start-up scripts must not import it.
 import { parseStage, type Stage } from '../../base/view-names';
 import type { ViewChange } from '../../lab/runs/run-file';
 import type { Beat, BeatTopic } from '../../trace/story/beat';
 import type { Subject } from '../state/story-store';
+import { gossipModel } from './gossip/gossip-model';
+import { merkleModel } from './merkle/merkle-model';
+import { messagesModel } from './messages/messages-model';
 import { ringModel } from './ring/scene/ring-model';
+import { storageModel } from './storage/storage-model';
+import { trafficModel } from './traffic/traffic-model';
+import { createModelSelector } from './versions/key-model';
 
 interface ViewRules {
-  /** Loads the function that the view's component calls. */
-  readonly loadModel: () => Promise<(...inputs: never[]) => unknown>;
+  /** The function that the view's component calls. */
+  readonly model: (...inputs: never[]) => unknown;
   /** Whether the view can illustrate the beat. Any other beat is in Story, but is no key moment in this view. */
   readonly draws: (beat: Beat, hasDetails: boolean) => boolean;
   /** Every step of this topic is a key moment. */
@@ -23,27 +30,27 @@ interface ViewRules {
 const everything = () => true;
 
 export const VIEWS = {
-  ring: { loadModel: async () => ringModel, draws: everything },
+  ring: { model: ringModel, draws: everything },
   traffic: {
-    loadModel: async () => (await import('./traffic/traffic-model')).trafficModel,
+    model: trafficModel,
     // The plot has a mark for each request and a band for each fault, but shows no single key's replicas.
     draws: ({ topic, key }) =>
       ['traffic', 'request', 'fault', 'failure-detection'].includes(topic) || (topic === 'ring' && key === undefined),
   },
   messages: {
-    loadModel: async () => (await import('./messages/messages-model')).messagesModel,
+    model: messagesModel,
     draws: ({ topic, request }, hasDetails) =>
       hasDetails || request !== undefined || !['hint', 'failure-detection', 'anti-entropy'].includes(topic),
     pictureOf: 'request',
     subjectOf: ({ request, topic }) => (request !== undefined || topic === 'read-repair' ? { request } : undefined),
   },
   versions: {
-    loadModel: async () => (await import('./versions/key-model')).createModelSelector,
+    model: createModelSelector,
     draws: everything,
     pictureOf: 'key',
   },
   gossip: {
-    loadModel: async () => (await import('./gossip/gossip-model')).gossipModel,
+    model: gossipModel,
     draws: everything,
     mechanism: 'gossip',
     describesNode: true,
@@ -53,7 +60,7 @@ export const VIEWS = {
     },
   },
   merkle: {
-    loadModel: async () => (await import('./merkle/merkle-model')).merkleModel,
+    model: merkleModel,
     draws: everything,
     mechanism: 'anti-entropy',
     pictureOf: 'range',
@@ -61,7 +68,7 @@ export const VIEWS = {
     subjectOf: ({ subject }) => (subject?.view === 'merkle' ? { range: subject.range, pair: subject.pair } : undefined),
   },
   storage: {
-    loadModel: async () => (await import('./storage/storage-model')).storageModel,
+    model: storageModel,
     draws: everything,
     mechanism: 'storage',
     pictureOf: 'node',
