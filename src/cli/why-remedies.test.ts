@@ -41,7 +41,7 @@ test.for<Case>([
   ['delete-still-ignored', 'r3', /Linearizable.*no value.*as long as/, /^(?!.*What (prev|help)).*needs the context/],
   ['text-cart', 'r4', /as siblings. Price/, /^(?!.*What prevents)/],
   ['siblings-by-loss', 'r3', /write back with/, /no better.*last-write-wins; linearizable.*“tea” is dropped/],
-  ['empty-read', 'r2', /Several.*None: no setting can read.*stale answer and none/, /no better.*sloppy quorum/],
+  ['empty-read', 'r2', /Several.*None: no setting can read.*wrong answer and none/, /no better.*sloppy quorum/],
   ['negative-price', 'r4', /Keep siblings/, /-30.*in this run: numbers merge as counters/],
   ['partition', 'r1', /The partition.*W=1.*reaches 1 of the 3.*reads with R=2 can miss it/],
   ['finished-join', 'r2', /No fault.*R \+ W > N overlap/],

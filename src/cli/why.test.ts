@@ -211,7 +211,7 @@ test.each([
     'r2',
     'later undone: “oak” is back.*Remedy: Purges wait.*n3 was down during the delete',
   ],
-  ['cut-blamed-for-siblings', 'r5', '^(?!.*had been cut off).*also happens without any'],
+  ['cut-blamed-for-siblings', 'r5', '^(?!.*had been cut off).*No fault is needed'],
   ['region-outage-split-up', 'r1', '^(?!.*no crash).*Cause: The outage of west'],
   ['named-context', 'r5', 'No difference alone: no partition'],
 ])('--check --why is right about %s', { tags: 'long' }, async (name, request, expected) => {

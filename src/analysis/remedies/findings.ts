@@ -105,7 +105,7 @@ const isComplete = ({ status, experiments }: Findings): boolean =>
 
 function causeText(findings: Findings): string {
   if (findings.faultRole === 'absent') return 'No fault was injected.';
-  if (findings.faultRole === 'unneeded') return 'No fault: it also happens without any.';
+  if (findings.faultRole === 'unneeded') return 'No fault is needed for this.';
 
   const [all, ...each] = findings.experiments.filter(({ fault }) => fault !== undefined);
   const listed = (faults: readonly Experiment[]) =>
@@ -117,7 +117,8 @@ function causeText(findings: Findings): string {
 
   const isEachCleared =
     each.length > 0 && each.every(({ verdict }) => ['same', 'different', 'lucky'].includes(verdict));
-  if (all?.verdict === 'cause' && isEachCleared && isComplete(findings)) return `Several, among ${listed(each)}.`;
+  if (all?.verdict === 'cause' && isEachCleared && isComplete(findings))
+    return 'Several faults; removing just one does not help.';
   if (all?.verdict === 'cause') return sentence(all.fault ?? '');
   return isComplete(findings) ? 'The replays do not show whether a fault is to blame.' : 'Not found so far.';
 }
@@ -146,8 +147,9 @@ function remedyText(findings: Findings, { op, outcome, hasSiblings, missed, unde
 
   const isDilemma =
     isComplete(findings) && changes.some((each) => each.isTradeOff) && remedies.every((each) => each.isTradeOff);
+  const answer = before?.isUnreachable ? 'a wrong answer' : 'a stale answer';
   const dilemma =
-    isDilemma && (missed || outcome !== 'ok') ? 'The only choice found is between a stale answer and none.' : '';
+    isDilemma && (missed || outcome !== 'ok') ? `The only choice found is between ${answer} and none.` : '';
   if (best !== undefined) {
     const unfinished = isComplete(findings) ? '' : ' The search is unfinished.';
     return {

@@ -64,7 +64,7 @@ it('finds that faults cause a loss only together, and says that nothing prevents
   }
 
   expect(textOf(await findRemedies(await ask(lab, 'r1')))).toMatchObject({
-    cause: 'Several, among 6 faults.',
+    cause: 'Several faults; removing just one does not help.',
     remedy: expect.stringMatching(/^None: /),
     price: '',
   });

@@ -50,7 +50,7 @@ export function resultText(pair: ResultPair): string {
       return `returns ${values}${(anomaly && READ_NOTES[anomaly]) ?? ''}`;
     if (before.missing && pair.changed.results.get(before.missing)?.outcome !== 'ok')
       return `returns ${values}, and the missing write was never acknowledged`;
-    return `returns ${values}, but ${cured === 'backward' ? 'does not go backwards' : 'misses no acknowledged write'}`;
+    return `returns ${values}, but ${cured === 'backward' ? 'no earlier read returned newer data' : 'misses no acknowledged write'}`;
   }
 
   if (anomaly === 'resurrected') return 'succeeds, but is undone';
@@ -85,7 +85,7 @@ export function priceText(pair: ResultPair): string {
     dropped.length > 0
       ? `the acknowledged ${joinWithAnd(dropped)} ${agree(dropped, 'is', 'are')} dropped`
       : harms[0] && harmText(harms[0], pair),
-    unlisted.length > 0 && `${countText(unlisted.length, 'more request is', 'more requests are')} ${state}`,
+    unlisted.length > 0 && `${countText(unlisted.length, 'other request is', 'other requests are')} ${state}`,
     hasSummedNumbers(pair) && 'numbers merge as counters, which gives one that no client wrote',
     ...GENERATED_PRICES.map(([name, one, many]) => {
       const more = changed.generated[name] - original.generated[name];
