@@ -157,6 +157,8 @@ export interface RequestSummary {
   readonly tookUs: number;
   /** The reason that the deciding node gave. */
   readonly reported: Failure | undefined;
+  /** If it was rejected before anything was sent: the nodes for its quorum that were believed to be up. */
+  readonly believedUp: readonly NodeId[] | undefined;
   readonly hasSiblings: boolean;
   /** The values that a get returned as siblings of a later delete. */
   readonly undeleted: Versions;

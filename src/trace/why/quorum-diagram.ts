@@ -13,7 +13,7 @@ export interface QuorumDiagram {
 export function quorumDiagramOf({ request, rows, writes }: Answer): QuorumDiagram | undefined {
   if (request === undefined) return undefined;
 
-  const { op, outcome, quorum, missed, reported } = request;
+  const { op, outcome, quorum, missed, reported, believedUp } = request;
   const hasMissedQuorum = outcome !== 'ok' && quorum !== undefined && reported?.reasonData?.code !== 'conflict';
   if (!hasMissedQuorum && (missed === undefined || missed.isRight)) return undefined;
 
@@ -25,6 +25,7 @@ export function quorumDiagramOf({ request, rows, writes }: Answer): QuorumDiagra
     reply.is === (op === 'get' ? 'read' : 'acknowledged') ? node : [],
   );
   const marks = [mark(op === 'get' ? 'Answered the read' : 'Acknowledged the write', quorum, responders)];
+  if (hasMissedQuorum && believedUp) marks.unshift({ label: 'Believed to be up', nodes: believedUp });
 
   const write = missed && writes.find(({ version }) => version.id === missed.version.id);
   if (write?.acknowledgedBy?.length) marks.unshift(mark('Acknowledged the write', write.quorum, write.acknowledgedBy));

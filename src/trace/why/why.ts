@@ -88,6 +88,7 @@ export function whyRequest(trace: TraceLog, id: RequestId, until = trace.length)
     outcome: response?.outcome ?? (found.end === undefined ? 'unanswered' : 'abandoned'),
     tookUs: at - found.at,
     reported: response && response.outcome !== 'ok' ? failureOf(response) : undefined,
+    believedUp: request?.refusal?.reached,
     hasSiblings: response !== undefined && hasSiblings(response),
     undeleted: result ? undeletedValues(moment, result).map(name) : [],
     survivors: siblings.some(isOwn) ? siblings.filter((each) => !isOwn(each)).map(name) : [],
