@@ -41,6 +41,7 @@ const ON_DEMAND = [
   'src/course/exercises',
   'src/course/grading',
   'src/course/content/exercises',
+  'docs/semantics.md',
 ].map(moduleId);
 const UI = moduleId('src/ui');
 
