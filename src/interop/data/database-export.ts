@@ -85,7 +85,8 @@ function isCouchDbResponse(value: unknown): boolean {
 }
 
 function readJsonConflicts(body: string): ConflictExport | undefined {
-  const isMarked = mayHaveDocuments(body);
+  // A literal may begin with comments.
+  const isMarked = mayHaveDocuments(body.replace(/^(\s*\/\/.*)+/, ''));
   if (!isMarked && !RESPONSE_MARKER.test(body)) return undefined;
 
   const { documents = [], notes } =
