@@ -32,7 +32,11 @@ export function windowsCheckout(folder: string) {
 
     await execa`micromamba create -y -q --platform win-64 -p ${join(drive, 'nodejs')} -c conda-forge nodejs=22`;
     await execa`git clone -q -c core.autocrlf=true ${root} ${clone}`;
-    await execa({ cwd: clone })`npm ci --prefix . --include=dev --os=win32 --cpu=x64 --ignore-scripts --no-audit`;
+    await execa({ cwd: clone })`npm ci --prefix . --include=dev --os=win32 --cpu=x64 --ignore-scripts --no-bin-links`;
+
+    // Only npm for Windows writes the .cmd files that start the packages' programs.
+    const { exitCode, output } = await run('npm rebuild --ignore-scripts');
+    if (exitCode !== 0) throw new Error(output);
   }
 
   /** Runs a line as it would be typed in Command Prompt. */
