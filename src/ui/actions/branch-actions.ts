@@ -45,7 +45,7 @@ export async function continueBefore(lab: ObservableLab, before: number): Promis
   const name = parent.endsWith(CONTINUED) ? parent : parent + CONTINUED;
   const isPlaying = playbackOf(lab).state.clock.choice === 'playing';
 
-  const release = holdClock(lab, 'undoing'); // playing on would slow the replay down
+  const release = holdClock(lab, 'opening'); // playing on would slow the replay down
   const isOpen = await openBranch(lab, { before, name }).finally(release);
   if (isOpen && isPlaying) startPlaying(labOf(useRuns.getState().shown), speed);
 }

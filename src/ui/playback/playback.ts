@@ -20,7 +20,7 @@ export type FeatureHold =
   | 'restoring'
   | 'skipping'
   | 'capturing'
-  | 'undoing';
+  | 'opening';
 /** A reason to stop the clock of a lab that would otherwise play. */
 export type Hold = FeatureHold | 'history' | 'other-run' | 'between-actions' | 'rest';
 

@@ -2,6 +2,7 @@
 
 import { parseStage } from '../../../../base/view-names';
 import type { Run } from '../../../../lab/runs/run-file';
+import { holdClock } from '../../../playback/store';
 import { changeForm } from '../../../state/clients';
 import { presentRecording } from '../../../state/rerun-playback';
 import { labOf, type OpenRunOptions, openRun, useRuns } from '../../../state/runs';
@@ -18,7 +19,9 @@ export async function openSharedRun(run: Run, options: OpenRunOptions = {}): Pro
     if (now.stage !== before.stage && useRuns.getState().shown === previousRun) chosenStage = now.stage;
   });
   const opening = { opensEarly: fromStart, ...(at === undefined ? {} : { at }), ...options };
-  const isOpen = await openRun(run, opening).finally(unsubscribe);
+  const previousLab = fromStart ? undefined : labOf(previousRun);
+  const release = previousLab && holdClock(previousLab, 'opening'); // playing on would slow the whole replay down
+  const isOpen = await openRun(run, opening).finally(unsubscribe).finally(release);
   if (!isOpen) return false;
 
   const { viewPosition, client, goTo, select, choose } = useUiStore.getState();
