@@ -123,8 +123,8 @@ const GossipPicture = memo(function GossipPicture({ moment, omitted, hasCards }:
   const verdict = headline.kind === 'marked-down' ? describeVerdict(state, focus.subject) : undefined;
   const colours = (verdict !== undefined || headline.kind === 'suspected') && (
     <>
-      {verdict ?? 'Numbers: heartbeat counters.'} <b className="text-warn">Amber: suspected.</b>{' '}
-      <b className="text-bad">Red: marked down.</b>
+      {verdict ?? 'A node checks for silence on its turn.'} <b className="text-warn">Amber: suspected.</b>{' '}
+      <b className="text-bad">Red entry: marked down.</b>
     </>
   );
   const summary = (verdict && describeRestart(state, focus.subject)) || colours || legend;

@@ -56,7 +56,8 @@ export function BucketPanel(props: BucketPanelProps) {
     : 'a disk is unreadable';
   const lag = key && stale && lagText(view, key, stale);
   const isStale = (node: NodeId) => node === stale && !isRepaired && !isMutual && lag === LAG_TEXTS.stale;
-  const verdict = transfer === undefined ? difference : repairTexts(transfer.repair, lag)[progress];
+  const isMissing = !isRepaired && row?.key === key && row?.versions?.includes(undefined);
+  const verdict = transfer === undefined || isMissing ? difference : repairTexts(transfer.repair, lag)[progress];
   const total = comparison?.counts?.keys[bucket] ?? keys.length;
   const count = comparison?.counts?.differing[bucket] ?? differing.length;
   const hashes = row && row.key === key ? shortHashes(row.hashes) : undefined;

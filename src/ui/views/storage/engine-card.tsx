@@ -188,18 +188,21 @@ function MemtableKeys({ card, placed }: EngineCardProps & { readonly card: Card 
   );
 }
 
-/** Names the log's last records, if it has room for more than one. */
-function LogRecords({ picture: { log }, placed }: EngineCardProps) {
+/** Returns the log's last records, if its card has room for more than one. */
+function lastLogRecords({ picture: { log }, placed }: EngineCardProps) {
   const count = Math.floor((placed.box.height - CARD.frame - CARD.title - CARD.line - CARD.slot) / CARD.line);
-  if (count < 2) return null;
+  return count < 2 ? [] : entriesOf(log).slice(-count);
+}
 
-  return entriesOf(log)
-    .slice(-count)
-    .map(({ sequence, key }) => (
-      <p key={sequence} title={recordKeyLabel(key)} className={`${LINE} border-l-[0.2em] border-line-strong pl-1.5`}>
-        {recordKeyLabel(key)}
-      </p>
-    ));
+function LogRecords(props: EngineCardProps) {
+  const records = lastLogRecords(props);
+  const hasEarlier = entriesOf(props.picture.log).length > records.length;
+
+  return records.map(({ sequence, key }, i) => (
+    <p key={sequence} title={recordKeyLabel(key)} className={`${LINE} border-l-[0.2em] border-line-strong pl-1.5`}>
+      {`${hasEarlier && i === 0 ? '… ' : ''}${recordKeyLabel(key)}`}
+    </p>
+  ));
 }
 
 /** Shows the card's entry of the key in question as a chip, or else says why it has none. */
@@ -219,6 +222,8 @@ function KeySlot(props: EngineCardProps & { readonly card: Card | TableCard; rea
     const isShort = name.length <= SHORT_KEY_LENGTH;
     const valueShare = isShort ? 0.7 : 0.6;
     const hasRoom = placed.box.width > (isShort ? 150 : 300) && (entry.value?.siblings.length ?? 0) < 2;
+    const isNamedAbove = isLog && lastLogRecords(props).at(-1)?.key === entry.key;
+    const showsName = hasRoom && !isNamedAbove;
     return (
       <div
         {...moving(
@@ -230,7 +235,7 @@ function KeySlot(props: EngineCardProps & { readonly card: Card | TableCard; rea
         title={name}
         className={`relative rounded-md ${slot}`}
       >
-        {hasRoom && <span className="max-w-2/5 shrink-0 truncate text-sm">{name}</span>}
+        {showsName && <span className="max-w-2/5 shrink-0 truncate text-sm">{name}</span>}
         {entry.value === undefined || isClientTombstone(entry) ? (
           <b data-part="tombstone">tombstone</b>
         ) : (
@@ -238,7 +243,7 @@ function KeySlot(props: EngineCardProps & { readonly card: Card | TableCard; rea
             keyName={clientKeyOfRecord(entry.key) ?? hintOfRecord(entry.key)?.key ?? name}
             siblings={entry.value.siblings}
             others={listed.get(entry.key)?.flatMap(({ value }) => value?.siblings ?? [])}
-            width={(placed.box.width - 22) * (hasRoom ? valueShare : 1)}
+            width={(placed.box.width - 22) * (showsName ? valueShare : 1)}
             isOutdated={entry.isShadowed === true}
             word={entry.isShadowed ? 'older' : undefined}
           />

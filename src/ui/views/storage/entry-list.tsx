@@ -37,6 +37,8 @@ const KEY_CHARACTERS = 18;
 const ROW_FRAME = 85;
 const CHARACTER_WIDTH = 7;
 const MIN_VALUE_CHARACTERS = 16;
+/** A narrower card has no room to count the entries before and after its list separately. */
+const MIN_TWO_COUNTS_WIDTH = 200;
 
 const UNLISTED: Readonly<Record<Unlisted['unlisted'], string>> = {
   'over-limit': 'Not listed: too much data to inspect',
@@ -65,7 +67,10 @@ export function EntryList({ listing, lines, width, focus, isLog = false, isFound
   const count = isExpanded ? entries.length : fitting;
   const first = isLog ? entries.length - count : firstVisibleEntryIndex(entries, focus, count);
   const shown = entries.slice(first, first + count);
-  const omitted = total === undefined ? 'more entries' : `${total - count} ${isLog ? 'earlier' : 'more'}`;
+  const rest = total === undefined ? 'more entries' : `${total - count} ${isLog ? 'earlier' : 'more'}`;
+  const startsMidway = !isLog && !isPartial && first > 0 && width >= MIN_TWO_COUNTS_WIDTH;
+  const after = entries.length - first - count;
+  const omitted = startsMidway ? `${first} before${after > 0 ? `, ${after} after` : ''}` : rest;
 
   return (
     <div className={`-mx-1 min-h-0 text-xs leading-5.25 ${isExpanded ? 'overflow-y-auto' : ''}`}>
