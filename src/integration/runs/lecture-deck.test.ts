@@ -21,7 +21,7 @@ async function openLecture(name: string) {
 }
 
 it('a default deck has each view, each period of traffic once, the finished merge, and no unknown key', async () => {
-  const { lab, defaults, pictureOf } = await openLecture('lecture-with-traffic');
+  const { lab, defaults, scenes, pictureOf } = await openLecture('lecture-with-traffic');
   const textsIn = (stage: string) =>
     defaults.filter((slide) => pictureOf(slide).stage === stage).map(({ text }) => text);
 
@@ -34,6 +34,14 @@ it('a default deck has each view, each period of traffic once, the finished merg
   expect(textsIn('storage')[0]).toContain('put session:5678 = “expired”');
   expect(defaults.map(({ text }) => text).join()).toMatch(
     /user:1234 = D1.*D2 does not replace D1.*n5 now has D2 and D1/,
+  );
+
+  const onRing = textsIn('ring');
+  expect(onRing).toContain('n5 restarts with a wiped disk.');
+  expect(onRing[onRing.findIndex((text) => text.startsWith('The network splits')) - 1]).toMatch(/laptop/);
+  expect(defaults.at(-2)?.text).toMatch(/^The network heals/);
+  expect(scenes.map(({ action }) => action)).toEqual(
+    expect.arrayContaining(['n4 gossips', 'The Messages view', 'The Merkle view']),
   );
 
   const merge = defaults.find((slide) => slide.kind === 'versions' && slide.isMerge);

@@ -44,11 +44,11 @@ export async function planDeck(
   if (captions().some(({ isLoading }) => isLoading)) await compactions?.loaded;
   const beats = captions().filter(({ at }) => at <= until);
 
-  // Only Traffic can show a whole period in one still.
-  const viewOf = (beat: Beat) =>
-    beat.kind === 'traffic-period' && views !== undefined
-      ? { stage: 'traffic' }
-      : (feed.recordedView(beat) ?? { stage: fixed, node });
+  const viewOf = (beat: Beat) => {
+    const view = feed.recordedView(beat) ?? { stage: fixed, node };
+    const stage = views && substituteStage(beat, view.stage, beats);
+    return stage === undefined ? view : { stage };
+  };
   const pictureOf: Deck['pictureOf'] = (slide) => {
     if (slide.kind === 'title') return { stage: 'ring', subject: {} };
 
@@ -63,5 +63,23 @@ export async function planDeck(
   const slides = planSlides(run.name ?? '', beats, lab.trace, lab.now()).filter(
     (slide) => slide.kind !== 'versions' || slide.isMerge || pictureOf(slide).stage !== 'versions',
   );
-  return { slides, scenes: scenesOf(slides), defaults: defaultSlides(slides, (beat) => viewOf(beat).stage), pictureOf };
+  const scenes = scenesOf(slides, (slide) => pictureOf(slide).stage);
+  return { slides, scenes, defaults: defaultSlides(slides, (beat) => viewOf(beat).stage), pictureOf };
+}
+
+/** Returns another view for a caption whose recorded view would make a misleading still. */
+function substituteStage(beat: Beat, recorded: string, beats: readonly Beat[]): Stage | undefined {
+  // Only Traffic can show a whole period in one still.
+  if (beat.kind === 'traffic-period') return 'traffic';
+  if (beat.topic !== 'fault') return undefined;
+
+  const position = beats.findIndex(({ id }) => id === beat.id);
+  const lastPeriod = beats.findLastIndex(({ kind }) => kind === 'traffic-period');
+  // No period's plot has a fault that comes after the traffic.
+  if (recorded === 'traffic' && lastPeriod >= 0 && position > lastPeriod) return 'ring';
+
+  // The tree would show the result of the comparison that begins on the next slide.
+  const isComparedNext =
+    ['disk-wiped', 'node-restarted'].includes(beat.kind) && beats[position + 1]?.topic === 'anti-entropy';
+  return recorded === 'merkle' && isComparedNext ? 'ring' : undefined;
 }

@@ -46,6 +46,7 @@ export function defaultSlides(all: readonly Slide[], stageOf: StageOf): readonly
   const captions = captionsIn(slides);
   const kept = new Set(notableCaptions(captions, stageOf));
   for (const beat of examplesOfViews(captions, kept, stageOf)) kept.add(beat);
+  for (const beat of outcomesBeforeCuts(captions)) kept.add(beat);
 
   const graphs = slides.filter((slide) => slide.kind === 'versions');
   for (const beat of [...kept, ...graphs.map((graph) => graph.beat)])
@@ -82,6 +83,11 @@ function examplesOfViews(captions: readonly Beat[], kept: ReadonlySet<Beat>, sta
 
   const missing = visits.filter(({ stage, beats }) => stage !== 'ring' && !beats.some((beat) => kept.has(beat)));
   return missing.flatMap(({ beats }) => beats.findLast(isOutcome) ?? beats.slice(-1));
+}
+
+/** A client's card shows its last request from before a partition, so that request needs a slide. */
+function outcomesBeforeCuts(captions: readonly Beat[]): readonly Beat[] {
+  return captions.filter((beat, position) => isOutcome(beat) && captions[position + 1]?.kind === 'link-cut');
 }
 
 /** Returns the first caption about the beat's key, and the first in which its latest write has been stored. */

@@ -1,3 +1,4 @@
+import { STAGE_NAMES, type Stage } from '../../../../base/view-names';
 import type { Statement } from '../../../../trace/story/statements/statement';
 import { clientText } from '../../../../trace/story/statements/wording';
 import type { CaptionedBeat } from '../../../state/story-store';
@@ -8,6 +9,8 @@ import type { Slide } from './slide-plan';
 export interface Scene {
   /** Such as `laptop gets price:tea: a stale read`. The title page and the summary have none. */
   readonly name: string | undefined;
+  /** The name without the outcome. Slides print this, because most of them come before the outcome. */
+  readonly action: string | undefined;
   readonly slides: readonly Slide[];
 }
 
@@ -17,13 +20,13 @@ export const captionsIn = (slides: readonly Slide[]): readonly CaptionedBeat[] =
 export const statementsOf = (beat: CaptionedBeat): readonly Statement[] =>
   (beat.parts ?? [beat]).map(({ statement }) => statement);
 
-export function scenesOf(slides: readonly Slide[]): readonly Scene[] {
+export function scenesOf(slides: readonly Slide[], stageOf: (slide: Slide) => Stage): readonly Scene[] {
   const groups: { readonly action: string | undefined; readonly slides: Slide[] }[] = [];
   const captions = captionsIn(slides);
 
   for (const slide of slides) {
     const group = groups.at(-1);
-    const action = slide.kind === 'caption' ? actionOf(slide.beat, captions) : undefined;
+    const action = slide.kind === 'caption' ? actionOf(slide.beat, captions, stageOf(slide)) : undefined;
     if (slide.kind === 'ring') groups.push({ action: 'The hash ring', slides: [slide] });
     else if (slide.kind === 'title' || slide.kind === 'summary') groups.push({ action: undefined, slides: [slide] });
     else if (action !== undefined) groups.push({ action, slides: [slide] });
@@ -37,15 +40,15 @@ export function scenesOf(slides: readonly Slide[]): readonly Scene[] {
     const request = first?.kind === 'view-opened' ? undefined : first?.request;
     const results = request === undefined ? rest : captions.filter((each) => each.request === request);
     const outcome = outcomeOf(results.filter(({ kind }) => kind !== 'view-opened').flatMap(statementsOf));
-    return { name: action && outcome ? `${action}: ${outcome}` : action, slides: own };
+    return { name: action && outcome ? `${action}: ${outcome}` : action, action, slides: own };
   });
 }
 
 /** Returns undefined unless the caption begins a scene. */
-function actionOf(beat: CaptionedBeat, captions: readonly CaptionedBeat[]): string | undefined {
+function actionOf(beat: CaptionedBeat, captions: readonly CaptionedBeat[], stage: Stage): string | undefined {
   const { kind, topic, request, key, text, nodes } = beat;
   const previous = captions[captions.indexOf(beat) - 1];
-  if (kind === 'view-opened') return 'Another view';
+  if (kind === 'view-opened') return `The ${STAGE_NAMES[stage]} view`;
   if (kind === 'gossip-sent') return previous?.topic === 'fault' ? undefined : `${nodes[0]} gossips`;
   if (kind === 'memtable-filling') return `Writes fill the memtable of ${nodes[0]}`;
   if (kind === 'place-searched')

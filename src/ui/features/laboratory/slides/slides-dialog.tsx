@@ -95,7 +95,7 @@ export function SlidesDialog({ run, onClose }: { readonly run: Run; readonly onC
               key={slides.indexOf(slide)}
               {...{ slide, url }}
               runName={name}
-              sceneName={scenes.find((scene) => scene.slides.includes(slide))?.name}
+              sceneName={scenes.find((scene) => scene.slides.includes(slide))?.action}
               number={i + 1}
             />
           ))}
