@@ -1,7 +1,16 @@
 // Sets up Node for Windows under Wine, with a clone of this repository's HEAD as Git for Windows would make it.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, existsSync, openSync, readFileSync, writeFileSync } from 'node:fs';
+import {
+  closeSync,
+  existsSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { root } from '../install.mjs';
@@ -32,11 +41,8 @@ export function windowsCheckout(folder: string) {
 
     await execa`micromamba create -y -q --platform win-64 -p ${join(drive, 'nodejs')} -c conda-forge nodejs=22`;
     await execa`git clone -q -c core.autocrlf=true ${root} ${clone}`;
-    await execa({ cwd: clone })`npm ci --prefix . --include=dev --os=win32 --cpu=x64 --ignore-scripts --no-bin-links`;
-
-    // Only npm for Windows writes the .cmd files that start the packages' programs.
-    const { exitCode, output } = await run('npm rebuild --ignore-scripts');
-    if (exitCode !== 0) throw new Error(output);
+    await execa({ cwd: clone })`npm ci --prefix . --include=dev --os=win32 --cpu=x64 --ignore-scripts --no-audit`;
+    replaceLinksWithBatchFiles(join(clone, 'node_modules', '.bin'));
   }
 
   /** Runs a line as it would be typed in Command Prompt. */
@@ -56,6 +62,15 @@ export function windowsCheckout(folder: string) {
   const stop = () => wine('wineserver', ['-k'], { reject: false });
 
   return { install, run, stop };
+}
+
+/** npm for Windows writes such files too, but Wine's Command Prompt leaves them before they start their program. */
+function replaceLinksWithBatchFiles(folder: string): void {
+  for (const name of readdirSync(folder)) {
+    const link = join(folder, name);
+    writeFileSync(`${link}.cmd`, `@echo off\r\nnode "%~dp0${readlinkSync(link)}" %*\r\n`);
+    rmSync(link);
+  }
 }
 
 /** Current Go and Rust programs, such as esbuild and Rolldown, take random bytes from a library that Wine 8 lacks. */

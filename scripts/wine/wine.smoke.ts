@@ -43,6 +43,12 @@ test.each(['lab', 'check-merge', 'assign', 'grade'])('npm run %s works', async (
   expect(await outputOf(`npm run ${name} -- ${args.map(shellWord).join(' ')}`)).toMatch(prints as RegExp);
 });
 
+test.each(['types', 'lint'])('npm run %s starts its program, and passes on its failure', async (name) => {
+  const { exitCode, output } = await windows.run(`npm run --silent ${name} -- --no-such-option`);
+  expect(exitCode, output).not.toBe(0);
+  expect(output).toMatch(/Unknown build option|not expected in this context/);
+});
+
 test.each(['build', 'types', 'lint:quick', 'unit:quick,rules'])('npm test passes %s', async (stages) => {
   expect(await outputOf(`npm test -- --only "${stages}"`)).toMatch(/^[1-9]\d* passed, 0 failed\s*$/m);
 });
