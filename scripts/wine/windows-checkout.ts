@@ -15,6 +15,9 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { root } from '../install.mjs';
 
+/** Wine 8 cannot connect a socket that has Node's options for TCP keep-alive, as those of `fetch` do. */
+const WITHOUT_KEEP_ALIVE = "process.binding('tcp_wrap').TCP.prototype.setKeepAlive = () => 0;";
+
 /** `folder` receives everything. The clone's path has a space and an accent. */
 export function windowsCheckout(folder: string) {
   const drive = join(folder, 'prefix', 'drive_c');
@@ -30,6 +33,7 @@ export function windowsCheckout(folder: string) {
     WINEDLLOVERRIDES: 'mscoree,mshtml=', // no downloads of Mono or Gecko
     LC_ALL: 'C.UTF-8',
     NO_COLOR: '1',
+    NODE_OPTIONS: '--require C:/without-keep-alive.cjs',
     npm_config_update_notifier: 'false',
   };
   const wine = execa({ env, extendEnv: false, stdio: 'ignore' });
@@ -38,6 +42,7 @@ export function windowsCheckout(folder: string) {
     await wine('wineboot', ['--init']);
     await wine('wine', ['reg', 'add', 'HKCU\\Software\\Wine', '/v', 'Version', '/d', 'win10', '/f']);
     await addRandomLibrary(folder, join(drive, 'windows', 'system32', 'bcryptprimitives.dll'));
+    writeFileSync(join(drive, 'without-keep-alive.cjs'), WITHOUT_KEEP_ALIVE);
 
     await execa`micromamba create -y -q --platform win-64 -p ${join(drive, 'nodejs')} -c conda-forge nodejs=22`;
     await execa`git clone -q -c core.autocrlf=true ${root} ${clone}`;
