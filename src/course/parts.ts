@@ -58,9 +58,9 @@ export type FramePart =
   | 'welcome'
   | 'history-banner'
   | 'history-label'
+  | 'player'
   | 'plain-player'
-  | 'narration'
-  | 'announcer';
+  | 'narration';
 
 export type ControlPart =
   | OptionalControl

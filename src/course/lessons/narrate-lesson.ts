@@ -10,6 +10,7 @@ import type { TimedCaption } from '../../lab/playback/lesson-tempo';
 import { captureRun, type Run, type RunSelection } from '../../lab/runs/run-file';
 import { settingsFrom } from '../../protocol/settings';
 import { wordCount } from '../../trace/story/statements/wording';
+import { isDecisive } from '../../trace/story/step-kinds';
 import { beatsOf } from '../../trace/story/story';
 import { checkClaim, holds } from '../formulas/claims';
 import type { FormulaScope } from '../formulas/scope';
@@ -297,6 +298,8 @@ interface Focus {
   readonly hide?: readonly string[] | undefined;
 }
 
+const HINT_RESULTS = ['hint-stored', 'hint-delivered'];
+
 function narrateCaptions(
   rules: CaptionRules,
   show: Focus | undefined,
@@ -323,7 +326,9 @@ function narrateCaptions(
     if (text === previous?.text) continue;
     // Beats of one instant get a microsecond each, so that the playhead alone determines the caption.
     const at = labTime(Math.min(to, Math.max(beat.at, addTime(previous?.at ?? from, 1))));
-    captions.push({ at, kind: beat.kind, tone: beat.tone, text, seconds: Math.max(1.2, 0.4 + 0.2 * wordCount(text)) });
+    const seconds = Math.max(1.2, 0.4 + 0.2 * wordCount(text));
+    const isResult = 'statement' in beat && (isDecisive(beat) || HINT_RESULTS.includes(beat.kind));
+    captions.push({ at, kind: beat.kind, tone: beat.tone, text, seconds, isResult });
   }
   return captions;
 }

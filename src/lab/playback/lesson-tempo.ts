@@ -24,6 +24,8 @@ const CAPTIONED_FACTOR = 0.5;
 export interface TimedCaption extends Pick<Beat, 'at' | 'kind' | 'tone' | 'text'> {
   /** Its reading time. */
   readonly seconds: number;
+  /** Whether it says how something ended. A screen reader gets all of these. */
+  readonly isResult: boolean;
 }
 
 /** Returns the captions after `from`. If they take too long to read, leaves out the earliest, routine ones first. */

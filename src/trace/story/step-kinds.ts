@@ -32,6 +32,11 @@ export const isOneOf = (kinds: Kinds, { statement }: Beat): boolean => kinds.inc
 
 export const isOutcome = (beat: Beat): boolean => isOneOf(OUTCOMES, beat);
 
+export const isLoss = ({ kind }: Beat): boolean => kind === 'write-lost' || kind === 'write-discarded';
+
+/** Whether nobody may miss the step: an outcome, a lost write or a fault. */
+export const isDecisive = (step: Beat): boolean => isOutcome(step) || isLoss(step) || step.topic === 'fault';
+
 export const isSetback = (step: Beat): boolean => isOneOf([...SETBACKS, 'message-lost'], step);
 
 /** Whether a write leaves a sibling, or merges siblings. */

@@ -26,7 +26,6 @@ import { useScreen } from '../session/use-screen';
 import { type ClientForm, formAfterPut, withResponse } from '../state/client-form';
 import { automaticVia, changeForm, formOptions } from '../state/clients';
 import { faultHistory, snapshotLinks } from '../state/fault-history';
-import { useStoryStore } from '../state/story-store';
 import { useTeaching } from '../state/teaching';
 import { useUiStore } from '../state/ui-store';
 import { sendingLoads, trafficOptions, useWorkload } from '../state/workload';
@@ -254,7 +253,7 @@ async function waitForReplicas(lab: ObservableLab, client: LabClient, request: R
 
 /** Shows a toast with advice for a failed request, unless a caption on the page reports the failure. */
 async function notifyIfFailed(lab: ObservableLab, op: Operation, key: string, result: OperationResult): Promise<void> {
-  if (result.outcome === 'ok' || useStoryStore.getState().captions > 0) return;
+  if (result.outcome === 'ok' || useScreen.getState().shows.player) return;
 
   // Without its chunk, the toast still gives the reason.
   const shortfall = await import('../selectors/quorum-shortfall').catch(() => undefined);

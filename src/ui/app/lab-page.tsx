@@ -32,7 +32,9 @@ import { TopBar } from './top-bar/top-bar';
 
 const RunStrip = prefetchedComponent(async () => (await import('./top-bar/run-strip')).RunStrip);
 const LessonBar = prefetchedComponent(async () => (await import('./top-bar/lesson-bar')).LessonBar);
-const Announcer = prefetchedComponent(async () => (await import('./announcer')).Announcer);
+const StoryAnnouncer = prefetchedComponent(
+  async () => (await import('../features/laboratory/story/story-announcer')).StoryAnnouncer,
+);
 const LessonLayout = prefetchedComponent(async () => (await import('./layout/lesson-layout')).LessonLayout);
 const PracticeLayout = prefetchedComponent(async () => (await import('./layout/practice-layout')).PracticeLayout);
 const ExerciseLayout = prefetchedComponent(async () => (await import('./layout/exercise-layout')).ExerciseLayout);
@@ -81,7 +83,7 @@ export function LabPage() {
       <LazyDialogs />
       <ErrorBoundary name="The narration" look="bar">
         {shows.narration && <Narration />}
-        {shows.announcer && <Announcer since={shownSince} />}
+        <StoryAnnouncer since={shownSince} />
       </ErrorBoundary>
     </div>
   );

@@ -1,6 +1,7 @@
 // Mounts the React app. The static placeholder in index.html stays visible until React has a page to show.
 
 import { createRoot } from 'react-dom/client';
+import { mountAnnouncer } from '../announcer/announcer';
 import { watchForBlockedForms } from '../browser/frame-sandbox';
 import { surviveTranslation } from '../browser/page-translation';
 import { ErrorBoundary } from '../components/error-boundary';
@@ -13,6 +14,7 @@ export function mountApp(root: HTMLElement): void {
   persistForms();
   watchForBlockedForms();
   surviveTranslation();
+  mountAnnouncer();
   createRoot(root).render(
     <ErrorBoundary name="Ringside" look="page">
       <ViewControlsContext value={FEATURE_CONTROLS}>

@@ -13,3 +13,7 @@ export const IS_EMBED = queryParameter('embed') !== undefined;
 
 /** An embed that is not focused must not move the focus: it would steal keyboard input from the host page. */
 export const mayMoveFocus = (): boolean => !IS_EMBED || document.hasFocus();
+
+/** Whether new content may take the focus. It must not take it from a dialog, or from the page around a frame. */
+export const mayFocusOnArrival = (): boolean =>
+  (window.top === window || document.hasFocus()) && !document.activeElement?.closest('[role=dialog],[role=menu]');

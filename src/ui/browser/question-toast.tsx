@@ -1,4 +1,6 @@
 // A question with its answers, shown as a notification so that the page behind it stays in view.
+
+import { announce } from '../announcer/announcer';
 import { toast } from './toast';
 
 export interface Choice {
@@ -31,4 +33,5 @@ export function ask(id: string, title: string, text: string, choices: readonly C
     </>
   );
   toast(title, { id, description, duration: Number.POSITIVE_INFINITY });
+  announce(text, 'notice');
 }

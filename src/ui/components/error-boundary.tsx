@@ -104,9 +104,9 @@ function Failure({ name, look = 'panel', message, onRetry, onClose }: FailurePro
     );
   }
   return (
-    <div role="alert" className={`flex min-w-0 px-3.5 py-2 ${FRAME_CLASSES[look]}`}>
+    <div className={`flex min-w-0 px-3.5 py-2 ${FRAME_CLASSES[look]}`}>
       <div className={`m-auto flex min-w-0 flex-wrap items-center gap-2 ${look === 'panel' ? 'max-w-md' : 'flex-1'}`}>
-        <div className="min-w-0 grow basis-96">
+        <div role="alert" className="min-w-0 grow basis-96">
           <p className="mb-1 font-semibold text-bad">{title}</p>
           {explanation}
         </div>

@@ -14,7 +14,10 @@ const STYLE = {
 /** Above dialogs, and below menus, which the user has just opened. */
 const LAYER = { zIndex: 60 };
 
+/** Toasts have buttons, so the announcer speaks their text in place of sonner's live region. */
+const silence = (region: HTMLElement | null): void => region?.setAttribute('aria-live', 'off');
+
 export function Toaster(props: ToasterProps) {
   useEffect(() => connectToaster(toast), []);
-  return <SonnerToaster style={LAYER} toastOptions={{ style: STYLE }} {...props} />;
+  return <SonnerToaster ref={silence} style={LAYER} toastOptions={{ style: STYLE }} {...props} />;
 }

@@ -45,7 +45,7 @@ export function EmbedApp({ hash }: { readonly hash: string }) {
   const { error, comparison } = useOpenEmbedContent(hash);
   const run = useRuns(shownRun);
   const isLoading = useScreen(({ starting }) => starting === 'lesson');
-  const isLesson = useSession(shownLessonOf) !== undefined; // its page outlasts its runs, and so keeps its live region
+  const isLesson = useSession(shownLessonOf) !== undefined; // its page outlasts its runs, and so keeps the focus
   const awaitsRun = useAwaitsLinkedRun();
   const isOpen = run !== undefined && !isLoading;
   const link = <FullPageLink hash={hash} />;

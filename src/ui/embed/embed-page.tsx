@@ -4,7 +4,6 @@
 import { EllipsisVertical, Eye, RotateCcw } from 'lucide-react';
 import { type ReactNode, useEffect, useSyncExternalStore } from 'react';
 import { STAGE_NAMES, STAGES } from '../../base/view-names';
-import { Announcer } from '../app/announcer';
 import { trackFocus } from '../app/keyboard/focus';
 import { useShortcuts } from '../app/keyboard/use-shortcuts';
 import { CourseCard } from '../app/layout/course-card';
@@ -21,6 +20,7 @@ import { chapterOf } from '../features/course/lessons/chapter-progress';
 import { HistoryBanner } from '../features/laboratory/playback/history-banner';
 import { SettingsChip } from '../features/laboratory/settings/settings-chip';
 import { SideColumn } from '../features/laboratory/side-column/side-column';
+import { StoryAnnouncer } from '../features/laboratory/story/story-announcer';
 import { useHeldClock } from '../playback/store';
 import { useScreen, useShows } from '../session/use-screen';
 import { shownRun, useRuns } from '../state/runs';
@@ -59,7 +59,7 @@ export function EmbedPage({ link }: { readonly link: ReactNode }) {
         </footer>
       )}
       <EmbedDialogs />
-      {lesson === undefined && <Announcer />}
+      <StoryAnnouncer />
     </div>
   );
 }

@@ -1,6 +1,7 @@
 // Mounts an embed: one lesson, exercise or run in another page's frame, without the visitor's own cluster.
 
 import { createRoot } from 'react-dom/client';
+import { mountAnnouncer } from '../announcer/announcer';
 import { FEATURE_CONTROLS } from '../app/feature-controls';
 import { currentHash, onHashChange, queryParameter, reloadPage } from '../browser/address';
 import { watchForBlockedForms } from '../browser/frame-sandbox';
@@ -19,6 +20,7 @@ export function mountEmbed(root: HTMLElement): void {
   letHostPageScroll();
   watchForBlockedForms();
   surviveTranslation();
+  mountAnnouncer();
   // The browser does not reload an iframe when only the fragment of its `src` changes.
   onHashChange(reloadPage);
   createRoot(root).render(

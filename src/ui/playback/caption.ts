@@ -3,7 +3,7 @@ import { isLargeCluster } from '../../base/cluster-size';
 import { isAutoSpeed } from '../../lab/playback/replay-pace';
 import { requestsUnderWay } from '../../trace/facts/request-progress';
 import type { Beat } from '../../trace/story/beat';
-import { isOutcome, isSetback } from '../../trace/story/step-kinds';
+import { isDecisive, isLoss, isOutcome, isSetback } from '../../trace/story/step-kinds';
 import type { CaptionedBeat } from '../state/story-store';
 import type { ViewPosition } from '../state/ui-store';
 import { traceIndexOf } from '../state/view-at';
@@ -27,12 +27,11 @@ export type Captioning = 'paced' | 'hurried' | 'trailing' | 'stopped';
 
 const beatsOf = ({ story }: Now): readonly CaptionedBeat[] => story?.beats ?? [];
 
-const isBadNews = (beat: Beat): boolean =>
-  ['write-lost', 'write-discarded'].includes(beat.kind) || (isOutcome(beat) && beat.tone !== 'success');
+const isBadNews = (beat: Beat): boolean => isLoss(beat) || (isOutcome(beat) && beat.tone !== 'success');
 
 /** Whether the beat says how something ended, and not how it got there. */
-function isResult(beat: CaptionedBeat): boolean {
-  if (isBadNews(beat) || isOutcome(beat) || beat.topic === 'fault') return true;
+export function isResult(beat: CaptionedBeat): boolean {
+  if (isDecisive(beat)) return true;
   return beat.parts !== undefined && beat.form !== 'sent' && !isSetback(beat) && beat.topic !== 'failure-detection';
 }
 

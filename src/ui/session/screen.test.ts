@@ -24,7 +24,7 @@ it.each<[Partial<Viewport>, string, object]>([
   [{ stage: 'traffic' }, 'laboratory', { 'small-ring': true }],
   [{ size: 'phone', stage: 'traffic' }, 'small', { 'small-ring': true, 'quick-form': false }],
   [{ isRecording: true }, 'laboratory', { 'client-form': false, 'quorum-steppers': false, 'ring-toolbar': false }],
-  [{ hidesStudentText: true }, 'ring-only', { 'user-text': false, announcer: false }],
+  [{ hidesStudentText: true }, 'ring-only', { 'user-text': false, player: false }],
 ])('the main cluster with %o has the %s layout', (viewport, layout, shows) => {
   expect(screenOf(INITIAL_SESSION, { ...DESK, ...viewport })).toMatchObject({ layout, shows });
 });

@@ -166,9 +166,9 @@ function frameParts(situation: Situation, layout: Layout): Record<FramePart, boo
     welcome: situation.isFirstScreen,
     'history-banner': lesson === undefined && !situation.isWatching, // a watched request has its own bar
     'history-label': lesson === undefined,
+    player: layout !== 'ring-only' && layout !== 'lesson',
     'plain-player': layout === 'ring-only',
     narration: layout === 'ring-only' || (layout === 'lesson' && !lesson?.beside.length), // other layouts have their own
-    announcer: layout !== 'ring-only' && layout !== 'lesson',
   };
 }
 

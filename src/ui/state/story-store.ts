@@ -58,8 +58,6 @@ export interface StoryState {
   readonly tempo: Tempo | undefined;
   /** The request of the traffic that is being replayed. Its beats take the place of the run's. */
   readonly watched: { readonly mark: TrafficMark; readonly beats: readonly Beat[] } | undefined;
-  /** The number of captions on the page. While there is one, it announces the events to screen readers. */
-  readonly captions: number;
 }
 
 export const useStoryStore = create<StoryState>()(() => ({
@@ -74,7 +72,6 @@ export const useStoryStore = create<StoryState>()(() => ({
   steppedTo: undefined,
   tempo: undefined,
   watched: undefined,
-  captions: 0,
 }));
 
 /** Lets the user's new choice take the place of the caption's, until the next caption. */

@@ -8,7 +8,7 @@ import { useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
 import { ErrorBoundary } from '../../components/error-boundary';
 import { SegmentedControl } from '../../components/segmented-control';
-import { LessonCaption } from '../../features/course/lessons/lesson-caption';
+import { CaptionAnnouncer, LessonCaption } from '../../features/course/lessons/lesson-caption';
 import { LessonStage } from '../../features/course/lessons/lesson-stage';
 import { RequestHistory } from '../../features/course/lessons/request-history';
 import { isTapControl, TaskControls } from '../../features/course/lessons/task-controls';
@@ -121,6 +121,8 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
       ref={frame}
       className={`flex h-full min-h-0 flex-1 ${hasColumn ? '' : 'flex-col'} ${scrollsWhole ? 'scroll-py-2 overflow-y-auto' : ''}`}
     >
+      {/* Its effect runs before the card's, so that a step's last caption precedes the explanation. */}
+      <CaptionAnnouncer lesson={lesson} captions={captions} />
       <div
         ref={column}
         className={

@@ -49,9 +49,9 @@ export function StatusBanner({ canShare = false }: { readonly canShare?: boolean
   if (unsaved === undefined && !watching) return null;
   const Icon = unsaved === undefined ? Eye : TriangleAlert;
   return (
-    <div role="status" className={`${BANNER_CLASS} border-line bg-raised`}>
+    <div className={`${BANNER_CLASS} border-line bg-raised`}>
       <Icon aria-hidden size="1rem" className="shrink-0 text-ink-2" />
-      <p className="min-w-0 flex-1 basis-64">
+      <p role="status" className="min-w-0 flex-1 basis-64">
         {unsaved === undefined
           ? 'You are watching another tab’s cluster. Actions are disabled here.'
           : `A reload will restore only the stored data, not the cluster’s current state. ${unsaved}`}
@@ -70,9 +70,9 @@ const ErrorBanner = ({
   advice,
   children,
 }: Record<'title' | 'problem' | 'advice' | 'children', ReactNode>) => (
-  <div role="alert" className={`${BANNER_CLASS} border-bad bg-panel`}>
+  <div className={`${BANNER_CLASS} border-bad bg-panel`}>
     <TriangleAlert aria-hidden size="1rem" className="shrink-0 text-bad" />
-    <p className="min-w-0 flex-1 basis-64">
+    <p role="alert" className="min-w-0 flex-1 basis-64">
       <strong className="font-semibold text-bad">{title}.</strong> {problem}{' '}
       <span className="text-ink-2">{advice}</span>
     </p>

@@ -51,8 +51,8 @@ export function CallField({ run }: { readonly run: DebugRun }) {
         className="block max-h-20 resize-none py-1.5"
       />
       {targetCall !== undefined && (
-        <p role="status">
-          The function changes its argument and returns nothing.{' '}
+        <p>
+          <span role="status">The function changes its argument and returns nothing.</span>{' '}
           <Button look="link" title={targetCall} onClick={() => setCall(targetCall)}>
             Use that argument as the result
           </Button>

@@ -92,8 +92,8 @@ export function ModelEditor({ state }: { readonly state: ModelState }) {
         </details>
       </details>
       {error !== undefined && (
-        <p role="alert" className="text-xs break-words text-bad">
-          {error}{' '}
+        <p className="text-xs break-words text-bad">
+          <span role="alert">{error}</span>{' '}
           <Button look="link" onClick={() => setText('')}>
             Reset the model
           </Button>

@@ -3,6 +3,7 @@ import { type KeyboardEvent, type MouseEvent, type ReactNode, useLayoutEffect, u
 import type { LabTime } from '../../../base/ids';
 import { kindOfMark } from '../../../trace/traffic/outcomes';
 import type { TrafficMark } from '../../../trace/views/views';
+import { Announced } from '../../announcer/announced';
 import { useSize } from '../../browser/use-size';
 import { beginDrawing, drawAndRecord } from '../common/canvas';
 import { useTheme } from '../common/use-theme';
@@ -80,13 +81,13 @@ export function TrafficPlot({
         <canvas ref={canvas} className="size-full" />
       </div>
       {scene && !row && <BacklogTitle scene={scene} />}
-      <div aria-live="polite">
-        {scene && mark && (
-          <Callout scene={scene} mark={mark} width={CARD_PX * theme.scale}>
+      {scene && mark && (
+        <Callout scene={scene} mark={mark} width={CARD_PX * theme.scale}>
+          <Announced key={mark.request} kind="routine" className="contents">
             {children}
-          </Callout>
-        )}
-      </div>
+          </Announced>
+        </Callout>
+      )}
     </div>
   );
 }

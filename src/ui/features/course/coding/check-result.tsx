@@ -7,6 +7,7 @@ import type { CodingExercise } from '../../../../course/coding/coding-exercise';
 import { SEEDS } from '../../../../course/coding/fault-runs';
 import type { CheckedCall, Failure } from '../../../../course/coding/trial';
 import { commandText } from '../../../../lab/runs/command-text';
+import { useAnnouncement } from '../../../announcer/announcer';
 import { Button } from '../../../components/button';
 import { clockText } from '../../../format/numbers';
 import type { CheckedCode } from './use-code-check';
@@ -27,22 +28,23 @@ const EFFECTS: Readonly<Record<Failure['consequence']['kind'], string>> = {
 interface CheckResultProps {
   readonly exercise: CodingExercise;
   readonly result: CheckedCode;
+  readonly isChecking: boolean;
   readonly isOutdated: boolean;
   /** Undefined if the run is already open. */
   readonly onOpenRun: (() => void) | undefined;
 }
 
-export function CheckResult({ exercise, result, isOutdated, onOpenRun }: CheckResultProps) {
+export function CheckResult({ exercise, result, isChecking, isOutdated, onOpenRun }: CheckResultProps) {
   const { isPassed, failure } = result;
+  const title = isPassed ? 'Solved.' : 'Not yet.';
+  const summary = summaryText(exercise, result);
+  useAnnouncement(isChecking || isOutdated ? undefined : `${title} ${summary}`, 'verdict');
 
   return (
     <div className="space-y-1.5">
       {isOutdated && <p className="text-ink-2">The code has changed since this check.</p>}
       <p className="wrap-anywhere">
-        <strong className={`font-semibold ${isPassed ? 'text-ok' : 'text-warn'}`}>
-          {isPassed ? 'Solved.' : 'Not yet.'}
-        </strong>{' '}
-        {summaryText(exercise, result)}
+        <strong className={`font-semibold ${isPassed ? 'text-ok' : 'text-warn'}`}>{title}</strong> {summary}
       </p>
       {isPassed && <p>{exercise.explanation}</p>}
       {failure !== undefined && (

@@ -6,6 +6,7 @@ import { codeResultText } from '../../../../course/coding/code-result';
 import { type CodingExercise, starterCode } from '../../../../course/coding/coding-exercise';
 import type { CheckedCall, Failure } from '../../../../course/coding/trial';
 import { chapterOfExercise } from '../../../../course/content/lessons/exercise-path';
+import { Announced } from '../../../announcer/announced';
 import { toast } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { ErrorBoundary } from '../../../components/error-boundary';
@@ -131,22 +132,30 @@ export function CodingWorkspace({ exercise, hints, isAssigned, dialogs }: Coding
         </section>
       </div>
       <div className="flex flex-col bg-stage lg:overflow-y-auto">
-        <div
-          role="status"
+        <section
           aria-label="Result"
           className="shrink-0 space-y-2 border-b border-line bg-panel px-4 py-3 empty:hidden"
         >
-          {stage !== undefined && <p className="text-ink-2">{STAGE_TEXT[stage]}</p>}
-          {error !== undefined && <p className="text-bad">{error}</p>}
+          {stage !== undefined && (
+            <Announced key={stage} kind="routine" className="text-ink-2">
+              {STAGE_TEXT[stage]}
+            </Announced>
+          )}
+          {error !== undefined && (
+            <Announced key={error} kind="notice" className="text-bad">
+              {error}
+            </Announced>
+          )}
           {result !== undefined && (
             <CheckResult
               exercise={exercise}
               result={result}
+              isChecking={stage !== undefined}
               isOutdated={current === undefined}
               onOpenRun={lab === undefined && stage === undefined ? () => openRun(result) : undefined}
             />
           )}
-        </div>
+        </section>
         {lab === undefined || result === undefined ? (
           <ExampleList exercise={exercise} results={result?.examples ?? []} />
         ) : (

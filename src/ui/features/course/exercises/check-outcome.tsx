@@ -4,8 +4,11 @@ import type { ReactNode } from 'react';
 import type { GoalResult } from '../../../../course/exercises/exercise';
 import { buildAttemptRun, runIncluding, type StudentWork } from '../../../../course/grading/attempt';
 import { GRADED_SEEDS, isPassed, type Miss } from '../../../../course/grading/grading';
+import { isRepairPending } from '../../../../trace/facts/pending-repair';
+import { Announced } from '../../../announcer/announced';
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
+import { useViewSelector } from '../../../context/lab-context';
 import type { Check } from '../../../session/open-exercise';
 import { useScreen } from '../../../session/use-screen';
 import { openRun } from '../../../state/runs';
@@ -21,11 +24,12 @@ const BOX =
 const NEUTRAL = 'border-line text-ink-2';
 const MISSED = 'border-warn bg-warn-soft';
 
-/** Only a verdict is in the live region, so that a screen reader announces it once, when the request is over. */
+/** Only a verdict is announced: once, when the request is over, and no “Not yet” while hints are being handed off. */
 export function CheckOutcome({ check }: { readonly check: Check | undefined }) {
   const isSolved = check?.is === 'graded' && isPassed(check.grade);
   const isOpen = check === undefined || check.is === 'untouched' || check.is === 'waiting';
   const metLook = isSolved || check?.is === 'grading' ? 'border-ok' : MISSED;
+  const isRepairing = useViewSelector(({ view, at }) => check?.is === 'missed' && isRepairPending(view, at));
 
   return (
     <div data-solved={isSolved} data-check={check?.is} className={`${BOX} ${isOpen ? NEUTRAL : metLook}`}>
@@ -47,11 +51,23 @@ export function CheckOutcome({ check }: { readonly check: Check | undefined }) {
           />
         </p>
       )}
-      <div role="status" className="space-y-1">
+      <Announced
+        key={JSON.stringify(gistOf(check))}
+        kind="verdict"
+        isHeld={isRepairing}
+        data-verdict=""
+        className="space-y-1"
+      >
         {check !== undefined && <Verdict check={check} />}
-      </div>
+      </Announced>
     </div>
   );
+}
+
+/** What makes a verdict new. A count or a time that changes while the cluster runs does not. */
+function gistOf(check: Check | undefined) {
+  if (check?.is === 'missed') return check.finding.says.replace(/\b\d[\d.,]*/g, '');
+  return check?.is === 'graded' ? [check.finding.says, check.grade.held] : check?.is;
 }
 
 function Verdict({ check }: { readonly check: Check }) {

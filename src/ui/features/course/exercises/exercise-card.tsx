@@ -7,9 +7,10 @@ import { describeAllowedActions } from '../../../../course/exercises/allowed-act
 import { buildAttemptRun, buildSetupRun, countCommands } from '../../../../course/grading/attempt';
 import { isPassed } from '../../../../course/grading/grading';
 import { answerLetter } from '../../../../course/lessons/lesson-text';
+import { useAnnouncement } from '../../../announcer/announcer';
 import { navigate } from '../../../browser/address';
-import { mayMoveFocus } from '../../../browser/embedding';
 import { showError } from '../../../browser/toast';
+import { ArrivalHeading } from '../../../components/arrival-heading';
 import { Button } from '../../../components/button';
 import { useActions, useLab, useViewSelector } from '../../../context/lab-context';
 import { changeExercise } from '../../../session/commands';
@@ -45,12 +46,11 @@ function OpenExerciseCard({ open }: OpenExerciseProps) {
   const { exercise } = open.task;
   const solved = check?.is === 'graded' && isPassed(check.grade) ? check : undefined;
 
-  // Focus a newly opened exercise for keyboard and screen-reader users.
   useEffect(() => {
-    if (!isNew) return;
-    if (mayMoveFocus()) card.current?.focus({ preventScroll: true });
-    changeExercise(run, { isNew: false });
+    if (isNew) changeExercise(run, { isNew: false }); // the goal has taken the focus
   }, [run, isNew]);
+  useAnnouncement(hints > 0 ? `Tip: ${exercise.hints[hints - 1]}` : undefined, 'verdict');
+  useAnnouncement(solved && exercise.explains, 'text');
 
   useEffect(() => {
     const latestTip = solved === undefined ? more.current?.querySelectorAll('li')[hints - 1] : undefined;
@@ -75,12 +75,13 @@ function OpenExerciseCard({ open }: OpenExerciseProps) {
       className="relative flex min-h-0 scroll-py-1 flex-col gap-2 overflow-y-auto px-4 py-2.5 outline-none small:gap-1 small:px-3 small:py-1.5 small:text-xs"
     >
       <CardHeader open={open} />
-      <p
+      <ArrivalHeading
+        isQuiet={!isNew}
         data-goal=""
         className={`leading-snug font-semibold small:font-medium in-[.course-column]:text-base 2xl:in-[.course-column]:text-xl ${solved ? 'small:sr-only' : ''}`}
       >
         {exercise.goal}
-      </p>
+      </ArrivalHeading>
       <SettingsChoices open={open} />
       {live && <ExerciseButtons open={open} isSolved={solved !== undefined} />}
       <CheckOutcome check={check} />

@@ -1,6 +1,10 @@
 // The sentence for the movement that a lesson step is showing.
+
+import { useEffect, useRef } from 'react';
 import { captionsToRead, type TimedCaption } from '../../../../lab/playback/lesson-tempo';
+import { announce } from '../../../announcer/announcer';
 import { useViewSelector } from '../../../context/lab-context';
+import type { ActiveLesson } from '../../../session/active-lesson';
 import { useUiStore } from '../../../state/ui-store';
 
 const TONES: Readonly<Record<TimedCaption['tone'], string>> = {
@@ -26,12 +30,34 @@ export function LessonCaption({ captions, collapses }: LessonCaptionProps) {
   );
   return (
     <p
-      aria-live="polite"
-      aria-atomic
       data-caption={caption?.kind ?? ''}
       className={`flex h-[clamp(2.125rem,8vh,3.5rem)] shrink-0 items-center justify-center overflow-hidden px-3 text-center text-[clamp(0.8125rem,2.4vh,1.125rem)] leading-tight font-semibold text-balance max-sm:h-12 max-sm:text-[0.8125rem] beside-ring:absolute beside-ring:top-4 beside-ring:right-0 beside-ring:h-auto beside-ring:w-56 ${collapses ? 'empty:h-0!' : ''} ${TONES[caption?.tone ?? 'neutral']}`}
     >
       {caption?.text}
     </p>
   );
+}
+
+interface CaptionAnnouncerProps {
+  readonly lesson: ActiveLesson;
+  readonly captions: readonly TimedCaption[];
+}
+
+/** Announces the captions that a step plays or skips, whether or not they are shown. Autoplay has time only for results. */
+export function CaptionAnnouncer({ lesson: { phase, autoplay }, captions }: CaptionAnnouncerProps) {
+  const position = useUiStore(({ viewPosition }) => viewPosition);
+  const reached = useViewSelector(({ at }) => {
+    const playhead = position === 'live' || position.playing ? at : position.at;
+    return captions.filter((caption) => caption.at <= playhead).length;
+  });
+  const heard = useRef<{ readonly captions: readonly TimedCaption[]; readonly count: number }>(undefined);
+
+  useEffect(() => {
+    const from = heard.current?.captions === captions ? heard.current.count : reached;
+    for (const { text, isResult } of captions.slice(from, reached))
+      if (isResult || !autoplay) announce(text, isResult ? 'result' : 'routine');
+    heard.current = phase === 'playing' ? { captions, count: reached } : undefined;
+  }, [captions, reached, phase, autoplay]);
+
+  return null;
 }

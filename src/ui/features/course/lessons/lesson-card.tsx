@@ -4,9 +4,12 @@ import { ChevronLeft, Presentation } from 'lucide-react';
 import { type ComponentProps, useEffect, useMemo, useRef, useState } from 'react';
 import { answerLetter } from '../../../../course/lessons/lesson-text';
 import type { PreparedLesson } from '../../../../course/lessons/narration-client';
+import { Announced } from '../../../announcer/announced';
+import { clearAnnouncements } from '../../../announcer/announcer';
+import { mayFocusOnArrival } from '../../../browser/embedding';
 import { lazyComponent } from '../../../browser/lazy-component';
+import { ArrivalHeading } from '../../../components/arrival-heading';
 import { Button } from '../../../components/button';
-import { Checkbox } from '../../../components/fields';
 import { GlossaryText, LinkedText } from '../../../components/glossary-text';
 import { IconButton } from '../../../components/icon-button';
 import { useActions } from '../../../context/lab-context';
@@ -25,8 +28,8 @@ import {
   leaveToOrigin,
   replayStep,
   selectAnswer,
-  setAutoplay,
   setPresenting,
+  shownLesson,
   showSolution,
   toggleSlowPlayback,
 } from '../../../session/commands';
@@ -35,7 +38,8 @@ import { useSession } from '../../../session/store';
 import { useScreen, useShows } from '../../../session/use-screen';
 import { isDraftOfThisBrowser } from '../../../state/lesson-draft';
 import { DEMO_ROUTE, parseBackRoute } from '../../../state/routes';
-import { openDialog, useUiStore } from '../../../state/ui-store';
+import { openDialog } from '../../../state/ui-store';
+import { AutoplaySwitch } from './autoplay-switch';
 import { chapterOf } from './chapter-progress';
 import { LessonEnd } from './lesson-end';
 import { LessonFooter } from './lesson-footer';
@@ -66,14 +70,18 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
   const place = `${story.name}/${step}`;
   const hintCount = hints.of === place ? hints.count : 0;
 
+  // The demo moves on by itself, and must not cut off its own results.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the clean-up runs whenever the learner leaves a step
+  useEffect(() => () => void (shownLesson()?.autoplay || clearAnnouncements()), [place]);
+
   return (
     <section
       aria-label="Lesson"
       data-lesson-done={isLessonFinished(lesson)}
-      className={`flex min-h-0 flex-col scroll-pt-2 scroll-pb-24 overflow-auto px-4 pt-3 in-[.low-lesson]:px-3 max-sm:px-3 ${isProblem ? 'flex-1' : ''}`}
+      className={`relative flex min-h-0 flex-col scroll-pt-2 scroll-pb-24 overflow-auto px-4 pt-3 in-[.low-lesson]:px-3 max-sm:px-3 ${isProblem ? 'flex-1' : ''}`}
     >
       <header className="flex items-center gap-x-3">
-        <StepNumber lesson={lesson} />
+        <StepNumber key={story.name} lesson={lesson} />
         <h2 className="min-w-0 flex-1 leading-tight font-semibold">
           {parent !== undefined && `Chapter ${parent.number} · `}
           {chapter === undefined || isLessonFinished(lesson) ? story.title : chapter.problem}
@@ -91,16 +99,14 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
         lesson.hash !== DEMO_ROUTE &&
         (back === undefined || back.to === 'assignment') &&
         hasObjective && <LessonObjective story={story} />}
-      {/* The card's only live region. It outlasts the steps, because a region that is mounted with text is not announced. */}
       <div
-        aria-live="polite"
         className={
           isProblem
             ? '-mx-4 mt-2 flex min-h-40 flex-1 flex-col border-y border-line max-sm:-mx-3'
             : narration && 'mt-2 shrink-0 space-y-2 in-[.course-column]:mt-3 in-[.course-column]:min-h-48'
         }
       >
-        {narration !== undefined && <StepContent key={step} {...{ lesson, narration, hintCount }} />}
+        {narration !== undefined && <StepContent key={place} {...{ lesson, narration, hintCount }} />}
       </div>
       {narration === undefined ? (
         <LessonEnd lesson={lesson} />
@@ -114,19 +120,16 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
   );
 }
 
-/** Takes the focus when a step needs the learner, because its answers come next in the tab order and Next is disabled. */
+/** Takes the focus when a lesson begins or ends, unless a question then does, and whenever a control disappears. */
 function StepNumber({ lesson }: { readonly lesson: ActiveLesson }) {
-  const { story, step, hash, autoplay } = lesson;
-  const { ask, task, problem } = story.steps[step] ?? {};
-  const needsLearner = isLessonFinished(lesson) || (ask ?? task ?? problem) !== undefined;
-  const place = needsLearner && !autoplay ? `${hash}/${step}` : undefined;
+  const { story, step } = lesson;
+  const isFinished = isLessonFinished(lesson);
   const number = useRef<HTMLSpanElement>(null);
 
   useEffect(() => {
-    const isBusyElsewhere = document.activeElement?.closest('[role=dialog],[role=menu]') != null;
-    // A lesson in a frame must not take the focus from the page around it.
-    if (place !== undefined && document.hasFocus() && !isBusyElsewhere) number.current?.focus();
-  }, [place]);
+    if (!mayFocusOnArrival() || shownLesson()?.autoplay) return;
+    if (isFinished || document.activeElement?.matches('body, main')) number.current?.focus();
+  }, [isFinished]);
 
   return (
     <span
@@ -135,7 +138,7 @@ function StepNumber({ lesson }: { readonly lesson: ActiveLesson }) {
       data-step-start={displayedStep(lesson) && ''}
       className="shrink-0 scroll-mt-4 rounded-md bg-accent px-1.5 py-0.5 text-xs font-semibold text-accent-ink"
     >
-      {isLessonFinished(lesson) ? 'done' : `${step + 1} / ${story.steps.length}`}
+      {isFinished ? 'done' : `${step + 1} / ${story.steps.length}`}
     </span>
   );
 }
@@ -170,9 +173,9 @@ function StepText({ narration: { say, more, show, spans } }: Pick<StepContentPro
         )}
       </p>
       {isExpanded && more !== undefined && (
-        <p className="mt-1 whitespace-pre-wrap text-ink-2">
+        <Announced kind="verdict" className="mt-1 whitespace-pre-wrap text-ink-2">
           {spans === undefined ? <GlossaryText text={more} /> : <LinkedText spans={spans.more} />}
-        </p>
+        </Announced>
       )}
     </>
   );
@@ -208,6 +211,7 @@ function StepContent({ lesson, narration, hintCount }: StepContentProps) {
   ) : (
     <p>Every design is now running through the same traffic and faults. Each adds a mark to the plot.</p>
   );
+  const place = `Step ${step + 1} of ${lesson.story.steps.length}.`;
 
   if (problem !== undefined)
     return (
@@ -218,7 +222,7 @@ function StepContent({ lesson, narration, hintCount }: StepContentProps) {
   if (task !== undefined)
     return (
       <div className={STEP_TEXT}>
-        <TaskCard {...{ lesson, task, hintCount }}>{text}</TaskCard>
+        <TaskCard {...{ lesson, task, place, hintCount }}>{text}</TaskCard>
       </div>
     );
 
@@ -226,9 +230,12 @@ function StepContent({ lesson, narration, hintCount }: StepContentProps) {
   return (
     <>
       {ask !== undefined && (
-        <p className={isAnswered ? 'leading-snug text-ink-2 max-sm:text-xs' : `${STEP_TEXT} font-semibold`}>
+        <ArrivalHeading
+          className={isAnswered ? 'leading-snug text-ink-2 max-sm:text-xs' : `${STEP_TEXT} font-semibold`}
+        >
+          <span className="sr-only">{place} </span>
           {ask.question}
-        </p>
+        </ArrivalHeading>
       )}
       {ask !== undefined && !isAnswered ? (
         <AnswerChoices ask={ask} chosen={chosen} isOver={phase === 'playing'} onChoose={selectAnswer} />
@@ -240,7 +247,9 @@ function StepContent({ lesson, narration, hintCount }: StepContentProps) {
             </p>
           )}
           {ask !== undefined && <AnswerFeedback ask={ask} chosen={chosen} />}
-          {text}
+          <Announced key={String(isPlotted)} kind="text" lead={ask === undefined ? place : undefined}>
+            {text}
+          </Announced>
         </div>
       )}
     </>
@@ -328,29 +337,6 @@ function StepFooter({ lesson, narration, hintCount, onHint }: StepContentProps &
         <MainButton lesson={lesson} narration={narration} />
       </div>
     </LessonFooter>
-  );
-}
-
-/** How long the result of a step stays on screen. */
-const HOLD_MS = 3500;
-
-/** Automatically advances the demo after each step. A checkbox turns this off. */
-function AutoplaySwitch({ lesson: { autoplay, phase, step, story } }: { readonly lesson: ActiveLesson }) {
-  // Autoplay advances only while no dialog is open and the playhead is at the end of the step.
-  const isAtRest = useUiStore(
-    ({ dialog, viewPosition }) =>
-      dialog === undefined && viewPosition !== 'live' && viewPosition.at === story.steps[step]?.to,
-  );
-  const advances = autoplay && phase === 'finished' && isAtRest;
-  useEffect(() => {
-    if (!advances) return;
-    const timer = setTimeout(continueLesson, HOLD_MS);
-    return () => clearTimeout(timer);
-  }, [advances]);
-  return (
-    <Checkbox className="gap-1.5 text-xs text-ink-2" checked={autoplay} onChange={setAutoplay}>
-      Advance automatically
-    </Checkbox>
   );
 }
 

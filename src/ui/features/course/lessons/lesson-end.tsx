@@ -1,6 +1,7 @@
 // The final lesson card: the takeaway, and either an experiment to try or a review and links to further work.
 
 import { ChevronLeft } from 'lucide-react';
+import { Announced } from '../../../announcer/announced';
 import { navigate } from '../../../browser/address';
 import { lazyComponent } from '../../../browser/lazy-component';
 import { Button } from '../../../components/button';
@@ -30,7 +31,9 @@ export function LessonEnd({ lesson }: { readonly lesson: ActiveLesson }) {
     <>
       {endsInLaboratory(lesson) ? (
         <>
-          <ClosingNotes summary={{ takeaway }} />
+          <Announced kind="text">
+            <ClosingNotes summary={{ takeaway }} />
+          </Announced>
           <p className="mt-1.5 leading-snug">
             <strong className="font-semibold">Try it:</strong> {story.try}{' '}
             <span className="text-ink-2">

@@ -3,6 +3,7 @@
 import { CircleCheck } from 'lucide-react';
 import { EXPERIMENTS } from '../../../../analysis/comparison/experiments';
 import { CHAPTERS, type Chapter } from '../../../../course/content/lessons/chapters';
+import { Announced } from '../../../announcer/announced';
 import { Button } from '../../../components/button';
 import { useActions } from '../../../context/lab-context';
 import type { ActiveLesson } from '../../../session/active-lesson';
@@ -23,8 +24,10 @@ export function LessonSummary({ lesson }: { readonly lesson: ActiveLesson }) {
 
   return (
     <div>
-      {chapter?.number === CHAPTERS.length && <CourseCompletion />}
-      <p className="mt-3 text-[0.9375rem] leading-snug in-[.course-column]:text-[1.0625rem]">{takeaway}</p>
+      <Announced kind="text" lead="This is the end of the lesson.">
+        {chapter?.number === CHAPTERS.length && <CourseCompletion />}
+        <p className="mt-3 text-[0.9375rem] leading-snug in-[.course-column]:text-[1.0625rem]">{takeaway}</p>
+      </Announced>
       {story.try !== undefined && (
         <p className="mt-3 leading-snug">
           <strong className="font-semibold">Try it in the laboratory:</strong> {story.try}
@@ -56,12 +59,12 @@ function CourseCompletion() {
   const doneCount = useProgress(({ lessons }) => CHAPTERS.filter(({ name }) => lessons.includes(name)).length);
 
   return (
-    <div role="status" className="mt-3 flex items-center gap-3 rounded-lg border border-ok bg-ok-soft px-3 py-2">
+    <div className="mt-3 flex items-center gap-3 rounded-lg border border-ok bg-ok-soft px-3 py-2">
       <CircleCheck aria-hidden size="1.75rem" className="shrink-0 text-ok" />
       <p>
         <strong className="block text-base font-semibold text-ok">
           {doneCount === CHAPTERS.length ? 'You have completed the course' : 'This is the end of the course'}
-        </strong>
+        </strong>{' '}
         {doneCount} of {CHAPTERS.length} chapters done
       </p>
     </div>

@@ -6,6 +6,7 @@ import type { LessonProblem } from '../../../../course/lessons/lesson-schema';
 import { retryOfWrite, writeOfPart } from '../../../../course/lessons/write-steps';
 import { getProblemKind } from '../../../../course/problems/kinds/index';
 import { answerKey, markAnswers } from '../../../../course/problems/marking';
+import { Announced } from '../../../announcer/announced';
 import { Button } from '../../../components/button';
 import { type ActiveLesson, isBuiltInLesson } from '../../../session/active-lesson';
 import { completeTask, continueLesson, setAttempt } from '../../../session/commands';
@@ -47,10 +48,10 @@ export function ProblemStep({ lesson, posed, children }: ProblemStepProps) {
   const next = (
     <>
       {isRight && (
-        <div className="order-first basis-full space-y-1 pb-1 text-[0.9375rem] leading-snug">
+        <Announced kind="text" className="order-first basis-full space-y-1 pb-1 text-[0.9375rem] leading-snug">
           {state === 'shown' && <p className="font-semibold">This is the solution. Now solve one yourself.</p>}
           {children}
-        </div>
+        </Announced>
       )}
       <Button look={state === 'solved' ? 'plain' : 'primary'} className="order-first" onClick={renew}>
         {state === 'solved' ? 'New numbers' : 'Try with new numbers'}

@@ -4,6 +4,8 @@ import { Check, X } from 'lucide-react';
 import { RadioGroup } from 'radix-ui';
 import { answerLetter } from '../../../../course/lessons/lesson-text';
 import type { NarratedQuestion } from '../../../../course/lessons/narrate-lesson';
+import { Announced, sentences } from '../../../announcer/announced';
+import { useAnnouncement } from '../../../announcer/announcer';
 
 interface AnswersProps {
   readonly ask: NarratedQuestion;
@@ -14,6 +16,9 @@ interface AnswersProps {
 }
 
 export function AnswerChoices({ ask: { question, answers }, chosen, isOver, onChoose }: AnswersProps) {
+  const choices = answers.map((answer, i) => `${answerLetter(i)}: ${answer}`).join('\n');
+  useAnnouncement(isOver ? undefined : sentences(choices), 'text');
+
   return (
     <RadioGroup.Root
       aria-label={question}
@@ -42,7 +47,7 @@ export function AnswerFeedback({ ask, chosen }: Pick<AnswersProps, 'ask' | 'chos
   const isRight = chosen === right;
   const Mark = isRight ? Check : X;
   return (
-    <p className="mb-2 text-[0.875em]">
+    <Announced kind="verdict" className="mb-2 text-[0.875em]">
       {chosen !== undefined && (
         <strong className={`font-semibold ${isRight ? 'text-ok' : 'text-bad'}`}>
           <Mark aria-hidden size="1em" className="mr-1 inline" />
@@ -56,6 +61,6 @@ export function AnswerFeedback({ ask, chosen }: Pick<AnswersProps, 'ask' | 'chos
         </strong>
       )}
       <span className="text-ink-2">{because}</span>
-    </p>
+    </Announced>
   );
 }

@@ -2,6 +2,7 @@
 import { useEffect, useState } from 'react';
 import type { NarratedQuestion } from '../../../../course/lessons/narrate-lesson';
 import { prepareLesson } from '../../../../course/lessons/narration-client';
+import { Announced } from '../../../announcer/announced';
 import { reportUnlessCancelled, withChunkRetry } from '../../../browser/chunk-retry';
 import { Button } from '../../../components/button';
 import {
@@ -59,9 +60,11 @@ export function Review({ except, onClose }: ReviewProps) {
           </Button>
         )}
       </header>
-      <p className="leading-snug font-medium">{ask.question}</p>
+      <Announced key={ask.question} kind="text" lead="A question to review." className="leading-snug font-medium">
+        {ask.question}
+      </Announced>
       <AnswerChoices ask={ask} chosen={chosen} isOver={chosen !== undefined} onChoose={answer} />
-      <div aria-live="polite">{chosen !== undefined && <AnswerFeedback ask={ask} chosen={chosen} />}</div>
+      {chosen !== undefined && <AnswerFeedback ask={ask} chosen={chosen} />}
       {chosen !== undefined && queue.length > 1 && (
         <Button onClick={() => setQueue(queue.slice(1))}>Next question</Button>
       )}

@@ -3,6 +3,8 @@
 import { Check } from 'lucide-react';
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { NarratedTask } from '../../../../course/lessons/narrate-task';
+import { Announced } from '../../../announcer/announced';
+import { ArrivalHeading } from '../../../components/arrival-heading';
 import type { ActiveLesson } from '../../../session/active-lesson';
 import { currentAttempt } from '../../../session/lesson-attempt';
 import { LimitMark } from '../designs/limit-mark';
@@ -11,12 +13,14 @@ import { useVerdict } from './stage-state';
 interface TaskCardProps {
   readonly lesson: ActiveLesson;
   readonly task: NarratedTask;
+  /** The step's number, as a sentence. */
+  readonly place: string;
   readonly hintCount: number;
   /** The step's text, which is shown once the goal is met. */
   readonly children: ReactNode;
 }
 
-export function TaskCard({ lesson, task, hintCount, children }: TaskCardProps) {
+export function TaskCard({ lesson, task, place, hintCount, children }: TaskCardProps) {
   const { prompt, hints, isChecked } = task;
   const { wasShown } = currentAttempt(lesson);
   const verdict = useVerdict(lesson, task);
@@ -30,39 +34,45 @@ export function TaskCard({ lesson, task, hintCount, children }: TaskCardProps) {
 
   return (
     <div {...{ [isChecked ? 'data-task' : 'data-act']: state }} className="space-y-2.5 max-sm:space-y-1.5">
-      <p
+      <ArrivalHeading
         className={
           verdict?.isMet
             ? 'text-[0.875em] text-ink-2 max-sm:hidden'
             : `font-semibold ${verdict || hintCount > 0 ? 'max-sm:text-xs' : ''}`
         }
       >
+        <span className="sr-only">{place} </span>
         {isChecked && (
           <span className="mb-0.5 block text-sm font-semibold text-accent max-sm:mr-0.5 max-sm:inline max-sm:text-[1em]">
             Your turn{' '}
           </span>
         )}
         {prompt}
-      </p>
+      </ArrivalHeading>
       <BriefList briefs={task.briefs} met={verdict && task.results?.met} />
       <div ref={feedback}>
-        {verdict?.isMet === false && (
-          <p className="rounded-lg border border-warn bg-warn-soft px-3 py-2 text-[0.9em] max-sm:px-2 max-sm:py-1">
-            <strong className="font-semibold text-warn">Not yet.</strong> {verdict.text}
-          </p>
-        )}
-        {verdict?.isMet && isChecked && (
-          <p className={`mb-1 font-semibold ${wasShown ? '' : 'text-ok'}`}>
-            {!wasShown && <Check aria-hidden size="1em" className="mr-1 inline" />}
-            {wasShown ? 'This is a solution.' : 'Solved.'}
-          </p>
-        )}
-        {verdict?.isMet && children}
+        <Announced
+          key={`${state} ${JSON.stringify(task.moves)}`}
+          kind={isChecked || !verdict?.isMet ? 'verdict' : 'text'}
+        >
+          {verdict?.isMet === false && (
+            <p className="rounded-lg border border-warn bg-warn-soft px-3 py-2 text-[0.9em] max-sm:px-2 max-sm:py-1">
+              <strong className="font-semibold text-warn">Not yet.</strong> {verdict.text}
+            </p>
+          )}
+          {verdict?.isMet && isChecked && (
+            <p className={`mb-1 font-semibold ${wasShown ? '' : 'text-ok'}`}>
+              {!wasShown && <Check aria-hidden size="1em" className="mr-1 inline" />}
+              {wasShown ? 'This is a solution.' : 'Solved.'}
+            </p>
+          )}
+          {verdict?.isMet && children}
+        </Announced>
       </div>
       {hints.slice(0, verdict?.isMet ? 0 : hintCount).map((hint) => (
-        <p key={hint} className="text-[0.9em] text-ink-2">
+        <Announced key={hint} kind="verdict" className="text-[0.9em] text-ink-2">
           Tip: {hint}
-        </p>
+        </Announced>
       ))}
     </div>
   );
@@ -72,17 +82,19 @@ function BriefList({ briefs, met }: Pick<NarratedTask, 'briefs'> & { readonly me
   if (briefs === undefined) return null;
 
   return (
-    <ul aria-label="Briefs" className="space-y-1 text-[0.9em]">
-      {briefs.map(({ title, text }, i) => (
-        <li key={title} className="grid grid-cols-[1.5em_1fr]">
-          <span>
-            <LimitMark isMet={met?.[i]} />
-          </span>
-          <span>
-            <strong className="font-semibold">{title}:</strong> {text}
-          </span>
-        </li>
-      ))}
-    </ul>
+    <Announced kind="text">
+      <ul aria-label="Briefs" className="space-y-1 text-[0.9em]">
+        {briefs.map(({ title, text }, i) => (
+          <li key={title} className="grid grid-cols-[1.5em_1fr]">
+            <span>
+              <LimitMark isMet={met?.[i]} />
+            </span>
+            <span>
+              <strong className="font-semibold">{title}:</strong> {text}
+            </span>
+          </li>
+        ))}
+      </ul>
+    </Announced>
   );
 }

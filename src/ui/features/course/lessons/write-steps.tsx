@@ -1,12 +1,14 @@
 // Asks a problem about clocks one write at a time, beside a version graph that grows with each answer.
-import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react';
+import { type FormEvent, type ReactNode, useState } from 'react';
 import { joinWithAnd } from '../../../../base/text/format-list';
 import { firstPartOfWrite, writeOfPart } from '../../../../course/lessons/write-steps';
 import { readAnswer, unbroken } from '../../../../course/problems/answers';
 import { markAnswers } from '../../../../course/problems/marking';
 import type { PosedWrite, Problem } from '../../../../course/problems/problem';
+import { ArrivalHeading } from '../../../components/arrival-heading';
 import { Button } from '../../../components/button';
 import { AnswerField } from '../problems/answer-field';
+import { FeedbackSection, verdictOf } from '../problems/feedback-section';
 import { MarkedAnswer } from '../problems/marked-answer';
 import { WriteGraph } from './write-graph';
 
@@ -28,12 +30,6 @@ interface WriteStepsProps {
 export function WriteSteps({ problem, writes, typed, isChecked, onAnswer, next, children }: WriteStepsProps) {
   const [drafts, setDrafts] = useState<readonly string[]>([]);
   const [showsErrors, setShowsErrors] = useState(false);
-
-  const heading = useRef<HTMLHeadingElement>(null);
-  const hasAnswers = typed.length > 0;
-  useEffect(() => {
-    if (hasAnswers) heading.current?.focus();
-  }, [hasAnswers]);
 
   const marking = markAnswers(problem, typed);
   const index = writeOfPart(marking.mistake?.part ?? problem.parts.length - 1);
@@ -57,14 +53,17 @@ export function WriteSteps({ problem, writes, typed, isChecked, onAnswer, next, 
   return (
     <div className="flex min-h-full flex-col md:grid md:grid-cols-[24rem_minmax(0,1fr)] md:grid-rows-[auto_1fr] lg:grid-cols-[30rem_minmax(0,1fr)]">
       <div className="px-5 py-2 md:py-4">
-        <p className="text-sm font-semibold text-accent">
+        <p aria-hidden className="text-sm font-semibold text-accent">
           {index > 0 && !isChecked && <span className="text-ok">Correct so far. </span>}
           Your turn: put {index + 1} of {writes.length}
         </p>
         {problem.wording && <p className="mb-1 whitespace-pre-line">{problem.wording}</p>}
-        <h1 ref={heading} tabIndex={-1} className="mt-1 scroll-mt-12 text-base leading-snug font-semibold md:text-xl">
+        <ArrivalHeading as="h1" isQuiet={isChecked} className="mt-1 text-base leading-snug font-semibold md:text-xl">
+          <span className="sr-only">
+            {index > 0 && !isChecked && 'That was right. '}Put {index + 1} of {writes.length}.{' '}
+          </span>
           A client that has read {joinWithAnd(read) || 'nothing'} puts {name} through node {via}.
-        </h1>
+        </ArrivalHeading>
       </div>
       <div className="flex items-center border-line bg-stage p-2 max-md:border-y md:row-span-2 md:border-l lg:p-10">
         <WriteGraph
@@ -75,21 +74,19 @@ export function WriteSteps({ problem, writes, typed, isChecked, onAnswer, next, 
       </div>
       <div className="flex flex-1 flex-col gap-3 px-5 pb-4 max-md:pt-2">
         {isChecked ? (
-          <section aria-label="Feedback" className="space-y-3">
+          <FeedbackSection label="Feedback" verdict={verdictOf(marking)}>
             {parts.map((part, i) => {
               const { given = [], score } = marking.parts[first + i] ?? {};
               return (
                 <MarkedAnswer key={part.label} part={part} given={given} isRight={score === 1}>
                   {marking.mistake?.part === first + i && (
-                    <p role="alert" className="mt-2 text-[0.9375rem]">
-                      {unbroken(marking.mistake.text)}
-                    </p>
+                    <p className="mt-2 text-[0.9375rem]">{unbroken(marking.mistake.text)}</p>
                   )}
                 </MarkedAnswer>
               );
             })}
             <div className="flex flex-wrap gap-2">{next}</div>
-          </section>
+          </FeedbackSection>
         ) : (
           <form onSubmit={submit} className="space-y-2 md:space-y-3">
             {parts.map((part, i) => (

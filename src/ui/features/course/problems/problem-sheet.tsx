@@ -1,18 +1,22 @@
 // A problem's question, figure and answer fields, and its feedback once the student has committed.
 
-import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react';
+import { type FormEvent, type ReactNode, useEffect, useState } from 'react';
 import { demonstrationOf } from '../../../../course/lessons/problem-demonstration';
 import { readAnswer, unbroken } from '../../../../course/problems/answers';
 import { markAnswers } from '../../../../course/problems/marking';
 import type { Figure, Problem, ProblemKind } from '../../../../course/problems/problem';
 import { textAfterTap } from '../../../../course/problems/taps';
 import { encodeLessonLink } from '../../../../lab/runs/run-link';
+import { Announced } from '../../../announcer/announced';
+import { clearAnnouncements } from '../../../announcer/announcer';
 import { currentHash, navigate } from '../../../browser/address';
 import { withErrorToast } from '../../../browser/toast';
+import { ArrivalHeading } from '../../../components/arrival-heading';
 import { Button } from '../../../components/button';
 import { PageHeader } from '../../../components/page-header';
 import { withBackRoute } from '../../../state/routes';
 import { AnswerField } from './answer-field';
+import { FeedbackSection, verdictOf } from './feedback-section';
 import { MarkedAnswer } from './marked-answer';
 import { ProblemFigure } from './problem-figure';
 
@@ -76,6 +80,7 @@ export function ProblemBody(props: ProblemBodyProps) {
   const { problem, heading, typed, isChecked, isWithheld, onType, children } = props;
   const { question, rules, figure, parts } = problem;
   const [active, setActive] = useState(0);
+  useEffect(() => clearAnnouncements, []);
 
   const type = (index: number, text: string): void =>
     onType(parts.map((_, i) => (i === index ? text : (typed[i] ?? ''))));
@@ -94,14 +99,20 @@ export function ProblemBody(props: ProblemBodyProps) {
       <div className="px-5 pt-4 pb-3">
         {heading}
         {problem.wording !== undefined && (
-          <p className="mb-2 text-[0.9375rem] whitespace-pre-wrap">{problem.wording}</p>
+          <Announced kind="text" className="mb-2 text-[0.9375rem] whitespace-pre-wrap">
+            {problem.wording}
+          </Announced>
         )}
-        <h1 className="text-xl leading-snug font-semibold">{question}</h1>
-        {rules.map((rule) => (
-          <p key={rule} className="mt-1.5 leading-snug text-ink-2">
-            {rule}
-          </p>
-        ))}
+        <ArrivalHeading as="h1" isQuiet={isChecked} className="text-xl leading-snug font-semibold">
+          {question}
+        </ArrivalHeading>
+        <Announced kind="text">
+          {rules.map((rule) => (
+            <p key={rule} className="mt-1.5 leading-snug text-ink-2">
+              {rule}
+            </p>
+          ))}
+        </Announced>
       </div>
       <div className={`border-line bg-stage max-md:border-y md:row-span-2 md:border-l ${isPinned ? PINNED_CLASS : ''}`}>
         <div className="flex items-center justify-center p-2 md:p-3 md:sticky md:top-0 md:h-[100cqh]">
@@ -166,18 +177,17 @@ function AnswerForm({ problem, typed, isWithheld, onCheck, onTypePart, onActive 
 }
 
 function Feedback({ kind, problem, typed, next, watch: look }: ProblemBodyProps) {
-  const { parts, mistake } = markAnswers(problem, typed);
-  const verdict = useRef<HTMLParagraphElement>(null);
-  useEffect(() => verdict.current?.focus(), []);
+  const marking = markAnswers(problem, typed);
+  const { parts, mistake } = marking;
   const watch = async (): Promise<void> =>
     navigate(withBackRoute(`#${encodeLessonLink(JSON.stringify(demonstrationOf(kind, problem)))}`, currentHash()));
   const verdictText = (text: string, className: string) => (
-    <p ref={verdict} role="status" tabIndex={-1} className={`scroll-my-16 text-[0.9375rem] ${className}`}>
+    <p data-verdict="" className={`scroll-my-16 text-[0.9375rem] ${className}`}>
       {text}
     </p>
   );
   return (
-    <section aria-label="Feedback" className="space-y-3">
+    <FeedbackSection label="Feedback" verdict={verdictOf(marking)}>
       {problem.parts.map((part, i) => (
         <MarkedAnswer
           key={part.label}
@@ -197,17 +207,16 @@ function Feedback({ kind, problem, typed, next, watch: look }: ProblemBodyProps)
         )}
         {next}
       </div>
-    </section>
+    </FeedbackSection>
   );
 }
 
 /** A student's committed answers to a problem whose right answers the teacher withholds. */
 function RecordedAnswers({ problem, typed, next }: ProblemBodyProps) {
-  const status = useRef<HTMLParagraphElement>(null);
-  useEffect(() => status.current?.focus(), []);
+  const verdict = 'Your answers are recorded.';
 
   return (
-    <section aria-label="Your answers" className="space-y-3">
+    <FeedbackSection label="Your answers" verdict={verdict}>
       {problem.parts.map(({ label }, i) => (
         <div key={label}>
           <p className="mb-1 font-medium">{label}</p>
@@ -216,10 +225,10 @@ function RecordedAnswers({ problem, typed, next }: ProblemBodyProps) {
           </p>
         </div>
       ))}
-      <p ref={status} role="status" tabIndex={-1} className="scroll-my-16 text-[0.9375rem] outline-none">
-        Your answers are recorded.
+      <p data-verdict="" className="scroll-my-16 text-[0.9375rem]">
+        {verdict}
       </p>
       <div className="flex flex-wrap gap-2 pt-1">{next}</div>
-    </section>
+    </FeedbackSection>
   );
 }

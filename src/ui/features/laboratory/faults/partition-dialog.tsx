@@ -39,7 +39,7 @@ export function PartitionDialog({ onClose }: { readonly onClose: () => void }) {
   const side = nodes.filter((node) => members.has(node));
   const others = nodes.filter((node) => !members.has(node));
   const sideText = (all: readonly NodeId[]) =>
-    isLargeCluster(nodes.length) ? countOf(all.length, 'node') : all.join(' ');
+    isLargeCluster(nodes.length) ? countOf(all.length, 'node') : joinWithAnd(all);
   const hasEmptySide = side.length === 0 || others.length === 0;
   return (
     <DialogFrame
@@ -48,8 +48,8 @@ export function PartitionDialog({ onClose }: { readonly onClose: () => void }) {
       onClose={onClose}
       footer={
         <>
-          <span aria-live="polite" className="mr-auto min-w-0 break-words text-ink-2">
-            {hasEmptySide ? 'Choose the nodes for one side.' : `${sideText(side)} | ${sideText(others)}`}
+          <span role="status" className="mr-auto min-w-0 break-words text-ink-2">
+            {hasEmptySide ? 'Choose the nodes for one side.' : `${sideText(side)} apart from ${sideText(others)}`}
           </span>
           <Button
             look="primary"

@@ -14,6 +14,7 @@ import {
 import { putEntries } from '../../../../interop/data/put-entries';
 import { readDataInWorker } from '../../../../interop/files/files-client';
 import type { PlainValue } from '../../../../lab/api/lab-api';
+import { Announced } from '../../../announcer/announced';
 import { showError, toast } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
@@ -79,9 +80,9 @@ export function DataPreview({ name, format, onClose }: DataPreviewProps) {
       }
     >
       {rejected !== undefined && (
-        <div role="alert" className="mb-4">
+        <Announced key={rejected.title} kind="notice" lead={rejected.title} className="mb-4">
           <SkippedRows {...rejected} open />
-        </div>
+        </Announced>
       )}
       <fieldset disabled={done !== undefined} className="mb-4 flex flex-wrap gap-x-4 gap-y-2">
         <legend className="sr-only">Import options</legend>
@@ -108,8 +109,8 @@ export function DataPreview({ name, format, onClose }: DataPreviewProps) {
       ) : parsed === undefined ? (
         <p className="text-ink-2">Reading…</p>
       ) : (
-        <p role="alert">
-          This file cannot be read: {parsed}.{' '}
+        <p>
+          <span role="alert">This file cannot be read: {parsed}.</span>{' '}
           {Object.keys(options).length > 0 && (
             <Button look="link" onClick={() => setOptions({})}>
               Reset to detected options

@@ -3,6 +3,7 @@
 import { countOf } from '../../../../base/text/count-of';
 import type { GuaranteeState } from '../../../../checks/guarantee-status';
 import type { WriteFate } from '../../../../trace/facts/write-fate';
+import { useAnnouncement } from '../../../announcer/announcer';
 import { Popover } from '../../../components/popover';
 import { useGuarantees, useViewSelector } from '../../../context/lab-context';
 import { useUiStore } from '../../../state/ui-store';
@@ -20,6 +21,7 @@ export function GuaranteeIndicator() {
 
   // With nothing to report, the indicator stays only while it is open or has the focus. The palette opens it.
   const isQuiet = (state === 'not-checked' && without === undefined) || (state === 'holds' && !hasTraffic);
+  useAnnouncement(state === 'broken' || state === 'lost' ? text : undefined, hasTraffic ? 'routine' : 'result');
 
   return (
     <section aria-label="Guarantees" aria-busy={stale} className="flex min-w-0">
@@ -41,9 +43,6 @@ export function GuaranteeIndicator() {
       >
         {(close) => <GuaranteeList onGo={close} />}
       </Popover>
-      <p aria-live="polite" className="sr-only">
-        {!stale && (state === 'broken' || state === 'lost') && text}
-      </p>
     </section>
   );
 }

@@ -3,6 +3,7 @@
 import { Bug, GraduationCap, type LucideIcon, Play } from 'lucide-react';
 import { preferenceListOf } from '../../../../lab/settings/ring-queries';
 import { navigate } from '../../../browser/address';
+import { mayFocusOnArrival } from '../../../browser/embedding';
 import { Button } from '../../../components/button';
 import { NodeName } from '../../../components/node-name';
 import { useLab, useViewSelector } from '../../../context/lab-context';
@@ -40,7 +41,7 @@ export function WelcomeCard({ compact = false }: { readonly compact?: boolean })
       aria-label="Welcome"
       className={`flex flex-col bg-panel ${compact ? 'max-h-[45%] shrink-0 gap-1.5 border-b border-line px-2 py-1.5 low:max-h-none low:flex-1 low:border-b-0' : 'gap-3 p-3.5'} overflow-y-auto`}
     >
-      <h2 className={`font-semibold ${compact ? '' : 'text-sm'}`}>
+      <h2 ref={takeUnusedFocus} tabIndex={-1} className={`font-semibold outline-none ${compact ? '' : 'text-sm'}`}>
         Ringside runs a Dynamo-style distributed database in your browser, so you can break it and watch it recover.
       </h2>
       <div className={compact ? 'flex flex-wrap gap-1' : 'grid gap-2'}>
@@ -73,6 +74,11 @@ export function WelcomeCard({ compact = false }: { readonly compact?: boolean })
       </p>
     </aside>
   );
+}
+
+/** A first visit begins at this card, so that the first three presses of Tab reach the ways to start. */
+function takeUnusedFocus(heading: HTMLElement | null): void {
+  if (document.activeElement === document.body && mayFocusOnArrival()) heading?.focus({ preventScroll: true });
 }
 
 interface Use {

@@ -3,6 +3,7 @@ import { X } from 'lucide-react';
 import { ownershipOf } from '../../../../analysis/placement/ownership';
 import { ringOf } from '../../../../lab/settings/ring-queries';
 import { shortKey } from '../../../../trace/text/short-value';
+import { Announced } from '../../../announcer/announced';
 import { Button } from '../../../components/button';
 import { GlossaryText } from '../../../components/glossary-text';
 import { IconButton } from '../../../components/icon-button';
@@ -26,12 +27,13 @@ export function OwnershipCard() {
   if (range >= ring.tokens.length) return null; // the selected range no longer exists
   const ownership = ownershipOf(config, changes, range, (node) => isResponsive(view, node));
   const [owner] = ownership.owners;
+  const explanation = explainOwnership(config, ring, ownership, token).join(' ');
   return (
     <aside
       aria-label="Placement explanation"
       className="mx-4 mb-2 flex max-h-32 shrink-0 gap-2 rounded-xl border border-line bg-panel py-2 pr-1.5 pl-4 shadow-raised"
     >
-      <p aria-live="polite" className="min-w-0 flex-1 overflow-auto break-words">
+      <Announced key={explanation} kind="routine" className="min-w-0 flex-1 overflow-auto break-words">
         <strong className="font-semibold">
           Why does {owner !== undefined && <NodeName node={owner} />} own{' '}
           {token === undefined ? (
@@ -42,12 +44,12 @@ export function OwnershipCard() {
           ?
         </strong>{' '}
         <span className="text-ink-2">
-          <GlossaryText text={explainOwnership(config, ring, ownership, token).join(' ')} />
+          <GlossaryText text={explanation} />
         </span>{' '}
         <Button look="link" onClick={() => openDialog('placement')}>
           Compare placement strategies
         </Button>
-      </p>
+      </Announced>
       <IconButton icon={X} label="Close the explanation" small onClick={() => choose({ explained: undefined })} />
     </aside>
   );

@@ -67,8 +67,8 @@ export function NextAction() {
 
   const asksAboutRepair = wait.isStopped && wait.isRepair;
   return (
-    <div role="status" data-testid="next-action" className={`${LOOK} ${wait.isStuck ? ABOVE_GIVE_UP : ''}`}>
-      <p>
+    <div data-testid="next-action" className={`${LOOK} ${wait.isStuck ? ABOVE_GIVE_UP : ''}`}>
+      <p role="status">
         <strong className="font-semibold">Next: {wait.action}</strong>
         {asksAboutRepair ? '. The nodes are still catching up.' : `, after ${wait.cause}.`}
         {wait.later !== '' && ` Then: ${wait.later}.`}

@@ -1,13 +1,12 @@
 // The player below the stage: playback buttons, the caption, a scrubber, and the menu of runs.
 
-import { type ReactNode, useLayoutEffect } from 'react';
+import type { ReactNode } from 'react';
 import { prefetchedComponent } from '../../../browser/lazy-component';
 import { useLab } from '../../../context/lab-context';
 import { modeOf } from '../../../playback/clock';
 import { usePlayback } from '../../../playback/store';
 import { useScreen } from '../../../session/use-screen';
 import { useReplay } from '../../../state/rerun-playback';
-import { useStoryStore } from '../../../state/story-store';
 import { RunsMenu } from '../saved-runs/runs-menu';
 import { LabClock } from './lab-clock';
 import { PlaybackControls } from './playback-controls';
@@ -84,11 +83,6 @@ export const PlainPlayer = () => (
 
 /** Takes the caption's room before the caption has loaded, so that the diagram does not move when it appears. */
 function CaptionSlot({ className }: { readonly className: string }) {
-  useLayoutEffect(() => {
-    const count = (change: number) => useStoryStore.setState(({ captions }) => ({ captions: captions + change }));
-    count(1);
-    return () => count(-1);
-  }, []);
   const hasSummary = useReplay() === 'summary';
 
   // A summary can be longer than a caption, and must not be cut.

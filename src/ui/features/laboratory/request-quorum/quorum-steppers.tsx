@@ -2,6 +2,7 @@
 import { Minus, Plus } from 'lucide-react';
 import { errorMessageOf } from '../../../../base/lab-error';
 import { checkQuorum } from '../../../../lab/settings/quorum-queries';
+import { announce } from '../../../announcer/announcer';
 import { IconButton } from '../../../components/icon-button';
 import { useLab } from '../../../context/lab-context';
 import { replicaCountOf, setRequestQuorum, useRequestLevel } from '../../../state/request-quorum';
@@ -23,6 +24,10 @@ function Stepper({ option, meaning }: { readonly option: 'r' | 'w'; readonly mea
   // A level that was chosen in another run may lie outside the allowed range.
   const from = typeof level === 'number' ? level : count;
 
+  const change = (to: number): void => {
+    setRequestQuorum({ [option]: to === config[option] ? undefined : to });
+    announce(`${name} is ${to}.`, 'verdict');
+  };
   const renderStep = (icon: typeof Plus, verb: string, to: number | undefined) => (
     <IconButton
       tiny
@@ -30,7 +35,7 @@ function Stepper({ option, meaning }: { readonly option: 'r' | 'w'; readonly mea
       label={`${verb} ${name}`}
       aria-disabled={to === undefined} // a disabled button would lose the keyboard focus
       className="aria-disabled:cursor-not-allowed aria-disabled:opacity-35"
-      onClick={() => to !== undefined && setRequestQuorum({ [option]: to === config[option] ? undefined : to })}
+      onClick={() => to !== undefined && change(to)}
     />
   );
 
@@ -45,7 +50,6 @@ function Stepper({ option, meaning }: { readonly option: 'r' | 'w'; readonly mea
         counts.findLast((each) => each < from),
       )}
       <span
-        aria-live="polite"
         title={errorOf(level) ?? `${meaning}. The cluster’s ${name} is ${config[option]}.`}
         className={`font-semibold tabular-nums ${errorOf(level) === undefined ? '' : 'text-bad'}`}
       >

@@ -49,8 +49,8 @@ export function SavedRunsDialog({ onClose }: { readonly onClose: () => void }) {
         ))}
       </ul>
       {deleted !== undefined && (
-        <p role="status" className="mt-2 break-words text-ink-2">
-          Deleted “{deleted.name}”.{' '}
+        <p className="mt-2 break-words text-ink-2">
+          <span role="status">Deleted “{deleted.name}”.</span>{' '}
           <Button look="link" onClick={deleted.undo}>
             Undo
           </Button>

@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import { isAutoSpeed, MESSAGE_SECONDS, messageSecondsOf } from '../../../../lab/playback/replay-pace';
 import { runSummaryText, summariseRun } from '../../../../trace/headlines/run-summary';
+import { useAnnouncement } from '../../../announcer/announcer';
 import { ReplayStatus } from '../../../components/replay-status';
 import { useLab, useStatus, useViewSelector } from '../../../context/lab-context';
 import { playableUntil } from '../../../state/rerun-playback';
@@ -47,11 +48,11 @@ export const RecordingSummary = () =>
 function Summary() {
   const { trace } = useLab();
   const [text] = useState(() => runSummaryText(summariseRun(trace)));
+  useAnnouncement(`Summary: ${text}`, 'result');
 
   return (
     <div className="@container flex min-w-0 flex-1 items-center justify-center">
       <p
-        role="status"
         data-summary=""
         className="text-center text-[0.8125rem] leading-tight font-semibold text-balance wrap-anywhere @md:text-[0.9375rem] @xl:text-[1.0625rem] @5xl:text-xl"
       >

@@ -29,8 +29,6 @@ export function Caption() {
   return (
     <div className="@container flex h-full items-center justify-center overflow-hidden">
       <p
-        aria-live="polite"
-        aria-atomic
         data-caption={event === undefined ? (beat?.kind ?? '') : 'event'}
         title={event === undefined ? undefined : text}
         className={`line-clamp-3 text-balance text-center leading-tight [overflow-wrap:anywhere] @lg:line-clamp-2 ${

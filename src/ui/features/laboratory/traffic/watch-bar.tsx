@@ -2,6 +2,7 @@
 import { Button } from '../../../components/button';
 import { useLab } from '../../../context/lab-context';
 import { markTitle } from '../../../format/traffic-marks';
+import { useShows } from '../../../session/use-screen';
 import { useStoryStore } from '../../../state/story-store';
 import { showTab } from '../../../state/ui-store';
 import { Caption } from '../story/caption';
@@ -11,7 +12,7 @@ import { replayWatched } from './watch-request';
 export function WatchBar() {
   const lab = useLab();
   const mark = useStoryStore((story) => story.watched?.mark);
-  const hasPlayer = useStoryStore((story) => story.captions > 0); // an embedded lesson has neither a caption nor a narrator
+  const hasPlayer = useShows('player'); // an embedded lesson has neither a caption nor a narrator
   if (mark === undefined) return null;
 
   return (

@@ -5,6 +5,7 @@ import type { QuorumPrediction, StalenessPrediction } from '../../../../analysis
 import { predictInWorker } from '../../../../analysis/staleness/prediction-client';
 import { thrownMessage } from '../../../../base/lab-error';
 import type { Settings } from '../../../../trace/events/event';
+import { Announced } from '../../../announcer/announced';
 import { withChunkRetry } from '../../../browser/chunk-retry';
 import { GlossaryText } from '../../../components/glossary-text';
 import { durationText } from '../../../format/numbers';
@@ -51,9 +52,9 @@ export function StalenessPanel({ settings, nodes }: StalenessProps) {
     return <p className="mt-3 min-h-44 text-ink-2">{error ?? 'Estimating read staleness…'}</p>;
   return (
     <section aria-label="Time until reads see a write" className="mt-3 min-h-44 rounded-xl border border-line p-3.5">
-      <p aria-live="polite">
+      <Announced key={describeFreshness(selected)} kind="routine">
         <GlossaryText text={describeFreshness(selected)} />
-      </p>
+      </Announced>
       <div className="mt-2.5 grid items-start gap-x-6 gap-y-3 md:grid-cols-2">
         <StalenessChart prediction={prediction} />
         <StalenessTable quorums={prediction.quorums} />

@@ -12,6 +12,7 @@ import type { Settings } from '../../../../trace/events/event';
 import { isCutEitherWay, isResponsive } from '../../../../trace/facts/faults';
 import { designName } from '../../../../trace/text/shared-text';
 import type { ClusterView } from '../../../../trace/views/views';
+import { Announced } from '../../../announcer/announced';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { Select } from '../../../components/fields';
@@ -112,9 +113,9 @@ function ScenarioEditor({ onClose }: { readonly onClose: () => void }) {
       )}
       {check.accepted && availability !== undefined && (
         <>
-          <p aria-live="polite" className="mt-3 text-ink-2">
+          <Announced key={explainQuorum(check.settings).join()} kind="routine" className="mt-3 text-ink-2">
             <GlossaryText text={explainQuorum(check.settings).join(' ')} />
-          </p>
+          </Announced>
           {availability.writtenApart > 0 && (
             <p className="mt-1.5 text-warn">
               {percentText(availability.writtenApart)} of the keys can be written on more than one side: they may have

@@ -92,8 +92,8 @@ export function WhyExperiments({ answer, until, gist, children }: WhyExperiments
         </p>
       )}
       {(status === 'cancelled' || error !== undefined) && (
-        <p role="status" className="flex flex-wrap items-center gap-x-3 text-ink-2">
-          {error ?? 'Cancelled. The remaining changes were not tried.'}
+        <p className="flex flex-wrap items-center gap-x-3 text-ink-2">
+          <span role="status">{error ?? 'Cancelled. The remaining changes were not tried.'}</span>
           {(error === undefined || canRetry) && (
             <Button size="small" onClick={resume}>
               Try again

@@ -26,6 +26,7 @@ import { parseLesson } from '../../../../course/lessons/lesson';
 import { getProblemVersion, PROBLEM_KINDS } from '../../../../course/problems/kinds/index';
 import type { ProblemKind } from '../../../../course/problems/problem';
 import type { ProblemSource } from '../../../../course/problems/problem-address';
+import { Announced } from '../../../announcer/announced';
 import { pageUrl } from '../../../browser/address';
 import { scrollIntoViewRef } from '../../../browser/reveal';
 import { openTextFile, saveTextFile } from '../../../browser/text-files';
@@ -279,13 +280,13 @@ function PublishPanel({ draft }: { readonly draft: Assignment }) {
     );
   return (
     <section ref={scrollIntoViewRef} className={PANEL_CLASS}>
-      <p role="status">
+      <Announced kind="routine">
         Give students the link. Keep the file private: it has your recorded solutions, and you need it to{' '}
         <a href={GRADING_ROUTE} className={LINK_CLASS}>
           grade submissions
         </a>
         .
-      </p>
+      </Announced>
       <LinkField address={pageUrl(`#${link}`)} title={draft.title} note={localhostWarning()} />
       <Button onClick={() => saveTextFile(assignmentText(draft), `${draft.title} assignment`, 'json')}>
         Save assignment file

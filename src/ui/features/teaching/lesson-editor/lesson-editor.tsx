@@ -6,6 +6,7 @@ import { countOf } from '../../../../base/text/count-of';
 import { type Draft, withSource } from '../../../../course/lessons/editing/draft';
 import { type LessonTextField, withLessonText } from '../../../../course/lessons/editing/text-edits';
 import type { Run } from '../../../../lab/runs/run-file';
+import { useAnnouncement } from '../../../announcer/announcer';
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
@@ -127,11 +128,14 @@ function DraftStatus({ check, onShowMistake }: { readonly check: DraftCheck; rea
   const { mistakes, rehearsal } = check;
   const isUnfinished = mistakes.every(({ isBlank }) => isBlank);
 
+  const todo = `${isUnfinished ? 'Fill in' : 'Fix'} ${countOf(mistakes.length, isUnfinished ? 'field' : 'mistake')} to share`;
+  useAnnouncement(mistakes.length > 0 ? `${todo}.` : undefined, 'routine');
+
   return (
-    <p role="status" className="flex min-h-4 flex-1 flex-wrap gap-x-3 text-xs text-ink-2 max-sm:basis-full">
+    <p className="flex min-h-4 flex-1 flex-wrap gap-x-3 text-xs text-ink-2 max-sm:basis-full">
       {undoable !== undefined && (
         <span>
-          {undoable.what}{' '}
+          <span role="status">{undoable.what}</span>{' '}
           <Button look="link" onClick={undoEdit}>
             Undo
           </Button>
@@ -139,7 +143,7 @@ function DraftStatus({ check, onShowMistake }: { readonly check: DraftCheck; rea
       )}
       {mistakes.length > 0 && (
         <Button look="link" className={isUnfinished ? '' : 'text-bad!'} onClick={onShowMistake}>
-          {isUnfinished ? 'Fill in' : 'Fix'} {countOf(mistakes.length, isUnfinished ? 'field' : 'mistake')} to share
+          {todo}
         </Button>
       )}
       {mistakes.length === 0 && rehearsal === undefined && 'Checking…'}

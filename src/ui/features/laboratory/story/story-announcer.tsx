@@ -1,0 +1,94 @@
+// Announces the story's captions to screen readers, whether or not the layout shows them.
+import { useEffect, useRef } from 'react';
+import type { LabTime } from '../../../../base/ids';
+import type { ObservableLab } from '../../../../lab/api/lab-api';
+import { isOutcome } from '../../../../trace/story/step-kinds';
+import { describeEvent } from '../../../../trace/text/describe-event';
+import { announce, clearAnnouncements, useAnnouncement } from '../../../announcer/announcer';
+import { useLab } from '../../../context/lab-context';
+import { clockText } from '../../../format/numbers';
+import { isResult } from '../../../playback/caption';
+import { useScreen, useShows } from '../../../session/use-screen';
+import { type CaptionedBeat, captionText, useStoryStore } from '../../../state/story-store';
+import { useUiStore } from '../../../state/ui-store';
+
+/** `since` is the lab time when the page appeared. This component loads later, and catches up from that time. */
+export function StoryAnnouncer({ since }: { readonly since?: LabTime }) {
+  const isLesson = useScreen(({ guide }) => guide !== undefined); // it has captions of its own
+  const isWatching = useStoryStore(({ watched }) => watched !== undefined);
+  const showsUserText = useShows('user-text');
+  const hasHistoryLabel = useShows('history-label') && !isWatching;
+
+  useEffect(() => (showsUserText ? clearAnnouncements : undefined), [showsUserText]);
+  useHistoryAnnouncement(hasHistoryLabel);
+  useLiveCaptions(since, showsUserText);
+
+  const isPast = useUiStore(({ viewPosition }) => viewPosition !== 'live');
+  const current = useStoryStore((story) => story.current);
+  const isMuted = !showsUserText || (isLesson && !isWatching);
+  const selected = useStoryStore(({ steppedTo, recalled }) =>
+    steppedTo === undefined ? recalled?.caption && captionText(recalled.caption) : describeEvent(steppedTo),
+  );
+  useAnnouncement(isMuted ? undefined : selected, 'routine');
+
+  // Only a replay keeps each result. A user who steps through the past wants the place where they stop.
+  const replayed = isPast && !isMuted && selected === undefined && current ? captionText(current) : '';
+  const isKept = current !== undefined && isResult(current);
+  useEffect(() => {
+    const { viewPosition } = useUiStore.getState();
+    announce(replayed, isKept && viewPosition !== 'live' && viewPosition.playing ? 'result' : 'routine');
+  }, [replayed, isKept]);
+
+  return null;
+}
+
+/** Follows the position itself, and not its changes, which may begin before this component has loaded. */
+function useHistoryAnnouncement(isEnabled: boolean): void {
+  const isPast = useUiStore(({ viewPosition }) => viewPosition !== 'live') && isEnabled;
+  const wasPast = useRef(false);
+
+  useEffect(() => {
+    const { viewPosition } = useUiStore.getState();
+    if (viewPosition === 'live' && wasPast.current) announce('Back to now.', 'notice');
+    if (viewPosition !== 'live' && isPast)
+      announce(`Viewing the past at ${clockText(viewPosition.at)}. Press Escape to return to now.`, 'notice');
+    wasPast.current = isPast;
+  }, [isPast]);
+}
+
+/** A fast clock skips captions. Their results are announced all the same. */
+function useLiveCaptions(since: LabTime | undefined, showsUserText: boolean): void {
+  const lab = useLab();
+  const isLive = useUiStore(({ viewPosition }) => viewPosition === 'live');
+  const isLesson = useScreen(({ guide }) => guide !== undefined);
+  const current = useStoryStore((story) => story.current);
+  /** The time of the latest caption, and the texts that have been announced for that time. */
+  const heard = useRef(since === undefined ? undefined : { at: since, texts: new Set<string>() });
+
+  useEffect(() => {
+    if (!isLive || isLesson) {
+      heard.current = undefined;
+      return;
+    }
+
+    heard.current ??= { at: lab.now(), texts: new Set() };
+    const { beats } = useStoryStore.getState();
+    for (const beat of beats.slice(0, beats.findIndex(({ id }) => id === current?.id) + 1)) {
+      if (beat.at < heard.current.at || (beat.id !== current?.id && !isResult(beat))) continue;
+      if (beat.at > heard.current.at) heard.current = { at: beat.at, texts: new Set() };
+
+      const identity = `${beat.index} ${beat.text}`;
+      if (heard.current.texts.has(identity)) continue;
+      heard.current.texts.add(identity);
+      announce(showsUserText ? captionText(beat) : anonymousText(beat, lab), isResult(beat) ? 'result' : 'routine');
+    }
+  }, [lab, isLive, isLesson, current, showsUserText]);
+}
+
+/** A fault or an outcome, without the names, keys and values that students typed. */
+function anonymousText(beat: CaptionedBeat, lab: ObservableLab): string {
+  if (beat.topic === 'fault' && beat.key === undefined) return beat.text;
+
+  const request = beat.request && lab.trace.latest().requests.recent.get(beat.request);
+  return request && isOutcome(beat) ? `The outcome of a ${request.op}: ${request.outcome}.` : '';
+}
