@@ -173,7 +173,7 @@ test('a picture shows what decides its step, and no term that comes later', { ta
   await expect(page.locator('[data-ring] [data-part=key]')).toHaveText('Key “price”');
   await expect(page.locator('[data-replica=n1]')).toHaveText('price = 10');
   await page.goto('/#chapter=8/2');
-  await expect(page.getByRole('img', { name: /Side A: X\. Side B: Y\./ })).toBeVisible();
+  await expect(page.getByRole('img', { name: 'A partition separates X from Y.' })).toBeVisible();
   await expect(page.locator('[data-replica=X]')).toContainText(/pen, ink.*timestamp 0\.\d+ s/);
   await page.goto('/#chapter=9/3');
   await expect(page.locator('[data-version]').first()).toHaveAccessibleName(/^.?book and pen.?, written by phone\./);
@@ -230,7 +230,7 @@ test('on a phone, a client stands above the nodes, and the deepest Merkle tree f
   ];
   const config = { nodes: 3, placement: 'equal-partitions', merkleBuckets: 256, hintedHandoff: false };
   await page.goto(`/#${encodeLessonLink(JSON.stringify({ ...SHARES_LESSON, config, steps }))}`);
-  await expect(page.getByRole('treeitem', { name: /^bucket \d+: n1 has/ })).toBeVisible();
+  await expect(page.getByRole('treeitem', { name: /^bucket \d+: differs/ })).toBeVisible();
   await expect(page.getByText('a key below differs')).toBeInViewport(); // the legend, below the tree
 });
 
@@ -249,7 +249,7 @@ test('on a small phone, a step’s text and what it asks about are in view toget
   await button(page, 'Show the result').click();
   await expectInView('Not yet.', '5 / 5', 'Your turn', 'Give a tip');
   await page.goto('/#chapter=7/3');
-  const note = page.locator('[data-card=n4]').getByText('hint for n3');
+  const note = page.locator('[data-card=n4]').getByText('hint for n3').last();
   await expect.poll(() => note.evaluate(({ parentElement: box }) => box && box.scrollWidth - box.clientWidth)).toBe(0);
   await page.goto('/#chapter=12/5');
   await card(page).getByRole('radio').first().click();

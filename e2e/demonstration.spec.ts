@@ -181,7 +181,7 @@ test('a node that is added during a partition joins the chosen side', { tag: '@n
   await add('n2'); // the name is taken, and the node that has it keeps its links
   await add('n6');
   await runFor(page, 3000);
-  await expect(page.getByRole('img', { name: /Side A: n1, n2, n6\..*Side B: n3, n4, n5\./ })).toBeVisible();
+  await expect(page.getByRole('img', { name: 'separates n1, n2 and n6 from n3, n4 and n5' })).toBeVisible();
   await expect(ringLink(page, 'n1-n2')).not.toHaveAttribute('data-cut', 'both');
   await expect(page.getByRole('complementary', { name: 'Ring membership change' })).toContainText(
     /a majority of the nodes|not yet agreed/,

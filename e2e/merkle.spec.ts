@@ -18,7 +18,7 @@ test('the Merkle view compares partitioned replicas, then plays the round that r
   await expect(view(page)).toContainText('The link between n1 and n2 is cut');
   await expect(view(page).locator('[data-key="item:1"]')).toContainText(/n1 is stale.*10 in stock.*9 in stock/);
   await expect(page.getByRole('treeitem', { name: /empty on both/ }).first()).toBeVisible();
-  const [, staleRoot = ''] = /n1 has (\w{16})/.exec((await root(page).getAttribute('aria-label')) ?? '') ?? [];
+  const [, staleRoot = ''] = /n1 has (\w{4})/.exec((await root(page).getAttribute('aria-label')) ?? '') ?? [];
 
   // A stopped node's tree is built from its IndexedDB database.
   await inPage(page, (lab) => lab.kill('n1'));
@@ -34,7 +34,7 @@ test('the Merkle view compares partitioned replicas, then plays the round that r
   await expect(page.getByText('You are viewing the past')).toBeHidden();
   await expect(page.getByRole('button', { name: 'Make two replicas differ' })).toBeEnabled();
   await expect(view(page).locator('[data-key="item:1"]')).toContainText(/n1 is repaired.*had 10 in stock.*9 in stock/);
-  await expect(page.getByRole('treeitem', { name: /^bucket \d+: both have .*repaired$/ })).toBeVisible();
+  await expect(page.getByRole('treeitem', { name: /^bucket \d+: matches; repaired/ })).toBeVisible();
   await expect(page.getByRole('button', { name: 'Add 1,000 keys' })).toBeEnabled();
 
   // A replay shows the old hashes, and returns to the present by itself.
@@ -56,7 +56,7 @@ test('a Merkle tree of 1,024 buckets works by keyboard, even with anti-entropy o
   await expect(view(page).locator('[data-key=cart]')).toContainText(/missing on n3.*30 siblings/);
   await root(page).focus();
   await page.keyboard.press('ArrowRight');
-  await expect(page.getByRole('treeitem', { name: /^buckets 0–511/ })).toBeFocused();
+  await expect(page.getByRole('treeitem', { name: /^buckets 0 to 511/ })).toBeFocused();
   await page
     .getByRole('treeitem', { name: /keys skipped/ })
     .first()

@@ -131,7 +131,7 @@ test('clicking a link cuts or heals both directions; clicking an arrowhead affec
   await page.mouse.up({ clickCount: 2 });
   await inPage(page, (lab) => lab.runFor(1));
   expect(await cutLinks()).toEqual(['n1>n3', 'n3>n1']);
-  await expect(page.getByRole('img', { name: /2 link directions cut/ })).toBeVisible();
+  await expect(page.getByRole('img', { name: 'The link between n1 and n3 is cut.' })).toBeVisible();
 
   await clickOnRing(page, link);
   await expect(link).toHaveAttribute('data-cut', 'no');

@@ -26,7 +26,7 @@ test('on a phone, the ring shows which side of a partition can write and what th
   await expect(page.locator('[data-side="Side B"] text')).toContainText(['cannot read', 'cannot write']);
   await expect(page.locator('[data-ring] [data-replica]')).toContainText(['ink', 'ink', 'no value']);
   await expect(page.locator('[data-ring-client=laptop]')).toContainText(/put cart:alice.*unavailable/);
-  await expect(page.getByRole('img', { name: 'Side B: n2, n4, n5. cart:alice: cannot read' })).toBeVisible();
+  await expect(page.getByRole('img', { name: 'Side B: n2, n4, n5: cannot read' })).toBeVisible();
   expect([...(await clippedTexts(page)), ...(await smallTexts(page))]).toEqual([]);
 });
 

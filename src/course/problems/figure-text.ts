@@ -1,6 +1,6 @@
 // Describes a problem's figure in plain text, with every given that the drawing has.
 import { assertUnreachable } from '../../base/assert';
-import type { Figure } from './problem';
+import type { Figure, RingFigure, TreeFigure } from './problem';
 
 export function figureText(figure: Figure): string {
   switch (figure.kind) {
@@ -29,4 +29,21 @@ export function figureText(figure: Figure): string {
     default:
       return assertUnreachable(figure);
   }
+}
+
+/** The search that a solved ring draws. Empty if the problem has none. */
+export function walkText({ tokens, walk = [] }: RingFigure): string {
+  const stops = walk.map(({ token, rank }) => {
+    const owner = tokens.find((each) => each.token === token)?.node;
+    return `${rank === undefined ? 'skips' : 'takes'} ${owner} at ${token}`;
+  });
+  return stops.length === 0 ? '' : `The search ${stops.join(', ')}`;
+}
+
+/** A box of a tree, with the boxes that its edges lead to. Comparing its hashes is the student's job. */
+export function boxText({ boxes }: TreeFigure, index: number, showsHashes: boolean): string {
+  const { name, hashes = [] } = boxes[index] ?? {};
+  const children = boxes.slice(2 * index + 1, 2 * index + 3).map((child) => child.name);
+  const place = children.length === 0 ? 'a bucket' : `with children ${children.join(' and ')}`;
+  return `Box ${name}, ${place}${showsHashes ? `: A has ${hashes[0]}, B has ${hashes[1]}` : ''}`;
 }

@@ -7,6 +7,10 @@ export interface Counters {
   readonly raised?: string | undefined;
 }
 
+/** The row in words, zeros included: `X:2 Y:1 Z:0`. */
+export const countersText = ({ nodes, clock }: Counters): string =>
+  nodes.map((node) => `${node}:${clock.find(({ actor }) => actor === node)?.counter ?? 0}`).join(' ');
+
 export function ClockCounters({ nodes, clock, raised }: Counters) {
   return (
     <span translate="no" data-part="clock" className="flex shrink-0 gap-[0.2em] font-mono font-normal">
@@ -15,7 +19,7 @@ export function ClockCounters({ nodes, clock, raised }: Counters) {
           key={node}
           className={`rounded-md border px-[0.2em] ${node === raised ? 'border-accent bg-accent text-accent-ink' : 'border-line-strong bg-panel text-ink'}`}
         >
-          {`${node}:${clock.find(({ actor }) => actor === node)?.counter ?? 0} `}
+          {`${countersText({ nodes: [node], clock })} `}
         </span>
       ))}
     </span>

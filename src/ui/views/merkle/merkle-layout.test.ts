@@ -31,18 +31,18 @@ const layOut = (scene: TreeScene, request: Partial<MerkleRequest> = {}, room = {
 describe('the Merkle layout', () => {
   it('omits the number of differing keys from a bucket’s description when `onlyTotals` is set', () => {
     expect(describeTreeNode({ ...sceneOf(4, [3]), onlyTotals: true }, 7)).toBe(
-      'bucket 3: n1 has aaaa, n2 has bbbb; 3 keys',
+      'bucket 3: differs; 3 keys; n1 has aaaa, n2 has bbbb',
     );
   });
 
   it('descends to the differing bucket and collapses the matching subtrees', () => {
     const scene = sceneOf(4, [3]);
     expect(layOut(scene, { focus: 3 }).nodes.map(({ id }) => describeTreeNode(scene, id))).toEqual([
-      'root: n1 has aaaa, n2 has bbbb; 1 key differs',
-      'buckets 0–1: both have aaaa; 6 keys skipped',
-      'buckets 2–3: n1 has aaaa, n2 has bbbb; 1 key differs',
-      'bucket 2: both have aaaa; 3 keys skipped',
-      'bucket 3: n1 has aaaa, n2 has bbbb; 1 key differs',
+      'root: differs; 1 key differs; n1 has aaaa, n2 has bbbb',
+      'buckets 0 to 1: matches; 6 keys skipped; both have aaaa',
+      'buckets 2 to 3: differs; 1 key differs; n1 has aaaa, n2 has bbbb',
+      'bucket 2: matches; 3 keys skipped; both have aaaa',
+      'bucket 3: differs; 1 key differs; n1 has aaaa, n2 has bbbb',
     ]);
   });
 

@@ -60,6 +60,9 @@ export function MerklePicture({ shown, scene, opened, cost, omitted, room, onOpe
   return (
     <>
       <Picture fitted={fitted} isStill={isBusy}>
+        <div>
+          <MerkleTree {...{ scene, focus, onOpen }} layout={isFound ? layout : { ...layout, stem: [] }} />
+        </div>
         {hasKeys && isFound && focus !== undefined && (
           <BucketPanel
             {...{ comparison, progress, hasDetails }}
@@ -73,12 +76,9 @@ export function MerklePicture({ shown, scene, opened, cost, omitted, room, onOpe
         <div style={inBox(layout.cost)} className="flex flex-col justify-end text-xs empty:hidden">
           {costs}
         </div>
-        <div>
-          <MerkleTree {...{ scene, focus, onOpen }} layout={isFound ? layout : { ...layout, stem: [] }} />
-        </div>
       </Picture>
       {hasDetails && (
-        <p className="flex flex-wrap justify-center gap-x-4 pt-1 text-xs text-ink-2 @2xl:text-sm">
+        <p aria-hidden className="flex flex-wrap justify-center gap-x-4 pt-1 text-xs text-ink-2 @2xl:text-sm">
           <span className="flex items-center gap-1 text-ok">
             <Sign state="matches" /> all keys below match: skipped
           </span>

@@ -93,15 +93,31 @@ export function captionOf(scene: TreeScene, id: number): readonly [what: string,
   return [what, keys === 1 ? 'differs' : 'differ'];
 }
 
-/** A tree node's text alternative and tooltip. */
+/** A lesson builds one replica's tree, which has nothing to compare. */
+export const isSingleTree = ({ pair }: TreeScene): boolean => pair[0] === pair[1];
+
+/** The tree's summary for screen readers. */
+export function describeTree(scene: TreeScene): string {
+  const buckets = countOf(2 ** scene.depth, 'bucket');
+  if (isSingleTree(scene)) return `Merkle tree of ${scene.pair[0]}, with ${buckets}`;
+
+  const roots = { differs: 'differ', matches: 'match', unvisited: 'match', pending: 'are not compared yet' };
+  return `Merkle trees of ${scene.pair.join(' and ')}, with ${buckets}. The roots ${roots[treeNodeState(scene, 1)]}`;
+}
+
+/** A tree node's text alternative and tooltip: its sign in words, its caption, and its hashes as they are drawn. */
 export function describeTreeNode(scene: TreeScene, id: number): string {
-  const name = treeNodeName(id, scene);
+  const name = treeNodeName(id, scene).replace('–', ' to ');
   const hashes = scene.hashes.get(id);
-  if (hashes === undefined) return `${name}: not compared yet`;
+  if (hashes === undefined) return `${name}: ${isSingleTree(scene) ? 'no hash yet' : 'not compared yet'}`;
+
+  const [a, b] = shortHashes(hashes);
+  if (isSingleTree(scene)) return `${name}: hash ${a}`;
+
   const caption = captionOf(scene, id).join(' ').trim();
-  const [a, b] = hashes.map((hash) => hash || 'no keys');
-  if (hashes[0] !== hashes[1]) return `${name}: ${scene.pair[0]} has ${a}, ${scene.pair[1]} has ${b}; ${caption}`;
-  return hashes[0] === '' ? `${name}: empty on both replicas` : `${name}: both have ${a}; ${caption}`;
+  if (hashes[0] !== hashes[1])
+    return `${name}: differs; ${caption}; ${scene.pair[0]} has ${a}, ${scene.pair[1]} has ${b}`;
+  return hashes[0] === '' ? `${name}: empty on both replicas` : `${name}: matches; ${caption}; both have ${a}`;
 }
 
 /** A replica of a key, or undefined for a node that has none. */

@@ -9,7 +9,7 @@ import { centreOf } from '../ring/geometry/label-placement';
 import type { Point } from '../ring/geometry/ring-geometry';
 import type { MerkleLayout, NodeShape, PlacedNode } from './merkle-layout';
 import { bucketToSelect, levelOf, type NodeState, type TreeScene, treeNodeState } from './merkle-scene';
-import { describeTreeNode, shortHashes } from './merkle-text';
+import { describeTree, describeTreeNode, isSingleTree, shortHashes } from './merkle-text';
 
 /** The signs are paths, because the bundled fonts lack ≠. */
 const EQUALS = 'M-4 -2h8M-4 2h8';
@@ -69,13 +69,14 @@ export function MerkleTree({ scene, layout, focus, onOpen }: MerkleTreeProps) {
       {captions.map(({ id, box, lines: [first, second], isLarge }) => (
         <p
           key={id}
+          aria-hidden
           style={{ ...inBox(box), color: LOOKS[treeNodeState(scene, id)].colour }}
           className="text-center text-xs"
         >
           <b className={isLarge ? 'block text-[1.286em]' : 'font-semibold'}>{first}</b> {second}
         </p>
       ))}
-      <div role="tree" aria-label={`Merkle trees of ${[...new Set(scene.pair)].join(' and ')}`} onKeyDown={onKeyDown}>
+      <div role="tree" aria-label={describeTree(scene)} onKeyDown={onKeyDown}>
         {nodes.map((node) => {
           const { id, box, isExpanded } = node;
           const state = treeNodeState(scene, id);
@@ -201,9 +202,7 @@ function Hashes({ scene, id, state, shape }: HashesProps) {
   const sign = <Sign state={state} />;
   if (shape === 'sign' && id > 1) return number || (!isAhead(scene, id) && sign);
 
-  // A lesson builds one replica's tree, which has nothing to compare.
-  if (scene.pair[0] === scene.pair[1])
-    return <b className="font-mono text-[1.286em]">{known === undefined ? '?' : hashes[0]}</b>;
+  if (isSingleTree(scene)) return <b className="font-mono text-[1.286em]">{known === undefined ? '?' : hashes[0]}</b>;
 
   const [first, second] = scene.pair.map((node, side) => (
     <span key={node} className="block">

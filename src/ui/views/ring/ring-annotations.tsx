@@ -18,16 +18,15 @@ import type { LayerProps } from './cards/use-network';
 import { RingButton } from './controls/ring-button';
 import { RingToolbar } from './controls/ring-toolbar';
 import { TokenHandle } from './controls/token-handle';
-import { tokenLabel } from './geometry/key-walk';
 import { type Label, NODE_LOOKS, type NodeLook } from './geometry/label';
 import { alongBand, boxAround } from './geometry/label-placement';
 import { angleOf, pointAtAngle } from './geometry/ring-geometry';
 import { LabelLayer } from './labels/label-layer';
-import { type LabelContext, layOutLabels, rangesToLabel } from './labels/ring-labels';
-import { tokensToLabel } from './layout/ring-mode';
+import { describeLabels } from './labels/label-text';
+import { type LabelContext, layOutLabels } from './labels/ring-labels';
 import { MessageCanvas } from './messages/message-canvas';
 import { transferArrows } from './messages/transfer-lines';
-import { type Annotations, annotationsOf, describeAnnotations, withoutUserText } from './scene/annotations';
+import { annotationsOf } from './scene/annotations';
 import { MovableTokenContext } from './scene/movable-token';
 import { keyChip } from './scene/moving-keys';
 import { keyNames, ringFontPx } from './scene/selected-key';
@@ -68,7 +67,7 @@ export function RingAnnotations({ frame, scene, view, network, theme, hovered, o
     characters: network.characters,
     isStill: isGuided,
   });
-  const annotations = useStableValue(scene.hidesUserText ? withoutUserText(shown) : shown);
+  const annotations = useStableValue(scene.hidesUserText ? { ...shown, clients: [] } : shown);
 
   const { clients } = annotations;
   const { centre, outer } = frame.layout;
@@ -97,13 +96,16 @@ export function RingAnnotations({ frame, scene, view, network, theme, hovered, o
 
   return (
     <>
+      {describeLabels(context).map((text) => (
+        <p key={text} role="img" aria-label={text} className="sr-only" />
+      ))}
       <ClientLayer
         {...{ frame, network, view, clients, arrows }}
         hasQuorums={scene.quorums.length > 0}
         narrated={isGuided ? undefined : scene.beat?.request}
       />
       {frame.mode === 'regions' && <RegionLayer {...{ frame, scene, network, view, clients }} />}
-      <LabelLayer placed={placed} description={describeLabels(context, annotations)} />
+      <LabelLayer placed={placed} />
       {scene.controls !== 'none' && hasToolbar && onEnlarge && (
         <RingToolbar {...{ frame, scene, network, view, onEnlarge }} />
       )}
@@ -146,28 +148,4 @@ function dotLabels({ frame, scene, view }: Pick<LayerProps, 'frame' | 'scene' | 
     ...(name !== undefined && magnified ? [labelOf(name, NODE_LOOKS.plain)] : []),
     ...own.slice(-MAX_NAMED_KEYS).map(({ key }) => labelOf(key, NODE_LOOKS.bystander)),
   ];
-}
-
-/** The text alternative for all labels, without truncation. */
-function describeLabels(context: LabelContext, annotations: Annotations): string {
-  const { frame, scene, hidden } = context;
-  const { ring } = frame;
-  const { selectedKey: key } = scene;
-  const replicas = frame.mode === 'beside' && !hidden.includes('preference-list') ? (key?.replicas.home ?? []) : [];
-  const tokens = tokensToLabel(frame).map(({ node, token }) =>
-    ring.tokenRange === undefined ? node : `${node} at ${tokenLabel(ring, token)}`,
-  );
-  const listed = (name: string, items: readonly string[]) =>
-    items.length === 0 ? '' : `${name}: ${items.join(', ')}.`;
-
-  return [
-    key?.isNamed ? `Key ${key.name}.` : '',
-    listed('Replicas', replicas),
-    describeAnnotations(frame, annotations),
-    ...scene.quorums.map(({ op, nodes }) => `The ${op} quorum is ${nodes.join(', ')}.`),
-    listed('Ranges', [...new Set(rangesToLabel(context).map(({ text }) => text))]),
-    listed('Tokens, clockwise', tokens),
-  ]
-    .filter((part) => part !== '')
-    .join(' ');
 }

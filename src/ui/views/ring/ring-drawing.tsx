@@ -10,7 +10,7 @@ import type { StrokeAction } from './controls/ring-stroke';
 import type { Target } from './controls/ring-targets';
 import { ringSizeIn } from './layout/ring-mode';
 import { RingLinks } from './links/ring-links';
-import { ringDescription } from './scene/node-status';
+import { ringSummary } from './scene/node-status';
 import { isRingReplaced } from './scene/selected-key';
 
 const TokenMarks = prefetchedComponent(async () => (await import('./band/token-marks')).TokenMarks);
@@ -36,15 +36,15 @@ interface RingDrawingProps extends LayerProps {
 
 export function RingDrawing(props: RingDrawingProps) {
   const { frame, scene, network, view, target, meaning } = props;
-  const { layout, nodes } = frame;
+  const { layout } = frame;
   const hasRing = ringSizeIn(frame.mode) !== 'none';
-  const { magnified, marks } = scene.selectedKey ?? {};
+  const { name, isNamed, magnified, marks } = scene.selectedKey ?? {};
   const isReplaced = isRingReplaced(frame, scene.selectedKey);
 
   return (
     <svg
       role="img"
-      aria-label={ringDescription(view, nodes, hasRing)}
+      aria-label={ringSummary(view, frame, hasRing, isNamed ? name : undefined)}
       width={layout.width}
       height={layout.height}
       className="absolute inset-0 block"

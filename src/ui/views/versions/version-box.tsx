@@ -1,12 +1,12 @@
 // One version in the graph: its label and writer, its value, its vector clock, and the nodes that hold it.
 
 import type { CSSProperties, ReactNode } from 'react';
+import { joinWithAnd } from '../../../base/text/format-list';
 import { ITEM_SEPARATOR, type ItemChanges, itemChangesOf } from '../../../trace/facts/item-changes';
 import type { ShortText } from '../../../trace/text/short-value';
 import type { VersionNode } from '../../../trace/views/views';
 import { useViewSelector } from '../../context/lab-context';
 import { clockText } from '../../format/numbers';
-import { valuePreviewText } from '../../format/values';
 import { versionColourIndex, versionVariables } from '../../format/version-colours';
 import { graceLeftUs, graceText } from '../../selectors/tombstones';
 import { useHiddenParts } from '../../session/use-screen';
@@ -23,6 +23,7 @@ interface VersionBoxProps {
   readonly version: VersionNode;
   readonly model: KeyModel;
   readonly clock: ReactNode;
+  readonly clockDescription: string | undefined;
   readonly hasHolders: boolean;
   readonly value: ShortText;
   readonly isWrapped: boolean;
@@ -57,6 +58,7 @@ const TAGS: Partial<Readonly<Record<VersionStatus, string>>> = {
   overruled: 'lost',
   lost: 'lost',
 };
+const EXPLAINED: readonly VersionStatus[] = ['losing', 'overruled', 'lost', 'reaped'];
 /** A narrower box names either its writer or its status. */
 const ROOMY_WIDTH = 170;
 const VIA_WIDTH = 240;
@@ -76,15 +78,6 @@ export function VersionBox(props: VersionBoxProps) {
   const changes = hasItems && hasValue ? itemChangesOf(model.key, version) : undefined;
   const look = changes && isFaultyMerge(changes) ? LOOKS.lost : LOOKS[isNeutral ? 'superseded' : status];
 
-  const description = [
-    isPlain
-      ? `${valuePreviewText(version.value)}, written by ${version.client ?? 'a client'}.`
-      : describeVersion(version, status, model.key),
-    (status === 'losing' || status === 'overruled' || status === 'lost') && describeFate(version, model),
-    changes && describeFaultyMerge(changes),
-  ]
-    .filter(Boolean)
-    .join(' ');
   const isSibling = status === 'sibling' || status === 'false-sibling';
   const isUsual = status === 'sibling' || status === 'superseded';
   const statusTag = isUsual && (isNeutral || width < ROOMY_WIDTH) ? undefined : TAGS[status];
@@ -97,6 +90,23 @@ export function VersionBox(props: VersionBoxProps) {
   const writer = fits(named) ? named : (!hidden.includes('clock') && via) || version.client;
   const hasWriter = status !== 'false-sibling' || fits(writer);
   const colour = versionColourIndex(version.label);
+  const timestamp = hasTimestamp && version.writtenMs !== undefined && clockText(Math.round(version.writtenMs * 1000));
+
+  const fullTag = isUsual && isNeutral ? undefined : TAGS[status];
+  const description = [
+    describeVersion(version, model.key, {
+      hasLabel: !hidden.includes('label'),
+      writer: version.client === undefined ? via.trim() : `by ${named}`,
+      tag: isAncestor ? 'ancestor' : fullTag,
+    }),
+    props.clockDescription,
+    timestamp && !hidden.includes('timestamp') && `Timestamp ${timestamp}.`,
+    changes && describeChanges(changes, hidden.includes('change')),
+    hasHolders && describeHolders(holdersOf(version, model)),
+    EXPLAINED.includes(status) && describeFate(version, model),
+  ]
+    .filter(Boolean)
+    .join(' ');
 
   return (
     <button
@@ -136,10 +146,10 @@ export function VersionBox(props: VersionBoxProps) {
       )}
       {clock && ' '}
       {clock}
-      {hasTimestamp && version.writtenMs !== undefined && (
+      {timestamp && (
         <span data-part="timestamp" className="w-full truncate px-0.5 leading-6.5 font-semibold">
           {width >= TIMESTAMP_WIDTH && <span className="text-xs font-normal text-ink-2">timestamp </span>}
-          {clockText(Math.round(version.writtenMs * 1000))}
+          {timestamp}
         </span>
       )}
       {hasHolders && <Holders {...{ version, model, width, isAncestor }} />}
@@ -147,19 +157,27 @@ export function VersionBox(props: VersionBoxProps) {
   );
 }
 
-/** Names the nodes that store the version, and then those that have it in a hint. */
-function Holders({
-  version: { id },
-  model,
-  width,
-  isAncestor,
-}: Pick<VersionBoxProps, 'version' | 'model' | 'width' | 'isAncestor'>) {
-  const { key, summary } = model;
+function holdersOf({ id }: VersionNode, { key, summary }: KeyModel) {
   const stored = summary.nodes
     .filter((node) => key.holders.get(node)?.holds.includes(id))
     .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
   const hinted = [...new Set(summary.hints.flatMap(({ holder, holds }) => (holds.includes(id) ? holder : [])))];
-  const text = [stored.length > 0 && `on ${stored.join(' ')}`, hinted.length > 0 && `hint on ${hinted.join(' ')}`];
+  return { stored, hinted };
+}
+
+const describeHolders = ({ stored, hinted }: ReturnType<typeof holdersOf>): string =>
+  [stored.length > 0 && `Stored on ${joinWithAnd(stored)}.`, hinted.length > 0 && `Hint on ${joinWithAnd(hinted)}.`]
+    .filter(Boolean)
+    .join(' ');
+
+/** Names the nodes that store the version, and then those that have it in a hint. */
+function Holders({
+  version,
+  model,
+  width,
+  isAncestor,
+}: Pick<VersionBoxProps, 'version' | 'model' | 'width' | 'isAncestor'>) {
+  const { stored, hinted } = holdersOf(version, model);
 
   const absence = isAncestor ? 'kept with the siblings' : 'no node stores it';
   const verb = width < VIA_WIDTH ? 'on' : 'stored on';
@@ -172,7 +190,7 @@ function Holders({
   return (
     <span
       data-holders={stored.join(' ')}
-      title={text.filter(Boolean).join(', ')}
+      title={describeHolders({ stored, hinted })}
       className="mt-1 flex h-5.5 w-full shrink-0 items-center gap-1 overflow-hidden px-0.5 text-xs"
     >
       <span className="text-ink-2">{stored.length + hinted.length === 0 ? absence : verb}</span>
@@ -216,8 +234,12 @@ interface MarkedItemsProps {
 
 const isFaultyMerge = ({ returned, lost }: ItemChanges): boolean => returned.length + lost.length > 0;
 
-const describeFaultyMerge = ({ returned, lost }: ItemChanges): string =>
-  [...returned.map((item) => `Removed, but back: ${item}.`), ...lost.map((item) => `Lost: ${item}.`)].join(' ');
+function describeChanges({ added, removed, returned, lost }: ItemChanges, hidesEdits: boolean): string {
+  const lists = { ...(!hidesEdits && { Removed: removed, Added: added }), 'Came back': returned, Lost: lost };
+  return Object.entries(lists)
+    .flatMap(([verb, items]) => (items.length === 0 ? [] : `${verb}: ${items.join(', ')}.`))
+    .join(' ');
+}
 
 function MarkedItems({ text, changes: { added, removed, returned, lost } }: MarkedItemsProps) {
   const mark = (item: string) => (

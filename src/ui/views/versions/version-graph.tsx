@@ -3,6 +3,7 @@
 import { type CSSProperties, useLayoutEffect, useState } from 'react';
 import { isLoadRequest } from '../../../base/load-request-ids';
 import { countOf } from '../../../base/text/count-of';
+import { joinWithAnd } from '../../../base/text/format-list';
 import type { DiagramPart } from '../../../course/parts';
 import { counterOf, versionId } from '../../../trace/events/causality';
 import { heldVersionIds } from '../../../trace/projections/version-graph';
@@ -25,7 +26,7 @@ import type { Pair, Relation } from './relation';
 import type { FollowedKey } from './use-key-model';
 import { VersionBox } from './version-box';
 import { MAX_VERSIONS, MERGE } from './version-layout';
-import { isOrderedByTimestamp, mergedClock, type ShownClock, shownClock } from './version-text';
+import { describeClock, isOrderedByTimestamp, mergedClock, type ShownClock, shownClock } from './version-text';
 
 interface Comparison {
   readonly pair: Pair;
@@ -110,7 +111,8 @@ export function VersionGraph(props: VersionGraphProps) {
 
   const omitted = request.extent === 'tiles' ? 0 : Math.max(key.seen, key.versions.size) - versions.length;
   const isTruncated = request.clocks !== 'none' && versions.some((one) => shownClock(one, model, false).dropped);
-  const concurrent = summary.siblings.length > 1 ? `, ${summary.siblings.length} concurrent now` : '';
+  const concurrent =
+    summary.siblings.length > 1 && !hidden.includes('status') ? `, ${summary.siblings.length} concurrent now` : '';
 
   return (
     <>
@@ -154,6 +156,7 @@ export function VersionGraph(props: VersionGraphProps) {
                     />
                   )
                 }
+                clockDescription={clock && describeClock(clock, columns.actors)}
                 value={value}
                 isWrapped={value.text.length > characters}
                 hasHolders={isBrief}
@@ -220,10 +223,14 @@ function Signs({
     const [above, below] = isOlderAbove ? [left, right] : [right, left];
     return `${above} ${comparisonSign(above, below)} ${below}`;
   };
+  const aheadIn = (version: VersionNode) => joinWithAnd(decidingEntries(version, { pair, relation }).deciding ?? []);
+
   return (
     <div data-part="comparison" style={inBox(signs)} className="flex flex-col items-center justify-center px-2">
       {relation.kind === 'concurrent' && !isSplit && (
         <p
+          role="img"
+          aria-label={`${pair[0].label} is ahead in ${aheadIn(pair[0])}, and ${pair[1].label} in ${aheadIn(pair[1])}.`}
           className={`flex w-full text-center font-bold ${columns.labelWidth > 0 ? 'pl-12.5' : ''}`}
           style={{ fontSize: `${columns.fontSize / FONT.large}em` }}
         >

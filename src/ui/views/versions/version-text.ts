@@ -1,11 +1,14 @@
 // Text for a version's vector clock, value and origin.
 
+import { joinWithAnd } from '../../../base/text/format-list';
+import { versionId } from '../../../trace/events/causality';
 import { byLabel, fateText } from '../../../trace/story/fate-text';
 import { shortValueText } from '../../../trace/text/short-value';
 import type { KeyView, VersionNode } from '../../../trace/views/views';
 import { clockText } from '../../format/numbers';
 import { valuePreviewText, vectorClockText } from '../../format/values';
 import { versionLabelsText } from '../../selectors/key-summary';
+import { countersText } from '../common/clock-counters';
 import type { KeyModel } from './key-model';
 import type { VersionStatus } from './version-status';
 
@@ -89,13 +92,29 @@ const STATUS_LABELS: Readonly<Record<VersionStatus, string>> = {
   unheld: 'held by no node',
 };
 
-/** Describes a version's dot, clock, status, value and origin. */
-export function describeVersion(version: VersionNode, status: VersionStatus, key: KeyView): string {
-  const by = version.request === undefined ? '' : ` for ${version.request}`;
-  const of = version.client === undefined ? '' : ` from ${version.client}`;
-  const value = version.value === undefined ? '✝ deleted' : shortValueText(version.value, 80, valuesOf(key));
-  const { actor, counter } = version.dot;
-  return `${version.label} has the context [${version.context.length === 0 ? '' : vectorClockText(version.context)}] and the dot ${actor}:${counter}, ${STATUS_LABELS[status]}: ${value}. Created by ${version.coordinator} at ${clockText(version.mintedAt)}${by}${of}.`;
+/** A clock's cells in words. `actors` are the graph's columns, which show zeros too. */
+export function describeClock({ clock, dot, isShared, dropped = [] }: ShownClock, actors: readonly string[]): string {
+  const counters = countersText({ nodes: [...new Set([...actors, ...clock.map(({ actor }) => actor)])], clock });
+  const truncation = dropped.length === 0 ? '' : ` Truncation dropped ${joinWithAnd(dropped)}.`;
+  if (dot !== undefined) return `Context ${counters}, dot ${versionId(dot)}.${truncation}`;
+  return `${isShared ? 'Shared' : 'Vector'} clock ${counters}.${truncation}`;
+}
+
+const SPOKEN_CHARACTERS = 80;
+
+/** The heading and value of a version's box, and the arrows that lead to it. Without labels, a value names its version. */
+export function describeVersion(
+  version: VersionNode,
+  key: KeyView,
+  { hasLabel, writer, tag }: { readonly hasLabel: boolean; readonly writer: string; readonly tag: string | undefined },
+): string {
+  const valueText = ({ value }: VersionNode) =>
+    value === undefined ? 'deleted' : `“${shortValueText(value, SPOKEN_CHARACTERS, valuesOf(key))}”`;
+  const heading = [hasLabel && version.label, valueText(version), writer && `written ${writer}`, tag];
+  const parents = version.parents.flatMap((id) => key.versions.get(id) ?? []);
+  const names = parents.map((parent) => (hasLabel ? parent.label : valueText(parent)));
+
+  return `${heading.filter(Boolean).join(', ')}.${names.length === 0 ? '' : ` Replaces ${joinWithAnd(names)}.`}`;
 }
 
 export const isOrderedByTimestamp = ({ conflicts, consistency }: KeyModel['settings']): boolean =>

@@ -20,7 +20,8 @@ import { MainDiagram } from '../../../session/use-screen';
 import { LESSON_STAGE_NAMES, type Scene } from '../../../state/lesson-scene';
 import { labOf, runName, useRuns } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
-import { MAX_STAMP_NODES, VersionStamp } from '../../../views/ring/cards/version-stamp';
+import { MAX_STAMP_NODES } from '../../../views/ring/cards/stamp';
+import { VersionStamp } from '../../../views/ring/cards/version-stamp';
 import { type MovableToken, MovableTokenContext } from '../../../views/ring/scene/movable-token';
 import { StageView } from '../../../views/stage-view';
 import { RequestWaterfall } from '../../laboratory/request-details/request-waterfall';
@@ -82,6 +83,7 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
       className={`lesson-stage relative flex min-h-0 flex-1 bg-stage ${isNarrow ? 'flex-col divide-y overflow-y-auto' : 'divide-x'} divide-line`}
     >
       <style>{highlightAndHideCss(scene)}</style>
+      <h2 className="sr-only">Diagram</h2>
       {task?.controls.some(isTapControl) && (
         <TapTargets
           key={lesson.step}

@@ -99,25 +99,28 @@ function GrowingTree({ comparison, side, height, room }: GrowingTreeProps) {
       {nodes.slice(1).map(({ id, left, right }) => {
         const bucket = id - buckets;
         const keys = listed.find((each) => each.bucket === bucket)?.keys ?? [];
+        const hashOf = (own: readonly string[]) => own[side]?.slice(0, HASH_DIGITS) || 'none';
+        const names = keys.map(({ key, hashes: own }) => (height < 1 ? key : `${key} with hash ${hashOf(own)}`));
         return (
           bucket >= 0 && (
-            <ul
+            <div
               key={id}
-              aria-label={`Keys of bucket ${bucket}`}
+              role="img"
+              aria-label={`Keys of bucket ${bucket}: ${names.join(', ') || 'none'}`}
               style={inBox({ ...panel, x: left + 3, width: right - left - 6 })}
               className="flex flex-wrap content-start justify-center gap-x-1 rounded-lg bg-(--group) py-1 text-center text-xs"
             >
               {keys.map(({ key, hashes: own }) => (
-                <li key={key} title={key} className="h-10.5 w-14.5">
+                <div key={key} title={key} className="h-10.5 w-14.5">
                   <b
                     className={`block rounded-md border bg-panel font-mono ${height === 1 ? 'border-accent' : 'border-field-line'} ${height < 1 ? 'invisible' : ''}`}
                   >
-                    {own[side].slice(0, HASH_DIGITS) || 'none'}
+                    {hashOf(own)}
                   </b>
                   <span className="block truncate">{key}</span>
-                </li>
+                </div>
               ))}
-            </ul>
+            </div>
           )
         );
       })}

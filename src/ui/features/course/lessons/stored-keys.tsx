@@ -38,21 +38,35 @@ export function StoredKeys() {
     (width + GAP_PX - column * nodes.length) / 2 + column * nodes.findIndex((each) => each.node === node);
   const isWide = column > 120;
 
+  const showsMoves = !hidden.includes('moved');
+  const stateText = (node: NodeId) =>
+    view.nodes.get(node)?.state === 'live' ? countOf(byNode.get(node)?.length ?? 0, 'key') : 'down';
+  const describeNode = (node: NodeId): string => {
+    const names = drawn
+      .filter((each) => each.node === node)
+      .map(
+        ({ key, hash, hasMoved }) =>
+          `${key}${showsHashes ? ` with hash ${hash.replace('…', 'ending in ')}` : ''}${hasMoved && showsMoves ? ' (moved here)' : ''}`,
+      );
+    return `${node}, ${stateText(node)}${names.length === 0 ? '' : `: ${names.join(', ')}`}.`;
+  };
+
   return (
     <div ref={frame} data-diagram="keys" className="relative min-h-0 flex-1 overflow-x-hidden overflow-y-auto">
+      <p className="sr-only">{`${countOf(keys.length, 'key')} on ${countOf(view.nodes.size, 'node')}.`}</p>
       {size !== undefined &&
         nodes.map(({ node, state }) => (
           <div
             key={node}
+            role="img"
+            aria-label={describeNode(node)}
             data-node={node}
             data-part={`node:${node}`}
             style={{ left: leftOf(node) + 3, top, width: column - GAP_PX - 6, height: boxHeight }}
             className={`absolute rounded-xl border-2 pt-1.5 text-center ${state === 'live' ? 'border-line-strong bg-panel' : 'border-bad bg-bad-soft'}`}
           >
             <strong className="block text-xl font-semibold">{node}</strong>
-            <span className={state === 'live' ? 'text-ink-2' : 'font-semibold text-bad'}>
-              {state === 'live' ? countOf(byNode.get(node)?.length ?? 0, 'key') : 'down'}
-            </span>
+            <span className={state === 'live' ? 'text-ink-2' : 'font-semibold text-bad'}>{stateText(node)}</span>
           </div>
         ))}
       {size !== undefined &&
@@ -62,6 +76,7 @@ export function StoredKeys() {
           return (
             <div
               key={key}
+              aria-hidden
               data-key={key}
               data-part={key === selectedKey ? 'key' : undefined}
               style={{
@@ -69,7 +84,7 @@ export function StoredKeys() {
                 width: column - GAP_PX - (isWide ? 24 : 14),
                 height: row - 5,
               }}
-              className={`absolute flex items-center justify-center overflow-hidden rounded-md border whitespace-nowrap motion-safe:transition-transform motion-safe:duration-1000 ${isWide ? 'gap-x-1.5 text-base' : `text-xs leading-tight ${row > 32 ? 'flex-col' : ''}`} ${hasMoved && !hidden.includes('moved') ? 'border-accent bg-accent text-accent-ink' : 'border-line-strong bg-raised'} ${isDown ? 'line-through opacity-50' : ''}`}
+              className={`absolute flex items-center justify-center overflow-hidden rounded-md border whitespace-nowrap motion-safe:transition-transform motion-safe:duration-1000 ${isWide ? 'gap-x-1.5 text-base' : `text-xs leading-tight ${row > 32 ? 'flex-col' : ''}`} ${hasMoved && showsMoves ? 'border-accent bg-accent text-accent-ink' : 'border-line-strong bg-raised'} ${isDown ? 'line-through opacity-50' : ''}`}
             >
               <span className="font-medium">{key}</span>
               {showsHashes && <span className="font-mono opacity-80">{hash}</span>}

@@ -1,8 +1,9 @@
 // The version graph of a problem about clocks: the writes answered so far, and the one that is being asked.
 import { useId } from 'react';
+import { joinWithAnd } from '../../../../base/text/format-list';
 import { counterIn, sorted, type Values } from '../../../../course/problems/answers';
 import type { PosedWrite } from '../../../../course/problems/problem';
-import { ClockCounters } from '../../../views/common/clock-counters';
+import { ClockCounters, countersText } from '../../../views/common/clock-counters';
 import { layoutGraph } from '../../../views/versions/version-layout';
 import { CURRENT_LOOKS } from '../../../views/versions/version-status';
 
@@ -80,10 +81,13 @@ export function WriteGraph({ writes, answered, draft }: WriteGraphProps) {
           )}
         </svg>
         <ol aria-label="Versions">
-          {shown.map(({ name, via, clock }) => {
+          {shown.map(({ name, via, read, clock }) => {
             const { x, y } = cornerOf(name);
             const status = statusOf(name);
             const entries = status === 'new' ? (draft ?? []) : clock;
+            const counters = { nodes, clock: nodes.map((actor) => ({ actor, counter: counterIn(entries, actor) })) };
+            const clockText = entries.length === 0 ? '' : ` Clock ${countersText(counters)}.`;
+            const description = `${name} through ${via}, ${status}.${clockText} Its client had read ${joinWithAnd(read) || 'nothing'}.`;
             return (
               <li
                 key={name}
@@ -91,25 +95,25 @@ export function WriteGraph({ writes, answered, draft }: WriteGraphProps) {
                 style={{ left: `${x}em`, top: `${y}em`, width: `${boxWidth}em`, height: `${BOX.height}em` }}
                 className={`absolute flex flex-col items-center justify-evenly rounded-lg border-2 ${LOOKS[status]}`}
               >
-                <p>
-                  <strong className={status === 'replaced' ? 'line-through' : ''}>{name}</strong> through {via}{' '}
-                </p>
-                {entries.length === 0 ? (
-                  <span className="font-semibold text-accent">clock? </span>
-                ) : (
-                  <ClockCounters
-                    nodes={nodes}
-                    clock={nodes.map((actor) => ({ actor, counter: counterIn(entries, actor) }))}
-                    raised={status === 'new' ? undefined : via}
-                  />
-                )}
-                <p className="text-ink-2 md:text-[0.8em]">{status}</p>
+                <p role="img" aria-label={description} className="sr-only" />
+                <div aria-hidden className="contents">
+                  <p>
+                    <strong className={status === 'replaced' ? 'line-through' : ''}>{name}</strong> through {via}{' '}
+                  </p>
+                  {entries.length === 0 ? (
+                    <span className="font-semibold text-accent">clock? </span>
+                  ) : (
+                    <ClockCounters {...counters} raised={status === 'new' ? undefined : via} />
+                  )}
+                  <p className="text-ink-2 md:text-[0.8em]">{status}</p>
+                </div>
               </li>
             );
           })}
         </ol>
       </div>
       <figcaption
+        aria-hidden
         className={`pt-1 text-center text-xs text-ink-2 md:pt-5 md:text-base ${shown.length > 1 ? '' : 'invisible'}`}
       >
         Arrows come from the versions that a put’s client had read.

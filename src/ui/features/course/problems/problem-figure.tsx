@@ -1,6 +1,7 @@
 // Draws the givens of a problem.
 
 import { assertUnreachable } from '../../../../base/assert';
+import { boxText, figureText } from '../../../../course/problems/figure-text';
 import type { Figure, TreeFigure } from '../../../../course/problems/problem';
 import { TableHead } from '../../../components/table-head';
 import { ProblemRing } from './problem-ring';
@@ -30,10 +31,16 @@ export function ProblemFigure({ figure, ...props }: ProblemFigureProps) {
     case 'tree':
       return <Tree figure={figure} {...props} />;
 
-    case 'replicas':
+    case 'replicas': {
+      const names = [...'ABCDEFGHIJKL'.slice(0, figure.count)];
+      const quorums = `. Write: ${names.slice(0, figure.w).join(', ')}. Read: ${names.slice(-figure.r).join(', ')}`;
       return (
-        <p role="img" aria-label={`${figure.count} replicas`} className="flex flex-wrap justify-center gap-3">
-          {[...'ABCDEFGHIJKL'.slice(0, figure.count)].map((name, i) => (
+        <p
+          role="img"
+          aria-label={figureText(figure) + (props.isSolved ? quorums : '')}
+          className="flex flex-wrap justify-center gap-3"
+        >
+          {names.map((name, i) => (
             <span key={name} className="flex flex-col items-center font-medium">
               <span className="mb-1 grid size-12 place-items-center rounded-full border-2 border-ink-2 bg-panel text-lg font-semibold">
                 {name}
@@ -44,6 +51,7 @@ export function ProblemFigure({ figure, ...props }: ProblemFigureProps) {
           ))}
         </p>
       );
+    }
 
     case 'tables':
       return (
@@ -81,16 +89,13 @@ function centreOf(box: number, levels: number) {
   return { x: `${(100 * (box - 2 ** level + 0.5)) / 2 ** level}%`, y: `${(100 * (level + 0.5)) / levels}%` };
 }
 
-function Tree({
-  figure: { boxes, showsAllHashes },
-  isSolved,
-  opened,
-  onTap,
-}: ProblemFigureProps & { readonly figure: TreeFigure }) {
+function Tree({ figure, isSolved, opened, onTap }: ProblemFigureProps & { readonly figure: TreeFigure }) {
+  const { boxes, showsAllHashes } = figure;
   const levels = Math.log2(boxes.length + 1);
 
   return (
     <div className="w-full max-w-3xl">
+      <p className="sr-only">{`The Merkle trees of A and B have ${boxes.length} boxes on ${levels} levels.`}</p>
       <div className="relative h-80 md:h-96">
         <svg aria-hidden className="size-full stroke-line-strong">
           {boxes.slice(1).map(({ name }, i) => {
@@ -109,7 +114,7 @@ function Tree({
               type="button"
               disabled={onTap === undefined}
               aria-pressed={isOpen}
-              aria-label={`Box ${name}${showsHashes ? `: A ${hashes[0]}, B ${hashes[1]}` : ''}`}
+              aria-label={boxText(figure, i, showsHashes)}
               onClick={() => onTap?.(name)}
               style={{ left: x, top: y }}
               className={`absolute flex h-16 w-[11.5%] -translate-1/2 flex-col items-center justify-center rounded-lg border-2 leading-tight ${isOpen ? 'border-accent bg-panel' : 'border-line-strong bg-raised'}`}

@@ -1,6 +1,6 @@
 // A problem's hash ring. A tap on a node or a key enters its name.
 import type { MouseEvent, ReactNode } from 'react';
-import { figureText } from '../../../../course/problems/figure-text';
+import { figureText, walkText } from '../../../../course/problems/figure-text';
 import type { RingFigure as Givens } from '../../../../course/problems/problem';
 import { pathThrough } from '../../../views/picture/picture-layout';
 import { pointAtAngle } from '../../../views/ring/geometry/ring-geometry';
@@ -30,7 +30,7 @@ export function ProblemRing({ givens, isSolved = false, onTap, children }: Probl
     // biome-ignore lint/a11y/useKeyWithClickEvents: the answer's field and its buttons serve the keyboard
     <svg
       role="img"
-      aria-label={figureText(givens)}
+      aria-label={[figureText(givens), isSolved && walkText(givens)].filter(Boolean).join('. ')}
       viewBox={`0 0 ${RING.width} ${RING.height}`}
       className={`max-h-full w-full max-w-4xl select-none ${onTap ? '**:data-name:cursor-pointer' : ''}`}
       onClick={tap}

@@ -58,7 +58,7 @@ export function ReplicaRing() {
           ))}
         </ul>
         <p className="mt-1 text-xs text-ink-2 sm:mt-4">
-          Filled: a new replica. Struck out: a former one.{' '}
+          <span aria-hidden>Filled: a new replica. Struck out: a former one.</span>{' '}
           {omittedKeys > 0 && `Not drawn: ${countOf(omittedKeys, 'key')}.`}
         </p>
       </div>

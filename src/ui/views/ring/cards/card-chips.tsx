@@ -14,7 +14,7 @@ import { VersionStamp } from './version-stamp';
 
 const ROWS = '@container/chips flex min-h-0! min-w-0! shrink-0 flex-col gap-[0.3em] text-left';
 
-export function CardChips({ content }: { readonly content: CardContent }) {
+export function CardChips({ content, label }: { readonly content: CardContent; readonly label: string }) {
   const { node, rows, keyName } = content;
   const chips = rows.map((row) => (
     <div key={row.map(keyOf).join()} className="flex w-full gap-[0.25em]">
@@ -23,15 +23,19 @@ export function CardChips({ content }: { readonly content: CardContent }) {
       ))}
     </div>
   ));
-  if (keyName === undefined) return <div className={ROWS}>{chips}</div>;
+  if (keyName === undefined)
+    return (
+      <div role="img" aria-label={label} className={ROWS}>
+        {chips}
+      </div>
+    );
 
   return (
     <Popover
       label={`Values on ${node}`}
       className="max-h-80 w-80 max-w-[90vw] space-y-2 overflow-auto p-3"
       trigger={
-        <button type="button" className={ROWS}>
-          <span className="sr-only">Values on {node}: </span>
+        <button type="button" aria-label={label} className={ROWS}>
           {chips}
         </button>
       }

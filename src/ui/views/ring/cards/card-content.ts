@@ -14,12 +14,13 @@ import { hasNodeColours } from '../layout/ring-mode';
 import { JOIN_COLOUR } from '../scene/join';
 import { type KeyLoad, keyLoadOf } from '../scene/key-load';
 import { type NodeStatus, nodeStatus } from '../scene/node-status';
-import { CHIP_CHARACTERS } from '../scene/value-chips';
+import { CHIP_CHARACTERS, quotedChip } from '../scene/value-chips';
 import { arrangeNotes, type CardNote, cardNotes, loadNote, type NoteContext, roleOf } from './card-notes';
 import { CARD_PADDING_EM, CHIP_FRAME_EM, NAME_EM, smallTextEm, textEm, twoLinesEm, wrappedTextEm } from './card-text';
 import { type CardValue, cardValues, versionsHeld } from './card-values';
 import { lostValues, valuesGoneSince } from './former-values';
 import { joinRows } from './join-values';
+import { stampOf, stampText } from './stamp';
 
 export interface LabelledValue extends CardValue {
   /** Follows the value, such as "stale" or "hint for n3". */
@@ -28,7 +29,8 @@ export interface LabelledValue extends CardValue {
   readonly hasIcon?: boolean;
 }
 
-interface NodeLook extends Omit<NodeStatus, 'text' | 'conditionText' | 'pendingHints' | 'label' | 'role'> {
+interface NodeLook
+  extends Omit<NodeStatus, 'text' | 'conditionText' | 'pendingHints' | 'label' | 'role' | 'beliefs' | 'description'> {
   readonly node: NodeId;
   readonly box: Box;
   /** 0 for a tile that is too small for a name. */
@@ -65,7 +67,13 @@ export interface CardContent extends NodeLook {
   readonly keyName: string | undefined;
 }
 
-export type NodeContent = TileContent | CardContent;
+/** What a card would show if it had room for everything. Screen readers get this, from a tile too. */
+interface NodeText {
+  readonly notes: string;
+  readonly values: string;
+}
+
+export type NodeContent = (TileContent | CardContent) & { readonly text: NodeText };
 
 export interface CardContext extends NoteContext {
   /** The view at the start of a lesson step that shows which values it replaced. */
@@ -99,6 +107,7 @@ export function nodeContents(context: CardContext, layout: NetworkLayout) {
   const { view, frame, scene, hidden } = context;
   const { values, characters } = fittingValues(context, layout);
   const key = scene.selectedKey && keyStateOf(view, scene.selectedKey.name);
+  const holders = new Set(key && [...key.nodes, ...key.hints.map(({ holder }) => holder)]);
 
   // The nodes keep their order in the document wherever they stand, so that they can glide.
   const nodes = frame.hosts.flatMap((node): NodeContent | readonly [] => {
@@ -107,15 +116,17 @@ export function nodeContents(context: CardContext, layout: NetworkLayout) {
 
     const status = nodeStatus(node, view, frame.sides, hidden.includes('gossip'));
     const look = lookOf(context, node, status, slot);
+    const text = nodeText(context, node, status, layout.withCards.has(node) || holders.has(node));
     // The hub has its full height from the start, so that its links stay in place while it fills.
     if (layout.card !== undefined && layout.hub?.node === node)
-      return { ...cardOf(context, look, status, { ...layout.card, lines: layout.hub.lines }, []), box: slot };
+      return { ...cardOf(context, look, status, { ...layout.card, lines: layout.hub.lines }, []), box: slot, text };
     if (layout.card !== undefined && layout.withCards.has(node))
-      return cardOf(context, look, status, layout.card, values.get(node) ?? []);
+      return { ...cardOf(context, look, status, layout.card, values.get(node) ?? []), text };
 
     const stored = key === undefined || hidden.includes('replica') ? [] : versionsHeld(key, node).stored;
     return {
       ...look,
+      text,
       kind: 'tile',
       fontPx: layout.tile?.fontPx ?? 0,
       versions: stored.slice(-MAX_TILE_VERSIONS).map(({ label }) => versionColourIndex(label)),
@@ -125,9 +136,64 @@ export function nodeContents(context: CardContext, layout: NetworkLayout) {
   return { nodes, characters };
 }
 
+function loadOf({ scene, frame }: CardContext, node: NodeId): KeyLoad | undefined {
+  const hasLoad = scene.highlights.includes('load') && scene.dots.length > 0 && frame.ring.nodes.includes(node);
+  return hasLoad ? keyLoadOf(scene.dots, node, frame.ring.nodes.length) : undefined;
+}
+
+const SPOKEN_ROOM = { lines: 6, characters: 60 };
+
+function nodeText(context: CardContext, node: NodeId, status: NodeStatus, hasValues: boolean): NodeText {
+  const { view, scene } = context;
+  const held = hasValues ? valueRows(context, node, SPOKEN_ROOM).flat() : [];
+  const values: readonly LabelledValue[] = [
+    ...(context.hasColumn ? joinRows(view, scene.samples, node).flat() : []),
+    ...held.map((value) => labelled(context, node, value, 1, Number.POSITIVE_INFINITY, 1)),
+  ];
+
+  const load = loadOf(context, node);
+  const shown = {
+    siblings: held.reduce((sum, { status, stacked = 0 }) => sum + (status === 'sibling' ? 1 + stacked : 0), 0),
+    labelledHints: new Set(held.flatMap(({ owners = [] }) => owners)).size,
+    unnamedStatus: undefined,
+    // In the laboratory, a card with values has its key count in its tooltip.
+    isEmpty: values.length === 0 || scene.controls === 'all',
+  };
+  const notes = load ? [loadNote(load)] : cardNotes(context, node, status, shown);
+
+  return {
+    notes: [...notes.map(({ text }) => text.replaceAll(' · ', ', ')), ...status.beliefs].join(', '),
+    values: values.map((value) => valueText(context, value)).join('; '),
+  };
+}
+
+function valueText({ view, config, frame, scene, hidden }: CardContext, value: LabelledValue): string {
+  const { id, short, word, stacked } = value;
+  const key = frame.stage.shape === 'wide' ? scene.selectedKey?.name : undefined;
+  const stamp = key === undefined || id === undefined ? undefined : stampOf(view, config, key, id);
+
+  return [
+    id === undefined ? short.text : quotedChip(value),
+    word,
+    stamp && !hidden.includes(stamp.kind === 'timestamp' ? 'timestamp' : 'clock') && stampText(stamp),
+    stacked && `and ${stacked} more`,
+  ]
+    .filter(Boolean)
+    .join(', ');
+}
+
 function lookOf(context: CardContext, node: NodeId, status: NodeStatus, box: Box): Omit<NodeLook, 'fontPx'> {
   const { config, frame, scene, hidden } = context;
-  const { text: _, conditionText: _conditions, pendingHints: _hints, label, role, ...marks } = status;
+  const {
+    text: _,
+    conditionText: _conditions,
+    pendingHints: _hints,
+    label,
+    role,
+    beliefs,
+    description,
+    ...marks
+  } = status;
   const isBystander =
     (scene.selectedKey?.replicas.home.length ?? 0) > 0 &&
     scene.transfers === undefined &&
@@ -159,8 +225,8 @@ function cardOf(
 ): CardContent {
   const { config, frame, scene, hidden } = context;
   const { node } = look;
-  const hasLoad = scene.highlights.includes('load') && scene.dots.length > 0 && frame.ring.nodes.includes(node);
-  const load = hasLoad ? keyLoadOf(scene.dots, node, frame.ring.nodes.length) : undefined;
+  const load = loadOf(context, node);
+  const hasLoad = load !== undefined;
   const rows = [
     ...(context.hasColumn ? joinRows(context.view, scene.samples, node) : []),
     ...values.map((row) => row.map((value) => labelled(context, node, value, row.length, slotWidth / fontPx, fontPx))),
@@ -278,20 +344,19 @@ function labelled(
   return { ...value, word: fitting, hasIcon: widthOf(fitting) + WIDTHS.icon <= spare };
 }
 
-/** Shortens all cards' values to the same length, so that equal values look equal and different ones do not. */
-function fittingValues({ view, before, frame, scene, hidden }: CardContext, { card, withCards }: NetworkLayout) {
+/** The values of the selected key that a card with this much room shows. */
+function valueRows({ view, before, frame, scene, hidden }: CardContext, node: NodeId, room: typeof SPOKEN_ROOM) {
   const { selectedKey, hidesUserText } = scene;
-  let values = new Map<NodeId, readonly (readonly CardValue[])[]>();
-  if (selectedKey === undefined || card === undefined) return { values, characters: CHIP_CHARACTERS };
+  if (selectedKey === undefined) return [];
 
   const { name, replicas } = selectedKey;
   const hasStamps = frame.stage.shape === 'wide';
-  const formerOf = (node: NodeId) => [
+  const former = [
     ...(hasStamps ? lostValues(view, name, node) : []),
     ...(before === undefined ? [] : valuesGoneSince(before, view, name, node)),
   ];
   const style = {
-    lines: card.lines,
+    ...room,
     naming: hidesUserText ? 'version' : hidden.includes('status') ? 'value only' : 'value',
     // A lesson's client may request another key than the cards show.
     namesKey: scene.timed !== undefined && scene.timed.key !== name && scene.controls === 'none',
@@ -299,8 +364,19 @@ function fittingValues({ view, before, frame, scene, hidden }: CardContext, { ca
     marksConflicts: scene.highlights.includes('divergence'),
   } as const;
 
+  return cardValues(view, name, node, replicas.home.includes(node), style, former).filter(
+    ([first]) => !hidden.includes(first?.status === 'hint' ? 'hint' : 'replica'),
+  );
+}
+
+/** Shortens all cards' values to the same length, so that equal values look equal and different ones do not. */
+function fittingValues(context: CardContext, { card, withCards }: NetworkLayout) {
+  const { view, frame, scene } = context;
+  let values = new Map<NodeId, readonly (readonly CardValue[])[]>();
+  if (scene.selectedKey === undefined || card === undefined) return { values, characters: CHIP_CHARACTERS };
+
+  const hasStamps = frame.stage.shape === 'wide';
   const room = card.width / card.fontPx - CARD_PADDING_EM;
-  const isShown = ([first]: readonly CardValue[]) => !hidden.includes(first?.status === 'hint' ? 'hint' : 'replica');
   const fits = (row: readonly CardValue[]) => row.reduce((sum, value) => sum + valueEm(value, card.fontPx), 0) <= room;
 
   // Only a whole value is worth two lines. A card that says why its node is down needs its second line for that.
@@ -315,9 +391,8 @@ function fittingValues({ view, before, frame, scene, hidden }: CardContext, { ca
     });
 
   for (let characters = Math.floor(room / WIDTHS.character); ; characters = Math.max(MIN_CHARACTERS, characters - 3)) {
-    const rowsOf = (node: NodeId) =>
-      cardValues(view, name, node, replicas.home.includes(node), { ...style, characters }, formerOf(node));
-    values = new Map([...withCards].map((node) => [node, wrap(node, rowsOf(node).filter(isShown))]));
+    const rowsOf = (node: NodeId) => valueRows(context, node, { lines: card.lines, characters });
+    values = new Map([...withCards].map((node) => [node, wrap(node, rowsOf(node))]));
 
     const isDone = hasStamps || characters <= MIN_CHARACTERS || [...values.values()].flat().every(fits);
     if (isDone) return { values, characters };

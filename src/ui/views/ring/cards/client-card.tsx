@@ -4,7 +4,7 @@ import { sum } from 'd3';
 import { memo, type ReactNode, useContext } from 'react';
 import { OnStage, WhyButton } from '../../why/why-button';
 import type { Box } from '../geometry/label-placement';
-import type { ClientAnnotation, IntroducedValues } from '../scene/annotations';
+import { type ClientAnnotation, describeClient, type IntroducedValues } from '../scene/annotations';
 import type { Chip } from '../scene/value-chips';
 import {
   boxStyle,
@@ -37,15 +37,18 @@ export const CLIENT_LINE = 'flex h-[2.05em] shrink-0 items-center gap-[0.4em]';
 const CLIENT_PADDING_EM = 1.6;
 const CHIP_GAP_EM = 0.8;
 
-/** The card with its heading. `suffix` follows the request. */
+/** The card with its heading. `suffix` follows the request. `notes` put into words what it shows besides `client`. */
 export function ClientFrame({
-  client: { id, name, node, request, response, tone, isCurrent },
+  client,
   slot,
   fontPx,
   isNarrated,
   suffix,
+  notes = [],
   children,
-}: PlacedClient & { readonly suffix?: ReactNode; readonly children: ReactNode }) {
+}: PlacedClient & { readonly suffix?: ReactNode; readonly notes?: readonly string[]; readonly children: ReactNode }) {
+  const { id, name, node, request, tone, isCurrent } = client;
+  const description = [describeClient(client), ...notes].join(' ');
   const { height, ...box } = boxStyle(slot, fontPx);
   const hasWhy = useContext(OnStage) && (tone === 'warn' || tone === 'bad');
   const colours = (isNarrated ?? isCurrent) ? 'border-accent bg-accent-soft' : 'border-line-strong bg-stage';
@@ -56,21 +59,25 @@ export function ClientFrame({
       data-via={node}
       data-part="request"
       aria-current={isNarrated || undefined}
-      title={`${name}: ${request} via ${node}: ${response}`}
       className={`${CARD_FRAME} flex-col rounded-[1.2em] border-[0.1em] px-[0.7em] pb-[0.15em] outline-accent aria-[current]:outline-2 ${colours}`}
       style={{ ...box, minHeight: height }}
     >
+      <p role="img" aria-label={description} className="sr-only" />
       <div className={`${CLIENT_LINE} mt-[0.1em]`}>
-        <span translate="no" className="max-w-[60%] shrink-0 truncate text-[1.1em] font-bold">
-          {name}
-        </span>{' '}
-        <span translate="no" className={`flex-1 truncate text-ink-2 ${SMALL_TEXT}`}>
-          {request}
+        <span aria-hidden title={description} className="contents">
+          <span translate="no" className="max-w-[60%] shrink-0 truncate text-[1.1em] font-bold">
+            {name}
+          </span>{' '}
+          <span translate="no" className={`flex-1 truncate text-ink-2 ${SMALL_TEXT}`}>
+            {request}
+          </span>
+          {suffix}
         </span>
-        {suffix}
         {hasWhy && <WhyButton request={id} className={SMALL_TEXT} />}
       </div>
-      {children}
+      <div aria-hidden title={description} className="contents">
+        {children}
+      </div>
     </li>
   );
 }

@@ -2,7 +2,8 @@
 import { itemsMissingFrom } from '../../../../trace/facts/item-changes';
 import { lostWrites } from '../../../../trace/facts/write-fate';
 import type { ClusterView } from '../../../../trace/views/views';
-import { ClockCounters } from '../../common/clock-counters';
+import { useHiddenParts } from '../../../session/use-screen';
+import { ClockCounters, countersText } from '../../common/clock-counters';
 import { SMALL_TEXT } from './card-text';
 import { CLIENT_LINE, ClientFrame, type PlacedClient, TONE_COLOURS } from './client-card';
 import { ValueChip } from './value-chip';
@@ -13,6 +14,7 @@ const SHORT_VALUE_LENGTH = 4;
 export function ContextCard({ view, ...placed }: PlacedClient & { readonly view: ClusterView }) {
   const { client } = placed;
   const { written, returned } = client;
+  const hidesClocks = useHiddenParts().includes('clock');
   const request = view.requests.recent.get(client.id);
   if (request === undefined) return null;
 
@@ -28,8 +30,15 @@ export function ContextCard({ view, ...placed }: PlacedClient & { readonly view:
   const tone = `shrink-0 font-semibold ${SMALL_TEXT} ${TONE_COLOURS[lostItems.length > 0 ? 'bad' : client.tone]}`;
   const outcome = <span className={tone}> {returned === undefined ? client.response : 'returns'}</span>;
 
+  const verb = isGet ? 'gets context' : 'sends context';
+  const context = { nodes: [...view.nodes.keys()], clock: isGet ? request.context : (request.given ?? []) };
+  const notes = [
+    ...(lostItems.length > 0 ? [`Lost: ${lostItems.join(', ')}.`] : []),
+    ...(hasContext && !hidesClocks ? [`It ${verb} ${countersText(context)}.`] : []),
+  ];
+
   return (
-    <ClientFrame {...placed} suffix={outcome}>
+    <ClientFrame {...placed} notes={notes} suffix={outcome}>
       <div className={CLIENT_LINE}>
         {chips.map((chip) => (
           <span key={`${chip.colour} ${chip.short.text}`} className="contents">
@@ -49,8 +58,8 @@ export function ContextCard({ view, ...placed }: PlacedClient & { readonly view:
       </div>
       {hasContext && (
         <div data-part="clock" className={`${CLIENT_LINE} justify-between text-ink-2 ${SMALL_TEXT}`}>
-          {isGet ? ' gets context ' : ' sends context '}
-          <ClockCounters nodes={[...view.nodes.keys()]} clock={isGet ? request.context : (request.given ?? [])} />
+          {` ${verb} `}
+          <ClockCounters {...context} />
         </div>
       )}
     </ClientFrame>

@@ -43,6 +43,9 @@ export const NodeCard = memo(
     const isSelected = useUiStore((ui) => ui.selectedNode === node);
     const isAwaited = content.kind === 'card' && Boolean(content.emptySlot) && content.colour === undefined;
     const shape = kind === 'card' ? CARD_SHAPE : TILE_SHAPE;
+    // A card's values are the name of their button.
+    const hasChips = content.kind === 'card' && content.rows.length > 0;
+    const line = [content.text.notes, !hasChips && content.text.values].filter(Boolean).join(', ');
 
     return (
       <li
@@ -55,6 +58,7 @@ export const NodeCard = memo(
         className={`${CARD_FRAME} group isolate cursor-pointer border-[0.1em] ${shape} ${frameClasses(content)} ${isAwaited ? 'bg-accent-soft!' : ''} ${isSelected ? 'outline-2 outline-offset-3 outline-accent/70' : ''}`}
         style={{ ...boxStyle(box, fontPx || 10), borderColor: state === 'live' ? content.colour : undefined }}
       >
+        {line !== '' && <span className="sr-only">{`${node}: ${line}. `}</span>}
         {utilisation > 0 && (
           <span
             data-load={loadLevel}
@@ -64,7 +68,6 @@ export const NodeCard = memo(
         )}
         {content.kind === 'card' ? <Card content={content} controls={controls} /> : <Tile content={content} />}
         {content.suspicion === 'suspected' && kind === 'card' && <ConfirmationDots {...content} />}
-        <span className="sr-only">{content.description.slice(node.length)}</span>
       </li>
     );
   },
@@ -91,7 +94,7 @@ function Tile({ content: { node, fontPx, versions, hasHints, paused, state } }: 
           <span key={colour} className="flex-1 rounded-t-sm" style={{ background: versionColours(colour).ink }} />
         ))}
       </span>
-      <span translate="no" title={node} className={fontPx === 0 ? 'sr-only' : 'truncate font-semibold'}>
+      <span aria-hidden translate="no" title={node} className={fontPx === 0 ? 'sr-only' : 'truncate font-semibold'}>
         {node}
       </span>
       {Mark && fontPx > 0 && (
@@ -109,7 +112,13 @@ function Tile({ content: { node, fontPx, versions, hasHints, paused, state } }: 
 const HEARTBEAT_FRAME_EM = 3.25;
 const LINE = 'flex shrink-0 items-center gap-[0.45em] pl-[0.2em]';
 
-function Card({ content, controls }: { readonly content: CardContent; readonly controls: NodeCardProps['controls'] }) {
+function Card({
+  content,
+  controls,
+}: {
+  readonly content: CardContent & NodeContent;
+  readonly controls: NodeCardProps['controls'];
+}) {
   const { node, box, fontPx, heading, rows, load, below, heartbeat } = content;
   const lineEm = (box.width / fontPx - HEARTBEAT_FRAME_EM) / smallTextEm(fontPx);
 
@@ -117,6 +126,7 @@ function Card({ content, controls }: { readonly content: CardContent; readonly c
     <>
       <div className={`${LINE} h-[2.1em]`}>
         <span
+          aria-hidden
           translate="no"
           title={node}
           className={`${CARD_NAME} ${heading.length > 0 ? 'max-w-[60%] shrink-0' : ''}`}
@@ -131,7 +141,7 @@ function Card({ content, controls }: { readonly content: CardContent; readonly c
           )}
         </span>
       </div>
-      {rows.length > 0 && <CardChips content={content} />}
+      {rows.length > 0 && <CardChips content={content} label={`Values on ${node}: ${content.text.values}`} />}
       {content.emptySlot !== undefined && (
         <div className="flex h-[1.75em] shrink-0 items-center rounded-[0.42em] border border-dashed border-line-strong px-[0.45em]">
           <span className={`truncate text-ink-2 ${SMALL_TEXT}`}>{content.emptySlot}</span>
@@ -157,7 +167,7 @@ const NOTE_STYLES = {
 
 function Notes({ notes }: { readonly notes: readonly CardNote[] }) {
   return (
-    <span title={notesText(notes)} className={`flex-1 truncate text-ink-2 ${SMALL_TEXT}`}>
+    <span aria-hidden title={notesText(notes)} className={`flex-1 truncate text-ink-2 ${SMALL_TEXT}`}>
       {notes.map(({ text, tone, part }, i) => (
         <span key={text} data-part={part} className={NOTE_STYLES[tone]}>
           {i === 0 ? text : ` · ${text}`}

@@ -3,20 +3,9 @@ import { memo } from 'react';
 import { LabelMarks } from './label-marks';
 import type { RingLabels } from './ring-labels';
 
-export const LabelLayer = memo(function LabelLayer({
-  placed,
-  description,
-}: {
-  readonly placed: RingLabels;
-  readonly description: string;
-}) {
+export const LabelLayer = memo(function LabelLayer({ placed }: { readonly placed: RingLabels }) {
   return (
-    <svg
-      role="img"
-      aria-label={description}
-      aria-hidden={description === ''}
-      className="pointer-events-none absolute inset-0 size-full"
-    >
+    <svg aria-hidden className="pointer-events-none absolute inset-0 size-full">
       {placed.headings.map(({ name, isSide, fontPx, phrases }) => (
         <g
           key={name}

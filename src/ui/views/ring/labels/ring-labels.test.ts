@@ -15,7 +15,8 @@ import { layOutMode } from '../layout/ring-mode';
 import type { ClientAnnotation } from '../scene/annotations';
 import { keyPlacement } from '../scene/selected-key';
 import type { RingFrame } from '../scene/use-ring-frame';
-import { layOutLabels } from './ring-labels';
+import {type LabelContext, layOutLabels } from './ring-labels';
+import { describeLabels } from './label-text';
 
 /** The stage in windows of 1366×650 and 1920×950. */
 const LAPTOP = { width: 1066, height: 527 };
@@ -67,7 +68,7 @@ function pictureOf({ size, config, key, ring: wanted, isPreview, setting = 'labo
   const client = { name: 'phone', node: to, isCurrent: true } as ClientAnnotation;
   const arrows = setting === 'lesson' ? requestArrows(frame, slots, [client], [], panels) : [];
 
-  const placed = layOutLabels({
+  const context: LabelContext = {
     ...{ frame, setting, arrows, hidden: [], transfers: [], movable: undefined, keys: () => [key] },
     scene: {
       selectedKey,
@@ -75,17 +76,18 @@ function pictureOf({ size, config, key, ring: wanted, isPreview, setting = 'labo
 
       quorums: setting === 'lesson' ? [{ op: 'write', nodes: home }] : [],
     },
-    summaries: sides.map(() => ({ key, read: 'maybe', write: 'no', values: [] })),
+    summaries: sides.map(() => ({ key, read: 'maybe', write: 'no' })),
     network: {
       panels,
       nodes: [...slots.values()].map((box) => ({ box })),
       points: new Map([...slots].map(([node, box]) => [node, centreOf(box)])),
       links: segment ? [{ ...link, ...segment, mark: segment.a }] : [],
     },
-  });
+  };
+  const placed = layOutLabels(context);
   const badges = selectedKey.marks?.badges ?? [];
   const texts = placed.labels.map(({ lines }) => lines.map(({ text }) => text).join(' '));
-  return { ...placed, arrows, frame, home, card, badges, texts, cards: [...slots.values()] };
+  return { ...placed, context, arrows, frame, home, card, badges, texts, cards: [...slots.values()] };
 }
 
 function randomState(random: RandomStream): State {
@@ -178,4 +180,19 @@ it('the enlarged ring states the rule, and a badge has its node’s colour', () 
     ['n3', 'var(--node-2)'],
     ['n4', 'var(--node-3)'],
   ]);
+});
+
+it('a screen reader gets the position of the key’s dot, and its replicas only once they are drawn', () => {
+  const nodes = [2, 26, 51].map((token, i) => ({ id: `n${i + 1}`, tokens: [token] }));
+  const config = { nodes, n: 2, tokenRange: [0, 63] as [number, number] };
+  const { context, frame } = pictureOf({ size: LAPTOP, config, key: 'sofa', ring: 'large', isPreview: false });
+  const textWhen = (hidesReplicas: boolean) => {
+    const state = { name: 'sofa', hintHolders: [], targets: [], isLive: () => true, hidesReplicas };
+    const selectedKey = { ...keyPlacement(frame, { ...state, hidden: ['hash'] }), isNamed: true };
+    return describeLabels({ ...context, scene: { ...context.scene, selectedKey } }).join(' ');
+  };
+
+  expect(textWhen(true)).toContain('n1 at 2, n2 at 26, n3 at 51. Key “sofa” at 48.');
+  expect(textWhen(true)).not.toContain('Replicas');
+  expect(textWhen(false)).toContain('Replicas, in order: n3, n1.');
 });

@@ -188,10 +188,13 @@ function rangeLabels(context: LabelContext): Label[] {
   );
 }
 
+export const quorumLabel = (op: 'read' | 'write', hidden: LabelContext['hidden']): string =>
+  hidden.includes('quorum') ? { read: 'read', write: 'written' }[op] : `${op} quorum`;
+
 const quorumLabels = ({ frame, network, scene, hidden }: LabelContext): Label[] =>
   scene.quorums.map(({ op, nodes }) => {
     const spots = nodes.flatMap((node) => network.points.get(node) ?? []);
-    const text = hidden.includes('quorum') ? { read: 'read', write: 'written' }[op] : `${op} quorum`;
+    const text = quorumLabel(op, hidden);
     return {
       part: 'quorum-name',
       fontPx: ringFontPx(frame),

@@ -33,14 +33,13 @@ function shownAt(lab: ObservableLab, at: number, followed = FOLLOWED) {
   const sprites = spritesAt(view.messages, { at, lingerUs: 1, steps: false, cutSince: () => undefined });
   const request = [...view.requests.recent.values()].at(-1);
   const waits = request === undefined ? [] : replicaWaits(view, request);
-  const { clients, hints } = annotationsOf(view, lab.config, { ring: ringOf(lab.config), sides: [] }, KEY);
+  const { clients } = annotationsOf(view, lab.config, { ring: ringOf(lab.config), sides: [] }, KEY);
   return {
     view,
     sprites,
     messages: texts(messageFlows(sprites, view, followed)),
     timers: timerFlows(waits, at, lab.config.replicaTimeoutMs, false),
     client: clients[0],
-    hints,
   };
 }
 
@@ -117,7 +116,7 @@ describe('the ring during a request', () => {
 
     const delivery = shownAt(lab, timeOf(lab, 'DeliverHint'));
     expect(delivery.client).toMatchObject({ response: 'ok', quorum: { nodes: ['n1', 'n4', 'n2'] } });
-    expect(delivery.hints).toMatchObject([{ node: 'n2', owners: ['n3'] }]);
+    expect([...delivery.view.hints.held.values()]).toMatchObject([{ holder: 'n2', owner: 'n3' }]);
     expect(delivery.messages).toEqual(['n2>n3 hint to n3: pen, cup']);
 
     const ids = shownAt(lab, sentAt).sprites.flatMap(({ flight }) => (flight.key === KEY ? flight.id : []));

@@ -21,6 +21,7 @@ const MAX_NODES = 100;
 export function AccessibleNodeList() {
   const nodes = useNodes();
   const { view } = useQuietView();
+  const hidesBeliefs = useScreen(({ hidden }) => hidden.includes('gossip'));
   const hasForm = useScreen(({ guide, shows }) => guide === undefined && shows.requests && shows['client-form']);
 
   return (
@@ -43,7 +44,7 @@ export function AccessibleNodeList() {
             key={node}
             node={node}
             nodes={nodes}
-            statusText={nodeStatus(node, view).text}
+            statusText={nodeStatus(node, view, [], hidesBeliefs).text}
             isLive={view.nodes.get(node)?.state === 'live'}
           />
         ))}

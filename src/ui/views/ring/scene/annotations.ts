@@ -1,9 +1,9 @@
 // What the ring says in words: a summary of each partition side, each client's last request and stored hints.
 
-import { group } from 'd3';
 import type { NodeId, RequestId } from '../../../../base/ids';
 import { isLoadRequest } from '../../../../base/load-request-ids';
 import { countOf } from '../../../../base/text/count-of';
+import { joinWithAnd } from '../../../../base/text/format-list';
 import type { DiagramPart } from '../../../../course/parts';
 import { covers, versionId } from '../../../../trace/events/causality';
 import type { Settings, SiblingSummary } from '../../../../trace/events/event';
@@ -12,10 +12,10 @@ import { isFillWrite } from '../../../../trace/story/fill-writes';
 import { MIN_CHARACTERS, shortKey } from '../../../../trace/text/short-value';
 import type { ClusterView, RequestView } from '../../../../trace/views/views';
 import { quorumName, type Tone, verdictOf } from '../../../selectors/request-summary';
-import { inDifferentGroups, type NodeGroup } from '../geometry/node-groups';
-import { availabilityLabel, type SideSummary, storedValuesText, summarizeSide } from './side-summary';
+import { inDifferentGroups } from '../geometry/node-groups';
+import { type SideSummary, summarizeSide } from './side-summary';
 import type { RingFrame } from './use-ring-frame';
-import { CHIP_CHARACTERS, type Chip, chipsText, putChip, responseChips } from './value-chips';
+import { CHIP_CHARACTERS, type Chip, chipsText, putChip, quotedChip, responseChips } from './value-chips';
 
 export interface IntroducedValues {
   readonly chips: readonly Chip[];
@@ -50,17 +50,10 @@ export interface ClientAnnotation {
   readonly quorum?: { readonly label: string; readonly needed: number; readonly nodes: readonly NodeId[] } | undefined;
 }
 
-interface HintAnnotation {
-  readonly node: NodeId;
-  readonly owners: readonly NodeId[];
-  readonly count: number;
-}
-
 export interface Annotations {
   /** One summary per side of the partition, in the order of the sides. Empty if there is no key to summarise. */
   readonly summaries: readonly SideSummary[];
   readonly clients: readonly ClientAnnotation[];
-  readonly hints: readonly HintAnnotation[];
 }
 
 interface AnnotationOptions {
@@ -151,7 +144,6 @@ export function annotationsOf(
       .concat(stalled.map((card) => ({ ...card, place: places.indexOf(card.name) })))
       .filter((_, i, all) => i >= all.length - clientCount)
       .sort((a, b) => (a.name < b.name ? -1 : 1)),
-    hints: hidden.includes('hint') ? [] : hintsByHolder(view),
   };
 }
 
@@ -162,13 +154,6 @@ function partitionStart({ links }: ClusterView, { nodes }: Settings, sides: Ring
   const amongOriginal = cuts.filter(({ from, to }) => original.has(from) && original.has(to));
   return (amongOriginal.length > 0 ? amongOriginal : cuts).reduce((latest, { since }) => Math.max(latest, since), 0);
 }
-
-/** Removes the text that students typed: drops the client labels and masks the stored values. */
-export const withoutUserText = ({ summaries, hints }: Annotations): Annotations => ({
-  summaries: summaries.map((summary) => ({ ...summary, values: summary.values?.map(() => '(hidden)') })),
-  clients: [],
-  hints,
-});
 
 const clientName = ({ client }: RequestView): string => client ?? 'client';
 
@@ -339,39 +324,13 @@ function responseText(request: RequestView, isPlain: boolean): string {
   return op === 'get' ? 'not found' : 'ok';
 }
 
-function hintsByHolder({ hints }: ClusterView): readonly HintAnnotation[] {
-  return [...group(hints.held.values(), ({ holder }) => holder)].map(([node, held]) => ({
-    node,
-    owners: [...new Set(held.map(({ owner }) => owner))],
-    count: held.length,
-  }));
+/** A client's card and arrow, in words. */
+export function describeClient(client: ClientAnnotation): string {
+  const { name, node, request, written, response, quorum, returned, others } = client;
+  const values = returned ?? others;
+  const outcome = values === undefined ? response : `${values.leadIns[0]} ${joinWithAnd(values.chips.map(quotedChip))}`;
+  const value = written === undefined ? '' : ` ${quotedChip(written)}`;
+  const slots = quorum && ` ${quorum.label}: ${joinWithAnd(quorum.nodes) || 'none'} responded.`;
+
+  return `${name}: ${request}${value} via ${node}: ${outcome}.${slots ?? ''}`;
 }
-
-const describeHints = ({ node, owners, count }: HintAnnotation): string =>
-  `${node} holds ${countOf(count, 'hint')} for ${owners.join(', ')}.`;
-
-function describeClient({ name, node, request, response, quorum, others }: ClientAnnotation): string {
-  const outcome = others === undefined ? response : `${others.leadIns[0]} ${chipsText(others.chips)}`;
-  const slots = quorum && ` (${quorum.label}, responses: ${quorum.nodes.join(', ') || 'none'})`;
-  return `${name} sent ${request} to ${node}: ${outcome}${slots ?? ''}.`;
-}
-
-function describeSide({ name, nodes }: NodeGroup, summary: SideSummary | undefined): string {
-  const members = `${name}: ${nodes.join(', ')}`;
-  if (summary === undefined) return `${members}.`;
-  const { key } = summary;
-  return `${members}. ${key}: ${availabilityLabel('read', summary)}, ${availabilityLabel('write', summary)}, ${storedValuesText(summary)}.`;
-}
-
-export const describeAnnotations = (
-  { sides, groups }: Pick<RingFrame, 'sides' | 'groups'>,
-  { summaries, clients, hints }: Annotations,
-): string =>
-  [
-    ...(sides.length === 0
-      ? groups.map(({ name, nodes }) => `Datacenter ${name}: ${nodes.join(', ')}.`)
-      : [`Network partition with ${sides.length} sides.`]),
-    ...sides.map((side, i) => describeSide(side, summaries[i])),
-    ...hints.map(describeHints),
-    ...clients.map(describeClient),
-  ].join(' ');

@@ -16,6 +16,7 @@ import {
   rebuildingText,
   ringRole,
 } from '../../../selectors/node-conditions';
+import { describeCuts, namesOrCount } from '../../common/cut-text';
 import { inDifferentGroups, type NodeGroup } from '../geometry/node-groups';
 import { type LoadLevel, utilisationOf } from './utilisation';
 
@@ -39,7 +40,9 @@ export interface NodeStatus {
   readonly conditionText: string;
   /** Such as "2 hints pending", if other nodes hold hints for this one while it is down. */
   readonly pendingHints: string | undefined;
-  /** Full description, for the tooltip and screen readers. */
+  /** Who suspects the node or has marked it down, which the ring draws as lines and dots. */
+  readonly beliefs: readonly string[];
+  /** Full description, for the tooltip. */
   readonly description: string;
 }
 
@@ -102,6 +105,7 @@ export function nodeStatus(
     text: [...texts, pendingHints].filter(Boolean).join(' · '),
     conditionText: texts.filter(Boolean).join(' · '),
     pendingHints,
+    beliefs: peers.descriptions.flatMap((text) => text || []),
     description: `${node}: ${descriptions.filter(Boolean).join('; ')}`,
   };
 }
@@ -155,12 +159,22 @@ function peerBeliefs(subject: NodeId, view: ClusterView, sides: readonly NodeGro
   };
 }
 
-export function ringDescription(view: ClusterView, nodes: readonly NodeId[], hasBand: boolean): string {
-  const notLive = nodes.filter((node) => view.nodes.get(node)?.state !== 'live');
-  const cuts = view.links.cut.size;
+/** The first thing that a screen reader says about the diagram: what it shows, and its faults. */
+export function ringSummary(
+  view: ClusterView,
+  { nodes, sides }: { readonly nodes: readonly NodeId[]; readonly sides: readonly NodeGroup[] },
+  hasBand: boolean,
+  key: string | undefined,
+): string {
+  const cluster = nodes.length === 1 ? 'One server' : `${hasBand ? 'Ring' : 'Cluster'} of ${nodes.length} nodes`;
+  const down = nodes.filter((node) => (view.nodes.get(node)?.state ?? 'live') !== 'live');
+
   return [
-    nodes.length === 1 ? 'One server' : `${hasBand ? 'Ring' : 'Cluster'} of ${nodes.length} nodes`,
-    notLive.length === 0 ? 'all live' : `${notLive.length} not live: ${notLive.slice(0, 8).join(', ')}`,
-    cuts === 0 ? 'no link cut' : `${cuts} link ${cuts === 1 ? 'direction' : 'directions'} cut`,
-  ].join('; ');
+    key === undefined ? `${cluster}.` : `${cluster}, showing the key “${key}”.`,
+    ...(down.length === 0 ? [] : [`${namesOrCount(down)} ${down.length === 1 ? 'is' : 'are'} down.`]),
+    ...describeCuts(
+      view,
+      sides.map((side) => side.nodes),
+    ),
+  ].join(' ');
 }

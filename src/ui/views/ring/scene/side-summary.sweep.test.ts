@@ -6,7 +6,7 @@ import { sweep } from '../../../../base/testing/sweep';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { create } from '../../../../lab/node-lab';
 import { ringOf } from '../../../../lab/settings/ring-queries';
-import { annotationsOf, describeAnnotations } from './annotations';
+import { annotationsOf, describeClient } from './annotations';
 import { latestQuorums } from './participants';
 import { partitionSides } from './partition-sides';
 
@@ -16,7 +16,7 @@ function shown(lab: ObservableLab, key = KEY, view = lab.trace.latest()) {
   const ring = ringOf(lab.config);
   const sides = partitionSides([...view.nodes.keys()], view);
   const annotations = annotationsOf(view, lab.config, { ring, sides }, key);
-  return { ...annotations, sides, text: describeAnnotations({ sides, groups: sides }, annotations) };
+  return { ...annotations, sides, text: annotations.clients.map(describeClient).join(' ') };
 }
 
 it.each(['ap', 'cp', 'ca'] as const)(
@@ -70,26 +70,25 @@ it.each(['ap', 'cp', 'ca'] as const)(
   },
 );
 
-it('the partition summary shows each side’s value, hints and client, both live and for a past time', async () => {
+it('the partition summary shows each side’s availability and client, both live and for a past time', async () => {
   const lab = await create({}, { seed: 1 });
   await lab.client('phone').put(KEY, 'pen', { via: 'n1' });
   await lab.client('laptop').get(KEY, { via: 'n4' });
-  expect(shown(lab).text).toContain('laptop sent get cart:alice to n4: returns pen (R=2, responses: n4, n3).');
+  expect(shown(lab).text).toContain('laptop: get cart:alice via n4: returns “pen”. R=2: n4 and n3 responded.');
   await lab.partition([['n1', 'n2']]);
   await lab.runFor(10_000);
   expect(shown(lab).clients.map(({ tone }) => tone)).toEqual(['outdated', 'outdated']);
   await lab.client('phone').put(KEY, 'ink', { via: 'n1' });
   await lab.client('laptop').put(KEY, 'cup', { via: 'n4' });
   await lab.runFor(100);
-  const { text } = shown(lab);
+  const { text, summaries } = shown(lab);
   const index = lab.trace.length;
-  expect(text).toContain('Side A: n1, n2. cart:alice: can read, can write, ink.');
-  expect(text).toContain('Side B: n3, n4, n5. cart:alice: can read, can write, cup.');
-  expect(text).toContain('n5 holds 1 hint for n1.');
+  expect(summaries).toMatchObject(Array(2).fill({ read: 'yes', write: 'yes' }));
+  expect(text).toContain('phone: put cart:alice “ink” via n1: ok.');
   await lab.heal();
   await lab.runFor(10_000);
-  expect(shown(lab)).toMatchObject({ sides: [], hints: [] });
-  expect(shown(lab, KEY, lab.trace.atIndex(index)).text).toBe(text);
+  expect(shown(lab)).toMatchObject({ sides: [], summaries: [] });
+  expect(shown(lab, KEY, lab.trace.atIndex(index))).toMatchObject({ text, summaries });
   await lab.close();
 });
 
@@ -138,7 +137,7 @@ it.each([5, 15])(
     await lab.partition([['n1', 'n2']]);
 
     const keys = Array.from({ length: 20 }, (_, i) => `key ${i}`);
-    for (const key of keys) expect(shown(lab, key).text).toContain(`n1, n2. ${key}: can read, can write`);
+    for (const key of keys) expect(shown(lab, key).summaries[0]).toMatchObject({ key, read: 'yes', write: 'yes' });
 
     const results = await Promise.all(
       keys.flatMap((key) => [lab.put(key, 1, { via: 'n2' }), lab.get(key, { via: 'n2' })]),

@@ -1,11 +1,9 @@
-// What one side of a partition stores for a key, and whether requests for that key would succeed there.
+// Whether requests for a key would succeed on one side of a partition.
 
 import { RequestModel } from '../../../../analysis/what-if/request-model';
 import { configuredLinks } from '../../../../base/default-link';
 import type { NodeId } from '../../../../base/ids';
 import type { LinkSettings, Settings } from '../../../../trace/events/event';
-import { keyStateOf } from '../../../../trace/facts/replicas';
-import { unquoted } from '../../../../trace/text/version-names';
 import type { ClusterView } from '../../../../trace/views/views';
 import { isResponsive } from '../../../selectors/node-conditions';
 import type { RingFrame } from './use-ring-frame';
@@ -19,8 +17,6 @@ export interface SideSummary {
   readonly write: Availability;
   /** The default R and W that `read` and `write` assume. Set only if clients may use other consistency levels. */
   readonly quorum?: Pick<Settings, 'r' | 'w'>;
-  /** The newest values in the side's replicas and hints. Undefined if the trace does not cover the key. */
-  readonly values: readonly string[] | undefined;
 }
 
 export function summarizeSide(
@@ -52,10 +48,7 @@ export function summarizeSide(
     if (!outcomes.includes(true)) return 'no';
     return outcomes.includes(false) || hasUnmodelledFault(view, settings, responsive) ? 'maybe' : 'yes';
   };
-  const stored = keyStateOf(view, key, (node) => side.includes(node));
-  const isUnknown = stored.siblings.length === 0 && side.some((node) => view.nodes.get(node)?.hasMoreKeys);
-  const values = isUnknown ? undefined : stored.siblings.map(({ name, value }) => (value ? unquoted(name) : 'deleted'));
-  return { key, read: availability('get'), write: availability('put'), values };
+  return { key, read: availability('get'), write: availability('put') };
 }
 
 /** Whether a slow or faulty disk or link could fail a request. RequestModel does not account for these faults. */
@@ -81,6 +74,3 @@ export function availabilityLabel(op: 'read' | 'write', { [op]: availability, qu
   }
   return { yes: `can ${op}`, no: `cannot ${op}`, maybe: `${op} may fail`, hidden: `${op}: ?` }[availability];
 }
-
-export const storedValuesText = ({ values }: SideSummary): string =>
-  values === undefined ? 'value not in the trace' : values.join(' | ') || 'no value';

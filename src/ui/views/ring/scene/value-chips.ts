@@ -78,3 +78,5 @@ export function putChip(view: ClusterView, put: RequestView, characters: number)
 }
 
 export const chipsText = (chips: readonly Chip[]): string => chips.map(({ short }) => short.text).join(' | ');
+
+export const quotedChip = ({ short }: Chip): string => `“${short.text}”`;
