@@ -243,7 +243,8 @@ test('the gossip tab shows who suspects a killed node, who confirmed it, and tha
   await expect(page.locator(`[data-view=gossip] [data-node=${suspectingNode}]`)).toContainText('suspects n3');
   await belief.click();
   await expect(page.locator('[data-step=active]')).toContainText(/Confirmed.*1 of 2/);
-  await expect(belief).toHaveAccessibleName(
+  await expect(belief).toHaveAccessibleName(/^n3 in n\d’s table: heartbeat \d+, suspected/);
+  await expect(belief).toHaveAccessibleDescription(
     new RegExp(`^${suspectingNode} has suspected n3 for .*; n\\d confirmed: 1 of 2\\.$`),
   );
 

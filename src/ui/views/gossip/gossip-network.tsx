@@ -2,6 +2,7 @@
 
 import { memo, useCallback } from 'react';
 import type { NodeId } from '../../../base/ids';
+import { countOf } from '../../../base/text/count-of';
 import { joinWithAnd } from '../../../base/text/format-list';
 import type { DiagramPart } from '../../../course/parts';
 import { type Sides, sidesOf } from '../../../trace/facts/partition';
@@ -10,6 +11,7 @@ import type { Size } from '../../browser/use-size';
 import { useActions, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
 import { useAllows, useScreen } from '../../session/use-screen';
+import { describeCuts } from '../common/cut-text';
 import { useCaptionBeat } from '../common/use-subject';
 import { Arrow, inBox, Lines, Picture, useFitted } from '../picture/picture';
 import type { Point } from '../ring/geometry/ring-geometry';
@@ -54,10 +56,11 @@ export function GossipNetwork({ state, subject, round, omitted, hasAllBars, room
   const layOut = useCallback((within: Size) => layOutGossip(groups.nodes, groups.sides, within), [groups]);
   const fitted = useFitted({ ...room, height: room.height - (hasVerdict ? VERDICT_HEIGHT : 0) }, layOut, whole);
   const { layout } = fitted;
+  const summary = [`Heartbeat tables of ${countOf(nodes.length, 'node')}.`, ...describeCuts(view, groups.sides)];
 
   return (
     <div data-part="matrix network" className="flex min-w-0 grow flex-col">
-      <Picture fitted={fitted} role="group" aria-label={describeTables(state)}>
+      <Picture fitted={fitted} role="group" aria-label={summary.join(' ')}>
         {layout.sides.map((box) => (
           <div key={`${box.x} ${box.y}`} style={inBox(box)} className="rounded-[0.7em] bg-(--group)" />
         ))}
@@ -109,17 +112,6 @@ export function describeRestart({ view }: GossipState, subject: NodeId): string 
   if (!isCountingAgain) return undefined;
 
   return `${subject} has restarted and counts from 1 again. Its higher incarnation number marks these heartbeats as newer.`;
-}
-
-function describeTables({ view, nodes }: GossipState): string {
-  const tables = nodes.map((node) => {
-    if (view.nodes.get(node)?.state !== 'live') return `${node} is down`;
-    const entries = [...(view.membership.get(node) ?? [])].map(
-      ([peer, { heartbeat, status }]) => `${peer} ${heartbeat}${status === 'up' ? '' : ` ${status}`}`,
-    );
-    return `${node} has ${entries.join(', ') || 'no counters yet'}`;
-  });
-  return `Heartbeat tables: ${tables.join('; ')}.`;
 }
 
 interface LinksProps {

@@ -55,11 +55,18 @@ export const MembershipEntry = memo(function MembershipEntry(props: EntryProps) 
   if (props.isFaded && !isDoubted) look = 'text-xs text-ink-2';
   else if (isChanged && kind === 'up') look = 'bg-accent-soft font-bold text-accent';
 
+  const facts = [
+    heartbeat ? `heartbeat ${heartbeat}` : 'no heartbeat',
+    isDoubted && kind,
+    note !== kind && note,
+    isChanged && kind === 'up' && 'just arrived',
+  ];
+
   return (
     <button
       type="button"
       title={description ?? subject}
-      aria-label={description}
+      aria-label={`${subject} in ${observer}’s table: ${facts.filter(Boolean).join(', ')}`}
       tabIndex={isInQuestion ? 0 : -1}
       data-observer={observer}
       data-subject={subject}

@@ -105,9 +105,15 @@ export function RoundMessages({ round, state, subject, fitted, isNarrated, isBri
         if (box === undefined) return null;
 
         const tone = isLost(flight) ? 'bad' : toneOf(flight);
+        const text =
+          typeof content === 'string'
+            ? content
+            : content.map(([node, counter]) => `${node} ${counter === 'down' ? 'is' : 'at'} ${counter}`).join(', ');
         return (
           <div
             key={flight.id}
+            role="img"
+            aria-label={`Message from ${flight.from} to ${flight.to}: ${text}`}
             data-message={flight.type}
             data-link={`${flight.from}>${flight.to}`}
             style={{ ...inBox(box), color: `var(--${tone})`, background: `var(--${tone}-soft)` }}

@@ -91,7 +91,7 @@ export const SequenceDiagram = memo(function SequenceDiagram(props: SequenceDiag
         style={style}
         data-diagram={props.name}
         role="img"
-        aria-label={sequence.items.flatMap((item) => (item.kind === 'disk' ? [] : describeItem(item))).join('; ')}
+        aria-label={sequence.items.flatMap((item) => (item.kind === 'disk' ? [] : describeItem(item))).join('. ')}
       >
         <Lines size={layout}>
           {sequence.lanes.map(({ id, name }) => (

@@ -59,23 +59,23 @@ describe('the sequence diagram of a story', () => {
     expect(lost.length).toBeGreaterThan(1);
     expect(lines.slice(lines.indexOf('n3: crashes'))).toEqual([
       'n3: crashes',
-      'phone → n1: put cart:alice = “pen, cup”',
+      'phone to n1: put cart:alice = “pen, cup”',
       'n1: “pen, cup” · 1 of 3',
-      'n1 → n3: store “pen, cup” (lost)',
-      'n1 → n4: store “pen, cup”',
+      'n1 to n3: store “pen, cup” (lost)',
+      'n1 to n4: store “pen, cup”',
       'n4: “pen, cup”',
-      'n4 → n1: ack · 2 of 3',
+      'n4 to n1: ack · 2 of 3',
       'n1: n3 timed out: 100 ms',
-      'n1 → n2: hint for n3',
+      'n1 to n2: hint for n3',
       'n2: hint “pen, cup” for n3',
-      'n2 → n1: ack · 3 of 3',
-      'n1 → phone: ok',
-      expect.stringMatching(/^n2 → n3: deliver the hint \(lost \d times\)$/),
+      'n2 to n1: ack · 3 of 3',
+      'n1 to phone: ok',
+      expect.stringMatching(/^n2 to n3: deliver the hint \(lost \d times\)$/),
       'n3: restarts',
       'n3: recovers stale “pen”',
-      'n2 → n3: deliver the hint',
+      'n2 to n3: deliver the hint',
       'n3: “pen, cup”',
-      'n3 → n2: ack',
+      'n3 to n2: ack',
       'n2: deletes the hint',
     ]);
     await lab.close();
@@ -120,9 +120,9 @@ describe('the sequence diagram of a story', () => {
     expect(linesOf(story)).toEqual(
       expect.arrayContaining([
         'links cut: n1–n2, n1–n3',
-        'n1 → n2: store “pen” (lost: link cut)',
+        'n1 to n2: store “pen” (lost: link cut)',
         'links healed: n1–n2, n1–n3',
-        expect.stringMatching(/^n1 → phone: siblings “(pen” and “ink|ink” and “pen)”$/),
+        expect.stringMatching(/^n1 to phone: siblings “(pen” and “ink|ink” and “pen)”$/),
       ]),
     );
     await lab.close();
@@ -134,7 +134,7 @@ describe('the sequence diagram of a story', () => {
     await lab.put(KEY, 'pen', VIA_N1);
     await lab.runFor(30_000);
     const lines = linesOf(storyOf(lab));
-    expect(lines.slice(-3)).toEqual(['n1: n3 timed out: 100 ms', 'n4 → n3: anti-entropy', 'n3: “pen”']);
+    expect(lines.slice(-3)).toEqual(['n1: n3 timed out: 100 ms', 'n4 to n3: anti-entropy', 'n3: “pen”']);
     await lab.close();
   });
 
@@ -261,7 +261,7 @@ describe('the sequence diagram of one request', () => {
       { id: 'n4', role: 'secondary' },
       { id: 'n1', role: 'primary' },
     ]);
-    expect(linesOf(diagram)[1]).toBe('n4 → n1: forward');
+    expect(linesOf(diagram)[1]).toBe('n4 to n1: forward');
     await lab.close();
   });
 
@@ -293,7 +293,7 @@ describe('the sequence diagram of one request', () => {
     const diagram = diagramOf(lab, put);
     expect(diagram.lanes.at(-1)).toMatchObject({ id: 'n2', role: 'fallback for n3' });
     expect(diagram.items.filter(({ kind }) => kind === 'wait')).toHaveLength(1);
-    expect(linesOf(diagram)).toContain('n1 → n2: hint for n3');
+    expect(linesOf(diagram)).toContain('n1 to n2: hint for n3');
     expect(linesOf(diagramOf(lab, put, true)).join()).not.toContain('n2');
     await lab.close();
   });
@@ -311,8 +311,8 @@ describe('the sequence diagram of one request', () => {
     expect(linesOf(diagramOf(lab, get))).toEqual(
       expect.arrayContaining([
         'n3: stale “pen” · 1 of 1',
-        'n3 → laptop: stale: “pen”',
-        'n1 → n3: “ink” · late',
+        'n3 to laptop: stale: “pen”',
+        'n1 to n3: “ink” · late',
         'n3: read repair: “ink”',
       ]),
     );
@@ -356,7 +356,7 @@ describe('what a sequence diagram says about a replica', () => {
     await lab.put(KEY, 'pen', { w: 3 });
     for (const node of ['n1', 'n2', 'n3']) await lab.wipe(node);
     const diagram = diagramOf(lab, await lab.get(KEY, VIA_N1));
-    expect(linesOf(diagram)).toContain('n1 → client: misses a lost write: not found');
+    expect(linesOf(diagram)).toContain('n1 to client: misses a lost write: not found');
     await lab.close();
   });
 });

@@ -108,5 +108,5 @@ export function describeItem(item: Item): string {
   const [first, second] = lanesOf(item).map((lane) => lane.replace(/^client /, ''));
   if (item.kind !== 'arrow') return first === undefined ? item.text : `${first}: ${item.text}`;
   const outcome = item.loss?.text ?? (item.state === 'in-flight' ? 'in flight' : undefined);
-  return `${first} → ${second}: ${item.text}${outcome === undefined ? '' : ` (${outcome})`}`;
+  return `${first} to ${second}: ${item.text}${outcome === undefined ? '' : ` (${outcome})`}`;
 }

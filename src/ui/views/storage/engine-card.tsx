@@ -141,7 +141,12 @@ function Subtitle({ card, table, tag, isLog }: SubtitleProps) {
   if (table !== undefined) {
     const title = `Key range: ${recordKeyLabel(table.smallest)} … ${recordKeyLabel(table.largest)}`;
     return (
-      <p title={title} className={`${LINE} text-ink-2`}>
+      <p
+        role="img"
+        aria-label={keyRangeText(table).replace(' … ', ' to ')}
+        title={title}
+        className={`${LINE} text-ink-2`}
+      >
         {keyRangeText(table)}
       </p>
     );
@@ -166,7 +171,7 @@ function ErasedMemtable({ picture: { log }, placed }: EngineCardProps) {
       className={`${FRAME} border-dashed border-bad text-bad`}
     >
       <h3 className="font-bold">Memtable</h3>
-      <s title={names} className={`${LINE} font-mono`}>
+      <s role="img" aria-label={`Erased keys: ${names || 'none'}`} title={names} className={`${LINE} font-mono`}>
         {names}
       </s>
       <p className="my-auto font-semibold whitespace-normal">Empty: erased by the crash</p>

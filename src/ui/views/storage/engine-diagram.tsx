@@ -16,6 +16,7 @@ import { ListedEntries } from './entry-list';
 import { FilterCard } from './filter-card';
 import { type EngineLayout, filterOf, layOutEngine } from './storage-layout';
 import { allListedEntries, type StoragePicture, withFlush, withReadSteps } from './storage-picture';
+import { describeEngine } from './storage-text';
 
 interface EngineDiagramProps extends EngineProps {
   readonly room: Size;
@@ -82,9 +83,20 @@ export function EngineDiagram(props: EngineDiagramProps) {
 
   return (
     <ListedEntries value={listed}>
-      <Picture fitted={fitted} isStill={isBusy} className={isLesson ? '' : 'mt-0'}>
+      <Picture
+        fitted={fitted}
+        isStill={isBusy}
+        role="group"
+        aria-label={describeEngine(headline.node, picture, fitted.layout)}
+        className={isLesson ? '' : 'mt-0'}
+      >
         {memory && (
-          <div {...moving('memory')} style={inBox(memory)} className="rounded-[0.7em] bg-accent-soft px-3.5 py-2.5">
+          <div
+            {...moving('memory')}
+            aria-hidden
+            style={inBox(memory)}
+            className="rounded-[0.7em] bg-accent-soft px-3.5 py-2.5"
+          >
             <p className="font-bold">Memory</p>
             <p className={`text-xs whitespace-normal text-ink-2 ${isWide ? '' : 'w-18'}`}>lost in a crash</p>
           </div>
@@ -92,6 +104,7 @@ export function EngineDiagram(props: EngineDiagramProps) {
         {disk && (
           <p
             {...moving('disk')}
+            aria-hidden
             data-part={omitted.includes('disk') ? undefined : 'disk'}
             style={inBox(disk)}
             className="rounded-[0.7em] bg-(--group) px-3.5 py-0.5"
@@ -138,7 +151,13 @@ export function EngineDiagram(props: EngineDiagramProps) {
           ))}
         </Lines>
         {label && (
-          <b {...moving(label.text)} style={inBox(label.box)} className="text-center text-accent">
+          <b
+            {...moving(label.text)}
+            role="img"
+            aria-label={`Operation: ${label.text}`}
+            style={inBox(label.box)}
+            className="text-center text-accent"
+          >
             {label.text}
           </b>
         )}
@@ -157,6 +176,9 @@ function LevelName({
   return (
     <p
       {...moving(`level ${level}`)}
+      role="img"
+      aria-label={`Level ${level}: ${tables.map(({ title }) => title).join(', ')}`}
+      aria-hidden={!isNamed}
       data-part={`level:${level}`}
       style={inBox(box)}
       className="pt-2 text-xs text-ink-2"

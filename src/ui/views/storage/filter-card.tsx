@@ -36,9 +36,11 @@ export function FilterCard({ placed, table, step, isPassed, hasBits }: FilterCar
       className={`${FRAME} bg-panel ${step === undefined ? 'border-line-strong' : isAbsent ? 'border-ink-2' : 'border-accent ring-1 ring-accent'}`}
     >
       <h3 className={`h-5.25 shrink-0 truncate font-bold ${placed.box.width < ROOMY_WIDTH ? 'text-xs' : ''}`}>
-        Bloom filter
+        Bloom filter<span className="sr-only"> of {table.title}</span>
       </h3>
-      <p className={`${LINE} text-ink-2`}>of {table.title}</p>
+      <p aria-hidden className={`${LINE} text-ink-2`}>
+        of {table.title}
+      </p>
       {bloom && <BloomBits bloom={bloom} block={step?.block} />}
       {isPassed && !step && <p className="mt-auto flex h-8.5 items-center text-sm text-ink-2">not asked</p>}
       {step && (
@@ -81,12 +83,12 @@ function BloomBits({ bloom: { bits, probes }, block }: BloomBitsProps) {
 
   return (
     <div data-part="bloom" data-bits={bits} className="flex h-15 flex-col pb-1">
-      <p className={`${LINE} text-ink-2`}>
+      <p aria-hidden className={`${LINE} text-ink-2`}>
         Bits<span data-part="numbers"> of block {block}</span>
       </p>
       <svg
         role="img"
-        aria-label={`Bloom filter of ${bits.length} bits, of which ${bits.replaceAll('0', '').length} are 1`}
+        aria-label={`${bits.length} bits. Tested: ${tested.map((bit) => `bit ${bit} is ${bits[bit]}`).join(', ')}`}
         viewBox={`0 0 ${columns} ${rows}`}
         preserveAspectRatio="xMinYMid"
         className="min-h-0 w-full flex-1 overflow-visible"

@@ -1,9 +1,13 @@
 // The Storage view's explanations: of its headline, and of each step of a read.
+
+import { countOf } from '../../../base/text/count-of';
+import { joinWithAnd } from '../../../base/text/format-list';
 import type { ReadStep } from '../../../trace/headlines/read-steps';
 import { clientKeyOfRecord, rangeText } from '../../../trace/headlines/record-text';
 import type { StorageHeadline } from '../../../trace/headlines/storage-headline';
 import { shortKey } from '../../../trace/text/short-value';
-import { entriesOf, type TableCard } from './storage-picture';
+import { type EngineLayout, filterOf, type PlacedCard } from './storage-layout';
+import { entriesOf, type StoragePicture, type TableCard } from './storage-picture';
 
 const READ_ORDER = 'A read checks memory first, then SSTables from newest to oldest.';
 const WRITE_PATH = 'Each write goes to the write-ahead log and the memtable. A full memtable is flushed to an SSTable.';
@@ -58,4 +62,30 @@ export function keyRangeText(table: TableCard): string {
   const [from, to] = ends.map((end) => shortKey(end, ends, 18).text);
   if (last === undefined && isClientKey(smallest)) return `keys from ${from}`;
   return `${last === undefined ? '' : 'keys '}${from} … ${to}`;
+}
+
+/** The picture's summary for screen readers: which of its cards stand in memory, and which on the disk. */
+export function describeEngine(node: string, { levels }: StoragePicture, { cards }: EngineLayout): string {
+  const isDrawn = (place: PlacedCard['place']) => cards.some((card) => card.place === place);
+  const tables = levels.flatMap((level) => level.tables);
+  const filters = tables.filter(({ table }) => isDrawn(filterOf(table))).length;
+  const files = tables.filter(({ table }) => isDrawn(table));
+  const newest = levels.find(({ level }) => level === 0)?.tables[0];
+
+  const zones = {
+    'In memory, lost in a crash': [
+      isDrawn('memtable') && 'the memtable',
+      isDrawn('immutable') && 'a full memtable',
+      filters > 0 && countOf(filters, 'Bloom filter'),
+    ],
+    'On disk': [
+      isDrawn('log') && 'the write-ahead log',
+      ...files.map((file) => (file === newest && files.length > 1 ? `${file.title} (newest)` : file.title)),
+    ],
+  };
+  const sentences = Object.entries(zones).flatMap(([zone, parts]) => {
+    const drawn = parts.filter((part) => part !== false);
+    return drawn.length === 0 ? [] : `${zone}: ${joinWithAnd(drawn)}.`;
+  });
+  return [`The storage of ${node}.`, ...sentences].join(' ');
 }

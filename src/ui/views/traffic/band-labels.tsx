@@ -42,13 +42,15 @@ export function BandLabels({
     const nonZero = countTexts(shown, period.postponed, 0).filter((text) => !isZero(text));
     const zoom = hasLargeLabels && width >= MIN_LARGE_LABEL_PX && nonZero.length <= roomAt(LARGE_ZOOM) ? LARGE_ZOOM : 1;
     const counts = countTexts(shown, period.postponed, roomAt(zoom));
+    const description = `${spokenLabel(label)}: ${counts.join(', ') || 'no requests'}`;
     return (
       <button
         key={period.from}
         type="button"
         data-band={kind}
         aria-pressed={isSelected}
-        title={`${label}: ${counts.join(', ') || 'no requests'}`}
+        aria-label={description}
+        title={description}
         onClick={() => onSelect(isSelected ? undefined : period.from)}
         style={{
           left,
@@ -75,6 +77,9 @@ export function BandLabels({
     );
   });
 }
+
+/** A screen reader does not speak the bar between the sides of a partition. */
+export const spokenLabel = (label: string): string => label.replaceAll(' | ', ' apart from ');
 
 const isZero = (text: string): boolean => Number.parseInt(text, 10) === 0;
 

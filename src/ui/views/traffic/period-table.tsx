@@ -2,6 +2,8 @@
 import { max } from 'd3';
 import { latencyText } from '../../../trace/story/statements/traffic-text';
 import { labTimeText } from '../../../trace/text/units';
+import { useHiddenParts } from '../../session/use-screen';
+import { spokenLabel } from './band-labels';
 import type { Band, PlotData } from './plot-scene';
 
 const COLUMNS = [
@@ -19,16 +21,26 @@ const COLUMNS = [
   'Most hints waiting',
   'Most keys whose replicas differ',
 ];
+/** A lesson that hides a kind of mark hides its column too. */
+const COLUMN_OF_PART: Readonly<Record<string, string>> = {
+  stale: 'Stale reads',
+  siblings: 'With siblings',
+  lost: 'Lost writes',
+};
 const NOT_MEASURED = 'not measured';
 
 export function PeriodTable({ data }: { readonly data: PlotData }) {
+  const hidden = useHiddenParts();
+  const isShown = (column = '') => !hidden.some((part) => COLUMN_OF_PART[part] === column);
+  if (data.bands.length === 0) return null;
+
   return (
     <div className="sr-only">
       <table>
         <caption>Traffic by period</caption>
         <thead>
           <tr>
-            {COLUMNS.map((name) => (
+            {COLUMNS.filter(isShown).map((name) => (
               <th key={name} scope="col">
                 {name}
               </th>
@@ -38,10 +50,10 @@ export function PeriodTable({ data }: { readonly data: PlotData }) {
         <tbody>
           {data.bands.map((band) => (
             <tr key={band.period.from}>
-              <th scope="row">{band.label}</th>
-              {cellsOf(band, data).map((cell, i) => (
-                <td key={COLUMNS[i + 1]}>{cell ?? NOT_MEASURED}</td>
-              ))}
+              <th scope="row">{spokenLabel(band.label)}</th>
+              {cellsOf(band, data).map(
+                (cell, i) => isShown(COLUMNS[i + 1]) && <td key={COLUMNS[i + 1]}>{cell ?? NOT_MEASURED}</td>,
+              )}
             </tr>
           ))}
         </tbody>

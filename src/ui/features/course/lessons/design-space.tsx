@@ -144,7 +144,7 @@ const PLAIN_MARK = { path: 'M-4 0a4 4 0 1 0 8 0a4 4 0 1 0 -8 0', colour: 'var(--
 const CORNER_MARK = { fill: 'none', stroke: 'var(--bad)', strokeWidth: 2, strokeDasharray: '4 3' };
 
 const Legend = ({ titles }: { readonly titles: readonly string[] }) => (
-  <ul aria-label="Legend" className="flex flex-wrap gap-x-4 text-xs text-ink-2 *:flex *:items-center *:gap-1">
+  <ul aria-hidden className="flex flex-wrap gap-x-4 text-xs text-ink-2 *:flex *:items-center *:gap-1">
     {titles.map((title, i) => (
       <li key={title}>
         <svg aria-hidden viewBox="-9 -9 18 18" className="size-4">

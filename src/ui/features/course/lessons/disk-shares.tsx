@@ -28,6 +28,9 @@ export function DiskShares({ sizes = {} }: { readonly sizes: Readonly<Record<str
         {disks.slice(0, MAX_NODES).map(({ node, size, share }) => {
           const load = (share * total) / size;
           const isOver = load > MAX_IMBALANCE;
+          const tokens = countOf(ring.tokens.filter((token) => token.node === node).length, 'token');
+          const percent = Math.round(100 * share);
+          const description = `${node}: disk of size ${size}, ${tokens}, ${percent} % of the ring${isOver ? ', too full' : ''}. Its fair share is ${Math.round((100 * size) / total)} %.`;
           return (
             <li
               key={node}
@@ -36,7 +39,7 @@ export function DiskShares({ sizes = {} }: { readonly sizes: Readonly<Record<str
               style={{ flex: `${size} 1 0` }}
               className="flex min-w-0 flex-col gap-1"
             >
-              <div className="relative flex-1">
+              <div role="img" aria-label={description} className="relative flex-1">
                 <div
                   style={{
                     height: heightOf(load),
@@ -54,23 +57,19 @@ export function DiskShares({ sizes = {} }: { readonly sizes: Readonly<Record<str
                 />
                 <p className="absolute inset-x-0 bottom-1">
                   {isOver && <span className="block font-semibold">too full</span>}
-                  <strong className="font-semibold whitespace-nowrap sm:text-xl low:text-xs">
-                    {Math.round(100 * share)} %
-                  </strong>
+                  <strong className="font-semibold whitespace-nowrap sm:text-xl low:text-xs">{percent} %</strong>
                   <span className="block">of the ring</span>
                 </p>
               </div>
-              <p>
+              <p aria-hidden>
                 <strong className="block text-[1.2em] font-semibold">{node}</strong>
-                <span className="block h-[2.5em] text-ink-2">
-                  {countOf(ring.tokens.filter((token) => token.node === node).length, 'token')}
-                </span>
+                <span className="block h-[2.5em] text-ink-2">{tokens}</span>
               </p>
             </li>
           );
         })}
       </ul>
-      <p className="text-center text-xs text-ink-2 sm:text-sm low:text-xs">
+      <p aria-hidden className="text-center text-xs text-ink-2 sm:text-sm low:text-xs">
         Box: the node’s disk. Fill: its share of the ring. Dashed line: its fair share.
       </p>
     </div>

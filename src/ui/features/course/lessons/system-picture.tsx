@@ -89,7 +89,11 @@ function Part({ name, path, isLayer }: PartProps) {
       className={`relative flex min-w-0 rounded-lg border border-line-strong bg-stage px-1 py-1 text-center leading-tight data-lit:border-accent data-lit:bg-accent-soft motion-safe:transition-colors in-data-roomy:p-2 ${isLayer ? 'col-span-4 flex-wrap items-baseline justify-center gap-x-3' : 'flex-col'}`}
     >
       {order > 0 && (
-        <span className="absolute -top-1.5 -left-1 size-4 rounded-full bg-accent text-[0.6875rem] leading-4 font-semibold text-accent-ink in-data-roomy:-top-2 in-data-roomy:size-5 in-data-roomy:text-xs in-data-roomy:leading-5">
+        <span
+          role="img"
+          aria-label={`Step ${order}`}
+          className="absolute -top-1.5 -left-1 size-4 rounded-full bg-accent text-[0.6875rem] leading-4 font-semibold text-accent-ink in-data-roomy:-top-2 in-data-roomy:size-5 in-data-roomy:text-xs in-data-roomy:leading-5"
+        >
           {order}
         </span>
       )}

@@ -1,6 +1,7 @@
 // The outside of the system picture: a client, and the messages of one request between the nodes on the hash ring.
 import type { ReactNode } from 'react';
 import type { NodeId } from '../../../../base/ids';
+import { joinWithAnd } from '../../../../base/text/format-list';
 import { ringOf } from '../../../../lab/settings/ring-queries';
 import { isDown } from '../../../../trace/facts/faults';
 import type { RequestView } from '../../../../trace/views/views';
@@ -98,13 +99,17 @@ export function SystemRequest({ opened, keyName, request, hasSent, isNarrow, chi
   ];
   const { x, y } = pointOf(opened);
 
+  const roles = tokens.map(({ name, notes: [role] }) => (role ? `${name} (${role.text})` : name));
+  const receivers = messages.flatMap(({ node, isSent }) => (isSent && node !== opened ? node : []));
+  const description = [
+    `Ring, clockwise from the hash of “${keyName}”: ${roles.join(', ')}.`,
+    `${lines.map(({ text }) => text).join(': ')}, via ${opened}.`,
+    ...(receivers.length === 0 ? [] : [`${opened} sends the request to ${joinWithAnd(receivers)}.`]),
+  ];
+
   return (
     <div ref={frame} className={`relative ${isNarrow ? 'min-h-24 flex-1' : 'flex-[2]'}`}>
-      <svg
-        role="img"
-        aria-label={`A client sends its request to ${opened}. On the ring, “${keyName}” has the replicas ${order.slice(0, config.n).join(', ')}.`}
-        className="absolute size-full overflow-visible"
-      >
+      <svg role="img" aria-label={description.join(' ')} className="absolute size-full overflow-visible">
         <path
           d={`M${x} ${y}${isNarrow ? `L8 ${height}H${width - 8}` : `L${width} 8V${height - 8}`}Z`}
           className="fill-accent/10"

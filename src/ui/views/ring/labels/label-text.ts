@@ -1,3 +1,4 @@
+import { countOf } from '../../../../base/text/count-of';
 import { tokenLabel } from '../geometry/key-walk';
 import { tokensToLabel } from '../layout/ring-mode';
 import { availabilityLabel } from '../scene/side-summary';
@@ -25,6 +26,7 @@ export function describeLabels(context: LabelContext): readonly string[] {
     ...describeKey(context),
     ...listed('Keys on the ring', keys),
     ...listed('Ranges', [...new Set(rangesToLabel(context).map(({ text }) => text))]),
+    ...context.transfers.map(({ source, gainer, keys }) => `${countOf(keys, 'key')} from ${source} to ${gainer}.`),
     ...scene.quorums.flatMap(({ op, nodes }) => listed(quorumLabel(op, hidden), nodes)),
     ...network.links.flatMap(({ from, to, label }) => (label ? `Link between ${from} and ${to}: ${label}.` : [])),
   ];

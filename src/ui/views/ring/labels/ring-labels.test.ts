@@ -15,8 +15,8 @@ import { layOutMode } from '../layout/ring-mode';
 import type { ClientAnnotation } from '../scene/annotations';
 import { keyPlacement } from '../scene/selected-key';
 import type { RingFrame } from '../scene/use-ring-frame';
-import {type LabelContext, layOutLabels } from './ring-labels';
 import { describeLabels } from './label-text';
+import { type LabelContext, layOutLabels } from './ring-labels';
 
 /** The stage in windows of 1366×650 and 1920×950. */
 const LAPTOP = { width: 1066, height: 527 };
@@ -184,7 +184,7 @@ it('the enlarged ring states the rule, and a badge has its node’s colour', () 
 
 it('a screen reader gets the position of the key’s dot, and its replicas only once they are drawn', () => {
   const nodes = [2, 26, 51].map((token, i) => ({ id: `n${i + 1}`, tokens: [token] }));
-  const config = { nodes, n: 2, tokenRange: [0, 63] as [number, number] };
+  const config = { nodes, n: 2, keyTokens: { sofa: 48 }, tokenRange: [0, 63] as [number, number] };
   const { context, frame } = pictureOf({ size: LAPTOP, config, key: 'sofa', ring: 'large', isPreview: false });
   const textWhen = (hidesReplicas: boolean) => {
     const state = { name: 'sofa', hintHolders: [], targets: [], isLive: () => true, hidesReplicas };

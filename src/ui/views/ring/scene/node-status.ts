@@ -166,7 +166,8 @@ export function ringSummary(
   hasBand: boolean,
   key: string | undefined,
 ): string {
-  const cluster = nodes.length === 1 ? 'One server' : `${hasBand ? 'Ring' : 'Cluster'} of ${nodes.length} nodes`;
+  const members = nodes.filter((node) => view.nodes.has(node) || !isRemoved(view, node));
+  const cluster = members.length === 1 ? 'One server' : `${hasBand ? 'Ring' : 'Cluster'} of ${members.length} nodes`;
   const down = nodes.filter((node) => (view.nodes.get(node)?.state ?? 'live') !== 'live');
 
   return [

@@ -1,0 +1,56 @@
+// What a screen reader gets in place of lines, arrows and positions.
+import { expect, it } from 'vitest';
+import { boxText } from '../../course/problems/figure-text';
+import { create } from '../../lab/node-lab';
+import { ringSummary } from './ring/scene/node-status';
+import { partitionSides } from './ring/scene/partition-sides';
+import { describeClock, describeVersion } from './versions/version-text';
+
+it('the ring’s summary names the key, the nodes that are down, the sides and the other cut links', async () => {
+  const lab = await create({}, { seed: 1 });
+  const summary = () => {
+    const view = lab.trace.latest();
+    const nodes = [...view.nodes.keys()];
+    return ringSummary(view, { nodes, sides: partitionSides(nodes, view) }, true, 'cart');
+  };
+
+  await lab.partition([['n1', 'n2']]);
+  expect(summary()).toBe(
+    'Ring of 5 nodes, showing the key “cart”. A partition separates n1 and n2 from n3, n4 and n5.',
+  );
+
+  await lab.heal();
+  await lab.kill('n5');
+  await lab.cut('n3', 'n4');
+  await lab.cut('n2', 'n1', { oneWay: true });
+  expect(summary()).toContain(
+    'n5 is down. The link between n3 and n4 is cut. The link from n2 to n1 is cut in that direction only.',
+  );
+  await lab.close();
+});
+
+it('a version has the clock that is drawn, and names what it replaces as the picture does', async () => {
+  const lab = await create({ nodes: 3 }, { seed: 1 });
+  await lab.client('phone').put('cart', 'pen', { via: 'n1' });
+  await lab.client('phone').put('cart', 'ink', { via: 'n2' });
+  const key = lab.trace.latest().versions.get('cart');
+  const [, second] = key?.versions.values() ?? [];
+  if (key === undefined || second === undefined) throw new Error('The second put made no version.');
+
+  const heading = { hasLabel: true, writer: 'by phone', tag: undefined };
+  expect(describeVersion(second, key, heading)).toBe('D2, “ink”, written by phone. Replaces D1.');
+  expect(describeVersion(second, key, { ...heading, hasLabel: false })).toBe(
+    '“ink”, written by phone. Replaces “pen”.',
+  );
+  expect(describeClock({ clock: second.clock }, ['n1', 'n2', 'n3'])).toBe('Vector clock n1:1 n2:1 n3:0.');
+  expect(describeClock({ clock: second.context, dot: second.dot }, ['n1'])).toBe('Context n1:1, dot n2:1.');
+  await lab.close();
+});
+
+it('a problem’s box names its children, and its hashes only when it is open', () => {
+  const boxes = Array.from({ length: 15 }, (_, i) => ({ name: `${i + 1}`, hashes: ['aaaa', 'bbbb'] as const }));
+  const tree = { kind: 'tree', showsAllHashes: false, boxes } as const;
+
+  expect(boxText(tree, 5, false)).toBe('Box 6, with children 12 and 13');
+  expect(boxText(tree, 11, true)).toBe('Box 12, a bucket: A has aaaa, B has bbbb');
+});
