@@ -48,6 +48,7 @@ test('a task explains a miss from the run, can be retried, and counts as solved 
   await expect(task(page)).toHaveAttribute('data-task', 'shown');
   await page.goto('/#chapter=1/6');
   await expect(task(page)).toContainText('Checkout needs');
+  await expect(page.getByRole('img', { name: 'n1, 3 keys: price, cup, lamp.' })).toBeVisible();
   await button(page, 'Skip the task').click();
   await button(page, 'Back to the course').click();
   await expect(status(page, 7)).toContainText('Task solved');

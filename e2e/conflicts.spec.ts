@@ -11,7 +11,7 @@ test('a keyboard user can create a partition, and merge the resulting siblings r
     keys.reduce((before, key) => before.then(() => page.keyboard.press(key)), Promise.resolve());
   const hasPlace = () => page.evaluate(() => document.activeElement !== document.body);
   await press('w');
-  await expect(page.getByLabel('Key')).toBeFocused();
+  await expect(page.getByLabel('Key', { exact: true })).toBeFocused();
   await press('Escape', 'p');
   const dialog = page.getByRole('dialog');
   await expect(dialog.getByRole('button', { name: 'n1' })).toBeFocused();

@@ -31,7 +31,6 @@ const PLAIN_CARD: CardContent = {
   paused: false,
   utilisation: 0,
   loadLevel: 'normal',
-  description: '',
   isMember: false,
   isChanging: false,
   isActing: false,
@@ -82,7 +81,7 @@ export const Legend = () => (
       {CARDS.map(([meaning, look]) => (
         <li key={meaning} className="flex items-center gap-3">
           <ul inert className="relative shrink-0" style={{ width: BOX.width, height: BOX.height }}>
-            <NodeCard content={{ ...PLAIN_CARD, ...look }} controls="none" />
+            <NodeCard content={{ ...PLAIN_CARD, ...look, text: { notes: '', values: '' } }} controls="none" />
           </ul>
           {meaning}
         </li>

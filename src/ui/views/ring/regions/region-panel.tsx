@@ -17,7 +17,7 @@ import { boxStyle, NAME_EM, SMALL_TEXT, smallTextEm, textEm } from '../cards/car
 import { TONE_COLOURS } from '../cards/client-card';
 import { ValueChip } from '../cards/value-chip';
 import type { Panel } from '../layout/network-layout';
-import type { ClientAnnotation } from '../scene/annotations';
+import { type ClientAnnotation, describeClient } from '../scene/annotations';
 import { CHIP_CHARACTERS, versionChip } from '../scene/value-chips';
 
 interface RegionPanelProps {
@@ -211,19 +211,22 @@ function Clients({
 }
 
 function LastRequest({ client, view }: { readonly client: ClientAnnotation; readonly view: ClusterView }) {
-  const { id, name, node, request, response, tone, written, returned, quorum } = client;
+  const { id, name, node, response, tone, written, returned, quorum } = client;
   const { op, startedAt = 0, answeredAt, outcome } = view.requests.recent.get(id) ?? {};
   const chips = returned?.chips ?? (written ? [written] : []);
   const took = answeredAt === undefined ? '' : ` in ${durationText((answeredAt - startedAt) / 1000)}`;
   const count = outcome === 'unknown' && quorum ? ` · ${quorum.nodes.length} of ${quorum.needed}` : '';
   const result = returned === undefined ? response + count : returned.leadIns.at(-1)?.replace(':', '') || 'ok';
+  const description = describeClient(client);
 
   return (
     <div
       data-ring-client={name}
       data-via={node}
       data-part="request"
-      title={`${name}: ${request} via ${node}: ${response}`}
+      role="img"
+      aria-label={took === '' ? description : `${description} Answered${took}.`}
+      title={description}
       className={`${LINE} flex-wrap ${SMALL_TEXT}`}
     >
       <span className="flex min-w-0 items-center gap-x-[0.35em]">

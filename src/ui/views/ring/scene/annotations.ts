@@ -328,7 +328,10 @@ function responseText(request: RequestView, isPlain: boolean): string {
 export function describeClient(client: ClientAnnotation): string {
   const { name, node, request, written, response, quorum, returned, others } = client;
   const values = returned ?? others;
-  const outcome = values === undefined ? response : `${values.leadIns[0]} ${joinWithAnd(values.chips.map(quotedChip))}`;
+  const outcome =
+    values === undefined
+      ? response.replace(/…$/, '')
+      : `${values.leadIns[0]} ${joinWithAnd(values.chips.map(quotedChip))}`;
   const value = written === undefined ? '' : ` ${quotedChip(written)}`;
   const slots = quorum && ` ${quorum.label}: ${joinWithAnd(quorum.nodes) || 'none'} responded.`;
 
