@@ -1,8 +1,9 @@
 // Lets React keep updating a page that the browser has translated (facebook/react issue 11538).
 //
 // Chrome's translator replaces text nodes with <font> elements. Firefox's detaches all children of an element, and puts
-// them back in the translation's order, with other text in the same nodes. Both merge text nodes and drop some. React
-// keeps the nodes that it created, so it would throw, or write to a node that is no longer on the page.
+// them back in the translation's order, with other text in the same nodes. Both merge text nodes and drop some.
+// Others replace a text node with a new one. React keeps the nodes that it created, so it would throw, or write to a
+// node that is no longer on the page.
 //
 // This module notes what a translator changes. Just before React touches a translated sentence, it puts the sentence
 // back as React left it, and the translator then translates it again. Until a translator acts, it only watches.
@@ -19,6 +20,7 @@ const originalTexts = new WeakMap<Node, string>();
 
 const isFont = (node: unknown): boolean => node instanceof Element && node.tagName === 'FONT';
 const isText = (node: Node): node is Text => node instanceof Text;
+const markOf = (node: Node): Element | null => (node instanceof Element ? node.closest('[translate=no]') : null);
 const parentOf = (node: Node): Node | null => originalParents.get(node) ?? node.parentNode;
 const childrenOf = (node: Node): readonly ChildNode[] => originalChildren.get(node) ?? [...node.childNodes];
 
@@ -62,8 +64,13 @@ function noteChanges(records: readonly MutationRecord[]): void {
 }
 
 /** An editor changes its own text nodes, and what is inside a <font> belongs to the translator. */
-const isTranslatable = (node: Node | null): node is HTMLElement =>
-  node instanceof HTMLElement && node.translate && !node.isContentEditable && !isFont(node);
+function isTranslatable(node: Node | null): node is Element {
+  if (!(node instanceof Element) || isFont(node) || (node instanceof HTMLElement && node.isContentEditable)) return false;
+
+  // Firefox translates a marked word with the sentence around it.
+  const mark = markOf(node);
+  return mark === null || INLINE_TAGS.has(mark.nodeName);
+}
 
 function childrenBefore(parent: Node, changes: readonly MutationRecord[]): readonly ChildNode[] {
   const children: Node[] = [...parent.childNodes];
@@ -92,8 +99,12 @@ function interceptUpdates(observer: MutationObserver): void {
       noteChanges(observer.takeRecords());
       isBypassed = true;
       try {
+        const parent = this.parentNode;
         restoreSentenceOf(this);
-        return update.apply(this, given);
+
+        // React writes an element's only text to its current first child, which may have been the translator's.
+        const isDiscarded = isText(this) && this.parentNode === null;
+        return update.apply((isDiscarded && parent?.firstChild) || this, given);
       } finally {
         isBypassed = false;
         observer.takeRecords();
@@ -108,8 +119,14 @@ function interceptUpdates(observer: MutationObserver): void {
 
 function restoreSentenceOf(node: Node): void {
   const element = isText(node) ? parentOf(node) : node;
-  // A running counter must not take the words around it back to English.
   if (element === null || (element.isConnected && !isTranslatable(element))) return;
+
+  // A running counter must not take the words around it back to English.
+  const mark = element.isConnected ? markOf(element) : null;
+  if (mark !== null) {
+    restore(mark);
+    return;
+  }
 
   let sentence = element;
   for (let inner: Node | null = element; inner !== null && INLINE_TAGS.has(inner.nodeName); ) {
