@@ -3,7 +3,7 @@
 
 import type { Page } from '@playwright/test';
 import { EXERCISES } from '../src/course/content/exercises';
-import { chooseVia, client, clientTab, inPage, nodeRow, stageView } from './support/lab-page';
+import { chooseVia, client, clientTab, inPage, nodeRow, ringNode, stageView } from './support/lab-page';
 import { smallTexts } from './support/readable';
 import { expect, test } from './support/test';
 
@@ -270,8 +270,44 @@ for (const { inCi, ...size } of SMALL_WINDOWS)
       for (const step of LAST_TIPS[name] ?? []) await step(page);
       await expect(card(page).getByRole('status').getByText('Solved.')).toBeInViewport({ ratio: 0.99 });
       await expect(card(page).getByRole('link').first()).toBeInViewport();
+      await expect(
+        page.locator('[data-stage] :is([data-mode=beside], [data-mode=network]) [data-held=true]'),
+      ).toHaveCount(0); // only a tile has a bar in place of a value
       await expectReadableDiagram(page);
     });
+
+test.describe('after a mistake on a low touch screen', () => {
+  test.use({ hasTouch: true, viewport: { width: 683, height: 325 } });
+
+  test('the advice is unfolded, the via menu shows every node, and the nodes keep their values', async ({ page }) => {
+    await page.goto('/#exercise=read-the-past');
+    await expect(card(page).locator('[data-check=untouched]')).toBeAttached();
+    for (const step of [put('old'), get]) await step(page);
+    await expect(card(page).locator('[data-check=missed]')).toContainText('The get returned');
+    await expect(card(page).locator('details')).toHaveCount(0);
+    await expect(card(page).locator('[data-check]')).toBeInViewport({ ratio: 0.99 });
+
+    await press(/^Client/)(page);
+    await expect(page.getByRole('menuitemcheckbox', { name: 'n5' })).toBeInViewport({ ratio: 0.99 });
+    await page.getByRole('menuitemcheckbox', { name: 'n1' }).click();
+
+    for (const step of [partition('n4'), put('new')]) await step(page);
+    await expect(ringNode(page, 'n1').locator('[data-replica]')).toHaveText('new');
+    await expect(ringNode(page, 'n4').locator('[data-replica]')).toHaveText('old stale');
+  });
+
+  test('two crashes leave room for the goal, the diagram and a hint', async ({ page }) => {
+    await page.goto('/#exercise=bring-it-home');
+    await expect(card(page).locator('[data-check=untouched]')).toBeAttached();
+    for (const step of [inMenu('n5', 'Crash'), inMenu('n4', 'Crash'), put('ink')]) await step(page);
+
+    await expect(page.locator('[data-ring] [data-hints]')).toContainText('ink');
+    await expect(card(page).locator('[data-check=missed]')).toContainText('still down');
+    await expect(page.getByRole('button', { name: 'Heal' })).toBeInViewport({ ratio: 0.99 });
+    await expectReadableDiagram(page);
+    await expectGoalAndVerdictInView(page);
+  });
+});
 
 test('no fault can be injected while another option’s cluster is being prepared', async ({ page }) => {
   await page.goto('/#exercise=cheap-rescue');

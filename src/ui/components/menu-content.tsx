@@ -13,6 +13,9 @@ interface MenuContentProps {
 }
 
 const ENABLED = '[role^=menuitem]:not([data-disabled])';
+/** A low window has room for five rows, and a touch screen shows no scrollbar to say that there are more. */
+const COLUMNS =
+  'grid-cols-[auto_auto] gap-x-3 *:not-[[role^=menuitem]]:col-span-full low:max-w-(--radix-popper-available-width) low:has-[>:nth-child(6)]:grid';
 
 export function MenuContent({ button, align, byKey, onClose, children }: MenuContentProps) {
   const interactedOutside = useRef(false);
@@ -42,7 +45,7 @@ export function MenuContent({ button, align, byKey, onClose, children }: MenuCon
             event.preventDefault();
             if (!interactedOutside.current) button.current?.focus();
           }}
-          className="z-70 max-h-(--radix-popper-available-height) min-w-44 overflow-auto rounded-lg border border-line bg-panel p-1 shadow-raised"
+          className={`z-70 max-h-(--radix-popper-available-height) min-w-44 overflow-auto rounded-lg border border-line bg-panel p-1 shadow-raised ${COLUMNS}`}
         >
           {children}
         </Menu.Content>

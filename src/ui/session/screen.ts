@@ -204,7 +204,7 @@ function controlParts(situation: Situation): Record<ControlPart, boolean> {
   };
 }
 
-/** Storage has buttons for the node that it draws. So has the ring, unless a low window shrinks its cards to names. */
+/** Storage has buttons for the node that it draws. So has the ring, unless a low window leaves its cards no room. */
 const hasFaultControls = ({ task, stage, isLow }: Situation): boolean =>
   Boolean(task?.exercise.actions.length) && stage !== 'storage' && (stage !== 'ring' || isLow);
 

@@ -101,7 +101,7 @@ export function RingLayers({ frame, scene, view, onEnlarge }: RingLayersProps) {
         <section aria-label="Nodes" className="pointer-events-none absolute inset-0 z-1">
           <ul>
             {network.nodes.map((content) => (
-              <NodeCard key={content.node} content={content} controls={scene.controls} />
+              <NodeCard key={content.node} content={content} controls={scene.cardControls} />
             ))}
           </ul>
         </section>

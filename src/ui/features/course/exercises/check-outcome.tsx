@@ -15,7 +15,7 @@ import { openRun } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
 import { retryCheck } from './check-work';
 
-/** Longer feedback shows only its first sentence until it is unfolded. */
+/** Longer feedback shows only its first sentence until it is unfolded. Advice after a mistake is never folded. */
 const MAX_UNFOLDED_CHARACTERS = { phone: 120, tablet: 260, desk: 260 };
 
 const BOX =
@@ -71,7 +71,7 @@ function gistOf(check: Check | undefined) {
 }
 
 function Verdict({ check }: { readonly check: Check }) {
-  if (check.is === 'missed') return <GoalFeedback title="Not yet." finding={check.finding} />;
+  if (check.is === 'missed') return <GoalFeedback title="Not yet." finding={check.finding} isAdvice />;
   if (check.is === 'failed')
     return (
       <p>
@@ -91,11 +91,7 @@ function Verdict({ check }: { readonly check: Check }) {
         <strong className="font-semibold text-warn">Your solution depends on timing.</strong> With other message delays,
         it met the goal {grade.held} times out of {grade.tried}.
       </p>
-      {grade.miss !== undefined && (
-        <Folded>
-          <FailingSeedNotice miss={grade.miss} work={work} />
-        </Folded>
-      )}
+      {grade.miss !== undefined && <FailingSeedNotice miss={grade.miss} work={work} />}
     </>
   );
 }
@@ -107,10 +103,16 @@ const Folded = ({ children }: { readonly children: ReactNode }) => (
   </details>
 );
 
-function GoalFeedback({ title, finding }: { readonly title?: string; readonly finding: GoalResult }) {
+interface GoalFeedbackProps {
+  readonly title?: string;
+  readonly finding: GoalResult;
+  readonly isAdvice?: boolean;
+}
+
+function GoalFeedback({ title, finding, isAdvice = false }: GoalFeedbackProps) {
   const { says, holds } = finding;
   const limit = useScreen(({ size }) => MAX_UNFOLDED_CHARACTERS[size]);
-  const [lead, ...rest] = says.length > limit ? says.split(/(?<=\.) /) : [says];
+  const [lead, ...rest] = says.length > limit && !isAdvice ? says.split(/(?<=\.) /) : [says];
 
   return (
     <>

@@ -121,7 +121,7 @@ function CardHeader({ open }: OpenExerciseProps) {
     navigate(task.assignment === undefined ? COURSE_ROUTE : assignmentRoute(task.assignment));
   };
   return (
-    <header className="flex items-baseline gap-x-3 *:min-h-0!">
+    <header className="flex items-baseline gap-x-3 *:min-h-0! low:-order-1">
       <h2 className="min-w-0 flex-1 font-semibold text-accent small:truncate">
         {chapter !== undefined && `Chapter ${chapter.number} · `}
         {task.exercise.title}
@@ -197,7 +197,7 @@ function ExerciseButtons({ open, isSolved }: OpenExerciseProps & { readonly isSo
   };
 
   return (
-    <div className="flex flex-wrap items-center gap-1.5 small:[&>button]:h-7 small:[&>button]:px-2">
+    <div className="flex flex-wrap items-center gap-1.5 low:-order-1 low:[&>button]:min-h-0! small:[&>button]:h-7 small:[&>button]:px-2">
       {!isSolved && (
         <>
           {takesMs !== undefined && (

@@ -21,7 +21,7 @@ export function FaultControls() {
     <fieldset
       aria-label="Faults"
       disabled={isBeingReplaced}
-      className="flex min-w-0 flex-wrap items-center gap-1.5 px-3.5 pt-1.5 last:pb-1.5 small:gap-1 small:px-2 small:py-0.5! small:[&>button]:gap-0 small:[&>button]:px-1"
+      className="flex min-w-0 shrink-0 flex-wrap items-center gap-1.5 px-3.5 pt-1.5 last:pb-1.5 small:flex-nowrap small:gap-1 small:overflow-x-auto small:px-2 small:py-0.5! small:[&>[aria-haspopup]]:min-w-fit! small:[&>[aria-haspopup]]:shrink small:[&>[aria-haspopup]]:basis-11 small:[&>button]:gap-0 small:[&>button]:px-1"
     >
       {[...view.nodes.values()].map(({ node, state }) => (
         <Menu
@@ -29,9 +29,11 @@ export function FaultControls() {
           align="start"
           trigger={
             <Button size="small" disabled={isBeingReplaced}>
-              <span translate="no">{node}</span>
-              {state !== 'live' && <span className="text-bad"> down</span>}
-              <ChevronDown aria-hidden size="0.75rem" />
+              <span className="small:grid small:leading-none">
+                <span translate="no">{node}</span>{' '}
+                {state !== 'live' && <span className="text-bad small:text-xs small:leading-none">down</span>}
+              </span>
+              <ChevronDown aria-hidden size="0.75rem" className={state === 'live' ? '' : 'small:hidden'} />
             </Button>
           }
         >

@@ -119,7 +119,7 @@ export function QuickForm() {
   const field = {
     autoComplete: 'off',
     spellCheck: false,
-    className: 'h-8 min-w-0 flex-1 low:order-first low:basis-2/5',
+    className: 'h-8 min-w-0 flex-1 low:order-first low:min-h-0! low:basis-2/5',
   };
   return (
     <form
@@ -177,7 +177,7 @@ function ClientMenu({ client: { name, form, edit } }: ClientProps) {
     >
       {(hasOthers ? clients : [name]).map((each) => (
         <MenuItem key={each} checked={each === name} onSelect={() => activateClient(each)}>
-          {each}
+          <span translate="no">{each}</span>
         </MenuItem>
       ))}
       <hr className="my-1 border-line" />

@@ -16,7 +16,7 @@ import { playbackOf, usePlayback } from '../../../playback/store';
 const NOTE_MS = 4000;
 
 const LOOK =
-  'pointer-events-none absolute inset-x-1 bottom-1 z-10 mx-auto flex w-fit flex-wrap items-center justify-center gap-x-2 gap-y-1 rounded-lg border border-accent bg-panel px-3 py-1 text-center [overflow-wrap:anywhere] max-sm:bottom-0 max-sm:px-2 max-sm:py-0.5 max-sm:text-xs';
+  'pointer-events-none absolute inset-x-1 bottom-1 z-10 mx-auto flex w-fit flex-wrap items-center justify-center gap-x-2 gap-y-1 rounded-lg border border-accent bg-panel px-3 py-1 text-center [overflow-wrap:anywhere] small:bottom-0 small:px-2 small:py-0.5 small:text-xs';
 
 const ABOVE_GIVE_UP = 'max-sm:bottom-8!';
 
@@ -63,7 +63,8 @@ export function NextAction() {
   // That toast would cover the buttons.
   useEffect(() => void (wait?.isStopped && toast.dismiss(PAUSED_TOAST)), [wait]);
 
-  if (wait === undefined) return note === undefined ? null : <p className={`${LOOK} text-ink-2`}>{note}</p>;
+  // In a low window, the note would cover the nodes just when the fault shows its effect.
+  if (wait === undefined) return note === undefined ? null : <p className={`${LOOK} text-ink-2 low:hidden`}>{note}</p>;
 
   const asksAboutRepair = wait.isStopped && wait.isRepair;
   return (

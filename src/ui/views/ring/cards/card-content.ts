@@ -48,8 +48,8 @@ interface NodeLook
 
 export interface TileContent extends NodeLook {
   readonly kind: 'tile';
-  /** The colour indexes of the versions that it holds. */
-  readonly versions: readonly number[];
+  /** The key's versions on any node, oldest first. Each has the same place on every tile, as well as its colour. */
+  readonly versions: readonly { readonly id: string; readonly colour: number; readonly isHeld: boolean }[];
   readonly hasHints: boolean;
 }
 
@@ -98,7 +98,7 @@ const WIDTHS = {
 };
 /** In a larger cluster, nodes that play no part have only a heading. */
 const MAX_NODES_WITH_EQUAL_CARDS = 6;
-const MAX_TILE_VERSIONS = 3;
+const MAX_TILE_VERSIONS = 6;
 /** The share of its second line that a tall chip leaves free. */
 const UNUSED_BY_TALL_CHIP = 0.5;
 
@@ -108,6 +108,10 @@ export function nodeContents(context: CardContext, layout: NetworkLayout) {
   const { values, characters } = fittingValues(context, layout);
   const key = scene.selectedKey && keyStateOf(view, scene.selectedKey.name);
   const holders = new Set(key && [...key.nodes, ...key.hints.map(({ holder }) => holder)]);
+  const storedOn = (node: NodeId) => (key && !hidden.includes('replica') ? versionsHeld(key, node).stored : []);
+  const onAnyNode = [...new Set(layout.tile && key?.nodes.flatMap(storedOn))]
+    .sort((a, b) => a.label.localeCompare(b.label, 'en', { numeric: true }))
+    .slice(-MAX_TILE_VERSIONS);
 
   // The nodes keep their order in the document wherever they stand, so that they can glide.
   const nodes = frame.hosts.flatMap((node): NodeContent | readonly [] => {
@@ -123,13 +127,17 @@ export function nodeContents(context: CardContext, layout: NetworkLayout) {
     if (layout.card !== undefined && layout.withCards.has(node))
       return { ...cardOf(context, look, status, layout.card, values.get(node) ?? []), text };
 
-    const stored = key === undefined || hidden.includes('replica') ? [] : versionsHeld(key, node).stored;
+    const stored = storedOn(node).map(({ id }) => id);
     return {
       ...look,
       text,
       kind: 'tile',
       fontPx: layout.tile?.fontPx ?? 0,
-      versions: stored.slice(-MAX_TILE_VERSIONS).map(({ label }) => versionColourIndex(label)),
+      versions: onAnyNode.map(({ id, label }) => ({
+        id,
+        colour: versionColourIndex(label),
+        isHeld: stored.includes(id),
+      })),
       hasHints: !hidden.includes('hint') && (view.nodes.get(node)?.hintsHeld ?? 0) > 0,
     };
   });
@@ -262,7 +270,7 @@ function cardOf(
   const beats = status.state === 'live' && !hidden.includes('gossip') && scene.beat?.topic !== 'ring';
   const place = hasBody && notes.length === 1 && status.label === undefined ? 'below' : 'heading';
   const heartbeat = beats && (place === 'below' || isSmall || inner > WIDTHS.bystander) ? place : undefined;
-  const buttons = (scene.controls === 'none' ? 0 : WIDTHS.power) + (heartbeat === 'heading' ? WIDTHS.heart : 0);
+  const buttons = (scene.cardControls === 'none' ? 0 : WIDTHS.power) + (heartbeat === 'heading' ? WIDTHS.heart : 0);
   const lineEm = inner - (heartbeat === 'below' ? WIDTHS.heartbeat : WIDTHS.linePadding);
 
   // A card without values has its key count below the heading, where its values will be.
@@ -285,7 +293,7 @@ function cardOf(
     kind: 'card',
     emptySlot: hasEmptySlot ? (isAwaited ? 'no value yet' : '') : undefined,
     box:
-      scene.controls === 'none' || frame.mode !== 'beside'
+      scene.controls === 'none' || (frame.mode !== 'beside' && !frame.stage.isReduced)
         ? boxAround(centreOf(look.box), Math.round(width), height)
         : inCorner(look.box, { width, height }),
     below: filled,

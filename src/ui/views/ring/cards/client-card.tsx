@@ -37,7 +37,10 @@ export const CLIENT_LINE = 'flex h-[2.05em] shrink-0 items-center gap-[0.4em]';
 const CLIENT_PADDING_EM = 1.6;
 const CHIP_GAP_EM = 0.8;
 
-/** The card with its heading. `suffix` follows the request. `notes` put into words what it shows besides `client`. */
+/**
+ * The card with its heading. `suffix` follows the request. `notes` put into words what it shows besides `client`.
+ * Without children, it is one low line.
+ */
 export function ClientFrame({
   client,
   slot,
@@ -46,7 +49,7 @@ export function ClientFrame({
   suffix,
   notes = [],
   children,
-}: PlacedClient & { readonly suffix?: ReactNode; readonly notes?: readonly string[]; readonly children: ReactNode }) {
+}: PlacedClient & { readonly suffix?: ReactNode; readonly notes?: readonly string[]; readonly children?: ReactNode }) {
   const { id, name, node, request, tone, isCurrent } = client;
   const description = [describeClient(client), ...notes].join(' ');
   const { height, ...box } = boxStyle(slot, fontPx);
@@ -59,16 +62,16 @@ export function ClientFrame({
       data-via={node}
       data-part="request"
       aria-current={isNarrated || undefined}
-      className={`${CARD_FRAME} flex-col rounded-[1.2em] border-[0.1em] px-[0.7em] pb-[0.15em] outline-accent aria-[current]:outline-2 ${colours}`}
+      className={`${CARD_FRAME} flex-col rounded-[1.2em] border-[0.1em] px-[0.7em] ${children ? 'pb-[0.15em]' : ''} outline-accent aria-[current]:outline-2 ${colours}`}
       style={{ ...box, minHeight: height }}
     >
       <p role="img" aria-label={description} className="sr-only" />
-      <div className={`${CLIENT_LINE} mt-[0.1em]`}>
+      <div className={`${CLIENT_LINE} ${children ? 'mt-[0.1em]' : 'h-[1.7em]! [&_div]:h-[1.45em]'}`}>
         <span aria-hidden title={description} className="contents">
           <span translate="no" className="max-w-[60%] shrink-0 truncate text-[1.1em] font-bold">
             {name}
           </span>{' '}
-          <span translate="no" className={`flex-1 truncate text-ink-2 ${SMALL_TEXT}`}>
+          <span translate="no" className={`flex-1 truncate text-ink-2 ${children ? '' : 'min-w-[2.5em]'} ${SMALL_TEXT}`}>
             {request}
           </span>
           {suffix}
@@ -138,6 +141,23 @@ export const ClientCard = memo(function ClientCard(placed: PlacedClient) {
     </ClientFrame>
   );
 });
+
+/** The request and its outcome in one line, for a stage that is too low for a card. */
+export function ClientLine({ client, slot, fontPx }: PlacedClient) {
+  const { name, request, written, returned, response, tone } = client;
+  const small = smallTextEm(fontPx);
+  const room = slot.width / fontPx - CLIENT_PADDING_EM - textEm(`${name} ${request} Why?`);
+
+  const outcome = returned ? (
+    <Returned {...{ tone, room, small }} values={returned} wrapped={Number.POSITIVE_INFINITY} isStruck={false} />
+  ) : (
+    <>
+      {written && <ValueChip chip={written} />}{' '}
+      <span className={`truncate font-semibold ${SMALL_TEXT} ${TONE_COLOURS[tone]}`}>{response}</span>
+    </>
+  );
+  return <ClientFrame {...{ client, slot, fontPx }} suffix={<> {outcome}</>} />;
+}
 
 interface ReturnedProps extends Pick<ClientAnnotation, 'tone'> {
   readonly values: IntroducedValues;

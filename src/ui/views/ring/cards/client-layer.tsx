@@ -5,7 +5,7 @@ import type { RequestId } from '../../../../base/ids';
 import { QUORUM_COLOURS } from '../nodes/node-groups';
 import type { ClientAnnotation } from '../scene/annotations';
 import { boxStyle } from './card-text';
-import { ClientCard } from './client-card';
+import { ClientCard, ClientLine } from './client-card';
 import { clientSlots, type RequestArrow } from './client-routes';
 import { ContextCard } from './context-card';
 import type { LayerProps } from './use-network';
@@ -60,6 +60,7 @@ export function ClientLayer({
           if (slot === undefined) return null;
 
           const placed = { client, slot, fontPx: stage.clientFontPx };
+          if (stage.hasClientLine) return <ClientLine key={client.name} {...placed} />;
           if (stage.shape === 'wide') return <ContextCard key={client.name} {...placed} view={view} />;
           return <ClientCard key={client.name} {...placed} isNarrated={narrated && narrated === client.id} />;
         })}

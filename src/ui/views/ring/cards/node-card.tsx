@@ -90,8 +90,13 @@ function Tile({ content: { node, fontPx, versions, hasHints, paused, state } }: 
   return (
     <>
       <span className="absolute inset-x-[0.25em] bottom-0 flex h-[0.3em] gap-px empty:hidden">
-        {versions.map((colour) => (
-          <span key={colour} className="flex-1 rounded-t-sm" style={{ background: versionColours(colour).ink }} />
+        {versions.map(({ id, colour, isHeld }) => (
+          <span
+            key={id}
+            data-held={isHeld}
+            className={`flex-1 rounded-t-sm forced-color-adjust-none ${isHeld ? '' : 'invisible'}`}
+            style={{ background: versionColours(colour).ink }}
+          />
         ))}
       </span>
       <span aria-hidden translate="no" title={node} className={fontPx === 0 ? 'sr-only' : 'truncate font-semibold'}>

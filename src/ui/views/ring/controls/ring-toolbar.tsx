@@ -89,11 +89,14 @@ export function RingToolbar({ frame, scene, network, view, onEnlarge }: RingTool
           Compare levels
         </Button>
       )}
-      {isFull && (hasRegions || network === undefined) && !isCompact && mode !== 'heat' && (
-        <Button {...look} aria-label="Show the hash ring" onClick={() => onEnlarge(true)}>
-          {isSmall ? 'Ring' : 'Hash ring'}
-        </Button>
-      )}
+      {isFull &&
+        (hasRegions || (frame.stage.isReduced && hasAllCards) || network === undefined) &&
+        !isCompact &&
+        mode !== 'heat' && (
+          <Button {...look} aria-label="Show the hash ring" onClick={() => onEnlarge(true)}>
+            {isSmall ? 'Ring' : 'Hash ring'}
+          </Button>
+        )}
       {mode === 'heat' && (
         <Button {...look} aria-label="Show the grid" onClick={() => onEnlarge(false)}>
           Grid

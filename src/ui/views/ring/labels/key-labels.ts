@@ -204,6 +204,7 @@ function introduction(frame: RingFrame, key: SelectedKey, names: readonly string
 
 /** Names the key in the top left corner, if a lesson hides the hash ring. */
 function cornerTitle({ frame, hidden, setting }: KeyLabelContext, names: readonly string[]): Label[] {
+  if (frame.stage.isReduced) return [];
   if (setting === 'compared' || (frame.mode !== 'network' && !(frame.mode === 'regions' && setting === 'lesson')))
     return [];
 

@@ -38,9 +38,9 @@ function pictureOf({ size, config, key, ring: wanted, isPreview, setting = 'labo
   const { nodes } = ring;
   const looks = { isPair: false, isCompact: false, hasTitle: false, textScale: 1, toolbar: 'full' } as const;
   const angles = hasOneTokenPerNode(ring) ? nodeAnglesAtTokens(nodes, ring) : undefined;
-  const shape = { nodeCount: nodes.length, datacenters: [], angles };
+  const shape = { nodes, sides: [], datacenters: [], angles };
   const { mode, stage, fixed } = layOutMode(
-    { ...size, ...looks, ring: wanted, hasClients: wanted === 'large' || !isPreview },
+    { ...size, ...looks, ring: wanted, hasClients: wanted === 'large' || !isPreview, needsRing: isPreview },
     shape,
   );
   const sides = Array.from({ length: fixed ? 0 : sideCount }, (_, side) => ({

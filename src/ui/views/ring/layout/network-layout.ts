@@ -144,7 +144,7 @@ function arrange(request: NetworkRequest, attempt: Attempt): NetworkLayout | und
 
 /** Gives each group the room that it needs and a share of the rest. */
 function divide({ area, groups, fontPx, isCompact }: NetworkRequest, attempt: Attempt) {
-  const { axis } = attempt;
+  const { axis, card, tile, mayUseRows } = attempt;
   const isTight = Math.min(area.width, area.height) < TIGHT_AREA_EM * fontPx;
   const gap = (isTight ? PANEL_EM.tightGap : PANEL_EM.gap) * fontPx;
   const padding = (isTight ? PANEL_EM.tightPadding : PANEL_EM.padding) * fontPx;
@@ -152,10 +152,15 @@ function divide({ area, groups, fontPx, isCompact }: NetworkRequest, attempt: At
   const top = Math.max(heading, padding);
 
   const room = (axis === 'y' ? area.height : area.width) - gap * (groups.length - 1);
+  // Side by side in a tight area, each panel needs only the width of its columns of cards.
+  const widthOf = ({ length }: readonly NodeId[]) => {
+    if (!isTight || !mayUseRows || card === undefined || tile !== undefined) return area.width / (groups.length + 1);
+
+    const rows = Math.floor((area.height - top - padding + card.gap.height) / (card.height + card.gap.height));
+    return Math.ceil(length / Math.max(0, rows)) * (card.width + card.gap.width) - card.gap.width + 2 * padding;
+  };
   const needs = groups.map(({ nodes }) =>
-    axis === 'y'
-      ? top + padding + heightOfGroup(nodes, area.width - 2 * padding, attempt)
-      : area.width / (groups.length + 1),
+    axis === 'y' ? top + padding + heightOfGroup(nodes, area.width - 2 * padding, attempt) : widthOf(nodes),
   );
   const spare = needs.reduce((left, need) => left - need, room);
   if (!(spare >= 0)) return undefined;

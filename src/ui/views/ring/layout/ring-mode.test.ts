@@ -23,7 +23,7 @@ it('no mode clips or overlaps its cards, or puts one on the hash ring', { tags: 
     const looks = { isPair: false, isCompact: false, hasTitle: false, textScale: 1 };
     const { mode, stage, fixed } = layOutMode(
       { ...size, ...looks, ring, toolbar: 'full', hasClients: random.chance(0.8) },
-      { nodeCount: nodes.length, datacenters, angles: random.chance(0.4) ? evenAngles(nodes) : undefined },
+      { nodes, sides: [], datacenters, angles: random.chance(0.4) ? evenAngles(nodes) : undefined },
     );
     const network = { ...stage, area: stage.network, nodes, groups: [], featured: nodes.slice(0, 3), isCompact: false };
     const cards = [...(fixed ?? layoutNetwork(network)).slots.values()];
@@ -39,4 +39,34 @@ it('no mode clips or overlaps its cards, or puts one on the hash ring', { tags: 
     modes.add(mode);
   }
   expect([...modes].sort()).toEqual(['beside', 'network', 'placement', 'regions', 'tokens']);
+});
+
+it.each([
+  { width: 489, height: 198, toolbar: 'none' },
+  { width: 396, height: 183, toolbar: 'none' },
+  { width: 390, height: 230, toolbar: 'full' },
+] as const)('a stage of $width×$height has a card for each of five nodes, in any partition', (size) => {
+  const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'].map(nodeId);
+  const looks = { isPair: false, isCompact: false, hasTitle: false, textScale: 1, hasClients: true };
+
+  for (const cut of [0, 1, 2]) {
+    const members = cut === 0 ? [] : [nodes.slice(0, cut), nodes.slice(cut)];
+    const sides = members.map((own, i) => ({ name: `Side ${i}`, shortName: `${i}`, nodes: own }));
+    const { stage } = layOutMode(
+      { ...size, ...looks, ring: 'beside' },
+      { nodes, sides, datacenters: [], angles: undefined },
+    );
+    const network = layoutNetwork({
+      ...stage,
+      area: stage.network,
+      nodes,
+      groups: sides,
+      featured: [],
+      isCompact: false,
+    });
+
+    expect([...network.withCards]).toEqual(nodes);
+    expect(stage.clientSlots).not.toEqual([]);
+    expect(layoutProblems(size, [...network.slots.values(), ...stage.clientSlots])).toEqual([]);
+  }
 });

@@ -3,7 +3,7 @@ import { isLargeCluster } from '../../../../base/cluster-size';
 import type { NodeId } from '../../../../base/ids';
 import type { Ring } from '../../../../lab/settings/ring-queries';
 import type { NodeGroup } from '../geometry/node-groups';
-import type { NetworkLayout } from './network-layout';
+import { layoutNetwork, type NetworkLayout } from './network-layout';
 import { layoutInsideRing } from './placement-layout';
 import { layoutRegions, MAX_REGIONS } from './region-layout';
 import { layoutStage, type StageLayout, type StageRequest } from './stage-layout';
@@ -43,7 +43,9 @@ export interface ModeLayout {
 }
 
 export interface ClusterShape {
-  readonly nodeCount: number;
+  readonly nodes: readonly NodeId[];
+  /** Empty unless the network is partitioned. */
+  readonly sides: readonly NodeGroup[];
   /** Empty unless there are several. */
   readonly datacenters: readonly NodeGroup[];
   /** The angle of each node's token, if each has only one. */
@@ -53,7 +55,8 @@ export interface ClusterShape {
 const MAX_NODES_INSIDE_RING = 8;
 
 /** Returns the first mode that suits the wanted `request.ring` and fits. */
-export function layOutMode(request: StageRequest, { nodeCount, datacenters, angles }: ClusterShape): ModeLayout {
+export function layOutMode(request: StageRequest, cluster: ClusterShape): ModeLayout {
+  const { datacenters, angles } = cluster;
   const { ring, isCompact } = request;
 
   if (ring === 'large' && angles !== undefined && angles.size <= MAX_NODES_INSIDE_RING) {
@@ -69,8 +72,50 @@ export function layOutMode(request: StageRequest, { nodeCount, datacenters, angl
     if (fixed !== undefined) return { mode: 'regions', stage, fixed };
   }
 
-  const stage = layoutStage(isCompact ? { ...request, ring: 'none' } : request);
-  if (ring === 'large' && isLargeCluster(nodeCount)) return { mode: 'heat', stage, fixed: undefined };
+  const stage = isCompact ? layoutStage({ ...request, ring: 'none' }) : stageWithRoomForValues(request, cluster);
+  if (ring === 'large' && isLargeCluster(cluster.nodes.length)) return { mode: 'heat', stage, fixed: undefined };
   if (stage.ring.outer === 0) return { mode: 'network', stage, fixed: undefined };
   return { mode: ring === 'large' ? 'placement' : 'beside', stage, fixed: undefined };
+}
+
+/** At the default text size. */
+const LOW_STAGE_PX = 340;
+/** A narrower card has no room for a word such as "stale" beside its value. */
+const LABELLED_CARD_EM = 8.5;
+/** The usual number of nodes that hold a key: its replicas and a fallback. */
+const HOLDERS = 4;
+
+/** A low stage gives up the small ring, then the clients' cards, and then the client's line, before a node's value. */
+function stageWithRoomForValues(request: StageRequest, { nodes, sides, datacenters }: ClusterShape): StageLayout {
+  const whole = layoutStage(request);
+  const isLow = request.height < LOW_STAGE_PX * request.textScale;
+  const keepsRing = request.ring === 'large' || (request.ring === 'beside' && request.needsRing);
+  if (!isLow || keepsRing || request.isPair || isLargeCluster(nodes.length)) return whole;
+
+  const reduced = (changes: Partial<StageRequest>): StageLayout => ({
+    ...layoutStage({ ...request, ring: 'none', hasTitle: false, ...changes }),
+    isReduced: true,
+  });
+  const stages = [whole, reduced({}), reduced({ isMinimal: true })];
+  const bare = reduced({ isMinimal: true, hasClients: false });
+
+  const groups = sides.length > 0 ? sides : datacenters;
+  const hasCards = (widthEm: number, featured: readonly NodeId[]) => (stage: StageLayout) => {
+    const { card, withCards } = layoutNetwork({
+      ...stage,
+      area: stage.network,
+      nodes,
+      groups,
+      featured,
+      isCompact: false,
+    });
+    return card !== undefined && card.width >= widthEm * card.fontPx && withCards.size >= featured.length;
+  };
+
+  return (
+    stages.find(hasCards(LABELLED_CARD_EM, [])) ??
+    [...stages, bare].find(hasCards(0, [])) ??
+    stages.find(hasCards(0, nodes.slice(0, HOLDERS))) ??
+    bare
+  );
 }

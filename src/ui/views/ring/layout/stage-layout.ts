@@ -1,5 +1,5 @@
 // Divides the stage between the toolbar, the clients, the hash ring and the network. The division does not depend on
-// faults or requests, so that nothing but the nodes moves when they happen.
+// faults or requests, so that nothing but the nodes moves when they happen. Only a low stage leaves parts out for them.
 import type { Size } from '../../../browser/use-size';
 import { type Box, distanceToBox, insetBox } from '../geometry/label-placement';
 import { MAGNIFIED_HEIGHT_EM } from '../geometry/magnified-walk';
@@ -22,6 +22,10 @@ export interface StageLayout extends CardStyle {
   readonly network: Box;
   readonly clientSlots: readonly Box[];
   readonly clientFontPx: number;
+  /** Whether it leaves parts out to make room for the nodes' values. */
+  readonly isReduced?: boolean;
+  /** Whether the only client's slot has a single line. */
+  readonly hasClientLine?: boolean;
   /** The areas of the toolbar and of the guarantees indicator. */
   readonly corners: readonly Box[];
 }
@@ -35,6 +39,10 @@ export interface StageRequest extends Size {
   /** Regions have the whole stage, and show their clients inside their panels. */
   readonly hasRegions?: boolean;
   readonly hasClients: boolean;
+  /** Gives the network the stage, except for one line for a client if there are any. */
+  readonly isMinimal?: boolean;
+  /** Whether the picture is about the small ring, which a low stage must then keep. */
+  readonly needsRing?: boolean;
   /** Whether a key's walk is magnified, if a small ring has room for that. */
   readonly hasWalk?: boolean;
   /** A join needs a wider network, for the keys that cross it. */
@@ -74,6 +82,7 @@ const RING_BELOW_LENS_PX = { least: 64, wanted: 116 };
 /** As a share of the walk's width. */
 const MAX_RING_BELOW_LENS = 0.75;
 const CLIENT_LINES = 2;
+const CLIENT_LINE_EM = { width: 32, height: 1.9, gap: 0.4 };
 
 /** Whether the toolbar's buttons are small. */
 export const isNarrowStage = ({ width }: Size, textScale: number): boolean => width < 620 * textScale;
@@ -93,7 +102,7 @@ export function layoutStage(request: StageRequest): StageLayout {
   if (isCompact) return { ...style, ...layoutCompact(request), clientSlots: [], clientFontPx: fontPx, corners: [] };
 
   const bar = (isNarrowStage(request, textScale) ? TOOLBAR.smallHeight : TOOLBAR.height) * textScale;
-  const margin = width < 500 ? 5 : 12;
+  const margin = width < 500 || request.isMinimal ? 5 : 12;
   const belowTitle = hasTitle ? TITLE_EM * fontPx : margin;
   const belowIndicator = request.hasIndicator ? TOOLBAR.indicatorHeight * textScale : 0;
   const top = hasToolbar ? bar + margin / 2 : Math.max(belowTitle, belowIndicator);
@@ -110,6 +119,8 @@ export function layoutStage(request: StageRequest): StageLayout {
     return { ...style, network: area, ring, clientSlots: [], clientFontPx: fontPx, corners };
   }
 
+  if (request.isMinimal) return { ...style, ...belowClientLine(request, area, fontPx), corners };
+
   // Beside a large ring on a narrow stage, the nodes would form one column and hide the transfers between them.
   const minWidthEm = request.ring === 'large' && !request.hasClients ? MIN_WIDE.largeRingWidthEm : MIN_WIDE.widthEm;
   const isWide = !isPair && width >= minWidthEm * fontPx && width >= MIN_WIDE.ratio * height;
@@ -122,6 +133,21 @@ function layoutCompact(request: StageRequest) {
   const gutter = TOOLBAR_COLUMNS[toolbar] * textScale;
   const network = insetBox({ x: gutter, y: 0, width: width - gutter, height }, 6, 6);
   return { network, ring: layoutRing(request, ring === 'none' ? undefined : network, 0) };
+}
+
+function belowClientLine(request: StageRequest, area: Box, fontPx: number) {
+  const { hasClients } = request;
+  const width = Math.min(area.width, CLIENT_LINE_EM.width * fontPx);
+  const line = { x: area.x + (area.width - width) / 2, y: area.y, width, height: CLIENT_LINE_EM.height * fontPx };
+  const taken = hasClients ? line.height + CLIENT_LINE_EM.gap * fontPx : 0;
+
+  return {
+    clientFontPx: fontPx,
+    clientSlots: hasClients ? [line] : [],
+    hasClientLine: hasClients,
+    network: { ...area, y: area.y + taken, height: area.height - taken },
+    ring: layoutRing(request, undefined, 0),
+  };
 }
 
 /** The ring stands between two clients in a column, and the network has the rest. */

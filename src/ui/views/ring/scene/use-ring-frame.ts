@@ -199,6 +199,7 @@ export function useRingFrame(
     isPair: step?.highlight.includes('contexts') === true && nodes.length === 2 && hidesBand,
     hasClients: wantsLargeRing ? !hides('request') && !isOnlyRingChange : !isPreview,
     hasWalk: wantsWalk && facts.ring.slotOf === undefined,
+    needsRing: step === undefined ? isPreview : wantsWalk,
     hasJoin: joining !== undefined,
     toolbar: !hasToolbar ? 'none' : isCompact && !keepsToolbar ? 'heal' : 'full',
     hasIndicator: hasIndicator && lesson === undefined && !isOnSlide,
@@ -208,7 +209,7 @@ export function useRingFrame(
 
   return useMemo(() => {
     const angles = isAtTokens ? nodeAnglesAtTokens(hosts, facts.ring, facts.next ?? facts.previous) : undefined;
-    const { mode, stage, fixed } = layOutMode(request, { nodeCount: nodes.length, datacenters, angles });
+    const { mode, stage, fixed } = layOutMode(request, { nodes, sides, datacenters, angles });
     const drawnSides = mode === 'regions' ? [] : sides;
     const join =
       joining !== undefined && mode === 'placement' && hosts.includes(joining)

@@ -61,6 +61,8 @@ export interface RingScene {
   readonly hidesUserText: boolean;
   /** The buttons on the cards. A lesson step has none, and a first visit only the power buttons. */
   readonly controls: 'none' | 'power' | 'all';
+  /** Above a row of fault buttons, the cards use their own buttons' room for words such as "stale". */
+  readonly cardControls: RingScene['controls'];
   /** The read and write quorums to highlight. Empty unless a lesson step asks for them. */
   readonly quorums: readonly Quorum[];
   /** It is not named if a student may have typed its name and that must stay hidden. */
@@ -79,6 +81,7 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
   const lesson = useScreen(({ guide }) => guide);
   const hidesUserText = !useShows('user-text');
   const isSimplified = !useShows('secondary-controls');
+  const hasFaultControls = useShows('fault-controls');
   const lab = useLab();
   // The dialogs are about the displayed run, not one that is compared with it.
   const isShown = useRuns(({ shown }) => labOf(shown) === lab);
@@ -117,6 +120,7 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
   const moving = hasSamples ? movingKeys(view, lab.config, sampleKey) : [];
   const samples = joinSamples(moving, frame.hosts, sampleKey, (key) => isFillKey(view, key));
   const dots = () => (frame.join ? layoutSampleDots(frame, samples) : layoutDots(frame, view));
+  const controls = !hasControls(step) ? 'none' : isSimplified || !isShown ? 'power' : 'all';
 
   return {
     highlights,
@@ -137,7 +141,8 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
         ? ringBeat.nodes.find((node) => frame.arcs.some((arc) => arc.node === node))
         : undefined,
     hidesUserText,
-    controls: !hasControls(step) ? 'none' : isSimplified || !isShown ? 'power' : 'all',
+    controls,
+    cardControls: hasFaultControls ? 'none' : controls,
     quorums: highlights.includes('quorum') ? latestQuorums(view, shownKey) : [],
     selectedKey: placement,
   };
