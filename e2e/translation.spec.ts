@@ -4,9 +4,19 @@ import type { Page } from '@playwright/test';
 import { CHAPTER_NAMES } from '../src/course/content/lessons/chapter-names';
 import { button, card, solveStep, type WrittenStep } from './support/chapter-steps';
 import { pointer } from './support/input-devices';
-import { client, clientTab, inPage, openPage, operations, putByHand, ringNode } from './support/lab-page';
+import {
+  client,
+  clientTab,
+  inPage,
+  openPage,
+  openQuiet,
+  operations,
+  putByHand,
+  showTab,
+  stageView,
+} from './support/lab-page';
 import { expect, test } from './support/test';
-import { expectCurrentTranslation, translatePages } from './support/translator';
+import { expectCurrentTranslation, expectProtectedData, translatePages } from './support/translator';
 
 test.use({ simulated: true, viewport: { width: 1366, height: 650 } });
 
@@ -98,11 +108,35 @@ test('a partition, a conflict and its repair are followed in a translated labora
   await button(page, 'Crash n4').last().click();
   await expect(caption.locator('font').first()).toContainText(/n4.* ~/); // one sentence, translated as a whole
   await expectCurrentTranslation(page);
+  await expectProtectedData(page.getByTestId('lab-clock'), /\d/);
+});
 
-  const isTranslatable = (element: HTMLElement) => element.translate;
-  const data = [ringNode(page, 'n1').getByText('n1', { exact: true }), page.getByTestId('lab-clock')];
-  for (const part of [...data, page.locator('[data-ring]').getByText('ink').first()])
-    expect(await part.evaluate(isTranslatable)).toBe(false);
+test('text that a translator has replaced stays current, and no view lets it change a key or a value', async ({
+  page,
+}) => {
+  await translatePages(page, 'replacer');
+  await openQuiet(page);
+  await expectCurrentTranslation(page);
+  await putByHand(page, 'cart', 'ink');
+  await expect(operations(page).last()).toContainText('ok');
+
+  const data = /\b(cart|ink)\b|^n\d(:\d)?$/;
+  await expectProtectedData(operations(page).getByRole('button').first(), data);
+  for (const view of ['Ring', 'Messages', 'Versions', 'Gossip', 'Storage']) {
+    await showTab(page, view);
+    await expectProtectedData(stageView(page, view), data);
+    await expectCurrentTranslation(page);
+  }
+});
+
+test('answers and figures keep their keys, values and nodes from a translator', async ({ page }) => {
+  await page.goto('/#problem=moved-keys&seed=3');
+  await expectProtectedData(page.locator('[data-answer]'), /^(?!none)([a-z]+|[A-Z])$/);
+  await expectProtectedData(page.locator('svg [data-name]'), /^[a-z]+: \d|^[A-Z]$/);
+
+  const step = stepsOf('cap-theorem').findIndex(({ ask }) => JSON.stringify(ask ?? '').includes('“unsold”'));
+  await page.goto(`/#lesson=cap-theorem/${step + 1}`);
+  await expectProtectedData(card(page).getByRole('radio'), /unsold/);
 });
 
 test('an untranslated page keeps the browser’s own DOM methods', async ({ page }) => {

@@ -1,9 +1,12 @@
 // Imitates the page translators of Chrome and Firefox, which cannot run without their servers and models.
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { expect } from './test';
 
-/** `widget` works like Chrome's translator, but is a script of the page, and does not change the page's language. */
-export type Translator = 'chrome' | 'firefox' | 'widget';
+/**
+ * `widget` works like Chrome's translator, but is a script of the page, and does not change the page's language.
+ * `replacer` puts new text nodes in place of the old ones, without <font> elements.
+ */
+export type Translator = 'chrome' | 'firefox' | 'widget' | 'replacer';
 
 /** Translates every page that is loaded from now on. A browser's translator does not share the page's prototypes. */
 export async function translatePages(page: Page, translator: Translator): Promise<void> {
@@ -37,7 +40,7 @@ function imitate(translator: Translator): void {
     return pieces;
   };
 
-  const translate = (element: HTMLElement): void => {
+  const translate = (element: HTMLElement | SVGElement): void => {
     const isControl = element.closest('button, a, label, summary, [role^=menuitem], [role=option]') !== null;
     const pieces = piecesOf(element);
     const reusable = pieces.filter(Array.isArray).flat();
@@ -53,7 +56,7 @@ function imitate(translator: Translator): void {
       const node = (translator === 'firefox' && reusable.shift()) || new Text();
       node.data = text + filler;
       translations.set(node, node.data);
-      if (translator === 'firefox') return node;
+      if (translator === 'firefox' || translator === 'replacer') return node;
 
       const [outer, inner] = [document.createElement('font'), document.createElement('font')];
       outer.appendChild(inner).appendChild(node);
@@ -67,11 +70,13 @@ function imitate(translator: Translator): void {
       if (element.childNodes[i] !== node) element.insertBefore(node, element.childNodes[i] ?? null);
   };
 
+  const isReached = (element: Element): element is HTMLElement | SVGElement =>
+    (element instanceof HTMLElement || translator === 'firefox') && element.closest('[translate=no]') === null;
+
   setInterval(() => {
     if (translator !== 'widget') document.documentElement.lang = 'xx';
     for (const element of document.querySelectorAll('body :not(script, style, font, code, textarea, option)'))
-      if (element instanceof HTMLElement && element.translate && [...element.childNodes].some(isNew))
-        translate(element);
+      if (isReached(element) && [...element.childNodes].some(isNew)) translate(element);
   }, DELAY_MS);
 }
 
@@ -111,4 +116,31 @@ function findOutdatedTexts(): { readonly translated: number; readonly outdated: 
 export async function expectCurrentTranslation(page: Page): Promise<void> {
   await expect.poll(async () => (await page.evaluate(findOutdatedTexts)).translated).toBeGreaterThan(0);
   expect((await page.evaluate(findOutdatedTexts)).outdated).toEqual([]);
+}
+
+/**
+ * Expects that `part` shows some of the `data`, and only where no translator changes it. Firefox's rule is the strictest:
+ * it translates SVG text, and also a marked inline element that has bare text beside it. Sentences are not examined.
+ */
+export async function expectProtectedData(part: Locator, data: RegExp): Promise<void> {
+  const findData = (roots: Element[], pattern: RegExp) => {
+    const ownText = ({ childNodes }: Node) =>
+      [...childNodes].map((child) => (child instanceof Text ? child.data : '')).join('');
+
+    const isProtected = (element: Element | null): boolean => {
+      const mark = element?.closest('[translate=no]');
+      if (!mark?.parentElement) return false;
+
+      const isInline = mark instanceof HTMLElement && getComputedStyle(mark).display === 'inline';
+      return !isInline || ownText(mark.parentElement).trim() === '' || isProtected(mark.parentElement);
+    };
+
+    return roots
+      .flatMap((root) => [root, ...root.querySelectorAll('*')])
+      .filter((each) => pattern.test(ownText(each).trim()) && !each.closest('.sr-only, title, [data-part=headline]'))
+      .filter((each) => each.checkVisibility())
+      .map((each) => (isProtected(each) ? 'protected' : ownText(each)));
+  };
+
+  await expect.poll(async () => [...new Set(await part.evaluateAll(findData, data))]).toEqual(['protected']);
 }

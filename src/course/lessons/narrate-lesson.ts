@@ -9,11 +9,12 @@ import { create, replay } from '../../lab/node-lab';
 import type { TimedCaption } from '../../lab/playback/lesson-tempo';
 import { captureRun, type Run, type RunSelection } from '../../lab/runs/run-file';
 import { settingsFrom } from '../../protocol/settings';
+import { ITEM_SEPARATOR } from '../../trace/facts/item-changes';
 import { wordCount } from '../../trace/story/statements/wording';
 import { isDecisive } from '../../trace/story/step-kinds';
 import { beatsOf } from '../../trace/story/story';
 import { checkClaim, holds } from '../formulas/claims';
-import type { FormulaScope } from '../formulas/scope';
+import { type FormulaScope, viewAtEnd } from '../formulas/scope';
 import { interpolate } from '../formulas/template';
 import type { DiagramPart } from '../parts';
 import type { Lesson, LessonStep } from './lesson';
@@ -248,9 +249,14 @@ function narrateQuestion(
     wrong.push(
       `“${question}” has ${right.length} correct answers but needs exactly one: ${answers.map(({ if: condition }) => condition).join('; ')}`,
     );
+
+  const texts = answers.map(({ answer }) => render(answer));
   return {
     question: render(question, { ...scope, to: scope.from }),
-    answers: answers.map(({ answer }) => render(answer)),
+    answers: texts,
+
+    /** The words of the answers that are stored values or nodes, which a translator must leave alone. */
+    dataWords: dataWordsIn(texts, scope),
 
     /** Index of the answer that the trace confirms. */
     right: right[0] ?? -1,
@@ -263,6 +269,17 @@ function narrateQuestion(
     go: go && render(go),
     show: show && resolveShow(show, scope, (text) => render(text, { ...scope, to: scope.from })),
   };
+}
+
+function dataWordsIn(texts: readonly string[], scope: FormulaScope): readonly string[] {
+  const { nodes, versions } = viewAtEnd(scope);
+  const values = [...versions.values()].flatMap((key) =>
+    [...key.versions.values()].flatMap(({ value }) => value ?? []),
+  );
+  const items = values.flatMap(({ preview }) => preview.replaceAll('"', '').split(ITEM_SEPARATOR));
+  const data = new Set([...nodes.keys(), ...items]);
+
+  return texts.flatMap((text) => text.split(' ')).filter((word) => data.has(word.replace(/^“|[”,]+$/g, '')));
 }
 
 function resolveShow(

@@ -150,3 +150,7 @@ function readClock(names: readonly string[], text: string): Reading {
     error: `Write each name once with its number, as in ${names[0]}:2, or one number each for ${names.join(', ')}.`,
   };
 }
+
+/** Whether an answer is in English, such as "fails" or "not found", and not a key, a value or a node. */
+export const isPhrase = ({ type }: AnswerFormat, text: string): boolean =>
+  text === 'none' || (type === 'choice' && / |^(succeeds|fails|before|after|concurrent|equal)$/i.test(text));

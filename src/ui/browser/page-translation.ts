@@ -65,7 +65,8 @@ function noteChanges(records: readonly MutationRecord[]): void {
 
 /** An editor changes its own text nodes, and what is inside a <font> belongs to the translator. */
 function isTranslatable(node: Node | null): node is Element {
-  if (!(node instanceof Element) || isFont(node) || (node instanceof HTMLElement && node.isContentEditable)) return false;
+  if (!(node instanceof Element) || isFont(node) || (node instanceof HTMLElement && node.isContentEditable))
+    return false;
 
   // Firefox translates a marked word with the sentence around it.
   const mark = markOf(node);

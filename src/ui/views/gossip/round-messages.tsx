@@ -213,7 +213,9 @@ function CarriedTable({ counters }: { readonly counters: Counters }) {
       data-counter={node}
       className={`text-center leading-[1.15] ${counter === 'down' ? 'text-bad' : ''}`}
     >
-      <span className="block font-normal">{truncateMiddle(node, 4)}</span>
+      <span translate="no" className="block font-normal">
+        {truncateMiddle(node, 4)}
+      </span>
       <b className="text-sm">{counter}</b>
     </span>
   ));

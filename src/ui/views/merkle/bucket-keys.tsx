@@ -99,7 +99,7 @@ export function BucketPanel(props: BucketPanelProps) {
         />
       </div>
       {hasDetails && !isRepaired && (
-        <p className="truncate pt-0.5 text-xs text-ink-2" title={clockOf(recordOf(node))}>
+        <p translate="no" className="truncate pt-0.5 text-xs text-ink-2" title={clockOf(recordOf(node))}>
           {hashes && <b className="font-mono text-warn">hash {hashes[compared.indexOf(node)]} </b>}
           {clockOf(recordOf(node))}
         </p>
@@ -119,7 +119,7 @@ export function BucketPanel(props: BucketPanelProps) {
       <h3 className="flex h-7.5 shrink-0 items-center gap-3 px-1">
         {key !== undefined && (
           <b title={key} className={`truncate ${isSettled ? 'text-ok' : 'text-warn'}`}>
-            {shortKey(key, view.versions.keys(), 24).text}: <span>{verdict}</span>
+            <span translate="no">{shortKey(key, view.versions.keys(), 24).text}:</span> <span>{verdict}</span>
           </b>
         )}
         <span
@@ -159,7 +159,7 @@ export function BucketPanel(props: BucketPanelProps) {
           title={sameText}
           className={`px-1 pt-0.5 text-xs text-ink-2 ${key === undefined ? 'overflow-auto whitespace-normal' : 'truncate'}`}
         >
-          Same on both: {sameText}
+          <span>Same on both:</span> <span translate="no">{sameText}</span>
         </p>
       )}
     </section>
@@ -205,13 +205,18 @@ export function DifferingKeys({ comparison: { pair, listed, counts } }: { readon
             <tr key={key}>
               <td>{bucket}</td>
               <td>
-                <Button look="link" title={key} onClick={() => useUiStore.getState().select({ selectedKey: key })}>
+                <Button
+                  translate="no"
+                  look="link"
+                  title={key}
+                  onClick={() => useUiStore.getState().select({ selectedKey: key })}
+                >
                   {shortKey(key, names).text}
                 </Button>
               </td>
               <td>{versions ? describeKeyDifference(view, key, pair, versions) : 'a disk is unreadable'}</td>
               {pair.map((node, side) => (
-                <td key={node}>
+                <td translate="no" key={node}>
                   {versions && valuesText(versions[side]?.siblings)}{' '}
                   <span className="text-ink-2">{clockOf(versions?.[side])}</span>
                 </td>

@@ -202,12 +202,19 @@ function Hashes({ scene, id, state, shape }: HashesProps) {
   const sign = <Sign state={state} />;
   if (shape === 'sign' && id > 1) return number || (!isAhead(scene, id) && sign);
 
-  if (isSingleTree(scene)) return <b className="font-mono text-[1.286em]">{known === undefined ? '?' : hashes[0]}</b>;
+  if (isSingleTree(scene))
+    return (
+      <b translate="no" className="font-mono text-[1.286em]">
+        {known === undefined ? '?' : hashes[0]}
+      </b>
+    );
 
   const [first, second] = scene.pair.map((node, side) => (
     <span key={node} className="block">
-      {(shape === 'stack' || id === 1) && <b>{truncateMiddle(node, shape === 'stack' ? 3 : 5)} </b>}
-      <span className="font-mono tracking-tighter">{hashes[side]}</span>
+      {(shape === 'stack' || id === 1) && <b translate="no">{truncateMiddle(node, shape === 'stack' ? 3 : 5)} </b>}
+      <span translate="no" className="font-mono tracking-tighter">
+        {hashes[side]}
+      </span>
     </span>
   ));
   return (

@@ -318,6 +318,7 @@ function ItemLabel({ placed: { item, text, label }, onSelect, onOpen }: ItemLabe
   const color = COLOURS[isArrow && item.state === 'lost' ? 'bad' : item.tone];
   return (
     <div
+      translate={isArrow && id === undefined && item.tone === 'request' ? 'no' : undefined} // a client's request names its key
       data-item={item.kind}
       data-tone={item.tone}
       title={text}

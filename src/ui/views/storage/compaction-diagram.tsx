@@ -182,7 +182,9 @@ function MovingEntry({ merged: { entry }, names, from, to, isMerged, isCurrent }
   const values = entry.value?.siblings.map(({ value }) => shortValueText(value, VALUE_CHARACTERS, [])) ?? [];
   const content = (
     <>
-      <b className="max-w-3/5 shrink-0 truncate">{shortKey(recordKeyLabel(entry.key), names, 14).text}</b>
+      <b translate="no" className="max-w-3/5 shrink-0 truncate">
+        {shortKey(recordKeyLabel(entry.key), names, 14).text}
+      </b>
       <span className={`truncate text-sm ${isDropped ? 'line-through' : ''}`}>
         {isTombstone ? 'tombstone' : values.join(' | ')}
       </span>

@@ -142,6 +142,7 @@ function Subtitle({ card, table, tag, isLog }: SubtitleProps) {
     const title = `Key range: ${recordKeyLabel(table.smallest)} … ${recordKeyLabel(table.largest)}`;
     return (
       <p
+        translate="no"
         role="img"
         aria-label={keyRangeText(table).replace(' … ', ' to ')}
         title={title}
@@ -171,7 +172,13 @@ function ErasedMemtable({ picture: { log }, placed }: EngineCardProps) {
       className={`${FRAME} border-dashed border-bad text-bad`}
     >
       <h3 className="font-bold">Memtable</h3>
-      <s role="img" aria-label={`Erased keys: ${names || 'none'}`} title={names} className={`${LINE} font-mono`}>
+      <s
+        translate="no"
+        role="img"
+        aria-label={`Erased keys: ${names || 'none'}`}
+        title={names}
+        className={`${LINE} font-mono`}
+      >
         {names}
       </s>
       <p className="my-auto font-semibold whitespace-normal">Empty: erased by the crash</p>
@@ -187,8 +194,11 @@ function MemtableKeys({ card, placed }: EngineCardProps & { readonly card: Card 
   const names = [...new Set(entriesOf(card).map(({ key }) => recordKeyLabel(key)))].join(', ');
   return (
     <p title={names} className={`${LINE} text-ink-2`}>
-      {entriesText(count)}
-      {count > entriesOf(card).length && ', counting internal ones'}: {names}
+      <span>
+        {entriesText(count)}
+        {count > entriesOf(card).length && ', counting internal ones'}:
+      </span>{' '}
+      <span translate="no">{names}</span>
     </p>
   );
 }
@@ -204,7 +214,12 @@ function LogRecords(props: EngineCardProps) {
   const hasEarlier = entriesOf(props.picture.log).length > records.length;
 
   return records.map(({ sequence, key }, i) => (
-    <p key={sequence} title={recordKeyLabel(key)} className={`${LINE} border-l-[0.2em] border-line-strong pl-1.5`}>
+    <p
+      translate="no"
+      key={sequence}
+      title={recordKeyLabel(key)}
+      className={`${LINE} border-l-[0.2em] border-line-strong pl-1.5`}
+    >
       {`${hasEarlier && i === 0 ? '… ' : ''}${recordKeyLabel(key)}`}
     </p>
   ));
@@ -240,7 +255,11 @@ function KeySlot(props: EngineCardProps & { readonly card: Card | TableCard; rea
         title={name}
         className={`relative rounded-md ${slot}`}
       >
-        {showsName && <span className="max-w-2/5 shrink-0 truncate text-sm">{name}</span>}
+        {showsName && (
+          <span translate="no" className="max-w-2/5 shrink-0 truncate text-sm">
+            {name}
+          </span>
+        )}
         {entry.value === undefined || isClientTombstone(entry) ? (
           <b data-part="tombstone">tombstone</b>
         ) : (

@@ -51,7 +51,7 @@ function LastRead({ read }: { readonly read: TracedRead }) {
     <section aria-label="Last read">
       last read <SeekLink at={read.at} />
       {read.isOutdated && ', before the last write'}:{' '}
-      <span translate="no" className="font-mono">
+      <span translate="no" className="inline-block font-mono">
         {recordKeyLabel(read.key)}
       </span>
       <ol className="list-inside list-decimal">

@@ -152,6 +152,7 @@ function EntryRow({ entry, isLog, turn, characters, look, onFollow }: EntryRowPr
         className="flex min-h-0! max-w-2/3 min-w-[3em]! shrink-0 rounded-sm text-left not-disabled:hover:bg-raised pointer-coarse:pointer-events-none"
       >
         <span
+          translate="no"
           className={`truncate ${key === undefined ? 'text-ink-2' : 'text-sm leading-5.25 font-semibold'} ${struck}`}
         >
           {key === undefined ? name : <MarkedText short={shortKey(name, keys, KEY_CHARACTERS)} />}

@@ -196,6 +196,7 @@ function NodeTiles({ node, nodes, replicas }: NodeStorageProps) {
     <>
       {[...offered].map((each) => (
         <button
+          translate="no"
           key={each}
           type="button"
           aria-label={`Show ${each}`}

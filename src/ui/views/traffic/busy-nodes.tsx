@@ -22,7 +22,7 @@ export function BusyNodes({ nodes }: { readonly nodes: readonly NodeView[] }) {
         const isRejecting = (state.service?.rejected ?? 0) > 0;
         return (
           <span key={state.node} className={`flex items-center gap-1 tabular-nums ${isRejecting ? 'text-bad' : ''}`}>
-            {state.node}
+            <span translate="no">{state.node}</span>
             <span aria-hidden className="h-2 w-7 overflow-hidden rounded-sm bg-line @max-xl:hidden">
               <span
                 className={`block h-full ${isRejecting ? 'bg-bad' : 'bg-accent'}`}

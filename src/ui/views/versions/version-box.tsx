@@ -123,11 +123,19 @@ export function VersionBox(props: VersionBoxProps) {
       onClick={() => props.onPick(version)}
     >
       <span className="flex h-6.5 w-full shrink-0 items-baseline gap-2 px-0.5">
-        <b data-part="label" className="text-(--version)">
+        <b translate="no" data-part="label" className="text-(--version)">
           {version.label}
         </b>{' '}
-        {hasWriter && <span className="truncate text-xs leading-6">{writer}</span>}{' '}
-        <span className={`ml-auto shrink-0 text-xs ${isUsual ? 'text-ink-2' : 'font-semibold'}`}>{tag}</span>{' '}
+        {hasWriter && (
+          <span translate="no" className={`truncate text-xs leading-6 ${fits(writer) ? 'shrink-0' : ''}`}>
+            {writer}
+          </span>
+        )}{' '}
+        <span
+          className={`ml-auto text-xs ${fits(writer) ? 'truncate' : 'shrink-0'} ${isUsual ? 'text-ink-2' : 'font-semibold'}`}
+        >
+          {tag}
+        </span>{' '}
       </span>
       {changes ? (
         <MarkedItems text={value.text} changes={changes} />
@@ -200,7 +208,7 @@ function Holders({
         </span>
       ))}
       {shownHints.map((node) => (
-        <span key={node} className={`h-full ${nodeTile('plain')} border-warn! bg-warn-soft! text-warn`}>
+        <span translate="no" key={node} className={`h-full ${nodeTile('plain')} border-warn! bg-warn-soft! text-warn`}>
           {node} hint
         </span>
       ))}
@@ -250,24 +258,31 @@ function MarkedItems({ text, changes: { added, removed, returned, lost } }: Mark
 
   return (
     <>
-      <span className="w-full shrink-0 rounded-[0.42em] border-[0.09em] border-current bg-(--version-soft) px-[0.45em] leading-7 font-semibold text-(--version)">
+      <span
+        translate="no"
+        className="w-full shrink-0 rounded-[0.42em] border-[0.09em] border-current bg-(--version-soft) px-[0.45em] leading-7 font-semibold text-(--version)"
+      >
         {text.split(ITEM_SEPARATOR).map((part) => (returned.includes(part) ? mark(part) : part))}
       </span>
       <span className="flex h-6.5 w-full shrink-0 items-center gap-[0.6em] overflow-hidden px-0.5 text-xs font-semibold">
         {removed.length > 0 && (
           <span data-part="change" className="text-warn">
-            removed <s>{removed.join(', ')}</s>
+            <span>removed</span> <s translate="no">{removed.join(', ')}</s>
           </span>
         )}
         {added.length > 0 && (
           <span data-part="change" className="text-ink-2">
-            added {added.join(', ')}
+            <span>added</span> <span translate="no">{added.join(', ')}</span>
           </span>
         )}
-        {returned.length > 0 && lost.length === 0 && <span className="text-bad">{returned.join(', ')} came back</span>}
+        {returned.length > 0 && lost.length === 0 && (
+          <span className="text-bad">
+            <span translate="no">{returned.join(', ')}</span> <span>came back</span>
+          </span>
+        )}
         {lost.length > 0 && (
           <span className="text-bad">
-            <s>{lost.join(', ')}</s> lost
+            <s translate="no">{lost.join(', ')}</s> <span>lost</span>
           </span>
         )}
       </span>

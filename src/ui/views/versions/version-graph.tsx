@@ -347,7 +347,10 @@ function ClockCells({ clock, dot, isShared, dropped = [], columns, deciding = []
       className="mt-1 flex w-full shrink-0 items-center gap-1"
     >
       {columns.labelWidth > 0 && (
-        <span aria-hidden className="w-11.5 shrink-0 text-right text-xs leading-4 whitespace-normal text-ink-2">
+        <span
+          aria-hidden
+          className="w-min min-w-11.5 shrink-0 text-right text-xs leading-4 whitespace-normal text-ink-2"
+        >
           {dot ? 'context +\u00a0dot' : `${isShared ? 'shared' : 'vector'} clock`}
         </span>
       )}
@@ -356,6 +359,7 @@ function ClockCells({ clock, dot, isShared, dropped = [], columns, deciding = []
         const look = deciding.includes(actor) ? DECIDING : `bg-raised ${counter === 0 ? 'text-ink-2' : 'text-ink'}`;
         return (
           <span
+            translate="no"
             key={actor}
             data-deciding={deciding.includes(actor) ? '' : undefined}
             className={`${CELL} ${look} ${dropped.includes(actor) ? 'line-through decoration-bad decoration-2' : ''}`}
@@ -366,7 +370,10 @@ function ClockCells({ clock, dot, isShared, dropped = [], columns, deciding = []
       })}
       {columns.isPartial && <span className="-mx-1 text-xs text-ink-2">…</span>}
       {dot !== undefined && (
-        <span className={`${CELL} grow-[1.25] ring-1 ring-ink ring-inset ${isDotDeciding ? DECIDING : 'text-ink'}`}>
+        <span
+          translate="no"
+          className={`${CELL} grow-[1.25] ring-1 ring-ink ring-inset ${isDotDeciding ? DECIDING : 'text-ink'}`}
+        >
           +{versionId(dot)}
         </span>
       )}

@@ -46,7 +46,9 @@ function ReplicaRow({ row, ...selecting }: Selecting & { readonly row: RowText }
       className="grid grid-cols-2 items-center gap-x-[0.75em] gap-y-[0.3em] py-[0.5em] @xl:grid-cols-[6.5em_1fr_9.5em]"
     >
       <p>
-        <span className="text-[1.15em] font-bold">{nodes.join(' ')}</span>{' '}
+        <span translate="no" className="text-[1.15em] font-bold">
+          {nodes.join(' ')}
+        </span>{' '}
         <span className="block text-[max(0.8125rem,0.8em)] text-ink-2">{role}</span>
       </p>
       <ol className="order-last col-span-2 flex flex-wrap gap-[0.35em] @xl:order-none @xl:col-span-1">
@@ -55,7 +57,7 @@ function ReplicaRow({ row, ...selecting }: Selecting & { readonly row: RowText }
         ))}
       </ol>
       <p className="text-right">
-        <span data-reply="" className={`text-[1.15em] font-bold ${hasFailed ? 'text-bad' : ''}`}>
+        <span translate="no" data-reply="" className={`text-[1.15em] font-bold ${hasFailed ? 'text-bad' : ''}`}>
           {reply}
         </span>{' '}
         <span className="block text-[max(0.8125rem,0.8em)] text-ink-2">{when}</span>

@@ -62,7 +62,9 @@ export function DiskShares({ sizes = {} }: { readonly sizes: Readonly<Record<str
                 </p>
               </div>
               <p aria-hidden>
-                <strong className="block text-[1.2em] font-semibold">{node}</strong>
+                <strong translate="no" className="block text-[1.2em] font-semibold">
+                  {node}
+                </strong>
                 <span className="block h-[2.5em] text-ink-2">{tokens}</span>
               </p>
             </li>

@@ -255,7 +255,7 @@ function ClientContexts() {
         const context = sent ?? lastResponseOf(requests, client, key)?.context;
         return (
           <li key={client} className="rounded-full border border-accent bg-panel px-2.5 py-0.5">
-            <b translate="no">{client}</b> {sent ? 'wrote with' : 'has'} the context{' '}
+            <b translate="no">{client}</b> <span>{sent ? 'wrote with' : 'has'} the context</span>{' '}
             <span translate="no" className="font-mono">
               {clockText(context ?? [])}
             </span>
@@ -286,11 +286,11 @@ function LessonWaterfall({ hasEarlier }: { readonly hasEarlier: boolean }) {
           <div key={request.request} className="my-auto px-3.5 py-2 @2xl:px-6">
             <h3 className="mb-1 font-semibold wrap-anywhere @2xl:text-xl">
               {request.client ?? 'client'}: {request.op}{' '}
-              <span translate="no" className="font-mono">
+              <span translate="no" className="inline-block font-mono">
                 {request.key}
               </span>
               {quorumOptionsText(request.quorum)}{' '}
-              <span translate="no" className="font-mono">
+              <span translate="no" className="inline-block font-mono">
                 {requestValueText(request)}
               </span>{' '}
               · <span className={TONE_CLASSES[tone]}>{text}</span>

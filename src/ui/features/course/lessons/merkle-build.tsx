@@ -111,7 +111,7 @@ function GrowingTree({ comparison, side, height, room }: GrowingTreeProps) {
               className="flex flex-wrap content-start justify-center gap-x-1 rounded-lg bg-(--group) py-1 text-center text-xs"
             >
               {keys.map(({ key, hashes: own }) => (
-                <div key={key} title={key} className="h-10.5 w-14.5">
+                <div translate="no" key={key} title={key} className="h-10.5 w-14.5">
                   <b
                     className={`block rounded-md border bg-panel font-mono ${height === 1 ? 'border-accent' : 'border-field-line'} ${height < 1 ? 'invisible' : ''}`}
                   >

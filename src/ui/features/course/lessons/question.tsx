@@ -15,7 +15,7 @@ interface AnswersProps {
   readonly onChoose: (answer: number) => void;
 }
 
-export function AnswerChoices({ ask: { question, answers }, chosen, isOver, onChoose }: AnswersProps) {
+export function AnswerChoices({ ask: { question, answers, dataWords }, chosen, isOver, onChoose }: AnswersProps) {
   const choices = answers.map((answer, i) => `${answerLetter(i)}: ${answer}`).join('\n');
   useAnnouncement(isOver ? undefined : sentences(choices), 'text');
 
@@ -34,10 +34,25 @@ export function AnswerChoices({ ask: { question, answers }, chosen, isOver, onCh
           title={`Press ${answerLetter(i)} or ${i + 1}`}
           className="min-h-8 rounded-full border border-field-line px-3 py-1 text-left font-medium hover:bg-raised data-disabled:cursor-default data-[state=checked]:border-accent data-[state=checked]:bg-raised data-[state=checked]:ring-1 data-[state=checked]:ring-accent max-sm:min-h-11 max-sm:px-4"
         >
-          {answerLetter(i)}. {each}
+          <AnswerText text={`${answerLetter(i)}. ${each}`} dataWords={dataWords} />
         </RadioGroup.Item>
       ))}
     </RadioGroup.Root>
+  );
+}
+
+/** The other words are in elements too, because Firefox translates a marked word that has bare text beside it. */
+function AnswerText({ text, dataWords }: { readonly text: string; readonly dataWords: readonly string[] }) {
+  const words = text.split(/( )/);
+  const index = words.findIndex((word) => dataWords.includes(word));
+  if (index < 0) return <span>{text}</span>;
+
+  return (
+    <>
+      <span>{words.slice(0, index).join('')}</span>
+      <span translate="no">{words[index]}</span>
+      <AnswerText text={words.slice(index + 1).join('')} dataWords={dataWords} />
+    </>
   );
 }
 

@@ -103,7 +103,7 @@ export function RequestHistory({ limit: given, look = 'panel' }: RequestHistoryP
                 <p>
                   <span className={lanes.length > 0 ? 'sr-only' : ''}>{clientNameOf(request)}: </span>
                   {request.op}{' '}
-                  <span translate="no" className="font-mono">
+                  <span translate="no" className="inline-block font-mono">
                     {request.key}
                   </span>
                   {quorumOptionsText(request.quorum)}{' '}

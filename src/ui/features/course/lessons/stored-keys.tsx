@@ -65,7 +65,9 @@ export function StoredKeys() {
             style={{ left: leftOf(node) + 3, top, width: column - GAP_PX - 6, height: boxHeight }}
             className={`absolute rounded-xl border-2 pt-1.5 text-center ${state === 'live' ? 'border-line-strong bg-panel' : 'border-bad bg-bad-soft'}`}
           >
-            <strong className="block text-xl font-semibold">{node}</strong>
+            <strong translate="no" className="block text-xl font-semibold">
+              {node}
+            </strong>
             <span className={state === 'live' ? 'text-ink-2' : 'font-semibold text-bad'}>{stateText(node)}</span>
           </div>
         ))}
@@ -86,7 +88,9 @@ export function StoredKeys() {
               }}
               className={`absolute flex items-center justify-center overflow-hidden rounded-md border whitespace-nowrap motion-safe:transition-transform motion-safe:duration-1000 ${isWide ? 'gap-x-1.5 text-base' : `text-xs leading-tight ${row > 32 ? 'flex-col' : ''}`} ${hasMoved && showsMoves ? 'border-accent bg-accent text-accent-ink' : 'border-line-strong bg-raised'} ${isDown ? 'line-through opacity-50' : ''}`}
             >
-              <span className="font-medium">{key}</span>
+              <span translate="no" className="font-medium">
+                {key}
+              </span>
               {showsHashes && <span className="font-mono opacity-80">{hash}</span>}
             </div>
           );

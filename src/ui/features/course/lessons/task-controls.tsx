@@ -273,7 +273,7 @@ function SubmittedControl({ control: { type, name, label, options, go }, value, 
             checked={chosen.includes(option.value)}
             onChange={() => toggle(option.value)}
           >
-            {option.label}
+            <span translate={option.label.startsWith(String(option.value)) ? 'no' : undefined}>{option.label}</span>
           </Checkbox>
         ))
       )}

@@ -98,7 +98,10 @@ export function WriteGraph({ writes, answered, draft }: WriteGraphProps) {
                 <p role="img" aria-label={description} className="sr-only" />
                 <div aria-hidden className="contents">
                   <p>
-                    <strong className={status === 'replaced' ? 'line-through' : ''}>{name}</strong> through {via}{' '}
+                    <strong translate="no" className={status === 'replaced' ? 'line-through' : ''}>
+                      {name}
+                    </strong>{' '}
+                    <span>through</span> <span translate="no">{via}</span>{' '}
                   </p>
                   {entries.length === 0 ? (
                     <span className="font-semibold text-accent">clock? </span>

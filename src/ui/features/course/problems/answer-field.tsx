@@ -1,7 +1,7 @@
 // The input for one part of a problem: radio buttons, or a text field with a button for each name.
 import { useId } from 'react';
 import { MAX_ANSWER_CHARACTERS } from '../../../../course/assignments/assigned-problem';
-import type { AnswerFormat } from '../../../../course/problems/answers';
+import { type AnswerFormat, isPhrase } from '../../../../course/problems/answers';
 import type { Part } from '../../../../course/problems/problem';
 import { tappableNames, textAfterTap } from '../../../../course/problems/taps';
 import { Button } from '../../../components/button';
@@ -56,7 +56,7 @@ export function AnswerField({ part: { label, format }, text, error, hasButtons, 
                 onChange={() => onChange(name)}
                 className="accent-accent"
               />
-              {name}
+              <span translate={isPhrase(format, name) ? undefined : 'no'}>{name}</span>
             </label>
           ))}
         </div>
@@ -95,6 +95,7 @@ export function AnswerField({ part: { label, format }, text, error, hasButtons, 
         {hasButtons && names.length > 0 && (
           <>
             <div
+              translate="no"
               className={`flex flex-wrap gap-1 ${names.length > MAX_INLINE_NAMES ? 'order-last basis-full' : isWide ? 'max-sm:order-last max-sm:basis-full' : ''} ${names.length > MAX_PHONE_ROW ? 'max-sm:*:basis-[23%]' : ''}`}
             >
               {names.map((name) => button(name, textAfterTap(format, text, name)))}

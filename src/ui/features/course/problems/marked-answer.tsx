@@ -1,6 +1,6 @@
 // One part of a problem after Check: the student's answer with its marks, and the right answer if it differs.
 import type { ReactNode } from 'react';
-import { answerText, type Values } from '../../../../course/problems/answers';
+import { answerText, isPhrase, type Values } from '../../../../course/problems/answers';
 import { commonPrefix } from '../../../../course/problems/marking';
 import type { Part } from '../../../../course/problems/problem';
 
@@ -12,6 +12,8 @@ interface MarkedAnswerProps {
 }
 
 export function MarkedAnswer({ part: { label, format, expected }, given, isRight, children }: MarkedAnswerProps) {
+  const answer = answerText(format, expected);
+  const markOf = (text: string) => (isPhrase(format, text) ? undefined : 'no');
   const rightItems = commonPrefix(given, expected);
   const items =
     format.type === 'list' && given.length > 0
@@ -28,6 +30,7 @@ export function MarkedAnswer({ part: { label, format, expected }, given, isRight
         {items.map(({ text, isMet, position }) => (
           <span
             key={position}
+            translate={markOf(text)}
             className={`rounded-lg border-2 px-3 py-1 text-base font-semibold ${isMet ? 'border-ok bg-ok-soft text-ok' : 'border-bad bg-bad-soft text-bad'}`}
           >
             {text}{' '}
@@ -36,7 +39,11 @@ export function MarkedAnswer({ part: { label, format, expected }, given, isRight
             </span>
           </span>
         ))}
-        {!isRight && <span className="text-ink-2">Answer: {answerText(format, expected)}</span>}
+        {!isRight && (
+          <span className="text-ink-2">
+            <span>Answer:</span> <span translate={markOf(answer)}>{answer}</span>
+          </span>
+        )}
       </p>
       {children}
     </div>

@@ -15,6 +15,8 @@ interface ProblemFigureProps {
   readonly onTap?: ((name: string) => void) | undefined;
 }
 
+const DATA_COLUMNS = ['Node', 'Coordinator', 'Version', 'Value', 'Clock', 'Entries'];
+
 /** Shows all givens and no answer, for a reader who cannot open a tree's boxes. */
 export const StaticFigure = ({ figure }: { readonly figure: Figure }) => (
   <ProblemFigure
@@ -42,7 +44,10 @@ export function ProblemFigure({ figure, ...props }: ProblemFigureProps) {
         >
           {names.map((name, i) => (
             <span key={name} className="flex flex-col items-center font-medium">
-              <span className="mb-1 grid size-12 place-items-center rounded-full border-2 border-ink-2 bg-panel text-lg font-semibold">
+              <span
+                translate="no"
+                className="mb-1 grid size-12 place-items-center rounded-full border-2 border-ink-2 bg-panel text-lg font-semibold"
+              >
                 {name}
               </span>
               {props.isSolved && <span className={i < figure.w ? 'text-accent' : 'invisible'}>write</span>}
@@ -67,7 +72,11 @@ export function ProblemFigure({ figure, ...props }: ProblemFigureProps) {
                 {rows.map((row) => (
                   <tr key={row[0]}>
                     {columns.map((column, i) => (
-                      <td key={column} className="border border-line bg-panel px-1.5 py-1.5 md:px-4">
+                      <td
+                        key={column}
+                        translate={DATA_COLUMNS.includes(column) ? 'no' : undefined}
+                        className="border border-line bg-panel px-1.5 py-1.5 md:px-4"
+                      >
                         {row[i]}
                       </td>
                     ))}
@@ -123,6 +132,7 @@ function Tree({ figure, isSolved, opened, onTap }: ProblemFigureProps & { readon
               {showsHashes &&
                 (['A', 'B'] as const).map((node, side) => (
                   <span
+                    translate="no"
                     key={node}
                     className={`font-mono text-xs md:text-sm ${isSolved && hashes[0] !== hashes[1] ? 'font-bold text-warn' : ''}`}
                   >

@@ -41,7 +41,9 @@ export function layOutProblemRing(figure: RingFigure, isSolved: boolean, isFille
   const tokens = figure.tokens.map(({ node, token }) => {
     const state = figure.states?.get(node);
     const states =
-      state === undefined || isFilled ? [] : [{ text: state, fill: 'var(--bad)', em: 0.9, isInside: true }];
+      state === undefined || isFilled
+        ? []
+        : [{ text: state, isProse: true, fill: 'var(--bad)', em: 0.9, isInside: true }];
     return {
       ...colouredLook(nodeColour(indexOf(node)), state !== undefined),
       name: node,

@@ -6,7 +6,7 @@ import { type PlacedReplica, replicaPlacement } from '../../../../course/problem
 import { useLab, useView } from '../../../context/lab-context';
 import { arcPath } from '../../../views/ring/geometry/band-path';
 import { pointAtAngle, TURN } from '../../../views/ring/geometry/ring-geometry';
-import { CENTRED } from '../../../views/ring/geometry/text-fit';
+import { CENTRED, UNTRANSLATED } from '../../../views/ring/geometry/text-fit';
 import { ProblemRing } from './problem-ring';
 import { numberScale, RING } from './problem-ring-layout';
 
@@ -109,7 +109,12 @@ function Lanes({ figure, replicas }: LanesProps) {
               transform={`translate(${x} ${y})`}
             >
               <circle r={width / 2} className={LOOKS[state].disc} />
-              <text fontSize={(1.3 * width) / (node.length + 1)} fontWeight={600} className={LOOKS[state].text}>
+              <text
+                {...UNTRANSLATED}
+                fontSize={(1.3 * width) / (node.length + 1)}
+                fontWeight={600}
+                className={LOOKS[state].text}
+              >
                 {node}
               </text>
             </g>

@@ -51,6 +51,7 @@ export function ClientTabs({ children, isRow = false }: { readonly children: Rea
             <Tabs.List ref={list} aria-label="Clients" className="flex min-w-0 flex-wrap gap-0.5">
               {(hasOthers ? clients : [client]).map((name) => (
                 <Tabs.Trigger
+                  translate="no"
                   key={name}
                   value={name}
                   title={name}

@@ -85,11 +85,11 @@ export function RequestLine(props: RequestLineProps) {
     >
       <button type="button" aria-expanded={isOpen} onClick={ignoreDoubleClick(toggle)} className={HEADING_CLASS}>
         <Disclosure isOpen={isOpen} />
-        <span className={`line-clamp-2 min-w-0 flex-1 ${isOpen ? 'font-semibold' : ''}`}>
+        <span translate="no" className={`line-clamp-2 min-w-0 flex-1 ${isOpen ? 'font-semibold' : ''}`}>
           {request.client !== undefined && `${request.client} `}
           {request.op}
           {hasQuorums && quorumOptionsText(request.quorum)}{' '}
-          <span translate="no" className={hasNewKey ? '' : 'sr-only'} title={request.key}>
+          <span className={hasNewKey ? '' : 'sr-only'} title={request.key}>
             {key}{' '}
           </span>
           {!isLater && <RequestValue request={request} hasKey={hasNewKey} />}

@@ -5,7 +5,7 @@ import { truncateMiddle } from '../../../../base/text/truncate';
 import { Arrow } from '../../picture/picture';
 import type { LayerProps } from '../cards/use-network';
 import { NODE_LOOKS } from '../geometry/label';
-import { CENTRED } from '../geometry/text-fit';
+import { CENTRED, UNTRANSLATED } from '../geometry/text-fit';
 import { JOIN_COLOUR } from '../scene/join';
 import { isHeldBy, keyChip, type MovingKey } from '../scene/moving-keys';
 
@@ -45,7 +45,9 @@ export function JoinWalk({ frame: { join, layout }, scene, view }: Pick<LayerPro
       {followed && (
         <g data-sample={followed.key}>
           <text y={-46}>
-            <tspan fill={JOIN_COLOUR}>{keyChip(view, followed.key).short.text}</tspan>{' '}
+            <tspan {...UNTRANSLATED} fill={JOIN_COLOUR}>
+              {keyChip(view, followed.key).short.text}
+            </tspan>{' '}
             {hasStreamed(view) ? 'is on the next' : 'is still on'}
           </text>
           <text y={-21}>{hasStreamed(view) ? walkText(followed) : 'its old replicas'}</text>
@@ -90,7 +92,9 @@ function PreferenceRow({ moving: { key, to, had, has }, view }: Pick<LayerProps,
               stroke={frame.stroke}
               strokeWidth={2}
             />
-            <text fill={ink}>{truncateMiddle(node, MAX_NAME_CHARACTERS)}</text>
+            <text {...UNTRANSLATED} fill={ink}>
+              {truncateMiddle(node, MAX_NAME_CHARACTERS)}
+            </text>
           </g>
         );
       })}

@@ -69,6 +69,7 @@ export function ClientLayer({
         ({ client: { name }, tag }) =>
           tag && (
             <span
+              translate="no"
               key={name}
               aria-hidden
               title={name}

@@ -52,7 +52,10 @@ export function ContextCard({ view, ...placed }: PlacedClient & { readonly view:
         {lostItems.length > 0 && (
           <span className="flex shrink-0 gap-[0.3em] font-semibold text-bad">
             {' '}
-            <s className="rounded-md border bg-bad-soft px-[0.3em]">{lostItems.join(', ')}</s> lost
+            <s translate="no" className="rounded-md border bg-bad-soft px-[0.3em]">
+              {lostItems.join(', ')}
+            </s>{' '}
+            lost
           </span>
         )}
       </div>

@@ -6,6 +6,8 @@ import { estimateWidth } from './text-fit';
 
 export interface Line {
   readonly text: string;
+  /** Lets a browser translate it. Most lines name a key or a node, and keep their spelling. */
+  readonly isProse?: boolean;
   readonly fill?: string;
   readonly weight?: number;
   /** Its size relative to the label's font. */

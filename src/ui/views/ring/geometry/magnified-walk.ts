@@ -65,7 +65,7 @@ function arrange<Stop extends MarkedStop>(
   const rolePx = Math.max(LABEL_FONT_PX, ROLE_EM * fontPx);
   const columns = passed.map(({ owner, stop }) => {
     const badge: Line[] = [stop ? { text: stop.text, fill: stop.ink, weight: 700 } : { text: owner, ...QUIET }];
-    const role: Line[] = [{ text: stop?.role ?? 'skipped', ...QUIET }];
+    const role: Line[] = [{ text: stop?.role ?? 'skipped', isProse: true, ...QUIET }];
     const width = Math.max(labelSize(badge, fontPx, true).width, labelSize(role, rolePx, false).width) + 2;
     return { stop, badge, role, width };
   });

@@ -44,3 +44,6 @@ export function estimateWidth(text: string, fontSize: number): number {
   for (const character of text) em += GLYPH_WIDTHS.find(([glyphs]) => glyphs.test(character))?.[1] ?? 1;
   return Math.ceil(em * fontSize);
 }
+
+/** Keeps a translator from an SVG element. React's types have this attribute only for HTML. */
+export const UNTRANSLATED = { translate: 'no' } as const;

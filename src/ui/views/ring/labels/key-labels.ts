@@ -36,6 +36,7 @@ type SelectedKey = NonNullable<RingScene['selectedKey']>;
 const MIN_STEPS_HEIGHT_PX = 280;
 
 const QUIET = { fill: 'var(--ink-2)', weight: 400 };
+const PROSE = { ...QUIET, isProse: true };
 const REPLICAS = { fill: 'var(--accent)', weight: 700 };
 const MAX_FALLBACKS = 3;
 /** The least length of the arrow from a key to its hash, in px. */
@@ -100,7 +101,7 @@ function nameInMiddle(
     return isFree && Math.hypot(width, height) / 2 + MIN_ARROW_PX <= inner;
   };
   const forms = names
-    .flatMap((name) => [[{ text: `hash(${name})` }], [{ text: 'hash of', ...QUIET }, { text: name }]])
+    .flatMap((name) => [[{ text: `hash(${name})` }], [{ text: 'hash of', ...PROSE }, { text: name }]])
     .map((lines) => (frame.mode === 'placement' ? [...lines, ...placement] : lines))
     .filter(fits);
   if (forms.length === 0) return undefined;
@@ -118,13 +119,18 @@ function summary({ frame, scene: { selectedKey }, hidden }: KeyLabelContext): La
   const stops = hidden.includes('preference-list') || isSaid ? [] : (selectedKey?.marks?.stops ?? []);
   const nodes = stops.toSorted((a, b) => a.rank - b.rank).map(({ node }) => node);
   const listed = (textOf: (list: readonly string[]) => string): Line[] => [
-    { text: 'Replicas', ...QUIET },
+    { text: 'Replicas', ...PROSE },
     { text: textOf(nodes.slice(0, copies)), ...REPLICAS },
     ...(nodes.length > copies ? [{ text: `then ${textOf(nodes.slice(copies))}`, ...QUIET }] : []),
   ];
   const forms =
     nodes.length === 0
-      ? [[{ text: 'Hash ring' }, { text: countOf(ring.tokens.length, 'range'), ...QUIET }]]
+      ? [
+          [
+            { text: 'Hash ring', isProse: true },
+            { text: countOf(ring.tokens.length, 'range'), ...PROSE },
+          ],
+        ]
       : [listed((list) => list.join(', ')), listed(({ length }) => countOf(length, 'node'))];
 
   const fontPx = Math.max(LABEL_FONT_PX, Math.min(ringFontPx(frame), layout.inner / 5));
@@ -146,8 +152,8 @@ function introduction(frame: RingFrame, key: SelectedKey, names: readonly string
 
   const walk = skipsNodes ? `${countOf(home.length, 'node')}, skipping some` : countOf(home.length, 'distinct node');
   const stepsIn = (first: readonly string[], second: readonly string[]): Line[] => [
-    ...first.map((text) => ({ text })),
-    ...second.map((text) => ({ text, fill: REPLICAS.fill })),
+    ...first.map((text) => ({ text, isProse: true })),
+    ...second.map((text) => ({ text, isProse: true, fill: REPLICAS.fill })),
   ];
   const steps = [
     stepsIn(['1. Hash the key to a point on the ring.'], [`2. Walk clockwise to ${walk}.`]),
@@ -161,7 +167,7 @@ function introduction(frame: RingFrame, key: SelectedKey, names: readonly string
 
   // Beside the enlarged ring, the text takes the place of the first client.
   if (frame.mode === 'placement') {
-    const colours = { text: 'Each range has the colour of its node.', ...QUIET };
+    const colours = { text: 'Each range has the colour of its node.', ...PROSE };
     const forms = names.map((name) => [
       { text: `${name} belongs on ${nodeListText(home)}`, weight: 700, em: 1.35 },
       ...(steps[0] ?? []),
@@ -170,7 +176,7 @@ function introduction(frame: RingFrame, key: SelectedKey, names: readonly string
     return frame.stage.clientSlots.map((slot) => ({ fontPx: smallPx, forms, zones: [centredAt(centreOf(slot))] }));
   }
 
-  const name = ['Hash ring, shared', `by ${countOf(ring.nodes.length, 'node')}`].map((text) => ({ text, ...QUIET }));
+  const name = ['Hash ring, shared', `by ${countOf(ring.nodes.length, 'node')}`].map((text) => ({ text, ...PROSE }));
   if (key.magnified !== undefined && frame.stage.lens !== undefined) {
     const { heading, hasRing } = frame.stage.lens;
     const at = (share: number) => [centredAt({ ...centreOf(heading), y: heading.y + share * heading.height })];

@@ -3,7 +3,7 @@ import { Arrow } from '../../picture/picture';
 import { LINE_EM, type PlacedLabel } from '../geometry/label';
 import { boxAround, centreOf } from '../geometry/label-placement';
 import { linkSegment } from '../geometry/message-paths';
-import { CENTRED } from '../geometry/text-fit';
+import { CENTRED, UNTRANSLATED } from '../geometry/text-fit';
 
 export function LabelMarks({ labels }: { readonly labels: readonly PlacedLabel[] }) {
   return labels.map(({ lines, box, fontPx, frame, subject, hasArrow, title, part, data }) => {
@@ -30,9 +30,10 @@ export function LabelMarks({ labels }: { readonly labels: readonly PlacedLabel[]
             strokeDasharray={frame.isDashed ? '4 3' : undefined}
           />
         )}
-        {lines.map(({ text, fill = 'var(--ink)', weight = 600, em = 1 }, i) => (
+        {lines.map(({ text, isProse, fill = 'var(--ink)', weight = 600, em = 1 }, i) => (
           <text
             key={text}
+            {...(!isProse && UNTRANSLATED)}
             x={x}
             y={top + (heightOf(i) + heightOf(i + 1)) / 2}
             fill={fill}

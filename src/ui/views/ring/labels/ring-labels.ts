@@ -144,7 +144,7 @@ function linkLabels({ frame, network, transfers }: LabelContext): Label[] {
   });
   const sizes = transfers.map((arrow) => ({
     ...look,
-    forms: [[{ text: countOf(arrow.keys, 'key') }]],
+    forms: [[{ text: countOf(arrow.keys, 'key'), isProse: true }]],
     zones: [besideLine(arrow, [0, -8, 8])],
   }));
   return [...settings, ...sizes];
@@ -160,7 +160,7 @@ function tokenLabels(frame: RingFrame, skipped: readonly bigint[] = []): Label[]
     const named = isAtTokens ? [[`${name}’s token`], [`${name}’s`, 'token'], [name]] : [[name]];
     const numbered = namesTokenOwners(ring) ? [[`${name} at ${number}`], [name, `at ${number}`], [name]] : [[number]];
     const fill = nodeTextColour(indexOf(node));
-    const note = skipped.includes(token) ? [{ text: 'skipped', fill: 'var(--ink-2)' }] : [];
+    const note = skipped.includes(token) ? [{ text: 'skipped', isProse: true, fill: 'var(--ink-2)' }] : [];
     const forms = (ring.tokenRange === undefined ? named : numbered).map((lines) => [
       ...lines.map((text) => ({ text, fill })),
       ...note,
@@ -171,7 +171,7 @@ function tokenLabels(frame: RingFrame, skipped: readonly bigint[] = []): Label[]
   });
 
   const ends = ring.tokenRange?.toReversed().join(' | ');
-  const forms = [[{ text: ends ?? 'hash wraps around', fill: 'var(--ink-2)' }]];
+  const forms = [[{ text: ends ?? 'hash wraps around', isProse: true, fill: 'var(--ink-2)' }]];
   const zones = [around(pointAtAngle(layout.centre, layout.inner - 18 * scale, ends === undefined ? 0.16 : 0))];
   return isAtTokens && labels.length > 0 ? [...labels, { part: 'wrap', fontPx, forms, zones }] : labels;
 }
@@ -198,7 +198,7 @@ const quorumLabels = ({ frame, network, scene, hidden }: LabelContext): Label[] 
     return {
       part: 'quorum-name',
       fontPx: ringFontPx(frame),
-      forms: [[{ text, fill: QUORUM_COLOURS[op] }]],
+      forms: [[{ text, fill: QUORUM_COLOURS[op], isProse: true }]],
       zones: [around({ x: mean(spots, (at) => at.x) ?? 0, y: mean(spots, (at) => at.y) ?? 0 })],
     };
   });

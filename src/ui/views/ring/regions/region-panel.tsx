@@ -77,7 +77,11 @@ export function RegionPanel({ panel, view, hasControls, keyName, hasTiles, lacke
         className="absolute flex items-center gap-[0.4em] pl-[0.25em] whitespace-nowrap"
         style={boxStyle(heading, fontPx)}
       >
-        <b title={dc} className={`mr-auto truncate ${isSmall ? '' : 'text-[1.15em]'} ${fault ? 'text-bad' : ''}`}>
+        <b
+          translate="no"
+          title={dc}
+          className={`mr-auto truncate ${isSmall ? '' : 'text-[1.15em]'} ${fault ? 'text-bad' : ''}`}
+        >
           {dc}
         </b>
         <span
@@ -192,6 +196,7 @@ function Clients({
     <div data-controls="" className={`${LINE} flex!`}>
       {residents.map((name) => (
         <button
+          translate="no"
           key={name}
           type="button"
           title={`Send requests as ${name}`}
@@ -230,7 +235,10 @@ function LastRequest({ client, view }: { readonly client: ClientAnnotation; read
       className={`${LINE} flex-wrap ${SMALL_TEXT}`}
     >
       <span className="flex min-w-0 items-center gap-x-[0.35em]">
-        <b className="max-w-[5.5em] shrink-0 truncate text-accent">{name}</b> <span className="text-ink-2">{op}</span>{' '}
+        <b translate="no" className="max-w-[5.5em] shrink-0 truncate text-accent">
+          {name}
+        </b>{' '}
+        <span className="text-ink-2">{op}</span>{' '}
         {chips.map((chip) => (
           <ValueChip key={`${chip.colour} ${chip.short.text}`} chip={chip} className="max-w-[8em]" />
         ))}
