@@ -168,3 +168,27 @@ test('an embed says why a put failed', async ({ page }) => {
   await answer(page).getByRole('button', { name: 'Close' }).click();
   await expect(page.locator('[data-ring]').first()).toBeVisible();
 });
+
+test('a low window shows the cause, the remedy and its price at once, and has room to watch the remedy', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 683, height: 325 });
+  await openQuiet(page, { ...NO_REPAIR, r: 1, w: 1 });
+  await inPage(page, async (lab) => {
+    await lab.partition([['n3']]);
+    await lab.client('phone').put('seat', { row: 12, place: 'window' }, { via: 'n1' });
+    await lab.runFor(900);
+    await lab.client('laptop').get('seat', { via: 'n3' });
+    await lab.runFor(200);
+  });
+
+  await page.locator('[data-ring-client=laptop]').getByRole('button', WHY).click();
+  await expect(answer(page).locator('[data-experiments=finished] dt')).toHaveText(['Cause', 'Remedy', 'Price']);
+  await expect(answer(page).locator('dl')).toBeInViewport({ ratio: 0.99 });
+
+  await answer(page)
+    .getByRole('button', { name: /^Watch/ })
+    .click();
+  await expect(page.getByRole('region', { name: 'Run', exact: true }).getByText('Simulation')).toBeInViewport();
+  await expect(page.locator('[data-ring] [data-card]')).toHaveCount(3);
+});

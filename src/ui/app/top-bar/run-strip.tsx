@@ -29,7 +29,8 @@ import {
 import { useUiStore } from '../../state/ui-store';
 import { ReplayProgress } from './replay-progress';
 
-const STRIP_CLASS = 'flex items-center gap-x-3 border-b border-line bg-raised px-4 py-1.5 max-sm:gap-x-2 max-sm:px-3';
+const STRIP_CLASS =
+  'flex items-center gap-x-3 border-b border-line bg-raised px-4 py-1.5 small:gap-x-2 small:px-3 low:py-0.5 low:*:min-h-0!';
 
 /** CSS classes that, on phones, move a button to a second line below the run's name. */
 const SECOND_LINE = 'max-sm:order-1 max-sm:grow';
@@ -111,7 +112,7 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
         maxLength={200}
         onChange={(event) => changeRun(id, { name: event.target.value })}
         onBlur={() => name.trim() === '' && changeRun(id, { name: id })}
-        className="field-sizing-content max-w-72 min-w-16 truncate max-sm:max-w-none max-sm:flex-1 max-sm:basis-1/2 rounded-sm border border-transparent bg-transparent px-1 font-semibold hover:border-line focus:border-accent"
+        className="field-sizing-content max-w-72 min-w-16 truncate low:max-w-[24vw] max-sm:max-w-none max-sm:flex-1 max-sm:basis-1/2 rounded-sm border border-transparent bg-transparent px-1 font-semibold hover:border-line focus:border-accent"
       />
       {run.lab.executor === 'in-process' && (
         <span
@@ -121,7 +122,7 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
           Simulation
         </span>
       )}
-      <p className="min-w-0 flex-1 text-ink-2 max-sm:hidden">
+      <p className="min-w-0 flex-1 text-ink-2 max-lg:truncate max-sm:hidden low:truncate">
         {runOriginText(fork)} {isSaved ? 'Saved automatically.' : 'Your own cluster is not affected.'}
       </p>
       {replay === 'rerun' && (
