@@ -53,7 +53,7 @@ test('a Merkle tree of 1,024 buckets works by keyboard, even with anti-entropy o
   await page.getByRole('radio', { name: 'Merkle' }).click();
   await expect(headline(page)).toHaveText('n1 and n3 differ in 1 of 201 keys: 21 hashes lead to 1 bucket');
   await expect(view(page)).toContainText('Anti-entropy is off in this cluster');
-  await expect(view(page).locator('[data-key=cart]')).toContainText(/missing on n3.*30 siblings/);
+  await expect(view(page).locator('[data-key=cart]')).toContainText(/n3 is stale \(no value\).*30 siblings/);
   await root(page).focus();
   await page.keyboard.press('ArrowRight');
   await expect(page.getByRole('treeitem', { name: /^buckets 0 to 511/ })).toBeFocused();

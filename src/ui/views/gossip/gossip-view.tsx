@@ -116,7 +116,7 @@ const GossipPicture = memo(function GossipPicture({ moment, omitted, hasCards }:
   };
   const legend = (
     <>
-      All nodes gossip. <b className="text-accent">Blue: one node’s turn.</b> Numbers: heartbeat counters. Bars:
+      All nodes gossip. <b className="text-accent">Arrows: one node’s turn.</b> Numbers: heartbeat counters. Bars:
       silence, suspicious after {durationText(lab.config.suspectAfterMs)}.
     </>
   );

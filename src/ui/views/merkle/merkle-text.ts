@@ -37,7 +37,7 @@ export function whyRoundCannotRun(view: ClusterView, [a, b]: readonly [NodeId, N
 
 export function roundDetail(round: MerkleRoundView): string {
   const where = `the range stored on ${rangeReplicasText(round.range)}`;
-  if (round.outcome === 'running') return `Anti-entropy, a regular background check, is comparing ${where}.`;
+  if (round.outcome === 'running') return `Anti-entropy, a regular background check, compares ${where}.`;
   return `That round exchanged these hashes for ${where}. ${repairsText(round)}`.trim();
 }
 
@@ -140,7 +140,10 @@ export function describeKeyDifference(
   pair: readonly [NodeId, NodeId],
   [a, b]: Records,
 ): string {
-  if (a === undefined || b === undefined) return `missing on ${pair[a === undefined ? 0 : 1]}`;
+  if (a === undefined || b === undefined) {
+    const lacking = pair[a === undefined ? 0 : 1];
+    return `${lacking} ${lagText(view, key, lacking)} (no value)`;
+  }
 
   const repair = findKeyRepair(view, { node: pair[0], peer: pair[1] }, key);
   if (repair !== undefined) return repair.isMutual ? 'concurrent' : `${repair.to} ${lagText(view, key, repair.to)}`;

@@ -169,7 +169,8 @@ function Branches({ scene, layout: { nodes, base, stem, width, keys } }: Pick<Me
   );
 }
 
-const MAX_SKETCHED_LEVELS = 4;
+/** Enough for each half of the default tree, which has 64 buckets. */
+const MAX_SKETCHED_LEVELS = 5;
 
 /** The edges of a full binary tree from `top` down to `base`. */
 function subtreePath(top: Point, span: { left: number; right: number; base: number }, levels: number): string {

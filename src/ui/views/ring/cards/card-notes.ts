@@ -80,7 +80,7 @@ export function cardNotes(
   const notes: readonly (CardNote | false | undefined)[] = [
     !isPlain && {
       text: hidden.includes('gossip') ? label : conditionText,
-      shorter: [label],
+      shorter: label === 'marked down' ? [`up, ${label}`, label] : [label],
       tone: shown.state === 'live' ? 'strong' : 'bad',
     },
     isPlain && frame.join?.node === node && { text: 'joined', tone: 'strong' },

@@ -36,6 +36,8 @@ export const TONE_COLOURS: Readonly<Record<ClientAnnotation['tone'], string>> = 
 export const CLIENT_LINE = 'flex h-[2.05em] shrink-0 items-center gap-[0.4em]';
 const CLIENT_PADDING_EM = 1.6;
 const CHIP_GAP_EM = 0.8;
+/** A value that is only slightly wider than its estimate would take a third line, for which the card has no room. */
+const WRAP_MARGIN = 1.08;
 
 /**
  * The card with its heading. `suffix` follows the request. `notes` put into words what it shows besides `client`.
@@ -172,7 +174,7 @@ interface ReturnedProps extends Pick<ClientAnnotation, 'tone'> {
 function Returned({ values, isStruck, tone, room, small, wrapped }: ReturnedProps) {
   const { leadIns, shortChips } = values;
   const oneLineEm = ({ short }: Chip) => textEm(short.text);
-  const wrappedEm = ({ short }: Chip) => wrapped * twoLinesEm(short.text);
+  const wrappedEm = ({ short }: Chip) => WRAP_MARGIN * wrapped * twoLinesEm(short.text);
   const fittingLeadIn = (shown: readonly Chip[], widthOf: typeof oneLineEm) => {
     const spare = room - sum(shown, widthOf) - shown.length * (CHIP_FRAME_EM + CHIP_GAP_EM) + CHIP_GAP_EM;
     return leadIns.find((text) => small * textEm(text) <= spare);
