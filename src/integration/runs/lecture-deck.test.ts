@@ -12,16 +12,15 @@ import { planDeck } from '../../ui/features/laboratory/slides/deck';
 import { captionsIn } from '../../ui/features/laboratory/slides/scenes';
 import { storyLines } from '../../ui/features/laboratory/story/story-lines';
 
-async function openLecture(name: string) {
-  const run = parseRun(
-    gunzipSync(readFileSync(new URL(`../fixtures/story/${name}.json.gz`, import.meta.url))).toString(),
-  );
+async function openLecture(path: string) {
+  const bytes = readFileSync(new URL(`../fixtures/${path}`, import.meta.url));
+  const run = parseRun((path.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString());
   const lab = await replay(run);
   return { lab, ...(await planDeck(run, lab, { selectedKey: run.shown?.key })) };
 }
 
 it('a default deck has each view, each period of traffic once, the finished merge, and no unknown key', async () => {
-  const { lab, defaults, scenes, pictureOf } = await openLecture('lecture-with-traffic');
+  const { lab, defaults, scenes, pictureOf } = await openLecture('released/490dd679/runs/lecture.json');
   const textsIn = (stage: string) =>
     defaults.filter((slide) => pictureOf(slide).stage === stage).map(({ text }) => text);
 
@@ -55,7 +54,7 @@ it('a default deck has each view, each period of traffic once, the finished merg
 });
 
 it('a lecture has named scenes, a short default deck, and a line for each change of the ring', async () => {
-  const { lab, slides, scenes, defaults: deck } = await openLecture('lecture-run');
+  const { lab, slides, scenes, defaults: deck } = await openLecture('story/lecture-run.json.gz');
   expect(scenes.map(({ name }) => name)).toEqual(
     expect.arrayContaining([
       'laptop gets price:tea: a stale read',
