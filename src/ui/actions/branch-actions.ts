@@ -9,8 +9,9 @@ import { withChunkRetry } from '../browser/chunk-retry';
 import { toast } from '../browser/toast';
 import { clockText } from '../format/numbers';
 import { holdClock, playbackOf, startPlaying } from '../playback/store';
+import { type OpenRunOptions, openRun } from '../state/open-run';
 import { resetRequestQuorum } from '../state/request-quorum';
-import { labOf, type OpenRunOptions, openRun, shownRun, useRuns } from '../state/runs';
+import { labOf, shownRun, useRuns } from '../state/runs';
 import { openDialog, useUiStore } from '../state/ui-store';
 
 type Changes = Parameters<typeof branchOf>[2];

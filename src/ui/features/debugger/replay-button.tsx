@@ -12,8 +12,9 @@ import { createActions } from '../../actions/actions';
 import { navigate } from '../../browser/address';
 import { toast } from '../../browser/toast';
 import { Button } from '../../components/button';
+import { openRun } from '../../state/open-run';
 import { DEBUG_CONFLICT_ROUTE } from '../../state/routes';
-import { closeRun, labOf, openRun, useRuns } from '../../state/runs';
+import { closeRun, labOf, useRuns } from '../../state/runs';
 import { useUiStore } from '../../state/ui-store';
 import { useConflictForm } from './conflict-form';
 

@@ -11,7 +11,7 @@ import { Button } from '../../../components/button';
 import { useViewSelector } from '../../../context/lab-context';
 import type { Check } from '../../../session/open-exercise';
 import { useScreen } from '../../../session/use-screen';
-import { openRun } from '../../../state/runs';
+import { openRun } from '../../../state/open-run';
 import { useUiStore } from '../../../state/ui-store';
 import { retryCheck } from './check-work';
 

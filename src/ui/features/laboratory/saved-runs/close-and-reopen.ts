@@ -5,13 +5,13 @@ import { loadSavedRun, type SavedRun } from '../../../../lab/runs/saved-runs';
 import { saveJson } from '../../../browser/download';
 import { ask } from '../../../browser/question-toast';
 import { toast, withErrorToast } from '../../../browser/toast';
+import type { OpenRunOptions } from '../../../state/open-run';
 import {
   checkRecords,
   closeRun,
   isSafeToClose,
   NOTHING_SAFE,
   type OpenRun,
-  type OpenRunOptions,
   showRun,
   unsavedReason,
   useRuns,

@@ -4,8 +4,9 @@ import { parseStage } from '../../../../base/view-names';
 import type { Run } from '../../../../lab/runs/run-file';
 import { holdClock } from '../../../playback/store';
 import { changeForm } from '../../../state/clients';
+import { type OpenRunOptions, openRun } from '../../../state/open-run';
 import { presentRecording } from '../../../state/rerun-playback';
-import { labOf, type OpenRunOptions, openRun, useRuns } from '../../../state/runs';
+import { labOf, useRuns } from '../../../state/runs';
 import { parseSideTab, type UiState, useUiStore } from '../../../state/ui-store';
 
 /** Replays a run and restores its view state. Resolves and rejects like `openRun`. */
