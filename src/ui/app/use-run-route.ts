@@ -14,16 +14,7 @@ import { loadWork } from '../state/load-work';
 import { stopAwaitingRun } from '../state/rerun-playback';
 import { endAwaitingShownRun } from '../state/restoring';
 import { CLUSTER_ROUTE, COURSE_ROUTE, parseLessonRoute, parseStageRoute } from '../state/routes';
-import {
-  labOf,
-  MAIN_RUN,
-  type OpenRun,
-  restoreRunUrl,
-  shownRun,
-  showRun,
-  useRuns,
-  waitUntilNoRunOpening,
-} from '../state/runs';
+import { MAIN_RUN, ownRun, restoreRunUrl, shownRun, showRun, useRuns, waitUntilNoRunOpening } from '../state/runs';
 import { useUiStore } from '../state/ui-store';
 import { recordViewHistory, withoutHistoryEntry } from '../state/view-history';
 import { readMainPlayback } from '../state/workspace-record';
@@ -32,18 +23,6 @@ const OPENS_A_RUN = /[#&](own-lesson|lesson|exercise|code|run)=/;
 
 /** The workspace is restored only once, even if the app mounts again after an exception. */
 let resumed: Promise<void> | undefined;
-
-/** The run to which a detour returns: the main cluster, or the branch or saved run in which the user last worked. */
-let ownRun = MAIN_RUN;
-
-useRuns.subscribe((runs) => {
-  const run = shownRun(runs);
-  if (run === undefined || isOwnWork(run)) ownRun = runs.shown;
-});
-
-/** Lessons, links, and the experiments of Why? and Compare are detours themselves. */
-const isOwnWork = ({ isAutosaved, route, fork, record, origin }: OpenRun): boolean =>
-  isAutosaved && route === '' && (fork ?? record) !== undefined && (origin.page ?? origin.answer) === undefined;
 
 export function useRunRoute(): void {
   useEffect(() => {
@@ -156,7 +135,7 @@ function returnToOwnRun(): void {
   const { dialog, choose, goTo } = useUiStore.getState();
   const active = activeLesson();
   if (active !== undefined && isLessonFinished(active)) leaveLesson();
-  const id = labOf(ownRun) === undefined ? MAIN_RUN : ownRun;
+  const id = ownRun(useRuns.getState())?.id ?? MAIN_RUN;
   if (useRuns.getState().shown !== id) {
     showRun(id);
     goTo('live');

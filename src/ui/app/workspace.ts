@@ -67,6 +67,7 @@ const workspaceSchema = z.object({
     }),
   ),
   shown: z.string(),
+  own: z.string().optional(),
   /** The names of the queued actions, which a reload discards. */
   queued: z.string().optional(),
   view: z.object({
@@ -99,7 +100,7 @@ export async function resumeWorkspace(): Promise<void> {
 }
 
 function save(): void {
-  const { mainLab, runs: all, shown } = useRuns.getState();
+  const { mainLab, runs: all, shown, own } = useRuns.getState();
   if (mainLab === undefined) return;
   // Lessons and exercises reopen from their address, so their runs and branches are not saved.
   const runs = all.filter(({ isAutosaved }) => isAutosaved);
@@ -122,6 +123,7 @@ function save(): void {
       }),
     ),
     shown,
+    own,
     queued: queuedActions(playbackOf(labOf(shown) ?? mainLab).state.queue)
       .map(actionText)
       .join(', '),
@@ -191,6 +193,7 @@ async function restore(saved: Workspace, mainLab: ObservableLab): Promise<void> 
     try {
       const { id, lab } = await restoreRun(run, texts[i], ids, isShown, isShown && saved.view.isRecording);
       ids.set(run.id, id);
+      if (run.id === saved.own) useRuns.setState(({ own = id }) => ({ own }));
       if (isShown) restoreView(saved.view, lab);
       playbackOf(lab).dispatch({ kind: 'SetSpeed', speed: run.speed });
       restoreLabState(lab, { ...run, isPaused: true, isAutoPaused: run.isAutoPaused || !run.isPaused }); // it opens paused

@@ -79,6 +79,8 @@ export interface Runs {
   readonly runs: readonly OpenRun[];
   /** Id of the displayed run. */
   readonly shown: string;
+  /** Id of the run in which the user last worked. Undefined until they have switched to one. */
+  readonly own: string | undefined;
   /** The run that is being opened. Opening another run, or navigating to another URL, cancels it. */
   readonly opening: Opening | undefined;
   /** The ids of the open runs' records that `checkRecords` did not find in the database. */
@@ -89,12 +91,30 @@ export const useRuns = create<Runs>()(() => ({
   mainLab: undefined,
   runs: [],
   shown: MAIN_RUN,
+  own: undefined,
   opening: undefined,
   missingRecords: [],
 }));
 
 /** Returns the displayed run, or undefined if it is the main cluster. */
 export const shownRun = ({ runs, shown }: Runs): OpenRun | undefined => runs.find(({ id }) => id === shown);
+
+/** Lessons, links, and the experiments of Why? and Compare are detours themselves. */
+const isOwnWork = ({ isAutosaved, route, fork, record, origin }: OpenRun): boolean =>
+  isAutosaved && route === '' && (fork ?? record) !== undefined && (origin.page ?? origin.answer) === undefined;
+
+useRuns.subscribe((now, before) => {
+  const run = shownRun(now);
+  const isOwn = run === undefined ? now.shown !== before.shown : isOwnWork(run);
+  if (isOwn && now.own !== now.shown) useRuns.setState({ own: now.shown });
+});
+
+/** Returns the run to which a detour returns, or undefined if that is the main cluster. */
+export const ownRun = ({ runs, own }: Runs): OpenRun | undefined => runs.find(({ id }) => id === own);
+
+/** Returns the run that `run` leads back to. After a reload, a lesson opens before the run that it was opened from. */
+export const originRun = (state: Runs, { origin, activity }: OpenRun): OpenRun | undefined =>
+  state.runs.find(({ id }) => id === origin.run) ?? (activity && ownRun(state));
 
 /** An action would go to the run that is about to be left. Lessons and exercises handle their own restarts. */
 export const isOpeningOtherRun = ({ opening }: Runs): boolean =>
@@ -178,7 +198,7 @@ export function closeRun(...ids: readonly string[]): void {
   const kept = runs.filter(({ id }) => !ids.includes(id));
   const shown = shownRun(useRuns.getState());
   if (shown !== undefined && closed.includes(shown))
-    switchToRun(kept.find(({ id }) => id === shown.origin.run)?.id ?? MAIN_RUN, 'live');
+    switchToRun(originRun({ ...useRuns.getState(), runs: kept }, shown)?.id ?? MAIN_RUN, 'live');
   useRuns.setState({ runs: kept.map((run) => closed.reduceRight(withoutAncestor, run)) });
   for (const run of closed) {
     savedStates.delete(run.id);

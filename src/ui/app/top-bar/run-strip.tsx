@@ -21,6 +21,7 @@ import {
   MAIN_RUN,
   type OpenRun,
   type Origin,
+  originRun,
   shownRun,
   showRun,
   unsavedReason,
@@ -179,7 +180,7 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
 function BackButton({ run }: { readonly run: OpenRun }) {
   const { answer } = run.origin;
   const page = run.origin.page ?? designPageOf(run.route);
-  const from = useRuns(({ runs }) => runs.find(({ id }) => id === run.origin.run));
+  const from = useRuns((runs) => originRun(runs, run));
   if (run.mergeConclusion !== undefined || from?.activity === 'lesson') return null; // they have their own
 
   const goBack = (): void => {
