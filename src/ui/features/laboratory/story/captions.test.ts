@@ -6,6 +6,7 @@ import type { Beat } from '../../../../trace/story/beat';
 import { beatsOf } from '../../../../trace/story/story';
 import { captionText } from '../../../state/story-store';
 import { captionsOf } from './captions';
+import { StoryFeed } from './story-feed';
 
 async function narrate(act: (lab: ObservableLab) => Promise<unknown>) {
   const lab = await create({}, { seed: 1 });
@@ -309,4 +310,27 @@ it('says that a crashed node acknowledged before it stopped', async () => {
     await lab.runFor(200);
   });
   expect(captions.find(({ kind }) => kind === 'write-succeeded')?.text).toContain('(W=3), n3 before it stopped, so');
+});
+
+it('captions a generated key only if it is selected, but still reports a lost write', { tags: 'long' }, async () => {
+  const lab = await create({ conflicts: 'last-write-wins' }, { seed: 1 });
+  await lab.partition([['n1', 'n2']]);
+  await lab.startLoad({ perSecond: 50, keys: 4, durationMs: 5000 });
+  await lab.runFor(1500);
+  await lab.heal();
+  await lab.runFor(3000);
+
+  const feed = new StoryFeed(lab.trace);
+  feed.catchUp(undefined);
+  const texts = feed
+    .captions({ view: 'traffic' })
+    .map(({ text }) => text)
+    .join(' ');
+  expect(texts).not.toContain('load:');
+  expect(texts).toContain('An acknowledged write of the traffic');
+
+  const stale = feed.captions({ view: 'traffic' }, 'every-step').find(({ kind }) => kind === 'traffic-stale');
+  feed.catchUp(stale?.key);
+  expect(feed.captions({ view: 'traffic' }).map(({ text }) => text)).toContain(stale?.text);
+  await lab.close();
 });

@@ -33,6 +33,23 @@ export function captionsOf(
   return withStoryNames(chosen, requests, byHand);
 }
 
+/** Whether the beat is about one key of generated traffic. */
+export const isTrafficExample = ({ topic, key }: Beat): boolean => topic === 'traffic' && key !== undefined;
+
+/** Leaves out the examples of all keys but the selected one. A period's caption omits losses, so they stay, unnamed. */
+export function withoutTrafficExamples(
+  beats: readonly CaptionedBeat[],
+  selectedKey: string | undefined,
+): readonly CaptionedBeat[] {
+  return beats.flatMap((beat) => {
+    if (!isTrafficExample(beat) || beat.key === selectedKey) return beat;
+    if (beat.statement.kind !== 'traffic-lost') return [];
+
+    const fate = beat.statement.holders.length === 0 ? 'is lost' : 'has been discarded by a replica';
+    return { ...beat, key: undefined, request: undefined, text: `An acknowledged write of the traffic ${fate}.` };
+  });
+}
+
 /** A wipe is a crash, the loss of the disk and a restart. In the Merkle view, the user waits for the repair. */
 function withBriefWipes(beats: readonly Beat[]): readonly Beat[] {
   const isWipeFrom = (start: number) =>

@@ -14,7 +14,7 @@ import { pushBounded } from '../../../../trace/views/bounded';
 import type { CaptionedBeat } from '../../../state/story-store';
 import type { CompactionLoader } from '../../../views/storage/compaction-loader';
 import { rulesOf } from '../../../views/view-table';
-import { captionsOf, type Depth } from './captions';
+import { captionsOf, type Depth, withoutTrafficExamples } from './captions';
 import { withMechanismSteps } from './mechanism-steps';
 import type { OpenView } from './open-view';
 import { captionsAsShown, isNarratedIn, viewOfBeat } from './recorded-views';
@@ -157,15 +157,16 @@ export class StoryFeed {
     const source = this.beats(focus);
     const { recent } = this.trace.latest().requests;
     const last = source.at(-1)?.request;
-    const id = `${focus.view} ${this.hasDetails} ${last !== undefined && recent.get(last)?.minted === undefined} ${this.compactions?.revision}`;
+    const { key } = this.story;
+    const id = `${key} ${focus.view} ${this.hasDetails} ${last !== undefined && recent.get(last)?.minted === undefined} ${this.compactions?.revision}`;
 
     const known = this.captioned.get(depth);
     if (known?.source === source && known.id === id) return known.captions;
 
     const { draws } = rulesOf(focus.view);
-    const drawn = captionsOf(source, recent, focus.view, depth).filter(
-      (beat) => depth === 'every-step' || draws(beat, this.hasDetails),
-    );
+    const all = captionsOf(source, recent, focus.view, depth);
+    const drawn =
+      depth === 'every-step' ? all : withoutTrafficExamples(all, key).filter((beat) => draws(beat, this.hasDetails));
     const captions = withMechanismSteps(drawn, this.compactions);
     this.captioned.set(depth, { source, id, captions });
     return captions;
