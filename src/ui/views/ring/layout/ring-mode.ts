@@ -2,6 +2,7 @@
 import { isLargeCluster } from '../../../../base/cluster-size';
 import type { NodeId } from '../../../../base/ids';
 import type { Ring } from '../../../../lab/settings/ring-queries';
+import { MAGNIFIED_HEIGHT_EM } from '../geometry/magnified-walk';
 import type { NodeGroup } from '../geometry/node-groups';
 import { layoutNetwork, type NetworkLayout } from './network-layout';
 import { layoutInsideRing } from './placement-layout';
@@ -75,7 +76,29 @@ export function layOutMode(request: StageRequest, cluster: ClusterShape): ModeLa
   const stage = isCompact ? layoutStage({ ...request, ring: 'none' }) : stageWithRoomForValues(request, cluster);
   if (ring === 'large' && isLargeCluster(cluster.nodes.length)) return { mode: 'heat', stage, fixed: undefined };
   if (stage.ring.outer === 0) return { mode: 'network', stage, fixed: undefined };
-  return { mode: ring === 'large' ? 'placement' : 'beside', stage, fixed: undefined };
+  if (ring !== 'large') return { mode: 'beside', stage, fixed: undefined };
+  return {
+    mode: 'placement',
+    stage: request.isStudied && request.hasWalk ? withRoomForWalk(stage) : stage,
+    fixed: undefined,
+  };
+}
+
+const MIN_RADIUS_AROUND_WALK_PX = 105;
+
+/** On a phone, the walk does not fit inside the enlarged ring, and takes the place of the client beside it. */
+function withRoomForWalk(stage: StageLayout): StageLayout {
+  const {
+    ring,
+    clientSlots: [slot],
+    fontPx,
+  } = stage;
+  if (slot === undefined || ring.inner >= MIN_RADIUS_AROUND_WALK_PX) return stage;
+
+  const height = MAGNIFIED_HEIGHT_EM * fontPx;
+  const width = Math.max(slot.width, ring.centre.x - ring.outer - fontPx - slot.x);
+  const walk = { x: slot.x, y: slot.y + (slot.height - height) / 2, width, height };
+  return { ...stage, clientSlots: [], lens: { heading: { ...walk, height: 0 }, walk, hasRing: true } };
 }
 
 /** At the default text size. */

@@ -45,6 +45,8 @@ export interface StageRequest extends Size {
   readonly needsRing?: boolean;
   /** Whether a key's walk is magnified, if a small ring has room for that. */
   readonly hasWalk?: boolean;
+  /** Whether a large ring magnifies the walk too. */
+  readonly isStudied?: boolean;
   /** A join needs a wider network, for the keys that cross it. */
   readonly hasJoin?: boolean;
   /** `heal` is only the buttons that take a fault back. */

@@ -107,10 +107,10 @@ export function keyPlacement(frame: RingFrame, key: KeyState): KeyPlacement {
   return { ...placement, skipped, magnified, marks: { ...marks, dot, badges: [] } };
 }
 
-/** Returns the room for the magnified walk: above a small ring, or inside an enlarged one. */
+/** Returns the room for the magnified walk: the stage's lens, or else the inside of an enlarged ring. */
 export function walkArea(frame: RingFrame): Box | undefined {
   const { mode, stage, layout, isStudied, ring } = frame;
-  if (mode === 'beside') return stage.lens?.walk;
+  if (stage.lens !== undefined) return stage.lens.walk;
   if (mode !== 'placement' || !isStudied || ring.slotOf !== undefined) return undefined;
 
   const height = MAGNIFIED_HEIGHT_EM * ringFontPx(frame);

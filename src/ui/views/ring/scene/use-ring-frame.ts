@@ -200,6 +200,7 @@ export function useRingFrame(
     hasClients: wantsLargeRing ? !hides('request') && !isOnlyRingChange : !isPreview,
     hasWalk: wantsWalk && facts.ring.slotOf === undefined,
     needsRing: step === undefined ? isPreview : wantsWalk,
+    isStudied,
     hasJoin: joining !== undefined,
     toolbar: !hasToolbar ? 'none' : isCompact && !keepsToolbar ? 'heal' : 'full',
     hasIndicator: hasIndicator && lesson === undefined && !isOnSlide,
