@@ -137,6 +137,25 @@ const commandsOf = (page: Page) =>
 test.describe(() => {
   test.use({ ownPage: true, simulated: true });
 
+  test('a lesson returns to the branch of an Undo, even after a reload', async ({ page }) => {
+    await openQuiet(page);
+    await putByHand(page, 'cart', 'old');
+    await putByHand(page, 'crat', 'typo');
+    await expect(operations(page).last()).toContainText(/crat.*ok/);
+    await button(page, 'Undo the write…').click();
+    await button(page, 'Continue from before the put').click();
+    const name = page.getByLabel('Name of this run');
+    await expect(name).toHaveValue('My run (continued)');
+
+    await page.goto('/#chapter=3/2');
+    await expect(page.locator('.lesson-stage')).toBeVisible();
+    await page.reload();
+    await expect(page.locator('.lesson-stage')).toBeVisible();
+    await page.goto('/#cluster');
+    await expect(name).toHaveValue('My run (continued)');
+    expect(await commandsOf(page)).toEqual(['cart']);
+  });
+
   test('work in a branch outlives an experiment, its × and its tab', async ({ page, context }) => {
     await openQuiet(page);
     await putByHand(page, 'cart', 'old');

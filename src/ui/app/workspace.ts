@@ -25,7 +25,7 @@ import { openMainLab } from '../state/main-lab';
 import { onSurplusRun, reopenRun } from '../state/open-run';
 import { isRecording, presentRecording, useReplay } from '../state/rerun-playback';
 import { endAwaitingShownRun } from '../state/restoring';
-import { labOf, MAIN_RUN, NOTHING_SAFE, type OpenRun, useRuns, waitFor } from '../state/runs';
+import { labOf, MAIN_RUN, NOTHING_SAFE, type OpenRun, showRun, useRuns, waitFor } from '../state/runs';
 import { useUiStore } from '../state/ui-store';
 import { withoutHistoryEntry } from '../state/view-history';
 import { copyLegacyWork } from '../state/work-document';
@@ -187,13 +187,14 @@ async function restore(saved: Workspace, mainLab: ObservableLab): Promise<void> 
   if (ids.has(MAIN_RUN)) restoreLabState(mainLab, saved.main);
   if (!showsOther) endAwaitingShownRun();
 
+  const commands = mainLab.commandLog().length;
   const texts = readStored(RUNS_KEY, z.array(z.string()), 'sessionStorage') ?? [];
   for (const [i, run] of saved.runs.entries()) {
     const isShown = isSamePage && run.id === saved.shown;
     try {
       const { id, lab } = await restoreRun(run, texts[i], ids, isShown, isShown && saved.view.isRecording);
       ids.set(run.id, id);
-      if (run.id === saved.own) useRuns.setState(({ own = id }) => ({ own }));
+      if (run.id === saved.own) restoreOwnRun(id, mainLab.commandLog().length === commands);
       if (isShown) restoreView(saved.view, lab);
       playbackOf(lab).dispatch({ kind: 'SetSpeed', speed: run.speed });
       restoreLabState(lab, { ...run, isPaused: true, isAutoPaused: run.isAutoPaused || !run.isPaused }); // it opens paused
@@ -206,6 +207,15 @@ async function restore(saved: Workspace, mainLab: ObservableLab): Promise<void> 
       endAwaitingShownRun();
     }
   }
+}
+
+/** A user who has left their lesson before this run was ready gets it now, unless they have begun other work. */
+function restoreOwnRun(id: string, isMainUntouched: boolean): void {
+  const { own, shown } = useRuns.getState();
+  if (own !== undefined && !(own === MAIN_RUN && isMainUntouched)) return;
+
+  useRuns.setState({ own: id });
+  if (shown === own) showRun(id);
 }
 
 async function restoreRun(
