@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { assert, expect, it } from 'vitest';
 import { nodeId } from '../../../../base/ids';
 import { pick, randomStream } from '../../../../base/random';
 import { layoutProblems } from '../../picture/testing/layout-problems';
@@ -69,4 +69,17 @@ it.each([
     expect(stage.clientSlots).not.toEqual([]);
     expect(layoutProblems(size, [...network.slots.values(), ...stage.clientSlots])).toEqual([]);
   }
+});
+
+it('gives the walk its own room beside a phone’s enlarged ring', () => {
+  const size = { width: 390, height: 380 };
+  const looks = { isPair: false, isCompact: false, hasTitle: false, textScale: 1, hasClients: true };
+  const { stage } = layOutMode(
+    { ...size, ...looks, ring: 'large', toolbar: 'full', hasWalk: true, isStudied: true },
+    { nodeCount: 5, datacenters: [], angles: undefined },
+  );
+
+  assert(stage.lens !== undefined);
+  expect(layoutProblems(size, [stage.lens.walk, stage.network, ...stage.clientSlots])).toEqual([]);
+  expect(distanceToBox(stage.lens.walk, stage.ring.centre)).toBeGreaterThan(stage.ring.outer);
 });

@@ -200,7 +200,7 @@ export function useRingFrame(
     hasClients: wantsLargeRing ? !hides('request') && !isOnlyRingChange : !isPreview,
     hasWalk: wantsWalk && facts.ring.slotOf === undefined,
     needsRing: step === undefined ? isPreview : wantsWalk,
-    isStudied,
+    isStudied: isStudied && !isPreview, // the first screen has its text in the client's place
     hasJoin: joining !== undefined,
     toolbar: !hasToolbar ? 'none' : isCompact && !keepsToolbar ? 'heal' : 'full',
     hasIndicator: hasIndicator && lesson === undefined && !isOnSlide,
