@@ -19,7 +19,7 @@ import { type Engine, storageHeadline } from '../../trace/headlines/storage-head
 import { versionsHeadline } from '../../trace/headlines/versions-headline';
 import { NewsHistory } from '../../trace/log/news-history';
 import { replicasOfRange } from '../../ui/views/merkle/merkle-text';
-import { createModelSelector } from '../../ui/views/versions/key-model';
+import { keyModelOf } from '../../ui/views/versions/key-model';
 import {
   type Checks,
   type Claims,
@@ -219,7 +219,7 @@ class CheckedRun implements Witness {
 
     const readable = stored.filter(({ records }) => records.every(({ problem }) => problem === undefined));
     for (const truth of readable.filter(({ key }) => view.versions.has(key))) {
-      const model = createModelSelector(lab, truth.key)(view, undefined);
+      const model = keyModelOf({ view, settings: lab.config, selection: {} }, truth.key);
       const { request, missed } = model.staleRead ?? {};
       const staleRead = request &&
         missed && { returned: request.request, missed: missed.id, wentBack: !request.missed };

@@ -1,13 +1,14 @@
 // Plays random lectures. The picture of each caption has what the caption names, and is the same live, after a jump and
 // from the saved run. What a model says about a moment, and each version's name, stay the same as the run goes on.
 import { assert, expect, it } from 'vitest';
+import { getOrInsert } from '../../base/collections';
 import { addTime, type LabTime, labTime, nodeId } from '../../base/ids';
 import { pick, randomStream } from '../../base/random';
 import { sweep } from '../../base/testing/sweep';
 import { parseStage, STAGES, type Stage } from '../../base/view-names';
 import { realClock } from '../../cluster/wall-clock';
 import type { ObservableLab } from '../../lab/api/lab-api';
-import type { Query } from '../../lab/inspection/queries';
+import type { Query, ResultOf } from '../../lab/inspection/queries';
 import { ReplayInspector } from '../../lab/inspection/replay-inspector';
 import { replayWithHistory } from '../../lab/node-lab';
 import { branchOf } from '../../lab/runs/branch';
@@ -24,17 +25,23 @@ import { storyModel } from '../../ui/features/laboratory/story/story-model';
 import { follow } from '../../ui/playback/focus';
 import { type Focus, type Following, NO_CAPTION, NO_FOCUS } from '../../ui/playback/playback';
 import { VISIBLE_PAGE } from '../../ui/playback/testing/simulated-page';
+import { storageNode } from '../../ui/selectors/subject';
 import { eventsBefore } from '../../ui/state/view-at';
 import type { Moment } from '../../ui/views/common/moment';
+import { layOutGossip } from '../../ui/views/gossip/network-layout';
+import { layOutMerkle } from '../../ui/views/merkle/merkle-layout';
 import { headlineOf, merkleSubject } from '../../ui/views/merkle/merkle-model';
 import { levelOf } from '../../ui/views/merkle/merkle-scene';
+import { layOutCompaction } from '../../ui/views/storage/compaction-layout';
 import { CompactionLoader } from '../../ui/views/storage/compaction-loader';
-import { narratedIn } from '../../ui/views/storage/storage-model';
-import { keyHeadline } from '../../ui/views/versions/headline';
+import { layOutEngine } from '../../ui/views/storage/storage-layout';
+import { engineQuery, storageStep, storageSubject } from '../../ui/views/storage/storage-model';
 import { layoutGraph } from '../../ui/views/versions/version-layout';
+import { versionsKey } from '../../ui/views/versions/versions-model';
 import { rulesOf, subjectOfCaption, VIEWS } from '../../ui/views/view-table';
 import { Sessions } from '../testing/sessions';
 
+const ROOM = { width: 1000, height: 480 };
 const KEYS = ['user:42', 'price:tea', 'seat:12A'];
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'].map(nodeId);
 
@@ -44,15 +51,25 @@ interface Page {
   readonly trace: TraceLog;
   readonly feed: StoryFeed;
   readonly compactions: CompactionLoader;
+  /** Inspects the nodes as they were at `at`. The same query always gets the same data. */
+  inspect<Q extends Query>(query: Q, at: LabTime): Promise<ResultOf<Q> | undefined>;
 }
 
-function openPage(lab: ObservableLab): Page {
-  const inspect = async <Q extends Query>(query: Q, at: LabTime) => {
+/** `inspections` holds the results so far. A replay of the same run can share them. */
+function openPage(lab: ObservableLab, inspections = new Map<string, unknown>()): Page {
+  const replayTo = async (query: Query, at: LabTime) => {
+    if (at === lab.now()) return (await lab.inspect(query)).result;
+
     const replay = new ReplayInspector(await branchOf(lab, lab.now()), realClock);
     return (await replay.inspect(query, addTime(at, 1), () => false))?.result;
   };
+  const inspect = <Q extends Query>(query: Q, at: LabTime) =>
+    getOrInsert(inspections, JSON.stringify([query, at]), () => replayTo(query, at)) as Promise<
+      ResultOf<Q> | undefined
+    >;
+
   const compactions = new CompactionLoader(lab.trace, { inspect, close: () => undefined });
-  return { lab, focus: NO_FOCUS, trace: lab.trace, compactions, feed: new StoryFeed(lab.trace, compactions) };
+  return { lab, focus: NO_FOCUS, trace: lab.trace, inspect, compactions, feed: new StoryFeed(lab.trace, compactions) };
 }
 
 async function captionsOf({ feed, compactions }: Page, key: string | undefined, open: OpenView) {
@@ -105,8 +122,13 @@ function momentOf(
   return { trace, settings: lab.config, at, index, view, nodes: nodesInView(view, lab), selection, caption };
 }
 
+interface Reading {
+  readonly shows: readonly unknown[];
+  readonly says: unknown;
+}
+
 /** For each view: what its model shows, in the terms of `named`, and what it says. */
-const READERS: Record<Stage, (moment: Moment & Shown, page: Page) => { shows: readonly unknown[]; says: unknown }> = {
+const READERS: Record<Stage, (moment: Moment & Shown, page: Page) => Reading | Promise<Reading>> = {
   ring(moment) {
     const { key, request } = VIEWS.ring.model(moment);
     return { shows: [`key ${key}`], says: request };
@@ -134,50 +156,69 @@ const READERS: Record<Stage, (moment: Moment & Shown, page: Page) => { shows: re
     };
   },
 
-  versions({ view, selection }, { lab }) {
-    const model = VIEWS.versions.model(lab, selection.key ?? '')(view, selection.request);
+  versions(moment) {
+    const { model, headline, detail } = VIEWS.versions.model(moment, versionsKey(moment) ?? '', {});
     const { cells } = layoutGraph([...model.key.versions.values()], new Set());
-    return { shows: [`key ${model.name}`, ...cells.keys()], says: cells.size > 0 && keyHeadline(model) };
+    return { shows: [`key ${model.name}`, ...cells.keys()], says: [headline, detail] };
   },
 
   gossip(moment) {
-    const { round, headline } = VIEWS.gossip.model(moment) ?? {};
-    return { shows: round?.flights.map(({ from, to }) => `${from}>${to}`) ?? [], says: headline };
+    const { state, round, headline } = VIEWS.gossip.model(moment) ?? {};
+    const { cards } = layOutGossip(state?.nodes ?? [], [], ROOM);
+    const flights = round?.flights.filter(({ from, to }) => cards.has(from) && cards.has(to)) ?? [];
+    return { shows: flights.map(({ from, to }) => `${from}>${to}`), says: headline };
   },
 
-  merkle(moment) {
-    const model = VIEWS.merkle.model(moment, {}, {});
-    const { scene, repair } = model;
-    const { query } = merkleSubject(moment, {});
-    const level = Math.max(...[...(scene?.hashes.keys() ?? [])].map(levelOf));
-    const shows = [...(scene?.pair ?? query.pair ?? []), `key ${repair?.key ?? query.key}`, `level ${level}`];
-    return { shows, says: headlineOf(model, false) };
-  },
+  async merkle(moment, { inspect }) {
+    const { query, round } = merkleSubject(moment, {});
+    const survey = await inspect(query, round?.startedAt ?? moment.at);
+    const model = VIEWS.merkle.model(moment, {}, { survey });
+    const { scene, outline, bucket, repair, isStored } = model;
+    assert(survey !== undefined && scene !== undefined, moment.caption.text);
 
-  storage({ view, selection: { node = nodeId('n1'), key = '' }, caption }, { compactions }) {
-    const { read, mergeStep } = narratedIn(caption, node);
-    const asked = { node, key, isChosen: false, narrated: read?.read };
-    const { headline, engine } = VIEWS.storage.model(view, asked, {});
-    const place = read && engine?.picture.read?.steps[read.step]?.place;
-
-    const { inputs, keys } = (mergeStep !== undefined && compactions.get(node, caption.at, 'ended')) || {};
-    const merged = keys?.[Number(mergeStep) - 1]?.key.slice(2);
+    const request = { scene, outline, focus: bucket, isOpened: false, hasHashes: false, keysHeight: 0, costHeight: 0 };
+    const compared = layOutMerkle(request, ROOM).nodes.filter(({ id }) => scene.hashes.has(id));
+    const level = Math.max(...compared.map(({ id }) => levelOf(id)));
     return {
-      shows: [headline.node, `key ${merged ?? key}`, `place ${place}`, `${inputs?.length} inputs`],
-      says: headline,
+      shows: [...scene.pair, `key ${repair?.key ?? query.key}`, `level ${level}`],
+      says: [headlineOf(model, true), scene, bucket, repair, isStored],
     };
+  },
+
+  async storage(moment, { inspect, compactions }) {
+    const node = storageNode(moment, moment.selection, false);
+    assert(node !== undefined);
+    const choices = { asked: storageSubject(moment, node), omitted: ['entries'] as const };
+    const result = await inspect(engineQuery(choices.asked), moment.at);
+    const snapshot = VIEWS.storage.model(moment, choices, { result });
+    const { headline, compaction, mergeStep = 0, readStep = -1 } = storageStep(moment, choices, snapshot, compactions);
+    assert(result !== undefined && snapshot.engine !== undefined && headline !== undefined);
+
+    const { picture } = snapshot.engine;
+    const says = [headline, picture];
+    if (compaction === undefined) {
+      const { cards } = layOutEngine(picture, headline, [], ROOM);
+      const searched = cards.find(({ place }) => place === picture.read?.steps[readStep]?.place);
+      return { shows: [headline.node, `key ${choices.asked.key}`, `place ${searched?.place}`], says };
+    }
+
+    const tables = compaction.inputs.map(({ table }) => table);
+    const { inputs, before } = layOutCompaction(tables, compaction.keys, ROOM);
+    const { key, entries } = compaction.keys[mergeStep - 1] ?? {};
+    const isPlaced = entries?.every(({ entry }) => before.has(entry.sequence));
+    return { shows: [headline.node, `${inputs.size} inputs`, isPlaced && `key ${key?.slice(2)}`], says };
   },
 };
 
-function expectPicture(page: Page, stage: Stage, moment: Moment & Shown): string {
+async function expectPicture(page: Page, stage: Stage, moment: Moment & Shown): Promise<string> {
   const { caption } = moment;
   const names = named(page, caption, { stage });
-  expect(READERS[stage](moment, page).shows, caption.text).toEqual(expect.arrayContaining([...names]));
+  expect((await READERS[stage](moment, page)).shows, caption.text).toEqual(expect.arrayContaining([...names]));
   return `${stage} ${caption.kind} ${caption.at} ${names}`;
 }
 
 /** Returns what Story and a view say with the playhead at the caption. */
-function statementsAt(page: Page, stage: Stage, shown: Shown) {
+async function statementsAt(page: Page, stage: Stage, shown: Shown) {
   const moment = momentOf(page, shown);
   const story = {
     beats: page.feed.captions({ view: 'ring' }),
@@ -187,7 +228,7 @@ function statementsAt(page: Page, stage: Stage, shown: Shown) {
   const requests = lines.flatMap(({ request, isLater, faults = [] }) =>
     request === undefined || isLater ? [] : `${request.request} ${request.outcome} ${faults.map(({ text }) => text)}`,
   );
-  return structuredClone({ requests, view: READERS[stage](moment, page).says });
+  return structuredClone({ requests, view: (await READERS[stage](moment, page)).says });
 }
 
 /** Undoes a put as the page does: in a branch that inherits the selected key. */
@@ -199,7 +240,7 @@ async function undoPut(lab: ObservableLab, key: string): Promise<void> {
   assert(caption?.key !== undefined && caption.key !== key);
 
   const following = { choices: { key }, followsKeys: true, isBranch: true };
-  expectPicture(page, 'ring', showCaption(page, caption, captions, 'ring', following, true).moment);
+  await expectPicture(page, 'ring', showCaption(page, caption, captions, 'ring', following, true).moment);
   await branch.close();
 }
 
@@ -246,8 +287,9 @@ function checkNames({ versions }: ClusterView, known: Map<string, string>): void
 }
 
 async function giveLecture(lab: ObservableLab, seed: number, names: Map<string, string>) {
+  const inspections = new Map<string, unknown>();
   const random = randomStream(seed, 'lecture');
-  const page = openPage(lab);
+  const page = openPage(lab, inspections);
   const views: ViewChange[] = [{ at: labTime(0), stage: 'ring' }];
   const seen: string[] = [];
   const said: { stage: Stage; shown: Shown; statements: unknown }[] = [];
@@ -269,8 +311,8 @@ async function giveLecture(lab: ObservableLab, seed: number, names: Map<string, 
     for (const caption of captions.filter(({ index }) => index > from)) {
       // Traffic does not wait for its captions, so its live plot is ahead of them.
       const { stage, moment } = showCaption(page, caption, captions, open.stage, following, open.stage !== 'traffic');
-      seen.push(expectPicture(page, stage, moment));
-      said.push({ stage, shown: moment, statements: statementsAt(page, stage, moment) });
+      seen.push(await expectPicture(page, stage, moment));
+      said.push({ stage, shown: moment, statements: await statementsAt(page, stage, moment) });
     }
     checkNames(lab.trace.latest(), names);
     return captions.filter(({ index }) => index > from);
@@ -334,8 +376,8 @@ async function giveLecture(lab: ObservableLab, seed: number, names: Map<string, 
 
   expect(new Set(said.map(({ stage }) => stage))).toEqual(new Set(STAGES));
   for (const { stage, shown, statements } of said)
-    expect(statementsAt(page, stage, shown), shown.caption.text).toEqual(statements);
-  return { views, seen };
+    expect(await statementsAt(page, stage, shown), shown.caption.text).toEqual(statements);
+  return { views, seen, inspections };
 }
 
 it.each(sweep({ whole: 20, sample: 2 }))(
@@ -345,13 +387,13 @@ it.each(sweep({ whole: 20, sample: 2 }))(
     const sessions = new Sessions();
     const lab = await sessions.create({ merkleBuckets: [64, 8][seed % 2] }, seed);
     const names = new Map<string, string>();
-    const { views, seen } = await giveLecture(lab, seed, names);
+    const { views, seen, inspections } = await giveLecture(lab, seed, names);
     for (const kind of ['merkle-level', 'gossip-merged', 'place-searched', 'key-merged'])
       expect(seen.join()).toContain(kind);
 
     const run = parseRun(serialiseRun(await captureRun(lab, 'Lecture', { fromStart: true, views })));
     const saved = await replayWithHistory(run);
-    const page = openPage(saved);
+    const page = openPage(saved, inspections);
     const recorded = run.shown?.views ?? [];
     page.feed.recording = { views: recorded, until: saved.now() };
     page.feed.followsRequests = true;
@@ -369,7 +411,7 @@ it.each(sweep({ whole: 20, sample: 2 }))(
         following,
         false,
       );
-      jumps.push(expectPicture(page, stage, moment));
+      jumps.push(await expectPicture(page, stage, moment));
     }
     expect(jumps).toEqual(seen);
     checkNames(saved.trace.latest(), names);

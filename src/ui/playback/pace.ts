@@ -37,8 +37,8 @@ const HURRY_MS = 750;
 /** Extends a hold, so that the lab cannot run on before the page's next decision reaches it. */
 const HOLD_MARGIN_MS = 300;
 
-const passingKinds = ({ page }: Now): readonly LabEvent['kind'][] =>
-  page.stage === 'gossip' ? QUIET_KINDS : QUIET_AND_GOSSIP_KINDS;
+const passingKinds = ({ page, story }: Now): readonly LabEvent['kind'][] =>
+  story?.views.rulesOf(page.stage).mechanism === 'gossip' ? QUIET_KINDS : QUIET_AND_GOSSIP_KINDS;
 
 export const markSeen = (pace: Pace, { trace }: Now): Pace => ({
   ...pace,

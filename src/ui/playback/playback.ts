@@ -159,6 +159,7 @@ export interface Choices extends Pick<Subject, 'key' | 'node' | 'request'>, View
 export interface ViewTable {
   rulesOf(stage: Stage): {
     readonly draws: (beat: Beat, hasDetails: boolean) => boolean;
+    readonly mechanism?: Beat['topic'];
     readonly pictureOf?: keyof Subject;
   };
   subjectOfCaption(

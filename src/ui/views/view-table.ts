@@ -3,18 +3,36 @@
 import { parseStage, type Stage } from '../../base/view-names';
 import type { ViewChange } from '../../lab/runs/run-file';
 import type { Beat, BeatTopic } from '../../trace/story/beat';
+import type { SelectedReplicas } from '../../trace/story/merkle-beats';
+import { type Selected, storageNode } from '../selectors/subject';
 import type { Subject } from '../state/story-store';
-import { gossipModel } from './gossip/gossip-model';
-import { merkleModel } from './merkle/merkle-model';
-import { messagesModel } from './messages/messages-model';
-import { ringModel } from './ring/scene/ring-model';
-import { storageModel } from './storage/storage-model';
-import { trafficModel } from './traffic/traffic-model';
-import { createModelSelector } from './versions/key-model';
+import { type MerkleChoice, NOW, type ViewChoices } from '../state/view-choices';
+import type { Moment } from './common/moment';
+import { type GossipChoices, type GossipModel, gossipModel } from './gossip/gossip-model';
+import { type InspectedTrees, type MerkleModel, merkleModel } from './merkle/merkle-model';
+import { type MessagesChoices, type MessagesModel, messagesModel } from './messages/messages-model';
+import { type RingChoices, type RingModel, ringModel } from './ring/scene/ring-model';
+import { type EngineSnapshot, type InspectedEngine, type StorageChoices, storageModel } from './storage/storage-model';
+import { type TrafficChoices, type TrafficModel, trafficModel } from './traffic/traffic-model';
+import { type InspectedRecords, type VersionsModel, versionsModel } from './versions/versions-model';
+
+/** The function that each view's component calls: from the moment, the choices in the view, and any inspected data. */
+interface Models {
+  readonly ring: (moment: Moment, choices?: RingChoices) => RingModel;
+  readonly traffic: (moment: Moment, choices?: TrafficChoices) => TrafficModel;
+  readonly messages: (moment: Moment, choices: MessagesChoices) => MessagesModel;
+  readonly versions: (moment: Moment, key: string, inspected: InspectedRecords) => VersionsModel;
+  readonly gossip: (moment: Moment, choices?: GossipChoices) => GossipModel | undefined;
+  readonly merkle: (moment: Moment, choice: MerkleChoice, inspected: InspectedTrees) => MerkleModel;
+  readonly storage: (moment: Moment, choices: StorageChoices, inspected: InspectedEngine) => EngineSnapshot;
+}
 
 interface ViewRules {
-  /** The function that the view's component calls. */
-  readonly model: (...inputs: never[]) => unknown;
+  /** The part of the user's selection that decides the view's captions, and that a shared run records. */
+  readonly selectionOf?: (
+    selected: Selected & ViewChoices,
+    cluster: Pick<Moment, 'view' | 'nodes' | 'settings'>,
+  ) => Subject & SelectedReplicas;
   /** Whether the view can illustrate the beat. Any other beat is in Story, but is no key moment in this view. */
   readonly draws: (beat: Beat, hasDetails: boolean) => boolean;
   /** Every step of this topic is a key moment. */
@@ -29,7 +47,7 @@ interface ViewRules {
 
 const everything = () => true;
 
-export const VIEWS = {
+export const VIEWS: { readonly [View in Stage]: ViewRules & { readonly model: Models[View] } } = {
   ring: { model: ringModel, draws: everything },
   traffic: {
     model: trafficModel,
@@ -45,12 +63,14 @@ export const VIEWS = {
     subjectOf: ({ request, topic }) => (request !== undefined || topic === 'read-repair' ? { request } : undefined),
   },
   versions: {
-    model: createModelSelector,
+    model: versionsModel,
+    selectionOf: ({ key }, { view }) => ({ key: view.versions.has(key ?? '') ? key : undefined }),
     draws: everything,
     pictureOf: 'key',
   },
   gossip: {
     model: gossipModel,
+    selectionOf: ({ node, gossip }) => ({ node, peer: gossip?.node === node ? gossip?.peer : undefined }),
     draws: everything,
     mechanism: 'gossip',
     describesNode: true,
@@ -61,6 +81,14 @@ export const VIEWS = {
   },
   merkle: {
     model: merkleModel,
+    // The current state of a chosen range gives way to that range's rounds.
+    selectionOf: ({ node, key, merkle: { round, range, pair } = {} }) => ({
+      node,
+      key,
+      range,
+      pair,
+      round: round === NOW && range ? undefined : round,
+    }),
     draws: everything,
     mechanism: 'anti-entropy',
     pictureOf: 'range',
@@ -69,13 +97,14 @@ export const VIEWS = {
   },
   storage: {
     model: storageModel,
+    selectionOf: (selected, cluster) => ({ node: storageNode(cluster, selected, false) }),
     draws: everything,
     mechanism: 'storage',
     pictureOf: 'node',
     describesNode: true,
     subjectOf: ({ onlyIn, nodes: [node] }) => (onlyIn === 'storage' ? { node } : undefined),
   },
-} as const satisfies Record<Stage, ViewRules>;
+};
 
 /** A run file can name a view that this release lacks. The Ring stands in for it. */
 export const rulesOf = (stage: string | undefined): ViewRules => VIEWS[parseStage(stage) ?? 'ring'];

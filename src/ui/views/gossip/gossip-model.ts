@@ -1,16 +1,24 @@
 // The model of the Gossip view: whose heartbeat it follows, its headline, and the round of messages that it draws.
 import type { NodeId } from '../../../base/ids';
-import { gossipHeadline } from '../../../trace/headlines/gossip-headline';
+import type { Focus, GossipState } from '../../../trace/headlines/gossip-focus';
+import { type GossipHeadline, gossipHeadline } from '../../../trace/headlines/gossip-headline';
 import { nodesRemovedBy } from '../../../trace/projections/ring';
 import { gossipSender, gossipSubject } from '../../selectors/subject';
 import type { ViewChoices } from '../../state/view-choices';
 import type { Moment } from '../common/moment';
-import { lastRoundIndex, recentRounds, roundsOf, roundToShow } from './gossip-rounds';
+import { lastRoundIndex, type Round, recentRounds, roundsOf, roundToShow } from './gossip-rounds';
 
-interface GossipChoices {
+export interface GossipChoices {
   readonly entry?: ViewChoices['gossip'];
   /** Whose rounds are drawn. A lesson draws any node's, and the matrix none. */
   readonly rounds?: 'selected' | 'any' | 'none';
+}
+
+export interface GossipModel {
+  readonly state: GossipState;
+  readonly focus: Focus;
+  readonly headline: GossipHeadline;
+  readonly round: Round | undefined;
 }
 
 /** Membership tables omit removed nodes. */
@@ -20,7 +28,10 @@ export function gossipingNodes({ view, nodes }: Pick<Moment, 'view' | 'nodes'>):
 }
 
 /** Returns undefined for a cluster without nodes. */
-export function gossipModel(moment: Moment, { entry, rounds = 'selected' }: GossipChoices = {}) {
+export function gossipModel(
+  moment: Moment,
+  { entry, rounds = 'selected' }: GossipChoices = {},
+): GossipModel | undefined {
   const { trace, view, at, index, settings, selection, caption } = moment;
   const { node, peer = entry?.node === node ? entry?.peer : undefined } = selection;
   const state = { view, at, nodes: gossipingNodes(moment), settings };

@@ -36,7 +36,7 @@ export interface MerkleModel {
   readonly lastRound: MerkleRoundView | undefined;
 }
 
-interface Inspected {
+export interface InspectedTrees {
   /** The result of the query that `merkleSubject` asks for. While that `isPending`, the previous result. */
   readonly survey?: MerkleSurvey | undefined;
   readonly isPending?: boolean;
@@ -78,7 +78,7 @@ export function merkleSubject(moment: Moment, choice: MerkleChoice, difference?:
   return { round, repaired, query: { kind: 'Merkle' as const, changes, key, bucket: choice.bucket, ...replicas } };
 }
 
-export function merkleModel(moment: Moment, choice: MerkleChoice, inspected: Inspected): MerkleModel {
+export function merkleModel(moment: Moment, choice: MerkleChoice, inspected: InspectedTrees): MerkleModel {
   const { view } = moment;
   const { survey, isPending } = inspected;
   const { round, repaired } = merkleSubject(moment, choice, inspected.difference);

@@ -17,7 +17,7 @@ export interface MessagesModel {
   readonly sequence: Sequence;
 }
 
-interface MessagesChoices {
+export interface MessagesChoices {
   /** The story with every step. */
   readonly steps: readonly Beat[];
   /** Draws only the request. Otherwise the diagram follows its key and the selected key through the story. */

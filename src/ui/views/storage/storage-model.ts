@@ -6,8 +6,10 @@ import type { TracedRead } from '../../../trace/headlines/read-steps';
 import { clientKeyOfRecord } from '../../../trace/headlines/record-text';
 import { type StorageHeadline, storageHeadline } from '../../../trace/headlines/storage-headline';
 import type { Beat } from '../../../trace/story/beat';
-import type { ClusterView, StorageContents, StorageView } from '../../../trace/views/views';
-import { currentClientRead } from '../../selectors/subject';
+import type { StorageContents, StorageView } from '../../../trace/views/views';
+import { currentClientRead, storageKey } from '../../selectors/subject';
+import type { Moment } from '../common/moment';
+import type { CompactionLoader } from './compaction-loader';
 import { buildStoragePicture, type StoragePicture, withoutHiddenParts } from './storage-picture';
 
 export interface Subject {
@@ -30,13 +32,37 @@ export interface EngineSnapshot {
   readonly problem: string | undefined;
 }
 
+export interface StorageChoices {
+  /** The result of `storageSubject` for which the engine was inspected. */
+  readonly asked: Subject;
+  readonly omitted?: readonly DiagramPart[];
+  readonly isMainDiagram?: boolean;
+}
+
+export interface InspectedEngine {
+  readonly result?: StorageContents | undefined;
+  readonly problem?: string | undefined;
+}
+
+/** Follows the key that the user chose, or else the caption's get, or else the node's latest get or the selection. */
+export function storageSubject(
+  { view, selection, caption }: Pick<Moment, 'view' | 'selection' | 'caption'>,
+  node: NodeId,
+  { chosenKey, nextCaption }: { readonly chosenKey?: string; readonly nextCaption?: Beat | undefined } = {},
+): Subject {
+  const read = chosenKey ? undefined : narratedIn(caption, node).read?.read;
+  const key = chosenKey || (clientKeyOfRecord(read?.key ?? '') ?? storageKey(view, node, selection) ?? '');
+  const isBeforeRead = caption?.kind === 'request-sent' && nextCaption?.kind === 'place-searched';
+  return { node, key, isChosen: Boolean(chosenKey), narrated: read ?? (isBeforeRead ? 'later' : undefined) };
+}
+
+export const engineQuery = ({ node, key }: Subject) => ({ kind: 'Engine', node, key: `d/${key}` }) as const;
+
 /** `view` is the cluster at the time of the inspection. */
 export function storageModel(
-  view: ClusterView,
-  asked: Subject,
-  { result, problem }: { readonly result?: StorageContents | undefined; readonly problem?: string | undefined },
-  omitted: readonly DiagramPart[] = [],
-  isMainDiagram = false,
+  { view }: Pick<Moment, 'view'>,
+  { asked, omitted = [], isMainDiagram = false }: StorageChoices,
+  { result, problem }: InspectedEngine,
 ): EngineSnapshot {
   const traced = view.storage.get(asked.node);
   const read = asked.narrated === 'later' ? undefined : (asked.narrated ?? currentClientRead(view, asked.node));
@@ -64,8 +90,44 @@ export function storageModel(
   return { headline, engine: { storage, picture }, operationAt, problem };
 }
 
+/**
+ * Returns how far the caption has come in a get or a compaction, and the compaction that takes the place of the engine's
+ * picture: the caption's, or else the headline's. It needs no new inspection of the engine, so each step appears at once.
+ */
+export function storageStep(
+  { caption }: Pick<Moment, 'caption'>,
+  { asked: { node, isChosen }, omitted = [], isMainDiagram }: StorageChoices,
+  snapshot: EngineSnapshot | undefined,
+  compactions: Pick<CompactionLoader, 'get'>,
+) {
+  const { headline, operationAt } = snapshot ?? {};
+  const { read, mergeStep } = narratedIn(caption, node);
+  if (caption !== undefined && typeof mergeStep === 'number') {
+    const compaction = compactions.get(node, caption.at, 'ended');
+    const merging: StorageHeadline | undefined = compaction && {
+      node,
+      kind: 'compacting',
+      inputs: compaction.inputs.length,
+      level: compaction.outputs[0]?.level ?? 1,
+    };
+    return { headline: snapshot && (merging ?? headline), compaction, mergeStep };
+  }
+
+  const isWanted = (isMainDiagram || omitted.includes('entries')) && !omitted.includes('compaction');
+  // A new request goes to the engine, so the last compaction gives way to that.
+  const isCurrent = headline?.node === node && caption?.kind !== 'request-sent';
+  const event = isWanted && isCurrent ? COMPACTION_EVENTS[headline.kind] : undefined;
+  const compaction = event && operationAt !== undefined ? compactions.get(node, operationAt, event) : undefined;
+  return { headline, compaction, readStep: isChosen ? undefined : read?.step };
+}
+
+const COMPACTION_EVENTS: Partial<Record<StorageHeadline['kind'], 'began' | 'ended'>> = {
+  compacting: 'began',
+  compacted: 'ended',
+};
+
 /** Returns the get, or the step of a compaction, that the caption describes in this node's engine. */
-export function narratedIn(caption: Beat | undefined, node: NodeId) {
+function narratedIn(caption: Beat | undefined, node: NodeId) {
   const subject = caption?.subject?.view === 'storage' && caption.subject.node === node ? caption.subject : undefined;
   return {
     read: subject?.operation === 'read' ? subject : undefined,

@@ -2,17 +2,14 @@
 
 import { ChevronDown } from 'lucide-react';
 import { useContext, useId, useMemo, useRef, useState, useSyncExternalStore } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import type { NodeId } from '../../../base/ids';
 import { countOf } from '../../../base/text/count-of';
 import type { DiagramPart } from '../../../course/parts';
 import type { DamagedFile } from '../../../lab/api/lab-api';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import { clientKeyOfRecord } from '../../../trace/headlines/record-text';
-import {
-  operationInProgressText,
-  type StorageHeadline,
-  storageHeadlineText,
-} from '../../../trace/headlines/storage-headline';
+import { operationInProgressText, storageHeadlineText } from '../../../trace/headlines/storage-headline';
 import { shortKey } from '../../../trace/text/short-value';
 import { MAX_FILLED_BYTES, type StorageGoal } from '../../actions/sample-data';
 import { ignoreDoubleClick } from '../../browser/single-click';
@@ -26,10 +23,11 @@ import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
 import { useCanAct } from '../../context/page-context';
 import { bytesText } from '../../format/numbers';
-import { storageKey, storageNode } from '../../selectors/subject';
+import { storageNode } from '../../selectors/subject';
 import { MainDiagram, useShows } from '../../session/use-screen';
 import { releaseSubject, useStoryStore } from '../../state/story-store';
 import { useUiStore } from '../../state/ui-store';
+import type { ShownView } from '../../state/view-source';
 import { useCaptionBeat, useChoice, useSubject } from '../common/use-subject';
 import { useOmittedParts, ViewFrame } from '../common/view-frame';
 import { nodeTile } from '../picture/node-box';
@@ -39,7 +37,7 @@ import { DiskNotices } from './disk-notices';
 import { EngineDetails } from './engine-details';
 import { EngineDiagram } from './engine-diagram';
 import { findFilteredKey, pickKeyToRead } from './keys-to-read';
-import { type EngineSnapshot, narratedIn } from './storage-model';
+import { type EngineSnapshot, storageStep, storageSubject } from './storage-model';
 import { allListedEntries } from './storage-picture';
 import { EXPLANATIONS } from './storage-text';
 import { useEngineSnapshot } from './use-engine-snapshot';
@@ -72,49 +70,30 @@ interface NodeStorageProps {
   readonly replicas: readonly NodeId[];
 }
 
-/** Returns the compaction that takes the place of the engine's picture: the caption's, or else the headline's. */
-function useShownCompaction(node: NodeId, snapshot: EngineSnapshot | undefined, omitted: readonly DiagramPart[]) {
-  const loader = compactionsOf(useLab());
-  const caption = useCaptionBeat();
-  const step = narratedIn(caption, node).mergeStep;
-  const isWanted = (useContext(MainDiagram) || omitted.includes('entries')) && !omitted.includes('compaction');
-
-  const compaction = useSyncExternalStore(loader.subscribe, () => {
-    const { operationAt: at, headline } = snapshot ?? {};
-    if (caption !== undefined && typeof step === 'number') return loader.get(node, caption.at, 'ended');
-    if (!isWanted || at === undefined || headline?.node !== node) return undefined;
-    if (headline.kind === 'compacting') return loader.get(node, at, 'began');
-    return headline.kind === 'compacted' ? loader.get(node, at, 'ended') : undefined;
-  });
-  return { compaction, step: typeof step === 'number' ? step : undefined };
-}
-
 function NodeStorage({ node, nodes, replicas }: NodeStorageProps) {
-  const displayedKey = useSubject().key;
+  const selection = useSubject();
   const caption = useCaptionBeat();
+  const nextCaption = useStoryStore(
+    ({ beats }) => caption && beats[beats.findIndex(({ id }) => id === caption.id) + 1],
+  );
   const [chosen = '', followKey] = useChoice<string>(useUiStore((ui) => ui.selectedKey));
-  const read = chosen ? undefined : narratedIn(caption, node).read;
-  const key = useViewSelector(
-    ({ view }) =>
-      chosen || (clientKeyOfRecord(read?.read.key ?? '') ?? storageKey(view, node, { key: displayedKey }) ?? ''),
+  const asked = useViewSelector(
+    useShallow(({ view }: ShownView) =>
+      storageSubject({ view, selection, caption }, node, { chosenKey: chosen, nextCaption }),
+    ),
   );
 
-  const next = useStoryStore(({ beats }) => caption && beats[beats.findIndex(({ id }) => id === caption.id) + 1]);
-  const narrated =
-    read?.read ?? (next?.kind === 'place-searched' && caption?.kind === 'request-sent' ? 'later' : undefined);
-
   const omitted = useOmittedParts(DETAILS);
-  const { snapshot, isBusy } = useEngineSnapshot({ node, key, isChosen: chosen !== '', narrated }, omitted);
-  const { compaction, step } = useShownCompaction(node, snapshot, omitted);
+  const choices = { asked, omitted, isMainDiagram: useContext(MainDiagram) };
+  const { snapshot, isBusy } = useEngineSnapshot(asked, omitted);
+  const loader = compactionsOf(useLab());
+  useSyncExternalStore(loader.subscribe, () => loader.revision);
+  const { headline, compaction, mergeStep, readStep } = storageStep({ caption }, choices, snapshot, loader);
   const imported = snapshot?.engine?.storage.imported;
   const engine = imported === undefined ? snapshot?.engine : undefined;
   const explanation = snapshot && omitted !== DETAILS ? EXPLANATIONS[snapshot.headline.kind] : undefined;
 
   const [isPlaying, onPlaying] = useState(false);
-  const headline: StorageHeadline | undefined =
-    compaction && step !== undefined
-      ? { node, kind: 'compacting', inputs: compaction.inputs.length, level: compaction.outputs[0]?.level ?? 1 }
-      : undefined;
   const headlineText = isPlaying ? operationInProgressText : storageHeadlineText;
 
   const { loadSamples } = useActions();
@@ -124,7 +103,7 @@ function NodeStorage({ node, nodes, replicas }: NodeStorageProps) {
   return (
     <ViewFrame
       name="storage"
-      headline={snapshot ? headlineText(headline ?? snapshot.headline) : `Reading the storage of ${node}…`}
+      headline={headline ? headlineText(headline) : `Reading the storage of ${node}…`}
       detail={
         imported
           ? `Imported: ${countOf(imported.records, 'record')} in ${countOf(imported.files, 'file')}, ${bytesText(imported.bytes)}.`
@@ -147,11 +126,11 @@ function NodeStorage({ node, nodes, replicas }: NodeStorageProps) {
                 picture={engine.picture}
                 headline={snapshot.headline}
                 at={snapshot.operationAt}
-                readStep={read?.step}
+                readStep={readStep}
                 onFollow={followKey}
               />
             ) : (
-              <CompactionDiagram {...{ compaction, room, omitted, onPlaying }} narratedStep={step} />
+              <CompactionDiagram {...{ compaction, room, omitted, onPlaying }} narratedStep={mergeStep} />
             )}
             {omitted !== DETAILS && <EngineDetails storage={engine.storage} />}
           </section>

@@ -7,7 +7,7 @@ import { useLab, useViewSelector, useViewSource } from '../../context/lab-contex
 import { useInspection } from '../../context/use-inspection';
 import { MainDiagram } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
-import { type EngineSnapshot, type Subject, storageModel } from './storage-model';
+import { type EngineSnapshot, engineQuery, type Subject, storageModel } from './storage-model';
 
 /** During playback, the view switches to another read at most this often. */
 const FOLLOW_INTERVAL_MS = 1000;
@@ -21,7 +21,7 @@ export function useEngineSnapshot(
   const isMainDiagram = useContext(MainDiagram);
   const [asked, setAsked] = useState(wanted);
   const askedAtMs = useRef(Number.NEGATIVE_INFINITY);
-  const inspection = useInspection({ kind: 'Engine', node: asked.node, key: `d/${asked.key}` });
+  const inspection = useInspection(engineQuery(asked));
   const isReplaying = useUiStore(({ viewPosition }) => viewPosition !== 'live' && viewPosition.playing === true);
   const isPlaying = useViewSelector(({ live }, { transport }) => live && transport === 'playing') || isReplaying;
   const { node, key, isChosen, narrated } = wanted;
@@ -44,7 +44,7 @@ export function useEngineSnapshot(
     const shown = views.snapshot();
     const at = inspection.at ?? shown.at;
     const view = shown.live ? shown.view : lab.trace.at(at);
-    return storageModel(view, asked, inspection, omitted, isMainDiagram);
+    return storageModel({ view }, { asked, omitted, isMainDiagram }, inspection);
   }, [inspection, asked, lab, views, omitted, isMainDiagram]);
   const [kept, keep] = useState(fresh);
   if (fresh !== undefined && fresh !== kept) keep(fresh);

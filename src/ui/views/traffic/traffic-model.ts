@@ -19,7 +19,7 @@ import { type PlotData, plotDataOf, RECENT_US, timeRangeOf } from './plot-scene'
 const SIBLINGS_NOTE =
   'A put after a stale read does not replace the value that the read missed. Both stay, as siblings.';
 
-interface TrafficChoices {
+export interface TrafficChoices {
   /** Counts only this datacenter's clients, unless it is empty. */
   readonly region?: string;
   readonly span?: 'recent' | 'all';

@@ -1,14 +1,16 @@
 import { describe, expect, it } from 'vitest';
+import type { RequestId } from '../../../base/ids';
 import { nodeId } from '../../../base/ids';
 import type { NodeRecords } from '../../../lab/inspection/queries';
 import { create } from '../../../lab/node-lab';
 import { versionId } from '../../../trace/events/causality';
+import type { ClusterView } from '../../../trace/views/views';
 import { whyKey, whyRequest } from '../../../trace/why/why';
 import { answerLines } from '../../../trace/why/why-text';
 import { vectorClockText } from '../../format/values';
 import { hasMisleadingClockOrder } from '../../selectors/key-notes';
 import { keyHeadline } from './headline';
-import { createModelSelector, type KeyModel, pickKeyToShow } from './key-model';
+import { type KeyModel, keyModelOf, pickKeyToShow } from './key-model';
 import { compareVersions, pickPairToCompare } from './relation';
 import { describeFate, shownClock } from './version-text';
 
@@ -16,7 +18,9 @@ const QUIET = { nodes: 3, hintedHandoff: false, antiEntropy: false, readRepair: 
 
 async function open(config: Parameters<typeof create>[0], seed = 1, key = 'k') {
   const lab = await create(config, { seed });
-  const select = createModelSelector(lab, key);
+  const cache = {};
+  const select = (view: ClusterView, request: RequestId | undefined, stored?: Parameters<typeof keyModelOf>[2]) =>
+    keyModelOf({ view, settings: lab.config, selection: { request } }, key, stored, cache);
   const model = () => select(lab.trace.latest(), undefined);
   const rows = () => {
     const read = model().staleRead?.request.request;

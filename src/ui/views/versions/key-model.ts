@@ -1,8 +1,8 @@
 // Everything that the Versions view shows for one key at the playhead. The model is immutable, and is rebuilt only when
 // something that concerns the key has changed.
 
+import { shallow } from 'zustand/shallow';
 import type { LabTime, NodeId, RequestId } from '../../../base/ids';
-import type { ObservableLab } from '../../../lab/api/lab-api';
 import type { NodeRecords } from '../../../lab/inspection/queries';
 import { withStoredRecords } from '../../../lab/inspection/stored-versions';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
@@ -14,6 +14,7 @@ import { anomalyOf } from '../../../trace/story/anomaly-text';
 import { byLabel } from '../../../trace/story/fate-text';
 import type { ClusterView, KeyView, RequestView, VersionNode } from '../../../trace/views/views';
 import { falseSiblingsIn } from '../../selectors/key-notes';
+import type { Moment } from '../common/moment';
 import { statusOfFate, type VersionStatus } from './version-status';
 
 /** A read that was stale, or went backwards. */
@@ -44,21 +45,28 @@ interface StoredRecords {
   readonly at: LabTime;
 }
 
-/** Creates a selector for the key's model. It returns the same object until something shown for the key changes. */
-export function createModelSelector(lab: ObservableLab, name: string) {
-  let last: { readonly inputs: readonly unknown[]; readonly model: KeyModel } | undefined;
-  return (view: ClusterView, selected: RequestId | undefined, stored?: StoredRecords): KeyModel => {
-    const read = readToExplain(view, name, selected);
-    const { versions, ring, cluster } = view;
-    const inputs: unknown[] = [versions.get(name), read, ring.changes, cluster.settings, selected, stored];
-    for (const node of versions.get(name)?.holders.keys() ?? []) inputs.push(view.nodes.get(node)?.since);
-    for (const hint of view.hints.held.values()) if (hint.key === name) inputs.push(hint);
-    if (last?.inputs.length === inputs.length && last.inputs.every((input, i) => input === inputs[i]))
-      return last.model;
-    const known = stored === undefined ? view : withStoredRecords(view, name, stored.records, stored.at);
-    last = { inputs, model: buildModel(known, cluster.settings ?? lab.config, name, read, selected) };
-    return last.model;
-  };
+export interface KeyCache {
+  last?: { readonly inputs: readonly unknown[]; readonly model: KeyModel };
+}
+
+/** With the same `cache`, returns the same object until something shown for the key changes. */
+export function keyModelOf(
+  { view, settings, selection: { request } }: Pick<Moment, 'view' | 'settings' | 'selection'>,
+  name: string,
+  stored?: StoredRecords,
+  cache: KeyCache = {},
+): KeyModel {
+  const read = readToExplain(view, name, request);
+  const { versions, ring, cluster } = view;
+  const inputs: unknown[] = [name, versions.get(name), read, ring.changes, cluster.settings, request];
+  inputs.push(stored?.records, stored?.at);
+  for (const node of versions.get(name)?.holders.keys() ?? []) inputs.push(view.nodes.get(node)?.since);
+  for (const hint of view.hints.held.values()) if (hint.key === name) inputs.push(hint);
+  if (cache.last !== undefined && shallow(cache.last.inputs, inputs)) return cache.last.model;
+
+  const known = stored === undefined ? view : withStoredRecords(view, name, stored.records, stored.at);
+  cache.last = { inputs, model: buildModel(known, cluster.settings ?? settings, name, read, request) };
+  return cache.last.model;
 }
 
 function buildModel(

@@ -12,7 +12,6 @@ import { useShows } from '../../session/use-screen';
 import { selectKeyAndFillForm } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';
 import { ViewFrame } from '../common/view-frame';
-import { keyHeadline } from './headline';
 import { KeyChooser } from './key-chooser';
 import type { KeyModel } from './key-model';
 import { KeyVersionsLayout } from './key-picture';
@@ -38,13 +37,10 @@ export function VersionsView() {
 function KeyVersions({ name }: { readonly name: string }) {
   const followed = useKeyModel(name);
   const action = useConflictAction(name);
-  const { model, caveat } = followed;
+  const { model, headline, detail } = followed;
 
   const { siblings } = model.summary;
   const isEmpty = model.key.versions.size === 0;
-  const absence = `No version of ${KEY} ${caveat === undefined ? 'has been written yet' : 'is known'}`;
-  const { headline, detail } = isEmpty ? { headline: absence, detail: '' } : keyHeadline(model);
-  const note = [detail, caveat].join(' ').trim();
   const [before, after] = headline.split(KEY);
 
   return (
@@ -57,7 +53,7 @@ function KeyVersions({ name }: { readonly name: string }) {
           {after}
         </>
       }
-      detail={note === '' ? undefined : <span className="in-[.lesson-stage]:@max-md:hidden">{note}</span>}
+      detail={detail === '' ? undefined : <span className="in-[.lesson-stage]:@max-md:hidden">{detail}</span>}
       action={isEmpty ? action : undefined}
       controls={
         siblings.length > 1 ? (

@@ -3,22 +3,25 @@ import type { ObservableLab } from '../../../../lab/api/lab-api';
 import type { ViewChange } from '../../../../lab/runs/run-file';
 import type { SelectedReplicas } from '../../../../trace/story/merkle-beats';
 import { currentNodes } from '../../../context/nodes';
-import { storageNode } from '../../../selectors/subject';
 import { useUiStore } from '../../../state/ui-store';
-import { NOW, useViewChoices } from '../../../state/view-choices';
+import { useViewChoices } from '../../../state/view-choices';
+import { rulesOf } from '../../../views/view-table';
 
 /** The view on the stage, and what the user has selected for it. */
 export type OpenView = Omit<ViewChange, 'at' | 'after'> & SelectedReplicas;
 
 export function openView(lab: ObservableLab): OpenView {
   const { stage, selectedNode: node, selectedKey: key } = useUiStore.getState();
-  const { gossip, merkle: { round, range, pair } = {} } = useViewChoices.getState();
-  if (stage === 'gossip') return { stage, node, peer: gossip?.node === node ? gossip?.peer : undefined };
-  // The current state of a chosen range gives way to that range's rounds.
-  if (stage === 'merkle') return { stage, node, key, range, pair, round: round === NOW && range ? undefined : round };
-  if (stage === 'versions') return { stage, key: lab.view('versions').has(key ?? '') ? key : undefined };
-  if (stage !== 'storage') return { stage };
+  const { selectionOf } = rulesOf(stage);
+  if (selectionOf === undefined) return { stage };
 
-  const cluster = { view: lab.trace.latest(), nodes: currentNodes(lab), settings: lab.config };
-  return { stage, node: storageNode(cluster, { node, key }, false) };
+  const cluster = {
+    view: lab.trace.latest(),
+    // Few views ask, and a cluster can have 10,000 nodes.
+    get nodes() {
+      return currentNodes(lab);
+    },
+    settings: lab.config,
+  };
+  return { stage, ...selectionOf({ ...useViewChoices.getState(), node, key }, cluster) };
 }

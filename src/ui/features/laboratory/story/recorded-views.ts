@@ -37,7 +37,7 @@ export function viewOfBeat(views: readonly ViewChange[], beat: Beat, trace: Trac
 export function isNarratedIn(view: ViewChange | undefined, { onlyIn, nodes: [node] }: Beat): boolean {
   if (onlyIn === undefined) return true;
   if (onlyIn !== view?.stage) return false;
-  return onlyIn !== 'storage' || node === (view.node ?? node);
+  return rulesOf(onlyIn).pictureOf !== 'node' || node === (view.node ?? node);
 }
 
 /** `captionsIn` returns the captions of the whole run in one view. */

@@ -6,7 +6,7 @@ import type { ClusterView, RequestView } from '../../../../trace/views/views';
 import type { Moment } from '../../common/moment';
 import { requestInFocus } from './participants';
 
-interface RingChoices {
+export interface RingChoices {
   /** A key that has just been typed, which takes the place of the caption's. */
   readonly typedKey?: string | undefined;
   /** The form's key, before the first request. */

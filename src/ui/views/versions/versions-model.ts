@@ -1,0 +1,97 @@
+// The model of the Versions view: the key that it is about, that key's versions, and its headline.
+import type { LabTime } from '../../../base/ids';
+import type { NodeRecords } from '../../../lab/inspection/queries';
+import { isPreviewTruncated } from '../../../lab/inspection/whole-values';
+import { hasUntracedLoad } from '../../../trace/facts/replicas';
+import { KEY } from '../../../trace/headlines/versions-headline';
+import type { ClusterView } from '../../../trace/views/views';
+import { isLoaded } from '../../selectors/subject';
+import type { Moment } from '../common/moment';
+import { keyHeadline } from './headline';
+import { type KeyCache, type KeyModel, keyModelOf, pickKeyToShow } from './key-model';
+
+/** Above this many events, the view avoids switching keys automatically, because each switch rescans the trace. */
+const LONG_TRACE = 20_000;
+
+export interface VersionsModel {
+  readonly model: KeyModel;
+  /** It has `KEY` in place of the key's name. */
+  readonly headline: string;
+  readonly detail: string;
+}
+
+/** The key's records, as read from the nodes at `at`. */
+export interface InspectedRecords {
+  readonly result?: { readonly nodes: readonly NodeRecords[] } | undefined;
+  readonly at?: LabTime | undefined;
+  readonly problem?: string | undefined;
+}
+
+/** The work of the previous call. With it, a model is the same object until something that it shows changes. */
+export interface VersionsCache extends KeyCache {
+  shown?: VersionsModel & { readonly caveat: string | undefined };
+}
+
+/** Returns the selected key, or else picks one. The `previous` key stays while the cluster is busy. */
+export function versionsKey(
+  { view, selection }: Pick<Moment, 'view' | 'selection'>,
+  previous?: string,
+): string | undefined {
+  if (selection.key !== undefined) return selection.key;
+
+  const isLong = view.counts.events > LONG_TRACE;
+  const isBusy = isLoaded(view) || (isLong && [...view.requests.recent.values()].at(-1)?.outcome === 'running');
+  if (isBusy && view.versions.has(previous ?? '')) return previous;
+
+  const untraced = [...view.loads.all.values()].find(({ plan }) => plan.trace !== 'all');
+  return pickKeyToShow(view, isLong ? previous : undefined) ?? (untraced && `${untraced.plan.prefix}1`);
+}
+
+/** `name` is the result of `versionsKey`. */
+export function versionsModel(
+  moment: Pick<Moment, 'view' | 'at' | 'settings' | 'selection'>,
+  name: string,
+  { result, at, problem }: InspectedRecords,
+  cache: VersionsCache = {},
+): VersionsModel {
+  const isUntraced = mayBeUntraced(moment.view, name);
+  const stored =
+    isUntraced && result && at !== undefined && at <= moment.at ? { records: result.nodes, at } : undefined;
+  const model = keyModelOf(moment, name, stored, cache);
+
+  const source = problem ?? (result ? 'The latest state is read from the nodes themselves.' : 'Reading the nodes…');
+  const caveat = isUntraced ? `The trace may lack changes to this key. ${source}` : undefined;
+  if (cache.shown?.model === model && cache.shown.caveat === caveat) return cache.shown;
+
+  const absence = `No version of ${KEY} ${isUntraced ? 'is known' : 'has been written yet'}`;
+  const { headline, detail } = model.key.versions.size === 0 ? { headline: absence, detail: '' } : keyHeadline(model);
+  cache.shown = { model, headline, detail: [detail, caveat].join(' ').trim(), caveat };
+  return cache.shown;
+}
+
+/** Whether the key's records must be read from the nodes. */
+export const needsRecords = (view: ClusterView, name: string): boolean =>
+  mayBeUntraced(view, name) || needsValueFromNode(view, name);
+
+/** True if the key belongs to a load that is not fully traced, or if a node's start-up events omitted some keys. */
+function mayBeUntraced(view: ClusterView, name: string): boolean {
+  const { nodes, storage, versions } = view;
+  const holders = versions.get(name)?.holders;
+  const isUnreported = [...nodes.values()].some(
+    ({ node, hasMoreKeys }) => hasMoreKeys || storage.get(node)?.imported !== undefined,
+  );
+  return (
+    (isUnreported && ![...(holders?.values() ?? [])].some(({ cause }) => cause === 'coordinated')) ||
+    hasUntracedLoad(view, name)
+  );
+}
+
+/**
+ * True if comparing the key's versions needs a value that must be read from a node. That is the case if the oldest
+ * version was written before the trace began and its preview is truncated.
+ */
+function needsValueFromNode({ versions }: ClusterView, name: string): boolean {
+  const [first, second] = versions.get(name)?.versions.values() ?? [];
+  if (first?.value === undefined || second === undefined) return false;
+  return first.request === undefined && isPreviewTruncated(first.value);
+}
