@@ -11,7 +11,7 @@ import { captureRun, type Run, type RunSelection } from '../../lab/runs/run-file
 import { settingsFrom } from '../../protocol/settings';
 import { ITEM_SEPARATOR } from '../../trace/facts/item-changes';
 import { wordCount } from '../../trace/story/statements/wording';
-import { isDecisive } from '../../trace/story/step-kinds';
+import { isDecisive, isOneOf, type Kinds } from '../../trace/story/step-kinds';
 import { beatsOf } from '../../trace/story/story';
 import { checkClaim, holds } from '../formulas/claims';
 import { type FormulaScope, viewAtEnd } from '../formulas/scope';
@@ -315,7 +315,7 @@ interface Focus {
   readonly hide?: readonly string[] | undefined;
 }
 
-const HINT_RESULTS = ['hint-stored', 'hint-delivered'];
+const HINT_RESULTS: Kinds = ['hint-stored', 'hint-deleted', 'hint-dropped', 'hint-destroyed'];
 
 function narrateCaptions(
   rules: CaptionRules,
@@ -344,7 +344,7 @@ function narrateCaptions(
     // Beats of one instant get a microsecond each, so that the playhead alone determines the caption.
     const at = labTime(Math.min(to, Math.max(beat.at, addTime(previous?.at ?? from, 1))));
     const seconds = Math.max(1.2, 0.4 + 0.2 * wordCount(text));
-    const isResult = 'statement' in beat && (isDecisive(beat) || HINT_RESULTS.includes(beat.kind));
+    const isResult = 'statement' in beat && (isDecisive(beat) || isOneOf(HINT_RESULTS, beat));
     captions.push({ at, kind: beat.kind, tone: beat.tone, text, seconds, isResult });
   }
   return captions;

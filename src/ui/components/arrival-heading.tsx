@@ -1,23 +1,33 @@
-// A question or goal that takes the focus when it appears, so that it is read first and Tab leads on to its answers.
+// A question or goal. When it appears, it is announced and takes the focus, so that Tab leads on to its answers.
 import { type ComponentProps, useEffect, useRef } from 'react';
-import { announce } from '../announcer/announcer';
+import { Announced } from '../announcer/announced';
 import { mayFocusOnArrival } from '../browser/embedding';
 
 interface ArrivalHeadingProps extends ComponentProps<'h1'> {
+  /** A word or two, which a screen reader says when the focus arrives. */
+  readonly label: string;
+  /** A sentence that is announced before the heading. */
+  readonly lead?: string;
   readonly as?: 'h1' | 'h3';
-  /** Whether the focus stays where it is. */
-  readonly isQuiet?: boolean;
+  /** Whether the user has met it before, so that it is neither announced nor focused. */
+  readonly isKnown?: boolean;
 }
 
-export function ArrivalHeading({ as: Heading = 'h3', isQuiet = false, className = '', ...props }: ArrivalHeadingProps) {
-  const heading = useRef<HTMLHeadingElement>(null);
-
+/**
+ * The focus goes to a group around the heading. Orca reads a focused heading only if the previous focus still exists,
+ * so it would be heard twice or not at all.
+ */
+export function ArrivalHeading({ label, lead, as: Heading = 'h3', isKnown = false, ...props }: ArrivalHeadingProps) {
+  const group = useRef<HTMLFieldSetElement>(null);
   useEffect(() => {
-    if (isQuiet || heading.current === null) return;
-    if (mayFocusOnArrival()) heading.current.focus();
-    if (document.activeElement !== heading.current && document.hasFocus())
-      announce(heading.current.textContent, 'text');
-  }, [isQuiet]);
+    if (!isKnown && mayFocusOnArrival()) group.current?.focus();
+  }, [isKnown]);
 
-  return <Heading ref={heading} tabIndex={-1} className={`focus-bar scroll-mt-16 ${className}`} {...props} />;
+  return (
+    <fieldset ref={group} aria-label={label} tabIndex={-1} className="focus-bar min-w-0 shrink-0 scroll-mt-16">
+      <Announced kind="text" lead={lead} isHeld={isKnown}>
+        <Heading {...props} />
+      </Announced>
+    </fieldset>
+  );
 }

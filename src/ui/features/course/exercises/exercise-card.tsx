@@ -77,7 +77,8 @@ function OpenExerciseCard({ open }: OpenExerciseProps) {
     >
       <CardHeader open={open} />
       <ArrivalHeading
-        isQuiet={!isNew}
+        label="Goal"
+        isKnown={!isNew}
         data-goal=""
         className={`leading-snug font-semibold small:font-medium in-[.course-column]:text-base 2xl:in-[.course-column]:text-xl ${solved ? 'small:sr-only' : ''}`}
       >

@@ -231,9 +231,10 @@ function StepContent({ lesson, narration, hintCount }: StepContentProps) {
     <>
       {ask !== undefined && (
         <ArrivalHeading
+          label="Question"
+          lead={place}
           className={isAnswered ? 'leading-snug text-ink-2 max-sm:text-xs' : `${STEP_TEXT} font-semibold`}
         >
-          <span className="sr-only">{place} </span>
           {ask.question}
         </ArrivalHeading>
       )}

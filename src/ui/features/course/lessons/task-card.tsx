@@ -35,16 +35,17 @@ export function TaskCard({ lesson, task, place, hintCount, children }: TaskCardP
   return (
     <div {...{ [isChecked ? 'data-task' : 'data-act']: state }} className="space-y-2.5 max-sm:space-y-1.5">
       <ArrivalHeading
+        label="Task"
+        lead={place}
         className={
           verdict?.isMet
             ? 'text-[0.875em] text-ink-2 max-sm:hidden'
             : `font-semibold ${verdict || hintCount > 0 ? 'max-sm:text-xs' : ''}`
         }
       >
-        <span className="sr-only">{place} </span>
         {isChecked && (
           <span className="mb-0.5 block text-sm font-semibold text-accent max-sm:mr-0.5 max-sm:inline max-sm:text-[1em]">
-            Your turn{' '}
+            Your turn<span className="sr-only">:</span>{' '}
           </span>
         )}
         {prompt}

@@ -50,18 +50,23 @@ export function WriteSteps({ problem, writes, typed, isChecked, onAnswer, next, 
   };
 
   const { name, via, read = [] } = writes[index] ?? {};
+  const progress = index > 0 && !isChecked ? 'Correct so far. ' : '';
+  const turn = `Your turn: put ${index + 1} of ${writes.length}`;
   return (
     <div className="flex min-h-full flex-col md:grid md:grid-cols-[24rem_minmax(0,1fr)] md:grid-rows-[auto_1fr] lg:grid-cols-[30rem_minmax(0,1fr)]">
       <div className="px-5 py-2 md:py-4">
-        <p aria-hidden className="text-sm font-semibold text-accent">
-          {index > 0 && !isChecked && <span className="text-ok">Correct so far. </span>}
-          Your turn: put {index + 1} of {writes.length}
+        <p className="text-sm font-semibold text-accent">
+          <span className="text-ok">{progress}</span>
+          {turn}
         </p>
         {problem.wording && <p className="mb-1 whitespace-pre-line">{problem.wording}</p>}
-        <ArrivalHeading as="h1" isQuiet={isChecked} className="mt-1 text-base leading-snug font-semibold md:text-xl">
-          <span className="sr-only">
-            {index > 0 && !isChecked && 'That was right. '}Put {index + 1} of {writes.length}.{' '}
-          </span>
+        <ArrivalHeading
+          label="Question"
+          lead={`${progress}${turn}`}
+          as="h1"
+          isKnown={isChecked}
+          className="mt-1 text-base leading-snug font-semibold md:text-xl"
+        >
           A client that has read {joinWithAnd(read) || 'nothing'} puts {name} through node {via}.
         </ArrivalHeading>
       </div>

@@ -103,7 +103,7 @@ export function ProblemBody(props: ProblemBodyProps) {
             {problem.wording}
           </Announced>
         )}
-        <ArrivalHeading as="h1" isQuiet={isChecked} className="text-xl leading-snug font-semibold">
+        <ArrivalHeading label="Question" as="h1" isKnown={isChecked} className="text-xl leading-snug font-semibold">
           {question}
         </ArrivalHeading>
         <Announced kind="text">

@@ -1,5 +1,5 @@
 // Announces the story's captions to screen readers, whether or not the layout shows them.
-import { useEffect, useRef } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import type { LabTime } from '../../../../base/ids';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { isOutcome } from '../../../../trace/story/step-kinds';
@@ -25,7 +25,13 @@ export function StoryAnnouncer({ since }: { readonly since?: LabTime }) {
 
   const isPast = useUiStore(({ viewPosition }) => viewPosition !== 'live');
   const current = useStoryStore((story) => story.current);
-  const isMuted = !showsUserText || (isLesson && !isWatching);
+
+  // A finished lesson stays at its last caption until it hands over its cluster.
+  const [isLessonTime, setLessonTime] = useState(isLesson);
+  if (isLesson && !isLessonTime) setLessonTime(true);
+  if (!isLesson && isLessonTime && !isPast) setLessonTime(false);
+  const isMuted = !showsUserText || (isLessonTime && !isWatching);
+
   const selected = useStoryStore(({ steppedTo, recalled }) =>
     steppedTo === undefined ? recalled?.caption && captionText(recalled.caption) : describeEvent(steppedTo),
   );
