@@ -2,7 +2,7 @@
 
 import { assert } from '../../base/assert';
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
-import { loadOf } from '../../base/load-request-ids';
+import { isLoadRequest, loadOf } from '../../base/load-request-ids';
 import { isOverload } from '../../base/reasons';
 import { covers, versionId } from '../events/causality';
 import { type EventOf, LAB, type LabEvent, type ResponseEvent, type SiblingSummary } from '../events/event';
@@ -379,7 +379,7 @@ function writesOf(
         .filter((other) => sent !== undefined && isRival(other) && !covers(context, other.dot))
         .map(name),
       isBlind: context.length === 0,
-      hadReadNothing: context.length === 0 && hadReadNothing(view, key, version),
+      hadReadNothing: context.length === 0 && !isLoadRequest(request) && hadReadNothing(view, key, version),
       isLate: version.late !== undefined,
       isDuplicate: !acknowledged && all.some((twin) => twin.acknowledged && isSameWrite(twin, version)),
       stamp: doStampsDecide ? { ms: writtenMs, skewMs } : undefined,
@@ -388,10 +388,15 @@ function writesOf(
   });
 }
 
+/** Generated requests come from many clients, so one's read says nothing about another's write. */
 function hadReadNothing({ requests }: FactView, key: string, { client, mintedAt }: VersionNode): boolean {
   const read = [...requests.recent.values()].findLast(
     (each) =>
-      each.op === 'get' && each.key === key && each.client === client && (each.answeredAt ?? mintedAt) < mintedAt,
+      each.op === 'get' &&
+      each.key === key &&
+      each.client === client &&
+      !isLoadRequest(each.request) &&
+      (each.answeredAt ?? mintedAt) < mintedAt,
   );
   return read?.outcome === 'ok' && read.context.length === 0;
 }
