@@ -137,6 +137,7 @@ export default defineConfig({
       nodeProject('sweep', 'whole', ['src/**/*.sweep.test.ts']),
       { test: { name: 'package', environment: 'node', include: [PACKAGE_TEST], ...COMMON } },
       { test: { name: 'commands', environment: 'node', include: ['scripts/commands/*.smoke.ts'], ...COMMON } },
+      { test: { name: 'orca', environment: 'node', include: ['scripts/orca/*.smoke.ts'], ...COMMON } },
       { test: { name: 'wine', environment: 'node', include: ['scripts/wine/*.smoke.ts'], ...COMMON } },
       browserProject('browser', 'sample', {
         include: ['src/**/*.browser.test.{ts,tsx}'],

@@ -6,6 +6,7 @@ import { CHAPTER_NAMES } from '../src/course/content/lessons/chapter-names';
 import { lessonProblem } from '../src/course/lessons/lesson-problem';
 import { answerKey } from '../src/course/problems/marking';
 import { encodeLessonLink } from '../src/lab/runs/run-link';
+import { controlsInLiveRegions } from './support/announcements';
 import { button, card, enterAnswers, solveStep, task, type WrittenStep } from './support/chapter-steps';
 import { expectVisibleFocus, keyboard, pointer } from './support/input-devices';
 import { watchCanvases } from './support/readable';
@@ -80,12 +81,9 @@ test('a wrong answer to a chapter’s problem is explained, and new numbers comp
   await expect(page.getByRole('link', { name: 'done Problem: Preference lists' })).toBeVisible();
 });
 
-test('work survives Previous, Next and a reload, and one live region outlasts the steps', { tag: '@main' }, async ({
-  page,
-}) => {
+test('work survives Previous, Next and a reload', { tag: '@main' }, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/#chapter=1');
-  const region = await card(page).locator('[aria-live]').elementHandle();
   await page.getByRole('textbox', { name: 'Price' }).fill('77');
   await expect(button(page, 'Open the lab')).toBeHidden();
   await button(page, 'Store it').click();
@@ -97,7 +95,6 @@ test('work survives Previous, Next and a reload, and one live region outlasts th
   await expect(card(page)).toContainText('keeps the value “77”');
   await button(page, 'Next').click();
   await expect(card(page)).toContainText('receives “77”');
-  expect(await region?.evaluate((element) => element.isConnected && element.textContent)).toContain('receives');
   await button(page, 'Next').click();
   await expect(page).toHaveURL(/\/3$/);
   await page.reload();
@@ -317,6 +314,7 @@ async function completeByKeyboard(page: Page, chapter: number, checkStep?: () =>
 
       await solveStep(page, keys, step);
       await expectVisibleFocus(page);
+      expect(await controlsInLiveRegions(page)).toEqual([]);
       await checkStep?.();
       await keys.activate(button(page, 'Next'));
     });

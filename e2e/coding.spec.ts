@@ -7,7 +7,7 @@ import { expect, test } from './support/test';
 test.use({ simulated: true });
 
 const editor = (page: Page) => page.getByRole('textbox', { name: 'Your JavaScript code' });
-const result = (page: Page) => page.getByRole('status', { name: 'Result' });
+const result = (page: Page) => page.getByRole('region', { name: 'Result', exact: true });
 
 async function check(page: Page, source: string): Promise<void> {
   await editor(page).fill(source);

@@ -18,7 +18,7 @@ test('a keyboard user can create a partition, and merge the resulting siblings r
   await press('Space', 'ArrowRight');
   await expect(dialog.getByRole('button', { name: 'n2' })).toBeFocused(); // Radix moves the focus in a later task
   await press('Space');
-  await expect(dialog).toContainText('n1 n2 | n3 n4 n5');
+  await expect(dialog).toContainText('n1 and n2 apart from n3, n4 and n5');
   await dialog.getByRole('button', { name: 'Create partition' }).press('Enter');
   await expect(dialog).toBeHidden();
   await inPage(page, async (lab) => {
@@ -69,29 +69,6 @@ test('a function that is typed for a key’s siblings in the debugger can be app
       lab.events({ kind: 'SiblingsMerged' }).map((event) => 'value' in event && event.value?.preview),
     );
   await expect.poll(mergeEvents).toContain('4');
-});
-
-test('screen readers are told when a hint is stored or delivered, and when the past is viewed or left', async ({
-  page,
-}) => {
-  await openQuiet(page);
-  const announcer = page.getByTestId('announcer');
-  const owner = await inPage(page, async (lab) => {
-    const { replicas } = await lab.put('k', 1);
-    const [, , third = ''] = replicas.map(({ node }) => node);
-    await lab.kill(third);
-    await lab.put('k', 2);
-    return third;
-  });
-  const caption = page.locator('[data-caption][aria-live=polite]');
-  await expect(caption).toContainText(`${owner} did not respond in time, so`);
-  await page.keyboard.press('ArrowLeft');
-  await expect(announcer).toContainText('Viewing the past at ');
-  await page.keyboard.press('Escape');
-  await expect(announcer).toContainText('Back to now');
-  await inPage(page, (lab, node) => lab.start(node), owner);
-  await inPage(page, (lab) => lab.whenIdle());
-  await expect(caption).toContainText(`can reach ${owner}, and hands over its hint`);
 });
 
 test('the command palette finds actions by common synonyms', async ({ page }) => {

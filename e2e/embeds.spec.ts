@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import type { FrameLocator, Locator, Page } from '@playwright/test';
 import { OBSERVED_LAB } from '../scripts/browsers/observed-lab';
 import type { Lab } from '../src/lab/api/lab-api';
+import { recordAnnouncements } from './support/announcements';
 import { launchWithoutStorage } from './support/blocked-storage';
 import { type HostSite, startHostSite } from './support/host-site';
 import { inPage, openQuiet } from './support/lab-page';
@@ -211,12 +212,12 @@ test('embeds on the same site leave the visitor’s storage unchanged', { tag: '
   expect(await readStorage()).toEqual(before);
 });
 
-test('an embedded lesson keeps one live region while a move replaces its run', async ({ page }) => {
+test('an embedded lesson announces the result of a move, which replaces its run', async ({ page }) => {
+  const heard = await recordAnnouncements(page);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/?embed#chapter=1');
   const card = page.getByRole('region', { name: 'Lesson', exact: true });
-  const region = await card.locator('[aria-live]').elementHandle();
   await page.getByRole('button', { name: 'Store it' }).click();
   await expect(card).toContainText('keeps the value');
-  expect(await region?.evaluate((element) => element.isConnected && element.textContent)).toContain('keeps the value');
+  await expect.poll(heard).toContain('keeps the value');
 });

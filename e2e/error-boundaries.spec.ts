@@ -10,7 +10,11 @@ import { expect, test } from './support/test';
 test.use({ allowedErrors: new RegExp(PLANTED), ownPage: true });
 
 const failures = (page: Page): Locator => page.locator('[data-failure]');
-const failureOf = (page: Page, name: string): Locator => page.getByRole('alert').filter({ hasText: `${name} failed` });
+const failureOf = (page: Page, name: string): Locator =>
+  page
+    .getByRole('alert')
+    .filter({ hasText: `${name} failed` })
+    .locator('..');
 const retry = (failure: Locator | Page) => failure.getByRole('button', { name: 'Retry' }).click();
 const goTo = (page: Page, hash: string) => page.evaluate((to) => location.assign(to), hash);
 const valuesOf = (page: Page, key: string) => inPage(page, async (lab, name) => (await lab.get(name)).siblings, key);

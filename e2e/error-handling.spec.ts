@@ -256,7 +256,7 @@ test('an uncaught error in a node’s worker stops the lab with a message, and h
   await expect(inPage(page, (lab) => lab.put('k', 'w'))).rejects.toThrow(/n3/);
   await page.keyboard.press('ArrowLeft');
   await expect(page.getByText('You are viewing the past')).toBeVisible();
-  await page.getByRole('alert').getByRole('button', { name: 'Reload' }).click();
+  await page.getByRole('alert').locator('..').getByRole('button', { name: 'Reload' }).click();
   await expect(liveNodes(page)).toHaveCount(5);
   await inPage(page, (lab) => lab.speed('max'));
   expect(await inPage(page, async (lab) => (await lab.get('k')).siblings)).toEqual(['v']);
@@ -273,7 +273,7 @@ test('clearing site data crashes each running node with a reason, and the nodes 
   const origin = new URL(page.url()).origin;
   await session.send('Storage.clearDataForOrigin', { origin, storageTypes: 'indexeddb' });
   await expect(page.locator('[data-ring] [data-state=crashed]')).toHaveCount(5);
-  const alarm = page.getByRole('alert').filter({ hasText: 'Every node has crashed' });
+  const alarm = page.getByRole('alert').filter({ hasText: 'Every node has crashed' }).locator('..');
   await expect(alarm).toContainText('The browser closed the database');
   await expect(alarm.getByRole('button', { name: 'Run as Simulation' })).toBeVisible();
   await putByHand(page, 'k', 'w');

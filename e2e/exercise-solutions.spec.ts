@@ -178,7 +178,7 @@ for (const { name, par } of EXERCISES)
         if (speed === 'slowly') await hesitate(page);
       }
 
-      await expect(card(page).getByRole('status')).toContainText('Solved.');
+      await expect(card(page).locator('[data-verdict]')).toContainText('Solved.');
       await expect(card(page)).toContainText(new RegExp(`${par} commands? · target ${par}`));
       await expectGoalAndVerdictInView(page);
     });
@@ -268,7 +268,7 @@ for (const { inCi, ...size } of SMALL_WINDOWS)
       await expectReadableDiagram(page);
 
       for (const step of LAST_TIPS[name] ?? []) await step(page);
-      await expect(card(page).getByRole('status').getByText('Solved.')).toBeInViewport({ ratio: 0.99 });
+      await expect(card(page).locator('[data-verdict]').getByText('Solved.')).toBeInViewport({ ratio: 0.99 });
       await expect(card(page).getByRole('link').first()).toBeInViewport();
       await expect(
         page.locator('[data-stage] :is([data-mode=beside], [data-mode=network]) [data-held=true]'),

@@ -69,7 +69,7 @@ test('an exercise can be completed by keyboard, and disallowed actions show a re
   page,
 }) => {
   await page.goto('/#exercise=find-the-liar');
-  await expect(card(page)).toBeFocused();
+  await expect(card(page).getByRole('group', { name: 'Goal' })).toBeFocused();
   await page.keyboard.press('4');
   await page.keyboard.press('k');
   await expect(ringNode(page, 'n4')).toHaveAttribute('data-state', 'dead');
@@ -161,22 +161,4 @@ test('in Failure detection, a click in Gossip cuts or heals a link', {
     await page.mouse.click(x + width / 2, y + height / 2);
     await expect(page.locator('[data-view=gossip] [data-cut="n1-n2"]')).toHaveCount(cuts);
   }
-});
-
-test('a verdict is announced once, when the request is over, and none before the first action', async ({ page }) => {
-  await page.goto('/#exercise=read-the-past');
-  await expect(card(page)).toContainText('No write has succeeded yet');
-  await expect(card(page)).not.toContainText('Not yet.');
-  const announced = await card(page)
-    .getByRole('status')
-    .evaluateHandle((region) => {
-      const texts = [region.textContent];
-      const record = () => region.textContent !== texts.at(-1) && texts.push(region.textContent);
-      new MutationObserver(record).observe(region, { childList: true, characterData: true, subtree: true });
-      return texts;
-    });
-
-  await client(page).getByRole('button', { name: 'Put', exact: true }).click();
-  await expect(card(page)).toContainText('is on n1, n3 and n4');
-  expect(await announced.jsonValue()).toEqual(['', expect.stringMatching(/^Not yet\. .* is on n1, n3 and n4/)]);
 });

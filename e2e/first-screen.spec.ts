@@ -94,10 +94,13 @@ test('the steppers appear after the first fault', async ({ page }) => {
   await expect(page.getByRole('complementary', { name: 'Welcome' })).toBeHidden();
 });
 
-test('the Put and Crash buttons are each reachable within five presses of Tab and Enter', { tag: '@nightly' }, async ({
-  page,
-}) => {
+test('after the welcome, Put and Crash are each reachable within five presses of Tab and Enter', {
+  tag: '@nightly',
+}, async ({ page }) => {
   await openQuiet(page);
+  await page.getByRole('button', { name: 'Show all controls' }).click();
+  await page.reload();
+  await expect(liveNodes(page)).toHaveCount(5);
   for (let i = 0; i < 4; i++) await page.keyboard.press('Tab');
   await expect(page.locator(':focus')).toHaveText('Crash n1');
   await page.reload();

@@ -1,5 +1,6 @@
 // The guarantees indicator: what it says at the viewed time, and the details that it opens.
 import type { Page } from '@playwright/test';
+import { recordAnnouncements } from './support/announcements';
 import {
   clickOnRing,
   guaranteeIndicator,
@@ -18,6 +19,7 @@ const details = (page: Page) => page.getByRole('dialog', { name: 'Guarantees in 
 const guarantee = (page: Page, name: string) => details(page).locator('[data-promise]').filter({ hasText: name });
 
 test('the indicator says that replicas differ, and that a write is lost once all are wiped', async ({ page }) => {
+  const heard = await recordAnnouncements(page);
   await openQuiet(page, { hintedHandoff: false });
   const indicator = guaranteeIndicator(page);
   await expect(indicator).toHaveAttribute('data-indicator', 'not-checked');
@@ -44,7 +46,7 @@ test('the indicator says that replicas differ, and that a write is lost once all
   await expect(indicator).toHaveText('1 acknowledged write lost');
   await expect(operations(page).last()).toContainText('no node in the ring has a copy');
   await expect(indicator).toHaveAttribute('data-indicator', 'lost');
-  await expect(page.getByRole('region', { name: 'Guarantees' }).locator('[aria-live=polite]')).toContainText('lost');
+  await expect.poll(heard).toContain('1 acknowledged write lost');
   await indicator.click();
   await details(page)
     .getByRole('button', { name: /no member’s disk has it any more/ })

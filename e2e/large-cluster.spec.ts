@@ -52,7 +52,7 @@ test('a cancelled start keeps the old cluster, and a finished one replaces it', 
   await page.getByRole('textbox', { name: 'One side' }).fill('n1, n700');
   await expect(page.getByRole('button', { name: 'Create partition' })).toBeDisabled();
   await page.getByRole('textbox', { name: 'One side' }).fill('N1, n7-n9,');
-  await expect(page.getByRole('dialog')).toContainText('4 nodes | 126 nodes');
+  await expect(page.getByRole('dialog')).toContainText('4 nodes apart from 126 nodes');
   await click(page, 'Create partition');
   await expect(grid(page)).toHaveAccessibleName(/Side A: 4 nodes/);
 });

@@ -5,6 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { dist } from '../scripts/build.mjs';
+import { recordAnnouncements } from './support/announcements';
 import { client, inPage, liveNodes, toast } from './support/lab-page';
 import { test as base, expect, ownOrigins } from './support/test';
 
@@ -114,7 +115,7 @@ test('keys pressed while a menu or dialog loads are passed to it and trigger no 
   await expect(page.getByRole('menu')).toHaveCount(0);
   release();
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-  await expect(page.getByRole('dialog')).toContainText('n1 n2 | n3 n4 n5');
+  await expect(page.getByRole('dialog')).toContainText('n1 and n2 apart from n3, n4 and n5');
   await expect(liveNodes(page)).toHaveCount(5);
 });
 
@@ -194,17 +195,24 @@ test('a failed download of the debugger can be retried, and meanwhile the dialog
   await expect(page.getByRole('textbox', { name: 'Merge function' })).toBeVisible();
 });
 
-test('events that occur while the screen reader announcer is loading are still announced', { tag: '@nightly' }, async ({
-  page,
-  host,
-}) => {
-  const release = host.delay(PALETTE);
-  await open(page, host);
-  await inPage(page, (lab) => lab.kill('n3'));
-  await expect(liveNodes(page)).toHaveCount(4);
-  await expect(page.getByTestId('announcer')).toHaveCount(0);
-  release();
-  await expect(page.getByTestId('announcer')).toContainText('n3');
+test('a fault and a step into the past are announced, even if they precede the download of the narration', {
+  tag: '@nightly',
+}, async ({ page, host }) => {
+  const heard = await recordAnnouncements(page);
+  const cases = [
+    { act: () => inPage(page, (lab) => lab.kill('n3')), text: 'n3 crashes' },
+    { act: () => press(page, 'Home'), text: 'Viewing the past' },
+  ];
+
+  for (const { act, text } of cases) {
+    const release = host.delay(PALETTE);
+    await page.goto(host.address, { waitUntil: 'commit' });
+    await client(page).getByLabel('Key').click({ trial: true });
+    await act();
+    release();
+    await expect.poll(heard).toContain(text);
+    await page.goto('about:blank');
+  }
 });
 
 test('a page says that it is loading, and that its download failed', async ({ page, host }) => {

@@ -42,7 +42,7 @@ async function solveCodingExercise(page: Page): Promise<void> {
   await page.evaluate(() => location.assign('#code=compare-clocks'));
   await page.getByRole('textbox', { name: 'Your JavaScript code' }).fill(COMPARE_CLOCKS.solution);
   await page.getByRole('button', { name: 'Check', exact: true }).click();
-  await expect(page.getByRole('status', { name: 'Result' })).toContainText('Solved.');
+  await expect(page.getByRole('region', { name: 'Result', exact: true })).toContainText('Solved.');
 }
 
 /** Visits the site once and stops its server. Then checks that the cluster restarts, and that every file is cached. */

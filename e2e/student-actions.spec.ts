@@ -204,7 +204,7 @@ async function expectAgreement({ page, address, work, verdict }: Student): Promi
     await expect(page.getByRole('region', { name: 'Opening a run' })).toBeHidden();
     await expect(card).toContainText(`${commands} command`);
     if (name === 'even-load') await expect(page.locator(choiceInput(work.choice))).toBeChecked();
-    if (verdict !== undefined) await expect(card.getByRole('status')).toContainText(verdict);
+    if (verdict !== undefined) await expect(card.locator('[data-verdict]')).toContainText(verdict);
     if (work.choice !== CORRECT_CHOICE) await expect(hints).toHaveCount(work.hints);
     await expect(async () => {
       const { hints = 0, exercise = '{}' } = (await readRecord(page, 'attempts', address.slice(1))) ?? {};
@@ -217,7 +217,8 @@ async function expectAgreement({ page, address, work, verdict }: Student): Promi
     );
     await expect(page.getByRole('textbox', { name: 'Your JavaScript code' })).toContainText(work.source ?? 'function');
     await expect(hints).toHaveCount(work.hints);
-    if (verdict !== undefined) await expect(page.getByRole('status', { name: 'Result' })).toContainText(verdict);
+    if (verdict !== undefined)
+      await expect(page.getByRole('region', { name: 'Result', exact: true })).toContainText(verdict);
     await expect
       .poll(async () => ({ hints: 0, ...(await readRecord(page, 'code', name)) }))
       .toEqual({ hints: work.hints, source: work.source });

@@ -69,7 +69,7 @@ for (const { translator, path, tag } of [
       await expect(operations(page).last()).toContainText(new RegExp(`${value}.*ok`));
     }
     await button(page, 'Get').click();
-    await expect(exercise.getByRole('status')).toContainText('Solved.');
+    await expect(exercise.locator('[data-verdict]')).toContainText('Solved.');
     await expect(exercise).toContainText('3 commands');
     await expectCurrentTranslation(page);
   });

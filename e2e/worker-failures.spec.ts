@@ -56,7 +56,10 @@ test.describe('with a bug planted in the protocol', () => {
       return { node: via, seed: lab.seed };
     });
 
-    const banner = page.getByRole('alert').filter({ hasText: `${node} has stopped` });
+    const banner = page
+      .getByRole('alert')
+      .filter({ hasText: `${node} has stopped` })
+      .locator('..');
     await expect(banner).toContainText(`(rule 9)”, but no data was deleted. Save or share this run (seed ${seed})`);
     await banner.getByRole('button', { name: 'Share this run…' }).click();
     await expect(page.getByRole('dialog').getByRole('textbox', { name: /link/i }).first()).toHaveValue(/#run=/);

@@ -43,6 +43,7 @@ jobs:
           - { only: "build,smoke,browser,package,firefox,sqlite,torture", shard: 1/1 }
           - { only: "sweep,differential", shard: 1/1 }
           - { only: "build,soak,commands", shard: 1/1 }
+          - { only: "orca", shard: 1/1 }
           - { only: "wine", shard: 1/1 }
     container:
       image: node:22-bookworm # Ubuntu has Chromium and Firefox only as snaps

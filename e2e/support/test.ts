@@ -1,7 +1,8 @@
-// Extends Playwright's `test` to fail on console errors and cross-origin requests.
+// Extends Playwright's `test` to fail on console errors, cross-origin requests and controls in live regions.
 import { test as base, type ConsoleMessage, expect, type Request, type WebError } from '@playwright/test';
 import type { ExecutorName } from '../../src/lab/api/lab-api';
 import type { SettingsInput } from '../../src/protocol/settings';
+import { controlsInLiveRegions } from './announcements';
 import { contextFor, releaseContext } from './shared-context';
 
 interface Fixtures {
@@ -64,6 +65,10 @@ export const test = base.extend<Fixtures>({
     const page = context.pages()[0] ?? (await context.newPage());
     if (simulated) await page.addInitScript(plantRecord, clusterRecord('in-process'));
     await use(page);
+
+    // A test may end by closing or leaving its page.
+    const controls = await controlsInLiveRegions(page).catch(() => []);
+    expect(controls, 'controls in live regions').toEqual([]);
   },
   allowedErrors: [NONE, { option: true }],
   ownPage: [false, { option: true }],

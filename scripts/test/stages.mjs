@@ -178,6 +178,13 @@ const NIGHTLY = [
     alone: true, // it rebuilds lib/
   },
   {
+    name: 'orca',
+    title: 'The screen reader Orca',
+    after: ['build'],
+    skipReason: () => whyMissing('orca', 'chromium', 'Xvfb', 'xdotool', 'openbox', 'speech-dispatcher'),
+    runner: vitestRunner(),
+  },
+  {
     name: 'wine',
     title: 'Node for Windows, under Wine',
     skipReason: () => whyMissing('wine', 'micromamba', 'x86_64-w64-mingw32-ld'),

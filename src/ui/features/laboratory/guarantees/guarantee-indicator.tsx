@@ -21,7 +21,7 @@ export function GuaranteeIndicator() {
 
   // With nothing to report, the indicator stays only while it is open or has the focus. The palette opens it.
   const isQuiet = (state === 'not-checked' && without === undefined) || (state === 'holds' && !hasTraffic);
-  useAnnouncement(state === 'broken' || state === 'lost' ? text : undefined, hasTraffic ? 'routine' : 'result');
+  useAnnouncement(state === 'broken' || state === 'lost' ? text : undefined, hasTraffic ? 'routine' : 'verdict');
 
   return (
     <section aria-label="Guarantees" aria-busy={stale} className="flex min-w-0">

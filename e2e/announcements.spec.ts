@@ -1,0 +1,85 @@
+// What screen readers are told, and where the focus arrives. `npm run orca` listens to a real one.
+import type { Page } from '@playwright/test';
+import { controlsInLiveRegions, recordAnnouncements } from './support/announcements';
+import { client, inPage, openQuiet } from './support/lab-page';
+import { expect, test } from './support/test';
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const focus = (page: Page) => page.locator(':focus');
+
+test('the laboratory announces results that its captions skip, and a visit to the past', async ({ page }) => {
+  const heard = await recordAnnouncements(page);
+  await openQuiet(page);
+  await expect(client(page)).toBeVisible();
+  await inPage(page, async (lab) => {
+    await lab.kill('n3');
+    await lab.put('k', 2);
+    await lab.start('n3');
+  });
+  await expect.poll(heard).toMatch(/n3 crashes.*put succeed.*n3 restarts/s);
+
+  await page.keyboard.press('ArrowLeft');
+  await expect.poll(heard).toContain('Viewing the past at ');
+  await page.keyboard.press('Escape');
+  await expect.poll(heard).toContain('Back to now.');
+  await page.keyboard.press('k');
+  await expect.poll(heard).toContain('Select a node first');
+  expect((await heard()).match(/n3 crashes/g)).toHaveLength(1);
+});
+
+test.describe(() => {
+  test.use({ simulated: true });
+
+  test('a question has the focus, and its verdict precedes the explanation', async ({ page }) => {
+    const heard = await recordAnnouncements(page);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.goto('/#chapter=1/4');
+    await expect(focus(page)).toHaveText(/^A server saves each put .* return\?$/);
+    await expect
+      .poll(heard)
+      .toMatch(/^Step 4 of 6\. A server .* return\?\nA: An error\. B: No value\. C: The stored price\.$/);
+
+    await page.keyboard.press('a');
+    await button(page, 'Restart the server').click();
+    await expect.poll(heard).toMatch(/^Incorrect\. Requests fail only .*The shop is open again/ms);
+    expect((await heard()).match(/Incorrect/g)).toHaveLength(1);
+
+    expect(await controlsInLiveRegions(page)).toEqual([]);
+    await page.getByRole('main').evaluate((main) => main.setAttribute('aria-live', 'polite'));
+    expect(await controlsInLiveRegions(page)).not.toEqual([]);
+    await page.getByRole('main').evaluate((main) => main.removeAttribute('aria-live'));
+  });
+
+  test('an exercise begins at its goal, and gives one verdict when the request is over', async ({ page }) => {
+    const heard = await recordAnnouncements(page);
+    await page.goto('/#exercise=read-the-past');
+    await expect(focus(page)).toHaveAccessibleName('Goal');
+    await expect.poll(heard).toContain(await focus(page).innerText());
+    await expect(page.locator('[data-check]')).toContainText('No write has succeeded yet');
+    await expect(page.locator('[data-check]')).not.toContainText('Not yet.');
+
+    await client(page).getByRole('button', { name: 'Put', exact: true }).click();
+    await expect.poll(heard).toMatch(/Not yet\. .* is on n1, n3 and n4/);
+    expect((await heard()).match(/Not yet/g)).toHaveLength(1);
+  });
+});
+
+test.describe(() => {
+  test.use({ simulated: true, firstVisit: true });
+
+  test('Tab leads to the three ways to start, and then makes the demo wait', async ({ page }) => {
+    const heard = await recordAnnouncements(page);
+    await page.goto('/');
+    await expect(focus(page)).toContainText('Ringside runs a Dynamo-style');
+    for (const way of ['Watch the demo', 'Take the course', 'Debug a conflict']) {
+      await page.keyboard.press('Tab');
+      await expect(focus(page)).toContainText(way);
+    }
+
+    await page.getByRole('button', { name: 'Watch the demo' }).press('Enter');
+    await expect.poll(heard).toContain('Press Tab to take it step by step.');
+    await page.keyboard.press('Tab');
+    await expect(page.getByLabel('Advance automatically')).not.toBeChecked();
+    await expect.poll(heard).toContain('Step 1 of 8. The blue arc is a piece of the ring.');
+  });
+});
