@@ -9,7 +9,7 @@ import { slowestOf } from './summary.mjs';
 /**
  * @typedef {import('./reports.mjs').Counts} Counts
  * @typedef {import('./stages.mjs').Stage} Stage
- * @typedef {import('./reports.mjs').TestResult} TestResult
+ * @typedef {import('./summary.mjs').FileTime} FileTime
  * @typedef {Counts & StageRecord} StageResult
  *
  * @typedef {object} StageRecord
@@ -17,7 +17,7 @@ import { slowestOf } from './summary.mjs';
  * @property {string} title
  * @property {number} seconds
  * @property {string} output
- * @property {readonly TestResult[]} slowest
+ * @property {readonly FileTime[]} slowest
  * @property {string} command repeats the stage with the same seeds
  *
  * @typedef {object} Run

@@ -93,10 +93,13 @@ test('a stage that was interrupted runs when the run is resumed', async () => {
   expect(await runStage(stage, run)).toMatchObject({ passed: 1, failed: 0 });
 });
 
-test('the summary lists the twenty slowest tests, and repeats a failure with the seed that it had', async () => {
+test('the summary lists the twenty slowest files, and repeats a failure with the seed that it had', async () => {
   const run = newRun();
-  const assertionResults = Array.from({ length: 30 }, (_, i) => ({ fullName: `test ${i}`, duration: 1000 * i }));
-  const report = { testResults: [{ name: '/src/a.test.ts', assertionResults }] };
+  const testResults = Array.from({ length: 30 }, (_, i) => ({
+    name: `/src/${i}.test.ts`,
+    assertionResults: [{ duration: 1000 * i }, { duration: 500 }],
+  }));
+  const report = { testResults };
   writeFileSync(join(run.folder, 'a-2-of-4.report.json'), JSON.stringify(report));
   const stage = { name: 'a', title: 'a', isSharded: true, checkReports: () => false };
   const shard = { index: 2, count: 4 };
@@ -104,6 +107,6 @@ test('the summary lists the twenty slowest tests, and repeats a failure with the
   await runStage(stage, { ...run, shard, seed: 77 });
   const { text } = summarize([await runStage(stage, { ...run, shard, seed: 78 })]);
 
-  expect(text).toMatch(/^The slowest tests:\n +29\.0 s {2}a\.test\.ts: test 29\n.*test 10\n\n/s);
+  expect(text).toMatch(/^The slowest files:\n +29\.5 s {2}29\.test\.ts\n.* 10\.test\.ts\n\n/s);
   expect(text).toContain('npm run test:nightly -- --seed 77 --only a --shard 2/4');
 });

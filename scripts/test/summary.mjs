@@ -1,16 +1,27 @@
-// The output of a test run: one line per stage, then the slowest tests, the reasons for skips, the output of failed
+// The output of a test run: one line per stage, then the slowest files, the reasons for skips, the output of failed
 // stages and the totals.
 import { basename } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { totalsLine } from './reports.mjs';
 
 /** @typedef {import('./run-stage.mjs').StageResult} StageResult */
+/** @typedef {{ file: string, seconds: number }} FileTime */
 
 const SLOWEST_COUNT = 20;
-const MAX_LINE_LENGTH = 120;
 
-/** @param {readonly import('./reports.mjs').TestResult[]} tests */
-export const slowestOf = (tests) => tests.toSorted((a, b) => b.seconds - a.seconds).slice(0, SLOWEST_COUNT);
+/**
+ * Adds up the times of each file, and returns the largest sums.
+ * @param {readonly FileTime[]} times
+ * @returns {FileTime[]}
+ */
+export function slowestOf(times) {
+  /** @type {Map<string, number>} */
+  const sums = new Map();
+  for (const { file, seconds } of times) sums.set(file, (sums.get(file) ?? 0) + seconds);
+
+  const files = [...sums].map(([file, seconds]) => ({ file, seconds }));
+  return files.sort((a, b) => b.seconds - a.seconds).slice(0, SLOWEST_COUNT);
+}
 
 /** @param {StageResult} result */
 export function stageLine(result) {
@@ -42,8 +53,8 @@ export function summarize(results) {
 
 /** @param {readonly StageResult[]} results */
 function slowestLines(results) {
-  const lines = slowestOf(results.flatMap(({ slowest }) => slowest)).map(({ seconds, file, name }) =>
-    `${seconds.toFixed(1).padStart(7)} s  ${basename(file)}: ${name.replace(/\s+/g, ' ')}`.slice(0, MAX_LINE_LENGTH),
+  const lines = slowestOf(results.flatMap(({ slowest }) => slowest)).map(
+    ({ seconds, file }) => `${seconds.toFixed(1).padStart(7)} s  ${basename(file)}`,
   );
-  return lines.length === 0 ? [] : ['The slowest tests:', ...lines];
+  return lines.length === 0 ? [] : ['The slowest files:', ...lines];
 }
