@@ -54,7 +54,7 @@ test.describe(() => {
     const heard = await recordAnnouncements(page);
     await page.goto('/#exercise=read-the-past');
     await expect(focus(page)).toHaveAccessibleName('Goal');
-    await expect.poll(heard).toContain(await focus(page).innerText());
+    await expect.poll(heard).toContain(await focus(page).textContent());
     await expect(page.locator('[data-check]')).toContainText('No write has succeeded yet');
     await expect(page.locator('[data-check]')).not.toContainText('Not yet.');
 

@@ -1,6 +1,6 @@
 // A user of the screen reader Orca, who has only the keyboard and the speech.
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -34,6 +34,17 @@ export async function listenTo(url: string) {
   const unheard = () => speech().slice(position);
   const press = (key: string) => execa('xdotool', ['key', key], { env: { DISPLAY: display } });
 
+  /** Listens until the name is spoken or the voice is silent. */
+  async function isNamed(name: string): Promise<boolean> {
+    while (!unheard().includes(wordsOf(name))) {
+      const heard = unheard();
+      const wasSpeaking = existsSync(join(home, 'speaking'));
+      await sleep(QUIET_MS);
+      if (!wasSpeaking && heard === unheard()) return false;
+    }
+    return true;
+  }
+
   return {
     press,
     timesHeard: (text: string): number => speech().split(wordsOf(text)).length - 1,
@@ -52,10 +63,8 @@ export async function listenTo(url: string) {
         position = speech().length - 1;
         await press('Tab');
         await expect.poll(unheard, PATIENCE).not.toBe(' ');
-        for (let heard = ''; heard !== unheard() && !unheard().includes(wordsOf(name)); await sleep(QUIET_MS))
-          heard = unheard();
+        if (!(await isNamed(name))) continue;
 
-        if (!unheard().includes(wordsOf(name))) continue;
         await press('space');
         return;
       }

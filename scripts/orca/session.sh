@@ -10,8 +10,10 @@ touch heard.log
 
 echo default_driver=null >.libao
 cat >voice <<'END'
+touch "$HOME/speaking"
 echo "$1" >>"$HOME/heard.log"
 sleep "$(echo "$1" | awk '{ words += NF } END { print words / 5 }')"
+rm -f "$HOME/speaking"
 END
 cat >.config/speech-dispatcher/speechd.conf <<'END'
 CommunicationMethod "unix_socket"
