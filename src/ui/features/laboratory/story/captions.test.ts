@@ -332,5 +332,10 @@ it('captions a generated key only if it is selected, but still reports a lost wr
   const stale = feed.captions({ view: 'traffic' }, 'every-step').find(({ kind }) => kind === 'traffic-stale');
   feed.catchUp(stale?.key);
   expect(feed.captions({ view: 'traffic' }).map(({ text }) => text)).toContain(stale?.text);
+
+  await lab.runFor(1000);
+  feed.catchUp(undefined);
+  expect(feed.captions({ view: 'traffic' }).map(({ kind }) => kind)).not.toContain('load-ended');
+  expect(feed.beats({ view: 'traffic' }).map(({ kind }) => kind)).toContain('load-ended');
   await lab.close();
 });

@@ -33,16 +33,18 @@ export function captionsOf(
   return withStoryNames(chosen, requests, byHand);
 }
 
-/** Whether the beat is about one key of generated traffic. */
-export const isTrafficExample = ({ topic, key }: Beat): boolean => topic === 'traffic' && key !== undefined;
-
-/** Leaves out the examples of all keys but the selected one. A period's caption omits losses, so they stay, unnamed. */
-export function withoutTrafficExamples(
+/**
+ * Narrates traffic by its totals, and leaves out the examples of all keys but the selected one. A period's caption
+ * omits lost writes, so a loss keeps its caption, without its key.
+ */
+export function withTrafficTotals(
   beats: readonly CaptionedBeat[],
   selectedKey: string | undefined,
 ): readonly CaptionedBeat[] {
-  return beats.flatMap((beat) => {
-    if (!isTrafficExample(beat) || beat.key === selectedKey) return beat;
+  return beats.flatMap((beat, position) => {
+    // Live, only the last caption of an instant is seen, and that should be the totals.
+    if (beat.kind === 'load-ended' && beats[position - 1]?.kind === 'traffic-period') return [];
+    if (beat.topic !== 'traffic' || beat.key === undefined || beat.key === selectedKey) return beat;
     if (beat.statement.kind !== 'traffic-lost') return [];
 
     const fate = beat.statement.holders.length === 0 ? 'is lost' : 'has been discarded by a replica';

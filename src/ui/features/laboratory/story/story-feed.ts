@@ -14,7 +14,7 @@ import { pushBounded } from '../../../../trace/views/bounded';
 import type { CaptionedBeat } from '../../../state/story-store';
 import type { CompactionLoader } from '../../../views/storage/compaction-loader';
 import { rulesOf } from '../../../views/view-table';
-import { captionsOf, type Depth, withoutTrafficExamples } from './captions';
+import { captionsOf, type Depth, withTrafficTotals } from './captions';
 import { withMechanismSteps } from './mechanism-steps';
 import type { OpenView } from './open-view';
 import { captionsAsShown, isNarratedIn, viewOfBeat } from './recorded-views';
@@ -166,7 +166,7 @@ export class StoryFeed {
     const { draws } = rulesOf(focus.view);
     const all = captionsOf(source, recent, focus.view, depth);
     const drawn =
-      depth === 'every-step' ? all : withoutTrafficExamples(all, key).filter((beat) => draws(beat, this.hasDetails));
+      depth === 'every-step' ? all : withTrafficTotals(all, key).filter((beat) => draws(beat, this.hasDetails));
     const captions = withMechanismSteps(drawn, this.compactions);
     this.captioned.set(depth, { source, id, captions });
     return captions;

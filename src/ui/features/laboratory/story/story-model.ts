@@ -3,7 +3,6 @@ import type { Beat } from '../../../../trace/story/beat';
 import type { RequestsView } from '../../../../trace/views/views';
 import type { Moment } from '../../../views/common/moment';
 import { rulesOf } from '../../../views/view-table';
-import { isTrafficExample } from './captions';
 import { type StoryLine, storyLines } from './story-lines';
 
 interface StoryChoices {
@@ -35,7 +34,7 @@ export function storyModel(
 
   const captioned = new Set([caption, ...beats].map((beat) => beat?.id));
   const { draws } = rulesOf(stage);
-  const isListed = (beat: Beat) => captioned.has(beat.id) || !draws(beat, false) || isTrafficExample(beat);
+  const isListed = (beat: Beat) => captioned.has(beat.id) || !draws(beat, false) || beat.topic === 'traffic';
   const all = storyLines(isLive ? stepsUpTo(caption, beats, steps) : steps, requests).filter(
     (line) => line.request !== undefined || line.beats.some(isListed),
   );
