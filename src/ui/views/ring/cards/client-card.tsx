@@ -36,8 +36,7 @@ export const TONE_COLOURS: Readonly<Record<ClientAnnotation['tone'], string>> = 
 export const CLIENT_LINE = 'flex h-[2.05em] shrink-0 items-center gap-[0.4em]';
 const CLIENT_PADDING_EM = 1.6;
 const CHIP_GAP_EM = 0.8;
-/** A value that is only slightly wider than its estimate would take a third line, for which the card has no room. */
-const WRAP_MARGIN = 1.08;
+const LEAD_IN_GAP_EM = 0.4;
 
 /**
  * The card with its heading. `suffix` follows the request. `notes` put into words what it shows besides `client`.
@@ -73,7 +72,10 @@ export function ClientFrame({
           <span translate="no" className="max-w-[60%] shrink-0 truncate text-[1.1em] font-bold">
             {name}
           </span>{' '}
-          <span translate="no" className={`flex-1 truncate text-ink-2 ${children ? '' : 'min-w-[2.5em]'} ${SMALL_TEXT}`}>
+          <span
+            translate="no"
+            className={`flex-1 truncate text-ink-2 ${children ? '' : 'min-w-[2.5em]'} ${SMALL_TEXT}`}
+          >
             {request}
           </span>
           {suffix}
@@ -174,7 +176,9 @@ interface ReturnedProps extends Pick<ClientAnnotation, 'tone'> {
 function Returned({ values, isStruck, tone, room, small, wrapped }: ReturnedProps) {
   const { leadIns, shortChips } = values;
   const oneLineEm = ({ short }: Chip) => textEm(short.text);
-  const wrappedEm = ({ short }: Chip) => WRAP_MARGIN * wrapped * twoLinesEm(short.text);
+  // The gaps between chips allow for the one after the lead-in. Without it, a single value could take a third line.
+  const gap = values.chips.length === 1 ? LEAD_IN_GAP_EM : 0;
+  const wrappedEm = ({ short }: Chip) => gap + wrapped * twoLinesEm(short.text);
   const fittingLeadIn = (shown: readonly Chip[], widthOf: typeof oneLineEm) => {
     const spare = room - sum(shown, widthOf) - shown.length * (CHIP_FRAME_EM + CHIP_GAP_EM) + CHIP_GAP_EM;
     return leadIns.find((text) => small * textEm(text) <= spare);

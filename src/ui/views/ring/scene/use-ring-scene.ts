@@ -1,5 +1,6 @@
 // What the picture is about at this moment: the selected key, the followed request and the beat.
 
+import { useContext } from 'react';
 import type { NodeId } from '../../../../base/ids';
 import type { DiagramPart } from '../../../../course/parts';
 import type { Beat } from '../../../../trace/story/beat';
@@ -7,7 +8,7 @@ import { isFillKey } from '../../../../trace/story/fill-writes';
 import type { ClusterView, RequestView } from '../../../../trace/views/views';
 import { useLab } from '../../../context/lab-context';
 import { currentScene } from '../../../session/active-lesson';
-import { useScreen, useShows } from '../../../session/use-screen';
+import { OnSlide, useScreen, useShows } from '../../../session/use-screen';
 import { formOf } from '../../../state/clients';
 import type { Scene } from '../../../state/lesson-scene';
 import { labOf, useRuns } from '../../../state/runs';
@@ -59,7 +60,7 @@ export interface RingScene {
   readonly samples: readonly MovingKey[];
   /** True while a live class hides what students typed. */
   readonly hidesUserText: boolean;
-  /** The buttons on the cards. A lesson step has none, and a first visit only the power buttons. */
+  /** The buttons on the cards. A lesson step and a slide have none, and a first visit only the power buttons. */
   readonly controls: 'none' | 'power' | 'all';
   /** Above a row of fault buttons, the cards use their own buttons' room for words such as "stale". */
   readonly cardControls: RingScene['controls'];
@@ -82,6 +83,7 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
   const hidesUserText = !useShows('user-text');
   const isSimplified = !useShows('secondary-controls');
   const hasFaultControls = useShows('fault-controls');
+  const isOnSlide = useContext(OnSlide);
   const lab = useLab();
   // The dialogs are about the displayed run, not one that is compared with it.
   const isShown = useRuns(({ shown }) => labOf(shown) === lab);
@@ -120,7 +122,7 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
   const moving = hasSamples ? movingKeys(view, lab.config, sampleKey) : [];
   const samples = joinSamples(moving, frame.hosts, sampleKey, (key) => isFillKey(view, key));
   const dots = () => (frame.join ? layoutSampleDots(frame, samples) : layoutDots(frame, view));
-  const controls = !hasControls(step) ? 'none' : isSimplified || !isShown ? 'power' : 'all';
+  const controls = !hasControls(step) || isOnSlide ? 'none' : isSimplified || !isShown ? 'power' : 'all';
 
   return {
     highlights,
