@@ -129,6 +129,16 @@ test('a branch can be cancelled while it is being created', { tag: '@nightly' },
 });
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).last();
+
+async function undoTypo(page: Page): Promise<void> {
+  await openQuiet(page);
+  await putByHand(page, 'cart', 'old');
+  await putByHand(page, 'crat', 'typo');
+  await expect(operations(page).last()).toContainText(/crat.*ok/);
+  await button(page, 'Undo the write…').click();
+  await button(page, 'Continue from before the put').click();
+}
+
 const commandsOf = (page: Page) =>
   inPage(page, (lab) =>
     lab.commandLog().map(({ command }) => ('request' in command ? command.request.key : command.kind)),
@@ -138,12 +148,7 @@ test.describe(() => {
   test.use({ ownPage: true, simulated: true });
 
   test('a lesson returns to the branch of an Undo, even after a reload', async ({ page }) => {
-    await openQuiet(page);
-    await putByHand(page, 'cart', 'old');
-    await putByHand(page, 'crat', 'typo');
-    await expect(operations(page).last()).toContainText(/crat.*ok/);
-    await button(page, 'Undo the write…').click();
-    await button(page, 'Continue from before the put').click();
+    await undoTypo(page);
     const name = page.getByLabel('Name of this run');
     await expect(name).toHaveValue('My run (continued)');
 
@@ -157,12 +162,7 @@ test.describe(() => {
   });
 
   test('work in a branch outlives an experiment, its × and its tab', async ({ page, context }) => {
-    await openQuiet(page);
-    await putByHand(page, 'cart', 'old');
-    await putByHand(page, 'crat', 'typo');
-    await expect(operations(page).last()).toContainText(/crat.*ok/);
-    await button(page, 'Undo the write…').click();
-    await button(page, 'Continue from before the put').click();
+    await undoTypo(page);
     const name = page.getByLabel('Name of this run');
     await expect(name).toHaveValue(/^My run \(continued\)/);
     await expect(page.locator('[data-ring]')).toContainText('hash(cart)');
