@@ -76,7 +76,7 @@ it('gives the walk its own room beside a phone’s enlarged ring', () => {
   const looks = { isPair: false, isCompact: false, hasTitle: false, textScale: 1, hasClients: true };
   const { stage } = layOutMode(
     { ...size, ...looks, ring: 'large', toolbar: 'full', hasWalk: true, isStudied: true },
-    { nodes: ['n1', 'n2', 'n3', 'n4', 'n5'].map(nodeId), datacenters: [], angles: undefined },
+    { nodes: ['n1', 'n2', 'n3', 'n4', 'n5'].map(nodeId), sides: [], datacenters: [], angles: undefined },
   );
 
   assert(stage.lens !== undefined);
