@@ -238,3 +238,22 @@ test('with a service rate from the form, nodes and cards show how busy they are'
   await inPage(page, (lab) => lab.runFor(3000));
   await expect(page.locator('[data-ring] [data-load]')).toHaveCount(0);
 });
+
+test('tiles tell an old version from a new one by its place, not only by its colour', async ({ page }) => {
+  await openQuiet(page, { nodes: 16, n: 16, r: 1, w: 2 });
+  await inPage(page, async (lab) => {
+    await lab.client('phone').put('cart', 'old', { via: 'n1' });
+    await lab.runFor(200);
+    await lab.kill('n3');
+  });
+  await putByHand(page, 'cart', 'new');
+  await inPage(page, (lab) => lab.runFor(200));
+  await page.setViewportSize({ width: 683, height: 200 });
+
+  const placesOn = (node: string) =>
+    ringNode(page, node)
+      .locator('[data-held]')
+      .evaluateAll((bars) => bars.map((bar) => getComputedStyle(bar).visibility));
+  await expect.poll(() => placesOn('n1')).toEqual(['hidden', 'visible']);
+  expect(await placesOn('n3')).toEqual(['visible', 'hidden']);
+});

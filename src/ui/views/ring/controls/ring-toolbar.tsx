@@ -50,6 +50,8 @@ export function RingToolbar({ frame, scene, network, view, onEnlarge }: RingTool
   const hasLinks = useShows('course-links');
   const hasAllCards =
     isCompact || network === undefined || network.nodes.filter(({ kind }) => kind === 'card').length === hosts.length;
+  // A small toolbar has room for two of All nodes, Ring and Undo.
+  const offersRing = frame.stage.isReduced === true && (hasAllCards || lastFault === undefined);
   const lastChange = view.ring.changes.at(-1);
   // Regions add two buttons, which would push Undo under the guarantees in the opposite corner.
   const wrapping = hasRegions && !isSmall ? '@max-5xl:max-w-[calc(100%-12rem)] @max-5xl:flex-wrap gap-y-0' : '';
@@ -89,14 +91,11 @@ export function RingToolbar({ frame, scene, network, view, onEnlarge }: RingTool
           Compare levels
         </Button>
       )}
-      {isFull &&
-        (hasRegions || (frame.stage.isReduced && hasAllCards) || network === undefined) &&
-        !isCompact &&
-        mode !== 'heat' && (
-          <Button {...look} aria-label="Show the hash ring" onClick={() => onEnlarge(true)}>
-            {isSmall ? 'Ring' : 'Hash ring'}
-          </Button>
-        )}
+      {isFull && (hasRegions || offersRing || network === undefined) && !isCompact && mode !== 'heat' && (
+        <Button {...look} aria-label="Show the hash ring" onClick={() => onEnlarge(true)}>
+          {isSmall ? 'Ring' : 'Hash ring'}
+        </Button>
+      )}
       {mode === 'heat' && (
         <Button {...look} aria-label="Show the grid" onClick={() => onEnlarge(false)}>
           Grid
@@ -115,7 +114,7 @@ export function RingToolbar({ frame, scene, network, view, onEnlarge }: RingTool
           {isCompact ? (
             'Undo'
           ) : (
-            <span className={`truncate ${isSmall ? 'max-w-[clamp(2rem,100cqw_-_18rem,8rem)]' : 'max-w-44'}`}>
+            <span className={`truncate ${isSmall ? 'max-w-[clamp(2rem,100cqw_-_21rem,8rem)]' : 'max-w-44'}`}>
               {undoText}
             </span>
           )}

@@ -51,6 +51,7 @@ const MAX_FEATURED = 12;
 const PANEL_EM = { gap: 1.6, heading: 1.75, padding: 0.75, tightGap: 0.8, tightPadding: 0.35 };
 /** An area that is lower or narrower than this many lines of text has tight panels. */
 const TIGHT_AREA_EM = 26;
+const LOW_AREA_EM = 18;
 
 /** Tries ever smaller cards for all nodes, then tiles with cards for ever fewer featured nodes. Always succeeds. */
 export function layoutNetwork(request: NetworkRequest): NetworkLayout {
@@ -152,9 +153,10 @@ function divide({ area, groups, fontPx, isCompact }: NetworkRequest, attempt: At
   const top = Math.max(heading, padding);
 
   const room = (axis === 'y' ? area.height : area.width) - gap * (groups.length - 1);
-  // Side by side in a tight area, each panel needs only the width of its columns of cards.
+  // Side by side in a low area, each panel needs only the width of its columns of cards.
+  const isLow = area.height < LOW_AREA_EM * fontPx;
   const widthOf = ({ length }: readonly NodeId[]) => {
-    if (!isTight || !mayUseRows || card === undefined || tile !== undefined) return area.width / (groups.length + 1);
+    if (!isLow || !mayUseRows || card === undefined || tile !== undefined) return area.width / (groups.length + 1);
 
     const rows = Math.floor((area.height - top - padding + card.gap.height) / (card.height + card.gap.height));
     return Math.ceil(length / Math.max(0, rows)) * (card.width + card.gap.width) - card.gap.width + 2 * padding;

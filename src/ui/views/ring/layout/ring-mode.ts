@@ -105,8 +105,8 @@ function withRoomForWalk(stage: StageLayout): StageLayout {
 const LOW_STAGE_PX = 340;
 /** A narrower card has no room for a word such as "stale" beside its value. */
 const LABELLED_CARD_EM = 8.5;
-/** The usual number of nodes that hold a key: its replicas and a fallback. */
-const HOLDERS = 4;
+/** If not all nodes can have a card, a key's usual number of replicas should. */
+const REPLICAS = 3;
 
 /** A low stage gives up the small ring, then the clients' cards, and then the client's line, before a node's value. */
 function stageWithRoomForValues(request: StageRequest, { nodes, sides, datacenters }: ClusterShape): StageLayout {
@@ -119,7 +119,8 @@ function stageWithRoomForValues(request: StageRequest, { nodes, sides, datacente
     ...layoutStage({ ...request, ring: 'none', hasTitle: false, ...changes }),
     isReduced: true,
   });
-  const stages = [whole, reduced({}), reduced({ isMinimal: true })];
+  const withLine = reduced({ isMinimal: true });
+  const stages = [whole, reduced({}), withLine];
   const bare = reduced({ isMinimal: true, hasClients: false });
 
   const groups = sides.length > 0 ? sides : datacenters;
@@ -138,7 +139,7 @@ function stageWithRoomForValues(request: StageRequest, { nodes, sides, datacente
   return (
     stages.find(hasCards(LABELLED_CARD_EM, [])) ??
     [...stages, bare].find(hasCards(0, [])) ??
-    stages.find(hasCards(0, nodes.slice(0, HOLDERS))) ??
-    bare
+    [...stages, bare].find(hasCards(0, nodes.slice(0, REPLICAS))) ??
+    withLine
   );
 }
