@@ -10,6 +10,9 @@ import { useRuns } from '../../../state/runs';
 import { openDialog } from '../../../state/ui-store';
 import { NodeMenuItems } from '../../../views/ring/cards/node-menu-items';
 
+/** In a small window, the buttons keep to one row, because a second would take the diagram's room. */
+const MAX_NODES_WITH_ARROWS = 6;
+
 export function FaultControls() {
   const { view } = useQuietView();
   const { healAll } = useActions();
@@ -21,7 +24,7 @@ export function FaultControls() {
     <fieldset
       aria-label="Faults"
       disabled={isBeingReplaced}
-      className="flex min-w-0 shrink-0 flex-wrap items-center gap-1.5 px-3.5 pt-1.5 last:pb-1.5 small:flex-nowrap small:gap-1 small:overflow-x-auto small:px-2 small:py-0.5! small:[&>[aria-haspopup]]:min-w-fit! small:[&>[aria-haspopup]]:shrink small:[&>[aria-haspopup]]:basis-11 small:[&>button]:gap-0 small:[&>button]:px-1"
+      className="flex min-w-0 shrink-0 flex-wrap items-center gap-1.5 px-3.5 pt-1.5 last:pb-1.5 small:flex-nowrap small:gap-1 small:overflow-x-auto small:px-2 small:py-0.5! small:[&>[aria-haspopup]]:min-w-fit! small:[&>[aria-haspopup]]:shrink small:[&>[aria-haspopup]]:basis-11 small:*:-outline-offset-2 small:[&>button]:gap-0 small:[&>button]:px-1"
     >
       {[...view.nodes.values()].map(({ node, state }) => (
         <Menu
@@ -33,7 +36,11 @@ export function FaultControls() {
                 <span translate="no">{node}</span>{' '}
                 {state !== 'live' && <span className="text-bad small:text-xs small:leading-none">down</span>}
               </span>
-              <ChevronDown aria-hidden size="0.75rem" className={state === 'live' ? '' : 'small:hidden'} />
+              <ChevronDown
+                aria-hidden
+                size="0.75rem"
+                className={state === 'live' && view.nodes.size <= MAX_NODES_WITH_ARROWS ? '' : 'small:hidden'}
+              />
             </Button>
           }
         >
