@@ -120,6 +120,8 @@ test('text that a translator has replaced stays current, and no view lets it cha
   await putByHand(page, 'cart', 'ink');
   await expect(operations(page).last()).toContainText('ok');
 
+  await expectCurrentTranslation(page);
+
   const data = /\b(cart|ink)\b|^n\d(:\d)?$/;
   await expectProtectedData(operations(page).getByRole('button').first(), data);
   for (const view of ['Ring', 'Messages', 'Versions', 'Gossip', 'Storage']) {
