@@ -65,7 +65,7 @@ export function keyRangeText(table: TableCard): string {
 }
 
 /** The picture's summary for screen readers: which of its cards stand in memory, and which on the disk. */
-export function describeEngine(node: string, { levels }: StoragePicture, { cards }: EngineLayout): string {
+export function describeEngine(node: string, { levels, immutable }: StoragePicture, { cards }: EngineLayout): string {
   const isDrawn = (place: PlacedCard['place']) => cards.some((card) => card.place === place);
   const tables = levels.flatMap((level) => level.tables);
   const filters = tables.filter(({ table }) => isDrawn(filterOf(table))).length;
@@ -75,7 +75,7 @@ export function describeEngine(node: string, { levels }: StoragePicture, { cards
   const zones = {
     'In memory, lost in a crash': [
       isDrawn('memtable') && 'the memtable',
-      isDrawn('immutable') && 'a full memtable',
+      isDrawn('immutable') && !immutable?.isFreed && 'a full memtable',
       filters > 0 && countOf(filters, 'Bloom filter'),
     ],
     'On disk': [

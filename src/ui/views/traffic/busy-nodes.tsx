@@ -21,7 +21,12 @@ export function BusyNodes({ nodes }: { readonly nodes: readonly NodeView[] }) {
         const percent = Math.round(100 * utilisationOf(state));
         const isRejecting = (state.service?.rejected ?? 0) > 0;
         return (
-          <span key={state.node} className={`flex items-center gap-1 tabular-nums ${isRejecting ? 'text-bad' : ''}`}>
+          <span
+            key={state.node}
+            role="img"
+            aria-label={`${state.node}: ${percent} %${isRejecting ? ', and rejecting work' : ''}`}
+            className={`flex items-center gap-1 tabular-nums ${isRejecting ? 'text-bad' : ''}`}
+          >
             <span translate="no">{state.node}</span>
             <span aria-hidden className="h-2 w-7 overflow-hidden rounded-sm bg-line @max-xl:hidden">
               <span
@@ -30,7 +35,6 @@ export function BusyNodes({ nodes }: { readonly nodes: readonly NodeView[] }) {
               />
             </span>
             <span className="w-[5ch] whitespace-nowrap">{percent} %</span>
-            {isRejecting && <span className="sr-only">and rejecting work</span>}
           </span>
         );
       })}

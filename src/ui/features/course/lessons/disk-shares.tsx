@@ -24,6 +24,7 @@ export function DiskShares({ sizes = {} }: { readonly sizes: Readonly<Record<str
       data-diagram="shares"
       className="mx-auto flex min-h-0 w-full max-w-4xl flex-1 flex-col gap-2 p-2 sm:p-5 low:p-2"
     >
+      <p className="sr-only">{`${countOf(disks.length, 'disk')}, each filled with its node’s share of the ring.`}</p>
       <ul className="flex min-h-0 flex-1 gap-1.5 text-center text-xs leading-tight sm:gap-4 low:gap-1.5 sm:text-base low:text-xs">
         {disks.slice(0, MAX_NODES).map(({ node, size, share }) => {
           const load = (share * total) / size;

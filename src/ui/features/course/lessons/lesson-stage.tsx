@@ -199,7 +199,7 @@ function MovedKeys() {
       <strong className="font-semibold sm:block sm:text-2xl low:inline low:text-sm">
         {isReplicated ? `${total} ${total === 1 ? 'copy' : 'copies'} sent` : `${countOf(total, 'key')} moved`}
       </strong>
-      <span className="sm:hidden low:inline">:</span> {where}
+      <span className="sm:sr-only low:not-sr-only">:</span> {where}
     </p>
   );
 }

@@ -38,12 +38,6 @@ export function TrafficStage({ lesson }: { readonly lesson: ActiveLesson }) {
   return (
     <div data-diagram="traffic" className="flex min-h-0 flex-1 flex-col gap-1 overflow-y-auto px-2 py-1 @xl:px-5">
       <div className="flex shrink-0 items-center gap-x-2 @xl:gap-x-6">
-        <section
-          aria-label="Ring"
-          className="size-[clamp(8.75rem,38cqh,18rem)] max-w-[max(8.75rem,38%)] shrink-0 [container-type:size]"
-        >
-          <RingDiagram compact />
-        </section>
         <div className="min-w-0 flex-1 space-y-1.5 @xl:space-y-3">
           <h2 data-part="headline" className="text-xs font-semibold @max-xl:min-h-8 @xl:text-lg">
             {period === undefined ? 'Each request will be a mark on this plot' : mainFact(view, period)}
@@ -51,6 +45,12 @@ export function TrafficStage({ lesson }: { readonly lesson: ActiveLesson }) {
           {config.serviceRate !== null && <BusyNodes nodes={[...view.nodes.values()]} />}
           <Totals traffic={view.traffic} goals={show?.highlight ?? []} />
         </div>
+        <section
+          aria-label="Ring"
+          className="order-first size-[clamp(8.75rem,38cqh,18rem)] max-w-[max(8.75rem,38%)] shrink-0 [container-type:size]"
+        >
+          <RingDiagram compact />
+        </section>
       </div>
       <TrafficPlot
         data={data}

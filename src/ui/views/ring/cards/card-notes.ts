@@ -71,7 +71,7 @@ export function cardNotes(
   const status = values.unnamedStatus === 'replaced' ? undefined : values.unnamedStatus; // it is struck through
   const rack = config.nodes.find(({ id }) => id === node)?.rack;
   const { slotOf, tokens } = frame.ring;
-  const remainder = slotOf === undefined ? -1 : tokens.findIndex((slot) => slot.node === node);
+  const remainder = slotOf === undefined || frame.isCompact ? -1 : tokens.findIndex((slot) => slot.node === node);
   const utilisation = utilisationOf(view, node);
   const isHandingOff = scene.beat?.kind === 'key-handed-off' && (frame.join === undefined || values.isEmpty);
   const handedOff = isHandingOff ? view.ring.moves?.handedOffBy.get(node) : undefined;
