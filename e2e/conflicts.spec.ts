@@ -125,7 +125,7 @@ test('the Versions view creates siblings, compares two clocks by keyboard and ju
   const comparison = view.getByRole('region', { name: 'Clock comparison' });
   await expect(comparison).toContainText('D2 and D3 are concurrent');
 
-  const picks = [/^D1 has the context/, /^D3 has the context/].map((name) => view.getByRole('button', { name }));
+  const picks = [/^D1, “pen”/, /^D3, “pen, /].map((name) => view.getByRole('button', { name }));
   for (const pick of picks) await pick.press('Enter');
   await expect(comparison).toContainText('D3 descends from D1');
   await expect(view.getByRole('region', { name: 'Selected version' })).toContainText(
