@@ -129,7 +129,9 @@ test('a Merkle tree is built upwards from the hashes of the keys', { tag: '@nigh
   const built = page.locator('[data-hash]:not([data-state=pending])');
   for (const count of [0, 4, 6, 7]) {
     await button(page, 'Increase Built up to').click();
-    await expect(page.getByRole('listitem').filter({ hasText: /^[\da-f]{4}item \d+$/ })).toHaveCount(12);
+    await expect(
+      page.getByRole('img', { name: /^Keys of bucket.* with hash/ }).getByText(/^[\da-f]{4}item \d+$/),
+    ).toHaveCount(12);
     await expect(built).toHaveCount(count);
   }
 
