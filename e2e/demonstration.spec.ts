@@ -195,5 +195,5 @@ test('on a phone, both clients write without leaving the picture', { tag: '@nigh
   await button(client(page), 'Client: phone via auto').click();
   await page.getByRole('menuitemcheckbox', { name: 'laptop' }).click();
   await button(client(page), 'Put').click();
-  await expect(page.locator('[data-ring-client]')).toContainText([/^laptop.*cup.*reads.*ink/, /^phone.*ink/]);
+  await expect(page.locator('[data-ring-client]')).toContainText([/^laptop.*cup.*got.*ink/, /^phone.*ink/]);
 });

@@ -62,7 +62,7 @@ const CHECKS: Readonly<Record<string, (playback: Playback) => Promise<void>>> = 
     await expect(down).toHaveCount(Number(writeFailures));
 
     await next();
-    await expect(stage.locator('[data-via]')).toContainText(new RegExp(`R=${r}.*returns 12`));
+    await expect(stage.locator('[data-via]')).toContainText(new RegExp(`R=${r}.*got 12`));
     await expect(down).toHaveCount(Number(readFailures));
   },
 
@@ -98,7 +98,7 @@ const CHECKS: Readonly<Record<string, (playback: Playback) => Promise<void>>> = 
 
   async 'compare-clocks'({ key: [order, merged], stage }) {
     expect(order).toEqual(['before']);
-    await expect(stage.locator('[data-via]')).toContainText(/returns Y$/);
+    await expect(stage.locator('[data-via]')).toContainText(/got Y$/);
     await expectDrawn(
       () => matches(stage.getByRole('region', { name: /^Versions on/ }).filter({ hasText: /Y/ }), /[A-D]:\d/g),
       merged,

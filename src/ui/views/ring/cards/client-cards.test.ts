@@ -19,7 +19,7 @@ it('a put’s card shows the sibling that its response returned, and the next on
   };
 
   await lab.client('phone').put('cart', 'ink');
-  expect(await putFromLaptop('cup')).toBe('ok, also reads ink');
+  expect(await putFromLaptop('cup')).toBe('ok, also got ink');
   expect(await putFromLaptop('mug')).toMatch(/^ok, replaces (ink.*cup|cup.*ink)$/);
   expect(await putFromLaptop('jar')).toBeUndefined();
   await lab.close();

@@ -28,7 +28,7 @@ export function ContextCard({ view, ...placed }: PlacedClient & { readonly view:
 
   const chips = written === undefined ? (returned?.chips ?? []) : [written];
   const tone = `shrink-0 font-semibold ${SMALL_TEXT} ${TONE_COLOURS[lostItems.length > 0 ? 'bad' : client.tone]}`;
-  const outcome = <span className={tone}> {returned === undefined ? client.response : 'returns'}</span>;
+  const outcome = <span className={tone}> {returned === undefined ? client.response : 'got'}</span>;
 
   const verb = isGet ? 'gets context' : 'sends context';
   const context = { nodes: [...view.nodes.keys()], clock: isGet ? request.context : (request.given ?? []) };

@@ -151,7 +151,7 @@ describe('the ring during a request', () => {
     expect(texts(messageFlows(stillSprites(repaired.messages, repair), repaired, untaught))).toEqual([
       'n4>n3 update: new',
     ]);
-    expect(shownAt(lab, lab.now()).client).toMatchObject({ response: 'returns new', quorum: { nodes: ['n4'] } });
+    expect(shownAt(lab, lab.now()).client).toMatchObject({ response: 'got new', quorum: { nodes: ['n4'] } });
     await lab.close();
   });
 

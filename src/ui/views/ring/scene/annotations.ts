@@ -223,12 +223,12 @@ function otherValuesOf(write: RequestView, view: ClusterView, characters: number
     areReplaced: verb === 'replaces',
   });
 
-  if (merged !== undefined) return merged.value === undefined ? undefined : introduce([], 'reads');
+  if (merged !== undefined) return merged.value === undefined ? undefined : introduce([], 'got');
 
   const returned = valuesBesideOwn(write);
   if (returned.length > 0) {
     const hasOwn = returned.length < (write.siblings?.length ?? 0);
-    return introduce(returned, hasOwn ? 'also reads' : 'reads');
+    return introduce(returned, hasOwn ? 'also got' : 'got');
   }
 
   const previous = [...view.requests.recent.values()].findLast(
@@ -293,7 +293,7 @@ function clientAnnotationOf(
     return { ...client, tone, response: prefix + responseText(request, isPlain) };
 
   const chips = responseChips(view, request, characters);
-  const leadIn = `${prefix}${chips.length === 2 && !isPlain ? '2 siblings:' : 'returns'}`;
+  const leadIn = `${prefix}${chips.length === 2 && !isPlain ? '2 siblings:' : 'got'}`;
   return {
     ...client,
     tone,

@@ -74,7 +74,7 @@ it('the partition summary shows each side’s availability and client, both live
   const lab = await create({}, { seed: 1 });
   await lab.client('phone').put(KEY, 'pen', { via: 'n1' });
   await lab.client('laptop').get(KEY, { via: 'n4' });
-  expect(shown(lab).text).toContain('laptop: get cart:alice via n4: returns “pen”. R=2: n4 and n3 responded.');
+  expect(shown(lab).text).toContain('laptop: get cart:alice via n4: got “pen”. R=2: n4 and n3 responded.');
   await lab.partition([['n1', 'n2']]);
   await lab.runFor(10_000);
   expect(shown(lab).clients.map(({ tone }) => tone)).toEqual(['outdated', 'outdated']);
@@ -100,7 +100,7 @@ it('the partition summary marks a stale read and finds the read and write quorum
   await lab.client('phone').put(KEY, 'ink', { via: 'n3' });
   await lab.client('laptop').get(KEY, { via: 'n1' });
   expect(shown(lab).clients).toMatchObject([
-    { response: 'stale: returns pen', tone: 'warn' },
+    { response: 'stale: got pen', tone: 'warn' },
     { written: { short: { text: 'ink' } }, tone: 'ok' },
   ]);
   expect(latestQuorums(lab.trace.latest(), KEY).map(({ op, nodes }) => [op, ...nodes.toSorted()])).toEqual([
