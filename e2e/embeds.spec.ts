@@ -91,7 +91,7 @@ test(
     await test.step('a lesson shows its caption and the whole version graph', async () => {
       await scrollToEmbed(clocks);
       await expect(clocks.getByText(/each client adds one like/)).toBeInViewport({ ratio: 1 });
-      await expect(clocks.getByRole('button', { name: /^D3 / })).toBeInViewport({ ratio: 1 });
+      await expect(clocks.getByRole('button', { name: /^D3\b/ })).toBeInViewport({ ratio: 1 });
     });
 
     await test.step('the wheel scrolls the page, also over a long panel and over the laboratory', async () => {
@@ -101,7 +101,7 @@ test(
         await page.mouse.wheel(0, 40);
         await expect.poll(() => page.evaluate(() => scrollY)).toBe(before + 40);
       };
-      await expectPageScrolls(clocks.getByRole('button', { name: /^D2 / }));
+      await expectPageScrolls(clocks.getByRole('button', { name: /^D2\b/ }));
       await button(clocks, 'Open the lab').click();
       await expectPageScrolls(clocks.locator('[data-stage]'));
     });

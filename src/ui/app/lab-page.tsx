@@ -1,6 +1,6 @@
 // The page for an open lab: top bar, banners, responsive layout, dialogs, shortcuts and screen-reader announcements.
 
-import { useEffect, useInsertionEffect, useState } from 'react';
+import { useEffect, useId, useInsertionEffect, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { STAGE_NAMES } from '../../base/view-names';
 import { currentHash, onHashChange } from '../browser/address';
@@ -46,6 +46,7 @@ export function LabPage() {
   useShortcuts();
   useDialogRoute();
   useEndFirstScreenOnAction();
+  const layoutId = useId();
   const lab = useLab();
   const [shownSince] = useState(() => lab.now());
   const { layout, size, guide, hasLargeType } = useScreen(
@@ -70,12 +71,15 @@ export function LabPage() {
         {isTeaching && <ClassBar />}
       </ErrorBoundary>
       <main className="min-h-0 flex-1" tabIndex={-1}>
-        {layout === 'ring-only' && <StagePanel only="ring" />}
-        {guide !== undefined && <LessonLayout lesson={guide} />}
-        {layout === 'practice' && <PracticeLayout />}
-        {layout === 'exercise' && <ExerciseLayout />}
-        {layout === 'small' && <SmallLayout />}
-        {layout === 'laboratory' && <LabLayout />}
+        {/* The id keeps this block in the accessibility tree. Without one, Orca leaves the focus for any tab that appears. */}
+        <div id={layoutId} className="h-full">
+          {layout === 'ring-only' && <StagePanel only="ring" />}
+          {guide !== undefined && <LessonLayout lesson={guide} />}
+          {layout === 'practice' && <PracticeLayout />}
+          {layout === 'exercise' && <ExerciseLayout />}
+          {layout === 'small' && <SmallLayout />}
+          {layout === 'laboratory' && <LabLayout />}
+        </div>
       </main>
       <ErrorBoundary name="The player" look="bar">
         {shows['plain-player'] && <PlainPlayer />}

@@ -80,18 +80,10 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
     <section
       aria-label={LESSON_STAGE_NAMES[stage]}
       data-stage={stage}
-      className={`lesson-stage relative flex min-h-0 flex-1 bg-stage ${isNarrow ? 'flex-col divide-y overflow-y-auto' : 'divide-x'} divide-line`}
+      className={`lesson-stage relative flex min-h-0 flex-1 bg-stage ${isNarrow ? 'flex-col divide-y overflow-y-auto' : 'divide-x'} divide-line ${isCompared ? '' : '*:border-0'}`}
     >
       <style>{highlightAndHideCss(scene)}</style>
       <h2 className="sr-only">Diagram</h2>
-      {task?.controls.some(isTapControl) && (
-        <TapTargets
-          key={lesson.step}
-          task={task}
-          latest={currentAttempt(lesson).moves.at(-1)}
-          isPlaying={phase === 'playing'}
-        />
-      )}
       {[run, ...beside].map((id) => {
         const lab = labOf(id);
         const cluster = (
@@ -144,6 +136,14 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
           </LabProvider>
         );
       })}
+      {task?.controls.some(isTapControl) && (
+        <TapTargets
+          key={lesson.step}
+          task={task}
+          latest={currentAttempt(lesson).moves.at(-1)}
+          isPlaying={phase === 'playing'}
+        />
+      )}
     </section>
   );
 }

@@ -15,13 +15,13 @@ interface AnswersProps {
   readonly onChoose: (answer: number) => void;
 }
 
-export function AnswerChoices({ ask: { question, answers, dataWords }, chosen, isOver, onChoose }: AnswersProps) {
+export function AnswerChoices({ ask: { answers, dataWords }, chosen, isOver, onChoose }: AnswersProps) {
   const choices = answers.map((answer, i) => `${answerLetter(i)}: ${answer}`).join('\n');
   useAnnouncement(isOver ? undefined : sentences(choices), 'text');
 
   return (
     <RadioGroup.Root
-      aria-label={question}
+      aria-label="Answers"
       disabled={isOver}
       value={chosen === undefined ? '' : String(chosen)}
       onValueChange={(value) => onChoose(Number(value))}

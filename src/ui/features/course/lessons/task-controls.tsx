@@ -5,6 +5,7 @@ import { Loader, Minus, Plus } from 'lucide-react';
 import { useState } from 'react';
 import type { NarratedControl, NarratedTask } from '../../../../course/lessons/narrate-task';
 import { type ControlValue, controlValue, type Move } from '../../../../course/lessons/task-schema';
+import { announce } from '../../../announcer/announcer';
 import { Button } from '../../../components/button';
 import { Checkbox, Input, Select } from '../../../components/fields';
 import { useLab } from '../../../context/lab-context';
@@ -189,6 +190,10 @@ function TokenPosition({ control: { name, label, options }, value, onMove }: Con
 function Stepper(props: ControlProps) {
   const { label, options } = props.control;
   const position = positionOf(props);
+  const stepTo = (to: number): void => {
+    moveTo(props, to);
+    if (options[to] !== undefined && !props.disabled) announce(`${label}: ${options[to].label}.`, 'verdict');
+  };
   const stepButton = (verb: string, Icon: typeof Plus, to: number) => (
     <Button
       look="quiet"
@@ -196,7 +201,7 @@ function Stepper(props: ControlProps) {
       aria-label={`${verb} ${label}`}
       aria-disabled={options[to] === undefined}
       className={`size-9 text-accent! -outline-offset-2 max-sm:size-11 ${FADED}`}
-      onClick={() => moveTo(props, to)}
+      onClick={() => stepTo(to)}
     >
       <Icon aria-hidden size="1rem" />
     </Button>
@@ -206,7 +211,7 @@ function Stepper(props: ControlProps) {
       <span className="font-semibold">{label}</span>
       <span className="flex items-center rounded-md border border-field-line">
         {stepButton('Decrease', Minus, position - 1)}
-        <output className="min-w-5 text-center font-semibold tabular-nums">{options[position]?.label}</output>
+        <span className="min-w-5 text-center font-semibold tabular-nums">{options[position]?.label}</span>
         {stepButton('Increase', Plus, position + 1)}
       </span>
     </fieldset>

@@ -26,7 +26,7 @@ interface AnswerFieldProps {
 function placeholderOf(format: AnswerFormat): string {
   if (format.type === 'clock') return format.names.map((name) => `${name}:?`).join(' ');
   if (format.type === 'pairs')
-    return format.targets.includes(format.names[0] ?? '') ? 'node → node, …' : 'key → node, …';
+    return format.targets.includes(format.names[0] ?? '') ? 'node to node, …' : 'key to node, …';
   if (format.type === 'range') return '? to ?';
   return format.type === 'number' ? '' : 'Tap or type';
 }
