@@ -243,3 +243,16 @@ test.describe(() => {
     await expect(liveNodes(page)).toHaveCount(5);
   });
 });
+
+test('while an exercise downloads, the user’s own cluster takes no input', { tag: '@nightly' }, async ({
+  page,
+  host,
+}) => {
+  const release = host.delay('is still in progress.');
+  await open(page, host);
+  await page.goto(`${host.address}/#exercise=read-the-past`, { waitUntil: 'commit' });
+  await expect(page.getByRole('heading', { name: 'Starting the exercise' })).toBeVisible();
+  await expect(client(page)).toBeHidden();
+  release();
+  await expect(page.getByRole('group', { name: 'Goal' })).toBeFocused();
+});

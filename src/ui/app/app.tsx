@@ -15,7 +15,7 @@ import { NoticePage } from '../components/notice-page';
 import { LabProvider } from '../context/lab-context';
 import { PageContext } from '../context/page-context';
 import { DropHandler } from '../features/laboratory/file-import/drop-handler';
-import { shownLessonOf } from '../session/session';
+import { shownExerciseOf, shownLessonOf } from '../session/session';
 import { useSession } from '../session/store';
 import { useScreen } from '../session/use-screen';
 import { withWork } from '../state/load-work';
@@ -52,13 +52,14 @@ export function App() {
   const theme = useAppearance();
   const screen = useScreen(({ size }) => size);
   const { state, page, watch, takeOver, runInMemory, retry } = usePageState();
-  useRunRoute();
+  const awaitsExercise = useRunRoute();
   useLiveClass();
   useEffect(trackFocus, []);
 
   const route = useRoute();
   const hash = currentHash(); // `useRoute` renders again when it changes
-  const starting = useScreen((screen) => screen.starting);
+  const isExercise = useSession((session) => shownExerciseOf(session) !== undefined);
+  const starting = useScreen((screen) => screen.starting) ?? (awaitsExercise && !isExercise ? 'exercise' : undefined);
   const isLesson = useSession(shownLessonOf) !== undefined;
   const awaitsRun = useAwaitsLinkedRun();
   const isCluster = route.is === 'cluster' && starting === undefined && !awaitsRun;

@@ -1,6 +1,6 @@
 // Displays the run that the URL names: a lesson, an exercise, a shared run or the main cluster.
 
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import { thrownMessage } from '../../base/lab-error';
 import { currentHash, onHashChange, redirect } from '../browser/address';
 import { withChunkRetry } from '../browser/chunk-retry';
@@ -20,18 +20,27 @@ import { recordViewHistory, withoutHistoryEntry } from '../state/view-history';
 import { readMainPlayback } from '../state/workspace-record';
 
 const OPENS_A_RUN = /[#&](own-lesson|lesson|exercise|code|run)=/;
+const OPENS_AN_EXERCISE = /[#&]exercise=/;
 
 /** The workspace is restored only once, even if the app mounts again after an exception. */
 let resumed: Promise<void> | undefined;
 
-export function useRunRoute(): void {
+/** Returns whether the address names an exercise that has not opened yet. */
+export function useRunRoute(): boolean {
+  const [awaitsExercise, setAwaitsExercise] = useState(false);
+
   useEffect(() => {
     const { choose } = useUiStore.getState();
     let navigation = new AbortController();
     const openCurrentUrl = (): void => {
       navigation.abort();
       navigation = new AbortController();
-      void openLinkOrRestoreUrl(currentHash(), navigation.signal).then(stopAwaitingRun);
+      const latest = navigation.signal;
+      setAwaitsExercise(OPENS_AN_EXERCISE.test(currentHash()));
+      void openLinkOrRestoreUrl(currentHash(), latest).then(() => {
+        stopAwaitingRun();
+        if (!latest.aborted) setAwaitsExercise(false);
+      });
     };
     const onNavigation = (previousHash: string): void => {
       stopAwaitingRun();
@@ -58,6 +67,7 @@ export function useRunRoute(): void {
       stopRecording();
     };
   }, []);
+  return awaitsExercise;
 }
 
 /** Never rejects: if the chunk fails to load, the cluster runs without the rest of the workspace. */
@@ -90,7 +100,7 @@ async function openLink(hash: string, signal: AbortSignal): Promise<boolean> {
   const builtIn = parseLessonRoute(hash);
   if (isActiveLessonLink(hash)) returnToLesson();
   else if (builtIn !== undefined) return startBuiltInLesson(builtIn);
-  else if (/[#&]exercise=/.test(hash)) {
+  else if (OPENS_AN_EXERCISE.test(hash)) {
     const [{ parseTaskLink }, { openExercise }] = await withChunkRetry(
       () =>
         Promise.all([
