@@ -57,7 +57,7 @@ test('two clients create siblings across a partition by mouse, and resolving the
   await press('Get');
   await expect(client(page)).toContainText('phone has the context of 2 siblings');
   await expect(graph).toHaveAccessibleName('History of cart:alice: 4 versions, 2 concurrent now');
-  const versionWrittenBy = (name: string) => graph.getByRole('button', { name: new RegExp(` from ${name}\\.`) });
+  const versionWrittenBy = (name: string) => graph.getByRole('button', { name: new RegExp(`written by ${name} `) });
   await expect(versionWrittenBy('phone')).toHaveCount(3);
   await expect(versionWrittenBy('laptop')).toHaveCount(1);
 

@@ -111,7 +111,7 @@ test('a further lesson ends on its picture, offers its experiment and leads on w
   const card = page.getByRole('region', { name: 'Lesson', exact: true });
   await page.setViewportSize(LAPTOP);
   await page.goto('/#lesson=asymmetric-failures/2');
-  await expect(card.getByRole('heading')).toHaveText('Chapter 10 · Asymmetric network failures');
+  await expect(card.getByRole('heading', { level: 2 })).toHaveText('Chapter 10 · Asymmetric network failures');
   await solveStep(page, pointer('click'), { ask: { go: 'Wait ten seconds' } });
   await expect(page.locator('[data-open-direction^="n5>"]')).toHaveCount(4);
   await expect(async () => {

@@ -2,6 +2,9 @@
 import { useEffect } from 'react';
 import { type AnnouncementKind, AnnouncementQueue } from './announcement-queue';
 
+/** Then the text is removed, so that nobody finds an old announcement at the end of the page. */
+const KEPT_MS = 5000;
+
 let queue: AnnouncementQueue | undefined;
 
 /** `text` is plain, whole sentences. */
@@ -24,10 +27,17 @@ export function mountAnnouncer(): void {
 
   // The text repeats what is on the page. A script that rewrote it, as a translator does, would have it spoken twice.
   const content = region.attachShadow({ mode: 'closed' });
+  let previous = '';
+  let removal: ReturnType<typeof setTimeout> | undefined;
+
   queue = new AnnouncementQueue((text) => {
     // Screen readers ignore a text that equals the previous one.
-    content.textContent = content.textContent === text ? `${text}\u00a0` : text;
+    previous = previous === text ? `${text}\u00a0` : text;
+    content.textContent = previous;
     region.dataset.announced = text;
+
+    clearTimeout(removal);
+    removal = setTimeout(() => content.replaceChildren(), KEPT_MS);
   });
 
   for (const type of ['keydown', 'click']) window.addEventListener(type, () => queue?.onUserInput(), true);

@@ -8,7 +8,7 @@ interface ArrivalHeadingProps extends ComponentProps<'h1'> {
   readonly label: string;
   /** A sentence that is announced before the heading. */
   readonly lead?: string;
-  readonly as?: 'h1' | 'h3';
+  readonly as?: 'h1' | 'h2' | 'h3';
   /** Whether the user has met it before, so that it is neither announced nor focused. */
   readonly isKnown?: boolean;
 }

@@ -43,12 +43,7 @@ export function CheckOutcome({ check }: { readonly check: Check | undefined }) {
         <p>
           <strong className="font-semibold text-ok">Goal met.</strong> Replaying your commands with other message
           delays, to rule out luck.
-          <progress
-            aria-label="Seeds tried"
-            max={GRADED_SEEDS}
-            value={check.tried}
-            className="mt-1 block h-1.5 w-full"
-          />
+          <progress aria-hidden max={GRADED_SEEDS} value={check.tried} className="mt-1 block h-1.5 w-full" />
         </p>
       )}
       <Announced

@@ -211,7 +211,7 @@ function StepContent({ lesson, narration, hintCount }: StepContentProps) {
   ) : (
     <p>Every design is now running through the same traffic and faults. Each adds a mark to the plot.</p>
   );
-  const place = `Step ${step + 1} of ${lesson.story.steps.length}.`;
+  const place = `${step === 0 ? lesson.story.title : ''}\nStep ${step + 1} of ${lesson.story.steps.length}.`;
 
   if (problem !== undefined)
     return (

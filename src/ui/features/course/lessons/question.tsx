@@ -32,6 +32,7 @@ export function AnswerChoices({ ask: { answers, dataWords }, chosen, isOver, onC
           key={each}
           value={String(i)}
           title={`Press ${answerLetter(i)} or ${i + 1}`}
+          aria-description={`${i + 1} of ${answers.length}`} // in place of the title, whose keys a screen reader takes
           className="min-h-8 rounded-full border border-field-line px-3 py-1 text-left font-medium hover:bg-raised data-disabled:cursor-default data-[state=checked]:border-accent data-[state=checked]:bg-raised data-[state=checked]:ring-1 data-[state=checked]:ring-accent max-sm:min-h-11 max-sm:px-4"
         >
           <AnswerText text={`${answerLetter(i)}. ${each}`} dataWords={dataWords} />

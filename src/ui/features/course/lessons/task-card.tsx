@@ -54,6 +54,7 @@ export function TaskCard({ lesson, task, place, hintCount, children }: TaskCardP
       <div ref={feedback}>
         <Announced
           key={`${state} ${JSON.stringify(task.moves)}`}
+          lead={state === 'solved' && !isChecked ? 'Done.' : undefined}
           kind={isChecked || !verdict?.isMet ? 'verdict' : 'text'}
         >
           {verdict?.isMet === false && (

@@ -3,6 +3,8 @@
 import { assertUnreachable } from '../../../../base/assert';
 import { boxText, figureText } from '../../../../course/problems/figure-text';
 import type { Figure, TreeFigure } from '../../../../course/problems/problem';
+import { Announced } from '../../../announcer/announced';
+import { announce } from '../../../announcer/announcer';
 import { TableHead } from '../../../components/table-head';
 import { ProblemRing } from './problem-ring';
 
@@ -124,7 +126,10 @@ function Tree({ figure, isSolved, opened, onTap }: ProblemFigureProps & { readon
               disabled={onTap === undefined}
               aria-pressed={isOpen}
               aria-label={boxText(figure, i, showsHashes)}
-              onClick={() => onTap?.(name)}
+              onClick={() => {
+                onTap?.(name);
+                if (!showsHashes) announce(boxText(figure, i, true), 'verdict');
+              }}
               style={{ left: x, top: y }}
               className={`absolute flex h-16 w-[11.5%] -translate-1/2 flex-col items-center justify-center rounded-lg border-2 leading-tight ${isOpen ? 'border-accent bg-panel' : 'border-line-strong bg-raised'}`}
             >
@@ -145,7 +150,9 @@ function Tree({ figure, isSolved, opened, onTap }: ProblemFigureProps & { readon
         })}
       </div>
       {onTap !== undefined && !showsAllHashes && (
-        <p className="text-center text-ink-2">Open a box to compare its hashes. The open boxes are your answer.</p>
+        <Announced kind="text" className="text-center text-ink-2">
+          Open a box to compare its hashes. The open boxes are your answer.
+        </Announced>
       )}
     </div>
   );

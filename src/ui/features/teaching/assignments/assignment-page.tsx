@@ -15,6 +15,7 @@ import { lazyComponent } from '../../../browser/lazy-component';
 import { openTextFile, saveTextFile } from '../../../browser/text-files';
 import { showError } from '../../../browser/toast';
 import { Alert } from '../../../components/alert';
+import { ArrivalHeading } from '../../../components/arrival-heading';
 import { Button } from '../../../components/button';
 import { FileButton, Input } from '../../../components/fields';
 import { LoadingPage } from '../../../components/loading-page';
@@ -167,10 +168,10 @@ function AssignmentProgress({ assignment, student }: { readonly assignment: Assi
 
   return (
     <section aria-label="Progress" className={PANEL_CLASS}>
-      <h2 className={HEADING_CLASS}>
+      <ArrivalHeading as="h2" label="Score" className={HEADING_CLASS}>
         {done.length} of {items.length} done · {sumPoints(rows)} of {sumPoints(items)} points
         {unmarked.length > 0 && ` · ${sumPoints(unmarked)} still to be marked`}
-      </h2>
+      </ArrivalHeading>
       <ol className="divide-y divide-line border-y border-line">
         {rows.map(({ item, route, isDone, prefix }) => {
           const Icon = isDone ? CircleCheck : Circle;
@@ -178,7 +179,7 @@ function AssignmentProgress({ assignment, student }: { readonly assignment: Assi
             <li key={itemKey(item)}>
               <a href={route} className="flex min-h-11 items-center gap-2.5 p-1 hover:bg-raised">
                 <Icon aria-hidden size="1.125rem" className={`shrink-0 ${isDone ? 'text-ok' : 'text-ink-2'}`} />
-                <span className="min-w-0 flex-1 font-medium">{itemTitle(item)}</span>
+                <span className="min-w-0 flex-1 font-medium">{itemTitle(item)}</span>{' '}
                 <span className="text-ink-2">
                   {prefix}
                   {item.points} {item.points === 1 ? 'point' : 'points'}
