@@ -191,7 +191,7 @@ test('a saved run survives a reload and can be renamed, deleted, restored and op
   await runs.getByRole('button', { name: 'More actions for' }).click();
   await page.getByRole('menuitem', { name: 'Delete' }).click();
   await expect(runs).toHaveCount(0);
-  await page.getByText('Deleted “Lecture 3”.').getByRole('button', { name: 'Undo' }).click();
+  await page.getByText('Deleted “Lecture 3”.').locator('..').getByRole('button', { name: 'Undo' }).click();
   await expect(runs).toHaveCount(1);
 
   await runs.getByRole('button', { name: 'Lecture 3' }).first().click();
