@@ -80,9 +80,17 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
     <section
       aria-label={LESSON_STAGE_NAMES[stage]}
       data-stage={stage}
-      className={`lesson-stage relative flex min-h-0 flex-1 bg-stage ${isNarrow ? 'flex-col divide-y overflow-y-auto' : 'divide-x'} divide-line ${isCompared ? '' : '*:border-0'}`}
+      className={`lesson-stage relative flex min-h-0 flex-1 bg-stage ${isNarrow ? 'flex-col divide-y overflow-y-auto' : 'divide-x'} divide-line`}
     >
       <style>{highlightAndHideCss(scene)}</style>
+      {task?.controls.some(isTapControl) && (
+        <TapTargets
+          key={lesson.step}
+          task={task}
+          latest={currentAttempt(lesson).moves.at(-1)}
+          isPlaying={phase === 'playing'}
+        />
+      )}
       <h2 className="sr-only">Diagram</h2>
       {[run, ...beside].map((id) => {
         const lab = labOf(id);
@@ -136,14 +144,6 @@ export function LessonStage({ lesson, scene, isNarrow }: LessonStageProps) {
           </LabProvider>
         );
       })}
-      {task?.controls.some(isTapControl) && (
-        <TapTargets
-          key={lesson.step}
-          task={task}
-          latest={currentAttempt(lesson).moves.at(-1)}
-          isPlaying={phase === 'playing'}
-        />
-      )}
     </section>
   );
 }
