@@ -62,6 +62,20 @@ test.describe(() => {
     await expect.poll(heard).toMatch(/Not yet\. .* is on n1, n3 and n4/);
     expect((await heard()).match(/Not yet/g)).toHaveLength(1);
   });
+
+  test('no “Not yet” interrupts a handoff', { tag: '@nightly' }, async ({ page }) => {
+    const heard = await recordAnnouncements(page);
+    await page.goto('/#exercise=bring-it-home');
+    await expect(focus(page)).toHaveAccessibleName('Goal');
+    await button(page, 'Crash n3').first().press('Enter');
+    await button(page, 'Put').press('Enter');
+    await expect.poll(heard).toContain('n3 is still down');
+
+    const { length } = await heard();
+    await button(page, 'Restart n3').first().press('Enter');
+    await expect.poll(heard).toContain('Solved.');
+    expect((await heard()).slice(length)).not.toContain('Not yet');
+  });
 });
 
 test.describe(() => {

@@ -9,7 +9,7 @@ import type { Grade } from '../../course/grading/grading';
 export type Check =
   | { readonly is: 'waiting' | 'failed'; readonly reason: string }
   /** `untouched` is the state before the student's first command. */
-  | { readonly is: 'untouched' | 'missed'; readonly finding: GoalResult }
+  | { readonly is: 'untouched' | 'missed'; readonly finding: GoalResult; readonly isRepairing?: boolean }
   | { readonly is: 'grading'; readonly finding: GoalResult; readonly tried: number }
   | { readonly is: 'graded'; readonly finding: GoalResult; readonly grade: Grade; readonly work: StudentWork };
 

@@ -4,11 +4,9 @@ import type { ReactNode } from 'react';
 import type { GoalResult } from '../../../../course/exercises/exercise';
 import { buildAttemptRun, runIncluding, type StudentWork } from '../../../../course/grading/attempt';
 import { GRADED_SEEDS, isPassed, type Miss } from '../../../../course/grading/grading';
-import { isRepairPending } from '../../../../trace/facts/pending-repair';
 import { Announced } from '../../../announcer/announced';
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
-import { useViewSelector } from '../../../context/lab-context';
 import type { Check } from '../../../session/open-exercise';
 import { useScreen } from '../../../session/use-screen';
 import { openRun } from '../../../state/open-run';
@@ -29,7 +27,6 @@ export function CheckOutcome({ check }: { readonly check: Check | undefined }) {
   const isSolved = check?.is === 'graded' && isPassed(check.grade);
   const isOpen = check === undefined || check.is === 'untouched' || check.is === 'waiting';
   const metLook = isSolved || check?.is === 'grading' ? 'border-ok' : MISSED;
-  const isRepairing = useViewSelector(({ view, at }) => check?.is === 'missed' && isRepairPending(view, at));
 
   return (
     <div data-solved={isSolved} data-check={check?.is} className={`${BOX} ${isOpen ? NEUTRAL : metLook}`}>
@@ -49,7 +46,7 @@ export function CheckOutcome({ check }: { readonly check: Check | undefined }) {
       <Announced
         key={JSON.stringify(gistOf(check))}
         kind="verdict"
-        isHeld={isRepairing}
+        isHeld={check?.is === 'missed' && check.isRepairing === true}
         data-verdict=""
         className="space-y-1"
       >

@@ -8,6 +8,7 @@ import { checkAttemptLimits, checkGoal, countCommands, type StudentWork } from '
 import { isPassed } from '../../../../course/grading/grading';
 import { gradeInWorker } from '../../../../course/grading/grading-client';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
+import { isRepairPending } from '../../../../trace/facts/pending-repair';
 import { isUnderWay } from '../../../../trace/facts/request-progress';
 import { withChunkRetry } from '../../../browser/chunk-retry';
 import { showError } from '../../../browser/toast';
@@ -97,8 +98,10 @@ function unfinishedVerdict(lab: ObservableLab, work: StudentWork, finding: GoalR
   if (finding.holds) return undefined;
 
   const pending = pendingRequest(lab, work);
-  if (pending === undefined) return { is: countCommands(work) === 0 ? 'untouched' : 'missed', finding };
-  return { is: 'waiting', reason: `The ${pending.op} of ${pending.key} is still in progress.` };
+  if (pending !== undefined)
+    return { is: 'waiting', reason: `The ${pending.op} of ${pending.key} is still in progress.` };
+  if (countCommands(work) === 0) return { is: 'untouched', finding };
+  return { is: 'missed', finding, isRepairing: isRepairPending(lab.trace.latest(), lab.now()) };
 }
 
 /** Checks the goal against the trace, and grades the attempt if it is met. May reject with `grading-failed`. */
