@@ -1,5 +1,5 @@
 // A question or goal. When it appears, it is announced and takes the focus, so that Tab leads on to its answers.
-import { type ComponentProps, useEffect, useRef } from 'react';
+import { type ComponentProps, useLayoutEffect, useRef } from 'react';
 import { Announced } from '../announcer/announced';
 import { mayFocusOnArrival } from '../browser/embedding';
 
@@ -19,7 +19,7 @@ interface ArrivalHeadingProps extends ComponentProps<'h1'> {
  */
 export function ArrivalHeading({ label, lead, as: Heading = 'h3', isKnown = false, ...props }: ArrivalHeadingProps) {
   const group = useRef<HTMLFieldSetElement>(null);
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (!isKnown && mayFocusOnArrival()) group.current?.focus();
   }, [isKnown]);
 
