@@ -66,7 +66,7 @@ const test = base.extend<{ host: Host }>({
   },
 });
 
-test.use({ allowedErrors: /Failed to load resource/ });
+test.use({ allowedErrors: /Failed to load resource/, simulated: true });
 
 const errorDialog = (page: Page) => page.getByRole('alertdialog', { name: 'Part of Ringside could not be loaded' });
 const retry = (page: Page) => errorDialog(page).getByRole('button', { name: 'Retry' }).click();
@@ -244,15 +244,18 @@ test.describe(() => {
   });
 });
 
-test('while an exercise downloads, the user’s own cluster takes no input', { tag: '@nightly' }, async ({
-  page,
-  host,
-}) => {
+test('while an exercise downloads, the user’s own cluster takes no input and waits', async ({ page, host }) => {
+  const transport = () => inPage(page, (lab) => lab.status().transport);
   const release = host.delay('is still in progress.');
   await open(page, host);
   await page.goto(`${host.address}/#exercise=read-the-past`, { waitUntil: 'commit' });
   await expect(page.getByRole('heading', { name: 'Starting the exercise' })).toBeVisible();
   await expect(client(page)).toBeHidden();
+  await expect.poll(transport).toBe('paused');
   release();
   await expect(page.getByRole('group', { name: 'Goal' })).toBeFocused();
+
+  await page.goBack();
+  await expect(page.getByRole('group', { name: 'Goal' })).toBeHidden();
+  await expect.poll(transport).toBe('playing');
 });

@@ -15,12 +15,14 @@ import { NoticePage } from '../components/notice-page';
 import { LabProvider } from '../context/lab-context';
 import { PageContext } from '../context/page-context';
 import { DropHandler } from '../features/laboratory/file-import/drop-handler';
+import { useHeldClock } from '../playback/store';
 import { shownExerciseOf, shownLessonOf } from '../session/session';
 import { useSession } from '../session/store';
 import { useScreen } from '../session/use-screen';
 import { withWork } from '../state/load-work';
 import { useAwaitsLinkedRun } from '../state/rerun-playback';
 import { parseTeacherRoute, useRoute } from '../state/routes';
+import { useRuns } from '../state/runs';
 import { useTeaching } from '../state/teaching';
 import { trackFocus } from './keyboard/focus';
 import { LabPage } from './lab-page';
@@ -63,6 +65,10 @@ export function App() {
   const isLesson = useSession(shownLessonOf) !== undefined;
   const awaitsRun = useAwaitsLinkedRun();
   const isCluster = route.is === 'cluster' && starting === undefined && !awaitsRun;
+
+  // The user's cluster is hidden while an activity starts, and playing on would slow that start down.
+  const mainLab = useRuns((runs) => runs.mainLab);
+  useHeldClock(mainLab, 'opening', starting !== undefined);
 
   return (
     <PageContext value={page}>
