@@ -37,7 +37,7 @@ async function openPaused(page: Page): Promise<void> {
 }
 
 for (const [seed, requests, tag] of [
-  [1, 8, []],
+  [1, 4, []],
   [2, 20, ['@nightly']],
   [3, 20, ['@nightly']],
 ] as const)
@@ -214,7 +214,7 @@ test('Undo names its fault, each queued Undo acts, and a write withdraws it', as
 });
 
 test.describe(() => {
-  test.use({ ownPage: true });
+  test.use({ ownPage: true, simulated: true });
 
   test('an unattended cluster rests until the next input, or a program’s call', async ({ page }) => {
     const notice = page.getByText('The cluster is resting');

@@ -53,7 +53,7 @@ async function expectUsable(part: Locator, name: string): Promise<void> {
   expect(await seriousViolations(part, 'all'), name).toEqual([]);
 }
 
-test('every dialog opens with its title in view, and passes axe', async ({ page }) => {
+async function checkEveryDialog(page: Page): Promise<void> {
   await openAfterRun(page);
   const dialog = page.getByRole('dialog');
   const check = async (name: string) => {
@@ -88,6 +88,13 @@ test('every dialog opens with its title in view, and passes axe', async ({ page 
   await button(page, 'Assign an exercise…').click();
   await expect(dialog).toHaveAccessibleName('Assign an exercise');
   await check('assign');
+}
+
+test('every dialog opens with its title in view, and passes axe', ({ page }) => checkEveryDialog(page));
+
+test('every dialog passes axe in dark mode', { tag: '@nightly' }, async ({ page }) => {
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await checkEveryDialog(page);
 });
 
 test('every menu and popover opens within the window, and passes axe', async ({ page }) => {

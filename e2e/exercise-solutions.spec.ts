@@ -9,7 +9,7 @@ import { expect, test } from './support/test';
 
 test.use({ simulated: true, viewport: { width: 1366, height: 650 } });
 
-const IN_CI = ['read-the-past', 'even-load', 'zombie'];
+const SPEED_IN_CI: Record<string, string> = { 'read-the-past': 'slowly', 'even-load': 'quickly' };
 
 type Step = (page: Page) => Promise<unknown>;
 
@@ -169,9 +169,9 @@ async function hesitate(page: Page): Promise<void> {
 
 for (const { name, par } of EXERCISES)
   for (const speed of ['quickly', 'slowly'])
-    test(`${name} is solved ${speed}, within its target`, { tag: IN_CI.includes(name) ? [] : '@nightly' }, async ({
-      page,
-    }) => {
+    test(`${name} is solved ${speed}, within its target`, {
+      tag: SPEED_IN_CI[name] === speed ? [] : '@nightly',
+    }, async ({ page }) => {
       await openWithTips(page, name);
       for (const step of LAST_TIPS[name] ?? []) {
         await step(page);
@@ -227,9 +227,9 @@ test('in an exercise, the Merkle view draws the pair that the caption names', as
   await expect(page.locator('[data-headline]')).toContainText(`${pair} agree`);
 });
 
-/** CI solves one exercise in each window. */
+/** CI solves one exercise in the lowest window, and one in the narrowest. */
 const SMALL_WINDOWS = [
-  { width: 844, height: 340, inCi: 'strict-and-stale' },
+  { width: 844, height: 340, inCi: undefined },
   { width: 683, height: 325, inCi: 'zombie' },
   { width: 390, height: 700, inCi: 'read-quorums' },
 ];

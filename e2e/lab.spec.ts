@@ -92,41 +92,9 @@ test('when a home replica is down, a fallback stores a hint and later hands it o
   expect(story.recovered.join()).toContain('"preview":"after"');
 });
 
-test('writes on both sides of a partition become siblings after healing, and a put with their context resolves them', async ({
-  page,
-}) => {
-  await openLab(page, 'workers', 4);
-  const story = await inPage(page, async (lab) => {
-    await lab.partition([
-      ['n1', 'n2'],
-      ['n3', 'n4', 'n5'],
-    ]);
-    const [left, right] = await Promise.all([
-      lab.put('k', 'left', { via: 'n1' }),
-      lab.put('k', 'right', { via: 'n5' }),
-    ]);
-    await lab.heal();
-    await lab.runFor(20_000);
-    const read = await lab.get('k');
-    const resolved = await lab.put('k', 'both', read.context === undefined ? {} : { context: read.context });
-    await lab.whenIdle();
-    const holders = [...(lab.view('versions').get('k')?.holders.values() ?? [])].map((holder) => holder.holds.length);
-    return {
-      outcomes: [left.outcome, right.outcome],
-      siblings: read.siblings,
-      resolved: resolved.replicas.map(({ state }) => state),
-      holders,
-    };
-  });
-  expect(story.outcomes).toEqual(['ok', 'ok']);
-  expect([...(story.siblings ?? [])].sort()).toEqual(['left', 'right']);
-  expect(story.resolved).toEqual(['acknowledged', 'acknowledged', 'acknowledged']);
-  expect(story.holders).toEqual([1, 1, 1]);
-});
-
-test('a script and seed give the same trace in Node, in the page and on workers; another seed does not', async ({
-  page,
-}) => {
+test('a script and seed give the same trace in Node, in the page and on workers; another seed does not', {
+  tag: '@nightly',
+}, async ({ page }) => {
   const inNode = async (seed: number): Promise<string> => runAllFaultsScenario(await create({}, { seed }));
   const hash = await inNode(7);
   expect(await inNode(7)).toBe(hash);

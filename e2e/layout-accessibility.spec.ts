@@ -222,26 +222,12 @@ test('axe finds no serious violations in light or dark mode, on desktop, in dial
   await showTab(page, 'Story');
   await showTab(page, 'Ring');
   await check('desk');
-  for (const [key, name] of [
-    ['?', 'Ringside'],
-    ['c', 'Cut a link'],
-    ['Control+k', 'Command palette'],
-  ] as const) {
-    await page.keyboard.press(key);
-    const dialog = page.getByRole('dialog', { name });
-    await expect(dialog).toBeVisible();
-    await check(name, dialog);
-    await page.keyboard.press('Escape');
-    await expect(page.getByRole('dialog')).toBeHidden();
-  }
-  for (const item of ['New cluster…', 'Add a node…', 'All settings', 'Share this run…', 'Open a run…']) {
-    await runCommand(page, item);
-    await expect(page.getByRole('dialog')).toBeVisible();
-    await expect(page.getByText('Preparing the run…')).toBeHidden(); // wait for the progress dialog to close
-    await check(item, page.getByRole('dialog'));
-    await page.keyboard.press('Escape');
-    await expect(page.getByRole('dialog')).toBeHidden();
-  }
+  // dialogs.spec.ts checks the other dialogs.
+  await runCommand(page, 'New cluster…');
+  await expect(page.getByRole('dialog', { name: 'New cluster' })).toBeVisible();
+  await check('a dialog', page.getByRole('dialog'));
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toBeHidden();
   await page.keyboard.press('ArrowLeft');
   await check('the past', page.getByRole('main'));
   await page.keyboard.press('Escape');

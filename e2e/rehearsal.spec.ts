@@ -68,6 +68,8 @@ for (let seed = 1; seed <= 20; seed++)
 
 for (const speed of ['quickly', 'slowly'] as const)
   test.describe(`with Wait between actions, ${speed}`, () => {
+    test.use({ simulated: true });
+
     async function begin(page: Page) {
       const stopped = () => expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
       const teacher = lecturer(page, () => (speed === 'slowly' ? stopped() : page.waitForTimeout(300)));

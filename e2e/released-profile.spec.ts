@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, type Page } from '@playwright/test';
 import { execaSync } from 'execa';
-import { browserLaunchOptions } from '../scripts/find-browser.mjs';
+import { browserLaunchOptions, pageLaunchOptions } from '../scripts/find-browser.mjs';
 import { fixturePath } from '../src/base/testing/fixtures';
 import { replay } from '../src/lab/node-lab';
 import { parseRun } from '../src/lab/runs/run-file';
@@ -37,8 +37,8 @@ async function openIn(
   profile: string,
   baseURL: string,
   origin = ORIGIN,
+  { args, ...options } = pageLaunchOptions(),
 ): Promise<{ page: Page; close: () => Promise<void> }> {
-  const { args = [], ...options } = browserLaunchOptions();
   const rule = `--host-resolver-rules=MAP ${new URL(origin).host} 127.0.0.1:${new URL(baseURL).port}`;
   const context = await chromium.launchPersistentContext(profile, { ...options, args: [...args, rule] });
   const page = context.pages()[0] ?? (await context.newPage());
@@ -249,7 +249,8 @@ test('a profile from release 490dd679 keeps all its work if localStorage is empt
   const link = (await readFile(fixturePath('released/490dd679/homework/link.txt'), 'utf8')).trim();
   const origin = 'http://127.0.0.1:4173';
   await withProfile('released/490dd679/profile.tgz', async (profile) => {
-    const { page: first, close } = await openIn(profile, baseURL ?? '', origin);
+    // One profile opens in the full browser. The others use its headless shell, which starts much faster.
+    const { page: first, close } = await openIn(profile, baseURL ?? '', origin, browserLaunchOptions());
     for (const name of ['progress', 'assignments', 'assignment-draft', 'conflict'])
       await expect.poll(() => storedWork(first, `ringside.${name}`, 'legacy')).not.toBe('');
 

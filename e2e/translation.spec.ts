@@ -49,7 +49,7 @@ for (const [i, name] of CHAPTER_NAMES.entries()) {
 }
 
 for (const { translator, path, tag } of [
-  { translator: 'chrome', path: '/', tag: [] },
+  { translator: 'chrome', path: '/', tag: ['@nightly'] },
   { translator: 'firefox', path: '/?embed', tag: [] },
   { translator: 'widget', path: '/', tag: ['@nightly'] },
 ] as const)
@@ -74,7 +74,7 @@ for (const { translator, path, tag } of [
     await expectCurrentTranslation(page);
   });
 
-test('the demo plays to its end in a translated page', async ({ page }) => {
+test('the demo plays to its end in a translated page', { tag: '@nightly' }, async ({ page }) => {
   await translatePages(page, 'firefox');
   await page.goto('/#lesson=demo');
   for (const i of stepsOf('demo').keys()) {

@@ -59,7 +59,7 @@ export function browserLaunchOptions() {
   };
 }
 
-/** Launch options for tests that need neither a persistent profile nor the full browser. */
+/** Launch options for tests that do not need the full browser. */
 export function pageLaunchOptions() {
   const { executablePath, args, ...others } = browserLaunchOptions();
   const options = { ...others, args: [...args, '--font-render-hinting=none'] }; // otherwise the headless shell draws wider text

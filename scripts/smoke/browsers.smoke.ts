@@ -280,18 +280,22 @@ describe.each(BROWSERS)('%s', (name, packages, launch) => {
   afterEach(() => expect(page.uncaughtErrors.splice(0)).toEqual([]));
   afterAll(() => page.close());
 
+  /** Declares a flow that the end-to-end tests cover in Chromium. */
+  function outsideChromium(title: string, flow: () => Promise<void>): void {
+    if (name !== 'Chromium') it(title, flow);
+  }
+
   it(
     'keeps siblings through a partition, hinted handoff, a restart and a reload, with the same trace as Node.js',
     mainJob,
   );
   it('produces the same trace as Node when a merge function overflows the stack', stackOverflow);
-  it('previews a function typed into the merge editor, and keeps it without localStorage', mergeEditor);
-  it('replays a link from an earlier release to its recorded trace hash', releasedLink);
-  it('compares designs with the same figures as Node, and opens one in Traffic', comparison);
-  it('grades an exercise', exercise);
-  it('plays a lesson to its end', lesson);
+  outsideChromium('previews a function typed into the merge editor, and keeps it without localStorage', mergeEditor);
+  outsideChromium('replays a link from an earlier release to its recorded trace hash', releasedLink);
+  outsideChromium('compares designs with the same figures as Node, and opens one in Traffic', comparison);
+  outsideChromium('grades an exercise', exercise);
+  outsideChromium('plays a lesson to its end', lesson);
   it('keeps the address and Back working when views change faster than history may', rapidViewChanges);
-  it('joins a live class as a student, votes, rejoins and edits the cart', studentPage);
-  // e2e/offline.spec.ts covers offline use in Chromium.
-  if (name !== 'Chromium') it('reloads, and opens the editor and a lesson, with the server stopped', offline);
+  outsideChromium('joins a live class as a student, votes, rejoins and edits the cart', studentPage);
+  outsideChromium('reloads, and opens the editor and a lesson, with the server stopped', offline);
 });

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { getOrInsert } from '../base/collections';
 import type { LabError } from '../base/lab-error';
 import { generatePlan } from './generate-plan';
 import { minimise } from './minimise';
@@ -75,8 +76,13 @@ const failedChecks = (mutation: string | undefined, plan: Plan): readonly string
   return mutated.checkPlan(plan).findings.map(({ check }) => check);
 };
 
+/** Several bugs have the same plan. */
+const controlRuns = new Map<string, readonly string[]>();
+const failedWithoutBug = (plan: Plan) =>
+  getOrInsert(controlRuns, JSON.stringify(plan), () => failedChecks(undefined, plan));
+
 const exposes = (plan: Plan, { name }: Mutation): boolean =>
-  failedChecks(name, plan).length > 0 && failedChecks(undefined, plan).length === 0;
+  failedChecks(name, plan).length > 0 && failedWithoutBug(plan).length === 0;
 
 /** Saves the first generated plan that exposes the bug. */
 function searchAndSavePlan(mutation: Mutation): void {
@@ -124,6 +130,6 @@ describe('the swarm (randomised testing) detects a deliberately broken store tha
       searchAndSavePlan(mutation);
 
     expect(failedChecks(name, savedPlan(name))).not.toEqual([]);
-    expect(failedChecks(undefined, savedPlan(name))).toEqual([]);
+    expect(failedWithoutBug(savedPlan(name))).toEqual([]);
   });
 });

@@ -18,7 +18,8 @@ import { SCENARIO_NAMES } from './scenarios';
 import { savedPlan } from './testing/saved-plans';
 
 const OPERATIONS = 100;
-const SEEDS = sweep({ whole: 40, sample: 24 });
+/** The sample is small, because mutations.test.ts runs dozens of such plans on the correct store too. */
+const SEEDS = sweep({ whole: 40, sample: 4 });
 
 describe('all guarantees hold under random settings, workloads and faults', () => {
   it.each(SEEDS)('seed %i', (seed) => {
