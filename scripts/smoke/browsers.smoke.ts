@@ -69,7 +69,16 @@ const RELEASED_LINKS = new URL('../../src/integration/fixtures/released/b12e556/
 let page: RemotePage;
 
 const textOf = (selector: string) => page.evaluate((_, css) => document.querySelector(css)?.textContent, selector);
-const waitFor = (selector: string) => expect.poll(() => textOf(selector), { message: selector }).toBeDefined();
+
+/** A failure quotes the page, because these browsers leave no screenshot. */
+async function waitFor(selector: string, options: { timeout?: number } = {}): Promise<void> {
+  try {
+    await expect.poll(() => textOf(selector), options).toBeDefined();
+  } catch (cause) {
+    throw new Error(`Nothing matches ${selector}. The page says: ${await textOf('#root, main')}`, { cause });
+  }
+}
+
 const waitForNode = (node: string, state: string) => waitFor(`[data-ring] [data-node=${node}][data-state=${state}]`);
 
 const click = (testId: string): Promise<void> => tap(`[data-testid=${testId}]:enabled`);
@@ -296,6 +305,9 @@ describe.each(BROWSERS)('%s', (name, packages, launch) => {
   outsideChromium('grades an exercise', exercise);
   outsideChromium('plays a lesson to its end', lesson);
   it('keeps the address and Back working when views change faster than history may', rapidViewChanges);
+  it('fails a wait for something that never appears', async () => {
+    await expect(waitFor('[data-absent]', { timeout: 0 })).rejects.toThrow(/The page says: .*Ringside/);
+  });
   outsideChromium('joins a live class as a student, votes, rejoins and edits the cart', studentPage);
   outsideChromium('reloads, and opens the editor and a lesson, with the server stopped', offline);
 });
