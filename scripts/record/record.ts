@@ -67,6 +67,7 @@ async function screenshotViews(browser: Browser, address: string, folder: string
 /** The first ready experiment, then its first design in the Traffic view. */
 async function screenshotExperiment(browser: Browser, address: string, folder: string): Promise<void> {
   const page = await browser.newPage({ viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' });
+  page.setDefaultTimeout(180_000);
   await page.goto(`${address}#compare/partition`);
   await page.locator('[data-comparison=finished] [data-design]:last-child canvas').waitFor();
   await page.screenshot({ path: join(folder, 'compare.png') });
