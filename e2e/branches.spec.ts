@@ -12,6 +12,7 @@ import {
   putByHand,
   runCommand,
   toast,
+  withPlayerOptions,
 } from './support/lab-page';
 import { expectOpenRuns, runsButton, showOpenRun } from './support/runs';
 import { asksBeforeClosing } from './support/stored-work';
@@ -146,6 +147,27 @@ const commandsOf = (page: Page) =>
 
 test.describe(() => {
   test.use({ ownPage: true, simulated: true });
+
+  test('the branch of an Undo plays on, unless the user waits between actions', async ({ page }) => {
+    const putAndUndo = async (openRuns: number) => {
+      await putByHand(page, 'crat', 'typo');
+      await button(page, 'Undo the write…').click();
+      await button(page, 'Continue from before the put').click();
+      await expectOpenRuns(page, openRuns);
+      await expect(operations(page)).toHaveCount(0);
+    };
+    await openQuiet(page);
+    await button(page, 'Play').click();
+    await putAndUndo(2);
+    await expect(button(page, 'Pause')).toBeVisible();
+
+    await withPlayerOptions(page, (options) => options.getByLabel('Wait between actions').check());
+    await putAndUndo(3);
+    expect(await inPage(page, (lab) => lab.status().transport)).toBe('paused');
+
+    await putByHand(page, 'cart', 'pen');
+    await expect(operations(page).last()).toContainText(/cart.*ok/);
+  });
 
   test('a lesson returns to the branch of an Undo, even after a reload', async ({ page }) => {
     await undoTypo(page);

@@ -48,7 +48,12 @@ export async function continueBefore(lab: ObservableLab, before: number): Promis
 
   const release = holdClock(lab, 'opening'); // playing on would slow the replay down
   const isOpen = await openBranch(lab, { before, name }).finally(release);
-  if (isOpen && isPlaying) startPlaying(labOf(useRuns.getState().shown), speed);
+  const branch = labOf(useRuns.getState().shown);
+  if (!isOpen || !isPlaying || branch === undefined) return;
+
+  // The branch opens paused. It now plays, or with Wait between actions, waits for the next action.
+  playbackOf(branch).dispatch({ kind: 'SetSpeed', speed });
+  playbackOf(branch).dispatch({ kind: 'Restore', saved: { speed, isPaused: true, isAutoPaused: true } });
 }
 
 async function openBranch(lab: ObservableLab, { changes, before, ...options }: BranchOptions): Promise<boolean> {
