@@ -46,6 +46,7 @@ test.for<Case>([
   ['partition', 'r1', /The partition.*W=1.*reaches 1 of the 3.*reads with R=2 can miss it/],
   ['finished-join', 'r2', /No fault.*R \+ W > N overlap/],
   ['clock-offset', 'r1', /W=2.*reaches 2 of the 3/],
+  ['discarded-and-resurrected', 'r14', /“v6” was discarded. Cause: (?!.*purged).*Keep siblings/],
   ['read-all', 'r4', /Linearizable/, /R=3. Reads of all replicas cannot go backwards/],
   ['sibling-explosion', 'r8', /Remedy: Dotted version vectors/],
   ['overlap-remains', 'r1', /Several together.*W=2.*on only 2 nodes.$/, /N=5. A put succeeds/],

@@ -294,7 +294,9 @@ it.each([
   },
 );
 
-it.for(sweep({ whole: 200, sample: 6 }))(
+const FORMER_FAILURES = [1138824761];
+
+it.for([...sweep({ whole: 200, sample: 6 }), ...FORMER_FAILURES])(
   'each line of seed %i has the printed outcome, and no rule is refuted',
   { timeout: 120_000 },
   async (seed, { annotate }) => {

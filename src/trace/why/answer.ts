@@ -215,10 +215,20 @@ export interface Answer {
 }
 
 /** Returns the writes whose fate is the request's concern: any for a read, a write's own loss, or a value that undid a delete. */
-export function fatedWrites({ request: summary, writes }: Pick<Answer, 'request' | 'writes'>): readonly Write[] {
+export function fatedWrites({
+  request: summary,
+  writes,
+  values,
+}: Pick<Answer, 'request' | 'writes' | 'values'>): readonly Write[] {
   const { op = 'get', request } = summary ?? {};
   const isConcern = (write: Write) => (write.fate === 'resurrected' ? op === 'delete' : write.request === request);
-  return writes.filter((write) => write.fate && (op === 'get' || isConcern(write)));
+  const fated = writes.filter((write) => write.fate && (op === 'get' || isConcern(write)));
+  const losses = fated.filter(({ fate }) => fate !== 'resurrected');
+  if (summary?.op !== 'get' || summary.missed || losses.length === 0) return fated;
+
+  // A deleted value that is back matters more than a loss, but only if the read returned it.
+  const isReturned = ({ version }: Write) => values.some(({ digest }) => digest === version.digest);
+  return [...fated.filter((write) => write.fate === 'resurrected' && isReturned(write)), ...losses];
 }
 
 /** Whether something went wrong with the request. One that has no response yet counts only if a node is paused. */

@@ -271,7 +271,7 @@ function headlineOf({
     };
 
   const { request, op, via, quorum, outcome, tookUs, reported, missed, survivors, undeleted } = summary;
-  const { fate, version } = fatedWrites({ request: summary, writes })[0] ?? {};
+  const { fate, version } = fatedWrites({ request: summary, writes, values })[0] ?? {};
   const { earlier: read } = missed ?? {};
   const earlier = read
     ? `, which get ${read.request}${read.via ? ` via ${read.via}` : ''} had returned at ${momentText(read.at)}`
