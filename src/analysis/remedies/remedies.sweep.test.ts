@@ -257,10 +257,12 @@ function expectResult(
     expect(/misses an|goes backwards/.test(text)).toBe((missed ?? wentBack) !== undefined);
 }
 
-async function expectLine({ run, result, price }: Experiment, { request }: Question): Promise<void> {
+async function expectLine({ run, result, price }: Experiment, { request, digests }: Question): Promise<void> {
   const lab = await replay(parseRun(serialiseRun(run ?? expect.unreachable())));
   const { recent } = lab.view('requests');
-  expectResult(result, recent.get(request) as RequestView, lab);
+  const replayed = recent.get(request) as RequestView;
+  const repeatsValue = replayed.siblings?.some(({ value }) => value && digests.includes(value.digest));
+  expectResult(repeatsValue ? result.replace(/^still /, '') : result, replayed, lab);
 
   for (const [, name] of price.matchAll(/(v\d+)” does not succeed/g)) {
     const other = [...recent.values()].find((each) => each.value?.preview.match(/v\d+/)?.[0] === name);
@@ -294,7 +296,7 @@ it.each([
   },
 );
 
-const FORMER_FAILURES = [1138824761];
+const FORMER_FAILURES = [1138824761, 1138824792];
 
 it.for([...sweep({ whole: 200, sample: 6 }), ...FORMER_FAILURES])(
   'each line of seed %i has the printed outcome, and no rule is refuted',
@@ -315,6 +317,14 @@ it.for([...sweep({ whole: 200, sample: 6 }), ...FORMER_FAILURES])(
     await annotate(`${problem}: variants that tested each rule: [${results}]`);
   },
 );
+
+it('rejects “still returns” for a value that the original get did not return', async () => {
+  const { question } = await randomAnomaly(1138824792, randomStream(1138824792, 'remedies'));
+  const { experiments } = await findRemedies({ ...question, namesContexts: true });
+  const line = experiments.find(hasHelped) ?? expect.unreachable();
+
+  await expect(expectLine(line, { ...question, digests: [] })).rejects.toThrow('still returns');
+});
 
 /** Draws scripts until one has an anomaly. Two seeds in five need a rare one; the others choose among the script's. */
 async function randomAnomaly(seed: number, random: RandomStream) {
