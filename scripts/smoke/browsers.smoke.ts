@@ -227,7 +227,7 @@ async function comparison(): Promise<void> {
 
 /** WebKit throws after 100 history writes in ten seconds, and Firefox after 200. */
 async function rapidViewChanges(): Promise<void> {
-  await page.load('stage=gossip');
+  await page.evaluate(() => location.assign('#stage=gossip')); // a reload would restore the previous view
   await waitFor('[data-stage=gossip]');
   await page.evaluate(() => {
     const views = document.querySelectorAll<HTMLElement>('[aria-label=View] [role=radio]');
