@@ -9,6 +9,7 @@ import {
   guaranteeIndicator,
   inPage,
   liveNodes,
+  openPage,
   openQuiet,
   operations,
   putByHand,
@@ -222,7 +223,7 @@ test.use({ ownPage: true, viewport: { width: 1366, height: 650 } });
 test('the link and the slides of a lecture show the views, keys and contents that the audience saw', async ({
   page,
 }) => {
-  await openQuiet(page);
+  await openPage(page);
   await createLab(page, {}, { executor: 'workers', seed: 1 });
   const lectured = await giveLecture(page);
 
