@@ -66,6 +66,10 @@ test('the debugger opens on a cart with a bug, confirms its fix, and keeps the w
   await page.reload();
   await expect(field('Merge function')).toHaveText('() => { for (;;); }');
   await expect(field('Local')).toHaveValue('{"items":');
+  await expect(page.getByRole('alert')).toContainClass('text-bad');
+  await field('Local').clear();
+  await expect(page.getByRole('alert')).toHaveText('Fill in Local and Remote.');
+  await expect(page.getByRole('alert')).not.toContainClass('text-bad');
   await page.goBack();
   await expect(page.getByRole('button', { name: 'Cluster', exact: true })).toBeVisible();
 });

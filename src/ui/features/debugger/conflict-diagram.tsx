@@ -129,7 +129,7 @@ function VerdictNotes({ state: { own, run, node, modelState } }: Pick<ResultProp
 }
 
 export function ConflictDiagram({ state, selected, onSelect }: ResultProps) {
-  const { own, problem, isStale, check } = state;
+  const { own, problem, isError, isStale, check } = state;
   const { model } = state.modelState;
   const headline = own?.verdict;
 
@@ -146,7 +146,10 @@ export function ConflictDiagram({ state, selected, onSelect }: ResultProps) {
       {/* The graph shrinks first. If that is not enough, these notes scroll. */}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard */}
       <div tabIndex={0} className="flex min-h-5 flex-col gap-1 overflow-y-auto">
-        <Alert text={problem} className="shrink-0 font-semibold wrap-anywhere whitespace-pre-line text-bad" />
+        <Alert
+          text={problem}
+          className={`shrink-0 font-semibold wrap-anywhere whitespace-pre-line ${isError ? 'text-bad' : 'text-ink-2'}`}
+        />
         <SandboxHelp state={state} />
         <p
           role="status"

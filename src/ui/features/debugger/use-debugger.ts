@@ -57,10 +57,11 @@ function useFormData() {
   const plain = useMemo(() => plainConflict(keepsMetadata ? conflict : bodiesOf(conflict)), [conflict, keepsMetadata]);
 
   const { exported, chosen } = useOpenExport() ?? {};
-  const request =
+  const prompt =
     exported?.conflicts.length && !chosen ? 'Choose a conflict from the list.' : 'Fill in Local and Remote.';
-  const whyEmpty = (chosen && obstacleOf(chosen)) ?? request;
-  return { data, conflict, plain, whyEmpty, ancestry: check?.ancestry, asWritten: check?.asWritten ?? NO_CONFLICT };
+  const obstacle = chosen && obstacleOf(chosen);
+  const asWritten = check?.asWritten ?? NO_CONFLICT;
+  return { data, conflict, plain, obstacle, prompt, ancestry: check?.ancestry, asWritten };
 }
 
 export function useDebugger() {
@@ -69,7 +70,7 @@ export function useDebugger() {
 
   const node = useNodeModule();
   const status = node?.status;
-  const { data, conflict, plain, whyEmpty, ancestry, asWritten } = useFormData();
+  const { data, conflict, plain, obstacle, prompt, ancestry, asWritten } = useFormData();
   const expected = useMemo(() => attempt(() => readExpected(form.expected)), [form.expected]);
 
   const modelState = useDataModel(plain, form.model);
@@ -126,6 +127,8 @@ export function useDebugger() {
   const own = alone && withReportedVerdict(alone, checked?.report.own.verdict);
 
   const isReadable = data.value !== undefined && expected.error === undefined;
+  const error =
+    node?.error ?? (isReadable ? blockerOf(run, node !== undefined) : (data.error ?? expected.error ?? obstacle));
   const code = recorded ? { observed: form.observed } : { call: call ?? run.call, mergeFunction, imports };
   const work: SharedConflict = { ...asWritten, expected: expected.value, model, ...code };
   const file = status
@@ -164,8 +167,9 @@ export function useDebugger() {
     /** True if `own` is not about the current code and data. */
     isStale: !(isCurrent && isReadable),
     /** Why there will be no current result until the user changes something. */
-    problem:
-      node?.error ?? (isReadable ? blockerOf(run, node !== undefined) : (data.error ?? expected.error ?? whyEmpty)),
+    problem: error ?? (isReadable ? undefined : prompt),
+    /** False if `problem` only asks for a conflict. */
+    isError: error !== undefined,
     check: { ...check, checked },
     /** What a copied test imports and calls. */
     tested,
