@@ -116,7 +116,12 @@ describe('the behaviour table of a module', { tags: 'nightly' }, () => {
     ['repeats-convicted', 3, /"repeats":true/, /duplicated +intended/],
     ['rxdb-is-equal', 1, /^Counterexample.*isEqual/m],
     ['watermelondb-synced', 1, /^Counterexample.*_status/m],
-    ['winner-wrong-side', 3, /\{"model":\{"winner":"local"\}\}/, /both change it +wins +loses +the winner is local/],
+    [
+      'winner-wrong-side',
+      3,
+      /\{"model":\{"winner":"local"\}\}/,
+      /both change it +wins +loses +conflicts are won by local/,
+    ],
   ])('%s exits with %i', async (name, exit, output, accepted) => {
     const path = (file: string) => fixturePath('merging/modules', name, file);
     const args = [

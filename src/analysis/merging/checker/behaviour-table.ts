@@ -61,7 +61,7 @@ export const needsAcceptance = (field: Observation['excusedBy']): field is Field
 function withExcuse({ excusedBy, ...seen }: Observation, stated: ModelSpec, winner: ModelSpec['winner']): Entry {
   const { status, outcomes, timing = 'tie' } = seen;
   if (status === 'clash' && winner && outcomes[SIDES.indexOf(winner)] === 'kept' && timing === 'tie')
-    return { ...seen, excuse: `the winner is ${winner}` };
+    return { ...seen, excuse: `conflicts are won by ${winner}` };
   const excusing = (excuse: string, isAccepted = false) =>
     ({ ...seen, status: isAccepted ? 'intended' : status, excuse }) as const;
   if (isProblem(seen) && isCovered(stated.intended?.flatMap(parseTitle) ?? [], seen))
