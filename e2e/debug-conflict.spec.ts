@@ -222,7 +222,7 @@ test('the debugger reads CouchDB leaf revisions, Riak siblings and a drag-and-dr
 test('the debugger lists the conflicts of a CouchDB export, and gives an incomplete one no verdict', async ({
   page,
 }) => {
-  const { field, graph, verdict, button } = await openDebugger(page);
+  const { field, graph, verdict, button, unfold } = await openDebugger(page);
   const response = (name: string) => readCase(name, 'couchdb');
   const summary = page.getByRole('status', { name: 'All conflicts' });
   await field('Local').fill(response('two.pouch-conflicts-log.txt'));
@@ -237,6 +237,12 @@ test('the debugger lists the conflicts of a CouchDB export, and gives an incompl
   await field('Merge function').fill(FIX);
   await expect(summary).toHaveText('2 conflicts: 1 has no base, 1 keeps every edit.');
 
+  await expect(graph).toContainText(', winner');
+  await unfold();
+  await button('title: both change it').first().click();
+  await expect(graph).toContainText(/^title: both change it(?!.*winner)/);
+  await button('Draw your conflict').click();
+
   await button('? deep').click();
   await expect(verdict).toContainText('/deep?rev=3-d253');
   await field('Base').fill(response('deep.rev1.json'));
@@ -248,6 +254,11 @@ test('the debugger lists the conflicts of a CouchDB export, and gives an incompl
   await expect(page.getByRole('alert')).toContainText('no conflict left');
   await button('Include 2-41227c').click();
   await expect(graph).toContainText(/base 1-a17a29.*remote.*removed/);
+
+  const note = page.getByText('as CouchDB or PouchDB documents');
+  await expect(note).toBeVisible();
+  await field('Local').clear();
+  await expect(note).toBeHidden();
 });
 
 test('siblings on the cluster open in the debugger with one click', async ({ page }) => {

@@ -171,6 +171,7 @@ export function ConflictDiagram({ state, selected, onSelect }: ResultProps) {
           json={own?.json}
           model={model}
           isStale={other ? check.isStale : isStale}
+          isInvented={other !== undefined}
           isDoubtful={!other && headline !== undefined && isDoubtful(headline)}
           expectation={other || isSwapped ? undefined : own?.expectation}
         >

@@ -86,12 +86,14 @@ function shownOfResult(lines: readonly RemarkedLine[]): (line: RemarkedLine) => 
 interface ConflictGraphProps extends DrawnConflict {
   readonly title: string;
   readonly isStale: boolean;
+  /** True for a conflict that the checker made up. No database has chosen a winner among its revisions. */
+  readonly isInvented: boolean;
   /** Controls beside the title. */
   readonly children: ReactNode;
 }
 
 export function ConflictGraph(props: ConflictGraphProps) {
-  const { title, conflict, result, json, model, expectation, isDoubtful, isStale, children } = props;
+  const { title, conflict, result, json, model, expectation, isDoubtful, isStale, isInvented, children } = props;
   const { base, baseLines, sides, resultLines, losers } = useMemo(
     () => layOutVersions({ conflict, result, json, model, expectation, isDoubtful }),
     [conflict, result, json, model, expectation, isDoubtful],
@@ -100,7 +102,7 @@ export function ConflictGraph(props: ConflictGraphProps) {
   const baseText = base === undefined ? '' : literalText(base);
 
   const versions: readonly unknown[] = conflict.siblings;
-  const [winner] = versions.filter(isRevision).sort(winnerFirst);
+  const [winner] = isInvented ? [] : versions.filter(isRevision).sort(winnerFirst);
   const isDeclined = 'error' in result && result.declinedWith !== undefined;
 
   const renderEdges = (isFork: boolean) => (

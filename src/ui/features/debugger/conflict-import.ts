@@ -114,5 +114,7 @@ export function setField(index: number, text: string): void {
   const kept = [form.base, ...form.siblings].map((old) => (isDocument && isExampleText(old) ? '' : old));
 
   const [base = '', ...siblings] = kept.toSpliced(index, 1, text);
-  editForm({ base, siblings });
+  // The note says where the siblings came from.
+  const hasChangedSibling = index > 0 && text !== (form.siblings[index - 1] ?? '');
+  editForm({ base, siblings, ...(hasChangedSibling && { note: '' }) });
 }
