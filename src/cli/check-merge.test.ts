@@ -4,6 +4,8 @@ import { tmpdir } from 'node:os';
 import { isAbsolute, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { runOwnCheck } from '../analysis/merging/checker/check-merge';
+import { ownReportText } from '../analysis/merging/checker/report';
 import { fixturePath } from '../base/testing/fixtures';
 import { runSubcommand } from './subcommands';
 import { bundleModule } from './testing/bundle-module';
@@ -43,8 +45,7 @@ afterEach(() => {
 });
 
 test.each([
-  ['thousand-boolean.json', [], 0, /^\d edits?, none lost\.\n.*\nPassed/s],
-  ['thousand-boolean.json', ['--all'], 0, /\nExercised: /],
+  ['thousand-boolean.json', ['--all'], 0, /^\d edits?, none lost\.\n.*\nPassed.*\nExercised: /s],
   ['thousand-decrement.json', [], 1, /Minimised run: http:\/\/localhost:4173\/#\S+$/m],
   ['thousand-decrement.json', ['--jsno'], 2, /Usage/],
   ['cart-template.json', [], 2, /^Invalid mergeFunction/],
@@ -206,39 +207,54 @@ describe('the user’s own conflict', { tags: 'long' }, () => {
       /^2 edits, none lost\. No side asked for this: syncedAt is set to the current time/,
     ],
     ['conflict-markers', 'buggy.mjs', 3, /^2 edits, 2 left unresolved: the value has conflict markers/],
-    ['conflict-markers', 'fixed.mjs', 0, /^2 edits, none lost\./],
-    ['correct-merge-loses-data', 'buggy.mjs', 1, /^4 edits, 2 lost/],
-    ['correct-merge-loses-data', 'rows.mjs', 0, /^4 edits, none lost\./],
-    ['expected-undefined', 'dish.mjs', 0, /^As expected, except /],
-    ['local-remote-keys', 'prefs.mjs', 0, /^2 edits, none lost\./],
-    ['lost-text-unjudged', 'note.mjs', 1, /^2 edits, 1 lost: remote added "ripe" in line 2/],
-    ['null-default', 'task.mjs', 0, /^2 edits, none lost\.\n {2}note +due is null instead of absent/],
-    ['test-checks-only-symmetry', 'worse.mjs', 1, /^2 edits, 2 lost/],
     ['now-beats-expected', 'merge.mjs', 1, /^Not as expected: createdAt.*"stamped":true/],
-    ['now-beats-expected', 'fixed.mjs', 0, /^As expected\.\n/],
-    ['now-fills-empty-field', 'merge.mjs', 0, /^2 edits, none lost.*completedAt is set to the current time/],
-    ['conflict-copy', 'merge.mjs', 3, /^2 edits, 1 left unresolved: otherVersion holds a copy/],
-    ['conflict-copy', 'lossy.mjs', 1, /^2 edits, 1 lost/],
-    ['sorted-steps', 'merge.mjs', 0, /^2 edits, none lost.*steps is sorted/],
-    ['equal-increments', 'merge.mjs', 1, /likes is 6, but as a counter it must be 7/],
-    ['equal-increments', 'fixed.mjs', 0, /^2 edits, none lost/],
-    ['expected-stays-amber', 'merge.mjs', 3, /^As expected\. Two devices.*"waive": \["commutativity"/s],
-    ['same-insert-twice', 'merge.mjs', 1, /^3 edits, 1 duplicated: both sides inserted "new" at one place/],
-    ['same-insert-before-stop', 'merge.mjs', 1, /^3 edits, 1 duplicated: both sides inserted "today"/],
-    ['expected-time-replaced', 'merge.mjs', 1, /^Not as expected: messages\[1\]\.timestamp/],
-    ['moved-to-two-lists', 'merge.mjs', 3, /to doing and remote moved todo\["a"\] to done, but the result has both/],
-    [
-      'move-against-delete',
-      'merge.mjs',
-      3,
-      /^3 edits, 1 overruled: local moved todo\["k1"\] to done and remote removed/,
-    ],
-    ['summed-identifier', 'merge.mjs', 0, /^2 edits, none lost\. The changes to assigneeId were added up\./],
-    ['words-without-spaces', 'merge.mjs', 0, /^2 edits, none lost\./],
     ['options-object-guess', 'merge.mjs', 0, /Called merge\(\{ remote, base, local \}\)/],
     ['class-advice', 'merge.mjs', 2, /--call "new Joiner\(…\)\.merge\(base, local, remote\)"/],
   ])('--own judges %s with %s, and exits with %i', async (name, module, exit, output) => {
     expect(await check(name, module, '--own')).toEqual({ exit, output: expect.stringMatching(output) });
+  });
+
+  // These call what the command's thread calls, because starting that thread takes longer than a verdict.
+  test.each([
+    ['conflict-markers', 'fixed.mjs', 'good', /^2 edits, none lost\./],
+    ['correct-merge-loses-data', 'buggy.mjs', 'bad', /^4 edits, 2 lost/],
+    ['correct-merge-loses-data', 'rows.mjs', 'good', /^4 edits, none lost\./],
+    ['expected-undefined', 'dish.mjs', 'good', /^As expected, except /],
+    ['local-remote-keys', 'prefs.mjs', 'good', /^2 edits, none lost\./],
+    ['lost-text-unjudged', 'note.mjs', 'bad', /^2 edits, 1 lost: remote added "ripe" in line 2/],
+    ['null-default', 'task.mjs', 'good', /^2 edits, none lost\.\n {2}note +due is null instead of absent/],
+    ['test-checks-only-symmetry', 'worse.mjs', 'bad', /^2 edits, 2 lost/],
+    ['now-beats-expected', 'fixed.mjs', 'good', /^As expected\.\n/],
+    ['now-fills-empty-field', 'merge.mjs', 'good', /^2 edits, none lost.*completedAt is set to the current time/],
+    ['conflict-copy', 'merge.mjs', 'warning', /^2 edits, 1 left unresolved: otherVersion holds a copy/],
+    ['conflict-copy', 'lossy.mjs', 'bad', /^2 edits, 1 lost/],
+    ['sorted-steps', 'merge.mjs', 'good', /^2 edits, none lost.*steps is sorted/],
+    ['equal-increments', 'merge.mjs', 'bad', /likes is 6, but as a counter it must be 7/],
+    ['equal-increments', 'fixed.mjs', 'good', /^2 edits, none lost/],
+    ['expected-stays-amber', 'merge.mjs', 'warning', /^As expected\. Two devices.*"waive": \["commutativity"/s],
+    ['same-insert-twice', 'merge.mjs', 'bad', /^3 edits, 1 duplicated: both sides inserted "new" at one place/],
+    ['same-insert-before-stop', 'merge.mjs', 'bad', /^3 edits, 1 duplicated: both sides inserted "today"/],
+    ['expected-time-replaced', 'merge.mjs', 'bad', /^Not as expected: messages\[1\]\.timestamp/],
+    [
+      'moved-to-two-lists',
+      'merge.mjs',
+      'warning',
+      /to doing and remote moved todo\["a"\] to done, but the result has both/,
+    ],
+    [
+      'move-against-delete',
+      'merge.mjs',
+      'warning',
+      /^3 edits, 1 overruled: local moved todo\["k1"\] to done and remote removed/,
+    ],
+    ['summed-identifier', 'merge.mjs', 'good', /^2 edits, none lost\. The changes to assigneeId were added up\./],
+    ['words-without-spaces', 'merge.mjs', 'good', /^2 edits, none lost\./],
+  ])('the verdict on %s with %s is %s', async (name, file, tone, output) => {
+    const path = (one: string) => fixturePath('merging/own-conflict', name, one);
+    const conflict = JSON.parse(readFileSync(path('conflict.json'), 'utf8'));
+    const report = await runOwnCheck(conflict, { module: await import(path(file)) });
+
+    expect([report.own.verdict.tone, ownReportText(report, false)]).toEqual([tone, expect.stringMatching(output)]);
   });
 
   test.each([
