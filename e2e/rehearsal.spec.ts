@@ -42,10 +42,9 @@ async function openLaboratory(page: Page): Promise<void> {
   await openPage(page);
 }
 
+// In CI, and-then.spec.ts checks the order of actions at random intervals, and page.spec.ts the conflict.
 for (let seed = 1; seed <= 20; seed++)
-  test(`the main demonstration shows the conflict: seed ${seed}`, { tag: seed > 1 ? '@nightly' : [] }, async ({
-    page,
-  }) => {
+  test(`the main demonstration shows the conflict: seed ${seed}`, { tag: '@nightly' }, async ({ page }) => {
     const random = randomStream(seed, 'pauses');
     const { press, put, become, partition } = lecturer(page, () =>
       page.waitForTimeout(logUniform(random, 300, 10_000)),

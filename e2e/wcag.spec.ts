@@ -11,7 +11,7 @@ test.use({ simulated: true });
 
 const WINDOWS = [
   { width: 1366, height: 650, colorScheme: 'light', tag: [] },
-  { width: 683, height: 325, colorScheme: 'dark', tag: [] },
+  { width: 683, height: 325, colorScheme: 'dark', tag: ['@nightly'] },
   { width: 1366, height: 650, colorScheme: 'dark', tag: ['@nightly'] },
   { width: 390, height: 700, colorScheme: 'light', tag: ['@nightly'] },
 ] as const;
