@@ -6,7 +6,7 @@ import { fixturePath } from '../src/base/testing/fixtures';
 import { CODING_EXERCISES } from '../src/course/content/coding/index';
 import { startHostSite } from './support/host-site';
 import { client, clientTab, inPage, openQuiet, operations, viewTab } from './support/lab-page';
-import { expect, test } from './support/test';
+import { expect, startAsSimulation, test } from './support/test';
 
 test.use({ simulated: true });
 
@@ -94,6 +94,7 @@ async function handIn(
 ): Promise<Buffer> {
   const page = await browser.newPage(device);
   try {
+    await startAsSimulation(page);
     await page.goto(link);
     await work(page);
     return await saveFile(page, 'Save submission');

@@ -3,7 +3,7 @@
 import type { Page } from '@playwright/test';
 import { seriousViolations } from './support/accessibility';
 import { client, inPage, openPage, operations, putByHand, runCommand, withPlayerOptions } from './support/lab-page';
-import { expect, test } from './support/test';
+import { expect, startAsSimulation, test } from './support/test';
 
 const TYPED = 'Only {n1, n2} and [[others]] are <b>up</b>.';
 
@@ -69,6 +69,7 @@ test('a lesson is recorded across a reload, embedded, and changed in another pro
   await page.goto('about:blank');
 
   const other = await browser.newPage();
+  await startAsSimulation(other);
   await other.goto(link);
   await expect(card(other)).toBeVisible();
   await expect(button(other, 'Edit')).toHaveCount(0); // it would show a student the answers

@@ -7,6 +7,8 @@ import { parseResultFile } from '../src/course/grading/result-file';
 import { inPage } from './support/lab-page';
 import { expect, test } from './support/test';
 
+test.use({ simulated: true });
+
 const card = (page: Page) => page.getByRole('complementary', { name: 'Exercise' });
 const click = (page: Page, name: string) => card(page).getByRole('button', { name }).click();
 

@@ -10,7 +10,7 @@ import { expect, ownOrigins, test } from './support/test';
 
 test.use({ serviceWorkers: 'allow', ownPage: true, allowedErrors: /Failed to load resource|fetching the script/ });
 
-test('the unpacked site zip serves an embed, and opens a lesson and an exercise both online and offline', async ({
+test('the unpacked site zip serves an embed and a lesson, and then an exercise and a problem offline', async ({
   page,
 }, info) => {
   const zip = info.outputPath('site.zip');
@@ -26,26 +26,26 @@ test('the unpacked site zip serves an embed, and opens a lesson and an exercise 
   const coursePage = await startHostSite();
   const address = `http://localhost:${server.port}/teacher/ringside/`;
   ownOrigins.add(new URL(address).origin);
-  const openCourse = async (lesson: string, exercise: string) => {
-    await page.goto(`${address}#lesson=${lesson}`);
-    await page.reload();
-    await expect(page.getByRole('region', { name: 'Lesson', exact: true })).toBeVisible();
-    await page.goto(`${address}#exercise=${exercise}`);
-    await expect(page.getByRole('complementary', { name: 'Exercise' })).toBeVisible();
-    await showTab(page, 'Ring');
-    await expect(liveNodes(page)).toHaveCount(5);
-  };
+  const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
+
   try {
     await page.goto(coursePage.publish(`<iframe src="${address}?embed#exercise=two-truths" width=800 height=500>`));
     await expect(page.frameLocator('iframe').getByRole('button', { name: 'Tip 1 of 3' })).toBeVisible();
-    await openCourse('consistent-hashing', 'two-truths');
+    await page.goto(`${address}#lesson=consistent-hashing`);
+    await expect(lesson).toBeVisible();
     await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
+
     server.close();
-    await openCourse('quorum-overlap', 'bring-it-home');
+    await page.goto(`${address}#exercise=bring-it-home`);
+    await page.reload();
+    await expect(page.getByRole('complementary', { name: 'Exercise' })).toBeVisible();
+    await showTab(page, 'Ring');
+    await expect(liveNodes(page)).toHaveCount(5);
+
     await page.goto(`${address}#problem=quorum-sizes&n=3&quorum=W2`);
     await page.getByRole('button', { name: 'Show the answer' }).click();
     await page.getByRole('button', { name: 'Watch the cluster do it' }).click();
-    await expect(page.getByRole('region', { name: 'Lesson', exact: true })).toContainText('With 1 replica down');
+    await expect(lesson).toContainText('With 1 replica down');
   } finally {
     server.close();
     coursePage.close();

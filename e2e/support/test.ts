@@ -1,5 +1,5 @@
 // Extends Playwright's `test` to fail on console errors, cross-origin requests and controls in live regions.
-import { test as base, type ConsoleMessage, expect, type Request, type WebError } from '@playwright/test';
+import { test as base, type ConsoleMessage, expect, type Page, type Request, type WebError } from '@playwright/test';
 import type { ExecutorName } from '../../src/lab/api/lab-api';
 import type { SettingsInput } from '../../src/protocol/settings';
 import { controlsInLiveRegions } from './announcements';
@@ -37,6 +37,11 @@ function plantRecord(record: string): void {
   }
 }
 
+/** Does what the option `simulated` does, for a page that the test opens itself. */
+export async function startAsSimulation(page: Page): Promise<void> {
+  await page.addInitScript(plantRecord, clusterRecord('in-process'));
+}
+
 function closeWelcome(): void {
   try {
     if (localStorage.getItem('ringside.choices') === null)
@@ -63,7 +68,7 @@ export const test = base.extend<Fixtures>({
   },
   page: async ({ context, simulated }, use) => {
     const page = context.pages()[0] ?? (await context.newPage());
-    if (simulated) await page.addInitScript(plantRecord, clusterRecord('in-process'));
+    if (simulated) await startAsSimulation(page);
     await use(page);
 
     // A test may end by closing or leaving its page.
