@@ -199,18 +199,6 @@ async function exercise(): Promise<void> {
   await waitFor('[data-solved=true]');
 }
 
-async function lesson(): Promise<void> {
-  await page.load('lesson=key-value-model');
-  await waitFor('[data-lesson-done=false]');
-  const answerAndAdvance = () => {
-    for (const key of ['1', 'PageDown'])
-      document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
-    return document.querySelector('[data-lesson-done=true]') !== null;
-  };
-  await expect.poll(() => page.evaluate(answerAndAdvance)).toBe(true);
-  expect(await page.evaluate((lab) => lab.events({ kind: 'RequestAnswered' }).length)).toBeGreaterThan(0);
-}
-
 async function comparison(): Promise<void> {
   const experiment = validateComparison(EXPERIMENTS.get('concurrent-updates'));
   const { tradeOff } = summarise(experiment, await runComparison(experiment));
@@ -260,16 +248,29 @@ async function studentPage(): Promise<void> {
   await expect.poll(() => textOf('#items bdi')).toBe('pen');
 }
 
+async function playLesson(): Promise<void> {
+  await page.load('lesson=key-value-model');
+  await waitFor('[data-lesson-done=false]');
+  const answerAndAdvance = () => {
+    for (const key of ['1', 'PageDown'])
+      document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+    return document.querySelector('[data-lesson-done=true]') !== null;
+  };
+  await expect.poll(() => page.evaluate(answerAndAdvance)).toBe(true);
+  expect(await page.evaluate((lab) => lab.events({ kind: 'RequestAnswered' }).length)).toBeGreaterThan(0);
+}
+
 /** Runs last, because it stops the server. */
 async function offline(): Promise<void> {
   page.deployServiceWorker();
   await page.load('lessons');
   await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
   page.stopServer();
-  await page.load('code=compare-clocks');
+
+  await page.load('debug-conflict');
   await waitFor('.cm-content');
-  await page.load('lesson=crdt-counter');
-  await waitFor('[data-lesson-done]');
+  await waitFor('[data-version=result]'); // the sandbox has run the function
+  await playLesson();
 }
 
 describe.each(BROWSERS)('%s', (name, packages, launch) => {
@@ -303,11 +304,10 @@ describe.each(BROWSERS)('%s', (name, packages, launch) => {
   outsideChromium('replays a link from an earlier release to its recorded trace hash', releasedLink);
   outsideChromium('compares designs with the same figures as Node, and opens one in Traffic', comparison);
   outsideChromium('grades an exercise', exercise);
-  outsideChromium('plays a lesson to its end', lesson);
   it('keeps the address and Back working when views change faster than history may', rapidViewChanges);
   it('fails a wait for something that never appears', async () => {
     await expect(waitFor('[data-absent]', { timeout: 0 })).rejects.toThrow(/The page says: .*Ringside/);
   });
   outsideChromium('joins a live class as a student, votes, rejoins and edits the cart', studentPage);
-  outsideChromium('reloads, and opens the editor and a lesson, with the server stopped', offline);
+  outsideChromium('runs a merge function, and plays a lesson to its end, with the server stopped', offline);
 });
