@@ -2,15 +2,7 @@
 import type { Page } from '@playwright/test';
 import { decode } from 'fast-png';
 import jsQR from 'jsqr';
-import {
-  addItem,
-  classBar,
-  clickButton,
-  editSharedCart,
-  joinClass,
-  runPoll,
-  startTeaching,
-} from '../scripts/browsers/live-class';
+import { addItem, classBar, clickButton, joinClass, startTeaching, waitForText } from '../scripts/browsers/live-class';
 import { pageLaunchOptions } from '../scripts/find-browser.mjs';
 import { CLASS_FROM_SOURCE, startClassProcess } from '../src/classroom/testing/class-process';
 import { replay } from '../src/lab/node-lab';
@@ -47,6 +39,66 @@ async function teachWithOpenCart(page: Page, server: Server): Promise<string> {
   await clickButton(page, 'Continue');
   await clickButton(classBar(page), 'Open the shared cart');
   return code;
+}
+
+type Students = readonly [Page, Page, Page];
+/** Called at each named point where a test may want to inspect the pages. */
+type OnScene = (name: string) => Promise<unknown>;
+
+async function runPoll(teacher: Page, [ann, bo, cy]: Students, onScene: OnScene): Promise<void> {
+  const bar = classBar(teacher);
+  await teacher.evaluate(() => location.assign('#lesson=quorum-overlap/2'));
+  await clickButton(bar, 'Bring everyone to this step');
+  await clickButton(ann, 'B. Only Alice');
+  await clickButton(bo, 'A. Only Bob');
+  await clickButton(cy, 'C. Both');
+  await clickButton(cy, 'A. Only Bob');
+  await waitForText(bar, '3 of 3 voted');
+  await cy.reload();
+  await waitForText(cy, 'You voted A.');
+  await onScene('poll-open');
+  await clickButton(bar, 'Reveal the votes');
+  await waitForText(bar, /^A\. Only Bob2$/);
+  await waitForText(ann, /^A\. Only Bob67%$/);
+  await onScene('poll-revealed');
+  await clickButton(bar, 'Run the cluster');
+  await waitForText(ann, 'You voted B. The answer is A.');
+  await waitForText(bo, 'You voted A. Correct.');
+  await onScene('poll-answered');
+  await clickButton(teacher.getByRole('region', { name: 'Lesson' }), 'Next');
+  await waitForText(cy, 'Make the put wait');
+}
+
+async function editSharedCart(teacher: Page, [ann, bo, cy]: Students, onScene: OnScene): Promise<void> {
+  const bar = classBar(teacher);
+  await clickButton(bar, 'Open the shared cart');
+  await addItem(ann, 'notebook');
+  await teacher.evaluate(() => window.ringside?.whenIdle());
+  await clickButton(bar, 'Split the room');
+  await waitForText(ann, 'You are on Side A');
+  await waitForText(bo, 'You are on Side B');
+  await addItem(ann, 'apples');
+  await addItem(bo, 'bread');
+  await addItem(cy, 'cheese');
+  await waitForText(cy.getByRole('listitem'), 'apples');
+  await onScene('cart-split');
+  await clickButton(bar, 'Freeze and heal');
+  await waitForText(bo, 'The teacher has frozen input.');
+  await waitForText(bar, 'Show 2 siblings');
+  await teacher.waitForFunction(() => {
+    const lab = window.ringside;
+    const isAllUp = [...(lab?.view('membership').values() ?? [])].every((peers) =>
+      [...peers.values()].every(({ status }) => status === 'up'),
+    );
+    return isAllUp && lab?.view('hints').held.size === 0;
+  });
+  await clickButton(bar, 'Show 2 siblings');
+  for (const item of ['cheese', 'bread']) await waitForText(teacher.locator('[data-stage=versions]'), item);
+  await clickButton(bar, 'Unfreeze input');
+  await clickButton(bo, 'Refresh');
+  await waitForText(bo, 'The cart has 2 siblings');
+  await addItem(bo, 'dates');
+  await waitForText(bo, 'Last response: 5 items');
 }
 
 test('a teacher and three students hold a poll and edit one cart across a partition', async ({

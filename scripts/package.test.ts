@@ -25,7 +25,7 @@ import { assignmentText } from '../src/course/assignments/assignment-file';
 import { assignmentOf, exerciseItem, solvedSubmission } from '../src/course/assignments/testing/simulated-students';
 import { CODING_EXERCISES } from '../src/course/content/coding/index';
 import { create } from '../src/lab/node-lab';
-import { clickButton, editSharedCart, joinClass, runPoll, startTeaching } from './browsers/live-class';
+import { addItem, classBar, clickButton, joinClass, startTeaching } from './browsers/live-class';
 import { bundledPackageNames } from './build.mjs';
 import { pageLaunchOptions } from './find-browser.mjs';
 import { root } from './install.mjs';
@@ -283,12 +283,13 @@ test('the CLI hosts a live class', async () => {
   onTestFinished(() => browser.close());
   const teacher = await browser.newPage({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
   const code = await startTeaching(teacher, server.link);
-  const student = (name: string) => joinClass(browser, `${server.url}join.html`, name, code);
-  const students = [await student('Ann'), await student('Bo'), await student('Cy')] as const;
+  const student = await joinClass(browser, `${server.url}join.html`, 'Ann', code);
   await clickButton(teacher, 'Continue');
-  await runPoll(teacher, students);
-  await editSharedCart(teacher, students);
-  expect(await students[1].getByRole('listitem').count()).toBe(5);
+
+  // The request goes from the phone through the server to the teacher's cluster, and its response comes back.
+  await clickButton(classBar(teacher), 'Open the shared cart');
+  await addItem(student, 'notebook');
+  expect(await student.getByRole('listitem').count()).toBe(1);
 });
 
 function addressIn(stdout: Readable): Promise<string> {
