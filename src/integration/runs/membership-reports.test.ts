@@ -1,10 +1,12 @@
 // What the lab says and does about removed nodes, blocked ring changes and nodes that come back.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { nodeId } from '../../base/ids';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { create } from '../../lab/node-lab';
 import { parseScript, runScript } from '../../lab/scripts/script';
 import type { SettingsInput } from '../../protocol/settings';
+import { wordingsOf } from '../../trace/story/statements/statement';
 import { beatsOf } from '../../trace/story/story';
 import { eventsOf } from '../testing/queries';
 
@@ -131,4 +133,13 @@ it('the story says that a resumed node is marked up again', async () => {
   const { lab } = await play('resumed-node-never-up');
 
   expect(storyOf(lab).at(-1)).toMatch(/so it marks n3 as up again/);
+});
+
+it.each([
+  ['suspected', 'stops suspecting n7'],
+  ['down', 'marks n7 as up again'],
+] as const)('an old heartbeat of a node that was %s changes only that belief', (was, reaction) => {
+  const [text] = wordingsOf({ kind: 'seen-up', node: nodeId('n1'), of: nodeId('n7'), isDown: true, was });
+
+  expect(text).toBe(`n7 is down, but an old heartbeat of it reaches n1, which ${reaction}.`);
 });

@@ -19,10 +19,12 @@ export const MEMBERSHIP_WORDINGS = {
     `${by} has not heard from ${of} either: confirmation ${count} of ${needed}.`,
   'marked-down': ({ node, of, confirmers }: Belief & { confirmers: Nodes }) =>
     `${nodesText(confirmers)} ${agree(confirmers, 'confirms', 'confirm')} the silence, so ${node} marks ${of} as down and gossips the news.`,
-  'seen-up': ({ node, of, isDown, was }: Belief & { isDown: boolean; was: 'suspected' | 'down' }) =>
-    isDown
-      ? `An old heartbeat of ${of} reaches ${node}, which marks it as up although it is down.`
-      : `${node} sees a new heartbeat of ${of}, so it ${was === 'down' ? `marks ${of} as up again` : `stops suspecting ${of}`}.`,
+  'seen-up': ({ node, of, isDown, was }: Belief & { isDown: boolean; was: 'suspected' | 'down' }) => {
+    const reaction = was === 'down' ? `marks ${of} as up again` : `stops suspecting ${of}`;
+    return isDown
+      ? `${of} is down, but an old heartbeat of it reaches ${node}, which ${reaction}.`
+      : `${node} sees a new heartbeat of ${of}, so it ${reaction}.`;
+  },
 
   'gossip-sent': ({ node, heartbeat, to }: { node: NodeId; heartbeat: number; to: Nodes }) =>
     `${node} raises its heartbeat to ${heartbeat} and sends its table to ${nodesText(to)}.`,
