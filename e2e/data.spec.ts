@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { fixturePath } from '../src/base/testing/fixtures';
 import { dropFile } from './support/drop-file';
-import { inPage, openQuiet, showTab } from './support/lab-page';
+import { client, inPage, openQuiet, showTab, stageView, toast } from './support/lab-page';
 import { expect, test } from './support/test';
 
 const MARKUP = '<img src=x onerror="document.title=1">';
@@ -49,6 +49,26 @@ test('an imported table that contains HTML and spreadsheet formulas is shown and
   expect(drawn).toEqual({ text: expect.stringContaining('<img'), others: 0 });
   expect(drawn.text).not.toContain('Preference list'); // a side panel
   expect(await page.title()).toContain('Ringside');
+});
+
+test('after an import, the ring shows the key of the last caption, and the form has the first key', async ({
+  page,
+}) => {
+  const caption = page.locator('[data-caption]');
+  await openQuiet(page, { w: 3, replicaTimeoutMs: 200 });
+  await inPage(page, async (lab) => {
+    await lab.setDisk('n3', { latency: { minMs: 40, maxMs: 40 } }); // n3 stores only i7, so that put ends last
+    await lab.pause(); // while a program drives the clock, the ring keeps the selected key
+  });
+  await expect(caption).toContainText('n3');
+
+  await dropFile(page, 'stock.csv', 'sku,name\np1,Pen\ni7,Ink\n');
+  await page.getByRole('button', { name: 'Put 2 keys' }).click();
+  await expect(toast(page)).toContainText('2 of 2 keys written.');
+
+  await expect(client(page).getByLabel('Key')).toHaveValue('p1');
+  await expect(caption).toContainText('Ink');
+  await expect(stageView(page, 'Ring')).toContainText('hash(i7)');
 });
 
 test('an imported Jepsen history is checked, and contradictory operations are highlighted', async ({ page }) => {

@@ -259,14 +259,15 @@ function useBulkPut(client: string, onStored: () => void) {
       shownAt = count;
       setDone(count);
     };
+
+    // A selection after the writes would draw this key under the caption of another.
+    const [first] = entries;
+    useUiStore.getState().select({ selectedRequest: undefined });
+    if (first !== undefined) selectKeyAndFillForm(first.key);
+
     try {
       const report = await putEntries(lab, client, entries, { signal, onProgress });
       const summary = `${report.stored.toLocaleString('en')} of ${countOf(entries.length, 'key')} written.`;
-      const [first] = entries;
-      if (report.stored > 0 && first !== undefined) {
-        useUiStore.getState().select({ selectedRequest: undefined });
-        selectKeyAndFillForm(first.key);
-      }
       if (report.rejected.length > 0)
         setRejected({
           title: `${summary} Rejected:`,
