@@ -1,0 +1,10 @@
+// Each mechanism's row and figure. They load after the first paint, so that they do not delay the first put.
+import type { ComponentType } from 'react';
+import type { Mechanism } from '../../../base/view-names';
+
+interface MechanismParts {
+  readonly Row: ComponentType;
+  readonly Figure: ComponentType;
+}
+
+export const MECHANISM_PARTS: Readonly<Partial<Record<Mechanism, MechanismParts>>> = {};
