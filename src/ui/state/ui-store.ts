@@ -104,6 +104,8 @@ export interface UiState extends Selection, Preferences {
   /** While it is set, the stage shows its answer in place of the view. */
   readonly question: Question | undefined;
   readonly areGuaranteesOpen: boolean;
+  /** The user's choice to give the hash ring the stage, or to take it away. Without one, ring changes and lessons decide. */
+  readonly isRingEnlarged: boolean | undefined;
   /** The term that the glossary scrolls to. */
   readonly term: string | undefined;
   /** The name of the simulated client that the client form acts as. */
@@ -175,6 +177,7 @@ export const useUiStore = create<UiState>()((set) => ({
   explained: undefined,
   question: undefined,
   areGuaranteesOpen: false,
+  isRingEnlarged: undefined,
   term: undefined,
   client: preferences.clients[0] ?? '',
   forms: new Map(),

@@ -8,7 +8,9 @@ import { ErrorBoundary } from '../components/error-boundary';
 import { useQuietView, useViewSelector } from '../context/lab-context';
 import { useNodes } from '../context/nodes';
 import { useScreen, useShows } from '../session/use-screen';
+import { useUiStore } from '../state/ui-store';
 import { RingLayers } from './ring/ring-layers';
+import { setRingEnlarged } from './ring/scene/large-ring';
 import { MovableTokenContext } from './ring/scene/movable-token';
 import { useRingFrame } from './ring/scene/use-ring-frame';
 import { useRingScene } from './ring/scene/use-ring-scene';
@@ -42,23 +44,22 @@ function SizedRing({ compact = false, enlarged }: RingDiagramProps) {
   const glides = useContext(MovableTokenContext) === undefined && size === settledSize;
   const isLarge = isLargeCluster(useNodes().length);
 
-  // The user's choice lasts until a ring change begins or ends, or the lesson moves on.
   const step = useScreen(({ guide }) => guide?.step);
   const isChanging = useViewSelector(({ view }) => view.ring.change !== undefined);
-  const occasion = `${isChanging} ${step}`;
-  const [choice, setChoice] = useState<{ readonly occasion: string; readonly isEnlarged: boolean }>();
-  if (choice !== undefined && choice.occasion !== occasion && (step !== undefined || !choice.isEnlarged))
-    setChoice(undefined);
-  const onEnlarge = (isEnlarged: boolean) => setChoice({ occasion, isEnlarged });
-  const isEnlarged = enlarged ?? choice?.isEnlarged;
+  const choice = useUiStore((ui) => (compact ? undefined : ui.isRingEnlarged));
+  const isEnlarged = enlarged ?? choice;
+  // A ring that the user has shrunk returns for the next ring change.
+  useEffect(() => {
+    if (isChanging && useUiStore.getState().isRingEnlarged === false) setRingEnlarged(undefined);
+  }, [isChanging]);
   // The shares could answer a lesson's question, or give away an exercise's hidden settings.
   const hasShares = useShows('settings') && isEnlarged && step === undefined && !isLarge && !isChanging;
 
   return (
     <div data-diagram="ring" className={`flex h-full min-h-0 w-full flex-col ${glides ? '' : '**:transition-none!'}`}>
       <div ref={container} data-ring="" className="relative isolate min-h-0 flex-1 overflow-hidden select-none">
-        {size !== undefined && isLarge && <GridDiagram size={size} isCompact={compact} />}
-        {size !== undefined && !isLarge && <SmallCluster {...{ size, isEnlarged, onEnlarge }} isCompact={compact} />}
+        {size !== undefined && isLarge && <GridDiagram {...{ size, isEnlarged }} isCompact={compact} />}
+        {size !== undefined && !isLarge && <SmallCluster {...{ size, isEnlarged }} isCompact={compact} />}
       </div>
       {hasShares && <RingShares />}
     </div>
@@ -69,12 +70,11 @@ interface SmallClusterProps {
   readonly size: Size;
   readonly isCompact: boolean;
   readonly isEnlarged: boolean | undefined;
-  readonly onEnlarge: (isEnlarged: boolean) => void;
 }
 
-function SmallCluster({ size, isCompact, isEnlarged, onEnlarge }: SmallClusterProps) {
+function SmallCluster({ size, isCompact, isEnlarged }: SmallClusterProps) {
   const { view } = useQuietView();
   const frame = useRingFrame(size, view, isCompact, isEnlarged);
   const scene = useRingScene(frame, view);
-  return <RingLayers {...{ frame, scene, view, onEnlarge }} />;
+  return <RingLayers {...{ frame, scene, view }} onEnlarge={setRingEnlarged} />;
 }

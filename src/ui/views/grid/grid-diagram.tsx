@@ -1,5 +1,5 @@
 // The main picture of a large cluster: a grid of all nodes, beside the cards of those that work on the selected key.
-import { useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import type { NodeId } from '../../../base/ids';
 import { truncateMiddle } from '../../../base/text/truncate';
 import { isRoutineMessage } from '../../../trace/events/routine';
@@ -12,6 +12,7 @@ import { useTheme } from '../common/use-theme';
 import { RingToolbar } from '../ring/controls/ring-toolbar';
 import { layoutStage } from '../ring/layout/stage-layout';
 import { RingLayers } from '../ring/ring-layers';
+import { setRingEnlarged } from '../ring/scene/large-ring';
 import { type RingFrame, useRingFrame } from '../ring/scene/use-ring-frame';
 import { type RingScene, useRingScene } from '../ring/scene/use-ring-scene';
 import { useStableValue } from '../ring/scene/use-stable-value';
@@ -25,10 +26,15 @@ const MAX_KEY_CHARACTERS = 24;
 /** The cards stand beside the grid if the stage is at least this much wider than high, and otherwise above it. */
 const MIN_WIDE_RATIO = 1.3;
 
-export function GridDiagram({ size, isCompact }: { readonly size: Size; readonly isCompact: boolean }) {
+interface GridDiagramProps {
+  readonly size: Size;
+  readonly isCompact: boolean;
+  readonly isEnlarged: boolean | undefined;
+}
+
+export function GridDiagram({ size, isCompact, isEnlarged }: GridDiagramProps) {
   const { view } = useView();
-  const [showsRing, setShowsRing] = useState(false);
-  const frame = useRingFrame(size, view, isCompact, showsRing);
+  const frame = useRingFrame(size, view, isCompact, isEnlarged);
   const scene = useRingScene(frame, view);
   const grouping = useGrouping(view);
   const hasToolbar = useShows('ring-toolbar') && scene.controls !== 'none';
@@ -45,7 +51,7 @@ export function GridDiagram({ size, isCompact }: { readonly size: Size; readonly
   const isMoving = moves !== undefined && (scene.transfers !== undefined || isAfterChange);
   const picture = isMoving ? transferPicture(grouping.nodes, view, moves) : keyPicture(grouping.nodes, view, key);
 
-  const toolbar = hasToolbar && <RingToolbar {...{ frame, scene, view }} onEnlarge={setShowsRing} />;
+  const toolbar = hasToolbar && <RingToolbar {...{ frame, scene, view }} onEnlarge={setRingEnlarged} />;
   if (isCompact)
     return (
       <>
@@ -56,7 +62,7 @@ export function GridDiagram({ size, isCompact }: { readonly size: Size; readonly
       </>
     );
 
-  if (showsRing)
+  if (frame.mode === 'heat')
     return (
       <>
         <RingLayers frame={frame} scene={{ ...scene, heat: computeHeatSlices(frame.ring, view) }} view={view} />

@@ -3,21 +3,17 @@
 import { useContext, useMemo } from 'react';
 import { isLargeCluster } from '../../../../base/cluster-size';
 import type { NodeId } from '../../../../base/ids';
-import type { DiagramPart } from '../../../../course/parts';
 import { ringOf } from '../../../../lab/settings/ring-queries';
 import type { Settings } from '../../../../trace/events/event';
 import { nodesOfDatacenter } from '../../../../trace/facts/datacenters';
-import type { Beat } from '../../../../trace/story/beat';
 import type { ClusterView } from '../../../../trace/views/views';
 import type { Size } from '../../../browser/use-size';
-import { useLab, useViewSelector } from '../../../context/lab-context';
+import { useLab } from '../../../context/lab-context';
 import { colourIndexOf, useNodes } from '../../../context/nodes';
 import { datacenterNames } from '../../../selectors/datacenters';
-import { type ActiveLesson, currentScene } from '../../../session/active-lesson';
+import { currentScene } from '../../../session/active-lesson';
 import { OnSlide, useScreen, useShows } from '../../../session/use-screen';
 import type { Scene } from '../../../state/lesson-scene';
-import { labOf, useRuns } from '../../../state/runs';
-import { useStoryStore } from '../../../state/story-store';
 import { useUiStore } from '../../../state/ui-store';
 import { useTheme } from '../../common/use-theme';
 import type { NodeGroup } from '../geometry/node-groups';
@@ -26,8 +22,9 @@ import { hasOneTokenPerNode, nodeAnglesAtTokens } from '../geometry/token-positi
 import { layOutMode, type ModeLayout } from '../layout/ring-mode';
 import type { StageRequest } from '../layout/stage-layout';
 import { type Join, joiningNode, joinOf } from './join';
+import { useLargeRing, useShownBeat } from './large-ring';
 import { MovableTokenContext } from './movable-token';
-import { arcsMovedByRingChange, type MovingArc, showsRingChange } from './moving-arcs';
+import { arcsMovedByRingChange, type MovingArc } from './moving-arcs';
 import { partitionSides } from './partition-sides';
 import { useStableValue } from './use-stable-value';
 
@@ -68,23 +65,11 @@ export interface RingFrame extends ModeLayout {
 /** Labels have their default size beside cards with this font size. */
 const BASE_FONT_PX = 14;
 const MAX_LABEL_SCALE = 1.7;
-/** A lesson that highlights one of these parts is about placement. */
-const PLACEMENT_PARTS: readonly DiagramPart[] = ['token', 'wrap', 'range', 'ranges', 'slots', 'owners', 'load'];
 
 /** What the current lesson step shows. Undefined outside a lesson's steps. */
 export function useLessonStepScene(): Scene | undefined {
   const lesson = useScreen(({ guide }) => guide);
   return lesson && currentScene(lesson);
-}
-
-/** The beat that the caption describes, and the same beat again while the picture should illustrate a ring change. */
-export function useShownBeat(): { readonly beat: Beat | undefined; readonly ringBeat: Beat | undefined } {
-  const lab = useLab();
-  // The story is about the displayed run, not one that is compared with it.
-  const isShown = useRuns(({ shown }) => labOf(shown) === lab);
-  const hasDetails = useShows('ring-details');
-  const beat = useStoryStore(({ current }) => (isShown && hasDetails ? current : undefined));
-  return { beat, ringBeat: useViewSelector(({ at }) => showsRingChange(beat, at)) ? beat : undefined };
 }
 
 export const hasControls = (step: Scene | undefined): boolean => step === undefined || step.panels.includes('nodes');
@@ -131,12 +116,6 @@ function useDrawnNodes(view: ClusterView, step: Scene | undefined) {
   return { nodes, departed, hosts: step === undefined ? withRemoved : nodes };
 }
 
-const isAboutPlacement = ({ story }: ActiveLesson): boolean =>
-  story.steps.some(
-    ({ show }) =>
-      show?.panels?.includes('transfers') || show?.highlight?.some((part) => PLACEMENT_PARTS.includes(part)),
-  );
-
 /** `isEnlarged` is the user's choice to give the hash ring the stage, or to take it away. */
 export function useRingFrame(
   size: Size,
@@ -157,18 +136,9 @@ export function useRingFrame(
     isLarge ? [] : partitionSides(nodes, view).map((side) => withDatacenterName(side, datacenters)),
   );
 
-  const hides = (part: DiagramPart) => step?.hide?.includes(part) === true;
-  const hidesBand = hides('ranges') || (hides('slots') && facts.ring.slotOf !== undefined);
   const isAtTokens = hasOneTokenPerNode(facts.ring);
   const { beat, ringBeat } = useShownBeat();
-  const isSubject =
-    lesson === undefined
-      ? !isCompact && (view.ring.change !== undefined || ringBeat !== undefined)
-      : isAtTokens || isAboutPlacement(lesson);
-  // A partition needs the network's gap.
-  const wantsLargeRing = isLarge
-    ? isEnlarged === true
-    : !hidesBand && (isEnlarged ?? (isSubject && sides.length === 0));
+  const { hasStage: wantsLargeRing, isSubject, hidesBand } = useLargeRing(isEnlarged, isCompact);
   const canShrink = lesson === undefined || !isSubject || isEnlarged === true;
   const isStudied = isEnlarged === true && lesson === undefined;
 
@@ -197,7 +167,7 @@ export function useRingFrame(
     isCompact,
     ring: wantsLargeRing ? 'large' : hidesBand || isCompact || isLarge ? 'none' : 'beside',
     isPair: step?.highlight.includes('contexts') === true && nodes.length === 2 && hidesBand,
-    hasClients: wantsLargeRing ? !hides('request') && !isOnlyRingChange : !isPreview,
+    hasClients: wantsLargeRing ? !step?.hide?.includes('request') && !isOnlyRingChange : !isPreview,
     hasWalk: wantsWalk && facts.ring.slotOf === undefined,
     needsRing: step === undefined ? isPreview : wantsWalk,
     isStudied: isStudied && !isPreview, // the first screen has its text in the client's place

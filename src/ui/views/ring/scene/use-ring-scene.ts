@@ -20,12 +20,13 @@ import { hasNodeColours, ringSizeIn } from '../layout/ring-mode';
 import type { HeatSlice } from './heat';
 import { joinSamples } from './join';
 import { listStoredKeys } from './keys-held';
+import { useShownBeat } from './large-ring';
 import type { MovingArc } from './moving-arcs';
 import { type MovingKey, movingKeys } from './moving-keys';
 import { latestQuorums, type Participation, participantsOf, type Quorum } from './participants';
 import { ringModel } from './ring-model';
 import { isRingReplaced, type KeyPlacement, keyNames, keyPlacement } from './selected-key';
-import { hasControls, type RingFrame, useShownBeat } from './use-ring-frame';
+import { hasControls, type RingFrame } from './use-ring-frame';
 
 export interface KeyDot {
   readonly key: string;
