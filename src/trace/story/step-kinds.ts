@@ -42,3 +42,20 @@ export const isSetback = (step: Beat): boolean => isOneOf([...SETBACKS, 'message
 /** Whether a write leaves a sibling, or merges siblings. */
 export const involvesSiblings = (statement: Statement): boolean =>
   statement.kind === 'write-replaces' && (statement.concurrent.length > 0 || statement.replaced.length > 1);
+
+const CONFLICTS: Kinds = [
+  'siblings-explained',
+  'siblings-stored',
+  'siblings-from-retry',
+  'duplicate-survives',
+  'read-siblings',
+  'read-survivor',
+  'read-merged',
+  'merge-failed',
+  'write-discarded',
+  'discard-explained',
+];
+
+/** Whether a caption, or any of the steps that make it up, is about concurrent writes or their merge. */
+export const isAboutConcurrentWrites = (caption: Beat & { readonly parts?: readonly Beat[] }): boolean =>
+  [caption, ...(caption.parts ?? [])].some((step) => isOneOf(CONFLICTS, step) || involvesSiblings(step.statement));

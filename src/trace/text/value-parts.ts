@@ -4,6 +4,8 @@ import { findIdentityField, itemIdOf } from '../../base/identity-field';
 export interface ValuePart {
   /** `qty: 3` for a field, `stapler` or `tags: red` for an item of an array. */
   readonly text: string;
+  /** The same without its path: `3`, `stapler` or `red`. */
+  readonly value: string;
   readonly isItem: boolean;
   /** An item's text without its path: `red`. */
   readonly item?: string;
@@ -24,6 +26,19 @@ export function partsOfJson(json: string): ValueParts | undefined {
   return parts;
 }
 
+/** Like `partsOfJson`, for JSON that was cut off with `…`. Keeps a cut string, and drops a cut number or name. */
+export function partsOfTruncatedJson(preview: string): ValueParts | undefined {
+  let closers = '';
+  let lastComplete = '';
+  for (const { 0: token, index } of preview.matchAll(/"(?:[^"\\]|\\.)*"?|[,[\]{}]/g)) {
+    if (token === '[') closers = `]${closers}`;
+    else if (token === '{') closers = `}${closers}`;
+    else if (token === ']' || token === '}') closers = closers.slice(1);
+    else if (token === ',') lastComplete = preview.slice(0, index) + closers;
+  }
+  return partsOfJson(`${preview}"${closers}`) ?? partsOfJson(lastComplete);
+}
+
 /** Writes JSON, which may be truncated, as plain words that can be cut anywhere: `name: Ada, tags: red, blue`. */
 export const withoutJsonSyntax = (json: string): string =>
   json
@@ -37,7 +52,8 @@ function flatten(value: unknown, path: string, into: Map<string, ValuePart>): vo
   const textOf = (part: unknown) => (typeof part === 'string' && part.trim() !== '' ? part : JSON.stringify(part));
   const withPath = (part: unknown) => `${path === '' ? '' : `${path}: `}${textOf(part)}`;
   const childPath = (name: string) => (path === '' ? name : `${path}.${name}`);
-  if (typeof value !== 'object' || value === null) into.set(path, { text: withPath(value), isItem: false });
+  if (typeof value !== 'object' || value === null)
+    into.set(path, { text: withPath(value), value: textOf(value), isItem: false });
   else if (!Array.isArray(value))
     for (const [name, field] of Object.entries(value)) flatten(field, childPath(name), into);
   else {
@@ -51,7 +67,7 @@ function flatten(value: unknown, path: string, into: Map<string, ValuePart>): vo
       }
       const text = withPath(item);
       counts.set(text, (counts.get(text) ?? 0) + 1);
-      into.set(`${text}\n${counts.get(text)}`, { text, isItem: true, item: textOf(item) });
+      into.set(`${text}\n${counts.get(text)}`, { text, value: textOf(item), isItem: true, item: textOf(item) });
     }
   }
 }
