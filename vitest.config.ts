@@ -1,10 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import tailwindcss from '@tailwindcss/vite';
 import { playwright } from '@vitest/browser-playwright';
 import { defineConfig, type TestProjectConfiguration } from 'vitest/config';
 import { findBrowserOfKind, KINDS, type KindName } from './scripts/browsers/browser-kinds.mjs';
 import { plainProvider } from './scripts/browsers/plain-provider.mjs';
 import { pageLaunchOptions } from './scripts/find-browser.mjs';
-import { bundledWorkers } from './scripts/test/bundled-workers.mjs';
+import { browserBundles } from './scripts/test/browser-bundles.mjs';
 import { plainExports } from './scripts/test/plain-exports.mjs';
 import { TAG_FILTERS } from './scripts/test/stages.mjs';
 
@@ -52,7 +53,7 @@ function filesSkippedByTag(): string[] {
   return ['src', 'scripts', 'examples']
     .flatMap((folder) => readdirSync(folder, { recursive: true }).map((name) => `${folder}/${name}`))
     .map((path) => path.replaceAll('\\', '/')) // these become glob patterns
-    .filter((path) => path.endsWith('.test.ts') && isSkipped(readFileSync(path, 'utf8')));
+    .filter((path) => /\.test\.tsx?$/.test(path) && isSkipped(readFileSync(path, 'utf8')));
 }
 
 function plainProject(name: KindName, include: string[]): TestProjectConfiguration[] {
@@ -63,7 +64,7 @@ function plainProject(name: KindName, include: string[]): TestProjectConfigurati
   const { provider, commands } = plainProvider(kind);
   return [
     {
-      plugins: [bundledWorkers()],
+      plugins: [browserBundles()],
       worker: { format: 'es' },
       test: {
         name,
@@ -92,7 +93,7 @@ function nodeProject(name: string, sweeps: Sweeps, include: string[]): TestProje
       name,
       environment: 'node',
       include,
-      exclude: ['src/**/*.browser.test.{ts,tsx}', PACKAGE_TEST, ...filesSkippedByTag()],
+      exclude: ['src/**/*.browser.test.ts', PACKAGE_TEST, ...filesSkippedByTag()],
       provide: { sweeps, firstSeed },
       setupFiles: ['src/base/testing/seed-properties.ts'],
       // Reloading modules for each small test file takes longer than its tests.
@@ -109,7 +110,7 @@ function browserProject(
   files: { readonly include: string[]; readonly exclude?: string[] },
 ): TestProjectConfiguration {
   return {
-    plugins: [bundledWorkers()],
+    plugins: [browserBundles()],
     worker: { format: 'es' },
     test: {
       name,
@@ -128,21 +129,51 @@ function browserProject(
   };
 }
 
+const componentProject: TestProjectConfiguration = {
+  plugins: [browserBundles(), tailwindcss()],
+  worker: { format: 'es' },
+  oxc: false, // the bundles are already JavaScript, and contain their libraries
+  optimizeDeps: { noDiscovery: true },
+  test: {
+    name: 'components',
+    include: ['src/**/*.test.tsx'],
+    exclude: filesSkippedByTag(),
+    provide: { sweeps: 'sample', firstSeed },
+    fileParallelism: false,
+    ...COMMON,
+    testTimeout: 120_000,
+    expect: { poll: { timeout: 20_000 } },
+    browser: {
+      enabled: true,
+      headless: true,
+      screenshotFailures: false,
+      provider: playwright({
+        launchOptions: PAGE_BROWSER,
+        actionTimeout: 20_000,
+        // Vitest scales down a test's frame if it is larger than this.
+        contextOptions: { viewport: { width: 1920, height: 1200 } },
+      }),
+      instances: [{ browser: 'chromium' }],
+    },
+  },
+};
+
 export default defineConfig({
   test: {
     passWithNoTests: false,
     maxWorkers: '100%', // the default leaves one core idle, even on a two-core machine
     projects: [
-      nodeProject('node', 'sample', ['src/**/*.test.{ts,tsx}', 'scripts/**/*.test.ts', 'examples/*.test.ts']),
+      nodeProject('node', 'sample', ['src/**/*.test.ts', 'scripts/**/*.test.ts', 'examples/*.test.ts']),
       nodeProject('sweep', 'whole', ['src/**/*.sweep.test.ts']),
       { test: { name: 'package', environment: 'node', include: [PACKAGE_TEST], ...COMMON } },
       { test: { name: 'commands', environment: 'node', include: ['scripts/commands/*.smoke.ts'], ...COMMON } },
       { test: { name: 'orca', environment: 'node', include: ['scripts/orca/*.smoke.ts'], ...COMMON } },
       { test: { name: 'wine', environment: 'node', include: ['scripts/wine/*.smoke.ts'], ...COMMON } },
       browserProject('browser', 'sample', {
-        include: ['src/**/*.browser.test.{ts,tsx}'],
+        include: ['src/**/*.browser.test.ts'],
         exclude: ['src/storage/indexeddb/backend.browser.test.ts', QUOTA_TEST], // these need an on-disk profile
       }),
+      componentProject,
       browserProject('twins', 'whole', { include: ['src/**/twins.browser.test.ts'] }),
       ...plainProject('sqlite', DISK_TESTS),
       ...plainProject('firefox', [...DISK_TESTS, QUOTA_TEST, ...CLUSTER_TESTS]),

@@ -1,6 +1,7 @@
 // Selecting and dropping an in-flight message on the ring while the lab is paused.
+import type { DrawnTexts } from '../src/ui/testing/text-checks';
 import { inPage, openQuiet } from './support/lab-page';
-import { type DrawnTexts, watchCanvases } from './support/readable';
+import { watchCanvases } from './support/readable';
 import { expect, test } from './support/test';
 
 test('dropping an in-flight message leaves its replica without the write', async ({ page }) => {

@@ -1,80 +1,9 @@
 // Layout checks that run in the page.
 import type { Page } from '@playwright/test';
-import type { DrawnTexts } from './readable';
+import { findOverlappingTexts } from '../../src/ui/testing/text-checks';
 
-/**
- * Returns each pair of overlapping texts as `one | other`. Ignores hidden, clipped and screen-reader-only text. Elements
- * that match the selector `overlays`, such as dialogs, may cover other text, but their own texts must not overlap.
- */
 export const overlappingTexts = (page: Page, within = 'body', overlays = ':not(*)'): Promise<readonly string[]> =>
-  page.locator(within).evaluate((root, overlay) => {
-    interface TextBox {
-      readonly text: string;
-      readonly element: Element;
-      readonly left: number;
-      readonly right: number;
-      readonly top: number;
-      readonly bottom: number;
-    }
-    const TOLERANCE_PX = 2;
-
-    // Shrinks a line box to about the height of its glyphs, so that adjacent lines do not count as overlapping.
-    const glyphBox = (box: DOMRect, fontSize: number, upright: boolean): DOMRect => {
-      const spare = Math.max(0, (upright ? box.width : box.height) - 0.8 * fontSize);
-      return upright
-        ? new DOMRect(box.x + spare / 2, box.y, box.width - spare, box.height)
-        : new DOMRect(box.x, box.y + spare / 2, box.width, box.height - spare);
-    };
-
-    const clipToPanel = (rect: DOMRect, element: Element): Omit<TextBox, 'text' | 'element'> => {
-      let { left, right, top, bottom } = rect;
-      for (let around: Element | null = element; around !== null; around = around.parentElement) {
-        const { overflowX, overflowY, position } = getComputedStyle(around);
-        const box = around.getBoundingClientRect();
-        if (overflowX !== 'visible') [left, right] = [Math.max(left, box.left), Math.min(right, box.right)];
-        if (overflowY !== 'visible') [top, bottom] = [Math.max(top, box.top), Math.min(bottom, box.bottom)];
-        if (position === 'fixed') break;
-      }
-      return { left, right, top, bottom };
-    };
-
-    const isVisible = (element: Element): boolean =>
-      element.closest('.sr-only, title, [aria-hidden=true] [aria-hidden=true], script, style') === null &&
-      element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
-
-    const texts: TextBox[] = [];
-    const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
-    for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
-      const text = node.textContent?.trim() ?? '';
-      const element = node.parentElement;
-      if (text === '' || element === null || !isVisible(element)) continue;
-      const range = document.createRange();
-      range.selectNodeContents(node);
-      const { fontSize, writingMode } = getComputedStyle(element);
-      for (const box of range.getClientRects()) {
-        const part = clipToPanel(glyphBox(box, Number.parseFloat(fontSize), writingMode !== 'horizontal-tb'), element);
-        if (part.right - part.left > TOLERANCE_PX && part.bottom - part.top > TOLERANCE_PX)
-          texts.push({ text, element, ...part });
-      }
-    }
-
-    for (const canvas of root.querySelectorAll<HTMLCanvasElement & DrawnTexts>('[data-ring] canvas')) {
-      const { x, y } = canvas.getBoundingClientRect();
-      for (const { text, left, right, top, bottom } of canvas.textBoxes ?? []) {
-        const element = document.createElement('span'); // each drawn text counts as an element of its own
-        texts.push({ text, element, left: x + left, right: x + right, top: y + top, bottom: y + bottom });
-      }
-    }
-
-    const overlap = (a: TextBox, b: TextBox): boolean =>
-      a.element !== b.element &&
-      Math.min(a.right, b.right) - Math.max(a.left, b.left) > TOLERANCE_PX &&
-      Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > TOLERANCE_PX &&
-      a.element.closest(overlay) === b.element.closest(overlay);
-    return texts.flatMap((one, i) =>
-      texts.slice(i + 1).flatMap((other) => (overlap(one, other) ? [`${one.text} | ${other.text}`] : [])),
-    );
-  }, overlays);
+  page.locator(within).evaluate(findOverlappingTexts, overlays);
 
 /** Returns overlapping pairs among the main page regions, which must be disjoint in every layout. */
 export const overlappingParts = (page: Page): Promise<readonly string[]> =>

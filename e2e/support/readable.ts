@@ -1,61 +1,9 @@
 // Legibility and touch checks that run in the page: clipped text, small fonts and small touch targets.
 import type { Page } from '@playwright/test';
+import { findClippedTexts, recordCanvasTexts } from '../../src/ui/testing/text-checks';
 
-/** What `watchCanvases` adds to a canvas. The boxes are in CSS px, relative to the canvas. */
-export interface DrawnTexts {
-  readonly textBoxes?: readonly (Pick<DOMRect, 'left' | 'right' | 'top' | 'bottom'> & { readonly text: string })[];
-}
-
-/** Returns texts that are cut off, unless the user can reveal them by scrolling or through a tooltip. */
 export const clippedTexts = (page: Page, within = 'body'): Promise<readonly string[]> =>
-  page.locator(within).evaluate((root) => {
-    const TOLERANCE_PX = 3;
-    const isVisible = (element: Element): boolean =>
-      element.closest('.sr-only, title, script, style') === null &&
-      element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
-
-    const isCutOff = (box: DOMRect, element: Element): boolean => {
-      for (let around: Element | null = element; around !== null; around = around.parentElement) {
-        const { overflowX, overflowY, textOverflow, clipPath } = getComputedStyle(around);
-        if (clipPath === 'inset(50%)') return false; // `sr-only` at this size, as in `max-sm:sr-only`
-
-        const edge =
-          around === document.documentElement
-            ? new DOMRect(0, 0, innerWidth, innerHeight)
-            : around.getBoundingClientRect();
-        const isOver = {
-          x: box.left < edge.left - TOLERANCE_PX || box.right > edge.right + TOLERANCE_PX,
-          y: box.top < edge.top - TOLERANCE_PX || box.bottom > edge.bottom + TOLERANCE_PX,
-        };
-        if ((isOver.x && /auto|scroll/.test(overflowX)) || (isOver.y && /auto|scroll/.test(overflowY))) return false;
-        const isShortened = textOverflow === 'ellipsis' && around.closest('[title]') !== null;
-        const isHidden = (overflow: string) =>
-          overflow === 'hidden' || overflow === 'clip' || around === document.documentElement;
-        if ((isOver.x && isHidden(overflowX)) || (isOver.y && isHidden(overflowY))) return !isShortened;
-      }
-      return false;
-    };
-
-    const found = new Set<string>();
-    const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
-    for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
-      const text = node.textContent?.trim() ?? '';
-      const element = node.parentElement;
-      if (text === '' || element === null || !isVisible(element)) continue;
-      const range = document.createRange();
-      range.selectNodeContents(node);
-      if ([...range.getClientRects()].some((box) => box.width > 0 && isCutOff(box, element))) found.add(text);
-    }
-
-    for (const canvas of root.querySelectorAll<HTMLCanvasElement & DrawnTexts>('[data-ring] canvas')) {
-      const { x, y } = canvas.getBoundingClientRect();
-      for (const { text, left, right, top, bottom } of canvas.textBoxes ?? []) {
-        const isInside = left >= 0 && top >= 0 && right <= canvas.clientWidth && bottom <= canvas.clientHeight;
-        if (!isInside || isCutOff(new DOMRect(x + left, y + top, right - left, bottom - top), canvas)) found.add(text);
-      }
-    }
-    return [...found];
-  });
+  page.locator(within).evaluate(findClippedTexts);
 
 /** Returns texts below the minimum font size, as `size: text`. Includes canvas text if `watchCanvases` was called. */
 export const smallTexts = (page: Page, minPx = 11, within = 'body'): Promise<readonly string[]> =>
@@ -79,37 +27,7 @@ export const smallTexts = (page: Page, minPx = 11, within = 'body'): Promise<rea
   }, minPx);
 
 /** Records the texts, font sizes and text boxes drawn on each canvas. Call before navigating. */
-export const watchCanvases = (page: Page): ReturnType<Page['addInitScript']> =>
-  page.addInitScript(() => {
-    const { prototype } = CanvasRenderingContext2D;
-    const { fillText, clearRect } = prototype;
-    const writtenOn = new WeakMap<HTMLCanvasElement, Map<string, number>>();
-    prototype.clearRect = function (...box) {
-      writtenOn.get(this.canvas)?.clear();
-      Object.assign(this.canvas, { textBoxes: [] });
-      clearRect.apply(this, box);
-    };
-    prototype.fillText = function (text, ...where) {
-      const written = writtenOn.get(this.canvas) ?? new Map<string, number>();
-      writtenOn.set(this.canvas, written);
-      Object.assign(this.canvas, { written });
-      const size = Number(/([\d.]+)px/.exec(this.font)?.[1] ?? 0);
-      written.set(text, size);
-      if (text === '?' || text === '!') return fillText.call(this, text, ...where); // the symbols of two message types
-      const ink = this.measureText(text);
-      const at = this.getTransform().transformPoint({ x: where[0], y: where[1] });
-      const x = at.x / devicePixelRatio;
-      const y = at.y / devicePixelRatio;
-      (this.canvas as { textBoxes?: object[] }).textBoxes?.push({
-        text,
-        left: x - ink.actualBoundingBoxLeft,
-        right: x + ink.actualBoundingBoxRight,
-        top: y - ink.actualBoundingBoxAscent,
-        bottom: y + ink.actualBoundingBoxDescent,
-      });
-      fillText.call(this, text, ...where);
-    };
-  });
+export const watchCanvases = (page: Page): ReturnType<Page['addInitScript']> => page.addInitScript(recordCanvasTexts);
 
 /** Returns controls with a hit area under 44 px, as `width × height: name`. Skips those partly scrolled out of view. */
 export const smallTargets = (page: Page): Promise<readonly string[]> =>

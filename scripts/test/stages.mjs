@@ -69,6 +69,7 @@ const QUICK = [
   { name: 'build', title: 'Page build', args: ['--if-changed'] },
   { name: 'unit:quick', title: 'Unit and integration tests in Node', runner: vitestRunner('quick') },
   { name: 'e2e:quick', title: 'Main flows in Chromium', args: ['--grep=@main', ...mainSpecs], ...END_TO_END },
+  { name: 'components:quick', title: 'Components in Chromium', needsBrowser: true, runner: vitestRunner('quick') },
   { name: 'types', title: 'Types' },
   // The skipped rules take more than half of the linter's time.
   { name: 'lint:quick', title: 'Lint and format', args: ['--skip=plugin', '--skip=nursery/noFloatingPromises'] },
@@ -93,6 +94,14 @@ const CI = [
     title: 'Each feature in Chromium',
     args: ['--grep-invert=@main|@nightly', '--output=test-results/long'],
     ...MANY_PAGE_TESTS,
+  },
+  {
+    name: 'components:long',
+    title: 'Each component in Chromium',
+    needsBrowser: true,
+    runner: vitestRunner('long'),
+    runArgs: shardArgs,
+    isSharded: true,
   },
   { name: 'smoke', title: 'Chromium, Firefox and WebKitGTK', ...ON_BUILT_PAGE, runner: vitestRunner() },
   { name: 'browser', title: 'Contract tests in Chromium', needsBrowser: true, runner: vitestRunner() },

@@ -1,0 +1,173 @@
+// Mounts real components on an in-process lab, with the page's styles and fonts. After each test it unmounts them,
+// closes the labs and resets the stores. CONTRIBUTING.md has an example.
+/// <reference types="@vitest/browser-playwright" />
+import type { ReactNode } from 'react';
+import { flushSync } from 'react-dom';
+import { createRoot, type Root } from 'react-dom/client';
+import { toast } from 'sonner';
+import { afterEach, expect } from 'vitest';
+import { cdp, page, server } from 'vitest/browser';
+import { assert } from '../../base/assert';
+import type { ObservableLab } from '../../lab/api/lab-api';
+import { create } from '../../lab/node-lab';
+import { playbackActions } from '../actions/playback-actions';
+import { mountAnnouncer } from '../announcer/announcer';
+import { FEATURE_CONTROLS } from '../app/feature-controls';
+import { useAppearance } from '../app/use-appearance';
+import { replaceHash } from '../browser/address';
+import { firstPaint, markFirstPaint } from '../browser/lazy-component';
+import { Toaster } from '../components/toaster';
+import { LabProvider } from '../context/lab-context';
+import { type ConfigInput, type Page, PageContext } from '../context/page-context';
+import { ViewControlsContext } from '../context/view-controls';
+import { Narration } from '../features/laboratory/story/narration';
+import { leaveLesson } from '../session/commands';
+import { labOf, setMainLab, useRuns } from '../state/runs';
+import { useStoryStore } from '../state/story-store';
+import { type UiState, useUiStore } from '../state/ui-store';
+import { resetStores } from './resettable-stores';
+import { findClippedTexts, findEscapedTexts, findOverlappingTexts, recordCanvasTexts } from './text-checks';
+import '../theme.css';
+
+type Size = readonly [width: number, height: number];
+
+export interface MountOptions {
+  /** Default: a new lab with the default settings. */
+  readonly lab?: ObservableLab;
+  /** The size of the window, which decides the layout. Default: 1366 × 650. */
+  readonly window?: Size;
+  /** The size of the flex column that holds the component. Default: the whole window. */
+  readonly size?: Size;
+  /** The user's choices, such as `theme`, `stage`, `selectedKey` and `viewPosition`. */
+  readonly ui?: Partial<UiState>;
+  /** Computes captions for a component that does not contain the page's narration. */
+  readonly isNarrated?: boolean;
+  /** Enables animations. By default the browser prefers reduced motion. */
+  readonly hasMotion?: boolean;
+}
+
+const OVERLAYS = '[role=dialog], [role=menu], [role=tooltip], [data-sonner-toast]';
+const MAX_CAPTIONS = 100;
+
+const PAGE: Page = {
+  watching: false,
+  replacing: false,
+  takeOver: undefined,
+  create: async (config, { seed }) => setMainLab(await createLab(config, seed)),
+};
+
+const container = document.body.appendChild(Object.assign(document.createElement('div'), { id: 'root' }));
+const labs: ObservableLab[] = [];
+const renderErrors: unknown[] = [];
+let root: Root | undefined;
+
+recordCanvasTexts();
+mountAnnouncer();
+markFirstPaint();
+
+afterEach(async () => {
+  toast.dismiss();
+  root?.unmount();
+  root = undefined;
+  leaveLesson();
+  await Promise.all([...useRuns.getState().runs, ...labs.splice(0)].map((open) => open.close()));
+
+  resetStores();
+  replaceHash('');
+  await clearStorage();
+  expect(renderErrors.splice(0), 'exceptions that reached an error boundary').toEqual([]);
+});
+
+async function clearStorage(): Promise<void> {
+  localStorage.clear();
+  sessionStorage.clear();
+  await cdp().send('Storage.clearDataForOrigin', { origin: window.origin, storageTypes: 'indexeddb' });
+}
+
+/** Creates a lab that is closed after the test. Its clock advances only while a call is awaited, or after Play. */
+export async function createLab(config: ConfigInput = {}, seed = 1): Promise<ObservableLab> {
+  const lab = await create(config, { seed });
+  labs.push(lab);
+  return lab;
+}
+
+/** Shows the component in place of the previous one, and returns its lab. */
+export async function mount(component: ReactNode, options: MountOptions = {}): Promise<ObservableLab> {
+  const { lab = await createLab(), window: windowSize = [1366, 650], size, ui, isNarrated, hasMotion } = options;
+  root?.unmount();
+
+  const motion = { name: 'prefers-reduced-motion', value: hasMotion ? 'no-preference' : 'reduce' };
+  await cdp().send('Emulation.setEmulatedMedia', { features: [motion] });
+  await page.viewport(...windowSize);
+  await Promise.all([firstPaint, ...[...document.fonts].map((font) => font.load())]);
+  container.style.cssText = 'display: flex; flex-direction: column; position: relative; overflow: hidden';
+  if (size !== undefined) Object.assign(container.style, { width: `${size[0]}px`, height: `${size[1]}px` });
+
+  setMainLab(lab);
+  useUiStore.setState({ ...ui });
+  root = createRoot(container, { onCaughtError: (thrown) => void renderErrors.push(thrown) });
+  flushSync(() =>
+    root?.render(
+      <Providers>
+        {component}
+        {isNarrated && <Narration />}
+      </Providers>,
+    ),
+  );
+  await nextPaint();
+  return lab;
+}
+
+function Providers({ children }: { readonly children: ReactNode }) {
+  const theme = useAppearance();
+  const lab = useRuns(({ shown }) => labOf(shown));
+
+  return (
+    <ViewControlsContext value={FEATURE_CONTROLS}>
+      <PageContext value={PAGE}>
+        {lab !== undefined && <LabProvider lab={lab}>{children}</LabProvider>}
+        <Toaster theme={theme} offset={{ bottom: '5.5rem' }} />
+      </PageContext>
+    </ViewControlsContext>
+  );
+}
+
+/** A view needs one frame to measure its room, and another to draw in it. */
+async function nextPaint(): Promise<void> {
+  for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+}
+
+/** Does what the player's Next does, and returns the caption. */
+export async function nextCaption(): Promise<string> {
+  await expect.poll(() => useStoryStore.getState().navigator, { message: 'nothing is narrated' }).toBeDefined();
+  const lab = labOf(useRuns.getState().shown);
+  assert(lab !== undefined, 'a mounted component has a lab');
+
+  await playbackActions(lab).nextBeat();
+  await nextPaint();
+  return useStoryStore.getState().current?.text ?? '';
+}
+
+/** Goes from caption to caption, and stops at the first that matches. Returns all that were shown. */
+export async function playUntil(wanted: RegExp): Promise<readonly string[]> {
+  const captions: string[] = [];
+  while (captions.length < MAX_CAPTIONS) {
+    const caption = await nextCaption();
+    if (wanted.test(caption)) return [...captions, caption];
+    if (caption === captions.at(-1) && caption === captions.at(-2)) break;
+    captions.push(caption);
+  }
+  throw new Error(`No caption matches ${wanted}. The captions were:\n${captions.join('\n')}`);
+}
+
+/** Lists the texts that overlap, are cut off or leave their box. Dialogs, menus and notifications may cover others. */
+export const textProblems = (within: Element = document.body): readonly string[] => [
+  ...findOverlappingTexts(within, OVERLAYS).map((pair) => `overlap: ${pair}`),
+  ...findClippedTexts(within).map((text) => `cut off: ${text}`),
+  ...findEscapedTexts(within).map((text) => `outside its box: ${text}`),
+];
+
+/** Saves a picture of the component as `test-results/components/NAME.png`. */
+export async function screenshot(name: string): Promise<void> {
+  await page.screenshot({ element: container, path: `${server.config.root}/test-results/components/${name}.png` });
+}
