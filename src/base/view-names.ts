@@ -3,7 +3,7 @@
 
 /** Each view's title, in the order of the page's tabs. */
 export const STAGE_NAMES = {
-  ring: 'Ring',
+  ring: 'Overview',
   traffic: 'Traffic',
   messages: 'Messages',
   versions: 'Versions',

@@ -80,6 +80,8 @@ export type ControlPart =
   | 'debug-button';
 
 export type RingPart =
+  | 'mechanisms'
+  | 'mechanisms-column'
   | 'small-ring'
   | 'ring-toolbar'
   | 'small-ring-toolbar'

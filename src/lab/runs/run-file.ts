@@ -36,8 +36,9 @@ const VERSIONS = {
   fromStart: 12,
   views: 13,
   viewSubjects: 14,
+  figures: 15,
 } as const;
-export const NEWEST_VERSION = VERSIONS.viewSubjects;
+export const NEWEST_VERSION = VERSIONS.figures;
 /**
  * Increment this when a protocol fix changes the trace of some runs. It is used only to explain why a replay differs.
  * The protocol never reads it, and the trace hash does not cover it.
@@ -79,6 +80,8 @@ export interface RunSelection {
   readonly tab?: string | undefined;
   /** The view in the centre of the page. Default: the ring. */
   readonly stage?: string | undefined;
+  /** The figure that was kept open in the Overview. Default: the figure follows the captions. */
+  readonly figure?: string | undefined;
   /** The run opens at its beginning, with its title and a Play button. `at` and `index` are then ignored. */
   readonly fromStart?: true | undefined;
   /** The views that were open, oldest first. Without them, the whole run is shown in `stage`. */
@@ -91,6 +94,8 @@ export interface ViewChange {
   /** How many events of the time `at` came before the change. Default: 0. */
   readonly after?: number | undefined;
   readonly stage: string;
+  /** Overview: the figure that was kept open. */
+  readonly figure?: string | undefined;
   /** The node that the view was about. */
   readonly node?: NodeId | undefined;
   /** The selected key, if the view is about one. */
@@ -113,6 +118,7 @@ export const viewChangesSchema = z
       at: shownTime,
       after: z.int().min(0).optional(),
       stage: z.string().max(20),
+      figure: z.string().max(20).optional(),
       node: shownNode,
       key: shownKey,
       peer: shownNode,
@@ -133,6 +139,7 @@ const shownSchema = exactObject('field', {
   request: requestName.optional(),
   tab: z.string().max(20).optional(),
   stage: z.string().max(20).optional(),
+  figure: z.string().max(20).optional(),
   fromStart: z.literal(true).optional(),
   views: viewChangesSchema.optional(),
 });
@@ -292,6 +299,7 @@ export function runToJson(run: Run): Record<string, unknown> {
 /** Returns the lowest format version that can represent the run, so that older releases can open it where possible. */
 function formatVersionOf({ settings, commands, protocol, shown, sessions = [] }: Run): number {
   const logs = [commands, ...sessions.map((session) => session.commands)];
+  if ([shown, ...(shown?.views ?? [])].some((view) => view?.figure !== undefined)) return VERSIONS.figures;
   if (shown?.views?.some(({ peer, range, pair }) => (peer ?? range ?? pair) !== undefined))
     return VERSIONS.viewSubjects;
   if (shown?.views !== undefined) return VERSIONS.views;

@@ -1,7 +1,7 @@
-// A key's home replicas, and the nodes that its handoff or purge waits for.
+// A key's home replicas and fallbacks, and the nodes that its handoff or purge waits for.
 import type { NodeId } from '../../base/ids';
 import { sharedRing } from '../../protocol/ring/shared-ring';
-import type { FactView } from '../views/views';
+import type { ClusterView, FactView, RequestView } from '../views/views';
 import { isCutEitherWay, isDown, isResponsive } from './faults';
 import { keyStateOf } from './replicas';
 
@@ -43,4 +43,12 @@ export function purgeBlockers(view: FactView, key: string, at: number): readonly
   const asksAll = (settings.consistency === 'ap' && settings.hintedHandoff) || view.ring.changes.length > 0;
   const asked = asksAll ? view.ring.members.map(({ id }) => id) : home;
   return asked.filter((node) => !isResponsive(view, node) || isCutEitherWay(view, leader, node));
+}
+
+/** Returns the nodes that stand in for the key's home replicas: those with a hint, and those that `request` used. */
+export function fallbacksOf(view: ClusterView, key: string, request?: RequestView): readonly NodeId[] {
+  const holders = [...view.hints.held.values()].flatMap((hint) => (hint.key === key ? hint.holder : []));
+  const targets = request?.key === key ? request.targets.filter(({ standsInFor }) => standsInFor !== undefined) : [];
+  const home = homeReplicasOf(view, key);
+  return [...new Set([...holders, ...targets.map(({ node }) => node)])].filter((node) => !home.includes(node));
 }

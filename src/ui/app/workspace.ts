@@ -4,7 +4,7 @@
 import { z } from 'zod';
 import { labTime, nodeId, requestId } from '../../base/ids';
 import { LabError, thrownMessage } from '../../base/lab-error';
-import { STAGES } from '../../base/view-names';
+import { MECHANISMS, STAGES } from '../../base/view-names';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { onPageHidden } from '../../lab/browser-session/page-hidden';
 import { pendingHistory } from '../../lab/browser-session/restore-history';
@@ -75,6 +75,7 @@ const workspaceSchema = z.object({
     /** Set if a shared run was being watched. It then opens at its title again. */
     isRecording: z.boolean().optional(),
     stage: z.enum(STAGES),
+    keptFigure: z.enum(MECHANISMS).optional(),
     phoneTab: z.enum(['ring', 'client', 'inspect']).catch('ring'), // earlier releases also had `timeline`
     selectedKey: z.string().optional(),
     selectedNode: z.string().transform(nodeId).optional(),
@@ -104,7 +105,7 @@ function save(): void {
   if (mainLab === undefined) return;
   // Lessons and exercises reopen from their address, so their runs and branches are not saved.
   const runs = all.filter(({ isAutosaved }) => isAutosaved);
-  const { viewPosition, stage, phoneTab, selectedKey, selectedNode, selectedRequest, forms } = useUiStore.getState();
+  const { viewPosition, stage, keptFigure, phoneTab, selectedKey, selectedNode, selectedRequest, forms } = useUiStore.getState();
   const responses = [...forms].flatMap(([client, { given }]) =>
     given?.single === undefined ? [] : { client, request: given.request, value: toValueInput(given.single) },
   );
@@ -131,6 +132,7 @@ function save(): void {
       at,
       isRecording: isRecording(useReplay.getState()),
       stage,
+      keptFigure,
       phoneTab,
       selectedKey,
       selectedNode,
@@ -247,8 +249,8 @@ function restoreLabState(lab: ObservableLab, saved: z.output<typeof labSchema>):
 }
 
 function restoreView({ at, responses, ...view }: Workspace['view'], lab: ObservableLab): void {
-  const { stage, phoneTab, selectedKey, selectedNode, selectedRequest } = view;
-  withoutHistoryEntry(() => useUiStore.setState({ stage, phoneTab, selectedKey, selectedNode, selectedRequest }));
+  const { stage, keptFigure, phoneTab, selectedKey, selectedNode, selectedRequest } = view;
+  withoutHistoryEntry(() => useUiStore.setState({ stage, keptFigure, phoneTab, selectedKey, selectedNode, selectedRequest }));
   for (const { client, request, value } of responses) {
     const read = parseValueInput(value.text, value.type);
     if (read.ok) changeForm(client, (form) => ({ ...form, given: { request, single: read.value } }));

@@ -1,13 +1,15 @@
 // Follows the caption: decides what it puts on display in place of the selection, and in which view.
 import { shallow } from 'zustand/shallow';
-import { parseStage } from '../../base/view-names';
+import { parseMechanism, parseStage } from '../../base/view-names';
 import { hasTraffic } from '../../trace/facts/request-progress';
 import type { Subject } from '../state/story-store';
+import { figureOfCaption } from './figure';
 import type { Effect } from './messages';
 import type { Caption, Choices, Focus, Following, Now } from './playback';
 
 const seenIn = ({ current }: Caption, { choices }: Following, { page }: Now): NonNullable<Focus['seen']> => ({
   ...choices,
+  keptFigure: choices.keptFigure,
   stage: page.stage,
   captionId: current?.id,
   isLive: page.position === 'live',
@@ -35,8 +37,9 @@ export function follow(before: Focus, caption: Caption, following: Following, no
   const hasOtherView = seen.stage !== last.stage;
   if (hasOtherView) focus = release(focus, ['node', 'peer', 'range', 'pair', 'request'], now);
 
+  const hasOtherFigure = seen.keptFigure !== last.keptFigure;
   const leavesRecording =
-    (hasOtherView && !seen.isLive) || (seen.merkle !== last.merkle && seen.merkle?.round !== undefined);
+    ((hasOtherView || hasOtherFigure) && !seen.isLive) || (seen.merkle !== last.merkle && seen.merkle?.round !== undefined);
   if (leavesRecording) effects.push({ kind: 'LeaveRecording' });
 
   // A branch inherits its parent's selection, which may be the key of a write that the branch lacks.
@@ -48,13 +51,21 @@ export function follow(before: Focus, caption: Caption, following: Following, no
   const opensRequest = hasOtherView && now.story?.views.rulesOf(seen.stage).pictureOf === 'request';
   if (isNew && !hasSelected(seen, last) && !opensRequest && !seen.isExplaining) {
     const source = leavesRecording ? { ...following, recordedView: undefined } : following;
-    const { stage, ...shown } = pictureOf(focus, caption, source, seen.isLive && last.isLive, now);
-    focus = { ...focus, ...shown, recalled: undefined, seen: { ...seen, stage } };
-    if (stage !== seen.stage) effects.push({ kind: 'OpenView', stage });
+    const { stage, keptFigure, ...shown } = pictureOf(focus, caption, source, seen.isLive && last.isLive, now);
+    focus = { ...focus, ...shown, recalled: undefined, seen: { ...seen, stage, keptFigure } };
+    if (stage !== seen.stage || keptFigure !== seen.keptFigure) effects.push({ kind: 'OpenView', stage, keptFigure });
   } else if (isNew || hasOtherView || seen.request !== last.request)
     focus = { ...focus, recalled: recall(caption, seen, now) };
 
-  return { focus, effects };
+  return { focus: withFigure(focus, caption, now), effects };
+}
+
+/** A typed key that has no version yet can show only where it belongs. */
+export function withFigure(focus: Focus, { current }: Caption, { story, trace }: Now): Focus {
+  if (focus.seen?.isFigureHeld) return focus;
+
+  const isNewKey = focus.typedKey !== undefined && !trace.latest().versions.has(focus.typedKey);
+  return { ...focus, figure: isNewKey ? 'ring' : figureOfCaption(current, story?.beats ?? []) };
 }
 
 const hasSelected = (choices: Choices, last: Choices): boolean =>
@@ -94,6 +105,7 @@ function pictureOf(focus: Focus, { current }: Caption, following: Following, sta
   const subject = named.length > 0 && key !== undefined && (caption?.index ?? 0) > from ? { key, ...rest } : rest;
   return {
     stage: parseStage(view.stage) ?? 'ring',
+    keptFigure: recorded === undefined ? choices.keptFigure : parseMechanism(recorded.figure),
     subject: shallow(subject, focus.subject) ? focus.subject : subject,
     typedKey: caption?.key === undefined && isLive ? focus.typedKey : undefined,
   };

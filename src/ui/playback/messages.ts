@@ -1,6 +1,6 @@
 // The inputs and effects of playback's `step`.
 
-import type { Stage } from '../../base/view-names';
+import type { Mechanism, Stage } from '../../base/view-names';
 import type { Speed } from '../../lab/api/lab-api';
 import type { LabEvent } from '../../trace/events/event';
 import type { Beat } from '../../trace/story/beat';
@@ -47,7 +47,7 @@ export type Input =
   | { readonly kind: 'ReleaseSubject'; readonly fields: readonly (keyof Subject)[] };
 
 export type ViewEffect =
-  | { readonly kind: 'OpenView'; readonly stage: Stage }
+  | { readonly kind: 'OpenView'; readonly stage: Stage; readonly keptFigure: Mechanism | undefined }
   /** The recipient of a shared run has chosen a view, so the recorded ones no longer apply. */
   | { readonly kind: 'LeaveRecording' };
 

@@ -1,6 +1,6 @@
 // The state of one lab's playback, and what `step` may know about the present.
 import { type LabTime, labTime, type NodeId, type RequestId } from '../../base/ids';
-import type { Stage } from '../../base/view-names';
+import type { Mechanism, Stage } from '../../base/view-names';
 import type { LabStatus, ObservableLab, Speed } from '../../lab/api/lab-api';
 import type { ViewChange } from '../../lab/runs/run-file';
 import type { TraceLog } from '../../trace/log/trace-log';
@@ -150,6 +150,9 @@ export interface Page {
 export interface Choices extends Pick<Subject, 'key' | 'node' | 'request'>, ViewChoices {
   /** The key in the client's form. */
   readonly formKey?: string;
+  readonly keptFigure?: Mechanism | undefined;
+  /** Whether an open figure is under the pointer or has the focus. */
+  readonly isFigureHeld?: boolean;
   readonly isSharing?: boolean;
   /** Why?, the ownership panel or a watched request decides the picture. */
   readonly isExplaining?: boolean;
@@ -181,7 +184,7 @@ export interface Following {
 }
 
 /** What the caption has put on display. */
-export interface Focus extends Pick<StoryState, 'subject' | 'typedKey' | 'recalled'> {
+export interface Focus extends Pick<StoryState, 'subject' | 'figure' | 'typedKey' | 'recalled'> {
   /** What was last followed. */
   readonly seen:
     | (Choices & { readonly stage: Stage; readonly captionId: number | undefined; readonly isLive: boolean })
@@ -247,6 +250,7 @@ export const NO_CAPTION: Caption = {
 
 export const NO_FOCUS: Focus = {
   subject: {},
+  figure: 'ring',
   typedKey: undefined,
   recalled: undefined,
   seen: undefined,

@@ -282,7 +282,10 @@ class Transition {
     const atMs = focuses.typedKeyDueMs(state.focus, state.caption, now);
     if (atMs === undefined) return;
     if (atMs > now.ms) this.effects.push({ kind: 'Wake', atMs });
-    else state.focus = { ...state.focus, typedKey: state.focus.waitingKey || undefined, waitingKey: undefined };
+    else {
+      const typed = { ...state.focus, typedKey: state.focus.waitingKey || undefined, waitingKey: undefined };
+      state.focus = focuses.withFigure(typed, state.caption, now);
+    }
   }
 
   advanceQueue(): void {

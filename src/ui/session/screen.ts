@@ -149,7 +149,7 @@ function frameParts(situation: Situation, layout: Layout): Record<FramePart, boo
 
   return {
     'top-bar': layout !== 'lesson',
-    'view-tabs': layout !== 'ring-only',
+    'view-tabs': layout !== 'ring-only' && !isEmbed,
     'story-tab': !situation.hasSideColumn,
     stage: situation.hasSideColumn || situation.isStageTab,
     'lesson-bar': layout === 'lesson' && !isPresenting,
@@ -212,8 +212,14 @@ function ringParts(situation: Situation, layout: Layout): Record<RingPart, boole
   const { stage, isWatching } = situation;
   const isTraffic = stage === 'traffic';
   const isPictureOnly = situation.isEmbed && situation.isStageTab && !situation.isCourseRun;
+  const isDesk = situation.size === 'desk' && !situation.isEmbed;
+  const isLaboratory = (layout === 'laboratory' || layout === 'small') && !situation.isCourseRun && !situation.isEmbed;
+  // The demo is a lesson, but it has no question that a row could answer.
+  const isDemo = isDesk && situation.lesson?.story.name === 'demo' && !situation.lesson.story.steps.some(({ ask, task }) => ask ?? task);
 
   return {
+    mechanisms: isLaboratory || isDemo,
+    'mechanisms-column': isLaboratory && isDesk && stage === 'ring',
     'small-ring': hasRoomForSmallRing(situation, layout),
     'ring-toolbar': !isWatching && !isPictureOnly && !situation.isRecording && !hasFaultControls(situation),
     'small-ring-toolbar': isTraffic,

@@ -133,6 +133,6 @@ export function removeClient(name: string): void {
 
 /** Focuses the client form, first opening the panel that contains it. */
 export function focusClientForm(): void {
-  useUiStore.getState().choose({ phoneTab: 'client' });
+  useUiStore.getState().choose({ phoneTab: 'client', isSideFolded: false });
   setTimeout(() => document.getElementById(KEY_INPUT_ID)?.focus(), 0);
 }

@@ -281,7 +281,7 @@ export function switchToRun(id: string, viewPosition: ViewPosition): void {
 
 type RunUiState = Pick<
   UiState,
-  'selectedKey' | 'selectedNode' | 'explained' | 'stage' | 'phoneTab' | 'forms' | 'sideTab'
+  'selectedKey' | 'selectedNode' | 'explained' | 'stage' | 'keptFigure' | 'phoneTab' | 'forms' | 'sideTab'
 >;
 
 const INITIAL_STATE: Omit<RunUiState, 'sideTab'> = {
@@ -289,6 +289,7 @@ const INITIAL_STATE: Omit<RunUiState, 'sideTab'> = {
   selectedNode: undefined,
   explained: undefined,
   stage: 'ring',
+  keptFigure: undefined,
   phoneTab: 'ring',
   forms: new Map(),
 };
@@ -298,8 +299,8 @@ const savedStates = new Map<string, RunUiState>();
 
 /** Saves the UI state of run `from` and restores that of `to`. A new run inherits the main run's side tab. */
 function swapRunUiState(from: string, to: string): void {
-  const { selectedKey, selectedNode, explained, stage, phoneTab, forms, sideTab } = useUiStore.getState();
-  savedStates.set(from, { selectedKey, selectedNode, explained, stage, phoneTab, forms, sideTab });
+  const { selectedKey, selectedNode, explained, stage, keptFigure, phoneTab, forms, sideTab } = useUiStore.getState();
+  savedStates.set(from, { selectedKey, selectedNode, explained, stage, keptFigure, phoneTab, forms, sideTab });
   const initial = { ...INITIAL_STATE, sideTab: savedStates.get(MAIN_RUN)?.sideTab ?? sideTab };
   useUiStore.setState(savedStates.get(to) ?? initial);
 }

@@ -2,6 +2,7 @@
 
 import { create } from 'zustand';
 import type { RequestId } from '../../base/ids';
+import type { Mechanism } from '../../base/view-names';
 import type { Tempo } from '../../lab/playback/lesson-tempo';
 import type { ViewChange } from '../../lab/runs/run-file';
 import type { LabEvent } from '../../trace/events/event';
@@ -46,6 +47,8 @@ export interface StoryState {
   readonly current: CaptionedBeat | undefined;
   /** What the caption puts on display in place of the selection. A field that the user selects afterwards is removed. */
   readonly subject: Subject;
+  /** The figure that the captions have opened in the Overview. */
+  readonly figure: Mechanism;
   /** The key in the client's form, while the Ring shows it in place of the caption's. */
   readonly typedKey: string | undefined;
   /** Takes the place of `current` on the stage, while that shows a request which the user has selected. */
@@ -67,6 +70,7 @@ export const useStoryStore = create<StoryState>()(() => ({
   current: undefined,
   isCaptionHidden: false,
   subject: {},
+  figure: 'ring',
   typedKey: undefined,
   recalled: undefined,
   steppedTo: undefined,

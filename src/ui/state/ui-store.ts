@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { create } from 'zustand';
 import { omitUndefined } from '../../base/collections';
 import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
-import { parseStage, type Stage } from '../../base/view-names';
+import { type Mechanism, parseStage, type Stage } from '../../base/view-names';
 import type { Tempo } from '../../lab/playback/lesson-tempo';
 import type { RunSelection } from '../../lab/runs/run-file';
 import { EVENT_CLASS_NAMES } from '../../trace/events/event-class';
@@ -95,6 +95,11 @@ type Preferences = Readonly<z.output<typeof preferencesSchema>>;
 export interface UiState extends Selection, Preferences {
   readonly viewPosition: ViewPosition;
   readonly stage: Stage;
+  /** The figure that stays open in the Overview, whatever the captions are about. */
+  readonly keptFigure: Mechanism | undefined;
+  /** The number of open figures that are under the pointer or have the focus. */
+  readonly heldFigures: number;
+  readonly isSideFolded: boolean;
   /** The view in which the node was selected. */
   readonly nodeSelectedIn: Stage | undefined;
   readonly phoneTab: PhoneTab;
@@ -171,6 +176,9 @@ export const useUiStore = create<UiState>()((set) => ({
   ...NOTHING_SELECTED,
   viewPosition: 'live',
   stage: formerView ?? 'ring',
+  keptFigure: undefined,
+  heldFigures: 0,
+  isSideFolded: false,
   nodeSelectedIn: undefined,
   phoneTab: 'ring',
   dialog: undefined,
@@ -208,13 +216,13 @@ export function showTab(tab: Stage | SideTab): void {
   useUiStore.setState(
     sideTab === undefined
       ? { stage: parseStage(tab) ?? 'ring', phoneTab: 'ring', question: undefined }
-      : { sideTab, phoneTab: 'inspect', promptDismissed: true },
+      : { sideTab, phoneTab: 'inspect', promptDismissed: true, isSideFolded: false },
   );
 }
 
 /** Returns what a saved run records of the page, so that it opens at the same place. */
 export function captureViewState({ sessionStart }: { readonly sessionStart: number }): RunSelection {
-  const { viewPosition, selectedKey, selectedNode, selectedRequest, sideTab, stage } = useUiStore.getState();
+  const { viewPosition, selectedKey, selectedNode, selectedRequest, sideTab, stage, keptFigure } = useUiStore.getState();
   const { at, index } = viewPosition === 'live' ? {} : viewPosition;
   return {
     at,
@@ -224,6 +232,7 @@ export function captureViewState({ sessionStart }: { readonly sessionStart: numb
     request: selectedRequest,
     tab: sideTab,
     stage: stage === 'ring' ? undefined : stage,
+    ...(keptFigure !== undefined && { figure: keptFigure }),
   };
 }
 

@@ -3,10 +3,10 @@ import type { ComponentType } from 'react';
 import { STAGE_NAMES, type Stage } from '../../base/view-names';
 import { prefetchedComponent } from '../browser/lazy-component';
 import { ErrorBoundary } from '../components/error-boundary';
-import { RingDiagram } from './ring-diagram';
+import { Overview } from './overview';
 
-const VIEWS: Readonly<Record<Stage, ComponentType>> = {
-  ring: RingDiagram,
+const COMPONENTS: Readonly<Record<Stage, ComponentType>> = {
+  ring: Overview,
   traffic: prefetchedComponent(async () => (await import('./traffic/traffic-view')).TrafficView),
   messages: prefetchedComponent(async () => (await import('./messages/messages-view')).MessagesView),
   versions: prefetchedComponent(async () => (await import('./versions/versions-view')).VersionsView),
@@ -16,9 +16,9 @@ const VIEWS: Readonly<Record<Stage, ComponentType>> = {
 };
 
 export function StageView({ stage }: { readonly stage: Stage }) {
-  const View = VIEWS[stage];
+  const View = COMPONENTS[stage];
   return (
-    <ErrorBoundary name={`The ${STAGE_NAMES[stage]} view`} resetKey={stage}>
+    <ErrorBoundary name={stage === 'ring' ? 'The Overview' : `The ${STAGE_NAMES[stage]} view`} resetKey={stage}>
       <View />
     </ErrorBoundary>
   );

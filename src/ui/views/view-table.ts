@@ -30,9 +30,9 @@ interface Models {
 interface ViewRules {
   /** The part of the user's selection that decides the view's captions, and that a shared run records. */
   readonly selectionOf?: (
-    selected: Selected & ViewChoices,
+    selected: Selected & ViewChoices & Pick<ViewChange, 'figure'>,
     cluster: Pick<Moment, 'view' | 'nodes' | 'settings'>,
-  ) => Subject & SelectedReplicas;
+  ) => Subject & SelectedReplicas & Pick<ViewChange, 'figure'>;
   /** Whether the view can illustrate the beat. Any other beat is in Story, but is no key moment in this view. */
   readonly draws: (beat: Beat, hasDetails: boolean) => boolean;
   /** Every step of this topic is a key moment. */
@@ -48,7 +48,7 @@ interface ViewRules {
 const everything = () => true;
 
 export const VIEWS: { readonly [View in Stage]: ViewRules & { readonly model: Models[View] } } = {
-  ring: { model: ringModel, draws: everything },
+  ring: { model: ringModel, selectionOf: ({ figure }) => ({ figure }), draws: everything },
   traffic: {
     model: trafficModel,
     // The plot has a mark for each request and a band for each fault, but shows no single key's replicas.
@@ -106,7 +106,7 @@ export const VIEWS: { readonly [View in Stage]: ViewRules & { readonly model: Mo
   },
 };
 
-/** A run file can name a view that this release lacks. The Ring stands in for it. */
+/** A run file can name a view that this release lacks. The Overview stands in for it. */
 export const rulesOf = (stage: string | undefined): ViewRules => VIEWS[parseStage(stage) ?? 'ring'];
 
 /**

@@ -1,4 +1,4 @@
-// The laboratory: one side column, the stage and the player.
+// The laboratory: the side column, the stage above the player, and in the Overview the mechanisms.
 
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { useLab } from '../../context/lab-context';
@@ -7,6 +7,8 @@ import { SideColumn } from '../../features/laboratory/side-column/side-column';
 import { useShows } from '../../session/use-screen';
 import { useReplay } from '../../state/rerun-playback';
 import { useIsRestoring } from '../../state/restoring';
+import { useUiStore } from '../../state/ui-store';
+import { MechanismsColumn } from '../../views/overview';
 import { RingDiagram } from '../../views/ring-diagram';
 import { NarratedStage } from './narrated-stage';
 import { ResizablePanel, useSizesKey } from './resizable-panel';
@@ -21,10 +23,11 @@ export function LabLayout() {
   const isRestoring = useIsRestoring(useLab());
   const hasSmallRing = useShows('small-ring') && !isRestoring;
   const hasTitle = useReplay() === 'title';
+  const isFolded = useUiStore((ui) => ui.isSideFolded);
   return (
     // A new `key` remounts the panel, so that it reads the width saved for that layout.
     <div key={storageKey} className="flex h-full">
-      {!hasTitle && (
+      {!hasTitle && !isFolded && (
         <ResizablePanel storageKey={storageKey}>
           <SideColumn>
             <HistoryBanner />
@@ -33,10 +36,11 @@ export function LabLayout() {
         </ResizablePanel>
       )}
       <div className="flex min-w-[360px] flex-1">
-        <NarratedStage>
+        <NarratedStage below={isFolded && <HistoryBanner />}>
           <StagePanel />
         </NarratedStage>
       </div>
+      {!hasTitle && <MechanismsColumn />}
     </div>
   );
 }

@@ -20,6 +20,7 @@ import { SelectedRequest } from '../../features/laboratory/story/request-line';
 import { StoryList } from '../../features/laboratory/story/story-list';
 import { type ActiveLesson, currentScene, isLessonFinished, visibleComparisonRuns } from '../../session/active-lesson';
 import { continueLesson } from '../../session/commands';
+import { useShows } from '../../session/use-screen';
 import { LESSON_STAGE_NAMES, type Scene } from '../../state/lesson-scene';
 import { useUiStore } from '../../state/ui-store';
 import { RingDiagram } from '../../views/ring-diagram';
@@ -95,7 +96,8 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
   const cardHeight = isFixed && isNarrow && !needsHeight ? 'h-[36%]' : hasLongText ? 'max-h-[55%]' : 'max-h-[45%]';
   const roomyClass = hasColumn ? 'course-column' : `${cardHeight} border-b border-line`;
   const cardClass = captionClass ?? (isLow ? 'low-lesson' : roomyClass);
-  const columnWidth = isLow ? 'w-[min(42%,24rem)]' : 'w-[24rem] in-data-presents:w-[20rem]';
+  const roomyWidth = useShows('mechanisms') ? 'w-[18rem]' : 'w-[24rem] in-data-presents:w-[20rem]';
+  const columnWidth = isLow ? 'w-[min(42%,24rem)]' : roomyWidth;
   const controls = task !== undefined && !hidesControls && (
     <ErrorBoundary key={lesson.step} name="The task’s controls" look="bar">
       <TaskControls lesson={lesson} task={task} />

@@ -10,7 +10,7 @@ import { useUiStore } from '../../state/ui-store';
 /** `client` is the stored name of this panel. */
 const sizesSchema = z.object({ client: z.number().positive().optional() });
 
-const DEFAULT_WIDTH = '18.75rem';
+const DEFAULT_WIDTH = '17rem';
 
 /** How far each key moves the resize handle, in twentieths of the container's size. */
 const KEY_STEPS = new Map([

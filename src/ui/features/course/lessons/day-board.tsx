@@ -7,7 +7,7 @@ import { useLab, useView } from '../../../context/lab-context';
 import type { ActiveLesson } from '../../../session/active-lesson';
 import { useStoryStore } from '../../../state/story-store';
 import { useUiStore } from '../../../state/ui-store';
-import { StageView } from '../../../views/stage-view';
+import { RingDiagram } from '../../../views/ring-diagram';
 import { StoryList } from '../../laboratory/story/story-list';
 
 const RESULTS: Readonly<Record<DayEntry['result'], readonly [label: string, className: string]>> = {
@@ -54,7 +54,7 @@ export function DayBoard({ lesson, isNarrow }: { readonly lesson: ActiveLesson; 
         </div>
         {!isNarrow && (
           <div className="flex min-w-0 flex-1 flex-col [container-type:size]">
-            <StageView stage="ring" />
+            <RingDiagram />
           </div>
         )}
       </div>

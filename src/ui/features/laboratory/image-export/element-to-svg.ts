@@ -41,14 +41,30 @@ const MARGIN = 12;
 const TEXT_SETTINGS = { 'text-rendering': 'geometricPrecision', style: 'font-variant-ligatures:none' };
 
 /** Controls, and the side panels of Versions and Merkle. */
-const OMITTED = '[data-controls], [data-part="details"], [data-part="tree"] ~ *';
+const OMITTED = '[data-controls], [data-enlarges], [data-part="details"], [data-part="tree"] ~ *';
 
-/** Returns SVG text. The element must be in the document. The image is cropped to what is drawn, unless it `keepsSize`. */
-export function elementToSvg(part: Element, keepsSize = false): string {
-  const box = part.getBoundingClientRect();
+/** Returns the diagram that `selector` finds, and any figures that stand beside it. */
+export function pictureParts(root: ParentNode, selector: string): readonly Element[] {
+  const diagram = root.querySelector(selector);
+  return diagram === null ? [] : [diagram, ...root.querySelectorAll('[data-figures]')].slice(0, 2);
+}
+
+function boxAroundAll(parts: readonly Element[]): DOMRect {
+  const boxes = parts.map((part) => part.getBoundingClientRect());
+  const left = Math.min(...boxes.map((box) => box.left));
+  const top = Math.min(...boxes.map((box) => box.top));
+  const right = Math.max(...boxes.map((box) => box.right));
+  return new DOMRect(left, top, right - left, Math.max(...boxes.map((box) => box.bottom)) - top);
+}
+
+/** Returns SVG text. The elements must be in the document. The image is cropped to what is drawn, unless it `keepsSize`. */
+export function elementsToSvg(parts: readonly Element[], keepsSize = false): string {
+  const box = boxAroundAll(parts);
   const drawing = svgElement('g', TEXT_SETTINGS);
   const texts = new HtmlTextWriter(box);
-  withPaperTheme((recolouring) => new DomConverter(box, recolouring, texts).convertElement(part, drawing));
+  withPaperTheme((recolouring) => {
+    for (const part of parts) new DomConverter(box, recolouring, texts).convertElement(part, drawing);
+  });
 
   const probe = document.createElementNS(SVG, 'svg');
   probe.style.cssText = 'all: initial; position: fixed';

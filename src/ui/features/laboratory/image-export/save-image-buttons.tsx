@@ -5,7 +5,7 @@ import { download } from '../../../browser/download';
 import { toast } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { toFileName } from '../../../format/file-name';
-import { elementToSvg, toSvgBlob } from './element-to-svg';
+import { elementsToSvg, pictureParts, toSvgBlob } from './element-to-svg';
 
 interface SaveImageButtonsProps {
   /** The diagram's `data-diagram` attribute. */
@@ -18,8 +18,8 @@ const FORMATS: readonly ImageFormat[] = ['svg', 'png'];
 
 export function SaveImageButtons({ diagram, name }: SaveImageButtonsProps) {
   const save = (format: ImageFormat) => {
-    const element = document.querySelector(`[data-diagram="${diagram}"]`);
-    if (element !== null) void saveImage(element, `ringside ${name}`, format);
+    const parts = pictureParts(document, `[data-diagram="${diagram}"]`);
+    if (parts.length > 0) void saveImage(parts, `ringside ${name}`, format);
   };
   return (
     <span className="inline-flex gap-2">
@@ -37,9 +37,9 @@ type ImageFormat = 'svg' | 'png';
 /** PNG pixels per CSS px, enough for projectors and print. */
 const PIXEL_RATIO = 2;
 
-async function saveImage(element: Element, name: string, format: ImageFormat): Promise<void> {
+async function saveImage(parts: readonly Element[], name: string, format: ImageFormat): Promise<void> {
   try {
-    const svg = elementToSvg(element);
+    const svg = elementsToSvg(parts);
     const file = format === 'svg' ? toSvgBlob(svg) : await toPngBlob(svg);
     download(file, `${toFileName(name, 'diagram')}.${format}`);
   } catch (thrown) {

@@ -98,9 +98,9 @@ const VIEW_CHOICES = [
 
 /** A moment that the user is looking at in another view than it had keeps that view, and so its caption. */
 function defaultChoiceAt(run: Run, views: readonly ViewChange[]): string {
-  const { at = Number.POSITIVE_INFINITY, stage = 'ring' } = run.shown ?? {};
+  const { at = Number.POSITIVE_INFINITY, stage = 'ring', figure } = run.shown ?? {};
   const recorded = views.findLast((view) => view.at < at) ?? views[0];
-  return recorded?.stage === stage ? AS_SHOWN : stage;
+  return recorded?.stage === stage && (stage !== 'ring' || recorded.figure === figure) ? AS_SHOWN : stage;
 }
 
 /** A run that was shown in one view needs no list of views, so that earlier releases can open it. */

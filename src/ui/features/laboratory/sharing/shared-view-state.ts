@@ -1,6 +1,6 @@
 // Restores the view state stored with a shared run: playhead, selection, view and side tab.
 
-import { parseStage } from '../../../../base/view-names';
+import { parseMechanism, parseStage } from '../../../../base/view-names';
 import type { Run } from '../../../../lab/runs/run-file';
 import { holdClock } from '../../../playback/store';
 import { changeForm } from '../../../state/clients';
@@ -11,7 +11,7 @@ import { parseSideTab, type UiState, useUiStore } from '../../../state/ui-store'
 
 /** Replays a run and restores its view state. Resolves and rejects like `openRun`. */
 export async function openSharedRun(run: Run, options: OpenRunOptions = {}): Promise<boolean> {
-  const { at, index, key, node, request, tab, stage, fromStart } = run.shown ?? {};
+  const { at, index, key, node, request, tab, stage, figure, fromStart } = run.shown ?? {};
 
   // A view that the user chooses while the run is being replayed is meant for that run.
   const previousRun = useRuns.getState().shown;
@@ -38,6 +38,7 @@ export async function openSharedRun(run: Run, options: OpenRunOptions = {}): Pro
   const formerView = tab === 'load' ? 'traffic' : parseStage(tab);
   choose({
     stage: chosenStage ?? parseStage(stage) ?? formerView ?? 'ring',
+    keptFigure: parseMechanism(figure),
     ...(sideTab === undefined ? {} : { sideTab }),
   });
   if (fromStart && lab !== undefined) presentRecording(lab);

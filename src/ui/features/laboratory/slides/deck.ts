@@ -1,9 +1,10 @@
 // A run's deck: its slides and scenes, the picture of each slide, and the slides that are ticked by default.
-import { parseStage, type Stage } from '../../../../base/view-names';
+import { type Mechanism, parseMechanism, parseStage, type Stage } from '../../../../base/view-names';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { endOfRun, type Run } from '../../../../lab/runs/run-file';
 import type { Beat } from '../../../../trace/story/beat';
 import { currentNodes } from '../../../context/nodes';
+import { figureOfCaption } from '../../../playback/figure';
 import { storageNode } from '../../../selectors/subject';
 import type { Subject } from '../../../state/story-store';
 import type { UiState } from '../../../state/ui-store';
@@ -19,7 +20,7 @@ export interface Deck {
   readonly scenes: readonly Scene[];
   readonly defaults: readonly Slide[];
   /** The view of a slide's picture, and what that is about. */
-  pictureOf(slide: Slide): { readonly stage: Stage; readonly subject: Subject };
+  pictureOf(slide: Slide): { readonly stage: Stage; readonly subject: Subject; readonly figure?: Mechanism };
 }
 
 export async function planDeck(
@@ -52,11 +53,12 @@ export async function planDeck(
   const pictureOf: Deck['pictureOf'] = (slide) => {
     if (slide.kind === 'title') return { stage: 'ring', subject: {} };
 
-    // The first slide and the summary are about the replicas, which the Ring shows.
+    // The first slide and the summary are about the replicas, which the Overview shows.
     const isOnRing = slide.kind === 'ring' || (slide.kind === 'summary' && views !== undefined);
     const view = isOnRing ? { stage: 'ring' } : viewOf(slide.beat);
     const subject = subjectOfCaption(slide.beat, beats, { ...view, isRecorded: true });
-    return { stage: parseStage(view.stage) ?? 'ring', subject };
+    const kept = parseMechanism((feed.recordedView(slide.beat) ?? run.shown)?.figure);
+    return { stage: parseStage(view.stage) ?? 'ring', subject, figure: kept ?? figureOfCaption(slide.beat, beats) };
   };
 
   // With Versions open, the caption's own slide has the graph of the siblings.

@@ -15,12 +15,13 @@ import { OnSlide } from '../../../session/use-screen';
 import { type StoryState, useStoryStore } from '../../../state/story-store';
 import { useUiStore } from '../../../state/ui-store';
 import { withoutHistoryEntry } from '../../../state/view-history';
+import { Overview } from '../../../views/overview';
 import { RingDiagram } from '../../../views/ring-diagram';
 import { StageView } from '../../../views/stage-view';
 import { compactionsOf } from '../../../views/storage/compaction-loader';
 import { useKeyModel } from '../../../views/versions/use-key-model';
 import { VersionGraph } from '../../../views/versions/version-graph';
-import { elementToSvg, toSvgBlob } from '../image-export/element-to-svg';
+import { elementsToSvg, pictureParts, toSvgBlob } from '../image-export/element-to-svg';
 import { type Deck, planDeck } from './deck';
 import type { Scene } from './scenes';
 import { SlidePage } from './slide-page';
@@ -86,7 +87,7 @@ export function SlidesDialog({ run, onClose }: { readonly run: Run; readonly onC
           {isDrawing && (
             <OnSlide value>
               <div ref={canvas} inert className={CANVAS_CLASS} style={CANVAS_SIZE}>
-                <SlidePicture slide={drawing} stage={pictureOf(drawing).stage} />
+                <SlidePicture slide={drawing} {...pictureOf(drawing)} />
               </div>
             </OnSlide>
           )}
@@ -147,9 +148,10 @@ const CANVAS_SIZE = { width: 1120, height: 540 };
 const CANVAS_CLASS =
   'fixed top-0 right-full flex flex-col bg-stage [container-type:size] **:animate-none! **:transition-none! **:data-heartbeat:hidden';
 
-function SlidePicture({ slide, stage }: { readonly slide: Slide; readonly stage: Stage }) {
+function SlidePicture({ slide, stage, figure }: { readonly slide: Slide } & ReturnType<Deck['pictureOf']>) {
   if (slide.kind === 'versions') return <Graph name={slide.key} />;
-  return slide.kind === 'ring' ? <RingDiagram enlarged /> : <StageView stage={stage} />;
+  if (slide.kind === 'ring') return <RingDiagram enlarged />;
+  return stage === 'ring' ? <Overview figure={figure} /> : <StageView stage={stage} />;
 }
 
 function Graph({ name }: { readonly name: string }) {
@@ -203,14 +205,14 @@ function usePrinting(name: string, pictureOf: Deck['pictureOf']) {
   /** Resolves to the picture's object URL, or to undefined if the dialog has been closed. */
   const drawPicture = async (slide: Exclude<Slide, { kind: 'title' }>): Promise<string | undefined> => {
     useStoryStore.getState().navigator?.goTo(slide.beat);
-    // The page behind the dialog stays on the Ring, which needs no inspection.
+    // The page behind the dialog stays on the Overview.
     show('ring', pictureOf(slide));
     flushSync(() => setDrawing(slide));
     await waitUntilDrawn(canvas);
 
-    const diagram = canvas.current?.querySelector('[data-diagram]');
-    if (!diagram) return undefined;
-    const url = URL.createObjectURL(toSvgBlob(elementToSvg(diagram, true)));
+    const parts = canvas.current === null ? [] : pictureParts(canvas.current, '[data-diagram]');
+    if (parts.length === 0) return undefined;
+    const url = URL.createObjectURL(toSvgBlob(elementsToSvg(parts, true)));
     urls.current.push(url);
     return url;
   };

@@ -77,7 +77,7 @@ function connect(lab: ObservableLab): () => void {
     recordedView: (caption) => feed.recordedView(caption),
   });
   const changeView = (effect: ViewEffect): void => {
-    if (effect.kind === 'OpenView') withoutHistoryEntry(() => useUiStore.setState({ stage: effect.stage }));
+    if (effect.kind === 'OpenView') withoutHistoryEntry(() => useUiStore.setState({ stage: effect.stage, keptFigure: effect.keptFigure }));
     else {
       overridden.add(lab);
       feed.recording = undefined;
@@ -112,6 +112,8 @@ const choicesIn = (ui: UiState): Choices => ({
   node: ui.selectedNode,
   request: ui.selectedRequest,
   formKey: formOf(ui, ui.client).key,
+  keptFigure: ui.keptFigure,
+  isFigureHeld: ui.heldFigures > 0,
   isSharing: ui.dialog === 'share',
   isExplaining: (ui.question ?? ui.explained ?? useStoryStore.getState().watched) !== undefined,
 });
@@ -149,7 +151,8 @@ function publish(lab: ObservableLab, playback: Playback, before: Playback): void
   if (shown.beats !== beats || shown.steps !== steps || shown.current !== current)
     useStoryStore.setState({ beats, steps, current });
 
-  const { subject, typedKey, recalled } = playback.focus;
+  const { subject, figure, typedKey, recalled } = playback.focus;
+  if (figure !== shown.figure) useStoryStore.setState({ figure });
   if (subject !== before.focus.subject || typedKey !== before.focus.typedKey || recalled !== before.focus.recalled)
     useStoryStore.setState({ subject, typedKey, recalled });
 

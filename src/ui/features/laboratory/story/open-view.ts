@@ -11,7 +11,7 @@ import { rulesOf } from '../../../views/view-table';
 export type OpenView = Omit<ViewChange, 'at' | 'after'> & SelectedReplicas;
 
 export function openView(lab: ObservableLab): OpenView {
-  const { stage, selectedNode: node, selectedKey: key } = useUiStore.getState();
+  const { stage, selectedNode: node, selectedKey: key, keptFigure: figure } = useUiStore.getState();
   const { selectionOf } = rulesOf(stage);
   if (selectionOf === undefined) return { stage };
 
@@ -23,5 +23,5 @@ export function openView(lab: ObservableLab): OpenView {
     },
     settings: lab.config,
   };
-  return { stage, ...selectionOf({ ...useViewChoices.getState(), node, key }, cluster) };
+  return { stage, ...selectionOf({ ...useViewChoices.getState(), node, key, figure }, cluster) };
 }
