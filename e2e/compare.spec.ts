@@ -14,7 +14,8 @@ const finished = (page: Page) => expect(page.locator('[data-comparison=finished]
 const figure = (page: Page, row: number, name: string) => designs(page).nth(row).locator(`[data-figure=${name}]`);
 
 async function openCompare(page: Page): Promise<void> {
-  await page.getByRole('banner').getByRole('button', { name: 'Compare', exact: true }).click();
+  await page.getByRole('button', { name: 'Cluster', exact: true }).click();
+  await page.getByRole('menuitem', { name: 'Compare designs' }).click();
 }
 
 async function downloadText(page: Page, button: string): Promise<string> {

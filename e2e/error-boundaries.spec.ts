@@ -27,7 +27,7 @@ async function openWithData(page: Page): Promise<void> {
 /** Leaves the cluster's page and returns, so that all of its elements are created again. */
 async function remountLab(page: Page): Promise<void> {
   await goTo(page, '#grade');
-  await expect(viewTab(page, 'Ring')).toBeHidden();
+  await expect(viewTab(page, 'Overview')).toBeHidden();
   await goTo(page, '#cluster');
 }
 

@@ -13,7 +13,7 @@ test.describe('on a phone', () => {
   test('an exercise can be completed by touch', { tag: '@nightly' }, async ({ page }) => {
     await page.goto('/#exercise=two-truths');
     await expect(card(page)).toContainText('0 commands · target 3');
-    for (const name of ['Versions', 'Ring', 'Story']) {
+    for (const name of ['Versions', 'Overview', 'Story']) {
       await viewTab(page, name).tap();
       await expect(card(page).getByText('Make a read return two siblings')).toBeInViewport({ ratio: 1 });
     }

@@ -134,7 +134,7 @@ test('each main view has its own URL, and links can be cut and nodes killed from
   await expect(page).toHaveURL(/#stage=gossip$/);
   await page.reload();
   await expect(stage).toHaveAttribute('data-stage', 'gossip');
-  await views.getByRole('radio', { name: 'Ring' }).click();
+  await views.getByRole('radio', { name: 'Overview' }).click();
   await expect(page).toHaveURL(/\/$/);
 });
 

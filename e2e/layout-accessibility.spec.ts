@@ -93,7 +93,7 @@ for (const { nodes, sizes, where } of CROWDED_SCREENS) {
       const others =
         width === 1280 ? ['Gossip', 'Merkle', 'Storage', 'Events', 'Traffic', 'Story', 'Versions'] : ['Versions'];
       const isPhone = width < 640 || height < 560;
-      for (const tab of isPhone ? [width < 640 ? 'Story' : 'Versions', 'Ring'] : [...others, 'Ring']) {
+      for (const tab of isPhone ? [width < 640 ? 'Story' : 'Versions', 'Overview'] : [...others, 'Overview']) {
         await (isPhone ? viewTab(page, tab).click() : showTab(page, tab));
         await expectNoOverlaps(page, `${size}, ${tab}`);
       }
@@ -220,7 +220,7 @@ test('axe finds no serious violations in light or dark mode, on desktop, in dial
     await check(tab, stageView(page, tab).or(page.getByRole('tabpanel', { name: tab })));
   }
   await showTab(page, 'Story');
-  await showTab(page, 'Ring');
+  await showTab(page, 'Overview');
   await check('desk');
   // dialogs.spec.ts checks the other dialogs.
   await runCommand(page, 'New cluster…');
@@ -233,7 +233,7 @@ test('axe finds no serious violations in light or dark mode, on desktop, in dial
   await page.keyboard.press('Escape');
 
   await page.setViewportSize({ width: 390, height: 844 });
-  for (const part of ['Story', 'Ring']) {
+  for (const part of ['Story', 'Overview']) {
     await viewTab(page, part).click();
     expect(await seriousViolations(whole, LAYOUT_RULES), `phone, ${part}`).toEqual([]);
   }
@@ -245,7 +245,7 @@ test('selected options remain visible in forced-colours mode', { tag: '@nightly'
   await page.getByRole('button', { name: 'Options', exact: true }).click();
   await page.keyboard.press('2');
   const chosen = {
-    tab: [viewTab(page, 'Ring'), viewTab(page, 'Gossip')],
+    tab: [viewTab(page, 'Overview'), viewTab(page, 'Gossip')],
     client: [clientTab(page, 'phone'), clientTab(page, 'laptop')],
     format: [client(page).getByRole('radio', { name: 'auto' }), client(page).getByRole('radio', { name: 'JSON' })],
   };

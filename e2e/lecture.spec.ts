@@ -133,7 +133,7 @@ async function giveLecture(page: Page): Promise<readonly Moment[]> {
     await idle(1000);
     await inPage(page, (lab) => lab.start('n5'));
     await idle(3000);
-    await showTab(page, 'Ring');
+    await showTab(page, 'Overview');
     await idle(IDLE_MS);
   });
 
@@ -164,7 +164,7 @@ async function giveLecture(page: Page): Promise<readonly Moment[]> {
   });
 
   await test.step('a join', async () => {
-    await showTab(page, 'Ring');
+    await showTab(page, 'Overview');
     await inPage(page, (lab) => lab.addNode());
     await stepTo(/has joined/);
     await idle(5000);
@@ -306,7 +306,7 @@ test('on a playing clock, each view draws what its caption or the user names', a
 
   await button(page, 'Enlarge the hash ring').click();
   await expect(page.locator('[data-magnified-walk]')).toContainText('hash(cart:alice)');
-  await expect(stageView(page, 'Ring').locator('text', { hasText: 'bob' })).toBeVisible();
+  await expect(stageView(page, 'Overview').locator('text', { hasText: 'bob' })).toBeVisible();
   await expect(page.getByRole('region', { name: 'Shares of the ring' })).toContainText(/n5: \d+ virtual nodes, \d+%/);
   await button(page, 'Compare placements…').click();
   await expect(page.getByRole('dialog')).toContainText('Tokens per node: 16');
@@ -326,7 +326,7 @@ test('on a playing clock, each view draws what its caption or the user names', a
   await page.getByLabel('Observed node').selectOption('n3');
   await expect(caption).toContainText('n3 raises its heartbeat');
 
-  await showTab(page, 'Ring');
+  await showTab(page, 'Overview');
   await expect(ringNode(page, 'n3')).toBeVisible();
   await expect(page.getByRole('complementary', { name: 'node', exact: true })).toBeHidden();
   await clickOnRing(page, ringNode(page, 'n3').getByText('n3', { exact: true }));
@@ -334,7 +334,7 @@ test('on a playing clock, each view draws what its caption or the user names', a
   await page.keyboard.press('Escape');
 
   await client(page).getByLabel('Key').fill('seat:12A');
-  await expect(stageView(page, 'Ring')).toContainText('hash(seat:12A)');
+  await expect(stageView(page, 'Overview')).toContainText('hash(seat:12A)');
 
   await runCommand(page, 'Make a partition');
   await expect(page.getByRole('dialog')).toContainText('Replicas of seat:12A: n5, n2 and n3');
@@ -368,7 +368,7 @@ test('in a link and an embed of one view, each moment has its own key, and the b
   await expect(page.locator('[data-caption]')).toContainText('tea');
   await showTab(page, 'Gossip');
   await button(page, 'Share').click();
-  await page.getByRole('combobox', { name: 'Shows' }).selectOption('Only Ring');
+  await page.getByRole('combobox', { name: 'Shows' }).selectOption('Only Overview');
   const link = await page.getByRole('textbox', { name: 'Link' }).inputValue();
 
   for (const address of [link, link.replace('#', '?embed#')]) {

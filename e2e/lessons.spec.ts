@@ -126,7 +126,7 @@ test('a further lesson ends on its picture, offers its experiment and leads on w
 
   await press(page, 'Open this cluster in the full laboratory');
   await expect(page.getByRole('region', { name: 'Your lesson' })).toContainText('Try it: Cut the four links');
-  await showTab(page, 'Ring');
+  await showTab(page, 'Overview');
   await expect(page.getByTitle('Crash n3')).toBeAttached();
   await press(page, 'Back to the lesson');
   await press(page, 'Back to chapter 10');

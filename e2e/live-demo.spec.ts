@@ -105,7 +105,7 @@ test('projector mode keeps the ring large, and every view keeps Put in place and
     }
     for (const name of ['Lower R', 'Raise W', 'Make two replicas differ'])
       await expect(button(page, name), name).toBeInViewport({ ratio: 1 });
-    await showTab(page, 'Ring');
+    await showTab(page, 'Overview');
   };
   const normalWidth = await ringWidth();
   await expectFixedControls();

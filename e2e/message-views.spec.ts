@@ -50,7 +50,7 @@ test('the Messages view labels a hinted handoff, follows it to the end, and save
 
   await page.setViewportSize({ width: 390, height: 800 });
   await expect(diagram.getByText('deletes the hint')).toBeInViewport({ ratio: 1 });
-  for (const name of ['Ring', 'Story']) await expect(viewTab(page, name)).toBeInViewport({ ratio: 1 });
+  for (const name of ['Overview', 'Story']) await expect(viewTab(page, name)).toBeInViewport({ ratio: 1 });
   await page.getByRole('button', { name: 'More views' }).click();
   await page.getByRole('menuitemcheckbox', { name: 'Storage' }).click();
   await expect(page.locator('[data-stage=storage]')).toBeVisible();

@@ -85,7 +85,7 @@ test('Back returns through the views of an exercise after its attempt was saved'
   await showView(page, 'Messages');
   await inPage(page, (lab) => lab.kill('n3'));
   await expect(card).toContainText('1 command');
-  await showView(page, 'Ring');
+  await showView(page, 'Overview');
   await goBack(page);
   await expectView(page, 'messages');
   await expect(card).toContainText('1 command');

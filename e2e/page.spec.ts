@@ -113,7 +113,7 @@ test('loading the sample data shows six keys on the ring and in the key list', {
   await stageView(page, 'Versions').getByRole('heading', { level: 2 }).getByRole('button').click();
   await expect(page.getByRole('dialog', { name: 'Keys' }).getByRole('listitem')).toHaveCount(6);
   await page.keyboard.press('Escape');
-  await showTab(page, 'Ring');
+  await showTab(page, 'Overview');
   await clickOnRing(page, page.locator('[data-ring] [data-key="session:5678"]'));
   await showTab(page, 'Versions');
   await expect(page.locator('[data-version][data-status=current]')).toContainText('active');

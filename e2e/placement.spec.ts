@@ -53,7 +53,7 @@ test('the page explains a key’s placement and a request’s quorum; a saved SV
   const messages = page.locator('[data-stage=messages]');
   await expect(messages.getByRole('img', { name: /W = 2 reached/ })).toBeVisible();
   expect(await seriousViolations(messages, 'all')).toEqual([]);
-  await page.getByRole('radio', { name: 'Ring' }).click();
+  await page.getByRole('radio', { name: 'Overview' }).click();
 
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   const download = page.waitForEvent('download');

@@ -143,7 +143,7 @@ for (const speed of ['quickly', 'slowly'] as const)
         inPage(page, (lab) => lab.events({ kind: 'VersionStored' }).map((e) => 'cause' in e && e.cause));
       await expect.poll(causes).toContain('anti-entropy');
 
-      await showTab(page, 'Ring');
+      await showTab(page, 'Overview');
       await click('Add node');
       await click('Add the node');
       await expect(liveNodes(page)).toHaveCount(6);

@@ -21,7 +21,7 @@ import { expect, test } from './support/test';
 
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 /** A restart changes these views: it empties failure detectors and memtables, and starts new Merkle rounds. */
-const RESTARTED_VIEWS = ['Ring', 'Gossip', 'Merkle', 'Storage'];
+const RESTARTED_VIEWS = ['Overview', 'Gossip', 'Merkle', 'Storage'];
 /** The narration and the guarantees report the restart itself, which is a kill in one run and a reload in the other. */
 const ABOUT_THE_RESTART = '[data-caption], [aria-label=Guarantees], [aria-label=Story]';
 /** Each run has its own undo history, so this button is compared before and after the reload instead. */
@@ -106,7 +106,7 @@ async function storyText(page: Page) {
   }
   // A restart resets the count of a hint's delivery attempts.
   const versions = (await viewText(page, 'Versions')).replace(/^sent( \d+×)?$/gm, 'waiting');
-  await viewText(page, 'Ring');
+  await viewText(page, 'Overview');
   // A fault can still be undone after a reload. A branch from before a write is offered only until then.
   const undo = await page.locator(UNDO).filter({ hasNotText: 'the write' }).allTextContents();
   // Which line is open depends on the caption, so compare the lines' headings.

@@ -6,7 +6,7 @@ import { requireProgram } from '../src/classroom/testing/redis-server';
 import { inPage, openQuiet, viewTab } from './support/lab-page';
 import { expect, test } from './support/test';
 
-const VIEWS = ['Ring', 'Messages', 'Versions', 'Gossip', 'Merkle', 'Storage', 'Traffic'];
+const VIEWS = ['Overview', 'Messages', 'Versions', 'Gossip', 'Merkle', 'Storage', 'Traffic'];
 
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
 

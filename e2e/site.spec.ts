@@ -39,7 +39,7 @@ test('the unpacked site zip serves an embed and a lesson, and then an exercise a
     await page.goto(`${address}#exercise=bring-it-home`);
     await page.reload();
     await expect(page.getByRole('complementary', { name: 'Exercise' })).toBeVisible();
-    await showTab(page, 'Ring');
+    await showTab(page, 'Overview');
     await expect(liveNodes(page)).toHaveCount(5);
 
     await page.goto(`${address}#problem=quorum-sizes&n=3&quorum=W2`);

@@ -51,7 +51,7 @@ test('every step of the documented tour works', async ({ page }) => {
   await expect(
     page.getByRole('heading', { name: `${third} crashed and its heartbeat stopped: 4 nodes have marked it down` }),
   ).toBeVisible();
-  await showTab(page, 'Ring');
+  await showTab(page, 'Overview');
 
   await nodeRow(page, third)
     .getByRole('button', { name: `Restart ${third}` })
@@ -61,7 +61,7 @@ test('every step of the documented tour works', async ({ page }) => {
   await showTab(page, 'Versions');
   await showDetails(page);
   await expect(page.locator('[aria-label=Replicas] > li', { hasText: 'from a hint' })).toContainText(third);
-  await showTab(page, 'Ring');
+  await showTab(page, 'Overview');
 
   const openClient = async (name: string): Promise<void> => {
     expect(TOUR, 'the tour names the client').toContain(`*${name}*`);
@@ -91,7 +91,7 @@ test('every step of the documented tour works', async ({ page }) => {
   await page.getByRole('button', { name: 'Put merged value' }).click();
   await showTab(page, 'Versions');
   await expect(page.locator('[data-version][data-status=current]')).toContainText('left, right');
-  await showTab(page, 'Ring');
+  await showTab(page, 'Overview');
 
   await tourButton(page, 'Add node').click();
   await page.getByRole('button', { name: 'Add the node' }).click();

@@ -124,7 +124,7 @@ test('text that a translator has replaced stays current, and no view lets it cha
 
   const data = /\b(cart|ink)\b|^n\d(:\d)?$/;
   await expectProtectedData(operations(page).getByRole('button').first(), data);
-  for (const view of ['Ring', 'Messages', 'Versions', 'Gossip', 'Storage']) {
+  for (const view of ['Overview', 'Messages', 'Versions', 'Gossip', 'Storage']) {
     await showTab(page, view);
     await expectProtectedData(stageView(page, view), data);
     await expectCurrentTranslation(page);

@@ -85,7 +85,8 @@ export const nodeRow = (page: Page, node: string): Locator =>
 export const viewTab = (page: Page, name: string): Locator =>
   page.getByRole('radiogroup', { name: 'View' }).getByRole('radio', { name, exact: true });
 /** The stage while it shows the named view. */
-export const stageView = (page: Page, name: string): Locator => page.locator(`[data-stage=${name.toLowerCase()}]`);
+export const stageView = (page: Page, name: string): Locator =>
+  page.locator(`[data-stage=${name === 'Overview' ? 'ring' : name.toLowerCase()}]`);
 
 /** Opens a view or a tab of the side column, and waits for its lazily loaded content. */
 export async function showTab(page: Page, name: string): Promise<void> {

@@ -25,7 +25,7 @@ export interface View {
   readonly stage?: string;
 }
 
-const PHONE_PARTS = ['Story', 'Ring'];
+const PHONE_PARTS = ['Story', 'Overview'];
 const TABS = ['Events', 'Story'];
 
 const viewPerPanel = (size: View['size'], look: Theme, parts: readonly string[]): readonly View[] =>

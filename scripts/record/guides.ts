@@ -90,7 +90,8 @@ export async function screenshotDemonstration(browser: Browser, address: string,
   await page.waitForTimeout(SETTLE_MS);
   await save('merge');
 
-  await press('Compare');
+  await press('Cluster');
+  await page.getByRole('menuitem', { name: 'Compare designs' }).click();
   await page.locator('[data-comparison=finished]').waitFor();
   await save('compare');
   await page.close();

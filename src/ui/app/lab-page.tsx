@@ -134,16 +134,12 @@ function useDialogRoute(): void {
   }, []);
 }
 
-/**
- * Ends the simplified screen of a first visit when the user acts. A single cut link does not count as an action,
- * because the welcome card asks for a put after it.
- */
+/** Ends the simplified screen of a first visit when the user acts. */
 function useEndFirstScreenOnAction(): void {
   const isMainRun = useRuns(({ shown }) => shown === MAIN_RUN);
   const hasFault = useLastFault(useLab()) !== undefined;
   const hasActed = useViewSelector(
-    ({ view: { requests, ring, links } }) =>
-      requests.recent.size > 0 || ring.change !== undefined || (hasFault && links.cut.size !== 2),
+    ({ view: { requests, ring } }) => requests.recent.size > 0 || ring.change !== undefined || hasFault,
   );
   useEffect(() => {
     if (isMainRun && hasActed) useUiStore.getState().choose({ promptDismissed: true });

@@ -105,7 +105,8 @@ function save(): void {
   if (mainLab === undefined) return;
   // Lessons and exercises reopen from their address, so their runs and branches are not saved.
   const runs = all.filter(({ isAutosaved }) => isAutosaved);
-  const { viewPosition, stage, keptFigure, phoneTab, selectedKey, selectedNode, selectedRequest, forms } = useUiStore.getState();
+  const { viewPosition, stage, keptFigure, phoneTab, selectedKey, selectedNode, selectedRequest, forms } =
+    useUiStore.getState();
   const responses = [...forms].flatMap(([client, { given }]) =>
     given?.single === undefined ? [] : { client, request: given.request, value: toValueInput(given.single) },
   );
@@ -250,7 +251,9 @@ function restoreLabState(lab: ObservableLab, saved: z.output<typeof labSchema>):
 
 function restoreView({ at, responses, ...view }: Workspace['view'], lab: ObservableLab): void {
   const { stage, keptFigure, phoneTab, selectedKey, selectedNode, selectedRequest } = view;
-  withoutHistoryEntry(() => useUiStore.setState({ stage, keptFigure, phoneTab, selectedKey, selectedNode, selectedRequest }));
+  withoutHistoryEntry(() =>
+    useUiStore.setState({ stage, keptFigure, phoneTab, selectedKey, selectedNode, selectedRequest }),
+  );
   for (const { client, request, value } of responses) {
     const read = parseValueInput(value.text, value.type);
     if (read.ok) changeForm(client, (form) => ({ ...form, given: { request, single: read.value } }));

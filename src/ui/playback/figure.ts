@@ -3,24 +3,13 @@
 import { isLoadRequest } from '../../base/load-request-ids';
 import type { Mechanism } from '../../base/view-names';
 import type { Beat } from '../../trace/story/beat';
-import { involvesSiblings, isOneOf, type Kinds } from '../../trace/story/step-kinds';
+import { isAboutConcurrentWrites, isOneOf, type Kinds } from '../../trace/story/step-kinds';
 import type { CaptionedBeat } from '../state/story-store';
 
 const FALLBACKS: Kinds = ['node-skipped', 'hint-stored'];
-const CONFLICTS: Kinds = [
-  'siblings-explained',
-  'siblings-stored',
-  'siblings-from-retry',
-  'read-siblings',
-  'read-merged',
-  'write-discarded',
-  'discard-explained',
-];
 
 const isGenerated = ({ topic, request }: Beat): boolean =>
   topic === 'traffic' || (request !== undefined && isLoadRequest(request));
-
-const isAboutConflict = (step: Beat): boolean => isOneOf(CONFLICTS, step) || involvesSiblings(step.statement);
 
 /** Returns the mechanism of the caption, or else that of the latest one before it which has a mechanism. */
 export function figureOfCaption(caption: CaptionedBeat | undefined, captions: readonly CaptionedBeat[]): Mechanism {
@@ -62,7 +51,7 @@ class FigureChooser {
       this.lastKey = key;
     }
 
-    const isConflict = parts.some(isAboutConflict);
+    const isConflict = isAboutConcurrentWrites(caption);
     if (isConflict) {
       this.conflicts.add(key);
       this.conflictRequest = request;

@@ -39,7 +39,8 @@ export function follow(before: Focus, caption: Caption, following: Following, no
 
   const hasOtherFigure = seen.keptFigure !== last.keptFigure;
   const leavesRecording =
-    ((hasOtherView || hasOtherFigure) && !seen.isLive) || (seen.merkle !== last.merkle && seen.merkle?.round !== undefined);
+    ((hasOtherView || hasOtherFigure) && !seen.isLive) ||
+    (seen.merkle !== last.merkle && seen.merkle?.round !== undefined);
   if (leavesRecording) effects.push({ kind: 'LeaveRecording' });
 
   // A branch inherits its parent's selection, which may be the key of a write that the branch lacks.

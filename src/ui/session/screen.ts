@@ -215,7 +215,10 @@ function ringParts(situation: Situation, layout: Layout): Record<RingPart, boole
   const isDesk = situation.size === 'desk' && !situation.isEmbed;
   const isLaboratory = (layout === 'laboratory' || layout === 'small') && !situation.isCourseRun && !situation.isEmbed;
   // The demo is a lesson, but it has no question that a row could answer.
-  const isDemo = isDesk && situation.lesson?.story.name === 'demo' && !situation.lesson.story.steps.some(({ ask, task }) => ask ?? task);
+  const isDemo =
+    isDesk &&
+    situation.lesson?.story.name === 'demo' &&
+    !situation.lesson.story.steps.some(({ ask, task }) => ask ?? task);
 
   return {
     mechanisms: isLaboratory || isDemo,

@@ -222,7 +222,8 @@ export function showTab(tab: Stage | SideTab): void {
 
 /** Returns what a saved run records of the page, so that it opens at the same place. */
 export function captureViewState({ sessionStart }: { readonly sessionStart: number }): RunSelection {
-  const { viewPosition, selectedKey, selectedNode, selectedRequest, sideTab, stage, keptFigure } = useUiStore.getState();
+  const { viewPosition, selectedKey, selectedNode, selectedRequest, sideTab, stage, keptFigure } =
+    useUiStore.getState();
   const { at, index } = viewPosition === 'live' ? {} : viewPosition;
   return {
     at,

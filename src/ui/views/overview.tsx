@@ -34,8 +34,10 @@ const LEAST = {
   below: { width: 300, height: 520 },
 } as const;
 
-const hasRoomFor = ({ width, height }: Size) => (slot: keyof typeof LEAST): boolean =>
-  width >= LEAST[slot].width && height >= LEAST[slot].height;
+const hasRoomFor =
+  ({ width, height }: Size) =>
+  (slot: keyof typeof LEAST): boolean =>
+    width >= LEAST[slot].width && height >= LEAST[slot].height;
 
 const shapeIn = (room: Size): MechanismsShape => (['column', 'strip', 'bar'] as const).find(hasRoomFor(room)) ?? 'rail';
 
@@ -56,13 +58,16 @@ export function Overview({ figure: given }: { readonly figure?: Mechanism | unde
   const hasLargeRing = useHasLargeRing();
 
   const isLesson = useScreen(({ guide }) => guide !== undefined);
-  const isHighlighted = useScreen(({ guide }) => guide !== undefined && highlightedFigure(currentScene(guide)) !== undefined);
+  const isHighlighted = useScreen(
+    ({ guide }) => guide !== undefined && highlightedFigure(currentScene(guide)) !== undefined,
+  );
   const mayKeep = useShows('user-text') && !isLesson;
   const kept = useUiStore((ui) => (mayKeep ? ui.keptFigure : undefined));
   const followed = useFollowedFigure();
   const figure = given ?? kept ?? followed;
 
-  const room = size && !hasOwnColumn && !hasLargeRing ? { width: size.width / scale, height: size.height / scale } : undefined;
+  const room =
+    size && !hasOwnColumn && !hasLargeRing ? { width: size.width / scale, height: size.height / scale } : undefined;
   const shape = room && hasRows ? shapeIn(room) : undefined;
   const slot = shape ?? (room && figure && figureSlotIn(room, isHighlighted || kept !== undefined));
   const isBelow = slot === 'strip' || slot === 'bar' || slot === 'below';

@@ -1,4 +1,4 @@
-// The stage is the centre of the page. It shows the chosen view, with notices above and below.
+// The stage is the centre of the page. It shows the chosen view, and lays notices over it so that it does not move.
 
 import { Loader } from 'lucide-react';
 import { STAGE_NAMES, type Stage } from '../../../base/view-names';
@@ -66,17 +66,19 @@ export function StagePanel({ only }: { readonly only?: Stage }) {
     >
       <ErrorBoundary name="The stage" resetKey={stage}>
         <WatchBar />
-        <SlowLoadNotice />
-        {isRing && <RingChangeCard />}
         <div className="relative flex min-h-0 flex-1 flex-col">
           <OnStage value={only === undefined}>
             {question === undefined ? view : <WhyView question={question} />}
           </OnStage>
           {isRing && !isPhone && <GuaranteeSlot isOverRing />}
-          <NextAction />
+          <div className="pointer-events-none absolute inset-x-2 bottom-1 z-10 flex flex-col items-center gap-1 *:max-w-[min(44rem,100%)]">
+            <SlowLoadNotice />
+            {isRing && <RingChangeCard />}
+            {isRing && <OwnershipCard />}
+            {isRing && <UntracedLoadNotice />}
+            <NextAction />
+          </div>
         </div>
-        {isRing && <OwnershipCard />}
-        {isRing && <UntracedLoadNotice />}
       </ErrorBoundary>
     </section>
   );

@@ -9,7 +9,7 @@ import { type Dialog, openDialog } from '../../state/ui-store';
 export interface ClusterMenuProps {
   /** On a phone, the menu also has the demo and the help. */
   readonly compact: boolean;
-  /** Whether the menu has Compare, Course and Share, in place of the top bar. */
+  /** Whether the menu has Course and Share, in place of the top bar. */
   readonly hasPages: boolean;
 }
 
@@ -25,9 +25,9 @@ export function ClusterMenuItems({ compact, hasPages }: ClusterMenuProps) {
       <MenuItem onSelect={createDialogOpener('data')}>Import data…</MenuItem>
       <MenuItem onSelect={createDialogOpener('runs')}>Open a run…</MenuItem>
       <hr className="my-1 border-line" />
+      <MenuItem onSelect={() => navigate(COMPARE_ROUTE)}>Compare designs</MenuItem>
       {hasPages && (
         <>
-          <MenuItem onSelect={() => navigate(COMPARE_ROUTE)}>Compare designs</MenuItem>
           <MenuItem onSelect={() => navigate(COURSE_ROUTE)}>Course</MenuItem>
           <MenuItem onSelect={createDialogOpener('share')}>Share…</MenuItem>
         </>

@@ -1,11 +1,12 @@
 // The header: the cluster's mode with N, R and W, the view tabs, and the menus.
 
-import { ChevronDown } from 'lucide-react';
+import { ChevronDown, PanelLeftClose, PanelLeftOpen } from 'lucide-react';
 import { ToggleGroup } from 'radix-ui';
 import { parseStage, STAGE_NAMES, type Stage } from '../../../base/view-names';
 import { navigate } from '../../browser/address';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { Button } from '../../components/button';
+import { IconButton } from '../../components/icon-button';
 import { Logo } from '../../components/logo';
 import { Menu } from '../../components/menu';
 import { MenuItem } from '../../components/menu-item';
@@ -15,7 +16,7 @@ import { SettingsChip } from '../../features/laboratory/settings/settings-chip';
 import { datacenterNames } from '../../selectors/datacenters';
 import type { ScreenSize } from '../../session/screen';
 import { useScreen, useShows } from '../../session/use-screen';
-import { COMPARE_ROUTE, COURSE_ROUTE } from '../../state/routes';
+import { COURSE_ROUTE } from '../../state/routes';
 import { openDialog, showTab, useUiStore } from '../../state/ui-store';
 import { HelpMenu } from './appearance-menu';
 import type { ClusterMenuProps } from './cluster-menu-items';
@@ -33,17 +34,19 @@ export function TopBar({ screen, hasViews }: { readonly screen: ScreenSize; read
   // With regions, the level is chosen beside Put and Get.
   const hasRegions = datacenterNames(useLab().config).length > 1;
   const hasSteppers = useShows('quorum-steppers') && !hasRegions;
-  const hasPages = isDesk && !isSimplified;
+  const canFold = useScreen(({ layout }) => layout === 'laboratory');
+
   return (
     <header
       className={`@container flex shrink-0 items-center gap-x-2 border-b border-line bg-bg px-3.5 max-sm:px-2 ${isDesk ? 'h-12' : 'flex-wrap'}`}
     >
+      {canFold && <FoldButton />}
       <h1 className={isPhone && !isSimplified ? 'sr-only' : ''}>
         <Logo nameClass={isSimplified && !isDesk ? '' : '@max-[76rem]:sr-only'} />
       </h1>
       {/* A fixed width keeps the tabs in place when the steppers appear. */}
       <div
-        className={`flex min-h-11 min-w-0 low:min-h-9 items-center gap-1 ${isDesk ? 'w-[min(29.5rem,35.5%)]' : 'flex-1'}`}
+        className={`flex min-h-11 min-w-0 low:min-h-9 items-center gap-1 ${isDesk ? 'w-[min(29.5rem,33%)]' : 'flex-1'}`}
       >
         <SettingsChip hasSteppers={hasSteppers} />
         {hasSteppers && <QuorumSteppers />}
@@ -56,12 +59,9 @@ export function TopBar({ screen, hasViews }: { readonly screen: ScreenSize; read
       >
         {hasViews && <ViewTabs isPhone={isPhone} />}
       </div>
-      <ClusterMenu compact={isPhone} hasPages={!hasPages} />
-      {hasPages && (
+      <ClusterMenu compact={isPhone} hasPages={!isDesk} />
+      {isDesk && (
         <>
-          <Button size="narrow" title="Replay this run under other settings" onClick={() => navigate(COMPARE_ROUTE)}>
-            Compare
-          </Button>
           <Button size="narrow" onClick={() => navigate(COURSE_ROUTE)}>
             Course
           </Button>
@@ -72,6 +72,20 @@ export function TopBar({ screen, hasViews }: { readonly screen: ScreenSize; read
       )}
       {!isPhone && <HelpMenu />}
     </header>
+  );
+}
+
+/** Lets a presenter give the side column's room to the stage. */
+function FoldButton() {
+  const isFolded = useUiStore((ui) => ui.isSideFolded);
+  return (
+    <IconButton
+      small
+      icon={isFolded ? PanelLeftOpen : PanelLeftClose}
+      label={isFolded ? 'Show the side column' : 'Hide the side column'}
+      className="-ml-1.5"
+      onClick={() => useUiStore.setState({ isSideFolded: !isFolded })}
+    />
   );
 }
 

@@ -38,7 +38,7 @@ export function MechanismRows({ open, look }: MechanismRowsProps) {
   return (
     <div data-rows="" className={`flex shrink-0 border-line bg-panel ${all}`}>
       {MECHANISMS.map((mechanism) => {
-        const { Row } = MECHANISM_PARTS[mechanism];
+        const { Row } = MECHANISM_PARTS[mechanism] ?? {};
         const isKept = mechanism === kept;
         const isOpen = open.includes(mechanism);
 
@@ -55,7 +55,9 @@ export function MechanismRows({ open, look }: MechanismRowsProps) {
               onClick={() => useUiStore.setState({ keptFigure: isKept ? undefined : mechanism })}
               className={`grid grid-rows-[1fr_1.15fr] border-line text-left -outline-offset-2 ${row} ${isOpen ? 'bg-accent-soft' : 'hover:bg-raised'}`}
             >
-              <span className={`col-start-2 row-start-1 flex items-center gap-1.5 leading-tight font-medium ${name} ${isOpen ? 'text-accent' : 'text-ink-2'}`}>
+              <span
+                className={`col-start-2 row-start-1 flex items-center gap-1.5 leading-tight font-medium ${name} ${isOpen ? 'text-accent' : 'text-ink-2'}`}
+              >
                 {MECHANISM_NAMES[mechanism]}
                 {isKept && look === 'list' && (
                   <span className="ml-auto flex items-center gap-1 font-normal">
@@ -64,7 +66,7 @@ export function MechanismRows({ open, look }: MechanismRowsProps) {
                 )}
               </span>
               <span id={`${id}${mechanism}`} className="contents">
-                <Row />
+                {Row && <Row />}
               </span>
             </button>
           </ErrorBoundary>

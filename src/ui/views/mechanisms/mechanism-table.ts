@@ -1,10 +1,16 @@
 // Each mechanism's row and figure. They load after the first paint, so that they do not delay the first put.
 import type { ComponentType } from 'react';
 import type { Mechanism } from '../../../base/view-names';
+import { prefetchedComponent } from '../../browser/lazy-component';
 
 interface MechanismParts {
   readonly Row: ComponentType;
   readonly Figure: ComponentType;
 }
 
-export const MECHANISM_PARTS: Readonly<Partial<Record<Mechanism, MechanismParts>>> = {};
+export const MECHANISM_PARTS: Readonly<Partial<Record<Mechanism, MechanismParts>>> = {
+  ring: {
+    Row: prefetchedComponent(async () => (await import('./ring-row')).RingRow),
+    Figure: prefetchedComponent(async () => (await import('./walk-figure')).WalkFigure),
+  },
+};

@@ -39,7 +39,10 @@ export function Mechanisms({ shape }: { readonly shape: MechanismsShape }) {
   return (
     <section ref={region} aria-label="Mechanisms" className={`flex size-full ${CLASSES[shape].region}`}>
       {open.length > 0 && (
-        <div data-figures="" className={`flex min-h-0 min-w-0 flex-col divide-line border-line bg-panel ${CLASSES[shape].figures}`}>
+        <div
+          data-figures=""
+          className={`flex min-h-0 min-w-0 flex-col divide-line border-line bg-panel ${CLASSES[shape].figures}`}
+        >
           {open.map((mechanism) => (
             <OpenFigure key={mechanism} mechanism={mechanism} />
           ))}

@@ -32,7 +32,9 @@ export function usePlacement(): { readonly ring: Ring; readonly placement: Place
   const ring = useMemo(() => ringOf(config, changes), [config, changes]);
 
   // In a question or a task about a key that is not stored yet, its replicas may be the answer.
-  const isAsked = useScreen(({ guide }) => guide?.phase === 'asking' || guide?.story.steps[guide.step]?.task !== undefined);
+  const isAsked = useScreen(
+    ({ guide }) => guide?.phase === 'asking' || guide?.story.steps[guide.step]?.task !== undefined,
+  );
   const isSecret = hidden.includes('preference-list') || (isAsked && !view.versions.has(key ?? ''));
   const hasFallbacks = key !== undefined && !isSecret && !hidden.includes('hint');
   const fallbacks = useStableValue(hasFallbacks ? fallbacksOf(view, key, followed) : []);

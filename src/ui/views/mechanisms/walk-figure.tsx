@@ -40,7 +40,9 @@ export function WalkFigure() {
 
         return (
           <svg aria-hidden {...{ width, height }} data-selected-key={name} className="block overflow-visible">
-            {isStacked && <path d={lensPath(line, circle, steps.at(-1)?.angle ?? 0, fontPx)} fill="var(--accent-soft)" />}
+            {isStacked && (
+              <path d={lensPath(line, circle, steps.at(-1)?.angle ?? 0, fontPx)} fill="var(--accent-soft)" />
+            )}
             {circle && (
               <g transform={`translate(${circle.x} ${circle.y})`}>
                 <WalkRing {...{ ring, walk, marked, fontPx }} radius={circle.radius} />
@@ -63,7 +65,8 @@ function noteOf(ring: Ring, placement: Placement | undefined, hidesHash: boolean
 
   const { token, replicas, fallbacks, walk } = placement;
   if (fallbacks.length > 0) {
-    const role = fallbacks.length === 1 ? 'a fallback that stands in for a replica' : 'fallbacks that stand in for replicas';
+    const role =
+      fallbacks.length === 1 ? 'a fallback that stands in for a replica' : 'fallbacks that stand in for replicas';
     return `The walk goes on to ${nodeListText(fallbacks)}: ${role}.`;
   }
 

@@ -59,11 +59,25 @@ export function WalkLine({ steps, down, width, fontPx }: WalkLineProps) {
                     rx={0.42 * fontPx}
                     strokeDasharray={dashes}
                   />
-                  <text x={x} y={badgeY} fill={ink} textDecoration={isDown ? 'line-through' : undefined} {...CENTRED} {...UNTRANSLATED}>
+                  <text
+                    x={x}
+                    y={badgeY}
+                    fill={ink}
+                    textDecoration={isDown ? 'line-through' : undefined}
+                    {...CENTRED}
+                    {...UNTRANSLATED}
+                  >
                     {name}
                   </text>
                 </g>
-                <text x={x} y={WALK_EM.role * fontPx} fontSize={roleFontPx(fontPx)} fontWeight={400} fill="var(--ink-2)" {...CENTRED}>
+                <text
+                  x={x}
+                  y={WALK_EM.role * fontPx}
+                  fontSize={roleFontPx(fontPx)}
+                  fontWeight={400}
+                  fill="var(--ink-2)"
+                  {...CENTRED}
+                >
                   {role}
                 </text>
               </>

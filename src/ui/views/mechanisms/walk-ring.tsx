@@ -53,14 +53,22 @@ export const WalkRing = memo(function WalkRing({ ring, walk, marked, radius, fon
       {marked !== undefined && (
         <path
           data-ranges-of={marked}
-          d={arcs.map((arc) => bandPath(inner - 3, radius, { start: arc.start - start, end: arc.end - start })).join('')}
+          d={arcs
+            .map((arc) => bandPath(inner - 3, radius, { start: arc.start - start, end: arc.end - start }))
+            .join('')}
           fill="var(--ink)"
           stroke="var(--ink)"
         />
       )}
       <path d={gaps.join('')} stroke="var(--panel)" strokeWidth="1.3" />
       {walk !== undefined && (
-        <circle data-part="key" cy={thickness / 2 - radius} r={0.62 * thickness} fill="var(--ink)" stroke="var(--panel)" />
+        <circle
+          data-part="key"
+          cy={thickness / 2 - radius}
+          r={0.62 * thickness}
+          fill="var(--ink)"
+          stroke="var(--panel)"
+        />
       )}
       {fits(heading, fontPx) && (
         <text y={hasDetail ? -0.6 * fontPx : 0} fontSize={fontPx} fontWeight={600} fill="var(--ink)" {...CENTRED}>

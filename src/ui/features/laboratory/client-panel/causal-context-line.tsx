@@ -10,7 +10,7 @@ import { adoptLastValue, canAdoptLastValue } from '../../../state/client-form';
 import { changeForm } from '../../../state/clients';
 import { useIsRestoring } from '../../../state/restoring';
 import { openDialog } from '../../../state/ui-store';
-import { describeCausalContext, isBehindStoredClock, returnedValuesText } from './causal-context-text';
+import { describeCausalContext, isBehindStoredClock } from './causal-context-text';
 import type { useClient } from './use-client';
 
 export function CausalContextLine({ client }: { readonly client: ReturnType<typeof useClient> }) {
@@ -20,7 +20,6 @@ export function CausalContextLine({ client }: { readonly client: ReturnType<type
   const isOutdated = useViewSelector(
     ({ view }) => sharesClock && known !== undefined && isBehindStoredClock(known, view.versions.get(form.key)),
   );
-  const values = useViewSelector(({ view }) => known && returnedValuesText(known, view.versions.get(form.key)));
   const reloaded = useViewSelector(({ view }) => view.cluster.firstSession > 1);
   const canAct = useCanAct();
   if (useIsRestoring(useLab())) return null; // the contexts come back with the history
@@ -41,7 +40,6 @@ export function CausalContextLine({ client }: { readonly client: ReturnType<type
           isOutdated,
         })}
       />
-      {hasSiblings && !isOutdated && values !== undefined && `, ${values}`}
       {hasSiblings && (
         <>
           {' · '}

@@ -17,17 +17,13 @@ describe('causal context text', () => {
         conflicts: 'siblings',
         reloaded: false,
       });
-    expect(contextText('phone')).toBe(
-      'phone has no context for this key: a put is blind and keeps existing values as siblings',
-    );
+    expect(contextText('phone')).toBe('phone has no context for this key: a put is blind and replaces nothing');
     const { at } = await phone.put('cart', 'a', { via: 'n1' });
     await laptop.get('cart');
     await laptop.put('cart', 'b', { blind: true });
     await phone.put('cart', 'c');
     await phone.get('cart');
-    expect(contextText('phone')).toMatch(
-      /^phone has the context of 2 siblings \(.+\) from its last get: a put replaces both$/,
-    );
+    expect(contextText('phone')).toMatch(/^phone has the context of 2 siblings: a put replaces both$/);
     expect(contextText('phone', at)).toMatch(/^phone has context n\d:1 from its last put$/);
     const known = lastResponseOf(lab.view('requests'), 'phone', 'cart')?.context;
     const { request } = await phone.put('cart', 'd');
@@ -45,13 +41,13 @@ describe('causal context text', () => {
       reloaded: true,
     } as const;
     expect(describeCausalContext(input)).toBe(
-      'phone has no context for this key since the reload: a put is blind and overwrites the current value',
+      'phone has no context since the reload: a put is blind and overwrites the value',
     );
     expect(describeCausalContext({ ...input, blind: true })).toBe(
-      'a blind put omits the context of phone and overwrites the current value',
+      'a blind put omits the context and overwrites the value',
     );
     expect(describeCausalContext({ ...input, consistency: 'ap', conflicts: 'last-write-wins' })).toContain(
-      'a put is blind and overwrites any value with an older timestamp',
+      'a put is blind and replaces any older value',
     );
   });
 });

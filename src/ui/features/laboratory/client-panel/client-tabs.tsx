@@ -62,7 +62,7 @@ export function ClientTabs({ children, isRow = false }: { readonly children: Rea
                 </Tabs.Trigger>
               ))}
             </Tabs.List>
-            {clients.length < MAX_CLIENTS && !isSimplified && hasOthers && (
+            {clients.length < MAX_CLIENTS && !isSimplified && hasOthers && (showsOptions || !hasOptions) && (
               <IconButton icon={Plus} label="Add a client" small onClick={addAndNameClient} />
             )}
             <span className="flex-1" />

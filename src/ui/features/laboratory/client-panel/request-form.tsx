@@ -69,7 +69,7 @@ export function RequestForm({ isRow = false }: { readonly isRow?: boolean }) {
       />
       {form.key !== form.key.trim() && <p className="text-xs text-ink-2">This key begins or ends with whitespace.</p>}
       <ValueField client={client} />
-      <div data-in-row="" className="flex flex-wrap items-center gap-1.5 self-start">
+      <div data-in-row="" className="flex flex-wrap items-center gap-1 self-start">
         <Button
           look="primary"
           size="narrow"
@@ -96,10 +96,12 @@ export function RequestForm({ isRow = false }: { readonly isRow?: boolean }) {
         )}
       </div>
       {!isSimplified && <LevelControl />}
-      <RequestQueueLine client={client.name}>
-        {!isSimplified && hasContext && <CausalContextLine client={client} />}
-        {isRow && !hasContext && <p className="h-lh text-xs" />}
-      </RequestQueueLine>
+      <div className={isRow || isSimplified ? 'empty:hidden' : 'min-h-8'}>
+        <RequestQueueLine client={client.name}>
+          {!isSimplified && hasContext && <CausalContextLine client={client} />}
+          {isRow && !hasContext && <p className="h-lh text-xs" />}
+        </RequestQueueLine>
+      </div>
       <RequestOptions client={client} />
     </form>
   );
@@ -229,9 +231,14 @@ function ViaMenu({ via, onChange }: { readonly via: string; readonly onChange: (
   return (
     <Menu
       trigger={
-        <Button size="narrow" className="max-w-26 text-ink-2" title="Node that receives the request">
+        <Button
+          look="quiet"
+          size="tiny"
+          className="h-8! max-w-20 gap-0.5! pr-0! text-xs"
+          title="Node that receives the request"
+        >
           <span className="truncate">{text}</span>
-          <ChevronDown aria-hidden size="0.875rem" className="shrink-0" />
+          <ChevronDown aria-hidden size="0.75rem" className="shrink-0" />
         </Button>
       }
     >

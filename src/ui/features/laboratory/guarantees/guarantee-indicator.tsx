@@ -20,7 +20,9 @@ export function GuaranteeIndicator() {
   const { icon: Icon, look } = STYLES[state];
 
   // With nothing to report, the indicator stays only while it is open or has the focus. The palette opens it.
-  const isQuiet = (state === 'not-checked' && without === undefined) || (state === 'holds' && !hasTraffic);
+  // The Overview's rows say whether replicas differ.
+  const isQuiet =
+    state === 'not-yet' || (state === 'not-checked' && without === undefined) || (state === 'holds' && !hasTraffic);
   useAnnouncement(state === 'broken' || state === 'lost' ? text : undefined, hasTraffic ? 'routine' : 'verdict');
 
   return (
@@ -72,9 +74,9 @@ function guaranteeHeadline(
   }
   if (broken !== undefined) return { state: 'broken', text: `Violated: ${broken}` };
   if (first('lost') !== undefined) return { state: 'lost', text: 'Acknowledged data was lost' };
-  if (!hasTraffic && first('not-yet') !== undefined) return { state: 'not-yet', text: 'Replicas differ' };
   if (exempt !== undefined) return { state: 'exempt', text: `Not guaranteed: ${exempt}` };
   if (first('undecided') !== undefined) return { state: 'undecided', text: 'Guarantee check inconclusive' };
+  if (!hasTraffic && first('not-yet') !== undefined) return { state: 'not-yet', text: 'Not converged yet' };
   if (first('holds') === undefined) return { state: 'not-checked', text: 'Guarantees not checked' };
   if (hasTraffic) return { state: 'holds', text: 'No write lost' };
   return {

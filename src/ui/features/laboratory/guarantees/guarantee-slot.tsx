@@ -5,13 +5,13 @@ import { useShows } from '../../../session/use-screen';
 
 const GuaranteeIndicator = prefetchedComponent(async () => (await import('./guarantee-indicator')).GuaranteeIndicator);
 
-/** `isOverRing` puts it in the top right corner, which the ring leaves free. */
+/** `isOverRing` puts it in the top left corner, which the network leaves free. */
 export function GuaranteeSlot({ isOverRing = false }: { readonly isOverRing?: boolean }) {
   const isShown = useShows('guarantees');
   if (!isShown) return null;
   return (
     <div
-      className={`flex min-h-7 min-w-0 ${isOverRing ? 'absolute top-2.5 right-3 max-w-[min(18rem,42%)]' : 'max-sm:max-w-[48%] max-sm:shrink-0 low:max-w-32 low:shrink-0'}`}
+      className={`flex min-h-7 min-w-0 ${isOverRing ? 'absolute top-4 left-4 max-w-[min(16rem,42%)]' : 'max-sm:max-w-[48%] max-sm:shrink-0 low:max-w-32 low:shrink-0'}`}
     >
       <GuaranteeIndicator />
     </div>

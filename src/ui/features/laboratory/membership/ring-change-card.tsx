@@ -1,4 +1,4 @@
-// Describes a blocked or queued ring change in a card above the ring.
+// Describes a blocked or queued ring change in a card over the stage.
 
 import { usFromMs } from '../../../../base/ids';
 import { ringWaitCause } from '../../../../trace/facts/ring-wait';
@@ -29,7 +29,7 @@ export function RingChangeCard() {
   return (
     <aside
       aria-label="Ring membership change"
-      className="mx-4 mt-3 max-h-28 shrink-0 overflow-auto rounded-xl border border-line bg-panel px-4 py-2 shadow-raised"
+      className="pointer-events-auto max-h-28 self-start sm:max-w-[min(28rem,45%)]! overflow-auto rounded-xl border border-line bg-panel px-3 py-1.5 shadow-raised"
     >
       <p className="font-semibold">
         {describeRingChange(next)}

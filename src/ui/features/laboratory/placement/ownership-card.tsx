@@ -31,7 +31,7 @@ export function OwnershipCard() {
   return (
     <aside
       aria-label="Placement explanation"
-      className="mx-4 mb-2 flex max-h-32 shrink-0 gap-2 rounded-xl border border-line bg-panel py-2 pr-1.5 pl-4 shadow-raised"
+      className="pointer-events-auto flex max-h-32 self-end sm:max-w-[50%]! gap-2 rounded-xl border border-line bg-panel py-2 pr-1.5 pl-4 shadow-raised"
     >
       <Announced key={explanation} kind="routine" className="min-w-0 flex-1 overflow-auto break-words">
         <strong className="font-semibold">

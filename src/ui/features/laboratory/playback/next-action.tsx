@@ -16,9 +16,9 @@ import { playbackOf, usePlayback } from '../../../playback/store';
 const NOTE_MS = 4000;
 
 const LOOK =
-  'pointer-events-none absolute inset-x-1 bottom-1 z-10 mx-auto flex w-fit flex-wrap items-center justify-center gap-x-2 gap-y-1 rounded-lg border border-accent bg-panel px-3 py-1 text-center [overflow-wrap:anywhere] small:bottom-0 small:px-2 small:py-0.5 small:text-xs';
+  'flex flex-wrap items-center justify-center gap-x-2 gap-y-1 rounded-lg border border-accent bg-panel px-3 py-1 text-center [overflow-wrap:anywhere] small:px-2 small:py-0.5 small:text-xs';
 
-const ABOVE_GIVE_UP = 'max-sm:bottom-8!';
+const ABOVE_GIVE_UP = 'max-sm:mb-7';
 
 function describeWait({ queue, clock, page }: Playback) {
   if (queue.wait === undefined || page.position !== 'live') return undefined;

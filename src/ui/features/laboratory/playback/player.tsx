@@ -1,12 +1,14 @@
 // The player below the stage: playback buttons, the caption, a scrubber, and the menu of runs.
 
 import type { ReactNode } from 'react';
+import { countOf } from '../../../../base/text/count-of';
 import { prefetchedComponent } from '../../../browser/lazy-component';
 import { useLab } from '../../../context/lab-context';
 import { modeOf } from '../../../playback/clock';
 import { usePlayback } from '../../../playback/store';
-import { useScreen } from '../../../session/use-screen';
+import { useScreen, useShows } from '../../../session/use-screen';
 import { useReplay } from '../../../state/rerun-playback';
+import { useStoryStore } from '../../../state/story-store';
 import { RunsMenu } from '../saved-runs/runs-menu';
 import { LabClock } from './lab-clock';
 import { PlaybackControls } from './playback-controls';
@@ -26,15 +28,17 @@ export function Player({ controls }: PlayerProps) {
   const isResting = usePlayback(useLab(), ({ clock }) => modeOf(clock) === 'rest');
 
   const timeRow = (
-    <div className={`flex min-w-0 items-center ${isPhone ? 'flex-1 basis-36 gap-1' : 'col-span-full gap-3'}`}>
+    <div
+      className={`flex min-w-0 items-center ${isPhone ? 'flex-1 basis-36 gap-1' : 'gap-2 @max-lg:col-span-full @2xl:col-span-full'}`}
+    >
       <div className="relative h-6 min-w-0 flex-1 pointer-coarse:h-11">
         <Scrubber />
         {isResting && <RestNotice />}
       </div>
-      <span className={isPhone ? 'sr-only' : 'flex min-w-[10ch] justify-end'}>
+      <span className={isPhone ? 'sr-only' : 'flex min-w-[10ch] justify-end @max-2xl:sr-only'}>
         <LabClock compact />
       </span>
-      {isPhone && <SpeedControl compact />}
+      <SpeedControl compact={isPhone} />
       <RunsMenu />
     </div>
   );
@@ -52,13 +56,10 @@ export function Player({ controls }: PlayerProps) {
   ) : (
     <section
       aria-label="Player"
-      className="@container grid shrink-0 grid-cols-[auto_minmax(0,1fr)_auto] items-center gap-x-3 border-t border-line px-3.5 pt-0.5"
+      className="@container grid shrink-0 grid-cols-[auto_minmax(0,1fr)] items-center gap-x-4 border-t border-line px-3.5 pt-0.5"
     >
       <PlaybackControls compact={false} />
       <CaptionSlot className="h-12 @max-2xl:order-first @max-2xl:col-span-full" />
-      <div className="col-start-3">
-        <SpeedControl compact={false} />
-      </div>
       {timeRow}
     </section>
   );
@@ -84,6 +85,16 @@ export const PlainPlayer = () => (
 /** Takes the caption's room before the caption has loaded, so that the diagram does not move when it appears. */
 function CaptionSlot({ className }: { readonly className: string }) {
   const hasSummary = useReplay() === 'summary';
+  const isFirstScreen = useShows('welcome');
+  const hasCaption = useStoryStore(({ current, steppedTo }) => (current ?? steppedTo) !== undefined);
+  const { n } = useLab().config;
+
+  if (isFirstScreen && !hasCaption)
+    return (
+      <p className={`${className} content-center text-base font-semibold @2xl:text-xl`}>
+        Press Put to store a value on {countOf(n, 'node')}.
+      </p>
+    );
 
   // A summary can be longer than a caption, and must not be cut.
   return (

@@ -1,6 +1,6 @@
 // Opens the player's options: speed, Every step and Wait.
 
-import { ChevronDown, Hourglass } from 'lucide-react';
+import { ChevronUp, Hourglass } from 'lucide-react';
 import { isLargeCluster } from '../../../../base/cluster-size';
 import { lazyComponent, prefetchedComponent } from '../../../browser/lazy-component';
 import { Button } from '../../../components/button';
@@ -22,15 +22,16 @@ export function SpeedControl({ compact }: { readonly compact: boolean }) {
       className="max-h-(--radix-popover-content-available-height) w-72 overflow-y-auto p-4 pointer-coarse:w-80"
       trigger={
         <Button
-          look={compact ? 'quiet' : 'plain'}
-          size={compact ? 'tiny' : 'narrow'}
+          look="quiet"
+          size="tiny"
+          className={compact ? '' : 'text-xs'}
           title="Speed, captions and waiting"
           aria-label={`Speed ${speed}${waits ? ', waiting between actions' : ''}`}
         >
           {waits && <Hourglass aria-hidden size="0.875rem" className="text-accent" />}
           {compact ? speed : `Speed: ${speed}`}
           {isLarge && <ActualSpeed compact={compact} />}
-          {!compact && <ChevronDown aria-hidden size="0.875rem" />}
+          {!compact && <ChevronUp aria-hidden size="0.875rem" />}
         </Button>
       }
     >

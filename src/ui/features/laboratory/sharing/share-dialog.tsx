@@ -86,8 +86,8 @@ const STARTS = [
 ] as const;
 
 /** The key and the view stay selected. A selected node or request would distract from the story. */
-function fromBeginning({ shown: { key, stage } = {}, ...run }: Run): Run {
-  return { ...run, shown: { key, stage, tab: 'story', fromStart: true } };
+function fromBeginning({ shown: { key, stage, figure } = {}, ...run }: Run): Run {
+  return { ...run, shown: { key, stage, figure, tab: 'story', fromStart: true } };
 }
 
 const AS_SHOWN = 'as shown';

@@ -37,7 +37,9 @@ function earlierViews(lab: ObservableLab): readonly ViewChange[] {
   if (stored !== undefined) return stored;
 
   const inherited = parent === undefined ? [] : viewsOf(parent).filter(({ at }) => at <= lab.now());
-  return inherited.length > 0 ? inherited : [{ at: labTime(0), stage: source?.shown?.stage ?? 'ring', figure: source?.shown?.figure }];
+  return inherited.length > 0
+    ? inherited
+    : [{ at: labTime(0), stage: source?.shown?.stage ?? 'ring', figure: source?.shown?.figure }];
 }
 
 /** Records the views of the displayed run from now on. */
@@ -67,7 +69,9 @@ function record(): void {
 }
 
 const isSameView = (a: OpenView, b: OpenView | undefined): boolean =>
-  (['stage', 'figure', 'node', 'key', 'peer', 'range', 'pair'] as const).every((field) => `${a[field]}` === `${b?.[field]}`);
+  (['stage', 'figure', 'node', 'key', 'peer', 'range', 'pair'] as const).every(
+    (field) => `${a[field]}` === `${b?.[field]}`,
+  );
 
 /** At the limit, the oldest change is dropped. */
 function withView(log: ViewLog, view: OpenView, lab: ObservableLab): ViewLog {

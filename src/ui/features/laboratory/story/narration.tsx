@@ -77,7 +77,8 @@ function connect(lab: ObservableLab): () => void {
     recordedView: (caption) => feed.recordedView(caption),
   });
   const changeView = (effect: ViewEffect): void => {
-    if (effect.kind === 'OpenView') withoutHistoryEntry(() => useUiStore.setState({ stage: effect.stage, keptFigure: effect.keptFigure }));
+    if (effect.kind === 'OpenView')
+      withoutHistoryEntry(() => useUiStore.setState({ stage: effect.stage, keptFigure: effect.keptFigure }));
     else {
       overridden.add(lab);
       feed.recording = undefined;

@@ -1,4 +1,4 @@
-// Notices about generated load, shown next to the main diagram.
+// Notices about generated load, shown over the main diagram.
 import { useEffect, useState } from 'react';
 import { isLoadRunning } from '../../../../trace/views/load-views';
 import { ignoreDoubleClick } from '../../../browser/single-click';
@@ -39,7 +39,7 @@ function SlowLoadNoticeBody() {
   return (
     <aside
       aria-label="Slow load"
-      className="mx-3.5 mt-2 flex shrink-0 items-center gap-3 rounded-xl border border-warn bg-panel px-3 py-1 max-sm:text-xs"
+      className="pointer-events-auto flex items-center gap-3 rounded-xl border border-warn bg-panel px-3 py-1 max-sm:text-xs"
     >
       <p className="min-w-0 flex-1">
         The workers cannot keep up, so lab time runs slowly.
@@ -57,7 +57,7 @@ export function UntracedLoadNotice() {
   );
   if (names === '') return null;
   return (
-    <p className="px-4 pb-1 text-center text-xs text-ink-2">
+    <p className="pointer-events-auto rounded-md bg-stage px-2 text-center text-xs text-ink-2">
       Keys and versions written by{' '}
       <Button look="link" onClick={() => showTab('traffic')}>
         {names}
