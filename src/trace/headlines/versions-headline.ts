@@ -108,6 +108,41 @@ export function latestWriteLostTo(winner: VersionNode, { fates, summary }: KeyFa
     .at(-1);
 }
 
+/** Returns the versions that the headline is about, oldest first: the current ones, and any that lose to them. */
+export function featuredVersions(headline: VersionsHeadline, { key, summary }: KeyFacts): readonly VersionNode[] {
+  const named = 'version' in headline ? headline.version : undefined;
+  const falseSiblings = [...key.holders.values()].flatMap((holder) => holder.falseSiblings);
+  const ids = new Set([...[...summary.siblings, ...summary.losing, named].map((one) => one?.id), ...falseSiblings]);
+
+  const all = [...key.versions.values()];
+  const featured = all.filter(({ id }) => ids.has(id));
+  return featured.length > 0 ? featured : all.slice(-1);
+}
+
+/** Whether a write or a delete has been undone, or will be. In `cp`, ordering two overlapping writes loses neither. */
+export const reportsLoss = (headline: VersionsHeadline): boolean =>
+  headline.kind === 'lost' || headline.kind === 'resurrected' || (headline.kind === 'discarded' && !headline.byCounter);
+
+/** Returns the nodes that store every sibling, as a replica or in hints. */
+export function nodesWithAllSiblings({ key, siblings, nodes, hints }: KeyState): readonly NodeId[] {
+  const stores = (node: NodeId, id: string) =>
+    key?.holders.get(node)?.holds.includes(id) ||
+    hints.some(({ holder, holds }) => holder === node && holds.includes(id));
+
+  return [...new Set([...nodes, ...hints.map(({ holder }) => holder)])]
+    .filter((node) => siblings.every(({ id }) => stores(node, id)))
+    .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+}
+
+export function discardText({
+  byCounter,
+  isPending,
+  version,
+}: Extract<VersionsHeadline, { kind: 'discarded' }>): string {
+  const rule = byCounter ? 'The higher counter' : 'Last-write-wins';
+  return `${rule} ${isPending ? 'will discard' : 'discarded'} ${version.label}`;
+}
+
 /** Stands for the key's name, where the view puts its key chooser. */
 export const KEY = '{key}';
 const MAX_NAMED_NODES = 3;
@@ -133,11 +168,8 @@ export function versionsHeadlineText(headline: VersionsHeadline): string {
     }
     case 'siblings':
       return `${KEY} has ${headline.labels.length} siblings${headline.shareClock ? ', stored under one shared clock' : ': their writes were concurrent'}`;
-    case 'discarded': {
-      const { byCounter, isPending, version } = headline;
-      const rule = byCounter ? 'The higher counter' : 'Last-write-wins';
-      return `${rule} ${isPending ? 'will discard' : 'discarded'} ${version.label} of ${KEY}`;
-    }
+    case 'discarded':
+      return `${discardText(headline)} of ${KEY}`;
 
     case 'agree': {
       const { replicas, version } = headline;

@@ -9,13 +9,16 @@ import { useLab, useViewSource } from './lab-context';
 
 const NO_SOURCE = { subscribe: () => () => undefined, snapshot: () => NOT_INSPECTED };
 
-/** Returns the query's result at the displayed time, or at the fixed time `at`. Queries are compared by value. */
-export function useInspection<Q extends Query>(query: Q | undefined, at?: LabTime): Inspection<Q> {
+/**
+ * Returns the query's result at the displayed time, or at the fixed time `at`. Queries are compared by value. A change
+ * of `epoch` discards the result and repeats the query at once, even during playback.
+ */
+export function useInspection<Q extends Query>(query: Q | undefined, at?: LabTime, epoch?: string): Inspection<Q> {
   const lab = useLab();
   const views = useViewSource();
   const past = useMemo(() => new PastInspector(lab), [lab]);
   useEffect(() => () => past.close(), [past]);
-  const text = query && JSON.stringify({ query, at });
+  const text = query && JSON.stringify({ query, at, epoch });
   const source = useMemo(
     () => (text === undefined ? undefined : new InspectionSource<Q>(lab, past, JSON.parse(text).query)),
     [lab, past, text],

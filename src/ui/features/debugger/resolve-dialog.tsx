@@ -8,6 +8,7 @@ import { reportUnlessCancelled, withChunkRetry } from '../../browser/chunk-retry
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';
 import { TextArea } from '../../components/fields';
+import { ScrollRegion } from '../../components/scroll-region';
 import { SegmentedControl } from '../../components/segmented-control';
 import { useActions, useLab, useViewSelector } from '../../context/lab-context';
 import { useCanAct } from '../../context/page-context';
@@ -270,7 +271,6 @@ function SiblingChoice({ siblings, origins, base, disabled, onKeep, onEdit }: Si
   return (
     <ul className="space-y-1.5">
       {siblings.map((value, index) => {
-        const { text, type } = toValueInput(value);
         const name = `sibling ${index + 1}`;
         const about = [origins?.values[index], changesText(base, value)].filter((text) => text !== undefined);
         return (
@@ -279,16 +279,14 @@ function SiblingChoice({ siblings, origins, base, disabled, onKeep, onEdit }: Si
             style={versionVariables(origins?.colours[index])}
             className={`flex items-center gap-2 rounded-md border py-1 pr-1 pl-2.5 ${VERSION_LOOK}`}
           >
-            <span className="min-w-0 flex-1 text-xs">
-              <span className="line-clamp-2 font-mono font-semibold break-all text-(--version)" title={type}>
-                {text}
-              </span>
+            <div className="min-w-0 flex-1 text-xs">
+              <SiblingValue value={value} name={name} />
               {about.map((text) => (
                 <span key={text} className="block break-words text-ink-2">
                   {text}
                 </span>
               ))}
-            </span>
+            </div>
             <Button look="quiet" aria-label={`Edit ${name}`} onClick={() => onEdit(value)}>
               edit
             </Button>
@@ -306,3 +304,26 @@ function SiblingChoice({ siblings, origins, base, disabled, onKeep, onEdit }: Si
     </ul>
   );
 }
+
+/** An object has one field on each line. Lines break between words, so that a number stays whole. */
+function SiblingValue({ value, name }: { readonly value: PlainValue; readonly name: string }) {
+  const { text, type } = toValueInput(value);
+  const fields = type === 'json' && text.startsWith('{"') ? Object.entries(value ?? {}) : undefined;
+  const lines = fields?.map(([field, json]) => `${field}: ${spacedJson(json)}`) ?? [
+    type === 'json' ? spacedJson(value) : text,
+  ];
+
+  return (
+    <ScrollRegion label={`Value of ${name}`} className="max-h-28 overflow-y-auto">
+      {lines.map((line) => (
+        <p key={line} translate="no" title={type} className="font-mono font-semibold break-words text-(--version)">
+          {line}
+        </p>
+      ))}
+    </ScrollRegion>
+  );
+}
+
+/** JSON on one line, with a space after each comma and colon. */
+const spacedJson = (json: unknown): string =>
+  JSON.stringify(json, undefined, 1).replace(/,\n */g, ', ').replace(/\n */g, '');

@@ -13,4 +13,12 @@ export const MECHANISM_PARTS: Readonly<Partial<Record<Mechanism, MechanismParts>
     Row: prefetchedComponent(async () => (await import('./ring-row')).RingRow),
     Figure: prefetchedComponent(async () => (await import('./walk-figure')).WalkFigure),
   },
+  versions: {
+    Row: prefetchedComponent(async () => (await import('../versions/versions-row')).VersionsRow),
+    Figure: prefetchedComponent(async () => (await import('../versions/versions-figure')).VersionsFigure),
+  },
+  merkle: {
+    Row: prefetchedComponent(async () => (await import('../merkle/merkle-row')).MerkleRow),
+    Figure: prefetchedComponent(async () => (await import('../merkle/merkle-figure')).MerkleFigure),
+  },
 };

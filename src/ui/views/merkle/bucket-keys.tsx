@@ -6,7 +6,9 @@ import { countOf } from '../../../base/text/count-of';
 import type { MerkleComparison } from '../../../lab/inspection/queries';
 import { LAG_TEXTS, lagText } from '../../../trace/facts/replicas';
 import { actorNotes } from '../../../trace/text/shared-text';
-import { shortKey, shortValueText } from '../../../trace/text/short-value';
+import { shortKey } from '../../../trace/text/short-value';
+import { versionLabel } from '../../../trace/text/version-label';
+import type { KeyView } from '../../../trace/views/views';
 import { Button } from '../../components/button';
 import { TableHead } from '../../components/table-head';
 import { useViewSelector, useViewSource } from '../../context/lab-context';
@@ -70,7 +72,8 @@ export function BucketPanel(props: BucketPanelProps) {
   const clockedOf = (node: NodeId) => (holders === undefined ? recordOf(node) : holders.get(node));
   const older = withOlderClock(pair, [clockedOf(pair[0]), clockedOf(pair[1])]);
   const noteOf = (node: NodeId): string => {
-    if (node === stale && isRepaired) return formerText(transfer?.repair.before);
+    if (node === stale && isRepaired)
+      return `had ${valuesText(view.versions.get(transfer.repair.key), transfer.repair.before)}`;
 
     const clock = hasDetails || width <= 500 ? '' : clockOf(clockedOf(node));
     if (clock === '') return 'replica';
@@ -93,6 +96,7 @@ export function BucketPanel(props: BucketPanelProps) {
           keyName={name}
           siblings={siblingsOf(node)}
           others={pair.flatMap(siblingsOf)}
+          comparedWith={siblingsOf(node === pair[0] ? pair[1] : pair[0])}
           width={cardWidth - 20}
           isOutdated={isStale(node)}
           word={isStale(node) && recordOf(node) && width > 500 ? 'stale' : undefined}
@@ -137,14 +141,7 @@ export function BucketPanel(props: BucketPanelProps) {
             style={{ width: `${middle / 18}em` }}
           >
             {isRepaired ? (
-              <p
-                aria-hidden
-                className={`flex w-full items-center text-accent ${stale === pair[0] ? 'rotate-180' : ''}`}
-              >
-                {isMutual && <span className="-mr-1 rotate-180 leading-none">▶</span>}
-                <span className="h-0.75 grow bg-accent" />
-                <span className="-ml-1 leading-none">▶</span>
-              </p>
+              <RepairArrow pointsLeft={isMutual || stale === pair[0]} pointsRight={isMutual || stale === pair[1]} />
             ) : (
               <span className="text-warn">
                 <Sign state="differs" />
@@ -166,6 +163,17 @@ export function BucketPanel(props: BucketPanelProps) {
   );
 }
 
+/** Each head is a shape of its own, because a saved picture does not keep CSS rotations. */
+function RepairArrow({ pointsLeft, pointsRight }: { readonly pointsLeft: boolean; readonly pointsRight: boolean }) {
+  return (
+    <svg aria-hidden viewBox="0 0 60 18" fill="var(--accent)" className="h-4.5 w-full">
+      <path d="M6 7.5h48v3h-48z" />
+      {pointsLeft && <path data-head="left" d="M0 9l14 -8v16z" />}
+      {pointsRight && <path data-head="right" d="M60 9l-14 -8v16z" />}
+    </svg>
+  );
+}
+
 function repairTexts({ from, to, isMutual }: KeyRepair, lag: string | undefined) {
   if (isMutual)
     return {
@@ -176,13 +184,11 @@ function repairTexts({ from, to, isMutual }: KeyRepair, lag: string | undefined)
   return { unsent: `${to} ${lag}`, travelling: `${from} sends its version to ${to}`, stored: `${to} is repaired` };
 }
 
-const valuesText = (siblings: readonly Sibling[] = []): string => {
+const valuesText = (key: KeyView | undefined, siblings: readonly Sibling[] = []): string => {
   const values = siblings.map(({ value }) => value);
   if (values.length > 2) return `${values.length} siblings`;
-  return values.map((value) => shortValueText(value, 32, values)).join(' | ') || 'no value';
+  return siblings.map((sibling) => versionLabel(key, sibling, values).text).join(' | ') || 'no value';
 };
-
-const formerText = (before: readonly Sibling[] | undefined): string => `had ${valuesText(before)}`;
 
 const clockOf = (record: Clocked): string => (record ? `clock [${vectorClockText(record.clock)}]` : '');
 
@@ -217,7 +223,7 @@ export function DifferingKeys({ comparison: { pair, listed, counts } }: { readon
               <td>{versions ? describeKeyDifference(view, key, pair, versions) : 'a disk is unreadable'}</td>
               {pair.map((node, side) => (
                 <td translate="no" key={node}>
-                  {versions && valuesText(versions[side]?.siblings)}{' '}
+                  {versions && valuesText(view.versions.get(key), versions[side]?.siblings)}{' '}
                   <span className="text-ink-2">{clockOf(versions?.[side])}</span>
                 </td>
               ))}

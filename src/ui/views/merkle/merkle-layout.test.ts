@@ -66,7 +66,7 @@ describe('the Merkle layout', () => {
     ]);
   });
 
-  it('makes each skipped subtree as wide as its keys', () => {
+  it('makes each skipped subtree as wide as its buckets', () => {
     const leaves = layOut(sceneOf(64, [0], 16)).nodes.filter(({ isExpanded }) => !isExpanded);
     const [eighth = 0, quarter = 0, half = 0] = leaves.slice(-3).map(({ left, right }) => right - left);
     expect([quarter / eighth, half / eighth].map(Math.round)).toEqual([2, 4]);

@@ -1,12 +1,12 @@
-// Lays out a Merkle tree above the bucket that it leads to. A subtree that the comparison skips is a triangle as wide as
-// its keys. The work and the drawing are bounded by the room, not by the number of buckets.
+// Lays out a Merkle tree above the bucket that it leads to. The compared nodes get the room that they need, and the rest of
+// the tree is drawn faintly between them. The work and the drawing are bounded by the room, not by the number of buckets.
 
 import { sum } from 'd3';
 import type { Size } from '../../browser/use-size';
 import { bottomOf, estimateWidth, FONT, type PictureLayout } from '../picture/picture-layout';
 import { type Box, boxAround, centreOf, labelPlacer } from '../ring/geometry/label-placement';
 import { clamp, type Point } from '../ring/geometry/ring-geometry';
-import { bucketsUnder, differsAt, levelOf, sumBucketsUnder, type TreeScene } from './merkle-scene';
+import { bucketsUnder, differsAt, isEmptyAt, levelOf, type TreeScene } from './merkle-scene';
 import { captionOf, treeNodeName } from './merkle-text';
 
 /** A node shows only whether its hashes are equal, or both hashes on one line, or a line for each replica. */
@@ -25,17 +25,20 @@ export interface PlacedNode {
 export interface Caption {
   readonly id: number;
   readonly box: Box;
-  /** The first line is large if `isLarge`. */
-  readonly lines: readonly string[];
-  readonly isLarge: boolean;
+  readonly text: string;
 }
 
-export interface MerkleLayout extends PictureLayout {
-  readonly shape: NodeShape;
+export interface TreeLayout extends PictureLayout {
   /** In reading order: each node comes before its subtrees. */
   readonly nodes: readonly PlacedNode[];
-  /** The y of the triangles' bases. */
+  /** The y of the buckets' lower edges. */
   readonly base: number;
+  /** The y of each level's centres, from the root down. */
+  readonly levels: readonly number[];
+}
+
+export interface MerkleLayout extends TreeLayout {
+  readonly shape: NodeShape;
   readonly captions: readonly Caption[];
   /** The line from the focused bucket to its keys. */
   readonly stem: readonly Point[];
@@ -57,6 +60,8 @@ export interface MerkleRequest {
   readonly costHeight: number;
 }
 
+type TreeRequest = Pick<MerkleRequest, 'scene' | 'focus' | 'isOpened'>;
+
 const SHAPES: Readonly<Record<NodeShape, Size>> = {
   sign: { width: 26, height: 26 },
   line: { width: 102, height: 24 },
@@ -70,8 +75,6 @@ const ROW = { padding: 4, most: 110 };
 const LINE = 20;
 /** A tree of up to this depth is drawn whole while its roots match. */
 const SMALL_DEPTH = 2;
-/** The tree's buckets count as this many keys, so that an empty half is still wide enough to be seen. */
-const EMPTY_WEIGHT = 8;
 const PANEL = { gap: 14, keys: 700, cost: 250, sideBySide: 720 };
 
 /** A node that is drawn, and the nodes drawn directly below it. */
@@ -81,7 +84,7 @@ interface Branch {
 }
 
 /** Expands the tree until it has `limit` leaves: first along the path to the focus, then level by level. */
-function expand({ scene, focus, isOpened }: MerkleRequest, limit: number): Branch {
+function expand({ scene, focus, isOpened }: TreeRequest, limit: number): Branch {
   const leadsToFocus = (id: number) => {
     const [first, end] = bucketsUnder(id, scene.depth);
     return focus !== undefined && first <= focus && focus < end;
@@ -147,28 +150,10 @@ export function layOutMerkle(request: MerkleRequest, room: Size): MerkleLayout {
   const { shape, size, root, isCrowded } = chooseShape({ ...request, scene }, { ...room, height: free });
 
   // The rows do not move while a round descends, so they are spaced for the whole depth.
-  const rows = scene.depth + 1;
   const top = Math.max(ROOT.height, size.height);
-  const rowHeight = clamp((free - top - LINE - 8) / (rows - 1), size.height + ROW.padding, ROW.most);
-  const base = top + (rows - 1) * rowHeight;
-
-  const spans = spansOf(scene, leavesOf(root), room.width, size.width + GAP);
-  const xOf = ({ id, children }: Branch): number =>
-    children.length === 0
-      ? ((spans.get(id)?.left ?? 0) + (spans.get(id)?.right ?? 0)) / 2
-      : sum(children, xOf) / children.length;
-
-  const place = (branch: Branch, row: number, parent: PlacedNode | undefined): readonly PlacedNode[] => {
-    const { id, children } = branch;
-    const own = row === 0 && shape !== 'stack' ? ROOT : size;
-    const x = clamp(xOf(branch), own.width / 2, room.width - own.width / 2);
-    const bottom = levelOf(id) === scene.depth ? base : top + row * rowHeight;
-    const box = boxAround({ x, y: bottom - own.height / 2 }, own.width, own.height);
-
-    const node = { id, box, parent, isExpanded: children.length > 0, left: x, right: x, ...spans.get(id) };
-    return [node, ...children.flatMap((child) => place(child, row + 1, node))];
-  };
-  const nodes = place(root, 0, undefined);
+  const rowHeight = clamp((free - top - LINE - 8) / scene.depth, size.height + ROW.padding, ROW.most);
+  const sizes = { root: shape === 'stack' ? size : ROOT, node: size, rowHeight, width: room.width };
+  const { nodes, base, levels } = placeTree(root, scene.depth, sizes);
 
   const bucket = nodes.find(({ id }) => focus !== undefined && id === 2 ** scene.depth + focus);
   const x = bucket === undefined ? room.width / 2 : centreOf(bucket.box).x;
@@ -176,21 +161,58 @@ export function layOutMerkle(request: MerkleRequest, room: Size): MerkleLayout {
   const stem = bucket !== undefined && keysHeight > 0 ? [base, y].map((end) => ({ x, y: end })) : [];
 
   return {
-    ...{ shape, nodes, base, stem, isCrowded, width: room.width },
+    ...{ shape, nodes, base, levels, stem, isCrowded, width: room.width },
     ...panelsOf(request, room.width, { x, y }),
     height: panelsHeight > 0 ? y + panelsHeight : y - 4,
     captions: captionsOf(request.scene, nodes, { x: 0, y: 0, width: room.width, height: y }, base, stem),
   };
 }
 
-/** Shares the width among the leaves: each has room for its node, and the rest goes by the number of their keys. */
-function spansOf(scene: TreeScene, leaves: readonly Branch[], width: number, least: number) {
-  const { counts, depth } = scene;
-  const weights = leaves.map(({ id }) =>
-    counts !== undefined && depth > SMALL_DEPTH
-      ? sumBucketsUnder(counts.keys, id, depth) + 2 ** -levelOf(id) * EMPTY_WEIGHT
-      : 2 ** -levelOf(id),
-  );
+const DOT = { least: 4, most: 9, pitch: 22, mostRow: 64 };
+
+/** Lays out a tree of dots below a root of the size `root`. It always fits into `room`. */
+export function layOutDots(request: TreeRequest, root: Size, room: Size): TreeLayout {
+  const { depth } = request.scene;
+  const rowHeight = clamp((room.height - root.height) / depth, 0, DOT.mostRow);
+  const side = clamp(rowHeight - 1, DOT.least, DOT.most);
+  const branch = expand(request, Math.max(depth + 1, Math.floor(room.width / DOT.pitch)));
+  return placeTree(branch, depth, { root, node: { width: side, height: side }, rowHeight, width: room.width });
+}
+
+interface TreeSizes {
+  readonly root: Size;
+  readonly node: Size;
+  readonly rowHeight: number;
+  readonly width: number;
+}
+
+function placeTree(tree: Branch, depth: number, { root, node, rowHeight, width }: TreeSizes): TreeLayout {
+  const sizeAt = (level: number) => (level === 0 ? root : node);
+  const yOf = (level: number) => root.height + level * rowHeight - sizeAt(level).height / 2;
+  const spans = spansOf(leavesOf(tree), width, node.width + GAP);
+  const xOf = ({ id, children }: Branch): number =>
+    children.length === 0
+      ? ((spans.get(id)?.left ?? 0) + (spans.get(id)?.right ?? 0)) / 2
+      : sum(children, xOf) / children.length;
+
+  const place = (branch: Branch, parent: PlacedNode | undefined): readonly PlacedNode[] => {
+    const { id, children } = branch;
+    const size = sizeAt(levelOf(id));
+    const x = parent === undefined ? width / 2 : xOf(branch);
+    const box = boxAround({ x, y: yOf(levelOf(id)) }, size.width, size.height);
+
+    const placed = { id, box, parent, isExpanded: children.length > 0, left: x, right: x, ...spans.get(id) };
+    return [placed, ...children.flatMap((child) => place(child, placed))];
+  };
+
+  const base = root.height + depth * rowHeight;
+  const levels = Array.from({ length: depth + 1 }, (_, level) => yOf(level));
+  return { width, height: base, nodes: place(tree, undefined), base, levels };
+}
+
+/** Shares the width among the leaves: each has room for its node, and the rest goes by the number of their buckets. */
+function spansOf(leaves: readonly Branch[], width: number, least: number) {
+  const weights = leaves.map(({ id }) => 2 ** -levelOf(id));
 
   // Leaves whose share is too small get the least width, which leaves less for the others.
   let unit = width / sum(weights);
@@ -227,7 +249,7 @@ function panelsOf({ keysHeight, costHeight }: MerkleRequest, width: number, at: 
   };
 }
 
-/** Writes what each leaf stands for into its triangle or, if that is too narrow, below it. Wide leaves choose first. */
+/** Writes what each leaf stands for below its buckets. Wide leaves choose first. */
 function captionsOf(scene: TreeScene, nodes: readonly PlacedNode[], bounds: Box, base: number, stem: readonly Point[]) {
   const line = stem.slice(0, 1).map(({ x, y }) => ({ x: x - 3, y, width: 6, height: 2 * LINE }));
   const place = labelPlacer(bounds, [...nodes.map(({ box }) => box), ...line]);
@@ -242,25 +264,18 @@ function captionsOf(scene: TreeScene, nodes: readonly PlacedNode[], bounds: Box,
       const x = (left + right) / 2;
       const isBucket = levelOf(id) === scene.depth;
       const name = scene.numbersBoxes ? [] : [`${treeNodeName(id, scene)}: ${what}`];
-      const reason = verb === 'skipped' ? 'same hash: skipped' : verb;
-
-      for (const lines of isBucket ? [] : [[what, reason], [what, verb], [what]]) {
-        const width = Math.max(estimateWidth(what, FONT.large), estimateWidth(lines[1] ?? '', FONT.small));
-        const height = lines.length * LINE + 2;
-        const widthAtTop = (right - left) * (1 - (height + 2) / (base - bottomOf(box)));
-        const inside = width <= widthAtTop && place([{ x: x - width / 2, y: base - height - 4, width, height }]);
-        if (inside) return { id, box: inside, lines, isLarge: true };
-      }
+      const reason = verb === 'skipped' ? [`same hash: ${what} skipped`] : [];
+      if (!isBucket && isEmptyAt(scene, id)) return [];
 
       // Beside the sizes of the skipped subtrees, a bare count of differing keys would read as a size.
       const isDifference = verb.startsWith('differ');
-      const named = isBucket && !isDifference ? name : [];
+      const named = isBucket && !isDifference ? name : reason;
       for (const text of [...named, `${what} ${verb}`.trim(), isDifference ? verb : what]) {
         const width = estimateWidth(text, FONT.small);
         const starts = stem[0]?.x === centreOf(box).x ? [x + 6, x - 6 - width] : [x - width / 2];
         const boxes = starts.map((start) => ({ x: start, y: base + 4, width, height: LINE }));
         const below = place(boxes.filter((each) => each.x >= left - 6 && each.x + width <= right + 6));
-        if (below) return { id, box: below, lines: [text], isLarge: false };
+        if (below) return { id, box: below, text };
       }
       return [];
     });

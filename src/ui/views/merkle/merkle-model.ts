@@ -44,22 +44,29 @@ export interface InspectedTrees {
   readonly difference?: MerkleComparison | undefined;
 }
 
-const narratedRound = ({ caption }: Moment) =>
+type RoundMoment = Pick<Moment, 'view' | 'selection' | 'caption'>;
+
+const narratedRound = ({ caption }: RoundMoment) =>
   caption?.subject?.view === 'merkle' && caption.subject.step !== 'ended' ? caption.subject : undefined;
 
 export const merkleKey = (moment: Moment): string | undefined => narratedRound(moment)?.key ?? moment.selection.key;
 
+/** Returns the round to show, as far as the caption has come. Without one, the user's choice and the state decide. */
+export function shownRound(moment: RoundMoment, chosen?: string, range = moment.selection.range) {
+  const { view, selection } = moment;
+  const narrated = narratedRound(moment);
+  const id = narrated?.round ?? chosen ?? (selection.pair ? undefined : runningRound(view, range)?.round);
+  const whole = id === undefined || id === NOW ? undefined : findRound(view, id);
+  return whole && roundAtStep(whole, narrated?.step ?? 'ended');
+}
+
 /** Returns the round to show, and the inspection that the model needs: at the round's start, or else at the playhead. */
 export function merkleSubject(moment: Moment, choice: MerkleChoice, difference?: MerkleComparison) {
   const { view, nodes, settings, selection } = moment;
-  const narrated = narratedRound(moment);
   const hasPair = selection.pair !== undefined;
 
-  // Without a caption about a round, the user's choice and the state decide.
   const followed = selection.range ?? choice.range ?? difference?.range;
-  const id = narrated?.round ?? choice.round ?? (hasPair ? undefined : runningRound(view, followed)?.round);
-  const whole = id === undefined || id === NOW ? undefined : findRound(view, id);
-  const round = whole && roundAtStep(whole, narrated?.step ?? 'ended');
+  const round = shownRound(moment, choice.round, followed);
   const repaired = choice.round !== undefined && !hasPair ? undefined : latestRepair(view, followed);
 
   const ofRepair = repaired && { range: repaired.range, pair: [repaired.node, repaired.peer] as const };

@@ -62,6 +62,9 @@ export function treeNodeState(scene: TreeScene, id: number): NodeState {
   return id === 1 || differsAt(scene, id >> 1) || isAboveRepair(scene, id >> 1) ? 'matches' : 'unvisited';
 }
 
+/** Whether a round has yet to reach the node. */
+export const isAhead = ({ hashes, pending }: TreeScene, id: number): boolean => !hashes.has(id) && !pending.has(id);
+
 export const isAboveRepair = ({ repaired, depth }: TreeScene, id: number): boolean =>
   repaired?.some((bucket) => (2 ** depth + bucket) >> (depth - levelOf(id)) === id) ?? false;
 

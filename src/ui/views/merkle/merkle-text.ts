@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../base/ids';
 import { countOf } from '../../../base/text/count-of';
 import type { MerkleComparison, MerkleSurvey, ReplicaSummary } from '../../../lab/inspection/queries';
-import { isCutEitherWay, isDown, isResponsive } from '../../../trace/facts/faults';
+import { roundObstacle } from '../../../trace/facts/replica-differences';
 import { lagText } from '../../../trace/facts/replicas';
 import type { ClusterView, MerkleRoundView } from '../../../trace/views/views';
 import { clockText } from '../../format/numbers';
@@ -27,12 +27,10 @@ export function shortHashes([a, b]: readonly [string, string]): readonly [string
 
 /** Returns the reason, if any, why two replicas cannot run a round. */
 export function whyRoundCannotRun(view: ClusterView, [a, b]: readonly [NodeId, NodeId]): string | undefined {
-  for (const node of [a, b]) {
-    if (isDown(view, node)) return `${node} is down, so its tree is built from its disk.`;
-    if (!isResponsive(view, node)) return `${node} is paused, so no round can finish.`;
-  }
-  if (!isCutEitherWay(view, a, b)) return undefined;
-  return `The link between ${a} and ${b} is cut, so they cannot run anti-entropy.`;
+  const obstacle = roundObstacle(view, [a, b]);
+  if (obstacle?.kind === 'down') return `${obstacle.node} is down, so its tree is built from its disk.`;
+  if (obstacle?.kind === 'paused') return `${obstacle.node} is paused, so no round can finish.`;
+  return obstacle && `The link between ${a} and ${b} is cut, so they cannot run anti-entropy.`;
 }
 
 export function roundDetail(round: MerkleRoundView): string {

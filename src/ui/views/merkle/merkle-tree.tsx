@@ -3,18 +3,17 @@
 import { type KeyboardEvent, useState } from 'react';
 import { truncateMiddle } from '../../../base/text/truncate';
 import { inBox, Lines } from '../picture/picture';
-import { bottomOf, pathThrough } from '../picture/picture-layout';
+import { pathThrough } from '../picture/picture-layout';
 import { moving } from '../picture/picture-motion';
-import { centreOf } from '../ring/geometry/label-placement';
-import type { Point } from '../ring/geometry/ring-geometry';
 import type { MerkleLayout, NodeShape, PlacedNode } from './merkle-layout';
-import { bucketToSelect, levelOf, type NodeState, type TreeScene, treeNodeState } from './merkle-scene';
+import { bucketToSelect, isAhead, levelOf, type NodeState, type TreeScene, treeNodeState } from './merkle-scene';
 import { describeTree, describeTreeNode, isSingleTree, shortHashes } from './merkle-text';
+import { TreeBranches } from './tree-branches';
 
 /** The signs are paths, because the bundled fonts lack ≠. */
 const EQUALS = 'M-4 -2h8M-4 2h8';
 const QUESTION = 'M-2.6 -2.6a2.6 2.6 0 1 1 3.8 2.3Q0 .4 0 1.8M0 4.9v.1';
-const LOOKS: Readonly<Record<NodeState, { colour: string; soft: string; sign: string; part: string }>> = {
+export const LOOKS: Readonly<Record<NodeState, { colour: string; soft: string; sign: string; part: string }>> = {
   differs: { colour: 'var(--warn)', soft: 'var(--warn-soft)', sign: `${EQUALS}M2.5 -5.5l-5 11`, part: 'differing' },
   matches: { colour: 'var(--ok)', soft: 'var(--ok-soft)', sign: EQUALS, part: 'skipped' },
   unvisited: { colour: 'var(--ink-2)', soft: 'var(--panel)', sign: EQUALS, part: '' },
@@ -23,8 +22,13 @@ const LOOKS: Readonly<Record<NodeState, { colour: string; soft: string; sign: st
 
 const FADE = 'duration-500 motion-safe:transition-[opacity,background-color,border-color,fill,stroke,scale]';
 
-/** Whether a round has yet to reach the node. */
-const isAhead = ({ hashes, pending }: TreeScene, id: number): boolean => !hashes.has(id) && !pending.has(id);
+const PATH_WIDTH = 4;
+
+/** The names by which a lesson hides or highlights a node, as its `data-part` attribute. */
+export const partsOfNode = (scene: TreeScene, id: number): string =>
+  [id === 1 && 'root', levelOf(id) === scene.depth && 'bucket', LOOKS[treeNodeState(scene, id)].part]
+    .filter(Boolean)
+    .join(' ');
 
 export function Sign({ state }: { readonly state: NodeState }) {
   return (
@@ -45,6 +49,7 @@ export function MerkleTree({ scene, layout, focus, onOpen }: MerkleTreeProps) {
   const { nodes, captions } = layout;
   const [visited, setVisited] = useState(1);
   const current = nodes.find(({ id }) => id === visited) ?? nodes[0];
+  const stemColour = LOOKS[treeNodeState(scene, 2 ** scene.depth + (focus ?? 0))].colour;
 
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
     if (current === undefined) return;
@@ -65,22 +70,25 @@ export function MerkleTree({ scene, layout, focus, onOpen }: MerkleTreeProps) {
 
   return (
     <div data-part="tree" style={inBox({ x: 0, y: 0, width: layout.width, height: layout.keys.y })}>
-      <Branches scene={scene} layout={layout} />
-      {captions.map(({ id, box, lines: [first, second], isLarge }) => (
+      <Lines size={{ width: layout.width, height: layout.keys.y }}>
+        <TreeBranches scene={scene} layout={layout} pathWidth={PATH_WIDTH} />
+        {layout.stem.length > 0 && <path d={pathThrough(layout.stem)} stroke={stemColour} strokeWidth={PATH_WIDTH} />}
+      </Lines>
+      {captions.map(({ id, box, text }) => (
         <p
           key={id}
           aria-hidden
           style={{ ...inBox(box), color: LOOKS[treeNodeState(scene, id)].colour }}
-          className="text-center text-xs"
+          className="text-center text-xs font-semibold"
         >
-          <b className={isLarge ? 'block text-[1.286em]' : 'font-semibold'}>{first}</b> {second}
+          {text}
         </p>
       ))}
       <div role="tree" aria-label={describeTree(scene)} onKeyDown={onKeyDown}>
         {nodes.map((node) => {
           const { id, box, isExpanded } = node;
           const state = treeNodeState(scene, id);
-          const { colour, soft, part } = LOOKS[state];
+          const { colour, soft } = LOOKS[state];
           const isBucket = levelOf(id) === scene.depth;
           const isSolid = layout.shape === 'sign' && (state === 'differs' || state === 'matches');
           const label = describeTreeNode(scene, id);
@@ -98,7 +106,7 @@ export function MerkleTree({ scene, layout, focus, onOpen }: MerkleTreeProps) {
               {...moving(`hash ${id}`, { from: `hash ${id >> 1}` })}
               data-hash={id}
               data-state={state}
-              data-part={[id === 1 && 'root', isBucket && 'bucket', part].filter(Boolean).join(' ')}
+              data-part={partsOfNode(scene, id)}
               style={{ ...inBox(box), borderColor: colour, background: isSolid ? colour : soft }}
               className={`flex cursor-pointer items-center justify-center gap-1 border-[0.09em] ${layout.shape === 'stack' ? 'rounded-lg' : 'rounded-full'} ${isSolid ? 'text-panel' : ''} ${state === 'pending' ? 'border-dashed' : ''} ${isAhead(scene, id) ? 'opacity-35' : ''} ${FADE} ${id === 1 && layout.shape !== 'stack' ? 'font-semibold' : 'text-xs'}`}
               onFocus={() => setVisited(id)}
@@ -111,82 +119,6 @@ export function MerkleTree({ scene, layout, focus, onOpen }: MerkleTreeProps) {
       </div>
     </div>
   );
-}
-
-/** The edges, and a triangle for each subtree that is not expanded. Its branches fold away once its hashes match. */
-function Branches({ scene, layout: { nodes, base, stem, width, keys } }: Pick<MerkleTreeProps, 'scene' | 'layout'>) {
-  const isFolded = ({ id, isExpanded }: PlacedNode) => !isExpanded && levelOf(id) < scene.depth;
-  const stemState = treeNodeState(
-    scene,
-    nodes.find(({ box }) => bottomOf(box) >= base - 1 && centreOf(box).x === stem[0]?.x)?.id ?? 1,
-  );
-
-  return (
-    <Lines size={{ width, height: keys.y }}>
-      {nodes.filter(isFolded).map(({ id, box, left, right }) => {
-        const state = treeNodeState(scene, id);
-        const { colour, soft, part } = LOOKS[state];
-        const apex = { ...centreOf(box), y: bottomOf(box) - 4 };
-        const corners = [apex, { x: right - 2, y: base }, { x: left + 2, y: base }];
-        const isOpen = state === 'pending';
-        return (
-          <g key={id}>
-            <path
-              data-part={part}
-              d={`${pathThrough(corners)}z`}
-              fill={soft}
-              stroke={colour}
-              strokeWidth="1.5"
-              className={`${FADE} ${isOpen ? 'opacity-0' : ''}`}
-            />
-            <path
-              d={subtreePath(apex, { left, right, base }, Math.min(MAX_SKETCHED_LEVELS, scene.depth - levelOf(id)))}
-              stroke="var(--line-strong)"
-              strokeWidth="1.5"
-              style={{ transformOrigin: `${apex.x}px ${apex.y}px` }}
-              className={`${FADE} ${isOpen ? '' : 'scale-0'}`}
-            />
-          </g>
-        );
-      })}
-      {nodes.map(({ id, box, parent }) => {
-        if (parent === undefined) return null;
-
-        const state = treeNodeState(scene, id);
-        return (
-          <path
-            key={id}
-            d={pathThrough([centreOf(parent.box), centreOf(box)])}
-            stroke={isAhead(scene, id) ? 'var(--line-strong)' : LOOKS[state].colour}
-            className={FADE}
-            strokeWidth={state === 'differs' ? 4 : 1.5}
-            strokeDasharray={state === 'pending' && !isAhead(scene, id) ? '2 8' : undefined}
-          />
-        );
-      })}
-      {stem.length > 0 && <path d={pathThrough(stem)} stroke={LOOKS[stemState].colour} strokeWidth="4" />}
-    </Lines>
-  );
-}
-
-/** Enough for each half of the default tree, which has 64 buckets. */
-const MAX_SKETCHED_LEVELS = 5;
-
-/** The edges of a full binary tree from `top` down to `base`. */
-function subtreePath(top: Point, span: { left: number; right: number; base: number }, levels: number): string {
-  if (levels === 0) return '';
-
-  const middle = (span.left + span.right) / 2;
-  const halves = [
-    { ...span, right: middle },
-    { ...span, left: middle },
-  ];
-  return halves
-    .map((half) => {
-      const child = { x: (half.left + half.right) / 2, y: top.y + (span.base - top.y) / levels };
-      return pathThrough([top, child]) + subtreePath(child, half, levels - 1);
-    })
-    .join('');
 }
 
 interface HashesProps {

@@ -17,11 +17,12 @@ export interface ShownMerkle extends MerkleModel {
 
 const NO_CHOICE: MerkleChoice = {};
 
-export function useMerkle(choice = NO_CHOICE): ShownMerkle {
+/** A change of `epoch` reads the replicas again at once. */
+export function useMerkle(choice = NO_CHOICE, epoch?: string): ShownMerkle {
   const moment = useMoment(useQuietView());
   const [difference, setDifference] = useChoice<MerkleComparison>(merkleKey(moment));
   const { round, query } = merkleSubject(moment, choice, difference);
-  const { result, pending, problem } = useInspection(query, round?.startedAt);
+  const { result, pending, problem } = useInspection(query, round?.startedAt, round ? undefined : epoch);
 
   // While a new inspection is pending, keep showing the previous result, unless it belongs to another round.
   const [last, setLast] = useState<{ readonly round: string | undefined; readonly survey: MerkleSurvey }>();

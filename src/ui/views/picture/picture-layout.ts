@@ -3,6 +3,7 @@
 import type { Size } from '../../browser/use-size';
 import type { Box } from '../ring/geometry/label-placement';
 import type { Point } from '../ring/geometry/ring-geometry';
+import { estimateWidth } from '../ring/geometry/text-fit';
 
 /** The font sizes of values and names, and of all other text. */
 export const FONT = { large: 18, small: 14 } as const;
@@ -12,7 +13,22 @@ export interface PictureLayout extends Size {
   readonly isCrowded?: boolean;
 }
 
-export { estimateWidth } from '../ring/geometry/text-fit';
+export { estimateWidth };
+
+/** Hardly any text is narrower than this, in em per character. */
+const NARROW_EM = 0.42;
+const MIN_FITTED_CHARACTERS = 3;
+
+/** Returns the longest result of `shorten` that fits into `width`, or else the shortest. */
+export function fitText(shorten: (characters: number) => string, width: number, fontSize: number): string {
+  let characters = Math.ceil(width / (NARROW_EM * fontSize)) + 1;
+  while (characters > MIN_FITTED_CHARACTERS) {
+    const text = shorten(characters);
+    if (estimateWidth(text, fontSize) <= width) return text;
+    characters = Math.min(characters, text.length) - 1;
+  }
+  return shorten(MIN_FITTED_CHARACTERS);
+}
 
 export const rightOf = ({ x, width }: Box): number => x + width;
 export const bottomOf = ({ y, height }: Box): number => y + height;

@@ -52,7 +52,8 @@ export const scaledStyle = (scale: number, font: number = FONT.large) => ({
   fontSize: font * scale,
 });
 
-const units = (length: number): string => `calc(${Math.round(length * 10) / 10} * var(--unit))`;
+/** A length in the units of the surrounding `Picture`. */
+export const units = (length: number): string => `calc(${Math.round(length * 10) / 10} * var(--unit))`;
 
 /** The style that puts an element of a `Picture` into a box. */
 export const inBox = ({ x, y, width, height }: Box): CSSProperties => ({
@@ -110,19 +111,21 @@ interface ArrowProps extends Omit<SVGAttributes<SVGGElement>, 'points'> {
   readonly colour: string;
   /** A curve that replaces the straight lines between the points. */
   readonly d?: string;
+  /** Scales the line and the head. */
+  readonly weight?: number;
 }
 
-export function Arrow({ points, colour, d = pathThrough(points), ...rest }: ArrowProps) {
+export function Arrow({ points, colour, d = pathThrough(points), weight = 1, ...rest }: ArrowProps) {
   const [from, tip] = points.slice(-2);
   if (from === undefined || tip === undefined) return null;
 
   const degrees = (Math.atan2(tip.y - from.y, tip.x - from.x) * 180) / Math.PI;
   return (
-    <g stroke={colour} strokeWidth="2.5" {...rest}>
+    <g stroke={colour} strokeWidth={2.5 * weight} {...rest}>
       <path d={d} />
       <path
         d="M1 0L-11 -6V6Z"
-        transform={`translate(${tip.x} ${tip.y}) rotate(${degrees})`}
+        transform={`translate(${tip.x} ${tip.y}) rotate(${degrees}) scale(${weight})`}
         fill={colour}
         stroke="none"
       />

@@ -1,16 +1,15 @@
-// The values that one place holds for a key, as the Ring's chips. A click shows the whole values.
+// The values that one place holds for a key, as chips. A click shows the whole values.
 
 import { versionId } from '../../../trace/events/causality';
 import type { SiblingSummary } from '../../../trace/events/event';
-import { MIN_CHARACTERS } from '../../../trace/text/short-value';
-import { shortVersion } from '../../../trace/text/version-names';
+import { versionLabel } from '../../../trace/text/version-label';
 import { Popover } from '../../components/popover';
 import { WholeValue } from '../../components/whole-value';
 import { useViewSelector } from '../../context/lab-context';
-import { versionColourIndex } from '../../format/version-colours';
-import { ValueChip } from '../ring/cards/value-chip';
-import { neutralChip } from '../ring/scene/value-chips';
 import { estimateWidth, FONT } from './picture-layout';
+import { markDifferences } from './value-change';
+import { valueText } from './value-text';
+import { VersionChip } from './version-chip';
 
 export type Sibling = Pick<SiblingSummary, 'dot' | 'value'>;
 
@@ -19,6 +18,8 @@ interface SiblingChipsProps {
   readonly siblings: readonly Sibling[];
   /** The key's versions that are shown nearby. The trace may lack them. */
   readonly others?: readonly Sibling[] | undefined;
+  /** The fields and items that these versions lack are underlined. */
+  readonly comparedWith?: readonly Sibling[];
   /** The room for all chips, in a picture's units. */
   readonly width: number;
   readonly isOutdated?: boolean;
@@ -28,39 +29,48 @@ interface SiblingChipsProps {
 
 const MAX_CHIPS = 2;
 const CHIP_FRAME = 24;
-const CHARACTER_WIDTH = 8.8;
+/** Words do not fill two lines to their ends. */
+const WRAPPED_LINES = 1.6;
 
-export function SiblingChips({ keyName, siblings, others = [], width, isOutdated, word = '' }: SiblingChipsProps) {
+export function SiblingChips(props: SiblingChipsProps) {
+  const { keyName, siblings, others = [], comparedWith = [], width, isOutdated, word = '' } = props;
   const history = useViewSelector(({ view }) => view.versions.get(keyName));
-  const values = [...(history?.versions.values() ?? []), ...others, ...siblings].map(({ value }) => value);
-  const characters = ((width - estimateWidth(word, FONT.small)) / siblings.length - CHIP_FRAME) / CHARACTER_WIDTH;
+  const values = [...others, ...siblings].map(({ value }) => value);
+  const rivals = comparedWith.map(({ value }) => value);
+  const isSummary = siblings.length === 0 || siblings.length > MAX_CHIPS;
+  const room = (width - estimateWidth(word, FONT.small)) / (isSummary ? 1 : siblings.length) - CHIP_FRAME;
 
-  const chips = siblings.map(({ dot, value }) => {
-    const label = history?.versions.get(versionId(dot))?.label;
-    return {
-      short: shortVersion(history, { dot, value }, values, characters, 2),
-      colour: label ? versionColourIndex(label) : undefined,
-    };
-  });
-  const summary = siblings.length === 0 ? 'no value' : `${siblings.length} siblings`;
-  const shown = chips.length === 0 || chips.length > MAX_CHIPS ? [neutralChip(summary)] : chips;
+  const chipOf = (sibling: Sibling) => {
+    const { name } = versionLabel(history, sibling, values);
+    const prefix = { text: name === undefined ? '' : `${name} `, isMarked: false };
+    const line = { width: room - estimateWidth(prefix.text, FONT.large), fontSize: FONT.large };
+    const text = valueText(history, sibling, line, values);
+    const fits = name === undefined || estimateWidth(prefix.text + text, FONT.small) <= WRAPPED_LINES * room;
+    return { name, pieces: [prefix, ...(fits ? markDifferences(text, sibling.value, rivals) : [])] };
+  };
+  const summary = { text: siblings.length === 0 ? 'no value' : `${siblings.length} siblings`, isMarked: false };
+  const shown = isSummary ? [{ name: undefined, pieces: [summary] }] : siblings.map(chipOf);
 
   return (
     <Popover
       label="Whole value"
       className="max-h-80 max-w-[min(28rem,calc(100vw-1rem))] space-y-2 overflow-auto p-2.5"
       trigger={
-        <button type="button" disabled={chips.length === 0} className="flex min-h-0! min-w-0! flex-1 gap-1 text-left">
+        <button
+          type="button"
+          disabled={siblings.length === 0}
+          className="flex min-h-0! min-w-0! flex-1 gap-1 text-left"
+        >
           {shown.map((chip, i) => (
-            <ValueChip
+            <VersionChip
               // biome-ignore lint/suspicious/noArrayIndexKey: two siblings can have the same value
               key={i}
-              chip={chip}
-              isWrapped={chips.length <= MAX_CHIPS && chip.short.text.length > Math.max(MIN_CHARACTERS, characters)}
+              {...chip}
+              width={room}
               className={`flex-auto ${isOutdated ? 'border-dashed bg-transparent!' : ''}`}
             >
               {word !== '' && i === shown.length - 1 && <span className="text-xs text-ink">{` ${word}`}</span>}
-            </ValueChip>
+            </VersionChip>
           ))}
         </button>
       }

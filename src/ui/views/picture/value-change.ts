@@ -1,5 +1,6 @@
 // Describes what a version changed, relative to the versions that it replaced.
 import type { ValueSummary } from '../../../trace/events/event';
+import type { Values } from '../../../trace/text/value-label';
 import { partsOfJson } from '../../../trace/text/value-parts';
 
 /** Lists the items and fields of a JSON array or object that differ from all its parents: `+ cup`, `qty: 3`, `− ink`. */
@@ -19,3 +20,31 @@ export function describeValueChanges(value: ValueSummary, parents: readonly Valu
   for (const { text } of removed.values()) changes.push(`− ${text}`);
   return changes;
 }
+
+export interface Piece {
+  readonly text: string;
+  readonly isMarked: boolean;
+}
+
+const SEPARATOR = ', ';
+
+/** Splits a value's `text`, and marks the fields and items that none of the `others` has. */
+export function markDifferences(text: string, value: ValueSummary | undefined, others: Values): readonly Piece[] {
+  const own = [...(partsOf(value) ?? [])];
+  const rivals = others.flatMap((other) => partsOf(other) ?? []);
+  if (own.length < 2 || rivals.length === 0) return [{ text, isMarked: false }];
+
+  const pieces = text.split(SEPARATOR);
+  return pieces.flatMap((piece, i) => {
+    // Two fields can have the same value. In a whole value, the position tells them apart.
+    const candidates = pieces.length === own.length && !text.includes('…') ? own.slice(i, i + 1) : own;
+    const isMarked = candidates.some(
+      ([id, part]) =>
+        [part.text, part.value].includes(piece) && rivals.every((rival) => rival.get(id)?.text !== part.text),
+    );
+    return [...(i === 0 ? [] : [{ text: SEPARATOR, isMarked: false }]), { text: piece, isMarked }];
+  });
+}
+
+const partsOf = (value: ValueSummary | undefined) =>
+  value && partsOfJson(value.type === 'json' ? value.preview : JSON.stringify(value.preview.split(SEPARATOR)));

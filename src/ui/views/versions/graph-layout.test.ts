@@ -22,7 +22,7 @@ it('shows the compared versions of random histories, without overlap or clipping
       const looks = { hasMergeBox: random.chance(0.5), hasSigns: random.chance(0.5), extraLines: random.integer(0, 2) };
       const request = { ...looks, versions, siblings, compared, extent, clocks, valueWidth: random.integer(40, 400) };
 
-      const layout = layOutVersions(request, randomRoom(random));
+      const layout = layOutVersions({ ...request, fields: random.integer(0, 9) }, randomRoom(random));
       expect(layoutProblems(layout, [...layout.boxes.values(), ...(layout.signs ? [layout.signs] : [])])).toEqual([]);
       expect(layout.versions).toEqual(expect.arrayContaining(compared));
     }

@@ -24,6 +24,8 @@ export interface GraphRequest {
   readonly clocks: 'none' | 'whole' | 'split';
   /** The small lines of a box, such as its timestamp. */
   readonly extraLines: number;
+  /** The number of fields, if the values are objects. */
+  readonly fields: number;
   /** The width that the longest value would like. */
   readonly valueWidth: number;
 }
@@ -51,16 +53,20 @@ export interface GraphLayout extends PictureLayout {
   readonly boxes: ReadonlyMap<string, Box>;
   readonly edges: readonly Edge[];
   readonly columns: ClockColumns;
+  /** The lines that a box has for an object's fields. With 0, the value has one line. */
+  readonly fieldLines: number;
   readonly signs: Box | undefined;
   /** Whether time runs to the right instead of down. */
   readonly isSideways: boolean;
 }
 
 /** The heights of a box's parts. The heading reaches into the frame, which is also its padding at the sides. */
-export const BOX = { frame: 18, heading: 18, value: 32, clock: 36, line: 26 } as const;
+export const BOX = { frame: 18, heading: 18, value: 32, clock: 36, line: 26, field: 20 } as const;
 const WIDTH = { least: 150, sideways: 176, usual: 250, most: 380, tile: 156 } as const;
 const GAP = { rank: 40, mostRank: 130, track: 10, signs: 62, title: 28 } as const;
 const CELL_FRAME = 12;
+/** An object with more fields than `least` may list only some of them. */
+export const FIELD_LINES = { least: 3, most: 6 } as const;
 const MAX_CELLS = 6;
 const CLOCK_LABEL_WIDTH = 50;
 /** Room for the outline of a selected box. */
@@ -72,7 +78,9 @@ export function layOutVersions(request: GraphRequest, room: Size): GraphLayout {
   const height = room.height - 2 * MARGIN;
   const isSideways = extent !== 'tiles' && width > Math.max(560, Math.min(900, 1.3 * height));
 
-  const boxHeight = BOX.frame + BOX.heading + BOX.value + (clocks === 'none' ? 0 : BOX.clock) + extraLines * BOX.line;
+  const plainHeight = BOX.frame + BOX.heading + BOX.value + (clocks === 'none' ? 0 : BOX.clock) + extraLines * BOX.line;
+  const fieldLines = fieldLinesThatFit(request, height, plainHeight);
+  const boxHeight = plainHeight + Math.max(0, fieldLines - 1) * BOX.field;
   const recent = versions.slice(-MAX_VERSIONS);
   const clockWidth = (shown: readonly VersionNode[], font: number) =>
     clocks === 'none'
@@ -116,11 +124,20 @@ export function layOutVersions(request: GraphRequest, room: Size): GraphLayout {
     isCrowded: shown.versions.length < Math.min(versions.length, 6) || boxWidth < Math.min(needed, WIDTH.usual),
     versions: shown.versions,
     boxes,
+    fieldLines,
     edges: edgesOf(shown, boxes, isSideways, isSideways ? gapX : gapY),
     columns: columnsOf(shown.versions, request, boxWidth - BOX.frame),
     signs: hasSigns && first ? { ...first, y: bottomOf(first), height: gapY } : undefined,
     isSideways,
   };
+}
+
+/** Fields must leave room for two boxes above each other, or for each sibling. `boxHeight` includes one line. */
+function fieldLinesThatFit({ fields, siblings }: GraphRequest, height: number, boxHeight: number): number {
+  const heightOfEach = (height - GAP.signs) / Math.max(2, siblings.length);
+  const fitting = 1 + Math.floor((heightOfEach - boxHeight) / BOX.field);
+  const isCramped = fitting < (siblings.length > 2 ? FIELD_LINES.least : 1);
+  return isCramped && fields > 1 ? 0 : Math.min(fields, clamp(fitting, FIELD_LINES.least, FIELD_LINES.most));
 }
 
 function gridThatFits(request: GraphRequest, room: Size, box: Size, isSideways: boolean): ShownGraph {

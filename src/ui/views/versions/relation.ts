@@ -21,6 +21,11 @@ export interface Relation {
   readonly rows: readonly { readonly actor: string; readonly left: number; readonly right: number }[];
 }
 
+export interface Comparison {
+  readonly pair: Pair;
+  readonly relation: Relation;
+}
+
 export function compareVersions([a, b]: Pair, { key, settings }: Pick<KeyModel, 'key' | 'settings'>): Relation {
   const actors = [...new Set([...a.clock, ...b.clock].map(({ actor }) => actor))].sort(byNumber.compare);
   const rowsOf = (part: 'clock' | 'context') =>
@@ -91,7 +96,18 @@ function looksConcurrentAfterTruncation(
   return findFalseSiblings(ids, key.versions).includes(early.id);
 }
 
-const byNumber = new Intl.Collator('en', { numeric: true });
+/** Returns what a compared version has that the other lacks: its higher counters, or else its dot. */
+export function decidingEntries(version: VersionNode, comparison: Comparison | undefined) {
+  const side = comparison?.pair.indexOf(version) ?? -1;
+  if (comparison === undefined || side < 0) return {};
+
+  const { kind, rows } = comparison.relation;
+  const ahead = rows.filter(({ left, right }) => (side === 0 ? left > right : right > left));
+  const isByCounters = kind === 'concurrent' || kind === 'descends' || kind === 'truncated';
+  return { deciding: isByCounters ? ahead.map(({ actor }) => actor) : [], isDotDeciding: kind === 'dots' };
+}
+
+export const byNumber = new Intl.Collator('en', { numeric: true });
 
 function explainTimestampOrder(winner: VersionNode, loser: VersionNode, descends: boolean) {
   const order = descends ? `${loser.label} descends from ${winner.label}` : 'The writes are concurrent';

@@ -3,7 +3,6 @@
 import type { CSSProperties, ReactNode } from 'react';
 import { joinWithAnd } from '../../../base/text/format-list';
 import { ITEM_SEPARATOR, type ItemChanges, itemChangesOf } from '../../../trace/facts/item-changes';
-import type { ShortText } from '../../../trace/text/short-value';
 import type { VersionNode } from '../../../trace/views/views';
 import { useViewSelector } from '../../context/lab-context';
 import { clockText } from '../../format/numbers';
@@ -13,11 +12,13 @@ import { useHiddenParts } from '../../session/use-screen';
 import { nodeTile } from '../picture/node-box';
 import { estimateWidth, FONT } from '../picture/picture-layout';
 import { moving } from '../picture/picture-motion';
-import { ValueChip } from '../ring/cards/value-chip';
-import { plainText } from '../ring/scene/value-chips';
+import type { Piece } from '../picture/value-change';
+import { VersionChip } from '../picture/version-chip';
+import type { FieldLines } from './field-lines';
+import { FieldList } from './field-list';
 import type { KeyModel } from './key-model';
-import type { VersionStatus } from './version-status';
-import { describeFate, describeVersion } from './version-text';
+import { partsOfVersion, type VersionStatus } from './version-status';
+import { describeChangedFields, describeFate, describeVersion } from './version-text';
 
 interface VersionBoxProps {
   readonly version: VersionNode;
@@ -25,8 +26,11 @@ interface VersionBoxProps {
   readonly clock: ReactNode;
   readonly clockDescription: string | undefined;
   readonly hasHolders: boolean;
-  readonly value: ShortText;
-  readonly isWrapped: boolean;
+  /** The value on one line, and the room for it. */
+  readonly value: { readonly text: string; readonly pieces: readonly Piece[]; readonly width: number };
+  /** Set for an object whose fields have room. They take the place of `value`. */
+  readonly fields: FieldLines | undefined;
+  readonly changedFields: readonly string[];
   readonly hasTimestamp: boolean;
   /** Whether to mark what the version did to its list of items. */
   readonly hasItems: boolean;
@@ -78,7 +82,6 @@ export function VersionBox(props: VersionBoxProps) {
   const changes = hasItems && hasValue ? itemChangesOf(model.key, version) : undefined;
   const look = changes && isFaultyMerge(changes) ? LOOKS.lost : LOOKS[isNeutral ? 'superseded' : status];
 
-  const isSibling = status === 'sibling' || status === 'false-sibling';
   const isUsual = status === 'sibling' || status === 'superseded';
   const statusTag = isUsual && (isNeutral || width < ROOMY_WIDTH) ? undefined : TAGS[status];
   const tag = isAncestor ? 'ancestor' : statusTag;
@@ -99,6 +102,7 @@ export function VersionBox(props: VersionBoxProps) {
       writer: version.client === undefined ? via.trim() : `by ${named}`,
       tag: isAncestor ? 'ancestor' : fullTag,
     }),
+    !hidden.includes('change') && describeChangedFields(props.changedFields),
     props.clockDescription,
     timestamp && !hidden.includes('timestamp') && `Timestamp ${timestamp}.`,
     changes && describeChanges(changes, hidden.includes('change')),
@@ -117,7 +121,7 @@ export function VersionBox(props: VersionBoxProps) {
       {...moving(version.id, { from: version.parents.length === 1 ? version.parents[0] : undefined })}
       data-version={version.id}
       data-status={status}
-      data-part={`version ${isSibling ? 'sibling' : status}${version.value === undefined ? ' tombstone' : ''}`}
+      data-part={partsOfVersion(version, status)}
       style={{ ...props.place, ...versionVariables(colour) }}
       className={`flex flex-col justify-center rounded-[0.75em] border-[0.11em] bg-panel px-1.75 text-left hover:bg-raised ${look} ${isPicked ? 'ring-3 ring-accent' : ''}`}
       onClick={() => props.onPick(version)}
@@ -137,21 +141,7 @@ export function VersionBox(props: VersionBoxProps) {
           {tag}
         </span>{' '}
       </span>
-      {changes ? (
-        <MarkedItems text={value.text} changes={changes} />
-      ) : version.value === undefined ? (
-        <Tombstone version={version} model={model} />
-      ) : (
-        <ValueChip
-          chip={{
-            colour,
-            short: !hasValue ? plainText('') : hidden.includes('change') ? plainText(value.text) : value,
-          }}
-          isWrapped={props.isWrapped}
-          isStruck={status === 'overruled'}
-          className={`w-full shrink-0 ${hasValue ? '' : 'invisible'}`}
-        />
-      )}
+      {changes ? <MarkedItems text={value.text} changes={changes} /> : <Value {...props} hasValue={hasValue} />}
       {clock && ' '}
       {clock}
       {timestamp && (
@@ -162,6 +152,27 @@ export function VersionBox(props: VersionBoxProps) {
       )}
       {hasHolders && <Holders {...{ version, model, width, isAncestor }} />}
     </button>
+  );
+}
+
+function Value({ version, model, value, fields, hasValue }: VersionBoxProps & { readonly hasValue: boolean }) {
+  const isStruck = model.statusOf(version) === 'overruled';
+  if (version.value === undefined) return <Tombstone version={version} model={model} />;
+
+  if (fields !== undefined)
+    return (
+      <span className="w-full shrink-0 rounded-[0.45em] bg-(--version-soft) px-2 py-1.25 text-sm leading-5">
+        <FieldList {...{ fields, isStruck }} />
+      </span>
+    );
+
+  return (
+    <VersionChip
+      name={version.label}
+      pieces={hasValue ? value.pieces : []}
+      width={value.width}
+      className={`w-full shrink-0 ${hasValue ? '' : 'invisible'} ${isStruck ? 'line-through' : ''}`}
+    />
   );
 }
 

@@ -8,7 +8,7 @@ import type { DiagramPart } from '../../../course/parts';
 import { counterOf, versionId } from '../../../trace/events/causality';
 import { heldVersionIds } from '../../../trace/projections/version-graph';
 import { actorNotes } from '../../../trace/text/shared-text';
-import { type OtherValues, shortValue, shortValueText } from '../../../trace/text/short-value';
+import { type Values, valueLabel } from '../../../trace/text/value-label';
 import type { KeyNote, VersionNode } from '../../../trace/views/views';
 import { type Size, useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
@@ -19,19 +19,17 @@ import { shownRun, useRuns } from '../../state/runs';
 import { Arrow, inBox, Lines, Picture, useFitted } from '../picture/picture';
 import { estimateWidth, FONT } from '../picture/picture-layout';
 import { moving } from '../picture/picture-motion';
+import { markDifferences } from '../picture/value-change';
+import { valueText } from '../picture/value-text';
 import { useLessonStepScene } from '../ring/scene/use-ring-frame';
 import { comparisonSign } from './clock-comparison';
+import { changedFieldsOf, fieldLinesOf, fieldNamesOf, parentsOf } from './field-lines';
 import { BOX, type ClockColumns, type GraphLayout, type GraphRequest, layOutVersions } from './graph-layout';
-import type { Pair, Relation } from './relation';
+import { type Comparison, decidingEntries } from './relation';
 import type { FollowedKey } from './use-key-model';
 import { VersionBox } from './version-box';
 import { MAX_VERSIONS, MERGE } from './version-layout';
 import { describeClock, isOrderedByTimestamp, mergedClock, type ShownClock, shownClock } from './version-text';
-
-interface Comparison {
-  readonly pair: Pair;
-  readonly relation: Relation;
-}
 
 interface VersionGraphProps extends Pick<FollowedKey, 'model' | 'wholeValueOf'> {
   /** The room of the whole view, which decides the text size. The graph fills its parent. */
@@ -44,6 +42,7 @@ interface VersionGraphProps extends Pick<FollowedKey, 'model' | 'wholeValueOf'> 
 }
 
 const CHARACTER_WIDTH = 8.8;
+const FIELD_FONT = 16;
 const CHIP_FRAME = 22;
 /** The boxes widen for values of up to this length. */
 const MAX_CHARACTERS = 36;
@@ -60,7 +59,7 @@ function requestOf(props: VersionGraphProps, hidden: readonly DiagramPart[], has
   const recent = versions.slice(-MAX_VERSIONS);
 
   const values = recent.slice(-8).map(({ value }) => value);
-  const widths = values.map((value) => estimateWidth(shortValueText(value, MAX_CHARACTERS, values), FONT.large));
+  const widths = values.map((value) => estimateWidth(valueLabel(value, values, MAX_CHARACTERS), FONT.large));
   const hasTimestamp = isOrderedByTimestamp(settings);
   const splitsDot = settings.versioning !== 'plain' && hasMisleadingClockOrder(recent);
   const merge = findMergeNote(key, summary.siblings);
@@ -77,6 +76,7 @@ function requestOf(props: VersionGraphProps, hidden: readonly DiagramPart[], has
     hasTimestamp,
     clocks: hidden.includes('clock') || (isBrief && hasTimestamp) ? 'none' : splitsDot ? 'split' : 'whole',
     extraLines: [hasTimestamp, hasItems, isBrief].filter(Boolean).length,
+    fields: hasItems ? 0 : fieldNamesOf(recent.slice(-8), props).length,
     valueWidth: CHIP_FRAME + Math.max(0, ...widths),
   };
   return { request, merge, hasTimestamp };
@@ -102,11 +102,12 @@ export function VersionGraph(props: VersionGraphProps) {
     scroller.current?.scrollTo(layout.isSideways ? { left: width * scale } : { top: height * scale });
   }, [scroller, layout.isSideways, width, height, scale]);
 
-  const parentsOf = ({ parents }: VersionNode) => parents.flatMap((id) => key.versions.get(id) ?? []);
-  const related = new Set([...versions.flatMap(parentsOf), ...versions]);
+  const related = new Set([...versions.flatMap((version) => parentsOf(version, model)), ...versions]);
   const values = [...[...key.versions.values()].filter((one) => related.has(one)).map(wholeValueOf), merge?.value];
   const boxWidth = [...boxes.values()][0]?.width ?? 0;
-  const characters = Math.floor((boxWidth - BOX.frame - CHIP_FRAME) / CHARACTER_WIDTH);
+  const valueWidth = boxWidth - BOX.frame - CHIP_FRAME;
+  const characters = Math.floor(valueWidth / CHARACTER_WIDTH);
+  const fields = fieldLinesOf(versions, props, { lines: layout.fieldLines, width: valueWidth, fontSize: FIELD_FONT });
   const placeOf = (id: string) => inBox(boxes.get(id) ?? { x: 0, y: 0, width: 0, height: 0 });
 
   const omitted = request.extent === 'tiles' ? 0 : Math.max(key.seen, key.versions.size) - versions.length;
@@ -142,7 +143,6 @@ export function VersionGraph(props: VersionGraphProps) {
           {versions.map((version) => {
             const clock =
               request.clocks === 'none' ? undefined : shownClock(version, model, request.clocks === 'split');
-            const value = shortValue(wholeValueOf(version), values, characters, hasItems ? 1 : 2);
             return (
               <VersionBox
                 key={version.id}
@@ -157,8 +157,9 @@ export function VersionGraph(props: VersionGraphProps) {
                   )
                 }
                 clockDescription={clock && describeClock(clock, columns.actors)}
-                value={value}
-                isWrapped={value.text.length > characters}
+                value={valueLineOf(version, props, valueWidth, !hidden.includes('change'))}
+                fields={fields.get(version.id)}
+                changedFields={changedFieldsOf(version, props)}
                 hasHolders={isBrief}
                 isAncestor={merge?.ancestor.includes(version.id) === true}
                 isPicked={picked.includes(version)}
@@ -196,15 +197,21 @@ export function VersionGraph(props: VersionGraphProps) {
   );
 }
 
-/** Returns what a compared version has that the other lacks: its higher counters, or else its dot. */
-function decidingEntries(version: VersionNode, comparison: Comparison | undefined) {
-  const side = comparison?.pair.indexOf(version) ?? -1;
-  if (comparison === undefined || side < 0) return {};
-
-  const { kind, rows } = comparison.relation;
-  const ahead = rows.filter(({ left, right }) => (side === 0 ? left > right : right > left));
-  const isByCounters = kind === 'concurrent' || kind === 'descends' || kind === 'truncated';
-  return { deciding: isByCounters ? ahead.map(({ actor }) => actor) : [], isDotDeciding: kind === 'dots' };
+/** Returns a value's line, in which the parts that its parents lack are marked. */
+function valueLineOf(
+  version: VersionNode,
+  { model, wholeValueOf }: VersionGraphProps,
+  width: number,
+  hasMarks: boolean,
+) {
+  const whole = wholeValueOf(version);
+  const parents = parentsOf(version, model).map(wholeValueOf);
+  // A version's label knows only the start of a very long value, and the change may come after that.
+  const text =
+    whole === version.value
+      ? valueText(model.key, version, { width, fontSize: FONT.small })
+      : valueLabel(whole, [...parents, ...model.summary.siblings.map(wholeValueOf)]);
+  return { text, width, pieces: markDifferences(text, whole, hasMarks ? parents : []) };
 }
 
 /** Compares two clocks, which are above and below it, column by column. */
@@ -252,7 +259,7 @@ interface MergeBoxProps {
   readonly place: CSSProperties;
   readonly characters: number;
   readonly columns: ClockColumns;
-  readonly values: OtherValues;
+  readonly values: Values;
   readonly siblings: readonly VersionNode[];
   /** The automatic merge of exactly these siblings, if any. */
   readonly merge: MergeNote | undefined;
@@ -307,10 +314,10 @@ function MergeBox({ place, characters, columns, values, siblings, merge }: Merge
   );
 }
 
-function mergeResultText(merge: MergeNote, values: OtherValues, characters: number): string {
+function mergeResultText(merge: MergeNote, values: Values, characters: number): string {
   switch (merge.outcome) {
     case 'merged':
-      return shortValueText(merge.value, characters, values);
+      return valueLabel(merge.value, values, characters);
     case 'conflict':
       return conflictText(merge);
     case 'no-ancestor':

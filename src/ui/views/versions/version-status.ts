@@ -1,6 +1,7 @@
 // The style of a version in the graph (current, sibling, superseded and so on), which follows from its fate.
 import { assertUnreachable } from '../../../base/assert';
 import type { WriteFate } from '../../../trace/facts/write-fate';
+import type { VersionNode } from '../../../trace/views/views';
 
 export type VersionStatus =
   | 'current'
@@ -41,3 +42,7 @@ export function statusOfFate(fate: WriteFate | undefined, siblings: number): Ver
       return assertUnreachable(fate);
   }
 }
+
+/** The names by which a lesson hides or highlights a version's box, as its `data-part` attribute. */
+export const partsOfVersion = ({ value }: VersionNode, status: VersionStatus): string =>
+  `version ${status === 'false-sibling' ? 'sibling' : status}${value === undefined ? ' tombstone' : ''}`;

@@ -3,7 +3,8 @@
 import { joinWithAnd } from '../../../base/text/format-list';
 import { versionId } from '../../../trace/events/causality';
 import { byLabel, fateText } from '../../../trace/story/fate-text';
-import { shortValueText } from '../../../trace/text/short-value';
+import { valueLabel } from '../../../trace/text/value-label';
+import { versionLabel } from '../../../trace/text/version-label';
 import type { KeyView, VersionNode } from '../../../trace/views/views';
 import { clockText } from '../../format/numbers';
 import { valuePreviewText, vectorClockText } from '../../format/values';
@@ -68,7 +69,7 @@ export function labelsWithValue(key: KeyView, ids: readonly string[]): string {
   const text = version && valuePreviewText(version.value);
   if (version === undefined || text === undefined || text.length > 7 || /^[[{]/.test(text))
     return shortLabels(key, ids);
-  const value = shortValueText(version.value, 16, valuesOf(key));
+  const value = versionLabel(key, version).text;
   return value === version.label ? value : `${version.label} (${value})`;
 }
 
@@ -109,12 +110,19 @@ export function describeVersion(
   { hasLabel, writer, tag }: { readonly hasLabel: boolean; readonly writer: string; readonly tag: string | undefined },
 ): string {
   const valueText = ({ value }: VersionNode) =>
-    value === undefined ? 'deleted' : `“${shortValueText(value, SPOKEN_CHARACTERS, valuesOf(key))}”`;
+    value === undefined ? 'deleted' : `“${valueLabel(value, valuesOf(key), SPOKEN_CHARACTERS)}”`;
   const heading = [hasLabel && version.label, valueText(version), writer && `written ${writer}`, tag];
   const parents = version.parents.flatMap((id) => key.versions.get(id) ?? []);
   const names = parents.map((parent) => (hasLabel ? parent.label : valueText(parent)));
 
   return `${heading.filter(Boolean).join(', ')}.${names.length === 0 ? '' : ` Replaces ${joinWithAnd(names)}.`}`;
+}
+
+const MAX_SPOKEN_FIELDS = 6;
+
+export function describeChangedFields(names: readonly string[]): string | undefined {
+  if (names.length === 0) return undefined;
+  return `Changes ${names.length > MAX_SPOKEN_FIELDS ? `${names.length} fields` : joinWithAnd(names)}.`;
 }
 
 export const isOrderedByTimestamp = ({ conflicts, consistency }: KeyModel['settings']): boolean =>

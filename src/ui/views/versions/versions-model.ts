@@ -2,6 +2,7 @@
 import type { LabTime } from '../../../base/ids';
 import type { NodeRecords } from '../../../lab/inspection/queries';
 import { isPreviewTruncated } from '../../../lab/inspection/whole-values';
+import { hasUnreportedKeys } from '../../../trace/facts/replica-differences';
 import { hasUntracedLoad } from '../../../trace/facts/replicas';
 import { KEY } from '../../../trace/headlines/versions-headline';
 import type { ClusterView } from '../../../trace/views/views';
@@ -74,14 +75,10 @@ export const needsRecords = (view: ClusterView, name: string): boolean =>
   mayBeUntraced(view, name) || needsValueFromNode(view, name);
 
 /** True if the key belongs to a load that is not fully traced, or if a node's start-up events omitted some keys. */
-function mayBeUntraced(view: ClusterView, name: string): boolean {
-  const { nodes, storage, versions } = view;
-  const holders = versions.get(name)?.holders;
-  const isUnreported = [...nodes.values()].some(
-    ({ node, hasMoreKeys }) => hasMoreKeys || storage.get(node)?.imported !== undefined,
-  );
+export function mayBeUntraced(view: ClusterView, name: string): boolean {
+  const holders = view.versions.get(name)?.holders;
   return (
-    (isUnreported && ![...(holders?.values() ?? [])].some(({ cause }) => cause === 'coordinated')) ||
+    (hasUnreportedKeys(view) && ![...(holders?.values() ?? [])].some(({ cause }) => cause === 'coordinated')) ||
     hasUntracedLoad(view, name)
   );
 }

@@ -1,0 +1,268 @@
+// @module-tag long
+// The rows, figures and full views of Versions and Merkle trees, with friendly and with ugly data.
+import { describe, expect, it } from 'vitest';
+import { page } from 'vitest/browser';
+import type { ObservableLab, PlainValue } from '../../../lab/api/lab-api';
+import { preferenceListOf } from '../../../lab/settings/ring-queries';
+import type { ConfigInput } from '../../context/page-context';
+import { ResolveDialog } from '../../features/debugger/resolve-dialog';
+import { useUiStore } from '../../state/ui-store';
+import { createLab, mount, screenshot, textProblems } from '../../testing/mount';
+import { MerkleFigure } from '../merkle/merkle-figure';
+import { MerkleRow } from '../merkle/merkle-row';
+import { MerkleView } from '../merkle/merkle-view';
+import { VersionsFigure } from '../versions/versions-figure';
+import { VersionsRow } from '../versions/versions-row';
+import { VersionsView } from '../versions/versions-view';
+
+const SEAT = 'seat:14C';
+const SEATS = [
+  { status: 'free', holder: null, price: 80 },
+  { status: 'sold', holder: 'ben', price: 95 },
+  { status: 'sold', holder: 'ana', price: 80 },
+] as const;
+
+/** A figure beside the network in a laptop's and a tall window, and below it on a phone and a tablet. */
+const ROOMS = [
+  { width: 376, height: 410 },
+  { width: 450, height: 340 },
+  { width: 390, height: 170 },
+  { width: 700, height: 190 },
+];
+const MECHANISMS = [
+  { name: 'versions', Figure: VersionsFigure, Row: VersionsRow },
+  { name: 'merkle', Figure: MerkleFigure, Row: MerkleRow },
+];
+
+const all = (selector: string) => [...document.querySelectorAll(selector)];
+const textsOf = (selector: string) => all(selector).map(({ textContent }) => textContent.replace(/\s+/g, ' ').trim());
+const findings = () => textsOf('[data-finding]');
+const inspections = () => expect.poll(() => all('[aria-busy=true]'), { timeout: 20_000 }).toEqual([]);
+
+/** Mounts both rows, and both figures in every room. */
+async function mountAll(lab: ObservableLab, selectedKey: string | undefined, rooms = ROOMS): Promise<void> {
+  const strips = MECHANISMS.map(({ name, Figure, Row }) => (
+    <div key={name} id={name} className="flex flex-col flex-wrap content-start bg-panel" style={{ height: 460 }}>
+      <div
+        className="grid text-sm"
+        style={{ width: 376, height: 48, padding: '0 12px', gridTemplateColumns: '56px 1fr' }}
+      >
+        <Row />
+      </div>
+      {rooms.map((room) => (
+        <div key={room.width} className="border border-line" style={room}>
+          <Figure />
+        </div>
+      ))}
+    </div>
+  ));
+  await mount(strips, { lab, window: [1530, 920], ui: { selectedKey } });
+  await inspections();
+}
+
+/** Writes a value, cuts off the key's first replica, and replaces the value on both sides. */
+async function fork(
+  lab: ObservableLab,
+  key: string,
+  [base, left, right]: readonly [PlainValue, PlainValue | undefined, PlainValue] = SEATS,
+) {
+  const [first = 'n1', second = 'n2'] = preferenceListOf(lab.config, key);
+  const laptop = lab.client('laptop');
+  await lab.client('phone').put(key, base, { via: second });
+  await laptop.get(key);
+  await lab.runFor(100);
+
+  await lab.partition([[first]]);
+  const alone = { via: first, ...(lab.config.consistency === 'ap' && { w: 1 }) };
+  await (left === undefined ? laptop.delete(key, alone) : laptop.put(key, left, alone));
+  await lab.client('phone').put(key, right, { via: second });
+  await lab.runFor(100);
+}
+
+async function forkedSeat(config?: ConfigInput): Promise<ObservableLab> {
+  const lab = await createLab(config);
+  await fork(lab, SEAT);
+  return lab;
+}
+
+const writeSiblings = (count: number) => async (lab: ObservableLab, key: string) => {
+  const { context = '' } = await lab.put(key, SEATS[0]);
+  for (let i = 0; i < count; i++)
+    await lab
+      .client(`travel-agent-${i}`)
+      .put(key, { ...SEATS[1], price: 100 + i }, { context, via: `n${1 + (i % 5)}` });
+  await lab.runFor(100);
+};
+
+const profile = (city: string, visits: number) => ({
+  ...Object.fromEntries(Array.from({ length: 40 }, (_, i) => [`preference_number_${i}`, 'a rather long setting text'])),
+  address: { city },
+  visits,
+});
+
+interface Case {
+  readonly config?: ConfigInput;
+  readonly key?: string;
+  readonly act: (lab: ObservableLab, key: string) => Promise<unknown>;
+  readonly findings: readonly [versions: string, merkle: string];
+  /** A part of the largest Versions figure. */
+  readonly shows?: string;
+}
+
+const AGREE = 'The replicas agree on 1 key';
+const WAITS = '1 key differs; repair waits for the heal';
+const CONFLICT = ['D2 and D3 are concurrent', WAITS] as const;
+
+const CASES: Readonly<Record<string, Case>> = {
+  'no data': { act: (lab) => lab.runFor(10), findings: ['Nothing is written yet', 'Nothing to compare yet'] },
+  'a conflict': { act: fork, findings: CONFLICT, shows: 'No node has both yet' },
+  'a resolved conflict': {
+    async act(lab, key) {
+      await fork(lab, key);
+      await lab.heal();
+      await lab.client('phone').get(key, { all: true });
+      await lab.client('phone').put(key, { ...SEATS[2], price: 70 });
+      await lab.runFor(100);
+    },
+    findings: ['D4 is on every replica', AGREE],
+    shows: 'D4 replaces D2 and D3',
+  },
+  'two writes through one node': {
+    async act(lab, key) {
+      const { context = '' } = await lab.put(key, ['pen'], { via: 'n1' });
+      for (const item of ['ink', 'cup']) await lab.put(key, ['pen', item], { context, via: 'n1', w: 3 });
+    },
+    findings: [CONFLICT[0], AGREE],
+    shows: 'context n1:1 +n1:3',
+  },
+  'five siblings': { act: writeSiblings(5), findings: ['5 versions are concurrent', AGREE], shows: 'sold, ben, 100' },
+  'thirty siblings': { act: writeSiblings(30), findings: ['30 versions are concurrent', AGREE], shows: ' more' },
+  'a long history': {
+    config: { nodes: 8, n: 8 },
+    async act(lab, key) {
+      for (let i = 0; i < 230; i++) await lab.client('phone').put(key, `draft ${i}`, { via: `n${1 + (i % 8)}`, w: 8 });
+    },
+    findings: ['D230 is on every replica', AGREE],
+  },
+  'values of 2 kB under a long key': {
+    key: `customer:${'WM0123456789'.repeat(20)}`,
+    act: (lab, key) =>
+      fork(lab, key, [profile('Rome', 1), profile('Paris', 1234567), profile('Llanfairpwllgwyngyll', 1 / 3)]),
+    findings: CONFLICT,
+    shows: '1234567',
+  },
+  'a tombstone beside long text': {
+    act: (lab, key) => fork(lab, key, ['W'.repeat(2000), undefined, 'a long sentence '.repeat(125)]),
+    findings: CONFLICT,
+    shows: 'deleted',
+  },
+  '1,024 leaves': {
+    config: { nodes: 3, merkleBuckets: 1024, antiEntropy: false },
+    async act(lab, key) {
+      await fork(lab, key);
+      const via = preferenceListOf(lab.config, key)[1] ?? '';
+      await Promise.all(Array.from({ length: 99 }, (_, i) => lab.put(`key ${i}`, i, { via })));
+    },
+    findings: [CONFLICT[0], '100 keys differ; anti-entropy is off'],
+  },
+  '1,000 nodes': { config: { nodes: 1000 }, act: fork, findings: CONFLICT },
+  modulo: { config: { placement: 'modulo' }, act: fork, findings: CONFLICT },
+  cp: { config: { consistency: 'cp' }, act: fork, findings: ['D2 is on 2 of 3 replicas', WAITS] },
+  'last-write-wins': {
+    config: { conflicts: 'last-write-wins', hintedHandoff: false },
+    async act(lab, key) {
+      await fork(lab, key);
+      await lab.heal();
+      await lab.runFor(60_000);
+    },
+    findings: ['Last-write-wins discarded D2', AGREE],
+    shows: 'D3 wins by its timestamp',
+  },
+  'a lost write': {
+    config: { n: 1, r: 1, w: 1 },
+    async act(lab, key) {
+      await lab.put(key, 'pen');
+      await lab.wipe(preferenceListOf(lab.config, key)[0] ?? '');
+      await lab.runFor(1000);
+    },
+    findings: ['The acknowledged write D1 is lost', 'With N = 1, there is nothing to compare'],
+  },
+};
+
+/** Lists the cards and labels that reach beyond their figure's drawing. */
+const escapedBoxes = () =>
+  all('figure [role=img]').flatMap((drawing) => {
+    const room = drawing.getBoundingClientRect();
+    return [...drawing.querySelectorAll('[data-version], p')].flatMap((element) => {
+      const { left, top, right, bottom } = element.getBoundingClientRect();
+      const excess = Math.max(room.left - left, room.top - top, right - room.right, bottom - room.bottom);
+      return excess > 1.5 ? element.textContent : [];
+    });
+  });
+
+it.each(Object.entries(CASES))(
+  'the rows and figures fit %s',
+  async (name, { config, key = SEAT, act, ...expected }) => {
+    const lab = await createLab(config);
+    await act(lab, key);
+    await mountAll(lab, key);
+    await screenshot(`figures of ${name}`);
+
+    expect(findings()).toEqual(expected.findings);
+    expect(textsOf('[data-finding].text-bad')).toEqual(expected.findings.filter((text) => /lost|discard/.test(text)));
+    expect(textsOf('#versions figure')[0]).toContain(expected.shows ?? 'The versions of');
+    expect(all('[data-hash="1"][data-state=differs]')).toHaveLength(
+      /differ/.test(expected.findings[1]) ? ROOMS.length : 0,
+    );
+    expect([...textProblems(), ...escapedBoxes()]).toEqual([]);
+  },
+);
+
+describe('a seat that was sold on both sides of a partition', () => {
+  const CHANGES = ['sold', 'ben', '95', 'sold', 'ana'];
+  const ui = { selectedKey: SEAT };
+
+  it('has level siblings in the figure, and goes back with the playhead', async () => {
+    const lab = await forkedSeat();
+    await mountAll(lab, SEAT, ROOMS.slice(0, 1));
+    const tops = all('[data-status=sibling]').map((card) => card.getBoundingClientRect().top);
+    expect(tops).toEqual([tops[0], tops[0]]);
+    expect(textsOf('[data-differs]')).toEqual(CHANGES);
+    expect(textsOf('#merkle :is(h2, [data-key])')).toEqual([
+      'What n1 and n4 would find if they compared',
+      `${SEAT} D3 D2`,
+    ]);
+
+    const [cut] = lab.trace.latest().links.cut.values();
+    useUiStore.getState().goTo({ at: cut?.since ?? lab.now() });
+    await expect.poll(findings).toEqual(['D1 is on every replica', AGREE]);
+    // The replicas of the past take a while to read. Even until then, the figure does not contradict its row.
+    expect(all('[data-state=differs]')).toEqual([]);
+    await expect.element(page.getByText(/^The roots match/)).toBeVisible();
+  });
+
+  it('has the changes from the parent marked in Versions', async () => {
+    await mount(<VersionsView />, { lab: await forkedSeat(), ui, size: [1110, 525] });
+    await screenshot('versions view');
+    expect(textsOf('[data-field] [data-differs]')).toEqual(CHANGES);
+    expect(textProblems()).toEqual([]);
+  });
+
+  it('has all differences of the pair marked in Merkle', async () => {
+    await mount(<MerkleView />, { lab: await forkedSeat(), ui, size: [1110, 525] });
+    await expect.poll(() => textsOf('[data-differs]')).toEqual(['ana', '80', 'ben', '95']);
+    await screenshot('merkle view');
+    expect(textProblems()).toEqual([]);
+  });
+
+  it('has one field on each line in Resolve', async () => {
+    const lab = await forkedSeat();
+    await lab.heal();
+    await mount(<ResolveDialog onClose={() => undefined} />, { lab, ui, window: [390, 700] });
+    await expect
+      .poll(() => textsOf('li p'))
+      .toEqual(expect.arrayContaining(['holder: "ben"', 'price: 95', 'price: 80']));
+    await screenshot('resolve');
+    expect(textProblems()).toEqual([]);
+  });
+});

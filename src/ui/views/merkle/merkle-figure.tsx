@@ -1,0 +1,122 @@
+// The Overview's figure for Merkle trees: two replicas' root hashes, and the path down to a key in which they differ.
+import { type NodeId, nodeId } from '../../../base/ids';
+import { countOf } from '../../../base/text/count-of';
+import { truncateMiddle } from '../../../base/text/truncate';
+import type { DiagramPart } from '../../../course/parts';
+import { versionId } from '../../../trace/events/causality';
+import { type ReplicaDifferences, replicaDifferences } from '../../../trace/facts/replica-differences';
+import { merkleHeadlineText } from '../../../trace/headlines/merkle-headline';
+import type { ClusterView } from '../../../trace/views/views';
+import { useLab, useQuietView } from '../../context/lab-context';
+import { isLoaded } from '../../selectors/subject';
+import { useHiddenParts } from '../../session/use-screen';
+import { FigureFrame } from '../mechanisms/figure-frame';
+import { DotTree, type FoundKey, heldWords } from './dot-tree';
+import { heldBy } from './key-repair';
+import { headlineOf } from './merkle-model';
+import { differsAt, inNameOrder, type TreeScene } from './merkle-scene';
+import { describeTree, otherPairsText, repairsText } from './merkle-text';
+import { type ShownMerkle, useMerkle } from './use-merkle';
+
+const INTRODUCTION = 'Replicas compare trees of hashes, and follow those that differ down to the keys.';
+const MAX_NODE_CHARACTERS = 10;
+/** The note would give away what these parts show. */
+const NOTE_PARTS: readonly DiagramPart[] = ['difference-count', 'headline', 'tree', 'root'];
+
+export function MerkleFigure() {
+  const { config } = useLab();
+  const { view } = useQuietView();
+  const hidden = useHiddenParts();
+  const found = replicaDifferences(view);
+  const isBusy = isLoaded(view);
+  // The replicas are read again as soon as the row's finding changes, so that the figure does not lag behind it.
+  const shown = useMerkle(undefined, isBusy ? String(found.kind === 'differ') : JSON.stringify(found));
+  const { round, survey, pending, problem } = shown;
+
+  if (shown.scene === undefined || (!isBusy && isOutdated(shown, found))) {
+    const blank = blankScene(Math.log2(config.merkleBuckets));
+    const absence = config.n === 1 ? 'only one replica' : 'no keys yet';
+    const reading = pending && found.kind !== 'empty' ? 'reading the replicas…' : absence;
+    const status = problem === undefined ? reading : 'not compared';
+    return (
+      <FigureFrame
+        title="How replicas find their differences"
+        description={`A Merkle tree with ${countOf(config.merkleBuckets, 'bucket')}: ${status}`}
+        note={problem ?? survey?.problems[0] ?? INTRODUCTION}
+        isLoading={pending}
+      >
+        {(room) => <DotTree scene={blank} status={status} room={room} />}
+      </FigureFrame>
+    );
+  }
+
+  const scene = inNameOrder(shown.scene);
+  const key = hidden.includes('keys') ? undefined : foundKey(shown, scene, view);
+  const both = scene.pair.map((node) => truncateMiddle(node, MAX_NODE_CHARACTERS)).join(' and ');
+  const isForecast = differsAt(scene, 1) || shown.moving === undefined;
+  const state = isForecast ? `What ${both} would find if they compared` : `The trees of ${both} after the repair`;
+  const hasRoot = !hidden.includes('tree') && !hidden.includes('root');
+
+  return (
+    <FigureFrame
+      title={round === undefined ? state : `${both} compare their trees`}
+      description={`${hasRoot ? describeTree(scene) : `Merkle trees of ${both}`}.${key ? describeKey(key, scene) : ''}`}
+      note={!hidden.some((part) => NOTE_PARTS.includes(part)) && noteText(shown)}
+      isLoading={pending}
+    >
+      {(room) => (
+        <DotTree {...{ scene, room }} outline={shown.outline} focus={shown.bucket} found={key} isStill={isBusy} />
+      )}
+    </FigureFrame>
+  );
+}
+
+const blankScene = (depth: number): TreeScene => ({
+  pair: [nodeId('a'), nodeId('b')],
+  depth,
+  hashes: new Map(),
+  pending: new Set(),
+  counts: undefined,
+});
+
+/** Whether the trace contradicts the previous inspection, which stays until the next one arrives. */
+function isOutdated({ pending, round, survey }: ShownMerkle, { kind }: ReplicaDifferences): boolean {
+  if (!pending || round !== undefined || survey === undefined) return false;
+  return kind === 'empty' || kind === (survey.differingCount === 0 ? 'differ' : 'agree');
+}
+
+/** Returns the key at the end of the lit path. A round that is still descending has not found it. */
+function foundKey(shown: ShownMerkle, { pair }: TreeScene, view: ClusterView): FoundKey | undefined {
+  const { round, bucket, comparison, transfer, progress } = shown;
+  if (bucket === undefined || round?.bucketsListed.includes(bucket) === false) return undefined;
+
+  if (transfer !== undefined) {
+    const { key } = transfer.repair;
+    const held = pair.map((node) => heldBy(view, key, node).map(({ label }) => label));
+    return { key, held, isRepaired: progress !== 'unsent' && held[0]?.join() === held[1]?.join() };
+  }
+
+  const row = comparison?.listed.find((each) => each.bucket === bucket)?.keys.find(({ differs }) => differs);
+  if (comparison === undefined || row?.versions === undefined) return undefined;
+
+  const labelsOn = (node: NodeId) =>
+    (row.versions?.[comparison.pair.indexOf(node)]?.siblings ?? []).map(
+      ({ dot }) => view.versions.get(row.key)?.versions.get(versionId(dot))?.label,
+    );
+  return { key: row.key, held: pair.map(labelsOn), isRepaired: false };
+}
+
+function describeKey({ key, held, isRepaired }: FoundKey, { pair }: TreeScene): string {
+  const sides = held.map((labels, side) => `${pair[side]} has ${heldWords(labels).join(' and ')}`);
+  return ` ${key} ${isRepaired ? 'is repaired' : 'differs'}: ${sides.join(', ')}.`;
+}
+
+function noteText(shown: ShownMerkle): string {
+  const { round, moving, survey, comparison } = shown;
+  const headline = headlineOf(shown, false);
+  if (headline === undefined) return '';
+  if (round !== undefined || headline.kind !== 'agree') return `${merkleHeadlineText(headline)}.`;
+
+  const match = (moving && repairsText(moving)) || `${merkleHeadlineText(headline)}.`;
+  return [match, survey && comparison && otherPairsText(survey, comparison)].filter(Boolean).join(' ');
+}

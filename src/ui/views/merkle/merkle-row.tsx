@@ -1,0 +1,71 @@
+// The Overview's row for Merkle trees: whether the replicas differ, and what their repair waits for.
+import { assertUnreachable } from '../../../base/assert';
+import { countOf } from '../../../base/text/count-of';
+import {
+  type RepairObstacle,
+  type ReplicaDifferences,
+  replicaDifferences,
+} from '../../../trace/facts/replica-differences';
+import { pairByName } from '../../../trace/headlines/merkle-headline';
+import type { MerkleRoundView } from '../../../trace/views/views';
+import { useQuietView } from '../../context/lab-context';
+import { isLoaded } from '../../selectors/subject';
+import { useCaptionBeat, useSubject } from '../common/use-subject';
+import { RowContent } from '../mechanisms/row-content';
+import { shownRound } from './merkle-model';
+
+const TREE =
+  'M10 15L20 4L30 15M5 26L10 15L15 26M25 26L30 15L35 26M2 37l3-11l3 11m4 0l3-11l3 11m4 0l3-11l3 11m4 0l3-11l3 11';
+const DIFFERING_PATH = 'M20 4L10 15L15 26L18 37';
+
+export function MerkleRow() {
+  const { view } = useQuietView();
+  const round = shownRound({ view, selection: useSubject(), caption: useCaptionBeat() });
+  const found = replicaDifferences(view);
+  // Under traffic, the replicas would agree and await a write in turn, several times a second.
+  const isKeepingUp = (found.kind === 'agree' || found.kind === 'writing') && isLoaded(view);
+
+  const differs = round === undefined ? found.kind === 'differ' : view.merkle.differed.has(round.round);
+  const calmColour = found.kind === 'agree' || isKeepingUp ? 'var(--ok)' : 'var(--line-strong)';
+  const state = isKeepingUp ? 'Only writes in flight differ' : findingText(found);
+
+  return (
+    <RowContent finding={round === undefined ? state : roundText(round)}>
+      <g fill="none" strokeLinecap="round" strokeLinejoin="round">
+        <path d={TREE} stroke="var(--line-strong)" />
+        {differs && <path d={DIFFERING_PATH} stroke="var(--warn)" strokeWidth="2.5" />}
+      </g>
+      <circle cx="20" cy="4" r="3.5" fill={differs ? 'var(--warn)' : calmColour} />
+    </RowContent>
+  );
+}
+
+function roundText({ node, peer, keysDiffering }: MerkleRoundView): string {
+  const both = pairByName([node, peer]).join(' and ');
+  return `${both} ${keysDiffering === 0 ? 'compare their trees' : `repair ${countOf(keysDiffering, 'key')}`}`;
+}
+
+function findingText(found: ReplicaDifferences): string {
+  switch (found.kind) {
+    case 'empty':
+      return 'Nothing to compare yet';
+    case 'unreplicated':
+      return 'With N = 1, there is nothing to compare';
+    case 'untraced':
+      return 'Not traced; open to compare replicas';
+    case 'writing':
+      return 'A write is on its way to the replicas';
+    case 'agree':
+      return `The replicas agree on ${countOf(found.keys, 'key')}`;
+    case 'differ':
+      return `${countOf(found.keys, 'key')} ${found.keys === 1 ? 'differs' : 'differ'}; ${repairText(found.obstacle)}`;
+    default:
+      return assertUnreachable(found);
+  }
+}
+
+function repairText(obstacle: RepairObstacle | undefined): string {
+  if (obstacle === undefined) return 'repair is pending';
+  if (obstacle.kind === 'disabled') return 'anti-entropy is off';
+  return `repair waits for ${'node' in obstacle ? obstacle.node : 'the heal'}`;
+}

@@ -1,0 +1,26 @@
+// What a picture writes for a version on one line: its whole value if there is room, or else its one label.
+import type { SiblingSummary } from '../../../trace/events/event';
+import { type Values, wholeLabel } from '../../../trace/text/value-label';
+import { versionLabel } from '../../../trace/text/version-label';
+import type { KeyView } from '../../../trace/views/views';
+import { estimateWidth } from './picture-layout';
+
+/** A longer line is hard to take in, however much room it has. */
+const MAX_CHARACTERS = 60;
+
+interface Line {
+  readonly width: number;
+  readonly fontSize: number;
+}
+
+/** The label may be wider than the line. For `beside`, see `versionLabel`. */
+export function valueText(
+  key: KeyView | undefined,
+  version: Partial<SiblingSummary>,
+  line: Line,
+  beside?: Values,
+): string {
+  const { text, isWhole } = versionLabel(key, version, beside);
+  const whole = isWhole ? text : wholeLabel(version.value, MAX_CHARACTERS);
+  return whole !== undefined && estimateWidth(whole, line.fontSize) <= line.width ? whole : text;
+}

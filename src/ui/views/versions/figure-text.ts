@@ -1,0 +1,88 @@
+// The finding of the Versions row, and the note below the Versions figure.
+import { assertUnreachable } from '../../../base/assert';
+import { joinWithAnd } from '../../../base/text/format-list';
+import { discardText, nodesWithAllSiblings, type VersionsHeadline } from '../../../trace/headlines/versions-headline';
+import type { VersionNode } from '../../../trace/views/views';
+import { findMergeNote } from '../../selectors/key-notes';
+import type { KeyModel } from './key-model';
+import type { Relation } from './relation';
+import { describeFate } from './version-text';
+
+const MAX_NAMED = 3;
+
+const namesOrCount = (names: readonly string[], plural: string): string =>
+  names.length > MAX_NAMED ? `${names.length} ${plural}` : joinWithAnd(names);
+
+const nameOf = ({ label, value }: VersionNode): string => (value === undefined ? `The tombstone ${label}` : label);
+
+export function findingText(headline: VersionsHeadline, { summary }: KeyModel): string {
+  switch (headline.kind) {
+    case 'stale-read':
+      return `A read missed ${headline.missed}`;
+    case 'lost':
+      return `The acknowledged write ${headline.version.label} is lost`;
+    case 'gone':
+      return 'No node stores a version';
+    case 'resurrected':
+      return `The deleted value ${headline.version.label} is back`;
+    case 'purging':
+      return `${nameOf(headline.version)} is being purged`;
+    case 'siblings':
+      return `${namesOrCount(headline.labels, 'versions')} are concurrent`;
+    case 'false-siblings':
+      return `${namesOrCount(headline.labels, 'versions')} ${headline.labels.length === 1 ? 'is a false sibling' : 'are false siblings'}`;
+    case 'discarded':
+      return discardText(headline);
+    case 'agree':
+      return `${nameOf(headline.version)} is on ${headline.replicas === 1 ? 'its only' : 'every'} replica`;
+    case 'stale-replicas': {
+      const { nodes, replicas, isDeleted } = headline;
+      if (isDeleted) return 'A deleted value outlived its tombstone';
+      return `${summary.siblings.map(nameOf).join()} is on ${replicas - nodes.length} of ${replicas} replicas`;
+    }
+    default:
+      return assertUnreachable(headline);
+  }
+}
+
+/** `relation` compares two of the versions in the figure. It is undefined if the figure hides their clocks. */
+export function noteText(headline: VersionsHeadline, model: KeyModel, relation: Relation | undefined): string {
+  const [current] = model.summary.siblings;
+
+  switch (headline.kind) {
+    case 'siblings':
+      return `${concurrencyText(model, relation)} ${meetingText(model)}`;
+    case 'false-siblings':
+      return 'The stored clock no longer shows which version replaced which.';
+    case 'lost':
+    case 'resurrected':
+      return describeFate(headline.version, model);
+    case 'discarded':
+      return `${current?.label} wins by its ${headline.byCounter ? 'counter' : 'timestamp'}, so ${headline.version.label} ${headline.isPending ? 'will be discarded when the two meet' : 'was discarded'}.`;
+    default:
+      return `${current ? ancestryText(current, model) : ''} ${findingText(headline, model)}.`.trim();
+  }
+}
+
+function concurrencyText({ summary }: KeyModel, relation: Relation | undefined): string {
+  if (summary.siblings.length > 2) return 'No writer had seen the others’ versions, so all are kept.';
+  if (relation?.kind === 'concurrent') return 'Each clock is ahead in a counter, so neither replaces the other.';
+  if (relation?.kind === 'dots') return 'Neither context includes the other’s dot (+), so both are kept.';
+  return 'Neither writer had seen the other’s version, so both are kept.';
+}
+
+/** The figure shows the versions of all nodes, so it says whether any one node knows of the conflict. */
+function meetingText({ key, summary }: KeyModel): string {
+  const merge = findMergeNote(key, summary.siblings);
+  if (merge?.outcome === 'merged') return `${merge.node} merged them for a read.`;
+
+  const all = summary.siblings.length === 2 ? 'both' : `all ${summary.siblings.length}`;
+  const nodes = nodesWithAllSiblings(summary);
+  if (nodes.length === 0) return `No node has ${all} yet.`;
+  return `${namesOrCount(nodes, 'nodes')} ${nodes.length === 1 ? 'has' : 'have'} ${all}.`;
+}
+
+function ancestryText({ label, parents }: VersionNode, { key }: KeyModel): string {
+  const labels = parents.flatMap((id) => key.versions.get(id)?.label ?? []);
+  return labels.length === 0 ? '' : `${label} replaces ${namesOrCount(labels, 'siblings')}.`;
+}

@@ -1,0 +1,186 @@
+// The Overview's figure for Versions: the current versions of the key, below those that they replaced.
+import { truncateMiddle } from '../../../base/text/truncate';
+import type { DiagramPart } from '../../../course/parts';
+import { featuredVersions, versionsHeadline } from '../../../trace/headlines/versions-headline';
+import type { VersionNode } from '../../../trace/views/views';
+import { useViewSelector } from '../../context/lab-context';
+import { clockText } from '../../format/numbers';
+import { hasMisleadingClockOrder } from '../../selectors/key-notes';
+import { isLoaded } from '../../selectors/subject';
+import { useHiddenParts } from '../../session/use-screen';
+import { FigureFrame, type FigureRoom } from '../mechanisms/figure-frame';
+import { Arrow, inBox, Lines, Picture } from '../picture/picture';
+import { FONT, fitLayout, pathThrough } from '../picture/picture-layout';
+import { changedFieldsOf, fieldLinesOf, fieldNamesOf, parentsOf } from './field-lines';
+import { FigureCard } from './figure-card';
+import { CARD, layOutFigure } from './figure-layout';
+import { noteText } from './figure-text';
+import { byNumber, type Comparison, compareVersions, decidingEntries, pickPairToCompare } from './relation';
+import { type FollowedKey, useKeyModel, useShownKey } from './use-key-model';
+import { partsOfVersion } from './version-status';
+import {
+  describeChangedFields,
+  describeClock,
+  describeVersion,
+  isOrderedByTimestamp,
+  shownClock,
+} from './version-text';
+import { mayBeUntraced } from './versions-model';
+
+const MAX_KEY_CHARACTERS = 20;
+const MAX_DESCRIBED = 6;
+/** The note would give away what these parts show. */
+const NOTE_PARTS: readonly DiagramPart[] = ['status', 'label', 'comparison', 'ancestry', 'timestamp', 'headline'];
+const INTRODUCTION = 'Each put makes a version. Two puts that have not seen each other make the history fork.';
+
+export function VersionsFigure() {
+  const name = useShownKey();
+  return name === undefined ? <EmptyFigure title="The versions of a key" /> : <KeyFigure key={name} name={name} />;
+}
+
+function KeyFigure({ name }: { readonly name: string }) {
+  const followed = useKeyModel(name);
+  const hidden = useHiddenParts();
+  const isUntraced = useViewSelector(({ view }) => mayBeUntraced(view, name));
+  const { model } = followed;
+  const title = `The versions of ${truncateMiddle(name, MAX_KEY_CHARACTERS)}`;
+  if (model.key.versions.size === 0) return <EmptyFigure title={title} caveat={followed.detail} />;
+
+  const isShown = (version: VersionNode) => {
+    const parts = ['graph', ...partsOfVersion(version, model.statusOf(version)).split(' ')];
+    return !hidden.some((part) => parts.includes(part));
+  };
+  const headline = versionsHeadline(model);
+  const all = [...model.key.versions.values()];
+  const featured = featuredVersions(headline, model).filter(isShown);
+  const versions = hidden.includes('ancestry') ? featured : all.filter(isShown);
+
+  const pair = hidden.includes('clock') || hidden.includes('comparison') ? undefined : pickPairToCompare(model);
+  const comparison = pair && featured.length <= 2 ? { pair, relation: compareVersions(pair, model) } : undefined;
+  const hasNote = all.every(isShown) && !hidden.some((part) => NOTE_PARTS.includes(part));
+  const source = isUntraced ? ' The trace may lack some versions.' : '';
+  const scene = { followed, versions, featured, comparison, hidden };
+
+  return (
+    <FigureFrame
+      title={title}
+      description={describeScene(scene)}
+      note={hasNote && noteText(headline, model, comparison?.relation) + source}
+    >
+      {(room) => featured.length > 0 && <Graph scene={scene} room={room} />}
+    </FigureFrame>
+  );
+}
+
+interface Scene {
+  readonly followed: FollowedKey;
+  readonly versions: readonly VersionNode[];
+  readonly featured: readonly VersionNode[];
+  readonly comparison: Comparison | undefined;
+  readonly hidden: readonly DiagramPart[];
+}
+
+/** The latest featured versions and their parents, oldest first. */
+function nearbyVersions({ followed, versions, featured }: Scene): readonly VersionNode[] {
+  const nearby = new Set(featured.flatMap((version) => [version, ...parentsOf(version, followed.model)]));
+  return versions.filter((version) => nearby.has(version)).slice(-MAX_DESCRIBED);
+}
+
+/** Returns what orders a version among those `shown` with it: its timestamp, or else its clock. */
+function orderOf(version: VersionNode, shown: readonly VersionNode[], { followed, comparison, hidden }: Scene) {
+  const { model } = followed;
+  const neither = { clock: undefined, timestamp: undefined };
+  if (isOrderedByTimestamp(model.settings)) {
+    if (version.writtenMs === undefined || hidden.includes('timestamp')) return neither;
+    return { ...neither, timestamp: clockText(Math.round(version.writtenMs * 1000)) };
+  }
+  if (hidden.includes('clock')) return neither;
+
+  const clock = shownClock(version, model, model.settings.versioning !== 'plain' && hasMisleadingClockOrder(shown));
+  const entries = [clock, ...shown].flatMap((each) => each.clock);
+  const actors = [...new Set(entries.map(({ actor }) => actor))].sort(byNumber.compare);
+  const isCompared = !clock.isShared && clock.dot === undefined;
+  return { ...neither, clock: { ...clock, actors, ...(isCompared && decidingEntries(version, comparison)) } };
+}
+
+function describeScene(scene: Scene): string {
+  const { followed, featured, hidden } = scene;
+  const shown = nearbyVersions(scene);
+  const sentences = shown.flatMap((version) => {
+    const { clock, timestamp } = orderOf(version, shown, scene);
+    const writer = version.client === undefined ? `via ${version.coordinator}` : `by ${version.client}`;
+    const described = hidden.includes('ancestry') ? { ...version, parents: [] } : version;
+    return [
+      describeVersion(described, followed.model.key, { hasLabel: !hidden.includes('label'), writer, tag: undefined }),
+      !hidden.includes('change') && describeChangedFields(changedFieldsOf(version, followed)),
+      clock && describeClock(clock, clock.actors),
+      timestamp && `Timestamp ${timestamp}.`,
+    ];
+  });
+
+  const more = featured.filter((version) => !shown.includes(version)).length;
+  return [...sentences, more > 0 && `And ${more} more.`].filter(Boolean).join(' ') || 'No version is shown.';
+}
+
+function Graph({ scene, room }: { readonly scene: Scene; readonly room: FigureRoom }) {
+  const { followed, versions, featured, hidden } = scene;
+  const { model } = followed;
+  const isBusy = useViewSelector(({ view }) => isLoaded(view));
+
+  const hasClock = !hidden.includes(isOrderedByTimestamp(model.settings) ? 'timestamp' : 'clock');
+  const request = { versions, featured, hasClock, fields: fieldNamesOf(nearbyVersions(scene), followed).length };
+  // Large text gives way, but only if everything then fits.
+  const scale = room.fontPx / FONT.small;
+  const fitted = fitLayout(room, [scale, Math.min(1, scale), scale], (within) => layOutFigure(request, within));
+  const { cards, arrows, fieldLines, more } = fitted.layout;
+
+  const detailed = cards.filter(({ shape }) => shape !== 'chip').map(({ version }) => version);
+  const width = (cards[0]?.box.width ?? 0) - 2 * CARD.padding;
+  const fields = fieldLinesOf(detailed, followed, { lines: fieldLines, width, fontSize: FONT.small });
+
+  return (
+    <div className="flex size-full">
+      <Picture fitted={fitted} isStill={isBusy}>
+        <Lines size={fitted.layout}>
+          {arrows.map((points) => (
+            <Arrow key={pathThrough(points)} points={points} colour="var(--line-strong)" weight={0.75} />
+          ))}
+        </Lines>
+        {cards.map((card) => (
+          <FigureCard
+            key={card.version.id}
+            {...card}
+            {...orderOf(card.version, detailed, scene)}
+            model={model}
+            fields={fields.get(card.version.id)}
+          />
+        ))}
+        {more && (
+          <p style={inBox(more.box)} className="flex items-center px-2.5 text-xs text-ink-2">
+            and {more.count} more
+          </p>
+        )}
+      </Picture>
+    </div>
+  );
+}
+
+/** The outline of a fork. `caveat` says why the key may have versions all the same. */
+function EmptyFigure({ title, caveat }: { readonly title: string; readonly caveat?: string }) {
+  const hasNote = useHiddenParts().length === 0;
+
+  return (
+    <FigureFrame title={title} description="No version is known yet." note={caveat || (hasNote && INTRODUCTION)}>
+      {() => (
+        <svg aria-hidden viewBox="0 0 344 210" fill="none" stroke="var(--line-strong)" className="size-full">
+          <path d="M150 82L108 128M194 82L236 128" strokeWidth="1.5" strokeLinecap="round" />
+          <g strokeDasharray="5 5" strokeWidth="1.25">
+            <rect x="107" y="10" width="130" height="66" rx="10" />
+            <rect x="30" y="134" width="130" height="66" rx="10" />
+            <rect x="184" y="134" width="130" height="66" rx="10" />
+          </g>
+        </svg>
+      )}
+    </FigureFrame>
+  );
+}
