@@ -32,7 +32,7 @@ describe('lesson playback tempo', () => {
 
   it('holds each caption until it has been read, even within one instant, but plays for under 20 s', () => {
     const captionAt = (us: number) =>
-      ({ at: labTime(us), kind: 'any', tone: 'neutral', text: 'So.', seconds: 3, isResult: false }) as const;
+      ({ at: labTime(us), kind: 'request-sent', tone: 'neutral', text: 'So.', seconds: 3, isResult: false }) as const;
     const from = labTime(0);
     const to = labTime(50_000);
     const two = lessonTempo([], from, to, 1, [captionAt(10), captionAt(11)]);

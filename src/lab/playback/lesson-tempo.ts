@@ -21,7 +21,9 @@ const MAX_READING_S = 14;
 /** The share of its usual time that movement gets in a step with captions, which add their own time. */
 const CAPTIONED_FACTOR = 0.5;
 
-export interface TimedCaption extends Pick<Beat, 'at' | 'kind' | 'tone' | 'text'> {
+export interface TimedCaption extends Pick<Beat, 'at' | 'tone' | 'text'> {
+  /** A lesson can also caption single events. */
+  readonly kind: Beat['kind'] | LabEvent['kind'];
   /** Its reading time. */
   readonly seconds: number;
   /** Whether it says how something ended. A screen reader gets all of these. */

@@ -2,7 +2,7 @@
 import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
 import type { Stage } from '../../base/view-names';
 import type { TracedRead } from '../headlines/read-steps';
-import type { Statement } from './statements/statement';
+import type { beatKindOf, Statement } from './statements/statement';
 
 export type BeatTopic =
   | 'fault'
@@ -15,6 +15,14 @@ export type BeatTopic =
   | 'anti-entropy'
   | 'ring'
   | 'storage';
+
+/** The kind that a statement gives its beat, or that of a step which the page adds for one view. */
+type BeatKind =
+  | ReturnType<typeof beatKindOf>
+  | 'view-opened'
+  | 'gossip-continues'
+  | 'compaction-merging'
+  | 'key-merged';
 
 /** Selects beats by their topic or their kind of statement. */
 export type BeatClass = BeatTopic | Statement['kind'];
@@ -44,8 +52,8 @@ export type BeatSubject = RoundSubject | EngineSubject | { readonly view: 'gossi
 export interface Beat {
   /** Increases in the order in which beats begin. A beat keeps its id when later events extend it. */
   readonly id: number;
-  /** What happened, such as `hint-delivered`. Lessons use it to replace a caption. */
-  readonly kind: string;
+  /** What happened, such as `hint-sent`. Lessons use it to replace a caption. */
+  readonly kind: BeatKind;
   readonly topic: BeatTopic;
   /** What the beat says, and what its `detail` adds. Both texts are made from these alone. */
   readonly statement: Statement;

@@ -400,7 +400,7 @@ export class RequestBeats {
   /** Adds an unresponsive replica and its fallback to the request's beat of this kind at this instant. */
   private listNodes(
     request: StoryRequest,
-    kind: string,
+    kind: Beat['kind'],
     coordinator: NodeId,
     pair: readonly [NodeId, NodeId | undefined],
     statementOf: (silent: readonly NodeId[], fallbacks: readonly NodeId[]) => Statement,

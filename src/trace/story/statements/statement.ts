@@ -35,7 +35,7 @@ export function wordingsOf(statement: Statement): readonly string[] {
 }
 
 /** Lessons replace captions by the kind of their beat, which these statements share with another. */
-const BEAT_KINDS: Partial<Record<Statement['kind'], string>> = {
+const SHARED_KINDS = {
   'newest-sent': 'write-stored',
   'coordinator-silent': 'timed-out',
   'routine-write': 'write-succeeded',
@@ -47,13 +47,16 @@ const BEAT_KINDS: Partial<Record<Statement['kind'], string>> = {
   'siblings-from-retry': 'siblings-explained',
   'duplicate-survives': 'siblings-explained',
   'gossip-marked-down': 'marked-down',
-};
+} as const satisfies Partial<Record<Statement['kind'], Statement['kind']>>;
+
+const sharesKind = (kind: Statement['kind']): kind is keyof typeof SHARED_KINDS => kind in SHARED_KINDS;
 
 /** A statement that stands for several kinds of beat names its own in `beat`. */
-export function beatKindOf(statement: Statement): string {
+export function beatKindOf(statement: Statement) {
   if ('beat' in statement) return statement.beat;
-  if (statement.kind === 'summarised') return `${statement.what}-summarised`;
-  return statement.kind === 'replica-repaired'
-    ? `${statement.by}-stored`
-    : (BEAT_KINDS[statement.kind] ?? statement.kind);
+  if (statement.kind === 'summarised') return `${statement.what}-summarised` as const;
+  if (statement.kind === 'replica-repaired') return `${statement.by}-stored` as const;
+
+  const { kind } = statement;
+  return sharesKind(kind) ? SHARED_KINDS[kind] : kind;
 }

@@ -145,7 +145,7 @@ function hasConsequence(fault: Beat, captions: readonly Beat[], kept: ReadonlySe
   if (MINOR_KINDS.includes(fault.kind)) return false;
 
   const position = captions.indexOf(fault);
-  const sharesNode = (kind: string) => (other: Beat) =>
+  const sharesNode = (kind: Beat['kind']) => (other: Beat) =>
     other.kind === kind && other.nodes.some((node) => fault.nodes.includes(node));
   const next = captions.slice(position + 1).find((each) => kept.has(each) || sharesNode('node-restarted')(each));
   if (fault.kind === 'node-crashed') return next === undefined || kept.has(next);

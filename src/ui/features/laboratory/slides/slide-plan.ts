@@ -51,7 +51,7 @@ function ringSlide(beats: readonly CaptionedBeat[], trace: TraceLog): Slide[] {
 
   const [index = start.index] = start.events;
   const at = start.at > trace.beginsAt ? addTime(start.at, -1) : start.at;
-  const beat = { ...first, id: Number.MIN_SAFE_INTEGER, kind: 'view-opened', text, at, index };
+  const beat = { ...first, id: Number.MIN_SAFE_INTEGER, kind: 'view-opened' as const, text, at, index };
   return [{ kind: 'ring', text, beat: { ...beat, request: undefined, nodes: [], messages: [], subject: undefined } }];
 }
 
