@@ -154,7 +154,11 @@ function compareViews({ events, settings }: PlanOutcome, key: string, seen: Set<
     compared.set(topic, (compared.get(topic) ?? 0) + 1);
 
     const view = trace.atIndex(index + 1);
-    const cards = cardValues(view, key, node, true, { lines: 1000, characters: 40, naming: 'version' }).flat();
+    const cards = cardValues(view, key, node, true, {
+      lines: 1000,
+      fits: (row) => row.length === 1,
+      naming: 'version',
+    }).flat();
     const isOnCard = ({ id }: (typeof held.versions)[number]) => cards.some((card) => card.id === id);
     // A card does not show a version that a confirmed purge has deleted, which no read can return.
     check(held.status === 'empty' || held.versions.every(isOnCard), 'its card lacks that version');

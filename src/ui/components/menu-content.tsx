@@ -4,7 +4,10 @@ import { type ReactNode, type RefObject, useRef } from 'react';
 import { useCloseWatcher } from '../browser/use-close-watcher';
 
 interface MenuContentProps {
-  readonly button: RefObject<HTMLButtonElement | null>;
+  readonly button: RefObject<HTMLElement | null>;
+  /** The menu's name, if not that of its button. */
+  readonly label?: string;
+  readonly side?: 'bottom' | 'right';
   readonly align: 'start' | 'end';
   /** Whether the menu was opened by keyboard, in which case its first item gets focus. */
   readonly byKey: boolean;
@@ -17,7 +20,7 @@ const ENABLED = '[role^=menuitem]:not([data-disabled])';
 const COLUMNS =
   'grid-cols-[auto_auto] gap-x-3 *:not-[[role^=menuitem]]:col-span-full low:max-w-(--radix-popper-available-width) low:has-[>:nth-child(6)]:grid';
 
-export function MenuContent({ button, align, byKey, onClose, children }: MenuContentProps) {
+export function MenuContent({ button, label, side = 'bottom', align, byKey, onClose, children }: MenuContentProps) {
   const interactedOutside = useRef(false);
   const isNew = useRef(true);
   useCloseWatcher(onClose);
@@ -30,10 +33,12 @@ export function MenuContent({ button, align, byKey, onClose, children }: MenuCon
   };
   return (
     <Menu.Root open modal={false} onOpenChange={onClose}>
-      <Menu.Anchor virtualRef={button as RefObject<HTMLButtonElement>} />
+      <Menu.Anchor virtualRef={button as RefObject<HTMLElement>} />
       <Menu.Portal>
         <Menu.Content
-          aria-labelledby={button.current?.id}
+          aria-label={label}
+          aria-labelledby={label === undefined ? button.current?.id : undefined}
+          side={side}
           align={align}
           sideOffset={4}
           collisionPadding={8}

@@ -48,14 +48,14 @@ export function describeKeysCopied(
 const formatPercent = (share: number): string =>
   share < 0.01 ? 'Under 1\u00a0%' : `${Math.round(share * 100)}\u00a0%`;
 
-export function describeRingChange(change: RingChange, done = false): string {
+export function describeRingChange(change: RingChange): string {
   switch (change.kind) {
     case 'add':
-      return `${change.member.id} ${done ? 'joined' : 'joins'} the ring`;
+      return `${change.member.id} joins the ring`;
     case 'remove':
-      return `${change.node} ${done ? 'left' : 'leaves'} the ring`;
+      return `${change.node} leaves the ring`;
     case 'replace':
-      return `${change.member.id} ${done ? 'replaced' : 'replaces'} ${change.node}`;
+      return `${change.member.id} replaces ${change.node}`;
   }
 }
 

@@ -102,6 +102,8 @@ export interface UiState extends Selection, Preferences {
   readonly isSideFolded: boolean;
   /** The view in which the node was selected. */
   readonly nodeSelectedIn: Stage | undefined;
+  /** False if the node was selected by a click that opened its menu instead. */
+  readonly showsNodeDetails: boolean;
   readonly phoneTab: PhoneTab;
   readonly dialog: Dialog | undefined;
   /** The subject of the panel that explains ownership: the selected key, or the index of a token range. */
@@ -180,6 +182,7 @@ export const useUiStore = create<UiState>()((set) => ({
   heldFigures: 0,
   isSideFolded: false,
   nodeSelectedIn: undefined,
+  showsNodeDetails: true,
   phoneTab: 'ring',
   dialog: undefined,
   explained: undefined,
@@ -190,7 +193,10 @@ export const useUiStore = create<UiState>()((set) => ({
   client: preferences.clients[0] ?? '',
   forms: new Map(),
   select: (selection) =>
-    set(({ stage }) => ({ ...selection, ...('selectedNode' in selection && { nodeSelectedIn: stage }) })),
+    set(({ stage }) => ({
+      ...selection,
+      ...('selectedNode' in selection && { nodeSelectedIn: stage, showsNodeDetails: true }),
+    })),
   clearSelection: () => set({ ...NOTHING_SELECTED, explained: undefined, question: undefined }),
   goTo: (viewPosition) => set({ viewPosition }),
   choose: (choice) => set(choice),

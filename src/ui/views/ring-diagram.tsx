@@ -1,4 +1,4 @@
-// The main picture: the network, in which each node is a card with its data, beside the clients and the hash ring.
+// The main picture: the network, in which each node is a card with its data, beside its clients.
 
 import { useContext, useEffect, useState } from 'react';
 import { isLargeCluster } from '../../base/cluster-size';
@@ -76,5 +76,5 @@ function SmallCluster({ size, isCompact, isEnlarged }: SmallClusterProps) {
   const { view } = useQuietView();
   const frame = useRingFrame(size, view, isCompact, isEnlarged);
   const scene = useRingScene(frame, view);
-  return <RingLayers {...{ frame, scene, view }} onEnlarge={setRingEnlarged} />;
+  return <RingLayers {...{ frame, scene, view }} hasToolbar />;
 }

@@ -108,13 +108,14 @@ function plainKeyAction(
   }
 }
 
-/** Escape exits the first of these that is active: a text field, presentation mode, Why?, history, the selection. */
+/** Escape exits the first of these that is active: a text field, presentation mode, Why?, the enlarged ring, history, the selection. */
 function escapeAction(target: Element | undefined, actions: Actions): () => void {
   return () => {
-    const { viewPosition, question, choose, clearSelection } = useUiStore.getState();
+    const { viewPosition, question, stage, isRingEnlarged, choose, clearSelection } = useUiStore.getState();
     if (target instanceof HTMLElement && isTyping(target)) leaveField(target);
     else if (leavePresentation()) return;
     else if (question !== undefined) choose({ question: undefined });
+    else if (isRingEnlarged && stage === 'ring') choose({ isRingEnlarged: false });
     else if (viewPosition !== 'live') actions.backToNow();
     else clearSelection();
   };

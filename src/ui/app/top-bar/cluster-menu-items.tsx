@@ -3,6 +3,7 @@
 import { navigate } from '../../browser/address';
 import { ClusterActionMenuItem, MenuItem } from '../../components/menu-item';
 import { useActions } from '../../context/lab-context';
+import { useAllows } from '../../session/use-screen';
 import { COMPARE_ROUTE, COURSE_ROUTE, DEBUG_CONFLICT_ROUTE, DEMO_ROUTE } from '../../state/routes';
 import { type Dialog, openDialog } from '../../state/ui-store';
 
@@ -15,12 +16,16 @@ export interface ClusterMenuProps {
 
 export function ClusterMenuItems({ compact, hasPages }: ClusterMenuProps) {
   const { loadSamples } = useActions();
+  const mayChangeRing = useAllows('ring');
 
   const createDialogOpener = (dialog: Dialog) => () => openDialog(dialog);
 
   return (
     <>
       <MenuItem onSelect={createDialogOpener('new-cluster')}>New cluster…</MenuItem>
+      {mayChangeRing && (
+        <ClusterActionMenuItem onSelect={createDialogOpener('add-node')}>Add a node…</ClusterActionMenuItem>
+      )}
       <ClusterActionMenuItem onSelect={() => void loadSamples()}>Load sample data</ClusterActionMenuItem>
       <MenuItem onSelect={createDialogOpener('data')}>Import data…</MenuItem>
       <MenuItem onSelect={createDialogOpener('runs')}>Open a run…</MenuItem>

@@ -1,5 +1,5 @@
 // Canvas helpers: device pixel ratio scaling, and a record of each canvas's last drawing for SVG export.
-import type { PointerEvent } from 'react';
+import type { MouseEvent } from 'react';
 
 type Draw = (context: CanvasRenderingContext2D) => void;
 
@@ -33,7 +33,7 @@ export function beginDrawing(
 }
 
 /** Returns the pointer's position within the element that handles the event, in CSS px. */
-export function pointerPosition(event: PointerEvent): { readonly x: number; readonly y: number } {
+export function pointerPosition(event: MouseEvent): { readonly x: number; readonly y: number } {
   const box = event.currentTarget.getBoundingClientRect();
   return { x: event.clientX - box.left, y: event.clientY - box.top };
 }

@@ -12,7 +12,6 @@ import { useTheme } from '../common/use-theme';
 import { RingToolbar } from '../ring/controls/ring-toolbar';
 import { layoutStage } from '../ring/layout/stage-layout';
 import { RingLayers } from '../ring/ring-layers';
-import { setRingEnlarged } from '../ring/scene/large-ring';
 import { type RingFrame, useRingFrame } from '../ring/scene/use-ring-frame';
 import { type RingScene, useRingScene } from '../ring/scene/use-ring-scene';
 import { useStableValue } from '../ring/scene/use-stable-value';
@@ -51,7 +50,7 @@ export function GridDiagram({ size, isCompact, isEnlarged }: GridDiagramProps) {
   const isMoving = moves !== undefined && (scene.transfers !== undefined || isAfterChange);
   const picture = isMoving ? transferPicture(grouping.nodes, view, moves) : keyPicture(grouping.nodes, view, key);
 
-  const toolbar = hasToolbar && <RingToolbar {...{ frame, scene, view }} onEnlarge={setRingEnlarged} />;
+  const toolbar = hasToolbar && <RingToolbar {...{ frame, scene, view }} />;
   if (isCompact)
     return (
       <>

@@ -12,18 +12,20 @@ import { useScreen, useShows } from '../../session/use-screen';
 import { useRequestSettings } from '../../state/request-quorum';
 import { useUiStore } from '../../state/ui-store';
 import type { ResolvedTheme } from '../common/use-theme';
-import { ClientLayer } from './cards/client-layer';
-import { requestArrows } from './cards/client-routes';
 import type { LayerProps } from './cards/use-network';
-import { RingButton } from './controls/ring-button';
+import { ClientLayer } from './clients/client-layer';
+import { usePlacedClients } from './clients/use-placed-clients';
 import { RingToolbar } from './controls/ring-toolbar';
+import { ShrinkButton } from './controls/shrink-button';
 import { TokenHandle } from './controls/token-handle';
 import { type Label, NODE_LOOKS, type NodeLook } from './geometry/label';
-import { alongBand, boxAround } from './geometry/label-placement';
+import { alongBand } from './geometry/label-placement';
 import { angleOf, pointAtAngle } from './geometry/ring-geometry';
 import { LabelLayer } from './labels/label-layer';
 import { describeLabels } from './labels/label-text';
+import { panelHeadings } from './labels/panel-headings';
 import { type LabelContext, layOutLabels } from './labels/ring-labels';
+import { hasRing } from './layout/ring-mode';
 import { MessageCanvas } from './messages/message-canvas';
 import { transferArrows } from './messages/transfer-lines';
 import { annotationsOf } from './scene/annotations';
@@ -38,18 +40,17 @@ interface RingAnnotationsProps extends LayerProps {
   readonly theme: ResolvedTheme;
   /** The id of the message under the pointer. */
   readonly hovered: string | undefined;
-  /** Gives the hash ring the stage, or takes it away. */
-  readonly onEnlarge: ((isEnlarged: boolean) => void) | undefined;
+  readonly hasToolbar: boolean;
 }
 
-export function RingAnnotations({ frame, scene, view, network, theme, hovered, onEnlarge }: RingAnnotationsProps) {
+export function RingAnnotations({ frame, scene, view, network, theme, hovered, hasToolbar }: RingAnnotationsProps) {
   const lab = useLab();
   const config = useRequestSettings(lab.config);
   const hasMessages = useShows('ring-details');
   const selected = useUiStore((ui) => ui.selectedMessage);
   const hidesAvailability = !useShows('availability');
   const hasOtherRequests = useShows('other-requests');
-  const hasToolbar = useShows('ring-toolbar');
+  const showsToolbar = useShows('ring-toolbar');
   const lesson = useSession(shownLessonOf);
   const guide = useScreen((screen) => screen.guide);
   const isGuided = guide !== undefined;
@@ -63,27 +64,18 @@ export function RingAnnotations({ frame, scene, view, network, theme, hovered, o
     hidden,
     narrated: isGuided ? undefined : scene.request,
     isAlone: !hasOtherRequests,
-    clientCount: frame.isCompact ? 1 : (frame.mode === 'regions' ? frame.groups : frame.stage.clientSlots).length,
-    characters: network.characters,
+    ...(frame.stage.shape === 'wide' && { clientCount: frame.stage.clientSlots.length }),
     isStill: isGuided,
   });
   const annotations = useStableValue(scene.hidesUserText ? { ...shown, clients: [] } : shown);
 
   const { clients } = annotations;
-  const { centre, outer } = frame.layout;
-  const ring = frame.mode === 'beside' ? [boxAround(centre, 1.9 * outer, 1.9 * outer)] : [];
-  const { magnified, marks } = scene.selectedKey ?? {};
-  const owners = magnified && frame.stage.lens ? [frame.stage.lens.walk] : (marks?.badges.map(({ box }) => box) ?? []);
-  const arrows = requestArrows(
-    frame,
-    frame.mode === 'heat' ? new Map(network.nodes.map(({ node, box }) => [node, box])) : network.boxes,
-    clients,
-    [...ring, ...owners],
-    network.panels,
-  );
+  const headings = panelHeadings(frame, network, annotations.summaries, hidden);
+  const placedClients = usePlacedClients({ frame, scene, network, view }, clients, headings);
 
   const context: LabelContext = {
-    ...{ frame, scene, network, hidden, arrows },
+    ...{ frame, scene, network, hidden, headings },
+    clients: placedClients,
     setting: lesson === undefined ? 'laboratory' : visibleComparisonRuns(lesson).length === 0 ? 'lesson' : 'compared',
     keys: () => lab.trace.latest().versions.keys(),
     summaries: annotations.summaries,
@@ -99,17 +91,13 @@ export function RingAnnotations({ frame, scene, view, network, theme, hovered, o
       {describeLabels(context).map((text) => (
         <p key={text} role="img" aria-label={text} className="sr-only" />
       ))}
-      <ClientLayer
-        {...{ frame, network, view, clients, arrows }}
-        hasQuorums={scene.quorums.length > 0}
-        narrated={isGuided ? undefined : scene.beat?.request}
-      />
+      {frame.stage.hasClients && frame.mode !== 'regions' && (
+        <ClientLayer {...{ frame, scene, network, view, clients }} placed={placedClients} />
+      )}
       {frame.mode === 'regions' && <RegionLayer {...{ frame, scene, network, view, clients }} />}
       <LabelLayer placed={placed} />
-      {scene.controls !== 'none' && hasToolbar && onEnlarge && (
-        <RingToolbar {...{ frame, scene, network, view, onEnlarge }} />
-      )}
-      {onEnlarge && <RingButton {...{ frame, onEnlarge }} />}
+      {scene.controls !== 'none' && hasToolbar && showsToolbar && <RingToolbar {...{ frame, scene, network, view }} />}
+      {hasRing(frame.mode) && frame.canShrink && !frame.isCompact && <ShrinkButton size={frame.layout} />}
       <TokenHandle frame={frame} />
       {hasMessages && (
         <MessageCanvas

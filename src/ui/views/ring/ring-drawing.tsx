@@ -8,10 +8,9 @@ import { RingBand } from './band/ring-band';
 import type { LayerProps } from './cards/use-network';
 import type { StrokeAction } from './controls/ring-stroke';
 import type { Target } from './controls/ring-targets';
-import { ringSizeIn } from './layout/ring-mode';
+import { hasRing } from './layout/ring-mode';
 import { RingLinks } from './links/ring-links';
 import { ringSummary } from './scene/node-status';
-import { isRingReplaced } from './scene/selected-key';
 
 const TokenMarks = prefetchedComponent(async () => (await import('./band/token-marks')).TokenMarks);
 const MovingRanges = prefetchedComponent(async () => (await import('./ring-overlays')).MovingRanges);
@@ -37,14 +36,12 @@ interface RingDrawingProps extends LayerProps {
 export function RingDrawing(props: RingDrawingProps) {
   const { frame, scene, network, view, target, meaning } = props;
   const { layout } = frame;
-  const hasRing = ringSizeIn(frame.mode) !== 'none';
   const { name, isNamed, magnified, marks } = scene.selectedKey ?? {};
-  const isReplaced = isRingReplaced(frame, scene.selectedKey);
 
   return (
     <svg
       role="img"
-      aria-label={ringSummary(view, frame, hasRing, isNamed ? name : undefined)}
+      aria-label={ringSummary(view, frame, hasRing(frame.mode), isNamed ? name : undefined)}
       width={layout.width}
       height={layout.height}
       className="absolute inset-0 block"
@@ -53,10 +50,8 @@ export function RingDrawing(props: RingDrawingProps) {
       {scene.quorums.length > 0 && (
         <QuorumOutlines quorums={scene.quorums} boxes={network.boxes} fontPx={network.fontPx} />
       )}
-      {magnified && (
-        <MagnifiedWalkMarks walk={magnified} whole={marks && !isReplaced ? { band: layout, marks } : undefined} />
-      )}
-      {hasRing && !isReplaced && <HashRing {...props} />}
+      {magnified && <MagnifiedWalkMarks walk={magnified} whole={marks && { band: layout, marks }} />}
+      {hasRing(frame.mode) && <HashRing {...props} />}
       <RingLinks
         links={network.links}
         hovered={target?.kind === 'link' ? target.link.id : undefined}
@@ -71,10 +66,9 @@ export function RingDrawing(props: RingDrawingProps) {
   );
 }
 
-/** Beside the network, the ring is grey, so that colours there mean versions. A hovered node's ranges stand out. */
+/** A hovered node's ranges stand out. */
 function HashRing({ frame, scene: { heat, dots, joined, selectedKey }, network, view, target }: RingDrawingProps) {
   const { layout, nodes, arcs, indexOf } = frame;
-  const isLarge = ringSizeIn(frame.mode) === 'large';
   const hidesOwners = useScreen(({ hidden }) => hidden.includes('owners'));
   const selectedNode = useUiStore((ui) => ui.selectedNode);
   const isLive = (node: NodeId) => view.nodes.get(node)?.state === 'live';
@@ -82,15 +76,15 @@ function HashRing({ frame, scene: { heat, dots, joined, selectedKey }, network, 
   const marked = hoveredNode ?? selectedNode;
 
   return (
-    <g className={isLarge ? undefined : 'cursor-zoom-in'}>
+    <g>
       {heat === undefined ? (
         // The band recedes behind the ranges that move.
-        <g opacity={isLarge && !frame.join && frame.moves.length > 0 && target === undefined ? 0.45 : undefined}>
+        <g opacity={!frame.join && frame.moves.length > 0 && target === undefined ? 0.45 : undefined}>
           <RingBand
             {...{ layout, arcs, nodes }}
             faded={nodes.filter((node) => !isLive(node)).join(' ')}
             highlighted={hidesOwners ? undefined : (hoveredNode ?? (frame.join ? undefined : joined))}
-            indexOf={hidesOwners || !isLarge || frame.join ? undefined : indexOf}
+            indexOf={hidesOwners || frame.join ? undefined : indexOf}
           />
         </g>
       ) : (

@@ -1,6 +1,6 @@
 // The layers of the main picture, and the gestures on them.
 
-import { useCallback, useState } from 'react';
+import { useCallback, useRef, useState } from 'react';
 import { omitUndefined } from '../../../base/collections';
 import type { NodeId } from '../../../base/ids';
 import { prefetchedComponent } from '../../browser/lazy-component';
@@ -24,35 +24,42 @@ const NodeContextMenu = prefetchedComponent(async () => (await import('./control
 const RingAnnotations = prefetchedComponent(async () => (await import('./ring-annotations')).RingAnnotations);
 
 interface RingLayersProps extends Omit<LayerProps, 'network'> {
-  /** Gives the hash ring the stage, or takes it away. Without it, the caller draws the toolbar. */
-  readonly onEnlarge?: (isEnlarged: boolean) => void;
+  /** False if the caller draws the toolbar. */
+  readonly hasToolbar?: boolean;
 }
 
-export function RingLayers({ frame, scene, view, onEnlarge }: RingLayersProps) {
+export function RingLayers({ frame, scene, view, hasToolbar = false }: RingLayersProps) {
   const { live } = useQuietView();
   const theme = useTheme();
   const actions = useActions();
   const lesson = useScreen(({ guide }) => guide);
   const hidden = useScreen((screen) => screen.hidden);
-  const [menuNode, setMenuNode] = useState<NodeId>();
-  const closeMenu = useCallback(() => setMenuNode(undefined), []);
+  const cards = useRef<HTMLUListElement>(null);
+  const [menu, setMenu] = useState<{ readonly node: NodeId; readonly anchor: HTMLElement }>();
+  const menuNode = menu?.node;
+  const closeMenu = useCallback(() => setMenu(undefined), []);
   const [hoveredNode, setHoveredNode] = useState<NodeId>();
   const selectedNode = useUiStore((ui) => ui.selectedNode);
+  const showsDetails = useUiStore((ui) => ui.showsNodeDetails);
 
-  // A tile must not become a card, and move, while its menu is open.
-  const network = useNetwork(
-    frame,
-    scene,
-    view,
-    selectedNode === menuNode ? undefined : selectedNode,
-    hoveredNode ?? selectedNode,
-  );
+  // A tile must not become a card, and move, because its menu was opened.
+  const network = useNetwork(frame, scene, view, showsDetails ? selectedNode : undefined, hoveredNode ?? selectedNode);
   const { layout, mode } = frame;
   const { boxes, points, links } = network;
 
+  const openMenu = (node: NodeId) => {
+    selectTarget({ kind: 'node', node });
+    // A dot of the heat map has no element. It gets a card by being selected.
+    const anchor = cards.current?.children[network.nodes.findIndex((each) => each.node === node)];
+    if (!live || !(anchor instanceof HTMLElement)) return;
+
+    useUiStore.setState({ showsNodeDetails: false });
+    setMenu({ node, anchor });
+  };
   const click = (target: Target | undefined) => {
-    setMenuNode(live && target?.kind === 'node' ? target.node : undefined);
-    if (target?.kind === 'ring') onEnlarge?.(true);
+    if (target?.kind === 'node') return openMenu(target.node);
+
+    closeMenu();
     selectTarget(target);
     if (target?.kind !== 'link' || !live) return;
     const { act, from, to } = target.intent;
@@ -69,6 +76,7 @@ export function RingLayers({ frame, scene, view, onEnlarge }: RingLayersProps) {
     scene: { ...scene, ...network, layout, mode, tokens: frame.ring.tokens },
     canDraw: live,
     click,
+    openMenu,
     hover: (next) => setHoveredNode(next?.kind === 'node' ? next.node : undefined),
     drawn,
   });
@@ -99,7 +107,7 @@ export function RingLayers({ frame, scene, view, onEnlarge }: RingLayersProps) {
       >
         <RingDrawing {...{ frame, scene, network, view, target, meaning }} />
         <section aria-label="Nodes" className="pointer-events-none absolute inset-0 z-1">
-          <ul>
+          <ul ref={cards}>
             {network.nodes.map((content) => (
               <NodeCard key={content.node} content={content} controls={scene.cardControls} />
             ))}
@@ -107,14 +115,14 @@ export function RingLayers({ frame, scene, view, onEnlarge }: RingLayersProps) {
         </section>
       </div>
       <RingAnnotations
-        {...{ frame, scene, network, view, onEnlarge }}
+        {...{ frame, scene, network, view, hasToolbar }}
         theme={isNeutral ? { ...theme, versions: [] } : theme}
         hovered={target?.kind === 'message' ? target.flight.id : undefined}
       />
       {gestures.stroke !== undefined && <GestureStroke stroke={gestures.stroke} loop={meaning?.kind === 'lasso'} />}
       {tooltip !== undefined && tooltipAt !== undefined && <RingTooltip about={tooltip} at={tooltipAt} {...overlay} />}
-      {menuNode !== undefined && live && (
-        <NodeContextMenu key={menuNode} node={menuNode} {...overlay} onClose={closeMenu} />
+      {menu !== undefined && live && (
+        <NodeContextMenu key={menuNode} {...menu} hasDialogs={scene.controls === 'all'} onClose={closeMenu} />
       )}
     </div>
   );
@@ -149,7 +157,6 @@ function selectTarget(target: Target | undefined): void {
     case 'slice':
       if (target.slice.hottest !== undefined) selectKeyAndFillForm(target.slice.hottest);
       return;
-    case 'ring':
     case 'link':
       return;
   }

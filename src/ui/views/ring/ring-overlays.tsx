@@ -80,7 +80,7 @@ export function JoinRanges({ frame: { layout, join } }: Pick<LayerProps, 'frame'
   );
 }
 
-/** Draws an arrow from each observer to the node it suspects (dotted) or has marked down (dashed). */
+/** Draws an arrow from each observer to the node it suspects or has marked down. Red dashes are for cut links. */
 export function RingSuspicions({ suspicions }: { readonly suspicions: readonly SuspicionLine[] }) {
   return (
     <g fill="none" strokeLinecap="round" pointerEvents="none">
@@ -90,9 +90,9 @@ export function RingSuspicions({ suspicions }: { readonly suspicions: readonly S
           data-doubt={`${believer}>${subject}`}
           data-kind={kind}
           points={[a, b]}
-          colour={kind === 'down' ? 'var(--bad)' : 'var(--ink-2)'}
-          strokeWidth="1.8"
-          strokeDasharray={kind === 'down' ? '6 5' : '0.1 5'}
+          colour="var(--ink-2)"
+          strokeWidth={kind === 'down' ? 2.6 : 1.8}
+          strokeDasharray="0.1 5"
         />
       ))}
     </g>

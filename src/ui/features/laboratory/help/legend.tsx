@@ -41,7 +41,6 @@ const PLAIN_CARD: CardContent = {
   emptySlot: undefined,
   load: undefined,
   below: [],
-  heartbeat: undefined,
   hasStamps: false,
   keyName: undefined,
 };
@@ -55,7 +54,7 @@ const CARDS: readonly (readonly [meaning: string, look: Partial<CardContent>])[]
   ],
   [
     'A hint: a write that is kept for a replica that was unreachable.',
-    { rows: [[sampleValue('ink', 1, 'hint', 'hint for n3')]] },
+    { keeps: 'hint', heading: [{ text: 'for n3', tone: 'hint' }], rows: [[sampleValue('ink', 1, 'hint')]] },
   ],
   ['A node that is down. Its disk keeps its data.', { state: 'dead' }],
   ['A suspected node. Each filled dot is a peer’s confirmation.', { suspicion: 'suspected', confirmed: 1, needed: 2 }],

@@ -9,7 +9,7 @@ import { MessageCard } from './message-card';
 import { NodeCard } from './node-card';
 
 /** What a card should not cover. */
-const OBSTACLES = '[data-node], [data-controls], [data-indicator], [data-headline], [role=menu]';
+const OBSTACLES = '[data-node], [data-controls], [data-indicator], [data-headline], [data-ring-client]';
 
 /** Messages move, and most are drawn on a canvas, so a message's card stays where it was clicked. */
 let lastClick: DOMRect | undefined;
@@ -23,7 +23,7 @@ window.addEventListener(
 
 export function FloatingCards() {
   const message = useUiStore((ui) => ui.selectedMessage);
-  const node = useUiStore((ui) => ui.selectedNode);
+  const node = useUiStore((ui) => (ui.showsNodeDetails ? ui.selectedNode : undefined));
   const stage = useUiStore((ui) => ui.stage);
   const isCovered = useUiStore((ui) => ui.question !== undefined);
   const selectedIn = useUiStore((ui) => ui.nodeSelectedIn);
@@ -50,22 +50,10 @@ function NodeFloat({ node }: { readonly node: string }) {
   if (useIsLeftBehind() && !isRing) return null;
 
   return (
-    <Float findAnchor={() => boxOfNodeAndMenu(node)}>
+    <Float findAnchor={() => document.querySelector(`main [data-node="${CSS.escape(node)}"]`)?.getBoundingClientRect()}>
       <NodeCard />
     </Float>
   );
-}
-
-/** A click on a node also opens its menu, so the card goes beside both. */
-function boxOfNodeAndMenu(node: string): DOMRect | undefined {
-  const boxOf = (selector: string) => document.querySelector(selector)?.getBoundingClientRect();
-  const box = boxOf(`main [data-node="${CSS.escape(node)}"]`);
-  const menu = boxOf('[data-stage] [role=menu]');
-  if (box === undefined || menu === undefined) return box;
-
-  const left = Math.min(box.left, menu.left);
-  const top = Math.min(box.top, menu.top);
-  return new DOMRect(left, top, Math.max(box.right, menu.right) - left, Math.max(box.bottom, menu.bottom) - top);
 }
 
 function MessageFloat() {
@@ -103,8 +91,7 @@ function Float({
   useLayoutEffect(place);
   useEffect(() => {
     const listening = new AbortController();
-    // A node's menu can load after the card has opened, and then takes the focus.
-    for (const type of ['resize', 'transitionend', 'click', 'focusin'])
+    for (const type of ['resize', 'transitionend', 'click'])
       window.addEventListener(type, place, { signal: listening.signal });
     return () => listening.abort();
   });

@@ -146,7 +146,7 @@ const PAGE_STYLE = '@page { size: 320mm 180mm; margin: 0 }';
 /** The pictures are drawn off screen, so that they do not depend on the window's size. */
 const CANVAS_SIZE = { width: 1120, height: 540 };
 const CANVAS_CLASS =
-  'fixed top-0 right-full flex flex-col bg-stage [container-type:size] **:animate-none! **:transition-none! **:data-heartbeat:hidden';
+  'fixed top-0 right-full flex flex-col bg-stage [container-type:size] **:animate-none! **:transition-none!';
 
 function SlidePicture({ slide, stage, figure }: { readonly slide: Slide } & ReturnType<Deck['pictureOf']>) {
   if (slide.kind === 'versions') return <Graph name={slide.key} />;

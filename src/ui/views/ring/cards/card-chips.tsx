@@ -1,6 +1,5 @@
-// Draws the values on a node's card. A hint is a chip in an envelope, and a click shows the whole values.
+// Draws the values on a node's card. A click shows the whole values.
 
-import { Mail, MailOpen } from 'lucide-react';
 import type { NodeId } from '../../../../base/ids';
 import { keyStateOf } from '../../../../trace/facts/replicas';
 import { Popover } from '../../../components/popover';
@@ -59,6 +58,7 @@ const LOOKS: Partial<Readonly<Record<LabelledValue['status'], string>>> = {
   stale: OUTDATED,
   losing: OUTDATED,
   replaced: OUTDATED,
+  delivered: OUTDATED,
   lost: 'border-dashed bg-bad-soft! text-bad!',
 };
 
@@ -71,29 +71,6 @@ function HeldValue({ value, content }: { readonly value: LabelledValue; readonly
     'data-part': status === 'hint' ? 'hint' : `replica ${status}`,
   };
   const count = stacked && <span className={`shrink-0 ${SMALL_TEXT}`}> +{stacked}</span>;
-
-  if (status === 'hint' || status === 'delivered') {
-    const Envelope = status === 'hint' ? Mail : MailOpen;
-    return (
-      <div
-        {...attributes}
-        className={`flex min-h-[1.75em] min-w-0 flex-1 items-center gap-[0.25em] rounded-[0.42em] border-[0.09em] border-warn pr-[0.3em] pl-[0.08em] text-warn ${status === 'hint' ? `bg-warn-soft ${SETTLES}` : 'border-dashed'}`}
-      >
-        <ValueChip
-          {...{ isWrapped, isTall }}
-          chip={value}
-          isStruck={status === 'delivered'}
-          className={`rounded-[0.3em]! px-[0.35em]! ${isWrapped ? '' : 'h-[1.42em]!'}`}
-        >
-          {count}
-        </ValueChip>{' '}
-        <span className={`ml-auto flex shrink-0 empty:hidden items-center gap-[0.25em] font-semibold ${SMALL_TEXT}`}>
-          {value.hasIcon !== false && <Envelope aria-hidden size="1.1em" />}
-          {word}
-        </span>
-      </div>
-    );
-  }
 
   const look =
     id === undefined ? `${OUTDATED} border-line-strong! font-normal! text-ink-2!` : (LOOKS[status] ?? SETTLES);

@@ -2,7 +2,6 @@
 
 import type { NodeId } from '../../../../base/ids';
 import { keyStateOf } from '../../../../trace/facts/replicas';
-import { MIN_CHARACTERS } from '../../../../trace/text/short-value';
 import type { ClusterView } from '../../../../trace/views/views';
 import { nodeColour } from '../../../format/node-colours';
 import { nodeListText } from '../../../format/numbers';
@@ -14,19 +13,17 @@ import { hasNodeColours } from '../layout/ring-mode';
 import { JOIN_COLOUR } from '../scene/join';
 import { type KeyLoad, keyLoadOf } from '../scene/key-load';
 import { type NodeStatus, nodeStatus } from '../scene/node-status';
-import { CHIP_CHARACTERS, quotedChip } from '../scene/value-chips';
+import { quotedChip } from '../scene/value-chips';
 import { arrangeNotes, type CardNote, cardNotes, loadNote, type NoteContext, roleOf } from './card-notes';
 import { CARD_PADDING_EM, CHIP_FRAME_EM, NAME_EM, smallTextEm, textEm, twoLinesEm, wrappedTextEm } from './card-text';
-import { type CardValue, cardValues, versionsHeld } from './card-values';
+import { type CardValue, cardValues, type ValueOptions, versionsHeld } from './card-values';
 import { lostValues, valuesGoneSince } from './former-values';
 import { joinRows } from './join-values';
 import { stampOf, stampText } from './stamp';
 
 export interface LabelledValue extends CardValue {
-  /** Follows the value, such as "stale" or "hint for n3". */
+  /** Follows the value, such as "stale". */
   readonly word: string;
-  /** A hint's envelope has an icon unless its value or its word needs the room. */
-  readonly hasIcon?: boolean;
 }
 
 interface NodeLook
@@ -44,6 +41,8 @@ interface NodeLook
   readonly emphasis: 'active' | 'bystander' | undefined;
   /** The caption's subject, among the active nodes. */
   readonly isActing: boolean;
+  /** Its part in storing the selected key. */
+  readonly keeps?: 'replica' | 'hint' | undefined;
 }
 
 export interface TileContent extends NodeLook {
@@ -57,11 +56,10 @@ export interface CardContent extends NodeLook {
   readonly kind: 'card';
   readonly heading: readonly CardNote[];
   readonly rows: readonly (readonly LabelledValue[])[];
-  /** The text of an outline in place of the value that the node is about to get. */
+  /** The text in place of a value. If it is empty, an outline awaits the value. */
   readonly emptySlot: string | undefined;
   readonly load: KeyLoad | undefined;
   readonly below: readonly (readonly CardNote[])[];
-  readonly heartbeat: 'heading' | 'below' | undefined;
   readonly hasStamps: boolean;
   /** The key whose whole values a click shows. Undefined if they must stay hidden. */
   readonly keyName: string | undefined;
@@ -85,27 +83,23 @@ export interface CardContext extends NoteContext {
 /** In em. */
 const WIDTHS = {
   power: 1.75,
-  heart: 1.25,
-  heartbeat: 2.2,
-  envelope: 0.6,
-  icon: 1.2,
   stamp: 5,
   gap: 0.45,
+  chipGap: 0.25,
   linePadding: 0.4,
   colouredBorder: 0.2,
-  bystander: 8.6,
-  character: 0.5,
+  bystander: 5.5,
 };
 /** In a larger cluster, nodes that play no part have only a heading. */
 const MAX_NODES_WITH_EQUAL_CARDS = 6;
 const MAX_TILE_VERSIONS = 6;
 /** The share of its second line that a tall chip leaves free. */
 const UNUSED_BY_TALL_CHIP = 0.5;
+/** The share of a line that a note below a value takes. */
+const FOOTNOTE_SHARE = 0.6;
 
-/** Returns the nodes, and the length to which their values were shortened. */
-export function nodeContents(context: CardContext, layout: NetworkLayout) {
+export function nodeContents(context: CardContext, layout: NetworkLayout): readonly NodeContent[] {
   const { view, frame, scene, hidden } = context;
-  const { values, characters } = fittingValues(context, layout);
   const key = scene.selectedKey && keyStateOf(view, scene.selectedKey.name);
   const holders = new Set(key && [...key.nodes, ...key.hints.map(({ holder }) => holder)]);
   const storedOn = (node: NodeId) => (key && !hidden.includes('replica') ? versionsHeld(key, node).stored : []);
@@ -114,7 +108,7 @@ export function nodeContents(context: CardContext, layout: NetworkLayout) {
     .slice(-MAX_TILE_VERSIONS);
 
   // The nodes keep their order in the document wherever they stand, so that they can glide.
-  const nodes = frame.hosts.flatMap((node): NodeContent | readonly [] => {
+  return frame.hosts.flatMap((node): NodeContent | readonly [] => {
     const slot = layout.slots.get(node);
     if (slot === undefined) return [];
 
@@ -125,7 +119,10 @@ export function nodeContents(context: CardContext, layout: NetworkLayout) {
     if (layout.card !== undefined && layout.hub?.node === node)
       return { ...cardOf(context, look, status, { ...layout.card, lines: layout.hub.lines }, []), box: slot, text };
     if (layout.card !== undefined && layout.withCards.has(node))
-      return { ...cardOf(context, look, status, layout.card, values.get(node) ?? []), text };
+      return {
+        ...cardOf(context, look, status, layout.card, valueRows(context, node, roomOf(context, layout.card))),
+        text,
+      };
 
     const stored = storedOn(node).map(({ id }) => id);
     return {
@@ -141,7 +138,6 @@ export function nodeContents(context: CardContext, layout: NetworkLayout) {
       hasHints: !hidden.includes('hint') && (view.nodes.get(node)?.hintsHeld ?? 0) > 0,
     };
   });
-  return { nodes, characters };
 }
 
 function loadOf({ scene, frame }: CardContext, node: NodeId): KeyLoad | undefined {
@@ -149,20 +145,27 @@ function loadOf({ scene, frame }: CardContext, node: NodeId): KeyLoad | undefine
   return hasLoad ? keyLoadOf(scene.dots, node, frame.ring.nodes.length) : undefined;
 }
 
-const SPOKEN_ROOM = { lines: 6, characters: 60 };
+type Room = Pick<ValueOptions, 'lines' | 'fits'>;
+
+const SPOKEN_ROOM: Room = { lines: 6, fits: (row) => row.length === 1 };
 
 function nodeText(context: CardContext, node: NodeId, status: NodeStatus, hasValues: boolean): NodeText {
   const { view, scene } = context;
   const held = hasValues ? valueRows(context, node, SPOKEN_ROOM).flat() : [];
   const values: readonly LabelledValue[] = [
     ...(context.hasColumn ? joinRows(view, scene.samples, node).flat() : []),
-    ...held.map((value) => labelled(context, node, value, 1, Number.POSITIVE_INFINITY, 1)),
+    ...held.map((value) =>
+      value.owners
+        ? { ...value, word: `hint for ${nodeListText(value.owners)}` }
+        : labelled(context, node, value, 1, Number.POSITIVE_INFINITY, 1),
+    ),
   ];
 
   const load = loadOf(context, node);
   const shown = {
     siblings: held.reduce((sum, { status, stacked = 0 }) => sum + (status === 'sibling' ? 1 + stacked : 0), 0),
     labelledHints: new Set(held.flatMap(({ owners = [] }) => owners)).size,
+    hintOwners: [],
     unnamedStatus: undefined,
     // In the laboratory, a card with values has its key count in its tooltip.
     isEmpty: values.length === 0 || scene.controls === 'all',
@@ -219,9 +222,32 @@ function lookOf(context: CardContext, node: NodeId, status: NodeStatus, box: Box
     isMember: frame.nodes.includes(node),
     isChanging: role !== 'member',
     colour: node === frame.join?.node ? JOIN_COLOUR : ownColour,
-    isActing: frame.isPreview ? roleOf(node, config, scene) !== undefined : acting === node,
+    isActing: acting === node,
+    keeps: partInStoring(context, node),
     emphasis: scene.active.has(node) ? 'active' : isBystander ? 'bystander' : undefined,
   };
+}
+
+function partInStoring({ scene, hidden }: CardContext, node: NodeId): NodeLook['keeps'] {
+  const { home = [], fallbacks = [] } = scene.selectedKey?.replicas ?? {};
+  if (home.includes(node)) return hidden.includes('role') ? undefined : 'replica';
+  return fallbacks.includes(node) && !hidden.includes('hint') ? 'hint' : undefined;
+}
+
+/** What a card without a value says in its place. */
+function emptySlotOf({ view, config, frame, scene, hidden }: CardContext, node: NodeId, status: NodeStatus) {
+  if (hidden.includes('replica') || status.label !== undefined || !scene.selectedKey?.replicas.home.length)
+    return undefined;
+
+  if (roleOf(node, config, scene) === undefined) {
+    const isSaid = frame.mode === 'network' && frame.nodes.length <= MAX_NODES_WITH_EQUAL_CARDS;
+    return isSaid && !hidden.includes('role') && view.ring.change === undefined ? 'not a replica' : undefined;
+  }
+
+  const isWriting = scene.request !== undefined && scene.request.op !== 'get';
+  if (view.nodes.get(node)?.keys === 0 && (isWriting || !view.versions.has(scene.selectedKey.name)))
+    return 'no value yet';
+  return isWriting ? '' : undefined;
 }
 
 function cardOf(
@@ -231,7 +257,7 @@ function cardOf(
   { fontPx, lines, width: slotWidth }: CardSize,
   values: readonly (readonly CardValue[])[],
 ): CardContent {
-  const { config, frame, scene, hidden } = context;
+  const { frame, scene } = context;
   const { node } = look;
   const load = loadOf(context, node);
   const hasLoad = load !== undefined;
@@ -243,17 +269,15 @@ function cardOf(
   const chips = rows.flat();
   const count = (is: (value: LabelledValue) => boolean) =>
     chips.filter(is).reduce((sum, { stacked = 0 }) => sum + 1 + stacked, 0);
-  const isAwaited = frame.isPreview && status.label === undefined && context.view.nodes.get(node)?.keys === 0;
-  const isExpecting =
-    isAwaited || (scene.request !== undefined && scene.request.op !== 'get' && !hidden.includes('replica'));
-  const hasEmptySlot = chips.length === 0 && !hasLoad && isExpecting && roleOf(node, config, scene) !== undefined;
+  const emptySlot = chips.length === 0 && !hasLoad ? emptySlotOf(context, node, status) : undefined;
   const isTall = chips.some((chip) => chip.isTall);
-  const used = rows.length + (hasLoad || hasEmptySlot || isTall ? 1 : 0);
+  const used = rows.length + (hasLoad || emptySlot !== undefined || isTall ? 1 : 0);
   const shown = {
     siblings: count((value) => value.status === 'sibling'),
-    labelledHints: new Set(chips.flatMap(({ word, owners = [] }) => (word === '' ? [] : owners))).size,
+    labelledHints: 0,
+    hintOwners: [...new Set(chips.flatMap(({ owners = [] }) => owners))],
     unnamedStatus: chips.find((chip) => chip.word === '' && NAMED_STATUSES.includes(chip.status))?.status,
-    isEmpty: used === 0,
+    isEmpty: used === 0 || (Boolean(emptySlot) && context.view.nodes.get(node)?.keys !== 0),
   };
   const notes = load ? [loadNote(load)] : cardNotes(context, node, status, shown);
 
@@ -263,15 +287,12 @@ function cardOf(
     used === 0 &&
     notes.every(({ tone }) => tone === 'plain');
   const nameEm = NAME_EM * textEm(node, 700);
-  const width = isSmall ? Math.min(slotWidth, Math.max(WIDTHS.bystander, nameEm + 5) * fontPx) : slotWidth;
+  const width = isSmall ? Math.min(slotWidth, Math.max(WIDTHS.bystander, nameEm + 3.5) * fontPx) : slotWidth;
   const inner = width / fontPx - CARD_PADDING_EM - (look.colour === undefined ? 0 : WIDTHS.colouredBorder);
   const hasBody = used === 0 && !isSmall;
 
-  const beats = status.state === 'live' && !hidden.includes('gossip') && scene.beat?.topic !== 'ring';
-  const place = hasBody && notes.length === 1 && status.label === undefined ? 'below' : 'heading';
-  const heartbeat = beats && (place === 'below' || isSmall || inner > WIDTHS.bystander) ? place : undefined;
-  const buttons = (scene.cardControls === 'none' ? 0 : WIDTHS.power) + (heartbeat === 'heading' ? WIDTHS.heart : 0);
-  const lineEm = inner - (heartbeat === 'below' ? WIDTHS.heartbeat : WIDTHS.linePadding);
+  const buttons = scene.cardControls === 'none' ? 0 : WIDTHS.power;
+  const lineEm = inner - WIDTHS.linePadding;
 
   // A card without values has its key count below the heading, where its values will be.
   const [heading = [], ...below] = arrangeNotes(
@@ -283,29 +304,28 @@ function cardOf(
   );
   const filled = below.filter((line) => line.length > 0);
   const height = cardHeight(
-    isSmall ? 0 : Math.max(1, used + filled.length - (isTall ? UNUSED_BY_TALL_CHIP : 0)),
+    isSmall
+      ? 0
+      : Math.max(1, used + filled.length * (used > 0 ? FOOTNOTE_SHARE : 1) - (isTall ? UNUSED_BY_TALL_CHIP : 0)),
     fontPx,
   );
 
   return {
     ...look,
-    ...{ fontPx, heading, rows, load, heartbeat },
+    ...{ fontPx, heading, rows, load, emptySlot },
     kind: 'card',
-    emptySlot: hasEmptySlot ? (isAwaited ? 'no value yet' : '') : undefined,
     box:
-      scene.controls === 'none' || (frame.mode !== 'beside' && !frame.stage.isReduced)
+      scene.controls === 'none' || frame.mode !== 'network' || isSmall
         ? boxAround(centreOf(look.box), Math.round(width), height)
-        : inCorner(look.box, { width, height }),
+        : atTop(look.box, height),
     below: filled,
     hasStamps: frame.stage.shape === 'wide',
     keyName: scene.hidesUserText ? undefined : scene.selectedKey?.name,
   };
 }
 
-/** A card with buttons grows away from its top right corner, so that they stay under the pointer. */
-function inCorner(slot: Box, { width, height }: Pick<Box, 'width' | 'height'>): Box {
-  return { x: slot.x + slot.width - Math.round(width), y: slot.y, width: Math.round(width), height };
-}
+/** A card with buttons grows downwards, so that they stay under the pointer. */
+const atTop = (slot: Box, height: number): Box => ({ ...slot, height });
 
 const NAMED_STATUSES: readonly CardValue['status'][] = ['losing', 'stale', 'conflict', 'lost', 'replaced', 'delivered'];
 const REPAIR_WORDS: Readonly<Record<string, string>> = {
@@ -316,13 +336,14 @@ const REPAIR_WORDS: Readonly<Record<string, string>> = {
 /** A replica says how it was repaired while the caption is about a moment at most this much later. */
 const REPAIR_WORD_US = 100_000;
 
-/** The width of a chip with its count, in em. A word or an icon gets only the room that the value leaves. */
-function valueEm({ short, status, stacked, isWrapped, isTall }: CardValue, fontPx: number): number {
+/** The width of a chip with its count, in em. A word gets only the room that the value leaves. */
+function valueEm({ name, short, stacked, isWrapped, isTall }: CardValue, fontPx: number): number {
+  const prefix = name === undefined ? '' : `${name} `;
   const text = isWrapped
-    ? twoLinesEm(short.text) * (isTall ? 1 : wrappedTextEm(fontPx))
-    : short.parts.reduce((sum, { text, isMarked }) => sum + textEm(text, isMarked ? 700 : 600), 0);
+    ? twoLinesEm(prefix + short.text) * (isTall ? 1 : wrappedTextEm(fontPx))
+    : smallTextEm(fontPx) * textEm(prefix, 400) + textEm(short.text);
   const count = stacked === undefined ? 0 : WIDTHS.gap + smallTextEm(fontPx) * textEm(`+${stacked}`);
-  return text + count + CHIP_FRAME_EM + (status === 'hint' || status === 'delivered' ? WIDTHS.envelope : 0);
+  return text + count + CHIP_FRAME_EM;
 }
 
 function labelled(
@@ -339,21 +360,17 @@ function labelled(
   const key = scene.selectedKey?.name ?? '';
   const { cause = '', since = 0, holds = [], isUnchanged } = view.versions.get(key)?.holders.get(node) ?? {};
   const isFresh = scene.beat?.key === key && scene.beat.at - since < REPAIR_WORD_US && holds.length === 1;
-  const owners = value.owners && nodeListText(value.owners);
   const hasStamp = frame.stage.shape === 'wide';
   const repairWord = isFresh && !hasStamp && !isUnchanged ? REPAIR_WORDS[cause] : undefined;
-  const words = owners ? [`hint for ${owners}`, `for ${owners}`] : [word ?? repairWord ?? ''];
+  const wanted = value.owners ? '' : (word ?? repairWord ?? '');
 
-  const taken = valueEm(value, fontPx) + (owners ? 0 : WIDTHS.gap) + (hasStamp ? WIDTHS.stamp : 0);
+  const taken = valueEm(value, fontPx) + WIDTHS.gap + (hasStamp ? WIDTHS.stamp : 0);
   const spare = (cardEm - CARD_PADDING_EM) / sharing - taken;
-  const widthOf = (text: string) => smallTextEm(fontPx) * textEm(text);
-  // An envelope's full label may take the place of its icon.
-  const fitting = words.find((each, i) => widthOf(each) + (i === 0 ? 0 : WIDTHS.icon) <= spare) ?? '';
-  return { ...value, word: fitting, hasIcon: widthOf(fitting) + WIDTHS.icon <= spare };
+  return { ...value, word: smallTextEm(fontPx) * textEm(wanted) <= spare ? wanted : '' };
 }
 
 /** The values of the selected key that a card with this much room shows. */
-function valueRows({ view, before, frame, scene, hidden }: CardContext, node: NodeId, room: typeof SPOKEN_ROOM) {
+function valueRows({ view, before, frame, scene, hidden }: CardContext, node: NodeId, room: Room) {
   const { selectedKey, hidesUserText } = scene;
   if (selectedKey === undefined) return [];
 
@@ -368,7 +385,6 @@ function valueRows({ view, before, frame, scene, hidden }: CardContext, node: No
     naming: hidesUserText ? 'version' : hidden.includes('status') ? 'value only' : 'value',
     // A lesson's client may request another key than the cards show.
     namesKey: scene.timed !== undefined && scene.timed.key !== name && scene.controls === 'none',
-    hasStamps,
     marksConflicts: scene.highlights.includes('divergence'),
   } as const;
 
@@ -377,32 +393,8 @@ function valueRows({ view, before, frame, scene, hidden }: CardContext, node: No
   );
 }
 
-/** Shortens all cards' values to the same length, so that equal values look equal and different ones do not. */
-function fittingValues(context: CardContext, { card, withCards }: NetworkLayout) {
-  const { view, frame, scene } = context;
-  let values = new Map<NodeId, readonly (readonly CardValue[])[]>();
-  if (scene.selectedKey === undefined || card === undefined) return { values, characters: CHIP_CHARACTERS };
-
-  const hasStamps = frame.stage.shape === 'wide';
-  const room = card.width / card.fontPx - CARD_PADDING_EM;
-  const fits = (row: readonly CardValue[]) => row.reduce((sum, value) => sum + valueEm(value, card.fontPx), 0) <= room;
-
-  // Only a whole value is worth two lines. A card that says why its node is down needs its second line for that.
-  const wrap = (node: NodeId, rows: readonly (readonly CardValue[])[]) =>
-    rows.map((row) => {
-      const [value] = row;
-      if (value === undefined || row.length > 1 || hasStamps || fits(row) || value.short.text.includes('…')) return row;
-
-      const tall = [{ ...value, isWrapped: true, isTall: true }];
-      const hasRoom = rows.length === 1 && card.lines > 1 && view.nodes.get(node)?.state === 'live';
-      return hasRoom && fits(tall) ? tall : [{ ...value, isWrapped: true }];
-    });
-
-  for (let characters = Math.floor(room / WIDTHS.character); ; characters = Math.max(MIN_CHARACTERS, characters - 3)) {
-    const rowsOf = (node: NodeId) => valueRows(context, node, { lines: card.lines, characters });
-    values = new Map([...withCards].map((node) => [node, wrap(node, rowsOf(node))]));
-
-    const isDone = hasStamps || characters <= MIN_CHARACTERS || [...values.values()].flat().every(fits);
-    if (isDone) return { values, characters };
-  }
+function roomOf({ frame }: CardContext, { lines, width, fontPx }: CardSize): Room {
+  const besideEach = WIDTHS.chipGap + (frame.stage.shape === 'wide' ? WIDTHS.stamp : 0);
+  const room = width / fontPx - CARD_PADDING_EM + WIDTHS.chipGap;
+  return { lines, fits: (row) => row.reduce((sum, value) => sum + valueEm(value, fontPx) + besideEach, 0) <= room };
 }

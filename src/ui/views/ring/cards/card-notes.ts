@@ -7,7 +7,7 @@ import type { Settings } from '../../../../trace/events/event';
 import type { ClusterView } from '../../../../trace/views/views';
 import { nodeListText } from '../../../format/numbers';
 import { clockAndDiskLabels, keyCountText } from '../../../selectors/node-conditions';
-import { ringSizeIn } from '../layout/ring-mode';
+import { hasRing } from '../layout/ring-mode';
 import type { KeyLoad } from '../scene/key-load';
 import type { NodeStatus } from '../scene/node-status';
 import type { RingFrame } from '../scene/use-ring-frame';
@@ -48,6 +48,8 @@ export interface NoteContext {
 export interface ShownValues {
   readonly siblings: number;
   readonly labelledHints: number;
+  /** The nodes for which its chips are kept as hints. */
+  readonly hintOwners: readonly NodeId[];
   /** A status, such as "stale", that has no room beside its value. */
   readonly unnamedStatus: CardValue['status'] | undefined;
   readonly isEmpty: boolean;
@@ -87,6 +89,8 @@ export function cardNotes(
     utilisation && { text: utilisation.label, tone: LOAD_TONES[utilisation.level] },
     status && { text: status, tone: status === 'conflict' ? 'bad' : 'strong' },
     hint,
+    // In a lesson, this could answer the question of what becomes of a hint.
+    scene.controls !== 'none' && untilNote(values.hintOwners),
     handedOff !== undefined && {
       text: `handed over ${handedOff}`,
       shorter: [`−${handedOff}`],
@@ -94,12 +98,13 @@ export function cardNotes(
     },
     pendingHints !== undefined && !hidden.includes('gossip') && { text: pendingHints, tone: 'plain' },
     values.siblings > 1 && { text: `${values.siblings} siblings`, tone: 'strong', isOptional: true },
-    role !== undefined && {
-      text: role,
-      shorter: role === 'coordinator' ? ['coord.'] : [],
-      tone: 'plain',
-      isOptional: true,
-    },
+    role !== undefined &&
+      !(role === 'fallback' && values.hintOwners.length > 0) && {
+        text: role,
+        shorter: role === 'coordinator' ? ['coord.'] : [],
+        tone: 'plain',
+        isOptional: true,
+      },
     remainder >= 0 &&
       !hidden.includes('remainder') && {
         text: `hash mod ${tokens.length} = ${remainder}`,
@@ -112,7 +117,7 @@ export function cardNotes(
     isPlain && shown.capacity !== 1 && { text: `cap ${shown.capacity}×`, tone: 'plain' },
     ...(isPlain ? clockAndDiskLabels(shown) : []).map((text): CardNote => ({ text, tone: 'strong' })),
     (isPlain || label === 'joining') &&
-      (values.isEmpty || ringSizeIn(frame.mode) === 'large') && {
+      (values.isEmpty || hasRing(frame.mode)) && {
         text: keyCountText(shown),
         tone: frame.join ? 'strong' : 'plain',
         isOptional: !values.isEmpty,
@@ -138,7 +143,14 @@ export function roleOf(
   return standsIn || fallbacks.includes(node) ? 'fallback' : undefined;
 }
 
-/** Undefined if the node has no hints, or if its envelopes say it all. */
+function untilNote(owners: readonly NodeId[]): CardNote | undefined {
+  if (owners.length === 0) return undefined;
+
+  const until = owners.length === 1 ? `until ${owners[0]} is` : 'until they are';
+  return { text: `${until} reachable`, shorter: [`${until} back`], tone: 'plain', part: 'hint' };
+}
+
+/** Undefined if the node has no hints, or if the words on its values say it all. */
 function hintNote({ hints, nodes }: ClusterView, node: NodeId, labelled: number): CardNote | undefined {
   if (!nodes.get(node)?.hintsHeld) return undefined;
 
@@ -149,8 +161,16 @@ function hintNote({ hints, nodes }: ClusterView, node: NodeId, labelled: number)
   const count = held.length === 1 ? 'hint' : countOf(held.length, 'hint');
   const text = `${count} for ${nodeListText([...new Set(held.map(({ owner }) => owner))])}`;
   const kept = areKept ? [`${text}, kept past expiry`, `${count} past expiry`] : [];
-  return { text: kept[0] ?? text, shorter: [...kept, text, count], tone: 'hint', part: 'hint' };
+  return {
+    text: kept[0] ?? text,
+    shorter: [...kept, text, ...(held.length === 1 ? [`for ${held[0]?.owner}`] : []), count],
+    tone: 'hint',
+    part: 'hint',
+  };
 }
+
+/** The room for the envelope before a hint's note. */
+const ENVELOPE_EM = 1.25;
 
 export const notesText = (notes: readonly CardNote[]): string => notes.map(({ text }) => text).join(' · ');
 
@@ -164,7 +184,8 @@ export function arrangeNotes(notes: readonly CardNote[], widths: readonly number
   for (const note of notes) {
     const open = lines.filter((line, i) => i === 0 || line.length > 0 || !note.isOptional);
     const fits = (line: CardNote[], text: string) =>
-      textEm(notesText([...line, { ...note, text }]), note.tone === 'plain' ? 400 : 600) <=
+      textEm(notesText([...line, { ...note, text }]), note.tone === 'plain' ? 400 : 600) +
+        ([...line, note].some(({ tone }) => tone === 'hint') ? ENVELOPE_EM : 0) <=
       (widths[lines.indexOf(line)] ?? 0);
 
     const texts = [note.text, ...(note.shorter ?? [])];

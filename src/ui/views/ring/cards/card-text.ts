@@ -1,6 +1,5 @@
 // The type of the cards: how wide their text is, and the classes that they share.
 
-import { lineBreaksOf } from '../../../../trace/text/short-value';
 import type { Box } from '../geometry/label-placement';
 import { LABEL_FONT_PX, textWidth } from '../geometry/text-fit';
 import { MIN_FONT_PX } from '../layout/card-sizes';
@@ -22,10 +21,13 @@ export const WRAPPED_TEXT = 'text-[max(12px,0.78em)] leading-none';
 export const wrappedTextEm = (fontPx: number): number => Math.max(0.78, MIN_FONT_PX / fontPx);
 
 /** The least width of a value that may take two lines. */
-export const twoLinesEm = (text: string): number =>
-  Math.min(...[[text], ...lineBreaksOf(text)].map((lines) => Math.max(...lines.map((line) => textEm(line, 700)))));
+export function twoLinesEm(text: string): number {
+  const words = text.split(' ');
+  const widthOf = (line: readonly string[]) => textEm(line.join(' '), 700);
+  return Math.min(...words.map((_, i) => Math.max(widthOf(words.slice(0, i)), widthOf(words.slice(i)))));
+}
 
-export const CARD_SHAPE = 'flex-col rounded-[0.75em] px-[0.45em]';
+export const CARD_SHAPE = 'flex-col rounded-[0.75em] px-[0.38em]';
 export const TILE_SHAPE = 'items-center justify-center rounded-[0.5em]';
 export const CARD_NAME = 'truncate text-[1.15em] font-bold';
 export const CARD_LOOKS = {

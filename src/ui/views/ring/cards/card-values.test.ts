@@ -8,11 +8,16 @@ import { cardValues, type ValueOptions } from './card-values';
 /** Its home replicas are n1, n3 and n4, and its first fallback is n2. */
 const KEY = 'cart:alice';
 
+const within =
+  (characters: number): ValueOptions['fits'] =>
+  (row) =>
+    row.map(({ name = '', short }) => name + short.text).join(' | ').length <= characters;
+
 function shown(lab: ObservableLab, options: Partial<ValueOptions> = {}) {
   return ['n1', 'n2', 'n3', 'n4'].flatMap((node) =>
     cardValues(lab.trace.latest(), KEY, nodeId(node), node !== 'n2', {
       lines: 3,
-      characters: 24,
+      fits: within(24),
       naming: 'value',
       ...options,
     }).map((row) => `${node} ${chipsText(row)}${row[0]?.stacked ? ` +${row[0].stacked}` : ''} (${row[0]?.status})`),
@@ -44,26 +49,19 @@ it('a card says which value its replica holds and whether it is current, stale o
   await lab.close();
 });
 
-it('a card shows a hint’s value, and what differs between siblings on one line or two', async () => {
+it('a card shows a hint’s value, and only the names of siblings whose labels do not fit', async () => {
   const lab = await create({}, { seed: 1 });
   await lab.kill('n3');
   for (const qty of [2, 3]) await lab.client(`c${qty}`).put(KEY, { name: 'Alice', qty, city: 'Oslo' }, { via: 'n1' });
   await lab.runFor(500);
   expect(shown(lab).slice(0, 4)).toEqual([
-    'n1 D1 name: Alice; qty: 2; city: Oslo (sibling)',
-    'n1 D2 name: Alice; qty: 3; city: Oslo (sibling)',
-    'n2 D1 name: Alice; qty: 2; city: Oslo (hint)',
-    'n2 D2 name: Alice; qty: 3; city: Oslo (hint)',
+    'n1 Alice, 2, Oslo (sibling)',
+    'n1 Alice, 3, Oslo (sibling)',
+    'n2 Alice, 2, Oslo (hint)',
+    'n2 Alice, 3, Oslo (hint)',
   ]);
-  expect(shown(lab, { lines: 1 })[0]).toBe('n1 D1 2 | D2 3 (sibling)');
-  expect(shown(lab, { lines: 1, characters: 10 })[0]).toBe('n1 D1 | D2 (sibling)');
-  await lab.close();
-});
-
-it('two lists that share a line keep the items that differ', async () => {
-  const lab = await create({}, { seed: 1 });
-  for (const item of ['ink', 'cup']) await lab.client(item).put(KEY, ['pen', item], { via: 'n1' });
-  expect(shown(lab, { lines: 1, characters: 12 })[0]).toBe('n1 …ink | …cup (sibling)');
+  expect(shown(lab, { lines: 1 })[0]).toBe('n1 D1 | D2 (sibling)');
+  expect(shown(lab, { lines: 1, fits: within(4) })[0]).toBe('n1 D2 +1 (sibling)');
   await lab.close();
 });
 
@@ -102,13 +100,6 @@ it.each(['phone', 'laptop'])('a replica that missed a write stays stale while %s
   await lab.runFor(500);
   await lab.client(second).put(KEY, 'cup', { via: 'n1' });
   expect(shown(lab)).toContain('n3 pen (stale)');
-  await lab.close();
-});
-
-it('two objects that share a line are shortened until both fit', async () => {
-  const lab = await create({}, { seed: 1 });
-  for (const item of ['ink', 'cup']) await lab.client(item).put(KEY, { items: ['pen', item] }, { via: 'n1' });
-  expect(shown(lab, { lines: 1, characters: 16 })[0]).toBe('n1 …ink | …cup (sibling)');
   await lab.close();
 });
 

@@ -2,7 +2,6 @@
 
 import type { NodeId } from '../../../../base/ids';
 import { awaitsWrite, type KeyState, keyStateOf, replicaStatus } from '../../../../trace/facts/replicas';
-import { MIN_CHARACTERS, shortValueText, valuesOfKey } from '../../../../trace/text/short-value';
 import type { ClusterView, VersionNode } from '../../../../trace/views/views';
 import { type Chip, neutralChip, plainText, versionChip } from '../scene/value-chips';
 import type { FormerValue } from './former-values';
@@ -32,20 +31,17 @@ export interface CardValue extends Chip {
 
 export interface ValueOptions {
   readonly lines: number;
-  readonly characters: number;
-  /** How to show a version: by its value, or by its name (`D2`). 'value only' omits the status, such as "stale". */
+  /** Whether a line has room for these chips. */
+  readonly fits: (row: readonly CardValue[]) => boolean;
+  /** How to show a version: by its label, or only by its name (`D2`). 'value only' omits the name and the status. */
   readonly naming: 'version' | 'value' | 'value only';
   /** Puts the key before a short value, as 'value only' always does. */
   readonly namesKey?: boolean;
-  /** A clock or timestamp follows each value, which is then shown alone and without marks. */
-  readonly hasStamps?: boolean;
   /** Marks concurrent versions as a conflict, for lessons that have not introduced siblings. */
   readonly marksConflicts?: boolean;
 }
 
 const MAX_PAIR_CHARACTERS = 16;
-/** The room that a second chip on a line takes for its frame, in characters. */
-const FRAME_CHARACTERS = 3;
 
 /** Returns the versions of a key in a node's replica and in its hints. */
 export function versionsHeld(state: KeyState, node: NodeId) {
@@ -72,25 +68,22 @@ export function cardValues(
   const { status, stored, hinted, hints } = versionsHeld(state, node);
   if (status === 'empty' && hinted.length === 0) return [];
 
-  const others = valuesOfKey(view, key);
-  const { lines, characters, naming, namesKey, hasStamps } = options;
-  const fitsWithKey = (text: string) => `${key} = ${text}`.length <= Math.min(characters, MAX_PAIR_CHARACTERS);
+  const { lines, fits, naming, namesKey } = options;
+  const withKey = ({ short }: Chip) => `${key} = ${short.text}`;
+  const fitsWithKey = (chip: Chip) =>
+    withKey(chip).length <= MAX_PAIR_CHARACTERS &&
+    fits([{ ...neutralChip(withKey(chip)), status: 'stored', id: undefined }]);
   // An old value does not name its key beside a current one that is too long to do so.
   const showsKey =
     (namesKey || naming === 'value only') &&
-    state.siblings.every(({ value }) => value === undefined || fitsWithKey(shortValueText(value, characters, others)));
+    state.siblings.every((sibling) => sibling.value === undefined || fitsWithKey(versionChip(view, key, sibling)));
 
-  const chipOf = (version: VersionNode, mayNameKey: boolean, length = characters): Chip & Pick<CardValue, 'id'> => {
-    const chip = {
-      ...versionChip(view, key, version, length, hasStamps || length < characters ? 1 : 2),
-      id: version.id,
-    };
-    if (naming === 'version') return { ...chip, short: plainText(version.label) };
-    if (hasStamps) return { ...chip, short: plainText(chip.short.text) };
-    if (!mayNameKey || !showsKey || version.value === undefined || !fitsWithKey(chip.short.text)) return chip;
-
-    const text = `${key} = ${chip.short.text}`;
-    return { ...chip, short: { text, parts: [...plainText(`${key} = `).parts, ...chip.short.parts] } };
+  const chipOf = (version: VersionNode, mayNameKey: boolean): Chip & Pick<CardValue, 'id'> => {
+    const chip = { ...versionChip(view, key, version), id: version.id };
+    if (naming === 'version') return onlyName(chip);
+    if (mayNameKey && showsKey && version.value !== undefined && fitsWithKey(chip))
+      return { ...onlyValue(chip), short: plainText(withKey(chip)) };
+    return naming === 'value only' ? onlyValue(chip) : chip;
   };
 
   const replica: CardValue[] = [];
@@ -105,50 +98,41 @@ export function cardValues(
     return { ...chipOf(version, false), status: 'hint', owners };
   });
 
-  const shortest = (value: CardValue): CardValue => {
-    const version = stored.find(({ id }) => id === value.id);
-    return { ...value, ...(version && chipOf(version, false, MIN_CHARACTERS)) };
-  };
-
   // A card with one line prefers its replica, and names its hint in the heading.
-  const replicaRows = inRows(replica, Math.max(1, lines - Math.min(1, envelopes.length)), characters, shortest);
-  const hintRows = inRows(envelopes, lines - replicaRows.length, 0);
+  const replicaRows = inRows(replica, Math.max(1, lines - Math.min(1, envelopes.length)), fits);
+  const hintRows = inRows(envelopes, lines - replicaRows.length, () => false);
   const formerRows = former.map(({ status, version }) => [{ ...chipOf(version, false), status }]);
-  return [...replicaRows, ...hintRows, ...formerRows].slice(0, lines);
+  const rows = [...replicaRows, ...hintRows, ...formerRows].slice(0, lines);
+
+  // A card that says why its node is down needs its second line for that.
+  const mayBeTall = rows.length === 1 && lines > 1 && view.nodes.get(node)?.state === 'live' && hinted.length === 0;
+  return rows.map((row) => (row.length > 1 ? row : row.map((value) => fitted(value, fits, mayBeTall))));
+}
+
+const onlyValue = <Value extends Chip>(value: Value): Value => ({ ...value, name: undefined });
+
+const onlyName = <Value extends Chip>(value: Value): Value =>
+  value.name === undefined ? value : { ...value, name: undefined, short: plainText(value.name) };
+
+/** A label is never cut. Where it does not fit, it wraps, or else its name or its value stands alone. */
+function fitted(value: CardValue, fits: ValueOptions['fits'], mayBeTall: boolean): CardValue {
+  const wrapped = { ...value, isWrapped: true };
+  const forms = [value, { ...wrapped, isTall: mayBeTall }, wrapped, onlyValue(wrapped)];
+  return forms.find((form) => fits([form])) ?? onlyName(value);
 }
 
 function inRows(
   values: readonly CardValue[],
   lines: number,
-  characters: number,
-  shortest = (value: CardValue) => value,
+  fits: ValueOptions['fits'],
 ): readonly (readonly CardValue[])[] {
   if (lines < 1) return [];
   if (values.length <= lines) return values.map((value) => [value]);
 
   const alone = values.slice(values.length - lines + 1).map((value) => [value]);
   const rest = values.slice(0, values.length - alone.length);
-  const forms =
-    rest.length === 2 ? [rest, rest.map(withOnlyDifference), rest.map(shortest), rest.map(withOnlyLabel)] : [];
-  const pair = forms.find((row) => {
-    const texts = row.map(({ short }) => short.text);
-    return (row === rest || texts[0] !== texts[1]) && texts.join('').length + FRAME_CHARACTERS <= characters;
-  });
-
-  return [pair ?? rest.slice(-1).map((top) => ({ ...top, stacked: rest.length - 1 })), ...alone];
-}
-
-/** Shortens `pen, ink` to `…ink`, if its sibling has the pen too. A label stays. */
-function withOnlyDifference(value: CardValue): CardValue {
-  if (!value.short.parts.some(({ isMarked }) => isMarked)) return value;
-
-  const text = value.short.parts.map(({ text, isMarked }) => (isMarked || /^D\d+ $/.test(text) ? text : '…')).join('');
-  return { ...value, short: plainText(text.replace(/…+/g, '…')) };
-}
-
-function withOnlyLabel(value: CardValue): CardValue {
-  const label = value.short.parts[0]?.text ?? '';
-  return /^D\d+ $/.test(label) ? { ...value, short: plainText(label.trim()) } : value;
+  const shared = [rest, rest.map(onlyValue), rest.map(onlyName)].find(fits);
+  return [shared ?? rest.slice(-1).map((top) => ({ ...top, stacked: rest.length - 1 })), ...alone];
 }
 
 function shownStatusOf(

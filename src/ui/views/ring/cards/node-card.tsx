@@ -1,12 +1,12 @@
 // Draws a node once: as a card with its role, state and values, or as a tile with only its name.
 
-import { Activity, Ellipsis, Mail, Pause, Play, Power } from 'lucide-react';
+import { Ellipsis, Mail, Pause, Play, Power } from 'lucide-react';
 import { memo } from 'react';
 import type { NodeId } from '../../../../base/ids';
 import { prefetchedComponent } from '../../../browser/lazy-component';
 import { ignoreDoubleClick } from '../../../browser/single-click';
 import { Menu } from '../../../components/menu';
-import { useActions, useViewSelector } from '../../../context/lab-context';
+import { useActions } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
 import { versionColours } from '../../../format/version-colours';
 import { powerVerb } from '../../../selectors/node-conditions';
@@ -16,17 +16,7 @@ import type { RingScene } from '../scene/use-ring-scene';
 import { LOAD_COLOURS } from '../scene/utilisation';
 import type { CardContent, NodeContent, TileContent } from './card-content';
 import { type CardNote, notesText } from './card-notes';
-import {
-  boxStyle,
-  CARD_FRAME,
-  CARD_LOOKS,
-  CARD_NAME,
-  CARD_SHAPE,
-  SMALL_TEXT,
-  smallTextEm,
-  TILE_SHAPE,
-  textEm,
-} from './card-text';
+import { boxStyle, CARD_FRAME, CARD_LOOKS, CARD_NAME, CARD_SHAPE, SMALL_TEXT, TILE_SHAPE } from './card-text';
 
 const LoadBar = prefetchedComponent(async () => (await import('./load-bar')).LoadBar);
 const CardChips = prefetchedComponent(async () => (await import('./card-chips')).CardChips);
@@ -41,7 +31,6 @@ export const NodeCard = memo(
   function NodeCard({ content, controls }: NodeCardProps) {
     const { node, kind, box, fontPx, state, emphasis, utilisation, loadLevel } = content;
     const isSelected = useUiStore((ui) => ui.selectedNode === node);
-    const isAwaited = content.kind === 'card' && Boolean(content.emptySlot) && content.colour === undefined;
     const shape = kind === 'card' ? CARD_SHAPE : TILE_SHAPE;
     // A card's values are the name of their button.
     const hasChips = content.kind === 'card' && content.rows.length > 0;
@@ -52,10 +41,11 @@ export const NodeCard = memo(
         data-node={content.isMember ? node : undefined}
         data-card={kind === 'card' ? node : undefined}
         data-part={`node:${node}`}
+        tabIndex={-1}
         data-state={state}
         data-emphasis={emphasis}
         aria-current={isSelected || undefined}
-        className={`${CARD_FRAME} group isolate cursor-pointer border-[0.1em] ${shape} ${frameClasses(content)} ${isAwaited ? 'bg-accent-soft!' : ''} ${isSelected ? 'outline-2 outline-offset-3 outline-accent/70' : ''}`}
+        className={`${CARD_FRAME} group isolate cursor-pointer border-[0.1em] ${shape} ${frameClasses(content)} ${isSelected ? 'outline-2 outline-offset-3 outline-accent/70' : ''}`}
         style={{ ...boxStyle(box, fontPx || 10), borderColor: state === 'live' ? content.colour : undefined }}
       >
         {line !== '' && <span className="sr-only">{`${node}: ${line}. `}</span>}
@@ -75,13 +65,25 @@ export const NodeCard = memo(
   (a, b) => a.controls === b.controls && JSON.stringify(a.content) === JSON.stringify(b.content),
 );
 
-function frameClasses({ state, emphasis, suspicion, paused, isChanging, isActing, colour }: NodeContent): string {
+function frameClasses({
+  state,
+  emphasis,
+  suspicion,
+  paused,
+  isChanging,
+  isActing,
+  keeps,
+  colour,
+}: NodeContent): string {
   if (state !== 'live') return CARD_LOOKS.down;
 
-  const line = `${suspicion !== 'none' || paused || isChanging ? 'border-dashed' : ''} bg-panel hover:bg-raised`;
+  const line = `${suspicion !== 'none' || paused || isChanging ? 'border-dashed' : ''} bg-panel shadow-xs hover:bg-raised`;
   if (colour !== undefined) return `${line} border-[0.17em] ${isActing ? 'ring-4 ring-accent/20' : ''}`;
-  if (isActing) return `${line} ${CARD_LOOKS.acting}`;
-  return `${line} ${CARD_LOOKS[emphasis === 'bystander' ? 'bystander' : 'plain']}`;
+
+  const halo = isActing ? 'ring-[0.28em] ring-accent/20' : '';
+  if (keeps === 'hint') return `${line} ${halo} border-2! border-warn`;
+  if (keeps === 'replica') return `${line} ${halo} border-2! border-accent`;
+  return `${line} ${halo} ${emphasis === 'bystander' ? 'border-line-strong' : CARD_LOOKS.plain}`;
 }
 
 function Tile({ content: { node, fontPx, versions, hasHints, paused, state } }: { readonly content: TileContent }) {
@@ -113,8 +115,6 @@ function Tile({ content: { node, fontPx, versions, hasHints, paused, state } }: 
   );
 }
 
-/** The width of a line's padding, its gaps and the heartbeat's mark. */
-const HEARTBEAT_FRAME_EM = 3.25;
 const LINE = 'flex shrink-0 items-center gap-[0.45em] pl-[0.2em]';
 
 function Card({
@@ -124,8 +124,8 @@ function Card({
   readonly content: CardContent & NodeContent;
   readonly controls: NodeCardProps['controls'];
 }) {
-  const { node, box, fontPx, heading, rows, load, below, heartbeat } = content;
-  const lineEm = (box.width / fontPx - HEARTBEAT_FRAME_EM) / smallTextEm(fontPx);
+  const { node, heading, rows, load, below, emptySlot } = content;
+  const hasBody = rows.length > 0 || emptySlot !== undefined || load !== undefined;
 
   return (
     <>
@@ -140,23 +140,24 @@ function Card({
         </span>
         <Notes notes={heading} />
         <span className="-mr-[0.25em] -ml-[0.45em] flex shrink-0 items-center">
-          {heartbeat === 'heading' && <Heartbeat node={node} />}
           {controls !== 'none' && (
             <Buttons node={node} isLive={content.state === 'live'} hasMenu={controls === 'all'} />
           )}
         </span>
       </div>
       {rows.length > 0 && <CardChips content={content} label={`Values on ${node}: ${content.text.values}`} />}
-      {content.emptySlot !== undefined && (
-        <div className="flex h-[1.75em] shrink-0 items-center rounded-[0.42em] border border-dashed border-line-strong px-[0.45em]">
-          <span className={`truncate text-ink-2 ${SMALL_TEXT}`}>{content.emptySlot}</span>
+      {emptySlot === '' && (
+        <div className="h-[1.75em] shrink-0 rounded-[0.42em] border border-dashed border-line-strong" />
+      )}
+      {emptySlot && (
+        <div className={`${LINE} h-[1.75em]`}>
+          <span className={`truncate text-ink-2 ${SMALL_TEXT}`}>{emptySlot}</span>
         </div>
       )}
       {load && <LoadBar {...load} colour={content.colour ?? 'var(--field-line)'} />}
       {below.map((line) => (
-        <div key={line[0]?.text} className={`${LINE} h-[1.95em] pr-[0.2em]`}>
+        <div key={line[0]?.text} className={`${LINE} ${hasBody ? 'mt-[0.2em] h-[1.2em]' : 'h-[1.75em]'} pr-[0.2em]`}>
           <Notes notes={line} />
-          {heartbeat === 'below' && <Heartbeat node={node} freeEm={lineEm - textEm(notesText(line), 400)} />}
         </div>
       ))}
     </>
@@ -175,31 +176,11 @@ function Notes({ notes }: { readonly notes: readonly CardNote[] }) {
     <span aria-hidden title={notesText(notes)} className={`flex-1 truncate text-ink-2 ${SMALL_TEXT}`}>
       {notes.map(({ text, tone, part }, i) => (
         <span key={text} data-part={part} className={NOTE_STYLES[tone]}>
-          {i === 0 ? text : ` · ${text}`}
+          {i > 0 && ' · '}
+          {tone === 'hint' && <Mail size="1em" className="mr-[0.25em] inline align-[-0.15em]" />}
+          {text}
         </span>
       ))}
-    </span>
-  );
-}
-
-/** The node's own heartbeat counter. Its mark changes with each beat, which costs no animation frames. */
-function Heartbeat({ node, freeEm = 0 }: { readonly node: NodeId; readonly freeEm?: number }) {
-  const count = useViewSelector(({ view }) => view.membership.get(node)?.get(node)?.heartbeat ?? 0);
-  // Tabular digits are all as wide as a zero.
-  const fits = (text: string) => textEm(text.replace(/\d/g, '0'), 400) <= freeEm;
-  // There is no count before the first beat, or where the history has dropped its idle gossip.
-  const label = count > 0 && [`heartbeat ${count}`, `${count}`].find(fits);
-
-  return (
-    <span
-      aria-hidden
-      translate="no"
-      data-heartbeat={count}
-      title={`${count > 0 ? `Heartbeat ${count}` : 'Heartbeat'}. ${node} raises it and gossips it to a random peer.`}
-      className={`flex shrink-0 items-center gap-[0.25em] pl-[0.25em] contain-paint text-ink-2 tabular-nums ${SMALL_TEXT}`}
-    >
-      <Activity size="1em" className={count % 2 === 0 ? 'text-field-line' : 'stroke-3 text-accent'} />
-      {label}
     </span>
   );
 }

@@ -7,7 +7,13 @@ import { powerVerb } from '../../../selectors/node-conditions';
 import { useScreen } from '../../../session/use-screen';
 import { type Dialog, openDialog, useUiStore } from '../../../state/ui-store';
 
-export function NodeMenuItems({ node }: { readonly node: NodeId }) {
+interface NodeMenuItemsProps {
+  readonly node: NodeId;
+  /** False in a lesson, and for a run that is only compared with the displayed one. */
+  readonly hasDialogs?: boolean;
+}
+
+export function NodeMenuItems({ node, hasDialogs = true }: NodeMenuItemsProps) {
   const { view } = useView();
   const { toggleNode, wipeNode, isolateNode, rejoinNode, togglePause } = useActions();
   const select = useUiStore((ui) => ui.select);
@@ -19,18 +25,18 @@ export function NodeMenuItems({ node }: { readonly node: NodeId }) {
 
   return (
     <>
-      <MenuItem onSelect={() => select({ selectedNode: node })}>Show details</MenuItem>
+      {hasDialogs && <MenuItem onSelect={() => select({ selectedNode: node })}>Show details</MenuItem>}
       {may('kill') && (
         <ClusterActionMenuItem hint="k" onSelect={() => void toggleNode(node)}>
-          {powerVerb(isLive)}
+          {`${powerVerb(isLive)} ${node}`}
         </ClusterActionMenuItem>
       )}
       {isLive && may('pause') && (
         <ClusterActionMenuItem onSelect={() => void togglePause(node)}>
-          {view.nodes.get(node)?.paused === true ? 'Resume' : 'Pause: running but unresponsive'}
+          {view.nodes.get(node)?.paused === true ? `Resume ${node}` : `Pause ${node}: running but unresponsive`}
         </ClusterActionMenuItem>
       )}
-      {may('clock') && (
+      {hasDialogs && may('clock') && (
         <ClusterActionMenuItem onSelect={() => openNodeDialog('conditions')}>Clock and disk…</ClusterActionMenuItem>
       )}
       {may('cut') && (
@@ -39,19 +45,23 @@ export function NodeMenuItems({ node }: { readonly node: NodeId }) {
           <ClusterActionMenuItem onSelect={() => void isolateNode(node)}>
             Isolate: cut all its links
           </ClusterActionMenuItem>
-          <ClusterActionMenuItem hint="c" onSelect={() => openNodeDialog('cut')}>
-            Cut one link…
-          </ClusterActionMenuItem>
-          <ClusterActionMenuItem hint="p" onSelect={() => openNodeDialog('partition')}>
-            Partition with other nodes…
-          </ClusterActionMenuItem>
+          {hasDialogs && (
+            <>
+              <ClusterActionMenuItem hint="c" onSelect={() => openNodeDialog('cut')}>
+                Cut one link…
+              </ClusterActionMenuItem>
+              <ClusterActionMenuItem hint="p" onSelect={() => openNodeDialog('partition')}>
+                Partition with other nodes…
+              </ClusterActionMenuItem>
+            </>
+          )}
           {hasCuts && (
             <ClusterActionMenuItem onSelect={() => void rejoinNode(node)}>Heal all its links</ClusterActionMenuItem>
           )}
         </>
       )}
       {may('wipe') && <ClusterActionMenuItem onSelect={() => void wipeNode(node)}>Wipe its disk</ClusterActionMenuItem>}
-      {may('ring') && (
+      {hasDialogs && may('ring') && (
         <>
           <hr className="my-1 border-line" />
           <ClusterActionMenuItem onSelect={() => openNodeDialog('remove-node')}>

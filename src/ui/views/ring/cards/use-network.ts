@@ -10,7 +10,7 @@ import { createMessagePaths, type Gap, type MessagePaths } from '../geometry/mes
 import { inDifferentGroups } from '../geometry/node-groups';
 import { evenAngles, type Point, pointAtAngle } from '../geometry/ring-geometry';
 import { layoutJoin, linkEndsFacing } from '../layout/join-layout';
-import { layoutNetwork, type NetworkLayout, type Panel } from '../layout/network-layout';
+import { type Lane, layoutNetwork, type NetworkLayout, type Panel } from '../layout/network-layout';
 import { REQUEST_BAND } from '../scene/heat';
 import { linksToShow, type ShownLink } from '../scene/link-lines';
 import { type SuspicionLine, suspicionLines } from '../scene/suspicion-lines';
@@ -27,13 +27,15 @@ export interface Network {
   readonly points: ReadonlyMap<NodeId, Point>;
   readonly paths: MessagePaths;
   readonly panels: readonly Panel[];
+  readonly lanes: readonly Lane[];
+  /** The place of the Heal button, if a partition's line has room for it. */
+  readonly heal?: Box | undefined;
   readonly links: readonly ShownLink[];
   /** Set if only this node's links are drawn. */
   readonly hub: NodeId | undefined;
   readonly suspicions: readonly SuspicionLine[];
-  /** The font size of values, and the length to which they are shortened. */
+  /** The font size of values. */
   readonly fontPx: number;
-  readonly characters: number;
 }
 
 /** What each layer of the picture draws from. */
@@ -64,10 +66,7 @@ export function useNetwork(
   const hasCuts = view.links.cut.size > 0;
   const layout = useMemo(() => layoutOf(frame, featured, hasCuts), [frame, featured, hasCuts]);
   const hub = layout.hub?.node;
-  const { nodes, characters } = nodeContents(
-    { view, config, frame, scene, hidden, before, hasColumn: hub !== undefined },
-    layout,
-  );
+  const nodes = nodeContents({ view, config, frame, scene, hidden, before, hasColumn: hub !== undefined }, layout);
 
   const drawn = useStableValue(nodes.map(({ node, box }) => [node, box] as const));
   const gaps = useStableValue(frame.sides.length === 0 ? [] : gapsBetween(layout));
@@ -94,7 +93,10 @@ export function useNetwork(
   );
 
   const fontPx = layout.card?.fontPx ?? frame.stage.fontPx;
-  return { ...geometry, nodes, panels: layout.panels, links, hub, suspicions, fontPx, characters };
+  const { panels, lanes = [] } = layout;
+  const heal =
+    scene.controls === 'none' || frame.isCompact ? undefined : healBox(gaps[0], lanes[0], frame.stage.fontPx);
+  return { ...geometry, nodes, panels, lanes, heal, links, hub, suspicions, fontPx };
 }
 
 function useViewAtStepStart(isNeeded: boolean): ClusterView | undefined {
@@ -138,7 +140,9 @@ function layoutOf(frame: RingFrame, featured: readonly NodeId[], hasCuts: boolea
     i === all.length - 1 ? { ...group, nodes: [...group.nodes, ...strays] } : group,
   );
   const nodes = mode === 'heat' ? featured.slice(0, MAX_HEAT_CARDS) : hosts;
-  return layoutNetwork({ ...stage, area: stage.network, nodes, groups, featured, isCompact });
+  const isPartition = frame.sides.length > 0;
+  const hasLanes = stage.hasClients && stage.shape === 'plain' && (stage.clientSlots.length === 0 || isPartition);
+  return layoutNetwork({ ...stage, area: stage.network, nodes, groups, featured, isCompact, isPartition, hasLanes });
 }
 
 function heatDots({ mode, nodes, layout: { centre, inner } }: RingFrame) {
@@ -146,6 +150,23 @@ function heatDots({ mode, nodes, layout: { centre, inner } }: RingFrame) {
   return [...evenAngles(mode === 'heat' ? nodes : [])].map(
     ([node, angle]) => [node, boxAround(pointAtAngle(centre, orbit, angle), HEAT_DOT_PX, HEAT_DOT_PX)] as const,
   );
+}
+
+/** On a line that is shorter than `longLine`, the button is small and stands at the end. */
+const HEAL_EM = { width: 8.4, smallWidth: 3.4, height: 1.7, longLine: 34 };
+const MIN_HEAL_HEIGHT_PX = 24;
+
+function healBox(gap: Gap | undefined, lane: Lane | undefined, fontPx: number): Box | undefined {
+  if (gap === undefined) return undefined;
+
+  const { axis, a, b } = gap;
+  const height = Math.max(MIN_HEAL_HEIGHT_PX, HEAL_EM.height * fontPx);
+  const smallWidth = HEAL_EM.smallWidth * fontPx;
+  if (axis === 'x') return boxAround({ x: b.x, y: b.y - height / 4 - 1 }, smallWidth, height);
+  if (b.x - a.x < HEAL_EM.longLine * fontPx) return boxAround({ ...b, x: b.x - smallWidth }, smallWidth, height);
+
+  const left = a.x + (lane?.edge === 'left' ? lane.width : 0);
+  return boxAround({ ...b, x: (left + b.x) / 2 }, HEAL_EM.width * fontPx, height);
 }
 
 const gapsBetween = ({ panels, axis }: NetworkLayout): readonly Gap[] =>

@@ -5,7 +5,7 @@ import type { Network } from '../cards/use-network';
 import { distanceToBox } from '../geometry/label-placement';
 import { nearestItem, nearestLink } from '../geometry/link-hits';
 import { distance, type Point, rangeAt, type Token, TURN } from '../geometry/ring-geometry';
-import { ringSizeIn } from '../layout/ring-mode';
+import { hasNodeColours } from '../layout/ring-mode';
 import { type LinkIntent, linkClickAction } from '../links/link-intent';
 import { type HeatSlice, sliceAt } from '../scene/heat';
 import type { ShownLink } from '../scene/link-lines';
@@ -16,8 +16,6 @@ export type Target =
   | { readonly kind: 'node'; readonly node: NodeId }
   | { readonly kind: 'message'; readonly flight: MessageView }
   | { readonly kind: 'key'; readonly key: string }
-  /** The small hash ring beside the network. */
-  | { readonly kind: 'ring' }
   /** A node's name in the selected key's preference list. */
   | { readonly kind: 'badge'; readonly node: NodeId; readonly rank: number }
   | { readonly kind: 'range'; readonly node: NodeId; readonly range: number }
@@ -42,11 +40,7 @@ export function targetAt(scene: Scene, point: Point, oneWay: boolean): Target | 
   const sprite = nearestItem([...scene.paths.drawn.values()], ({ box }) => distanceToBox(box, point), HIT_RADIUS);
   if (sprite !== undefined) return { kind: 'message', flight: sprite.flight };
 
-  const dot = nearestItem(
-    scene.dots,
-    ({ at }) => distance(at, point),
-    scene.mode === 'beside' ? HIT_RADIUS / 2 : HIT_RADIUS,
-  );
+  const dot = nearestItem(scene.dots, ({ at }) => distance(at, point), HIT_RADIUS);
   if (dot !== undefined) return { kind: 'key', key: dot.key };
 
   const target = keyMarkAt(scene, point) ?? bandRangeAt(scene, point) ?? linkAt(scene, point, oneWay);
@@ -71,11 +65,10 @@ function keyMarkAt({ selectedKey }: Scene, point: Point): Target | undefined {
 }
 
 function bandRangeAt({ layout: { centre, inner, outer }, tokens, mode }: Scene, point: Point): Target | undefined {
-  if (mode === 'heat' || ringSizeIn(mode) === 'none') return undefined; // no token ranges are drawn
+  if (!hasNodeColours(mode)) return undefined; // no token ranges are drawn
   const dx = point.x - centre.x;
   const dy = point.y - centre.y;
   const radius = Math.hypot(dx, dy);
-  if (mode === 'beside') return radius <= outer + 2 ? { kind: 'ring' } : undefined;
   if (radius < inner || radius > outer + 2) return undefined;
   const range = rangeAt(tokens, (Math.atan2(dx, -dy) + TURN) % TURN);
   const node = tokens[range]?.node;
@@ -91,8 +84,6 @@ export function isSameTarget(a: Target | undefined, b: Target | undefined): bool
       return b.kind === 'message' && a.flight.id === b.flight.id;
     case 'key':
       return b.kind === 'key' && a.key === b.key;
-    case 'ring':
-      return b.kind === 'ring';
     case 'badge':
       return b.kind === 'badge' && a.node === b.node;
     case 'range':

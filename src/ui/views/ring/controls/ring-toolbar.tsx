@@ -1,6 +1,8 @@
-// The actions on the whole cluster, in the picture's top left corner. The small ring has only Heal, except in Traffic.
+// The actions on the whole cluster, in the picture's top right corner. Buttons that come and go stand at the far end,
+// so that the others keep their places.
 
 import { Undo2 } from 'lucide-react';
+import type { ComponentProps } from 'react';
 import { isLargeCluster } from '../../../../base/cluster-size';
 import { countOf } from '../../../../base/text/count-of';
 import type { ClusterView } from '../../../../trace/views/views';
@@ -11,22 +13,22 @@ import { useActions, useLab } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
 import { useViewControls } from '../../../context/view-controls';
 import { usePlayback } from '../../../playback/store';
-import { describeRingChange } from '../../../selectors/ring-change-summary';
 import { useAllows, useShows } from '../../../session/use-screen';
 import { useLastFault } from '../../../state/fault-history';
 import { openDialog, useUiStore } from '../../../state/ui-store';
 import { useTheme } from '../../common/use-theme';
+import { boxStyle } from '../cards/card-text';
 import type { LayerProps, Network } from '../cards/use-network';
+import type { Box } from '../geometry/label-placement';
 import { isNarrowStage } from '../layout/stage-layout';
 import { nodeStatus } from '../scene/node-status';
 
 interface RingToolbarProps extends Omit<LayerProps, 'network'> {
   /** Absent for a large cluster, whose grid has a search box in place of the list of nodes. */
   readonly network?: Network;
-  readonly onEnlarge: (isEnlarged: boolean) => void;
 }
 
-export function RingToolbar({ frame, scene, network, view, onEnlarge }: RingToolbarProps) {
+export function RingToolbar({ frame, scene, network, view }: RingToolbarProps) {
   const { isCompact, hosts, layout, mode } = frame;
   const hasRegions = mode === 'regions';
   const lab = useLab();
@@ -50,87 +52,87 @@ export function RingToolbar({ frame, scene, network, view, onEnlarge }: RingTool
   const hasLinks = useShows('course-links');
   const hasAllCards =
     isCompact || network === undefined || network.nodes.filter(({ kind }) => kind === 'card').length === hosts.length;
-  // A small toolbar has room for two of All nodes, Ring and Undo.
-  const offersRing = frame.stage.isReduced === true && (hasAllCards || lastFault === undefined);
-  const lastChange = view.ring.changes.at(-1);
-  // Regions add two buttons, which would push Undo under the guarantees in the opposite corner.
-  const wrapping = hasRegions && !isSmall ? '@max-5xl:max-w-[calc(100%-12rem)] @max-5xl:flex-wrap gap-y-0' : '';
+  const canUndo = lastFault !== undefined || (hasWrite && hasTrafficButton);
+  const heal = { 'aria-label': healLabel(view), disabled, onClick: () => void healAll() };
+  const corner = isSmall ? 'top-1 right-1 gap-1' : 'top-4 right-5 gap-2';
 
   return (
-    <div
+    <>
+      {mayCut && network?.heal && <HealOnLine box={network.heal} {...heal} />}
+      <div
+        data-controls=""
+        className={`absolute flex! ${isCompact ? `top-1 left-1 flex-col-reverse gap-1 ${isFull ? 'w-19' : ''}` : corner}`}
+      >
+        {mayCut && hasCuts && !network?.heal && (
+          <Button {...look} {...heal} className={`${look.className ?? ''} border-bad! font-semibold text-bad!`}>
+            Heal
+          </Button>
+        )}
+        {isFull && !hasAllCards && !hasRegions && (
+          <Menu trigger={<Button {...look}>All nodes</Button>}>
+            {hosts.map((node) => (
+              <MenuItem key={node} hint={nodeStatus(node, view).text} onSelect={() => select({ selectedNode: node })}>
+                {node}
+              </MenuItem>
+            ))}
+          </Menu>
+        )}
+        {isFull && hasRegions && hasLinks && !isCompact && (
+          <Button {...look} onClick={compareLevels}>
+            Compare levels
+          </Button>
+        )}
+        {isFull && mayChangeRing && !hasTrafficButton && !(hasRegions && isSmall) && (
+          <Button {...look} disabled={disabled} onClick={() => openDialog('add-node')}>
+            Add node
+          </Button>
+        )}
+        {isFull && mayCut && !(hasRegions && isSmall) && (
+          <Button {...look} disabled={disabled} onClick={() => openDialog('partition')}>
+            Partition
+          </Button>
+        )}
+        {(isFull || hasCuts || lastFault !== undefined) && (
+          <Button
+            {...look}
+            {...(canUndo && { title: undoText, 'aria-label': undoText })}
+            disabled={disabled || !canUndo}
+            onClick={() => void undoLastFault()}
+          >
+            {!isSmall && <Undo2 aria-hidden size="0.875rem" />}
+            Undo
+          </Button>
+        )}
+        {hasTrafficButton && <TrafficButton {...look} />}
+      </div>
+    </>
+  );
+}
+
+function HealOnLine({ box, ...button }: { readonly box: Box } & ComponentProps<'button'>) {
+  const hasTitle = box.width > 3 * box.height;
+
+  return (
+    <button
+      {...button}
+      type="button"
       data-controls=""
-      className={`absolute flex! ${wrapping} ${isSmall ? 'top-1 left-1 gap-1' : 'top-2.5 left-3 gap-1.5'} ${isCompact ? `flex-col ${isFull ? 'w-19' : ''}` : ''}`}
+      className="group absolute z-2 flex! min-h-0! min-w-0! items-center rounded-full border border-bad bg-panel p-[0.14em] text-bad shadow-sm"
+      style={boxStyle(box, box.height / 2)}
     >
-      {hasTrafficButton && <TrafficButton {...look} />}
-      {mayCut && (isFull || hasCuts) && (
-        <Button {...look} aria-label={healLabel(view)} disabled={disabled || !hasCuts} onClick={() => void healAll()}>
-          Heal
-        </Button>
-      )}
-      {isFull && mayCut && !(hasRegions && isSmall) && (
-        <Button {...look} disabled={disabled} onClick={() => openDialog('partition')}>
+      {hasTitle && (
+        <span aria-hidden className="px-[0.7em]">
           Partition
-        </Button>
+        </span>
       )}
-      {isFull && mayChangeRing && !(hasRegions && isSmall) && (
-        <Button {...look} disabled={disabled} onClick={() => openDialog('add-node')}>
-          Add node
-        </Button>
-      )}
-      {isFull && !hasAllCards && !hasRegions && (
-        <Menu align="start" trigger={<Button {...look}>All nodes</Button>}>
-          {hosts.map((node) => (
-            <MenuItem key={node} hint={nodeStatus(node, view).text} onSelect={() => select({ selectedNode: node })}>
-              {node}
-            </MenuItem>
-          ))}
-        </Menu>
-      )}
-      {isFull && hasRegions && hasLinks && !isCompact && (
-        <Button {...look} onClick={compareLevels}>
-          Compare levels
-        </Button>
-      )}
-      {isFull && (hasRegions || offersRing || network === undefined) && !isCompact && mode !== 'heat' && (
-        <Button {...look} aria-label="Show the hash ring" onClick={() => onEnlarge(true)}>
-          {isSmall ? 'Ring' : 'Hash ring'}
-        </Button>
-      )}
-      {mode === 'heat' && (
-        <Button {...look} aria-label="Show the grid" onClick={() => onEnlarge(false)}>
-          Grid
-        </Button>
-      )}
-      {(lastFault !== undefined || (hasWrite && hasTrafficButton && isFull && !isSmall)) && (
-        <Button
-          {...look}
-          look="quiet"
-          title={undoText}
-          aria-label={undoText}
-          disabled={disabled}
-          onClick={() => void undoLastFault()}
-        >
-          {!isSmall && <Undo2 aria-hidden size="1rem" />}
-          {isCompact ? (
-            'Undo'
-          ) : (
-            <span className={`truncate ${isSmall ? 'max-w-[clamp(2rem,100cqw_-_21rem,8rem)]' : 'max-w-44'}`}>
-              {undoText}
-            </span>
-          )}
-        </Button>
-      )}
-      {isFull && !isSmall && lastChange !== undefined && (
-        <p className="pointer-events-none self-center text-xs text-ink-2 @max-5xl:sr-only">
-          Last ring change: {describeRingChange(lastChange, true)}.
-        </p>
-      )}
-    </div>
+      <span className="grid h-full flex-1 place-items-center rounded-full bg-bad leading-none font-semibold text-panel group-enabled:group-hover:brightness-110 group-disabled:opacity-45">
+        Heal
+      </span>
+    </button>
   );
 }
 
 function healLabel({ nodes, links }: ClusterView): string {
-  if (links.cut.size === 0) return 'Heal: no link is cut';
   if (isLargeCluster(nodes.size)) return 'heal all links'; // counting them would slow every refresh
 
   const pairs = new Set([...links.cut.values()].map(({ from, to }) => [from, to].sort().join(' ')));

@@ -48,8 +48,6 @@ function ringTooltipText(target: Target, view: ClusterView, live: boolean, hides
       return nodeStatus(target.node, view, [], hidesBeliefs).description;
     case 'key':
       return shortKey(target.key, view.versions.keys(), 40).text;
-    case 'ring':
-      return 'Click to enlarge the hash ring';
     case 'badge':
       return `${target.node}: position ${target.rank} in the key’s preference list. Click for details`;
     case 'range':

@@ -1,6 +1,7 @@
 // Pointer handling for the ring: hover previews an action, click performs it, and drag cuts links or encircles nodes.
 
 import { type MouseEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
+import type { NodeId } from '../../../../base/ids';
 import { pointerPosition } from '../../common/canvas';
 import type { Point } from '../geometry/ring-geometry';
 import type { Stroke } from './ring-stroke';
@@ -22,6 +23,7 @@ export interface RingGestureActions {
   /** False while viewing history, which disables drag gestures. */
   readonly canDraw: boolean;
   click(target: Target | undefined): void;
+  openMenu(node: NodeId): void;
   hover(target: Target | undefined): void;
   drawn(stroke: Stroke): void;
 }
@@ -41,7 +43,7 @@ function withCurrentLink(hovered: Hovered, scene: Scene): Hovered {
   return target && { ...hovered, target };
 }
 
-export function useRingGestures({ scene, canDraw, click, hover, drawn }: RingGestureActions) {
+export function useRingGestures({ scene, canDraw, click, openMenu, hover, drawn }: RingGestureActions) {
   const [hovered, setHovered] = useState<Hovered>();
   const [stroke, setStroke] = useState<Stroke>();
   const press = useRef<Press | undefined>(undefined);
@@ -111,6 +113,15 @@ export function useRingGestures({ scene, canDraw, click, hover, drawn }: RingGes
         else if (!start.again || start.target?.kind !== 'link') click(start.target);
         endGesture();
         updateHover(undefined);
+      },
+      onContextMenu: (event: MouseEvent<HTMLElement>) => {
+        const isInPicture = event.target instanceof Node && event.currentTarget.contains(event.target);
+        const target = targetAt(scene, pointerPosition(event), false);
+        if (!isInPicture || target?.kind !== 'node') return;
+
+        event.preventDefault();
+        endGesture();
+        openMenu(target.node);
       },
       onPointerLeave: () => updateHover(undefined),
       onPointerCancel: endGesture,

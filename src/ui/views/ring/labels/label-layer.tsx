@@ -6,7 +6,7 @@ import type { RingLabels } from './ring-labels';
 export const LabelLayer = memo(function LabelLayer({ placed }: { readonly placed: RingLabels }) {
   return (
     <svg aria-hidden className="pointer-events-none absolute inset-0 size-full">
-      {placed.headings.map(({ name, isSide, fontPx, phrases }) => (
+      {placed.headings.map(({ name, isSide, isUnavailable, fontPx, text, box }) => (
         <g
           key={name}
           data-part="side"
@@ -14,11 +14,9 @@ export const LabelLayer = memo(function LabelLayer({ placed }: { readonly placed
           fontSize={fontPx}
           dominantBaseline="central"
         >
-          {phrases.map(({ text, box, fill, weight }) => (
-            <text key={text} x={box.x} y={box.y + 0.55 * box.height} fill={fill} fontWeight={weight}>
-              {text}
-            </text>
-          ))}
+          <text x={box.x} y={box.y + box.height / 2} fill={isUnavailable ? 'var(--bad)' : 'var(--ink-2)'}>
+            {text}
+          </text>
         </g>
       ))}
       <LabelMarks labels={placed.labels} />

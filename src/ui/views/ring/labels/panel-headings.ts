@@ -1,75 +1,63 @@
 // The heading of each panel: a datacenter's name, or a side's name and whether it can read and write.
 import type { DiagramPart } from '../../../../course/parts';
-import { type Box, boxesOverlap } from '../geometry/label-placement';
+import { type Box, boxesOverlap, isBoxInside } from '../geometry/label-placement';
 import { estimateWidth, LABEL_FONT_PX } from '../geometry/text-fit';
 import type { Panel } from '../layout/network-layout';
 import { availabilityLabel, type SideSummary } from '../scene/side-summary';
 import type { RingFrame } from '../scene/use-ring-frame';
 
-interface Phrase {
-  readonly text: string;
-  readonly fill: string;
-  readonly weight: number;
-}
-
 export interface PanelHeading {
   readonly name: string;
   /** Whether it says what a side of a partition can do. */
   readonly isSide: boolean;
+  /** Whether that side cannot serve reads or writes. */
+  readonly isUnavailable: boolean;
   readonly fontPx: number;
-  readonly phrases: readonly (Phrase & { readonly box: Box })[];
+  readonly text: string;
+  readonly box: Box;
 }
 
 const AVAILABILITY_MARKS = { hidden: '?', yes: '✓', no: '✕', maybe: '?' };
-const AVAILABILITY_COLOURS = { hidden: 'var(--ink-2)', yes: 'var(--ink-2)', no: 'var(--bad)', maybe: 'var(--ink)' };
-const PHRASE_GAP_EM = 0.6;
-/** How many of a heading's phrases stand at the left, in order of preference. The others end at the right. */
-const LEFT_PHRASES = [0, 3, 1, 2];
+const FONT_SHARE_OF_STRIP = 0.53;
+const BUTTON_GAP_PX = 4;
 
-function availabilityPhrases(summary: SideSummary | undefined, isShort: boolean): readonly Phrase[] {
-  if (summary === undefined) return [];
-  return (['read', 'write'] as const).map((op) => ({
-    text: isShort ? `${op} ${AVAILABILITY_MARKS[summary[op]]}` : availabilityLabel(op, summary),
-    fill: AVAILABILITY_COLOURS[summary[op]],
-    weight: 500,
-  }));
+function availabilityText(summary: SideSummary): string {
+  const { read, write, quorum } = summary;
+  if (quorum === undefined && read === write && read === 'yes') return 'can read and write';
+  if (quorum === undefined && read === write && read === 'no') return 'cannot read or write';
+  return `${availabilityLabel('read', summary)}, ${availabilityLabel('write', summary)}`;
 }
 
-/** Takes the fullest form that fits and, if possible, is clear of `arrows`. */
+/** Returns ever shorter texts. A side's name goes before what the side can do. */
+function headingTexts(names: readonly string[], summary: SideSummary | undefined): readonly string[] {
+  if (summary === undefined) return names;
+
+  const text = availabilityText(summary);
+  const separator = summary.quorum === undefined && ['yes', 'no'].includes(summary.read) ? ' ' : ' · ';
+  const marks = `read ${AVAILABILITY_MARKS[summary.read]} write ${AVAILABILITY_MARKS[summary.write]}`;
+  return [...names.map((name) => name + separator + text), text, marks, ...names];
+}
+
+/** Takes the fullest text that fits beside the button `heal`. */
 export function panelHeadings(
-  { groups, sides, scale }: RingFrame,
-  panels: readonly Panel[],
+  { groups, sides, mode }: RingFrame,
+  { panels, heal }: { readonly panels: readonly Panel[]; readonly heal?: Box | undefined },
   summaries: readonly SideSummary[],
   hidden: readonly DiagramPart[],
-  arrows: readonly Box[],
 ): readonly PanelHeading[] {
   return panels.flatMap(({ group: { name, shortName }, heading }) => {
+    if (heading.height === 0 || mode === 'regions') return [];
+
     const summary = summaries[groups.findIndex((group) => group.name === name)];
     const names = sides.length === 0 ? [`Datacenter ${name}`, name, shortName] : [name];
-    const titles = hidden.includes('side-name') ? [] : names.map((text) => [{ text, fill: 'var(--ink)', weight: 700 }]);
-    const [long, short] = [availabilityPhrases(summary, false), availabilityPhrases(summary, true)];
+    const fontPx = Math.max(LABEL_FONT_PX, FONT_SHARE_OF_STRIP * heading.height);
+    const lefts = heal ? [heading.x, heal.x + heal.width + BUTTON_GAP_PX] : [heading.x];
+    const fitting = headingTexts(hidden.includes('side-name') ? [] : names, summary)
+      .flatMap((text) => lefts.map((x) => ({ text, box: { ...heading, x, width: estimateWidth(text, fontPx) } })))
+      .find(({ box }) => isBoxInside(box, heading) && !(heal && boxesOverlap(box, heal)));
+    if (fitting === undefined) return [];
 
-    const fontPx = Math.max(LABEL_FONT_PX, Math.min(LABEL_FONT_PX * scale, heading.height / 1.5));
-    const widthOf = ({ text }: Phrase) => estimateWidth(text, fontPx) + PHRASE_GAP_EM * fontPx;
-    const totalOf = (form: readonly Phrase[]) => form.reduce((sum, phrase) => sum + widthOf(phrase), 0);
-    const forms = [...titles.map((title) => [...title, ...long]), long, short, ...titles];
-    const placements = forms
-      .filter((form) => form.length > 0 && totalOf(form) <= heading.width + fontPx / 2)
-      .flatMap((form) => {
-        const spare = heading.width - totalOf(form) + PHRASE_GAP_EM * fontPx;
-        return LEFT_PHRASES.map((count) =>
-          form.map((phrase, i) => {
-            const x = heading.x + totalOf(form.slice(0, i)) + (i < count ? 0 : spare);
-            return { ...phrase, box: { ...heading, x, width: widthOf(phrase) - PHRASE_GAP_EM * fontPx } };
-          }),
-        );
-      });
-
-    const isClear = ({ box }: { readonly box: Box }) => !arrows.some((arrow) => boxesOverlap(arrow, box));
-    // A side's name alone would hide what the side can do.
-    const phrases = placements.find((each) => each.length >= long.length && each.every(isClear)) ?? placements[0];
-    if (phrases === undefined || heading.height === 0) return [];
-
-    return { name, isSide: sides.length > 0 && !hidden.includes('sides'), fontPx, phrases };
+    const isUnavailable = summary?.read === 'no' || summary?.write === 'no';
+    return { ...fitting, name, fontPx, isUnavailable, isSide: sides.length > 0 && !hidden.includes('sides') };
   });
 }

@@ -5,44 +5,38 @@ import { ringOf } from '../../../../lab/settings/ring-queries';
 import { defaultSettings } from '../../../../lab/settings/validate-settings';
 import type { Size } from '../../../browser/use-size';
 import { layoutProblems } from '../../picture/testing/layout-problems';
-import { pointOnArrow, requestArrows } from '../cards/client-routes';
-import { centreOf, distanceToBox, insetBox, labelPlacer } from '../geometry/label-placement';
+import { centreOf, insetBox, labelPlacer } from '../geometry/label-placement';
 import { linkSegment } from '../geometry/message-paths';
 import { rangeArcs } from '../geometry/ring-geometry';
 import { hasOneTokenPerNode, nodeAnglesAtTokens } from '../geometry/token-positions';
 import { layoutNetwork } from '../layout/network-layout';
 import { layOutMode } from '../layout/ring-mode';
-import type { ClientAnnotation } from '../scene/annotations';
 import { keyPlacement } from '../scene/selected-key';
 import type { RingFrame } from '../scene/use-ring-frame';
 import { describeLabels } from './label-text';
+import { panelHeadings } from './panel-headings';
 import { type LabelContext, layOutLabels } from './ring-labels';
 
-/** The stage in windows of 1366×650 and 1920×950. */
+/** The stage in a window of 1366×650. */
 const LAPTOP = { width: 1066, height: 527 };
-const DESKTOP = { width: 1620, height: 827 };
 
 interface State {
   readonly size: Size;
   readonly config: Parameters<typeof defaultSettings>[0];
   readonly key: string;
-  readonly ring: 'none' | 'beside' | 'large';
-  readonly isPreview: boolean;
+  readonly ring: 'none' | 'large';
   readonly setting?: 'laboratory' | 'lesson';
   readonly sideCount?: number;
 }
 
-function pictureOf({ size, config, key, ring: wanted, isPreview, setting = 'laboratory', sideCount = 0 }: State) {
+function pictureOf({ size, config, key, ring: wanted, setting = 'laboratory', sideCount = 0 }: State) {
   const settings = defaultSettings(config);
   const ring = ringOf(settings, []);
   const { nodes } = ring;
   const looks = { isPair: false, isCompact: false, hasTitle: false, textScale: 1, toolbar: 'full' } as const;
   const angles = hasOneTokenPerNode(ring) ? nodeAnglesAtTokens(nodes, ring) : undefined;
-  const shape = { nodes, sides: [], datacenters: [], angles };
-  const { mode, stage, fixed } = layOutMode(
-    { ...size, ...looks, ring: wanted, hasClients: wanted === 'large' || !isPreview, needsRing: isPreview },
-    shape,
-  );
+  const shape = { nodes, datacenters: [], angles };
+  const { mode, stage, fixed } = layOutMode({ ...size, ...looks, ring: wanted, hasClients: true }, shape);
   const sides = Array.from({ length: fixed ? 0 : sideCount }, (_, side) => ({
     name: `Side ${side}`,
     shortName: `${side}`,
@@ -50,7 +44,7 @@ function pictureOf({ size, config, key, ring: wanted, isPreview, setting = 'labo
   }));
   const frame: RingFrame = {
     ...{ mode, stage, fixed, ring, nodes, sides, hosts: nodes, groups: sides, datacenters: [], departed: undefined },
-    ...{ isPreview: isPreview && stage.ring.outer > 0, isCompact: false, canShrink: true, layout: stage.ring },
+    ...{ isCompact: false, canShrink: true, layout: stage.ring },
     ...{ scale: Math.max(1, stage.fontPx / 14), arcs: rangeArcs(ring.tokens), moves: [], copies: settings.n },
     indexOf: (node) => nodes.indexOf(node),
   };
@@ -58,25 +52,34 @@ function pictureOf({ size, config, key, ring: wanted, isPreview, setting = 'labo
   const state = { name: key, hintHolders: [], targets: [], isLive: () => true, hidesReplicas: false, hidden: [] };
   const selectedKey = { ...keyPlacement(frame, state), isNamed: true };
   const { home } = selectedKey.replicas;
-  const { slots, panels, card } =
+  const { slots, panels } =
     fixed ?? layoutNetwork({ ...stage, area: stage.network, nodes, groups: sides, featured: home, isCompact: false });
   const [from = nodeId(''), to = nodeId('')] = nodes;
   const [first, second] = [slots.get(from), slots.get(to)];
   const segment = first && second && linkSegment(first, second);
   const link = { id: 'slow', from, to, cut: 'no', crossesPartition: false, label: '20–80 ms −10%' } as const;
 
-  const client = { name: 'phone', node: to, isCurrent: true } as ClientAnnotation;
-  const arrows = setting === 'lesson' ? requestArrows(frame, slots, [client], [], panels) : [];
+  const summaries = sides.map(() => ({ key, read: 'maybe', write: 'no' }) as const);
+  const headings = panelHeadings(frame, { panels }, summaries, []);
 
   const context: LabelContext = {
-    ...{ frame, setting, arrows, hidden: [], transfers: [], movable: undefined, keys: () => [key] },
+    ...{
+      frame,
+      setting,
+      summaries,
+      headings,
+      clients: [],
+      hidden: [],
+      transfers: [],
+      movable: undefined,
+      keys: () => [key],
+    },
     scene: {
       selectedKey,
       joined: undefined,
 
       quorums: setting === 'lesson' ? [{ op: 'write', nodes: home }] : [],
     },
-    summaries: sides.map(() => ({ key, read: 'maybe', write: 'no' })),
     network: {
       panels,
       nodes: [...slots.values()].map((box) => ({ box })),
@@ -87,20 +90,18 @@ function pictureOf({ size, config, key, ring: wanted, isPreview, setting = 'labo
   const placed = layOutLabels(context);
   const badges = selectedKey.marks?.badges ?? [];
   const texts = placed.labels.map(({ lines }) => lines.map(({ text }) => text).join(' '));
-  return { ...placed, context, arrows, frame, home, card, badges, texts, cards: [...slots.values()] };
+  return { ...placed, context, frame, badges, texts, cards: [...slots.values()] };
 }
 
 function randomState(random: RandomStream): State {
   const prefix = pick(random, ['n', 'n', 'frankfurt-']);
   const nodes = Array.from({ length: random.integer(3, 9) }, (_, i) => ({ id: `${prefix}${i + 1}` }));
-  const isPreview = random.chance(0.3);
   return {
     size: { width: random.integer(390, 1700), height: random.integer(440, 900) },
     config: { nodes, tokensPerNode: pick(random, [1, 2, 16]) },
     key: `${pick(random, ['', 'cart:', 'tenant:7f3a/region:eu-west-1/user:'])}${random.integer(0, 9999)}`,
-    ring: pick(random, ['none', 'beside', 'beside', 'large', 'large'] as const),
-    isPreview,
-    setting: isPreview || random.chance(0.6) ? 'laboratory' : 'lesson',
+    ring: pick(random, ['none', 'large', 'large'] as const),
+    setting: random.chance(0.6) ? 'laboratory' : 'lesson',
     sideCount: pick(random, [0, 0, 2, 3]),
   };
 }
@@ -109,17 +110,11 @@ function expectClearLabels(seed: number, count: number): void {
   const random = randomStream(seed, 'ring labels');
   for (let i = 0; i < count; i++) {
     const state = randomState(random);
-    const { frame, labels, headings, badges, cards, arrows } = pictureOf(state);
-    const boxes = [...labels, ...badges, ...headings.flatMap(({ phrases }) => phrases)].map(({ box }) => box);
+    const { frame, labels, headings, badges, cards } = pictureOf(state);
+    const boxes = [...labels, ...badges, ...headings].map(({ box }) => box);
     const about = JSON.stringify(state);
 
-    const clients = frame.isPreview ? [] : frame.stage.clientSlots;
-    expect(layoutProblems(state.size, [...boxes, ...cards, ...clients]), about).toEqual([]);
-    const points = arrows.flatMap((arrow) => Array.from({ length: 48 }, (_, step) => pointOnArrow(arrow, step / 48)));
-    expect(
-      labels.filter(({ box }) => points.some((at) => distanceToBox(box, at) === 0)),
-      about,
-    ).toEqual([]);
+    expect(layoutProblems(state.size, [...boxes, ...cards]), about).toEqual([]);
     if (frame.mode === 'network') continue;
 
     const offBand = labelPlacer({ ...state.size, x: 0, y: 0 }, [], frame.layout);
@@ -135,46 +130,12 @@ function expectClearLabels(seed: number, count: number): void {
   }
 }
 
-it('no label is clipped or covers another, a card, a lesson’s arrow or the hash ring', { tags: 'long' }, () =>
-  expectClearLabels(1, 150),
-);
+it('no label is clipped or covers another, a card or the hash ring', { tags: 'long' }, () => expectClearLabels(1, 150));
 it('labels stay clear in thousands of states', { tags: 'nightly', timeout: 300_000 }, () => expectClearLabels(2, 2000));
 
-it.each([
-  [LAPTOP, 18],
-  [DESKTOP, 24],
-])('the first screen leads from any key to its replicas, in large type, at %o', (size, fontPx) => {
-  for (let i = 0; i < 40; i++) {
-    const key = `cart:${i}`;
-    const { home, badges, texts, labels, card } = pictureOf({ size, config: {}, key, ring: 'beside', isPreview: true });
-
-    expect(badges.map(({ stop }) => stop.text)).toEqual(home);
-    expect(labels.find(({ part }) => part === 'key')?.hasArrow).toBe(true);
-    expect(texts).toContain(`${key} belongs on ${home[0]}, ${home[1]} and ${home[2]}`);
-    expect(texts.join()).toContain('clockwise to 3 distinct nodes.');
-    expect(Math.min(card?.fontPx ?? 0, ...badges.map((badge) => badge.fontPx))).toBeGreaterThanOrEqual(fontPx);
-  }
-});
-
-it('the first screen says so if racks make the walk skip a node', () => {
-  const nodes = ['a', 'a', 'a', 'a', 'b', 'c'].map((rack, i) => ({ id: `n${i + 1}`, rack }));
-  for (let i = 0; i < 40; i++) {
-    const state = { size: LAPTOP, config: { nodes }, key: `k${i}`, ring: 'beside', isPreview: true } as const;
-    const { frame, home, texts } = pictureOf(state);
-    const { tokens, tokenOf } = frame.ring;
-    const start = Math.max(
-      0,
-      tokens.findIndex(({ token }) => token >= tokenOf(state.key)),
-    );
-    const next = [...new Set([...tokens.slice(start), ...tokens].map(({ node }) => node))].slice(0, 3);
-
-    expect(texts.join()).toContain(next.every((node) => home.includes(node)) ? '3 distinct nodes' : 'skipping some');
-  }
-});
-
-it('the enlarged ring states the rule, and a badge has its node’s colour', () => {
-  const { badges, texts } = pictureOf({ size: LAPTOP, config: {}, key: 'cart:alice', ring: 'large', isPreview: true });
-  expect(texts.join()).toMatch(/Next on the ring: n2, n5.*Walk clockwise/);
+it('the enlarged ring names the next nodes, and a badge has its node’s colour', () => {
+  const { badges, texts } = pictureOf({ size: LAPTOP, config: {}, key: 'cart:alice', ring: 'large' });
+  expect(texts.join()).toMatch(/Next on the ring: n2, n5/);
   expect(badges.map(({ stop, frame }) => [stop.node, frame?.stroke])).toEqual([
     ['n1', 'var(--node-0)'],
     ['n3', 'var(--node-2)'],
@@ -185,7 +146,7 @@ it('the enlarged ring states the rule, and a badge has its node’s colour', () 
 it('a screen reader gets the position of the key’s dot, and its replicas only once they are drawn', () => {
   const nodes = [2, 26, 51].map((token, i) => ({ id: `n${i + 1}`, tokens: [token] }));
   const config = { nodes, n: 2, keyTokens: { sofa: 48 }, tokenRange: [0, 63] as [number, number] };
-  const { context, frame } = pictureOf({ size: LAPTOP, config, key: 'sofa', ring: 'large', isPreview: false });
+  const { context, frame } = pictureOf({ size: LAPTOP, config, key: 'sofa', ring: 'large' });
   const textWhen = (hidesReplicas: boolean) => {
     const state = { name: 'sofa', hintHolders: [], targets: [], isLive: () => true, hidesReplicas };
     const selectedKey = { ...keyPlacement(frame, { ...state, hidden: ['hash'] }), isNamed: true };

@@ -3,8 +3,8 @@ import { mean } from 'd3';
 import { countOf } from '../../../../base/text/count-of';
 import { truncateMiddle } from '../../../../base/text/truncate';
 import { nodeTextColour } from '../../../format/node-colours';
-import { pointOnArrow, type RequestArrow } from '../cards/client-routes';
 import type { Network } from '../cards/use-network';
+import { boxesOnRoute, type Route } from '../clients/arrow-routes';
 import { tokenLabel } from '../geometry/key-walk';
 import { type Label, type PlacedLabel, placeLabels } from '../geometry/label';
 import {
@@ -13,7 +13,6 @@ import {
   type Box,
   besideBand,
   boxAround,
-  boxesAlong,
   diagramBounds,
   labelPlacer,
 } from '../geometry/label-placement';
@@ -21,25 +20,28 @@ import type { Segment } from '../geometry/message-paths';
 import { angleOf, distance, interpolatePoint, pointAtAngle } from '../geometry/ring-geometry';
 import { LABEL_FONT_PX } from '../geometry/text-fit';
 import { namesTokenOwners } from '../geometry/token-positions';
-import { hasNodeColours, ringSizeIn, tokensToLabel } from '../layout/ring-mode';
+import { hasNodeColours, hasRing, tokensToLabel } from '../layout/ring-mode';
 import type { TransferArrow } from '../messages/transfer-lines';
 import { QUORUM_COLOURS } from '../nodes/node-groups';
 import { regionTextBoxes } from '../regions/region-labels';
 import { LINK_SPOTS } from '../scene/link-lines';
 import { HANDLE_PX } from '../scene/movable-token';
-import { isRingReplaced, ringFontPx, walkArea } from '../scene/selected-key';
+import { ringFontPx, walkArea } from '../scene/selected-key';
 import type { SideSummary } from '../scene/side-summary';
 import type { RingFrame } from '../scene/use-ring-frame';
 import type { RingScene } from '../scene/use-ring-scene';
 import { changedRanges } from './changed-ranges';
 import { type KeyLabelContext, keyLabels } from './key-labels';
-import { type PanelHeading, panelHeadings } from './panel-headings';
+import type { PanelHeading } from './panel-headings';
 
 export interface LabelContext extends KeyLabelContext {
   readonly scene: Pick<RingScene, 'selectedKey' | 'quorums' | 'joined'>;
-  readonly network: Pick<Network, 'points' | 'links' | 'panels'> & { readonly nodes: readonly { readonly box: Box }[] };
+  readonly network: Pick<Network, 'points' | 'links' | 'panels' | 'heal'> & {
+    readonly nodes: readonly { readonly box: Box }[];
+  };
   readonly summaries: readonly SideSummary[];
-  readonly arrows: readonly RequestArrow[];
+  readonly headings: readonly PanelHeading[];
+  readonly clients: readonly { readonly box: Box; readonly route: Route | undefined }[];
   readonly transfers: readonly TransferArrow[];
   readonly dotLabels?: readonly Label[];
   /** The node whose token has a handle. */
@@ -59,21 +61,17 @@ const SHRINK_BUTTON_PX = 42;
 const MAX_NAME_CHARACTERS = 12;
 
 export function layOutLabels(context: LabelContext): RingLabels {
-  const { frame, scene, network, hidden, setting } = context;
-  const tags = context.arrows.flatMap(({ tag }) => tag ?? []);
-  const arrows = context.arrows.flatMap((arrow) => boxesAlong((t) => pointOnArrow(arrow, t)));
-  const panels = frame.mode === 'regions' ? [] : network.panels;
-  const headings = panelHeadings(frame, panels, context.summaries, hidden, [...tags, ...arrows]);
+  const { frame, scene, setting, headings, clients } = context;
+  const arrows = clients.flatMap(({ route = [] }) => boxesOnRoute(route));
 
   const occupied = [
     ...occupiedBoxes(context),
-    ...tags,
+    ...clients.map(({ box }) => box),
     // A name on an arrow would seem to label that request.
     ...(setting === 'laboratory' && scene.quorums.length === 0 ? [] : arrows),
-    ...headings.flatMap(({ phrases }) => phrases.map(({ box }) => box)),
+    ...headings.map(({ box }) => box),
   ];
-  const hasRing = ringSizeIn(frame.mode) !== 'none' && !isRingReplaced(frame, scene.selectedKey);
-  const place = labelPlacer(diagramBounds(frame.layout), occupied, hasRing ? frame.layout : undefined);
+  const place = labelPlacer(diagramBounds(frame.layout), occupied, hasRing(frame.mode) ? frame.layout : undefined);
 
   const onRing = frame.isCompact
     ? []
@@ -96,7 +94,7 @@ function occupiedBoxes({ frame, scene, network, transfers, movable }: LabelConte
   return [
     ...stage.corners,
     ...(frame.join ? [boxAround({ x: 0, y: layout.height }, 2 * SHRINK_BUTTON_PX, 2 * SHRINK_BUTTON_PX)] : []),
-    ...(frame.isPreview ? [] : stage.clientSlots),
+    ...(network.heal ? [network.heal] : []),
     ...network.nodes.map(({ box }) => box),
     ...(scene.selectedKey?.marks?.badges.map(({ box }) => box) ?? []),
     ...(walk ? [walk] : []),

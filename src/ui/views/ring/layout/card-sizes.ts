@@ -17,6 +17,9 @@ export interface CardSize extends Size {
 export const cardHeight = (lines: number, fontPx: number): number =>
   Math.round((CARD_EM.heading + (lines === 0 ? 0 : lines * CARD_EM.line + CARD_EM.bottom)) * fontPx);
 
+/** The font size of a client's pill beside cards with this one. */
+export const pillFontPx = (fontPx: number): number => Math.max(MIN_FONT_PX, 0.85 * fontPx);
+
 /** `cost` says how much worse a shape is than the first. A font that is a tenth smaller costs 0.1. */
 type Shape = readonly [widthEm: number, lines: number, cost: number];
 

@@ -1,9 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type NodeId, nodeId } from '../../../../base/ids';
-import { pointOnArrow, requestArrows } from '../cards/client-routes';
-import { type Box, boxesOverlap, centreOf, distanceToBox, insetBox, isBoxInside } from '../geometry/label-placement';
+import { type Box, boxesOverlap, centreOf, insetBox, isBoxInside } from '../geometry/label-placement';
 import { distance, evenAngles } from '../geometry/ring-geometry';
-import type { ClientAnnotation } from '../scene/annotations';
 import { layoutNetwork } from './network-layout';
 import { layoutInsideRing } from './placement-layout';
 import { layoutStage, type StageRequest } from './stage-layout';
@@ -17,7 +15,7 @@ const STAGES = [
 ] as const;
 const [LAPTOP] = STAGES;
 const LAB = {
-  ring: 'beside',
+  ring: 'none',
   isPair: false,
   isCompact: false,
   hasClients: true,
@@ -37,18 +35,24 @@ function laidOut(request: Partial<StageRequest>, count: number, sides = 0, featu
     shortName: `${side}`,
     nodes: nodes.filter((_, i) => i % sides === side),
   }));
-  return { stage, ...layoutNetwork({ ...stage, area: stage.network, nodes, groups, featured, isCompact: false }) };
+  return {
+    stage,
+    ...layoutNetwork({
+      ...stage,
+      area: stage.network,
+      nodes,
+      groups,
+      featured,
+      isCompact: false,
+      hasLanes: stage.clientSlots.length === 0,
+    }),
+  };
 }
 
 const overlapping = (boxes: readonly Box[]) =>
   boxes.filter((box) => boxes.some((other) => other !== box && boxesOverlap(insetBox(box, 0.5, 0.5), other)));
 
 describe('the network’s layout', () => {
-  it('lines up the sides of a partition like the clients, so that no request crosses it', () => {
-    const axes = STAGES.map((size) => laidOut({ ...size, ring: 'none' }, 3, 2).axis);
-    expect(axes).toEqual(['y', 'y', 'x', 'x']);
-  });
-
   it.each(STAGES)('keeps nodes apart and inside their own side, at $width×$height', { tags: 'long' }, (size) => {
     for (const count of [3, 5, 8, 12, 32, 64])
       for (const sides of [0, 2, 3]) {
@@ -82,30 +86,11 @@ describe('the network’s layout', () => {
       expect(laidOut({ width: 668, height: 620, textScale: 19 / 16 }, 5, sides).card?.fontPx).toBe(20);
   });
 
-  it('does not shrink the hash ring on a projector', () => {
-    const { stage } = laidOut({ width: 1006, height: 502, textScale: 19 / 16 }, 5);
-    expect(stage.ring.outer).toBeGreaterThanOrEqual(laidOut({}, 5).stage.ring.outer);
-  });
-
   it('fits a client, a large ring and five cards, no three in a row, into a lesson on a phone', () => {
     const { stage, slots, withCards } = laidOut({ width: 390, height: 305, ring: 'large', toolbar: 'none' }, 5);
     const rows = new Set([...slots.values()].map(({ y }) => Math.round(y / 10)));
     expect([stage.clientSlots.length, withCards.size]).toEqual([1, 5]);
     expect(rows.size).toBeGreaterThan(2);
-  });
-
-  it.each(STAGES)('keeps a client’s arrow out of the other side of a partition, at $width×$height', (size) => {
-    const { stage, slots, panels } = laidOut(size, 5, 2);
-    const frame = { stage, sides: panels.map(({ group }) => group) };
-
-    for (const node of names(5)) {
-      const client = { name: 'laptop', node, isCurrent: true } as ClientAnnotation;
-      const points = requestArrows(frame, slots, [client], [], panels).flatMap((arrow) =>
-        [0.25, 0.5, 0.75, 1].map((t) => pointOnArrow(arrow, t)),
-      );
-      const entered = panels.filter(({ box }) => points.some((point) => distanceToBox(box, point) === 0));
-      expect(entered.map(({ group }) => group.nodes)).toEqual([expect.arrayContaining([node])]);
-    }
   });
 
   it.each([3, 5, 8])('lines up the two halves of an oval of %i cards exactly', (count) => {

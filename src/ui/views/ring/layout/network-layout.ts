@@ -4,7 +4,7 @@ import { type Box, boxAround, boxesOverlap, centreOf, insetBox } from '../geomet
 import type { NodeGroup } from '../geometry/node-groups';
 import { MAX_NODES_WITH_LINKS, type Point } from '../geometry/ring-geometry';
 import { inRows, onNearestOval, onOval, rowsHeight } from './arrangements';
-import { type CardSize, type CardStyle, cardSizes, tileSizes } from './card-sizes';
+import { type CardSize, type CardStyle, cardSizes, pillFontPx, tileSizes } from './card-sizes';
 
 export interface Panel {
   readonly group: NodeGroup;
@@ -13,6 +13,10 @@ export interface Panel {
   readonly heading: Box;
   /** Set for a region's panel, which has a footer for its clients. */
   readonly region?: { readonly footer: Box; readonly fontPx: number };
+}
+
+export interface Lane extends Box {
+  readonly edge: 'left' | 'top';
 }
 
 export interface NetworkLayout {
@@ -26,6 +30,8 @@ export interface NetworkLayout {
   readonly panels: readonly Panel[];
   /** The direction in which the panels follow each other. */
   readonly axis: 'x' | 'y';
+  /** The strips that are kept free for clients: one in each panel, or one in all. */
+  readonly lanes?: readonly Lane[];
   /** A node with a taller card than the others. Only its links are drawn. */
   readonly hub?: { readonly node: NodeId; readonly lines: number };
 }
@@ -41,16 +47,24 @@ export interface NetworkRequest extends CardStyle {
   readonly isCompact: boolean;
   /** The card sizes to try, if not those of the style. */
   readonly sizes?: ReturnType<typeof cardSizes>;
-  readonly clientSlots?: readonly Box[];
+  readonly hasLanes?: boolean;
+  /** How far the panels at the top extend above `area`. */
+  readonly headroom?: number;
+  /** Whether the groups are the sides of a partition, whose headings then stand next to its line. */
+  readonly isPartition?: boolean;
 }
 
 /** More groups than this share one area, because each would have a sliver. */
 const MAX_PANELS = 8;
 const MAX_FEATURED = 12;
 /** In units of the preferred font size. */
-const PANEL_EM = { gap: 1.6, heading: 1.75, padding: 0.75, tightGap: 0.8, tightPadding: 0.35 };
+const PANEL_EM = { gap: 0.9, heading: 1.5, padding: 0.6, tightPadding: 0.35 };
+/** In units of a pill's font size. An area of at least `roomyArea` has a lane for wider pills. */
+const LANE_EM = { left: 9.4, roomyLeft: 14, roomyArea: 56, top: 5 };
+/** In the units of a card size's cost. Without a lane, a client takes whatever room the nodes leave. */
+const LANE_COSTS = { left: 0, top: 0.25, none: 1.2 };
 /** An area that is lower or narrower than this many lines of text has tight panels. */
-const TIGHT_AREA_EM = 26;
+const TIGHT_AREA_EM = 24;
 const LOW_AREA_EM = 18;
 
 /** Tries ever smaller cards for all nodes, then tiles with cards for ever fewer featured nodes. Always succeeds. */
@@ -67,7 +81,13 @@ export function layoutNetwork(request: NetworkRequest): NetworkLayout {
   };
 
   const variants = variantsFor(request, groups.length);
+  // A partition must not make the cards grow.
+  const usual =
+    request.isPartition && request.hasLanes
+      ? layoutNetwork({ ...request, groups: [], isPartition: false }).card
+      : undefined;
   const options = (isCompact ? [] : (request.sizes ?? cardSizes(request)))
+    .filter(({ size }) => size.width <= (usual ?? size).width)
     .flatMap(({ size, cost }) => variants.map((variant) => ({ ...variant, card: size, cost: cost + variant.cost })))
     .sort((a, b) => a.cost - b.cost);
   const allCards = nodes.length <= MAX_NODES_WITH_LINKS ? firstFitting(options, undefined, nodes) : undefined;
@@ -105,21 +125,43 @@ const homesOf = (nodes: readonly NodeId[], area: Box): ReadonlyMap<NodeId, Point
 interface Variant extends Pick<NetworkLayout, 'axis'> {
   /** In a row, a link can be hidden behind the nodes between its ends. */
   readonly mayUseRows: boolean;
+  readonly lane: keyof typeof LANE_COSTS;
   /** In the units of a card size's cost. */
   readonly cost: number;
 }
 
-/** Panels are best lined up like the clients, whose arrows then cross no partition. Two nodes stay side by side. */
-function variantsFor({ nodes, clientSlots = [] }: NetworkRequest, groupCount: number): readonly Variant[] {
-  const [first, second] = clientSlots;
-  const hasClientAboveEach = groupCount === 2 && second !== undefined && first?.y === second.y;
-  const [best, other] = nodes.length === 2 || hasClientAboveEach ? (['x', 'y'] as const) : (['y', 'x'] as const);
+/** Panels are best above each other. Two nodes stay side by side. */
+function variantsFor({ nodes, hasLanes }: NetworkRequest, groupCount: number): readonly Variant[] {
+  const [best, other] = nodes.length === 2 ? (['x', 'y'] as const) : (['y', 'x'] as const);
   const along = (axis: 'x' | 'y', cost: number) => [
     { axis, mayUseRows: false, cost },
     { axis, mayUseRows: true, cost: cost + (groupCount === 0 ? 0.79 : 0.25) },
   ];
 
-  return [...along(best, 0), ...(groupCount === 0 ? [] : along(other, 0.4))];
+  const variants = [...along(best, 0), ...(groupCount === 0 ? [] : along(other, 0.4))];
+  const edges = nodes.length === 2 ? (['top', 'none'] as const) : (['left', 'top', 'none'] as const);
+  return (hasLanes ? edges : (['none'] as const)).flatMap((lane) =>
+    variants.map((variant) => ({ ...variant, lane, cost: variant.cost + LANE_COSTS[lane] })),
+  );
+}
+
+/** Returns the room that a lane takes at the left and at the top. */
+function laneSize({ area, fontPx }: NetworkRequest, { lane, card, tile }: Attempt) {
+  // Tiles stay in place whatever the size of the cards among them.
+  const em = pillFontPx(tile === undefined ? (card?.fontPx ?? fontPx) : fontPx);
+  const leftEm = area.width >= LANE_EM.roomyArea * pillFontPx(fontPx) ? LANE_EM.roomyLeft : LANE_EM.left;
+  return { left: lane === 'left' ? leftEm * em : 0, top: lane === 'top' ? LANE_EM.top * em : 0 };
+}
+
+function splitOffLane(area: Box, { left, top }: ReturnType<typeof laneSize>) {
+  const content = { x: area.x + left, y: area.y + top, width: area.width - left, height: area.height - top };
+  const lane: Lane = left > 0 ? { ...area, width: left, edge: 'left' } : { ...area, height: top, edge: 'top' };
+  return { content, lanes: left + top > 0 ? [lane] : [] };
+}
+
+function paddingOf({ area, fontPx }: NetworkRequest): number {
+  const isTight = Math.min(area.width, area.height) < TIGHT_AREA_EM * fontPx;
+  return (isTight ? PANEL_EM.tightPadding : PANEL_EM.padding) * fontPx;
 }
 
 type Option = Variant & Pick<NetworkLayout, 'card'>;
@@ -132,25 +174,30 @@ function arrange(request: NetworkRequest, attempt: Attempt): NetworkLayout | und
   const { area, nodes, groups } = request;
   const { card, tile, withCards } = attempt;
   if (groups.length === 0) {
-    const slots = placeUngrouped(nodes, area, attempt);
-    return slots && { slots: new Map(slots), withCards, card, tile, panels: [], axis: 'y' };
+    const padding = attempt.lane === 'left' ? paddingOf(request) : 0;
+    const { content, lanes } = splitOffLane(insetBox(area, padding, padding), laneSize(request, attempt));
+    const slots = placeUngrouped(nodes, content, attempt);
+    return slots && { slots: new Map(slots), withCards, card, tile, lanes, panels: [], axis: 'y' };
   }
 
   const panels = divide(request, attempt);
   const placed = panels?.map(({ group, content }) => placeGroup(group.nodes, content, attempt));
   if (panels === undefined || placed === undefined || placed.includes(undefined)) return undefined;
 
-  return { slots: new Map(placed.flatMap((slots) => slots ?? [])), withCards, card, tile, panels, axis: attempt.axis };
+  const slots = new Map(placed.flatMap((each) => each ?? []));
+  return { slots, withCards, card, tile, panels, lanes: panels.flatMap(({ lanes }) => lanes), axis: attempt.axis };
 }
 
 /** Gives each group the room that it needs and a share of the rest. */
-function divide({ area, groups, fontPx, isCompact }: NetworkRequest, attempt: Attempt) {
+function divide(request: NetworkRequest, attempt: Attempt) {
+  const { area, groups, fontPx, isCompact, isPartition, headroom = 0 } = request;
   const { axis, card, tile, mayUseRows } = attempt;
-  const isTight = Math.min(area.width, area.height) < TIGHT_AREA_EM * fontPx;
-  const gap = (isTight ? PANEL_EM.tightGap : PANEL_EM.gap) * fontPx;
-  const padding = (isTight ? PANEL_EM.tightPadding : PANEL_EM.padding) * fontPx;
-  const heading = isCompact ? 0 : (isTight ? 0.85 : 1) * PANEL_EM.heading * fontPx;
-  const top = Math.max(heading, padding);
+  const lane = laneSize(request, attempt);
+  const gap = PANEL_EM.gap * fontPx;
+  const padding = paddingOf(request);
+  const heading = isCompact ? 0 : PANEL_EM.heading * fontPx;
+  const strip = Math.max(heading, padding);
+  const frame = { width: 2 * padding + lane.left, height: strip + padding + lane.top };
 
   const room = (axis === 'y' ? area.height : area.width) - gap * (groups.length - 1);
   // Side by side in a low area, each panel needs only the width of its columns of cards.
@@ -158,11 +205,11 @@ function divide({ area, groups, fontPx, isCompact }: NetworkRequest, attempt: At
   const widthOf = ({ length }: readonly NodeId[]) => {
     if (!isLow || !mayUseRows || card === undefined || tile !== undefined) return area.width / (groups.length + 1);
 
-    const rows = Math.floor((area.height - top - padding + card.gap.height) / (card.height + card.gap.height));
-    return Math.ceil(length / Math.max(0, rows)) * (card.width + card.gap.width) - card.gap.width + 2 * padding;
+    const rows = Math.floor((area.height - frame.height + card.gap.height) / (card.height + card.gap.height));
+    return Math.ceil(length / Math.max(0, rows)) * (card.width + card.gap.width) - card.gap.width + frame.width;
   };
   const needs = groups.map(({ nodes }) =>
-    axis === 'y' ? top + padding + heightOfGroup(nodes, area.width - 2 * padding, attempt) : widthOf(nodes),
+    axis === 'y' ? frame.height + heightOfGroup(nodes, area.width - frame.width, attempt) : widthOf(nodes),
   );
   const spare = needs.reduce((left, need) => left - need, room);
   if (!(spare >= 0)) return undefined;
@@ -176,8 +223,16 @@ function divide({ area, groups, fontPx, isCompact }: NetworkRequest, attempt: At
     const box = axis === 'y' ? { ...area, y: start, height: extent } : { ...area, x: start, width: extent };
     start += extent + gap;
 
-    const content = { ...insetBox(box, padding, 0), y: box.y + top, height: box.height - top - padding };
-    return { group, box, heading: { ...content, y: box.y, height: heading }, content };
+    const isAtTop = axis === 'x' || i === 0;
+    const hasFooter = isPartition && isAtTop;
+    const y = box.y + (hasFooter ? padding : strip);
+    const inner = { ...insetBox(box, padding, 0), y, height: box.height - strip - padding };
+    return {
+      group,
+      box: hasFooter ? { ...box, y: box.y - headroom, height: box.height + headroom } : box,
+      heading: { ...inner, y: hasFooter ? y + inner.height : box.y, height: heading },
+      ...splitOffLane(inner, lane),
+    };
   });
 }
 

@@ -1,11 +1,11 @@
-import { assert, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { nodeId } from '../../../../base/ids';
 import { pick, randomStream } from '../../../../base/random';
 import { layoutProblems } from '../../picture/testing/layout-problems';
 import { distanceToBox } from '../geometry/label-placement';
 import { evenAngles } from '../geometry/ring-geometry';
 import { layoutNetwork } from './network-layout';
-import { layOutMode, ringSizeIn } from './ring-mode';
+import { hasRing, layOutMode } from './ring-mode';
 
 it('no mode clips or overlaps its cards, or puts one on the hash ring', { tags: 'long' }, () => {
   const random = randomStream(1, 'ring modes');
@@ -13,7 +13,7 @@ it('no mode clips or overlaps its cards, or puts one on the hash ring', { tags: 
 
   for (let i = 0; i < 400; i++) {
     const size = { width: random.integer(390, 1700), height: random.integer(440, 900) };
-    const ring = pick(random, ['none', 'beside', 'large'] as const);
+    const ring = pick(random, ['none', 'large'] as const);
     const nodes = Array.from({ length: random.integer(3, 13) }, (_, n) => nodeId(`n${n + 1}`));
     const datacenters = (random.chance(0.3) ? ['us', 'eu', 'asia'] : []).map((name, dc) => ({
       name,
@@ -23,7 +23,7 @@ it('no mode clips or overlaps its cards, or puts one on the hash ring', { tags: 
     const looks = { isPair: false, isCompact: false, hasTitle: false, textScale: 1 };
     const { mode, stage, fixed } = layOutMode(
       { ...size, ...looks, ring, toolbar: 'full', hasClients: random.chance(0.8) },
-      { nodes, sides: [], datacenters, angles: random.chance(0.4) ? evenAngles(nodes) : undefined },
+      { nodes, datacenters, angles: random.chance(0.4) ? evenAngles(nodes) : undefined },
     );
     const network = { ...stage, area: stage.network, nodes, groups: [], featured: nodes.slice(0, 3), isCompact: false };
     const cards = [...(fixed ?? layoutNetwork(network)).slots.values()];
@@ -31,14 +31,14 @@ it('no mode clips or overlaps its cards, or puts one on the hash ring', { tags: 
 
     expect(cards, label).toHaveLength(nodes.length);
     expect(layoutProblems(size, [...cards, ...stage.clientSlots]), label).toEqual([]);
-    expect(stage.ring.outer > 0, label).toBe(ringSizeIn(mode) !== 'none');
-    if (mode === 'beside' || mode === 'placement')
+    expect(stage.ring.outer > 0, label).toBe(hasRing(mode));
+    if (mode === 'placement')
       expect(Math.min(...cards.map((box) => distanceToBox(box, stage.ring.centre))), label).toBeGreaterThan(
         stage.ring.outer,
       );
     modes.add(mode);
   }
-  expect([...modes].sort()).toEqual(['beside', 'network', 'placement', 'regions', 'tokens']);
+  expect([...modes].sort()).toEqual(['network', 'placement', 'regions', 'tokens']);
 });
 
 it.each([
@@ -52,34 +52,19 @@ it.each([
   for (const cut of [0, 1, 2]) {
     const members = cut === 0 ? [] : [nodes.slice(0, cut), nodes.slice(cut)];
     const sides = members.map((own, i) => ({ name: `Side ${i}`, shortName: `${i}`, nodes: own }));
-    const { stage } = layOutMode(
-      { ...size, ...looks, ring: 'beside' },
-      { nodes, sides, datacenters: [], angles: undefined },
-    );
+    const { stage } = layOutMode({ ...size, ...looks, ring: 'none' }, { nodes, datacenters: [], angles: undefined });
     const network = layoutNetwork({
       ...stage,
       area: stage.network,
       nodes,
       groups: sides,
+      hasLanes: true,
+      isPartition: cut > 0,
       featured: [],
       isCompact: false,
     });
 
     expect([...network.withCards]).toEqual(nodes);
-    expect(stage.clientSlots).not.toEqual([]);
-    expect(layoutProblems(size, [...network.slots.values(), ...stage.clientSlots])).toEqual([]);
+    expect(layoutProblems(size, [...network.slots.values(), ...(network.lanes ?? [])])).toEqual([]);
   }
-});
-
-it('gives the walk its own room beside a phone’s enlarged ring', () => {
-  const size = { width: 390, height: 380 };
-  const looks = { isPair: false, isCompact: false, hasTitle: false, textScale: 1, hasClients: true };
-  const { stage } = layOutMode(
-    { ...size, ...looks, ring: 'large', toolbar: 'full', hasWalk: true, isStudied: true },
-    { nodes: ['n1', 'n2', 'n3', 'n4', 'n5'].map(nodeId), sides: [], datacenters: [], angles: undefined },
-  );
-
-  assert(stage.lens !== undefined);
-  expect(layoutProblems(size, [stage.lens.walk, stage.network, ...stage.clientSlots])).toEqual([]);
-  expect(distanceToBox(stage.lens.walk, stage.ring.centre)).toBeGreaterThan(stage.ring.outer);
 });

@@ -16,7 +16,7 @@ interface RingLinksProps {
 /** With more cut links than this, the cut markers are hidden and the lines are faded. */
 const MAX_MARKERS = 18;
 const MAX_DASHED = 60;
-/** More links than this are drawn fainter. */
+/** Among more links than this, the idle ones fade. */
 const MAX_BOLD_LINKS = 15;
 const ACROSS_PARTITION_OPACITY = 0.16;
 /** On a link shorter than this, a marker would hide the line itself. */
@@ -28,12 +28,15 @@ export function RingLinks({ links, hovered, intent, threatened, scale }: RingLin
   const marks = cuts <= MAX_MARKERS;
   const opacity = marks ? 1 : cuts <= MAX_DASHED ? 0.4 : 0.14;
   return (
-    <g
-      fill="none"
-      stroke={`color-mix(in srgb, var(--line-strong) ${links.length > MAX_BOLD_LINKS ? 30 : 75}%, transparent)`}
-    >
+    <g fill="none">
       {links.map((link) => (
-        <g key={link.id} data-link={link.id} data-cut={link.cut} style={{ cursor: 'pointer' }}>
+        <g
+          key={link.id}
+          data-link={link.id}
+          data-cut={link.cut}
+          stroke={`color-mix(in srgb, var(--line-strong) ${link.isIdle && links.length > MAX_BOLD_LINKS ? 24 : 85}%, transparent)`}
+          style={{ cursor: 'pointer' }}
+        >
           <LinkStroke
             link={link}
             threatened={threatened.has(link.id)}

@@ -9,7 +9,7 @@ import { durationText } from '../../../format/numbers';
 import { CUT_MARK, lossPosition } from '../../common/loss-position';
 import { messageTone } from '../../common/message-styles';
 import { batchChip, isHeldBy, keyChip, type MovingKey } from '../scene/moving-keys';
-import { CHIP_CHARACTERS, type Chip } from '../scene/value-chips';
+import type { Chip } from '../scene/value-chips';
 import { messageLabel } from './message-labels';
 import type { MessageSprite } from './message-sprites';
 import type { ReplicaWait } from './replica-waits';
@@ -44,8 +44,6 @@ export interface Followed {
   readonly hidesValues: boolean;
   /** For lessons that have not introduced read repair. */
   readonly hidesRepairName?: boolean;
-  /** The length to which values are shortened. */
-  readonly characters?: number;
   /** Set if regions have panels. Names the link between two regions, on which messages travel together. */
   readonly regionLink?: ((message: MessageView) => string | undefined) | undefined;
 }
@@ -91,7 +89,7 @@ export function messageFlows(sprites: readonly MessageSprite[], view: ClusterVie
   const all = [...byLink.values()];
   const shown = all.length > MAX_LABELS ? all.filter(({ flight }) => inStory(flight)).slice(0, MAX_LABELS) : all;
   return shown.map(({ flight, along, phase }) => {
-    const { name: term, value = [], look } = messageLabel(flight, view, followed.characters ?? CHIP_CHARACTERS);
+    const { name: term, value = [], look } = messageLabel(flight, view);
     const single = followed.hidesRepairName && flight.type === 'RepairReplica' ? 'update' : term;
     const regionLink = followed.regionLink?.(flight);
     const count = regionLink === undefined ? 1 : (together.get(`${regionLink} ${flight.type}`) ?? 1);

@@ -42,7 +42,7 @@ const MIN_ANIMATED_FLIGHT_US = 33_000;
 
 export function MessageCanvas(props: MessageCanvasProps) {
   const { view, frame, scene, network, theme, selected, stepStart } = props;
-  const { paths, fontPx, characters } = network;
+  const { paths, fontPx } = network;
   const { beat, hidesUserText } = scene;
   const canvas = useRef<HTMLCanvasElement>(null);
   const blank = useRef(false);
@@ -67,7 +67,6 @@ export function MessageCanvas(props: MessageCanvasProps) {
     selected,
     hidesValues: hidesUserText,
     hidesRepairName,
-    characters,
     regionLink: frame.mode === 'regions' ? ({ from, to }: MessageView) => regionLinkOf(paths, from, to) : undefined,
   };
   const hasTimers = hasLabels && scene.timed && !hidden.includes('timer') && (!isOnSlide || beat?.kind === 'timed-out');

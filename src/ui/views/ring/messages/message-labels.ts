@@ -17,10 +17,10 @@ export interface MessageLabel {
 
 const shortName = (node: NodeId): string => truncateMiddle(node, 10);
 
-export function messageLabel(message: MessageView, view: ClusterView, characters: number): MessageLabel {
+export function messageLabel(message: MessageView, view: ClusterView): MessageLabel {
   const { type, from, to } = message;
   const request = message.request === undefined ? undefined : view.requests.recent.get(message.request);
-  const written = request?.op === 'put' ? [putChip(view, request, characters)] : undefined;
+  const written = request?.op === 'put' ? [putChip(view, request)] : undefined;
   const write = request?.op === 'delete' ? 'delete' : 'write';
   switch (type) {
     case 'CoordinateWrite':
@@ -38,7 +38,7 @@ export function messageLabel(message: MessageView, view: ClusterView, characters
     case 'AcknowledgeHint':
       return { name: 'ack' };
     case 'ReturnReplica':
-      return { name: 'reply', value: valueHeldAtSend(message, view, [from], characters), look: 'bare' };
+      return { name: 'reply', value: valueHeldAtSend(message, view, [from]), look: 'bare' };
     case 'RepairReplica': {
       const read = [...view.requests.recent.values()].findLast(
         ({ op, key, coordinator, startedAt }) =>
@@ -47,24 +47,19 @@ export function messageLabel(message: MessageView, view: ClusterView, characters
       const sources = read?.replicas.flatMap(({ node, state }) => (state === 'acknowledged' ? node : [])) ?? [];
       return {
         name: 'read repair',
-        value: read && valueHeldAtSend({ ...message, sentAt: read.startedAt }, view, sources, characters),
+        value: read && valueHeldAtSend({ ...message, sentAt: read.startedAt }, view, sources),
       };
     }
     case 'DeliverHint':
       // "to", not "for": an expired hint goes to all home replicas, not only to its owner.
-      return { name: `hint to ${shortName(to)}`, value: hintValue(message, view, characters), look: 'hint' };
+      return { name: `hint to ${shortName(to)}`, value: hintValue(message, view), look: 'hint' };
     default:
       return { name: MESSAGE_NAMES[type] };
   }
 }
 
 /** The trace does not record a message's payload, so read it from the nodes, provided that they have not changed. */
-function valueHeldAtSend(
-  { type, key, sentAt }: MessageView,
-  view: ClusterView,
-  nodes: readonly NodeId[],
-  characters: number,
-) {
+function valueHeldAtSend({ type, key, sentAt }: MessageView, view: ClusterView, nodes: readonly NodeId[]) {
   if (key === undefined) return undefined;
   const held = keyStateOf(view, key, (node) => nodes.includes(node));
   const isUnchanged = (node: NodeId) => {
@@ -73,16 +68,16 @@ function valueHeldAtSend(
     return since <= sentAt || (type === 'RepairReplica' && cause === 'read-repair');
   };
   if (!nodes.every(isUnchanged) || held.hints.some(({ storedAt }) => storedAt > sentAt)) return undefined;
-  if (held.siblings.length > 0) return siblingChips(view, key, held.siblings, characters);
+  if (held.siblings.length > 0) return siblingChips(view, key, held.siblings);
   return nodes.some((node) => view.nodes.get(node)?.hasMoreKeys) ? undefined : [neutralChip('no value')];
 }
 
-function hintValue({ from, to, key = '', sentAt }: MessageView, view: ClusterView, characters: number) {
+function hintValue({ from, to, key = '', sentAt }: MessageView, view: ClusterView) {
   const { hints, versions } = view;
   const held = (hints.held.get(`${from} ${to} ${key}`)?.holds ?? []).flatMap(
     (id): VersionNode | readonly [] => versions.get(key)?.versions.get(id) ?? [],
   );
   return held.length > 0 && held.every(({ mintedAt }) => mintedAt <= sentAt)
-    ? siblingChips(view, key, held, characters)
+    ? siblingChips(view, key, held)
     : undefined;
 }

@@ -14,11 +14,11 @@ import { useAllows, useShows } from '../../../session/use-screen';
 import { activateClient, addClient, changeForm, regionOfClient, viaRegion } from '../../../state/clients';
 import { useUiStore } from '../../../state/ui-store';
 import { boxStyle, NAME_EM, SMALL_TEXT, smallTextEm, textEm } from '../cards/card-text';
-import { TONE_COLOURS } from '../cards/client-card';
 import { ValueChip } from '../cards/value-chip';
+import { TONE_COLOURS } from '../clients/client-frame';
 import type { Panel } from '../layout/network-layout';
 import { type ClientAnnotation, describeClient } from '../scene/annotations';
-import { CHIP_CHARACTERS, versionChip } from '../scene/value-chips';
+import { versionChip } from '../scene/value-chips';
 
 interface RegionPanelProps {
   readonly panel: Panel;
@@ -150,7 +150,7 @@ function Values({ view, panel, name }: { readonly view: ClusterView; readonly pa
   return (
     <div className={LINE}>
       {versions.slice(-MAX_VALUES).map((version) => (
-        <ValueChip key={version.id} chip={versionChip(view, name, version, CHIP_CHARACTERS)} className="flex-auto" />
+        <ValueChip key={version.id} chip={versionChip(view, name, version)} className="flex-auto" />
       ))}
       {versions.length > MAX_VALUES && <span className={SMALL_TEXT}>+{versions.length - MAX_VALUES}</span>}
     </div>

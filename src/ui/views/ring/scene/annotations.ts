@@ -9,25 +9,25 @@ import { covers, versionId } from '../../../../trace/events/causality';
 import type { Settings, SiblingSummary } from '../../../../trace/events/event';
 import { returnedValues } from '../../../../trace/events/response-values';
 import { isFillWrite } from '../../../../trace/story/fill-writes';
-import { MIN_CHARACTERS, shortKey } from '../../../../trace/text/short-value';
+import { shortKey } from '../../../../trace/text/short-value';
 import type { ClusterView, RequestView } from '../../../../trace/views/views';
 import { quorumName, type Tone, verdictOf } from '../../../selectors/request-summary';
+import { MAX_CLIENTS } from '../../../state/client-form';
 import { inDifferentGroups } from '../geometry/node-groups';
 import { type SideSummary, summarizeSide } from './side-summary';
 import type { RingFrame } from './use-ring-frame';
-import { CHIP_CHARACTERS, type Chip, chipsText, putChip, quotedChip, responseChips } from './value-chips';
+import { type Chip, chipsText, putChip, quotedChip, responseChips } from './value-chips';
 
 export interface IntroducedValues {
   readonly chips: readonly Chip[];
-  /** The same values, for a card that has no room for `chips`. */
-  readonly shortChips: readonly Chip[];
   /** The words that can introduce the values, longest first. */
   readonly leadIns: readonly string[];
 }
 
 export interface ClientAnnotation {
   readonly id: RequestId;
-  readonly isRead: boolean;
+  readonly op: RequestView['op'];
+  readonly key: string;
   readonly name: string;
   /** The node that received the request. */
   readonly node: NodeId;
@@ -40,9 +40,7 @@ export interface ClientAnnotation {
   readonly returned?: IntroducedValues;
   /** The other values that a write's response returned, or those that it replaced because an earlier one had. */
   readonly others?: (IntroducedValues & { readonly areReplaced: boolean }) | undefined;
-  /** The slot that the client keeps between requests, or -1. Lessons place a client near its node instead. */
-  readonly place?: number | undefined;
-  /** Whether the request is running or the caption describes it. Only then is its arrow drawn. */
+  /** Whether the request is running or the caption describes it. */
   readonly isCurrent: boolean;
   readonly response: string;
   readonly tone: Tone | 'outdated';
@@ -53,6 +51,7 @@ export interface ClientAnnotation {
 export interface Annotations {
   /** One summary per side of the partition, in the order of the sides. Empty if there is no key to summarise. */
   readonly summaries: readonly SideSummary[];
+  /** The one whose request matters most comes last. */
   readonly clients: readonly ClientAnnotation[];
 }
 
@@ -72,11 +71,8 @@ interface AnnotationOptions {
   readonly clientCount?: number;
   /** A lesson step ends on a still picture, which keeps the arrows of its finished requests. */
   readonly isStill?: boolean;
-  /** The length to which values are shortened. */
-  readonly characters?: number;
 }
 
-const MAX_CLIENTS = 4;
 const HIDDEN = { read: 'hidden', write: 'hidden' } as const;
 
 /**
@@ -97,7 +93,6 @@ export function annotationsOf(
     isAlone = false,
     clientCount = MAX_CLIENTS,
     isStill,
-    characters = CHIP_CHARACTERS,
   }: AnnotationOptions = {},
 ): Annotations {
   const latest = isAlone ? [] : lastRequestPerClient(view);
@@ -106,7 +101,6 @@ export function annotationsOf(
   const key = selectedKey ?? requests.at(-1)?.key;
   const quorumsVary = settings.replicasPerDc !== undefined || requests.some(({ quorum }) => quorum !== undefined);
 
-  const places = clientPlaces(view, clientCount);
   const stalled = isStill || isAlone || hidden.includes('request') ? [] : stalledCards(view, latest);
 
   const partitionedAt = partitionStart(view, settings, sides);
@@ -126,24 +120,16 @@ export function annotationsOf(
       .flatMap((request): ClientAnnotation | [] => {
         const isCurrent =
           (isStill === true && request.startedAt >= since) || request === narrated || request.outcome === 'running';
-        const client = clientAnnotationOf(
-          request,
-          view,
-          isCurrent,
-          keepsEarlier ? 0 : partitionedAt,
-          hidden,
-          characters,
-        );
+        const client = clientAnnotationOf(request, view, isCurrent, keepsEarlier ? 0 : partitionedAt, hidden);
         if (client === undefined) return [];
 
         const isEarlier = latest.some((last) => last.client === request.client && last.startedAt > request.startedAt);
         const named = isEarlier ? { ...client, request: `earlier ${client.request}` } : client;
         if (isStill) return withShortfall(named, request);
-        return { ...named, place: places.indexOf(named.name), others: otherValuesOf(request, view, characters) };
+        return { ...named, others: otherValuesOf(request, view) };
       })
-      .concat(stalled.map((card) => ({ ...card, place: places.indexOf(card.name) })))
-      .filter((_, i, all) => i >= all.length - clientCount)
-      .sort((a, b) => (a.name < b.name ? -1 : 1)),
+      .concat(stalled)
+      .slice(-clientCount),
   };
 }
 
@@ -180,7 +166,7 @@ function stalledCards(
   const cards = new Map<string, ClientAnnotation>();
 
   for (const { request: id, client: name, op, key = '', at, via } of records.open.values()) {
-    if (name === undefined || via === 'lab' || requests.recent.has(id)) continue;
+    if (name === undefined || op === undefined || via === 'lab' || requests.recent.has(id)) continue;
     if (latest.some(({ client, startedAt }) => client === name && startedAt > at)) continue;
 
     const request = `${op} ${shortKey(key, versions.keys(), 16).text}`;
@@ -190,35 +176,18 @@ function stalledCards(
       isCurrent: true,
       isSending: false,
     } as const;
-    cards.set(name, { id, isRead: op === 'get', name, node: via, request, ...waiting });
+    cards.set(name, { id, op, key, name, node: via, request, ...waiting });
   }
   return [...cards.values()];
 }
 
-/** Returns the client of each slot. A client without one takes a free slot, or else that of the longest idle client. */
-function clientPlaces({ requests }: ClusterView, count: number): readonly string[] {
-  const places: string[] = [];
-  let byLastUse: readonly string[] = [];
-
-  for (const { client, request, value } of requests.recent.values()) {
-    if (client === undefined || isLoadRequest(request) || isFillWrite({ client, value })) continue;
-    if (!places.includes(client)) {
-      const idle = byLastUse.at(-count) ?? '';
-      places[places.length < count ? places.length : places.indexOf(idle)] = client;
-    }
-    byLastUse = [...byLastUse.filter((other) => other !== client), client];
-  }
-  return places;
-}
-
 /** A write's response has the key's other values too, so the client's next write replaces them without a get (rule 9). */
-function otherValuesOf(write: RequestView, view: ClusterView, characters: number): ClientAnnotation['others'] {
+function otherValuesOf(write: RequestView, view: ClusterView): ClientAnnotation['others'] {
   const { op, key, client, outcome, given = [], startedAt, merged } = write;
   if (op === 'get' || outcome !== 'ok' || client === undefined) return undefined;
 
   const introduce = (siblings: readonly SiblingSummary[], verb: string) => ({
-    chips: responseChips(view, { key, siblings, merged }, characters),
-    shortChips: responseChips(view, { key, siblings, merged }, MIN_CHARACTERS, 1),
+    chips: responseChips(view, { key, siblings, merged }),
     leadIns: [`ok, ${verb}`, verb],
     areReplaced: verb === 'replaces',
   });
@@ -263,7 +232,6 @@ function clientAnnotationOf(
   isCurrent: boolean,
   partitionedAt: number,
   hidden: readonly DiagramPart[],
-  characters: number,
 ): ClientAnnotation | undefined {
   const { op, key, outcome, startedAt, answeredAt, needed } = request;
   const node = entryNodeOf(request, view);
@@ -273,11 +241,12 @@ function clientAnnotationOf(
   const hasSlots = needed > 0 && !isPlain && request.reasonCode?.startsWith('unavailable') !== true;
   const client = {
     id: request.request,
-    isRead: op === 'get',
+    op,
+    key,
     name: clientName(request),
     node,
     request: `${op} ${shortKey(key, view.versions.keys(), 16).text}`,
-    written: op === 'put' ? putChip(view, request, characters) : undefined,
+    written: op === 'put' ? putChip(view, request) : undefined,
     isSending: op === 'put' && outcome === 'running' && request.counted.length === 0,
     isCurrent,
     quorum: hasSlots ? slotsOf(request) : undefined,
@@ -292,17 +261,13 @@ function clientAnnotationOf(
   if (op !== 'get' || outcome !== 'ok' || returnedValues(request).length === 0)
     return { ...client, tone, response: prefix + responseText(request, isPlain) };
 
-  const chips = responseChips(view, request, characters);
+  const chips = responseChips(view, request);
   const leadIn = `${prefix}${chips.length === 2 && !isPlain ? '2 siblings:' : 'got'}`;
   return {
     ...client,
     tone,
     response: `${leadIn} ${chipsText(chips)}`,
-    returned: {
-      chips,
-      shortChips: chips.length === 2 ? responseChips(view, request, MIN_CHARACTERS, 1) : chips,
-      leadIns: [leadIn, prefix.trim()],
-    },
+    returned: { chips, leadIns: [leadIn, prefix.trim()] },
   };
 }
 

@@ -15,6 +15,8 @@ export interface ShownLink extends LinkLine {
    * Whether the link joins two sides of a partition. Such a link has no cut marker, because the gap shows the cut.
    */
   readonly crossesPartition: boolean;
+  /** Whether it joins a node that plays no part for the selected key. */
+  readonly isIdle?: boolean;
   /** Latency, loss and duplication, if the link's defaults were overridden. */
   readonly label: string | undefined;
   /** Position of the cut marker: the midpoint unless it is obstructed. */
@@ -66,7 +68,9 @@ export function linksToShow(
 
     const segment = linkSegment(a, b);
     const crossesPartition = cut === 'both' && inDifferentGroups(sides, from, to);
-    return segment === undefined ? [] : [{ id: `${from}-${to}`, from, to, ...segment, cut, crossesPartition, label }];
+    const isIdle = from !== focus && to !== focus && !(featured.includes(from) && featured.includes(to));
+    if (segment === undefined) return [];
+    return { id: `${from}-${to}`, from, to, ...segment, cut, crossesPartition, isIdle, label };
   });
   const isCrowded = shown.filter((link) => link.crossesPartition).length > MAX_LINKS_ACROSS_PARTITION;
   const kept = shown.filter(

@@ -12,7 +12,7 @@ import { MAGNIFIED_HEIGHT_EM, type MagnifiedWalk, magnifyWalk } from '../geometr
 import { pointAtAngle, SMALL_RING_PX } from '../geometry/ring-geometry';
 import { LABEL_FONT_PX } from '../geometry/text-fit';
 import { namesTokenOwners } from '../geometry/token-positions';
-import { hasNodeColours, ringSizeIn } from '../layout/ring-mode';
+import { hasNodeColours, hasRing } from '../layout/ring-mode';
 import type { RingFrame } from './use-ring-frame';
 
 export interface KeyPlacement {
@@ -45,7 +45,6 @@ const MAX_OWNER_CHARACTERS = 8;
 /** A smaller ring has no room for badges inside it. */
 const MIN_RADIUS_FOR_BADGES_PX = 120;
 const DOT_INSET_PX = 10;
-const PAINTS = { replica: 'var(--accent)', fallback: 'color-mix(in srgb, var(--accent) 40%, var(--stage))' };
 
 const NAME_LENGTHS = [24, 16, 10];
 
@@ -55,14 +54,10 @@ export function keyNames(name: string, keys: () => Iterable<string>): readonly s
   return [...new Set(NAME_LENGTHS.map((length) => shortKey(name, others, length).text))];
 }
 
-/** Whether the magnified walk takes the place of the whole ring. */
-export const isRingReplaced = ({ stage }: RingFrame, key: KeyPlacement | undefined): boolean =>
-  key?.magnified !== undefined && stage.lens?.hasRing === false;
-
 /** The font size of the labels around the hash ring. */
-export function ringFontPx({ layout: { outer }, scale, stage, isPreview }: RingFrame): number {
+export function ringFontPx({ layout: { outer }, scale }: RingFrame): number {
   if (outer > 0 && outer < SMALL_RING_PX) return LABEL_FONT_PX;
-  return isPreview ? stage.fontPx : LABEL_FONT_PX * scale;
+  return LABEL_FONT_PX * scale;
 }
 
 export function keyPlacement(frame: RingFrame, key: KeyState): KeyPlacement {
@@ -77,16 +72,16 @@ export function keyPlacement(frame: RingFrame, key: KeyState): KeyPlacement {
     token: hidden.includes('hash') ? '' : tokenText(ring, token),
     replicas: { home: order.slice(0, Math.min(count, copies)), fallbacks: hintHolders },
   };
-  if (ringSizeIn(mode) === 'none' || frame.isCompact) return { ...placement, marks: undefined };
+  if (!hasRing(mode) || frame.isCompact) return { ...placement, marks: undefined };
 
   const { start, stops } = walkPreferenceList(ring.tokens, ring.placeOf(token), order.slice(0, count));
   const fontPx = ringFontPx(frame);
   // The arrow is outside if cards or a second band fill the ring. Inside a large ring, it clears the ranges that move.
-  const arrowGap = -Math.min(mode === 'beside' ? 17 : 24, layout.inner / 4);
+  const arrowGap = -Math.min(24, layout.inner / 4);
   const hasRoomInside = mode === 'placement' && layout.inner >= MIN_RADIUS_FOR_BADGES_PX;
   // Outside the ring, a badge would push its token's name away.
   const badgeGap = hasRoomInside && namesTokenOwners(ring) ? arrowGap - 10 : 0.35 * fontPx;
-  const gaps = mode === 'beside' || mode === 'placement' ? { arrowGap, badgeGap } : { arrowGap: 4.5, badgeGap: 11 };
+  const gaps = mode === 'placement' ? { arrowGap, badgeGap } : { arrowGap: 4.5, badgeGap: 11 };
   const taken = [...stage.clientSlots, ...(frame.fixed?.slots.values() ?? [stage.network])];
   const place = labelPlacer(diagramBounds(layout), taken, layout);
   const marked = stops.map((stop) => ({ ...stop, ...markOf(frame, key, stop) }));
@@ -99,18 +94,17 @@ export function keyPlacement(frame: RingFrame, key: KeyState): KeyPlacement {
     stop: stop && { ...stop, role: stop.rank > copies ? 'fallback' : ordinal(stop.rank) },
   }));
   const area = walkArea(frame);
-  const magnified = area && magnifyWalk(area, key.names ?? [], columns, mode === 'beside' ? stage.fontPx : fontPx);
+  const magnified = area && magnifyWalk(area, key.names ?? [], columns, fontPx);
   if (magnified === undefined) return { ...placement, skipped, marks };
 
   // On a coloured band, the key's dot would hide the narrow ranges that follow it.
-  const dot = hasNodeColours(mode) ? pointAtAngle(layout.centre, layout.inner - DOT_INSET_PX, start) : marks.dot;
+  const dot = pointAtAngle(layout.centre, layout.inner - DOT_INSET_PX, start);
   return { ...placement, skipped, magnified, marks: { ...marks, dot, badges: [] } };
 }
 
-/** Returns the room for the magnified walk: the stage's lens, or else the inside of an enlarged ring. */
+/** Returns the room for the magnified walk in the middle of an enlarged ring. */
 export function walkArea(frame: RingFrame): Box | undefined {
-  const { mode, stage, layout, isStudied, ring } = frame;
-  if (stage.lens !== undefined) return stage.lens.walk;
+  const { mode, layout, isStudied, ring } = frame;
   if (mode !== 'placement' || !isStudied || ring.slotOf !== undefined) return undefined;
 
   const height = MAGNIFIED_HEIGHT_EM * ringFontPx(frame);
@@ -131,7 +125,6 @@ function markOf({ ring, mode, copies, indexOf }: RingFrame, { isLive, hidden }: 
   return {
     ...(isLive(node) ? look : NODE_LOOKS.down),
     text: isNamed ? ordinal(rank) : truncateMiddle(node, MAX_OWNER_CHARACTERS),
-    paint: mode === 'beside' ? PAINTS[isFallback ? 'fallback' : 'replica'] : undefined,
     title: `${node}: ${role}${isLive(node) ? '' : ', down'}`,
     data: { 'data-rank': rank },
   };

@@ -39,8 +39,8 @@ export interface RingFrame extends ModeLayout {
   readonly canShrink: boolean;
   /** Whether the user has enlarged the ring outside a lesson. It then names their keys, and magnifies the walk. */
   readonly isStudied?: boolean;
-  /** Whether the ring shows where the form's key belongs, because there has been no request and no key is selected. */
-  readonly isPreview: boolean;
+  /** Whether a lesson hides the hash ring, because it is not about placement. */
+  readonly hidesBand?: boolean;
   /** Whether the picture is small, e.g. beside another view, and so has only tiles. */
   readonly isCompact: boolean;
   /** Empty unless the network is partitioned. */
@@ -142,12 +142,7 @@ export function useRingFrame(
   const canShrink = lesson === undefined || !isSubject || isEnlarged === true;
   const isStudied = isEnlarged === true && lesson === undefined;
 
-  const hasForm = useScreen(({ shows }) => shows.requests && shows['user-text']) && lesson === undefined;
   const hasSelection = useUiStore((ui) => ui.selectedKey !== undefined);
-  const isUnused = [view.requests.recent, view.records.open, view.versions, view.loads.all].every(
-    ({ size }) => size === 0,
-  );
-  const isPreview = hasForm && isUnused && !hasSelection && !isSubject;
 
   // A request, or a key that the user selects while the captions rest, takes the picture back.
   const isAboutRing = ringBeat !== undefined || (!hasSelection && beat?.request === undefined);
@@ -156,7 +151,6 @@ export function useRingFrame(
   const joining = canShowJoin ? joiningNode(view, ringBeat) : undefined;
 
   const isOnlyRingChange = joining !== undefined || (lesson === undefined && isSubject && !hasSelection);
-  const wantsWalk = step === undefined ? isPreview || hasSelection : step.highlight.includes('preference-list');
 
   const keepsToolbar = useShows('small-ring-toolbar');
   const isOnSlide = useContext(OnSlide);
@@ -165,22 +159,19 @@ export function useRingFrame(
   const request = useStableValue<StageRequest>({
     ...size,
     isCompact,
-    ring: wantsLargeRing ? 'large' : hidesBand || isCompact || isLarge ? 'none' : 'beside',
+    ring: wantsLargeRing ? 'large' : 'none',
     isPair: step?.highlight.includes('contexts') === true && nodes.length === 2 && hidesBand,
-    hasClients: wantsLargeRing ? !step?.hide?.includes('request') && !isOnlyRingChange : !isPreview,
-    hasWalk: wantsWalk && facts.ring.slotOf === undefined,
-    needsRing: step === undefined ? isPreview : wantsWalk,
-    isStudied: isStudied && !isPreview, // the first screen has its text in the client's place
+    hasClients: !wantsLargeRing || (!step?.hide?.includes('request') && !isOnlyRingChange),
     hasJoin: joining !== undefined,
     toolbar: !hasToolbar ? 'none' : isCompact && !keepsToolbar ? 'heal' : 'full',
     hasIndicator: hasIndicator && lesson === undefined && !isOnSlide,
-    hasTitle: hidesBand && step?.highlight.includes('contexts') !== true,
+    hasTitle: step !== undefined && !wantsLargeRing && !step.highlight.includes('contexts'),
     textScale: useTheme().scale,
   });
 
   return useMemo(() => {
     const angles = isAtTokens ? nodeAnglesAtTokens(hosts, facts.ring, facts.next ?? facts.previous) : undefined;
-    const { mode, stage, fixed } = layOutMode(request, { nodes, sides, datacenters, angles });
+    const { mode, stage, fixed } = layOutMode(request, { nodes, datacenters, angles });
     const drawnSides = mode === 'regions' ? [] : sides;
     const join =
       joining !== undefined && mode === 'placement' && hosts.includes(joining)
@@ -189,8 +180,7 @@ export function useRingFrame(
 
     return {
       ...facts,
-      ...{ mode, stage, fixed, nodes, hosts, departed, datacenters, canShrink, isStudied, join },
-      isPreview: isPreview && stage.ring.outer > 0 && mode !== 'heat',
+      ...{ mode, stage, fixed, nodes, hosts, departed, datacenters, canShrink, isStudied, join, hidesBand },
       isCompact: request.isCompact,
       sides: drawnSides,
       groups: drawnSides.length > 0 ? drawnSides : datacenters,
@@ -210,8 +200,8 @@ export function useRingFrame(
     isAtTokens,
     canShrink,
     isStudied,
-    isPreview,
     joining,
+    hidesBand,
   ]);
 }
 

@@ -9,14 +9,12 @@ import type { ClusterView, RequestView } from '../../../../trace/views/views';
 import { useLab } from '../../../context/lab-context';
 import { currentScene } from '../../../session/active-lesson';
 import { OnSlide, useScreen, useShows } from '../../../session/use-screen';
-import { formOf } from '../../../state/clients';
 import type { Scene } from '../../../state/lesson-scene';
 import { labOf, useRuns } from '../../../state/runs';
 import { useStoryStore } from '../../../state/story-store';
-import { useUiStore } from '../../../state/ui-store';
 import { useSubject } from '../../common/use-subject';
 import { angleOf, type Point, pointAtAngle, TURN } from '../geometry/ring-geometry';
-import { hasNodeColours, ringSizeIn } from '../layout/ring-mode';
+import { hasNodeColours } from '../layout/ring-mode';
 import type { HeatSlice } from './heat';
 import { joinSamples } from './join';
 import { listStoredKeys } from './keys-held';
@@ -24,9 +22,9 @@ import { useShownBeat } from './large-ring';
 import type { MovingArc } from './moving-arcs';
 import { type MovingKey, movingKeys } from './moving-keys';
 import { latestQuorums, type Participation, participantsOf, type Quorum } from './participants';
-import { ringModel } from './ring-model';
-import { isRingReplaced, type KeyPlacement, keyNames, keyPlacement } from './selected-key';
+import { type KeyPlacement, keyNames, keyPlacement } from './selected-key';
 import { hasControls, type RingFrame } from './use-ring-frame';
+import { useRingModel } from './use-ring-model';
 
 export interface KeyDot {
   readonly key: string;
@@ -79,7 +77,6 @@ const MAX_TRANSFER_ARROWS = 6;
 export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
   const selection = useSubject();
   const typedKey = useStoryStore((story) => story.typedKey);
-  const previewedKey = useUiStore((ui) => (frame.isPreview && formOf(ui, ui.client).key) || undefined);
   const lesson = useScreen(({ guide }) => guide);
   const hidesUserText = !useShows('user-text');
   const isSimplified = !useShows('secondary-controls');
@@ -90,15 +87,10 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
   const isShown = useRuns(({ shown }) => labOf(shown) === lab);
   // Beside the traffic plot, the ring shows only the faults.
   const isPlain = !useShows('ring-details');
-  const { beat: caption, ringBeat } = useShownBeat();
+  const { ringBeat } = useShownBeat();
 
   const step = lesson && currentScene(lesson);
-  const lessonStep = lesson && {
-    from: lesson.story.steps[lesson.step]?.from ?? 0,
-    request: lesson.phase === 'finished' ? step?.request : undefined,
-  };
-  const choices = { typedKey, previewedKey, hidesUserText, isPartitioned: frame.sides.length > 0, step: lessonStep };
-  const { key: shownKey, isNamed, beat, request, followed, timed } = ringModel({ view, selection, caption }, choices);
+  const { key: shownKey, isNamed, beat, request, followed, timed } = useRingModel(view);
 
   const parts = participantsOf(request);
   // During a question or task about a key that is not stored yet, hide its replicas, which may be the answer.
@@ -109,14 +101,13 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
       hintHolders: [...view.hints.held.values()].flatMap(({ key, holder }) => (key === name ? holder : [])),
       targets: request?.key === name ? request.targets.map(({ node }) => node) : [],
       isLive: (node) => view.nodes.get(node)?.state === 'live',
-      hidesReplicas: isOpen && ringSizeIn(frame.mode) !== 'none' && !view.versions.has(name),
+      hidesReplicas: isOpen && !frame.hidesBand && frame.mode !== 'regions' && !view.versions.has(name),
       hidden: step?.hide ?? [],
       names: isNamed ? keyNames(name, () => view.versions.keys()) : [],
     });
   const highlights = step?.highlight ?? [];
   const layoutDots = highlights.includes('load') ? layoutOwnedKeyDots : layoutKeyDots;
   const placement = shownKey === undefined || frame.join ? undefined : { ...placementOf(shownKey), isNamed };
-  const hasBand = frame.mode === 'beside' ? !isRingReplaced(frame, placement) : hasNodeColours(frame.mode);
 
   const hasSamples = frame.join !== undefined && frame.join.ranges.length > 0 && !isPlain && !hidesUserText;
   const sampleKey = beat?.key ?? typedKey ?? selection.key;
@@ -127,7 +118,7 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
 
   return {
     highlights,
-    dots: !isPlain && hasBand ? dots() : [],
+    dots: !isPlain && hasNodeColours(frame.mode) ? dots() : [],
     samples,
     beat,
     request: followed,

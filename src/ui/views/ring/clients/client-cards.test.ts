@@ -25,21 +25,6 @@ it('a put’s card shows the sibling that its response returned, and the next on
   await lab.close();
 });
 
-it('clients keep their places, and a third takes that of the one that has been idle longest', async () => {
-  const lab = await create({}, { seed: 1 });
-  const placesAfter = async (client: string, via: string) => {
-    await lab.client(client).get('cart', { via });
-    return Object.fromEntries(cardsOf(lab).map(({ name, place }) => [name, place]));
-  };
-
-  expect(await placesAfter('phone', 'n4')).toEqual({ phone: 0 });
-  expect(await placesAfter('laptop', 'n1')).toEqual({ phone: 0, laptop: 1 });
-  expect(await placesAfter('phone', 'n2')).toEqual({ phone: 0, laptop: 1 });
-  expect(await placesAfter('tablet', 'n3')).toEqual({ phone: 0, tablet: 1 });
-  expect(await placesAfter('laptop', 'n3')).toEqual({ laptop: 0, tablet: 1 });
-  await lab.close();
-});
-
 it('a request that waits at a paused node has its client’s card, and the other client keeps its own', async () => {
   const lab = await create({}, { seed: 1 });
   for (const client of ['phone', 'laptop']) await lab.client(client).get('cart');
@@ -48,8 +33,8 @@ it('a request that waits at a paused node has its client’s card, and the other
   const put = lab.client('phone').put('cart', 'ink', { via: 'n1' });
   await lab.runFor(10);
   expect(cardsOf(lab)).toMatchObject([
-    { name: 'laptop', place: 1, response: 'not found' },
-    { name: 'phone', place: 0, request: 'put cart', node: 'n1', response: 'no response: n1 is paused' },
+    { name: 'laptop', response: 'not found' },
+    { name: 'phone', request: 'put cart', node: 'n1', response: 'no response: n1 is paused' },
   ]);
 
   await lab.resumeNode('n1');

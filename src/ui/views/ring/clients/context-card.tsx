@@ -4,14 +4,21 @@ import { lostWrites } from '../../../../trace/facts/write-fate';
 import type { ClusterView } from '../../../../trace/views/views';
 import { useHiddenParts } from '../../../session/use-screen';
 import { ClockCounters, countersText } from '../../common/clock-counters';
-import { SMALL_TEXT } from './card-text';
-import { CLIENT_LINE, ClientFrame, type PlacedClient, TONE_COLOURS } from './client-card';
-import { ValueChip } from './value-chip';
+import { SMALL_TEXT } from '../cards/card-text';
+import { ValueChip } from '../cards/value-chip';
+import type { ClientAnnotation } from '../scene/annotations';
+import { ClientFrame, type ClientFrameProps, TONE_COLOURS } from './client-frame';
 
 /** A value this short stays whole when its siblings are truncated. */
 const SHORT_VALUE_LENGTH = 4;
+const CLIENT_LINE = 'flex h-[2.05em] shrink-0 items-center gap-[0.4em]';
 
-export function ContextCard({ view, ...placed }: PlacedClient & { readonly view: ClusterView }) {
+interface ContextCardProps extends Omit<ClientFrameProps, 'children'> {
+  readonly client: ClientAnnotation;
+  readonly view: ClusterView;
+}
+
+export function ContextCard({ view, ...placed }: ContextCardProps) {
   const { client } = placed;
   const { written, returned } = client;
   const hidesClocks = useHiddenParts().includes('clock');
@@ -27,6 +34,7 @@ export function ContextCard({ view, ...placed }: PlacedClient & { readonly view:
   const lostItems = itemsMissingFrom(request.siblings ?? [], missed);
 
   const chips = written === undefined ? (returned?.chips ?? []) : [written];
+  const isCrowded = chips.length > 1 || lostItems.length > 0;
   const tone = `shrink-0 font-semibold ${SMALL_TEXT} ${TONE_COLOURS[lostItems.length > 0 ? 'bad' : client.tone]}`;
   const outcome = <span className={tone}> {returned === undefined ? client.response : 'got'}</span>;
 
@@ -38,13 +46,22 @@ export function ContextCard({ view, ...placed }: PlacedClient & { readonly view:
   ];
 
   return (
-    <ClientFrame {...placed} notes={notes} suffix={outcome}>
-      <div className={CLIENT_LINE}>
+    <ClientFrame {...placed} notes={notes}>
+      <div aria-hidden className={CLIENT_LINE}>
+        <b translate="no" className="max-w-[60%] shrink-0 truncate text-[1.1em]">
+          {client.name}
+        </b>{' '}
+        <span translate="no" className={`flex-1 truncate text-ink-2 ${SMALL_TEXT}`}>
+          {client.request}
+        </span>
+        {outcome}
+      </div>
+      <div aria-hidden className={CLIENT_LINE}>
         {chips.map((chip) => (
           <span key={`${chip.colour} ${chip.short.text}`} className="contents">
             {' '}
             <ValueChip
-              chip={chip}
+              chip={isCrowded ? { ...chip, name: undefined } : chip}
               className={chip.short.text.length > SHORT_VALUE_LENGTH ? 'flex-auto' : 'shrink-0 grow'}
             />
           </span>
@@ -60,7 +77,7 @@ export function ContextCard({ view, ...placed }: PlacedClient & { readonly view:
         )}
       </div>
       {hasContext && (
-        <div data-part="clock" className={`${CLIENT_LINE} justify-between text-ink-2 ${SMALL_TEXT}`}>
+        <div aria-hidden data-part="clock" className={`${CLIENT_LINE} justify-between text-ink-2 ${SMALL_TEXT}`}>
           {` ${verb} `}
           <ClockCounters {...context} />
         </div>

@@ -1,0 +1,219 @@
+// @module-tag long
+// The network with friendly and ugly data, at the sizes that it has on the page.
+import { range } from 'd3';
+import { describe, expect, it } from 'vitest';
+import { page, userEvent } from 'vitest/browser';
+import type { ObservableLab } from '../../lab/api/lab-api';
+import { useShortcuts } from '../app/keyboard/use-shortcuts';
+import type { ConfigInput } from '../context/page-context';
+import { FloatingCards } from '../features/laboratory/side-column/floating-cards';
+import { createLab, type MountOptions, mount, screenshot, textProblems } from '../testing/mount';
+import { boxesOverlap, distanceToBox, insetBox, isBoxInside } from './ring/geometry/label-placement';
+import { RingDiagram } from './ring-diagram';
+import { OnStage } from './why/why-button';
+
+const KEY = 'seat:14C';
+const LAPTOP = [734, 525] as const;
+const SIZES = [LAPTOP, [1160, 800], [700, 300], [390, 400], [390, 230]] as const;
+const CLIENTS = ['phone', 'laptop', 'tablet', 'watch', 'car', 'fridge', 'kiosk', 'robot'];
+const HOLDERS = ['ana', 'ben', 'cleo', 'dimitri', 'eve', 'fay', 'gus', 'hal'];
+
+const all = (selector: string) => [...document.querySelectorAll(selector)];
+const boxOf = (selector: string) => document.querySelector(selector)?.getBoundingClientRect() ?? new DOMRect();
+const textOf = (selector: string) => document.querySelector(selector)?.textContent.replace(/\s+/g, ' ').trim();
+const button = (name: string | RegExp) => page.getByRole('button', { name });
+
+function Stage({ compact = false }) {
+  useShortcuts();
+  return (
+    <main data-stage="ring" className="h-full bg-stage">
+      <OnStage value>
+        <RingDiagram compact={compact} />
+      </OnStage>
+      <FloatingCards />
+    </main>
+  );
+}
+
+async function show(
+  lab: ObservableLab,
+  size: MountOptions['size'] = LAPTOP,
+  ui: MountOptions['ui'] = { selectedKey: KEY },
+) {
+  await mount(<Stage />, { lab, size, ui, window: [1366, 820] });
+  await expect.poll(() => all('[data-client], [data-ring-client]').length).toBeGreaterThan(0);
+}
+
+interface Scenario {
+  readonly config?: ConfigInput;
+  readonly sides?: string[][];
+  /** The entry node of each client's put. */
+  readonly vias?: readonly string[];
+  readonly note?: string;
+  readonly endsWithGet?: boolean;
+}
+
+async function labAfter({ config, sides, vias = ['n4', 'n1'], note, endsWithGet }: Scenario) {
+  const lab = await createLab(config);
+  await lab.client('phone').put(KEY, { status: 'free', holder: null, price: 80 });
+  await lab.client('laptop').get(KEY);
+  if (sides !== undefined) await lab.partition(sides);
+
+  for (const [i, via] of [...vias.entries()].reverse()) {
+    const value = { status: 'sold', holder: HOLDERS[i] ?? '', price: 80 + 15 * i, ...(note && { note }) };
+    await Promise.allSettled([lab.client(CLIENTS[i] ?? '').put(KEY, value, { via })]);
+  }
+  await lab.runFor(300);
+  if (endsWithGet) await lab.client('laptop').get(KEY);
+  return lab;
+}
+
+const SEATS = { sides: [['n1', 'n2']] };
+const REGIONS = ['us', 'eu', 'asia'];
+const SCENARIOS: Readonly<Record<string, Scenario>> = {
+  'the seat steps': SEATS,
+  'far entry nodes': { vias: ['n2', 'n3'] },
+  '3 nodes': { config: { nodes: 3 }, sides: [['n1']], vias: ['n2', 'n1'] },
+  '8 nodes': { config: { nodes: 8 } },
+  '8 nodes on two sides': { ...SEATS, config: { nodes: 8 } },
+  '16 nodes': { config: { nodes: 16 } },
+  '64 nodes': { ...SEATS, config: { nodes: 64 } },
+  '1000 nodes': { config: { nodes: 1000, tokensPerNode: 1 } },
+  'three regions': {
+    config: {
+      nodes: range(9).map((i) => ({ id: `n${i + 1}`, dc: REGIONS[Math.floor(i / 3)] ?? '' })),
+      replicasPerDc: { us: 2, eu: 2, asia: 2 },
+    },
+  },
+  'three sides': { sides: [['n1', 'n2'], ['n3']], vias: ['n4', 'n2', 'n3'] },
+  'n1 and n4 against the rest': { sides: [['n1', 'n4']], vias: ['n4', 'n5'] },
+  'eight clients': { vias: range(8).map((i) => `n${(i % 5) + 1}`) },
+  'five siblings': { vias: ['n1', 'n1', 'n4', 'n4', 'n5'], endsWithGet: true },
+  'a value of 2 kB': { note: 'aisle seat '.repeat(190), endsWithGet: true },
+  modulo: { ...SEATS, config: { placement: 'modulo' } },
+  cp: { ...SEATS, config: { mode: 'cp' } },
+  'last-write-wins': { ...SEATS, config: { conflicts: 'last-write-wins' } },
+};
+
+/** Lists the pills that cover something or stand on the wrong side, and the arrows that cross something or miss their ends. */
+function clientProblems(): readonly string[] {
+  const solids = all('[data-node], [data-client], [data-mode] > [data-controls]');
+  const sides = all('[data-region]').map((side) => insetBox(side.getBoundingClientRect(), -1, -1));
+
+  return all('[data-client][data-via]').flatMap((pill) => {
+    const name = pill.getAttribute('data-ring-client');
+    const box = pill.getBoundingClientRect();
+    const node = boxOf(`[data-node=${pill.getAttribute('data-via')}]`);
+    const others = solids.filter((each) => each !== pill).map((each) => insetBox(each.getBoundingClientRect(), 1, 1));
+    const side = sides.find((each) => isBoxInside(node, each)) ?? boxOf('[data-ring]');
+    const arrow = document.querySelector<SVGPathElement>(`[data-request-arrow=${name}] path`);
+    const points = range(0, arrow?.getTotalLength() ?? 0, 2).flatMap(
+      (along) => arrow?.getPointAtLength(along).matrixTransform(arrow.getScreenCTM() ?? undefined) ?? [],
+    );
+    const joinsEnds =
+      points.some((at) => distanceToBox(box, at) < 2) && points.some((at) => distanceToBox(node, at) < 14);
+
+    return [
+      others.some((other) => boxesOverlap(other, box)) && `${name} covers something`,
+      (!isBoxInside(box, side) || points.some((at) => distanceToBox(side, at) > 0)) && `${name} leaves its side`,
+      others.some((other) => points.some((at) => distanceToBox(other, at) === 0)) &&
+        `${name}’s arrow crosses something`,
+      !joinsEnds && !pill.textContent.includes('via') && `${name} does not show its node`,
+    ].filter((problem) => problem !== false);
+  });
+}
+
+it.each(Object.entries(SCENARIOS))('no text or arrow collides with %s', { timeout: 120_000 }, async (_, scenario) => {
+  const lab = await labAfter(scenario);
+  for (const size of SIZES) {
+    await show(lab, size).catch(() => expect.soft(0, `${size} no client`).toBe(1));
+    await screenshot(`${size.join('x')}-${_.replaceAll(' ', '_')}`);
+    expect.soft([...textProblems(), ...clientProblems()], size.join('×')).toEqual([]);
+    if (size[1] >= LAPTOP[1])
+      expect.soft(all('[data-ring-client]'), size.join('×')).toHaveLength(scenario.vias?.length ?? 2);
+  }
+});
+
+it('the first screen has idle clients and names the replicas, and a put moves no node', async () => {
+  const lab = await createLab();
+  await show(lab, LAPTOP, {});
+  await screenshot('734x525-first');
+  const places = () => all('[data-node]').map((card) => card.getBoundingClientRect().toJSON());
+  const before = places();
+  expect(all('[data-client]').map((pill) => pill.textContent.trim())).toEqual(['laptop', 'phone']);
+  expect(textOf('[data-node=n1]')).toMatch(/replica.*no value yet/);
+  expect(textOf('[data-node=n2]')).toContain('not a replica');
+  expect(button('Partition').query()).toBeNull();
+
+  await lab.client('phone').put('cart:alice', 'pen');
+  await expect.poll(() => textOf('[data-ring-client=phone]')).toMatch(/^phone put .*D1 W=2 n1✓ n.✓$/);
+  expect(places()).toEqual(before);
+});
+
+describe('after the seat steps', () => {
+  it('pills, cards and sides say who wrote what, and Heal is on the line', async () => {
+    await show(await labAfter(SEATS));
+    expect(textOf('[data-ring-client=laptop]')).toBe('laptop put D2 W=2 n1✓ n2✓');
+    expect(textOf('[data-replica=n1]')).toBe('D2 sold, ben, 95');
+    expect(textOf('[data-node=n3]')).toMatch(/hint for n1.*D3 sold, ana, 80.*until n1 is reachable/);
+    expect(textOf('[data-side="Side A"]')).toBe('Side A can read and write');
+    expect(all('button').filter((each) => each.checkVisibility({ opacityProperty: true })).length).toBeLessThanOrEqual(
+      18,
+    );
+
+    const heal = button('heal 6 links').element().getBoundingClientRect();
+    expect(all('[data-region]').map((side) => boxesOverlap(side.getBoundingClientRect(), heal))).toEqual([true, true]);
+  });
+
+  it('a rejected put offers Why?', async () => {
+    await show(await labAfter({ ...SEATS, config: { mode: 'cp' } }));
+    expect(textOf('[data-ring-client=laptop]')).toMatch(/(unavailable|unknown) Why\?$/);
+  });
+
+  it.each([false, true])('Undo keeps its place when Heal goes (small map: %s)', async (compact) => {
+    const lab = await labAfter({});
+    await lab.cut('n1', 'n2');
+    await mount(<Stage compact={compact} />, { lab, size: compact ? [256, 200] : LAPTOP, ui: { selectedKey: KEY } });
+    await expect.element(button(/^Undo/)).toBeVisible();
+    const before = button(/^Undo/).element().getBoundingClientRect().toJSON();
+
+    await button('heal 1 link').click();
+    await expect.element(button(/^heal/)).not.toBeInTheDocument();
+    expect(button(/^Undo/).element().getBoundingClientRect().toJSON()).toEqual(before);
+  });
+
+  it('nothing is red once the links are healed, although nodes are still marked down', async () => {
+    const lab = await labAfter(SEATS);
+    await lab.runFor(20_000);
+    await lab.heal();
+    await show(lab, LAPTOP, { selectedKey: KEY, selectedNode: lab.config.nodes[0]?.id });
+    await expect.poll(() => all('[data-doubt]').length).toBeGreaterThan(0);
+    expect(all('[data-ring] [stroke="var(--bad)"]')).toEqual([]);
+  });
+});
+
+it.each(['left', 'right'] as const)('a %s click on a node opens one popup, and Escape closes it', async (pressed) => {
+  await show(await labAfter({}));
+  const name = page.getByTitle('n2', { exact: true });
+  await name.click({ button: pressed });
+  await expect.element(page.getByRole('menuitem', { name: 'Crash n2' })).toBeVisible();
+  expect(all('[role=menu], aside')).toHaveLength(1);
+
+  await userEvent.keyboard('{Escape}');
+  await expect.poll(() => document.activeElement?.getAttribute('data-node')).toBe('n2');
+  expect(all('[role=menu], aside')).toEqual([]);
+
+  await name.click({ button: pressed });
+  await page.getByRole('menuitem', { name: 'Show details' }).click();
+  await expect.element(page.getByRole('complementary', { name: 'node' })).toBeVisible();
+});
+
+it('the enlarged ring keeps the clients on their sides, and Escape shrinks it', async () => {
+  await show(await labAfter(SEATS), [1110, 525], { selectedKey: KEY, isRingEnlarged: true });
+  await screenshot('734x525-large');
+  expect(all('[data-mode=placement] [data-request-arrow]')).toHaveLength(2);
+  expect(clientProblems()).toEqual([]);
+
+  await userEvent.keyboard('{Escape}');
+  await expect.poll(() => all('[data-mode=network]')).toHaveLength(1);
+});
