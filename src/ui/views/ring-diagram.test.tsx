@@ -7,7 +7,7 @@ import type { ObservableLab } from '../../lab/api/lab-api';
 import { useShortcuts } from '../app/keyboard/use-shortcuts';
 import type { ConfigInput } from '../context/page-context';
 import { FloatingCards } from '../features/laboratory/side-column/floating-cards';
-import { createLab, type MountOptions, mount, screenshot, textProblems } from '../testing/mount';
+import { createLab, type MountOptions, mount, textProblems } from '../testing/mount';
 import { boxesOverlap, distanceToBox, insetBox, isBoxInside } from './ring/geometry/label-placement';
 import { RingDiagram } from './ring-diagram';
 import { OnStage } from './why/why-button';
@@ -91,7 +91,7 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
   'five siblings': { vias: ['n1', 'n1', 'n4', 'n4', 'n5'], endsWithGet: true },
   'a value of 2 kB': { note: 'aisle seat '.repeat(190), endsWithGet: true },
   modulo: { ...SEATS, config: { placement: 'modulo' } },
-  cp: { ...SEATS, config: { mode: 'cp' } },
+  cp: { ...SEATS, config: { consistency: 'cp' } },
   'last-write-wins': { ...SEATS, config: { conflicts: 'last-write-wins' } },
 };
 
@@ -126,8 +126,7 @@ function clientProblems(): readonly string[] {
 it.each(Object.entries(SCENARIOS))('no text or arrow collides with %s', { timeout: 120_000 }, async (_, scenario) => {
   const lab = await labAfter(scenario);
   for (const size of SIZES) {
-    await show(lab, size).catch(() => expect.soft(0, `${size} no client`).toBe(1));
-    await screenshot(`${size.join('x')}-${_.replaceAll(' ', '_')}`);
+    await show(lab, size);
     expect.soft([...textProblems(), ...clientProblems()], size.join('×')).toEqual([]);
     if (size[1] >= LAPTOP[1])
       expect.soft(all('[data-ring-client]'), size.join('×')).toHaveLength(scenario.vias?.length ?? 2);
@@ -137,7 +136,6 @@ it.each(Object.entries(SCENARIOS))('no text or arrow collides with %s', { timeou
 it('the first screen has idle clients and names the replicas, and a put moves no node', async () => {
   const lab = await createLab();
   await show(lab, LAPTOP, {});
-  await screenshot('734x525-first');
   const places = () => all('[data-node]').map((card) => card.getBoundingClientRect().toJSON());
   const before = places();
   expect(all('[data-client]').map((pill) => pill.textContent.trim())).toEqual(['laptop', 'phone']);
@@ -166,7 +164,7 @@ describe('after the seat steps', () => {
   });
 
   it('a rejected put offers Why?', async () => {
-    await show(await labAfter({ ...SEATS, config: { mode: 'cp' } }));
+    await show(await labAfter({ ...SEATS, config: { consistency: 'cp' } }));
     expect(textOf('[data-ring-client=laptop]')).toMatch(/(unavailable|unknown) Why\?$/);
   });
 
@@ -210,7 +208,6 @@ it.each(['left', 'right'] as const)('a %s click on a node opens one popup, and E
 
 it('the enlarged ring keeps the clients on their sides, and Escape shrinks it', async () => {
   await show(await labAfter(SEATS), [1110, 525], { selectedKey: KEY, isRingEnlarged: true });
-  await screenshot('734x525-large');
   expect(all('[data-mode=placement] [data-request-arrow]')).toHaveLength(2);
   expect(clientProblems()).toEqual([]);
 

@@ -21,6 +21,8 @@ import { computeHeatSlices } from './heat-slices';
 import { NodeGrid } from './node-grid';
 
 const MAX_CARDS = 12;
+/** On a wider stage, the cards get more room than the grid. */
+const MIN_ROOMY_PX = 700;
 const MAX_KEY_CHARACTERS = 24;
 /** The cards stand beside the grid if the stage is at least this much wider than high, and otherwise above it. */
 const MIN_WIDE_RATIO = 1.3;
@@ -77,7 +79,9 @@ export function GridDiagram({ size, isCompact, isEnlarged }: GridDiagramProps) {
         className={`absolute inset-0 flex ${isWide ? '' : 'flex-col'}`}
         style={{ top: frame.stage.corners[0]?.height }}
       >
-        <div className={`relative shrink-0 ${hasCards ? 'basis-[45%]' : ''}`}>
+        <div
+          className={`relative shrink-0 ${hasCards ? (size.width < MIN_ROOMY_PX ? 'basis-[45%]' : 'basis-[55%]') : ''}`}
+        >
           {hasCards && hosts.length > 0 && <KeyCards {...{ hosts, frame, scene, view }} />}
           {isWide && hosts.length === 0 && (
             <p className="absolute inset-3 content-center rounded-xl border border-dashed border-line-strong p-8 text-center text-base text-ink-2">

@@ -7,8 +7,9 @@ import { nodeColour } from '../../../format/node-colours';
 import { nodeListText } from '../../../format/numbers';
 import { versionColourIndex } from '../../../format/version-colours';
 import { type Box, boxAround, centreOf } from '../geometry/label-placement';
+import { clamp } from '../geometry/ring-geometry';
 import { type CardSize, cardHeight } from '../layout/card-sizes';
-import type { NetworkLayout } from '../layout/network-layout';
+import { MAX_NODES_WITH_EQUAL_CARDS, type NetworkLayout } from '../layout/network-layout';
 import { hasNodeColours } from '../layout/ring-mode';
 import { JOIN_COLOUR } from '../scene/join';
 import { type KeyLoad, keyLoadOf } from '../scene/key-load';
@@ -90,8 +91,7 @@ const WIDTHS = {
   colouredBorder: 0.2,
   bystander: 5.5,
 };
-/** In a larger cluster, nodes that play no part have only a heading. */
-const MAX_NODES_WITH_EQUAL_CARDS = 6;
+const CHIP_INNER_EM = 1.7;
 const MAX_TILE_VERSIONS = 6;
 /** The share of its second line that a tall chip leaves free. */
 const UNUSED_BY_TALL_CHIP = 0.5;
@@ -118,11 +118,13 @@ export function nodeContents(context: CardContext, layout: NetworkLayout): reado
     // The hub has its full height from the start, so that its links stay in place while it fills.
     if (layout.card !== undefined && layout.hub?.node === node)
       return { ...cardOf(context, look, status, { ...layout.card, lines: layout.hub.lines }, []), box: slot, text };
-    if (layout.card !== undefined && layout.withCards.has(node))
-      return {
-        ...cardOf(context, look, status, layout.card, valueRows(context, node, roomOf(context, layout.card))),
-        text,
-      };
+    if (layout.card !== undefined && layout.withCards.has(node)) {
+      const tall = layout.tallSlots?.get(node);
+      const size = tall ? { ...layout.card, lines: 2, height: tall.height } : layout.card;
+      const card = cardOf(context, look, status, size, valueRows(context, node, roomOf(context, size)));
+      const y = tall ? clamp(card.box.y, tall.y, tall.y + tall.height - card.box.height) : card.box.y;
+      return { ...card, box: { ...card.box, y }, text };
+    }
 
     const stored = storedOn(node).map(({ id }) => id);
     return {
@@ -303,12 +305,17 @@ function cardOf(
     ].map((em) => em / smallTextEm(fontPx)),
   );
   const filled = below.filter((line) => line.length > 0);
-  const height = cardHeight(
-    isSmall
-      ? 0
-      : Math.max(1, used + filled.length * (used > 0 ? FOOTNOTE_SHARE : 1) - (isTall ? UNUSED_BY_TALL_CHIP : 0)),
-    fontPx,
-  );
+  // In the smallest type, two lines of text are higher than a chip.
+  const overflowPx = Math.max(0, Math.floor((2 * wrappedTextEm(fontPx) - CHIP_INNER_EM) * fontPx));
+  const wrappedCount = chips.filter((chip) => chip.isWrapped && !chip.isTall).length;
+  const height =
+    wrappedCount * overflowPx +
+    cardHeight(
+      isSmall
+        ? 0
+        : Math.max(1, used + filled.length * (used > 0 ? FOOTNOTE_SHARE : 1) - (isTall ? UNUSED_BY_TALL_CHIP : 0)),
+      fontPx,
+    );
 
   return {
     ...look,

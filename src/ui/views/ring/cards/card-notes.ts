@@ -163,7 +163,7 @@ function hintNote({ hints, nodes }: ClusterView, node: NodeId, labelled: number)
   const kept = areKept ? [`${text}, kept past expiry`, `${count} past expiry`] : [];
   return {
     text: kept[0] ?? text,
-    shorter: [...kept, text, ...(held.length === 1 ? [`for ${held[0]?.owner}`] : []), count],
+    shorter: [...kept, text, ...(held.length === 1 ? [`for ${held[0]?.owner}`] : []), count, ''],
     tone: 'hint',
     part: 'hint',
   };

@@ -3,7 +3,7 @@
 import type { NodeId } from '../../../../base/ids';
 import { awaitsWrite, type KeyState, keyStateOf, replicaStatus } from '../../../../trace/facts/replicas';
 import type { ClusterView, VersionNode } from '../../../../trace/views/views';
-import { type Chip, neutralChip, plainText, versionChip } from '../scene/value-chips';
+import { type Chip, neutralChip, onlyName, onlyValue, plainText, versionChip } from '../scene/value-chips';
 import type { FormerValue } from './former-values';
 
 export interface CardValue extends Chip {
@@ -108,11 +108,6 @@ export function cardValues(
   const mayBeTall = rows.length === 1 && lines > 1 && view.nodes.get(node)?.state === 'live' && hinted.length === 0;
   return rows.map((row) => (row.length > 1 ? row : row.map((value) => fitted(value, fits, mayBeTall))));
 }
-
-const onlyValue = <Value extends Chip>(value: Value): Value => ({ ...value, name: undefined });
-
-const onlyName = <Value extends Chip>(value: Value): Value =>
-  value.name === undefined ? value : { ...value, name: undefined, short: plainText(value.name) };
 
 /** A label is never cut. Where it does not fit, it wraps, or else its name or its value stands alone. */
 function fitted(value: CardValue, fits: ValueOptions['fits'], mayBeTall: boolean): CardValue {

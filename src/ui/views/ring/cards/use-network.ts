@@ -10,7 +10,7 @@ import { createMessagePaths, type Gap, type MessagePaths } from '../geometry/mes
 import { inDifferentGroups } from '../geometry/node-groups';
 import { evenAngles, type Point, pointAtAngle } from '../geometry/ring-geometry';
 import { layoutJoin, linkEndsFacing } from '../layout/join-layout';
-import { type Lane, layoutNetwork, type NetworkLayout, type Panel } from '../layout/network-layout';
+import { type Lane, layoutNetwork, type NetworkLayout, type Panel, withTallSlots } from '../layout/network-layout';
 import { REQUEST_BAND } from '../scene/heat';
 import { linksToShow, type ShownLink } from '../scene/link-lines';
 import { type SuspicionLine, suspicionLines } from '../scene/suspicion-lines';
@@ -142,7 +142,17 @@ function layoutOf(frame: RingFrame, featured: readonly NodeId[], hasCuts: boolea
   const nodes = mode === 'heat' ? featured.slice(0, MAX_HEAT_CARDS) : hosts;
   const isPartition = frame.sides.length > 0;
   const hasLanes = stage.hasClients && stage.shape === 'plain' && (stage.clientSlots.length === 0 || isPartition);
-  return layoutNetwork({ ...stage, area: stage.network, nodes, groups, featured, isCompact, isPartition, hasLanes });
+  const layout = layoutNetwork({
+    ...stage,
+    area: stage.network,
+    nodes,
+    groups,
+    featured,
+    isCompact,
+    isPartition,
+    hasLanes,
+  });
+  return mode === 'network' ? withTallSlots(layout, stage.network, featured) : layout;
 }
 
 function heatDots({ mode, nodes, layout: { centre, inner } }: RingFrame) {
@@ -162,7 +172,7 @@ function healBox(gap: Gap | undefined, lane: Lane | undefined, fontPx: number): 
   const { axis, a, b } = gap;
   const height = Math.max(MIN_HEAL_HEIGHT_PX, HEAL_EM.height * fontPx);
   const smallWidth = HEAL_EM.smallWidth * fontPx;
-  if (axis === 'x') return boxAround({ x: b.x, y: b.y - height / 4 - 1 }, smallWidth, height);
+  if (axis === 'x') return boxAround({ x: b.x, y: b.y - 0.4 * height }, smallWidth, height);
   if (b.x - a.x < HEAL_EM.longLine * fontPx) return boxAround({ ...b, x: b.x - smallWidth }, smallWidth, height);
 
   const left = a.x + (lane?.edge === 'left' ? lane.width : 0);

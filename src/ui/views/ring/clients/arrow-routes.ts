@@ -15,15 +15,17 @@ export interface RouteSpace {
 }
 
 const CLEARANCE_PX = 3;
-/** The last segment has room for the arrowhead. */
+/** A segment has room for a rounded corner or the arrowhead. */
 const MIN_SEGMENT_PX = 12;
 /** The distance at which an arrow passes a card. */
 const CHANNEL_PX = 15;
+/** An arrow that clears a card by less seems to touch it. */
+const GRAZE_PX = 6;
 const CORNER_RADIUS_PX = 14;
 /** As px of length. */
-const COSTS = { bend: 50, offCentre: 0.5, crossing: 220, stub: 30 };
+const COSTS = { bend: 50, offCentre: 0.5, crossing: 220, stub: 30, graze: 70 };
 /** A shorter last segment is hardly more than its arrowhead. */
-const STUB_PX = 22;
+const STUB_PX = 18;
 
 export const boxesOnRoute = (route: Route): readonly Box[] =>
   pairs(route, (a, b) => {
@@ -95,7 +97,7 @@ export function routeArrow(source: Box, target: Box, { bounds, obstacles, arrows
     const [bend = centre, end = centre] = route.slice(-2);
     const offset = Math.abs(bend.y === end.y ? end.y - centre.y : end.x - centre.x);
     const shapeCost = COSTS.bend * (lengths.length - 1) + COSTS.offCentre * offset + (last < STUB_PX ? COSTS.stub : 0);
-    if (last < MIN_SEGMENT_PX || sum(lengths) + shapeCost >= (best?.cost ?? limit)) continue;
+    if (Math.min(...lengths) < MIN_SEGMENT_PX || sum(lengths) + shapeCost >= (best?.cost ?? limit)) continue;
 
     const segments = boxesOnRoute(route);
     const isCrossed = (box: Box) => segments.some((segment) => boxesOverlap(segment, box));
@@ -104,7 +106,8 @@ export function routeArrow(source: Box, target: Box, { bounds, obstacles, arrows
       segments.slice(1).some((segment) => boxesOverlap(segment, source));
     if (crossesEnd || obstacles.some(isCrossed) || !segments.every((segment) => isBoxInside(segment, bounds))) continue;
 
-    const cost = sum(lengths) + shapeCost + COSTS.crossing * arrows.filter(isCrossed).length;
+    const grazed = obstacles.filter((box) => isCrossed(insetBox(box, -GRAZE_PX, -GRAZE_PX))).length;
+    const cost = sum(lengths) + shapeCost + COSTS.graze * grazed + COSTS.crossing * arrows.filter(isCrossed).length;
     if (cost < (best?.cost ?? limit)) best = { route, cost };
   }
   return best;

@@ -52,7 +52,8 @@ export interface PillPlace {
   readonly size: number;
 }
 
-const MARGIN_PX = 4;
+/** The least space around a pill. */
+export const MARGIN_PX = 4;
 const EM = { step: 1.5, arrow: 2, offLaneCost: 17, coveredLinkCost: 14 };
 
 /** Earlier requests choose first. A pill for which there is no room is undefined. */

@@ -9,14 +9,14 @@ import { automaticVia, formOptions } from '../../../state/clients';
 import { useUiStore } from '../../../state/ui-store';
 import { OnStage } from '../../why/why-button';
 import type { LayerProps } from '../cards/use-network';
-import { type Box, centreOf, diagramBounds } from '../geometry/label-placement';
+import { type Box, centreOf, diagramBounds, insetBox } from '../geometry/label-placement';
 import { MAX_NODES_WITH_LINKS } from '../geometry/ring-geometry';
 import { cardHeight, pillFontPx } from '../layout/card-sizes';
 import { hasRing } from '../layout/ring-mode';
 import type { ClientAnnotation } from '../scene/annotations';
 import { useStableValue } from '../scene/use-stable-value';
 import { type Route, routeArrow } from './arrow-routes';
-import { type PillRequest, type PillSpace, placePills } from './pill-placement';
+import { MARGIN_PX, type PillRequest, type PillSpace, placePills } from './pill-placement';
 import { idleForms, type PillForm, pillForms } from './pill-text';
 
 export interface PlacedClient {
@@ -29,6 +29,7 @@ export interface PlacedClient {
   readonly lines: PillForm['lines'] | undefined;
 }
 
+/** Among more clients, only the latest has a full pill. */
 const MAX_FULL_PILLS = 3;
 
 /** A client for which there is no room is left out. */
@@ -47,7 +48,13 @@ export function usePlacedClients(
   const namesKey = isSpelledOut || view.versions.size > 1 || clients.some(({ key }) => key !== scene.selectedKey?.name);
   const pills = [
     ...clients.toReversed().map((client, i) => {
-      const forms = pillForms(client, { fontPx, namesKey, isSpelledOut, hasWhy, isBrief: i >= MAX_FULL_PILLS });
+      const forms = pillForms(client, {
+        fontPx,
+        namesKey,
+        isSpelledOut,
+        hasWhy,
+        isBrief: i > 0 && clients.length > MAX_FULL_PILLS,
+      });
       return { name: client.name, client, forms, ...surroundingsOf(layer, client.node, undefined) };
     }),
     ...idle.map(({ name, node, position }) => {
@@ -135,7 +142,11 @@ function spaceOf(
 
   return {
     fontPx,
-    obstacles: [...drawn.map(({ box }) => box), ...corners, ...(network.heal ? [network.heal] : [])],
+    obstacles: [
+      ...drawn.map(({ box }) => box),
+      ...corners.map((box) => insetBox(box, 0, MARGIN_PX)),
+      ...(network.heal ? [network.heal] : []),
+    ],
     lanes: [...network.lanes, ...clientSlots.map((slot) => ({ ...slot, edge: 'left' as const }))],
     links: network.nodes.length > MAX_NODES_WITH_LINKS ? [] : links.map(({ a, b }) => ({ a, b })),
     ring: hasRing(frame.mode) ? frame.layout : undefined,

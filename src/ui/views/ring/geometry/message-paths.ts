@@ -42,8 +42,12 @@ const SIDE_PX = 2.5;
 
 /** Returns the part of the line between two boxes' centres that is `margin` outside both, or undefined if none is. */
 export function linkSegment(from: Box, to: Box, marginX = EDGE_PX, marginY = marginX): Segment | undefined {
-  const a = centreOf(from);
-  const b = centreOf(to);
+  // The link between two cards in a row stays level when one of them grows.
+  const [low, high] = from.height < to.height ? [from, to] : [to, from];
+  const isInRow = low.height > high.height / 2 && low.y + 1 >= high.y && low.y + low.height - 1 <= high.y + high.height;
+  const level = isInRow ? { y: centreOf(low).y } : {};
+  const a = { ...centreOf(from), ...level };
+  const b = { ...centreOf(to), ...level };
   const exit = ({ width, height }: Box) =>
     Math.min((width / 2 + marginX) / Math.abs(b.x - a.x), (height / 2 + marginY) / Math.abs(b.y - a.y));
 

@@ -15,6 +15,8 @@ const OUTLINES = [1, 0.8, 0.6].map((roundness) => {
 const SPAN_EM = { least: 16, perBox: 5 };
 /** The top two of five cards span this share of the oval. So do two alone, which a partition then leaves in place. */
 const TOP_PAIR_SPAN = 0.8;
+/** The middle row of five cards is this far down, which leaves room for the links to the lowest. */
+const MIDDLE_ROW = 0.58;
 /** Wider cards stand below their clients, at the edges. */
 const MAX_PAIRED_EM = 13;
 /** Rounding must not make boxes that just fit collide. */
@@ -71,13 +73,13 @@ export function onOval(count: number, area: Box, size: CardSize, startsAtTop = f
     const range = Math.max(...values) - low;
     return values.map((value) => (range < 0.3 ? 0 : ((value - low) / range - 0.5) * span[axis]));
   };
-  const ys = stretch('y');
+  const isPentagon = count === 5 && !startsAtTop && size.lines > 0;
+  const ys = stretch('y').map((y, i) => (isPentagon && (i === 2 || i === 4) ? (MIDDLE_ROW - 0.5) * span.y : y));
   const xs = stretch('x');
   const centresAt = (offsets: readonly number[]) =>
     offsets.map((x, i) => ({ x: area.x + area.width / 2 + x, y: area.y + area.height / 2 + (ys[i] ?? 0) }));
 
-  const hasTopPair =
-    !startsAtTop && size.lines > 0 && (count === 5 || (count === 2 && size.width < MAX_PAIRED_EM * size.fontPx));
+  const hasTopPair = isPentagon || (count === 2 && size.lines > 0 && size.width < MAX_PAIRED_EM * size.fontPx);
   const paired = xs.map((x, i) => (hasTopPair && i < 2 ? (Math.sign(x) * TOP_PAIR_SPAN * span.x) / 2 : x));
   return [paired, xs].map(centresAt).find((centres) => areApart(centres, size));
 }

@@ -2,9 +2,9 @@
 import type { NodeId } from '../../../../base/ids';
 import { type Box, boxAround, boxesOverlap, centreOf, insetBox } from '../geometry/label-placement';
 import type { NodeGroup } from '../geometry/node-groups';
-import { MAX_NODES_WITH_LINKS, type Point } from '../geometry/ring-geometry';
+import { clamp, MAX_NODES_WITH_LINKS, type Point } from '../geometry/ring-geometry';
 import { inRows, onNearestOval, onOval, rowsHeight } from './arrangements';
-import { type CardSize, type CardStyle, cardSizes, pillFontPx, tileSizes } from './card-sizes';
+import { type CardSize, type CardStyle, cardHeight, cardSizes, pillFontPx, tileSizes } from './card-sizes';
 
 export interface Panel {
   readonly group: NodeGroup;
@@ -32,6 +32,8 @@ export interface NetworkLayout {
   readonly axis: 'x' | 'y';
   /** The strips that are kept free for clients: one in each panel, or one in all. */
   readonly lanes?: readonly Lane[];
+  /** The space into which a card of one line may grow, if it needs a second. */
+  readonly tallSlots?: ReadonlyMap<NodeId, Box>;
   /** A node with a taller card than the others. Only its links are drawn. */
   readonly hub?: { readonly node: NodeId; readonly lines: number };
 }
@@ -56,13 +58,15 @@ export interface NetworkRequest extends CardStyle {
 
 /** More groups than this share one area, because each would have a sliver. */
 const MAX_PANELS = 8;
+/** In a larger cluster, nodes that play no part have only a heading. */
+export const MAX_NODES_WITH_EQUAL_CARDS = 6;
 const MAX_FEATURED = 12;
 /** In units of the preferred font size. */
 const PANEL_EM = { gap: 0.9, heading: 1.5, padding: 0.6, tightPadding: 0.35 };
 /** In units of a pill's font size. An area of at least `roomyArea` has a lane for wider pills. */
-const LANE_EM = { left: 9.4, roomyLeft: 14, roomyArea: 56, top: 5 };
+const LANE_EM = { left: 9.9, roomyLeft: 14, roomyArea: 56, top: 5, lowTop: 3.6 };
 /** In the units of a card size's cost. Without a lane, a client takes whatever room the nodes leave. */
-const LANE_COSTS = { left: 0, top: 0.25, none: 1.2 };
+const LANE_COSTS = { left: 0, top: 0.25, none: 3 };
 /** An area that is lower or narrower than this many lines of text has tight panels. */
 const TIGHT_AREA_EM = 24;
 const LOW_AREA_EM = 18;
@@ -81,6 +85,8 @@ export function layoutNetwork(request: NetworkRequest): NetworkLayout {
   };
 
   const variants = variantsFor(request, groups.length);
+  // Among many nodes, some lose their cards before the clients lose their lane.
+  const needsLane = request.hasLanes && nodes.length > MAX_NODES_WITH_EQUAL_CARDS;
   // A partition must not make the cards grow.
   const usual =
     request.isPartition && request.hasLanes
@@ -89,6 +95,7 @@ export function layoutNetwork(request: NetworkRequest): NetworkLayout {
   const options = (isCompact ? [] : (request.sizes ?? cardSizes(request)))
     .filter(({ size }) => size.width <= (usual ?? size).width)
     .flatMap(({ size, cost }) => variants.map((variant) => ({ ...variant, card: size, cost: cost + variant.cost })))
+    .filter(({ lane }) => !needsLane || lane !== 'none')
     .sort((a, b) => a.cost - b.cost);
   const allCards = nodes.length <= MAX_NODES_WITH_LINKS ? firstFitting(options, undefined, nodes) : undefined;
   if (allCards !== undefined) return allCards;
@@ -110,6 +117,38 @@ export function layoutNetwork(request: NetworkRequest): NetworkLayout {
   const tile = tiles.at(-1);
   const slots = new Map([...homes].map(([node, at]) => [node, boxAround(at, tile?.width ?? 0, tile?.height ?? 0)]));
   return { slots, withCards: new Set(), card: undefined, tile, panels: [], axis: 'y' };
+}
+
+/** The free space around a tall slot: at least, and enough to show the link to the card below. */
+const TALL_SLOT_GAP_EM = { least: 0.3, link: 2.2 };
+
+/** Finds room for a second line: below a card if possible, and otherwise above it. `wanted` are the nodes with values. */
+export function withTallSlots(layout: NetworkLayout, area: Box, wanted: readonly NodeId[]): NetworkLayout {
+  const { card, slots, panels, lanes = [] } = layout;
+  if (card?.lines !== 1) return layout;
+
+  const height = cardHeight(2, card.fontPx);
+  const gap = TALL_SLOT_GAP_EM.least * card.fontPx;
+  const strips = [...panels.map(({ heading }) => heading), ...lanes].map((box) => insetBox(box, 1, gap));
+  const tallSlots = new Map<NodeId, Box>();
+  const lowestFirst = [...slots].sort(
+    ([a, { y }], [b, other]) => Number(wanted.includes(b)) - Number(wanted.includes(a)) || other.y - y,
+  );
+
+  for (const [node, slot] of lowestFirst.filter(([each]) => layout.withCards.has(each))) {
+    const bounds = panels.find(({ group }) => group.nodes.includes(node))?.box ?? area;
+    const others = [...new Map([...slots, ...tallSlots]).values(), ...strips];
+    const column = others.filter((box) => box !== slot && boxesOverlap(box, { ...slot, y: box.y }));
+    const above = column.filter(({ y }) => y < slot.y).map((box) => box.y + box.height);
+    const below = column.filter(({ y }) => y > slot.y).map(({ y }) => y);
+
+    const highest = Math.min(slot.y, Math.max(area.y - 2 * gap, bounds.y, ...above) + gap);
+    const lowest = Math.min(slot.y, Math.min(bounds.y + bounds.height, ...below) - gap - height);
+    const nextCard = Math.min(...column.filter((box) => box.y > slot.y && !strips.includes(box)).map(({ y }) => y));
+    const y = Math.max(nextCard - TALL_SLOT_GAP_EM.link * card.fontPx - height, slot.y + slot.height - height);
+    if (highest <= lowest) tallSlots.set(node, { ...slot, y: clamp(y, highest, lowest), height });
+  }
+  return { ...layout, tallSlots };
 }
 
 /** Roughly where each node stands while there are no groups. */
@@ -150,7 +189,8 @@ function laneSize({ area, fontPx }: NetworkRequest, { lane, card, tile }: Attemp
   // Tiles stay in place whatever the size of the cards among them.
   const em = pillFontPx(tile === undefined ? (card?.fontPx ?? fontPx) : fontPx);
   const leftEm = area.width >= LANE_EM.roomyArea * pillFontPx(fontPx) ? LANE_EM.roomyLeft : LANE_EM.left;
-  return { left: lane === 'left' ? leftEm * em : 0, top: lane === 'top' ? LANE_EM.top * em : 0 };
+  const topEm = area.height < LOW_AREA_EM * fontPx ? LANE_EM.lowTop : LANE_EM.top;
+  return { left: lane === 'left' ? leftEm * em : 0, top: lane === 'top' ? topEm * em : 0 };
 }
 
 function splitOffLane(area: Box, { left, top }: ReturnType<typeof laneSize>) {
@@ -225,12 +265,12 @@ function divide(request: NetworkRequest, attempt: Attempt) {
 
     const isAtTop = axis === 'x' || i === 0;
     const hasFooter = isPartition && isAtTop;
-    const y = box.y + (hasFooter ? padding : strip);
+    const y = box.y + (hasFooter ? Math.max(0, padding - headroom) : strip);
     const inner = { ...insetBox(box, padding, 0), y, height: box.height - strip - padding };
     return {
       group,
       box: hasFooter ? { ...box, y: box.y - headroom, height: box.height + headroom } : box,
-      heading: { ...inner, y: hasFooter ? y + inner.height : box.y, height: heading },
+      heading: { ...inner, y: hasFooter ? box.y + box.height - strip : box.y, height: heading },
       ...splitOffLane(inner, lane),
     };
   });

@@ -18,7 +18,7 @@ import { ValueChip } from '../cards/value-chip';
 import { TONE_COLOURS } from '../clients/client-frame';
 import type { Panel } from '../layout/network-layout';
 import { type ClientAnnotation, describeClient } from '../scene/annotations';
-import { versionChip } from '../scene/value-chips';
+import { type Chip, onlyName, onlyValue, versionChip } from '../scene/value-chips';
 
 interface RegionPanelProps {
   readonly panel: Panel;
@@ -149,9 +149,12 @@ function Values({ view, panel, name }: { readonly view: ClusterView; readonly pa
 
   return (
     <div className={LINE}>
-      {versions.slice(-MAX_VALUES).map((version) => (
-        <ValueChip key={version.id} chip={versionChip(view, name, version)} className="flex-auto" />
-      ))}
+      {versions
+        .slice(-MAX_VALUES)
+        .map((version) => versionChip(view, name, version))
+        .map((chip, _, { length }) => (
+          <ValueChip key={chip.name} chip={length > 1 ? shortest(chip) : chip} className="flex-auto" />
+        ))}
       {versions.length > MAX_VALUES && <span className={SMALL_TEXT}>+{versions.length - MAX_VALUES}</span>}
     </div>
   );
@@ -215,6 +218,12 @@ function Clients({
   );
 }
 
+/** A longer value that shares its line gives way to its version's name. */
+const MAX_SHARING_CHARACTERS = 8;
+
+const shortest = (chip: Chip): Chip =>
+  chip.short.text.length > MAX_SHARING_CHARACTERS ? onlyName(chip) : onlyValue(chip);
+
 function LastRequest({ client, view }: { readonly client: ClientAnnotation; readonly view: ClusterView }) {
   const { id, name, node, response, tone, written, returned, quorum } = client;
   const { op, startedAt = 0, answeredAt, outcome } = view.requests.recent.get(id) ?? {};
@@ -240,7 +249,7 @@ function LastRequest({ client, view }: { readonly client: ClientAnnotation; read
         </b>{' '}
         <span className="text-ink-2">{op}</span>{' '}
         {chips.map((chip) => (
-          <ValueChip key={`${chip.colour} ${chip.short.text}`} chip={chip} className="max-w-[8em]" />
+          <ValueChip key={`${chip.colour} ${chip.short.text}`} chip={shortest(chip)} className="max-w-[8em]" />
         ))}
       </span>{' '}
       <span className={`truncate font-semibold ${TONE_COLOURS[tone]}`}>

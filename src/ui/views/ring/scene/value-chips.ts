@@ -18,6 +18,11 @@ const MAX_LISTED_VERSIONS = 2;
 export const plainText = (text: string): ShortText => ({ text, parts: [{ text, isMarked: false }] });
 export const neutralChip = (text: string): Chip => ({ short: plainText(text), colour: undefined });
 
+export const onlyValue = <Value extends Chip>(chip: Value): Value => ({ ...chip, name: undefined });
+
+export const onlyName = <Value extends Chip>(chip: Value): Value =>
+  chip.name === undefined ? chip : { ...chip, name: undefined, short: plainText(chip.name) };
+
 type Version = Parameters<typeof versionLabel>[1];
 
 export function versionChip(view: ClusterView, key: string, version: Version, siblings?: readonly Version[]): Chip {
