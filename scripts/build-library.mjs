@@ -5,6 +5,7 @@ import { rollup } from 'rollup';
 import { dts } from 'rollup-plugin-dts';
 import { build, minify } from 'vite';
 import { isNewerThanSources } from './build.mjs';
+import { areSourcesUnchanged, recordSources } from './bundled-sources.mjs';
 import { root } from './install.mjs';
 import { completeLicenses } from './licenses.mjs';
 
@@ -17,6 +18,7 @@ const LIBRARY = {
 const COMMAND = join(root, 'src', 'cli', 'ringside-lab.ts');
 const lib = join(root, 'lib');
 const types = join(lib, 'index.d.ts');
+const SOURCE_LIST = join(root, 'node_modules', '.cache', 'library-sources.json');
 
 /**
  * Keeps the package within its size budget. For stack traces, functions and classes keep their names, and Ringside's
@@ -43,14 +45,15 @@ function isMostlyLibraries({ modules, code }) {
 
 /** Builds the library if a source has changed since the last build. */
 export async function ensureLibrary() {
-  if (isNewerThanSources(types)) return;
+  // The bundler's list lacks the files that have only types, and the page's list lacks the swarm's referee.
+  if (isNewerThanSources(types) && areSourcesUnchanged(SOURCE_LIST)) return;
   console.error('Building the command and the library …'); // stdout belongs to the command that needs them
   await build({
     root,
     configFile: false,
     logLevel: 'warn',
     publicDir: false,
-    plugins: [minifyChunks],
+    plugins: [minifyChunks, recordSources(SOURCE_LIST)],
     ssr: { noExternal: true },
     build: {
       ssr: true,

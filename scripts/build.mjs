@@ -12,7 +12,6 @@ const SOURCES = [
   'package-lock.json',
   'tsconfig.json',
   'scripts/build.mjs',
-  'scripts/bundles.mjs',
   'scripts/licenses.mjs',
   'scripts/vite',
   'src',
@@ -67,7 +66,7 @@ export function bundledPackageNames() {
  * Lists the source files, and their folders, whose modification times reveal deleted files.
  * @returns {{ path: string, stat: import('node:fs').Stats }[]}
  */
-export function listSources(paths = SOURCES) {
+function listSources(paths = SOURCES) {
   return paths.flatMap((path) => {
     const stat = statSync(join(root, path), { throwIfNoEntry: false });
     if (stat === undefined) return [];

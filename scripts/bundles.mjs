@@ -7,22 +7,25 @@ import {
   mkdirSync,
   mkdtempSync,
   readdirSync,
+  readFileSync,
   renameSync,
   rmSync,
+  statSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { listSources } from './build.mjs';
+import { areSourcesUnchanged, recordSources } from './bundled-sources.mjs';
 import { isMainModule, root } from './install.mjs';
 
 /**
- * Holds each bundle as `VERSION`, and a lease `VERSION.PID` for each process that uses or builds it. It is outside
+ * Holds each bundle as `VERSION`, and a lease `VERSION.PID` for each process that uses it. It is outside
  * node_modules, so that a bundle finds the checkout by the package's name.
  */
 const KEPT = join(root, '.bundles');
+const SOURCE_LIST = 'sources.json';
 
 /** @param {string} entry */
 const outputOf = (entry) => entry.replace(/\.ts$/, '.mjs');
@@ -35,24 +38,32 @@ const remove = (path) => rmSync(path, { recursive: true, force: true });
  * @param {string} entry
  */
 export function keptBundle(entry) {
-  const files = listSources().flatMap(({ path, stat }) => (stat.isFile() ? [path, stat.mtimeMs, stat.size] : []));
-  const version = createHash('sha256')
-    .update([entry, ...files].join())
-    .digest('hex')
-    .slice(0, 16);
-  const folder = join(KEPT, version);
-  const lease = takeLease(folder);
+  const names = statSync(KEPT, { throwIfNoEntry: false })?.isDirectory() ? readdirSync(KEPT) : [];
+  for (const name of names) {
+    if (!areSourcesUnchanged(join(KEPT, name, SOURCE_LIST))) continue;
+    takeLease(join(KEPT, name));
+    const program = join(KEPT, name, outputOf(entry));
+    if (existsSync(program)) return program;
+  }
+  return buildAndKeep(entry);
+}
 
-  const program = join(folder, outputOf(entry));
-  if (existsSync(program)) return program;
+/** @param {string} entry */
+function buildAndKeep(entry) {
+  const lease = takeLease(join(KEPT, 'new'));
   if (lease === undefined) return temporaryBundle(entry);
 
   const draft = join(lease, 'draft');
   buildInChild(entry, draft);
+
+  const sources = readFileSync(join(draft, SOURCE_LIST));
+  const version = createHash('sha256').update(entry).update(sources).digest('hex').slice(0, 16);
+  const folder = join(KEPT, version);
+  takeLease(folder);
   removeUnusedBundles();
   try {
     renameSync(draft, folder);
-    return program;
+    return join(folder, outputOf(entry));
   } catch {
     return join(draft, outputOf(entry)); // another command was first, or a virus scanner has the folder open
   }
@@ -137,6 +148,7 @@ if (isMainModule(import.meta.url)) {
     configFile: false,
     logLevel: 'error',
     publicDir: false,
+    plugins: [recordSources(join(outDir, SOURCE_LIST))],
     ssr: { noExternal: true },
     build: { ssr: entry, outDir, target: 'node20', minify: false, rolldownOptions: { output } },
   });

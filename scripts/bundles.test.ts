@@ -72,6 +72,22 @@ test('an edit replaces the bundle, but not under a command that is still running
   expect(readdirSync(kept)).toHaveLength(1);
 });
 
+test('a bundle follows the files that it contains, even in a folder for tests, and no others', async () => {
+  const { source, run, kept } = createCheckout();
+  const folder = join(source, '../testing');
+  mkdirSync(folder);
+  writeFileSync(source, "export { word } from './testing/referee';");
+  for (const word of ['old', 'new']) {
+    writeFileSync(join(folder, 'referee.ts'), `export const word = '${word}';`);
+    expect((await run()).all).toBe(`${word} 2`);
+  }
+
+  const before = readdirSync(kept);
+  writeFileSync(join(source, '../unused.ts'), '');
+  await run();
+  expect(readdirSync(kept)).toEqual(before);
+});
+
 test('a command runs in a checkout where no bundle can be written', async () => {
   const { run, kept, source } = createCheckout();
   writeFileSync(kept, ''); // permissions would not stop root
