@@ -4,7 +4,6 @@ import { readFileSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { Page } from '@playwright/test';
-import { BUG, FIX } from '../scripts/databases/guide';
 import { fixturePath } from '../src/base/testing/fixtures';
 import { checkMerge } from '../src/entrypoints/testing';
 import { inPage, openQuiet, showTab } from './support/lab-page';
@@ -217,48 +216,6 @@ test('the debugger reads CouchDB leaf revisions, Riak siblings and a drag-and-dr
   await expect(graph).toContainText(/result.*productId: "oil"/);
   await page.getByRole('button', { name: 'Restore your previous work' }).click();
   await expect(field('Local')).toHaveValue('{"items":["mine"]}');
-});
-
-test('the debugger lists the conflicts of a CouchDB export, and gives an incomplete one no verdict', async ({
-  page,
-}) => {
-  const { field, graph, verdict, button, unfold } = await openDebugger(page);
-  const response = (name: string) => readCase(name, 'couchdb');
-  const summary = page.getByRole('status', { name: 'All conflicts' });
-  await field('Local').fill(response('two.pouch-conflicts-log.txt'));
-  await expect(page.getByRole('alert')).toContainText('?open_revs=all&revs=true');
-  await expect(field('Remote')).toBeEmpty();
-  await expect(verdict).toBeEmpty();
-
-  await field('Merge function').fill(BUG);
-  await field('Local').fill(`[${['deep.revs.json', 'again.revs.json', 'again.base.json'].map(response)}]`);
-  await expect(summary).toHaveText('2 conflicts: 1 brings back a removed item, 1 has no base.');
-  await expect(verdict).toContainText('1 brought back');
-  await field('Merge function').fill(FIX);
-  await expect(summary).toHaveText('2 conflicts: 1 has no base, 1 keeps every edit.');
-
-  await expect(graph).toContainText(', winner');
-  await unfold();
-  await button('title: both change it').first().click();
-  await expect(graph).toContainText(/^title: both change it(?!.*winner)/);
-  await button('Draw your conflict').click();
-
-  await button('? deep').click();
-  await expect(verdict).toContainText('/deep?rev=3-d253');
-  await field('Base').fill(response('deep.rev1.json'));
-  await expect(page.getByRole('alert')).toContainText('nearest common ancestor is 3-d253');
-  await field('Base').fill(response('deep.base.json'));
-  await expect(verdict).toHaveAttribute('data-tone', 'good');
-
-  await field('Local').fill(`[${['deleted.revs.json', 'deleted.base.json'].map(response)}]`);
-  await expect(page.getByRole('alert')).toContainText('no conflict left');
-  await button('Include 2-41227c').click();
-  await expect(graph).toContainText(/base 1-a17a29.*remote.*removed/);
-
-  const note = page.getByText('as CouchDB or PouchDB documents');
-  await expect(note).toBeVisible();
-  await field('Local').clear();
-  await expect(note).toBeHidden();
 });
 
 test('siblings on the cluster open in the debugger with one click', async ({ page }) => {

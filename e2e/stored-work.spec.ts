@@ -1,10 +1,10 @@
-// Progress, enrolments and drafts survive an emptied localStorage, a second tab, an earlier release and failing storage.
+// Progress, enrolments and drafts survive an emptied localStorage, a second tab and failing storage.
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import type { Frame, Page } from '@playwright/test';
 import { fixturePath } from '../src/base/testing/fixtures';
 import { serve } from '../src/cli/serve.mjs';
 import { inPage } from './support/lab-page';
-import { asksBeforeClosing, logInAgain, openOtherPage, storedWork } from './support/stored-work';
+import { asksBeforeClosing, logInAgain, storedWork } from './support/stored-work';
 import { expect, ownOrigins, test } from './support/test';
 
 test.use({ simulated: true, ownPage: true });
@@ -147,28 +147,6 @@ test('two tabs share a draft, and keep each other’s work in the debugger', asy
   await expect(field(page, 'Base')).toHaveValue('"figs"');
   await page.getByRole('button', { name: 'Restore your previous work' }).click();
   await expect(field(page, 'Base')).toHaveValue('"plum"');
-});
-
-test('what an earlier release writes is merged at every start, without undoing a deletion', async ({ page }) => {
-  const items = [{ kind: 'lesson', name: 'replication', points: 1 }];
-  const startAfterOldRelease = async (title: string): Promise<void> => {
-    const draft = JSON.stringify({ format: 'ringside-assignment', version: 1, id: 'a', title, items });
-    await openOtherPage(page);
-    await page.evaluate((text) => localStorage.setItem('ringside.assignment-draft', text), draft);
-    await page.goto('/#assign');
-    await expect(titleOf(page)).toHaveValue(title);
-  };
-
-  await startAfterOldRelease('First');
-  await button(page, 'Remove').click();
-  await startAfterOldRelease('Second');
-  await expect(button(page, 'Remove')).toHaveCount(0);
-
-  await titleOf(page).fill('Mine');
-  await expect.poll(() => storedWork(page, 'assignment-draft')).toContain('Mine');
-  await startAfterOldRelease('Third');
-  await button(page, 'Show the other').click();
-  await expect(titleOf(page)).toHaveValue('Mine');
 });
 
 test('typing survives a reload before it is saved, and the tab asks only after a failure', async ({ page }) => {

@@ -1,6 +1,5 @@
 // Traffic that is started on the page, and what the Traffic view shows of faults.
 import type { Page } from '@playwright/test';
-import { seriousViolations } from './support/accessibility';
 import { clickOnRing, inPage, openPage, openQuiet, ringNode, showTab, stageView } from './support/lab-page';
 import { expect, test } from './support/test';
 
@@ -73,37 +72,6 @@ test('the keyboard selects an anomaly, which is explained and can be watched twi
     await expect(page.getByRole('region', { name: 'Story' })).toContainText('The network splits');
     await expect(page.getByRole('button', { name: 'Stop traffic' })).toBeEnabled();
   }
-});
-
-test('the rate and the workload change running traffic, and untraced requests are aggregated', async ({ page }) => {
-  const sending = () =>
-    inPage(page, (lab) =>
-      [...lab.view('loads').all.values()].flatMap(({ plan, stoppedAt }) => (stoppedAt === undefined ? plan : [])),
-    );
-  await openQuiet(page, { serviceRate: 50 });
-  await press(page, 'Start traffic');
-  await expect(page.getByRole('region', { name: 'How busy each node is' })).toContainText(/n5[1-9]\d* %/);
-  await page.getByRole('slider', { name: 'Operations per second' }).press('ArrowRight');
-  await expect.poll(sending).toMatchObject([{ perSecond: 16, keys: 40 }]);
-
-  await press(page, 'Workload');
-  const keys = page.getByLabel('Keys', { exact: true });
-  await keys.fill('0');
-  await press(page, 'Apply');
-  await expect(keys).toBeFocused();
-  await keys.fill('7');
-  await page.getByLabel('Tracing').selectOption('metrics only');
-  await press(page, 'Apply');
-  await expect.poll(sending).toMatchObject([{ perSecond: 16, keys: 7, trace: 'counts' }]);
-  await expect(stageView(page, 'Traffic')).toContainText(/not checked for stale reads.*Bars aggregate/);
-
-  await press(page, 'Stop traffic');
-  await expect.poll(sending).toEqual([]);
-  await expect(stageView(page, 'Traffic')).not.toContainText('coordinated omission');
-
-  await inPage(page, (lab) => lab.load({ clients: 1, durationMs: 200 }));
-  await expect(stageView(page, 'Traffic')).toContainText('coordinated omission');
-  expect(await seriousViolations(stageView(page, 'Traffic'), 'all')).toEqual([]);
 });
 
 test('a load that Web Workers cannot keep up with can continue in Simulation mode with the same trace', {

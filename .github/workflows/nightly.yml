@@ -40,7 +40,7 @@ jobs:
           - { only: "swarm", shard: 2/3 }
           - { only: "swarm", shard: 3/3 }
           - { only: "unit,types,lint,imports,dead,rules", shard: 1/1 }
-          - { only: "build,smoke,browser,package,firefox,sqlite,torture", shard: 1/1 }
+          - { only: "build,smoke,browser,components,package,firefox,sqlite,torture", shard: 1/1 }
           - { only: "sweep,differential", shard: 1/1 }
           - { only: "build,soak,commands", shard: 1/1 }
           - { only: "orca", shard: 1/1 }

@@ -38,6 +38,17 @@ it.each<[string, (response: ServerResponse) => unknown]>([
   expect(paths).not.toContain('/elsewhere');
 });
 
+it('a scan drops a conflict that is resolved while it runs', async () => {
+  const keysAfter = async (results: readonly object[]) => {
+    const { read } = await serve((response) => response.end(JSON.stringify({ results, last_seq: 'end', pending: 0 })));
+    return (await scanDatabase(read)).conflicts.map(({ key }) => key);
+  };
+  const [resolved, ...others] = await keysAfter([]);
+
+  expect(others).not.toEqual([]);
+  expect(await keysAfter([{ id: resolved, changes: [{ rev: '3-a1' }] }])).toEqual(others);
+});
+
 it('a scan is unfinished at its limit', async () => {
   const { read } = await serve((response) => response.end());
   const { conflicts, unfinished } = await scanDatabase(read, { maxConflicts: 3 });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { create } from '../../lab/node-lab';
 import { preferenceListOf } from '../../lab/settings/ring-queries';
-import { extendedPreferenceList } from '../testing/queries';
+import { extendedPreferenceList, holdersOf } from '../testing/queries';
 
 /** Returns keys with the same extended preference list as `key 0`. */
 const keysWithSameReplicas = (lab: ObservableLab, count: number): readonly string[] => {
@@ -83,6 +83,29 @@ describe('when a fallback has reached the hint limit (rule 26)', () => {
 });
 
 describe('a stored hint (rule 26)', () => {
+  it('is kept if it gains a write while its acknowledgement is on the way', async () => {
+    const lab = await create({ nodes: 4, w: 3, antiEntropy: false }, { seed: 1 });
+    const [via, second, owner, fallback] = extendedPreferenceList(lab, 'cart');
+    const phone = lab.client('phone');
+    await lab.cut(via, owner);
+    await lab.setLink(owner, fallback, { latency: 3000 }, { oneWay: true });
+    await phone.put('cart', 'pen', { via });
+    await lab.runFor(1100);
+    expect(holdersOf(lab, 'cart')).toContain(owner);
+
+    // Only the hint can bring the second write to its owner, and not before the first one's acknowledgement arrives.
+    await lab.cut(fallback, owner, { oneWay: true });
+    expect((await phone.put('cart', 'ink', { via })).outcome).toBe('ok');
+    expect(lab.events({ kind: 'HintDeleted' })).toEqual([]);
+    await lab.runFor(4000);
+
+    await lab.heal();
+    await lab.runFor(6000);
+    for (const node of [via, second, fallback]) await lab.kill(node);
+    expect(await lab.get('cart', { via: owner, r: 1 })).toMatchObject({ siblings: ['ink'] });
+    await lab.close();
+  });
+
   it('survives a crash of the fallback that holds it', async () => {
     const lab = await create({}, { seed: 27 });
     const [, , third] = extendedPreferenceList(lab, 'k');

@@ -81,7 +81,22 @@ afterEach(async () => {
 async function clearStorage(): Promise<void> {
   localStorage.clear();
   sessionStorage.clear();
-  await cdp().send('Storage.clearDataForOrigin', { origin: window.origin, storageTypes: 'indexeddb' });
+
+  // Deleting a database would fail the transactions that are still running.
+  const { indexedDB: databases } = window;
+  for (const { name = '' } of await databases.databases()) {
+    const database = await resultOf(databases.open(name));
+    for (const store of database.objectStoreNames)
+      await resultOf(database.transaction(store, 'readwrite').objectStore(store).clear());
+    database.close();
+  }
+}
+
+function resultOf<Result>(request: IDBRequest<Result>): Promise<Result> {
+  return new Promise((resolve, reject) => {
+    request.onsuccess = () => resolve(request.result);
+    request.onerror = () => reject(request.error);
+  });
 }
 
 /** Creates a lab that is closed after the test. Its clock advances only while a call is awaited, or after Play. */

@@ -8,7 +8,7 @@ import {
   itemSchema,
 } from '../../../../course/assignments/assignment';
 import { toast } from '../../../browser/toast';
-import { isEqual, randomId, WorkDocument } from '../../../state/work-document';
+import { type DocumentKind, isEqual, randomId, WorkDocument } from '../../../state/work-document';
 
 const draftSchema = assignmentSchema.extend({ title: z.string(), items: z.array(itemSchema) });
 
@@ -22,12 +22,14 @@ function mergeDrafts(stored: Assignment, changed: Assignment, base: Assignment):
   return { ...stored, ...Object.fromEntries(edited.map((field) => [field, changed[field]])) };
 }
 
-export const storedDraft = new WorkDocument<Assignment>({
+export const DRAFT_KIND: DocumentKind<Assignment> = {
   name: 'assignment-draft',
   schema: draftSchema,
   empty: emptyAssignment(randomId()),
   merge: mergeDrafts,
-});
+};
+
+export const storedDraft = new WorkDocument(DRAFT_KIND);
 storedDraft.offerDisplaced('draft assignment');
 
 export const useDraft = storedDraft.useValue;

@@ -1,0 +1,78 @@
+// @module-tag long
+import { flushSync } from 'react-dom';
+import { assert, expect, it } from 'vitest';
+import { commands, page } from 'vitest/browser';
+import { readConflictExport } from '../../../interop/data/database-export';
+import { mount } from '../../testing/mount';
+import { editForm } from './conflict-form';
+import { openExport } from './conflict-import';
+import { ConflictList } from './conflict-list';
+import { loadConflictPage } from './conflict-page';
+
+const guide = await commands.readFile('docs/fix-a-conflict.md');
+const [BUG = '', FIX = ''] = guide.match(/(?<=file=sync\.mjs\n)[^`]+/g) ?? [];
+
+const response = (name: string) => commands.readFile(`src/integration/fixtures/couchdb/${name}`);
+const responses = async (...names: string[]) => `[${await Promise.all(names.map(response))}]`;
+const TWO_CONFLICTS = await responses('deep.revs.json', 'again.revs.json', 'again.base.json');
+
+const field = (name: string) => page.getByRole('textbox', { name, exact: true });
+const button = (name: string) => page.getByRole('button', { name });
+const summary = page.getByRole('status', { name: 'All conflicts' });
+
+it('does not show the verdicts of one export while it judges the next', async () => {
+  const first = readConflictExport(TWO_CONFLICTS);
+  assert(first !== undefined);
+  openExport(first);
+  editForm({ code: BUG });
+  await mount(<ConflictList node={undefined} />);
+  await expect.element(summary).toHaveTextContent('1 brings back a removed item');
+
+  const conflicts = first.conflicts.map((conflict, i) => ({ ...conflict, key: `other-${i}` }));
+  flushSync(() => openExport({ ...first, conflicts }));
+  expect(summary).toHaveTextContent(/^2 conflicts\./);
+  expect(button('other-').elements()).toHaveLength(2);
+});
+
+it('lists the conflicts of a CouchDB export, and gives an incomplete one no verdict', async () => {
+  const ConflictPage = await loadConflictPage();
+  await mount(<ConflictPage />, { window: [1440, 900] });
+  const graph = page.getByRole('figure', { name: 'Version graph' });
+  const verdict = page.getByRole('status', { name: 'Verdict', includeHidden: true });
+  const alert = page.getByRole('alert');
+
+  await field('Local').fill(await response('two.pouch-conflicts-log.txt'));
+  await expect.element(alert).toHaveTextContent('?open_revs=all&revs=true');
+  await expect.element(field('Remote')).toHaveValue('');
+  await expect.element(verdict).toHaveTextContent(/^$/);
+
+  await field('Merge function').fill(BUG);
+  await field('Local').fill(TWO_CONFLICTS);
+  await expect.element(summary).toHaveTextContent(/^2 conflicts: 1 brings back a removed item, 1 has no base\.$/);
+  await expect.element(verdict).toHaveTextContent('1 brought back');
+  await field('Merge function').fill(FIX);
+  await expect.element(summary).toHaveTextContent(/^2 conflicts: 1 has no base, 1 keeps every edit\.$/);
+
+  await expect.element(graph).toHaveTextContent(', winner');
+  await page.getByText('Also tried').click();
+  await button('title: both change it').first().click();
+  await expect.element(graph).toHaveTextContent(/^title: both change it(?!.*winner)/);
+  await button('Draw your conflict').click();
+
+  await button('? deep').click();
+  await expect.element(verdict).toHaveTextContent('/deep?rev=3-d253');
+  await field('Base').fill(await response('deep.rev1.json'));
+  await expect.element(alert).toHaveTextContent('nearest common ancestor is 3-d253');
+  await field('Base').fill(await response('deep.base.json'));
+  await expect.element(verdict).toHaveAttribute('data-tone', 'good');
+
+  await field('Local').fill(await responses('deleted.revs.json', 'deleted.base.json'));
+  await expect.element(alert).toHaveTextContent('no conflict left');
+  await button('Include 2-41227c').click();
+  await expect.element(graph).toHaveTextContent(/base 1-a17a29.*remote.*removed/);
+
+  const note = page.getByText('as CouchDB or PouchDB documents');
+  await expect.element(note).toBeVisible();
+  await field('Local').clear();
+  await expect.element(note).not.toBeInTheDocument();
+});

@@ -1,0 +1,43 @@
+// @module-tag long
+import axe from 'axe-core';
+import { expect, it } from 'vitest';
+import { page, userEvent } from 'vitest/browser';
+import { createLab } from '../../testing/mount';
+import { mountLaboratory } from '../../testing/mount-page';
+
+const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+
+it('the rate and the workload change running traffic, and untraced requests are aggregated', async () => {
+  const lab = await mountLaboratory({
+    lab: await createLab({ serviceRate: 50 }),
+    window: [1440, 900],
+    ui: { stage: 'traffic' },
+  });
+  const sending = () =>
+    [...lab.view('loads').all.values()].flatMap(({ plan, stoppedAt }) => (stoppedAt === undefined ? plan : []));
+  const view = document.querySelector<HTMLElement>('[data-stage=traffic]');
+
+  await press('Start traffic');
+  await expect.element(page.getByRole('region', { name: 'How busy each node is' })).toHaveTextContent(/n5[1-9]\d* %/);
+  await userEvent.type(page.getByRole('slider', { name: 'Operations per second' }), '{ArrowRight}');
+  await expect.poll(sending).toMatchObject([{ perSecond: 16, keys: 40 }]);
+
+  await press('Workload');
+  const keys = page.getByLabelText('Keys', { exact: true });
+  await keys.fill('0');
+  await press('Apply');
+  await expect.element(keys).toHaveFocus();
+  await keys.fill('7');
+  await page.getByLabelText('Tracing').selectOptions('metrics only');
+  await press('Apply');
+  await expect.poll(sending).toMatchObject([{ perSecond: 16, keys: 7, trace: 'counts' }]);
+  await expect.element(view).toHaveTextContent(/not checked for stale reads.*Bars aggregate/);
+
+  await press('Stop traffic');
+  await expect.poll(sending).toEqual([]);
+  expect(view).not.toHaveTextContent('coordinated omission');
+
+  await lab.load({ clients: 1, durationMs: 200 });
+  await expect.element(view).toHaveTextContent('coordinated omission');
+  expect((await axe.run('[data-stage=traffic]', { resultTypes: ['violations'] })).violations).toEqual([]);
+});
