@@ -13,7 +13,7 @@ import { missesOnlyTombstone } from '../../trace/facts/stale-reads';
 import { fateOfWrite, KeyFates, lostWrites } from '../../trace/facts/write-fate';
 import { recordsIn } from '../../trace/projections/all-records';
 import { obstacleText } from '../../trace/story/anomaly-text';
-import { byName, lateAttemptOf, lostWriteOf } from '../../trace/story/fate-text';
+import { byLabelledName, lateAttemptOf, lostWriteOf } from '../../trace/story/fate-text';
 import type { LateAttempt } from '../../trace/story/statements/fate-statements';
 import { type AttemptEnd, attemptEndOf, endText } from '../../trace/story/statements/traffic-statements';
 import { isLastRejected } from '../../trace/traffic/outcomes';
@@ -99,7 +99,7 @@ function lossesOf(view: FactView, lost: readonly Violation[]): readonly KeyLoss[
     key: fate.key,
     request: fate.version.request,
     at: fate.version.acknowledged?.at,
-    ...lostWriteOf(fate, byName),
+    ...lostWriteOf(fate, byLabelledName(view, fate.key)),
   }));
   const describedKeys = new Set(described.map(({ key }) => key));
 

@@ -1,6 +1,7 @@
 // The closing summary of a run: what the replicas hold at its end, and whether a write was lost. It leaves out whatever
 // the trace does not prove.
 
+import { labelledName } from '../text/version-names';
 import { groupBy } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
 import { joinWithAnd } from '../../base/text/format-list';
@@ -18,6 +19,7 @@ import type { ClusterView, KeyView, VersionNode } from '../views/views';
 interface ReplicaGroup {
   readonly nodes: readonly NodeId[];
   readonly versions: readonly VersionNode[];
+  readonly names: readonly string[];
 }
 
 type Holdings =
@@ -74,12 +76,14 @@ function holdingsOf(view: ClusterView): Holdings {
   };
 }
 
-function replicaGroups(view: ClusterView, { key, holders, versions }: KeyView): readonly ReplicaGroup[] {
+function replicaGroups(view: ClusterView, history: KeyView): readonly ReplicaGroup[] {
+const { key, holders } = history;
   const heldBy = (node: NodeId) => holders.get(node)?.holds ?? [];
   const groups = groupBy(homeReplicasOf(view, key), (node) => heldBy(node).toSorted().join());
   return [...groups.values()].map((nodes) => {
     const held = new Set(nodes.flatMap(heldBy));
-    return { nodes, versions: [...versions.values()].filter(({ id }) => held.has(id)) };
+    const versions = [...history.versions.values()].filter(({ id }) => held.has(id));
+return { nodes, versions, names: versions.map((version) => labelledName(history, version)) };
   });
 }
 
@@ -143,9 +147,9 @@ function holdingsText(holdings: Holdings): string {
 }
 
 function groupsText(groups: readonly ReplicaGroup[]): string {
-  const heldText = ({ versions }: ReplicaGroup): string => {
+  const heldText = ({ versions, names }: ReplicaGroup): string => {
     if (versions.length > MAX_NAMED_SIBLINGS) return `${versions.length} siblings`;
-    const named = joinWithAnd(versions.map(({ name }) => name));
+    const named = joinWithAnd(names);
     return versions.length > 1 ? `the siblings ${named}` : named || 'nothing';
   };
 

@@ -105,7 +105,7 @@ export function buildUntracedVersion(
   return {
     id: versionId(sibling.dot),
     label,
-    ...nameNewVersion({ label, value: sibling.value }, [], earlier),
+    name: nameNewVersion({ label, value: sibling.value }, earlier),
     dot: sibling.dot,
     context,
     clock: withDot(context, sibling.dot, stored.clock),

@@ -269,11 +269,10 @@ function applyVersionCreated(
   });
   const label = `D${seen}`;
   const parents = overwrote.length > 0 ? overwrote : parentsOf(id, context, view.versions.values());
-  const parentValues = parents.map((parent) => view.versions.get(parent)?.value);
   const version: VersionNode = {
     id,
     label,
-    ...nameNewVersion({ label, value, context }, parentValues, view.versions.values()),
+    name: nameNewVersion({ label, value }, view.versions.values()),
     dot,
     context,
     clock,

@@ -1,12 +1,13 @@
 // The facts about the cluster at the event that the story is reading, and the short names of its keys and values.
+import { sidesOf } from '../facts/partition';
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { covers, versionId } from '../events/causality';
 import type { Dot, EventOf, LabEvent, Settings, SiblingSummary, ValueSummary } from '../events/event';
-import { isGone, isResponsive } from '../facts/faults';
+import { isCut, isGone, isResponsive } from '../facts/faults';
 import { fateOfVersion } from '../facts/write-fate';
 import { FactTracker } from '../projections/fact-tracker';
 import { shortKey } from '../text/short-value';
-import { putName, valueName, versionName } from '../text/version-names';
+import { labelledName, putName, valueName, versionName } from '../text/version-names';
 import { setBounded } from '../views/bounded';
 import type { ClusterView, VersionNode } from '../views/views';
 import type { KeyName, Named } from './statements/terms';
@@ -79,6 +80,14 @@ export class ClusterFacts {
     return sentAt(first) <= sentAt(second) && !wasAcknowledged;
   }
 
+  /** Returns the number of sides if a partition separates two running nodes, and otherwise 0. */
+  sidesSeparating(a: NodeId, b: NodeId): number {
+    if (!isCut(this.view, a, b) || ![a, b].every((node) => isResponsive(this.view, node))) return 0;
+
+    const sides = sidesOf([...this.view.nodes.keys()], this.view);
+    return sides.some((side) => side.includes(a) && side.includes(b)) ? 0 : sides.length;
+  }
+
   keyName(name: string): KeyName {
     return { name, text: shortKey(name, this.view.versions.keys()).text };
   }
@@ -86,6 +95,11 @@ export class ClusterFacts {
   name(key: string, version: SiblingSummary): Named {
     const text = versionName(this.view.versions.get(key), version);
     return { id: versionId(version.dot), digest: version.value?.digest, text };
+  }
+
+  /** Adds the version's label to its name, for the sentence in which a client writes or reads it. */
+  labelled(key: string, version: SiblingSummary): Named {
+    return { ...this.name(key, version), text: labelledName(this.view.versions.get(key), version) };
   }
 
   names(key: string, siblings: readonly SiblingSummary[]): readonly Named[] {

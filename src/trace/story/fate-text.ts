@@ -1,5 +1,6 @@
 // One sentence for what became of a write.
 
+import { labelledName } from '../text/version-names';
 import { assertUnreachable } from '../../base/assert';
 import { versionId } from '../events/causality';
 import type { EventOf } from '../events/event';
@@ -14,6 +15,10 @@ export type Namer = (version: VersionNode) => string;
 
 /** Names versions as the captions do. */
 export const byName: Namer = ({ value, name }) => (value === undefined ? 'the delete' : name);
+
+/** Adds the label, for a text that has no picture of the key beside it. */
+export const byLabelledName = (view: FactView, key: string): Namer => (version) =>
+  version.value === undefined ? byName(version) : labelledName(view.versions.get(key), version);
 
 /** Names versions as the Versions view does: `D2`. */
 export const byLabel: Namer = ({ label }) => label;
@@ -42,7 +47,7 @@ export function lateAttemptOf(view: FactView, { key, dot }: EventOf<'VersionMint
   if (version?.late === undefined) return undefined;
 
   const { since, repeats } = version.late;
-  const named = namedBy(byName, version);
+  const named = namedBy(byLabelledName(view, key), version);
   return { version: named, lateUs: version.mintedAt - since, isRepeat: repeats !== undefined };
 }
 

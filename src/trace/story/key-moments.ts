@@ -24,6 +24,8 @@ const MAX_PER_REQUEST = 3;
 const MAX_LEAD_IN_US = 50_000;
 
 const EXPLANATIONS: Kinds = ['stale-read-explained', 'read-went-back', 'quorum-explained', 'merge-failed'];
+/** These follow a request's outcome even if it has had all its moments. */
+const CONSEQUENCES: Kinds = ['write-duplicated', 'conflict-accepted'];
 /** With one of these, a request has left the node that received it. */
 const DEPARTURES: Kinds = ['write-stored', 'read-sent', 'newest-sent', 'request-forwarded', 'request-queued'];
 /** The picture shows these steps, and the next moment says what came of them. */
@@ -105,7 +107,7 @@ class Chooser {
       const hasRoom = moments.length < MAX_PER_REQUEST;
       if (step.statement.kind === 'hint-stored' && hasRoom)
         moments.push(this.tell('hint-kept', [...timeoutBefore(step, steps), step]));
-      else if (step.statement.kind === 'write-duplicated' || (isOneOf(EXPLANATIONS, step) && hasRoom))
+      else if (isOneOf(CONSEQUENCES, step) || (isOneOf(EXPLANATIONS, step) && hasRoom))
         moments.push(this.tell('step', [step]));
     } else if (moments.length < MAX_PER_REQUEST - 1) {
       const isExpected = step.kind === 'timed-out' && moments.some(({ parts }) => parts.some(isSetback));
@@ -161,7 +163,7 @@ class Chooser {
     const mechanism = `${form} ${parts[0]?.kind}`;
     const telling = { form, isFirst: !this.told.has(mechanism), isNewKey: shownAt.key !== this.lastKey };
     for (const each of [mechanism, ...parts.flatMap(conflictsOf)]) this.told.add(each);
-    if (form === 'sent' || form === 'outcome' || form === 'repaired') this.lastKey = shownAt.key;
+    if (form !== 'step' && form !== 'hint-kept') this.lastKey = shownAt.key;
 
     const statements = parts.map(({ statement }) => statement);
     const together = form === 'sent' ? this.untold.filter(({ request }) => request === shownAt.request) : [shownAt];

@@ -84,7 +84,8 @@ export class MembershipBeats {
         this.verdicts.set(of, 'down');
         if (this.suspicion?.of === of) this.suspicion = { ...this.suspicion, by: of }; // its later confirmations add nothing
         if (isLarge && !this.news.follows(event)) return;
-        say({ kind: 'marked-down', node, of, confirmers }, 'failure', of, ...confirmers);
+        const isPartition = this.facts.sidesSeparating(node, of) > 0;
+say({ kind: 'marked-down', node, of, confirmers, isPartition }, 'failure', of, ...confirmers);
         return;
       }
 

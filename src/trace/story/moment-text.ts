@@ -21,7 +21,7 @@ const partOf = <Kind extends Statement['kind']>(parts: Parts, kind: Kind) =>
 
 /** Names the value of the put that these steps belong to: by its version, once a step has created that. */
 export function putValueIn(parts: Parts): string | undefined {
-  const version = (partOf(parts, 'write-stored') ?? partOf(parts, 'write-replaces') ?? partOf(parts, 'write-succeeded'))
+  const version = (partOf(parts, 'write-succeeded') ?? partOf(parts, 'write-stored') ?? partOf(parts, 'write-replaces'))
     ?.value;
   const value = version ?? (partOf(parts, 'routine-write') ?? partOf(parts, 'request-sent'))?.value;
   return value?.digest === undefined ? undefined : value.text;
@@ -54,8 +54,10 @@ function sentTexts(parts: Parts, { isNewKey }: Telling): readonly string[] {
   if (step === undefined) return [through];
 
   if (step.kind === 'write-replaces') {
-    const write = `its ${op}${value === undefined ? '' : ` of ${value}`} through ${via}`;
-    return [...replacementTexts(step, write), ...replacementTexts(step, `its ${op}`), through];
+    const written = [isNewKey && key.text, value].filter(Boolean).join(' = ');
+    const write = written === '' ? `its ${op}` : `its ${op} of ${written}`;
+    const writes = [`${write} through ${via}`, write, `its ${op}`];
+    return [...writes.flatMap((each) => replacementTexts(step, each)), through];
   }
 
   if (step.kind === 'write-stored' && loss?.kind === 'message-lost')
@@ -68,7 +70,8 @@ function sentTexts(parts: Parts, { isNewKey }: Telling): readonly string[] {
   return [...actions.flatMap((each) => sequelTexts(step).map((sequel) => `${each}. ${sequel}`)), through];
 }
 
-function replacementTexts(step: StatementOfKind<'write-replaces'>, write: string): readonly string[] {
+/** Says what the client had seen, and so what its `write` replaces. */
+export function replacementTexts(step: StatementOfKind<'write-replaces'>, write: string): readonly string[] {
   const { replaced, concurrent } = step;
   const client = clientText(step.client);
   const them = ({ length }: readonly unknown[]) => ['it', 'both'][length - 1] ?? 'them all';
@@ -168,15 +171,16 @@ function hintKeptTexts(parts: Parts, { isFirst }: Telling): readonly string[] {
   return [...(isFirst ? [`${kept}, to deliver later.`] : []), `${kept} for it.`];
 }
 
-function hintDeliveredTexts([hint, result]: Parts, { isFirst }: Telling): readonly string[] {
+function hintDeliveredTexts([hint, result]: Parts, { isFirst, isNewKey }: Telling): readonly string[] {
   if (hint?.kind !== 'hint-sent' || (result?.kind !== 'siblings-stored' && result?.kind !== 'replica-repaired'))
     return [];
 
   const { node, owner } = hint;
   const versions = versionsText(result.versions);
   const has = result.versions.length === 2 ? `keeps ${versions} as siblings` : `now has ${versions}`;
-  const brief = `${node} hands its hint to ${owner}, which ${has}.`;
-  return isFirst ? [`${node} can reach ${owner}, and hands over its hint. ${owner} ${has}.`, brief] : [brief];
+  const what = isNewKey ? `its hint of ${hint.key.text}` : 'its hint';
+  const brief = `${node} hands ${what} to ${owner}, which ${has}.`;
+  return isFirst ? [`${node} can reach ${owner}, and hands over ${what}. ${owner} ${has}.`, brief] : [brief];
 }
 
 function repairedTexts(parts: Parts, { isFirst, isNewKey }: Telling): readonly string[] {

@@ -191,6 +191,7 @@ export class RequestBeats {
 
     return {
       created: { kind: 'version-created', node, version: facts.name(key, { dot, value }), clock, replaced: old },
+      labelled: facts.labelled(key, { dot, value }),
       keeps: winner && facts.name(key, winner),
     };
   }
@@ -305,7 +306,7 @@ export class RequestBeats {
     return {
       kind: 'write-stored',
       node,
-      value: created.version,
+      value: write.labelled,
       keeps,
       isUncertain,
       to,

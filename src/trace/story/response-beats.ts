@@ -75,7 +75,12 @@ const caution = (statement: Statement, nodes: readonly NodeId[]): Sentence => ({
 
 function resultOf({ received: { client } }: StoryRequest, response: Response, facts: ClusterFacts): ReadResult {
   const { node, key, merged } = response;
-  if (merged === undefined) return { node, client, values: facts.names(key, valuesOf(response)) };
+  if (merged === undefined) {
+    const values = valuesOf(response);
+    const name = (version: SiblingSummary) => values.length === 1 ? facts.labelled(key, version) : facts.name(key, version);
+    return { node, client, values: values.map(name) };
+  }
+
   return {
     node,
     client,
@@ -248,7 +253,7 @@ export function explainReplacement(
 
   const [replaced, concurrent] = [facts.names(key, seen), facts.names(key, unseen)];
   const isOwn = replaced.every(({ id }) => id === (previous.minted && versionId(previous.minted)));
-  const value = facts.name(key, minted);
+  const value = facts.labelled(key, minted);
   return { kind: 'write-replaces', client, value, replaced, concurrent, seenIn: previous.op, isOwn, isOutdated };
 }
 
@@ -269,7 +274,27 @@ function describeWrite(request: StoryRequest, response: Response, facts: Cluster
   };
 
   const hasSiblings = valuesOf(response).length > (op === 'put' ? 1 : 0) && siblings.length > 1;
-  return [success, ...(hasSiblings ? explainSiblings(key, siblings, facts, [node]) : [])];
+  return [success, ...(hasSiblings ? explainSiblings(key, siblings, facts, [node]) : explainConflict(request, facts))];
+}
+
+/** The coordinator cannot know that the other side of a partition has acknowledged a concurrent write. */
+function explainConflict({ received: { key, request } }: StoryRequest, facts: ClusterFacts): Sentence[] {
+  const { view, settings } = facts;
+  if (view.links.cut.size === 0 || settings?.consistency !== 'ap' || !facts.isFullyTraced) return [];
+
+  const { siblings } = keyStateOf(view, key);
+  const own = siblings.find((version) => version.request === request);
+  if (own === undefined) return [];
+
+  const other = siblings.findLast((version) => {
+    const cut = view.links.cut.get(`${version.coordinator}>${own.coordinator}`);
+    const wereSeparated = cut !== undefined && cut.since <= Math.min(version.mintedAt, own.mintedAt);
+    return wereSeparated && version.acknowledged !== undefined && version.value?.digest !== own.value?.digest;
+  });
+  if (other === undefined || facts.sidesSeparating(own.coordinator, other.coordinator) !== 2) return [];
+
+  const conflict = { key: facts.keyName(key), write: facts.name(key, own), other: facts.name(key, other) };
+  return [caution({ kind: 'conflict-accepted', ...conflict }, [own.coordinator, other.coordinator])];
 }
 
 function explainFailure(request: StoryRequest, { reasonData }: Response): Sentence[] {

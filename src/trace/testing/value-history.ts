@@ -1,4 +1,5 @@
 // Builds the history of one key from plain values, for tests of names and labels.
+import { nameNewVersion } from '../text/version-names';
 import { hexOf, utf8 } from '../../base/bytes';
 import { sha256Of } from '../../base/sha256';
 import type { ValueSummary } from '../events/event';
@@ -26,7 +27,7 @@ export function historyOf(writes: readonly Write[]): KeyView {
       value: summaryOf(value),
       parents: parents.map((parent) => `n1:${parent}`),
     };
-    versions.set(version.id, version as unknown as VersionNode);
+    versions.set(version.id, { ...version, name: nameNewVersion(version, versions.values()) } as unknown as VersionNode);
   }
   return { key: 'key', seen: versions.size, versions, holders: new Map(), notes: [] };
 }

@@ -21,17 +21,33 @@ interface Content {
   readonly isTruncated: boolean;
 }
 
-/** Returns the whole value, or undefined if it is too long. An object keeps the names of its fields if they fit. */
-export function wholeLabel(value: ValueSummary | undefined, characters = LABEL_CHARACTERS): string | undefined {
-  if (value === undefined) return TOMBSTONE;
+/** Returns the whole value with the names of its fields, or undefined if that is too long. */
+export function literalLabel(value: ValueSummary, characters = LABEL_CHARACTERS): string | undefined {
   if (value.type === 'string' && value.preview !== TOMBSTONE && /^[!-~]+( [!-~]+)*$/.test(value.preview))
     return value.preview.length <= characters ? value.preview : undefined; // saves parsing the values of a load
 
-  const content = contentOf(value);
+  return wholeLine(contentOf(value), true, characters);
+}
+
+/** Returns the whole value, or undefined if it is too long. An object keeps the names of its fields if they fit. */
+export function wholeLabel(value: ValueSummary | undefined, characters = LABEL_CHARACTERS): string | undefined {
+  if (value === undefined) return TOMBSTONE;
+  return literalLabel(value, characters) ?? wholeLine(contentOf(value), false, characters);
+}
+
+function wholeLine(content: Content, hasNames: boolean, characters: number): string | undefined {
   if (content.isTruncated) return undefined;
 
-  const all = [...content.parts.keys()];
-  return [true, false].map((hasNames) => lineOf(content, all, hasNames)).find(({ length }) => length <= characters);
+  const line = lineOf(content, [...content.parts.keys()], hasNames);
+  return line.length <= characters ? line : undefined;
+}
+
+/** Whether a label has room for every part in which the value and the `others` differ. */
+export function showsAllDifferences(value: ValueSummary, others: Values): boolean {
+  const group = [value, ...others].filter((each) => each !== undefined).map(contentOf);
+  const differing = differingParts(group);
+  const fits = (content: Content) => !content.isTruncated && lineOf(content, differing).length <= LABEL_CHARACTERS;
+  return differing.length > 0 && group.every(fits);
 }
 
 /**

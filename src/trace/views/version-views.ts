@@ -27,10 +27,8 @@ export interface VersionNode {
   readonly id: string;
   /** The display label: `D1`, `D2`, … in creation order. */
   readonly label: string;
-  /** What captions call it (text/version-names.ts): `“pen”`, or for a long value `D3 (city: Paris)`. It never changes. */
+  /** What captions call it (text/version-names.ts): `“pen”`, or for a long value `D3`. It never changes. */
   readonly name: string;
-  /** The part of such a name that says what the write changed. */
-  readonly change?: string;
   readonly dot: Dot;
   /** The writer's causal context. This version supersedes exactly the versions whose dots the context covers. */
   readonly context: Clock;

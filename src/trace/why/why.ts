@@ -16,7 +16,7 @@ import type { TraceLog } from '../log/trace-log';
 import { endedRecord } from '../projections/records';
 import { type Named, quorumOf } from '../story/statements/terms';
 import { failureOf } from '../story/statements/wording';
-import { valueName, versionName } from '../text/version-names';
+import { valueName, labelledName } from '../text/version-names';
 import type { ClusterView, FactView, RequestView, VersionNode } from '../views/views';
 import type { Answer, Clause, Load, RequestSummary, Row, Rules, Write } from './answer';
 import { Evidence, type Inquiry } from './evidence';
@@ -307,7 +307,7 @@ function namerOf(view: FactView, key: string, hasLabels = false): Namer {
   return ({ dot, value }) => {
     const id = dot && versionId(dot);
     const label = hasLabels ? known?.versions.get(id ?? '')?.label : undefined;
-    return { id, digest: value?.digest, text: (value && label) ?? versionName(known, { ...(dot && { dot }), value }) };
+    return { id, digest: value?.digest, text: (value && label) ?? labelledName(known, { ...(dot && { dot }), value }) };
   };
 }
 

@@ -14,6 +14,7 @@ const VAGUER = [
   'late-attempt.isRepeat',
   'link-changed.extent',
   'link-healed.isLastCut',
+  'marked-down.isPartition',
   'no-violation.isClean',
   'node-left.hasHandedOff',
   'node-restarted.disk',

@@ -144,6 +144,15 @@ export class Moment {
     return this.witness.cuts.get(`${from}>${to}`)?.during(since, this.at).includes(true) === true;
   }
 
+  /** Whether no message can pass between the two nodes, directly or through other nodes that are up. */
+  areSeparated(a: NodeId, b: NodeId): boolean {
+    const relays = this.nodes.filter((node) => node === b || !(this.is(node, 'down') || this.is(node, 'paused')));
+    const reached = new Set([a]);
+    for (const from of reached)
+      for (const to of relays) if (!this.wasCut(from, to) || !this.wasCut(to, from)) reached.add(to);
+    return !reached.has(b);
+  }
+
   /** Whether the link is cut once all of this instant's commands have been applied. */
   endsCut(from: NodeId, to: NodeId): boolean {
     return this.witness.cuts.get(`${from}>${to}`)?.after(this.at) === true;

@@ -248,6 +248,23 @@ export const RESPONSE_CHECKS: Checks<StatementOf<typeof RESPONSE_WORDINGS>> = {
     onlyTheyHaveIt: m.holders(missed).every((node) => holders.includes(node)),
   }),
 
+  'conflict-accepted': ({ write, other }, m) => {
+    const own = m.version(write);
+    const theirs = m.version(other);
+    if (own === undefined || theirs === undefined) return { areVersions: false };
+
+    const here = own.created.node as NodeId;
+    const there = theirs.created.node as NodeId;
+    const isSeen = ({ created }: Version) => m.acknowledged.some((later) => hasSeen(later.created.context, created.dot) && m.holders(later).length > 0);
+    return {
+      isItsVersion: own.operation === m.operation,
+      wereAccepted: [own, theirs].every(({ attempt }) => outcomeOf(attempt) === 'ok' && (attempt.end?.at ?? m.at) <= m.at),
+      areConcurrent: !hasSeen(own.created.context, theirs.created.dot) && !hasSeen(theirs.created.context, own.created.dot),
+      areNotReplaced: !isSeen(own) && !isSeen(theirs),
+      areOnTwoSides: m.areSeparated(here, there),
+      wereWrittenApart: [own, theirs].every(({ created }) => m.with({ at: created.at }).wasCut(there, here)),
+    };
+  },
   'siblings-explained': ({ client, later, unseen, isBlind, isUnanswered, successor }, m) => {
     const [one, other] = [m.version(later), m.version(unseen)];
     if (one === undefined || other === undefined) return { exist: false };

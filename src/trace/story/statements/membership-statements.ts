@@ -17,7 +17,8 @@ export const MEMBERSHIP_WORDINGS = {
   },
   'suspicion-confirmed': ({ by, of, count, needed }: Belief & { by: NodeId; count: number; needed: number }) =>
     `${by} has not heard from ${of} either: confirmation ${count} of ${needed}.`,
-  'marked-down': ({ node, of, confirmers }: Belief & { confirmers: Nodes }) =>
+  /** `isPartition`: the node that is marked down is running, on another side of a partition. */
+  'marked-down': ({ node, of, confirmers }: Belief & { confirmers: Nodes; isPartition: boolean }) =>
     `${nodesText(confirmers)} ${agree(confirmers, 'confirms', 'confirm')} the silence, so ${node} marks ${of} as down and gossips the news.`,
   'seen-up': ({ node, of, isDown, was }: Belief & { isDown: boolean; was: 'suspected' | 'down' }) => {
     const reaction = was === 'down' ? `marks ${of} as up again` : `stops suspecting ${of}`;

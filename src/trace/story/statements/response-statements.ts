@@ -79,6 +79,10 @@ export const RESPONSE_WORDINGS = {
     'This read went back in time: an earlier one saw a write that these replicas do not have.',
   ],
 
+  'conflict-accepted': ({ key, write, other }: { key: KeyName; write: Named; other: Named }) =>
+    [`${writeText(other)} and ${writeText(write)}`, 'the two'].map(
+      (what) => `Both sides have now accepted a write to ${key.text}, so ${what} conflict.`,
+    ),
   'siblings-explained': siblingsExplainedText,
   'siblings-from-retry': ({ client, coordinators }: { client: string | undefined; coordinators: Nodes }) => [
     `These siblings are one write by ${clientText(client)}: a retry made it take effect more than once, on ${nodesText([...new Set(coordinators)])}.`,

@@ -4,7 +4,7 @@ import { Check, CircleDashed, CircleHelp, Hourglass, type LucideIcon, TriangleAl
 import { useMemo } from 'react';
 import type { GuaranteeState } from '../../../../checks/guarantee-status';
 import { lostWrites, type WriteFate } from '../../../../trace/facts/write-fate';
-import { byName, fateText } from '../../../../trace/story/fate-text';
+import { byLabelledName, fateText } from '../../../../trace/story/fate-text';
 import { shortKey } from '../../../../trace/text/short-value';
 import { useGuarantees, useLab, useViewSelector, useViewSource } from '../../../context/lab-context';
 import { clockText } from '../../../format/numbers';
@@ -91,7 +91,7 @@ function Losses({ losses, onGo }: { readonly losses: readonly WriteFate[]; reado
             onClick={() => open(fate)}
             className="w-full rounded-md px-1.5 py-1 text-left text-bad wrap-anywhere hover:bg-raised"
           >
-            {shortKey(fate.key, view.versions.keys()).text}: {fateText(fate, byName)}
+            {shortKey(fate.key, view.versions.keys()).text}: {fateText(fate, byLabelledName(view, fate.key))}
           </button>
         </li>
       ))}

@@ -154,6 +154,7 @@ const SELF_NAMING: readonly Statement['kind'][] = [
   'routine-write',
   'replica-repaired',
   'siblings-explained',
+  'conflict-accepted',
   'place-searched',
 ];
 
