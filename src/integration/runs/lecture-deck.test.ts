@@ -1,5 +1,6 @@
 // The story and the slides of a recorded lecture, and the counts of a rebuild.
 // @module-tag long
+
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { assert, expect, it } from 'vitest';
@@ -10,6 +11,7 @@ import { keyMoments } from '../../trace/story/key-moments';
 import { beatsOf } from '../../trace/story/story';
 import { planDeck } from '../../ui/features/laboratory/slides/deck';
 import { captionsIn } from '../../ui/features/laboratory/slides/scenes';
+import { lineTitle } from '../../ui/features/laboratory/story/line-titles';
 import { storyLines } from '../../ui/features/laboratory/story/story-lines';
 
 async function openLecture(path: string) {
@@ -71,11 +73,8 @@ it('a lecture has named scenes, a short default deck, and a line for each change
   expect(text).toContain('n2 and n5 find that only seat:12A differs');
   expect(text).not.toMatch(/no longer hear|Grace|bag|pen\b/);
 
-  const titles = storyLines(captionsIn(slides), lab.view('requests').recent).map(({ title }) => title);
-  expect(titles.filter((title) => title?.startsWith('Ring'))).toEqual([
-    'Ring change (add n6)',
-    'Ring change (remove n3)',
-  ]);
+  const titles = storyLines(captionsIn(slides), lab.view('requests').recent).map(({ beats }) => lineTitle(beats));
+  expect(titles.filter((title) => title.startsWith('Ring'))).toEqual(['Ring change: add n6', 'Ring change: remove n3']);
   await lab.close();
 });
 

@@ -224,7 +224,7 @@ async function statementsAt(page: Page, stage: Stage, shown: Shown) {
     beats: page.feed.captions({ view: 'ring' }),
     steps: page.feed.captions({ view: 'ring' }, 'every-step'),
   };
-  const { lines } = storyModel(moment, { ...story, stage: 'ring', isLive: false });
+  const { lines } = storyModel(moment, { ...story, outline: page.feed.outline(), isLive: false });
   const requests = lines.flatMap(({ request, isLater, faults = [] }) =>
     request === undefined || isLater ? [] : `${request.request} ${request.outcome} ${faults.map(({ text }) => text)}`,
   );

@@ -1,7 +1,6 @@
 // The closing summary of a run: what the replicas hold at its end, and whether a write was lost. It leaves out whatever
 // the trace does not prove.
 
-import { labelledName } from '../text/version-names';
 import { groupBy } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
 import { joinWithAnd } from '../../base/text/format-list';
@@ -13,6 +12,7 @@ import { MAX_REQUESTS } from '../projections/requests';
 import { MAX_KEYS } from '../projections/versions';
 import { agree, nodesText } from '../story/statements/wording';
 import { countText } from '../text/units';
+import { labelledName } from '../text/version-names';
 import type { ClusterView, KeyView, VersionNode } from '../views/views';
 
 /** Home replicas that hold the same versions of a key. Hints do not count. */
@@ -77,13 +77,13 @@ function holdingsOf(view: ClusterView): Holdings {
 }
 
 function replicaGroups(view: ClusterView, history: KeyView): readonly ReplicaGroup[] {
-const { key, holders } = history;
+  const { key, holders } = history;
   const heldBy = (node: NodeId) => holders.get(node)?.holds ?? [];
   const groups = groupBy(homeReplicasOf(view, key), (node) => heldBy(node).toSorted().join());
   return [...groups.values()].map((nodes) => {
     const held = new Set(nodes.flatMap(heldBy));
     const versions = [...history.versions.values()].filter(({ id }) => held.has(id));
-return { nodes, versions, names: versions.map((version) => labelledName(history, version)) };
+    return { nodes, versions, names: versions.map((version) => labelledName(history, version)) };
   });
 }
 

@@ -1,9 +1,10 @@
 // The facts about the cluster at the event that the story is reading, and the short names of its keys and values.
-import { sidesOf } from '../facts/partition';
+
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { covers, versionId } from '../events/causality';
 import type { Dot, EventOf, LabEvent, Settings, SiblingSummary, ValueSummary } from '../events/event';
 import { isCut, isGone, isResponsive } from '../facts/faults';
+import { sidesOf } from '../facts/partition';
 import { fateOfVersion } from '../facts/write-fate';
 import { FactTracker } from '../projections/fact-tracker';
 import { shortKey } from '../text/short-value';

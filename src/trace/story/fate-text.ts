@@ -1,11 +1,11 @@
 // One sentence for what became of a write.
 
-import { labelledName } from '../text/version-names';
 import { assertUnreachable } from '../../base/assert';
 import { versionId } from '../events/causality';
 import type { EventOf } from '../events/event';
 import { isSameWrite } from '../facts/overwrite';
 import { isLoss, type LossFate, type WriteFate } from '../facts/write-fate';
+import { labelledName } from '../text/version-names';
 import type { FactView, VersionNode } from '../views/views';
 import { type LateAttempt, type LostWrite, lostWriteText, type Undone, undoneText } from './statements/fate-statements';
 import type { Named } from './statements/terms';
@@ -17,8 +17,10 @@ export type Namer = (version: VersionNode) => string;
 export const byName: Namer = ({ value, name }) => (value === undefined ? 'the delete' : name);
 
 /** Adds the label, for a text that has no picture of the key beside it. */
-export const byLabelledName = (view: FactView, key: string): Namer => (version) =>
-  version.value === undefined ? byName(version) : labelledName(view.versions.get(key), version);
+export const byLabelledName =
+  (view: FactView, key: string): Namer =>
+  (version) =>
+    version.value === undefined ? byName(version) : labelledName(view.versions.get(key), version);
 
 /** Names versions as the Versions view does: `D2`. */
 export const byLabel: Namer = ({ label }) => label;

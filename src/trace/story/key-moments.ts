@@ -44,6 +44,10 @@ const SILENT: Kinds = [
   'stream-started',
 ];
 
+/** Whether the step is a key moment only in the view of its mechanism, or never. */
+export const isSilent = (step: Beat): boolean =>
+  isOneOf(SILENT, step) || (step.statement.kind === 'replica-repaired' && step.statement.isUnchanged);
+
 /** Every step of the `mechanism` that the stage draws is a moment. */
 export function keyMoments(steps: readonly Beat[], requests: Requests, mechanism?: BeatTopic): readonly KeyMoment[] {
   const chooser = new Chooser(requests, mechanism);
@@ -85,7 +89,7 @@ class Chooser {
       this.followRequest(request, step, next);
     else if (statement.kind === 'replica-repaired' || statement.kind === 'siblings-stored') this.repair(step);
     else if (statement.kind === 'hint-deleted') this.closeHint(`${statement.owner} ${key}`, step);
-    else if (!isOneOf(SILENT, step)) this.tell('step', [step]);
+    else if (!isSilent(step)) this.tell('step', [step]);
   }
 
   /** The writes that fill a memtable only prepare what the user wants to see. */
@@ -144,7 +148,7 @@ class Chooser {
 
   private repair(step: Beat): void {
     const { statement, topic, key, nodes } = step;
-    if (statement.kind === 'replica-repaired' && statement.isUnchanged) return;
+    if (isSilent(step)) return;
 
     const hint = topic === 'hint' ? this.hints.get(`${nodes[0]} ${key}`) : undefined;
     if (hint === undefined) this.tell(statement.kind === 'replica-repaired' ? 'repaired' : 'step', [step]);

@@ -85,7 +85,7 @@ export class MembershipBeats {
         if (this.suspicion?.of === of) this.suspicion = { ...this.suspicion, by: of }; // its later confirmations add nothing
         if (isLarge && !this.news.follows(event)) return;
         const isPartition = this.facts.sidesSeparating(node, of) > 0;
-say({ kind: 'marked-down', node, of, confirmers, isPartition }, 'failure', of, ...confirmers);
+        say({ kind: 'marked-down', node, of, confirmers, isPartition }, 'failure', of, ...confirmers);
         return;
       }
 

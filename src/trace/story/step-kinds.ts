@@ -44,7 +44,7 @@ export const involvesSiblings = (statement: Statement): boolean =>
   statement.kind === 'write-replaces' && (statement.concurrent.length > 0 || statement.replaced.length > 1);
 
 const CONFLICTS: Kinds = [
-'conflict-accepted',
+  'conflict-accepted',
   'siblings-explained',
   'siblings-stored',
   'siblings-from-retry',

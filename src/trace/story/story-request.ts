@@ -36,7 +36,13 @@ export interface StoryRequest {
   /** How many of the responses have counted towards the quorum. */
   counted: number;
   /** `keeps`: under last-write-wins, the coordinator's own version, if it wins against the new one. */
-  write: { readonly created: StatementOfKind<'version-created'>; readonly labelled: Named; readonly keeps: Named | undefined } | undefined;
+  write:
+    | {
+        readonly created: StatementOfKind<'version-created'>;
+        readonly labelled: Named;
+        readonly keeps: Named | undefined;
+      }
+    | undefined;
   /** Whether a beat has given the clock of `write`. */
   isClockGiven: boolean;
   merge: NodeEvent<'SiblingsMerged'> | undefined;

@@ -1,8 +1,9 @@
 // Builds the history of one key from plain values, for tests of names and labels.
-import { nameNewVersion } from '../text/version-names';
+
 import { hexOf, utf8 } from '../../base/bytes';
 import { sha256Of } from '../../base/sha256';
 import type { ValueSummary } from '../events/event';
+import { nameNewVersion } from '../text/version-names';
 import type { KeyView, VersionNode } from '../views/views';
 
 /** Summarises a value as the protocol does, which this layer may not import. */
@@ -27,7 +28,10 @@ export function historyOf(writes: readonly Write[]): KeyView {
       value: summaryOf(value),
       parents: parents.map((parent) => `n1:${parent}`),
     };
-    versions.set(version.id, { ...version, name: nameNewVersion(version, versions.values()) } as unknown as VersionNode);
+    versions.set(version.id, {
+      ...version,
+      name: nameNewVersion(version, versions.values()),
+    } as unknown as VersionNode);
   }
   return { key: 'key', seen: versions.size, versions, holders: new Map(), notes: [] };
 }

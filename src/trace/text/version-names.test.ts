@@ -29,5 +29,7 @@ it('names another run’s value by the write that has it, and a new merge by its
 
   expect(name(ada('London', 'pro'))).toBe('D2 “London, pro, …”');
   expect(name(ada('Paris', 'pro'))).toBe('a merged value “Paris, pro, …”');
-  expect(name(ada('Paris', 'pro', { note: 'a long note' }))).not.toBe(name(ada('Paris', 'pro', { note: 'another note' })));
+  expect(name(ada('Paris', 'pro', { note: 'a long note' }))).not.toBe(
+    name(ada('Paris', 'pro', { note: 'another note' })),
+  );
 });

@@ -22,7 +22,13 @@ export function nameNewVersion(
   return name;
 }
 
-export function shortVersion(key: KeyView | undefined, version: Partial<SiblingSummary>, others: Values, _characters: number, _lines: 1 | 2): ShortText {
+export function shortVersion(
+  key: KeyView | undefined,
+  version: Partial<SiblingSummary>,
+  others: Values,
+  _characters: number,
+  _lines: 1 | 2,
+): ShortText {
   const { name, text: label } = versionLabel(key, version, others);
   const text = name !== undefined && versionName(key, version) === name ? `${name} ${label}` : label;
   return { text, parts: [{ text, isMarked: false }] };

@@ -16,7 +16,7 @@ import type { TraceLog } from '../log/trace-log';
 import { endedRecord } from '../projections/records';
 import { type Named, quorumOf } from '../story/statements/terms';
 import { failureOf } from '../story/statements/wording';
-import { valueName, labelledName } from '../text/version-names';
+import { labelledName, valueName } from '../text/version-names';
 import type { ClusterView, FactView, RequestView, VersionNode } from '../views/views';
 import type { Answer, Clause, Load, RequestSummary, Row, Rules, Write } from './answer';
 import { Evidence, type Inquiry } from './evidence';

@@ -200,6 +200,8 @@ export interface StoryView {
   /** The captions, and the same story with every step. */
   readonly beats: readonly CaptionedBeat[];
   readonly steps: readonly Beat[];
+  /** The steps that every view shares, if `steps` has others too. */
+  readonly outline?: readonly Beat[];
   /** The length of the trace that they cover. */
   readonly length: number;
   /** Beats keep their ids while this is the same object. */

@@ -43,6 +43,8 @@ export interface StoryState {
   readonly beats: readonly CaptionedBeat[];
   /** The same story with every step. A key moment has the id of one of them. */
   readonly steps: readonly Beat[];
+  /** The steps that do not depend on the view. They make the lines of Story and the marks of the timeline. */
+  readonly outline: readonly Beat[];
   /** The beat whose sentence is the stage's caption. */
   readonly current: CaptionedBeat | undefined;
   /** What the caption puts on display in place of the selection. A field that the user selects afterwards is removed. */
@@ -67,6 +69,7 @@ export const useStoryStore = create<StoryState>()(() => ({
   navigator: undefined,
   beats: [],
   steps: [],
+  outline: [],
   current: undefined,
   isCaptionHidden: false,
   subject: {},

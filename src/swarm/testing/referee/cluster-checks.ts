@@ -29,7 +29,7 @@ export const MEMBERSHIP_CHECKS: Checks<StatementOf<typeof MEMBERSHIP_WORDINGS>> 
     needsThatMany: needed <= m.settings.confirmations,
   }),
   'marked-down': ({ node, of, confirmers, isPartition }, m) => ({
-isPartitioned: !isPartition || (m.is(of, 'up') && m.areSeparated(node, of)),
+    isPartitioned: !isPartition || (m.is(of, 'up') && m.areSeparated(node, of)),
     isItsBelief: m.believes(node, of, 'down'),
     haveConfirmed: confirmers.length > 0 && confirmers.every((by) => hasConfirmed(m, by, node, of)),
   }),

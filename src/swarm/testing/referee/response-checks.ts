@@ -255,11 +255,15 @@ export const RESPONSE_CHECKS: Checks<StatementOf<typeof RESPONSE_WORDINGS>> = {
 
     const here = own.created.node as NodeId;
     const there = theirs.created.node as NodeId;
-    const isSeen = ({ created }: Version) => m.acknowledged.some((later) => hasSeen(later.created.context, created.dot) && m.holders(later).length > 0);
+    const isSeen = ({ created }: Version) =>
+      m.acknowledged.some((later) => hasSeen(later.created.context, created.dot) && m.holders(later).length > 0);
     return {
       isItsVersion: own.operation === m.operation,
-      wereAccepted: [own, theirs].every(({ attempt }) => outcomeOf(attempt) === 'ok' && (attempt.end?.at ?? m.at) <= m.at),
-      areConcurrent: !hasSeen(own.created.context, theirs.created.dot) && !hasSeen(theirs.created.context, own.created.dot),
+      wereAccepted: [own, theirs].every(
+        ({ attempt }) => outcomeOf(attempt) === 'ok' && (attempt.end?.at ?? m.at) <= m.at,
+      ),
+      areConcurrent:
+        !hasSeen(own.created.context, theirs.created.dot) && !hasSeen(theirs.created.context, own.created.dot),
       areNotReplaced: !isSeen(own) && !isSeen(theirs),
       areOnTwoSides: m.areSeparated(here, there),
       wereWrittenApart: [own, theirs].every(({ created }) => m.with({ at: created.at }).wasCut(there, here)),

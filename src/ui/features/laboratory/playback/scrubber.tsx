@@ -1,26 +1,27 @@
-// A slider over the story's beats, with a mark at each request and fault. Beats are evenly spaced, because a request
-// takes milliseconds in a run that lasts minutes.
-import type { Beat } from '../../../../trace/story/beat';
+// The timeline: a slider over the story's captions, with the mark of each line of Story.
+import { type PointerEvent, useMemo, useRef } from 'react';
 import { useActions, useLab } from '../../../context/lab-context';
 import { clockText } from '../../../format/numbers';
 import { playbackOf } from '../../../playback/store';
 import { useStoryStore } from '../../../state/story-store';
 import { useUiStore } from '../../../state/ui-store';
+import { timelineOf } from '../story/story-model';
 
 export function Scrubber() {
   const lab = useLab();
   const { backToNow } = useActions();
+  const outline = useStoryStore((story) => story.outline);
   const beats = useStoryStore((story) => story.beats);
   const current = useStoryStore((story) => story.current);
   const isLive = useUiStore((ui) => ui.viewPosition === 'live');
+  const { marks, places } = useMemo(() => timelineOf({ outline, beats }, lab.trace.latest()), [outline, beats, lab]);
+  const track = useRef<HTMLDivElement>(null);
+  const isDragging = useRef(false);
 
-  const end = Math.max(1, beats.length); // the position after the last beat is the live view
-  const position = isLive
-    ? end
-    : Math.max(
-        0,
-        beats.findIndex(({ id }) => id === current?.id),
-      );
+  const end = Math.max(1, beats.length); // the position after the last caption is the live view
+  const exact = beats.findIndex(({ id }) => id === current?.id);
+  const reached = exact === -1 ? beats.findLastIndex(({ index }) => index <= (current?.index ?? 0)) : exact;
+  const position = isLive ? end : Math.max(0, reached);
 
   const seek = (to: number) => {
     const beat = beats[to];
@@ -30,21 +31,58 @@ export function Scrubber() {
     useStoryStore.getState().navigator?.goTo(beat);
   };
 
+  // Captions are not evenly spaced, so the native slider cannot handle the pointer.
+  const followPointer = ({ clientX }: PointerEvent) => {
+    if (!isDragging.current || track.current === null) return;
+
+    const { left, width } = track.current.getBoundingClientRect();
+    const distances = [...places, 1].map((place) => Math.abs(left + place * width - clientX));
+    const nearest = distances.indexOf(Math.min(...distances));
+    if (nearest !== position) seek(nearest);
+  };
+  const startDrag = (event: PointerEvent) => {
+    isDragging.current = event.button === 0;
+    event.currentTarget.setPointerCapture(event.pointerId);
+    event.currentTarget.querySelector('input')?.focus();
+    followPointer(event);
+  };
+
   return (
-    <div className="relative flex h-full items-center">
-      <div aria-hidden className="relative mx-2 h-1 flex-1 rounded-full bg-line">
-        {beats.map((beat, index) => {
-          const mark = markOf(beat);
-          // A mark is no wider than its beat's share of the track, so that it never covers the next.
-          const style = { left: `${(100 * index) / end}%`, maxWidth: `max(1px, ${100 / end}%)` };
-          return mark && <span key={beat.id} className={`absolute top-1/2 -translate-1/2 ${mark}`} style={style} />;
-        })}
+    // biome-ignore lint/a11y/noStaticElementInteractions: the input takes the keyboard and assistive technology
+    <div
+      data-timeline=""
+      title="Drag to go back. Each dot is a line of Story."
+      onPointerDown={beats.length === 0 ? undefined : startDrag}
+      onPointerMove={followPointer}
+      onLostPointerCapture={() => {
+        isDragging.current = false;
+      }}
+      onMouseDown={(event) => event.preventDefault()} // keeps the focus on the input
+      className="relative flex h-full touch-pan-y items-center has-enabled:cursor-pointer"
+    >
+      <div
+        ref={track}
+        aria-hidden
+        className="relative mx-2 h-[3px] flex-1 rounded-full bg-line forced-color-adjust-none"
+      >
+        {marks.map(({ id, place, mark }) => (
+          <span
+            key={id}
+            data-line-mark=""
+            className="absolute top-1/2 size-2 -translate-1/2 rounded-full"
+            // A mark is no wider than its line's share of the track, so that it never covers the next.
+            style={{ left: `${100 * place}%`, maxWidth: `max(1px, ${100 / marks.length}%)`, background: mark }}
+          />
+        ))}
+        <span
+          className="absolute top-1/2 size-4 -translate-1/2 rounded-full border-2 border-panel bg-accent"
+          style={{ left: `${100 * (places[position] ?? 1)}%` }}
+        />
       </div>
       <input
         type="range"
         aria-label="Position in the story"
         aria-valuetext={isLive || current === undefined ? 'now' : `${clockText(current.at)}: ${current.text}`}
-        title="Drag to go back. Dots are requests and bars are faults."
         max={end}
         value={position}
         disabled={beats.length === 0}
@@ -53,9 +91,4 @@ export function Scrubber() {
       />
     </div>
   );
-}
-
-function markOf({ kind, topic, tone }: Beat): string | undefined {
-  if (kind === 'request-sent') return 'size-2 rounded-full bg-ink-2';
-  return topic === 'fault' ? `h-3 w-1 rounded-sm ${tone === 'success' ? 'bg-ok' : 'bg-bad'}` : undefined;
 }

@@ -68,7 +68,7 @@ function withBriefWipes(beats: readonly Beat[]): readonly Beat[] {
 }
 
 /** Keeps one verdict for each fault, and one recovery for each repair. */
-function withBriefDetection(beats: readonly Beat[]): readonly Beat[] {
+export function withBriefDetection(beats: readonly Beat[]): readonly Beat[] {
   const markedDown = new Set<NodeId | undefined>();
   let hasVerdict = false;
   let hasRecovery = false;

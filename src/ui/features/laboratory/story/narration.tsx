@@ -142,15 +142,15 @@ function readStory(lab: ObservableLab, feed: StoryFeed): StoryView {
   const steps = isLesson ? feed.beats(focus) : feed.captions(focus, 'every-step');
   const beats = isLesson || showsEveryStep ? steps : feed.captions(focus);
   const subject = [stage, focus.node, showsEveryStep, showsDetails].join();
-  return { beats, steps, length, source: feed.story, subject, isWatched: false, views };
+  return { beats, steps, outline: feed.outline(), length, source: feed.story, subject, isWatched: false, views };
 }
 
 function publish(lab: ObservableLab, playback: Playback, before: Playback): void {
-  const { beats = NO_BEATS, steps = NO_BEATS } = playback.story ?? {};
+  const { beats = NO_BEATS, steps = NO_BEATS, outline = steps } = playback.story ?? {};
   const { current } = playback.caption;
   const shown = useStoryStore.getState();
-  if (shown.beats !== beats || shown.steps !== steps || shown.current !== current)
-    useStoryStore.setState({ beats, steps, current });
+  if (shown.beats !== beats || shown.steps !== steps || shown.outline !== outline || shown.current !== current)
+    useStoryStore.setState({ beats, steps, outline, current });
 
   const { subject, figure, typedKey, recalled } = playback.focus;
   if (figure !== shown.figure) useStoryStore.setState({ figure });

@@ -1,6 +1,5 @@
 // A request's line in the story: its outcome, and when open its beats, offers and replica responses.
 
-import { useState } from 'react';
 import { countOf } from '../../../../base/text/count-of';
 import { returnedValues, returnedVersions } from '../../../../trace/events/response-values';
 import { writeOverlapping } from '../../../../trace/facts/request-progress';
@@ -8,72 +7,67 @@ import { fateOfWrite } from '../../../../trace/facts/write-fate';
 import { type Anomaly, anomalyOf } from '../../../../trace/story/anomaly-text';
 import type { Beat } from '../../../../trace/story/beat';
 import { byName, fateText } from '../../../../trace/story/fate-text';
+import { replacementTexts } from '../../../../trace/story/moment-text';
 import { clientText } from '../../../../trace/story/statements/wording';
+import { involvesSiblings } from '../../../../trace/story/step-kinds';
 import { quorumOptionsText } from '../../../../trace/text/shared-text';
 import { shortKey } from '../../../../trace/text/short-value';
-import { putName, unquoted, valueName, versionName } from '../../../../trace/text/version-names';
-import type { RequestView } from '../../../../trace/views/views';
-import { ignoreDoubleClick } from '../../../browser/single-click';
+import { versionLabel } from '../../../../trace/text/version-label';
+import { putName, unquoted } from '../../../../trace/text/version-names';
+import type { RequestView, VersionsView } from '../../../../trace/views/views';
 import { Button } from '../../../components/button';
 import { GlossaryText } from '../../../components/glossary-text';
 import { WholeValue } from '../../../components/whole-value';
-import { useQuietView, useViewSelector } from '../../../context/lab-context';
+import { useViewSelector } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
 import { clockText, durationText } from '../../../format/numbers';
-import { valuePreviewText, vectorClockText } from '../../../format/values';
+import { vectorClockText } from '../../../format/values';
 import { adviceForMissedQuorum } from '../../../selectors/quorum-shortfall';
-import { type Tone, verdictOf } from '../../../selectors/request-summary';
+import { verdictOf } from '../../../selectors/request-summary';
 import { useShows } from '../../../session/use-screen';
 import { useUiStore } from '../../../state/ui-store';
 import { WhyButton } from '../../../views/why/why-button';
 import { MessagesButton } from '../request-details/messages-button';
 import { ReplicaTable } from '../request-details/replica-table';
-import { TONE_CLASSES } from '../request-details/tone-classes';
-import { BeatList, Disclosure, HEADING_CLASS, LINE_CLASS } from './beats-line';
+import { captionBefore, LINE_CLASS, LineHeading, NOTE_CLASS, StepList } from './beats-line';
+import { lineMark, versionsOfRequest } from './line-mark';
+import type { ShownLine } from './story-model';
+
+/** A version's name, such as D12, is never cut. */
+const MAX_NAME_CHARACTERS = 5;
 
 interface RequestLineProps {
   readonly request: RequestView;
-  readonly beats: readonly Beat[];
-  /** The faults that came in the middle of the request. */
-  readonly faults?: readonly Beat[] | undefined;
+  readonly line: Omit<ShownLine, 'id' | 'at'>;
   /** The id of the caption's beat, if it is on this line. */
   readonly currentId?: number | undefined;
-  /** The request lies after the playhead. */
-  readonly isLater?: boolean;
-  /** The latest request keeps its explanation and offers in view while later faults and repairs are narrated. */
+  /** The latest request keeps the explanation of a problem in view while later faults and repairs are narrated. */
   readonly isLatest?: boolean;
-  /** False if the line above has the same key, which is then not repeated. */
-  readonly hasNewKey: boolean;
+  /** False if all lines have the same key. */
+  readonly namesKey: boolean;
 }
 
-export function RequestLine(props: RequestLineProps) {
-  const { request, beats, faults = [], currentId, isLater, isLatest, hasNewKey } = props;
+export function RequestLine({ request, line, currentId, isLatest = false, namesKey }: RequestLineProps) {
+  const { beats, steps, faults = [], mark, isLater } = line;
   const isSelected = useUiStore((ui) => ui.selectedRequest === request.request);
-  const [isClosed, setClosed] = useState(false);
-  const isOpen = isSelected || (currentId !== undefined && !isClosed);
   const anomaly = useAnomaly(request);
-  const hasQuorums = useShows('quorum-fields');
-  const key = useViewSelector(({ view }) => shortKey(request.key, view.versions.keys(), 28).text);
 
   const toggle = () => {
     const { select } = useUiStore.getState();
-    // A first click on the current line selects it, which adds its details. The next closes it.
-    setClosed(isSelected);
     select(
       isSelected ? { selectedRequest: undefined } : { selectedRequest: request.request, selectedKey: request.key },
     );
   };
 
-  const { outcome, wentBack } = request;
   const isNotable =
-    outcome !== 'ok' ||
+    request.outcome !== 'ok' ||
     anomaly !== undefined ||
-    wentBack !== undefined ||
-    (request.op === 'get' && request.merged !== undefined) || // a merge can bring back a removed item
+    request.wentBack !== undefined ||
+    (request.op === 'get' && (request.siblings?.length ?? 0) > 1) || // even a merge can bring back a removed item
     beats.some(({ statement }) => statement.kind === 'read-resurrected');
-  const hasWhy = !isLater && outcome !== 'running' && (isNotable || isSelected);
+  const isExplained = !isLater && (isSelected || currentId !== undefined || (isLatest && isNotable));
 
-  const flag = (isSet: boolean | undefined) => (isSet ? '' : undefined);
+  const flag = (isSet: boolean) => (isSet ? '' : undefined);
   return (
     <li
       data-request={request.request}
@@ -81,33 +75,37 @@ export function RequestLine(props: RequestLineProps) {
       data-later={flag(isLater)}
       data-latest={flag(isLatest)}
       data-selected={flag(isSelected)}
-      className={`${LINE_CLASS} grid grid-cols-[minmax(0,1fr)_auto] items-baseline [&>:not(button,span)]:col-span-2 not-data-current:data-selected:bg-raised`}
+      className={LINE_CLASS}
     >
-      <button type="button" aria-expanded={isOpen} onClick={ignoreDoubleClick(toggle)} className={HEADING_CLASS}>
-        <Disclosure isOpen={isOpen} />
-        <span translate="no" className={`line-clamp-2 min-w-0 flex-1 ${isOpen ? 'font-semibold' : ''}`}>
-          {request.client !== undefined && `${request.client} `}
-          {request.op}
-          {hasQuorums && quorumOptionsText(request.quorum)}{' '}
-          <span className={hasNewKey ? '' : 'sr-only'} title={request.key}>
-            {key}{' '}
-          </span>
-          {!isLater && <RequestValue request={request} hasKey={hasNewKey} />}
-        </span>
+      <LineHeading mark={mark} isOpen={isSelected} onToggle={toggle}>
+        <RequestTitle request={request} namesKey={namesKey} isLater={isLater} />
         {!isLater && <Outcome request={request} anomaly={anomaly} />}
-      </button>
-      {hasWhy && (
-        <span className="pr-2 text-xs">
-          <WhyButton request={request.request} className="pointer-coarse:min-h-11 pointer-coarse:min-w-11" />
-        </span>
-      )}
-      {!isLater && <Meanwhile request={request} faults={faults} />}
-      {isOpen && beats.length > 0 && <BeatList beats={beats} currentId={currentId} isChosen={isSelected} />}
-      {(isOpen || (isLatest && !isClosed)) && !isLater && (
-        <RequestNotes request={request} anomaly={anomaly} isSelected={isSelected} />
+      </LineHeading>
+      {isSelected && <StepList steps={steps} currentId={currentId} />}
+      {isExplained && (
+        <div className={`${NOTE_CLASS} space-y-1 empty:hidden`}>
+          <Explanation
+            request={request}
+            anomaly={anomaly}
+            summary={isSelected ? undefined : summaryOf(request, line, currentId)}
+          />
+          <Meanwhile request={request} faults={faults} />
+          {(request.outcome === 'failed' || request.outcome === 'unknown') && <AdviceLine request={request} />}
+          <ResolveButton request={request} />
+          {isSelected && <RequestDetails request={request} anomaly={anomaly} />}
+        </div>
       )}
     </li>
   );
+}
+
+/** Says why a write made or merged siblings, or else what led to the current caption. */
+function summaryOf({ op }: RequestView, { beats, captions }: RequestLineProps['line'], currentId: number | undefined) {
+  const before = captionBefore(currentId, captions);
+  const write = beats.map(({ statement }) => statement).find(involvesSiblings);
+  return before !== undefined && write?.kind === 'write-replaces'
+    ? replacementTexts(write, `its ${op}`)[0]
+    : before?.text;
 }
 
 /** The lines are in the order of their beginnings, which would hide that something happened in the middle of one. */
@@ -122,7 +120,7 @@ function Meanwhile({ request, faults }: { readonly request: RequestView; readonl
   if (overlap === undefined && faults.length === 0) return null;
 
   return (
-    <p data-meanwhile="" className="pr-2 pb-1 pl-5 text-xs wrap-anywhere text-warn">
+    <p data-meanwhile="">
       {overlap} {faults.length > 0 && `During this ${request.op}: ${faults.map(({ text }) => text).join(' ')}`}
     </p>
   );
@@ -132,30 +130,54 @@ function Meanwhile({ request, faults }: { readonly request: RequestView; readonl
 export function SelectedRequest() {
   const id = useUiStore((ui) => ui.selectedRequest);
   const request = useViewSelector(({ view }) => id && view.requests.recent.get(id));
-  if (!request) return null;
+  const mark = useViewSelector(({ view }) => request && lineMark({ request, beats: [] }, view.versions));
+  if (!request || !mark) return null;
   return (
     <ol aria-label="Selected request" className="p-1.5">
-      <RequestLine request={request} beats={[]} hasNewKey />
+      <RequestLine request={request} line={{ mark, beats: [], steps: [], captions: [], isLater: false }} namesKey />
     </ol>
   );
 }
 
-/** The value that a put wrote, or the one value that a get returned. */
-function RequestValue({ request, hasKey }: { readonly request: RequestView; readonly hasKey: boolean }) {
-  const { op, siblings = [], merged } = request;
-  const key = useQuietView().view.versions.get(request.key);
-  const value = op === 'get' ? (merged ?? (siblings.length === 1 ? siblings[0] : undefined))?.value : request.value;
-  if (value === undefined) return null;
+type TitleProps = Pick<RequestLineProps, 'request' | 'namesKey'> & { readonly isLater: boolean };
 
-  const parents = siblings.map((sibling) => sibling.value);
-  const returned = merged ? valueName(key, value, parents, 'a merged value') : versionName(key, siblings[0] ?? {});
-  const name = op === 'get' ? returned : putName(key, request);
+/** `laptop put D2` or `phone get cart → pen`. Where room is short, a version's name is the last part to give way. */
+function RequestTitle({ request, namesKey, isLater }: TitleProps) {
+  const { client, op, quorum } = request;
+  const hasQuorums = useShows('quorum-fields');
+  const key = useViewSelector(({ view }) => shortKey(request.key, view.versions.keys()).text);
+  const value = useViewSelector(({ view }) => (isLater ? '' : valueText(request, view.versions)));
+
+  const action = `${client === undefined ? '' : `${client} `}${op}${hasQuorums ? quorumOptionsText(quorum) : ''}`;
+  const target = ` ${key}${op === 'put' && value !== '' ? ' =' : ''}`;
+  const result = value === '' ? '' : `${op === 'get' ? ' →' : ''} ${value}`;
   return (
-    <span className="font-normal text-ink-2" title={valuePreviewText(value)}>
-      {op === 'get' ? '→ ' : hasKey && '= '}
-      {unquoted(name)}
+    <span
+      translate="no"
+      title={action + target + result}
+      className="flex min-w-0 flex-1 *:overflow-hidden *:text-ellipsis *:whitespace-pre"
+    >
+      <span>
+        <span>{action}</span>
+        <span className={namesKey ? '' : 'sr-only'}>{target}</span>
+      </span>
+      <span className={value.length > MAX_NAME_CHARACTERS ? 'min-w-10 flex-1' : 'shrink-0'}>{result}</span>
     </span>
   );
+}
+
+/** Names what a put wrote or a get returned, as captions do. Siblings are counted in the outcome. */
+function valueText(request: RequestView, versions: VersionsView): string {
+  const { op, merged, siblings = [] } = request;
+  const written = op === 'put' ? [{ dot: request.minted, value: request.value }] : [];
+  const [only, ...others] = op === 'get' ? returnedVersions(request) : written;
+  if (only?.value === undefined || others.length > 0) return '';
+
+  const [version] = op === 'get' && merged !== undefined ? [] : versionsOfRequest(request, versions);
+  if (version !== undefined) return unquoted(version.name);
+
+  const inputs = op === 'get' ? siblings.map(({ value }) => value) : undefined;
+  return versionLabel(versions.get(request.key), only, inputs).text;
 }
 
 interface NotesProps {
@@ -163,60 +185,60 @@ interface NotesProps {
   readonly anomaly: Anomaly | undefined;
 }
 
-/** A word or two. The count of responses is in the request's details, and is read out here. */
+/** A word or two. The rest, such as the count of responses, is in the request's details, and is read out here. */
 function Outcome({ request, anomaly }: NotesProps) {
-  const { text, tone } =
-    anomaly === undefined ? verdictOf(request) : { text: anomaly.label, tone: ANOMALY_TONES[anomaly.kind] };
-  const [word, count] = text.split(/(?= · \d)/);
-  const { op, outcome, replicas } = request;
-  const hints = replicas.filter(
+  const verdict = verdictOf(request);
+  const text = anomaly?.label ?? verdict.text;
+  const [word, rest] = text.split(/(?= · \d| to last-write-wins| for every node)|(?<=merged)/);
+  const isProblem = anomaly !== undefined || verdict.tone === 'warn' || verdict.tone === 'bad';
+  const hints = request.replicas.filter(
     ({ standsInFor, state }) => standsInFor !== undefined && state === 'acknowledged',
   ).length;
+
   return (
-    <span className={`max-w-[55%] shrink-0 pl-1 text-right text-xs ${TONE_CLASSES[tone]}`} title={text}>
+    <span className={`shrink-0 text-xs ${isProblem ? 'font-semibold' : 'font-normal text-ink-2'}`} title={text}>
       {word}
-      <span className="sr-only">{count}</span>
-      {op !== 'get' && outcome === 'ok' && hints > 0 && ` · ${countOf(hints, 'hint')}`}
+      <span className="sr-only">{rest}</span>
+      {request.op !== 'get' && request.outcome === 'ok' && !isProblem && hints > 0 && ` · ${countOf(hints, 'hint')}`}
     </span>
   );
 }
 
-function RequestNotes({ request, anomaly, isSelected }: NotesProps & { readonly isSelected: boolean }) {
-  const { select, goTo, choose } = useUiStore.getState();
+/** One sentence, which is about the request's problem if it has one, and Why?. */
+function Explanation({ request, anomaly, summary }: NotesProps & { readonly summary: string | undefined }) {
+  const problem = request.outcome === 'ok' ? anomaly && `${anomaly.explanation}.` : request.reason;
+  const isOver = request.outcome !== 'running';
+  if (!isOver && summary === undefined) return null;
+
+  return (
+    <p>
+      <span>{problem === undefined ? summary : <GlossaryText skipTabStops text={problem} />} </span>
+      {isOver && (
+        <WhyButton request={request.request} className="min-h-0! pointer-coarse:min-h-11! pointer-coarse:min-w-11" />
+      )}
+    </p>
+  );
+}
+
+function RequestDetails({ request, anomaly }: NotesProps) {
+  const { goTo, choose } = useUiStore.getState();
   const at = request.answeredAt ?? request.startedAt;
   const goToResponse = () => {
-    select({ selectedRequest: request.request, selectedKey: request.key });
     goTo({ at });
     choose({ phoneTab: 'ring' });
   };
+
   return (
-    <div className="space-y-1 pr-2 pb-1.5 pl-5 text-xs wrap-anywhere">
-      {request.outcome !== 'ok' && request.reason !== undefined && (
-        <p className="text-ink-2">
-          <GlossaryText skipTabStops text={request.reason} />
-        </p>
-      )}
-      {(request.outcome === 'failed' || request.outcome === 'unknown') && <AdviceLine request={request} />}
-      {anomaly !== undefined && (
-        <p>
-          <GlossaryText skipTabStops text={`${anomaly.explanation}.`} />
-        </p>
-      )}
-      {isSelected && request.op !== 'get' && anomaly?.kind !== 'lost' && <FateLine request={request} />}
-      <ResolveButton request={request} />
-      <details open={isSelected}>
-        <summary className="min-h-6 w-fit list-none content-center rounded-sm text-accent hover:underline">
-          Details
-        </summary>
-        <RequestFacts request={request} />
-        <p className="flex flex-wrap gap-x-3">
-          <MessagesButton request={request.request} />
-          <Button look="link" title="Go to this moment" onClick={goToResponse}>
-            go to {clockText(at)}
-          </Button>
-        </p>
-      </details>
-    </div>
+    <>
+      {request.op !== 'get' && anomaly?.kind !== 'lost' && <FateLine request={request} />}
+      <RequestFacts request={request} />
+      <p className="flex flex-wrap gap-x-3">
+        <MessagesButton request={request.request} />
+        <Button look="link" title="Go to this moment" onClick={goToResponse}>
+          go to {clockText(at)}
+        </Button>
+      </p>
+    </>
   );
 }
 
@@ -250,13 +272,6 @@ function RequestFacts({ request }: { readonly request: RequestView }) {
     </div>
   );
 }
-
-const ANOMALY_TONES: Readonly<Record<Anomaly['kind'], Tone>> = {
-  stale: 'warn',
-  lost: 'bad',
-  siblings: 'warn',
-  undeleted: 'warn',
-};
 
 /** Selects the anomaly as a JSON string, so that the row re-renders only if the anomaly's content changes. */
 function useAnomaly(request: RequestView): Anomaly | undefined {

@@ -30,6 +30,12 @@ interface Recording {
   readonly reached?: () => LabTime;
 }
 
+interface ChosenBeats {
+  readonly id: string;
+  readonly story: Story;
+  readonly beats: readonly Beat[];
+}
+
 const replicasIn = ({ stage, node, range, round }: OpenView): SelectedReplicas =>
   rulesOf(stage).mechanism === 'anti-entropy' ? { node, range, round } : {};
 
@@ -52,7 +58,8 @@ export class StoryFeed {
   /** Each opening of the Gossip view, and each choice of a node in it, asks for one round. */
   private readonly gossipViews: ViewChange[] = [];
   private open: OpenView | undefined;
-  private cached: { readonly id: string; readonly story: Story; readonly beats: readonly Beat[] } | undefined;
+  private cached: ChosenBeats | undefined;
+  private outlined: ChosenBeats | undefined;
   private readonly captioned = new Map<Depth, { source: readonly Beat[]; id: string; captions: readonly Beat[] }>();
   private readonly recorded = new Map<Depth, { story: Story; id: string; captions: readonly Beat[] }>();
 
@@ -174,14 +181,24 @@ export class StoryFeed {
 
   /** Returns the same array until one of its beats changes. Beats whose events were dropped are left out. */
   beats(focus: StoryFocus): readonly Beat[] {
-    const { story, cached } = this;
+    this.cached = this.choose(focus, this.cached);
+    return this.cached.beats;
+  }
+
+  /** Like `beats`, without those that only one view narrates. */
+  outline(): readonly Beat[] {
+    this.outlined = this.choose({}, this.outlined);
+    return this.outlined.beats;
+  }
+
+  private choose(focus: StoryFocus, cached: ChosenBeats | undefined): ChosenBeats {
+    const { story } = this;
     const { firstIndex } = this.trace;
     const id = [story.revision, focus.view, focus.node, firstIndex, this.omits].join();
-    if (cached?.story === story && cached.id === id) return cached.beats;
+    if (cached?.story === story && cached.id === id) return cached;
     const isOmitted = ({ topic, statement }: Beat) => this.omits.includes(topic) || this.omits.includes(statement.kind);
     const beats = story.beats(focus).filter((beat) => beat.index > firstIndex && !isOmitted(beat));
     const isSame = cached?.beats.length === beats.length && beats.every((beat, i) => beat === cached.beats[i]);
-    this.cached = { id, story, beats: isSame ? cached.beats : beats };
-    return this.cached.beats;
+    return { id, story, beats: isSame ? cached.beats : beats };
   }
 }

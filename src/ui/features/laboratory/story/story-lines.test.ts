@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import type { Lab } from '../../../../lab/api/lab-api';
 import { create } from '../../../../lab/node-lab';
 import { beatsOf } from '../../../../trace/story/story';
+import { lineTitle } from './line-titles';
 import { storyLines } from './story-lines';
 
 async function linesOf(act: (lab: Lab) => Promise<void>) {
@@ -9,8 +10,8 @@ async function linesOf(act: (lab: Lab) => Promise<void>) {
   await act(lab);
   const lines = storyLines(beatsOf(lab.events()), lab.view('requests').recent);
   await lab.close();
-  return lines.map(({ request, title, beats, faults }) => [
-    request?.op ?? title ?? beats[0]?.kind,
+  return lines.map(({ request, beats, faults }) => [
+    request?.op ?? lineTitle(beats),
     beats.map(({ kind }) => kind),
     faults?.map(({ text }) => text),
   ]);
@@ -24,9 +25,9 @@ it('a hint is stored on its request’s line, and delivered on a line of its own
     await lab.start('n5');
     await lab.runFor(3000);
   });
-  expect(lines.map(([name]) => name)).toEqual(['node-crashed', 'put', 'node-restarted', 'Storage', 'Hinted handoff']);
+  expect(lines.map(([name]) => name)).toEqual(['n5 crashes', 'put', 'n5 restarts', 'Hinted handoff updates n5']);
   expect(lines[1]?.[1]).toContain('hint-stored');
-  expect(lines[4]?.[1]).toContain('hint-deleted');
+  expect(lines[3]?.[1]).toContain('hint-deleted');
 });
 
 it('a fault and a request of the same instant keep their order', async () => {
@@ -35,7 +36,7 @@ it('a fault and a request of the same instant keep their order', async () => {
     await lab.cut('n3', 'n4');
     await lab.get('cart');
   });
-  expect(lines.map(([name]) => name)).toEqual(['put', 'link-cut', 'get']);
+  expect(lines.map(([name]) => name)).toEqual(['put', 'Cut: n3 – n4', 'get']);
   expect(lines.map(([, , faults]) => faults)).toEqual([[], undefined, []]);
 });
 

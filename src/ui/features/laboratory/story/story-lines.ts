@@ -4,7 +4,8 @@ import type { LabTime, RequestId } from '../../../../base/ids';
 import { isLoadRequest } from '../../../../base/load-request-ids';
 import type { Beat, BeatTopic } from '../../../../trace/story/beat';
 import { isFillWrite } from '../../../../trace/story/fill-writes';
-import { isOutcome } from '../../../../trace/story/step-kinds';
+import { isSilent } from '../../../../trace/story/key-moments';
+import { isLoss, isOutcome } from '../../../../trace/story/step-kinds';
 import type { RequestView } from '../../../../trace/views/views';
 
 export interface StoryLine {
@@ -15,8 +16,6 @@ export interface StoryLine {
   readonly request?: RequestView;
   /** The faults that came in the middle of the request. */
   readonly faults?: readonly Beat[];
-  /** Names the background work that the beats belong to. A fault has none, because its one beat says everything. */
-  readonly title?: string | undefined;
 }
 
 export const TOPIC_TITLES: Readonly<Record<BeatTopic, string | undefined>> = {
@@ -64,7 +63,7 @@ export function storyLines(
     }
   };
   for (const beat of beats) {
-    if (beat.kind === 'view-opened') continue;
+    if (beat.topic === 'hint' && isFillWrite((beat.request && requests.get(beat.request)) ?? {})) continue;
 
     const own = beat.request === undefined ? undefined : byRequest.get(beat.request);
     const isPartOfRequest = own?.request !== undefined && belongsTo(beat, own.request);
@@ -75,17 +74,30 @@ export function storyLines(
     if (INTERRUPTIONS.includes(beat.kind))
       for (const line of lines) if (isInterrupted(line, beat)) line.faults?.push(beat);
 
-    const action = membershipActionOf(beat);
-    if (action !== undefined) work.delete(beat.topic);
+    if (membershipActionOf(beat) !== undefined) work.delete(beat.topic);
 
-    const title = action === undefined ? TOPIC_TITLES[beat.topic] : `${TOPIC_TITLES.ring} (${action})`;
-    const line = work.get(beat.topic) ?? { id: `beat ${beat.id}`, at: beat.at, title, beats: [] };
+    const previous = lines.at(-1);
+    const open = previous !== undefined && continues(previous, beat) ? previous : work.get(beat.topic);
+    const line = open ?? { id: `beat ${beat.id}`, at: beat.at, beats: [] };
     if (line.beats.push(beat) === 1) lines.push(line);
-    if (title === undefined) work.clear();
-    else work.set(beat.topic, line);
+    if (TOPIC_TITLES[beat.topic] === undefined) work.clear();
+    else if (line.beats[0]?.topic === beat.topic) work.set(beat.topic, line);
   }
   placeRequestsWhile(() => true);
-  return lines;
+  return lines.filter((line) => line.request !== undefined || !line.beats.every(isSilent));
+}
+
+/** Whether the beat is part of the same action or finding as the line: a wipe, a discard or a request of long ago. */
+function continues({ request, beats }: StoryLine, beat: Beat): boolean {
+  const last = beats.at(-1);
+  if (request !== undefined || last === undefined || isLoss(beat)) return false;
+  if (beat.kind === 'discard-explained') return isLoss(last);
+  if (beat.request !== undefined) return beat.topic !== 'traffic' && beat.request === last.request;
+
+  const isWipe =
+    (last.kind === 'node-crashed' && beat.kind === 'disk-wiped') ||
+    (last.kind === 'disk-wiped' && beat.kind === 'node-restarted');
+  return isWipe && last.at === beat.at && last.nodes[0] === beat.nodes[0];
 }
 
 /** Returns the user's action, if the beat begins a change of the ring. */

@@ -1,4 +1,4 @@
-// The story as a list with a line for each request, fault or repair. The current line is open.
+// The story as a list with a line for each request, fault or repair. The current line has an explanation.
 
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { Beat } from '../../../../trace/story/beat';
@@ -23,24 +23,26 @@ export function StoryList({ requestsOnly = false }: { readonly requestsOnly?: bo
   const { view, live } = shown;
   const canAct = useCanAct();
   const hasTask = useShows('course-card');
+  const outline = useStoryStore((story) => (requestsOnly ? NO_BEATS : story.outline));
   const beats = useStoryStore((story) => (requestsOnly ? NO_BEATS : story.beats));
   const steps = useStoryStore((story) => (requestsOnly ? NO_BEATS : story.steps));
   const current = useStoryStore((story) => (requestsOnly ? undefined : story.current));
   const selected = useUiStore((ui) => ui.selectedRequest);
   const [earlier, setEarlier] = useState(LINES);
   const hasRequests = useShows('other-requests');
-  const stage = useUiStore((ui) => ui.stage);
 
   const moment = { trace, view, index: shownIndexOf(trace, shown), caption: current };
   const { lines, currentIndex, latestIndex, last } = storyModel(moment, {
     beats,
     steps,
-    stage,
+    outline,
     isLive: live,
     hasRequests,
   });
   const selectedIndex = lines.findIndex(({ id }) => id === selected);
   const start = Math.max(0, Math.min(last - earlier, selectedIndex === -1 ? last : selectedIndex));
+
+  const keys = new Set(lines.flatMap(({ request }) => request?.key ?? []));
 
   const list = useScrollToCurrent(`${current?.id} ${lines[latestIndex]?.id} ${lines[latestIndex]?.request?.outcome}`);
   useEffect(() => reveal(list.current, selected && '[data-selected]'), [selected, list]);
@@ -49,7 +51,7 @@ export function StoryList({ requestsOnly = false }: { readonly requestsOnly?: bo
     <section
       ref={list}
       aria-label="Story"
-      className="relative min-h-16 flex-1 basis-0 overflow-y-auto px-1.5 py-1 [container-type:size]"
+      className="relative min-h-16 flex-1 basis-0 overflow-y-auto px-1.5 py-1 [contain:size]"
     >
       {lines.length === 0 && (
         <p className="p-2 text-ink-2">
@@ -68,19 +70,15 @@ export function StoryList({ requestsOnly = false }: { readonly requestsOnly?: bo
         {lines.slice(start, last + 1 + LINES).map((line, offset) => {
           const index = start + offset;
           const currentId = index === currentIndex ? current?.id : undefined;
-          if (line.request === undefined)
-            return <BeatsLine key={line.id} line={line} currentId={currentId} isLater={line.isLater} />;
-          const previous = lines.slice(start, index).findLast(({ request }) => request !== undefined)?.request;
+          if (line.request === undefined) return <BeatsLine key={line.id} line={line} currentId={currentId} />;
           return (
             <RequestLine
               key={line.id}
               request={line.request}
-              beats={line.beats}
-              faults={line.faults}
+              line={line}
               currentId={currentId}
-              isLater={line.isLater}
               isLatest={index === latestIndex}
-              hasNewKey={previous?.key !== line.request.key}
+              namesKey={keys.size > 1}
             />
           );
         })}

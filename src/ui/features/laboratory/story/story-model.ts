@@ -1,55 +1,80 @@
-// The model of Story: its lines, with each request as it is at the playhead.
+// The model of Story and of the timeline. Their lines come from the story's outline, so they are the same in every view.
+
+import { groupBy } from '../../../../base/collections';
 import type { Beat } from '../../../../trace/story/beat';
 import type { RequestsView } from '../../../../trace/views/views';
+import type { StoryState } from '../../../state/story-store';
 import type { Moment } from '../../../views/common/moment';
-import { rulesOf } from '../../../views/view-table';
+import { withBriefDetection } from './captions';
+import { lineMark } from './line-mark';
 import { type StoryLine, storyLines } from './story-lines';
 
-interface StoryChoices {
-  /** The captions of the whole run, and the same story with every step. */
-  readonly beats: readonly Beat[];
+type Story = Pick<StoryState, 'outline' | 'beats' | 'steps'>;
+
+export interface ShownLine extends StoryLine {
+  /** The line lies after the playhead. */
+  readonly isLater: boolean;
+  readonly mark: string;
+  /** The line's steps and its captions in the open view. */
   readonly steps: readonly Beat[];
-  readonly stage: string;
-  readonly isLive: boolean;
-  readonly hasRequests?: boolean;
+  readonly captions: readonly Beat[];
 }
 
 export interface StoryModel {
-  /** A later line lies after the playhead. */
-  readonly lines: readonly (StoryLine & { readonly isLater: boolean })[];
+  readonly lines: readonly ShownLine[];
   /** The positions of the caption's line, of the latest request, and of the last line that has happened; or -1. */
   readonly currentIndex: number;
   readonly latestIndex: number;
   readonly last: number;
 }
 
+/** These captions describe a view, and nothing that happened. */
+const ASIDES: readonly Beat['kind'][] = ['view-opened', 'gossip-continues'];
+
+/** Each request is as it is at the playhead. */
 export function storyModel(
   { trace, view, index, caption }: Pick<Moment, 'trace' | 'view' | 'index' | 'caption'>,
-  { beats, steps, stage, isLive, hasRequests = true }: StoryChoices,
+  {
+    outline,
+    beats,
+    steps,
+    isLive,
+    hasRequests = true,
+  }: Story & { readonly isLive: boolean; readonly hasRequests?: boolean },
 ): StoryModel {
   // In a long run, the latest requests no longer include those at the playhead.
   const shown: RequestsView['recent'] = hasRequests ? view.requests.recent : new Map();
-  const listsLater = !isLive && hasRequests && steps.length > 0;
+  const listsLater = !isLive && hasRequests && outline.length > 0;
   const requests = listsLater ? new Map([...shown, ...trace.latest().requests.recent]) : shown;
 
-  const captioned = new Set([caption, ...beats].map((beat) => beat?.id));
-  const { draws } = rulesOf(stage);
-  const isListed = (beat: Beat) => captioned.has(beat.id) || !draws(beat, false) || beat.topic === 'traffic';
-  const all = storyLines(isLive ? stepsUpTo(caption, beats, steps) : steps, requests).filter(
-    (line) => line.request !== undefined || line.beats.some(isListed),
-  );
+  const narrated = (all: readonly Beat[]) => (isLive ? stepsUpTo(caption, beats, all) : all);
+  const all = storyLines(withBriefDetection(narrated(outline)), requests);
+  const lineOf = lineFinder(all);
+  const byLine = (some: readonly Beat[]) =>
+    groupBy(
+      narrated(some).filter(({ kind }) => !ASIDES.includes(kind)),
+      lineOf,
+    );
+  const stepsByLine = byLine(steps);
+  const captionsByLine = byLine(beats);
 
-  const currentIndex = all.findIndex((line) => line.beats.some(({ id }) => id === caption?.id));
+  const currentIndex = caption === undefined ? -1 : lineOf(caption);
   const latestIndex = all.findLastIndex(({ request }) => request !== undefined && shown.has(request.request));
-  const last = isLive ? all.length - 1 : Math.max(currentIndex, latestIndex);
+  const last = isLive ? all.length - 1 : Math.max(currentIndex, latestIndex, lastBegun(all, index));
 
-  const lines = all.map((line, position) => {
-    if (line.request === undefined) return { ...line, isLater: position > last };
+  const lines = all.map((line, position): ShownLine => {
+    const inView = {
+      ...line,
+      mark: lineMark(line, (listsLater ? trace.latest() : view).versions),
+      steps: stepsByLine.get(position) ?? [],
+      captions: captionsByLine.get(position) ?? [],
+    };
+    if (line.request === undefined) return { ...inView, isLater: position > last };
 
     // A request that is open at the playhead has not met any later fault yet, and may end before it.
     const request = shown.get(line.request.request);
     const faults = line.faults?.filter((fault) => fault.index <= index) ?? [];
-    return { ...line, request: request ?? line.request, faults, isLater: request === undefined };
+    return { ...inView, request: request ?? line.request, faults, isLater: request === undefined };
   });
   return { lines, currentIndex, latestIndex, last };
 }
@@ -60,4 +85,49 @@ function stepsUpTo(current: Beat | undefined, captions: readonly Beat[], steps: 
   const next = captions[position + 1];
   if (current === undefined || position === -1 || next === undefined) return steps;
   return steps.filter(({ id, index }) => index < next.index || id <= current.id);
+}
+
+/** Returns the position of the last line that has begun by this trace index, or -1. */
+const lastBegun = (lines: readonly StoryLine[], index: number): number =>
+  lines.findLastIndex(({ beats: [first] }) => first !== undefined && first.index <= index);
+
+/** Finds the position of a beat's line. A step that only one view narrates belongs to the line that it follows. */
+function lineFinder(lines: readonly StoryLine[]): (beat: Beat) => number {
+  const positions = new Map(lines.flatMap(({ beats }, position) => beats.map(({ id }) => [id, position] as const)));
+  return ({ id, index }) => positions.get(id) ?? lastBegun(lines, index);
+}
+
+export interface Timeline {
+  /** A place is a share of the track, from 0 to 1. The end of the track is the live view. */
+  readonly marks: readonly { readonly id: string; readonly place: number; readonly mark: string }[];
+  /** The place of each caption. */
+  readonly places: readonly number[];
+}
+
+/** The room before the first mark, for a view's captions that precede every line, as a share of a line's room. */
+const LEAD_IN = 0.1;
+
+/** Lines are evenly spaced, because a request takes milliseconds in a run of minutes. Captions share their line's room. */
+export function timelineOf({ outline, beats }: Omit<Story, 'steps'>, { requests, versions }: Moment['view']): Timeline {
+  const lines = storyLines(withBriefDetection(outline), requests.recent).filter((line) => line.beats.length > 0);
+  const startOf = (position: number) => Math.max(0, position + LEAD_IN) / (lines.length + LEAD_IN);
+  const marks = lines.map((line, position) => ({
+    id: line.id,
+    place: startOf(position),
+    mark: lineMark(line, versions),
+  }));
+
+  // Two lines can be in progress at once, but the playhead only moves forwards.
+  const lineOf = lineFinder(lines);
+  let furthest = -1;
+  const stretches = groupBy(beats, (beat) => {
+    furthest = Math.max(furthest, lineOf(beat));
+    return furthest;
+  });
+
+  const places = [...stretches].flatMap(([position, captions]) => {
+    const room = startOf(position + 1) - startOf(position);
+    return captions.map((_, i) => startOf(position) + (room * i) / captions.length);
+  });
+  return { marks, places };
 }

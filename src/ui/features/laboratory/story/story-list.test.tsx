@@ -1,0 +1,133 @@
+// @module-tag long
+import { expect, it } from 'vitest';
+import { page, userEvent } from 'vitest/browser';
+import { STAGES } from '../../../../base/view-names';
+import type { ObservableLab } from '../../../../lab/api/lab-api';
+import { useUiStore } from '../../../state/ui-store';
+import { createLab, screenshot, textProblems } from '../../../testing/mount';
+import { mountLaboratory } from '../../../testing/mount-page';
+
+const KEY = 'seat:14C';
+const seat = (status: string, holder: string | null, price: number) => ({ status, holder, price });
+
+const story = () => page.getByRole('region', { name: 'Story' });
+const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)];
+const headings = () => all('[aria-label=Story] li > button');
+const caption = () => document.querySelector('[data-caption]')?.textContent;
+const marks = (within: string) => all(`${within} [data-line-mark]`);
+
+/** The visible words of each line. */
+const titles = () =>
+  headings().map((heading) => {
+    const copy = heading.cloneNode(true) as HTMLElement;
+    for (const hidden of copy.querySelectorAll('.sr-only')) hidden.remove();
+    return [...copy.children].flatMap(({ textContent }) => textContent || []).join(' — ');
+  });
+
+async function seatSteps(more = {}): Promise<ObservableLab> {
+  const lab = await createLab();
+  await lab.client('phone').put(KEY, { ...more, ...seat('free', null, 80) }, { via: 'n4' });
+  await lab.client('laptop').get(KEY, { via: 'n1' });
+  await lab.runFor(100);
+  await lab.partition([['n1', 'n2'], ['n3', 'n4', 'n5']]);
+  await lab.client('laptop').put(KEY, { ...more, ...seat('sold', 'ben', 95) }, { via: 'n1' });
+  await lab.runFor(15_000);
+  await lab.client('phone').put(KEY, { ...more, ...seat('sold', 'ana', 80) }, { via: 'n4' });
+  await lab.runFor(100);
+  return lab;
+}
+
+async function show(lab: ObservableLab): Promise<void> {
+  await mountLaboratory({ lab, ui: { selectedKey: KEY } });
+  await expect.poll(() => marks('[data-timeline]').length).toBeGreaterThan(0);
+  await expect.poll(() => all('[aria-label=Story] [data-current]')).toHaveLength(1);
+}
+
+it('has one line, mark and control for each action or finding, and ends on the conflict', async () => {
+  await show(await seatSteps());
+  await screenshot('story-conflict');
+
+  expect(titles()).toEqual([
+    'phone put D1 — ok',
+    'laptop get → D1 — ok',
+    'Partition: n1 n2 | n3 n4 n5',
+    'laptop put D2 — ok · 1 hint',
+    'Gossip detects the partition',
+    'phone put D3 — ok · 1 hint',
+  ]);
+  expect(caption()).toBe('Both sides have now accepted a write to seat:14C, so D2 and D3 conflict.');
+  expect(story().element()).toHaveTextContent('phone has not seen D2, so its put does not replace it. Why?');
+  expect(story().getByRole('button').elements()).toHaveLength(7);
+
+  const colours = ['version-0', 'version-0', 'bad', 'version-1', 'bad', 'version-2'].map((name) => `var(--${name})`);
+  for (const place of ['[aria-label=Story]', '[data-timeline]'])
+    expect(marks(place).map(({ style }) => style.background)).toEqual(colours);
+  expect(new Set(headings().map((heading) => getComputedStyle(heading.children[1] ?? heading).color)).size).toBe(1);
+});
+
+it('keeps its lines and the timeline’s marks in every view, and unfolds a view’s steps in their line', async () => {
+  const lab = await seatSteps();
+  await show(lab);
+  useUiStore.setState({ stage: 'gossip' });
+  await lab.heal();
+  await lab.runFor(15_000);
+  await lab.wipe('n4');
+  await lab.runFor(40_000);
+  await lab.kill('n3');
+  await expect.poll(() => titles().at(-1)).toBe('n3 crashes');
+  await screenshot('story-long');
+
+  const history = () => [titles(), marks('[data-timeline]').map(({ style }) => style.cssText)];
+  const before = history();
+  for (const stage of STAGES) {
+    useUiStore.setState({ stage });
+    await expect.poll(() => all(`[data-stage=${stage}]`)).not.toHaveLength(0);
+    expect(history(), stage).toEqual(before);
+  }
+  expect(titles().filter((title) => title.startsWith('n4'))).toEqual(['n4’s disk is wiped', 'n4 is rebuilt']);
+
+  await story()
+    .getByRole('button', { name: /^Anti-entropy/ })
+    .last()
+    .click();
+  expect(all('[data-beat=merkle-level]')).toHaveLength(0);
+  useUiStore.setState({ stage: 'merkle' });
+  await expect.poll(() => all('[data-beat=merkle-level]')).not.toHaveLength(0);
+});
+
+it('goes to a line by a click on its mark, and on from there by keyboard', async () => {
+  await show(await seatSteps());
+  await userEvent.click(marks('[data-timeline]')[2] as HTMLElement);
+  await expect.poll(caption).toMatch(/^The network splits/);
+  await expect.poll(() => titles().at(-1)).toBe('phone put');
+
+  await userEvent.keyboard('{ArrowRight}');
+  await expect.poll(caption).toMatch(/^laptop puts D2 “sold, ben, 95”/);
+  await story()
+    .getByRole('button', { name: /^laptop get/ })
+    .click();
+  await screenshot('story-opened');
+  page.getByRole('slider', { name: 'Position in the story' }).element().focus();
+  await userEvent.keyboard('{End}');
+  expect(useUiStore.getState().viewPosition).toBe('live');
+});
+
+it('names the keys if there are two, and keeps long names, values and sides on one line', async () => {
+  const lab = await createLab({ nodes: 16 });
+  await lab.client('phone').put(KEY, seat('free', null, 80));
+  await lab.client('phone').put('show:hamlet', 'lorem ipsum '.repeat(170));
+  await lab.client('the-box-office').put('tenant/europe/west/user/17/cart', 'pen, ink, cup, hat');
+  for (const item of ['pen', 'ink', 'cup', 'hat', 'map']) await lab.put('cart', item);
+  await lab.partition([
+    ['n1', 'n4'],
+    lab.config.nodes.map(({ id }) => id).filter((id) => id !== 'n1' && id !== 'n4'),
+  ]);
+  await lab.client('laptop').get('cart', { via: 'n2' });
+  await show(lab);
+  await screenshot('story-ugly');
+
+  expect(titles().slice(0, 2)).toEqual(['phone put seat:14C = D1 — ok', 'phone put show:hamlet = D1 — ok']);
+  expect(titles()).toContain('Partition: n1 n4 | 14 more');
+  expect(new Set(headings().map(({ offsetHeight }) => offsetHeight)).size).toBe(1);
+  expect(textProblems(story().element())).toEqual([]);
+});
