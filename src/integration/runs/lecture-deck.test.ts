@@ -66,7 +66,7 @@ it('a lecture has named scenes, a short default deck, and a line for each change
   );
 
   const text = deck.map((slide) => slide.text).join('\n');
-  expect(deck).toHaveLength(64);
+  expect(deck).toHaveLength(65);
   expect(deck[1]?.kind).toBe('ring');
   expect(text.match(/^Level \d/gm)).toEqual(['Level 1', 'Level 6']);
   expect(text).toContain('D4 (city: Paris, plan: pro) descends from D2 (plan: pro) and D3 (city: Paris)');

@@ -23,7 +23,7 @@ export function Caption() {
       <p
         data-caption={event === undefined ? (beat?.kind ?? '') : 'event'}
         title={event === undefined ? undefined : text}
-        className={`line-clamp-3 text-pretty leading-tight [overflow-wrap:anywhere] @lg:line-clamp-2 ${
+        className={`line-clamp-3 text-balance leading-tight [overflow-wrap:anywhere] @lg:line-clamp-2 ${
           event === undefined
             ? 'text-[0.8125rem] font-semibold @md:text-[0.9375rem] @xl:text-[1.0625rem] @5xl:text-xl'
             : 'text-sm'

@@ -5,7 +5,7 @@ import { versionColourIndex, versionColours } from '../../../format/version-colo
 import type { StoryLine } from './story-lines';
 
 const RED = 'var(--bad)';
-const GREY = 'var(--ink-2)';
+const GREY = 'var(--line-strong)';
 
 /** Returns the version that a write created, or those that a get returned. */
 export function versionsOfRequest(

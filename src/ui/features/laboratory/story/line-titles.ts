@@ -29,6 +29,17 @@ const TRAFFIC_ANOMALIES: Readonly<Record<StatementOfKind<'traffic-anomaly'>['bea
   'traffic-siblings': 'Traffic: a key has siblings',
 };
 
+const COUNTED: Readonly<Record<StatementOfKind<'summarised'>['what'], string>> = {
+  requests: 'other request',
+  'blind-writes': 'more blind write',
+  hints: 'delivered hint',
+  repairs: 'repair',
+  losses: 'more lost write',
+  resurrections: 'more resurrected value',
+  recoveries: 'more recovered write',
+  purges: 'more purged tombstone',
+};
+
 const TITLES: Titles = {
   reloaded: () => 'The page was reloaded',
   'node-changed': ({ node, beat }) => node + NODE_CHANGES[beat],
@@ -98,6 +109,10 @@ export function lineTitle(beats: readonly Beat[]): string {
   const { statement } = titled.find(({ tone }) => tone === 'failure') ?? titled[0] ?? first;
   const titleOf = TITLES[statement.kind] as ((statement: Statement) => string) | undefined;
   if (titleOf !== undefined) return titleOf(statement);
+
+  // The selection in Merkle decides which round is followed, so this title names no node.
+  if (first.topic === 'anti-entropy') return 'Anti-entropy repairs replicas';
+  if (statement.kind === 'summarised') return countText(statement.count, COUNTED[statement.what]);
 
   const topic = TOPIC_TITLES[first.topic];
   if (topic === undefined) return first.text.replace(/\.$/, '');

@@ -33,8 +33,8 @@ import { captionBefore, LINE_CLASS, LineHeading, NOTE_CLASS, StepList } from './
 import { lineMark, versionsOfRequest } from './line-mark';
 import type { ShownLine } from './story-model';
 
-/** A version's name, such as D12, is never cut. */
-const MAX_NAME_CHARACTERS = 5;
+/** About this much fits on a line. If a value does not, the name of its version takes its place. */
+const LINE_CHARACTERS = 35;
 
 interface RequestLineProps {
   readonly request: RequestView;
@@ -51,6 +51,7 @@ export function RequestLine({ request, line, currentId, isLatest = false, namesK
   const { beats, steps, faults = [], mark, isLater } = line;
   const isSelected = useUiStore((ui) => ui.selectedRequest === request.request);
   const anomaly = useAnomaly(request);
+  const outcome = outcomeOf(request, anomaly);
 
   const toggle = () => {
     const { select } = useUiStore.getState();
@@ -78,10 +79,23 @@ export function RequestLine({ request, line, currentId, isLatest = false, namesK
       className={LINE_CLASS}
     >
       <LineHeading mark={mark} isOpen={isSelected} onToggle={toggle}>
-        <RequestTitle request={request} namesKey={namesKey} isLater={isLater} />
-        {!isLater && <Outcome request={request} anomaly={anomaly} />}
+        <RequestTitle
+          request={request}
+          namesKey={namesKey}
+          isLater={isLater}
+          room={LINE_CHARACTERS - outcome.word.length - outcome.hints.length}
+        />
+        {!isLater && (
+          <span
+            className={`shrink-0 text-xs ${outcome.isProblem ? 'font-semibold' : 'font-normal text-ink-2'}`}
+            title={outcome.word + outcome.rest}
+          >
+            {outcome.word}
+            <span className="sr-only">{outcome.rest}</span>
+            {outcome.hints}
+          </span>
+        )}
       </LineHeading>
-      {isSelected && <StepList steps={steps} currentId={currentId} />}
       {isExplained && (
         <div className={`${NOTE_CLASS} space-y-1 empty:hidden`}>
           <Explanation
@@ -92,9 +106,10 @@ export function RequestLine({ request, line, currentId, isLatest = false, namesK
           <Meanwhile request={request} faults={faults} />
           {(request.outcome === 'failed' || request.outcome === 'unknown') && <AdviceLine request={request} />}
           <ResolveButton request={request} />
-          {isSelected && <RequestDetails request={request} anomaly={anomaly} />}
         </div>
       )}
+      {isSelected && <StepList steps={steps} currentId={currentId} />}
+      {isSelected && !isLater && <RequestDetails request={request} anomaly={anomaly} />}
     </li>
   );
 }
@@ -139,41 +154,47 @@ export function SelectedRequest() {
   );
 }
 
-type TitleProps = Pick<RequestLineProps, 'request' | 'namesKey'> & { readonly isLater: boolean };
+type TitleProps = Pick<RequestLineProps, 'request' | 'namesKey'> & { readonly isLater: boolean; readonly room: number };
 
-/** `laptop put D2` or `phone get cart → pen`. Where room is short, a version's name is the last part to give way. */
-function RequestTitle({ request, namesKey, isLater }: TitleProps) {
+/** `laptop put D2` or `phone get cart → pen`. The value is never cut. */
+function RequestTitle({ request, namesKey, isLater, room }: TitleProps) {
   const { client, op, quorum } = request;
   const hasQuorums = useShows('quorum-fields');
   const key = useViewSelector(({ view }) => shortKey(request.key, view.versions.keys()).text);
   const value = useViewSelector(({ view }) => (isLater ? '' : valueText(request, view.versions)));
+  const name = useViewSelector(({ view }) => ownVersion(request, view.versions)?.label);
 
   const action = `${client === undefined ? '' : `${client} `}${op}${hasQuorums ? quorumOptionsText(quorum) : ''}`;
   const target = ` ${key}${op === 'put' && value !== '' ? ' =' : ''}`;
-  const result = value === '' ? '' : `${op === 'get' ? ' →' : ''} ${value}`;
+  const resultOf = (text = '') => (text === '' ? '' : `${op === 'get' ? ' →' : ''} ${text}`);
+  const result = resultOf(value);
+  const isShown =
+    value.length <= (name?.length ?? 0) + 1 || (action + (namesKey ? target : '') + result).length <= room;
+
   return (
-    <span
-      translate="no"
-      title={action + target + result}
-      className="flex min-w-0 flex-1 *:overflow-hidden *:text-ellipsis *:whitespace-pre"
-    >
-      <span>
-        <span>{action}</span>
+    <span translate="no" title={action + target + result} className="flex min-w-0 flex-1 whitespace-pre">
+      <span className="overflow-hidden text-ellipsis">
+        {action}
         <span className={namesKey ? '' : 'sr-only'}>{target}</span>
       </span>
-      <span className={value.length > MAX_NAME_CHARACTERS ? 'min-w-10 flex-1' : 'shrink-0'}>{result}</span>
+      <span className={isShown ? '' : 'sr-only'}>{result}</span>
+      {!isShown && <span>{resultOf(name)}</span>}
     </span>
   );
 }
 
+/** The result of a merge is not a version. */
+const ownVersion = (request: RequestView, versions: VersionsView) =>
+  request.op === 'get' && request.merged !== undefined ? undefined : versionsOfRequest(request, versions)[0];
+
 /** Names what a put wrote or a get returned, as captions do. Siblings are counted in the outcome. */
 function valueText(request: RequestView, versions: VersionsView): string {
-  const { op, merged, siblings = [] } = request;
+  const { op, siblings = [] } = request;
   const written = op === 'put' ? [{ dot: request.minted, value: request.value }] : [];
   const [only, ...others] = op === 'get' ? returnedVersions(request) : written;
   if (only?.value === undefined || others.length > 0) return '';
 
-  const [version] = op === 'get' && merged !== undefined ? [] : versionsOfRequest(request, versions);
+  const version = ownVersion(request, versions);
   if (version !== undefined) return unquoted(version.name);
 
   const inputs = op === 'get' ? siblings.map(({ value }) => value) : undefined;
@@ -186,22 +207,17 @@ interface NotesProps {
 }
 
 /** A word or two. The rest, such as the count of responses, is in the request's details, and is read out here. */
-function Outcome({ request, anomaly }: NotesProps) {
+function outcomeOf(request: RequestView, anomaly: Anomaly | undefined) {
   const verdict = verdictOf(request);
   const text = anomaly?.label ?? verdict.text;
-  const [word, rest] = text.split(/(?= · \d| to last-write-wins| for every node)|(?<=merged)/);
+  const [word = '', rest = ''] = text.split(/(?= · \d| to last-write-wins| for every node)|(?<=merged)/);
   const isProblem = anomaly !== undefined || verdict.tone === 'warn' || verdict.tone === 'bad';
   const hints = request.replicas.filter(
     ({ standsInFor, state }) => standsInFor !== undefined && state === 'acknowledged',
   ).length;
 
-  return (
-    <span className={`shrink-0 text-xs ${isProblem ? 'font-semibold' : 'font-normal text-ink-2'}`} title={text}>
-      {word}
-      <span className="sr-only">{rest}</span>
-      {request.op !== 'get' && request.outcome === 'ok' && !isProblem && hints > 0 && ` · ${countOf(hints, 'hint')}`}
-    </span>
-  );
+  const hasHints = request.op !== 'get' && request.outcome === 'ok' && !isProblem && hints > 0;
+  return { word, rest, isProblem, hints: hasHints ? ` · ${countOf(hints, 'hint')}` : '' };
 }
 
 /** One sentence, which is about the request's problem if it has one, and Why?. */
@@ -229,7 +245,7 @@ function RequestDetails({ request, anomaly }: NotesProps) {
   };
 
   return (
-    <>
+    <div className={`${NOTE_CLASS} space-y-1`}>
       {request.op !== 'get' && anomaly?.kind !== 'lost' && <FateLine request={request} />}
       <RequestFacts request={request} />
       <p className="flex flex-wrap gap-x-3">
@@ -238,7 +254,7 @@ function RequestDetails({ request, anomaly }: NotesProps) {
           go to {clockText(at)}
         </Button>
       </p>
-    </>
+    </div>
   );
 }
 

@@ -29,7 +29,10 @@ async function seatSteps(more = {}): Promise<ObservableLab> {
   await lab.client('phone').put(KEY, { ...more, ...seat('free', null, 80) }, { via: 'n4' });
   await lab.client('laptop').get(KEY, { via: 'n1' });
   await lab.runFor(100);
-  await lab.partition([['n1', 'n2'], ['n3', 'n4', 'n5']]);
+  await lab.partition([
+    ['n1', 'n2'],
+    ['n3', 'n4', 'n5'],
+  ]);
   await lab.client('laptop').put(KEY, { ...more, ...seat('sold', 'ben', 95) }, { via: 'n1' });
   await lab.runFor(15_000);
   await lab.client('phone').put(KEY, { ...more, ...seat('sold', 'ana', 80) }, { via: 'n4' });
@@ -118,10 +121,7 @@ it('names the keys if there are two, and keeps long names, values and sides on o
   await lab.client('phone').put('show:hamlet', 'lorem ipsum '.repeat(170));
   await lab.client('the-box-office').put('tenant/europe/west/user/17/cart', 'pen, ink, cup, hat');
   for (const item of ['pen', 'ink', 'cup', 'hat', 'map']) await lab.put('cart', item);
-  await lab.partition([
-    ['n1', 'n4'],
-    lab.config.nodes.map(({ id }) => id).filter((id) => id !== 'n1' && id !== 'n4'),
-  ]);
+  await lab.partition([['n1', 'n4'], lab.config.nodes.map(({ id }) => id).filter((id) => id !== 'n1' && id !== 'n4')]);
   await lab.client('laptop').get('cart', { via: 'n2' });
   await show(lab);
   await screenshot('story-ugly');
