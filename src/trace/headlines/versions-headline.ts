@@ -129,9 +129,9 @@ export function nodesWithAllSiblings({ key, siblings, nodes, hints }: KeyState):
     key?.holders.get(node)?.holds.includes(id) ||
     hints.some(({ holder, holds }) => holder === node && holds.includes(id));
 
-  return [...new Set([...nodes, ...hints.map(({ holder }) => holder)])]
-    .filter((node) => siblings.every(({ id }) => stores(node, id)))
-    .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+  return [...new Set([...nodes, ...hints.map(({ holder }) => holder)])].filter((node) =>
+    siblings.every(({ id }) => stores(node, id)),
+  );
 }
 
 export function discardText({

@@ -6,6 +6,8 @@ import type { ObservableLab, PlainValue } from '../../../lab/api/lab-api';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import type { ConfigInput } from '../../context/page-context';
 import { ResolveDialog } from '../../features/debugger/resolve-dialog';
+import { elementsToSvg } from '../../features/laboratory/image-export/element-to-svg';
+import { MainDiagram, useScreen } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { createLab, mount, screenshot, textProblems } from '../../testing/mount';
 import { MerkleFigure } from '../merkle/merkle-figure';
@@ -228,10 +230,7 @@ describe('a seat that was sold on both sides of a partition', () => {
     const tops = all('[data-status=sibling]').map((card) => card.getBoundingClientRect().top);
     expect(tops).toEqual([tops[0], tops[0]]);
     expect(textsOf('[data-differs]')).toEqual(CHANGES);
-    expect(textsOf('#merkle :is(h2, [data-key])')).toEqual([
-      'What n1 and n4 would find if they compared',
-      `${SEAT} D3 D2`,
-    ]);
+    expect(textsOf('#merkle :is(h2, [data-key])')).toEqual(['If n1 and n4 compared their trees', `${SEAT} D3 D2`]);
 
     const [cut] = lab.trace.latest().links.cut.values();
     useUiStore.getState().goTo({ at: cut?.since ?? lab.now() });
@@ -255,6 +254,23 @@ describe('a seat that was sold on both sides of a partition', () => {
     expect(textProblems()).toEqual([]);
   });
 
+  it.each([
+    ['clock', /n1:\d|clock/i],
+    ['label', /D1/],
+    ['ancestry', /free/],
+    ['change', /Changes|data-differs=/],
+    ['hash', /n4 [\da-f]{4}/],
+    ['keys', /n1 has D3|data-key=/],
+    ['difference-count', /1 differing key/],
+  ] as const)('has no %s in a figure or its description if a lesson hides that', async (part, pattern) => {
+    const figures = MECHANISMS.map(({ name, Figure }) => <Figure key={name} />);
+    await mount(<MainDiagram value>{figures}</MainDiagram>, { lab: await forkedSeat(), ui, size: [376, 820] });
+    await expect.poll(() => document.body.innerHTML).toMatch(pattern);
+
+    useScreen.setState({ hidden: [part] });
+    await expect.poll(() => document.body.innerHTML).not.toMatch(pattern);
+  });
+
   it('has one field on each line in Resolve', async () => {
     const lab = await forkedSeat();
     await lab.heal();
@@ -265,4 +281,19 @@ describe('a seat that was sold on both sides of a partition', () => {
     await screenshot('resolve');
     expect(textProblems()).toEqual([]);
   });
+});
+
+it.each([
+  ['n1', 'left'],
+  ['n2', 'right'],
+])('the arrow of a repair of %s points %s, also in a saved picture', async (node, side) => {
+  const lab = await createLab({ nodes: 2, n: 2 });
+  await lab.put(SEAT, 'pen');
+  await lab.wipe(node);
+  await lab.runFor(30_000);
+  await mount(<MerkleView />, { lab, ui: { selectedKey: SEAT } });
+  await expect.poll(() => all('[data-head]').map((head) => head.getAttribute('data-head'))).toEqual([side]);
+
+  const [head] = all('[data-head]');
+  expect(elementsToSvg([document.body])).toContain(`d="${head?.getAttribute('d')}"`);
 });

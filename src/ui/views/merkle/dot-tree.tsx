@@ -41,6 +41,7 @@ const ROOT = { height: 25, frame: 48 };
 const KEY_LINE = { height: 24, frame: 44 };
 const PATH_WIDTH = 2.75;
 const MAX_NODE_CHARACTERS = 7;
+const MAX_KEY_CHARACTERS = 28;
 const MAX_LABELS = 2;
 const ROOT_LOOKS: Partial<Readonly<Record<NodeState, string>>> = {
   differs: 'border-warn bg-warn font-semibold text-panel',
@@ -56,10 +57,11 @@ export function DotTree({ scene, outline = scene, focus, found, status, isStill 
     (node, side) => `${truncateMiddle(node, MAX_NODE_CHARACTERS)} ${known ? shortHashes(known)[side] : ''}`,
   );
   const rootState = treeNodeState(scene, 1);
+  const tense = found?.isRepaired && rootState === 'differs' ? 'before: ' : '';
 
   const scale = room.fontPx / FONT.small;
   const free = { width: room.width / scale, height: room.height / scale - KEY_LINE.height };
-  const rootWidth = Math.min(free.width, estimateWidth(status ?? `${mine}${theirs}`, FONT.small) + ROOT.frame);
+  const rootWidth = Math.min(free.width, estimateWidth(status ?? `${tense}${mine}${theirs}`, FONT.small) + ROOT.frame);
   const request = { scene: outline, focus, isOpened: scene.repaired !== undefined };
   const tree = layOutDots(request, { width: rootWidth, height: ROOT.height }, free);
   const layout = { ...tree, height: tree.height + KEY_LINE.height };
@@ -97,6 +99,7 @@ export function DotTree({ scene, outline = scene, focus, found, status, isStill 
           >
             {status ?? (
               <>
+                {tense && <span className="font-normal">{tense}</span>}
                 <span translate="no">{mine}</span> <Sign state={rootState} /> <span translate="no">{theirs}</span>
               </>
             )}
@@ -125,7 +128,11 @@ interface KeyLineProps {
 
 function KeyLine({ found: { key, held, isRepaired }, tree, leaf }: KeyLineProps) {
   const heldWidth = estimateWidth(held.flatMap(heldWords).join(' '), FONT.small) + KEY_LINE.frame;
-  const name = fitText((characters) => truncateMiddle(key, characters), tree.width - heldWidth, FONT.small);
+  const name = fitText(
+    (characters) => truncateMiddle(key, Math.min(characters, MAX_KEY_CHARACTERS)),
+    tree.width - heldWidth,
+    FONT.small,
+  );
   const width = Math.min(tree.width, estimateWidth(name, FONT.small) + heldWidth);
   const bucket = tree.nodes.find(({ id }) => id === leaf);
   const x = clamp((bucket ? centreOf(bucket.box).x : 0) - width / 2, 0, tree.width - width);

@@ -42,7 +42,7 @@ export function MerkleFigure() {
       <FigureFrame
         title="How replicas find their differences"
         description={`A Merkle tree with ${countOf(config.merkleBuckets, 'bucket')}: ${status}`}
-        note={problem ?? survey?.problems[0] ?? INTRODUCTION}
+        note={<SteadyNote text={problem ?? survey?.problems[0] ?? INTRODUCTION} />}
         isLoading={pending}
       >
         {(room) => <DotTree scene={blank} status={status} room={room} />}
@@ -54,14 +54,14 @@ export function MerkleFigure() {
   const key = hidden.includes('keys') ? undefined : foundKey(shown, scene, view);
   const both = scene.pair.map((node) => truncateMiddle(node, MAX_NODE_CHARACTERS)).join(' and ');
   const isForecast = differsAt(scene, 1) || shown.moving === undefined;
-  const state = isForecast ? `What ${both} would find if they compared` : `The trees of ${both} after the repair`;
+  const state = isForecast ? `If ${both} compared their trees` : `${both} after the repair`;
   const hasRoot = !hidden.includes('tree') && !hidden.includes('root');
 
   return (
     <FigureFrame
       title={round === undefined ? state : `${both} compare their trees`}
       description={`${hasRoot ? describeTree(scene) : `Merkle trees of ${both}`}.${key ? describeKey(key, scene) : ''}`}
-      note={!hidden.some((part) => NOTE_PARTS.includes(part)) && noteText(shown)}
+      note={!hidden.some((part) => NOTE_PARTS.includes(part)) && <SteadyNote text={noteText(shown, key)} />}
       isLoading={pending}
     >
       {(room) => (
@@ -69,6 +69,11 @@ export function MerkleFigure() {
       )}
     </FigureFrame>
   );
+}
+
+/** Always takes two lines, so that the tree keeps its size from step to step. */
+function SteadyNote({ text }: { readonly text: string }) {
+  return <span className="block min-h-[2lh]">{text}</span>;
 }
 
 const blankScene = (depth: number): TreeScene => ({
@@ -111,10 +116,14 @@ function describeKey({ key, held, isRepaired }: FoundKey, { pair }: TreeScene): 
   return ` ${key} ${isRepaired ? 'is repaired' : 'differs'}: ${sides.join(', ')}.`;
 }
 
-function noteText(shown: ShownMerkle): string {
+function noteText(shown: ShownMerkle, key: FoundKey | undefined): string {
   const { round, moving, survey, comparison } = shown;
   const headline = headlineOf(shown, false);
   if (headline === undefined) return '';
+  if (round !== undefined && key?.isRepaired)
+    return 'These hashes led to the key that differed. Both replicas now store the same versions of it.';
+  if (headline.kind === 'differ')
+    return `They would skip the hashes that match, and follow the others to ${countOf(headline.differing, 'differing key')}.`;
   if (round !== undefined || headline.kind !== 'agree') return `${merkleHeadlineText(headline)}.`;
 
   const match = (moving && repairsText(moving)) || `${merkleHeadlineText(headline)}.`;

@@ -168,14 +168,14 @@ export function layOutMerkle(request: MerkleRequest, room: Size): MerkleLayout {
   };
 }
 
-const DOT = { least: 4, most: 9, pitch: 22, mostRow: 64 };
+const DOT = { least: 4, most: 9, mostRow: 64 };
 
-/** Lays out a tree of dots below a root of the size `root`. It always fits into `room`. */
+/** Lays out the path to one bucket as dots, below a root of the size `root`. It always fits into `room`. */
 export function layOutDots(request: TreeRequest, root: Size, room: Size): TreeLayout {
   const { depth } = request.scene;
   const rowHeight = clamp((room.height - root.height) / depth, 0, DOT.mostRow);
   const side = clamp(rowHeight - 1, DOT.least, DOT.most);
-  const branch = expand(request, Math.max(depth + 1, Math.floor(room.width / DOT.pitch)));
+  const branch = expand(request, depth + 1);
   return placeTree(branch, depth, { root, node: { width: side, height: side }, rowHeight, width: room.width });
 }
 

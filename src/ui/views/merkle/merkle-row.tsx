@@ -25,12 +25,13 @@ export function MerkleRow() {
   // Under traffic, the replicas would agree and await a write in turn, several times a second.
   const isKeepingUp = (found.kind === 'agree' || found.kind === 'writing') && isLoaded(view);
 
-  const differs = round === undefined ? found.kind === 'differ' : view.merkle.differed.has(round.round);
+  const walked = round && view.merkle.differed.get(round.round);
+  const differs = round === undefined ? found.kind === 'differ' : walked !== undefined;
   const calmColour = found.kind === 'agree' || isKeepingUp ? 'var(--ok)' : 'var(--line-strong)';
   const state = isKeepingUp ? 'Only writes in flight differ' : findingText(found);
 
   return (
-    <RowContent finding={round === undefined ? state : roundText(round)}>
+    <RowContent finding={round === undefined ? state : roundText(round, walked?.outcome === 'exchanged')}>
       <g fill="none" strokeLinecap="round" strokeLinejoin="round">
         <path d={TREE} stroke="var(--line-strong)" />
         {differs && <path d={DIFFERING_PATH} stroke="var(--warn)" strokeWidth="2.5" />}
@@ -40,9 +41,10 @@ export function MerkleRow() {
   );
 }
 
-function roundText({ node, peer, keysDiffering }: MerkleRoundView): string {
+function roundText({ node, peer, keysDiffering }: MerkleRoundView, hasEnded: boolean): string {
   const both = pairByName([node, peer]).join(' and ');
-  return `${both} ${keysDiffering === 0 ? 'compare their trees' : `repair ${countOf(keysDiffering, 'key')}`}`;
+  if (keysDiffering === 0) return `${both} compare their trees`;
+  return `${both} ${hasEnded ? 'have repaired' : 'repair'} ${countOf(keysDiffering, 'key')}`;
 }
 
 function findingText(found: ReplicaDifferences): string {

@@ -3,7 +3,7 @@ import { pathThrough } from '../picture/picture-layout';
 import { centreOf } from '../ring/geometry/label-placement';
 import type { Point } from '../ring/geometry/ring-geometry';
 import type { PlacedNode, TreeLayout } from './merkle-layout';
-import { isAboveRepair, isAhead, levelOf, type TreeScene, treeNodeState } from './merkle-scene';
+import { differsAt, isAboveRepair, isAhead, levelOf, type TreeScene, treeNodeState } from './merkle-scene';
 
 interface TreeBranchesProps {
   readonly scene: TreeScene;
@@ -13,9 +13,9 @@ interface TreeBranchesProps {
 }
 
 const FAINT = 'var(--line-strong)';
-const FAINT_OPACITY = 0.55;
+const FAINT_OPACITY = 0.65;
 /** Branches that would be closer than this are drawn as one. */
-const MIN_PITCH = 4;
+const MIN_PITCH = 3.5;
 
 export function TreeBranches({ scene, layout: { nodes, levels }, pathWidth }: TreeBranchesProps) {
   const folded = nodes.filter(({ id, isExpanded }) => !isExpanded && levelOf(id) < scene.depth);
@@ -23,17 +23,14 @@ export function TreeBranches({ scene, layout: { nodes, levels }, pathWidth }: Tr
   return (
     <g strokeWidth={pathWidth / 3}>
       {folded.map((node) => {
-        const state = treeNodeState(scene, node.id);
         const edges = edgesBelow(centreOf(node.box), node, levels.slice(levelOf(node.id) + 1));
+        const lit = edges.filter(({ id }) => differsAt(scene, id));
+        const dots = edges.map(({ to }) => `M${to.x} ${to.y}h0.01`).join('');
         return (
-          <g
-            key={node.id}
-            data-subtree={node.id}
-            data-part={state === 'matches' ? 'skipped' : undefined}
-            stroke={state === 'differs' ? 'var(--warn)' : FAINT}
-          >
-            <path d={edges.map(pathThrough).join('')} strokeOpacity={FAINT_OPACITY} />
-            <path d={edges.map(([, { x, y }]) => `M${x} ${y}h0.01`).join('')} strokeWidth={1.15 * pathWidth} />
+          <g key={node.id} stroke={FAINT}>
+            <path d={pathOf(edges)} strokeOpacity={FAINT_OPACITY} />
+            <path d={dots} strokeWidth={1.15 * pathWidth} />
+            {lit.length > 0 && <path d={pathOf(lit)} stroke="var(--warn)" strokeOpacity={FAINT_OPACITY} />}
           </g>
         );
       })}
@@ -65,26 +62,31 @@ function litColour(scene: TreeScene, id: number): string | undefined {
   return isAboveRepair(scene, id) ? 'var(--ok)' : undefined;
 }
 
-type Span = Pick<PlacedNode, 'left' | 'right'>;
+/** The line to the tree node `id`. */
+interface Edge {
+  readonly id: number;
+  readonly from: Point;
+  readonly to: Point;
+}
 
-/** The edges of a full binary tree from `top` down through the y of each of `levels`. */
-function edgesBelow(
-  top: Point,
-  { left, right }: Span,
-  levels: readonly number[],
-): readonly (readonly [Point, Point])[] {
+type Subtree = Pick<PlacedNode, 'id' | 'left' | 'right'>;
+
+const pathOf = (edges: readonly Edge[]): string => edges.map(({ from, to }) => pathThrough([from, to])).join('');
+
+/** The edges of a full binary tree, down through the y of each of `levels`. */
+function edgesBelow(from: Point, { id, left, right }: Subtree, levels: readonly number[]): readonly Edge[] {
   const [y, ...lower] = levels;
   if (y === undefined) return [];
 
   const middle = (left + right) / 2;
-  if (middle - left < MIN_PITCH) return [[top, { x: middle, y: lower.at(-1) ?? y }]];
+  if (middle - left < MIN_PITCH) return [{ id, from, to: { x: middle, y: lower.at(-1) ?? y } }];
 
   const halves = [
-    { left, right: middle },
-    { left: middle, right },
+    { id: 2 * id, left, right: middle },
+    { id: 2 * id + 1, left: middle, right },
   ];
   return halves.flatMap((half) => {
-    const child = { x: (half.left + half.right) / 2, y };
-    return [[top, child] as const, ...edgesBelow(child, half, lower)];
+    const to = { x: (half.left + half.right) / 2, y };
+    return [{ id: half.id, from, to }, ...edgesBelow(to, half, lower)];
   });
 }

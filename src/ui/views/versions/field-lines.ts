@@ -1,5 +1,5 @@
 // Chooses and shortens the fields that the boxes of a key's versions list. All boxes list the same fields.
-import { truncateMiddle } from '../../../base/text/truncate';
+import { truncateEnd, truncateMiddle } from '../../../base/text/truncate';
 import type { ValueSummary } from '../../../trace/events/event';
 import { fieldsOf, isFieldChanged } from '../../../trace/facts/value-fields';
 import { valueLabel } from '../../../trace/text/value-label';
@@ -72,7 +72,7 @@ export function fieldLinesOf(
       const lines = rows.map(({ path, cells }): FieldLine => {
         const cell = cells[i];
         const isChanged = changed.includes(path);
-        const name = fitText((length) => truncateMiddle(path, length), nameWidth - NAME_GAP, room.fontSize);
+        const name = fitText((length) => shortName(path, paths, length), nameWidth - NAME_GAP, room.fontSize);
         if (cell === undefined) return { path, name, isChanged, text: isChanged ? 'removed' : '–' };
 
         const text = fitText((length) => fieldText(cell, cells, length), room.width - nameWidth, room.fontSize);
@@ -84,6 +84,15 @@ export function fieldLinesOf(
       return [version.id, { lines, rest, nameWidth }];
     }),
   );
+}
+
+/** A nested field first loses its path. A name loses its end, unless only that tells it from the `others`. */
+function shortName(path: string, others: readonly string[], characters: number): string {
+  if (path.length <= characters) return path;
+
+  const shorten = (name: string) => truncateEnd(name.slice(name.lastIndexOf('.') + 1), characters);
+  const isAmbiguous = others.some((other) => other !== path && shorten(other) === shorten(path));
+  return isAmbiguous ? truncateMiddle(path, characters) : shorten(path);
 }
 
 function restText(unlisted: number, changed: number): string | undefined {

@@ -35,7 +35,7 @@ const NOTABLE: Partial<Readonly<Record<VersionStatus, { tag: string; look: strin
   lost: { tag: 'lost', look: LOST_LOOK },
   reaped: { tag: 'purged', look: 'border-dotted border-line-strong bg-panel' },
 };
-const MIN_SHRINK = 0.85;
+const VALUE_EM = { least: 0.86, most: 1.15 };
 const WORD_GAP = 5;
 /** The share of a row's heading that its clock may take. */
 const CLOCK_SHARE = 0.55;
@@ -59,11 +59,11 @@ export function FigureCard({ version, box, shape, model, fields, clock, timestam
   // A label is never cut. It shrinks a little, and otherwise leaves the version's name to stand alone.
   const line = { width: shape === 'chip' ? headingWidth : width, fontSize: FONT.small };
   const text = version.value === undefined ? '✝ deleted' : valueText(model.key, version, line);
-  const shrink = Math.min(1, line.width / estimateWidth(text, FONT.small));
-  const value = (shape !== 'chip' || shrink >= MIN_SHRINK) && (
+  const valueEm = Math.min(shape === 'card' ? VALUE_EM.most : 1, line.width / estimateWidth(text, FONT.small));
+  const value = (shape !== 'chip' || valueEm >= VALUE_EM.least) && (
     <span
       translate="no"
-      style={{ fontSize: `${shrink}em` }}
+      style={{ fontSize: `${valueEm}em` }}
       className={`block font-semibold text-(--version) ${isStruck ? 'line-through' : ''}`}
     >
       {text}
@@ -98,7 +98,9 @@ export function FigureCard({ version, box, shape, model, fields, clock, timestam
           </b>
         )}{' '}
         {shape === 'chip' ? value : <span className="text-ink-2">{writer}</span>}{' '}
-        {tag && <b className={`ml-auto font-semibold ${isStruck ? 'text-bad' : ''}`}>{tag}</b>}{' '}
+        {tag && (
+          <b className={`font-semibold ${shape === 'row' ? '' : 'ml-auto'} ${isStruck ? 'text-bad' : ''}`}>{tag}</b>
+        )}{' '}
         {shape === 'row' && <div className="ml-auto">{order}</div>}
       </div>{' '}
       {shape === 'row' && value}

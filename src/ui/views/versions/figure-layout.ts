@@ -43,6 +43,9 @@ const HEIGHT = { row: 46, chip: 26 } as const;
 const WIDTH = { alone: 230, paired: 300, leastRow: 250, mostRow: 460 } as const;
 const GAP = { track: 12, least: 20, most: 60, row: 5, trunk: 30 } as const;
 const MAX_RANKS = 4;
+const MAX_ROWS = 6;
+/** With room for fewer rows, their parent is left out. */
+const MIN_ROWS_BELOW_PARENT = 5;
 
 export function layOutFigure(request: FigureRequest, room: Size): FigureLayout {
   return request.featured.length > 2 ? layOutRows(request, room) : layOutGraph(request, room);
@@ -136,7 +139,8 @@ function arrowBetween(parent: Box, child: Box, gap: number): readonly Point[] {
 function layOutRows({ versions, featured }: FigureRequest, room: Size): FigureLayout {
   const pitchOf = (shape: keyof typeof HEIGHT) => HEIGHT[shape] + GAP.row;
   const childrenOf = ({ id }: VersionNode) => featured.filter(({ parents }) => parents.includes(id));
-  const hasRoomForParent = room.height >= (1 + Math.min(featured.length, 5)) * pitchOf('chip');
+  const wanted = Math.min(featured.length, MAX_ROWS);
+  const hasRoomForParent = room.height >= (1 + Math.min(wanted, MIN_ROWS_BELOW_PARENT)) * pitchOf('chip');
   const parent = hasRoomForParent
     ? versions.findLast((version) => !featured.includes(version) && childrenOf(version).length > 1)
     : undefined;
@@ -145,9 +149,9 @@ function layOutRows({ versions, featured }: FigureRequest, room: Size): FigureLa
   const left = parent ? GAP.trunk : 0;
   const capacity = (shape: keyof typeof HEIGHT) =>
     Math.max(1, Math.floor((room.height - top + GAP.row) / pitchOf(shape)));
-  const shape = capacity('row') >= featured.length ? 'row' : 'chip';
-  const columns = parent || capacity(shape) >= featured.length ? 1 : 2;
-  const places = Math.min(featured.length, columns * capacity(shape));
+  const shape = capacity('row') >= wanted ? 'row' : 'chip';
+  const columns = parent || capacity(shape) >= wanted ? 1 : 2;
+  const places = Math.min(wanted, columns * capacity(shape));
   const shown = places < featured.length ? featured.slice(1 - places) : featured;
 
   const width = Math.min(room.width, columns * WIDTH.mostRow);
@@ -168,6 +172,6 @@ function layOutRows({ versions, featured }: FigureRequest, room: Size): FigureLa
 
   const last = boxAt(places - 1);
   const count = featured.length - shown.length;
-  const layout = { width, height: bottomOf(last), cards, arrows, fieldLines: 0, isCrowded: shape === 'chip' };
+  const layout = { width, height: bottomOf(last), cards, arrows, fieldLines: 0, isCrowded: !hasRoomForParent };
   return count > 0 ? { ...layout, more: { count, box: last } } : layout;
 }

@@ -11,7 +11,9 @@ import { describeFate } from './version-text';
 const MAX_NAMED = 3;
 
 const namesOrCount = (names: readonly string[], plural: string): string =>
-  names.length > MAX_NAMED ? `${names.length} ${plural}` : joinWithAnd(names);
+  names.length > MAX_NAMED
+    ? `${names.length} ${plural}`
+    : joinWithAnd(names.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true })));
 
 const nameOf = ({ label, value }: VersionNode): string => (value === undefined ? `The tombstone ${label}` : label);
 

@@ -27,7 +27,7 @@ import {
 } from './version-text';
 import { mayBeUntraced } from './versions-model';
 
-const MAX_KEY_CHARACTERS = 20;
+const MAX_KEY_CHARACTERS = 18;
 const MAX_DESCRIBED = 6;
 /** The note would give away what these parts show. */
 const NOTE_PARTS: readonly DiagramPart[] = ['status', 'label', 'comparison', 'ancestry', 'timestamp', 'headline'];
@@ -92,7 +92,10 @@ function orderOf(version: VersionNode, shown: readonly VersionNode[], { followed
   const neither = { clock: undefined, timestamp: undefined };
   if (isOrderedByTimestamp(model.settings)) {
     if (version.writtenMs === undefined || hidden.includes('timestamp')) return neither;
-    return { ...neither, timestamp: clockText(Math.round(version.writtenMs * 1000)) };
+
+    const textOf = ({ writtenMs = 0 }: VersionNode, digits: 3 | 6) => clockText(Math.round(writtenMs * 1000), digits);
+    const isClose = shown.some((other) => other !== version && textOf(other, 3) === textOf(version, 3));
+    return { ...neither, timestamp: textOf(version, isClose ? 6 : 3) };
   }
   if (hidden.includes('clock')) return neither;
 
@@ -165,20 +168,33 @@ function Graph({ scene, room }: { readonly scene: Scene; readonly room: FigureRo
   );
 }
 
+const EMPTY_HEIGHT = 210;
+
 /** The outline of a fork. `caveat` says why the key may have versions all the same. */
 function EmptyFigure({ title, caveat }: { readonly title: string; readonly caveat?: string }) {
   const hasNote = useHiddenParts().length === 0;
 
   return (
     <FigureFrame title={title} description="No version is known yet." note={caveat || (hasNote && INTRODUCTION)}>
-      {() => (
-        <svg aria-hidden viewBox="0 0 344 210" fill="none" stroke="var(--line-strong)" className="size-full">
+      {({ height }) => (
+        <svg
+          aria-hidden
+          viewBox={`0 0 344 ${EMPTY_HEIGHT}`}
+          fill="none"
+          stroke="var(--line-strong)"
+          className="size-full"
+        >
           <path d="M150 82L108 128M194 82L236 128" strokeWidth="1.5" strokeLinecap="round" />
           <g strokeDasharray="5 5" strokeWidth="1.25">
             <rect x="107" y="10" width="130" height="66" rx="10" />
             <rect x="30" y="134" width="130" height="66" rx="10" />
             <rect x="184" y="134" width="130" height="66" rx="10" />
           </g>
+          {height >= EMPTY_HEIGHT && (
+            <text x="172" y="48" textAnchor="middle" fontSize="14" fill="var(--ink-2)" stroke="none">
+              no version yet
+            </text>
+          )}
         </svg>
       )}
     </FigureFrame>

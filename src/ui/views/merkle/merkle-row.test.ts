@@ -1,0 +1,57 @@
+// The Merkle row reads only the trace, and the figure reads the nodes. They must come to the same result.
+import { expect, it } from 'vitest';
+import { pick, randomStream } from '../../../base/random';
+import { create } from '../../../lab/node-lab';
+import { replicaDifferences } from '../../../trace/facts/replica-differences';
+
+const MODES = [{}, { consistency: 'cp' }, { conflicts: 'last-write-wins' }, { versioning: 'plain' }] as const;
+
+it.each(MODES)(
+  'the trace shows a difference exactly if Merkle roots differ, with %j',
+  { tags: 'long' },
+  async (mode) => {
+    const random = randomStream(1, 'replica differences');
+    const lab = await create({ ...mode, tombstoneGraceMs: 5000 }, { seed: 1 });
+    const nodes = lab.config.nodes.map(({ id }) => id);
+    const key = () => pick(random, ['a', 'b', 'c']);
+    const put = () => lab.client(pick(random, ['phone', 'laptop'])).put(key(), random.integer(0, 9));
+    const actions: readonly (() => Promise<unknown>)[] = [
+      put,
+      put,
+      () => lab.client('phone').get(key()),
+      () => lab.client('phone').delete(key()),
+      () => lab.partition([random.sample(nodes, 2)]),
+      () => lab.heal(),
+      () => lab.wipe(pick(random, nodes)),
+      () => lab.runFor(8000),
+    ];
+
+    const seen = new Set<string>();
+    for (let step = 0; step < 150; step++) {
+      await pick(random, actions)();
+      await lab.runFor(100);
+      const { result } = await lab.inspect({ kind: 'Merkle', changes: [], nodes });
+      const { kind } = replicaDifferences(lab.trace.latest());
+      expect(kind === 'differ' || kind === 'writing', `step ${step}`).toBe(result.differingCount > 0);
+      seen.add(kind);
+    }
+    expect([...seen]).toEqual(expect.arrayContaining(['agree', 'differ']));
+    await lab.close();
+  },
+);
+
+it('tells a write on its way from one that a replica has missed, and says when the trace cannot tell', async () => {
+  const lab = await create({ nodes: 3 }, { seed: 1 });
+  const found = () => replicaDifferences(lab.trace.latest());
+  await lab.setLink('n1', 'n3', { latency: 80 });
+  await lab.put('cart', 'pen', { via: 'n1' });
+  expect(found()).toEqual({ kind: 'writing' });
+
+  await lab.kill('n3');
+  await lab.runFor(100);
+  expect(found()).toEqual({ kind: 'differ', keys: 1, obstacle: { kind: 'down', node: 'n3' } });
+
+  await lab.load({ durationMs: 100, trace: 'counts' });
+  expect(found()).toEqual({ kind: 'untraced' });
+  await lab.close();
+});
