@@ -177,7 +177,7 @@ test('siblings that differ only beyond their previews look different, and a clic
     for (const qty of [2, 3]) await lab.put('order', { note: 'fragile '.repeat(40), qty });
   });
   await showVersions(page);
-  await expect(page.locator('[data-version] [data-differs]')).toHaveText(['qty: 2', 'qty: 3']);
+  await expect(page.locator('[data-version] [data-field=qty]')).toHaveText(['qty 2', 'qty 3']);
   await page.locator('[data-version]').last().click();
   await expect(page.getByRole('region', { name: 'Selected version' })).toContainText('fragile ","qty":3}');
 

@@ -255,7 +255,7 @@ describe('a seat that was sold on both sides of a partition', () => {
   });
 
   it.each([
-    ['clock', /n1:\d|clock/i],
+    ['clock', /n4:0|clock/i],
     ['label', /D1/],
     ['ancestry', /free/],
     ['change', /Changes|data-differs=/],

@@ -51,7 +51,7 @@ export function MerkleFigure() {
   }
 
   const scene = inNameOrder(shown.scene);
-  const key = hidden.includes('keys') ? undefined : foundKey(shown, scene, view);
+  const key = hidden.includes('keys') || hidden.includes('label') ? undefined : foundKey(shown, scene, view);
   const both = scene.pair.map((node) => truncateMiddle(node, MAX_NODE_CHARACTERS)).join(' and ');
   const isForecast = differsAt(scene, 1) || shown.moving === undefined;
   const state = isForecast ? `If ${both} compared their trees` : `${both} after the repair`;

@@ -1,5 +1,6 @@
 // The Merkle row reads only the trace, and the figure reads the nodes. They must come to the same result.
 import { expect, it } from 'vitest';
+import { labTime } from '../../../base/ids';
 import { pick, randomStream } from '../../../base/random';
 import { create } from '../../../lab/node-lab';
 import { replicaDifferences } from '../../../trace/facts/replica-differences';
@@ -45,10 +46,11 @@ it('tells a write on its way from one that a replica has missed, and says when t
   const found = () => replicaDifferences(lab.trace.latest());
   await lab.setLink('n1', 'n3', { latency: 80 });
   await lab.put('cart', 'pen', { via: 'n1' });
-  expect(found()).toEqual({ kind: 'writing' });
+  const meanwhile = lab.trace.copyAtIndex(lab.trace.indexAfter(labTime(50_000)));
+  expect(replicaDifferences(meanwhile)).toEqual({ kind: 'writing' });
 
   await lab.kill('n3');
-  await lab.runFor(100);
+  await lab.put('cart', 'ink', { via: 'n1' });
   expect(found()).toEqual({ kind: 'differ', keys: 1, obstacle: { kind: 'down', node: 'n3' } });
 
   await lab.load({ durationMs: 100, trace: 'counts' });

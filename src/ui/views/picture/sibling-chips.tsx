@@ -6,6 +6,7 @@ import { versionLabel } from '../../../trace/text/version-label';
 import { Popover } from '../../components/popover';
 import { WholeValue } from '../../components/whole-value';
 import { useViewSelector } from '../../context/lab-context';
+import { useHiddenParts } from '../../session/use-screen';
 import { estimateWidth, FONT } from './picture-layout';
 import { markDifferences } from './value-change';
 import { valueText } from './value-text';
@@ -33,19 +34,22 @@ const CHIP_FRAME = 24;
 const WRAPPED_LINES = 1.6;
 
 export function SiblingChips(props: SiblingChipsProps) {
-  const { keyName, siblings, others = [], comparedWith = [], width, isOutdated, word = '' } = props;
+  const { keyName, siblings, others = [], comparedWith, width, isOutdated, word = '' } = props;
   const history = useViewSelector(({ view }) => view.versions.get(keyName));
+  const hasNames = !useHiddenParts().includes('label');
   const values = [...others, ...siblings].map(({ value }) => value);
-  const rivals = comparedWith.map(({ value }) => value);
+  const rivals = comparedWith?.map(({ value }) => value) ?? [];
   const isSummary = siblings.length === 0 || siblings.length > MAX_CHIPS;
   const room = (width - estimateWidth(word, FONT.small)) / (isSummary ? 1 : siblings.length) - CHIP_FRAME;
 
   const chipOf = (sibling: Sibling) => {
-    const { name } = versionLabel(history, sibling, values);
-    const prefix = { text: name === undefined ? '' : `${name} `, isMarked: false };
+    const { name, isWhole } = versionLabel(history, sibling, values);
+    // A list of many keys would say D1 on every line, so there a whole value stands alone.
+    const isNamed = name !== undefined && hasNames && (comparedWith !== undefined || !isWhole);
+    const prefix = { text: isNamed ? `${name} ` : '', isMarked: false };
     const line = { width: room - estimateWidth(prefix.text, FONT.large), fontSize: FONT.large };
     const text = valueText(history, sibling, line, values);
-    const fits = name === undefined || estimateWidth(prefix.text + text, FONT.small) <= WRAPPED_LINES * room;
+    const fits = !isNamed || estimateWidth(prefix.text + text, FONT.small) <= WRAPPED_LINES * room;
     return { name, pieces: [prefix, ...(fits ? markDifferences(text, sibling.value, rivals) : [])] };
   };
   const summary = { text: siblings.length === 0 ? 'no value' : `${siblings.length} siblings`, isMarked: false };

@@ -21,6 +21,7 @@ export function VersionChip({ name, pieces, width, className, children }: Versio
 
   return (
     <span
+      title={text}
       style={versionVariables(name === undefined ? undefined : versionColourIndex(name))}
       className={`flex min-h-[1.75em] min-w-0 items-center justify-between gap-[0.35em] rounded-[0.42em] border-[0.09em] px-[0.45em] font-semibold text-(--version) ${VERSION_LOOK} ${className}`}
     >

@@ -141,7 +141,11 @@ export function VersionBox(props: VersionBoxProps) {
           {tag}
         </span>{' '}
       </span>
-      {changes ? <MarkedItems text={value.text} changes={changes} /> : <Value {...props} hasValue={hasValue} />}
+      {changes ? (
+        <MarkedItems text={value.text} width={value.width} changes={changes} />
+      ) : (
+        <Value {...props} hasValue={hasValue} />
+      )}
       {clock && ' '}
       {clock}
       {timestamp && (
@@ -248,6 +252,7 @@ function Tombstone({ version, model }: Pick<VersionBoxProps, 'version' | 'model'
 
 interface MarkedItemsProps {
   readonly text: string;
+  readonly width: number;
   readonly changes: ItemChanges;
 }
 
@@ -260,7 +265,7 @@ function describeChanges({ added, removed, returned, lost }: ItemChanges, hidesE
     .join(' ');
 }
 
-function MarkedItems({ text, changes: { added, removed, returned, lost } }: MarkedItemsProps) {
+function MarkedItems({ text, width, changes: { added, removed, returned, lost } }: MarkedItemsProps) {
   const mark = (item: string) => (
     <mark key={item} className="rounded-sm bg-bad font-bold text-bg ring-2 ring-bad">
       {item}
@@ -271,7 +276,7 @@ function MarkedItems({ text, changes: { added, removed, returned, lost } }: Mark
     <>
       <span
         translate="no"
-        className="w-full shrink-0 rounded-[0.42em] border-[0.09em] border-current bg-(--version-soft) px-[0.45em] leading-7 font-semibold text-(--version)"
+        className={`w-full shrink-0 rounded-[0.42em] border-[0.09em] border-current bg-(--version-soft) px-[0.45em] leading-7 font-semibold text-(--version) ${estimateWidth(text, FONT.large) > width ? 'text-xs' : ''}`}
       >
         {text.split(ITEM_SEPARATOR).map((part) => (returned.includes(part) ? mark(part) : part))}
       </span>
