@@ -165,7 +165,7 @@ test('a client’s put waits for its get, a double click sends one, and Give up 
   await expect(next(page)).toContainText('Next: laptop’s put of “Bob”, after laptop’s get.');
   await runFor(page, 200);
   await expect(client(page)).toContainText(/laptop has context .* from its last put/);
-  await expect(page.locator('[data-replica]')).toHaveText(['Bob', 'Bob', 'Bob']);
+  await expect(page.locator('[data-replica]')).toHaveText([/ Bob$/, / Bob$/, / Bob$/]);
   expect(await inPage(page, (lab) => lab.commandLog().length)).toBe(3);
 
   await inPage(page, (lab) => lab.pauseNode('n2'));
@@ -205,7 +205,7 @@ test('Undo names its fault, each queued Undo acts, and a write withdraws it', as
   await runCommand(page, 'Crash n2');
   await expect(button(page, 'Undo crash n2')).toBeVisible();
   await showTab(page, 'Versions');
-  await expect(button(page, 'Undo crash n2')).toHaveText('Undo'); // the small ring has no room for more
+  await expect(button(page, 'Undo crash n2')).toHaveText('Undo');
   await putByHand(page, 'cart:alice', 'typo');
   await expect(button(page, 'Undo crash n2')).toBeHidden();
   await runCommand(page, 'Undo last fault');

@@ -1,6 +1,6 @@
 // A demonstration that is improvised on the page, and then sent as a link, an embed or slides.
 import type { Locator, Page } from '@playwright/test';
-import { client, inPage, openQuiet, ringLink } from './support/lab-page';
+import { client, inPage, openAddNode, openQuiet, ringLink } from './support/lab-page';
 import { expect, test } from './support/test';
 
 const button = (scope: Page | Locator, name: string) => scope.getByRole('button', { name, exact: true });
@@ -171,7 +171,7 @@ test('a node that is added during a partition joins the chosen side', { tag: '@n
   await openPaused(page);
   await inPage(page, (lab) => lab.partition([['n1', 'n2']]));
   const add = async (name: string) => {
-    await button(page, 'Add node').click();
+    await openAddNode(page);
     await page.getByLabel('Name', { exact: true }).fill(name);
     await expect(page.getByLabel('Rack')).toBeHidden();
     await page.getByLabel('Side of the partition').selectOption('Side A');
@@ -195,5 +195,5 @@ test('on a phone, both clients write without leaving the picture', { tag: '@nigh
   await button(client(page), 'Client: phone via auto').click();
   await page.getByRole('menuitemcheckbox', { name: 'laptop' }).click();
   await button(client(page), 'Put').click();
-  await expect(page.locator('[data-ring-client]')).toContainText([/^laptop.*cup.*got.*ink/, /^phone.*ink/]);
+  await expect(page.locator('[data-ring-client]')).toContainText([/^laptop put D2.*also\s+got D1/, /^phone put D1/]);
 });

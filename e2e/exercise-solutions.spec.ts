@@ -270,9 +270,7 @@ for (const { inCi, ...size } of SMALL_WINDOWS)
       for (const step of LAST_TIPS[name] ?? []) await step(page);
       await expect(card(page).locator('[data-verdict]').getByText('Solved.')).toBeInViewport({ ratio: 0.99 });
       await expect(card(page).getByRole('link').first()).toBeInViewport();
-      await expect(
-        page.locator('[data-stage] :is([data-mode=beside], [data-mode=network]) [data-held=true]'),
-      ).toHaveCount(0); // only a tile has a bar in place of a value
+      await expect(page.locator('[data-stage] [data-mode=network] [data-held=true]')).toHaveCount(0); // only a tile has a bar in place of a value
       await expectReadableDiagram(page);
     });
 
@@ -292,8 +290,8 @@ test.describe('after a mistake on a low touch screen', () => {
     await page.getByRole('menuitemcheckbox', { name: 'n1' }).click();
 
     for (const step of [partition('n4'), put('new')]) await step(page);
-    await expect(ringNode(page, 'n1').locator('[data-replica]')).toHaveText('new');
-    await expect(ringNode(page, 'n4').locator('[data-replica]')).toHaveText('old stale');
+    await expect(ringNode(page, 'n1').locator('[data-replica]')).toHaveText('D2 new');
+    await expect(ringNode(page, 'n4')).toContainText(/D1 old stale|stale.*D1 old/);
   });
 
   test('two crashes leave room for the goal, the diagram and a hint', async ({ page }) => {

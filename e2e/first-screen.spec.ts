@@ -40,7 +40,7 @@ test('a first visit shows a welcome card and at most 37 controls; controls revea
     await expect(welcome.getByRole('button', { name })).toBeVisible();
   await expect(page.getByRole('img', { name: /^Ring of 5 nodes[^.]*\.$/ })).toBeVisible();
   for (const node of ['n1', 'n3', 'n4']) await expect(nodeRow(page, node)).toContainText('no value yet');
-  for (const node of ['n2', 'n5']) await expect(nodeRow(page, node)).toContainText('0 keys');
+  for (const node of ['n2', 'n5']) await expect(nodeRow(page, node)).toContainText('not a replica');
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
   await expect.poll(() => inPage(page, (lab) => lab.now())).toBeGreaterThan(0);
   const controls = await visibleControls(page);

@@ -63,8 +63,8 @@ test('the grid shows a put, the news of a crash and a block that is cut off', as
   await expect(grid(page)).toHaveAccessibleName(/running: 70/);
   await click(page, 'Put');
   await expect(grid(page)).toHaveAccessibleName(/home replica: 3/);
-  await click(page, 'Show the hash ring');
-  await click(page, 'Show the grid');
+  await click(page, 'Enlarge the hash ring');
+  await click(page, 'Shrink the hash ring');
   await expect(liveNodes(page).filter({ hasText: 'pen' })).toHaveCount(3);
 
   await showTab(page, 'Gossip');

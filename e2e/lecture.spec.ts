@@ -2,7 +2,6 @@
 import type { Page } from '@playwright/test';
 import {
   chooseVia,
-  clickOnRing,
   client,
   clientTab,
   createLab,
@@ -15,6 +14,7 @@ import {
   putByHand,
   ringNode,
   runCommand,
+  showNodeDetails,
   showTab,
   stageView,
 } from './support/lab-page';
@@ -121,7 +121,7 @@ async function giveLecture(page: Page): Promise<readonly Moment[]> {
     await idle(5000);
     await get('cart:alice', /both|siblings/);
     await put('cart:alice', ['pen', 'cup', 'hat', 'mug']);
-    await expect(page.locator('[data-replica=n1]')).toHaveText('pen, cup, hat, mug');
+    await expect(page.locator('[data-replica=n1]')).toHaveText(/^D\d pen, cup, hat, mug$/);
   });
 
   await test.step('failure detection', async () => {
@@ -329,7 +329,7 @@ test('on a playing clock, each view draws what its caption or the user names', a
   await showTab(page, 'Overview');
   await expect(ringNode(page, 'n3')).toBeVisible();
   await expect(page.getByRole('complementary', { name: 'node', exact: true })).toBeHidden();
-  await clickOnRing(page, ringNode(page, 'n3').getByText('n3', { exact: true }));
+  await showNodeDetails(page, 'n3');
   await expect(page.getByRole('complementary', { name: 'node', exact: true })).toBeVisible();
   await page.keyboard.press('Escape');
 

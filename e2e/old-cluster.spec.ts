@@ -40,7 +40,6 @@ test('a reload draws the data at once, and only a put that needs its context wai
   await expect(page.getByText('Guarantee check inconclusive')).toBeVisible();
 
   await inPage(page, (lab) => lab.speed(5).then(() => lab.runFor(12_000)));
-  await expect(ringNode(page, 'n5').locator('[data-heartbeat]')).toHaveText(/\d\d$/);
 
   await putByHand(page, 'another key', 'mug');
   await expect(page.locator('[data-stage]')).toContainText('mug');

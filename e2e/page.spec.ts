@@ -16,6 +16,7 @@ import {
   ringLink,
   ringNode,
   showDetails,
+  showNodeDetails,
   showTab,
   showVersions,
   stageView,
@@ -87,6 +88,7 @@ test('the details of a paused node say since when it is paused', { tag: '@nightl
   await putByHand(page, 'cart', 'pen');
   await nodeName(page, 'n1').click();
   await page.getByRole('menuitem', { name: 'Pause n1' }).click();
+  await showNodeDetails(page, 'n1');
   await expect(page.getByText(/^paused since/)).toBeVisible();
 });
 

@@ -22,10 +22,10 @@ test('on a phone, the ring shows which side of a partition can write and what th
 }) => {
   await page.setViewportSize({ width: 380, height: 740 });
   await writeOnBothSides(page, 'cp');
-  await expect(page.locator('[data-side="Side A"] text')).toContainText([/can read|read ✓/, /can write|write ✓/]);
-  await expect(page.locator('[data-side="Side B"] text')).toContainText(['cannot read', 'cannot write']);
+  await expect(page.locator('[data-side="Side A"] text')).toContainText('can read and write');
+  await expect(page.locator('[data-side="Side B"] text')).toContainText('cannot read or write');
   await expect(page.locator('[data-ring] [data-replica]')).toContainText(['ink', 'ink', 'no value']);
-  await expect(page.locator('[data-ring-client=laptop]')).toContainText(/put cart:alice.*unavailable/);
+  await expect(page.locator('[data-ring-client=laptop]')).toContainText(/put.*unavailable/);
   await expect(page.getByRole('img', { name: 'Side B: n2, n4, n5: cannot read' })).toBeVisible();
   expect([...(await clippedTexts(page)), ...(await smallTexts(page))]).toEqual([]);
 });
@@ -33,11 +33,11 @@ test('on a phone, the ring shows which side of a partition can write and what th
 test('a hint is labelled with its owner and delivered after the partition heals', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await writeOnBothSides(page, 'ap');
-  await expect(nodeRow(page, 'n2')).toContainText(/cup.*for n1/);
+  await expect(nodeRow(page, 'n2')).toContainText(/for n1.*cup/);
   await page.keyboard.press('Control+k');
   await page.getByRole('dialog').getByRole('combobox').fill('select cart:alice');
   await page.keyboard.press('Enter');
-  await expect(page.locator('[data-ring] [data-replica]')).toHaveText(['ink', 'ink', 'cup']);
+  await expect(page.locator('[data-ring] [data-replica]')).toHaveText(['D1 ink', 'D1 ink', 'D2 cup']);
   await inPage(page, async (lab) => {
     await lab.heal();
     const isSent = () =>

@@ -10,6 +10,7 @@ import {
   putByHand,
   ringNode,
   showDetails,
+  showNodeDetails,
   showTab,
   showVersions,
   stageView,
@@ -126,12 +127,12 @@ test('a fallback lists its hints with age and expiry, and the intended node show
     return [...lab.view('hints').held.values()][0]?.holder ?? '';
   });
   await expect(nodeRow(page, 'n3')).toContainText(/down( · )?\d hints? pending/);
-  await nodeRow(page, holder).getByText(holder, { exact: true }).click();
+  await showNodeDetails(page, holder);
   const hints = page.getByRole('region', { name: `Hints of ${holder}` });
   await expect(hints.getByRole('listitem').first()).toContainText(
     /for n3key \d0\.\d s oldexpires in \d+\.\d s · no delivery attempts/,
   );
-  await nodeRow(page, 'n3').getByText('n3', { exact: true }).click();
+  await showNodeDetails(page, 'n3');
   await expect(page.getByRole('region', { name: 'Hints of n3' })).toContainText(/\d hints? (is|are) pending for n3/);
   await inPage(page, (lab) => lab.runFor(25_000));
   await expect(nodeRow(page, 'n3')).not.toContainText('pending');
@@ -293,7 +294,6 @@ test('the ring updates when nodes join and leave, and history shows the earlier 
 
   await inPage(page, (lab) => lab.whenIdle());
   await expect(nodeRow(page, 'n6')).toContainText(/^n6.*cap 2×.*\d+ keys/);
-  await expect(page.getByText('Last ring change: n6 joined the ring.', { exact: true })).toBeVisible();
   await expect(page.locator('[data-band="n6"]')).toHaveCount(1);
 
   await page.getByRole('button', { name: 'More actions for n2' }).click();

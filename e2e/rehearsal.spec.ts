@@ -7,6 +7,7 @@ import {
   clientTab,
   inPage,
   liveNodes,
+  openAddNode,
   openPage,
   operations,
   putByHand,
@@ -144,7 +145,7 @@ for (const speed of ['quickly', 'slowly'] as const)
       await expect.poll(causes).toContain('anti-entropy');
 
       await showTab(page, 'Overview');
-      await click('Add node');
+      await openAddNode(page);
       await click('Add the node');
       await expect(liveNodes(page)).toHaveCount(6);
       await expect.poll(() => inPage(page, (lab) => lab.view('ring').changes.length)).toBe(1);

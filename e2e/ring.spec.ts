@@ -56,7 +56,7 @@ test('a write to a dead replica shows a timer, then a labelled hint, while the W
     await lab.runFor(60);
   });
   const slots = page.locator('[data-ring-client=phone] [data-slot]');
-  await expect(slots).toHaveText(['n1 ✓', 'n4 ✓', '…']);
+  await expect(slots).toHaveText(['n1✓', 'n4✓', '…']);
   await expect.poll(() => drawnTexts(page)).toContainEqual(expect.stringMatching(/^n3: \d+ ms left$/));
   await inPage(page, (lab) => lab.runFor(45));
   await expect.poll(() => drawnTexts(page)).toEqual(expect.arrayContaining(['hint for n3', 'pen, cup']));
@@ -64,7 +64,7 @@ test('a write to a dead replica shows a timer, then a labelled hint, while the W
   await expect(ringNode(page, 'n2')).toHaveAttribute('data-emphasis', 'active');
   await expect(ringNode(page, 'n5')).not.toHaveAttribute('data-emphasis', 'active');
   await inPage(page, (lab) => lab.runFor(100));
-  await expect(slots).toHaveText(['n1 ✓', 'n4 ✓', 'n2 ✓']);
+  await expect(slots).toHaveText(['n1✓', 'n4✓', 'n2✓']);
 });
 
 test('a partition opens a gap that closes again, and cards show what differs and open the whole value', async ({
@@ -79,7 +79,11 @@ test('a partition opens a gap that closes again, and cards show what differs and
     await lab.client('laptop').put('cart:alice', { name: 'Alice', qty: 3, city: 'Oslo' }, { via: 'n4' });
     await lab.runFor(300);
   });
-  await expect(page.locator('[data-ring] [data-replica]')).toHaveText([/qty: 2/, /qty: 3/, /qty: 3/]);
+  await expect(page.locator('[data-ring] [data-replica]')).toHaveText([
+    'D1 Alice, 2, Oslo',
+    'D2 Alice, 3, Oslo',
+    'D2 Alice, 3, Oslo',
+  ]);
   const [upper, lower] = await Promise.all(
     ['A', 'B'].map((side) => page.locator(`[data-region="Side ${side}"]`).boundingBox()),
   );
@@ -89,7 +93,7 @@ test('a partition opens a gap that closes again, and cards show what differs and
   const colourOf = (part: Locator) => part.evaluate((element) => getComputedStyle(element).color);
   const [two, three] = await Promise.all(['n1', 'n4'].map((node) => colourOf(page.locator(`[data-replica=${node}]`))));
   expect(two).not.toBe(three);
-  expect(await colourOf(page.locator('[data-ring-client=laptop]').getByTitle(/^(?!laptop).*qty: 3/))).toBe(three);
+  expect(await colourOf(page.locator('[data-ring-client=laptop]').getByText('D2'))).toBe(three);
 
   await page.locator('[data-replica=n4]').click();
   await expect(page.getByRole('dialog', { name: 'Values on n4' })).toContainText(/Alice.*3.*Oslo/s);
@@ -116,7 +120,7 @@ test('the hash ring names the key’s owners, and takes the stage on a click and
 
   await page.getByRole('button', { name: 'Enlarge the hash ring' }).click();
   await expect.poll(() => ringDiameter(page)).toBeGreaterThanOrEqual(350);
-  await expect(page.locator('[data-ring] [data-replica]')).toHaveText(['pen', 'pen', 'pen']);
+  await expect(page.locator('[data-ring] [data-replica]')).toHaveText(['D1 pen', 'D1 pen', 'D1 pen']);
   const chip = page.locator('[data-ring] [data-replica] [title=pen], [data-ring] [data-replica][title=pen]').first();
   const colourOf = (element: typeof chip) => element.evaluate((each) => getComputedStyle(each).color);
   expect(await colourOf(chip), 'beside the nodes’ colours, values have none').toBe(
@@ -137,7 +141,7 @@ test('the hash ring names the key’s owners, and takes the stage on a click and
   await expect.poll(() => ringDiameter(page)).toBeLessThan(150);
 });
 
-test('the two clients start with different values and replicas, and each card has a heartbeat', {
+test('the two clients start with different values and replicas', {
   tag: '@nightly',
 }, async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
@@ -151,16 +155,13 @@ test('the two clients start with different values and replicas, and each card ha
     );
   }
   await inPage(page, (lab) => lab.runFor(3000));
-  await expect(page.locator('[data-replica=n4]')).toHaveText(['pen, ink', 'pen, cup']);
-  await expect(page.locator('[data-heartbeat]:not([data-heartbeat="0"])')).toHaveCount(5);
+  await expect(page.locator('[data-replica=n4]')).toHaveText(['D1 pen, ink', 'D2 pen, cup']);
 
   await runCommand(page, 'Projector on');
   await expect.poll(() => cardFontPx(page)).toBeGreaterThanOrEqual(20);
 });
 
-test('on a phone, a card keeps a key count of three digits beside its heartbeat', { tag: '@nightly' }, async ({
-  page,
-}) => {
+test('on a phone, a card keeps a key count of three digits', { tag: '@nightly' }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 700 });
   await openQuiet(page);
   await inPage(page, async (lab) => {

@@ -9,6 +9,7 @@ import {
   inPage,
   lasso,
   nodeRow,
+  openAddNode,
   openQuiet,
   operations,
   showDetails,
@@ -93,7 +94,7 @@ test('every step of the documented tour works', async ({ page }) => {
   await expect(page.locator('[data-version][data-status=current]')).toContainText('left, right');
   await showTab(page, 'Overview');
 
-  await tourButton(page, 'Add node').click();
+  await openAddNode(page);
   await page.getByRole('button', { name: 'Add the node' }).click();
   await inPage(page, (lab) => lab.whenIdle());
   await expect(page.getByText('n6 joined the ring')).toBeVisible();

@@ -162,6 +162,16 @@ export async function lasso(page: Page, nodes: readonly string[]): Promise<void>
   await page.keyboard.up('Shift');
 }
 
+export async function showNodeDetails(page: Page, node: string): Promise<void> {
+  await nodeName(page, node).click();
+  await page.getByRole('menuitem', { name: 'Show details' }).click();
+}
+
+export async function openAddNode(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Cluster', exact: true }).click();
+  await page.getByRole('menuitem', { name: 'Add a node…' }).click();
+}
+
 export async function chooseVia(page: Page, via: string): Promise<void> {
   await client(page).getByRole('button', { name: /via/ }).click();
   await page

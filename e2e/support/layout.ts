@@ -56,16 +56,5 @@ export const coveredNodes = (page: Page): Promise<readonly string[]> =>
     }),
   );
 
-/** Returns the nodes whose cards the named menu overlaps. */
-export const nodesUnder = (page: Page, name: string): Promise<readonly string[]> =>
-  page.getByRole('menu', { name }).evaluate((element) => {
-    const menu = element.getBoundingClientRect();
-    return [...document.querySelectorAll('[data-ring] [data-node]')].flatMap((node) => {
-      const { left, right, top, bottom } = node.getBoundingClientRect();
-      const isUnder = left < menu.right && menu.left < right && top < menu.bottom && menu.top < bottom;
-      return isUnder ? [node.getAttribute('data-node') ?? '?'] : [];
-    });
-  });
-
 export const horizontalOverflow = (page: Page): Promise<number> =>
   page.evaluate(() => Math.max(0, document.documentElement.scrollWidth - window.innerWidth));

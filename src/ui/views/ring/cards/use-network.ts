@@ -86,10 +86,10 @@ export function useNetwork(
     sides: gaps.length === 0 ? [] : sides,
     reserved: layout.panels.map(({ heading }) => heading),
   }).filter(({ from, to }) => hub === undefined || from === hub || to === hub);
-  // Suspicion across a partition or between regions is expected, so it is drawn only for the focused node.
+  // An arrow across a partition would look like a message. Between regions, only the focused node's are drawn.
   const suspicions = (hasBeliefs ? suspicionLines(geometry.boxes, view, focus) : []).filter(
     ({ believer, subject }) =>
-      subject === focus || !inDifferentGroups(frame.mode === 'regions' ? datacenters : sides, believer, subject),
+      !inDifferentGroups(frame.mode === 'regions' && subject !== focus ? datacenters : sides, believer, subject),
   );
 
   const fontPx = layout.card?.fontPx ?? frame.stage.fontPx;

@@ -1,7 +1,8 @@
-// The outline of a client, with its request in words for screen readers.
+// The outline of a client, with its request in words for screen readers. Unlike a card it does not glide, because
+// on its way it would pass other clients' arrows.
 
 import type { ReactNode } from 'react';
-import { boxStyle, CARD_FRAME } from '../cards/card-text';
+import { boxStyle } from '../cards/card-text';
 import type { Box } from '../geometry/label-placement';
 import { type ClientAnnotation, describeClient } from '../scene/annotations';
 
@@ -36,7 +37,7 @@ export function ClientFrame({ client, box, fontPx, isActive, notes = [], childre
       data-part="request"
       aria-hidden={client === undefined || undefined}
       aria-current={isActive || undefined}
-      className={`${CARD_FRAME} flex-col justify-center rounded-[1.25em] border px-[0.75em] ${colours} ${client ? '' : 'pointer-events-none!'}`}
+      className={`absolute flex flex-col leading-tight whitespace-nowrap justify-center rounded-[1.25em] border px-[0.75em] ${colours} ${client ? 'pointer-events-auto' : ''}`}
       style={boxStyle(box, fontPx)}
     >
       {description && <p role="img" aria-label={description} className="sr-only" />}

@@ -103,11 +103,7 @@ function RequestArrow({
   const across = { x: (tip.y - neck.y) / 2, y: (neck.x - tip.x) / 2 };
   const head = `M${tip.x} ${tip.y}L${neck.x + across.x} ${neck.y + across.y}L${neck.x - across.x} ${neck.y - across.y}Z`;
   return (
-    <g
-      data-request-arrow={name}
-      data-part="request"
-      className="*:ease-in-out motion-safe:*:transition-[d] motion-safe:*:duration-700"
-    >
+    <g data-request-arrow={name} data-part="request">
       <path d={routePath([...route.slice(0, -1), neck])} fill="none" stroke={colour} strokeWidth="2" />
       <path d={head} fill={colour} />
     </g>

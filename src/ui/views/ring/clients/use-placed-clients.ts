@@ -41,6 +41,7 @@ export function usePlacedClients(
   const { frame, scene, network, view } = layer;
   const isSpelledOut = useScreen(({ guide }) => guide !== undefined);
   const hasWhy = useContext(OnStage) && !isSpelledOut;
+  const names = useUiStore((ui) => ui.clients);
   const idle = useIdleClients(layer, clients);
   const fontPx = pillFontPx(network.fontPx);
   const hasPills = frame.stage.hasClients && frame.stage.shape === 'plain' && frame.mode !== 'regions';
@@ -55,10 +56,10 @@ export function usePlacedClients(
         hasWhy,
         isBrief: i > 0 && clients.length > MAX_FULL_PILLS,
       });
-      return { name: client.name, client, forms, ...surroundingsOf(layer, client.node, undefined) };
+      return { name: client.name, client, forms, ...surroundingsOf(layer, client.node, false) };
     }),
-    ...idle.map(({ name, node, position }) => {
-      return { name, client: undefined, forms: idleForms(name, fontPx), ...surroundingsOf(layer, node, position) };
+    ...idle.map(({ name, node }) => {
+      return { name, client: undefined, forms: idleForms(name, fontPx), ...surroundingsOf(layer, node, true) };
     }),
   ].filter(() => hasPills);
 
@@ -66,7 +67,7 @@ export function usePlacedClients(
     requests: pills.map(({ forms, client, ...rest }) => ({ ...rest, sizes: forms.map(({ lines, ...size }) => size) })),
     space: spaceOf(layer, headings, fontPx),
   });
-  const places = useMemo(() => steadyPlaces(input.requests, input.space), [input]);
+  const places = useMemo(() => steadyPlaces(input.requests, input.space, names), [input, names]);
   if (frame.stage.shape === 'wide') return contextCards(layer, clients);
 
   return pills.flatMap(({ name, client, forms }, i) => {
@@ -75,11 +76,16 @@ export function usePlacedClients(
   });
 }
 
-/** Pills choose in the order of their names, so that they do not swap places. In a crowd, the first request goes first. */
-function steadyPlaces(requests: readonly (PillRequest & { readonly name: string })[], space: PillSpace) {
+/** Pills choose in the order of the form's `names`, so that they do not swap places. In a crowd, the first request goes first. */
+function steadyPlaces(
+  requests: readonly (PillRequest & { readonly name: string })[],
+  space: PillSpace,
+  names: readonly string[],
+) {
   const order = sort(
     range(requests.length),
     (i) => requests[i]?.target === undefined,
+    (i) => names.indexOf(requests[i]?.name ?? ''),
     (i) => requests[i]?.name,
   );
   const byName = placePills(permute(requests, order), space);
@@ -102,16 +108,12 @@ function useIdleClients({ frame, scene, view }: LayerProps, clients: readonly Cl
     return via === undefined ? key?.replicas.home.find((node) => isResponsive(view, node)) : nodeId(via);
   };
   return names
-    .map((name, i) => ({
-      name,
-      node: frame.sides.length > 0 ? entryOf(name) : undefined,
-      position: i / Math.max(1, names.length - 1),
-    }))
-    .filter(({ name }) => !clients.some((client) => client.name === name));
+    .filter((name) => !clients.some((client) => client.name === name))
+    .map((name) => ({ name, node: entryOf(name) }));
 }
 
-/** An idle client has a `position` along its lane, from 0 to 1. */
-function surroundingsOf({ frame, network }: LayerProps, node: NodeId | undefined, position: number | undefined) {
+/** An idle client waits at the end of its lane that is nearer to its node. */
+function surroundingsOf({ frame, network }: LayerProps, node: NodeId | undefined, isIdle: boolean) {
   const panel = network.panels.find(({ group }) => node !== undefined && group.nodes.includes(node));
   const whole = diagramBounds(frame.layout);
   const top = frame.mode === 'network' ? frame.stage.network.y : whole.y;
@@ -120,15 +122,16 @@ function surroundingsOf({ frame, network }: LayerProps, node: NodeId | undefined
   // A card grows downwards, so a pill lines up with its first two lines.
   const anchorOf = (box: Box) => centreOf({ ...box, height: Math.min(box.height, cardHeight(1, network.fontPx)) });
 
-  const target = position === undefined ? network.nodes.find((each) => each.node === node)?.box : undefined;
-  if (target !== undefined) return { bounds, target, home: anchorOf(target) };
+  const target = network.nodes.find((each) => each.node === node)?.box;
+  if (target !== undefined && !isIdle) return { bounds, target, home: anchorOf(target) };
 
   const anchors = network.nodes
     .filter((each) => panel?.group.nodes.includes(each.node) ?? true)
     .map(({ box }) => anchorOf(box));
   const axis = network.lanes[0]?.edge === 'top' ? 'x' : 'y';
   const [first = 0, last = 0] = extent(anchors, (anchor) => anchor[axis]);
-  return { bounds, target, home: { x: bounds.x, y: bounds.y, [axis]: first + (position ?? 0) * (last - first) } };
+  const end = target !== undefined && anchorOf(target)[axis] > (first + last) / 2 ? last : first;
+  return { bounds, target: undefined, home: { x: bounds.x, y: bounds.y, [axis]: end } };
 }
 
 function spaceOf(

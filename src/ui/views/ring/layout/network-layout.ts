@@ -64,11 +64,12 @@ const MAX_FEATURED = 12;
 /** In units of the preferred font size. */
 const PANEL_EM = { gap: 0.9, heading: 1.5, padding: 0.6, tightPadding: 0.35 };
 /** In units of a pill's font size. An area of at least `roomyArea` has a lane for wider pills. */
-const LANE_EM = { left: 9.9, roomyLeft: 14, roomyArea: 56, top: 5, lowTop: 3.6 };
+const LANE_EM = { left: 9.9, roomyLeft: 14, roomyArea: 60, top: 5, lowTop: 3.6 };
 /** In the units of a card size's cost. Without a lane, a client takes whatever room the nodes leave. */
 const LANE_COSTS = { left: 0, top: 0.25, none: 3 };
 /** An area that is lower or narrower than this many lines of text has tight panels. */
 const TIGHT_AREA_EM = 24;
+const LINE_CLEARANCE_SHARE = 0.3;
 const LOW_AREA_EM = 18;
 
 /** Tries ever smaller cards for all nodes, then tiles with cards for ever fewer featured nodes. Always succeeds. */
@@ -265,8 +266,11 @@ function divide(request: NetworkRequest, attempt: Attempt) {
 
     const isAtTop = axis === 'x' || i === 0;
     const hasFooter = isPartition && isAtTop;
-    const y = box.y + (hasFooter ? Math.max(0, padding - headroom) : strip);
-    const inner = { ...insetBox(box, padding, 0), y, height: box.height - strip - padding };
+    // A side with room to spare keeps its nodes away from the line, where messages are lost.
+    const slack = (extent - (needs[i] ?? 0)) * LINE_CLEARANCE_SHARE;
+    const clearance = isPartition && !isAtTop && group.nodes.length > 2 ? slack : 0;
+    const y = box.y + (hasFooter ? Math.max(0, padding - headroom) : strip + clearance);
+    const inner = { ...insetBox(box, padding, 0), y, height: box.height - strip - padding - clearance };
     return {
       group,
       box: hasFooter ? { ...box, y: box.y - headroom, height: box.height + headroom } : box,

@@ -41,7 +41,7 @@ const FONT_PX = { least: 13, most: 25, largeType: 20 };
 /** The font grows by 1 px for this many px of the stage's mean side. */
 const STAGE_PX_PER_FONT_PX = { pair: 37, network: 40, ring: 46 };
 /** A stage whose font would have at least this size has a laptop's font. */
-const NEARLY_LAPTOP_FONT_PX = 15;
+const NEARLY_LAPTOP_FONT_PX = { network: 13.5, ring: 15 };
 /** In px at the default text size. */
 const TOOLBAR = { height: 48, smallHeight: 34, width: 420, noticeWidth: 260, noticeHeight: 42 };
 const TOOLBAR_COLUMNS = { none: 0, heal: 42, full: 80 };
@@ -62,7 +62,7 @@ function styleOf({ width, height, textScale, isCompact, isPair, ring }: StageReq
   const least = isLargeType && width > 500 ? FONT_PX.largeType : FONT_PX.least;
   const subject = ring === 'none' ? 'network' : 'ring';
   const grown = Math.sqrt(width * height) / STAGE_PX_PER_FONT_PX[isPair ? 'pair' : subject];
-  const wanted = grown < NEARLY_LAPTOP_FONT_PX || isPair ? grown : Math.max(grown, LAPTOP_FONT_PX);
+  const wanted = grown < NEARLY_LAPTOP_FONT_PX[subject] || isPair ? grown : Math.max(grown, LAPTOP_FONT_PX);
 
   return { fontPx: clamp(wanted, least, FONT_PX.most * textScale), isLargeType, shape: isPair ? 'wide' : 'plain' };
 }

@@ -34,7 +34,7 @@ export function RingLinks({ links, hovered, intent, threatened, scale }: RingLin
           key={link.id}
           data-link={link.id}
           data-cut={link.cut}
-          stroke={`color-mix(in srgb, var(--line-strong) ${link.isIdle && links.length > MAX_BOLD_LINKS ? 24 : 85}%, transparent)`}
+          stroke={`color-mix(in srgb, var(--line-strong) ${link.isIdle && links.length > MAX_BOLD_LINKS ? 24 : 100}%, transparent)`}
           style={{ cursor: 'pointer' }}
         >
           <LinkStroke
