@@ -3,6 +3,7 @@
 import { type NodeId, usFromMs } from '../../base/ids';
 import type { Settings } from '../events/event';
 import { isResponsive } from '../facts/faults';
+import { nodesRemovedBy } from '../projections/ring';
 import { cutsBySender } from '../views/cut-matrix';
 import type { ClusterView, MemberStatusView, SuspicionView } from '../views/views';
 
@@ -27,6 +28,12 @@ export interface Belief extends MemberStatusView {
 export const MAX_FULLY_MONITORED = 64;
 /** After a suspicion ends, the view keeps showing it for this many suspicion timeouts. */
 const RECENT_TIMEOUTS = 2;
+
+/** Membership tables omit removed nodes. */
+export function gossipingNodes({ view, nodes }: Pick<GossipState, 'view' | 'nodes'>): readonly NodeId[] {
+  const removed = nodesRemovedBy(view.ring.changes);
+  return nodes.filter((node) => !removed.has(node));
+}
 
 /** Returns the running peers' membership entries for `subject`, omitting peers that do not monitor it. */
 export function peerEntriesFor({ view, at, nodes, settings }: GossipState, subject: NodeId): readonly Belief[] {

@@ -1,8 +1,6 @@
 // The model of the Gossip view: whose heartbeat it follows, its headline, and the round of messages that it draws.
-import type { NodeId } from '../../../base/ids';
-import type { Focus, GossipState } from '../../../trace/headlines/gossip-focus';
+import { type Focus, type GossipState, gossipingNodes } from '../../../trace/headlines/gossip-focus';
 import { type GossipHeadline, gossipHeadline } from '../../../trace/headlines/gossip-headline';
-import { nodesRemovedBy } from '../../../trace/projections/ring';
 import { gossipSender, gossipSubject } from '../../selectors/subject';
 import type { ViewChoices } from '../../state/view-choices';
 import type { Moment } from '../common/moment';
@@ -19,12 +17,6 @@ export interface GossipModel {
   readonly focus: Focus;
   readonly headline: GossipHeadline;
   readonly round: Round | undefined;
-}
-
-/** Membership tables omit removed nodes. */
-export function gossipingNodes({ view, nodes }: Pick<Moment, 'view' | 'nodes'>): readonly NodeId[] {
-  const removed = nodesRemovedBy(view.ring.changes);
-  return nodes.filter((node) => !removed.has(node));
 }
 
 /** Returns undefined for a cluster without nodes. */

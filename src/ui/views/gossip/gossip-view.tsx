@@ -5,7 +5,7 @@ import { type MouseEvent, memo, type ReactNode, useContext, useEffect, useMemo, 
 import { isLargeCluster } from '../../../base/cluster-size';
 import { type NodeId, nodeId } from '../../../base/ids';
 import type { DiagramPart } from '../../../course/parts';
-import { type Focus, type GossipState, unreachedBy } from '../../../trace/headlines/gossip-focus';
+import { type Focus, type GossipState, gossipingNodes, unreachedBy } from '../../../trace/headlines/gossip-focus';
 import { gossipDetailText, gossipHeadlineText } from '../../../trace/headlines/gossip-headline';
 import { HeartbeatHistory } from '../../../trace/log/heartbeat-history';
 import type { SuspicionsView } from '../../../trace/views/views';
@@ -30,7 +30,7 @@ import { useTheme } from '../common/use-theme';
 import { useOmittedParts, ViewFrame } from '../common/view-frame';
 import { MAX_NODES_WITH_LINKS } from '../ring/geometry/ring-geometry';
 import { GossipMatrix } from './gossip-matrix';
-import { gossipingNodes, gossipModel } from './gossip-model';
+import { gossipModel } from './gossip-model';
 import { describeRestart, describeVerdict, GossipNetwork } from './gossip-network';
 import type { Round } from './gossip-rounds';
 import { HeartbeatChart } from './heartbeat-chart';

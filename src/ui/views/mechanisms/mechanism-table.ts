@@ -13,6 +13,10 @@ export const MECHANISM_PARTS: Readonly<Partial<Record<Mechanism, MechanismParts>
     Row: prefetchedComponent(async () => (await import('./ring-row')).RingRow),
     Figure: prefetchedComponent(async () => (await import('./walk-figure')).WalkFigure),
   },
+  gossip: {
+    Row: prefetchedComponent(async () => (await import('../gossip/gossip-row')).GossipRow),
+    Figure: prefetchedComponent(async () => (await import('../gossip/gossip-figure')).GossipFigure),
+  },
   versions: {
     Row: prefetchedComponent(async () => (await import('../versions/versions-row')).VersionsRow),
     Figure: prefetchedComponent(async () => (await import('../versions/versions-figure')).VersionsFigure),

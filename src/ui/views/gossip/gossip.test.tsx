@@ -1,0 +1,149 @@
+// The row, the figure and the full view of gossip, with friendly and with ugly data.
+// @module-tag long
+import { describe, expect, it } from 'vitest';
+import type { DiagramPart } from '../../../course/parts';
+import type { ObservableLab } from '../../../lab/api/lab-api';
+import type { ConfigInput } from '../../context/page-context';
+import { MainDiagram, useScreen } from '../../session/use-screen';
+import { createLab, mount, textProblems } from '../../testing/mount';
+import { GossipFigure } from './gossip-figure';
+import { GossipRow } from './gossip-row';
+
+const ROOMS = [
+  { width: 376, height: 410 },
+  { width: 450, height: 340 },
+  { width: 390, height: 170 },
+  { width: 700, height: 190 },
+];
+
+const all = (selector: string, within: ParentNode = document) => [...within.querySelectorAll(selector)];
+const finding = () => document.querySelector('[data-finding]')?.textContent;
+const description = () => document.querySelector('figure [role=img]')?.ariaLabel;
+const tableOf = (node: string) => all(`#room-376 [data-heard-by=${node}] [data-tone]`).map((cell) => cell.textContent);
+const names = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, i) => `n${from + i}`);
+
+async function started(config: ConfigInput = {}): Promise<ObservableLab> {
+  const lab = await createLab({ antiEntropy: false, ...config });
+  await lab.runFor(2000);
+  return lab;
+}
+
+/** Mounts the row, and the figure in every room. */
+async function mountAll(lab: ObservableLab, isLesson = false): Promise<void> {
+  const strip = (
+    <div className="flex h-full flex-col flex-wrap content-start bg-panel">
+      <div className="grid text-sm" style={{ width: 376, padding: '4px 12px', gridTemplateColumns: '56px 1fr' }}>
+        {!isLesson && <GossipRow />}
+      </div>
+      {ROOMS.map((room) => (
+        <div key={room.width} id={`room-${room.width}`} className="border border-line" style={room}>
+          <GossipFigure />
+        </div>
+      ))}
+    </div>
+  );
+  await mount(<MainDiagram value={isLesson}>{strip}</MainDiagram>, { lab, window: [1530, 460] });
+}
+
+function expectAllToFit(): void {
+  expect(textProblems()).toEqual([]);
+  const overflowing = all('figure [role=img], [data-finding]').filter(
+    (box) => box.scrollWidth > box.clientWidth + 1 || box.scrollHeight > box.clientHeight + 2,
+  );
+  expect(overflowing.map((box) => box.closest('[id]')?.id)).toEqual([]);
+}
+
+describe('the row and the figure', () => {
+  it('follow a partition, a crash inside it and the heal', async () => {
+    const lab = await started();
+    await mountAll(lab);
+    expect(finding()).toBe('All nodes consider each other up');
+
+    await lab.partition([['n1', 'n2']]);
+    await lab.runFor(3000);
+    await expect.poll(finding).toBe('No node has noticed the partition yet');
+    await expect.poll(() => all('#room-376 [data-part=silence]').length).toBe(12);
+
+    await lab.runFor(25_000);
+    await expect.poll(finding).toBe('Each side has marked the other down');
+    await expect.poll(() => tableOf('n1').join()).toMatch(/^\d\d,\d\d(,✕.[12]){3}$/);
+    expect(description()).toContain('n3 has marked n1, n2 down.');
+    expectAllToFit();
+
+    await lab.kill('n4');
+    await expect.poll(finding).toBe('n4 is down; its side has not noticed');
+    expect(all('figure')[0]).toHaveTextContent('its side has not noticed');
+    expectAllToFit();
+
+    await lab.heal();
+    await lab.runFor(25_000);
+    await expect.poll(finding).toBe('n4 is marked down by 4 nodes');
+  });
+
+  const LONG_NAMES = ['frankfurt-rack-1', 'frankfurt-rack-2', 'singapore-rack-1', 'singapore-rack-2'];
+
+  it.each<[string, ConfigInput, string[][], string]>([
+    ['3 nodes', { nodes: 3 }, [['n2']], 'n2 is running, but marked down'],
+    ['n1 and n4 against the rest', { consistency: 'cp' }, [['n1', 'n4']], 'Each side has marked the other down'],
+    [
+      '8 nodes on three sides',
+      { nodes: 8 },
+      [
+        ['n1', 'n4', 'n7'],
+        ['n2', 'n8'],
+      ],
+      'Each side has marked the others down',
+    ],
+    ['a node alone on a third side', {}, [['n1', 'n2'], ['n3']], 'Nodes on several sides are marked down'],
+    ['four-digit counters', { gossipIntervalMs: 25 }, [['n1', 'n2']], 'Each side has marked the other down'],
+    [
+      'long names',
+      { nodes: LONG_NAMES.map((id) => ({ id })) },
+      [LONG_NAMES.slice(2)],
+      'Each side has marked the other down',
+    ],
+    ['16 nodes', { nodes: 16 }, [names(3, 8)], 'Each side has marked the other down'],
+    ['64 nodes', { nodes: 64 }, [names(1, 20), names(21, 40)], 'Each side has marked the others down'],
+  ])('fit with %s', async (_, config, sides, expected) => {
+    const lab = await started(config);
+    await lab.partition(sides);
+    await lab.runFor(5000);
+    await mountAll(lab);
+    expectAllToFit();
+
+    await lab.runFor(25_000);
+    await expect.poll(finding).toBe(expected);
+    expectAllToFit();
+  });
+
+  it('summarise 1,000 nodes, and say what the row cannot tell', async () => {
+    const lab = await createLab({ nodes: 1000, antiEntropy: false, suspectAfterMs: 3000 });
+    await lab.kill('n700');
+    await mountAll(lab);
+    expect(finding()).toBe('Too many nodes to check every table');
+    expect(description()).toMatch(/^n700 crashed .* no node has marked it down/);
+    expectAllToFit();
+
+    const informed = () =>
+      lab.events({ kind: 'VerdictLearned' }).length + lab.events({ kind: 'NodeDeclaredDown' }).length;
+    while (informed() < 100) await lab.runFor(500);
+    await expect.poll(description).toContain(`${informed()} of 999 running nodes know that n700 is down`);
+    expect(finding()).toBe('At least n700 is marked down');
+    expectAllToFit();
+  });
+
+  it.each<DiagramPart>(['down', 'of:n3', 'node:n3', 'matrix'])(
+    'neither show nor speak of a verdict if a lesson hides %s',
+    async (part) => {
+      const lab = await started();
+      await lab.kill('n3');
+      await lab.runFor(10_000);
+      await mountAll(lab, true);
+      const verdicts = () => document.getElementById('root')?.innerHTML.match(/marked|✕/);
+      expect(verdicts()).not.toBeNull();
+
+      useScreen.setState({ hidden: [part] });
+      await expect.poll(verdicts).toBeNull();
+    },
+  );
+});
