@@ -3,8 +3,8 @@ import type { LabTime, RequestId } from '../../base/ids';
 import type { LoggedCommand } from '../../cluster/conductor/commands/command';
 import type { ValueSummary } from '../../trace/events/event';
 import { keyStateOf, replicaStatus } from '../../trace/facts/replicas';
-import { shortValueText, valuesOfKey } from '../../trace/text/short-value';
 import { countText, timeSpanText } from '../../trace/text/units';
+import { valueLabel } from '../../trace/text/value-label';
 import { kindOfMark } from '../../trace/traffic/outcomes';
 import type { ClusterView, MarkKind, RequestView, TrafficMark } from '../../trace/views/views';
 
@@ -123,9 +123,9 @@ function keyCell(key: string, view: ClusterView): Cell {
 function valuesText(values: Values, key: string, view: ClusterView): string {
   if (values.every((value) => value === undefined)) return 'nothing';
 
-  const others = valuesOfKey(view, key);
+  const others = [...(view.versions.get(key)?.versions.values() ?? [])].map(({ value }) => value);
   const listed = values.slice(0, MAX_LISTED_VALUES).map((value) => {
-    const text = shortValueText(value, VALUE_CHARACTERS, others);
+    const text = valueLabel(value, values.length > 1 ? values : others, VALUE_CHARACTERS);
     return value === undefined || text.includes('"') ? text : `“${text}”`;
   });
   if (values.length > listed.length) listed.push('…');

@@ -7,7 +7,7 @@ import type { NodeId, RequestId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
 import type { Clock, EventOf, ResponseEvent, Settings, SiblingSummary } from '../../trace/events/event';
 import type { TracedRequest } from '../../trace/events/traced-requests';
-import { shortValueText } from '../../trace/text/short-value';
+import { valueLabel } from '../../trace/text/value-label';
 import { exemptionFields, GRACE_ONLY_PURGE } from '../trace-model/check-reasons';
 import { deletesPurgedBefore } from '../trace-model/earlier-purges';
 import type { Run } from '../trace-model/run';
@@ -128,7 +128,7 @@ type Valued = Pick<SiblingSummary, 'value'>;
 function valueText(values: readonly Valued[], others: readonly Valued[] = []): string {
   const all = [...values, ...others].map(({ value }) => value);
   const quote = ({ value }: Valued) =>
-    `“${value && value.preview.length <= MAX_PREVIEW ? value.preview : shortValueText(value, MAX_PREVIEW, all)}”`;
+    `“${value && value.preview.length <= MAX_PREVIEW ? value.preview : valueLabel(value, all, MAX_PREVIEW)}”`;
   return values.map(quote).join(', ') || 'nothing';
 }
 

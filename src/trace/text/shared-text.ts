@@ -21,7 +21,7 @@ const MAX_VALUE_CHARACTERS = 40;
 
 /**
  * Formats a value, quoting strings. An undefined value is a tombstone. An event is described without its key's other
- * values, so a truncated value ends in the start of its digest, as in `shortValue`.
+ * values, so a truncated value ends in the start of its digest, as in `valueLabel`.
  */
 export function valueText(value: ValueSummary | undefined): string {
   if (value === undefined) return 'a tombstone';

@@ -21,6 +21,7 @@ it.each([
   [{ items: ['pen', 'ink'] }, 'pen, ink'],
   [{ items: [] }, 'items: none'],
   [[], '[]'],
+  [Array.from({ length: 200 }, (_, i) => 1000 + i), '1000, 1001, …'],
   ['', '""'],
   ['deleted', '"deleted"'],
   ['two\nlines', 'two lines'],

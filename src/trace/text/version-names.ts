@@ -3,9 +3,8 @@
 import { versionId } from '../events/causality';
 import type { SiblingSummary, ValueSummary } from '../events/event';
 import type { KeyView, RequestView, VersionNode } from '../views/views';
-import type { ShortText } from './short-value';
 import { literalLabel, showsAllDifferences, type Values } from './value-label';
-import { versionLabel } from './version-label';
+import { type VersionLabel, versionLabel } from './version-label';
 
 /** Names a new version. `earlier` are the key's versions, of which one may have another value that reads the same. */
 export function nameNewVersion(
@@ -22,16 +21,10 @@ export function nameNewVersion(
   return name;
 }
 
-export function shortVersion(
-  key: KeyView | undefined,
-  version: Partial<SiblingSummary>,
-  others: Values,
-  _characters: number,
-  _lines: 1 | 2,
-): ShortText {
-  const { name, text: label } = versionLabel(key, version, others);
-  const text = name !== undefined && versionName(key, version) === name ? `${name} ${label}` : label;
-  return { text, parts: [{ text, isMarked: false }] };
+/** For a list with several keys, where a label has its name only if captions use that: `pen` or `D2 sold, ben, 95`. */
+export function listedLabel(key: KeyView | undefined, version: Partial<SiblingSummary>, beside?: Values): VersionLabel {
+  const label = versionLabel(key, version, beside);
+  return label.name === undefined || versionName(key, version) === label.name ? label : { ...label, name: undefined };
 }
 
 /** Returns `“pen”` or `D2`. Without a dot, or if the key's history lacks it, names the value. */

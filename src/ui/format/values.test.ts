@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { shortValueText } from '../../trace/text/short-value';
 import { parseValueInput, toValueInput, valuePreviewText } from './values';
 
 describe('parsing a value input', () => {
@@ -95,20 +94,5 @@ describe('a value in a diagram', () => {
     expect(valuePreviewText(summary('string', 'v7'))).toBe('"v7"');
     expect(valuePreviewText(summary('string', '"v7"'))).toBe('"v7"');
     expect(valuePreviewText(summary('string', '"'))).toBe('"""');
-  });
-
-  it.each([
-    ['json', '["pen","cup"]', 'pen, cup'],
-    ['json', '[]', '[]'],
-    ['json', '[[1],2]', '[[1],2]'],
-    ['json', '["pen","ink","cup","mug"]', 'pen, ink, …, mug'],
-    ['json', '["a fountain pen","ink"]', 'a fountai…n, ink'],
-    ['json', '["pen","ink","cup","mug","ja…', 'pen, ink, cup, …'],
-    ['json', '["pen","a long na…', 'pen, …'],
-    ['json', '["pen, ink, cup, m…', 'pen, ink, cup, …'],
-    ['string', 'two\nlines', 'two lines'],
-    ['string', '', '""'],
-  ] as const)('shortens the %s %j to %s', (type, preview, short) => {
-    expect(shortValueText(summary(type, preview))).toBe(short);
   });
 });

@@ -86,7 +86,7 @@ const hexText = (bytes: Uint8Array): string =>
 
 /**
  * Formats a value preview on one line. Text is quoted, unless it already is. A truncated preview ends in
- * the start of the value's digest, as in `shortValue`. Undefined means a tombstone.
+ * the start of the value's digest, as in `valueLabel`. Undefined means a tombstone.
  */
 export function valuePreviewText(value: ValueSummary | undefined): string {
   if (value === undefined) return 'deleted';

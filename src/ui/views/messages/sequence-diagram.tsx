@@ -11,7 +11,16 @@ import { fitLayout } from '../picture/picture-layout';
 import { ValueChip } from '../ring/cards/value-chip';
 import { centreOf } from '../ring/geometry/label-placement';
 import { textWidth } from '../ring/geometry/text-fit';
-import { type Arrow, describeItem, isSpan, type Lane, type QuotedValue, type Sequence, type Tone } from './sequence';
+import {
+  type Arrow,
+  describeItem,
+  isSpan,
+  type Lane,
+  type QuotedValue,
+  quoteOf,
+  type Sequence,
+  type Tone,
+} from './sequence';
 import {
   AXIS_WIDTH,
   FONT_SIZE,
@@ -338,7 +347,7 @@ function ItemLabel({ placed: { item, text, label }, onSelect, onOpen }: ItemLabe
 
 /** Draws the values that `text` quotes as chips. */
 function withChips(text: string, [first, ...others]: readonly QuotedValue[]): ReactNode {
-  const quote = `“${first?.short.text}”`;
+  const quote = first === undefined ? '' : quoteOf(first);
   const start = text.indexOf(quote);
   if (first === undefined || start < 0) return text;
 

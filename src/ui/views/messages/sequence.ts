@@ -30,14 +30,18 @@ export interface Lane {
 export interface QuotedValue {
   readonly key: string;
   readonly value: ValueSummary;
+  readonly name: string | undefined;
   readonly short: ShortText;
   /** The index of its version's colour, if the trace has the version. */
   readonly colour: number | undefined;
 }
 
+export const quoteOf = ({ name, short }: QuotedValue): string =>
+  `${name === undefined ? '' : `${name} `}“${short.text}”`;
+
 interface Part {
   text: string;
-  /** The values in `text`, in order. Each appears there as `“${short.text}”`. */
+  /** The values in `text`, in order. Each appears there as its `quoteOf`. */
   quoted?: readonly QuotedValue[];
   tone: Tone;
   /** The request that caused this, if any. */

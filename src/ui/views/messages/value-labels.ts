@@ -1,20 +1,19 @@
-// Quotes values in the labels of a sequence diagram, each shortened against its key's other values.
+// Quotes values in the labels of a sequence diagram.
 
 import { getOrInsert } from '../../../base/collections';
 import { versionId } from '../../../trace/events/causality';
 import type { Dot, SiblingSummary, ValueSummary } from '../../../trace/events/event';
-import { type OtherValues, shortKey, valuesOfKey } from '../../../trace/text/short-value';
-import { shortVersion } from '../../../trace/text/version-names';
+import { shortKey } from '../../../trace/text/short-value';
+import { listedLabel } from '../../../trace/text/version-names';
 import type { FactView, VersionNode } from '../../../trace/views/views';
 import { versionColourIndex } from '../../format/version-colours';
-import type { QuotedValue } from './sequence';
+import { plainText } from '../ring/scene/value-chips';
+import { type QuotedValue, quoteOf } from './sequence';
 
 const MAX_KEY_CHARACTERS = 14;
-const CHARACTERS = 16;
 const MAX_QUOTED = 2;
 
 export class ValueLabels {
-  private readonly values = new Map<string, OtherValues>();
   /** By `digest dot key`. */
   private readonly quoted = new Map<string, QuotedValue>();
   private readonly keys = new Map<string, string>();
@@ -33,19 +32,18 @@ export class ValueLabels {
     after = '',
   ) {
     if (siblings.length > MAX_QUOTED) return { text: `${before}${siblings.length} siblings${after}`, quoted: [] };
-    const others = getOrInsert(this.values, key, () => valuesOfKey(this.view, key));
     const history = this.view.versions.get(key);
     const all = siblings.map(({ value, dot }) => {
       if (value === undefined) return undefined;
 
       const quoted = () => {
         const version = this.versionOf(key, value, dot);
-        const short = shortVersion(history, version ?? { value }, others, CHARACTERS, 1);
-        return { key, value, short, colour: version && versionColourIndex(version.label) };
+        const { name, text } = listedLabel(history, version ?? { value });
+        return { key, value, name, short: plainText(text), colour: version && versionColourIndex(version.label) };
       };
       return getOrInsert(this.quoted, `${value.digest} ${dot && versionId(dot)} ${key}`, quoted);
     });
-    const text = all.map((one) => (one === undefined ? 'tombstone' : `“${one.short.text}”`)).join(' and ') || 'nothing';
+    const text = all.map((one) => (one === undefined ? 'tombstone' : quoteOf(one))).join(' and ') || 'nothing';
     return { text: `${before}${text}${after}`, quoted: all.filter((one) => one !== undefined) };
   }
 

@@ -4,12 +4,13 @@ import { sum } from 'd3';
 import { useContext, useLayoutEffect } from 'react';
 import type { DiagramPart } from '../../../course/parts';
 import { isClientTombstone } from '../../../trace/headlines/read-steps';
-import { recordKeyLabel } from '../../../trace/headlines/record-text';
+import { clientKeyOfRecord, hintOfRecord, recordKeyLabel } from '../../../trace/headlines/record-text';
 import { entriesText, isClientRecord } from '../../../trace/headlines/storage-headline';
-import { shortKey, shortValueText } from '../../../trace/text/short-value';
+import { shortKey } from '../../../trace/text/short-value';
+import { versionLabel } from '../../../trace/text/version-label';
 import type { StorageContents, TableView } from '../../../trace/views/views';
 import type { Size } from '../../browser/use-size';
-import { useViewSelector } from '../../context/lab-context';
+import { useViewSelector, useViewSelector } from '../../context/lab-context';
 import { isLoaded } from '../../selectors/subject';
 import { MainDiagram } from '../../session/use-screen';
 import { Arrow, inBox, Lines, Picture, useFitted } from '../picture/picture';
@@ -33,7 +34,7 @@ interface CompactionDiagramProps {
 
 /** A lesson has one caption for the whole compaction, which plays by itself. */
 const LESSON_STEP_MS = 900;
-const VALUE_CHARACTERS = 24;
+
 
 export function CompactionDiagram({ compaction, narratedStep, omitted, room, onPlaying }: CompactionDiagramProps) {
   const { outputs, hasEnded, at, keys, listed, isLoading } = compaction;
@@ -175,11 +176,13 @@ const ENTRY = 'z-2 flex items-center gap-2 rounded-[0.42em] border-[0.09em] px-2
 
 /** An entry that moves leaves a faint copy in its input. */
 function MovingEntry({ merged: { entry }, names, from, to, isMerged, isCurrent }: MovingEntryProps) {
+const key = clientKeyOfRecord(entry.key) ?? hintOfRecord(entry.key)?.key;
+const history = useViewSelector(({ view }) => view.versions.get(key ?? ''));
   if (from === undefined) return null;
 
   const isDropped = isMerged && to === undefined;
   const isTombstone = entry.value === undefined || isClientTombstone(entry);
-  const values = entry.value?.siblings.map(({ value }) => shortValueText(value, VALUE_CHARACTERS, [])) ?? [];
+  const values = entry.value?.siblings.map((sibling) => versionLabel(history, sibling).text) ?? [];
   const content = (
     <>
       <b translate="no" className="max-w-3/5 shrink-0 truncate">

@@ -4,8 +4,9 @@ import { createContext, useContext, useState } from 'react';
 import type { SiblingSummary } from '../../../trace/events/event';
 import { type Entry, isClientTombstone } from '../../../trace/headlines/read-steps';
 import { clientKeyOfRecord, hintOfRecord, recordKeyLabel } from '../../../trace/headlines/record-text';
-import { type OtherValues, shortKey } from '../../../trace/text/short-value';
-import { shortVersion } from '../../../trace/text/version-names';
+import { shortKey } from '../../../trace/text/short-value';
+import type { Values } from '../../../trace/text/value-label';
+import { listedLabel } from '../../../trace/text/version-names';
 import type { Unlisted } from '../../../trace/views/views';
 import { Button } from '../../components/button';
 import { MarkedText } from '../../components/marked-text';
@@ -33,10 +34,6 @@ export interface EntryListProps {
 export const ListedEntries = createContext<ReadonlyMap<string, readonly Entry[]>>(new Map());
 
 const KEY_CHARACTERS = 18;
-/** What a row needs besides its value, and the width of a character, in a picture's units. */
-const ROW_FRAME = 85;
-const CHARACTER_WIDTH = 7;
-const MIN_VALUE_CHARACTERS = 16;
 /** A narrower card has no room to count the entries before and after its list separately. */
 const MIN_TWO_COUNTS_WIDTH = 200;
 
@@ -81,7 +78,6 @@ export function EntryList({ listing, lines, width, focus, isLog = false, isFound
             entry={entry}
             isLog={isLog}
             turn={i}
-            characters={Math.max(MIN_VALUE_CHARACTERS, Math.floor((width - ROW_FRAME) / CHARACTER_WIDTH))}
             look={entry.key !== focus ? '' : isFound && !entry.isShadowed ? 'bg-ok/15 font-semibold' : 'bg-accent/10'}
             onFollow={onFollow}
           />
@@ -117,13 +113,12 @@ interface EntryRowProps {
   readonly isLog: boolean;
   /** Its place in the list. */
   readonly turn: number;
-  readonly characters: number;
   readonly look: string;
   readonly onFollow: (key: string) => void;
 }
 
 // Clicking a row shows a read of its key. Keyboard and touch users can do the same through the key input field.
-function EntryRow({ entry, isLog, turn, characters, look, onFollow }: EntryRowProps) {
+function EntryRow({ entry, isLog, turn, look, onFollow }: EntryRowProps) {
   const name = recordKeyLabel(entry.key);
   const key = clientKeyOfRecord(entry.key);
   const isTombstone = entry.value === undefined || isClientTombstone(entry);
@@ -164,7 +159,7 @@ function EntryRow({ entry, isLog, turn, characters, look, onFollow }: EntryRowPr
             name={key ?? hintOfRecord(entry.key)?.key ?? name}
             version={entry.value?.siblings[0] ?? {}}
             tabIndex={-1}
-            {...{ others, characters }}
+            others={others}
           />
         )}
       </span>
@@ -187,17 +182,15 @@ interface ValueButtonProps {
   readonly name: string;
   readonly version: Partial<SiblingSummary>;
   /** The key's values that are shown nearby. The trace may lack them. */
-  readonly others: OtherValues;
-  readonly characters: number;
+  readonly others: Values;
   readonly tabIndex?: number;
 }
 
-function ValueButton({ name, version, others, characters, tabIndex }: ValueButtonProps) {
+function ValueButton({ name, version, others, tabIndex }: ValueButtonProps) {
   const { value } = version;
   const history = useViewSelector(({ view }) => view.versions.get(name));
-  const traced = Array.from(history?.versions.values() ?? [], (each) => each.value);
-  const short = shortVersion(history, version, [...traced, ...others], characters, 1);
-  if (value === undefined) return short.text;
+  const label = listedLabel(history, version, others);
+  if (value === undefined) return label.text;
   return (
     <Popover
       label="Whole value"
@@ -209,7 +202,7 @@ function ValueButton({ name, version, others, characters, tabIndex }: ValueButto
           tabIndex={tabIndex}
           className="min-h-0! max-w-full min-w-0! truncate rounded-sm text-left align-bottom [text-decoration:inherit] hover:bg-raised"
         >
-          <MarkedText short={short} />
+          <span translate="no">{[label.name, label.text].filter(Boolean).join(' ')}</span>
         </button>
       }
     >

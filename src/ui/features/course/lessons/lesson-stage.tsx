@@ -7,10 +7,9 @@ import { parseStage } from '../../../../base/view-names';
 import { controlValue } from '../../../../course/lessons/task-schema';
 import { lastResponseOf } from '../../../../trace/projections/client-contexts';
 import { clockText, quorumOptionsText } from '../../../../trace/text/shared-text';
-import { shortValue, valuesOfKey } from '../../../../trace/text/short-value';
+import { versionLabel } from '../../../../trace/text/version-label';
 import { lazyComponent } from '../../../browser/lazy-component';
 import { useSize } from '../../../browser/use-size';
-import { MarkedText } from '../../../components/marked-text';
 import { LabProvider, useLab, useView, useViewSelector } from '../../../context/lab-context';
 import { summarizeSettings } from '../../../format/settings-summary';
 import { verdictOf } from '../../../selectors/request-summary';
@@ -224,12 +223,10 @@ function ReplicaClocks() {
             <strong className="font-semibold text-ink">{node}</strong> stores
           </h3>
           {key?.holders.get(node)?.holds.map((id) => {
-            const { value } = key.versions.get(id) ?? {};
+            const { text } = versionLabel(key, key.versions.get(id) ?? {});
             return (
               <p key={id} className="flex flex-wrap items-center justify-between gap-x-2 py-0.5">
-                <span className="truncate font-medium">
-                  <MarkedText short={shortValue(value, valuesOfKey(view, key.key), 28)} />
-                </span>
+                <span className="truncate font-medium">{text}</span>
                 <VersionStamp keyName={key.key} id={id} />
               </p>
             );

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { RequestId } from '../../../../base/ids';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { create } from '../../../../lab/node-lab';
-import type { Beat } from '../../../../trace/story/beat';
+import type { Beat, Beat } from '../../../../trace/story/beat';
 import { beatsOf } from '../../../../trace/story/story';
 import { captionText } from '../../../state/story-store';
 import { captionsOf } from './captions';
@@ -36,9 +36,12 @@ it('names no story while there is only one', async () => {
   expect(captions.flatMap(({ story }) => story ?? [])).toEqual([]);
 });
 
+/** The conflict is about both puts. */
+const isAboutOnePut = ({ request, kind }: Beat) => request !== undefined && kind !== 'conflict-accepted';
+
 it('names the client of each caption while two puts overlap', async () => {
   const { captions, requests } = await narrate(putOnBothSides);
-  const steps = captions.filter(({ request, kind }) => request !== undefined && kind !== 'request-sent');
+  const steps = captions.filter((beat) => isAboutOnePut(beat) && beat.kind !== 'request-sent');
   expect(steps.length).toBeGreaterThan(8);
   for (const { story, request } of steps) expect(story).toContain(`${request && requests.get(request)?.client}’s put`);
   const outcomes = steps.filter(({ kind }) => kind === 'write-succeeded').map(({ story }) => story);
@@ -47,7 +50,7 @@ it('names the client of each caption while two puts overlap', async () => {
 
 it('names the owner of each key moment while two puts overlap', async () => {
   const { beats, requests } = await narrate(putOnBothSides);
-  const moments = captionsOf(beats, requests).filter(({ request }) => request !== undefined);
+  const moments = captionsOf(beats, requests).filter(isAboutOnePut);
   expect(moments.length).toBeGreaterThan(4);
   for (const moment of moments)
     expect(captionText(moment)).toContain(requests.get(moment.request as RequestId)?.client);
