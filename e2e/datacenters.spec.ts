@@ -1,7 +1,7 @@
 // Per-request quorums and datacenters, driven through the page's forms.
 import type { Page } from '@playwright/test';
 import { TWO_REGIONS } from '../src/lab/settings/region-presets';
-import { client, inPage, liveNodes, openQuiet, operations, showTab } from './support/lab-page';
+import { client, inPage, liveNodes, openQuiet, operations, showTab, toggleLine } from './support/lab-page';
 import { expect, test } from './support/test';
 
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
@@ -25,6 +25,7 @@ test('with a datacenter cut off, local_quorum requests succeed and each_quorum r
 
   await level(page).selectOption('local_quorum');
   await click(page, 'Put');
+  await toggleLine(operations(page).last(), true);
   await expect(operations(page).last()).toContainText(/ok.*W=2.*W=local_quorum/);
   await level(page).selectOption('each_quorum');
   await click(page, 'Put');

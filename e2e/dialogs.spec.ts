@@ -5,7 +5,7 @@ import type { Locator, Page } from '@playwright/test';
 import { encodeLessonLink } from '../src/lab/runs/run-link';
 import type { Dialog } from '../src/ui/state/ui-store';
 import { seriousViolations } from './support/accessibility';
-import { inPage, openQuiet, operations, ringNode, runCommand, showTab } from './support/lab-page';
+import { inPage, openQuiet, operations, ringNode, runCommand, showTab, toggleLine } from './support/lab-page';
 import { pressShortcut } from './support/runs';
 import { expect, test } from './support/test';
 
@@ -173,7 +173,7 @@ test('a lesson’s timeline panel shows Messages', async ({ page }) => {
 test('an embed leads from a request to its messages', async ({ page }) => {
   await page.goto('/?embed#exercise=two-truths');
   await button(page, 'Put').click();
-  await operations(page).last().getByText('Details').click();
+  await toggleLine(operations(page).last(), true);
   await button(page, 'Show in Messages').click();
   await expect(page.getByRole('region', { name: 'Sequence diagram' })).toBeInViewport();
 });

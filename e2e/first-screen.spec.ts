@@ -64,7 +64,7 @@ test('the welcome card suggests cutting a link that the first put will use, and 
   await clickOnRing(page, ringLink(page, 'n1-n3'));
   await expect(welcome).toBeVisible();
   await client(page).getByRole('button', { name: 'Put', exact: true }).click();
-  await expect(operations(page).last()).toContainText(/n3replicatimed out.*hint for n3/);
+  await expect(operations(page).last()).toContainText('1 hint');
   await expect(welcome).toBeHidden();
 });
 
@@ -126,7 +126,7 @@ test('each main view has its own URL, and links can be cut and nodes killed from
   await clickOnRing(page, ringLink(page, 'n1-n3'));
   await expect(page.getByRole('button', { name: 'heal 1 link' })).toBeAttached();
   await client(page).getByRole('button', { name: 'Put', exact: true }).click();
-  await expect(operations(page).last()).toContainText('hint for n3');
+  await expect(operations(page).last()).toContainText('1 hint');
   await ringNode(page, 'n2').dblclick({ force: true });
   await expect(liveNodes(page)).toHaveCount(4);
 

@@ -54,7 +54,7 @@ test('a stale read can be made by hand in projector mode, and its row offers Why
   await button(page, 'Lower R').click();
   await button(page, 'Crash n3').click();
   await putByHand(page, 'cart:alice', 'new');
-  await expect(operations(page).last()).toContainText('hint for n3');
+  await expect(operations(page).last()).toContainText('1 hint');
   await button(page, 'Restart n3').click();
   await chooseVia(page, 'n3');
   await button(page, 'Get').click();

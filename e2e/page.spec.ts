@@ -21,6 +21,7 @@ import {
   showVersions,
   stageView,
   toast,
+  toggleLine,
 } from './support/lab-page';
 import { expect, test } from './support/test';
 
@@ -33,7 +34,9 @@ test('after a put and a get by mouse during playback, the result text, the ring 
   await putByHand(page, 'cart:bob', '["pen"]');
   const put = operations(page).last();
   await expect(put).toContainText(/put cart:bob .*?ok · 2 acks \(W=2\)/);
+  await toggleLine(put, true);
   await expect(put).toContainText(/n\dcoordinator✓.*n\dreplica✓/); // the replicas that responded
+  await toggleLine(put, false);
 
   const preference = await inPage(page, (lab) =>
     [...lab.view('requests').recent.values()].flatMap(({ preference }) => preference),
@@ -49,7 +52,7 @@ test('after a put and a get by mouse during playback, the result text, the ring 
   await expect(page.locator('[data-version][data-status=current]')).toContainText(/^D1.*pen/);
 
   await client(page).getByRole('button', { name: 'Get', exact: true }).click();
-  await expect(operations(page).last()).toContainText(/get cart:bob .*?ok · 2 replies \(R=2\).*\["pen"\]/);
+  await expect(operations(page).last()).toContainText(/get cart:bob → penok · 2 replies \(R=2\)/);
   await expect(client(page)).toContainText(`phone has context ${preference[0]}:1 from its last get`);
   await client(page).getByLabel('Value').fill('["pen","ink"]');
   await client(page).getByRole('button', { name: 'Put', exact: true }).click();
@@ -211,7 +214,7 @@ test('a write that misses its quorum shows which replicas responded and how many
   const row = operations(page).last();
   await expect(row).toContainText(/put alone .*?(unknown|failed|unavailable)/);
   await expect(row).toContainText(/1 ack \(W=2\)|needs 2/);
-  await row.getByText('Details').click();
+  await toggleLine(row, true);
   await expect(row.getByRole('row').filter({ hasText: '✓' })).toHaveCount(1);
 });
 

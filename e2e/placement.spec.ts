@@ -2,7 +2,7 @@
 // cluster.
 import { readFile } from 'node:fs/promises';
 import { seriousViolations } from './support/accessibility';
-import { inPage, openQuiet, operations } from './support/lab-page';
+import { inPage, openQuiet, operations, toggleLine } from './support/lab-page';
 import { horizontalOverflow } from './support/layout';
 import { expect, test } from './support/test';
 
@@ -48,7 +48,7 @@ test('the page explains a key’s placement and a request’s quorum; a saved SV
   await expect(page.getByRole('dialog', { name: 'hash' })).toContainText('A fixed-size number computed from data');
   await page.keyboard.press('Escape');
 
-  await operations(page).last().getByText('Details').click();
+  await toggleLine(operations(page).last(), true);
   await page.getByRole('button', { name: 'Show in Messages' }).click();
   const messages = page.locator('[data-stage=messages]');
   await expect(messages.getByRole('img', { name: /W = 2 reached/ })).toBeVisible();

@@ -111,10 +111,7 @@ async function storyText(page: Page) {
   const undo = await page.locator(UNDO).filter({ hasNotText: 'the write' }).allTextContents();
   // Which line is open depends on the caption, so compare the lines' headings.
   const beats = await page.getByRole('region', { name: 'Story' }).locator('li > button').allTextContents();
-  const story = beats
-    .filter((beat) => !beat.includes('The page was reloaded'))
-    .slice(-5)
-    .map((beat) => beat.replace(/^([A-Z][\w -]+): .*/, '$1'));
+  const story = beats.filter((beat) => !beat.includes('The page was reloaded')).slice(-5);
   expect(story).not.toEqual([]);
   return {
     now,

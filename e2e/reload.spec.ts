@@ -74,7 +74,7 @@ test('a reload keeps values, faults and the clock, and a write after it supersed
   await expect(client(page).getByLabel('Key')).toHaveValue('kept');
   await expect(client(page).getByLabel('Value')).toHaveValue('before');
   await client(page).getByRole('button', { name: 'Get', exact: true }).click();
-  await expect(operations(page).last()).toContainText(/get kept .*?ok · 2 replies \(R=2\).*"before"/);
+  await expect(operations(page).last()).toContainText(/get kept → beforeok · 2 replies \(R=2\)/);
   await expect(client(page)).toContainText('from its last get');
   await client(page).getByLabel('Value').fill('after');
   await client(page).getByRole('button', { name: 'Put', exact: true }).click();

@@ -1,5 +1,15 @@
 // The Storage view shows engine contents, the effect of a crash and the read path. Also covers undo after data loss.
-import { client, inPage, openQuiet, operations, showDetails, showTab, toast, viewTab } from './support/lab-page';
+import {
+  client,
+  inPage,
+  openQuiet,
+  operations,
+  showDetails,
+  showTab,
+  toast,
+  toggleLine,
+  viewTab,
+} from './support/lab-page';
 import { expect, test } from './support/test';
 
 test('the Storage view shows memtable flushes, and a kill loses the memtable but not the log (rules 34–36)', async ({
@@ -183,6 +193,8 @@ test('a delete concurrent with a write is shown as a sibling and can be resolved
   await expect(operations(page).last()).toContainText('1 value, 1 deletion');
   await operations(page).last().getByRole('button', { name: 'Resolve…' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Delete the key' }).click();
+  await expect(operations(page).last()).toContainText(/delete .*ok/);
+  await toggleLine(operations(page).last(), true);
   await expect(operations(page).last()).toContainText('with context');
   await press('Get');
   await expect(operations(page).last()).toContainText('not found');

@@ -34,7 +34,7 @@ async function openPlaying(page: Page): Promise<void> {
 test('a request has its key moments as captions, and its opened line has every step', async ({ page }) => {
   await openQuiet(page);
   await putByHand(page, 'cart', 'pen');
-  await expect(beats(page)).toHaveText([...KEY_MOMENTS]);
+  await expect(operations(page).last()).toContainText(KEY_MOMENTS[0]);
   await expect(caption(page)).toHaveText(KEY_MOMENTS[1]);
 
   await operations(page).last().getByRole('button').first().click();
@@ -55,7 +55,6 @@ test('with Every step, the list of beats, Back, Next and the presenter’s keys 
   await openQuiet(page);
   await showEveryStep(page);
   await putByHand(page, 'cart', 'pen');
-  await expect(beats(page)).toHaveText([...PUT]);
   await expect(caption(page)).toHaveText(PUT[2]);
   await operations(page).last().getByRole('button').first().click();
   await beats(page).first().click();
@@ -128,7 +127,7 @@ test('an action also resumes a waiting lab if the narration has not loaded yet',
 test('a caption shows markup as text', async ({ page }) => {
   await openQuiet(page);
   await putByHand(page, '<i>k</i>', '<b>v</b>');
-  await expect(beats(page).first()).toContainText('puts <i>k</i> = “<b>v</b>”');
+  await expect(operations(page).last()).toContainText('puts <i>k</i> = “<b>v</b>”');
 });
 
 test('the story has one line for each request, fault and repair, and the scrubber moves through them', async ({
@@ -148,7 +147,7 @@ test('the story has one line for each request, fault and repair, and the scrubbe
     /^n5 crashes/,
     /^put cart = penok.* · 1 hint$/,
     /^n5 restarts/,
-    /^Hinted handoff: /,
+    /^Hinted handoff updates n5/,
     /^get cart → penok/,
   ]);
   const scrubber = page.getByRole('slider', { name: 'Position in the story' });

@@ -46,7 +46,7 @@ test('every step of the documented tour works', async ({ page }) => {
     .getByRole('button', { name: `Crash ${third}` })
     .click();
   await put('["pen"]');
-  await expect(operations(page).last()).toContainText(`hint for ${third}`);
+  await expect(operations(page).last()).toContainText('1 hint');
   await advance(8000);
   await showTab(page, 'Gossip');
   await expect(

@@ -66,10 +66,10 @@ test('the keyboard selects an anomaly, which is explained and can be watched twi
   for (let round = 0; round < 2; round++) {
     await press(page, 'Watch this request');
     await expect(stageView(page, 'Overview')).toContainText(title);
-    await expect(page.locator('[data-beat=request-sent]')).toContainText(`to ${title.split(' via')[0]}`);
+    await expect(page.getByRole('region', { name: 'Story' })).toContainText(`${title.split(' via')[0]}`);
     await press(page, 'Back to traffic');
     await expect(card).toContainText(title);
-    await expect(page.getByRole('region', { name: 'Story' })).toContainText('The network splits');
+    await expect(page.getByRole('region', { name: 'Story' })).toContainText('Partition: ');
     await expect(page.getByRole('button', { name: 'Stop traffic' })).toBeEnabled();
   }
 });

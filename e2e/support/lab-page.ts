@@ -102,9 +102,15 @@ export const showDetails = (page: Page): Promise<void> => page.getByRole('checkb
 /** Opens Versions without moving the focus. */
 export const showVersions = (page: Page): Promise<void> => viewTab(page, 'Versions').dispatchEvent('click');
 
+/** Opens or closes a line of the story. An open line has its steps and details. */
+export async function toggleLine(line: Locator, isOpen: boolean): Promise<void> {
+  const heading = line.getByRole('button').first();
+  if ((await heading.getAttribute('aria-expanded')) !== String(isOpen)) await heading.click();
+}
+
 /** Opens a request's details in the story, and moves the playhead to its response. */
 export async function goToResponse(line: Locator): Promise<void> {
-  if ((await line.getAttribute('data-selected')) === null) await line.getByRole('button').first().click();
+  await toggleLine(line, true);
   await line.getByTitle('Go to this moment').click();
 }
 

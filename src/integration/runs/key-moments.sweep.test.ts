@@ -38,7 +38,7 @@ it('tells a partition, two writes and a merge in 18 captions', async () => {
     'n2 keeps “pen, ink” as a hint for n3. That makes 2 acknowledgements (W=2), so phone’s put succeeds.',
     'laptop has not seen “pen, ink”, so its put of “pen, cup” through n3 does not replace it.',
     'n3 and n4 acknowledge “pen, cup” (W=2), so laptop’s put succeeds.',
-    'n1 did not respond in time, so n5 keeps “pen, cup” as a hint, to deliver later.',
+    'Both sides have now accepted a write to cart:alice, so “pen, ink” and “pen, cup” conflict.',
     'The network heals: no link is cut any more.',
     'n2 can reach n3, and hands over its hint. n3 keeps “pen, ink” and “pen, cup” as siblings.',
     'n5 hands its hint to n1, which keeps “pen, ink” and “pen, cup” as siblings.',

@@ -10,7 +10,7 @@ import { shortKey } from '../../../trace/text/short-value';
 import { versionLabel } from '../../../trace/text/version-label';
 import type { StorageContents, TableView } from '../../../trace/views/views';
 import type { Size } from '../../browser/use-size';
-import { useViewSelector, useViewSelector } from '../../context/lab-context';
+import { useViewSelector } from '../../context/lab-context';
 import { isLoaded } from '../../selectors/subject';
 import { MainDiagram } from '../../session/use-screen';
 import { Arrow, inBox, Lines, Picture, useFitted } from '../picture/picture';
@@ -34,7 +34,6 @@ interface CompactionDiagramProps {
 
 /** A lesson has one caption for the whole compaction, which plays by itself. */
 const LESSON_STEP_MS = 900;
-
 
 export function CompactionDiagram({ compaction, narratedStep, omitted, room, onPlaying }: CompactionDiagramProps) {
   const { outputs, hasEnded, at, keys, listed, isLoading } = compaction;
@@ -176,8 +175,8 @@ const ENTRY = 'z-2 flex items-center gap-2 rounded-[0.42em] border-[0.09em] px-2
 
 /** An entry that moves leaves a faint copy in its input. */
 function MovingEntry({ merged: { entry }, names, from, to, isMerged, isCurrent }: MovingEntryProps) {
-const key = clientKeyOfRecord(entry.key) ?? hintOfRecord(entry.key)?.key;
-const history = useViewSelector(({ view }) => view.versions.get(key ?? ''));
+  const key = clientKeyOfRecord(entry.key) ?? hintOfRecord(entry.key)?.key;
+  const history = useViewSelector(({ view }) => view.versions.get(key ?? ''));
   if (from === undefined) return null;
 
   const isDropped = isMerged && to === undefined;

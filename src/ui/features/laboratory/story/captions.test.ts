@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { RequestId } from '../../../../base/ids';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { create } from '../../../../lab/node-lab';
-import type { Beat, Beat } from '../../../../trace/story/beat';
+import type { Beat } from '../../../../trace/story/beat';
 import { beatsOf } from '../../../../trace/story/story';
 import { captionText } from '../../../state/story-store';
 import { captionsOf } from './captions';

@@ -63,6 +63,7 @@ export function RequestLine({ request, line, currentId, isLatest = false, namesK
   const isNotable =
     request.outcome !== 'ok' ||
     anomaly !== undefined ||
+    faults.length > 0 ||
     request.wentBack !== undefined ||
     (request.op === 'get' && (request.siblings?.length ?? 0) > 1) || // even a merge can bring back a removed item
     beats.some(({ statement }) => statement.kind === 'read-resurrected');
@@ -175,7 +176,9 @@ function RequestTitle({ request, namesKey, isLater, room }: TitleProps) {
     <span translate="no" title={action + target + result} className="flex min-w-0 flex-1 whitespace-pre">
       <span className="overflow-hidden text-ellipsis">
         {action}
-        <span className={namesKey ? '' : 'sr-only'}>{target}</span>
+        <span className={namesKey ? '' : 'sr-only'} title={request.key}>
+          {target}
+        </span>
       </span>
       <span className={isShown ? '' : 'sr-only'}>{result}</span>
       {!isShown && <span>{resultOf(name)}</span>}

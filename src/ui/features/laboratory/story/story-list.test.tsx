@@ -1,10 +1,12 @@
 // @module-tag long
+
 import { expect, it } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
+import { labTime } from '../../../../base/ids';
 import { STAGES } from '../../../../base/view-names';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { useUiStore } from '../../../state/ui-store';
-import { createLab, screenshot, textProblems } from '../../../testing/mount';
+import { createLab, playUntil, screenshot, textProblems } from '../../../testing/mount';
 import { mountLaboratory } from '../../../testing/mount-page';
 
 const KEY = 'seat:14C';
@@ -78,7 +80,6 @@ it('keeps its lines and the timeline’s marks in every view, and unfolds a view
   await lab.runFor(40_000);
   await lab.kill('n3');
   await expect.poll(() => titles().at(-1)).toBe('n3 crashes');
-  await screenshot('story-long');
 
   const history = () => [titles(), marks('[data-timeline]').map(({ style }) => style.cssText)];
   const before = history();
@@ -106,11 +107,6 @@ it('goes to a line by a click on its mark, and on from there by keyboard', async
 
   await userEvent.keyboard('{ArrowRight}');
   await expect.poll(caption).toMatch(/^laptop puts D2 “sold, ben, 95”/);
-  await story()
-    .getByRole('button', { name: /^laptop get/ })
-    .click();
-  await screenshot('story-opened');
-  page.getByRole('slider', { name: 'Position in the story' }).element().focus();
   await userEvent.keyboard('{End}');
   expect(useUiStore.getState().viewPosition).toBe('live');
 });
@@ -131,3 +127,51 @@ it('names the keys if there are two, and keeps long names, values and sides on o
   expect(new Set(headings().map(({ offsetHeight }) => offsetHeight)).size).toBe(1);
   expect(textProblems(story().element())).toEqual([]);
 });
+
+/** The labels that the nodes' cards give a version. */
+function labelsOnCards(name: string): readonly string[] {
+  const chips = all('[data-card] div[title]').filter(({ textContent }) => textContent?.startsWith(`${name} `));
+  return [...new Set(chips.map(({ title }) => title))];
+}
+
+const fieldsInFigure = (name: string) =>
+  all('[data-figure=versions] [data-version]')
+    .filter((card) => card.querySelector('[data-part=label]')?.textContent === name)
+    .flatMap((card) => [...card.querySelectorAll('[data-field] > :last-child')].map(({ textContent }) => textContent));
+
+it.each([
+  ['whole', {}, { D2: 'sold, ben, 95', D3: 'sold, ana, 80', D4: 'sold, ana, 95' }],
+  ['long', { show: 'Hamlet' }, { D2: 'ben, 95, …', D3: 'ana, 80, …', D4: 'ana, 95, …' }],
+])(
+  'gives a %s value one label in captions, cards and figures, from the conflict to its merge',
+  async (_, more, labels) => {
+    const lab = await seatSteps(more);
+    await lab.heal();
+    await lab.runFor(5000);
+    await lab.client('laptop').get(KEY);
+    await lab.client('laptop').put(KEY, { ...more, ...seat('sold', 'ana', 95) });
+    await lab.runFor(100);
+    await mountLaboratory({ lab, ui: { selectedKey: KEY, viewPosition: { at: labTime(0) } } });
+
+    const expectLabels = async (...names: readonly (keyof typeof labels)[]) => {
+      for (const name of names) {
+        await expect.poll(() => labelsOnCards(name)).toEqual([labels[name]]);
+        await expect.poll(() => fieldsInFigure(name).join(', ')).toContain(labels[name].replace(', …', ''));
+      }
+    };
+
+    await playUntil(/^laptop puts/);
+    await expect.poll(() => caption()?.includes(`D2 “${labelsOnCards('D2')}”`)).toBe(true);
+
+    await playUntil(/^phone has not seen D2/);
+    expect(caption()).toContain(`D3 “${labels.D3}”`);
+    await expectLabels('D2', 'D3');
+
+    await playUntil(/returns both D\d and D\d/);
+    await expectLabels('D2', 'D3');
+
+    await playUntil(/replaces both/);
+    expect(caption()).toContain(`D4 “${labels.D4}”`);
+    await expectLabels('D4');
+  },
+);
