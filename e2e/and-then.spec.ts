@@ -173,7 +173,7 @@ test('a client’s put waits for its get, a double click sends one, and Give up 
   await button(client(page), 'Put').click();
   await chooseVia(page, 'n1');
   await button(client(page), 'Get').click();
-  await button(queue(page), 'Give up on the put of “Bob”').click();
+  await button(queue(page), 'Give up on the put').click();
   await runFor(page, 300);
   await expect(queue(page)).toHaveText(
     'laptop gave up on its put of “Bob”, so the outcome is unknown unless a late response comes.',

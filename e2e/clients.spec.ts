@@ -113,6 +113,7 @@ test('clients are added, renamed and removed by keyboard; a reload keeps their n
   await clientTab(page, 'phone').focus();
   await page.keyboard.press('ArrowRight');
   await expect(clientTab(page, 'laptop')).toHaveAttribute('aria-selected', 'true');
+  await page.getByRole('button', { name: 'Options', exact: true }).click();
   await page.getByRole('button', { name: 'Add a client' }).press('Enter');
   const name = page.getByRole('textbox', { name: 'Client name' });
   await expect(name).toBeFocused();

@@ -1,5 +1,5 @@
 // `npm run record [-- PART… --into FOLDER]`: takes the screenshots for the README and the guides, and records a narrated
-// hinted handoff as a GIF. Without a part, it records all of `PARTS`. `--into` writes below FOLDER instead of the checkout.
+// partition as a GIF. Without a part, it records all of `PARTS`. `--into` writes below FOLDER instead of the checkout.
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -34,7 +34,7 @@ async function screenshotViews(browser: Browser, address: string, folder: string
     await page.waitForTimeout(1000); // the view starts fetching node data only after its first render
     await page.getByText('Loading the diagram…').waitFor({ state: 'detached' });
     await page.locator('[data-stage] [aria-busy=true]').waitFor({ state: 'detached' });
-    await page.locator('[data-stage]').screenshot({ path: join(folder, `${name}.png`) });
+    await page.locator(name === 'ring' ? 'main' : '[data-stage]').screenshot({ path: join(folder, `${name}.png`) });
   };
   await page.addInitScript(DEFINE_NAME);
   await page.goto(address);
@@ -90,7 +90,7 @@ const COLOURS = 127;
  * REQUIRES: 8-bit RGB or RGBA frames of one size.
  */
 function encodeGif(frames: readonly Frame[]): Uint8Array {
-  const middle = frames[Math.floor(frames.length / 2)];
+  const middle = frames[Math.floor(0.7 * frames.length)]; // by then, every version's colour is on the screen
   if (middle === undefined) throw new Error('A GIF needs at least one frame.');
   const colours = gifenc.quantize(pixelsOf(middle).rgba, COLOURS);
   const transparentIndex = colours.length;
@@ -152,26 +152,51 @@ await withSite(dist, (address) =>
   }),
 );
 
-/** Kills a replica, writes and restarts the replica, all with the page's controls at the default speed. */
+/** Sells one seat on both sides of a partition and heals it, all with the page's controls at the default speed. */
 async function playHandoff(page: Page): Promise<void> {
-  const captionShown = async (kind: string, ms: number) => {
-    await page.locator(`[data-caption=${kind}]`).waitFor();
-    await page.waitForTimeout(ms);
-  };
-  const press = async (name: string) => {
-    await page.getByRole('main').getByRole('button', { name, exact: true }).click();
-    await page.mouse.move(0, 0);
-  };
   await page.waitForTimeout(1000);
-  await press('Crash n5');
-  await page.getByRole('form', { name: 'Client' }).getByLabel('Value').fill('pen, cup');
-  await captionShown('node-crashed', 1200);
-  await press('Put');
-  await captionShown('hint-stored', 1500);
+  await cutBetween(page, 'n1', 'n5');
+  await page.waitForTimeout(2500);
+  await send(page, 'laptop', { status: 'sold', holder: 'ben', price: 95 });
+  await captionShown(page, 'marked-down', 3500);
+  await send(page, 'phone', { status: 'sold', holder: 'ana', price: 80 });
+  await captionShown(page, 'conflict-accepted', 2000);
   await page.screenshot({ path: join(target, 'public/screenshot.png') });
-  await page.waitForTimeout(4500); // until the put is over, or the click would be queued with a notice
-  await press('Restart n5');
-  await captionShown('hint-delivery-stored', 2500);
+  await page.waitForTimeout(3000); // until the put is over, or the click would be queued with a notice
+  await page.getByRole('button', { name: /^heal/i }).click();
+  await page.mouse.move(0, 0);
+  await page.locator('[data-ring] [data-part~=hint]').first().waitFor({ state: 'detached' });
+  await page.waitForTimeout(2000);
+}
+
+async function captionShown(page: Page, kind: string, ms: number): Promise<void> {
+  await page.locator(`[data-caption=${kind}]`).waitFor();
+  await page.waitForTimeout(ms);
+}
+
+/** Puts the seat's value, or without one gets it. */
+async function send(page: Page, client: string, value?: object): Promise<void> {
+  const form = page.getByRole('form', { name: 'Client' });
+  await page.getByRole('tab', { name: client }).click();
+  await form.getByLabel('Key').fill('seat:14C');
+  if (value !== undefined) await form.getByLabel('Value').fill(JSON.stringify(value).replaceAll(',', ', '));
+  await form.getByRole('button', { name: value === undefined ? 'Get' : 'Put', exact: true }).click();
+}
+
+/** Draws a level stroke across the network, between two nodes' cards. */
+async function cutBetween(page: Page, upper: string, lower: string): Promise<void> {
+  const selectors = ['', `[data-node=${upper}]`, `[data-node=${lower}]`];
+  const [network, above, below] = await Promise.all(
+    selectors.map((each) => page.locator(`[data-ring] ${each}`).boundingBox()),
+  );
+  if (!network || !above || !below) throw new Error('The network is not drawn.');
+
+  const y = (above.y + above.height + below.y) / 2;
+  await page.mouse.move(below.x, y);
+  await page.mouse.down();
+  await page.mouse.move(network.x + network.width - 20, y, { steps: 40 });
+  await page.mouse.up();
+  await page.mouse.move(0, 0);
 }
 
 async function recordHandoff(browser: Browser, address: string): Promise<void> {
@@ -180,12 +205,10 @@ async function recordHandoff(browser: Browser, address: string): Promise<void> {
   await page.goto(address);
   await page.waitForFunction(() => window.ringside !== undefined);
   await page.evaluate(async () => (await window.ringside?.create({}, { seed: 1 }))?.play());
-  const form = page.getByRole('form', { name: 'Client' });
-  await form.getByLabel('Key').fill('cart');
-  await form.getByLabel('Value').fill('pen');
-  await form.getByRole('button', { name: 'Put', exact: true }).click();
-  await page.locator('[data-caption=write-succeeded]').waitFor();
-  await page.waitForTimeout(4000);
+  await send(page, 'phone', { status: 'free', holder: null, price: 80 });
+  await captionShown(page, 'write-succeeded', 4000);
+  await send(page, 'laptop');
+  await page.waitForTimeout(10_000);
 
   const frames: Frame[] = [];
   let isOver = false;

@@ -28,17 +28,21 @@ import { VISIBLE_PAGE } from '../../ui/playback/testing/simulated-page';
 import { storageNode } from '../../ui/selectors/subject';
 import { eventsBefore } from '../../ui/state/view-at';
 import type { Moment } from '../../ui/views/common/moment';
+import { gossipModel } from '../../ui/views/gossip/gossip-model';
 import { layOutGossip } from '../../ui/views/gossip/network-layout';
 import { layOutMerkle } from '../../ui/views/merkle/merkle-layout';
-import { headlineOf, merkleSubject } from '../../ui/views/merkle/merkle-model';
+import { headlineOf, merkleModel, merkleSubject } from '../../ui/views/merkle/merkle-model';
 import { levelOf } from '../../ui/views/merkle/merkle-scene';
+import { messagesModel } from '../../ui/views/messages/messages-model';
+import { ringModel } from '../../ui/views/ring/scene/ring-model';
 import { layOutCompaction } from '../../ui/views/storage/compaction-layout';
 import { CompactionLoader } from '../../ui/views/storage/compaction-loader';
 import { layOutEngine } from '../../ui/views/storage/storage-layout';
-import { engineQuery, storageStep, storageSubject } from '../../ui/views/storage/storage-model';
+import { engineQuery, storageModel, storageStep, storageSubject } from '../../ui/views/storage/storage-model';
+import { trafficModel } from '../../ui/views/traffic/traffic-model';
 import { layoutGraph } from '../../ui/views/versions/version-layout';
-import { versionsKey } from '../../ui/views/versions/versions-model';
-import { rulesOf, subjectOfCaption, VIEWS } from '../../ui/views/view-table';
+import { versionsKey, versionsModel } from '../../ui/views/versions/versions-model';
+import { rulesOf, subjectOfCaption } from '../../ui/views/view-table';
 import { Sessions } from '../testing/sessions';
 
 const ROOM = { width: 1000, height: 480 };
@@ -130,12 +134,12 @@ interface Reading {
 /** For each view: what its model shows, in the terms of `named`, and what it says. */
 const READERS: Record<Stage, (moment: Moment & Shown, page: Page) => Reading | Promise<Reading>> = {
   ring(moment) {
-    const { key, request } = VIEWS.ring.model(moment);
+    const { key, request } = ringModel(moment);
     return { shows: [`key ${key}`], says: request };
   },
 
   traffic(moment) {
-    const { period, data, headline, detail } = VIEWS.traffic.model(moment);
+    const { period, data, headline, detail } = trafficModel(moment);
     const visible = data.bands.filter(({ from, to }) => from < to || to === moment.at).map((band) => band.period);
     const counted = data.marks.length + data.aggregates.length > 0 ? visible : [];
     expect([undefined, ...counted].includes(period), `“${headline}” is about a plotted period`).toBe(true);
@@ -149,7 +153,7 @@ const READERS: Record<Stage, (moment: Moment & Shown, page: Page) => Reading | P
 
   messages(moment, { feed }) {
     const steps = feed.captions({ view: 'messages' }, 'every-step');
-    const { request, headline, sequence } = VIEWS.messages.model(moment, { steps, isBrief: true });
+    const { request, headline, sequence } = messagesModel(moment, { steps, isBrief: true });
     return {
       shows: [`key ${request?.key}`, request?.request],
       says: [headline, sequence.items.map(({ text }) => text)],
@@ -157,13 +161,13 @@ const READERS: Record<Stage, (moment: Moment & Shown, page: Page) => Reading | P
   },
 
   versions(moment) {
-    const { model, headline, detail } = VIEWS.versions.model(moment, versionsKey(moment) ?? '', {});
+    const { model, headline, detail } = versionsModel(moment, versionsKey(moment) ?? '', {});
     const { cells } = layoutGraph([...model.key.versions.values()], new Set());
     return { shows: [`key ${model.name}`, ...cells.keys()], says: [headline, detail] };
   },
 
   gossip(moment) {
-    const { state, round, headline } = VIEWS.gossip.model(moment) ?? {};
+    const { state, round, headline } = gossipModel(moment) ?? {};
     const { cards } = layOutGossip(state?.nodes ?? [], [], ROOM);
     const flights = round?.flights.filter(({ from, to }) => cards.has(from) && cards.has(to)) ?? [];
     return { shows: flights.map(({ from, to }) => `${from}>${to}`), says: headline };
@@ -172,7 +176,7 @@ const READERS: Record<Stage, (moment: Moment & Shown, page: Page) => Reading | P
   async merkle(moment, { inspect }) {
     const { query, round } = merkleSubject(moment, {});
     const survey = await inspect(query, round?.startedAt ?? moment.at);
-    const model = VIEWS.merkle.model(moment, {}, { survey });
+    const model = merkleModel(moment, {}, { survey });
     const { scene, outline, bucket, repair, isStored } = model;
     assert(survey !== undefined && scene !== undefined, moment.caption.text);
 
@@ -190,7 +194,7 @@ const READERS: Record<Stage, (moment: Moment & Shown, page: Page) => Reading | P
     assert(node !== undefined);
     const choices = { asked: storageSubject(moment, node), omitted: ['entries'] as const };
     const result = await inspect(engineQuery(choices.asked), moment.at);
-    const snapshot = VIEWS.storage.model(moment, choices, { result });
+    const snapshot = storageModel(moment, choices, { result });
     const { headline, compaction, mergeStep = 0, readStep = -1 } = storageStep(moment, choices, snapshot, compactions);
     assert(result !== undefined && snapshot.engine !== undefined && headline !== undefined);
 

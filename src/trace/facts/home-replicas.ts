@@ -48,7 +48,10 @@ export function purgeBlockers(view: FactView, key: string, at: number): readonly
 /** Returns the nodes that stand in for the key's home replicas: those with a hint, and those that `request` used. */
 export function fallbacksOf(view: ClusterView, key: string, request?: RequestView): readonly NodeId[] {
   const holders = [...view.hints.held.values()].flatMap((hint) => (hint.key === key ? hint.holder : []));
-  const targets = request?.key === key ? request.targets.filter(({ standsInFor }) => standsInFor !== undefined) : [];
+  const targets =
+    request?.key === key
+      ? [...request.targets, ...request.replicas].filter(({ standsInFor }) => standsInFor !== undefined)
+      : [];
   const home = homeReplicasOf(view, key);
   return [...new Set([...holders, ...targets.map(({ node }) => node)])].filter((node) => !home.includes(node));
 }

@@ -1,4 +1,4 @@
-// For each view: the pure function that computes its model, the captions that it can draw, and how it follows them.
+// For each view: the captions that it can draw, and how it follows them.
 // This loads with the views, so the start-up scripts must not import it.
 import { parseStage, type Stage } from '../../base/view-names';
 import type { ViewChange } from '../../lab/runs/run-file';
@@ -6,26 +6,8 @@ import type { Beat, BeatTopic } from '../../trace/story/beat';
 import type { SelectedReplicas } from '../../trace/story/merkle-beats';
 import { type Selected, storageNode } from '../selectors/subject';
 import type { Subject } from '../state/story-store';
-import { type MerkleChoice, NOW, type ViewChoices } from '../state/view-choices';
+import { NOW, type ViewChoices } from '../state/view-choices';
 import type { Moment } from './common/moment';
-import { type GossipChoices, type GossipModel, gossipModel } from './gossip/gossip-model';
-import { type InspectedTrees, type MerkleModel, merkleModel } from './merkle/merkle-model';
-import { type MessagesChoices, type MessagesModel, messagesModel } from './messages/messages-model';
-import { type RingChoices, type RingModel, ringModel } from './ring/scene/ring-model';
-import { type EngineSnapshot, type InspectedEngine, type StorageChoices, storageModel } from './storage/storage-model';
-import { type TrafficChoices, type TrafficModel, trafficModel } from './traffic/traffic-model';
-import { type InspectedRecords, type VersionsModel, versionsModel } from './versions/versions-model';
-
-/** The function that each view's component calls: from the moment, the choices in the view, and any inspected data. */
-interface Models {
-  readonly ring: (moment: Moment, choices?: RingChoices) => RingModel;
-  readonly traffic: (moment: Moment, choices?: TrafficChoices) => TrafficModel;
-  readonly messages: (moment: Moment, choices: MessagesChoices) => MessagesModel;
-  readonly versions: (moment: Moment, key: string, inspected: InspectedRecords) => VersionsModel;
-  readonly gossip: (moment: Moment, choices?: GossipChoices) => GossipModel | undefined;
-  readonly merkle: (moment: Moment, choice: MerkleChoice, inspected: InspectedTrees) => MerkleModel;
-  readonly storage: (moment: Moment, choices: StorageChoices, inspected: InspectedEngine) => EngineSnapshot;
-}
 
 interface ViewRules {
   /** The part of the user's selection that decides the view's captions, and that a shared run records. */
@@ -47,29 +29,25 @@ interface ViewRules {
 
 const everything = () => true;
 
-export const VIEWS: { readonly [View in Stage]: ViewRules & { readonly model: Models[View] } } = {
-  ring: { model: ringModel, selectionOf: ({ figure }) => ({ figure }), draws: everything },
+const VIEW_RULES: Readonly<Record<Stage, ViewRules>> = {
+  ring: { selectionOf: ({ figure }) => ({ figure }), draws: everything },
   traffic: {
-    model: trafficModel,
     // The plot has a mark for each request and a band for each fault, but shows no single key's replicas.
     draws: ({ topic, key }) =>
       ['traffic', 'request', 'fault', 'failure-detection'].includes(topic) || (topic === 'ring' && key === undefined),
   },
   messages: {
-    model: messagesModel,
     draws: ({ topic, request }, hasDetails) =>
       hasDetails || request !== undefined || !['hint', 'failure-detection', 'anti-entropy'].includes(topic),
     pictureOf: 'request',
     subjectOf: ({ request, topic }) => (request !== undefined || topic === 'read-repair' ? { request } : undefined),
   },
   versions: {
-    model: versionsModel,
     selectionOf: ({ key }, { view }) => ({ key: view.versions.has(key ?? '') ? key : undefined }),
     draws: everything,
     pictureOf: 'key',
   },
   gossip: {
-    model: gossipModel,
     selectionOf: ({ node, gossip }) => ({ node, peer: gossip?.node === node ? gossip?.peer : undefined }),
     draws: everything,
     mechanism: 'gossip',
@@ -80,7 +58,6 @@ export const VIEWS: { readonly [View in Stage]: ViewRules & { readonly model: Mo
     },
   },
   merkle: {
-    model: merkleModel,
     // The current state of a chosen range gives way to that range's rounds.
     selectionOf: ({ node, key, merkle: { round, range, pair } = {} }) => ({
       node,
@@ -96,7 +73,6 @@ export const VIEWS: { readonly [View in Stage]: ViewRules & { readonly model: Mo
     subjectOf: ({ subject }) => (subject?.view === 'merkle' ? { range: subject.range, pair: subject.pair } : undefined),
   },
   storage: {
-    model: storageModel,
     selectionOf: (selected, cluster) => ({ node: storageNode(cluster, selected, false) }),
     draws: everything,
     mechanism: 'storage',
@@ -107,7 +83,7 @@ export const VIEWS: { readonly [View in Stage]: ViewRules & { readonly model: Mo
 };
 
 /** A run file can name a view that this release lacks. The Overview stands in for it. */
-export const rulesOf = (stage: string | undefined): ViewRules => VIEWS[parseStage(stage) ?? 'ring'];
+export const rulesOf = (stage: string | undefined): ViewRules => VIEW_RULES[parseStage(stage) ?? 'ring'];
 
 /**
  * Returns what the picture of a caption is about, in place of the selection. The page, links and slides all use this.

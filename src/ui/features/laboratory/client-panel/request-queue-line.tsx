@@ -36,7 +36,7 @@ export function RequestQueueLine({ client, isOverPicture = false, children }: Re
           (givenUp ? `Its next request, the ${sent.name}, is now waiting. ` : `${client} is waiting for a response. `)}
         {sent && (
           <Button look="link" onClick={ignoreDoubleClick(() => playbackOf(lab).dispatch({ kind: 'GiveUp', client }))}>
-            Give up on the {sent.name}
+            Give up on the {sent.shortName ?? sent.name}
           </Button>
         )}
       </p>

@@ -1,0 +1,189 @@
+// @module-tag long
+import { expect, it } from 'vitest';
+import { page, userEvent } from 'vitest/browser';
+import { nodeId } from '../../base/ids';
+import { ringOf } from '../../lab/settings/ring-queries';
+import { elementsToSvg, pictureParts } from '../features/laboratory/image-export/element-to-svg';
+import { useStoryStore } from '../state/story-store';
+import { useUiStore } from '../state/ui-store';
+import { createLab, mount, screenshot, textProblems } from '../testing/mount';
+import { mountLaboratory, mountLesson } from '../testing/mount-page';
+import { RingRow } from './mechanisms/ring-row';
+import { walkOf } from './mechanisms/walk';
+import { WalkFigure } from './mechanisms/walk-figure';
+
+const SEAT = 'seat:14C';
+const CONTROLS = 'button, a[href], input, select, textarea, summary, [role=slider], hr[tabindex]';
+
+const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)];
+const texts = (selector: string) => all(selector).map(({ textContent }) => textContent);
+const figures = () => all('[data-figure]').map(({ dataset }) => dataset.figure);
+const button = (name: string) => page.getByRole('button', { name, exact: true });
+const boxOf = (selector: string) => all(selector)[0].getBoundingClientRect().toJSON();
+
+async function sellSeatTwice(lab) {
+  await lab.client('phone').put(SEAT, { status: 'free', holder: null, price: 80 }, { via: 'n4' });
+  await lab.client('laptop').get(SEAT, { via: 'n1' });
+  await lab.runFor(1000);
+  await lab.partition([['n1', 'n2']]);
+  await lab.client('laptop').put(SEAT, { status: 'sold', holder: 'ben', price: 95 }, { via: 'n1' });
+  await lab.runFor(15_000);
+  await lab.client('phone').put(SEAT, { status: 'sold', holder: 'ana', price: 80 }, { via: 'n4' });
+  await lab.runFor(1000);
+  return lab;
+}
+
+async function mountConflict(window) {
+  await userEvent.hover(document.documentElement, { position: { x: 1, y: 1 } });
+  return mountLaboratory({ lab: await sellSeatTwice(await createLab()), window, ui: { selectedKey: SEAT } });
+}
+
+it('shows all four mechanisms react to a seat that is sold twice, in a still frame of at most 55 controls', async () => {
+  const lab = await mountLaboratory();
+  await page.getByRole('textbox', { name: 'Key' }).fill(SEAT);
+  await expect.poll(() => texts('[data-finding]')).toHaveLength(4);
+  await expect.poll(() => texts('[data-rank]')).toEqual(['n4', 'n1', 'n5']);
+  const before = texts('[data-finding]');
+  const frame = () => ['[data-ring]', '[data-rows]', '[aria-label=View]'].map(boxOf);
+  const firstFrame = frame();
+  await screenshot('overview-first');
+
+  useUiStore.setState({ selectedKey: SEAT });
+  await sellSeatTwice(lab);
+  await expect.poll(figures).toEqual(['versions']);
+  await expect.poll(() => texts('[data-finding]').filter((text) => before.includes(text))).toEqual([]);
+  await expect.poll(() => texts('[data-finding]')[0]).toBe('Replicas n4, n1, n5; fallbacks n2, n3');
+  await screenshot('overview-conflict');
+
+  expect(frame()).toEqual(firstFrame);
+  expect(textProblems()).toEqual([]);
+  expect(all('[aria-label=Mechanisms] :is([aria-live], [role=status], [role=alert])')).toEqual([]);
+  expect(elementsToSvg(pictureParts(document, '[data-diagram=ring]'))).toMatch(/hint for n4.*The versions of/s);
+  const controls = all(CONTROLS).filter((each) => each.checkVisibility() && each.closest('.sr-only') === null);
+  expect(controls.length, controls.map((each) => each.ariaLabel ?? each.textContent).join('|')).toBeLessThanOrEqual(55);
+});
+
+it('keeps, releases and enlarges a figure by keyboard', async () => {
+  const lab = await mountConflict([1366, 650]);
+  await expect.poll(figures).toEqual(['versions']);
+  button('Versions').element().focus();
+  await userEvent.keyboard('{Enter}');
+  await lab.client('phone').put('show', 'Hamlet');
+  await expect.poll(() => useStoryStore.getState().figure).toBe('ring');
+  await expect.element(button('Versions')).toHaveAttribute('aria-pressed', 'true');
+  expect(figures()).toEqual(['versions']);
+
+  await userEvent.keyboard(' ');
+  await expect.element(page.getByRole('img', { name: /finds n4, n1 and n5/ })).toBeVisible();
+  await userEvent.keyboard('{Shift>}{Tab}{/Shift}{Enter}{Shift>}{Tab}{Tab}{/Shift}{Enter}');
+  await expect.poll(() => all('[data-stage=gossip]')).toHaveLength(1);
+});
+
+it('gives the stage to the large ring and to a presenter, and takes it back', async () => {
+  await mountLaboratory();
+  await button('Enlarge Hash ring').click();
+  await expect.poll(() => all('[data-mode=placement]')).toHaveLength(1);
+  expect(figures()).toEqual([]);
+  await userEvent.keyboard('{Escape}');
+  await expect.poll(figures).toEqual(['ring']);
+
+  await button('Hide the side column').click();
+  expect(boxOf('[data-ring]').x).toBe(0);
+  await button('Show the side column').click();
+  await expect.element(button('Put')).toBeVisible();
+});
+
+it.each([
+  [1920, 950, ['versions', 'merkle']],
+  [1024, 768, ['versions']],
+  [390, 700, []],
+  [844, 340, []],
+])('at %i×%i it opens %j, and a tap reaches every figure', async (width, height, open) => {
+  await mountConflict([width, height]);
+  await expect.poll(() => texts('[data-finding]')).toHaveLength(4);
+  await expect.poll(figures).toEqual(open);
+  await expect.poll(() => all('figure[aria-busy]')).toEqual([]);
+  await screenshot(`overview-${width}`);
+  expect(textProblems()).toEqual([]);
+
+  for (const row of all('[data-mechanism]')) {
+    await userEvent.click(row);
+    await expect.poll(() => all(`[data-figure=${row.dataset.mechanism}] figure:not([aria-busy])`)).toHaveLength(1);
+    expect(textProblems(all('[aria-label=Mechanisms]')[0])).toEqual([]);
+  }
+});
+
+it.each([
+  [{}, ['ring'], 3],
+  [{ hide: ['preference-list'] }, ['ring'], 0],
+  [{ hide: ['ranges'] }, [], 0],
+  [{ highlight: ['graph'] }, ['versions'], 0],
+  [{ highlight: ['heartbeat'], hide: ['gossip', 'ranges'] }, [], 0],
+])('a lesson’s step with %j opens %j, whatever its captions say', async (show, open, ranks) => {
+  const writes = ['phone', 'laptop'].map((client) => ({ put: ['cart', client], client }));
+  const steps = [{ do: writes, say: 'Two writes.' }, { say: 'Look.', show: { key: 'cart', ...show } }, { say: 'End.' }];
+  await mountLesson(
+    JSON.stringify({
+      format: 'ringside-lesson',
+      version: 8,
+      name: 'figures',
+      title: 'Figures',
+      about: 'Figures.',
+      steps,
+    }),
+    1,
+  );
+  await expect.element(page.getByRole('region', { name: 'Lesson', exact: true })).toHaveTextContent('Look.');
+
+  await expect.poll(figures).toEqual(open);
+  await expect.poll(() => all('[data-rank]')).toHaveLength(ranks);
+  expect(all('[aria-label*="The walk from"]')).toHaveLength(Math.sign(ranks));
+  expect(all('[data-mechanism]')).toEqual([]);
+});
+
+const REGIONS = ['eu', 'us', 'asia'];
+
+it.each([
+  ['3 nodes', { nodes: 3 }, 10],
+  ['8 nodes and 8 replicas', { nodes: 8, n: 8 }, 10],
+  ['16 nodes', { nodes: 16 }, 1],
+  ['64 nodes', { nodes: 64 }, 0],
+  ['1,000 nodes', { nodes: 1000 }, 0],
+  ['modulo', { placement: 'modulo' }, 0],
+  [
+    'three regions',
+    {
+      nodes: REGIONS.flatMap((dc) => [1, 2, 3].map((i) => ({ id: `${dc}-storage-${i}`, dc }))),
+      replicasPerDc: { eu: 2, us: 2, asia: 2 },
+    },
+    3,
+  ],
+])('the walk of a long key fits every room with %s', async (name, config, skips) => {
+  const lab = await createLab({ ...config, ...(skips === 10 && { tokensPerNode: 64 }) });
+  const ring = ringOf(lab.config);
+  const replicasOf = (key) => ring.preference(ring.tokenOf(key), lab.config.n);
+  const key = Array.from({ length: 3000 }, (_, i) => `${'WAREHOUSE/'.repeat(8)}${i}`).find(
+    (each) => walkOf(ring, ring.tokenOf(each), replicasOf(each), []).steps.length >= lab.config.n + skips,
+  );
+  expect(key).toBeDefined();
+
+  for (const size of [
+    [360, 410],
+    [460, 340],
+    [390, 144],
+    [700, 190],
+    [240, 240],
+  ] as const) {
+    await mount(<WalkFigure />, { lab, size, ui: { selectedKey: key } });
+    expect(textProblems(), `${name} in ${size}`).toEqual([]);
+    expect(all('[data-rank]').length + Number(texts('[data-step=more] text')[0] ?? 0)).toBe(lab.config.n);
+  }
+  await mount(<RingRow />, { lab, ui: { selectedKey: key } });
+  expect(texts('[data-finding]')[0].length).toBeLessThanOrEqual(40);
+});
+
+it('lights up the ranges of the selected node', async () => {
+  await mount(<WalkFigure />, { size: [360, 410], ui: { selectedNode: nodeId('n2') } });
+  expect(boxOf('[data-ranges-of=n2]').width).toBeGreaterThan(100);
+  expect(document.body).toHaveTextContent('n2 owns 16');
+});
