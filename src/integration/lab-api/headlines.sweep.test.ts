@@ -9,6 +9,7 @@ import type { ObservableLab, OperationResult } from '../../lab/api/lab-api';
 import { create } from '../../lab/node-lab';
 import { preferenceListOf } from '../../lab/settings/ring-queries';
 import type { LabEvent } from '../../trace/events/event';
+import { gossipFinding } from '../../trace/headlines/gossip-finding';
 import { resolveFocus } from '../../trace/headlines/gossip-focus';
 import { gossipHeadline } from '../../trace/headlines/gossip-headline';
 import { comparisonHeadline, roundHeadline } from '../../trace/headlines/merkle-headline';
@@ -20,17 +21,16 @@ import { versionsHeadline } from '../../trace/headlines/versions-headline';
 import { NewsHistory } from '../../trace/log/news-history';
 import { replicasOfRange } from '../../ui/views/merkle/merkle-text';
 import { keyModelOf } from '../../ui/views/versions/key-model';
+import { FINDING_CHECKS, GOSSIP_CHECKS, SPREAD_CHECKS } from '../testing/gossip-checks';
 import {
   type Checks,
   type Claims,
   COMPARISON_CHECKS,
   type EngineTruth,
-  GOSSIP_CHECKS,
   type KeyTruth,
   REQUEST_CHECKS,
   ROUND_CHECKS,
   type SentRequest,
-  SPREAD_CHECKS,
   STORAGE_CHECKS,
   VERSIONS_CHECKS,
   type Witness,
@@ -47,6 +47,7 @@ const CHECKS = {
   round: ROUND_CHECKS,
   storage: STORAGE_CHECKS,
   gossip: GOSSIP_CHECKS,
+  finding: FINDING_CHECKS,
   spread: SPREAD_CHECKS,
 };
 
@@ -198,6 +199,8 @@ class CheckedRun implements Witness {
       if (focus !== undefined) this.judge('gossip', GOSSIP_CHECKS, gossipHeadline(state, focus), this);
     }
 
+    this.judge('finding', FINDING_CHECKS, gossipFinding(state), this);
+
     const silent = nodes.find((node) => this.states.get(node) !== 'running') ?? this.side[0];
     const subject = silent ?? (nodes[this.all.length % nodes.length] as NodeId);
     const spread = getOrInsert(this.news, subject, () => new NewsHistory(lab.trace, subject)).seek(lab.trace.length);
@@ -311,6 +314,23 @@ it.each([
 
 const n1 = nodeId('n1');
 
+it('a crash during a partition is not the cause of earlier verdicts', async () => {
+  const run = await openRun({ antiEntropy: false });
+  await run.advance(2000);
+  run.side = [n1, nodeId('n2')];
+  await run.lab.partition([run.side]);
+  for (let second = 0; second < 40; second++) {
+    if (second === 25) {
+      await run.lab.kill('n4');
+      run.states.set(nodeId('n4'), 'down');
+    }
+    await run.advance(1000);
+  }
+
+  expect([...run.findings]).toEqual([]);
+  await run.lab.close();
+});
+
 /** Sends a request, and lets the paused lab run until it has ended. */
 async function settled<Result>(run: CheckedRun, request: Promise<Result>): Promise<Result> {
   await run.advance(500);
@@ -319,6 +339,17 @@ async function settled<Result>(run: CheckedRun, request: Promise<Result>): Promi
 
 /** States that random faults do not reach. */
 const SCENES: readonly (readonly [Parameters<typeof create>[0], (run: CheckedRun) => Promise<void>])[] = [
+  [{ nodes: 513, antiEntropy: false }, (run) => run.advance(1)],
+  [
+    { nodes: 3 },
+    async (run) => {
+      for (const node of run.states.keys()) {
+        await run.lab.pauseNode(node);
+        run.states.set(node, 'paused');
+      }
+      await run.advance(100);
+    },
+  ],
   [
     { nodes: 1, n: 1, r: 1, w: 1 },
     async (run) => {

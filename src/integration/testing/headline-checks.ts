@@ -5,10 +5,8 @@ import type { MerkleComparison, NodeRecords, StorageContents } from '../../clust
 import type { OperationResult } from '../../lab/api/lab-api';
 import { covers, versionId } from '../../trace/events/causality';
 import type { Dot, EventOf, LabEvent } from '../../trace/events/event';
-import type { GossipHeadline } from '../../trace/headlines/gossip-headline';
 import type { MerkleHeadline } from '../../trace/headlines/merkle-headline';
 import type { RequestHeadline } from '../../trace/headlines/request-headline';
-import type { SpreadHeadline } from '../../trace/headlines/spread-headline';
 import type { StorageHeadline } from '../../trace/headlines/storage-headline';
 import type { VersionsHeadline } from '../../trace/headlines/versions-headline';
 
@@ -40,9 +38,9 @@ export interface Witness {
   readonly events: <Kind extends LabEvent['kind']>(...kinds: readonly Kind[]) => readonly EventOf<Kind>[];
 }
 
-const areSame = (a: readonly string[], b: readonly string[]): boolean => `${a.toSorted()}` === `${b.toSorted()}`;
+export const areSame = (a: readonly string[], b: readonly string[]): boolean => `${a.toSorted()}` === `${b.toSorted()}`;
 
-const startOf = (w: Witness, node: NodeId): number =>
+export const startOf = (w: Witness, node: NodeId): number =>
   w.events('NodeStarted').findLast(({ subject }) => subject === node)?.at ?? 0;
 
 type RequestTruth = Witness & SentRequest;
@@ -256,7 +254,7 @@ export interface EngineTruth extends Witness {
   readonly memtableLimitBytes: number;
 }
 
-const lastOn = <Kind extends LabEvent['kind']>(t: Witness, kind: Kind, node: NodeId) =>
+export const lastOn = <Kind extends LabEvent['kind']>(t: Witness, kind: Kind, node: NodeId) =>
   t.events(kind).findLast((event) => (event as LabEvent).node === node);
 
 /** A read that took place is compared with the engine's report, and any other with the tables' own filters. */
@@ -339,113 +337,4 @@ export const STORAGE_CHECKS: Checks<StorageHeadline, EngineTruth> = {
     tables: tables === contents.tables.length,
     isThatFull: Math.abs(percentFull - Math.min(100, (100 * contents.memtable.bytes) / memtableLimitBytes)) <= 0.5,
   }),
-};
-
-const BELIEFS = {
-  NodeSuspected: 'suspected',
-  NodeDeclaredDown: 'down',
-  VerdictLearned: 'down',
-  NodeSeenUp: 'up',
-} as const;
-
-function beliefOf(w: Witness, observer: NodeId, subject: NodeId) {
-  const start = startOf(w, observer);
-  const last = w
-    .events('NodeSuspected', 'NodeDeclaredDown', 'VerdictLearned', 'NodeSeenUp')
-    .findLast(({ node, of, at }) => node === observer && of === subject && at >= start);
-  return last === undefined ? 'up' : BELIEFS[last.kind];
-}
-
-/** The nodes that have not crashed, and that believe one of these things about the subject. */
-const believers = (w: Witness, subject: NodeId, ...beliefs: readonly string[]): NodeId[] =>
-  [...w.states].flatMap(([node, state]) =>
-    node !== subject && state !== 'down' && beliefs.includes(beliefOf(w, node, subject)) ? node : [],
-  );
-
-const isTrusted = (w: Witness, subject: NodeId): boolean => believers(w, subject, 'suspected', 'down').length === 0;
-
-function condition(
-  { subject, actual, unreached }: GossipHeadline & { kind: 'unnoticed' | 'suspected' | 'marked-down' },
-  w: Witness,
-): Claims {
-  const isBeyond = (node: NodeId) => w.side.includes(node) !== w.side.includes(subject);
-  const beyond = [...w.states].flatMap(([node, state]) => (state === 'running' && isBeyond(node) ? node : []));
-  return { state: w.states.get(subject) === actual, unreached: areSame(unreached, beyond) };
-}
-
-const recovery = ({ subject, by }: { subject: NodeId; by: NodeId }, w: Witness): Claims => ({
-  isUpAgain: beliefOf(w, by, subject) === 'up' && isTrusted(w, subject),
-});
-
-export const GOSSIP_CHECKS: Checks<GossipHeadline, Witness> = {
-  alone: (_, { states }) => ({ hasNoPeer: states.size === 1 }),
-  quiet: ({ nodes }, w) => ({
-    allRun: [...w.states.values()].filter((state) => state === 'running').length === nodes,
-    noneIsSuspected: [...w.states.keys()].every((node) => isTrusted(w, node)),
-  }),
-  unsuspected: ({ subject }, w) => ({ isTrusted: isTrusted(w, subject) }),
-  isolated: ({ subject, suspects }, w) => {
-    const since = lastOn(w, 'SelfDoubted', subject)?.at ?? 0;
-    const suspected = [...w.states.keys()].filter((node) => beliefOf(w, subject, node) === 'suspected');
-    return {
-      hearsNothing: since > 0 && (lastOn(w, 'MembershipMerged', subject)?.at ?? 0) <= since,
-      suspects: suspects === suspected.length,
-    };
-  },
-  unnoticed: (headline, w) => ({ ...condition(headline, w), isTrusted: isTrusted(w, headline.subject) }),
-  suspected: (headline, w) => {
-    const { subject, by, silentUs } = headline;
-    const rise = w
-      .events('MembershipMerged')
-      .findLast(({ node, rose }) => node === by && rose.some(([of]) => of === subject));
-    return {
-      ...condition(headline, w),
-      suspects: beliefOf(w, by, subject) === 'suspected',
-      isSilent: (rise?.at ?? 0) <= w.now - silentUs,
-    };
-  },
-  'marked-down': (headline, w) => ({
-    ...condition(headline, w),
-    by: areSame(headline.by, believers(w, headline.subject, 'down')),
-  }),
-  refuted: (headline, w) => ({
-    ...recovery(headline, w),
-    refuted: w
-      .events('SuspicionRefuted')
-      .some(({ node, incarnation }) => node === headline.subject && incarnation === headline.incarnation),
-  }),
-  restarted: (headline, w) => ({ ...recovery(headline, w), restarted: startOf(w, headline.subject) > 0 }),
-  heard: recovery,
-};
-
-const isReachable = (w: Witness, node: NodeId): boolean => w.states.get(node) === 'running' && !w.side.includes(node);
-
-function informed(
-  headline: SpreadHeadline & { kind: 'known-down' | 'believed-down' | 'still-marked' },
-  w: Witness,
-): Claims {
-  const { subject } = headline;
-  const audience = [...w.states].filter(([node, state]) => node !== subject && state !== 'down');
-  return {
-    informed: headline.informed === believers(w, subject, 'down').length,
-    audience: headline.audience === audience.length,
-  };
-}
-
-export const SPREAD_CHECKS: Checks<SpreadHeadline, Witness> = {
-  'all-running': ({ nodes }, w) => ({
-    allRun: [...w.states.values()].filter((state) => state === 'running').length === nodes,
-  }),
-  'crash-unnoticed': ({ subject, agoUs }, w) => ({
-    isDown: w.states.get(subject) === 'down',
-    crashedThen: w.events('NodeKilled').findLast((kill) => kill.subject === subject)?.at === w.now - agoUs,
-    isNotMarked: believers(w, subject, 'down').length === 0,
-  }),
-  'silence-unnoticed': ({ subject }, w) => ({
-    isUnreachable: !isReachable(w, subject),
-    isNotMarked: believers(w, subject, 'down').length === 0,
-  }),
-  'known-down': (headline, w) => ({ ...informed(headline, w), isDown: w.states.get(headline.subject) === 'down' }),
-  'believed-down': informed,
-  'still-marked': (headline, w) => ({ ...informed(headline, w), isRunning: isReachable(w, headline.subject) }),
 };

@@ -5,8 +5,11 @@ import type { NodeId } from '../../base/ids';
 import { countOf } from '../../base/text/count-of';
 import { joinWithAnd } from '../../base/text/format-list';
 import { isResponsive } from '../facts/faults';
+import { sidesOf } from '../facts/partition';
 import { timeSpanText } from '../text/units';
+import { cutsBySender } from '../views/cut-matrix';
 import {
+  type Belief,
   type Focus,
   type GossipState,
   hasRecentlyRecovered,
@@ -38,6 +41,16 @@ export type GossipHeadline = { readonly subject: NodeId } & (
       readonly canAsk: boolean;
     } & Condition)
   | ({ readonly kind: 'marked-down'; readonly by: readonly NodeId[] } & Condition)
+  /** The subject has crashed, but that is not why the nodes `by` marked it down. */
+  | {
+      readonly kind: 'marked-earlier';
+      readonly by: readonly NodeId[];
+      /** Whether a partition cut them all off first. Otherwise their verdicts are only known to precede the crash. */
+      readonly isPartition: boolean;
+      /** The other peers that are furthest in detecting the crash, and what they believe. */
+      readonly others: readonly NodeId[];
+      readonly othersBelieve: Belief['status'];
+    }
   | { readonly kind: 'refuted' | 'restarted' | 'heard'; readonly by: NodeId; readonly incarnation: number }
 );
 
@@ -86,7 +99,10 @@ function failure(state: GossipState, focus: Focus, unreached: readonly NodeId[])
   const beliefs = peerEntriesFor(state, subject);
   const own = beliefs.find((belief) => belief.observer === observer && belief.status === 'suspected');
   const by = beliefs.filter(({ status }) => status === 'down').map((belief) => belief.observer);
-  if (own === undefined && by.length > 0) return { ...condition, kind: 'marked-down', by };
+  if (own === undefined && by.length > 0) {
+    const earlier = actual === 'down' ? markedEarlier(state, subject, beliefs) : undefined;
+    return earlier ?? { ...condition, kind: 'marked-down', by };
+  }
 
   const open = own ?? beliefs.find(({ status }) => status === 'suspected');
   if (open !== undefined) {
@@ -96,6 +112,37 @@ function failure(state: GossipState, focus: Focus, unreached: readonly NodeId[])
 
   if (actual === 'running' && unreached.length === 0) return undefined;
   return { ...condition, kind: 'unnoticed', isMonitored: beliefs.length > 0 };
+}
+
+/** Finds the verdicts on a crashed node that its crash does not explain. */
+function markedEarlier(
+  { view, nodes }: GossipState,
+  subject: NodeId,
+  beliefs: readonly Belief[],
+): GossipHeadline | undefined {
+  const crashedAt = view.nodes.get(subject)?.since ?? 0;
+  const lastHeartbeatAt = view.membership.get(subject)?.get(subject)?.roseAt ?? 0;
+  const side = sidesOf(nodes, view).find((each) => each.includes(subject));
+  const cuts = cutsBySender(view.links.cut);
+  const cutAt = Math.max(...(side ?? []).map((node) => cuts.get(node)?.since ?? 0));
+
+  // The partition came first if it kept a heartbeat from the peer, which had no verdict until then.
+  const wasCutOff = ({ observer, statusSince }: Belief) =>
+    side?.includes(observer) === false && cutAt < Math.min(lastHeartbeatAt, statusSince);
+  const verdicts = beliefs.filter(({ status }) => status === 'down');
+  const before = verdicts.filter(({ statusSince }) => statusSince < crashedAt);
+  const isPartition = before.every(wasCutOff);
+  const earlier = isPartition ? verdicts.filter(wasCutOff) : before;
+  if (earlier.length === 0) return undefined;
+
+  const rest = beliefs.filter(
+    (belief) => !earlier.includes(belief) && !(isPartition && side?.includes(belief.observer) === false),
+  );
+  const othersBelieve =
+    (['down', 'suspected'] as const).find((each) => rest.some(({ status }) => status === each)) ?? 'up';
+  const others = rest.filter(({ status }) => status === othersBelieve).map(({ observer }) => observer);
+  const by = earlier.map(({ observer }) => observer);
+  return { kind: 'marked-earlier', subject, by, isPartition, others, othersBelieve };
 }
 
 /** Formats a duration in tenths of a second, or in whole seconds from 10 s up, so that the text does not flicker. */
@@ -129,6 +176,19 @@ export function gossipHeadlineText(headline: GossipHeadline): string {
       const marked = `${nodesText(by)} ${by.length === 1 ? 'has' : 'have'} marked it down`;
       if (actual === 'down') return `${subject} crashed and its heartbeat stopped: ${marked}`;
       return `${subject} is ${actual}, but ${marked}`;
+    }
+    case 'marked-earlier': {
+      const { by, isPartition, others, othersBelieve } = headline;
+      const marked = `${nodesText(by)} marked ${subject} down ${isPartition ? 'because of the partition' : 'before it crashed'}`;
+      if (others.length === 0) return isPartition ? `${marked}, and cannot see its crash` : marked;
+
+      const isOne = others.length === 1;
+      const progress = {
+        up: `${isOne ? 'does' : 'do'} not suspect its crash yet`,
+        suspected: `now ${isOne ? 'suspects' : 'suspect'} it`,
+        down: 'did so after its crash',
+      };
+      return `${marked}; ${nodesText(others)} ${progress[othersBelieve]}`;
     }
 
     case 'refuted':
@@ -184,6 +244,8 @@ export function gossipDetailText(headline: GossipHeadline, { settings, nodes }: 
         return `${cause} It will refute that with a higher incarnation number.`;
       return `${cause} To its peers, that looks the same as a crash.`;
     }
+    case 'marked-earlier':
+      return `The heartbeats of ${subject} stopped reaching ${nodesText(headline.by)} before it crashed. Only a peer that still heard it can notice the crash.`;
 
     case 'refuted':
       return `${subject} learned that it was suspected and announced incarnation ${headline.incarnation}, which overrides older gossip about it.`;

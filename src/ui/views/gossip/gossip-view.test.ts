@@ -39,6 +39,34 @@ function shown(lab: ObservableLab, subject?: string, observer?: string) {
 }
 
 describe('the gossip view’s headline and suspicion timeline', () => {
+  it('name the partition, and not a later crash, as the cause of the other side’s verdicts', async () => {
+    const lab = await started();
+    await lab.partition([['n1', 'n2']]);
+    await lab.runFor(25_000);
+    await lab.kill('n4');
+    const cause = 'n1 and n2 marked n4 down because of the partition';
+    expect(shown(lab).headline).toBe(`${cause}; n3 and n5 do not suspect its crash yet`);
+
+    await lab.runFor(25_000);
+    expect(shown(lab).headline).toBe(`${cause}; n3 and n5 did so after its crash`);
+    await lab.close();
+  });
+
+  it.each([
+    ['kill', 'n4 crashed and its heartbeat stopped: 4 nodes have marked it down'],
+    ['pauseNode', '4 nodes marked n4 down before it crashed'],
+  ] as const)('do not blame a partition that follows %s', async (stop, headline) => {
+    const lab = await started();
+    await lab[stop]('n4');
+    await lab.runFor(1000);
+    await lab.partition([['n1', 'n2']]);
+    await lab.runFor(25_000);
+    if (stop === 'pauseNode') await lab.kill('n4');
+
+    expect(shown(lab, 'n4').headline).toBe(headline);
+    await lab.close();
+  });
+
   it('describe each stage of a crash, from the first silence to the restart', async () => {
     const lab = await started();
     expect(shown(lab)).toMatchObject({ headline: 'All 5 nodes are running, and none is suspected', isQuiet: true });

@@ -120,7 +120,8 @@ const GossipPicture = memo(function GossipPicture({ moment, omitted, hasCards }:
       silence, suspicious after {durationText(lab.config.suspectAfterMs)}.
     </>
   );
-  const verdict = headline.kind === 'marked-down' ? describeVerdict(state, focus.subject) : undefined;
+  const isMarked = headline.kind === 'marked-down' || headline.kind === 'marked-earlier';
+  const verdict = isMarked ? describeVerdict(state, focus.subject) : undefined;
   const colours = (verdict !== undefined || headline.kind === 'suspected') && (
     <>
       {verdict ?? 'A node checks for silence on its turn.'} <b className="text-warn">Amber: suspected.</b>{' '}
