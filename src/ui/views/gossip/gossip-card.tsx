@@ -38,7 +38,7 @@ export function GossipCard({ node, state, box, subject, changed, isActing, hasAl
   const { view, nodes } = state;
   const own = view.nodes.get(node);
   const entries = view.membership.get(node);
-  const frame = { node, 'data-node': node, style: inBox(box), className: GLIDE };
+  const frame = { node, 'data-node': node, style: inBox(box), tabIndex: -1, className: `cursor-pointer ${GLIDE}` };
 
   if (own !== undefined && own.state !== 'live') {
     const heartbeat = entries?.get(node)?.heartbeat;

@@ -8,9 +8,7 @@ import type { DiagramPart } from '../../../course/parts';
 import { type Sides, sidesOf } from '../../../trace/facts/partition';
 import type { GossipState } from '../../../trace/headlines/gossip-focus';
 import type { Size } from '../../browser/use-size';
-import { useActions, useViewSelector } from '../../context/lab-context';
-import { useCanAct } from '../../context/page-context';
-import { useAllows, useScreen } from '../../session/use-screen';
+import { useScreen } from '../../session/use-screen';
 import { describeCuts } from '../common/cut-text';
 import { useCaptionBeat } from '../common/use-subject';
 import { Arrow, inBox, Lines, Picture, useFitted } from '../picture/picture';
@@ -21,6 +19,7 @@ import type { Round } from './gossip-rounds';
 import { changedAt } from './gossip-rounds';
 import { type GossipLayout, type LinkPath, layOutGossip, linkPath, MAX_TABLE_COLUMNS } from './network-layout';
 import { partOf, RoundMessages } from './round-messages';
+import { useGossipGestures } from './use-gossip-gestures';
 
 interface GossipNetworkProps {
   readonly state: GossipState;
@@ -56,15 +55,23 @@ export function GossipNetwork({ state, subject, round, omitted, hasAllBars, room
   const layOut = useCallback((within: Size) => layOutGossip(groups.nodes, groups.sides, within), [groups]);
   const fitted = useFitted({ ...room, height: room.height - (hasVerdict ? VERDICT_HEIGHT : 0) }, layOut, whole);
   const { layout } = fitted;
+  const { handlers, canCut, aimedAt, overlays } = useGossipGestures(fitted, groups.nodes, cut);
+  const scrolls = layout.height * fitted.scale > room.height + 1; // a finger must then scroll, and not cut
   const summary = [`Heartbeat tables of ${countOf(nodes.length, 'node')}.`, ...describeCuts(view, groups.sides)];
 
   return (
     <div data-part="matrix network" className="flex min-w-0 grow flex-col">
-      <Picture fitted={fitted} role="group" aria-label={summary.join(' ')}>
+      <Picture
+        fitted={fitted}
+        role="group"
+        aria-label={summary.join(' ')}
+        className={`select-none ${canCut ? 'cursor-crosshair' : ''} ${canCut && !scrolls ? 'touch-pinch-zoom' : ''}`}
+        {...handlers}
+      >
         {layout.sides.map((box) => (
           <div key={`${box.x} ${box.y}`} style={inBox(box)} className="rounded-[0.7em] bg-(--group)" />
         ))}
-        <Links layout={layout} cut={cut} {...groups} />
+        <Links layout={layout} cut={cut} aimedAt={aimedAt} {...groups} />
         {[...layout.cards].map(([node, box]) => (
           <GossipCard
             key={node}
@@ -81,6 +88,7 @@ export function GossipNetwork({ state, subject, round, omitted, hasAllBars, room
             isBrief={!hasAllBars}
           />
         )}
+        {overlays}
       </Picture>
       {hasVerdict && (
         <p data-part="legend" className="min-h-5 text-center text-xs font-semibold text-bad @2xl:text-sm">
@@ -120,9 +128,10 @@ interface LinksProps {
   readonly sides: Sides;
   /** Directions, such as `n1>n2`. */
   readonly cut: readonly string[];
+  /** The links that the pointer is about to cut or heal, such as `n1-n2`. */
+  readonly aimedAt: readonly string[];
 }
 
-const LINK_TARGET_WIDTH = 18;
 /** The distance in px between a link and the arrow for each of its directions. */
 const LANE_OFFSET = 11;
 const LANE_SHARES = [0, 0.2, 0.4, 0.6, 0.8, 1];
@@ -149,19 +158,15 @@ function oneWayArrows({ at, length }: LinkPath) {
 }
 
 /** In a larger cluster, only the cut links are drawn. The gap between two sides stands for all links across it. */
-const Links = memo(function Links({ layout, nodes, sides, cut }: LinksProps) {
-  const { cutLink, healLink } = useActions();
-  const isLive = useViewSelector(({ live }) => live);
-  const canAct = useCanAct();
-  const canCut = useAllows('cut') && canAct && isLive;
-
+const Links = memo(function Links({ layout, nodes, sides, cut, aimedAt }: LinksProps) {
   const link = (a: NodeId, b: NodeId) => {
     const forth = cut.includes(`${a}>${b}`);
     const back = cut.includes(`${b}>${a}`);
     const isCut = forth || back;
     const isMarked = isCut && !(forth && back && sides.some((side) => side.includes(a) !== side.includes(b)));
     const [from, to] = forth && !back ? [b, a] : [a, b];
-    const path = isMarked || nodes.length <= MAX_TABLE_COLUMNS ? linkPath(layout, from, to) : undefined;
+    const isAimedAt = aimedAt.includes(`${a}-${b}`);
+    const path = isMarked || isAimedAt || nodes.length <= MAX_TABLE_COLUMNS ? linkPath(layout, from, to) : undefined;
     if (path === undefined) return null;
 
     return (
@@ -173,6 +178,7 @@ const Links = memo(function Links({ layout, nodes, sides, cut }: LinksProps) {
         {forth === back ? (
           <path
             d={path.d}
+            data-toggle-link={`${a}-${b}`}
             strokeWidth={isMarked ? 2 : 1}
             strokeDasharray={isCut ? '3 6' : undefined}
             opacity={isMarked ? 1 : 0.6}
@@ -182,20 +188,7 @@ const Links = memo(function Links({ layout, nodes, sides, cut }: LinksProps) {
         )}
         {/* The cross avoids the middle, where diagonal links meet. */}
         {isMarked && forth === back && crossAt(path.at(0.4))}
-        {canCut && (
-          // biome-ignore lint/a11y/noStaticElementInteractions: the ring's node list cuts links by keyboard
-          <path
-            d={path.d}
-            data-toggle-link={`${a}-${b}`}
-            stroke="transparent"
-            strokeWidth={LINK_TARGET_WIDTH}
-            pointerEvents="stroke"
-            className="cursor-pointer hover:stroke-accent/20"
-            onClick={() => void (isCut ? healLink(a, b) : cutLink(a, b))}
-          >
-            <title>{`Click to ${isCut ? 'heal' : 'cut'} the link between ${a} and ${b}`}</title>
-          </path>
-        )}
+        {isAimedAt && <path d={path.d} stroke="var(--accent)" strokeWidth="8" opacity="0.3" />}
       </g>
     );
   };

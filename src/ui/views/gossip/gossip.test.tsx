@@ -1,11 +1,14 @@
 // The row, the figure and the full view of gossip, with friendly and with ugly data.
 // @module-tag long
 import { describe, expect, it } from 'vitest';
+import { page, userEvent } from 'vitest/browser';
 import type { DiagramPart } from '../../../course/parts';
 import type { ObservableLab } from '../../../lab/api/lab-api';
 import type { ConfigInput } from '../../context/page-context';
 import { MainDiagram, useScreen } from '../../session/use-screen';
 import { createLab, mount, textProblems } from '../../testing/mount';
+import { mountLaboratory } from '../../testing/mount-page';
+import { StageView } from '../stage-view';
 import { GossipFigure } from './gossip-figure';
 import { GossipRow } from './gossip-row';
 
@@ -144,6 +147,70 @@ describe('the row and the figure', () => {
 
       useScreen.setState({ hidden: [part] });
       await expect.poll(verdicts).toBeNull();
+    },
+  );
+});
+
+describe('the full view', () => {
+  const picture = page.getByRole('group', { name: /^Heartbeat tables/ });
+  const card = (node: string) => all(`[data-node=${node}]`)[0] as HTMLElement;
+  const mountView = (lab: ObservableLab) => mount(<StageView stage="gossip" />, { lab, size: [1110, 525] });
+
+  it('cuts the links that a drag crosses, selects no text, and heals a link with a click', async () => {
+    const lab = await mountView(await started());
+    const frame = picture.element().getBoundingClientRect();
+    const [left, right] = ['n1', 'n2'].map((node) => card(node).getBoundingClientRect()) as [DOMRect, DOMRect];
+    const x = (left.right + right.left) / 2 - frame.x;
+    const y = left.y + left.height / 2 - frame.y;
+
+    await userEvent.dragAndDrop(picture, picture, {
+      sourcePosition: { x, y: y - 30 },
+      targetPosition: { x, y: y + 20 },
+    });
+    await expect.poll(() => [...lab.view('links').cut.keys()].sort()).toEqual(['n1>n2', 'n2>n1']);
+    expect(getSelection()?.toString()).toBe('');
+
+    await expect.poll(() => all('[data-cut]')).toHaveLength(1);
+    await picture.click({ position: { x, y } });
+    await expect.poll(() => lab.view('links').cut.size).toBe(0);
+  });
+
+  it('fits the headline with two causes on a phone', async () => {
+    const lab = await started();
+    await lab.partition([['n1', 'n2']]);
+    await lab.runFor(25_000);
+    await lab.kill('n4');
+    await mountLaboratory({ lab, window: [390, 700], ui: { stage: 'gossip' } });
+
+    const headline = page.getByRole('heading', { name: /because of the partition; n3 and n5 do not/ });
+    await expect.element(headline).toBeVisible();
+    expect(textProblems(headline.element())).toEqual([]);
+  });
+
+  it.each(['left', 'right'] as const)('opens a node’s menu with the %s button', async (button) => {
+    const lab = await mountView(await started());
+    await userEvent.click(card('n3'), { button, position: { x: 25, y: 18 } });
+    await page.getByRole('menuitem', { name: 'Crash n3' }).click();
+
+    await expect.poll(() => lab.events({ kind: 'NodeKilled' })).toMatchObject([{ subject: 'n3' }]);
+  });
+
+  it.each(['n1 n2', 'n1 n4', 'n2 n3', 'n4 n5', 'n3'])(
+    'keeps left and right as the network has them, with %s cut off',
+    async (text) => {
+      const lab = await started();
+      const side = text.split(' ');
+      await lab.partition([side]);
+      const xOf = (node: string) => card(node).getBoundingClientRect().x;
+      const pairs = names(1, 5).flatMap((a) => names(1, 5).map((b) => ({ a, b })));
+      const onOneSide = pairs.filter(({ a, b }) => side.includes(a) === side.includes(b));
+
+      await mount(<StageView stage="ring" />, { lab, size: [734, 525] });
+      const leftToRight = onOneSide.filter(({ a, b }) => xOf(a) + 20 < xOf(b));
+      expect(leftToRight).not.toEqual([]);
+
+      await mountView(lab);
+      expect(leftToRight.filter(({ a, b }) => xOf(a) > xOf(b))).toEqual([]);
     },
   );
 });

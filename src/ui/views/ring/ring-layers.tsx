@@ -12,8 +12,7 @@ import { useUiStore } from '../../state/ui-store';
 import { useTheme } from '../common/use-theme';
 import { NodeCard } from './cards/node-card';
 import { type LayerProps, useNetwork } from './cards/use-network';
-import { interpretStroke, type Stroke } from './controls/ring-stroke';
-import type { Target } from './controls/ring-targets';
+import { type Target, targetAt } from './controls/ring-targets';
 import { useRingGestures } from './controls/use-ring-gestures';
 import { hasNodeColours } from './layout/ring-mode';
 import { RingDrawing } from './ring-drawing';
@@ -56,33 +55,22 @@ export function RingLayers({ frame, scene, view, hasToolbar = false }: RingLayer
     useUiStore.setState({ showsNodeDetails: false });
     setMenu({ node, anchor });
   };
-  const click = (target: Target | undefined) => {
-    if (target?.kind === 'node') return openMenu(target.node);
-
-    closeMenu();
-    selectTarget(target);
-    if (target?.kind !== 'link' || !live) return;
-    const { act, from, to } = target.intent;
-    if (act === 'heal') void actions.healLink(from, to);
-    else void actions.cutLink(from, to, act === 'cut-one-way');
-  };
-  const drawn = (stroke: Stroke) => {
-    const meaning = interpretStroke(stroke, links, points);
-    if (meaning.kind === 'lasso' && meaning.inside.length > 0) void actions.partition([meaning.inside]);
-    if (meaning.kind === 'knife' && meaning.links.length > 0)
-      void actions.cutLinks(meaning.links.map(({ from, to }) => [from, to]));
-  };
+  const targets = { ...scene, ...network, layout, mode, tokens: frame.ring.tokens };
   const gestures = useRingGestures({
-    scene: { ...scene, ...network, layout, mode, tokens: frame.ring.tokens },
-    canDraw: live,
-    click,
+    links,
+    points,
+    canCut: live,
+    targetAt: (point, oneWay) => targetAt(targets, point, oneWay),
+    click: (clicked) => {
+      closeMenu();
+      selectTarget(clicked);
+    },
     openMenu,
     hover: (next) => setHoveredNode(next?.kind === 'node' ? next.node : undefined),
-    drawn,
   });
   const target = gestures.hovered?.target;
 
-  const meaning = gestures.stroke === undefined ? undefined : interpretStroke(gestures.stroke, links, points);
+  const { meaning } = gestures;
   const tooltip =
     meaning?.tooltip ??
     (target === undefined || menuNode !== undefined || (target.kind === 'link' && lesson !== undefined && !live)

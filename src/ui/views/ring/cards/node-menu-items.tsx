@@ -11,9 +11,11 @@ interface NodeMenuItemsProps {
   readonly node: NodeId;
   /** False in a lesson, and for a run that is only compared with the displayed one. */
   readonly hasDialogs?: boolean;
+  /** False in a view that shows the selected node's details itself. */
+  readonly hasDetails?: boolean;
 }
 
-export function NodeMenuItems({ node, hasDialogs = true }: NodeMenuItemsProps) {
+export function NodeMenuItems({ node, hasDialogs = true, hasDetails = hasDialogs }: NodeMenuItemsProps) {
   const { view } = useView();
   const { toggleNode, wipeNode, isolateNode, rejoinNode, togglePause } = useActions();
   const select = useUiStore((ui) => ui.select);
@@ -25,7 +27,7 @@ export function NodeMenuItems({ node, hasDialogs = true }: NodeMenuItemsProps) {
 
   return (
     <>
-      {hasDialogs && <MenuItem onSelect={() => select({ selectedNode: node })}>Show details</MenuItem>}
+      {hasDetails && <MenuItem onSelect={() => select({ selectedNode: node })}>Show details</MenuItem>}
       {may('kill') && (
         <ClusterActionMenuItem hint="k" onSelect={() => void toggleNode(node)}>
           {`${powerVerb(isLive)} ${node}`}

@@ -10,16 +10,17 @@ interface NodeContextMenuProps {
   readonly node: NodeId;
   readonly anchor: HTMLElement;
   readonly hasDialogs: boolean;
+  readonly hasDetails?: boolean;
   readonly onClose: () => void;
 }
 
-export function NodeContextMenu({ node, anchor, hasDialogs, onClose }: NodeContextMenuProps) {
+export function NodeContextMenu({ node, anchor, onClose, ...items }: NodeContextMenuProps) {
   const button = useMemo(() => ({ current: anchor }), [anchor]);
   const side = useScreen(({ size }) => (size === 'phone' ? 'bottom' : 'right'));
 
   return (
     <MenuContent {...{ button, side, onClose }} label={`Actions for ${node}`} align="start" byKey={false}>
-      <NodeMenuItems {...{ node, hasDialogs }} />
+      <NodeMenuItems node={node} {...items} />
     </MenuContent>
   );
 }

@@ -43,14 +43,14 @@ export function targetAt(scene: Scene, point: Point, oneWay: boolean): Target | 
   const dot = nearestItem(scene.dots, ({ at }) => distance(at, point), HIT_RADIUS);
   if (dot !== undefined) return { kind: 'key', key: dot.key };
 
-  const target = keyMarkAt(scene, point) ?? bandRangeAt(scene, point) ?? linkAt(scene, point, oneWay);
+  const target = keyMarkAt(scene, point) ?? bandRangeAt(scene, point) ?? linkAt(scene.links, point, oneWay);
   if (target !== undefined) return target;
 
   const slice = scene.heat?.[sliceAt(scene.layout, point) ?? -1];
   return slice === undefined ? undefined : { kind: 'slice', slice };
 }
 
-export function linkAt({ links }: Scene, point: Point, oneWay: boolean): Target | undefined {
+export function linkAt(links: readonly ShownLink[], point: Point, oneWay: boolean): Target | undefined {
   const hit = nearestLink(point, links, HIT_RADIUS);
   const link = links.find((each) => each === hit?.line);
   return hit && link && { kind: 'link', link, intent: linkClickAction(hit, link.cut, oneWay) };

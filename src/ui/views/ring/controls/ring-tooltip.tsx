@@ -17,7 +17,7 @@ interface RingTooltipProps {
   /** The text, or the part of the picture to describe. */
   readonly about: string | Target;
   readonly at: Point;
-  readonly layout: RingLayout;
+  readonly layout: Pick<RingLayout, 'width' | 'height'>;
   readonly boxes: ReadonlyMap<NodeId, Box>;
   readonly scale: number;
 }

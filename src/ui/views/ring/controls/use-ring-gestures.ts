@@ -2,10 +2,12 @@
 
 import { type MouseEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
 import type { NodeId } from '../../../../base/ids';
+import { useActions } from '../../../context/lab-context';
 import { pointerPosition } from '../../common/canvas';
 import type { Point } from '../geometry/ring-geometry';
-import type { Stroke } from './ring-stroke';
-import { isSameTarget, linkAt, type Scene, type Target, targetAt } from './ring-targets';
+import type { ShownLink } from '../scene/link-lines';
+import { interpretStroke, type Stroke } from './ring-stroke';
+import { isSameTarget, linkAt, type Target } from './ring-targets';
 
 interface Press {
   readonly pointer: number;
@@ -19,13 +21,16 @@ interface Press {
 type Hovered = { readonly target: Target; readonly at: Point; readonly oneWay: boolean } | undefined;
 
 export interface RingGestureActions {
-  readonly scene: Scene;
-  /** False while viewing history, which disables drag gestures. */
-  readonly canDraw: boolean;
+  readonly links: readonly ShownLink[];
+  /** The centre of each node. */
+  readonly points: ReadonlyMap<NodeId, Point>;
+  /** False while viewing history, which disables cutting and healing. */
+  readonly canCut: boolean;
+  targetAt(point: Point, oneWay: boolean): Target | undefined;
+  /** A click on anything but a node. */
   click(target: Target | undefined): void;
   openMenu(node: NodeId): void;
-  hover(target: Target | undefined): void;
-  drawn(stroke: Stroke): void;
+  hover?(target: Target | undefined): void;
 }
 
 const DRAG_THRESHOLD_PX = 6;
@@ -36,23 +41,41 @@ const isOnControl = ({ target, currentTarget }: MouseEvent<HTMLElement>): boolea
   !(target instanceof Element) || !currentTarget.contains(target) || target.closest('button') !== null;
 
 /** A link can be cut, healed or moved under a pointer that is still, which changes what a click would do. */
-function withCurrentLink(hovered: Hovered, scene: Scene): Hovered {
+function withCurrentLink(hovered: Hovered, links: readonly ShownLink[]): Hovered {
   if (hovered?.target.kind !== 'link') return hovered;
 
-  const target = linkAt(scene, hovered.at, hovered.oneWay);
+  const target = linkAt(links, hovered.at, hovered.oneWay);
   return target && { ...hovered, target };
 }
 
-export function useRingGestures({ scene, canDraw, click, openMenu, hover, drawn }: RingGestureActions) {
+export function useRingGestures({ links, points, canCut, targetAt, click, openMenu, hover }: RingGestureActions) {
+  const actions = useActions();
   const [hovered, setHovered] = useState<Hovered>();
   const [stroke, setStroke] = useState<Stroke>();
   const press = useRef<Press | undefined>(undefined);
   const drawing = stroke !== undefined;
+  const meaning = stroke && interpretStroke(stroke, links, points);
+
+  const applyClick = (target: Target | undefined) => {
+    if (target?.kind === 'node') return openMenu(target.node);
+
+    click(target);
+    if (target?.kind !== 'link' || !canCut) return;
+    const { act, from, to } = target.intent;
+    if (act === 'heal') void actions.healLink(from, to);
+    else void actions.cutLink(from, to, act === 'cut-one-way');
+  };
+
+  const applyStroke = () => {
+    if (meaning?.kind === 'lasso' && meaning.inside.length > 0) void actions.partition([meaning.inside]);
+    if (meaning?.kind === 'knife' && meaning.links.length > 0)
+      void actions.cutLinks(meaning.links.map(({ from, to }) => [from, to]));
+  };
 
   const updateHover = (next: Hovered) => {
     if (isSameTarget(hovered?.target, next?.target)) return;
     setHovered(next);
-    hover(next?.target);
+    hover?.(next?.target);
   };
 
   const endGesture = () => {
@@ -73,14 +96,14 @@ export function useRingGestures({ scene, canDraw, click, openMenu, hover, drawn 
 
   const hoverAt = (at: Point, event: PointerEvent<HTMLElement>) => {
     const oneWay = event.altKey || event.shiftKey;
-    const target = isOnControl(event) ? undefined : targetAt(scene, at, oneWay);
+    const target = isOnControl(event) ? undefined : targetAt(at, oneWay);
     updateHover(target && { target, at, oneWay });
   };
 
   const extendStroke = (start: Press, at: Point, event: PointerEvent<HTMLElement>) => {
     const last = stroke?.path.at(-1) ?? start.from;
     const moved = Math.hypot(at.x - last.x, at.y - last.y);
-    if (stroke === undefined && (moved < DRAG_THRESHOLD_PX || start.target?.kind === 'node' || !canDraw)) return;
+    if (stroke === undefined && (moved < DRAG_THRESHOLD_PX || start.target?.kind === 'node' || !canCut)) return;
     if (moved < STEP) return;
     if (stroke === undefined) event.currentTarget.setPointerCapture(event.pointerId);
     updateHover(undefined);
@@ -88,13 +111,14 @@ export function useRingGestures({ scene, canDraw, click, openMenu, hover, drawn 
   };
 
   return {
-    hovered: withCurrentLink(hovered, scene),
+    hovered: withCurrentLink(hovered, links),
+    meaning,
     stroke,
     handlers: {
       onPointerDown: (event: PointerEvent<HTMLElement>) => {
         if (event.button !== 0 || press.current !== undefined || isOnControl(event)) return;
         const from = pointerPosition(event);
-        const target = targetAt(scene, from, event.altKey || event.shiftKey);
+        const target = targetAt(from, event.altKey || event.shiftKey);
         press.current = { pointer: event.pointerId, from, target, lasso: event.shiftKey, again: false };
       },
       onMouseDown: ({ detail }: MouseEvent<HTMLElement>) => {
@@ -108,15 +132,15 @@ export function useRingGestures({ scene, canDraw, click, openMenu, hover, drawn 
       onPointerUp: (event: PointerEvent<HTMLElement>) => {
         const start = press.current;
         if (start === undefined || start.pointer !== event.pointerId) return;
-        if (stroke !== undefined) drawn(stroke);
+        if (stroke !== undefined) applyStroke();
         // Ignore the second click of a double click on a link, because it would undo the cut.
-        else if (!start.again || start.target?.kind !== 'link') click(start.target);
+        else if (!start.again || start.target?.kind !== 'link') applyClick(start.target);
         endGesture();
         updateHover(undefined);
       },
       onContextMenu: (event: MouseEvent<HTMLElement>) => {
         const isInPicture = event.target instanceof Node && event.currentTarget.contains(event.target);
-        const target = targetAt(scene, pointerPosition(event), false);
+        const target = targetAt(pointerPosition(event), false);
         if (!isInPicture || target?.kind !== 'node') return;
 
         event.preventDefault();

@@ -18,7 +18,7 @@ export const boxAround = (centre: Point, width: number, height: number): Box => 
   height,
 });
 
-export const diagramBounds = ({ width, height }: RingLayout, margin = 2): Box => ({
+export const diagramBounds = ({ width, height }: Size, margin = 2): Box => ({
   x: margin,
   y: margin,
   width: width - 2 * margin,
@@ -111,7 +111,7 @@ export const around = (at: Point, reach = AROUND.reachPx) =>
   };
 
 /** Places a tooltip or a menu beside `subject`, in the first of its sizes that covers no node, or else in any that fits. */
-export function placeOverlay(layout: RingLayout, subject: Box, nodes: Iterable<Box>, sizes: readonly Size[]) {
+export function placeOverlay(layout: Size, subject: Box, nodes: Iterable<Box>, sizes: readonly Size[]) {
   const zone = around(centreOf(subject), AROUND.reachPx + subject.width / 2);
   const places = sizes.flatMap((size) => [...zone(size)]);
   const bounds = diagramBounds(layout);

@@ -8,7 +8,11 @@ export interface LinkLine {
   readonly to: NodeId;
   readonly a: Point;
   readonly b: Point;
+  /** Points between `a` and `b`, if the link is curved. */
+  readonly bends?: readonly Point[];
 }
+
+const segmentsOf = ({ a, b, bends = [] }: LinkLine) => [...bends, b].map((end, i) => [bends[i - 1] ?? a, end] as const);
 
 export interface LinkHit {
   readonly line: LinkLine;
@@ -50,7 +54,9 @@ export function nearestItem<Item>(
 }
 
 export function nearestLink(point: Point, lines: readonly LinkLine[], tolerance: number): LinkHit | undefined {
-  const line = nearestItem(lines, ({ a, b }) => distanceToSegment(point, a, b).distance, tolerance);
+  const distanceTo = (each: LinkLine) =>
+    Math.min(...segmentsOf(each).map(([a, b]) => distanceToSegment(point, a, b).distance));
+  const line = nearestItem(lines, distanceTo, tolerance);
   return line && { line, along: distanceToSegment(point, line.a, line.b).along };
 }
 
@@ -76,7 +82,7 @@ export function linksCrossed(path: readonly Point[], lines: readonly LinkLine[])
   return lines.filter((line) =>
     path.some((point, i) => {
       const before = path[i - 1];
-      return before !== undefined && segmentsCross(before, point, line.a, line.b);
+      return before !== undefined && segmentsOf(line).some(([a, b]) => segmentsCross(before, point, a, b));
     }),
   );
 }

@@ -328,11 +328,13 @@ function placeGroup(nodes: readonly NodeId[], area: Box, attempt: Attempt): Slot
 
     const from = members.flatMap((node) => homes.get(node) ?? []);
     const oval = members.length <= MAX_NODES_WITH_LINKS ? onNearestOval(from, within, size) : undefined;
-    return slotsAt(
-      members,
-      oval ?? (mayUseRows ? inRows(members.length, within, size, 2 * size.fontPx) : undefined),
-      size,
-    );
+    if (oval !== undefined || !mayUseRows) return slotsAt(members, oval, size);
+
+    // A single row keeps the order from left to right that an oval would have.
+    const rows = inRows(members.length, within, size, 2 * size.fontPx);
+    const xOf = (node: NodeId) => Math.round(homes.get(node)?.x ?? 0);
+    const isOneRow = size.lines > 0 && rows?.[0]?.y === rows?.at(-1)?.y;
+    return slotsAt(isOneRow ? members.toSorted((a, b) => xOf(a) - xOf(b)) : members, rows, size);
   };
 
   if (tile === undefined) return card && place(nodes, area, card);

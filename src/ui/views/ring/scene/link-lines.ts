@@ -113,7 +113,11 @@ function nodePairsToDraw(
   return [...pairs.values()];
 }
 
-function cutDirection(links: LinksView, from: NodeId, to: NodeId): ShownLink['cut'] {
+export function cutDirection(
+  links: { readonly cut: Pick<LinksView['cut'], 'has'> },
+  from: NodeId,
+  to: NodeId,
+): ShownLink['cut'] {
   const forth = links.cut.has(`${from}>${to}`);
   const back = links.cut.has(`${to}>${from}`);
   if (forth && back) return 'both';
