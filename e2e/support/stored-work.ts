@@ -18,7 +18,7 @@ export const storedWork = (page: Page | Frame, key: string, store = 'documents')
   );
 
 /** Opens a page of Ringside's origin that is not Ringside. */
-export async function openOtherPage(page: Page, origin = ''): Promise<void> {
+async function openOtherPage(page: Page, origin = ''): Promise<void> {
   const body = '<link rel="icon" href="data:,">';
   await page.route('**/login', (route) => route.fulfill({ contentType: 'text/html', body }), { times: 1 });
   await page.goto(`${origin}/login`);

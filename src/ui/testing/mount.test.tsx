@@ -4,7 +4,7 @@ import { labTime } from '../../base/ids';
 import { useScreen } from '../session/use-screen';
 import { useUiStore } from '../state/ui-store';
 import { StageView } from '../views/stage-view';
-import { createLab, mount, playUntil, screenshot, textProblems } from './mount';
+import { createLab, mount, nextCaption, playUntil, screenshot, textProblems } from './mount';
 import { mountLaboratory, mountLesson } from './mount-page';
 
 it('types, clicks and plays captions in the whole laboratory', async () => {
@@ -40,6 +40,7 @@ it('shows one view at an earlier moment, and plays on from there', async () => {
   await mount(<StageView stage="ring" />, { lab, ui, size: [734, 525], isNarrated: true });
   expect(document.body).not.toHaveTextContent('quill');
 
+  expect(await nextCaption()).toContain('quill');
   await playUntil(/acknowledg|succe/);
   await expect.element(document.body).toHaveTextContent('quill');
 });
