@@ -179,7 +179,7 @@ const generalRules = [
     name: 'views-below-features',
     comment: 'Features use views, and not the reverse. Pass the control in through ui/context/view-controls.ts.',
     severity: 'error',
-    from: { path: inside('ui/views') },
+    from: { path: inside('ui/views'), pathNot: String.raw`\.test\.tsx$` }, // a test mounts a view with its features
     to: { path: inside('ui/(features|app|embed)') },
   },
   {

@@ -62,6 +62,7 @@ test('each import rule reports a file that violates it', () => {
     'src/storage/storage-event.ts': thing,
     'src/ui/features/share.ts': thing,
     'src/ui/views/ring.ts': "export const share = () => import('../features/share');\n",
+    'src/ui/views/ring.test.tsx': "export const share = () => import('../features/share');\n",
     'src/base/up.ts': "export * from '../storage/storage-event';\n",
     'src/protocol/value.ts': "export type { Thing } from '../storage/storage-event';\n",
     'src/protocol/lazy.ts': "export const later = () => import('../storage/storage-event');\n",
