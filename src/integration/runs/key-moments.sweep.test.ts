@@ -51,6 +51,19 @@ it('tells a partition, two writes and a merge in 18 captions', async () => {
   await lab.close();
 });
 
+it.each([
+  ['each side has acknowledged a write', {}, 'n3', 1],
+  ['both writes were on one side', {}, 'n1', 0],
+  ['the first write missed its quorum', { hintedHandoff: false }, 'n3', 0],
+])('reports a conflict of two sides only if there is one: %s', async (_, config, via, count) => {
+  const texts = await textsOf(async (lab) => {
+    await lab.partition([['n1', 'n2']]);
+    await lab.client('phone').put('cart:alice', 'ink', { via: 'n1' });
+    await lab.client('laptop').put('cart:alice', 'cup', { via });
+  }, config);
+  expect(texts.filter((text) => text.startsWith('Both sides'))).toHaveLength(count);
+});
+
 it('ends with the outcome of a read, although a replica times out after it', async () => {
   const texts = await textsOf(async (lab) => {
     await lab.put('cart:alice', 'pen', { w: 3 });
@@ -136,7 +149,8 @@ it.each(['ap', 'cp'] as const)(
           (each) =>
             each.request === request && !['write-duplicated', 'siblings-explained'].includes(each.statement.kind),
         );
-        expect(own.length, `${request} of seed ${seed}`).toBeLessThanOrEqual(3);
+        const endsInConflict = own.at(-1)?.kind === 'conflict-accepted';
+        expect(own.length, `${request} of seed ${seed}`).toBeLessThanOrEqual(endsInConflict ? 4 : 3);
         expect(own.map((each) => each.id)).toContain(id);
       }
 
