@@ -81,7 +81,7 @@ const CASES: Cases = {
   'hint-holder-dies': { says: ['The wipe destroys n3’s hint of cart for n5'], never: /is lost/ },
   'wipe-one': { says: ['The read found that n2 has no value'], never: /only no value|is lost/ },
   merge: {
-    says: ['returns a merged value (cup, ink)', 'both changed note'],
+    says: ['returns “pen, cup, ink, a”', 'both changed note'],
     never: /wrote (“.*”) without having read \1/,
   },
   'long-keys': { says: ['bruno'], never: /put (\S+) =[\s\S]*to get \1\./ },
@@ -148,7 +148,7 @@ const FURTHER_CASES: Cases = {
     never: /stale/,
   },
   'merge-routine': {
-    says: ['“{"qty":3,"c":"red"}” has the clock', '“{"qty":4,"c":"green"}” has the clock'],
+    says: ['“qty: 3, c: red” has the clock', '“qty: 4, c: green” has the clock'],
     never: /^(.* has the clock .*)$[\s\S]*^\1$/m,
   },
   'overwrite-told-as-loss': { says: ['“two” has the clock [n1:2] and replaces “one”'], never: /discards|lost/ },

@@ -5,7 +5,20 @@ import { describeEvent } from '../../../../trace/text/describe-event';
 import { ReplayStatus } from '../../../components/replay-status';
 import { useLab } from '../../../context/lab-context';
 import { useIsRestoring, usePercent } from '../../../state/restoring';
-import { shownCaption, useStoryStore } from '../../../state/story-store';
+import { captionText, shownCaption, useStoryStore } from '../../../state/story-store';
+
+const LINE_HEIGHT = 1.2;
+/** The mean width of a character, with an allowance for the ragged ends of lines. */
+const CHARACTER_EM = 0.58;
+/** Lengths are rounded up to this step, so that similar captions have the same size. */
+const LENGTH_STEP = 12;
+
+/** Returns the largest font size at which the text fits its container, in two lines or else three. */
+function fontSizeOf({ length }: string): string {
+  const widthEm = Math.max(1, Math.ceil(length / LENGTH_STEP)) * LENGTH_STEP * CHARACTER_EM;
+  const inLines = (lines: number) => `min(${(100 * lines) / widthEm}cqw, ${100 / (lines * LINE_HEIGHT)}cqh)`;
+  return `clamp(0.75rem, max(${inLines(2)}, ${inLines(3)}), 1.1875rem)`;
+}
 
 /** Fills its parent, which must have a fixed height so that the diagram does not move. */
 export function Caption() {
@@ -19,15 +32,15 @@ export function Caption() {
     return <ReplayStatus label="Restoring the history from before the reload" percent={percent} />;
 
   return (
-    <div className="@container flex h-full items-center overflow-hidden">
+    <div className="flex h-full items-center overflow-hidden [container-type:size]">
       <p
         data-caption={event === undefined ? (beat?.kind ?? '') : 'event'}
         title={event === undefined ? undefined : text}
-        className={`line-clamp-3 text-balance leading-tight [overflow-wrap:anywhere] @lg:line-clamp-2 ${
-          event === undefined
-            ? 'text-[0.8125rem] font-semibold @md:text-[0.9375rem] @xl:text-[1.0625rem] @5xl:text-xl'
-            : 'text-sm'
-        }`}
+        style={{
+          lineHeight: LINE_HEIGHT,
+          fontSize: event === undefined && beat ? fontSizeOf(captionText(beat)) : undefined,
+        }}
+        className={`line-clamp-3 text-balance wrap-anywhere ${event === undefined ? 'font-semibold' : ''}`}
       >
         {event === undefined && beat?.story !== undefined && <span className="text-ink-2">{beat.story}: </span>}
         {text}

@@ -6,7 +6,7 @@ import { labTime } from '../../../../base/ids';
 import { STAGES } from '../../../../base/view-names';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { useUiStore } from '../../../state/ui-store';
-import { createLab, playUntil, screenshot, textProblems } from '../../../testing/mount';
+import { createLab, nextCaption, playUntil, screenshot, textProblems } from '../../../testing/mount';
 import { mountLaboratory } from '../../../testing/mount-page';
 
 const KEY = 'seat:14C';
@@ -126,6 +126,21 @@ it('names the keys if there are two, and keeps long names, values and sides on o
   expect(titles()).toContain('Partition: n1 n4 | 14 more');
   expect(new Set(headings().map(({ offsetHeight }) => offsetHeight)).size).toBe(1);
   expect(textProblems(story().element())).toEqual([]);
+});
+
+it.each([
+  [1366, 650],
+  [390, 700],
+  [844, 340],
+])('clips no caption at %i × %i', async (width, height) => {
+  const ui = { selectedKey: KEY, theme: 'dark', viewPosition: { at: labTime(0) } } as const;
+  await mountLaboratory({ lab: await seatSteps(), ui, window: [width, height] });
+
+  for (let text = ''; !text.startsWith('Both sides'); ) {
+    text = await nextCaption();
+    expect(all('[data-caption]').map(textProblems), text).toEqual([[]]);
+  }
+  await screenshot(`caption-${width}`);
 });
 
 /** The labels that the nodes' cards give a version. */
