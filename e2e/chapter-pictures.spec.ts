@@ -104,7 +104,7 @@ test('clients show their contexts, and nodes their clocks and the values that th
   await page.goto('/#chapter=7/3');
   await button(page, 'Restart n3').click();
   await button(page, 'Show the result').click();
-  await expect(page.locator('[data-former]')).toHaveText(['D1 pen replaced', 'D2 pen, cup delivered']);
+  await expect(page.locator('[data-former]')).toHaveText(['pen replaced', 'pen, cup delivered']);
 
   await page.goto('/#chapter=12/3');
   await expect(page.locator('[data-place=memtable] s')).toHaveText(/^[^,]+, [^,]+, [^,]+$/);

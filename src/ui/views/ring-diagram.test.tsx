@@ -95,6 +95,12 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
   'last-write-wins': { ...SEATS, config: { conflicts: 'last-write-wins' } },
 };
 
+/** A chip has a tooltip, so `textProblems` would let it end in an ellipsis. */
+const cutValues = () =>
+  all('[data-replica] > span, [data-hints] > span')
+    .filter(({ scrollWidth, clientWidth }) => scrollWidth > clientWidth)
+    .map(({ textContent }) => `cut off: ${textContent}`);
+
 /** Lists the pills that cover something or stand on the wrong side, and the arrows that cross something or miss their ends. */
 function clientProblems(): readonly string[] {
   const solids = all('[data-node], [data-client], [data-mode] > [data-controls]');
@@ -127,7 +133,7 @@ it.each(Object.entries(SCENARIOS))('no text or arrow collides with %s', { timeou
   const lab = await labAfter(scenario);
   for (const size of SIZES) {
     await show(lab, size);
-    expect.soft([...textProblems(), ...clientProblems()], size.join('×')).toEqual([]);
+    expect.soft([...textProblems(), ...cutValues(), ...clientProblems()], size.join('×')).toEqual([]);
     if (size[1] >= LAPTOP[1])
       expect.soft(all('[data-ring-client]'), size.join('×')).toHaveLength(scenario.vias?.length ?? 2);
   }

@@ -50,7 +50,7 @@ export function RingDrawing(props: RingDrawingProps) {
       {scene.quorums.length > 0 && (
         <QuorumOutlines quorums={scene.quorums} boxes={network.boxes} fontPx={network.fontPx} />
       )}
-      {magnified && <MagnifiedWalkMarks walk={magnified} whole={marks && { band: layout, marks }} />}
+      {magnified && marks && <MagnifiedWalkMarks walk={magnified} whole={{ band: layout, marks }} />}
       {hasRing(frame.mode) && <HashRing {...props} />}
       <RingLinks
         links={network.links}

@@ -9,8 +9,8 @@ import { LabelMarks } from '../labels/label-marks';
 
 interface MagnifiedWalkMarksProps {
   readonly walk: MagnifiedWalk;
-  /** The whole ring and the walk on it, if they are drawn. */
-  readonly whole: { readonly band: Band; readonly marks: KeyMarks } | undefined;
+  /** The whole ring and the walk on it. */
+  readonly whole: { readonly band: Band; readonly marks: KeyMarks };
 }
 
 const TOKEN_RADIUS = 7;
@@ -18,17 +18,15 @@ const TOKEN_RADIUS = 7;
 export function MagnifiedWalkMarks({ walk: { arc, dot, tokens, badges, labels }, whole }: MagnifiedWalkMarksProps) {
   const name = labels.find(({ part }) => part === 'key')?.box;
   const walked = [dot, ...arc.filter(({ x }) => x > dot.x)];
-  const source =
-    whole &&
-    pointAtAngle(
-      whole.band.centre,
-      whole.band.outer,
-      (whole.marks.angle + (whole.marks.stops.at(-1)?.angle ?? whole.marks.angle)) / 2,
-    );
+  const source = pointAtAngle(
+    whole.band.centre,
+    whole.band.outer,
+    (whole.marks.angle + (whole.marks.stops.at(-1)?.angle ?? whole.marks.angle)) / 2,
+  );
 
   return (
-    <g data-magnified-walk="" data-selected-key={whole ? undefined : ''} fill="none" strokeLinecap="round">
-      {source && <path d={`${pathThrough([...arc, source])}z`} fill="var(--accent)" opacity="0.08" />}
+    <g data-magnified-walk="" fill="none" strokeLinecap="round">
+      <path d={`${pathThrough([...arc, source])}z`} fill="var(--accent)" opacity="0.08" />
       <path d={pathThrough(arc.slice(0, -1))} stroke="var(--line-strong)" strokeWidth="6" />
       <path d={pathThrough(walked.slice(0, -1))} stroke="var(--accent)" strokeWidth="6" />
       <Arrow points={walked} colour="var(--accent)" />

@@ -377,7 +377,7 @@ function labelled(
 }
 
 /** The values of the selected key that a card with this much room shows. */
-function valueRows({ view, before, frame, scene, hidden }: CardContext, node: NodeId, room: Room) {
+function valueRows({ view, before, frame, scene, hidden, isGuided }: CardContext, node: NodeId, room: Room) {
   const { selectedKey, hidesUserText } = scene;
   if (selectedKey === undefined) return [];
 
@@ -387,11 +387,13 @@ function valueRows({ view, before, frame, scene, hidden }: CardContext, node: No
     ...(hasStamps ? lostValues(view, name, node) : []),
     ...(before === undefined ? [] : valuesGoneSince(before, view, name, node)),
   ];
+  // A lesson's client may request another key than the cards show.
+  const hasOtherKey = scene.timed !== undefined && scene.timed.key !== name && scene.controls === 'none';
   const style = {
     ...room,
     naming: hidesUserText ? 'version' : hidden.includes('status') ? 'value only' : 'value',
-    // A lesson's client may request another key than the cards show.
-    namesKey: scene.timed !== undefined && scene.timed.key !== name && scene.controls === 'none',
+    namesKey: !hasStamps && (hasOtherKey || hidden.includes('status')),
+    prefersValues: isGuided,
     marksConflicts: scene.highlights.includes('divergence'),
   } as const;
 

@@ -40,6 +40,8 @@ export interface NoteContext {
   readonly config: Settings;
   readonly frame: RingFrame;
   readonly scene: RingScene;
+  /** Whether the picture belongs to a lesson's step. */
+  readonly isGuided: boolean;
   /** The parts that a lesson step hides. */
   readonly hidden: readonly DiagramPart[];
 }
@@ -90,7 +92,7 @@ export function cardNotes(
     status && { text: status, tone: status === 'conflict' ? 'bad' : 'strong' },
     hint,
     // In a lesson, this could answer the question of what becomes of a hint.
-    scene.controls !== 'none' && untilNote(values.hintOwners),
+    !context.isGuided && untilNote(values.hintOwners),
     handedOff !== undefined && {
       text: `handed over ${handedOff}`,
       shorter: [`−${handedOff}`],

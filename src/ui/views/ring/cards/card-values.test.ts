@@ -34,7 +34,7 @@ it('a card says which value its replica holds and whether it is current, stale o
   await phone.put(KEY, 'pen', { via: 'n1' });
   await lab.runFor(500);
   expect(shown(lab)).toEqual(['n1 pen (current)', 'n3 pen (current)', 'n4 no value (stale)']);
-  expect(shown(lab, { naming: 'value only' }).slice(1)).toEqual([
+  expect(shown(lab, { naming: 'value only', namesKey: true }).slice(1)).toEqual([
     'n3 cart:alice = pen (stored)',
     'n4 no value (stored)',
   ]);
@@ -109,6 +109,9 @@ it('an old value names its key only if the current value has room to', async () 
   await lab.runFor(100);
   await lab.kill('n3');
   await lab.client('phone').put(KEY, 'pen, ink', { via: 'n1' });
-  expect(shown(lab, { naming: 'value only' }).slice(0, 2)).toEqual(['n1 pen, ink (stored)', 'n3 pen (stored)']);
+  expect(shown(lab, { naming: 'value only', namesKey: true }).slice(0, 2)).toEqual([
+    'n1 pen, ink (stored)',
+    'n3 pen (stored)',
+  ]);
   await lab.close();
 });

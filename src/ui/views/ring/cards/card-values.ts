@@ -33,9 +33,11 @@ export interface ValueOptions {
   readonly lines: number;
   /** Whether a line has room for these chips. */
   readonly fits: (row: readonly CardValue[]) => boolean;
-  /** How to show a version: by its label, or only by its name (`D2`). 'value only' omits the name and the status. */
+  /** How to show a version: by its label, or only by its name (`D2`). 'value only' omits the status. */
   readonly naming: 'version' | 'value' | 'value only';
-  /** Puts the key before a short value, as 'value only' always does. */
+  /** A lesson speaks of values, so a whole one needs no name. */
+  readonly prefersValues?: boolean;
+  /** Puts the key before a short value. */
   readonly namesKey?: boolean;
   /** Marks concurrent versions as a conflict, for lessons that have not introduced siblings. */
   readonly marksConflicts?: boolean;
@@ -68,14 +70,14 @@ export function cardValues(
   const { status, stored, hinted, hints } = versionsHeld(state, node);
   if (status === 'empty' && hinted.length === 0) return [];
 
-  const { lines, fits, naming, namesKey } = options;
+  const { lines, fits, naming, namesKey, prefersValues } = options;
   const withKey = ({ short }: Chip) => `${key} = ${short.text}`;
   const fitsWithKey = (chip: Chip) =>
     withKey(chip).length <= MAX_PAIR_CHARACTERS &&
     fits([{ ...neutralChip(withKey(chip)), status: 'stored', id: undefined }]);
   // An old value does not name its key beside a current one that is too long to do so.
   const showsKey =
-    (namesKey || naming === 'value only') &&
+    namesKey &&
     state.siblings.every((sibling) => sibling.value === undefined || fitsWithKey(versionChip(view, key, sibling)));
 
   const chipOf = (version: VersionNode, mayNameKey: boolean): Chip & Pick<CardValue, 'id'> => {
@@ -83,7 +85,7 @@ export function cardValues(
     if (naming === 'version') return onlyName(chip);
     if (mayNameKey && showsKey && version.value !== undefined && fitsWithKey(chip))
       return { ...onlyValue(chip), short: plainText(withKey(chip)) };
-    return naming === 'value only' ? onlyValue(chip) : chip;
+    return prefersValues && chip.isWhole ? onlyValue(chip) : chip;
   };
 
   const replica: CardValue[] = [];

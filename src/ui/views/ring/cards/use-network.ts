@@ -59,6 +59,8 @@ export function useNetwork(
 ): Network {
   const { config } = useLab();
   const hidden = useScreen((screen) => screen.hidden);
+  const isGuided = useScreen(({ guide }) => guide !== undefined);
+  const hasToolbar = useShows('ring-toolbar') && scene.controls !== 'none';
   const hasBeliefs = useShows('ring-details') && frame.mode !== 'heat' && !hidden.includes('gossip');
   const before = useViewAtStepStart(scene.highlights.includes('copies'));
 
@@ -66,7 +68,10 @@ export function useNetwork(
   const hasCuts = view.links.cut.size > 0;
   const layout = useMemo(() => layoutOf(frame, featured, hasCuts), [frame, featured, hasCuts]);
   const hub = layout.hub?.node;
-  const nodes = nodeContents({ view, config, frame, scene, hidden, before, hasColumn: hub !== undefined }, layout);
+  const nodes = nodeContents(
+    { view, config, frame, scene, hidden, isGuided, before, hasColumn: hub !== undefined },
+    layout,
+  );
 
   const drawn = useStableValue(nodes.map(({ node, box }) => [node, box] as const));
   const gaps = useStableValue(frame.sides.length === 0 ? [] : gapsBetween(layout));
@@ -94,8 +99,7 @@ export function useNetwork(
 
   const fontPx = layout.card?.fontPx ?? frame.stage.fontPx;
   const { panels, lanes = [] } = layout;
-  const heal =
-    scene.controls === 'none' || frame.isCompact ? undefined : healBox(gaps[0], lanes[0], frame.stage.fontPx);
+  const heal = !hasToolbar || frame.isCompact ? undefined : healBox(gaps[0], lanes[0], frame.stage.fontPx);
   return { ...geometry, nodes, panels, lanes, heal, links, hub, suspicions, fontPx };
 }
 

@@ -9,8 +9,6 @@ import { WhyButton } from '../../why/why-button';
 import type { LayerProps } from '../cards/use-network';
 import { ValueChip } from '../cards/value-chip';
 import { distance, interpolatePoint } from '../geometry/ring-geometry';
-import { pillFontPx } from '../layout/card-sizes';
-import { clientFontPx } from '../layout/stage-layout';
 import { QUORUM_COLOURS } from '../nodes/node-groups';
 import { type ClientAnnotation, describeClient } from '../scene/annotations';
 import { type Route, routePath } from './arrow-routes';
@@ -24,7 +22,7 @@ interface ClientLayerProps extends LayerProps {
   readonly placed: readonly PlacedClient[];
 }
 
-export function ClientLayer({ frame: { stage, layout }, scene, network, view, clients, placed }: ClientLayerProps) {
+export function ClientLayer({ frame: { layout }, scene, network, view, clients, placed }: ClientLayerProps) {
   const formClient = useUiStore((ui) => ui.client);
   const narrated = useScreen(({ guide }) => (guide ? undefined : scene.beat?.request));
   const isActive = ({ name, client }: PlacedClient) => {
@@ -51,21 +49,12 @@ export function ClientLayer({ frame: { stage, layout }, scene, network, view, cl
         className="pointer-events-none absolute inset-0 z-1 empty:hidden"
       >
         {sort(placed, ({ name }) => name).map((each) => {
-          const { name, client, box, lines } = each;
-          const look = { box, isActive: isActive(each) };
-          if (lines === undefined)
-            return (
-              client && (
-                <ContextCard
-                  key={name}
-                  {...{ ...look, client, view }}
-                  fontPx={clientFontPx(stage.network, stage.fontPx)}
-                />
-              )
-            );
+          const { name, client, box, fontPx, lines } = each;
+          const look = { box, fontPx, isActive: isActive(each) };
+          if (lines === undefined) return client && <ContextCard key={name} {...{ ...look, client, view }} />;
 
           return (
-            <ClientFrame key={name} {...look} client={client} fontPx={pillFontPx(network.fontPx)}>
+            <ClientFrame key={name} {...look} client={client}>
               {[...lines.entries()].map(([row, words]) => (
                 <PillLine key={row} {...{ words, client }} />
               ))}
@@ -153,7 +142,7 @@ function PillLine({
 }
 
 /** A request reaches its node in no lab time, so the value travels there in wall time, and is then gone. */
-function TravellingValue({ client, route, fontPx }: PlacedClient & { readonly fontPx: number }) {
+function TravellingValue({ client, route, fontPx }: PlacedClient) {
   if (client?.written === undefined || route === undefined) return null;
 
   return (

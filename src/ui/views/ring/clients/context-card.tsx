@@ -7,6 +7,7 @@ import { ClockCounters, countersText } from '../../common/clock-counters';
 import { SMALL_TEXT } from '../cards/card-text';
 import { ValueChip } from '../cards/value-chip';
 import type { ClientAnnotation } from '../scene/annotations';
+import { onlyValue } from '../scene/value-chips';
 import { ClientFrame, type ClientFrameProps, TONE_COLOURS } from './client-frame';
 
 /** A value this short stays whole when its siblings are truncated. */
@@ -34,7 +35,6 @@ export function ContextCard({ view, ...placed }: ContextCardProps) {
   const lostItems = itemsMissingFrom(request.siblings ?? [], missed);
 
   const chips = written === undefined ? (returned?.chips ?? []) : [written];
-  const isCrowded = chips.length > 1 || lostItems.length > 0;
   const tone = `shrink-0 font-semibold ${SMALL_TEXT} ${TONE_COLOURS[lostItems.length > 0 ? 'bad' : client.tone]}`;
   const outcome = <span className={tone}> {returned === undefined ? client.response : 'got'}</span>;
 
@@ -61,7 +61,7 @@ export function ContextCard({ view, ...placed }: ContextCardProps) {
           <span key={`${chip.colour} ${chip.short.text}`} className="contents">
             {' '}
             <ValueChip
-              chip={isCrowded ? { ...chip, name: undefined } : chip}
+              chip={chip.isWhole ? onlyValue(chip) : chip}
               className={chip.short.text.length > SHORT_VALUE_LENGTH ? 'flex-auto' : 'shrink-0 grow'}
             />
           </span>

@@ -54,7 +54,9 @@ export interface PillPlace {
 
 /** The least space around a pill. */
 export const MARGIN_PX = 4;
-const EM = { step: 1.5, arrow: 2, offLaneCost: 17, coveredLinkCost: 14 };
+const EM = { step: 1.5, arrow: 2, ringLabels: 2.5 };
+/** As lengths of arrow, in shares of the area's width. */
+const COSTS = { offLane: 0.4, coveredLink: 0.5 };
 
 /** Earlier requests choose first. A pill for which there is no room is undefined. */
 export function placePills(requests: readonly PillRequest[], space: PillSpace): readonly (PillPlace | undefined)[] {
@@ -75,7 +77,7 @@ function placePill(request: PillRequest, space: PillSpace, arrows: readonly Box[
   const { sizes, target, bounds, home } = request;
   const obstacles = space.obstacles.filter((box) => box.x !== target?.x || box.y !== target.y);
   const taken = [...space.obstacles, ...arrows].map((box) => insetBox(box, -MARGIN_PX, -MARGIN_PX));
-  const disc = space.ring && { ...space.ring, inner: 0 };
+  const disc = space.ring && { ...space.ring, inner: 0, outer: space.ring.outer + EM.ringLabels * space.fontPx };
   let best: PillPlace | undefined;
   let limit = Number.POSITIVE_INFINITY;
 
@@ -87,7 +89,7 @@ function placePill(request: PillRequest, space: PillSpace, arrows: readonly Box[
     const places = candidates(size, request, space)
       .filter((box) => !taken.some((other) => boxesOverlap(box, other)) && !(disc && coversBand(box, disc)))
       .map((box) => {
-        const cost = size.cost + placeCost(box, space);
+        const cost = size.cost + placeCost(box, space) * bounds.width;
         return {
           box,
           cost,
@@ -125,12 +127,12 @@ function candidates({ width, height }: Size, { bounds, target, home }: PillReque
     .filter((box) => isBoxInside(box, bounds));
 }
 
-function placeCost(box: Box, { lanes, links, fontPx }: PillSpace): number {
+function placeCost(box: Box, { lanes, links }: PillSpace): number {
   const isInLane = lanes.some(
     (lane) => boxesOverlap(lane, box) && (lane.edge === 'left' ? box.x === lane.x : box.y === lane.y),
   );
   const covered = links.filter((link) => crosses(link, box)).length;
-  return ((isInLane ? 0 : EM.offLaneCost) + covered * EM.coveredLinkCost) * fontPx;
+  return (isInLane ? 0 : COSTS.offLane) + Math.min(2, covered) * COSTS.coveredLink;
 }
 
 /** Whether a segment passes through a box, by the separating axis theorem. */

@@ -33,7 +33,7 @@ export interface PillStyle {
 export const PILL_EM = { line: 1.35, space: 0.28, paddingX: 1.75, paddingY: 0.95, usual: 8.7 };
 const WIDTHS_EM = [PILL_EM.usual, 12, 18];
 /** As em of arrow. */
-const COSTS_EM = { line: 4, brief: 60, detached: 120, nameOnly: 200 };
+const COSTS_EM = { line: 4, brief: 90, detached: 180, nameOnly: 280 };
 const MAX_NAMED_SLOTS = 4;
 
 const wordsOf = (text: string, look: Word['look'], colour?: number): Line =>
@@ -76,7 +76,7 @@ function paragraphsOf(client: ClientAnnotation, { namesKey, isSpelledOut, hasWhy
   const read = rest.length === 0 ? [[...leadIn, ...first, ...why]] : [[...leadIn, ...why], first, ...rest];
   const result = returned ? read : [isInSlots ? why : outcome];
   return {
-    full: [[...title(namesKey ? request : op), ...value], slots, ...result],
+    full: [[...title(namesKey ? `${request}${value.length > 0 ? ' =' : ''}` : op), ...value], slots, ...result],
     brief: [returned ? [...title(''), ...outcome] : [...title(op), ...value, ...wordsOf(response, 'outcome'), ...why]],
   };
 }

@@ -13,6 +13,7 @@ import { type Box, centreOf, diagramBounds, insetBox } from '../geometry/label-p
 import { MAX_NODES_WITH_LINKS } from '../geometry/ring-geometry';
 import { cardHeight, pillFontPx } from '../layout/card-sizes';
 import { hasRing } from '../layout/ring-mode';
+import { clientFontPx } from '../layout/stage-layout';
 import type { ClientAnnotation } from '../scene/annotations';
 import { useStableValue } from '../scene/use-stable-value';
 import { type Route, routeArrow } from './arrow-routes';
@@ -24,6 +25,7 @@ export interface PlacedClient {
   /** Undefined for a client that has made no request. */
   readonly client: ClientAnnotation | undefined;
   readonly box: Box;
+  readonly fontPx: number;
   readonly route: Route | undefined;
   /** Undefined for a card with a context. */
   readonly lines: PillForm['lines'] | undefined;
@@ -43,7 +45,7 @@ export function usePlacedClients(
   const hasWhy = useContext(OnStage) && !isSpelledOut;
   const names = useUiStore((ui) => ui.clients);
   const idle = useIdleClients(layer, clients);
-  const fontPx = pillFontPx(network.fontPx);
+  const fontPx = pillFontPx(frame.mode === 'tokens' ? frame.stage.fontPx : network.fontPx);
   const hasPills = frame.stage.hasClients && frame.stage.shape === 'plain' && frame.mode !== 'regions';
 
   const namesKey = isSpelledOut || view.versions.size > 1 || clients.some(({ key }) => key !== scene.selectedKey?.name);
@@ -72,7 +74,7 @@ export function usePlacedClients(
 
   return pills.flatMap(({ name, client, forms }, i) => {
     const place = places[i];
-    return place ? { name, client, box: place.box, route: place.route, lines: forms[place.size]?.lines } : [];
+    return place ? { name, client, fontPx, box: place.box, route: place.route, lines: forms[place.size]?.lines } : [];
   });
 }
 
@@ -141,7 +143,8 @@ function spaceOf(
 ): PillSpace {
   const { corners, clientSlots } = frame.stage;
   const drawn = [...network.nodes, ...headings, ...(scene.selectedKey?.marks?.badges ?? [])];
-  const links = network.links.filter(({ crossesPartition }) => !crossesPartition);
+  // Messages also travel to a dead node, whose links are not drawn.
+  const ends = network.points.size > MAX_NODES_WITH_LINKS ? [] : [...network.points.values()];
 
   return {
     fontPx,
@@ -151,7 +154,7 @@ function spaceOf(
       ...(network.heal ? [network.heal] : []),
     ],
     lanes: [...network.lanes, ...clientSlots.map((slot) => ({ ...slot, edge: 'left' as const }))],
-    links: network.nodes.length > MAX_NODES_WITH_LINKS ? [] : links.map(({ a, b }) => ({ a, b })),
+    links: ends.flatMap((a, i) => ends.slice(i + 1).map((b) => ({ a, b }))),
     ring: hasRing(frame.mode) ? frame.layout : undefined,
   };
 }
@@ -159,6 +162,7 @@ function spaceOf(
 /** Each of two cards stands above its node, if their nodes differ. */
 function contextCards({ frame, network }: LayerProps, clients: readonly ClientAnnotation[]): readonly PlacedClient[] {
   const slots = frame.stage.clientSlots;
+  const fontPx = clientFontPx(frame.stage.network, frame.stage.fontPx);
   const middleOf = ({ node }: ClientAnnotation) => network.points.get(node)?.x ?? 0;
 
   return sort(clients, middleOf, ({ name }) => name).flatMap((client, i) => {
@@ -169,6 +173,6 @@ function contextCards({ frame, network }: LayerProps, clients: readonly ClientAn
     const obstacles = [...slots, ...network.boxes.values()].filter((other) => other !== box && other !== target);
     const space = { bounds: diagramBounds(frame.layout), obstacles, arrows: [] };
     const arrow = target && client.isCurrent ? routeArrow(box, target, space, Number.POSITIVE_INFINITY) : undefined;
-    return { name: client.name, client, box, route: arrow?.route, lines: undefined };
+    return { name: client.name, client, box, fontPx, route: arrow?.route, lines: undefined };
   });
 }

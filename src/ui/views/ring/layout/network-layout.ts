@@ -179,7 +179,10 @@ function variantsFor({ nodes, hasLanes }: NetworkRequest, groupCount: number): r
   ];
 
   const variants = [...along(best, 0), ...(groupCount === 0 ? [] : along(other, 0.4))];
-  const edges = nodes.length === 2 ? (['top', 'none'] as const) : (['left', 'top', 'none'] as const);
+  // Tiles must not move to make way for another lane when other nodes get the cards.
+  const hasTiles = nodes.length > MAX_NODES_WITH_LINKS;
+  const isOnlyTop = nodes.length === 2 || (hasTiles && groupCount === 0);
+  const edges = isOnlyTop ? (['top', 'none'] as const) : (['left', 'top', 'none'] as const);
   return (hasLanes ? edges : (['none'] as const)).flatMap((lane) =>
     variants.map((variant) => ({ ...variant, lane, cost: variant.cost + LANE_COSTS[lane] })),
   );

@@ -7,6 +7,8 @@ export interface Chip {
   /** The version's name, such as `D2`, which stands before the value. */
   readonly name?: string | undefined;
   readonly short: ShortText;
+  /** Whether `short` is a version's whole value. */
+  readonly isWhole?: boolean;
   /** The index of its version's colour. Undefined if it stands for no version, or for several. */
   readonly colour: number | undefined;
   /** Gives a chip without a version the accent colour. */
@@ -26,12 +28,12 @@ export const onlyName = <Value extends Chip>(chip: Value): Value =>
 type Version = Parameters<typeof versionLabel>[1];
 
 export function versionChip(view: ClusterView, key: string, version: Version, siblings?: readonly Version[]): Chip {
-  const { name, text } = versionLabel(
+  const { name, text, isWhole } = versionLabel(
     view.versions.get(key),
     version,
     siblings?.map(({ value }) => value),
   );
-  return { name, short: plainText(text), colour: name === undefined ? undefined : versionColourIndex(name) };
+  return { name, isWhole, short: plainText(text), colour: name === undefined ? undefined : versionColourIndex(name) };
 }
 
 /** Returns a chip for each of one or two siblings, or one that counts them. */
