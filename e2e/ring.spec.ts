@@ -12,6 +12,7 @@ import {
   ringLink,
   ringNode,
   runCommand,
+  showNodeDetails,
   showTab,
 } from './support/lab-page';
 import { watchCanvases } from './support/readable';
@@ -95,8 +96,8 @@ test('a partition opens a gap that closes again, and cards show what differs and
   expect(two).not.toBe(three);
   expect(await colourOf(page.locator('[data-ring-client=laptop]').getByText('D2'))).toBe(three);
 
-  await page.locator('[data-replica=n4]').click();
-  await expect(page.getByRole('dialog', { name: 'Values on n4' })).toContainText(/Alice.*3.*Oslo/s);
+  await showNodeDetails(page, 'n4');
+  await expect(page.getByRole('region', { name: 'Values on n4' })).toContainText(/Alice.*3.*Oslo/s);
   await page.keyboard.press('Escape');
 
   await page.getByRole('button', { name: 'heal 6 links' }).click();

@@ -169,6 +169,18 @@ describe('after the seat steps', () => {
     expect(all('[data-region]').map((side) => boxesOverlap(side.getBoundingClientRect(), heal))).toEqual([true, true]);
   });
 
+  it.each(['n1', 'n2', 'n3', 'n4', 'n5'])('two clients that enter through %s each have an arrow', async (via) => {
+    await show(await labAfter({ ...SEATS, vias: [via, via] }));
+    expect(all('[data-request-arrow]')).toHaveLength(2);
+    expect(clientProblems()).toEqual([]);
+  });
+
+  it('a shortened value opens whole', async () => {
+    await show(await labAfter({ ...SEATS, note: 'next to the emergency exit' }));
+    await button(/^Values on n1/).click();
+    await expect.element(page.getByRole('dialog')).toHaveTextContent('next to the emergency exit');
+  });
+
   it('a rejected put offers Why?', async () => {
     await show(await labAfter({ ...SEATS, config: { consistency: 'cp' } }));
     expect(textOf('[data-ring-client=laptop]')).toMatch(/(unavailable|unknown) Why\?$/);

@@ -1,4 +1,4 @@
-// Card for the selected node: status, stored keys and hints, and cut links.
+// Card for the selected node: status, stored keys, values and hints, and cut links.
 
 import type { NodeId } from '../../../../base/ids';
 import { countOf } from '../../../../base/text/count-of';
@@ -20,7 +20,9 @@ import {
   ringRole,
 } from '../../../selectors/node-conditions';
 import { useUiStore } from '../../../state/ui-store';
+import { WholeValues } from '../../../views/ring/cards/card-chips';
 import { nodeStatus } from '../../../views/ring/scene/node-status';
+import { useRingModel } from '../../../views/ring/scene/use-ring-model';
 import { utilisationOf } from '../../../views/ring/scene/utilisation';
 import { DetailCard, WrappedText } from './detail-card';
 
@@ -32,6 +34,7 @@ export function NodeCard() {
   const canAct = useCanAct();
   const node = useUiStore((ui) => ui.selectedNode);
   const select = useUiStore((ui) => ui.select);
+  const { key, isNamed } = useRingModel(view);
   const state = node === undefined ? undefined : view.nodes.get(node);
   if (node === undefined || state === undefined) return null;
 
@@ -62,6 +65,11 @@ export function NodeCard() {
         <Button size="small" className="mt-2" disabled={!canAct} onClick={() => void wipeNode(node)}>
           Wipe its disk
         </Button>
+      )}
+      {key !== undefined && isNamed && view.versions.has(key) && (
+        <section aria-label={`Values on ${node}`} className="mt-2 space-y-1 border-t border-line pt-1.5 text-xs">
+          <WholeValues node={node} keyName={key} />
+        </section>
       )}
       <HintList node={node} />
     </DetailCard>

@@ -1,4 +1,4 @@
-// Draws the values on a node's card. A click shows the whole values.
+// Draws the values on a node's card. If one is shortened, a click shows them whole.
 
 import type { NodeId } from '../../../../base/ids';
 import { keyStateOf } from '../../../../trace/facts/replicas';
@@ -22,7 +22,7 @@ export function CardChips({ content, label }: { readonly content: CardContent; r
       ))}
     </div>
   ));
-  if (keyName === undefined)
+  if (keyName === undefined || !rows.flat().some(({ isWhole }) => isWhole === false))
     return (
       <div role="img" aria-label={label} className={ROWS}>
         {chips}
@@ -101,7 +101,7 @@ function HeldValue({ value, content }: { readonly value: LabelledValue; readonly
   );
 }
 
-function WholeValues({ node, keyName }: { readonly node: NodeId; readonly keyName: string }) {
+export function WholeValues({ node, keyName }: { readonly node: NodeId; readonly keyName: string }) {
   const { stored, hinted } = versionsHeld(keyStateOf(useView().view, keyName), node);
   if (stored.length + hinted.length === 0) return <p>{node} holds no version of this key.</p>;
 

@@ -32,7 +32,7 @@ export const NodeCard = memo(
     const { node, kind, box, fontPx, state, emphasis, utilisation, loadLevel } = content;
     const isSelected = useUiStore((ui) => ui.selectedNode === node);
     const shape = kind === 'card' ? CARD_SHAPE : TILE_SHAPE;
-    // A card's values are the name of their button.
+    // A card's values have a label of their own.
     const hasChips = content.kind === 'card' && content.rows.length > 0;
     const line = [content.text.notes, !hasChips && content.text.values].filter(Boolean).join(', ');
 

@@ -51,7 +51,7 @@ function facingEdge(start: number, length: number, to: number): number | undefin
 function* levelRoutes(source: Box, target: Box): Iterable<Route> {
   const from = centreOf(source);
   const to = centreOf(target);
-  const corner = Math.min(target.width, target.height) / 4;
+  const corner = Math.min(target.width / 4, target.height / 4, CORNER_RADIUS_PX);
   const nearest = clamp(from.y, target.y + corner, target.y + target.height - corner);
   const channels = [target.x - CHANNEL_PX, target.x + target.width + CHANNEL_PX];
 

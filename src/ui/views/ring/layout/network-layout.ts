@@ -69,7 +69,7 @@ const LANE_EM = { left: 9.9, roomyLeft: 14, roomyArea: 60, top: 5, lowTop: 3.6 }
 const LANE_COSTS = { left: 0, top: 0.25, none: 3 };
 /** An area that is lower or narrower than this many lines of text has tight panels. */
 const TIGHT_AREA_EM = 24;
-const LINE_CLEARANCE_SHARE = 0.3;
+const LINE_CLEARANCE_SHARE = 0.24;
 const LOW_AREA_EM = 18;
 
 /** Tries ever smaller cards for all nodes, then tiles with cards for ever fewer featured nodes. Always succeeds. */

@@ -79,7 +79,7 @@ export function layoutStage(request: StageRequest): StageLayout {
   const belowTitle = hasTitle ? TITLE_EM * fontPx : margin;
   const belowNotices = request.hasIndicator ? TOOLBAR.noticeHeight * textScale : 0;
   const top = hasToolbar ? bar + margin / 2 : Math.max(belowTitle, belowNotices);
-  const notices = { x: 0, y: 0, width: TOOLBAR.noticeWidth * textScale, height: top };
+  const notices = { x: 0, y: 0, width: TOOLBAR.noticeWidth * textScale, height: Math.min(top, belowNotices) };
   const toolbar = { x: width - TOOLBAR.width * textScale, y: 0, width: TOOLBAR.width * textScale, height: bar };
   const corners = [...(request.hasIndicator ? [notices] : []), ...(hasToolbar ? [toolbar] : [])];
 

@@ -23,7 +23,7 @@ export const neutralChip = (text: string): Chip => ({ short: plainText(text), co
 export const onlyValue = <Value extends Chip>(chip: Value): Value => ({ ...chip, name: undefined });
 
 export const onlyName = <Value extends Chip>(chip: Value): Value =>
-  chip.name === undefined ? chip : { ...chip, name: undefined, short: plainText(chip.name) };
+  chip.name === undefined ? chip : { ...chip, name: undefined, isWhole: false, short: plainText(chip.name) };
 
 type Version = Parameters<typeof versionLabel>[1];
 
