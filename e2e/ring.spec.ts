@@ -103,7 +103,7 @@ test('a partition opens a gap that closes again, and cards show what differs and
   await page.getByRole('button', { name: 'heal 6 links' }).click();
   await expect.poll(async () => (await middleOf(ringNode(page, 'n4'))).x).toBeCloseTo(before.x, -1);
   await showTab(page, 'Versions');
-  expect(await colourOf(page.locator('[data-version] [data-differs]', { hasText: '3' }))).toBe(three);
+  expect(await colourOf(page.locator('[data-version] [data-part=label]', { hasText: 'D2' }))).toBe(three);
 });
 
 test('the hash ring names the key’s owners, and takes the stage on a click and during a ring change', async ({

@@ -290,7 +290,8 @@ function MergeBox({ place, characters, columns, values, siblings, merge }: Merge
   const isMerged = merge.outcome === 'merged';
   // A replay from the debugger shows the whole merged value, and marks what it gets wrong.
   const marks = merge.at < (run?.source.until ?? 0) ? run?.mergeMarks : undefined;
-  const result = mergeResultText(merge, marks ? [] : values, 2 * characters);
+  const whole = marks && merge.value && merge.value.preview.length <= 2 * characters ? merge.value.preview : undefined;
+  const result = whole ?? mergeResultText(merge, marks ? [] : values, 2 * characters);
   const isWrong = marks !== undefined && marks.length > 0;
   return (
     <div
