@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { labTime } from '../../../base/ids';
 import { pick, randomStream } from '../../../base/random';
 import { create } from '../../../lab/node-lab';
-import { replicaDifferences } from '../../../trace/facts/replica-differences';
+import { replicaDifferences } from '../../../trace/headlines/replica-differences';
 
 const MODES = [{}, { consistency: 'cp' }, { conflicts: 'last-write-wins' }, { versioning: 'plain' }] as const;
 

@@ -1,12 +1,12 @@
 // The Overview's row for Merkle trees: whether the replicas differ, and what their repair waits for.
 import { assertUnreachable } from '../../../base/assert';
 import { countOf } from '../../../base/text/count-of';
+import { pairByName } from '../../../trace/headlines/merkle-headline';
 import {
   type RepairObstacle,
   type ReplicaDifferences,
   replicaDifferences,
-} from '../../../trace/facts/replica-differences';
-import { pairByName } from '../../../trace/headlines/merkle-headline';
+} from '../../../trace/headlines/replica-differences';
 import type { MerkleRoundView } from '../../../trace/views/views';
 import { useQuietView } from '../../context/lab-context';
 import { isLoaded } from '../../selectors/subject';

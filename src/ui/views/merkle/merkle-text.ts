@@ -2,8 +2,8 @@
 import type { NodeId } from '../../../base/ids';
 import { countOf } from '../../../base/text/count-of';
 import type { MerkleComparison, MerkleSurvey, ReplicaSummary } from '../../../lab/inspection/queries';
-import { roundObstacle } from '../../../trace/facts/replica-differences';
 import { lagText } from '../../../trace/facts/replicas';
+import { roundObstacle } from '../../../trace/headlines/replica-differences';
 import type { ClusterView, MerkleRoundView } from '../../../trace/views/views';
 import { clockText } from '../../format/numbers';
 import { findKeyRepair } from './key-repair';

@@ -2,8 +2,8 @@
 import type { LabTime } from '../../../base/ids';
 import type { NodeRecords } from '../../../lab/inspection/queries';
 import { isPreviewTruncated } from '../../../lab/inspection/whole-values';
-import { hasUnreportedKeys } from '../../../trace/facts/replica-differences';
 import { hasUntracedLoad } from '../../../trace/facts/replicas';
+import { hasUnreportedKeys } from '../../../trace/headlines/replica-differences';
 import { KEY } from '../../../trace/headlines/versions-headline';
 import type { ClusterView } from '../../../trace/views/views';
 import { isLoaded } from '../../selectors/subject';

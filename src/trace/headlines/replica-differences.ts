@@ -1,10 +1,10 @@
 // What the replicas' Merkle trees would show, as far as the trace tells: how many keys differ, and what delays their repair.
 import type { NodeId } from '../../base/ids';
+import { isCutEitherWay, isDown, isResponsive } from '../facts/faults';
+import { homeReplicasOf } from '../facts/home-replicas';
+import { awaitsWrite, keyStateOf, replicaStatus } from '../facts/replicas';
 import { MAX_KEYS } from '../projections/versions';
 import type { ClusterView, HolderView, KeyView } from '../views/views';
-import { isCutEitherWay, isDown, isResponsive } from './faults';
-import { homeReplicasOf } from './home-replicas';
-import { awaitsWrite, keyStateOf, replicaStatus } from './replicas';
 
 export type RepairObstacle =
   | { readonly kind: 'disabled' | 'cut' }
