@@ -141,7 +141,7 @@ test('Diagnosing clock skew opens with the first client, and without its answer'
   await clientTab(page, 'laptop').click();
   await page.goto('/#exercise=find-the-liar');
   const story = page.getByRole('region', { name: 'Story' });
-  await story.getByRole('button', { name: 'but lost' }).first().click();
+  await story.getByRole('button', { name: 'Discarded write' }).first().click();
   await expect(story).toContainText('Last-write-wins discards');
   await expect(story).not.toContainText('behind');
   await client(page).getByRole('button', { name: 'Get', exact: true }).click();

@@ -116,7 +116,7 @@ test('dragging the slider back shows history and disables actions until returnin
   const slider = page.getByRole('slider', { name: 'Position in the story' });
   const box = await slider.boundingBox();
   if (box === null) throw new Error('there is no slider');
-  await slider.hover({ position: { x: box.width - 8, y: box.height / 2 } });
+  await page.locator('[data-timeline]').hover({ position: { x: box.width - 8, y: box.height / 2 } });
   await page.mouse.down();
   await page.mouse.move(box.x, box.y + box.height / 2, { steps: 8 });
   await page.mouse.up();

@@ -14,7 +14,7 @@ import { quorumOptionsText } from '../../../../trace/text/shared-text';
 import { shortKey } from '../../../../trace/text/short-value';
 import { versionLabel } from '../../../../trace/text/version-label';
 import { putName, unquoted } from '../../../../trace/text/version-names';
-import type { RequestView, VersionsView } from '../../../../trace/views/views';
+import type { FactView, RequestView, VersionsView } from '../../../../trace/views/views';
 import { Button } from '../../../components/button';
 import { GlossaryText } from '../../../components/glossary-text';
 import { WholeValue } from '../../../components/whole-value';
@@ -51,6 +51,7 @@ export function RequestLine({ request, line, currentId, isLatest = false, namesK
   const { beats, steps, faults = [], mark, isLater } = line;
   const isSelected = useUiStore((ui) => ui.selectedRequest === request.request);
   const anomaly = useAnomaly(request);
+  const meanwhile = useViewSelector(({ view }) => meanwhileText(request, faults, view));
   const outcome = outcomeOf(request, anomaly);
 
   const toggle = () => {
@@ -63,7 +64,7 @@ export function RequestLine({ request, line, currentId, isLatest = false, namesK
   const isNotable =
     request.outcome !== 'ok' ||
     anomaly !== undefined ||
-    faults.length > 0 ||
+    meanwhile !== '' ||
     request.wentBack !== undefined ||
     (request.op === 'get' && (request.siblings?.length ?? 0) > 1) || // even a merge can bring back a removed item
     beats.some(({ statement }) => statement.kind === 'read-resurrected');
@@ -104,7 +105,7 @@ export function RequestLine({ request, line, currentId, isLatest = false, namesK
             anomaly={anomaly}
             summary={isSelected ? undefined : summaryOf(request, line, currentId)}
           />
-          <Meanwhile request={request} faults={faults} />
+          {meanwhile !== '' && <p data-meanwhile="">{meanwhile}</p>}
           {(request.outcome === 'failed' || request.outcome === 'unknown') && <AdviceLine request={request} />}
           <ResolveButton request={request} />
         </div>
@@ -125,21 +126,12 @@ function summaryOf({ op }: RequestView, { beats, captions }: RequestLineProps['l
 }
 
 /** The lines are in the order of their beginnings, which would hide that something happened in the middle of one. */
-function Meanwhile({ request, faults }: { readonly request: RequestView; readonly faults: readonly Beat[] }) {
-  const overlap = useViewSelector(({ view }) => {
-    const write = writeOverlapping(request, view.requests.recent.values());
-    if (write === undefined) return undefined;
-
-    const value = write.value === undefined ? '' : ` of ${putName(view.versions.get(write.key), write)}`;
-    return `Overlapped ${clientText(write.client)}’s ${write.op}${value}.`;
-  });
-  if (overlap === undefined && faults.length === 0) return null;
-
-  return (
-    <p data-meanwhile="">
-      {overlap} {faults.length > 0 && `During this ${request.op}: ${faults.map(({ text }) => text).join(' ')}`}
-    </p>
-  );
+function meanwhileText(request: RequestView, faults: readonly Beat[], view: FactView): string {
+  const write = writeOverlapping(request, view.requests.recent.values());
+  const value = write?.value === undefined ? '' : ` of ${putName(view.versions.get(write.key), write)}`;
+  const overlap = write && `Overlapped ${clientText(write.client)}’s ${write.op}${value}.`;
+  const interruption = faults.length > 0 && `During this ${request.op}: ${faults.map(({ text }) => text).join(' ')}`;
+  return [overlap, interruption].filter(Boolean).join(' ');
 }
 
 /** The selected request alone, for a lesson that shows no story. */
@@ -181,7 +173,7 @@ function RequestTitle({ request, namesKey, isLater, room }: TitleProps) {
         </span>
       </span>
       <span className={isShown ? '' : 'sr-only'}>{result}</span>
-      {!isShown && <span>{resultOf(name)}</span>}
+      {!isShown && <span data-name={resultOf(name)} className="before:content-[attr(data-name)]" />}
     </span>
   );
 }
