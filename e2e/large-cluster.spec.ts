@@ -63,7 +63,7 @@ test('the grid shows a put, the news of a crash and a block that is cut off', as
   await expect(grid(page)).toHaveAccessibleName(/running: 70/);
   await click(page, 'Put');
   await expect(grid(page)).toHaveAccessibleName(/home replica: 3/);
-  await click(page, 'Enlarge the hash ring');
+  await click(page, 'Enlarge Hash ring');
   await click(page, 'Shrink the hash ring');
   await expect(liveNodes(page).filter({ hasText: 'pen' })).toHaveCount(3);
 

@@ -5,6 +5,7 @@ import {
   liveNodes,
   nodeName,
   nodeRow,
+  openAddNode,
   openQuiet,
   operations,
   putByHand,
@@ -275,7 +276,7 @@ test('the ring updates when nodes join and leave, and history shows the earlier 
   await inPage(page, async (lab) => {
     for (let i = 0; i < 20; i++) await lab.put(`key ${i}`, i);
   });
-  await page.getByRole('button', { name: 'add node' }).click();
+  await openAddNode(page);
   const dialog = page.getByRole('dialog', { name: 'Add a node' });
   await expect(dialog).toContainText(/[12]\d\s% of the keys change owner; modulo would move [78]\d\s%/);
   await dialog.getByText('More options').click();

@@ -162,18 +162,21 @@ describe('after the seat steps', () => {
     expect(textOf('[data-node=n3]')).toMatch(/hint for n1.*D3 sold, ana, 80.*until n1 is reachable/);
     expect(textOf('[data-side="Side A"]')).toBe('Side A can read and write');
     expect(all('button').filter((each) => each.checkVisibility({ opacityProperty: true })).length).toBeLessThanOrEqual(
-      18,
+      9,
     );
 
     const heal = button('heal 6 links').element().getBoundingClientRect();
     expect(all('[data-region]').map((side) => boxesOverlap(side.getBoundingClientRect(), heal))).toEqual([true, true]);
   });
 
-  it.each(['n1', 'n2', 'n3', 'n4', 'n5'])('two clients that enter through %s each have an arrow', async (via) => {
-    await show(await labAfter({ ...SEATS, vias: [via, via] }));
-    expect(all('[data-request-arrow]')).toHaveLength(2);
-    expect(clientProblems()).toEqual([]);
-  });
+  it.each(['n1 n1', 'n4 n2', 'n3 n3', 'n4 n4', 'n5 n5'])(
+    'clients that enter through %s each have an arrow',
+    async (vias) => {
+      await show(await labAfter({ ...SEATS, vias: vias.split(' ') }));
+      expect(all('[data-request-arrow]')).toHaveLength(2);
+      expect(clientProblems()).toEqual([]);
+    },
+  );
 
   it('a shortened value opens whole', async () => {
     await show(await labAfter({ ...SEATS, note: 'next to the emergency exit' }));

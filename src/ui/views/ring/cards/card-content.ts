@@ -252,6 +252,8 @@ function emptySlotOf({ view, config, frame, scene, hidden }: CardContext, node: 
   return isWriting ? '' : undefined;
 }
 
+const NO_VALUES = { siblings: 0, labelledHints: 0, hintOwners: [], unnamedStatus: undefined, isEmpty: true };
+
 function cardOf(
   context: CardContext,
   look: Omit<NodeLook, 'fontPx'>,
@@ -271,7 +273,9 @@ function cardOf(
   const chips = rows.flat();
   const count = (is: (value: LabelledValue) => boolean) =>
     chips.filter(is).reduce((sum, { stacked = 0 }) => sum + 1 + stacked, 0);
-  const emptySlot = chips.length === 0 && !hasLoad ? emptySlotOf(context, node, status) : undefined;
+  // A fault, such as a slow disk, needs the line more.
+  const hasNotice = () => cardNotes(context, node, status, NO_VALUES).some(({ tone }) => tone !== 'plain');
+  const emptySlot = chips.length === 0 && !hasLoad && !hasNotice() ? emptySlotOf(context, node, status) : undefined;
   const isTall = chips.some((chip) => chip.isTall);
   const used = rows.length + (hasLoad || emptySlot !== undefined || isTall ? 1 : 0);
   const shown = {

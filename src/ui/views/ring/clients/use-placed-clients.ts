@@ -92,8 +92,17 @@ function steadyPlaces(
   );
   const byName = placePills(permute(requests, order), space);
   const places = requests.map((_, i) => byName[order.indexOf(i)]);
-  const isServed = places[0] !== undefined && requests[0]?.sizes[places[0].size]?.isComplete;
-  return isServed ? places : placePills(requests, space);
+  const best = places[0] && requests[0]?.sizes[places[0].size]?.isComplete ? places : placePills(requests, space);
+  const arrowCount = (all: typeof places) => all.filter((place) => place?.route).length;
+  if (arrowCount(best) === requests.filter(({ target }) => target).length) return best;
+
+  // A pill in the middle of a low side leaves no room for another, so the first moves up.
+  const raised = requests.map((request, i) => {
+    const { bounds, home } = request;
+    return i > 0 ? request : { ...request, bounds: { ...bounds, height: home.y + space.fontPx - bounds.y } };
+  });
+  const stacked = placePills(raised, space);
+  return stacked[0]?.route && arrowCount(stacked) > arrowCount(best) ? stacked : best;
 }
 
 /** The form's clients that have made no request, with the nodes through which they would enter. */
