@@ -103,8 +103,12 @@ export class ClusterFacts {
     return { ...this.name(key, version), text: labelledName(this.view.versions.get(key), version) };
   }
 
+  /** Siblings that all have names such as D2 are listed in the order of those names. */
   names(key: string, siblings: readonly SiblingSummary[]): readonly Named[] {
-    return siblings.map((sibling) => this.name(key, sibling));
+    const named = siblings.map((sibling) => this.name(key, sibling));
+    const versions = this.view.versions.get(key)?.versions;
+    const areNumbered = named.every(({ id = '', text }) => versions?.get(id)?.label === text);
+    return areNumbered ? named.sort((a, b) => a.text.localeCompare(b.text, 'en', { numeric: true })) : named;
   }
 
   nameOfPut({ key, request, value }: EventOf<'RequestReceived'>): Named {

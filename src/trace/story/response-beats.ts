@@ -77,9 +77,8 @@ function resultOf({ received: { client } }: StoryRequest, response: Response, fa
   const { node, key, merged } = response;
   if (merged === undefined) {
     const values = valuesOf(response);
-    const name = (version: SiblingSummary) =>
-      values.length === 1 ? facts.labelled(key, version) : facts.name(key, version);
-    return { node, client, values: values.map(name) };
+    const named = values.length === 1 ? values.map((only) => facts.labelled(key, only)) : facts.names(key, values);
+    return { node, client, values: named };
   }
 
   return {

@@ -182,7 +182,7 @@ it.each([
     expect(caption()).toContain(`D3 “${labels.D3}”`);
     await expectLabels('D2', 'D3');
 
-    await playUntil(/returns both D\d and D\d/);
+    await playUntil(/returns both D2 and D3/);
     await expectLabels('D2', 'D3');
 
     await playUntil(/replaces both/);
