@@ -34,7 +34,7 @@ it('a default deck has each view, each period of traffic once, the finished merg
   expect(textsIn('merkle').at(-1)).toContain('the range that n1, n3 and n4 store');
   expect(textsIn('storage')[0]).toContain('put session:5678 = “expired”');
   expect(defaults.map(({ text }) => text).join()).toMatch(
-    /user:1234 = D1.*D2 does not replace D1.*n5 now has D2 and D1/,
+    /user:1234 = D1.*D2 does not replace D1.*n5 now has D1 and D2/,
   );
 
   const onRing = textsIn('ring');
@@ -69,7 +69,7 @@ it('a lecture has named scenes, a short default deck, and a line for each change
   expect(deck).toHaveLength(65);
   expect(deck[1]?.kind).toBe('ring');
   expect(text.match(/^Level \d/gm)).toEqual(['Level 1', 'Level 6']);
-  expect(text).toContain('D4 (city: Paris, plan: pro) descends from D2 (plan: pro) and D3 (city: Paris)');
+  expect(text).toContain('D4 “Ada, Paris, pro” descends from D2 “Ada, London, pro” and D3 “Ada, Paris, free”');
   expect(text).toContain('n2 and n5 find that only seat:12A differs');
   expect(text).not.toMatch(/no longer hear|Grace|bag|pen\b/);
 

@@ -1,4 +1,5 @@
 // Lists the slides of a run: a title page, the ring, a slide for each caption, the version graphs, and the summary.
+
 import { addTime, type LabTime } from '../../../../base/ids';
 import { joinWithAnd } from '../../../../base/text/format-list';
 import { versionId } from '../../../../trace/events/causality';
@@ -6,6 +7,7 @@ import { runSummaryText, summariseRun } from '../../../../trace/headlines/run-su
 import type { TraceLog } from '../../../../trace/log/trace-log';
 import { shortKey } from '../../../../trace/text/short-value';
 import { countText } from '../../../../trace/text/units';
+import { versionLabel } from '../../../../trace/text/version-label';
 import type { KeyView } from '../../../../trace/views/views';
 import { type CaptionedBeat, captionText } from '../../../state/story-store';
 
@@ -113,11 +115,16 @@ function whenReplicated(merge: VersionSlide, next: CaptionedBeat | undefined, tr
 
 const MAX_NAMED_VERSIONS = 3;
 
-function versionsText({ versions }: KeyView, ids: readonly string[]): string {
+function versionsText(key: KeyView, ids: readonly string[]): string {
   if (ids.length > MAX_NAMED_VERSIONS) return `${ids.length} versions`;
 
-  const named = [...versions.values()].filter(({ id }) => ids.includes(id));
-  return joinWithAnd(named.map(({ label, name }) => (name.startsWith(label) ? name : `${label} (${name})`)));
+  const named = [...key.versions.values()].filter(({ id }) => ids.includes(id));
+  const texts = named.map((version) =>
+    version.value === undefined
+      ? `${version.label} (${version.name})`
+      : `${version.label} “${versionLabel(key, version).text}”`,
+  );
+  return joinWithAnd(texts);
 }
 
 function siblingsText(key: KeyView, ids: readonly string[]): string {
