@@ -60,9 +60,8 @@ test('a cancelled start keeps the old cluster, and a finished one replaces it', 
 test('the grid shows a put, the news of a crash and a block that is cut off', async ({ page }) => {
   await openQuiet(page);
   await inPage(page, async (lab) => void (await lab.create({ nodes: 70 }, { executor: 'in-process' })));
-  await expect(grid(page)).toHaveAccessibleName(/running: 70/);
+  await expect(grid(page)).toHaveAccessibleName(/^Grid of 70 nodes; home replica: 3; not involved: 67$/);
   await click(page, 'Put');
-  await expect(grid(page)).toHaveAccessibleName(/home replica: 3/);
   await click(page, 'Enlarge Hash ring');
   await click(page, 'Shrink the hash ring');
   await expect(liveNodes(page).filter({ hasText: 'pen' })).toHaveCount(3);

@@ -233,7 +233,8 @@ test('under last-write-wins, the page shows a node’s clock skew and marks its 
   await dialog.getByLabel('to (ms)').fill('12');
   await dialog.getByRole('button', { name: 'Set the disk latency' }).click();
   await page.keyboard.press('Escape');
-  await expect(nodeRow(page, 'n4').getByText('clock −2 s · disk 1–12 ms', { exact: true })).toBeVisible();
+  for (const fault of [/^( · )?clock −2 s$/, /^( · )?disk 1–12 ms$/])
+    await expect(nodeRow(page, 'n4').getByText(fault)).toBeVisible();
   await expect(ringNode(page, 'n4')).toContainText('−2 s');
   await inPage(page, async (lab) => {
     await lab.runFor(3000);
@@ -309,6 +310,7 @@ test('the ring updates when nodes join and leave, and history shows the earlier 
   await pressShortcut(page, 'Home');
   await expect(page.getByText('You are viewing the past')).toBeVisible();
   await expect(page.locator('[data-ring] [data-node]')).toHaveCount(5); // the original n1 to n5
+  await page.getByRole('button', { name: 'Enlarge Hash ring' }).click();
   await expect(page.locator('[data-band="n2"]')).toHaveCount(1);
   expect(midway).toBeGreaterThan(0);
 });

@@ -64,7 +64,7 @@ const LOOKS: Partial<Readonly<Record<LabelledValue['status'], string>>> = {
 
 function HeldValue({ value, content }: { readonly value: LabelledValue; readonly content: CardContent }) {
   const { node, keyName, hasStamps } = content;
-  const { status, word, stacked, id, isWrapped, isTall } = value;
+  const { status, word, stacked, id, isWrapped } = value;
   const attributes = {
     [holderAttribute(value)]: node,
     'data-status': status,
@@ -78,7 +78,7 @@ function HeldValue({ value, content }: { readonly value: LabelledValue; readonly
   return (
     <ValueChip
       {...attributes}
-      {...{ isWrapped, isTall }}
+      isWrapped={isWrapped}
       chip={value}
       isStruck={isFormer(value)}
       className={`flex-auto ${look} ${stacked ? STACK : ''} ${hasStamps ? '@max-[14em]/chips:gap-0.5 @max-[14em]/chips:px-0.5' : ''}`}

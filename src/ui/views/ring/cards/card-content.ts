@@ -93,8 +93,6 @@ const WIDTHS = {
 };
 const CHIP_INNER_EM = 1.7;
 const MAX_TILE_VERSIONS = 6;
-/** The share of its second line that a tall chip leaves free. */
-const UNUSED_BY_TALL_CHIP = 0.5;
 /** The share of a line that a note below a value takes. */
 const FOOTNOTE_SHARE = 0.6;
 
@@ -276,8 +274,7 @@ function cardOf(
   // A fault, such as a slow disk, needs the line more.
   const hasNotice = () => cardNotes(context, node, status, NO_VALUES).some(({ tone }) => tone !== 'plain');
   const emptySlot = chips.length === 0 && !hasLoad && !hasNotice() ? emptySlotOf(context, node, status) : undefined;
-  const isTall = chips.some((chip) => chip.isTall);
-  const used = rows.length + (hasLoad || emptySlot !== undefined || isTall ? 1 : 0);
+  const used = rows.length + (hasLoad || emptySlot !== undefined ? 1 : 0);
   const shown = {
     siblings: count((value) => value.status === 'sibling'),
     labelledHints: 0,
@@ -311,15 +308,10 @@ function cardOf(
   const filled = below.filter((line) => line.length > 0);
   // In the smallest type, two lines of text are higher than a chip.
   const overflowPx = Math.max(0, Math.floor((2 * wrappedTextEm(fontPx) - CHIP_INNER_EM) * fontPx));
-  const wrappedCount = chips.filter((chip) => chip.isWrapped && !chip.isTall).length;
+  const wrappedCount = chips.filter((chip) => chip.isWrapped).length;
   const height =
     wrappedCount * overflowPx +
-    cardHeight(
-      isSmall
-        ? 0
-        : Math.max(1, used + filled.length * (used > 0 ? FOOTNOTE_SHARE : 1) - (isTall ? UNUSED_BY_TALL_CHIP : 0)),
-      fontPx,
-    );
+    cardHeight(isSmall ? 0 : Math.max(1, used + filled.length * (used > 0 ? FOOTNOTE_SHARE : 1)), fontPx);
 
   return {
     ...look,
@@ -348,10 +340,10 @@ const REPAIR_WORDS: Readonly<Record<string, string>> = {
 const REPAIR_WORD_US = 100_000;
 
 /** The width of a chip with its count, in em. A word gets only the room that the value leaves. */
-function valueEm({ name, short, stacked, isWrapped, isTall }: CardValue, fontPx: number): number {
+function valueEm({ name, short, stacked, isWrapped }: CardValue, fontPx: number): number {
   const prefix = name === undefined ? '' : `${name} `;
   const text = isWrapped
-    ? twoLinesEm(prefix + short.text) * (isTall ? 1 : wrappedTextEm(fontPx))
+    ? twoLinesEm(prefix + short.text) * wrappedTextEm(fontPx)
     : smallTextEm(fontPx) * textEm(prefix, 400) + textEm(short.text);
   const count = stacked === undefined ? 0 : WIDTHS.gap + smallTextEm(fontPx) * textEm(`+${stacked}`);
   return text + count + CHIP_FRAME_EM;

@@ -22,9 +22,8 @@ export interface CardValue extends Chip {
   readonly id: string | undefined;
   /** The number of older versions that are stacked beneath this one. */
   readonly stacked?: number;
-  /** The value takes two lines of text. A tall one also takes two of its card's lines. */
+  /** The value takes two lines of text. */
   readonly isWrapped?: boolean;
-  readonly isTall?: boolean;
   /** For a hint, the nodes that it is meant for. */
   readonly owners?: readonly NodeId[];
 }
@@ -105,16 +104,13 @@ export function cardValues(
   const hintRows = inRows(envelopes, lines - replicaRows.length, () => false);
   const formerRows = former.map(({ status, version }) => [{ ...chipOf(version, false), status }]);
   const rows = [...replicaRows, ...hintRows, ...formerRows].slice(0, lines);
-
-  // A card that says why its node is down needs its second line for that.
-  const mayBeTall = rows.length === 1 && lines > 1 && view.nodes.get(node)?.state === 'live' && hinted.length === 0;
-  return rows.map((row) => (row.length > 1 ? row : row.map((value) => fitted(value, fits, mayBeTall))));
+  return rows.map((row) => (row.length > 1 ? row : row.map((value) => fitted(value, fits))));
 }
 
 /** A label is never cut. Where it does not fit, it wraps, or else its name or its value stands alone. */
-function fitted(value: CardValue, fits: ValueOptions['fits'], mayBeTall: boolean): CardValue {
+function fitted(value: CardValue, fits: ValueOptions['fits']): CardValue {
   const wrapped = { ...value, isWrapped: true };
-  const forms = [value, { ...wrapped, isTall: mayBeTall }, wrapped, onlyValue(wrapped)];
+  const forms = [value, wrapped, onlyValue(wrapped)];
   return forms.find((form) => fits([form])) ?? onlyName(value);
 }
 

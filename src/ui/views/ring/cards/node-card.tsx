@@ -187,9 +187,9 @@ function Notes({ notes }: { readonly notes: readonly CardNote[] }) {
 
 const BUTTON = 'grid size-[1.75em] min-h-0! min-w-0! shrink-0 place-items-center rounded-md disabled:opacity-45';
 const QUIET = 'text-ink-2 not-disabled:hover:bg-line not-disabled:hover:text-ink';
-/** The menu's button appears over the end of the heading when the card is in use. */
+/** The menu's button appears over the end of the heading under the pointer or the focus. */
 const ON_DEMAND =
-  'absolute right-full bg-raised opacity-0 group-hover:opacity-100 group-aria-[current]:opacity-100 focus-visible:opacity-100 aria-expanded:opacity-100';
+  'absolute right-full bg-raised opacity-0 group-hover:opacity-100 focus-visible:opacity-100 aria-expanded:opacity-100';
 
 function Buttons({
   node,

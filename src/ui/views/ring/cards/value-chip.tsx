@@ -8,23 +8,13 @@ import { SMALL_TEXT, WRAPPED_TEXT } from './card-text';
 interface ValueChipProps extends HTMLAttributes<HTMLDivElement> {
   readonly chip: Chip;
   readonly isStruck?: boolean;
-  /** The value takes two lines, in smaller type unless the chip `isTall`. */
+  /** The value takes two lines, in smaller type. */
   readonly isWrapped?: boolean | undefined;
-  readonly isTall?: boolean | undefined;
 }
 
 /** `children` follow the value. */
-export function ValueChip({
-  chip,
-  isStruck,
-  isWrapped,
-  isTall,
-  className = '',
-  style,
-  children,
-  ...rest
-}: ValueChipProps) {
-  const lines = isWrapped ? `min-w-0 text-balance whitespace-normal ${isTall ? '' : WRAPPED_TEXT}` : 'truncate';
+export function ValueChip({ chip, isStruck, isWrapped, className = '', style, children, ...rest }: ValueChipProps) {
+  const lines = isWrapped ? `min-w-0 text-balance whitespace-normal ${WRAPPED_TEXT}` : 'truncate';
 
   return (
     <div

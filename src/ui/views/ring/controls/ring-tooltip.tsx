@@ -30,7 +30,7 @@ export function RingTooltip({ about, at, layout, boxes, scale }: RingTooltipProp
   const width = Math.min(layout.width - 8, (text.length * 6.6 + 18) * scale);
   const height = 24 * scale;
   const pointer = boxAround(at, 32, 32);
-  const box = placeOverlay(layout, pointer, boxes.values(), [{ width, height }]);
+  const box = placeOverlay(layout, pointer, boxes.values(), { width, height });
   if (box === undefined) return null;
   return (
     <div

@@ -1,4 +1,4 @@
-// Boxes, and the one way to place a label, a tooltip or a menu: it takes the first of its places that is free.
+// Boxes, and the one way to place a label or a tooltip: it takes the first of its places that is free.
 import type { Size } from '../../../browser/use-size';
 import { clamp, type Point, pointAtAngle, type RingLayout, TURN } from './ring-geometry';
 
@@ -110,10 +110,9 @@ export const around = (at: Point, reach = AROUND.reachPx) =>
         yield boxAround(pointAtAngle(at, away, (i * TURN) / AROUND.directions), width, height);
   };
 
-/** Places a tooltip or a menu beside `subject`, in the first of its sizes that covers no node, or else in any that fits. */
-export function placeOverlay(layout: Size, subject: Box, nodes: Iterable<Box>, sizes: readonly Size[]) {
-  const zone = around(centreOf(subject), AROUND.reachPx + subject.width / 2);
-  const places = sizes.flatMap((size) => [...zone(size)]);
+/** Places a tooltip beside `subject`, if possible where it covers no node. */
+export function placeOverlay(layout: Size, subject: Box, nodes: Iterable<Box>, size: Size) {
+  const places = [...around(centreOf(subject))(size)];
   const bounds = diagramBounds(layout);
   return labelPlacer(bounds, [subject, ...nodes])(places) ?? labelPlacer(bounds, [subject])(places);
 }

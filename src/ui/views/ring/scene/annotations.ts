@@ -39,7 +39,7 @@ export interface ClientAnnotation {
   /** The values that a get returned. */
   readonly returned?: IntroducedValues;
   /** The other values that a write's response returned, or those that it replaced because an earlier one had. */
-  readonly others?: (IntroducedValues & { readonly areReplaced: boolean }) | undefined;
+  readonly others?: IntroducedValues | undefined;
   /** Whether the request is running or the caption describes it. */
   readonly isCurrent: boolean;
   readonly response: string;
@@ -189,7 +189,6 @@ function otherValuesOf(write: RequestView, view: ClusterView): ClientAnnotation[
   const introduce = (siblings: readonly SiblingSummary[], verb: string) => ({
     chips: responseChips(view, { key, siblings, merged }),
     leadIns: [`ok, ${verb}`, verb],
-    areReplaced: verb === 'replaces',
   });
 
   if (merged !== undefined) return merged.value === undefined ? undefined : introduce([], 'got');
