@@ -93,7 +93,7 @@ function steadyPlaces(
   const byName = placePills(permute(requests, order), space);
   const places = requests.map((_, i) => byName[order.indexOf(i)]);
   const best = places[0] && requests[0]?.sizes[places[0].size]?.isComplete ? places : placePills(requests, space);
-  const arrowCount = (all: typeof places) => all.filter((place) => place?.route).length;
+  const arrowCount = (all: typeof byName) => all.filter((place) => place?.route).length;
   if (arrowCount(best) === requests.filter(({ target }) => target).length) return best;
 
   // A pill in the middle of a low side leaves no room for another, so the first moves up.
