@@ -187,7 +187,7 @@ test.describe(() => {
     await undoTypo(page);
     const name = page.getByLabel('Name of this run');
     await expect(name).toHaveValue(/^My run \(continued\)/);
-    await expect(page.locator('[data-ring]')).toContainText('hash(cart)');
+    await expect(page.locator('[data-mechanism=ring]')).toContainText('cart belongs');
 
     await button(page, 'Course').click();
     await page.getByTitle('To the cluster').click();

@@ -68,7 +68,7 @@ test('after an import, the ring shows the key of the last caption, and the form 
 
   await expect(client(page).getByLabel('Key')).toHaveValue('p1');
   await expect(caption).toContainText('Ink');
-  await expect(stageView(page, 'Overview')).toContainText('hash(i7)');
+  await expect(page.locator('[data-mechanism=ring]')).toContainText('i7 belongs');
 });
 
 test('an imported Jepsen history is checked, and contradictory operations are highlighted', async ({ page }) => {

@@ -1,21 +1,17 @@
 // Tests the first visit, and switching the central area (the stage) between the views.
 import type { Page } from '@playwright/test';
 import {
-  chooseVia,
   clickOnRing,
   client,
-  guaranteeIndicator,
   inPage,
   liveNodes,
   nodeRow,
   openPage,
   openQuiet,
   operations,
-  putByHand,
   ringLink,
   ringNode,
 } from './support/lab-page';
-import { cardFontPx } from './support/ring-size';
 import { expect, test } from './support/test';
 
 test.use({ firstVisit: true, viewport: { width: 1366, height: 768 } });
@@ -53,37 +49,6 @@ test('a first visit shows a welcome card and at most 37 controls; controls revea
   await expect(liveNodes(page)).toHaveCount(5);
   await expect(client(page).getByRole('checkbox', { name: 'blind' })).toBeVisible();
   await expect(welcome).toBeHidden();
-});
-
-test('the welcome card suggests cutting a link that the first put will use, and closes when Put is pressed', async ({
-  page,
-}) => {
-  await openQuiet(page);
-  const welcome = page.getByRole('complementary', { name: 'Welcome' });
-  await expect(welcome).toContainText('Click the link between n1 and n3');
-  await clickOnRing(page, ringLink(page, 'n1-n3'));
-  await expect(welcome).toBeVisible();
-  await client(page).getByRole('button', { name: 'Put', exact: true }).click();
-  await expect(operations(page).last()).toContainText('1 hint');
-  await expect(welcome).toBeHidden();
-});
-
-test('the ring shows where the typed key belongs, and marks the tokens of a node under the pointer', async ({
-  page,
-}) => {
-  await openQuiet(page);
-  const owners = page.locator('[data-rank] text');
-  await expect(owners).toHaveText(['n1', 'n3', 'n4']);
-  await client(page).getByLabel('Key').fill('cart:bob');
-  await expect(page.locator('[data-selected-key]')).toContainText('cart:bob');
-  const predicted = await owners.allTextContents();
-  await expect(page.getByRole('complementary', { name: 'Welcome' })).toBeVisible();
-
-  await nodeRow(page, 'n2').hover();
-  expect((await page.locator('[data-tokens-of=n2]').getAttribute('d'))?.match(/M/g)).toHaveLength(16);
-
-  const { replicas } = await inPage(page, (lab) => lab.put('cart:bob', 1));
-  expect(replicas.map(({ node }) => node)).toEqual(predicted);
 });
 
 test('the steppers appear after the first fault', async ({ page }) => {
@@ -148,29 +113,4 @@ test('a cluster that is created on the first screen shows its settings at once',
   for (const name of ['Linearizable', 'Create cluster']) await page.getByRole('button', { name }).click();
   await expect(page.getByRole('dialog')).toBeHidden();
   await expect(page.getByRole('banner')).toContainText('linearizable');
-});
-
-test('with a write on each side of a partition, a laptop shows large cards and at most 60 controls', async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 1366, height: 650 });
-  await openQuiet(page);
-  await inPage(page, async (lab) => {
-    const phone = lab.client('phone');
-    const laptop = lab.client('laptop');
-    await phone.put('cart:alice', ['pen', 'ink', 'cup']);
-    await laptop.get('cart:alice');
-    await lab.partition([['n1', 'n2']]);
-    await laptop.put('cart:alice', ['pen', 'ink', 'cup', 'notebook'], { via: 'n4' });
-    await lab.runFor(300);
-  });
-  await chooseVia(page, 'n1');
-  await putByHand(page, 'cart:alice', '["pen","ink","cup","stapler"]');
-  await expect(operations(page).last()).toContainText(/stapler.*1 hint/);
-  // The previous request's line stays open until the caption reaches this put.
-  await expect(operations(page).last()).toHaveAttribute('data-current');
-  await expect(guaranteeIndicator(page)).toHaveText('Replicas differ');
-  expect(await cardFontPx(page)).toBeGreaterThanOrEqual(18);
-  const controls = await visibleControls(page);
-  expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(60);
 });

@@ -304,7 +304,7 @@ test('on a playing clock, each view draws what its caption or the user names', a
   await putByHand(page, 'cart:alice', 'pen');
   await expect(caption).toContainText(/pen.*succeeds/);
 
-  await button(page, 'Enlarge the hash ring').click();
+  await button(page, 'Enlarge Hash ring').click();
   await expect(page.locator('[data-magnified-walk]')).toContainText('hash(cart:alice)');
   await expect(stageView(page, 'Overview').locator('text', { hasText: 'bob' })).toBeVisible();
   await expect(page.getByRole('region', { name: 'Shares of the ring' })).toContainText(/n5: \d+ virtual nodes, \d+%/);
@@ -334,7 +334,7 @@ test('on a playing clock, each view draws what its caption or the user names', a
   await page.keyboard.press('Escape');
 
   await client(page).getByLabel('Key').fill('seat:12A');
-  await expect(stageView(page, 'Overview')).toContainText('hash(seat:12A)');
+  await expect(page.locator('[data-mechanism=ring]')).toContainText('seat:12A belongs');
 
   await runCommand(page, 'Make a partition');
   await expect(page.getByRole('dialog')).toContainText('Replicas of seat:12A: n5, n2 and n3');

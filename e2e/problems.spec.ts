@@ -241,6 +241,6 @@ test('a script file opens as a run, with its chosen tokens', async ({ page }) =>
   const config = { nodes: 3, tokenRange: [0, 63], keyTokens: { lamp: 41 } };
   await dropFile(page, 'script.json', JSON.stringify({ config, steps: [{ put: ['lamp', 'on'] }, { whenIdle: true }] }));
   await expect(operations(page)).toHaveText([/put .*lamp/]);
-  await page.getByRole('button', { name: 'Enlarge the hash ring' }).click();
+  await page.getByRole('button', { name: 'Enlarge Hash ring' }).click();
   await expect(page.getByRole('img', { name: /Tokens, clockwise.*: n1 at 0, n3 at 16, n2 at 32/ })).toBeAttached();
 });

@@ -119,7 +119,7 @@ test('the hash ring names the key’s owners, and takes the stage on a click and
   await expect(page.getByRole('button', { name: 'Lower R' })).toBeVisible();
   expect(await settings.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth), 'clipped').toBe(0);
 
-  await page.getByRole('button', { name: 'Enlarge the hash ring' }).click();
+  await page.getByRole('button', { name: 'Enlarge Hash ring' }).click();
   await expect.poll(() => ringDiameter(page)).toBeGreaterThanOrEqual(350);
   await expect(page.locator('[data-ring] [data-replica]')).toHaveText(['D1 pen', 'D1 pen', 'D1 pen']);
   const chip = page.locator('[data-ring] [data-replica] [title=pen], [data-ring] [data-replica][title=pen]').first();

@@ -81,8 +81,8 @@ test('every step of the documented tour works', async ({ page }) => {
     await page.getByRole('menuitemcheckbox', { name: new RegExp(`^${via}`) }).click();
     await put(text);
   }
-  expect(TOUR).toContain('*Replicas differ*');
-  await expect(guaranteeIndicator(page)).toHaveText('Replicas differ');
+  expect(TOUR).toContain('*1 key differs*');
+  await expect(page.locator('[data-mechanism=merkle]')).toContainText('1 key differs');
   expect(TOUR).toContain('**Heal**');
   await page.getByRole('button', { name: 'heal 6 links' }).click();
   await advance(8000);

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { nodeId } from '../../base/ids';
+import type { ObservableLab } from '../../lab/api/lab-api';
 import { ringOf } from '../../lab/settings/ring-queries';
 import { elementsToSvg, pictureParts } from '../features/laboratory/image-export/element-to-svg';
 import { useStoryStore } from '../state/story-store';
@@ -19,9 +20,9 @@ const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(sel
 const texts = (selector: string) => all(selector).map(({ textContent }) => textContent);
 const figures = () => all('[data-figure]').map(({ dataset }) => dataset.figure);
 const button = (name: string) => page.getByRole('button', { name, exact: true });
-const boxOf = (selector: string) => all(selector)[0].getBoundingClientRect().toJSON();
+const boxOf = (selector: string) => all(selector)[0]?.getBoundingClientRect().toJSON();
 
-async function sellSeatTwice(lab) {
+async function sellSeatTwice(lab: ObservableLab) {
   await lab.client('phone').put(SEAT, { status: 'free', holder: null, price: 80 }, { via: 'n4' });
   await lab.client('laptop').get(SEAT, { via: 'n1' });
   await lab.runFor(1000);
@@ -33,7 +34,7 @@ async function sellSeatTwice(lab) {
   return lab;
 }
 
-async function mountConflict(window) {
+async function mountConflict(window: readonly [number, number]) {
   await userEvent.hover(document.documentElement, { position: { x: 1, y: 1 } });
   return mountLaboratory({ lab: await sellSeatTwice(await createLab()), window, ui: { selectedKey: SEAT } });
 }
@@ -149,7 +150,7 @@ it.each([
   ['16 nodes', { nodes: 16 }, 1],
   ['64 nodes', { nodes: 64 }, 0],
   ['1,000 nodes', { nodes: 1000 }, 0],
-  ['modulo', { placement: 'modulo' }, 0],
+  ['modulo', { placement: 'modulo' as const }, 0],
   [
     'three regions',
     {
@@ -161,7 +162,7 @@ it.each([
 ])('the walk of a long key fits every room with %s', async (name, config, skips) => {
   const lab = await createLab({ ...config, ...(skips === 10 && { tokensPerNode: 64 }) });
   const ring = ringOf(lab.config);
-  const replicasOf = (key) => ring.preference(ring.tokenOf(key), lab.config.n);
+  const replicasOf = (key: string) => ring.preference(ring.tokenOf(key), lab.config.n);
   const key = Array.from({ length: 3000 }, (_, i) => `${'WAREHOUSE/'.repeat(8)}${i}`).find(
     (each) => walkOf(ring, ring.tokenOf(each), replicasOf(each), []).steps.length >= lab.config.n + skips,
   );
@@ -179,7 +180,7 @@ it.each([
     expect(all('[data-rank]').length + Number(texts('[data-step=more] text')[0] ?? 0)).toBe(lab.config.n);
   }
   await mount(<RingRow />, { lab, ui: { selectedKey: key } });
-  expect(texts('[data-finding]')[0].length).toBeLessThanOrEqual(40);
+  expect(texts('[data-finding]')[0]?.length).toBeLessThanOrEqual(40);
 });
 
 it('lights up the ranges of the selected node', async () => {

@@ -13,7 +13,7 @@ import { durationText } from '../../format/numbers';
 import { useHiddenParts } from '../../session/use-screen';
 import { useMoment } from '../common/use-subject';
 import { useEpidemic } from '../grid/use-epidemic';
-import { FigureFrame, type FigureRoom } from '../mechanisms/figure-frame';
+import { FigureFrame, type FigureRoom } from '../common/figure-frame';
 import { BeliefSquares, orderedBySide, SQUARE_COLOURS, type Tone } from './belief-squares';
 import { gossipModel } from './gossip-model';
 import { CounterTable, describeTables, fitsCounters, SquareTable, tablesOf } from './heartbeat-tables';

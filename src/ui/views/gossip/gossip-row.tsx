@@ -6,7 +6,7 @@ import { gossipingNodes } from '../../../trace/headlines/gossip-focus';
 import { MAX_OBSERVERS } from '../../../trace/projections/membership';
 import { useLab, useQuietView, useViewSelector } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
-import { RowContent } from '../mechanisms/row-content';
+import { RowContent } from '../common/row-content';
 import { BeliefSquares, orderedBySide, type Tone, toneOf } from './belief-squares';
 
 const SIZE = 38;

@@ -4,7 +4,7 @@ import { countOf } from '../../../base/text/count-of';
 import type { DiagramPart } from '../../../course/parts';
 import { isDown } from '../../../trace/facts/faults';
 import type { Focus, GossipState } from '../../../trace/headlines/gossip-focus';
-import type { FigureRoom } from '../mechanisms/figure-frame';
+import type { FigureRoom } from '../common/figure-frame';
 import { estimateWidth } from '../ring/geometry/text-fit';
 import { BeliefSquares, orderedBySide, type Tone, toneOf } from './belief-squares';
 import { silencePercent } from './membership-entry';

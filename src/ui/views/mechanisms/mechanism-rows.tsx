@@ -14,13 +14,13 @@ const LOOKS = {
     name: 'self-end text-[0.86em]',
   },
   bar: {
-    all: 'border-t text-[0.5625rem]',
-    row: 'h-10 flex-auto grid-cols-[auto_auto] justify-center gap-x-1 **:data-finding:sr-only',
+    all: 'border-t text-xs [&_svg]:size-6',
+    row: 'h-10 flex-auto grid-cols-[auto_auto] justify-center gap-x-1 **:data-finding:hidden',
     name: 'row-span-2 self-center text-xs whitespace-nowrap',
   },
   rail: {
-    all: 'flex-col border-l text-[0.625rem]',
-    row: 'min-h-0! w-11 flex-1 justify-center **:data-finding:sr-only',
+    all: 'flex-col border-l text-xs [&_svg]:size-7',
+    row: 'min-h-0! w-11 flex-1 justify-center **:data-finding:hidden',
     name: 'sr-only',
   },
 } as const;
@@ -38,7 +38,7 @@ export function MechanismRows({ open, look }: MechanismRowsProps) {
   return (
     <div data-rows="" className={`flex shrink-0 border-line bg-panel ${all}`}>
       {MECHANISMS.map((mechanism) => {
-        const { Row } = MECHANISM_PARTS[mechanism] ?? {};
+        const { Row } = MECHANISM_PARTS[mechanism];
         const isKept = mechanism === kept;
         const isOpen = open.includes(mechanism);
 
@@ -66,7 +66,7 @@ export function MechanismRows({ open, look }: MechanismRowsProps) {
                 )}
               </span>
               <span id={`${id}${mechanism}`} className="contents">
-                {Row && <Row />}
+                <Row />
               </span>
             </button>
           </ErrorBoundary>

@@ -8,7 +8,7 @@ interface MechanismParts {
   readonly Figure: ComponentType;
 }
 
-export const MECHANISM_PARTS: Readonly<Partial<Record<Mechanism, MechanismParts>>> = {
+export const MECHANISM_PARTS: Readonly<Record<Mechanism, MechanismParts>> = {
   ring: {
     Row: prefetchedComponent(async () => (await import('./ring-row')).RingRow),
     Figure: prefetchedComponent(async () => (await import('./walk-figure')).WalkFigure),

@@ -10,7 +10,7 @@ import { setRingEnlarged } from '../ring/scene/large-ring';
 import { MECHANISM_PARTS } from './mechanism-table';
 
 export function OpenFigure({ mechanism }: { readonly mechanism: Mechanism }) {
-  const { Figure } = MECHANISM_PARTS[mechanism] ?? {};
+  const { Figure } = MECHANISM_PARTS[mechanism];
   const name = MECHANISM_NAMES[mechanism];
   const isInLesson = useContext(MainDiagram);
   const isOnSlide = useContext(OnSlide);
@@ -31,7 +31,7 @@ export function OpenFigure({ mechanism }: { readonly mechanism: Mechanism }) {
     >
       <div className="absolute inset-0 flex flex-col">
         <ErrorBoundary name={`The figure “${name}”`} resetKey={mechanism}>
-          {Figure && <Figure />}
+          <Figure />
         </ErrorBoundary>
       </div>
       {canEnlarge && (

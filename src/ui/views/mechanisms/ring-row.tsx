@@ -2,7 +2,7 @@
 import { countOf } from '../../../base/text/count-of';
 import { joinWithAnd } from '../../../base/text/format-list';
 import { arcPath } from '../ring/geometry/band-path';
-import { RowContent } from './row-content';
+import { RowContent } from '../common/row-content';
 import { type Placement, usePlacement } from './use-placement';
 import { stepColour } from './walk-line';
 import { rangesText } from './walk-ring';

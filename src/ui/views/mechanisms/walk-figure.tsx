@@ -8,7 +8,7 @@ import { nodeListText } from '../../format/numbers';
 import { useHiddenParts } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { pointAtAngle } from '../ring/geometry/ring-geometry';
-import { FigureFrame, type FigureRoom } from './figure-frame';
+import { FigureFrame, type FigureRoom } from '../common/figure-frame';
 import { type Placement, usePlacement } from './use-placement';
 import { WALK_EM, WalkLine } from './walk-line';
 import { rangesText, WalkRing } from './walk-ring';

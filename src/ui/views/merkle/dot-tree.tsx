@@ -3,7 +3,7 @@ import { countOf } from '../../../base/text/count-of';
 import { truncateMiddle } from '../../../base/text/truncate';
 import { versionColourIndex, versionColours } from '../../format/version-colours';
 import { useHiddenParts } from '../../session/use-screen';
-import type { FigureRoom } from '../mechanisms/figure-frame';
+import type { FigureRoom } from '../common/figure-frame';
 import { inBox, Lines, Picture } from '../picture/picture';
 import { estimateWidth, FONT, fitText } from '../picture/picture-layout';
 import { centreOf } from '../ring/geometry/label-placement';

@@ -10,7 +10,7 @@ import type { ClusterView } from '../../../trace/views/views';
 import { useLab, useQuietView } from '../../context/lab-context';
 import { isLoaded } from '../../selectors/subject';
 import { useHiddenParts } from '../../session/use-screen';
-import { FigureFrame } from '../mechanisms/figure-frame';
+import { FigureFrame } from '../common/figure-frame';
 import { DotTree, type FoundKey, heldWords } from './dot-tree';
 import { heldBy } from './key-repair';
 import { headlineOf } from './merkle-model';

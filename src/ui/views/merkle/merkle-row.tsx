@@ -11,7 +11,7 @@ import type { MerkleRoundView } from '../../../trace/views/views';
 import { useQuietView } from '../../context/lab-context';
 import { isLoaded } from '../../selectors/subject';
 import { useCaptionBeat, useSubject } from '../common/use-subject';
-import { RowContent } from '../mechanisms/row-content';
+import { RowContent } from '../common/row-content';
 import { shownRound } from './merkle-model';
 
 const TREE =

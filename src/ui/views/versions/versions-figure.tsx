@@ -8,7 +8,7 @@ import { clockText } from '../../format/numbers';
 import { hasMisleadingClockOrder } from '../../selectors/key-notes';
 import { isLoaded } from '../../selectors/subject';
 import { useHiddenParts } from '../../session/use-screen';
-import { FigureFrame, type FigureRoom } from '../mechanisms/figure-frame';
+import { FigureFrame, type FigureRoom } from '../common/figure-frame';
 import { Arrow, inBox, Lines, Picture } from '../picture/picture';
 import { FONT, fitLayout, pathThrough } from '../picture/picture-layout';
 import { changedFieldsOf, fieldLinesOf, fieldNamesOf, parentsOf } from './field-lines';

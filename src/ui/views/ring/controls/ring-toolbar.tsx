@@ -87,8 +87,8 @@ export function RingToolbar({ frame, scene, network, view }: RingToolbarProps) {
             Add node
           </Button>
         )}
-        {isFull && mayCut && !(hasRegions && isSmall) && (
-          <Button {...look} disabled={disabled} onClick={() => openDialog('partition')}>
+        {isFull && mayCut && !(hasTrafficButton && network?.heal) && !(hasRegions && isSmall) && (
+          <Button {...look} disabled={disabled} title="You can also drag across links to cut them" onClick={() => openDialog('partition')}>
             Partition
           </Button>
         )}

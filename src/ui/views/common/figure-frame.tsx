@@ -1,8 +1,7 @@
 // The frame of a mechanism's figure: a title, a drawing that fits its room, and a note.
 import { type ReactNode, useId } from 'react';
 import { type Size, useSize } from '../../browser/use-size';
-import { useTheme } from '../common/use-theme';
-import { clamp } from '../ring/geometry/ring-geometry';
+import { useTheme } from './use-theme';
 
 /** The drawing's size and its usual text size, in px. */
 export interface FigureRoom extends Size {
@@ -22,7 +21,7 @@ interface FigureFrameProps {
 
 const FONT_PX = { least: 12, most: 18 };
 /** The frame's least size for each px of its font. */
-const FRAME_EM = { width: 26, height: 18 };
+const FRAME_EM = { width: 25.5, height: 18 };
 
 /** Fills its parent, which must have a height of its own. */
 export function FigureFrame({ title, description, note, isLoading, children }: FigureFrameProps) {
@@ -31,7 +30,7 @@ export function FigureFrame({ title, description, note, isLoading, children }: F
   const [frame, whole] = useSize<HTMLElement>();
   const [drawing, room] = useSize<HTMLDivElement>();
   const fitting = whole === undefined ? 0 : Math.min(whole.width / FRAME_EM.width, whole.height / FRAME_EM.height);
-  const fontPx = Math.floor(clamp(fitting, FONT_PX.least, FONT_PX.most * scale));
+  const fontPx = Math.floor(Math.max(FONT_PX.least, Math.min(fitting, FONT_PX.most * scale)));
 
   return (
     <figure
