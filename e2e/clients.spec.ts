@@ -93,7 +93,7 @@ test('the client panel shows the causal context at the viewed time, and can put 
   await page.getByRole('button', { name: 'Options', exact: true }).click();
   await client(page).getByRole('checkbox', { name: 'blind' }).check();
   await expect(client(page)).toContainText(
-    'a blind put omits the context of phone and keeps existing values as siblings',
+    'a blind put omits the context and replaces nothing',
   );
   await client(page).getByLabel('Value').fill('beside it');
   await put.click();
@@ -130,7 +130,6 @@ test('clients are added, renamed and removed by keyboard; a reload keeps their n
   await expect(toast(page)).toHaveCount(0);
 
   await clientTab(page, 'phone').click();
-  await page.getByRole('button', { name: 'Options', exact: true }).press('Enter');
   await page.getByRole('button', { name: 'Remove phone' }).press('Enter');
   await expect(tabs).toHaveText(['laptop', '<b>Bob</b>']);
   await page.reload();

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { fixturePath } from '../src/base/testing/fixtures';
 import { dropFile } from './support/drop-file';
-import { client, inPage, openQuiet, showTab, stageView, toast } from './support/lab-page';
+import { client, inPage, openQuiet, showTab, toast } from './support/lab-page';
 import { expect, test } from './support/test';
 
 const MARKUP = '<img src=x onerror="document.title=1">';

@@ -166,7 +166,7 @@ test('an exception in an animation frame fails only the view that was drawing', 
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await inPage(page, (lab) => lab.play());
   await putByHand(page, 'k', 'v');
-  await expect(failureOf(page, 'The Ring view')).toContainText(PLANTED);
+  await expect(failureOf(page, 'The Overview view')).toContainText(PLANTED);
   const clock = page.getByTestId('lab-clock');
   await expect(clock).not.toHaveText((await clock.textContent()) ?? '');
 

@@ -34,7 +34,7 @@ test('a first visit shows a welcome card and at most 37 controls; controls revea
   await expect(welcome).toContainText('Ringside runs a Dynamo-style');
   for (const name of ['Watch the demo', 'Take the course', 'Debug a conflict'])
     await expect(welcome.getByRole('button', { name })).toBeVisible();
-  await expect(page.getByRole('img', { name: /^Ring of 5 nodes[^.]*\.$/ })).toBeVisible();
+  await expect(page.getByRole('img', { name: /^Cluster of 5 nodes[^.]*\.$/ })).toBeVisible();
   for (const node of ['n1', 'n3', 'n4']) await expect(nodeRow(page, node)).toContainText('no value yet');
   for (const node of ['n2', 'n5']) await expect(nodeRow(page, node)).toContainText('not a replica');
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();

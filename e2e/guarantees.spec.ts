@@ -18,7 +18,7 @@ import { expect, test } from './support/test';
 const details = (page: Page) => page.getByRole('dialog', { name: 'Guarantees in detail' });
 const guarantee = (page: Page, name: string) => details(page).locator('[data-promise]').filter({ hasText: name });
 
-test('the indicator says that replicas differ, and that a write is lost once all are wiped', async ({ page }) => {
+test('a row says that replicas differ, and the indicator that a write is lost once all are wiped', async ({ page }) => {
   const heard = await recordAnnouncements(page);
   await openQuiet(page, { hintedHandoff: false });
   const indicator = guaranteeIndicator(page);
@@ -30,8 +30,9 @@ test('the indicator says that replicas differ, and that a write is lost once all
   await clickOnRing(page, ringLink(page, 'n1-n3'));
   await inPage(page, (lab) => lab.client('phone').put('cart:alice', 'ink', { via: 'n1' }));
   await inPage(page, (lab) => lab.runFor(2000));
-  await expect(indicator).toHaveText('Replicas differ');
-  await indicator.click();
+  await expect(page.locator('[data-mechanism=merkle]')).toContainText('1 key differs');
+  await expect(indicator).toBeHidden();
+  await runCommand(page, 'Show the guarantees');
   const agree = guarantee(page, 'replicas agree');
   await expect(agree).toContainText('n1 → n3 and n3 → n1 are cut');
   await expect(agree.getByRole('button')).toContainText('the home replicas of cart:alice differ');

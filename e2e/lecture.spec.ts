@@ -18,7 +18,6 @@ import {
   showTab,
   stageView,
 } from './support/lab-page';
-import { ringDiameter } from './support/ring-size';
 import { expect, test } from './support/test';
 
 interface Picture {
@@ -34,7 +33,7 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 
 /** Runs in the page. */
 function readPicture(root: Element): Picture {
-  const all = (selector: string) => [...root.querySelectorAll<HTMLElement>(selector)];
+  const all = (selector: string) => [...root.querySelectorAll<HTMLElement>(selector)].filter((each) => each.closest('[data-figure]') === null);
   const values = all('[data-replica], [data-hints]').map(
     ({ dataset, title, firstElementChild: chip }) =>
       `${dataset.replica ?? `hint on ${dataset.hints}`}: ${title || chip?.getAttribute('title')}`,
@@ -45,7 +44,7 @@ function readPicture(root: Element): Picture {
 
   return {
     view: all('[data-diagram]')[0]?.dataset.diagram,
-    key: /hash\((.*?)\)/.exec(root.textContent)?.[1] ?? named?.dataset.sample ?? named?.dataset.key,
+    key: all('[data-about]')[0]?.dataset.about ?? named?.dataset.sample ?? named?.dataset.key,
     contents: [...values, ...entries, ...stopped].sort(),
   };
 }
@@ -279,8 +278,7 @@ test('the header, the dialogs, the via menu and the ring say what a lecturer nee
   await openQuiet(page, { conflicts: 'last-write-wins' });
   await putByHand(page, 'cart:alice', 'pen');
   await expect(page.getByTitle('All settings of this cluster')).toContainText('last-write-wins');
-  await expect(page.locator('[data-magnified-walk]')).toBeVisible();
-  expect(await ringDiameter(page)).toBeGreaterThan(80);
+  await expect(page.locator('[data-figure=ring] [data-rank]')).toHaveCount(3);
 
   await client(page).getByRole('button', { name: /via/ }).click();
   await expect(page.getByRole('menu').getByText('replica', { exact: true })).toHaveCount(3);

@@ -222,7 +222,7 @@ test.describe('on a laptop screen', () => {
     await expect(page.locator('[data-quorum=write]')).toHaveCount(1);
     await expect(page.locator('[data-band], [data-side], [data-selected-key]')).toHaveCount(0);
     await press(page, 'Open the lab');
-    await expect(page.locator('[data-band]')).toHaveCount(5);
+    await expect(page.locator('[data-mechanism=ring]')).toBeVisible();
     await expect(page.locator('[data-side]')).toHaveCount(2);
     await expect(page.locator('[data-quorum]')).toHaveCount(0);
   });

@@ -41,10 +41,8 @@ test('after a put and a get by mouse during playback, the result text, the ring 
   const preference = await inPage(page, (lab) =>
     [...lab.view('requests').recent.values()].flatMap(({ preference }) => preference),
   );
-  await expect(page.locator('[data-ring] [data-key="cart:bob"]')).toBeVisible();
-  await expect(page.locator('[data-ring] [data-selected-key]')).toContainText('cart:bob');
-  for (const [i, node] of preference.entries())
-    await expect(page.locator(`[data-rank="${i + 1}"] title`)).toHaveText(`${node}: replica ${i + 1} of 3`);
+  await expect(page.locator('[data-figure=ring]')).toContainText('cart:bob');
+  await expect(page.locator('[data-rank]')).toHaveText(preference);
   await showVersions(page);
   await showDetails(page);
   const holders = page.locator('[aria-label=Replicas] > li');
@@ -112,6 +110,7 @@ test('loading the sample data shows six keys on the ring and in the key list', {
   await openQuiet(page);
   await page.getByRole('button', { name: 'Cluster' }).click();
   await page.getByRole('menuitem', { name: 'Load sample data' }).click();
+  await page.getByRole('button', { name: 'Enlarge Hash ring' }).click();
   await expect(page.locator('[data-ring] [data-key]')).toHaveCount(6);
   await expect(operations(page)).toHaveText(Array.from({ length: 6 }, () => /put .*ok · 2 acks \(W=2\)/));
   await showTab(page, 'Versions');
@@ -119,6 +118,7 @@ test('loading the sample data shows six keys on the ring and in the key list', {
   await expect(page.getByRole('dialog', { name: 'Keys' }).getByRole('listitem')).toHaveCount(6);
   await page.keyboard.press('Escape');
   await showTab(page, 'Overview');
+  await page.getByRole('button', { name: 'Enlarge Hash ring' }).click();
   await clickOnRing(page, page.locator('[data-ring] [data-key="session:5678"]'));
   await showTab(page, 'Versions');
   await expect(page.locator('[data-version][data-status=current]')).toContainText('active');

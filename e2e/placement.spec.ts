@@ -41,6 +41,7 @@ test('the page explains a key’s placement and a request’s quorum; a saved SV
   await inPage(page, (lab, name) => lab.put(name, 1), key);
   const [owner] = await inPage(page, (lab) => lab.view('requests').recent.values().next().value?.preference ?? []);
 
+  await page.getByRole('button', { name: 'Enlarge Hash ring' }).click();
   await page.locator(`[data-ring] [data-key]`).click({ force: true });
   const why = page.getByRole('complementary', { name: 'Placement explanation' });
   await expect(why).toContainText(`Why does ${owner} own ${key}?`);
@@ -57,7 +58,7 @@ test('the page explains a key’s placement and a request’s quorum; a saved SV
 
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: /Save ring .* as SVG/ }).click();
+  await page.getByRole('button', { name: /Save (ring|overview) .* as SVG/i }).click();
   const svg = await readFile(await (await download).path(), 'utf8');
   const texts = await page.evaluate((source) => {
     const drawing = new DOMParser().parseFromString(source, 'image/svg+xml');

@@ -13,6 +13,7 @@ import {
   putByHand,
   ringNode,
   runCommand,
+  stageView,
   toast,
 } from './support/lab-page';
 import { expectOpenRuns, showOpenRun } from './support/runs';
@@ -83,7 +84,7 @@ async function actRandomly(page: Page, random: ReturnType<typeof randomStream>):
 /** Returns the text of a view, one line per text node, once it shows the current lab time. */
 async function viewText(page: Page, view: string): Promise<string> {
   await page.getByLabel('View', { exact: true }).getByText(view, { exact: true }).click();
-  const stage = page.locator(`[data-stage=${view.toLowerCase()}]`);
+  const stage = stageView(page, view);
   await expect(stage.locator('[data-headline], [data-card]').first()).toBeAttached();
   await expect(stage.locator('[aria-busy=true]')).toHaveCount(0);
   return stage.evaluate((root, ignored) => {

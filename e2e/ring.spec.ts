@@ -113,8 +113,8 @@ test('the hash ring names the key’s owners, and takes the stage on a click and
   await openQuiet(page);
   await putByHand(page, 'cart:alice', 'pen');
   await expect(page.locator('[data-rank] text')).toHaveText(['n1', 'n3', 'n4']);
-  const walk = page.locator('[data-magnified-walk]');
-  await expect(walk.locator('[data-skipped]')).toHaveCount(2);
+  const walk = page.locator('[data-figure=ring]');
+  await expect(walk.locator('[data-step=skipped]')).toHaveCount(2);
   const settings = page.getByTitle('All settings of this cluster').locator('.truncate');
   await expect(page.getByRole('button', { name: 'Lower R' })).toBeVisible();
   expect(await settings.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth), 'clipped').toBe(0);
@@ -129,7 +129,7 @@ test('the hash ring names the key’s owners, and takes the stage on a click and
   );
   await page.getByRole('button', { name: 'Shrink the hash ring' }).click();
   await expect(walk).toBeVisible();
-  await expect.poll(() => ringDiameter(page)).toBeLessThan(150);
+  await expect(page.locator('[data-band]')).toHaveCount(0);
 
   await inPage(page, async (lab) => {
     await lab.pause();
@@ -139,7 +139,7 @@ test('the hash ring names the key’s owners, and takes the stage on a click and
   await expect.poll(() => ringDiameter(page)).toBeGreaterThanOrEqual(350);
   await inPage(page, (lab) => lab.runFor(30_000));
   await expect(walk).toBeVisible();
-  await expect.poll(() => ringDiameter(page)).toBeLessThan(150);
+  await expect(page.locator('[data-band]')).toHaveCount(0);
 });
 
 test('the two clients start with different values and replicas', {

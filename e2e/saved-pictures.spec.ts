@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { execa } from 'execa';
 import { requireProgram } from '../src/classroom/testing/redis-server';
-import { inPage, openQuiet, viewTab } from './support/lab-page';
+import { inPage, openQuiet, stageView, viewTab } from './support/lab-page';
 import { expect, test } from './support/test';
 
 const VIEWS = ['Overview', 'Messages', 'Versions', 'Gossip', 'Merkle', 'Storage', 'Traffic'];
@@ -48,7 +48,7 @@ test('each view is saved in plain SVG, and the slides’ PDF has every word and 
 
   for (const view of VIEWS) {
     await viewTab(page, view).click();
-    await page.locator(`[data-stage=${view.toLowerCase()}]`).waitFor();
+    await stageView(page, view).waitFor();
     if (view === 'Traffic') await inPage(page, (lab) => lab.load({ perSecond: 12, durationMs: 3000, trace: 'all' }));
     if (view === 'Storage') await inPage(page, (lab) => lab.get('cart:alice'));
     await inPage(page, (lab) => lab.runFor(3000));

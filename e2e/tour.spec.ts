@@ -5,7 +5,6 @@ import type { Locator, Page } from '@playwright/test';
 import {
   client,
   clientTab,
-  guaranteeIndicator,
   inPage,
   lasso,
   nodeRow,

@@ -62,7 +62,7 @@ test('the demo tells each step, its result, and then the takeaway', async () => 
   const { hear, timesHeard } = await listenTo(`${site}#lesson=demo`);
 
   await hear(
-    'The blue arc is a piece of the ring.',
+    'The blue line is a piece of the ring.',
     'n4 returns “pen” to laptop',
     'A network partition separates n1 and n2 from the other three nodes.',
     'n1 and n2 cannot reach n3, n4 and n5.',

@@ -27,7 +27,7 @@ interface RingDiagramProps {
 
 export function RingDiagram(props: RingDiagramProps) {
   return (
-    <ErrorBoundary name="The Ring view">
+    <ErrorBoundary name="The Overview view">
       <SizedRing {...props} />
     </ErrorBoundary>
   );

@@ -18,7 +18,7 @@ const COMPONENTS: Readonly<Record<Stage, ComponentType>> = {
 export function StageView({ stage }: { readonly stage: Stage }) {
   const View = COMPONENTS[stage];
   return (
-    <ErrorBoundary name={stage === 'ring' ? 'The Overview' : `The ${STAGE_NAMES[stage]} view`} resetKey={stage}>
+    <ErrorBoundary name={`The ${STAGE_NAMES[stage]} view`} resetKey={stage}>
       <View />
     </ErrorBoundary>
   );

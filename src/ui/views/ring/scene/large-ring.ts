@@ -37,7 +37,10 @@ export function useShownBeat(): { readonly beat: Beat | undefined; readonly ring
 
 export const setRingEnlarged = (isRingEnlarged: boolean | undefined): void => useUiStore.setState({ isRingEnlarged });
 
-// The user's choice ends with the lesson's step.
+// The user's choice ends with the view, and with the lesson's step.
+useUiStore.subscribe(({ stage }, before) => {
+  if (stage !== before.stage) setRingEnlarged(undefined);
+});
 useScreen.subscribe(({ guide }, before) => {
   if (guide?.step !== before.guide?.step) setRingEnlarged(undefined);
 });
