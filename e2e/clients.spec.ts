@@ -92,9 +92,7 @@ test('the client panel shows the causal context at the viewed time, and can put 
   await expect(client(page)).toContainText(/phone has context n\d:1/);
   await page.getByRole('button', { name: 'Options', exact: true }).click();
   await client(page).getByRole('checkbox', { name: 'blind' }).check();
-  await expect(client(page)).toContainText(
-    'a blind put omits the context and replaces nothing',
-  );
+  await expect(client(page)).toContainText('a blind put omits the context and replaces nothing');
   await client(page).getByLabel('Value').fill('beside it');
   await put.click();
   await showTab(page, 'Versions');

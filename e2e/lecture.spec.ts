@@ -33,7 +33,8 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 
 /** Runs in the page. */
 function readPicture(root: Element): Picture {
-  const all = (selector: string) => [...root.querySelectorAll<HTMLElement>(selector)].filter((each) => each.closest('[data-figure]') === null);
+  const all = (selector: string) =>
+    [...root.querySelectorAll<HTMLElement>(selector)].filter((each) => each.closest('[data-figure]') === null);
   const values = all('[data-replica], [data-hints]').map(
     ({ dataset, title, firstElementChild: chip }) =>
       `${dataset.replica ?? `hint on ${dataset.hints}`}: ${title || chip?.getAttribute('title')}`,

@@ -1,8 +1,8 @@
 // The row of the hash ring: which nodes store the key.
 import { countOf } from '../../../base/text/count-of';
 import { joinWithAnd } from '../../../base/text/format-list';
-import { arcPath } from '../ring/geometry/band-path';
 import { RowContent } from '../common/row-content';
+import { arcPath } from '../ring/geometry/band-path';
 import { type Placement, usePlacement } from './use-placement';
 import { stepColour } from './walk-line';
 import { rangesText } from './walk-ring';

@@ -10,8 +10,8 @@ import {
 import type { MerkleRoundView } from '../../../trace/views/views';
 import { useQuietView } from '../../context/lab-context';
 import { isLoaded } from '../../selectors/subject';
-import { useCaptionBeat, useSubject } from '../common/use-subject';
 import { RowContent } from '../common/row-content';
+import { useCaptionBeat, useSubject } from '../common/use-subject';
 import { shownRound } from './merkle-model';
 
 const TREE =

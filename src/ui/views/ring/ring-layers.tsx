@@ -82,7 +82,12 @@ export function RingLayers({ frame, scene, view, hasToolbar = false }: RingLayer
   // A colour must not mean both a node and a version.
   const isNeutral = hasNodeColours(mode) && !hidden.includes('owners');
   return (
-    <div data-mode={mode} data-about={scene.selectedKey?.isNamed ? scene.selectedKey.name : undefined} className="absolute inset-0" style={isNeutral ? NEUTRAL_VERSIONS : undefined}>
+    <div
+      data-mode={mode}
+      data-about={scene.selectedKey?.isNamed ? scene.selectedKey.name : undefined}
+      className="absolute inset-0"
+      style={isNeutral ? NEUTRAL_VERSIONS : undefined}
+    >
       {/* biome-ignore lint/a11y/noStaticElementInteractions: the cards' buttons and the node list serve the keyboard */}
       <div
         {...gestures.handlers}

@@ -5,8 +5,8 @@ import { featuredVersions, reportsLoss, versionsHeadline } from '../../../trace/
 import type { VersionNode } from '../../../trace/views/views';
 import { useLab, useQuietView } from '../../context/lab-context';
 import { versionColourIndex, versionColours } from '../../format/version-colours';
-import { useSubject } from '../common/use-subject';
 import { RowContent } from '../common/row-content';
+import { useSubject } from '../common/use-subject';
 import { findingText } from './figure-text';
 import { type KeyCache, type KeyModel, keyModelOf } from './key-model';
 import { mayBeUntraced, versionsKey } from './versions-model';

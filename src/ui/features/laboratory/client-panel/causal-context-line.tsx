@@ -27,7 +27,15 @@ export function CausalContextLine({ client }: { readonly client: ReturnType<type
   const hasSiblings = !form.blind && known !== undefined && returnedVersions(known).length > 1;
   const hasRead = known !== undefined && form.given?.request === known.request;
   const openResolveDialog = () => openDialog('resolve', { selectedKey: form.key });
-  const text = describeCausalContext({ client: name, known, blind: form.blind, consistency, conflicts, reloaded, isOutdated });
+  const text = describeCausalContext({
+    client: name,
+    known,
+    blind: form.blind,
+    consistency,
+    conflicts,
+    reloaded,
+    isOutdated,
+  });
 
   return (
     <p className={`text-xs break-words ${hasSiblings ? 'text-warn' : 'text-ink-2'}`} data-testid="known">

@@ -88,7 +88,12 @@ export function RingToolbar({ frame, scene, network, view }: RingToolbarProps) {
           </Button>
         )}
         {isFull && mayCut && !(hasTrafficButton && network?.heal) && !(hasRegions && isSmall) && (
-          <Button {...look} disabled={disabled} title="You can also drag across links to cut them" onClick={() => openDialog('partition')}>
+          <Button
+            {...look}
+            disabled={disabled}
+            title="You can also drag across links to cut them"
+            onClick={() => openDialog('partition')}
+          >
             Partition
           </Button>
         )}
