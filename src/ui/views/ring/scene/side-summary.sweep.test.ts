@@ -74,7 +74,7 @@ it('the partition summary shows each side’s availability and client, both live
   const lab = await create({}, { seed: 1 });
   await lab.client('phone').put(KEY, 'pen', { via: 'n1' });
   await lab.client('laptop').get(KEY, { via: 'n4' });
-  expect(shown(lab).text).toContain('laptop: get cart:alice via n4: got “pen”. R=2: n4 and n3 responded.');
+  expect(shown(lab).text).toContain('laptop: get cart:alice via n4: got D1 “pen”. R=2: n4 and n3 responded.');
   await lab.partition([['n1', 'n2']]);
   await lab.runFor(10_000);
   expect(shown(lab).clients.map(({ tone }) => tone)).toEqual(['outdated', 'outdated']);
@@ -84,7 +84,7 @@ it('the partition summary shows each side’s availability and client, both live
   const { text, summaries } = shown(lab);
   const index = lab.trace.length;
   expect(summaries).toMatchObject(Array(2).fill({ read: 'yes', write: 'yes' }));
-  expect(text).toContain('phone: put cart:alice “ink” via n1: ok.');
+  expect(text).toContain('phone: put cart:alice D2 “ink” via n1: ok.');
   await lab.heal();
   await lab.runFor(10_000);
   expect(shown(lab)).toMatchObject({ sides: [], summaries: [] });
@@ -100,8 +100,8 @@ it('the partition summary marks a stale read and finds the read and write quorum
   await lab.client('phone').put(KEY, 'ink', { via: 'n3' });
   await lab.client('laptop').get(KEY, { via: 'n1' });
   expect(shown(lab).clients).toMatchObject([
+    { written: { name: 'D2', short: { text: 'ink' } }, tone: 'ok' },
     { response: 'stale: got pen', tone: 'warn' },
-    { written: { short: { text: 'ink' } }, tone: 'ok' },
   ]);
   expect(latestQuorums(lab.trace.latest(), KEY).map(({ op, nodes }) => [op, ...nodes.toSorted()])).toEqual([
     ['write', 'n3', 'n4'],
