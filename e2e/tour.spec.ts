@@ -96,7 +96,7 @@ test('every step of the documented tour works', async ({ page }) => {
   await openAddNode(page);
   await page.getByRole('button', { name: 'Add the node' }).click();
   await inPage(page, (lab) => lab.whenIdle());
-  await expect(page.getByText('n6 joined the ring')).toBeVisible();
+  await expect(nodeRow(page, 'n6')).toContainText('joined');
   await page.getByRole('button', { name: 'More actions for n6' }).click();
   await page.getByRole('menuitem', { name: 'Remove from the ring…' }).click();
   await page.getByRole('button', { name: 'Remove n6' }).click();

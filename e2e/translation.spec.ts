@@ -66,7 +66,7 @@ for (const { translator, path, tag } of [
       await clientTab(page, name).click();
       await client(page).getByLabel('Value').fill(value);
       await button(page, 'Put').click();
-      await expect(operations(page).last()).toContainText(new RegExp(`${value}.*ok`));
+      await expect(operations(page).last()).toContainText(name === 'phone' ? /pen.*ok/ : /ink.*now 2 siblings/);
     }
     await button(page, 'Get').click();
     await expect(exercise.locator('[data-verdict]')).toContainText('Solved.');
@@ -100,10 +100,10 @@ test('a partition, a conflict and its repair are followed in a translated labora
   await inPage(page, (lab) => lab.partition([['n1', 'n2']]).then(() => lab.runFor(9000)));
   await clientTab(page, 'laptop').click();
   await putByHand(page, 'cart', '{"item":"ink"}');
-  await expectResponse(/ink.*ok/);
+  await expectResponse(/ink.*now 2 siblings/);
   await inPage(page, (lab) => lab.heal().then(() => lab.runFor(20_000)));
   await button(page, 'Get').last().click();
-  await expectResponse('2 siblings');
+  await expectResponse(/get.*2 siblings/);
 
   await button(page, 'Crash n4').last().click();
   await expect(caption.locator('font').first()).toContainText(/n4.* ~/); // one sentence, translated as a whole
