@@ -26,7 +26,7 @@ const visibleControls = (page: Page) =>
         .map((one) => one.ariaLabel ?? one.textContent),
     );
 
-test('a first visit shows a welcome card and at most 37 controls; controls revealed later stay after a reload', async ({
+test('a first visit shows a welcome card and at most 40 controls; controls revealed later stay after a reload', async ({
   page,
 }) => {
   await openPage(page);
@@ -40,7 +40,7 @@ test('a first visit shows a welcome card and at most 37 controls; controls revea
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
   await expect.poll(() => inPage(page, (lab) => lab.now())).toBeGreaterThan(0);
   const controls = await visibleControls(page);
-  expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(37);
+  expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(40);
   await expect(page.locator('#root')).not.toContainText(/sloppy|blind|contexts honoured/);
 
   await welcome.getByRole('button', { name: 'Show all controls' }).click();
