@@ -60,7 +60,9 @@ it('shows all four mechanisms react to a seat that is sold twice, in a still fra
   expect(textProblems()).toEqual([]);
   expect(all('[aria-label=Mechanisms] :is([aria-live], [role=status], [role=alert])')).toEqual([]);
   expect(elementsToSvg(pictureParts(document, '[data-diagram=ring]'))).toMatch(/hint for n4.*The versions of/s);
-  const controls = all(CONTROLS).filter((each) => each.checkVisibility() && each.closest('.sr-only') === null);
+  const controls = all(CONTROLS).filter(
+    (each) => each.checkVisibility({ opacityProperty: true }) && each.closest('.sr-only') === null,
+  );
   expect(controls.length, controls.map((each) => each.ariaLabel ?? each.textContent).join('|')).toBeLessThanOrEqual(55);
 });
 
@@ -130,6 +132,8 @@ it.each([
       name: 'figures',
       title: 'Figures',
       about: 'Figures.',
+      part: 'Tests',
+      minutes: 1,
       steps,
     }),
     1,
