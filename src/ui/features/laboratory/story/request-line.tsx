@@ -172,7 +172,7 @@ function RequestTitle({ request, namesKey, isLater, room }: TitleProps) {
           {target}
         </span>
       </span>
-      <span className={isShown ? '' : 'sr-only'}>{result || ' '}</span>
+      <span className={isShown ? '' : 'sr-only'}>{result === '' && !isLater ? ' ' : result}</span>
       {!isShown && <span data-name={resultOf(name)} className="before:content-[attr(data-name)]" />}
     </span>
   );
