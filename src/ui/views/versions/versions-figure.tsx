@@ -170,7 +170,7 @@ function Graph({ scene, room }: { readonly scene: Scene; readonly room: FigureRo
 
 const EMPTY_HEIGHT = 210;
 
-/** The outline of a fork. `caveat` says why the key may have versions all the same. */
+/** The outline of a fork. `caveat` says why the key may still have versions. */
 function EmptyFigure({ title, caveat }: { readonly title: string; readonly caveat?: string }) {
   const hasNote = useHiddenParts().length === 0;
 
