@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 
 const ENGINE = ['base', 'protocol', 'storage', 'sandbox', 'cluster', 'trace', 'checks'];
-const FEATURES = ['analysis', 'course', 'interop'];
+const FEATURES = ['analysis', 'conflicts', 'course', 'interop'];
 
 /** The layers (top-level folders) that each layer may import. `types of x` allows only `import type`. */
 const MAY_IMPORT = {
@@ -15,10 +15,11 @@ const MAY_IMPORT = {
   checks: ['base', 'protocol/ring', 'trace'],
   lab: ENGINE,
   analysis: [...ENGINE, 'lab'],
+  conflicts: [...ENGINE, 'lab'],
   course: [...ENGINE, 'lab', 'analysis'],
-  interop: [...ENGINE, 'lab', 'analysis', 'course'],
+  interop: [...ENGINE, 'lab', 'analysis', 'conflicts', 'course'],
   swarm: ['base', 'protocol', 'storage', 'cluster', 'trace', 'checks', 'lab'],
-  entrypoints: [...ENGINE, 'lab', 'analysis'],
+  entrypoints: [...ENGINE, 'lab', 'analysis', 'conflicts'],
   classroom: ['base', 'trace', 'lab'],
   student: ['base', 'course', 'classroom'],
   cli: ['base', 'protocol', 'trace', 'lab', 'swarm', 'classroom', ...FEATURES],
@@ -76,8 +77,8 @@ const ONLY_IN = {
   classroom: ['socket[.]io-client'],
   cli: ['mrmime', 'sirv'],
   sandbox: ['quickjs-emscripten-core', '@jitl', 'sucrase'],
-  '(sandbox|analysis)': ['acorn'],
-  analysis: ['diff'],
+  '(sandbox|conflicts)': ['acorn'],
+  conflicts: ['diff'],
   '(cli|interop)': ['csv-stringify', 'edn-data', 'papaparse', '@types/papaparse'],
   '(storage/indexeddb|lab/runs|ui/browser)': ['idb'],
   '(cluster|lab|ui)': ['comlink'],

@@ -2,7 +2,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
-import { runDebugCall } from '../src/analysis/merging/calls/debug-run';
+import { runDebugCall } from '../src/conflicts/calls/debug-run';
 import { checkMerge } from '../src/entrypoints/testing';
 import type { Lab } from '../src/lab/api/lab-api';
 import { create } from '../src/lab/node-lab';

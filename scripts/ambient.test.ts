@@ -29,7 +29,7 @@ const FILES: readonly (readonly [name: string, path: string, source: string, bro
     const source = `export const value = () => ${expression};\n`;
     return [`src/protocol may not use ${expression}`, `src/protocol/clock-${i}.ts`, source, [rule]] as const;
   }),
-  ...['base', 'storage', 'cluster', 'trace', 'checks', 'lab', 'analysis', 'course', 'interop'].map(
+  ...['base', 'storage', 'cluster', 'trace', 'checks', 'lab', 'analysis', 'conflicts', 'course', 'interop'].map(
     (folder) => [`src/${folder} may not use them`, `src/${folder}/clock.ts`, both, [GLOBALS, MEMBERS]] as const,
   ),
   ...['src/cluster/wall-clock.ts', 'src/storage/indexeddb/open.ts', 'src/ui/frame.ts'].map(

@@ -3,10 +3,10 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
-import { listSummary } from '../../src/analysis/merging/checker/conflict-list';
 import { openDatabase } from '../../src/cli/couchdb-client';
 import { scanDatabase } from '../../src/cli/couchdb-scan';
 import { bundleModule } from '../../src/cli/testing/bundle-module';
+import { listSummary } from '../../src/conflicts/checker/conflict-list';
 import { startCouchDb } from '../databases/couchdb-server';
 import { BUG, FIX } from '../databases/guide';
 

@@ -1,9 +1,9 @@
 // The debugger's verdicts on responses that were recorded from CouchDB 3.3 and PouchDB 9. It needs no database.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { runOwnCheck } from '../../src/analysis/merging/checker/check-merge';
 import { thrownMessage } from '../../src/base/lab-error';
 import { fixturePath } from '../../src/base/testing/fixtures';
+import { runOwnCheck } from '../../src/conflicts/checker/check-merge';
 import { obstacleOf, readConflictExport } from '../../src/interop/data/database-export';
 import { BUG, CALL, FIX, moduleOf } from './guide';
 

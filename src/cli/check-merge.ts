@@ -1,12 +1,12 @@
 // The `check-merge` subcommand: checks the merge function in a conflict file, or in a module given with `--module`.
 
 import { parseArgs } from 'node:util';
-import { parseMergeCheck } from '../analysis/merging/checker/check-input';
-import { runMergeCheck, runOwnCheck } from '../analysis/merging/checker/check-merge';
-import { type ListedVerdict, listSummary } from '../analysis/merging/checker/conflict-list';
-import { ownReportText, reportText } from '../analysis/merging/checker/report';
 import { isRecord } from '../base/collections';
 import { LabError } from '../base/lab-error';
+import { parseMergeCheck } from '../conflicts/checker/check-input';
+import { runMergeCheck, runOwnCheck } from '../conflicts/checker/check-merge';
+import { type ListedVerdict, listSummary } from '../conflicts/checker/conflict-list';
+import { ownReportText, reportText } from '../conflicts/checker/report';
 import { type ConflictExport, deletedLeavesText, obstacleOf } from '../interop/data/database-export';
 import { conflictFileReader, rejectAddresses, scanWithProgress } from './conflict-source';
 import { writeOutputFile } from './files';

@@ -1,7 +1,8 @@
 // Where `debug` and `check-merge` get their conflicts: a conflict file, a database's export, or the database itself.
-import { readLiteral } from '../analysis/merging/values/read-literal';
+
 import { LabError } from '../base/lab-error';
 import { countOf } from '../base/text/count-of';
+import { readLiteral } from '../conflicts/values/read-literal';
 import { type ConflictExport, readConflictExport } from '../interop/data/database-export';
 import { rejectAttachments } from '../interop/data/multipart';
 import { openDatabase } from './couchdb-client';

@@ -6,8 +6,11 @@ import { realpath } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { dirname, relative, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
-import type { DebugRun } from '../analysis/merging/calls/debug-run';
-import type { MergeCheck } from '../analysis/merging/checker/check-input';
+import { thrownMessage } from '../base/lab-error';
+import { tryParseJson } from '../base/text/json-text';
+import { isAllowedOrigin } from '../classroom/server/origin';
+import type { DebugRun } from '../conflicts/calls/debug-run';
+import type { MergeCheck } from '../conflicts/checker/check-input';
 import {
   dataRequestSchema,
   listRequestSchema,
@@ -15,10 +18,7 @@ import {
   responseText,
   statusRequestSchema,
   TOKEN_PARAMETER,
-} from '../analysis/merging/debug-protocol';
-import { thrownMessage } from '../base/lab-error';
-import { tryParseJson } from '../base/text/json-text';
-import { isAllowedOrigin } from '../classroom/server/origin';
+} from '../conflicts/debug-protocol';
 import { MAX_DATA_MIB } from '../interop/data/data-file';
 import type { ConflictExport } from '../interop/data/database-export';
 import { readText } from './files';

@@ -9,9 +9,9 @@ import { text } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import type { DebugRun } from '../analysis/merging/calls/debug-run';
-import { type ModuleStatus, parseResponse } from '../analysis/merging/debug-protocol';
 import { fixturePath } from '../base/testing/fixtures';
+import type { DebugRun } from '../conflicts/calls/debug-run';
+import { type ModuleStatus, parseResponse } from '../conflicts/debug-protocol';
 import type { ConflictExport } from '../interop/data/database-export';
 import { bundleModule } from './testing/bundle-module';
 

@@ -1,8 +1,8 @@
 // The `debug` subcommand: serves the conflict debugger for a function that runs in Node, with its real imports.
 import { parseArgs } from 'node:util';
-import { validateCall } from '../analysis/merging/calls/module-run';
-import { parseMergeCheck } from '../analysis/merging/checker/check-input';
 import { LabError, thrownMessage } from '../base/lab-error';
+import { validateCall } from '../conflicts/calls/module-run';
+import { parseMergeCheck } from '../conflicts/checker/check-input';
 import { conflictFileReader, rejectAddresses, scanWithProgress } from './conflict-source';
 import { type DebugData, debugServer } from './debug-server';
 import { pageFolder } from './installed-page';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { expect, it, onTestFinished } from 'vitest';
-import { writeTest } from '../analysis/merging/copied-test/test-source';
+import { writeTest } from '../conflicts/copied-test/test-source';
 import { findTestProject } from './test-project';
 
 function createProject(files: Readonly<Record<string, string | object>>) {

@@ -1,9 +1,10 @@
 // Entry point of `ringside-lab/testing`: gives each test its own cluster, in any test runner. A failure reports the
 // seed, the commands and a replay link.
-import type { MergeCheckInput, NamedSidesInput } from '../analysis/merging/checker/check-input';
-import { type MergeCheckOptions, runMergeCheck } from '../analysis/merging/checker/check-merge';
-import type { MergeReport } from '../analysis/merging/checker/report';
+
 import { LabError, tryIgnoringLabError } from '../base/lab-error';
+import type { MergeCheckInput, NamedSidesInput } from '../conflicts/checker/check-input';
+import { type MergeCheckOptions, runMergeCheck } from '../conflicts/checker/check-merge';
+import type { MergeReport } from '../conflicts/checker/report';
 import type { Lab } from '../lab/api/lab-api';
 import { create } from '../lab/node-lab';
 import { commandText } from '../lab/runs/command-text';

@@ -1,10 +1,10 @@
 // What the debugger claims about metadata, unresolved conflicts, text, tuples, time zones and calls that were not made.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { runOwnCheck } from '../analysis/merging/checker/check-merge';
-import { ownReportText } from '../analysis/merging/checker/report';
-import { draftExpected } from '../analysis/merging/copied-test/draft';
 import { fixturePath } from '../base/testing/fixtures';
+import { runOwnCheck } from '../conflicts/checker/check-merge';
+import { ownReportText } from '../conflicts/checker/report';
+import { draftExpected } from '../conflicts/copied-test/draft';
 
 const call = 'merge(base, local, remote)';
 

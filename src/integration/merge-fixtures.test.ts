@@ -7,18 +7,18 @@ import { basename, dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { transform } from 'sucrase';
 import { expect, it, onTestFinished } from 'vitest';
-import { runDebugCall } from '../analysis/merging/calls/debug-run';
-import { runModuleCall } from '../analysis/merging/calls/module-run';
-import { type MergeCheckInput, parseMergeCheck } from '../analysis/merging/checker/check-input';
-import { runMergeCheck, runOwnCheck } from '../analysis/merging/checker/check-merge';
-import { checkOwnConflict, withReportedVerdict } from '../analysis/merging/checker/own-check';
-import { isDoubtful, type Verdict } from '../analysis/merging/checker/verdict';
-import { draftExpected } from '../analysis/merging/copied-test/draft';
-import { writeTest } from '../analysis/merging/copied-test/test-source';
-import { IGNORED_IMPORT } from '../analysis/merging/ignored-import';
-import { mentionsJsonParse } from '../analysis/merging/model/json-strings';
 import { getOrInsert } from '../base/collections';
 import { fixturePath } from '../base/testing/fixtures';
+import { runDebugCall } from '../conflicts/calls/debug-run';
+import { runModuleCall } from '../conflicts/calls/module-run';
+import { type MergeCheckInput, parseMergeCheck } from '../conflicts/checker/check-input';
+import { runMergeCheck, runOwnCheck } from '../conflicts/checker/check-merge';
+import { checkOwnConflict, withReportedVerdict } from '../conflicts/checker/own-check';
+import { isDoubtful, type Verdict } from '../conflicts/checker/verdict';
+import { draftExpected } from '../conflicts/copied-test/draft';
+import { writeTest } from '../conflicts/copied-test/test-source';
+import { IGNORED_IMPORT } from '../conflicts/ignored-import';
+import { mentionsJsonParse } from '../conflicts/model/json-strings';
 
 /** The conflict files that have a function, in the file itself or in a module beside it. The command's tests run `own-conflict`. */
 const FIXTURES = readdirSync(fixturePath('merging'), { recursive: true, encoding: 'utf8' })

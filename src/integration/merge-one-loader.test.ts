@@ -2,11 +2,11 @@
 // @module-tag long
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { runDebugCall } from '../analysis/merging/calls/debug-run';
-import { runMergeCheck } from '../analysis/merging/checker/check-merge';
-import { checkOwnConflict } from '../analysis/merging/checker/own-check';
-import { IGNORED_IMPORT } from '../analysis/merging/ignored-import';
 import { fixturePath } from '../base/testing/fixtures';
+import { runDebugCall } from '../conflicts/calls/debug-run';
+import { runMergeCheck } from '../conflicts/checker/check-merge';
+import { checkOwnConflict } from '../conflicts/checker/own-check';
+import { IGNORED_IMPORT } from '../conflicts/ignored-import';
 import { create, replay } from '../lab/node-lab';
 
 const readCase = (name: string) => JSON.parse(readFileSync(fixturePath('merging/one-loader', `${name}.json`), 'utf8'));

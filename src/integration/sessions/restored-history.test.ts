@@ -1,7 +1,7 @@
 // After a reload, the views and the clients continue from the restored history.
 import { expect, it } from 'vitest';
-import { findSiblingAncestry } from '../../analysis/merging/common-ancestor';
 import { nodeId } from '../../base/ids';
+import { findSiblingAncestry } from '../../conflicts/common-ancestor';
 import type { RingLab } from '../../lab/facade/ring-lab';
 import { checkLab } from '../../lab/guarantees/check-report';
 import { replayWithHistory } from '../../lab/node-lab';

@@ -1,6 +1,6 @@
 // Reads CouchDB and PouchDB documents, for the cluster's import, the conflict debugger and the scan of a database. The
 // live leaf revisions of a document become siblings of its `_id`.
-import { missingLeavesText } from '../../analysis/merging/model/ancestry';
+
 import { getOrInsert } from '../../base/collections';
 import {
   ancestorsOf,
@@ -14,6 +14,7 @@ import {
   winnerFirst,
   withoutMetadata,
 } from '../../base/couchdb-revision';
+import { missingLeavesText } from '../../conflicts/model/ancestry';
 import type { Json } from '../../protocol/value';
 import {
   type DataFile,

@@ -1,7 +1,7 @@
 // Types and limits shared by all data importers.
 
-import type { ListedConflict } from '../../analysis/merging/checker/conflict-list';
 import { LabError } from '../../base/lab-error';
+import type { ListedConflict } from '../../conflicts/checker/conflict-list';
 import type { PlainValue } from '../../lab/api/lab-api';
 import type { Json } from '../../protocol/value';
 

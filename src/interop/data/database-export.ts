@@ -1,8 +1,9 @@
 // Recognises the output of other databases: CouchDB, PouchDB, Riak and DynamoDB.
-import { readLiteral } from '../../analysis/merging/values/read-literal';
+
 import { isRevision } from '../../base/couchdb-revision';
 import { LabError, thrownMessage, tryIgnoringLabError } from '../../base/lab-error';
 import { countOf } from '../../base/text/count-of';
+import { readLiteral } from '../../conflicts/values/read-literal';
 import { COUCHDB_FORMAT, findCouchDbConflicts, parseCouchDbExport } from './couchdb';
 import { checkFileSize, type DataFile, rejectData, type StoredConflict } from './data-file';
 import { parseDynamoDbExport } from './dynamodb';

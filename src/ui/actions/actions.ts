@@ -232,7 +232,7 @@ async function mergeSiblingsIfSafe(
 ): Promise<PlainValue | undefined> {
   if (siblings.length < 2) return undefined;
   const [{ findSiblingAncestry }, { proposeMerge, safeMergeValue }] = await Promise.all([
-    withChunkRetry(() => import('../../analysis/merging/common-ancestor')),
+    withChunkRetry(() => import('../../conflicts/common-ancestor')),
     withChunkRetry(() => import('../selectors/merge-proposal')),
   ]);
   return safeMergeValue(proposeMerge(siblings, findSiblingAncestry(lab, request)));

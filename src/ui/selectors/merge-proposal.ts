@@ -1,9 +1,9 @@
 // Proposes a value to replace siblings: a three-way merge, or else their union, which may resurrect removed items.
 
-import type { SiblingAncestry } from '../../analysis/merging/common-ancestor';
 import { findIdentityField, itemIdOf } from '../../base/identity-field';
 import { joinWithAnd } from '../../base/text/format-list';
 import { truncateMiddle } from '../../base/text/truncate';
+import type { SiblingAncestry } from '../../conflicts/common-ancestor';
 import type { PlainValue } from '../../lab/api/lab-api';
 import { isJsonObject, unionOf } from './sibling-union';
 

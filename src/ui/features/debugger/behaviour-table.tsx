@@ -1,19 +1,13 @@
 // The merge checker's behaviour table: what the function did with each small change to the user's data.
 import { useState } from 'react';
-import type { BehaviourRow } from '../../../analysis/merging/checker/behaviour-table';
-import type { OwnCheck } from '../../../analysis/merging/checker/own-check';
-import {
-  MAX_QUESTIONS,
-  outcomeOfRow,
-  outcomeText,
-  rowRemark,
-  type ShownRow,
-} from '../../../analysis/merging/checker/report';
-import type { TestedCode } from '../../../analysis/merging/copied-test/test-source';
-import { isSimilarAction } from '../../../analysis/merging/model/actions';
-import { namesPath, parseTitle, SIDES } from '../../../analysis/merging/model/intended';
-import { isModelGiven, type ModelSpec } from '../../../analysis/merging/model/model-spec';
 import { countOf } from '../../../base/text/count-of';
+import type { BehaviourRow } from '../../../conflicts/checker/behaviour-table';
+import type { OwnCheck } from '../../../conflicts/checker/own-check';
+import { MAX_QUESTIONS, outcomeOfRow, outcomeText, rowRemark, type ShownRow } from '../../../conflicts/checker/report';
+import type { TestedCode } from '../../../conflicts/copied-test/test-source';
+import { isSimilarAction } from '../../../conflicts/model/actions';
+import { namesPath, parseTitle, SIDES } from '../../../conflicts/model/intended';
+import { isModelGiven, type ModelSpec } from '../../../conflicts/model/model-spec';
 import { Button } from '../../components/button';
 import { CopyTestButton } from './copy-test-button';
 

@@ -1,7 +1,7 @@
 // The Call line. It shows the best guess until the user edits it or picks another function.
 
 import { useId } from 'react';
-import type { DebugRun } from '../../../analysis/merging/calls/debug-run';
+import type { DebugRun } from '../../../conflicts/calls/debug-run';
 import { Button } from '../../components/button';
 import { Select } from '../../components/fields';
 import { CodeField } from './code-field';

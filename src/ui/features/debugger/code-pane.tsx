@@ -1,9 +1,9 @@
 // The debugger's code: the call, the source and its imported files, and the console output.
 
 import { useMemo } from 'react';
-import type { DebugRun } from '../../../analysis/merging/calls/debug-run';
-import type { ModuleStatus } from '../../../analysis/merging/debug-protocol';
-import { CRDT_TEMPLATES } from '../../../analysis/merging/examples';
+import type { DebugRun } from '../../../conflicts/calls/debug-run';
+import type { ModuleStatus } from '../../../conflicts/debug-protocol';
+import { CRDT_TEMPLATES } from '../../../conflicts/examples';
 import { isChunkError } from '../../browser/chunk-retry';
 import { Button } from '../../components/button';
 import { Select } from '../../components/fields';

@@ -1,12 +1,12 @@
 // Below the debugger's diagram: the rest of the user's conflict, and what the checker found in other situations.
 
 import { useState } from 'react';
-import type { OwnCheck } from '../../../analysis/merging/checker/own-check';
-import { findingsAsGiven, readResult } from '../../../analysis/merging/checker/own-conflict';
-import { raisesQuestion, tableRows, verdictHeadline } from '../../../analysis/merging/checker/report';
-import { isDoubtful } from '../../../analysis/merging/checker/verdict';
-import { valueText } from '../../../analysis/merging/model/diff';
-import { isModelGiven } from '../../../analysis/merging/model/model-spec';
+import type { OwnCheck } from '../../../conflicts/checker/own-check';
+import { findingsAsGiven, readResult } from '../../../conflicts/checker/own-conflict';
+import { raisesQuestion, tableRows, verdictHeadline } from '../../../conflicts/checker/report';
+import { isDoubtful } from '../../../conflicts/checker/verdict';
+import { valueText } from '../../../conflicts/model/diff';
+import { isModelGiven } from '../../../conflicts/model/model-spec';
 import { Alert } from '../../components/alert';
 import type { ResultProps } from './conflict-diagram';
 import { setExpected } from './conflict-form';

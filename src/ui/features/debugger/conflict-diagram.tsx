@@ -1,12 +1,12 @@
 // The part of the debugger that stays in view: the headline about the user's conflict, and the selected situation.
 
-import type { Candidate } from '../../../analysis/merging/checker/call-doubt';
-import type { MergeOutcome } from '../../../analysis/merging/checker/own-conflict';
-import { ignoredCallsText, outcomeOf, outcomeOfRow, tableRows } from '../../../analysis/merging/checker/report';
-import { isDoubtful } from '../../../analysis/merging/checker/verdict';
-import { hasMetadata } from '../../../analysis/merging/model/ancestry';
-import { valueText } from '../../../analysis/merging/model/diff';
-import type { Conflict } from '../../../analysis/merging/model/field';
+import type { Candidate } from '../../../conflicts/checker/call-doubt';
+import type { MergeOutcome } from '../../../conflicts/checker/own-conflict';
+import { ignoredCallsText, outcomeOf, outcomeOfRow, tableRows } from '../../../conflicts/checker/report';
+import { isDoubtful } from '../../../conflicts/checker/verdict';
+import { hasMetadata } from '../../../conflicts/model/ancestry';
+import { valueText } from '../../../conflicts/model/diff';
+import type { Conflict } from '../../../conflicts/model/field';
 import { Alert } from '../../components/alert';
 import { Button } from '../../components/button';
 import { ScrollRegion } from '../../components/scroll-region';

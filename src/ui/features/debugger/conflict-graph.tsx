@@ -1,16 +1,16 @@
 // A conflict's version graph as a three-way diff: the base, each sibling's edits with their outcomes, and the result.
 
 import { type ReactNode, useMemo } from 'react';
-import type { Expectation } from '../../../analysis/merging/checker/expected';
-import { type MergeOutcome, readResult } from '../../../analysis/merging/checker/own-conflict';
-import { type EditedPlace, editedPlaces } from '../../../analysis/merging/model/edit-outcomes';
-import { type Conflict, ROOT } from '../../../analysis/merging/model/field';
-import { sideName } from '../../../analysis/merging/model/intended';
-import type { JsonStrings } from '../../../analysis/merging/model/json-strings';
-import type { ModelSpec } from '../../../analysis/merging/model/model-spec';
-import { literalText } from '../../../analysis/merging/model/tagged';
 import { getOrInsert } from '../../../base/collections';
 import { isRevision, shortRevisionId, winnerFirst } from '../../../base/couchdb-revision';
+import type { Expectation } from '../../../conflicts/checker/expected';
+import { type MergeOutcome, readResult } from '../../../conflicts/checker/own-conflict';
+import { type EditedPlace, editedPlaces } from '../../../conflicts/model/edit-outcomes';
+import { type Conflict, ROOT } from '../../../conflicts/model/field';
+import { sideName } from '../../../conflicts/model/intended';
+import type { JsonStrings } from '../../../conflicts/model/json-strings';
+import type { ModelSpec } from '../../../conflicts/model/model-spec';
+import { literalText } from '../../../conflicts/model/tagged';
 import { type DocumentLine, documentLines } from './document-lines';
 import { expectedRemarks, newValueRemarks, resultRemarks, sideRemarks } from './line-remarks';
 import { isChanged, type Remark, type RemarkedLine, TextDiff } from './text-diff';

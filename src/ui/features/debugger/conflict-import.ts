@@ -1,10 +1,10 @@
 // Fills the debugger's form from pasted or dropped text, and keeps the other conflicts of a database's export.
 import { create } from 'zustand';
-import { EXAMPLES } from '../../../analysis/merging/examples';
-import { isObject } from '../../../analysis/merging/model/field';
-import { readLiteral } from '../../../analysis/merging/values/read-literal';
 import { isRevision } from '../../../base/couchdb-revision';
 import { tryIgnoringLabError } from '../../../base/lab-error';
+import { EXAMPLES } from '../../../conflicts/examples';
+import { isObject } from '../../../conflicts/model/field';
+import { readLiteral } from '../../../conflicts/values/read-literal';
 import { COUCHDB_FORMAT } from '../../../interop/data/couchdb';
 import type { StoredConflict } from '../../../interop/data/data-file';
 import { type ConflictExport, readConflictExport, withoutHttpHeaders } from '../../../interop/data/database-export';

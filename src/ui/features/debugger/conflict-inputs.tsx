@@ -1,11 +1,11 @@
 // Fields for the base, the siblings and the expected result. A whole conflict can also be pasted or dropped.
 
 import { useCallback, useEffect, useState } from 'react';
-import type { DraftInput } from '../../../analysis/merging/copied-test/draft';
-import { EXAMPLES } from '../../../analysis/merging/examples';
-import { sideName } from '../../../analysis/merging/model/intended';
 import { LabError, thrownMessage } from '../../../base/lab-error';
 import { decodeText } from '../../../base/text/decode-text';
+import type { DraftInput } from '../../../conflicts/copied-test/draft';
+import { EXAMPLES } from '../../../conflicts/examples';
+import { sideName } from '../../../conflicts/model/intended';
 import { MAX_DATA_MIB } from '../../../interop/data/data-file';
 import { rejectAttachments } from '../../../interop/data/multipart';
 import { Alert } from '../../components/alert';

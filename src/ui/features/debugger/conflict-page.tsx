@@ -1,8 +1,8 @@
 // "Debug a conflict", at `#debug-conflict`: the user's data and merge function beside what the function does with them.
 
 import { useEffect, useState } from 'react';
-import { CONFLICT_PARAMETER } from '../../../analysis/merging/checker/conflict-link';
 import { thrownMessage } from '../../../base/lab-error';
+import { CONFLICT_PARAMETER } from '../../../conflicts/checker/conflict-link';
 import { decodeLinkParameter } from '../../../lab/runs/run-link';
 import { currentHash, onHashChange, replaceHash } from '../../browser/address';
 import { toast } from '../../browser/toast';

@@ -1,14 +1,14 @@
 // Copies a conflict and its code as a test. Without an expected value, the user first approves a draft.
 
 import { useState } from 'react';
-import type { DraftInput } from '../../../analysis/merging/copied-test/draft';
+import { thrownMessage } from '../../../base/lab-error';
+import type { DraftInput } from '../../../conflicts/copied-test/draft';
 import {
   skippedImportsText,
   type TestCase,
   type TestedCode,
   writeTest,
-} from '../../../analysis/merging/copied-test/test-source';
-import { thrownMessage } from '../../../base/lab-error';
+} from '../../../conflicts/copied-test/test-source';
 import { copyText } from '../../browser/clipboard';
 import { toast } from '../../browser/toast';
 import { Button } from '../../components/button';

@@ -1,6 +1,6 @@
 // Tests the layout of a nested value.
 import { expect, it } from 'vitest';
-import type { Conflict } from '../../../analysis/merging/model/field';
+import type { Conflict } from '../../../conflicts/model/field';
 import { documentLines } from './document-lines';
 
 type Value = Conflict['base'];

@@ -1,17 +1,9 @@
 // Lays out a version as indented lines, with what differs from a reference version. Items are matched as in the verdict.
-import { entryLocation, inSameOrder, valueText } from '../../../analysis/merging/model/diff';
-import { inferContainerSpec, typeName } from '../../../analysis/merging/model/edit-outcomes';
-import {
-  type Conflict,
-  entriesOf,
-  isArray,
-  isList,
-  itemPath,
-  ROOT,
-  textOf,
-} from '../../../analysis/merging/model/field';
-import { contentOf, literalText, tagOf } from '../../../analysis/merging/model/tagged';
-import { hasLines } from '../../../analysis/merging/model/text-edits';
+import { entryLocation, inSameOrder, valueText } from '../../../conflicts/model/diff';
+import { inferContainerSpec, typeName } from '../../../conflicts/model/edit-outcomes';
+import { type Conflict, entriesOf, isArray, isList, itemPath, ROOT, textOf } from '../../../conflicts/model/field';
+import { contentOf, literalText, tagOf } from '../../../conflicts/model/tagged';
+import { hasLines } from '../../../conflicts/model/text-edits';
 import { diffLines, type Line, type Segment } from './text-lines';
 
 type Value = Conflict['base'];

@@ -1,8 +1,8 @@
 // Shows a draft of a conflict's expected result. Nothing uses the draft until the user approves it.
 import { useMemo, useState } from 'react';
-import { compareWithExpected } from '../../../analysis/merging/checker/expected';
-import { type DraftInput, declinedValue, draftExpected } from '../../../analysis/merging/copied-test/draft';
-import { valueText } from '../../../analysis/merging/model/diff';
+import { compareWithExpected } from '../../../conflicts/checker/expected';
+import { type DraftInput, declinedValue, draftExpected } from '../../../conflicts/copied-test/draft';
+import { valueText } from '../../../conflicts/model/diff';
 import { Alert } from '../../components/alert';
 import { Button } from '../../components/button';
 import { DialogFrame } from '../../components/dialog-frame';

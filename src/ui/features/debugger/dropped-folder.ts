@@ -1,10 +1,10 @@
 // Gives access to a folder that the user dropped or chose. Its files are read on demand, and never leave the browser.
 
-import { isOwnFile } from '../../../analysis/merging/ignored-import';
-import type { ProjectFolder, ProjectImports } from '../../../analysis/merging/project-folder';
 import { LabError } from '../../../base/lab-error';
 import { countOf } from '../../../base/text/count-of';
 import { decodeText } from '../../../base/text/decode-text';
+import { isOwnFile } from '../../../conflicts/ignored-import';
+import type { ProjectFolder, ProjectImports } from '../../../conflicts/project-folder';
 import { withChunkRetry } from '../../browser/chunk-retry';
 import { listDirectory } from '../laboratory/file-import/dropped-items';
 
@@ -79,7 +79,7 @@ export async function importsFromFolder(
   earlier: Readonly<Record<string, string>>,
   fileName?: string,
 ) {
-  const { readProjectImports } = await withChunkRetry(() => import('../../../analysis/merging/project-folder'));
+  const { readProjectImports } = await withChunkRetry(() => import('../../../conflicts/project-folder'));
   const read = await readProjectImports(folder, source, fileName);
 
   const kept = Object.entries(earlier).filter(([path]) => read.missing.includes(path));

@@ -1,11 +1,11 @@
 // Words the verdict on each edit for the line of the diagram that shows it.
-import type { Expectation } from '../../../analysis/merging/checker/expected';
-import { fateOfChange, fateOfDropped } from '../../../analysis/merging/checker/own-conflict';
-import { valueText } from '../../../analysis/merging/model/diff';
-import { type EditedPlace, isSummed, type SiblingEdit } from '../../../analysis/merging/model/edit-outcomes';
-import { textOf } from '../../../analysis/merging/model/field';
-import { sideName } from '../../../analysis/merging/model/intended';
-import { hasLines } from '../../../analysis/merging/model/text-edits';
+import type { Expectation } from '../../../conflicts/checker/expected';
+import { fateOfChange, fateOfDropped } from '../../../conflicts/checker/own-conflict';
+import { valueText } from '../../../conflicts/model/diff';
+import { type EditedPlace, isSummed, type SiblingEdit } from '../../../conflicts/model/edit-outcomes';
+import { textOf } from '../../../conflicts/model/field';
+import { sideName } from '../../../conflicts/model/intended';
+import { hasLines } from '../../../conflicts/model/text-edits';
 import type { DocumentLine } from './document-lines';
 import type { Remark } from './text-diff';
 import { withVisibleSpace } from './text-lines';

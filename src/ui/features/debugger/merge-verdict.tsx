@@ -1,8 +1,8 @@
 // Shows the rest of the merge checker's report: one question, the other situations, the counterexample and the coverage.
 
 import { useMemo } from 'react';
-import type { OwnCheck } from '../../../analysis/merging/checker/own-check';
-import { readResult } from '../../../analysis/merging/checker/own-conflict';
+import type { OwnCheck } from '../../../conflicts/checker/own-check';
+import { readResult } from '../../../conflicts/checker/own-conflict';
 import {
   callLine,
   coverageLines,
@@ -12,9 +12,9 @@ import {
   otherViolationLines,
   outcomeOf,
   tableRows,
-} from '../../../analysis/merging/checker/report';
-import type { TestedCode } from '../../../analysis/merging/copied-test/test-source';
-import { isModelGiven, type ModelSpec } from '../../../analysis/merging/model/model-spec';
+} from '../../../conflicts/checker/report';
+import type { TestedCode } from '../../../conflicts/copied-test/test-source';
+import { isModelGiven, type ModelSpec } from '../../../conflicts/model/model-spec';
 import { parseRun } from '../../../lab/runs/run-file';
 import { Button } from '../../components/button';
 import { BehaviourTable } from './behaviour-table';

@@ -1,15 +1,15 @@
 // Shows the data model (how each field should merge) and lets the user correct it, per field or as JSON.
 
 import { useMemo } from 'react';
-import { parseModel } from '../../../analysis/merging/checker/check-input';
-import { locationText } from '../../../analysis/merging/model/diff';
-import { allFields, type Conflict, type Field, isArray, isObject } from '../../../analysis/merging/model/field';
-import { SIDES } from '../../../analysis/merging/model/intended';
-import { findJsonStrings, mapConflict } from '../../../analysis/merging/model/json-strings';
-import { type FieldSpec, isModelGiven, type ModelSpec, specText } from '../../../analysis/merging/model/model-spec';
-import { normalisePath, resolveModel } from '../../../analysis/merging/model/resolve-model';
 import { thrownMessage } from '../../../base/lab-error';
 import { parseJsonFile } from '../../../base/text/json-text';
+import { parseModel } from '../../../conflicts/checker/check-input';
+import { locationText } from '../../../conflicts/model/diff';
+import { allFields, type Conflict, type Field, isArray, isObject } from '../../../conflicts/model/field';
+import { SIDES } from '../../../conflicts/model/intended';
+import { findJsonStrings, mapConflict } from '../../../conflicts/model/json-strings';
+import { type FieldSpec, isModelGiven, type ModelSpec, specText } from '../../../conflicts/model/model-spec';
+import { normalisePath, resolveModel } from '../../../conflicts/model/resolve-model';
 import { Button } from '../../components/button';
 import { Checkbox, Select } from '../../components/fields';
 import { CodeField } from './code-field';

@@ -1,15 +1,15 @@
 // The page's side of `ringside-lab debug`, where the function runs in the user's Node. The page sends only data.
 import { useEffect, useState, useSyncExternalStore } from 'react';
-import type { DebugRun } from '../../../analysis/merging/calls/debug-run';
-import { conflictFile, type SharedConflict } from '../../../analysis/merging/checker/conflict-link';
-import type { ListedVerdict } from '../../../analysis/merging/checker/conflict-list';
-import type { ListInput } from '../../../analysis/merging/checker/judge-list';
-import type { MergeReport } from '../../../analysis/merging/checker/report';
-import { type ModuleStatus, parseResponse, TOKEN_PARAMETER } from '../../../analysis/merging/debug-protocol';
-import type { ModelSpec } from '../../../analysis/merging/model/model-spec';
-import { UNDEFINED } from '../../../analysis/merging/model/tagged';
 import { thrownMessage } from '../../../base/lab-error';
 import { textDigest } from '../../../base/sha256';
+import type { DebugRun } from '../../../conflicts/calls/debug-run';
+import { conflictFile, type SharedConflict } from '../../../conflicts/checker/conflict-link';
+import type { ListedVerdict } from '../../../conflicts/checker/conflict-list';
+import type { ListInput } from '../../../conflicts/checker/judge-list';
+import type { MergeReport } from '../../../conflicts/checker/report';
+import { type ModuleStatus, parseResponse, TOKEN_PARAMETER } from '../../../conflicts/debug-protocol';
+import type { ModelSpec } from '../../../conflicts/model/model-spec';
+import { UNDEFINED } from '../../../conflicts/model/tagged';
 import type { ConflictExport } from '../../../interop/data/database-export';
 import { currentHash, entryState, onHashChange, writeEntry } from '../../browser/address';
 import { openModuleData } from './conflict-form';

@@ -1,6 +1,6 @@
 // Opens a key's siblings in the conflict debugger.
-import { findKeyAncestry, type SiblingAncestry } from '../../../analysis/merging/common-ancestor';
-import type { Conflict } from '../../../analysis/merging/model/field';
+import { findKeyAncestry, type SiblingAncestry } from '../../../conflicts/common-ancestor';
+import type { Conflict } from '../../../conflicts/model/field';
 import type { ObservableLab, PlainValue } from '../../../lab/api/lab-api';
 import { navigate } from '../../browser/address';
 import { useMergeFunctionDraft } from '../../state/merge-function-draft';

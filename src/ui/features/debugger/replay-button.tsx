@@ -1,12 +1,12 @@
 // Replays a conflict on a cluster. The replay ends on the version graph, and its strip leads back to the debugger.
 
-import { findingsAt, type MergeOutcome } from '../../../analysis/merging/checker/own-conflict';
-import type { Replay } from '../../../analysis/merging/checker/replay';
-import { locationText } from '../../../analysis/merging/model/diff';
-import { editedPlaces } from '../../../analysis/merging/model/edit-outcomes';
-import type { Conflict } from '../../../analysis/merging/model/field';
-import type { ModelSpec } from '../../../analysis/merging/model/model-spec';
 import { thrownMessage } from '../../../base/lab-error';
+import { findingsAt, type MergeOutcome } from '../../../conflicts/checker/own-conflict';
+import type { Replay } from '../../../conflicts/checker/replay';
+import { locationText } from '../../../conflicts/model/diff';
+import { editedPlaces } from '../../../conflicts/model/edit-outcomes';
+import type { Conflict } from '../../../conflicts/model/field';
+import type { ModelSpec } from '../../../conflicts/model/model-spec';
 import type { Run } from '../../../lab/runs/run-file';
 import { createActions } from '../../actions/actions';
 import { navigate } from '../../browser/address';

@@ -1,6 +1,6 @@
 // Dialog that reads all reachable replicas of a key, then replaces its siblings with a chosen or merged value.
 import { useCallback, useEffect, useMemo, useState } from 'react';
-import { findSiblingAncestry, type SiblingAncestry } from '../../../analysis/merging/common-ancestor';
+import { findSiblingAncestry, type SiblingAncestry } from '../../../conflicts/common-ancestor';
 import type { OperationResult, PlainValue } from '../../../lab/api/lab-api';
 import { returnedVersions } from '../../../trace/events/response-values';
 import { actorNotes } from '../../../trace/text/shared-text';

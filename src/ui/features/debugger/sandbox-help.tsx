@@ -1,7 +1,7 @@
 // What to do about an import or a global that the sandbox lacks: run the file in Node, supply the import, or ignore it.
 import { useEffect } from 'react';
-import { IGNORED_IMPORT, isOwnFile } from '../../../analysis/merging/ignored-import';
 import { shellWord, withShellNote } from '../../../base/text/shell-word';
+import { IGNORED_IMPORT, isOwnFile } from '../../../conflicts/ignored-import';
 import { copyText } from '../../browser/clipboard';
 import { toast } from '../../browser/toast';
 import { Button } from '../../components/button';

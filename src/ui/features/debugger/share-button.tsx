@@ -1,8 +1,8 @@
 // Shares the debugger's work as a link, or as a file if a link would be too long.
 import { useState } from 'react';
-import { conflictFile, conflictLink, type SharedConflict } from '../../../analysis/merging/checker/conflict-link';
 import { tryIgnoringLabError } from '../../../base/lab-error';
 import { countOf } from '../../../base/text/count-of';
+import { conflictFile, conflictLink, type SharedConflict } from '../../../conflicts/checker/conflict-link';
 import { pageUrl } from '../../browser/address';
 import { copyText } from '../../browser/clipboard';
 import { saveJson } from '../../browser/download';

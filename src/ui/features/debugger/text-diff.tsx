@@ -1,8 +1,8 @@
 // Draws the lines of a text or a nested value as merge tools do: marked words, remarks, and folds that open on a click.
 import { Fragment, useState } from 'react';
-import { locationText } from '../../../analysis/merging/model/diff';
-import { ROOT } from '../../../analysis/merging/model/field';
 import { countOf } from '../../../base/text/count-of';
+import { locationText } from '../../../conflicts/model/diff';
+import { ROOT } from '../../../conflicts/model/field';
 import type { DocumentLine } from './document-lines';
 import { foldLines, type Segment, withVisibleSpace } from './text-lines';
 

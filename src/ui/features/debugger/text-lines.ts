@@ -1,6 +1,6 @@
 // Lays out the difference between two texts as lines with marked words, and folds the unchanged stretches.
-import { terminated } from '../../../analysis/merging/model/text-changes';
-import { diffText } from '../../../analysis/merging/model/text-diff';
+import { terminated } from '../../../conflicts/model/text-changes';
+import { diffText } from '../../../conflicts/model/text-diff';
 
 export interface Segment {
   /** `new`: none of the inputs has it. */

@@ -1,17 +1,17 @@
 // Derives everything that the conflict debugger shows from its form.
 
 import { useMemo, useState } from 'react';
-import type { DebugRun } from '../../../analysis/merging/calls/debug-run';
-import type { SharedConflict } from '../../../analysis/merging/checker/conflict-link';
-import { checkOwnConflict, type OwnRun, withReportedVerdict } from '../../../analysis/merging/checker/own-check';
-import type { DraftInput } from '../../../analysis/merging/copied-test/draft';
-import type { TestedCode } from '../../../analysis/merging/copied-test/test-source';
-import { bodiesOf, namesMetadata } from '../../../analysis/merging/model/ancestry';
-import type { Conflict } from '../../../analysis/merging/model/field';
-import { mentionsJsonParse } from '../../../analysis/merging/model/json-strings';
-import { plainConflict } from '../../../analysis/merging/model/tagged';
-import { mergeFunctionSourceFor } from '../../../analysis/merging/model-template';
 import { thrownMessage } from '../../../base/lab-error';
+import type { DebugRun } from '../../../conflicts/calls/debug-run';
+import type { SharedConflict } from '../../../conflicts/checker/conflict-link';
+import { checkOwnConflict, type OwnRun, withReportedVerdict } from '../../../conflicts/checker/own-check';
+import type { DraftInput } from '../../../conflicts/copied-test/draft';
+import type { TestedCode } from '../../../conflicts/copied-test/test-source';
+import { bodiesOf, namesMetadata } from '../../../conflicts/model/ancestry';
+import type { Conflict } from '../../../conflicts/model/field';
+import { mentionsJsonParse } from '../../../conflicts/model/json-strings';
+import { plainConflict } from '../../../conflicts/model/tagged';
+import { mergeFunctionSourceFor } from '../../../conflicts/model-template';
 import { obstacleOf } from '../../../interop/data/database-export';
 import { codeFor, isOwnCode, readConflict, readExpected, useConflictForm } from './conflict-form';
 import { useOpenExport } from './conflict-import';

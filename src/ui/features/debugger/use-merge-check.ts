@@ -1,12 +1,12 @@
 // Checks the merge function in a worker after each edit, and says what the edit changed.
 
 import { useEffect, useState } from 'react';
-import { isProblem } from '../../../analysis/merging/checker/behaviour-table';
-import type { SharedConflict } from '../../../analysis/merging/checker/conflict-link';
-import { type MergeReport, tableRows } from '../../../analysis/merging/checker/report';
-import { checkInWorker } from '../../../analysis/merging/checker-client';
-import type { ModelSpec } from '../../../analysis/merging/model/model-spec';
 import { thrownMessage } from '../../../base/lab-error';
+import { isProblem } from '../../../conflicts/checker/behaviour-table';
+import type { SharedConflict } from '../../../conflicts/checker/conflict-link';
+import { type MergeReport, tableRows } from '../../../conflicts/checker/report';
+import { checkInWorker } from '../../../conflicts/checker-client';
+import type { ModelSpec } from '../../../conflicts/model/model-spec';
 import { checkInNode, type NodeModule } from './node-module';
 
 interface CheckRequest {

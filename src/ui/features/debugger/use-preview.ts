@@ -1,8 +1,8 @@
 // Previews a merge function in a worker as the user types.
 import { useEffect, useState } from 'react';
-import type { DebugRun } from '../../../analysis/merging/calls/debug-run';
-import type { MergeCheckInput } from '../../../analysis/merging/checker/check-input';
-import { Previewer } from '../../../analysis/merging/previewer';
+import type { DebugRun } from '../../../conflicts/calls/debug-run';
+import type { MergeCheckInput } from '../../../conflicts/checker/check-input';
+import { Previewer } from '../../../conflicts/previewer';
 
 /** Returns the last preview. REQUIRES: `request` is memoised. While it is undefined, nothing runs. */
 export function usePreview(request: MergeCheckInput | undefined) {

@@ -1,11 +1,11 @@
 // Connects the page's main cluster to the class: executes students' requests and reports the sides of a partition.
 
-import { findSiblingAncestry } from '../../../../analysis/merging/common-ancestor';
 import type { RequestResult } from '../../../../classroom/client/request-queue';
 import { executeCartRequest } from '../../../../classroom/client/shared-cart';
 import { assignedSideAndNode, CART_KEY } from '../../../../classroom/wire/cart';
 import type { Participant } from '../../../../classroom/wire/events';
 import type { Activity, CartRequest, Side } from '../../../../classroom/wire/schemas';
+import { findSiblingAncestry } from '../../../../conflicts/common-ancestor';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { pendingHistory } from '../../../../lab/browser-session/restore-history';
 import { preferenceListOf } from '../../../../lab/settings/ring-queries';

@@ -1,0 +1,149 @@
+// Validates the input of a merge check, whether it comes from a file, the page or a test.
+
+import { z } from 'zod';
+import { REQUESTED_METADATA, withoutMetadata } from '../../base/couchdb-revision';
+import { LabError, thrownMessage } from '../../base/lab-error';
+import { exactObject } from '../../base/text/exact-object';
+import { declaredSignature, parseSignature, withSignature } from '../../base/text/merge-signature';
+import { validate } from '../../base/text/parse-file';
+import type { Json } from '../../protocol/value';
+import { MERGE_CODE_LIMITS, mergeCallSchema, mergeImportsSchema } from '../../protocol/versions/merge-function-source';
+import { encodeValue } from '../../sandbox/value-codec';
+import { type Ancestry, readRevisions } from '../model/ancestry';
+import { type Conflict, isObject } from '../model/field';
+import { type ModelSpec, modelSchema, sourceSchemaUpTo, type UserFunction } from '../model/model-spec';
+import { untagUndefined } from '../model/tagged';
+
+export interface MergeCheckInput {
+  /** The siblings' common ancestor. Omit it if there is none. Values may contain Date, Map, Set and NaN. */
+  readonly base?: unknown;
+  /** Two or more concurrent values. Undefined stands for a deletion. */
+  readonly siblings: readonly unknown[];
+  /** Runs in the sandbox. Required unless the options name a module. */
+  readonly mergeFunction?: UserFunction | undefined;
+  /** The sources of the files that `mergeFunction` imports, by path, such as `./utils`. */
+  readonly imports?: Readonly<Record<string, string>> | undefined;
+  /** An expression such as `merge(local, remote, { base }).merged`. It runs in the sandbox, and overrides `signature`. */
+  readonly call?: string | undefined;
+  /** The correct result for the siblings in the given order. */
+  readonly expected?: unknown;
+  /** Such as `(local, remote, base)` or `rxdb`. The default is `(base, siblings)`, unless the function takes two sides. */
+  readonly signature?: string | undefined;
+  readonly model?: ModelSpec<UserFunction> | undefined;
+  /** The number of conflicts to generate. Default 1,000. */
+  readonly conflicts?: number | undefined;
+}
+
+/** Two siblings may also have the names that the debugger gives them. */
+export type NamedSidesInput = Omit<MergeCheckInput, 'siblings'> & { readonly local: unknown; readonly remote: unknown };
+
+/** Its values are tagged JSON. */
+export interface MergeCheck extends Conflict, Pick<MergeCheckInput, 'imports' | 'call'> {
+  /** Set if the siblings are revisions of a CouchDB document. */
+  readonly ancestry?: Ancestry | undefined;
+  /** The base and the siblings with their revision histories, from which `ancestry` can be found again. */
+  readonly asWritten: Conflict;
+  /** A tagged undefined expects a deletion or, if no side deleted the key, that the conflict is left unresolved. */
+  readonly expected?: Json | undefined;
+  readonly observed?: z.output<typeof observedSchema> | undefined;
+  /** The function's source. A comment in it declares the signature, if the user gave one. */
+  readonly mergeFunction: string | undefined;
+  readonly signature: string | undefined;
+  readonly model: ModelSpec;
+  readonly conflicts: number;
+}
+
+const MAX_VALUE_LENGTH = 16_000;
+const MAX_DEPTH = 32;
+
+const isShallow = (value: unknown, depth = 0): boolean =>
+  typeof value !== 'object' ||
+  value === null ||
+  (depth < MAX_DEPTH && Object.values(value).every((part) => isShallow(part, depth + 1)));
+
+const taggedSchema = z
+  .custom((value) => isShallow(value), `must be nested at most ${MAX_DEPTH} levels deep`)
+  .transform((value, context) => {
+    try {
+      return encodeValue(value);
+    } catch (thrown) {
+      context.addIssue(thrownMessage(thrown));
+      return z.NEVER;
+    }
+  });
+
+const valueSchema = taggedSchema
+  .refine(
+    (value) => JSON.stringify(withoutMetadata(value, REQUESTED_METADATA)).length <= MAX_VALUE_LENGTH,
+    `must be at most ${MAX_VALUE_LENGTH} characters of JSON; a few items per list are enough`,
+  )
+  .transform(untagUndefined)
+  .optional();
+
+const outcomeSchema = z.union([
+  z.object({ error: z.string(), declinedWith: taggedSchema.optional() }),
+  z
+    .object({
+      value: taggedSchema.optional(),
+      nowMs: z.number().optional(),
+      flaw: z.string().optional(),
+      localTime: z.string().optional(),
+    })
+    .transform(({ value, ...rest }) => ({ value, ...rest })),
+]);
+
+/** What a module returned in both argument orders. The page draws it, because it cannot run the module. */
+export const observedSchema = z.object({ call: z.string(), results: z.tuple([outcomeSchema, outcomeSchema]) });
+
+const checkSchema = exactObject('property', {
+  base: valueSchema,
+  siblings: z
+    .array(valueSchema, 'must be an array of the concurrent values, unless you give local and remote')
+    .min(2, 'must have at least 2 values')
+    .max(32, 'must have at most 32 values'),
+  mergeFunction: sourceSchemaUpTo(MERGE_CODE_LIMITS.sourceLength).optional(),
+  imports: mergeImportsSchema.optional(),
+  call: mergeCallSchema.optional(),
+  expected: taggedSchema.optional(),
+  observed: observedSchema.optional(),
+  signature: z
+    .string()
+    .refine(
+      (text) => parseSignature(text) !== undefined,
+      'must be rxdb, watermelondb, pouchdb, or list the arguments, such as "(local, remote, base) => { merged }"',
+    )
+    .optional(),
+  model: modelSchema.default({}),
+  conflicts: z.int().min(100).max(100_000).default(1000),
+});
+
+const parse = <T>(schema: z.ZodType<T>, input: unknown, name: string): T =>
+  validate(schema, input, (_path, message, _field, issue) => {
+    throw new LabError('bad-arguments', `Invalid ${issue.path.join('.') || name}: ${message}.`);
+  });
+
+/** Turns `local` and `remote` into `siblings`. */
+function withSiblings(input: unknown): unknown {
+  if (!isObject(input) || !('local' in input || 'remote' in input)) return input;
+
+  const { local, remote, ...rest } = input;
+  if ('local' in input && 'remote' in input && !('siblings' in input)) return { ...rest, siblings: [local, remote] };
+  throw new LabError('bad-arguments', 'Invalid input: give either both local and remote, or siblings.');
+}
+
+/** Throws LabError `bad-arguments`. */
+export function parseMergeCheck(input: unknown): MergeCheck {
+  const { base, signature, mergeFunction, ...rest } = parse(checkSchema, withSiblings(input), 'input');
+  const source = signature === undefined || !mergeFunction ? mergeFunction : withSignature(mergeFunction, signature);
+  const asWritten = { base, siblings: rest.siblings };
+  return {
+    ...rest,
+    ...readRevisions(asWritten),
+    asWritten,
+    mergeFunction: source,
+    signature: declaredSignature(source ?? '') ?? signature,
+  };
+}
+
+/** Throws LabError `bad-arguments`. */
+export const parseModel = (input: unknown): ModelSpec => parse(modelSchema, input, 'model');

@@ -1,0 +1,309 @@
+// Checks the user's own conflict. The debugger and the report both take their account of it from here.
+
+import { tryIgnoringLabError } from '../../base/lab-error';
+import { joinWithAnd } from '../../base/text/format-list';
+import type { OptionalJson } from '../../protocol/versions/three-way';
+import { type Ancestry, ancestryText } from '../model/ancestry';
+import { locationText, valueText } from '../model/diff';
+import { editedPlaces, findSumsAndSorts } from '../model/edit-outcomes';
+import { type Conflict, propertyOf, textOf } from '../model/field';
+import { findJsonStrings, type JsonStrings } from '../model/json-strings';
+import { isModelGiven, type ModelSpec } from '../model/model-spec';
+import { resolveModel } from '../model/resolve-model';
+import { plainConflict, toPlain, untagUndefined } from '../model/tagged';
+import { hasNewMarkers } from '../model/text-edits';
+import { type Difference, findDifferences } from '../values/differences';
+import type { CallDoubt } from './call-doubt';
+import { compareWithExpected, type Expectation } from './expected';
+import {
+  describeOwnConflict,
+  divergenceText,
+  findingsAsGiven,
+  isDefect,
+  type MergeOutcome,
+  type OwnConflict,
+  readResult,
+} from './own-conflict';
+import { decideVerdict, type Ground, isDoubtful, type Verdict } from './verdict';
+
+/** What a function did with the user's conflict. */
+export interface OwnRun {
+  readonly conflict: Conflict;
+  /** In the given order, and with the siblings reversed. */
+  readonly results: readonly [MergeOutcome, MergeOutcome];
+  readonly withDates?: boolean;
+  readonly call?: string | undefined;
+  readonly doubt?: CallDoubt | undefined;
+  readonly ancestry?: Ancestry | undefined;
+  /** The same conflict with other revision ids, if PouchDB needs them and the data has none. */
+  readonly alternatives?: readonly Pick<OwnRun, 'conflict' | 'results'>[];
+}
+
+export interface OwnContext {
+  readonly model: ModelSpec;
+  readonly expected?: OptionalJson;
+  /** False if the code cannot look inside strings that hold JSON text, so that they are compared whole. */
+  readonly readsJson: boolean;
+}
+
+export interface OwnCheck extends OwnConflict, Pick<OwnRun, 'conflict' | 'results'> {
+  /** `edits`, and whether two devices agree. */
+  readonly summary: string;
+  /** How the results of the two argument orders differ, if they do. */
+  readonly divergence: string | undefined;
+  /** True if they differ, and nothing declares that the arguments have fixed roles. */
+  readonly diverges: boolean;
+  readonly expectation: Expectation | undefined;
+  /** The fields that hold JSON text. The findings are about the data inside them. */
+  readonly json: JsonStrings | undefined;
+  /** The differences that are neither a loss nor an obstacle to a green verdict, such as a final newline. */
+  readonly notes: readonly string[];
+  /** The verdict on this conflict alone. */
+  readonly verdict: Verdict;
+}
+
+/** True if the model or the framework says that local and remote are not interchangeable, as a client and a server are. */
+const hasDeclaredRoles = ({ winner, waive = [] }: ModelSpec, call = ''): boolean =>
+  winner !== undefined || waive.includes('commutativity') || /^(withDates\()?(rxdb|watermelondb)\(/.test(call.trim());
+
+/** Says how the result changes if each device passes its own version first. */
+function findDivergence({ conflict, results }: OwnRun, own: OwnConflict, { model }: OwnContext) {
+  const [given, swapped] = results;
+  if ('error' in given) return undefined;
+  if ('error' in swapped) return `with the arguments swapped, there is no result (${swapped.error})`;
+
+  if (given === swapped) return undefined;
+
+  // Each device puts its own text first between conflict markers, which is no disagreement.
+  const isUnresolved = own.findings.some(({ fate }) => fate === 'left unresolved');
+  const hasMarkers = (value: OptionalJson) => typeof value === 'string' && hasNewMarkers([], value);
+  const isBetweenMarkers = ({ actual, expected }: Difference) => hasMarkers(actual) && hasMarkers(expected);
+  if (isUnresolved && findDifferences(given.value, swapped.value).every(isBetweenMarkers)) return undefined;
+
+  const plain = plainConflict(conflict);
+  const root = tryIgnoringLabError(() => resolveModel(plain, model)) ?? resolveModel(plain, {});
+  const difference = divergenceText(root, toPlain(given.value), toPlain(swapped.value));
+
+  // An inferred type cannot say that a difference, such as the order of a list, does not matter.
+  return difference ?? (isModelGiven(model) ? undefined : own.swapped && `with the arguments swapped, ${own.swapped}`);
+}
+
+function summaryOf({ edits }: OwnConflict, [given, swapped]: OwnRun['results'], divergence: string | undefined) {
+  if ('error' in given || 'error' in swapped) return edits;
+  if (divergence !== undefined) return `${edits} Two devices end up different.`;
+
+  const isIdentical = given === swapped || textOf(toPlain(given.value)) === textOf(toPlain(swapped.value));
+  return `${edits} Two devices end up the same${isIdentical ? '' : ', apart from item order or fields that are not compared'}.`;
+}
+
+const cannotJudge = (kind: Ground['kind'], reason: string): Ground => ({ kind, text: `Cannot judge: ${reason}.` });
+
+function sandboxGrounds(result: MergeOutcome): readonly Ground[] {
+  const { unsupported } = result;
+  if (unsupported !== undefined)
+    return [cannotJudge('not-reproduced', `the sandbox cannot reproduce ${unsupported}. Run the function in Node`)];
+  return 'error' in result && result.needsProgram ? [cannotJudge('not-reproduced', result.error)] : [];
+}
+
+function callGrounds(
+  doubt: CallDoubt | undefined,
+  expectation: Expectation | undefined,
+  given: MergeOutcome,
+): readonly Ground[] {
+  if (doubt?.kind === 'candidates') {
+    const { candidates } = doubt;
+    const results = candidates.map(({ call, result }) =>
+      'value' in result ? `${call} gives ${valueText(result.value)}` : `${call} fails`,
+    );
+    const asked = 'Which one does your program make?';
+    const text = `Cannot judge: ${candidates.length} calls fit this code, and their results differ. ${asked}`;
+    const question = `Several calls fit this code: ${results.join('; ')}. ${asked} Give it in "call" or with --call.`;
+    return [{ kind: 'uncertain-call', text, question }];
+  }
+  if (doubt === undefined || expectation?.isMet) return [];
+
+  const flaw =
+    doubt.kind === 'misfit'
+      ? `may not fit: ${'error' in given ? given.error : `it gives ${valueText(given.value)}`}`
+      : `leaves out the parameter${doubt.names.length > 1 ? 's' : ''} ${joinWithAnd(doubt.names)}`;
+  return [cannotJudge('uncertain-call', `the guessed call ${flaw}. Write the call as your program makes it`)];
+}
+
+const devicesText = (divergence: string): string => `Two devices would end up different: ${divergence}.`;
+const alsoDivergent = (text: string, divergence: string | undefined): string =>
+  divergence === undefined ? text : `${text} Two devices would also end up different.`;
+
+/** With a data model, a match is only one passing conflict among those that the model asks for. */
+function expectationGround({ isMet, headline }: Expectation, divergence: string | undefined, model: ModelSpec): Ground {
+  if (!isMet) return { kind: 'unexpected', text: alsoDivergent(headline, divergence) };
+
+  const isDecisive = !isModelGiven(model);
+  if (divergence === undefined) return { kind: isDecisive ? 'expected' : 'kept', text: headline };
+  return { kind: isDecisive ? 'expected-but-divergent' : 'divergent', text: `${headline} ${devicesText(divergence)}` };
+}
+
+function editsGround(own: OwnConflict, divergence: string | undefined): Ground {
+  const [worst, ...others] = findingsAsGiven(own);
+  // After several counts, a colon alone would attach the worst finding to the last of them.
+  const label = others.some(({ fate }) => fate !== worst?.fate) ? '. The most serious' : '';
+  const text = worst === undefined ? own.edits : `${own.edits.slice(0, -1)}${label}: ${worst.text}.`;
+  if (worst !== undefined && isDefect(worst)) return { kind: 'loss', text: alsoDivergent(text, divergence) };
+  if (worst?.fate === 'left unresolved') return { kind: 'unresolved', text: alsoDivergent(text, divergence) };
+
+  const unexplained =
+    worst?.fate === 'unexplained' ? cannotJudge('no-evidence', `${worst.text}. Fill in Expected`) : undefined;
+  if (divergence !== undefined)
+    return { kind: 'divergent', text: `${devicesText(divergence)} ${unexplained?.text ?? own.edits}` };
+  if (unexplained !== undefined) return unexplained;
+  if (own.editCount === 0)
+    return cannotJudge('no-evidence', 'neither side edited anything. Change the data, or fill in Expected');
+  return { kind: worst === undefined ? 'kept' : 'overruled', text };
+}
+
+/** Correct programs add up counters, sort lists and set timestamps. Only the user can tell whether theirs should. */
+function withRemarks(ground: Ground, { conflict, result, stamps }: ReturnType<typeof readResult>): Ground {
+  if (ground.kind === 'loss' || 'error' in result) return ground;
+
+  const { summed, sorted } = findSumsAndSorts(conflict, result);
+  const sums = summed.map(locationText);
+  const unasked = [...stamps, ...sorted.map((at) => `${locationText(at)} is sorted`)];
+  const remarks = [
+    ...(sums.length > 0 ? [`The changes to ${joinWithAnd(sums)} were added up.`] : []),
+    ...(unasked.length > 0 ? [`No side asked for this: ${joinWithAnd(unasked)}.`] : []),
+  ];
+  return { ...ground, text: [ground.text, ...remarks].join(' ') };
+}
+
+/** An item too many or too few shifts the indexes of its list, so the edit says more than the first difference. */
+function namingTheEdit(expectation: Expectation, own: OwnConflict, approved: () => OwnConflict): Expectation {
+  if (!expectation.differences[0]?.keys?.some((key) => typeof key === 'number')) return expectation;
+
+  const accepted = approved().findings.map(({ at }) => at);
+  const edit = findingsAsGiven(own).find((one) => isDefect(one) && one.at.endsWith(']') && !accepted.includes(one.at));
+  return edit === undefined ? expectation : { ...expectation, headline: `Not as expected: ${edit.text}.` };
+}
+
+/** A function that parses its arguments throws a SyntaxError if they are not text. */
+function parsingAdvice({ conflict, results: [result], call = '' }: OwnRun): string {
+  const hasFailedToParse = 'error' in result && /\bSyntaxError: /.test(result.error);
+  if (!hasFailedToParse || conflict.siblings.some((one) => typeof one === 'string') || call.includes('JSON.'))
+    return '';
+
+  const converted = call.replace(/(?<=[([,] ?)(base|local|remote)(?= ?[,)\]])/g, 'JSON.stringify($1)');
+  return ` If the function takes and returns JSON text, convert in the call: JSON.parse(${converted})`;
+}
+
+/** A database's conflict may lack its base through no fault of the function. Only a loss under every base is certain. */
+function missingBaseGrounds(
+  { ancestry, call = '' }: OwnRun,
+  own: OwnConflict,
+  { conflict, result }: ReturnType<typeof readResult>,
+): readonly Ground[] {
+  const defects = findingsAsGiven(own).filter(isDefect);
+  if (ancestry === undefined || conflict.base !== undefined || defects.length === 0) return [];
+  if ('error' in result) {
+    const mayNeedBase = /\b(base|rxdb)\b/.test(call) || result.declinedWith !== undefined;
+    return mayNeedBase
+      ? [cannotJudge('needs-base', `without a base, the function gives no result (${result.error})`)]
+      : [];
+  }
+
+  const oneSided = editedPlaces(conflict, result).filter(
+    ({ edits, kind }) => kind === undefined && edits.length > 0 && edits.length < conflict.siblings.length,
+  );
+  const mayBeRemovals =
+    ancestry.base !== 'never existed' && defects.every(({ at }) => oneSided.some((one) => one.at === at));
+  const reason = `the result lacks ${locationText(defects[0]?.at ?? '')}, which one side may have added or another removed`;
+  return mayBeRemovals ? [cannotJudge('needs-base', reason)] : [];
+}
+
+/** Adds to a verdict what it leaves open. A base that may hide edits allows no green. */
+function withCaveats(verdict: Verdict, run: OwnRun, hasExpected: boolean): Verdict {
+  const {
+    conflict,
+    ancestry,
+    results: [result],
+  } = run;
+  const hasUncheckedRemovals = conflict.base === undefined && 'value' in result && !hasExpected && !isDoubtful(verdict);
+  const isUnverified = ancestry?.base === 'unverified' && !hasExpected;
+  const text = [
+    verdict.text + parsingAdvice(run),
+    'value' in result && result.isUncalled && 'The database resolves a deletion without calling the function.',
+    result.localTime &&
+      `The function parses ${valueText(result.localTime)}, so its result depends on the machine’s time zone.`,
+    hasUncheckedRemovals && 'Without a base, removals were not checked.',
+    ancestry && (!hasExpected || verdict.tone !== 'good' || ancestry.hasSeveralForks) && ancestryText(ancestry),
+  ]
+    .filter(Boolean)
+    .join(' ');
+
+  if (verdict.tone === 'good' && (isUnverified || ancestry?.hasSeveralForks))
+    return decideVerdict([{ kind: 'uncertain-base', text }]);
+  return { ...verdict, text };
+}
+
+export function checkOwnConflict(run: OwnRun, context: OwnContext): OwnCheck {
+  const own = checkRun(run, context);
+  if (own.verdict.tone === 'bad') return own;
+
+  const others = (run.alternatives ?? []).map((one) => checkRun({ ...run, ...one }, context));
+  const wrong = others.find(({ verdict, findings }) => verdict.tone === 'bad' && findings.some(isDefect));
+  const worse = wrong ?? others.find(({ verdict }) => own.verdict.tone === 'good' && verdict.tone !== 'good');
+  if (worse === undefined) return own;
+
+  const revisions = joinWithAnd(worse.conflict.siblings.map((one) => String(propertyOf(one, '_rev') ?? 'a deletion')));
+  if (wrong === undefined && own.expectation?.isMet) {
+    const text = `${own.verdict.text} With the revisions ${revisions}, the result would differ.`;
+    return { ...own, verdict: decideVerdict([{ kind: 'expected-but-divergent', text }]) };
+  }
+  return {
+    ...worse,
+    verdict: { ...worse.verdict, text: `${worse.verdict.text} This is with the revisions ${revisions}.` },
+  };
+}
+
+function checkRun(run: OwnRun, context: OwnContext): OwnCheck {
+  const { conflict, results, withDates = false, call, doubt } = run;
+  const { model, expected, readsJson } = context;
+  const json = readsJson ? findJsonStrings(plainConflict(conflict), model) : undefined;
+  const read = (result: MergeOutcome) => readResult(conflict, result, json, model);
+  const given = read(results[0]);
+  const swapped = JSON.stringify(results[0]) === JSON.stringify(results[1]) ? given : read(results[1]);
+  const parsed = { conflict: given.conflict, results: [given.result, swapped.result] } as const;
+
+  const isPouchDb = /^\s*(withDates\()?pouchdb\(/.test(call ?? '');
+  const own = describeOwnConflict(parsed.conflict, parsed.results, isPouchDb ? { declines: true, ...model } : model);
+  const describeExpected = () => {
+    const { result } = read({ value: untagUndefined(expected) });
+    return describeOwnConflict(parsed.conflict, [result, result], model);
+  };
+  const expectation =
+    expected === undefined
+      ? undefined
+      : namingTheEdit(compareWithExpected({ conflict, expected, model, withDates }, results[0]), own, describeExpected);
+
+  const divergence = findDivergence(parsed, own, context);
+  const undeclared = hasDeclaredRoles(model, call) ? undefined : divergence;
+  const decided = decideVerdict([
+    ...results.flatMap(sandboxGrounds),
+    ...callGrounds(doubt, expectation, results[0]),
+    ...(expectation?.isMet || (expectation && 'value' in given.result) ? [] : missingBaseGrounds(run, own, given)),
+    expectation ? expectationGround(expectation, undeclared, model) : withRemarks(editsGround(own, undeclared), given),
+  ]);
+  const verdict = withCaveats(decided, run, expectation !== undefined);
+
+  const summary = summaryOf(own, parsed.results, divergence);
+  const diverges = undeclared !== undefined && !isDoubtful(verdict);
+  const { notes } = expectation ?? given;
+  return { ...own, conflict, results, summary, divergence, diverges, expectation, json, notes, verdict };
+}
+
+/** The ground for a loss in the user's conflict, if the checker found that their data model allows it. */
+export const excuseOf = ({ verdict }: OwnCheck): Ground => ({
+  kind: 'excused',
+  text: `${verdict.text} Your data model allows this.`,
+});
+
+/** Adds what the checker found. `reported` may be about earlier code, so it counts only if it is about the same loss. */
+export const withReportedVerdict = (own: OwnCheck, reported: Verdict | undefined): OwnCheck =>
+  reported?.text === excuseOf(own).text ? { ...own, verdict: decideVerdict([own.verdict, reported]) } : own;

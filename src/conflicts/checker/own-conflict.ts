@@ -1,0 +1,329 @@
+// Says what a merge function did with each edit of the user's own conflict, in both argument orders.
+
+import { withoutMetadata } from '../../base/couchdb-revision';
+import { countOf } from '../../base/text/count-of';
+import type { OptionalJson } from '../../protocol/versions/three-way';
+import type { CallOutput, CodeFailure } from '../../sandbox/modules/load-modules';
+import { bodiesOf, hasMetadata } from '../model/ancestry';
+import { diff, locationText, valueText } from '../model/diff';
+import { type EditedPlace, editedPlaces, replacedIndex, type SiblingEdit, typeName } from '../model/edit-outcomes';
+import { type Conflict, distinct, type Field, isArray, isPresent, ROOT, textOf } from '../model/field';
+import { sideName } from '../model/intended';
+import { type JsonStrings, mapConflict } from '../model/json-strings';
+import type { ModelSpec } from '../model/model-spec';
+import { NAMES } from '../model/occurrences';
+import type { TextChange } from '../model/text-changes';
+import { hasLines, hasNewMarkers } from '../model/text-edits';
+import { findDifferences } from '../values/differences';
+import { settleNotes } from '../values/notes';
+import { findChangedType } from '../values/restore-types';
+
+const FATES = [
+  'no result',
+  'corrupted',
+  'duplicated',
+  'brought back',
+  'lost',
+  'reordered',
+  'left unresolved',
+  'unexplained',
+  'overruled',
+] as const;
+
+export interface OwnFinding {
+  /**
+   * `corrupted`: a type is lost. `unexplained`: the result does not follow from the inputs, but may be correct.
+   * `left unresolved`: it has conflict markers or a conflict copy, or the function declined.
+   * `overruled`: another side edited the same place, and the result has that edit.
+   */
+  readonly fate: (typeof FATES)[number];
+  readonly at: string;
+  readonly text: string;
+  /** Set if the finding occurs in only one argument order. */
+  readonly order: 'as given' | 'swapped' | undefined;
+}
+
+export interface OwnConflict {
+  /** What became of the edits in the given order, such as `2 edits, 1 lost.` */
+  readonly edits: string;
+  readonly editCount: number;
+  /** True if there are edits, and the result in the given order has none of them. */
+  readonly isAllLost: boolean;
+  /** What changes with the arguments swapped, as a clause. Undefined if nothing does. */
+  readonly swapped: string | undefined;
+  /** The most serious first. */
+  readonly findings: readonly OwnFinding[];
+}
+
+export type MergeOutcome = (
+  | {
+      readonly value: OptionalJson;
+      readonly flaw?: string | undefined;
+      readonly reportsConflict?: boolean;
+      readonly isUncalled?: boolean;
+    }
+  | (Pick<CodeFailure, 'error' | 'needsProgram'> & { readonly declinedWith?: OptionalJson })
+) &
+  Pick<CallOutput, 'unsupported' | 'ignored' | 'nowMs' | 'localTime'>;
+
+export const isDefect = ({ fate }: Pick<OwnFinding, 'fate'>): boolean =>
+  FATES.indexOf(fate) < FATES.indexOf('left unresolved');
+
+const fieldNameOf = (at: string): string => /[\w$]+$/.exec(at)?.[0] ?? '';
+const isStamp = (at: string): boolean => NAMES.timestamp(fieldNameOf(at)) || NAMES.clock(fieldNameOf(at));
+const isDeletionMarker = (at: string): boolean => NAMES.deletion(fieldNameOf(at));
+
+/**
+ * Orders findings, the most important first. A defect outranks the rest. Among defects, a lost deletion marker outranks
+ * other losses, and a timestamp comes last, because it only goes with the edit that matters.
+ */
+function rankOf(finding: Pick<OwnFinding, 'fate' | 'at'>): number {
+  const { fate, at } = finding;
+  if (isStamp(at) && fate !== 'corrupted') return FATES.indexOf(isDefect(finding) ? 'reordered' : fate) + 0.5;
+  return FATES.indexOf(fate) - (isDeletionMarker(at) ? 0.5 : 0);
+}
+
+/** Parses the fields that hold JSON text. A result that does not keep them as text gets a `flaw`. */
+function readJsonText(conflict: Conflict, result: MergeOutcome, json: JsonStrings | undefined) {
+  if (json === undefined) return { conflict, result };
+
+  const parsed = mapConflict(conflict, json.parse);
+  if ('error' in result) return { conflict: parsed, result };
+
+  // If the whole value is JSON text, the function may return it parsed.
+  const isText = json.names.includes(ROOT) || textOf(json.print(result.value)) === textOf(result.value);
+  const flaw = isText ? result.flaw : 'the result has an array or object in place of JSON text';
+  return { conflict: parsed, result: { ...result, value: json.parse(result.value), flaw } };
+}
+
+/**
+ * Gives a conflict and its result the form in which they are judged: JSON text is parsed, and a document's metadata
+ * and the differences that are only notes are taken out. `unsettled` still has those differences.
+ */
+export function readResult(given: Conflict, returned: MergeOutcome, json: JsonStrings | undefined, model?: ModelSpec) {
+  const body =
+    hasMetadata(given) && 'value' in returned ? { ...returned, value: withoutMetadata(returned.value) } : returned;
+  const { conflict, result } = readJsonText(bodiesOf(given), body, json);
+  if ('error' in result) return { conflict, result, unsettled: result, notes: [], stamps: [] };
+
+  const { value, ...noted } = settleNotes(conflict, result, model);
+  return { conflict, result: { ...result, value }, unsettled: result, ...noted };
+}
+
+export function fateOfChange({ loss, added }: TextChange): OwnFinding['fate'] {
+  if (loss === 'overruled') return loss;
+  return added === '' ? 'brought back' : 'lost';
+}
+
+const lostChangesOf = ({ text }: EditedPlace, side: number): readonly TextChange[] =>
+  (text?.changes ?? [])
+    .filter(({ sibling, loss }) => sibling === side && loss !== undefined)
+    .sort((a, b) => FATES.indexOf(fateOfChange(a)) - FATES.indexOf(fateOfChange(b)));
+
+const quoteWords = (text: string): string => valueText(text.trim() || text);
+
+function changeText(change: TextChange, at: string): string {
+  const { sibling, line, removed, added, loss } = change;
+  const place = [...(line === undefined ? [] : [`line ${line}`]), ...(at === ROOT ? [] : [locationText(at)])].join(
+    ' of ',
+  );
+  const edit = (verb: string) => `${sideName(sibling)} ${verb}${place && ` in ${place}`}`;
+  const outcome = (text: string) => (loss === 'overruled' ? 'the result has the other side’s change' : text);
+
+  if (added === '') return `${edit(`removed ${quoteWords(removed)}`)}, but ${outcome('the result still has it')}`;
+  const verb = removed === '' ? `added ${quoteWords(added)}` : `changed ${quoteWords(removed)} to ${quoteWords(added)}`;
+  return `${edit(verb)}, but ${outcome('the result lacks it')}`;
+}
+
+/** One finding for each side that lost words, and one for damage to what no side changed. */
+function textFindings(place: EditedPlace): readonly Omit<OwnFinding, 'order'>[] {
+  const { at, edits, text } = place;
+  const within = at === ROOT ? '' : ` of ${locationText(at)}`;
+  const losses = edits.flatMap(({ sibling, outcome }) => {
+    const [first, ...more] = outcome === 'unresolved' ? [] : lostChangesOf(place, sibling);
+    const rest = more.length === 0 ? '' : ` (and ${countOf(more.length, 'more change')})`;
+    return first === undefined ? [] : { fate: fateOfChange(first), at, text: changeText(first, at) + rest };
+  });
+
+  if (text?.repeatedInsertion !== undefined) {
+    const words = quoteWords(text.repeatedInsertion);
+    losses.push({
+      fate: 'duplicated',
+      at,
+      text: `both sides inserted ${words} at one place${within}, and the result has it twice`,
+    });
+  } else if (text?.repeatedLine !== undefined)
+    losses.push({ fate: 'duplicated', at, text: `the line ${valueText(text.repeatedLine)}${within} is repeated` });
+  if (text?.missingWord !== undefined && !losses.some(isDefect)) {
+    const word = valueText(text.missingWord);
+    losses.push({ fate: 'lost', at, text: `the word ${word}${within} is missing, although no side removed it` });
+  }
+  return losses;
+}
+
+/** What became of an edit that the result does not have. */
+export function fateOfDropped(place: EditedPlace, { sibling, value }: SiblingEdit): OwnFinding['fate'] {
+  const { kind, edits } = place;
+  const [change] = lostChangesOf(place, sibling);
+  if (change !== undefined) return fateOfChange(change);
+  if (place.sum !== undefined) return 'lost';
+  if (place.moves !== undefined) return 'overruled';
+  if (kind !== 'duplicated' && edits.some(({ outcome }) => outcome === 'kept')) return 'overruled';
+  if (value === undefined) return 'brought back';
+  return kind === 'order' ? 'reordered' : 'lost';
+}
+
+export function findingsAt(edited: EditedPlace): readonly Omit<OwnFinding, 'order'>[] {
+  const { at, base, edits, merged, kind, sum, moves } = edited;
+  const place = kind === 'order' ? `the ${at}` : locationText(at);
+  if (moves !== undefined) return [{ fate: merged === undefined ? 'overruled' : 'left unresolved', at, text: moves }];
+  if (kind === 'copy') return [{ fate: 'left unresolved', at, text: `${place} holds a copy of one side’s version` }];
+  if (kind === 'duplicated' && isArray(merged))
+    return [{ fate: 'duplicated', at, text: `${place} appears ${merged.length} times` }];
+  if (kind === 'retyped') {
+    const before = typeName([base, ...edits.map(({ value }) => value)].find(isPresent) ?? null);
+    const change = `was ${before}, and has become ${typeName(merged ?? null)}`;
+    const text = at === ROOT ? `the result does not look like the data, which ${change}` : `${place} ${change}`;
+    return [{ fate: 'corrupted', at, text }];
+  }
+
+  if (sum !== undefined)
+    return [{ fate: 'lost', at, text: `${place} is ${valueText(merged)}, but as a counter it must be ${sum}` }];
+
+  const inText = textFindings(edited);
+  if (edits.some(({ outcome }) => outcome === 'unresolved') && hasNewMarkers([], textOf(merged)))
+    return [...inText, { fate: 'left unresolved', at, text: `${place} has conflict markers` }];
+  if (inText.length > 0) return inText;
+  if (edits.length === 0 && merged === undefined)
+    return [{ fate: 'lost', at, text: `${place} is missing, although no side removed it` }];
+  if (edits.length === 0 || edits.some(({ outcome }) => outcome === 'unknown')) {
+    const text =
+      edits.length > 0 && (hasLines(merged) || edits.some(({ value }) => value === merged))
+        ? `it is not certain what became of the edits to ${place}`
+        : `${place} is ${valueText(merged, base)}, which no side wrote`;
+    return [{ fate: 'unexplained', at, text }];
+  }
+
+  return edits.flatMap((edit) => {
+    const { sibling, value, outcome } = edit;
+    if (outcome !== 'dropped') return [];
+
+    const fate = fateOfDropped(edited, edit);
+    const index = kind === undefined ? replacedIndex([base, value, merged]) : undefined;
+    if (index !== undefined) {
+      const [before, after, found] = [base, value, merged].filter(isArray).map((list) => list[index]);
+      return {
+        fate,
+        at,
+        text: `${sideName(sibling)} changed ${before} to ${after} in ${place}, but the result has ${found}`,
+      };
+    }
+
+    const isAdded = base === undefined && fate !== 'overruled' && merged === undefined;
+    const written = isAdded ? `added ${place}` : `set ${place} to ${valueText(value, merged)}`;
+    const isDeletion = isDeletionMarker(at) && !base && Boolean(value) && typeof value !== 'object';
+    const change = isDeletion ? `marked the record as deleted with ${place}` : written;
+    const missing = isDeletion ? 'the deletion is lost' : 'it is missing';
+    const result = merged === undefined ? missing : `the result has ${valueText(merged, value)}`;
+    const text = `${sideName(sibling)} ${value === undefined ? `removed ${place}` : change}, but ${result}`;
+    return { fate, at, text };
+  });
+}
+
+/** Orders places as the headline orders their findings. A place without any comes last. */
+export const rankOfPlace = (place: EditedPlace): number => Math.min(Number.MAX_VALUE, ...findingsAt(place).map(rankOf));
+
+/** Describes the first difference between what two devices store after merging with their own side first. */
+export function divergenceText(root: Field, one: OptionalJson, other: OptionalJson): string | undefined {
+  const [{ at = '', before, after } = {}] = diff(root, one, other);
+  const values = `${valueText(before, after)} on one and ${valueText(after, before)} on the other`;
+  return at === '' ? undefined : `${locationText(at)} is ${values}`;
+}
+
+/** True if two sides changed one value in different ways. Their timestamps always differ, so those do not count. */
+export const hasCompetingEdits = (conflict: Conflict): boolean =>
+  editedPlaces(conflict).some(({ at, edits }) => !isStamp(at) && distinct(edits.map(({ value }) => value)).length > 1);
+
+const placesOf = (conflict: Conflict, result: MergeOutcome, model: ModelSpec) =>
+  editedPlaces(conflict, 'value' in result ? result : undefined, model);
+
+function findingsOf(
+  conflict: Conflict,
+  result: MergeOutcome,
+  model: ModelSpec,
+  places = placesOf(conflict, result, model),
+): readonly Omit<OwnFinding, 'order'>[] {
+  if ('error' in result) {
+    const mayDecline = model.declines ?? (conflict.base !== undefined && hasCompetingEdits(conflict));
+    const fate = mayDecline && result.declinedWith !== undefined ? 'left unresolved' : 'no result';
+    return [{ fate, at: '', text: result.error }];
+  }
+
+  const lostType = findChangedType(result.value, [conflict.base, ...conflict.siblings]);
+  const findings = places.filter(({ kind }) => kind !== 'retyped' || lostType === undefined).flatMap(findingsAt);
+  const damage = result.flaw ?? lostType;
+  return damage === undefined ? findings : [{ fate: 'corrupted', at: '', text: damage }, ...findings];
+}
+
+/** The outcome of each edit at a place. In a text, each change is an edit. */
+const outcomesAt = ({ edits, text }: EditedPlace) =>
+  edits.flatMap(({ sibling, outcome }) => {
+    const changes = text?.changes.filter((change) => change.sibling === sibling) ?? [];
+    return changes.length === 0 ? [outcome] : changes.map((change) => change.outcome ?? outcome);
+  });
+
+/** The values are tagged JSON. `swapped` is the result in reverse order. */
+export function describeOwnConflict(
+  conflict: Conflict,
+  [given, swapped]: readonly [MergeOutcome, MergeOutcome],
+  model: ModelSpec,
+): OwnConflict {
+  const places = placesOf(conflict, given, model);
+  const first = findingsOf(conflict, given, model, places);
+  const second = given === swapped ? first : findingsOf(conflict, swapped, model);
+  const isIn = (list: typeof first, { text }: (typeof first)[number]) => list.some((one) => one.text === text);
+  const findings = [
+    ...first.map((one) => ({ ...one, order: isIn(second, one) ? undefined : ('as given' as const) })),
+    ...second.flatMap((one) => (isIn(first, one) ? [] : { ...one, order: 'swapped' as const })),
+  ].sort((a, b) => rankOf(a) - rankOf(b));
+
+  const made = places.flatMap(outcomesAt);
+  // A finding about a text stands for all changes that its side lost.
+  const furtherLosses = places.flatMap((place) =>
+    place.edits.flatMap(({ sibling }) => lostChangesOf(place, sibling).slice(1)),
+  );
+  const found = [...first.map(({ fate }) => fate), ...furtherLosses.map(fateOfChange)];
+  const unresolved = made.filter((outcome) => outcome === 'unresolved');
+  const counts = FATES.flatMap((fate) => {
+    const { length } = fate === 'left unresolved' ? unresolved : found.filter((one) => one === fate);
+    return length === 0 ? [] : `${length} ${fate}`;
+  });
+  const withoutCounts = found.includes('left unresolved') ? 'left unresolved' : 'none lost';
+  const fates = found.includes('no result') ? 'but the function fails or declines' : counts.join(', ') || withoutCounts;
+  const edits = `${countOf(made.length, 'edit')}, ${fates}.`;
+
+  return {
+    edits,
+    editCount: made.length,
+    isAllLost: made.length > 0 && made.every((outcome) => outcome === 'dropped'),
+    swapped: findings.find(({ order }) => order === 'swapped')?.text ?? describeOtherResult(given, swapped),
+    findings,
+  };
+}
+
+function describeOtherResult(given: MergeOutcome, swapped: MergeOutcome): string | undefined {
+  if ('error' in swapped || given === swapped) return undefined;
+  if ('error' in given) return `the result is ${valueText(swapped.value)}`;
+
+  const [first] = findDifferences(given.value, swapped.value);
+  if (first === undefined) return undefined;
+  const { at, actual, expected } = first;
+  return `${locationText(at)} is ${valueText(actual, expected)} instead of ${valueText(expected, actual)}`;
+}
+
+export const findingsAsGiven = ({ findings }: OwnConflict) => findings.filter(({ order }) => order !== 'swapped');
+
+export const findingText = ({ text, order }: OwnFinding): string =>
+  order === undefined
+    ? text
+    : `${text} (only ${order === 'swapped' ? 'with the arguments swapped' : 'in the given order'})`;

@@ -1,0 +1,181 @@
+// Drafts the expected value of a conflict: the function's result with its lost edits put back. Where more than one
+// value may be correct, the user chooses.
+import type { Json } from '../../protocol/value';
+import type { OptionalJson } from '../../protocol/versions/three-way';
+import type { ApprovedResult } from '../checker/expected';
+import { findingsAt, hasCompetingEdits, type MergeOutcome, readResult } from '../checker/own-conflict';
+import { locationText } from '../model/diff';
+import { type EditedPlace, editedPlaces, type PlaceStep, parseId, sumOfEdits, valueAt } from '../model/edit-outcomes';
+import { distinct, entriesOf, isArray, isList, isPresent, ROOT, textOf } from '../model/field';
+import { sideName } from '../model/intended';
+import type { JsonStrings } from '../model/json-strings';
+import { contentOf, taggedMap, UNDEFINED } from '../model/tagged';
+import { competes, distinctSplices, type TextChange, terminated } from '../model/text-changes';
+import { applySplices } from '../model/text-diff';
+import { hasNewMarkers, withoutFinalNewline } from '../model/text-edits';
+import { isEmpty } from '../values/notes';
+
+export interface DraftInput extends Pick<ApprovedResult, 'conflict' | 'model'> {
+  readonly result: MergeOutcome;
+  readonly json: JsonStrings | undefined;
+}
+
+/** `source` says where a value comes from, such as `local`. */
+type Option = { readonly source: string; readonly value: OptionalJson };
+
+/** Returns the option that the user picked for a place, or else the one that has the `preferred` value, or the first. */
+type Choose = (place: string, options: readonly Option[], preferred: OptionalJson) => OptionalJson;
+
+/** Replaces or removes a part of `whole`. A new item goes beside the items that it has as neighbours in its side. */
+function withPart(
+  whole: OptionalJson,
+  steps: readonly PlaceStep[],
+  part: OptionalJson,
+  sides: readonly OptionalJson[],
+): OptionalJson {
+  const [step, ...rest] = steps;
+  if (step === undefined) return part;
+
+  const { spec, tag, id } = step;
+  const entries = [...entriesOf(spec, contentOf(whole))];
+  const ids = entries.map(([name]) => name);
+  const inner = withPart(
+    valueAt(whole, [step]),
+    rest,
+    part,
+    sides.map((side) => valueAt(side, [step])),
+  );
+  const orders = sides.map((side) => [...entriesOf(spec, contentOf(side)).keys()]);
+  const index = ids.includes(id) ? ids.indexOf(id) : insertionIndex(id, ids, orders);
+  entries.splice(index, Number(ids.includes(id)), ...(inner === undefined ? [] : [[id, inner] as [string, Json]]));
+
+  if (!isList(spec)) return tag === 'Map' ? taggedMap(entries, [whole, ...sides]) : Object.fromEntries(entries);
+  const items = entries.map(([, item]) => item);
+  return tag === 'Set' ? { $js: tag, value: items } : items;
+}
+
+/** Where two sides inserted at one position, local's items come first. */
+function insertionIndex(id: string, ids: readonly string[], orders: readonly (readonly string[])[]): number {
+  const order = orders.find((one) => one.includes(id)) ?? [];
+  const indexesOf = (neighbours: readonly string[]) => neighbours.map((one) => ids.indexOf(one)).filter((i) => i >= 0);
+  if (order === orders[0]) return (indexesOf(order.slice(0, order.indexOf(id))).at(-1) ?? -1) + 1;
+  return indexesOf(order.slice(order.indexOf(id)))[0] ?? ids.length;
+}
+
+/** Puts the items that `order` names in that order, and leaves the others where they are. */
+function reordered({ list = { type: 'set' } }: EditedPlace, value: OptionalJson, order: OptionalJson): Json {
+  const ids = isArray(order) ? order.map(textOf) : [];
+  const items = [...entriesOf(list, value)].map(([id, item]) => ({ item, rank: ids.indexOf(textOf(parseId(id))) }));
+  const moved = items.filter(({ rank }) => rank >= 0).sort((a, b) => a.rank - b.rank);
+  return items.map((one) => (one.rank < 0 ? one : (moved.shift() ?? one)).item);
+}
+
+/** Applies every side's changes to the base. Each group of competing changes is one choice. */
+function draftText({ at, base, edits }: EditedPlace, changes: readonly TextChange[], choose: Choose): string {
+  const text = terminated(String(base));
+  const groups: TextChange[][] = [];
+  for (const change of distinctSplices(changes).toSorted((a, b) => a.from - b.from)) {
+    const rivals = groups.find((group) => group.some((one) => competes(text, one, change)));
+    if (rivals === undefined) groups.push([change]);
+    else rivals.push(change);
+  }
+
+  const splices = groups.map((group) => {
+    const from = Math.min(...group.map((one) => one.from));
+    const to = Math.max(...group.map((one) => one.to));
+    const wordsOf = (side?: number) =>
+      applySplices(
+        text.slice(0, to),
+        group.filter(({ sibling }) => sibling === side),
+      ).slice(from);
+    const sides = distinct(group.map(({ sibling }) => sibling)).sort();
+    const options = sides.map((side) => ({ source: sideName(side), value: wordsOf(side) }));
+    const column = from - text.slice(0, from).lastIndexOf('\n');
+    const place = `line ${group[0]?.line ?? 1}, column ${column} of ${locationText(at)}`;
+    return { from, to, added: String(choose(place, options, wordsOf(group.find(({ loss }) => !loss)?.sibling))) };
+  });
+  const ending = /\r?\n$/.exec(String(edits[0]?.value))?.[0] ?? '';
+  return withoutFinalNewline(applySplices(text, splices.toReversed())) + ending;
+}
+
+function optionsAt(place: EditedPlace, choose: Choose): readonly Option[] {
+  const { base, edits, text, sum, kind, moves } = place;
+  if (sum !== undefined) return [{ source: 'both', value: sum }];
+  if (edits.length === 0) return [{ source: kind === 'order' ? 'the sides’ order' : 'base', value: base }];
+  if (text !== undefined) return [{ source: 'all edits', value: draftText(place, text.changes, choose) }];
+
+  const values = edits.map(({ value }) => value);
+  const sides = edits.map(({ sibling, value }) => ({ source: sideName(sibling), value }));
+  if (moves !== undefined && base === undefined) return [{ source: 'not here', value: undefined }, ...sides];
+  if (distinct(values).length === 1) return sides.slice(0, 1);
+  return [base, ...values].every(Number.isFinite)
+    ? [...sides, { source: 'sum of both changes', value: sumOfEdits(base, values) }]
+    : sides;
+}
+
+/** The expected value of a function that declines this conflict. Undefined if it has no reason to. */
+export function declinedValue({ conflict, result, json }: DraftInput): OptionalJson {
+  if (conflict.siblings.includes(undefined) || !hasCompetingEdits(readResult(conflict, result, json).conflict))
+    return undefined;
+  return 'error' in result && result.declinedWith !== undefined ? result.declinedWith : UNDEFINED;
+}
+
+/** `picks` has the source of the user's choice for each place. */
+export function draftExpected(input: DraftInput, picks: ReadonlyMap<string, string> = new Map()) {
+  const { conflict, result, unsettled } = readResult(input.conflict, input.result, input.json);
+  const { siblings } = conflict;
+  const choices: { readonly place: string; readonly options: readonly Option[]; readonly chosen: Option }[] = [];
+  const choose: Choose = (place, options, preferred) => {
+    const chosen =
+      options.find(({ source }) => source === picks.get(place)) ??
+      options.find(({ value }) => textOf(value) === textOf(preferred)) ??
+      options[0];
+    if (chosen !== undefined && options.length > 1) choices.push({ place, options, chosen });
+    return chosen?.value;
+  };
+
+  // A container that is missing, duplicated or of the wrong type hides the edits inside it, so start from a side's.
+  let value = 'value' in unsettled ? unsettled.value : siblings[0];
+  for (const { kind, steps, merged } of editedPlaces(conflict, { value })) {
+    const part = siblings.map((side) => valueAt(side, steps));
+    const isHidden = kind === 'duplicated' || kind === 'retyped' || (!isPresent(merged) && part.every(isPresent));
+    if (isHidden)
+      value = withPart(
+        value,
+        steps,
+        part.find((one) => one !== undefined),
+        siblings,
+      );
+  }
+
+  const correct = (place: EditedPlace) => {
+    const { at, steps, base, edits, merged, kind } = place;
+    const fates = findingsAt(place).map(({ fate }) => fate);
+    if (fates.length === 0 || kind === 'copy' || (edits.length === 0 && isEmpty(base) && isEmpty(merged))) return;
+
+    if (fates.every((fate) => fate === 'left unresolved') && hasNewMarkers([], textOf(merged))) {
+      const resolved = { source: 'resolve', value: optionsAt(place, (_, [first]) => first?.value)[0]?.value };
+      const options = [{ source: 'leave unresolved', value: merged }, resolved];
+      if (choose(`the conflict markers in ${locationText(at)}`, options, merged) === merged) return;
+    }
+
+    const returned = fates.includes('unexplained') ? [{ source: 'your function', value: merged }] : [];
+    const options = [...optionsAt(place, choose), ...returned];
+    // The current time is only a note, but it should not replace the time of an item that a side has just added.
+    const isNote = 'value' in result && kind === undefined && textOf(valueAt(result.value, steps)) !== textOf(merged);
+    const isAccepted = fates.includes('overruled') || (isNote && (base !== undefined || edits.length !== 1));
+    const chosen = choose(locationText(at), options, isAccepted ? merged : options[0]?.value);
+    const part = kind === 'order' ? reordered(place, valueAt(value, steps), chosen) : chosen;
+    value = withPart(value, steps, part, siblings);
+  };
+  // The order of a list is judged last, when it has the right items.
+  for (const isOrder of [false, true])
+    for (const place of editedPlaces(conflict, { value }, input.model))
+      if ((place.kind === 'order') === isOrder) correct(place);
+
+  // If the whole value is JSON text, the function may return it parsed.
+  const isParsed =
+    input.json?.names.includes(ROOT) && 'value' in input.result && typeof input.result.value === 'object';
+  const printed = isParsed ? value : (input.json?.print(value) ?? value);
+  return { expected: printed === undefined ? UNDEFINED : printed, choices };
+}

@@ -1,0 +1,483 @@
+// Lists each edit that each sibling made, and whether the merge kept, combined or dropped it. Needs no data model.
+// An edit counts as kept or combined only if the result shows it.
+
+import { tryParseJson } from '../../base/text/json-text';
+import type { Json } from '../../protocol/value';
+import type { OptionalJson } from '../../protocol/versions/three-way';
+import { isTimestampValue } from './clock';
+import { type Clock, findClocks } from './designs';
+import { entryLocation, inSameOrder, isEquivalent } from './diff';
+import {
+  type Conflict,
+  compareFieldValues,
+  distinct,
+  entriesOf,
+  entryField,
+  type Field,
+  isArray,
+  isList,
+  isObject,
+  isPresent,
+  itemId,
+  ROOT,
+  repeatedIds,
+  textOf,
+} from './field';
+import { findItemKeyFields } from './infer-type';
+import { sideName } from './intended';
+import type { FieldSpec, ModelSpec } from './model-spec';
+import { NAMES } from './occurrences';
+import { declaredSpec } from './resolve-model';
+import { contentOf, plainConflict, tagOf, toPlain } from './tagged';
+import { findTextChanges, type TextChanges, withMarkers } from './text-changes';
+import { UNSPACED } from './text-diff';
+import {
+  combinesEdits,
+  containsEdit,
+  hasNewMarkers,
+  isInterleaving,
+  joinsTexts,
+  withoutFinalNewline,
+} from './text-edits';
+
+/**
+ * `kept`: the result has the edit. `combined`: the result follows from all edits of that place. `dropped`: the result
+ * has nothing, the base or another side's value there, or lacks words of a text's edit. `unresolved`: it has conflict
+ * markers, or a copy of the side's whole version. `unknown`: it has something else.
+ */
+export type EditOutcome = 'kept' | 'combined' | 'dropped' | 'unresolved' | 'unknown';
+
+/** One step from a container to one of its parts. `id` is a property's name, or the JSON text of an item's id. */
+export interface PlaceStep {
+  readonly spec: FieldSpec;
+  /** Set for a Map or a Set. */
+  readonly tag: string | undefined;
+  readonly id: string;
+}
+
+export interface SiblingEdit {
+  /** An index into the conflict's siblings. */
+  readonly sibling: number;
+  /** Undefined means that the sibling removed the value. */
+  readonly value: OptionalJson;
+  /** Undefined if the merge has no result. */
+  readonly outcome: EditOutcome | undefined;
+}
+
+/** A location in the value that a sibling or the merge changed. */
+export interface EditedPlace {
+  /** The location, such as `items["tea"].qty`. */
+  readonly at: string;
+  readonly steps: readonly PlaceStep[];
+  readonly base: OptionalJson;
+  /** Empty if the merge changed this location but no sibling did. */
+  readonly edits: readonly SiblingEdit[];
+  readonly merged: OptionalJson;
+  /**
+   * `duplicated`: `merged` lists the copies of an item. `order`: the values list the ids of a list's items. `retyped`:
+   * `merged` has a type that no input has. `sorted`: like `order`, but the merge only sorted the list. `copy`: a new
+   * field that holds a side's whole version.
+   */
+  readonly kind?: 'duplicated' | 'order' | 'retyped' | 'sorted' | 'copy';
+  /** For a declared counter that is wrong: the value that it must have. */
+  readonly sum?: number;
+  /** For `order`: how the list's items are identified. */
+  readonly list?: FieldSpec;
+  /** For an edited text: the lines and words that each side changed. */
+  readonly text?: TextChanges;
+  /** If the result overrules a move between lists, or keeps two moves of one item: what the sides did. */
+  readonly moves?: string;
+}
+
+/** The values that the base, each sibling and the result have at one location. */
+interface Parts extends Conflict, Pick<EditedPlace, 'at' | 'steps' | 'merged'> {
+  /** True for the timestamp of a record. Finding that out is slow, and seldom needed. */
+  readonly isClock?: () => boolean;
+  readonly field?: Field | undefined;
+}
+
+interface Comparison {
+  readonly hasBase: boolean;
+  readonly hasResult: boolean;
+  readonly model: ModelSpec;
+}
+
+type Result = { readonly value: OptionalJson };
+
+function allPlaces({ base, siblings }: Conflict, result: Result | undefined, model: ModelSpec) {
+  const comparison = { hasBase: base !== undefined, hasResult: result !== undefined, model };
+  return placesIn({ at: ROOT, steps: [], base, siblings, merged: result?.value }, comparison);
+}
+
+const isJudged = ({ kind }: EditedPlace): boolean => kind !== 'sorted';
+
+/** Without a base, every value on which the siblings differ counts as an edit. Omit `result` if the merge failed. */
+export const editedPlaces = (conflict: Conflict, result?: Result, model: ModelSpec = {}): readonly EditedPlace[] =>
+  withCompetingMoves(withConflictCopies(conflict, allPlaces(conflict, result, model).filter(isJudged)));
+
+/** The locations of the numbers whose changes the merge added up, and of the lists that it sorted unasked. */
+export function findSumsAndSorts(conflict: Conflict, result: Result) {
+  const places = allPlaces(conflict, result, {});
+  return {
+    summed: places.filter(isSummed).map(({ at }) => at),
+    sorted: places.flatMap((place) => (isJudged(place) ? [] : place.at)),
+  };
+}
+
+/** A result that holds a side's whole version in a new place leaves that side's edits for the user to resolve. */
+function withConflictCopies({ siblings }: Conflict, places: readonly EditedPlace[]): readonly EditedPlace[] {
+  const holdsCopy = ({ base, edits, merged }: EditedPlace, side: OptionalJson) =>
+    edits.length === 0 && !isPresent(base) && isObject(side) && textOf(merged).includes(textOf(side));
+  const isSaved = ({ sibling, outcome }: SiblingEdit) =>
+    outcome === 'dropped' && places.some((place) => holdsCopy(place, siblings[sibling]));
+  const saved = places.flatMap(({ edits }) => edits.filter(isSaved));
+
+  return places.map((place) => {
+    if (saved.some(({ sibling }) => holdsCopy(place, siblings[sibling]))) return { ...place, kind: 'copy' };
+    return {
+      ...place,
+      edits: place.edits.map((one) => (saved.includes(one) ? { ...one, outcome: 'unresolved' } : one)),
+    };
+  });
+}
+
+/** The list or map entry that is, or has, an item which a side has moved there from `origin`. */
+function isDestination({ base, steps, edits, kind }: EditedPlace, origin: PlaceStep, side: number): boolean {
+  const { value } = edits.find(({ sibling }) => sibling === side) ?? {};
+  if (base !== undefined || value === undefined || kind !== undefined) return false;
+
+  const step = steps.at(-1);
+  const isItem = step?.id === origin.id && (isList(step.spec) ? isList(origin.spec) : isObject(value));
+  return isItem || (isList(origin.spec) && entriesOf(origin.spec, value).has(origin.id));
+}
+
+/** If all sides took an item from its place, and not to the same one, the result can follow only one of them. */
+function withCompetingMoves(places: readonly EditedPlace[]): readonly EditedPlace[] {
+  const judged = new Map<EditedPlace, EditedPlace>();
+  for (const origin of places) {
+    const { steps, edits } = origin;
+    const step = steps.at(-1);
+    const isTaken = edits.length > 1 && edits.every(({ value, outcome }) => value === undefined && outcome === 'kept');
+    if (step === undefined || !isTaken) continue;
+
+    const targets = edits.map(({ sibling }) => places.find((place) => isDestination(place, step, sibling)));
+    const survivor = targets.find((target) => target?.merged !== undefined);
+    const winner = targets.indexOf(survivor);
+    const deeds = edits.map(({ sibling }, i) => `${sideName(sibling)} ${deedText(origin, targets[i])}`);
+
+    for (const [i, target] of targets.entries()) {
+      if (winner < 0 || target === survivor) continue;
+      const place = target ?? origin;
+      const outcome = place.merged === undefined ? 'dropped' : 'unresolved';
+      const marked = place.edits.map(
+        (one): SiblingEdit => (one.sibling === edits[i]?.sibling ? { ...one, outcome } : one),
+      );
+      const ending = outcome === 'dropped' ? `follows only ${sideName(edits[winner]?.sibling ?? 0)}` : 'has both';
+      judged.set(place, { ...place, edits: marked, moves: `${deeds.join(' and ')}, but the result ${ending}` });
+    }
+  }
+  return places.map((place) => judged.get(place) ?? place);
+}
+
+const deedText = (origin: EditedPlace, target: EditedPlace | undefined): string =>
+  target === undefined ? `removed ${origin.at}` : `moved ${origin.at} to ${target.at.replace(/(?<=.)\[[^[]*\]$/, '')}`;
+
+/**
+ * Like `editedPlaces`, for the values of one field of the data model, in a conflict that has a base. The field says what
+ * identifies a list's items, and which values count as equal.
+ */
+export const editedPlacesOf = (field: Field, { base, siblings }: Conflict, merged: OptionalJson) =>
+  placesIn(
+    { at: ROOT, steps: [], base, siblings, merged, field },
+    { hasBase: true, hasResult: true, model: {} },
+  ).filter(isJudged);
+
+function placesIn(given: Parts, comparison: Comparison): readonly EditedPlace[] {
+  const { at, base, siblings, field } = given;
+  const { hasBase, hasResult } = comparison;
+  const merged = comparableWith([base, ...siblings], given.merged);
+  const parts = { ...given, merged };
+  const inputs = hasBase ? [base, ...siblings] : siblings;
+  if (distinct([...inputs, ...(hasResult ? [merged] : [])]).length === 1) return [];
+
+  const present = [base, ...siblings, merged].filter((value) => value !== undefined);
+  const holders = siblings.filter((value) => value !== undefined).length;
+  // Treat an item as a single edit if it was removed, or if only one sibling added it and the merge left it alone.
+  const isAddition = holders === 0 || (holders === 1 && (at === ROOT || distinct(present).length < 2));
+  const isWhole = (base === undefined ? isAddition : holders < siblings.length) || (hasResult && merged === undefined);
+  const names = given.steps.map(({ id }) => id);
+  const isTuple =
+    base !== undefined &&
+    replacedIndex(present) !== undefined &&
+    (field ?? declaredSpec(comparison.model, names)) === undefined;
+  const spec = isWhole || isTuple ? undefined : inferContainerSpec(present, merged, field);
+  if (spec === undefined) return [wholePlace(parts, comparison)];
+
+  return [...entryPlaces(parts, spec, comparison), ...orderPlace(parts, spec, comparison)];
+}
+
+/** For equally long lists of numbers, such as a page and a page count: the only index at which they differ. */
+export function replacedIndex(values: readonly OptionalJson[]): number | undefined {
+  const [first] = values;
+  if (!isArray(first) || first.length < 2 || !values.every(isArray)) return undefined;
+  if (!values.every((list) => list.length === first.length && list.every(Number.isFinite))) return undefined;
+
+  const indexes = [...first.keys()].filter((i) => values.some((list) => list[i] !== first[i]));
+  return indexes.length === 1 ? indexes[0] : undefined;
+}
+
+/** A word for a value's type, with its article. */
+export function typeName(value: Json): string {
+  const tag = tagOf(value);
+  if (tag !== undefined) return tag === 'Number' ? 'a number' : `a ${tag}`;
+  if (value === null) return 'null';
+  if (isArray(value)) return 'a list';
+  return isObject(value) ? 'an object' : `a ${typeof value}`;
+}
+
+/** Compares the values at a location as wholes. */
+function wholePlace(
+  { at, steps, base, siblings, merged, isClock, field }: Parts,
+  { hasBase, hasResult, model }: Comparison,
+): EditedPlace {
+  const isEdit = (value: OptionalJson) =>
+    hasBase ? textOf(value) !== textOf(base) : distinct(siblings).length > 1 && (value !== undefined || at === ROOT);
+  const edited = [...siblings.entries()].filter(([, value]) => isEdit(value));
+  const values = edited.map(([, value]) => value);
+
+  const types = [base, ...siblings].flatMap((value) => (value === undefined ? [] : typeName(value)));
+  const isRetyped = isPresent(merged) && types.length > 0 && !types.includes(typeName(merged));
+  // A record's timestamp covers all of its edits, so the later one stands for both.
+  const hasLatestTime =
+    isTimestampValue(toPlain(merged)) && isClock?.() && values.some((value) => textOf(value) === textOf(merged));
+  const isUnresolved = typeof merged === 'string' && hasNewMarkers([base, ...siblings].map(String), merged);
+  const found = edited.length > 0 ? textChangesAt({ at, base, siblings, merged }) : undefined;
+  const text = found && isUnresolved ? withMarkers(found, merged) : found;
+  const sum = missedSum(model, { steps, base, merged }, values);
+  const outcomeOf = (value: OptionalJson, sibling: number): EditOutcome => {
+    if (field !== undefined && value !== undefined && isEquivalent(field, value, merged)) return 'kept';
+    if (isRetyped) return 'dropped';
+    if (sum !== undefined) return siblings.indexOf(merged) === sibling ? 'kept' : 'dropped';
+    if (isUnresolved && !text?.changes.some((one) => one.sibling === sibling && one.loss)) return 'unresolved';
+    if (text !== undefined && typeof merged === 'string') return textOutcomeOf(text, sibling, String(value), merged);
+    return hasLatestTime && isLaterTime(merged, value) ? 'combined' : editOutcomeOf(base, value, values, merged);
+  };
+
+  const edits = edited.map(([sibling, value]) => ({
+    sibling,
+    value,
+    outcome: hasResult ? outcomeOf(value, sibling) : undefined,
+  }));
+  return {
+    at,
+    steps,
+    base: edits.length === 0 ? siblings[0] : base,
+    edits,
+    merged,
+    ...(isRetyped && { kind: 'retyped' }),
+    ...(text && { text }),
+    ...(sum !== undefined && { sum }),
+  };
+}
+
+/** The value that a declared counter must have, if the result has another. None is required below its minimum. */
+function missedSum(model: ModelSpec, place: Pick<Parts, 'steps' | 'base' | 'merged'>, edits: readonly OptionalJson[]) {
+  const { steps, base, merged } = place;
+  const names = steps.map(({ id }) => id);
+  const { type, min = -Infinity } = declaredSpec(model, names) ?? {};
+  if (type !== 'counter' || ![base ?? edits[0], merged, ...edits].every(Number.isFinite)) return undefined;
+
+  const sum = sumOfEdits(base, edits);
+  return sum >= min && Math.abs(Number(merged) - sum) > (model.tolerance ?? SUM_TOLERANCE) ? sum : undefined;
+}
+
+/** A field with one line of at most this many words, such as a title, is usually replaced whole. */
+const MAX_TITLE_WORDS = 5;
+
+/** Returns undefined unless all versions are text that people edit in parts. */
+function textChangesAt({ at, base, siblings, merged }: Omit<Parts, 'steps'>): TextChanges | undefined {
+  const texts = [base, ...siblings].filter((value) => typeof value === 'string');
+  if (texts.length <= siblings.length) return undefined;
+
+  const [ancestor = '', ...sides] = texts;
+  // A tag of markup begins a word, and a word of a script without spaces has about two characters.
+  const wordCount = ancestor.trim().split(/\s+|(?=<)/).length + (ancestor.match(UNSPACED)?.length ?? 0) / 2;
+  const isText = texts.some((one) => one.includes('\n')) || wordCount > (at === ROOT ? 1 : MAX_TITLE_WORDS);
+  if (!isText || texts.some(isTimestampValue)) return undefined;
+  return findTextChanges(ancestor, sides, typeof merged === 'string' ? merged : undefined);
+}
+
+function textOutcomeOf(text: TextChanges, side: number, value: string, merged: string): EditOutcome {
+  const { changes, isCombined, repeatedInsertion } = text;
+  const own = changes.filter(({ sibling }) => sibling === side);
+  if (own.length === 0 || withoutFinalNewline(value) === withoutFinalNewline(merged)) return 'kept';
+  if (isCombined) return 'combined';
+  if (own.some(({ loss }) => loss !== undefined)) return 'dropped';
+
+  // The result is already known to be wrong, so an edit whose words it has needs no further doubt.
+  const isShown = own.every(({ newPhrase }) => newPhrase !== undefined && merged.includes(newPhrase));
+  const isWrong = repeatedInsertion !== undefined || changes.some(({ loss }) => loss !== undefined);
+  return isShown && isWrong ? 'kept' : 'unknown';
+}
+
+function entryPlaces({ at, steps, base, siblings, merged, field }: Parts, spec: FieldSpec, comparison: Comparison) {
+  const old = entriesOf(spec, contentOf(base));
+  const sides = siblings.map((side) => entriesOf(spec, contentOf(side)));
+  const now = entriesOf(spec, contentOf(merged));
+  const ids = new Set([old, ...sides, now].flatMap((one) => [...one.keys()]));
+  let clocks: readonly Clock[] | undefined;
+  const clockName = () => {
+    clocks ??= spec.type === 'record' ? findClocks([plainConflict({ base, siblings })]) : [];
+    return clocks[0]?.isLikely ? clocks[0].path : undefined;
+  };
+  const tag = tagOf(siblings.find(isPresent));
+  const repeated = repeatedIds(spec, merged);
+
+  return [...ids].flatMap((id): readonly EditedPlace[] => {
+    const place = {
+      at: entryLocation(spec, at, id),
+      steps: [...steps, { spec, tag, id }],
+      base: old.get(id),
+    };
+    const values = sides.map((side) => side.get(id));
+    const isClock = () => clockName() === id;
+    // An item's type cannot say that its absence does not matter.
+    const child = field && (now.has(id) ? entryField(field, id) : field.children.get(id));
+    if (!isArray(merged) || !repeated.includes(id))
+      return placesIn({ ...place, siblings: values, merged: now.get(id), isClock, field: child }, comparison);
+
+    const copies = merged.filter((item) => itemId(spec, item) === id);
+    const edits = values.flatMap((value, sibling): SiblingEdit[] => {
+      const outcome = copies.map(textOf).includes(textOf(value)) ? 'kept' : 'dropped';
+      return textOf(value) === textOf(place.base) ? [] : [{ sibling, value, outcome }];
+    });
+    return [{ ...place, edits, merged: copies, kind: 'duplicated' }];
+  });
+}
+
+/** Reports the order of a list's items if a sibling moved one, or if the result contradicts a sibling's order. */
+function orderPlace({ at, steps, base, siblings, merged }: Parts, spec: FieldSpec, { hasResult }: Comparison) {
+  if (!siblings.some(isArray)) return [];
+
+  const old = entriesOf(spec, base);
+  const sides = siblings.map((side) => entriesOf(spec, side));
+  const now = entriesOf(spec, merged);
+  const itemOrder = (one: ReadonlyMap<string, Json> = old): Json => [...one.keys()].map(parseId);
+
+  const movers = sides.filter((side) => !inSameOrder(old, side));
+  const edits = movers.map((side): SiblingEdit => {
+    const isReplaced = [old, ...movers].some((other) => inSameOrder(other, now));
+    const outcome = inSameOrder(side, now) ? 'kept' : isReplaced ? 'dropped' : 'unknown';
+    return { sibling: sides.indexOf(side), value: itemOrder(side), outcome: hasResult ? outcome : undefined };
+  });
+  const contradicted = sides.find((side) => !inSameOrder(side, now));
+  if (edits.length === 0 && contradicted === undefined) return [];
+  // Sorting is the usual way to give a set the same order on every device.
+  if (edits.length === 0 && isAscending([...now.keys()]))
+    return [{ at, steps, base, edits, merged, kind: 'sorted' } as const];
+
+  const before = itemOrder(edits.length === 0 ? contradicted : old);
+  const place = at === ROOT ? 'order' : `order of ${at}`;
+  return [{ at: place, steps, base: before, edits, merged: itemOrder(now), kind: 'order', list: spec } as const];
+}
+
+/** The id of a repeated item, or of one with several key fields, is not JSON text. */
+export const parseId = (id: string): Json => (tryParseJson(id) === undefined ? id : JSON.parse(id));
+
+/** `ids` are JSON texts. */
+function isAscending(ids: readonly string[]): boolean {
+  const isSorted = (keys: readonly (string | number)[]) => keys.every((key, i) => (keys[i - 1] ?? key) <= key);
+  return isSorted(ids) || isSorted(ids.map((id) => id.toLowerCase())) || isSorted(ids.map(Number));
+}
+
+export const valueAt = (value: OptionalJson, steps: readonly PlaceStep[]): OptionalJson =>
+  steps.reduce((part, { spec, id }) => entriesOf(spec, contentOf(part)).get(id), value);
+
+/** True if the result has nothing of the edit. */
+export function isLost({ base, edits, merged }: EditedPlace, { value = null, outcome }: SiblingEdit): boolean {
+  const values = edits.map((edit) => edit.value);
+  return outcome === 'dropped' || (outcome === 'unknown' && !hasTraceOf(value, merged ?? null, base, values));
+}
+
+/** True if the result has lost an edit at this place, or changes a value that no side edited. */
+export const showsLoss = (place: EditedPlace): boolean =>
+  (place.edits.length === 0 && place.kind !== 'order') || place.edits.some((edit) => isLost(place, edit));
+
+/** An undefined property counts as absent, and a Date as its text, unless an input has such a value too. */
+function comparableWith(inputs: readonly OptionalJson[], returned: OptionalJson): OptionalJson {
+  const tag = tagOf(returned);
+  if (inputs.some((one) => tagOf(one) === tag)) return returned;
+  if (tag === 'undefined') return undefined;
+  return (tag === 'Date' && inputs.find((one) => one === toPlain(returned))) || returned;
+}
+
+const isLaterTime = (merged: OptionalJson, value: OptionalJson): boolean =>
+  isTimestampValue(toPlain(merged)) && compareFieldValues({ type: 'timestamp' }, toPlain(merged), toPlain(value)) > 0;
+
+/** Infers how to match up the entries of these values. Returns undefined if they can only be compared whole. */
+export function inferContainerSpec(
+  values: readonly Json[],
+  merged: OptionalJson,
+  field?: Field,
+): FieldSpec | undefined {
+  if (values.every((one) => tagOf(one) === 'Set')) return { type: 'set' };
+  if (values.every((one) => tagOf(one) === 'Map')) return { type: 'record' };
+  if (values.some(tagOf)) return undefined;
+
+  if (values.every(isObject)) return { type: 'record' };
+  if (!values.every(isArray)) return undefined;
+  if (field !== undefined && isList(field.spec)) return field.spec;
+
+  // The result may have duplicated items, so it has no say in what identifies one, unless that is only a guess.
+  const inputs = merged === undefined ? values : values.slice(0, -1);
+  const [id] = findItemKeyFields(inputs).filter(NAMES.id);
+  const [key] = id === undefined ? findItemKeyFields(values.map(distinct)) : [id];
+  if (key !== undefined) return { type: 'keyed-list', key };
+  return inputs.every((list) => distinct(list).length === list.length) ? { type: 'set' } : undefined;
+}
+
+/** `edits` holds the values of all siblings that changed this location, including `value`. */
+function editOutcomeOf(
+  base: OptionalJson,
+  value: OptionalJson,
+  edits: readonly OptionalJson[],
+  merged: OptionalJson,
+): EditOutcome {
+  if (textOf(merged) === textOf(value)) return 'kept';
+  if (!isPresent(merged) || value === undefined || merged === '') return 'dropped';
+  if (edits.length > 1 && isSumOf(base, edits, merged)) return 'combined';
+  if ([base, ...edits].some((one) => textOf(one) === textOf(merged))) return 'dropped';
+
+  const texts = edits.filter((edit) => typeof edit === 'string');
+  if (typeof merged !== 'string' || texts.length < Math.max(2, edits.length)) return 'unknown';
+  const before = typeof base === 'string' ? base : '';
+  const isCombined = combinesEdits(before, texts, merged) || findTextChanges(before, texts, merged).isCombined;
+  return isCombined || joinsTexts(texts, merged) ? 'combined' : 'unknown';
+}
+
+const SUM_TOLERANCE = 1e-9;
+
+/** The value of a counter after all of the edits. A missing base is 0. */
+export const sumOfEdits = (base: OptionalJson, edits: readonly OptionalJson[]): number =>
+  edits.reduce<number>((total, one) => total + Number(one) - Number(base ?? 0), Number(base ?? 0));
+
+/** True if the result adds up the sides' changes to a number. */
+export const isSummed = ({ edits, merged }: EditedPlace): boolean =>
+  typeof merged === 'number' && edits.length > 1 && edits.every(({ outcome }) => outcome === 'combined');
+
+const isSumOf = (base: OptionalJson, edits: readonly OptionalJson[], merged: Json): boolean =>
+  [base ?? 0, ...edits, merged].every((one) => typeof one === 'number') &&
+  Math.abs(Number(merged) - sumOfEdits(base, edits)) < SUM_TOLERANCE;
+
+/** For an `unknown` outcome: tells a value that may include the edit from one that replaces it, such as 0 or "conflict". */
+function hasTraceOf(value: Json, merged: Json, base: OptionalJson, edits: readonly OptionalJson[]): boolean {
+  if (tagOf(merged) || tagOf(value)) return edits.length > 1 && isLaterTime(merged, value);
+  if (typeof merged === 'object')
+    return typeof value === 'object' ? Object.keys(merged ?? {}).length > 0 : textOf(merged).includes(textOf(value));
+  if (typeof merged === 'number')
+    return edits.length > 1 && merged >= Math.min(sumOfEdits(base, edits), ...edits.map(Number));
+  if (isTimestampValue(merged)) return edits.length > 1;
+  if (typeof merged !== 'string' || typeof value !== 'string' || merged === '') return false;
+  if (/\s/.test(merged)) return containsEdit(String(base ?? ''), value, merged);
+  return edits.length > 1 && (merged.includes(value) || isInterleaving(merged, edits.join('')));
+}

@@ -1,0 +1,70 @@
+// Recognises arrays and objects that are stored as JSON text, so that the checker edits their content, not their text.
+
+import { tryParseJson } from '../../base/text/json-text';
+import type { Json } from '../../protocol/value';
+import type { OptionalJson } from '../../protocol/versions/three-way';
+import { type Conflict, isArray, isObject, ROOT } from './field';
+import type { ModelSpec } from './model-spec';
+
+/** Replaces values, but nothing inside a replaced one. An array's items have its name followed by `[]`. */
+function mapByName(value: OptionalJson, replace: (part: Json, name: string) => Json): OptionalJson {
+  const visit = (part: Json, name: string): Json => {
+    const replaced = replace(part, name);
+    if (replaced !== part) return replaced;
+    if (isArray(part)) return part.map((item) => visit(item, `${name}[]`));
+    return isObject(part) ? Object.fromEntries(Object.entries(part).map(([key, one]) => [key, visit(one, key)])) : part;
+  };
+  return value === undefined ? undefined : visit(value, ROOT);
+}
+
+function parseContainer(text: Json): Json {
+  const mayBeContainer = typeof text === 'string' && /^\s*[[{]/.test(text);
+  return (mayBeContainer && (tryParseJson(text) as OptionalJson)) || text;
+}
+
+export interface JsonStrings {
+  /** The fields' names, as `mapByName` gives them. */
+  readonly names: readonly string[];
+  parse(value: OptionalJson): OptionalJson;
+  print(value: OptionalJson): OptionalJson;
+}
+
+/** A module may parse JSON text in a helper, but a function in the sandbox has all of its sources here. */
+export const mentionsJsonParse = (...sources: readonly (string | undefined)[]): boolean =>
+  sources.some((text) => text?.includes('JSON.parse'));
+
+/** Finds the fields that always hold JSON text. The user's own edits, invariant or `text` type keep it as text. */
+export function findJsonStrings({ base, siblings }: Conflict, model: ModelSpec): JsonStrings | undefined {
+  const { fields = {}, edits, invariant } = model;
+  const indents = new Map<string, string>();
+  const plain = new Set(
+    Object.entries(fields).flatMap(([path, spec]) =>
+      (typeof spec === 'string' ? spec : spec.type) === 'text' ? path.split('.').slice(-1) : [],
+    ),
+  );
+  for (const value of edits || invariant ? [] : [base, ...siblings])
+    mapByName(value, (part, name) => {
+      if (parseContainer(part) !== part)
+        indents.set(name, indents.get(name) || (/\n([ \t]+)/.exec(String(part))?.[1] ?? ''));
+      else if (part !== null) plain.add(name);
+      return part;
+    });
+  for (const name of plain) indents.delete(name);
+  if (indents.size === 0) return undefined;
+  return {
+    names: [...indents.keys()],
+    parse: (value) => mapByName(value, (part, name) => (indents.has(name) ? parseContainer(part) : part)),
+    print: (value) =>
+      mapByName(value, (part, name) =>
+        indents.has(name) && part && typeof part === 'object'
+          ? JSON.stringify(part, undefined, indents.get(name))
+          : part,
+      ),
+  };
+}
+
+export const mapConflict = <T extends Conflict>(conflict: T, map = (value: OptionalJson) => value): T => ({
+  ...conflict,
+  base: map(conflict.base),
+  siblings: conflict.siblings.map(map),
+});

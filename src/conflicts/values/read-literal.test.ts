@@ -1,0 +1,68 @@
+// biome-ignore-all lint/style/noRestrictedGlobals: the dates are test data
+import { inspect } from 'node:util';
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { decodeValue, encodeValue } from '../../sandbox/value-codec';
+import { indentedLiteral } from '../model/tagged';
+import { differenceText, findDifferences } from './differences';
+import { readLiteral } from './read-literal';
+
+const read = (text: string) => readLiteral(text, 'local');
+
+it('any value is read back from Node’s console output, from its literal and from its tagged JSON', () => {
+  const values = fc.anything({
+    withDate: true,
+    withMap: true,
+    withSet: true,
+    withBigInt: true,
+    withNullPrototype: true,
+    stringUnit: 'binary-ascii',
+    maxDepth: 3,
+  });
+  const isReadBack = (value: unknown) => {
+    const tagged = JSON.stringify(encodeValue(value));
+    expect(JSON.stringify(read(inspect(value, { depth: null })))).toBe(tagged);
+    expect(JSON.stringify(read(indentedLiteral(encodeValue(value))))).toBe(tagged);
+    expect(JSON.stringify(encodeValue(decodeValue(JSON.parse(tagged))))).toBe(tagged);
+  };
+  fc.assert(fc.property(values, isReadBack), { seed: 1, numRuns: 300 });
+});
+
+it.each([
+  ["\uFEFF{ a: 1_000, /* b */ 'c': [.5,], // d\r\n};", { a: 1000, c: [0.5] }],
+  ["Note { text: 'a\\n' +\n 'b' }", { text: 'a\nb' }],
+  ['[new Date(2026, 2, 1), new Date("2026-03-01T00:00")]', [new Date('2026-03-01'), new Date('2026-03-01')]],
+  ['new Map<number, Set<string>>([[1, new Set()]])', new Map([[1, new Set()]])],
+])('%j is read as data', (text, value) => {
+  expect(decodeValue(read(text))).toEqual(value);
+});
+
+it.each([
+  ['', 'empty'],
+  ['```json\n1\n```', 'Markdown code fence'],
+  ['{ a: [Object] }', 'console.dir'],
+  ['[ 1, ... 20 more items ]', 'console.dir'],
+  ['{ a: 1\n b: 2 }', 'line 2, column 2: expected "," or "}"'],
+  ['{ a: 1, a: 2 }', 'appears twice'],
+  ['{ id: 12345678901234567891 }', 'precision'],
+  ['{ at: new Date() }', 'give the Date a time'],
+  ['{ a: compute() }', 'code belongs in the call'],
+  ['['.repeat(70), 'nested more than'],
+])('%j is rejected with its cause', (text, message) => {
+  expect(() => read(text)).toThrow(message);
+});
+
+it.each([
+  ['{ a: new Set([1, 2]), b: NaN }', '{ b: NaN, a: new Set([2, 1]) }', []],
+  ['{ a: [1, 2] }', '{ a: [1] }', ['a[1] is missing, but should be 2']],
+  ['{}', '{ a: undefined }', ['a is present with the value undefined, but should be missing']],
+  ['{ a: new Set([1]) }', '{ a: [1] }', ['a is [1], but should be new Set([1])']],
+  ['{ a: Map { 1 => { n: 1 } } }', '{ a: Map { 1 => { n: 2 } } }', ['a[1].n is 2, but should be 1']],
+])('expecting %s and getting %s differs by path', (expected, actual, texts) => {
+  expect(findDifferences(read(expected), read(actual)).map(differenceText)).toEqual(texts);
+});
+
+it('a text is printed as lines, and read back unchanged', () => {
+  const value = { body: `a \`b\` \${c} \\n "d"\r\n\tand a long second line\n` };
+  expect([indentedLiteral(value).split('\n').length, read(indentedLiteral(value))]).toEqual([5, value]);
+});
