@@ -3,8 +3,8 @@
 import { LabError } from '../base/lab-error';
 import { countOf } from '../base/text/count-of';
 import { readLiteral } from '../conflicts/values/read-literal';
-import { type ConflictExport, readConflictExport } from '../interop/data/database-export';
-import { rejectAttachments } from '../interop/data/multipart';
+import { type ConflictExport, readConflictExport, withoutHttpHeaders } from '../interop/data/database-export';
+import { rejectBinaryResponse } from '../interop/data/multipart';
 import { openDatabase } from './couchdb-client';
 import { scanDatabase } from './couchdb-scan';
 import { readText } from './files';
@@ -21,9 +21,11 @@ export function rejectAddresses(paths: readonly string[]): void {
 export function conflictFileReader(path: string, encoding: string | undefined): () => Promise<ConflictSource> {
   let last: { readonly text: string; readonly source: ConflictSource } | undefined;
   return async () => {
-    const text = await readText(path, encoding, rejectAttachments);
+    const text = await readText(path, encoding, rejectBinaryResponse);
     if (last?.text !== text) {
       const exported = readConflictExport(text, path);
+      if (exported === undefined && withoutHttpHeaders(text) !== text)
+        throw new LabError('bad-data', `${path} cannot be judged: it has one value, so it shows no conflict.`);
       last = { text, source: exported ? { exported } : { file: readLiteral(text, path) } };
     }
     return last.source;

@@ -52,7 +52,7 @@ async function differingSteps({ script, observed }: Scenario, settings: object =
 
     const matches = ({ ok, values }: RiakResponse): boolean =>
       ok === (result.outcome === 'ok') &&
-      (values === undefined || isDeepStrictEqual(values, result.siblings.toSorted()));
+      (values === undefined || isDeepStrictEqual(values, result.siblings?.toSorted()));
     return observed.find(({ step }) => step === index)?.riak.some(matches) ? [] : index;
   });
 }

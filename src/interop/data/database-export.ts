@@ -7,8 +7,9 @@ import { readLiteral } from '../../conflicts/values/read-literal';
 import { COUCHDB_FORMAT, findCouchDbConflicts, parseCouchDbExport } from './couchdb';
 import { checkFileSize, type DataFile, rejectData, type StoredConflict } from './data-file';
 import { parseDynamoDbExport } from './dynamodb';
+import { hasFurtherResponse, parseHttpResponse, startsLikeHttpResponse, withoutCurlProgress } from './http-response';
 import { type JsonDocuments, parseJsonDocuments } from './json-documents';
-import { parseMultipartResponse, startsLikeHttpResponse } from './multipart';
+import { parseSiblingsResponse } from './multipart';
 import { isObject } from './records';
 
 /** Matches a CouchDB revision or a typed DynamoDB attribute. Text without either need not be parsed. */
@@ -17,10 +18,18 @@ const MARKER = /"_rev"\s*:|\{\s*"[SNB]"\s*:\s*"/;
 const LITERAL_MARKER = /[{,]\s*_?rev: ?['"]\d+-/;
 /** Matches the responses of CouchDB that may have no document. */
 const RESPONSE_MARKER = /"(last_seq|total_rows|bookmark|error)"\s*:/;
-const HTTP_HEADERS = /^\s*(?:HTTP\/[\d.]+ \d{3}.*(?:\r\n|\r|\n)(?:[\w-]+:.*(?:\r\n|\r|\n))*\s*)+(?=[[{])/;
 
-/** Removes what `curl -i` prints before a JSON body. */
-export const withoutHttpHeaders = (text: string): string => text.replace(HTTP_HEADERS, '');
+/** Removes what curl prints around a JSON body. Returns any other text unchanged. */
+export function withoutHttpHeaders(text: string): string {
+  if (!startsLikeHttpResponse(text)) return text;
+
+  const transcript = withoutCurlProgress(text);
+  const response = parseHttpResponse(transcript);
+  if (response !== undefined && hasFurtherResponse(response)) return text;
+
+  const body = (response?.body ?? transcript).trimStart();
+  return /^[[{]/.test(body) ? body : text;
+}
 
 /** Parses JSON, JSON Lines or a console's output, after any HTTP headers. Throws LabError `bad-data`. */
 export function parseResponseBody(text: string, mayBeLiteral = LITERAL_MARKER.test(text)): JsonDocuments {
@@ -40,8 +49,10 @@ const mayHaveDocuments = (body: string): boolean =>
 
 /** `fileName` serves as the key of a Riak response that does not show its URL. Throws LabError `bad-data`. */
 export function detectDatabaseExport(text: string, fileName = 'siblings'): DataFile | undefined {
+  const file = startsLikeHttpResponse(text) ? parseSiblingsResponse(text, fileName) : undefined;
+  if (file !== undefined) return file;
+
   const body = withoutHttpHeaders(text);
-  if (startsLikeHttpResponse(body)) return parseMultipartResponse(body, fileName);
   if (!mayHaveDocuments(body)) return undefined;
 
   const json = parseResponseBody(body);

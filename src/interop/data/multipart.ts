@@ -1,44 +1,158 @@
-// Imports a multipart/mixed HTTP response from Riak or from CouchDB's open_revs as siblings. MIME libraries do not work
-// here: they need CRLF and the boundary parameter, and a body pasted from a terminal has neither.
+// Imports an HTTP response from Riak or from CouchDB's open_revs as siblings. MIME libraries do not work here: they
+// need CRLF and the boundary parameter, and a multipart body pasted from a terminal has neither.
 import type { Json } from '../../protocol/value';
 import { parseCouchDbExport } from './couchdb';
 import { type DataFile, MAX_ENTRIES, rejectData, rejectTooManyEntries } from './data-file';
 import { fixedLayoutFile } from './entries';
+import {
+  type HttpResponse,
+  hasFurtherResponse,
+  headerValue,
+  parseHttpResponse,
+  startsLikeHttpResponse,
+  withoutCurlProgress,
+} from './http-response';
 import { tryParseExactJson } from './json-documents';
 
 const SAMPLE_CHARACTERS = 10_000;
-/** Matches the start of a multipart body, an HTTP request or response, or a curl transcript. */
-const RESPONSE_START = /^\s*(?:--|HTTP\/|[<>*$] |curl |Siblings:|GET \S+ HTTP\/\d)/;
 const FIRST_PART = /^(--\S+)[ \t]*(?:\r\n|\r|\n)(?:[\w-]+:.*(?:\r\n|\r|\n))*?content-type:/im;
+const TEXT_TYPE = /^text\/|json|xml|urlencoded|charset=/i;
+/** Matches a control character other than white space, or a byte that could not be decoded. */
+const NOT_TEXT = /[^\P{Cc}\s]|\ufffd/u;
+const CURL_OPTIONS = 'curl -i -H "Accept: multipart/mixed, */*;q=0.5"';
 
-export const startsLikeHttpResponse = (text: string): boolean => RESPONSE_START.test(text);
+const STATUS_ADVICE: Readonly<Record<string, string>> = {
+  404: 'the key was deleted or never written, or the URL is wrong',
+  406: `Riak sends this if only multipart is accepted and the key has no siblings, so fetch it with ${CURL_OPTIONS}`,
+};
 
-/** Throws LabError `bad-data` for CouchDB's leaves with their attachments, whose bytes are usually not text. */
-export function rejectAttachments(content: Uint8Array | string): void {
-  const decode = (end?: number) =>
-    typeof content === 'string' ? content.slice(0, end) : new TextDecoder().decode(content.subarray(0, end));
-  if (startsLikeHttpResponse(decode(SAMPLE_CHARACTERS)) && /^content-type: multipart\/related/im.test(decode()))
+/** A part of a multipart response, or the whole of a response with one value. */
+interface RawPart {
+  readonly location: string;
+  readonly headers: string;
+  /** Undefined if no blank line follows the headers. */
+  readonly body: string | undefined;
+}
+
+/** Throws LabError `bad-data` for a response with binary values, which no choice of encoding would make readable. */
+export function rejectBinaryResponse(bytes: Uint8Array): void {
+  const decode = (end?: number) => new TextDecoder().decode(bytes.subarray(0, end));
+  if (!startsLikeHttpResponse(decode(SAMPLE_CHARACTERS))) return;
+
+  const text = withoutCurlProgress(decode());
+  rejectAttachments(text);
+  const response = parseHttpResponse(text);
+  const parts = response && isRiakValue(response) ? [wholeBody(response)] : splitMultipart(text)?.parts;
+  for (const part of parts ?? []) rejectBinaryPart(part);
+}
+
+function rejectAttachments(text: string): void {
+  if (startsLikeHttpResponse(text) && /^content-type: multipart\/related/im.test(text))
     rejectData('it includes attachments: fetch the leaves with the header “Accept: application/json”');
 }
 
-/** Parses a multipart response; returns undefined if the text is not one. Throws LabError `bad-data`. */
-export function parseMultipartResponse(text: string, fileName: string): DataFile | undefined {
-  rejectAttachments(text);
-  const sample = text.slice(0, SAMPLE_CHARACTERS);
-  const boundary = FIRST_PART.exec(sample)?.[1];
-  if (boundary === undefined) {
-    if (!/^Siblings:\s+\w+\s*$/m.test(sample)) return undefined;
-    return rejectData('it lists only the vtags of Riak siblings: fetch their values with “Accept: multipart/mixed”');
+/** The headers alone do not decide: clients store text as octet-stream, and `curl --compressed` decompresses a body. */
+function rejectBinaryPart({ location, headers, body = '' }: RawPart): void {
+  if (!NOT_TEXT.test(body)) return;
+
+  const limit = 'only text and JSON values can be read';
+  const compression = headerValue(headers, 'content-encoding') ?? '';
+  if (/gzip|deflate|compress|br|zstd/i.test(compression))
+    rejectData(`${location} is compressed with ${compression}: ${limit}`);
+
+  const type = headerValue(headers, 'content-type') ?? 'text/plain';
+  if (!TEXT_TYPE.test(type) || body.includes('\0')) rejectData(`${location} is binary (stored as ${type}): ${limit}`);
+}
+
+/**
+ * Parses a multipart response, or Riak's response for a key with one value. Returns undefined if the text is neither.
+ * Throws LabError `bad-data`, also for a response with an error status.
+ */
+export function parseSiblingsResponse(saved: string, fileName: string): DataFile | undefined {
+  rejectAttachments(saved);
+  const text = withoutCurlProgress(saved);
+  const response = parseHttpResponse(text);
+  if (response && isRiakValue(response))
+    return riakPartsToDataFile([parseSingleValue(response)], response.preamble, fileName);
+
+  const multipart = splitMultipart(text);
+  if (multipart !== undefined) return parseMultipart(multipart, fileName);
+
+  if (/^Siblings:\s+\w+\s*$/m.test(text.slice(0, SAMPLE_CHARACTERS)))
+    return rejectData(`it lists only the vtags of Riak siblings: fetch their values with ${CURL_OPTIONS}`);
+  if (response !== undefined) rejectUnusableResponse(response);
+  return undefined;
+}
+
+function rejectUnusableResponse(response: HttpResponse): void {
+  const { status, body } = response;
+  if (hasFurtherResponse(response)) rejectData('it contains several HTTP responses: import one at a time');
+
+  if (/^[45]/.test(status)) {
+    const reason = /^[^<\s].{0,200}/.exec(body.trim())?.[0] ?? 'it has no value';
+    rejectData(`it is an error response (${status}): ${STATUS_ADVICE[status.slice(0, 3)] ?? reason}`);
   }
+  if (body.trim() === '') rejectData(`it has only the headers of a response (${status}): save it with curl -i`);
+}
+
+const isRiakValue = (response: HttpResponse): boolean =>
+  response.status.startsWith('200') &&
+  headerValue(response.headers, 'x-riak-vclock') !== undefined &&
+  !headerValue(response.headers, 'content-type')?.startsWith('multipart/') &&
+  !hasFurtherResponse(response);
+
+const wholeBody = ({ headers, body }: HttpResponse): RawPart => ({ location: 'the body', headers, body });
+
+/** No boundary ends a single value, so only its Content-Length shows that an editor or a terminal has changed it. */
+function parseSingleValue(response: HttpResponse): Part {
+  const { headers, body } = response;
+  const part = parsePart(wholeBody(response));
+  const length = headerValue(headers, 'content-length');
+  if (part.value !== body || length === undefined || headerValue(headers, 'content-encoding')) return part;
+
+  const sizeOf = (text: string): number => new TextEncoder().encode(text).length;
+  const value = [body, body.replace(/\r?\n$/, ''), body.trimEnd()].find((text) => sizeOf(text) === Number(length));
+  if (value !== undefined) return { ...part, value };
+  // In an encoding such as Latin-1, each character was one byte.
+  if (body.length === Number(length)) return part;
+
+  return rejectData(
+    `its body has ${sizeOf(body)} bytes, but its Content-Length is ${length}: save the response again with curl -i -o FILE`,
+  );
+}
+
+interface Multipart {
+  readonly boundary: string;
+  readonly preamble: string;
+  readonly parts: readonly RawPart[];
+  /** The text after the last boundary. */
+  readonly end: string;
+}
+
+function splitMultipart(text: string): Multipart | undefined {
+  const boundary = FIRST_PART.exec(text.slice(0, SAMPLE_CHARACTERS))?.[1];
+  if (boundary === undefined) return undefined;
+
   const delimiter = new RegExp(String.raw`(?:^|\r\n|\r|\n)${boundary.replace(/\W/g, '\\$&')}(?=\s|--)`);
   const [preamble = '', ...sections] = text.split(delimiter);
   const end = sections.pop() ?? '';
-  if (!end.startsWith('--')) return rejectData(`the multipart response is truncated: “${boundary}--” is missing`);
-  if (FIRST_PART.test(end.slice(0, SAMPLE_CHARACTERS)) || sections.some((section) => section.startsWith('--')))
-    return rejectData('it contains several multipart responses: import one at a time');
   if (sections.length > MAX_ENTRIES) return rejectTooManyEntries('parts');
-  const parts = sections.map((section, i) => parsePart(section, `part ${i + 1}`));
-  return parseCouchDbExport({ documents: parts, notes: [] }) ?? riakPartsToDataFile(parts, preamble, fileName);
+
+  const parts = sections.map((section, i): RawPart => {
+    const gap = /\r?\n[ \t]*\r?\n|\r\r/.exec(section);
+    const body = gap === null ? undefined : section.slice(gap.index + gap[0].length);
+    return { location: `part ${i + 1}`, headers: section.slice(0, gap?.index), body };
+  });
+  return { boundary, preamble, parts, end };
+}
+
+function parseMultipart({ boundary, preamble, parts, end }: Multipart, fileName: string): DataFile {
+  if (!end.startsWith('--')) return rejectData(`the multipart response is truncated: “${boundary}--” is missing`);
+  if (FIRST_PART.test(end.slice(0, SAMPLE_CHARACTERS)) || parts.some(({ headers }) => headers.startsWith('--')))
+    return rejectData('it contains several multipart responses: import one at a time');
+
+  const documents = parts.map(parsePart);
+  return parseCouchDbExport({ documents, notes: [] }) ?? riakPartsToDataFile(documents, preamble, fileName);
 }
 
 interface Part {
@@ -49,17 +163,18 @@ interface Part {
   readonly isBadJson: boolean;
 }
 
-function parsePart(section: string, location: string): Part {
-  const gap = /\r?\n[ \t]*\r?\n|\r\r/.exec(section);
-  const headers = section.slice(0, gap?.index);
-  const body = gap === null ? '' : section.slice(gap.index + gap[0].length);
+function parsePart(part: RawPart): Part {
+  const { location, headers, body = '' } = part;
   if (/^content-type:\s*multipart\//im.test(headers))
     return rejectData(
       `${location} is itself a multipart response, as in a Riak link walk: fetch each object by its key, and import that`,
     );
   const isDeleted = /^x-riak-deleted:\s*true/im.test(headers);
-  if (gap === null && !isDeleted) return rejectData(`${location} has no blank line between its headers and its body`);
-  const isJson = /^content-type:.*json/im.test(headers);
+  if (part.body === undefined && !isDeleted)
+    return rejectData(`${location} has no blank line between its headers and its body`);
+  rejectBinaryPart(part);
+
+  const isJson = /json/i.test(headerValue(headers, 'content-type') ?? '');
   // curl labels every body as a form unless told otherwise, so JSON is often stored under the wrong type.
   const json = isJson || /^\s*[[{]/.test(body) ? (tryParseExactJson(body) as Json | undefined) : undefined;
   return { location, value: json === undefined ? body : json, isDeleted, isBadJson: isJson && json === undefined };
@@ -75,7 +190,7 @@ function riakPartsToDataFile(parts: readonly Part[], preamble: string, fileName:
     isBadJson ? `The JSON in ${location} is invalid or would lose precision, so it is read as text.` : [],
   );
   const file = fixedLayoutFile(
-    'Riak multipart siblings',
+    parts.length > 1 ? 'Riak multipart siblings' : 'Riak value',
     requested === undefined ? 'the file name' : 'the request URL',
     {
       entries: first === undefined ? [] : [{ location: 'part 1', key: key ?? '', values: [first, ...others] }],

@@ -13,7 +13,7 @@ import { fixedLayoutFile } from '../data/entries';
 import { jsonToDataFile } from '../data/json-data';
 import { parseJsonDocuments } from '../data/json-documents';
 import { readLevelDbFiles, readZippedLevelDb } from '../data/leveldb-data';
-import { parseMultipartResponse, rejectAttachments } from '../data/multipart';
+import { parseSiblingsResponse, rejectBinaryResponse } from '../data/multipart';
 import { isObject } from '../data/records';
 import { isRingsideCsv, keysFromJson, keysFromTable } from '../data/ringside-format';
 import { readTable } from '../data/table';
@@ -71,7 +71,7 @@ function decodeFile(bytes: Uint8Array, options: DetectOptions): string {
   try {
     return decodeText(bytes, options);
   } catch (thrown) {
-    rejectAttachments(bytes);
+    rejectBinaryResponse(bytes);
     const log = options.encoding === undefined ? decodeJepsenLog(bytes) : undefined;
     if (log === undefined) throw thrown;
     return log;
@@ -85,10 +85,12 @@ const READERS: Readonly<
   json: (text) => jsonToDataFile(parseJsonDocuments(text)),
   jsonl: (text) => jsonToDataFile(parseJsonDocuments(text, true)),
   couchdb: (text, name) =>
-    parseMultipartResponse(text, name) ??
+    parseSiblingsResponse(text, name) ??
     parseCouchDbExport(parseResponseBody(text)) ??
     rejectData('it has no CouchDB documents with _id and _rev'),
-  riak: (text, name) => parseMultipartResponse(text, name) ?? rejectData('it is not a multipart/mixed response'),
+  riak: (text, name) =>
+    parseSiblingsResponse(text, name) ??
+    rejectData('it is not a multipart/mixed response, or one value with Riak’s headers (curl -i)'),
   dynamodb: (text) =>
     parseDynamoDbExport(parseJsonDocuments(text)) ?? rejectData('it has no DynamoDB items such as {"id": {"S": "a"}}'),
 };

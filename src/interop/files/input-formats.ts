@@ -5,7 +5,7 @@ export const INPUT_FORMATS = {
   json: 'JSON',
   jsonl: 'JSON Lines',
   couchdb: 'CouchDB or PouchDB documents',
-  riak: 'Riak multipart siblings',
+  riak: 'Riak HTTP response',
   dynamodb: 'DynamoDB JSON',
   jepsen: 'Jepsen history',
   shiviz: 'ShiViz log',

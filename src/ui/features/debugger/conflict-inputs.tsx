@@ -7,7 +7,7 @@ import type { DraftInput } from '../../../conflicts/copied-test/draft';
 import { EXAMPLES } from '../../../conflicts/examples';
 import { sideName } from '../../../conflicts/model/intended';
 import { MAX_DATA_MIB } from '../../../interop/data/data-file';
-import { rejectAttachments } from '../../../interop/data/multipart';
+import { rejectBinaryResponse } from '../../../interop/data/multipart';
 import { Alert } from '../../components/alert';
 import { Button } from '../../components/button';
 import { FileButton, Select } from '../../components/fields';
@@ -48,7 +48,7 @@ async function loadFiles(files: readonly File[], target?: number): Promise<void>
   for (const file of files) {
     requireSize(file, MAX_DATA_MIB);
     const bytes = new Uint8Array(await file.arrayBuffer());
-    rejectAttachments(bytes);
+    rejectBinaryResponse(bytes);
     const text = decodeText(bytes);
     if (SOURCE_FILE.test(file.name) && target === undefined) {
       requireSize(file, MAX_FIELD_MIB);
