@@ -98,6 +98,7 @@ const single = (type: string, length: number, body: string): string =>
 it.each([
   ['text', single('text/plain', 6, '\n* 12\n'), '\n* 12\n'],
   ['text to which an editor added a line break', single('text/plain', 4, 'Zoë\n'), 'Zoë'],
+  ['JSON after a header with colour codes', textOf('one-value.txt').replace('Date', '\x1b[1mDate\x1b[0m'), PEN],
   ['empty text', single('text/plain', 0, ''), ''],
   ['text that is stored as bytes', single('application/octet-stream', 3, 'pen'), 'pen'],
   ['JSON after a 100 response', `HTTP/1.1 100 Continue\r\n\r\n${single('application/json', 2, '12')}`, 12],

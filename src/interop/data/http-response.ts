@@ -3,12 +3,13 @@
 const EOL = String.raw`(?:\r\n|\r(?!\n)|\n)`;
 
 /** Matches the start of a multipart body, an HTTP request or response, or a curl transcript. */
-const RESPONSE_START = /^\s*(?:--|HTTP\/|[<>*$] |curl |% Total +% Received|Siblings:|GET \S+ HTTP\/\d)/;
+const RESPONSE_START =
+  /^\s*(?:--|HTTP\/|[<>*$] |curl |\S{0,8}\s{0,8}%\sTotal\s+%\sReceived|Siblings:|GET \S+ HTTP\/\d)/;
 /** Matches Riak's error bodies, which curl saves without their status line unless it is given `-i`. */
 const ERROR_PAGE = /^\s*<html><head><title>([45]\d\d [^<]*)<\/title>.*webmachine/;
 const NOT_FOUND_BODY = /^\s*not found\s*$/;
 
-const METER_HEADING = new RegExp(`^ *% Total +% Received.*${EOL} *Dload +Upload.*${EOL}`, 'm');
+const METER_HEADING = new RegExp(String.raw`^.{0,16}%\sTotal\s+%\sReceived.*${EOL}.*Dload\s+Upload.*${EOL}`, 'm');
 /** A row has eight numbers, three times and a speed of five characters. Only the last row ends its line. */
 const METER_ROW = String.raw`${EOL}[ \d]{2}\d(?: +[\d.]+[kMG]?){7}(?: +[\d-]+:[\d-]{2}:[\d-]{2}){3} [ \d.kMG]{5}`;
 /** Matches what `curl -v` logs while it receives a body. Output is buffered, so this can be in the middle of a line. */
@@ -16,9 +17,11 @@ const TRANSFER_LOG = new RegExp(
   String.raw`(?:[{}] \[\d+ bytes data\]|\* (?:Connection #\d+ to host|(?:Closing|shutting down) connection|TLSv[\d.]+ \().*)(?:${EOL}|$)`,
   'gi',
 );
+/** Matches any line before the blank one, so that a damaged header is not taken for the start of the body. */
+const HEADER_LINE = String.raw`(?!<?[ \t]*$|[ \t]*[[{]|--|HTTP/).+${EOL}`;
 /** Matches a status line, the headers and the blank line. `curl -v` puts `<` before each, and notes between them. */
 const HEAD = new RegExp(
-  String.raw`^(?:< | *)HTTP/[\d.]+ (\d{3}.*)${EOL}((?:(?:(?:< )?[\w-]+:|\* ).*${EOL})*)(?:<?[ \t]*(?:${EOL}|$))?`,
+  String.raw`^(?:< | *)HTTP/[\d.]+ (\d{3}.*)${EOL}((?:${HEADER_LINE})*)(?:<?[ \t]*(?:${EOL}|$))?`,
   'm',
 );
 
