@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 
 /**
  * @typedef {{ passed: number, failed: number, skipped: number }} Counts
- * @typedef {{ file: string, name: string, isPassed: boolean, seconds: number }} TestResult
+ * @typedef {{ file: string, name: string, isPassed: boolean, seconds: number, error?: string | undefined }} TestResult
  */
 
 /**
@@ -50,20 +50,21 @@ export function testsIn(path) {
 }
 
 /**
- * @param {{ name: string, assertionResults: { status: string, fullName: string, duration?: number }[] }} file
+ * @param {{ name: string, assertionResults: { status: string, fullName: string, duration?: number, failureMessages?: string[] }[] }} file
  * @returns {TestResult[]}
  */
 function vitestTests({ name: file, assertionResults }) {
-  return assertionResults.map(({ status, fullName, duration = 0 }) => ({
+  return assertionResults.map(({ status, fullName, duration = 0, failureMessages }) => ({
     file,
     name: fullName,
     isPassed: status === 'passed',
     seconds: duration / 1000,
+    error: failureMessages?.[0],
   }));
 }
 
 /**
- * @typedef {{ title: string, file: string, tests: { status: string, results?: { duration: number }[] }[] }} Spec
+ * @typedef {{ title: string, file: string, tests: { status: string, results?: { duration: number, error?: { message: string } }[] }[] }} Spec
  * @typedef {{ title: string, file?: string, specs?: Spec[], suites?: Suite[] }} Suite
  */
 
@@ -77,6 +78,7 @@ function playwrightTests({ title, file, specs = [], suites = [] }) {
     name: spec.title,
     isPassed: spec.tests.every(({ status }) => status === 'expected'), // not if it was skipped or flaky
     seconds: spec.tests.flatMap(({ results = [] }) => results).reduce((sum, { duration }) => sum + duration, 0) / 1000,
+    error: spec.tests.flatMap(({ results = [] }) => results).find(({ error }) => error)?.error?.message,
   }));
 
   const tests = [...own, ...suites.flatMap(playwrightTests)];

@@ -18,6 +18,7 @@ import { slowestOf } from './summary.mjs';
  * @property {number} seconds
  * @property {string} output
  * @property {readonly FileTime[]} slowest
+ * @property {readonly import('./reports.mjs').TestResult[]} [failedTests]
  * @property {string} command repeats the stage with the same seeds
  *
  * @typedef {object} Run
@@ -49,13 +50,15 @@ export async function runStage(stage, run) {
     output += text;
   });
 
+  const tests = testsIn(stageFilePath(stage, run, REPORT));
   const result = {
     ...counts,
     name: stage.name,
     title: stage.title,
     seconds: (Date.now() - startedMs) / 1000,
     output,
-    slowest: slowestOf(testsIn(stageFilePath(stage, run, REPORT))),
+    slowest: slowestOf(tests),
+    failedTests: tests.filter(({ error }) => error !== undefined),
     command: repeatCommand(stage, run),
   };
   if (!run.signal.aborted) writeFileSync(path, JSON.stringify(result)); // a later run resumes an interrupted one

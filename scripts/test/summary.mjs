@@ -8,6 +8,7 @@ import { totalsLine } from './reports.mjs';
 /** @typedef {{ file: string, seconds: number }} FileTime */
 
 const SLOWEST_COUNT = 20;
+const MAX_ERROR_CHARACTERS = 400;
 
 /**
  * Adds up the times of each file, and returns the largest sums.
@@ -42,6 +43,7 @@ export function summarize(results) {
     slowestLines(results).join('\n'),
     [...skips].join('\n'),
     ...failures.map(({ name, output }) => `== ${name} failed ==\n\n${output.trim()}`),
+    failures.flatMap(({ failedTests = [] }) => failedTests.map(failureLine)).join('\n'),
     failures.map(({ command }) => `To repeat a failure: ${command}`).join('\n'),
     totalsLine(total),
   ];
@@ -49,6 +51,15 @@ export function summarize(results) {
     text: paragraphs.filter((text) => text !== '').join('\n\n'),
     succeeded: total.failed === 0 && total.passed > 0,
   };
+}
+
+/**
+ * Comes last, because a CI service may keep only the end of the output.
+ * @param {import('./reports.mjs').TestResult} test
+ */
+function failureLine({ file, name, error = '' }) {
+  const cause = stripVTControlCharacters(error).replace(/\s+/g, ' ').slice(0, MAX_ERROR_CHARACTERS);
+  return `Failed: ${basename(file)}: ${name}: ${cause}`;
 }
 
 /** @param {readonly StageResult[]} results */
