@@ -75,7 +75,9 @@ async function waitFor(selector: string, options: { timeout?: number } = {}): Pr
   try {
     await expect.poll(() => textOf(selector), options).toBeDefined();
   } catch (cause) {
-    throw new Error(`Nothing matches ${selector}. The page says: ${await textOf('#root, main')}`, { cause });
+    const hash = await page.evaluate(() => location.hash.slice(0, 40));
+    const text = `${(await textOf('[role=dialog], [role=alertdialog]')) ?? ''} ${await textOf('#root, main')}`;
+    throw new Error(`Nothing matches ${selector} at “${hash}”. The page says: ${text}`, { cause });
   }
 }
 
@@ -264,7 +266,8 @@ async function playLesson(): Promise<void> {
 async function offline(): Promise<void> {
   page.deployServiceWorker();
   await page.load('lessons');
-  await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
+  // A worker takes control of the page while it is still activating, and handles no request until that has ended.
+  await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state)).toBe('activated');
   page.stopServer();
 
   await page.load('debug-conflict');
