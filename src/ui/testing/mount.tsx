@@ -113,6 +113,8 @@ export async function mount(component: ReactNode, options: MountOptions = {}): P
 
   const motion = { name: 'prefers-reduced-motion', value: hasMotion ? 'no-preference' : 'reduce' };
   await cdp().send('Emulation.setEmulatedMedia', { features: [motion] });
+  // The pointer stays where the previous test, even of another file, left it. There it can reveal a button or hold a figure.
+  await cdp().send('Input.dispatchMouseEvent', { type: 'mouseMoved', x: 0, y: 0 });
   await page.viewport(...windowSize);
   await Promise.all([firstPaint, ...[...document.fonts].map((font) => font.load())]);
   container.style.cssText = 'display: flex; flex-direction: column; position: relative; overflow: hidden';

@@ -35,7 +35,6 @@ async function sellSeatTwice(lab: ObservableLab) {
 }
 
 async function mountConflict(window: readonly [number, number]) {
-  await userEvent.hover(document.documentElement, { position: { x: 1, y: 1 } });
   return mountLaboratory({ lab: await sellSeatTwice(await createLab()), window, ui: { selectedKey: SEAT } });
 }
 
