@@ -198,7 +198,7 @@ test('Undo names its fault, each queued Undo acts, and a write withdraws it', as
     await clientTab(page, name).click();
     await button(client(page), 'Get').click();
   }
-  for (let i = 0; i < 2; i++) await button(page, 'Undo the last fault').click();
+  for (let i = 0; i < 2; i++) await button(page, 'Undo the last action').click();
   await button(page, 'Play').click();
   await expect(liveNodes(page)).toHaveCount(5);
 

@@ -136,7 +136,7 @@ async function undoTypo(page: Page): Promise<void> {
   await putByHand(page, 'cart', 'old');
   await putByHand(page, 'crat', 'typo');
   await expect(operations(page).last()).toContainText(/crat.*ok/);
-  await button(page, 'Undo the write…').click();
+  await page.getByRole('button', { name: /^Undo the put of/ }).click();
   await button(page, 'Continue from before the put').click();
 }
 
@@ -151,7 +151,7 @@ test.describe(() => {
   test('the branch of an Undo plays on, unless the user waits between actions', async ({ page }) => {
     const putAndUndo = async (openRuns: number) => {
       await putByHand(page, 'crat', 'typo');
-      await button(page, 'Undo the write…').click();
+      await page.getByRole('button', { name: /^Undo the put of/ }).click();
       await button(page, 'Continue from before the put').click();
       await expectOpenRuns(page, openRuns);
       await expect(operations(page)).toHaveCount(0);
@@ -327,21 +327,4 @@ test('no action reaches the displayed cluster while another run is opening', asy
   await expect(strip(page)).toBeVisible();
   await expect(button(page, 'Put')).toBeEnabled();
   await page.unrouteAll();
-});
-
-test('undoing a wipe after a write asks first, and names what the node will lose', async ({ page }) => {
-  await openQuiet(page, { nodes: 3 });
-  await runCommand(page, 'Wipe the disk of n3');
-  await expect(button(page, 'Undo wipe the disk of n3')).toBeVisible();
-  await inPage(page, (lab) => lab.runFor(15_000));
-  await putByHand(page, 'cart', 'pen');
-  await expect(operations(page).last()).toContainText('ok');
-
-  await button(page, 'Undo wipe the disk of n3').click();
-  await expect(toast(page)).toContainText(
-    'n3 will restart with its old disk, and lose its replicas of the later writes to “cart”.',
-  );
-  expect(await commandsOf(page)).toEqual(['Wipe', 'cart']);
-  await button(page, 'Restore the old disk').click();
-  await expect.poll(() => commandsOf(page)).toEqual(['Wipe', 'cart', 'Kill', 'ImportDisk', 'Start']);
 });

@@ -49,7 +49,7 @@ export const measureUndo = (checkout: string): Promise<Figures> =>
     await click('Put');
     await click('Now'); // the lecture ends during a repair
     await page.waitForTimeout(SETTLE_MS);
-    await click('Undo the write…');
+    await page.getByRole('button', { name: /^Undo the / }).click();
     const undo = await measure(async () => {
       await click('Continue from before the put');
       await waitForOtherRun(page, name);

@@ -35,7 +35,7 @@ import { nodeActions } from './node-actions';
 import { checkPartitionSize } from './partition-limit';
 import { PAUSED_TOAST, playbackActions } from './playback-actions';
 import { SAMPLES, type Sample, type StorageGoal, withoutPlayback, writeUntil } from './sample-data';
-import { undoAction } from './undo-action';
+import { undoActions } from './undo-action';
 
 export type Actions = ReturnType<typeof createActions>;
 
@@ -52,7 +52,7 @@ export function createActions(lab: ObservableLab) {
       run(() => lab.runFor(1000 * seconds), { kind: 'batch', name: `wait ${seconds} s`, isRepeatable: true }),
     ...playbackActions(lab),
     ...branchActions(lab),
-    undoLastFault: undoAction(lab, run),
+    ...undoActions(lab, run),
   };
 }
 

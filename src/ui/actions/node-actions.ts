@@ -128,6 +128,7 @@ function ringActions(lab: ObservableLab, run: ActionRunner) {
         toast.dismiss('ring');
       });
       const text = await request();
+      faultHistory.push(lab, label, undefined); // so that Undo does not take an earlier fault for the last action
       if (isPending && lab.status().transport !== 'playing') toast(text, { id: 'ring' });
     }, label);
   return {

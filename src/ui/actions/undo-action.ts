@@ -1,11 +1,12 @@
 // Undo. A fault is reverted. A write cannot be, so Undo offers a branch from before it.
 
+import type { NodeId } from '../../base/ids';
 import { countOf } from '../../base/text/count-of';
 import { truncateEnd } from '../../base/text/truncate';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { ask, type Choice } from '../browser/question-toast';
 import { toast } from '../browser/toast';
-import { applyUndo, faultHistory, type Undo } from '../state/fault-history';
+import { applyUndo, faultHistory, type Undo, type UndoEntry } from '../state/fault-history';
 import { labOf, useRuns } from '../state/runs';
 import { sendingLoads } from '../state/workload';
 import type { ActionRunner } from './action-runner';
@@ -31,24 +32,39 @@ function writesFrom(lab: ObservableLab, from: number): readonly Write[] {
   });
 }
 
-export function undoAction(lab: ObservableLab, run: ActionRunner): () => Promise<void> {
-  const inTurn = (act: () => Promise<void>) =>
-    run(act, { kind: 'change', name: 'undo the last fault', isRepeatable: true });
+export function undoActions(lab: ObservableLab, run: ActionRunner) {
+  const inTurn = (name: string, act: () => Promise<void>) => run(act, { kind: 'change', name, isRepeatable: true });
 
-  return () =>
-    inTurn(async () => {
-      const fault = faultHistory.last(lab);
-      if (fault === undefined) return offerBranch(lab);
-      if (fault.undo?.kind !== 'disk' || !hasWritesSince(lab, fault.undo)) return undoLastFault(lab);
+  /** Asks first if a node would lose writes with its disk. */
+  const revert = async (fault: UndoEntry): Promise<void> => {
+    const { undo, label } = fault;
+    if (undo?.kind !== 'disk' || !hasWritesSince(lab, undo)) return undoFault(lab, fault);
 
-      const write = writesFrom(lab, fault.undo.before.commands).at(-1);
-      const restore = async () => (faultHistory.last(lab) === fault ? undoLastFault(lab) : undefined);
-      askAbout(lab, `Undo “${fault.label}”?`, lossText(lab, fault.undo), [
-        write === undefined ? { label: 'Cancel' } : branchChoice(lab, write),
-        { label: 'Restore the old disk', choose: () => void inTurn(restore) },
-        ...(write === undefined ? [] : [{ label: 'Cancel' }]),
-      ]);
-    });
+    const restore = async () => (faultHistory.lastOfDisk(lab, undo.node) === fault ? undoFault(lab, fault) : undefined);
+    askAbout(lab, `Undo “${label}”?`, lossText(lab, undo), [
+      { label: 'Cancel' },
+      { label: 'Restore the old disk', choose: () => void inTurn(`restore the disk of ${undo.node}`, restore) },
+    ]);
+  };
+
+  return {
+    undoLastAction: () =>
+      inTurn('undo the last action', async () => {
+        const fault = faultHistory.last(lab);
+        return fault === undefined ? offerBranch(lab) : revert(fault);
+      }),
+    restoreEarlierDisk: (node: NodeId) =>
+      inTurn(`restore the disk of ${node}`, async () => {
+        const fault = faultHistory.lastOfDisk(lab, node);
+        if (fault !== undefined) await revert(fault);
+      }),
+  };
+}
+
+/** Such as `the put of “cart”`. Undefined if nothing has been written. */
+export function lastWriteText(lab: ObservableLab): string | undefined {
+  const write = writesFrom(lab, 0).at(-1);
+  return write && `the ${write.op} of ${keyText(write.key)}`;
 }
 
 /** The question is withdrawn when another command is given or another run is displayed, which would outdate it. */
@@ -66,11 +82,6 @@ function askAbout(lab: ObservableLab, title: string, text: string, choices: read
 
 const keyText = (key: string): string => `“${truncateEnd(key, MAX_KEY_CHARACTERS)}”`;
 
-const branchChoice = (lab: ObservableLab, { op, index }: Write): Choice => ({
-  label: `Continue from before the ${op}`,
-  choose: () => void continueBefore(lab, index),
-});
-
 function offerBranch(lab: ObservableLab): void {
   const write = writesFrom(lab, 0).at(-1);
   if (write === undefined) {
@@ -83,8 +94,8 @@ function offerBranch(lab: ObservableLab): void {
 
   const text =
     'A cluster cannot take a write back. You can continue in a branch that lacks it, and this run stays as it is.';
-  askAbout(lab, `Undo the ${write.op} of ${keyText(write.key)}?`, text, [
-    branchChoice(lab, write),
+  askAbout(lab, `Undo ${lastWriteText(lab)}?`, text, [
+    { label: `Continue from before the ${write.op}`, choose: () => void continueBefore(lab, write.index) },
     { label: 'Cancel' },
   ]);
 }
@@ -112,18 +123,15 @@ function lossText(lab: ObservableLab, undo: DiskUndo): string {
   return `${restart}, and lose its replicas of the later writes to ${named}.`;
 }
 
-async function undoLastFault(lab: ObservableLab): Promise<void> {
-  const fault = faultHistory.last(lab);
-  if (fault === undefined) return;
-
-  // Pop first, so that an undo that fails (e.g. its node has left) does not block the undo of earlier faults.
-  faultHistory.pop(lab);
+async function undoFault(lab: ObservableLab, fault: UndoEntry): Promise<void> {
+  // Remove it first, so that an undo that fails (e.g. its node has left) does not block the undo of earlier faults.
+  faultHistory.remove(lab, fault);
   if (fault.undo !== undefined) await applyUndo(lab, fault.undo);
   const next = faultHistory.last(lab);
   if (fault.undo !== undefined) toast(`Undone: ${fault.label}`);
   else {
     toast(`This cannot be undone: ${fault.label}.`, {
-      description: next === undefined ? '' : `The previous fault can be undone: ${next.label}.`,
+      description: next?.undo === undefined ? '' : `The previous fault can be undone: ${next.label}.`,
     });
   }
 }

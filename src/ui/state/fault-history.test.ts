@@ -28,7 +28,7 @@ it('the undo history has a size limit and is kept separately for each lab', asyn
   const other = await create();
   for (let i = 0; i < 60; i++) faultHistory.push(lab, `fault ${i}`, undefined);
   expect(faultHistory.last(lab)?.label).toBe('fault 59');
-  for (let i = 0; i < 50; i++) faultHistory.pop(lab);
+  for (let i = 0; i < 50; i++) faultHistory.remove(lab, faultHistory.last(lab));
   expect(faultHistory.last(lab)).toBeUndefined();
   faultHistory.push(lab, 'kill n1', undefined);
   expect(faultHistory.last(other)).toBeUndefined();
@@ -61,7 +61,7 @@ describe('undoing a disk fault', () => {
     } as const;
     for (const label of ['old', 'new']) faultHistory.push(lab, label, undo);
     expect(faultHistory.last(lab)?.undo).toBe(undo);
-    faultHistory.pop(lab);
+    faultHistory.remove(lab, faultHistory.last(lab));
     expect(faultHistory.last(lab)).toMatchObject({ label: 'old', undo: undefined });
     await lab.close();
   });

@@ -21,10 +21,12 @@ interface DiskMoment {
   readonly commands: number;
 }
 
-interface UndoEntry {
+export interface UndoEntry {
   readonly label: string;
   /** Undefined if the fault cannot be undone. */
   readonly undo: Undo | undefined;
+  /** Set once a write has followed. Undo then skips the entry, which remains for its disk. */
+  readonly isWithdrawn?: boolean;
 }
 
 const MAX_ENTRIES = 50;
@@ -37,6 +39,8 @@ const useChanges = create<number>()(() => 0);
 
 const entriesOf = (lab: ObservableLab): readonly UndoEntry[] => faults.get(lab) ?? [];
 
+const undoableOf = (lab: ObservableLab) => entriesOf(lab).filter(({ isWithdrawn }) => !isWithdrawn);
+
 function setEntries(lab: ObservableLab, entries: readonly UndoEntry[]): void {
   faults.set(lab, entries);
   useChanges.setState((count) => count + 1, true);
@@ -46,14 +50,21 @@ export const faultHistory = {
   push(lab: ObservableLab, label: string, undo: Undo | undefined): void {
     setEntries(lab, enforceMemoryLimit([...entriesOf(lab), { label, undo }].slice(-MAX_ENTRIES)));
   },
-  all: entriesOf,
-  last: (lab: ObservableLab): UndoEntry | undefined => entriesOf(lab).at(-1),
-  pop: (lab: ObservableLab): void => setEntries(lab, entriesOf(lab).slice(0, -1)),
-  /** After a write, Undo is about that write. Only a disk has no other way back, so its undo stays. */
+  all: undoableOf,
+  last: (lab: ObservableLab): UndoEntry | undefined => undoableOf(lab).at(-1),
+  /** The latest wipe, corruption or import that has a copy of the node's disk from before it. */
+  lastOfDisk: (lab: ObservableLab, node: NodeId): UndoEntry | undefined =>
+    entriesOf(lab).findLast(({ undo }) => undo?.kind === 'disk' && undo.node === node),
+  remove: (lab: ObservableLab, entry: UndoEntry | undefined): void =>
+    setEntries(
+      lab,
+      entriesOf(lab).filter((other) => other !== entry),
+    ),
+  /** After a write, Undo is about that write. An earlier disk can still be restored from its node's menu. */
   withdraw: (lab: ObservableLab): void =>
     setEntries(
       lab,
-      entriesOf(lab).filter(({ undo }) => undo?.kind === 'disk'),
+      entriesOf(lab).flatMap((entry) => (entry.undo?.kind === 'disk' ? { ...entry, isWithdrawn: true } : [])),
     ),
 };
 
@@ -71,7 +82,10 @@ function enforceMemoryLimit(entries: readonly UndoEntry[]): readonly UndoEntry[]
 }
 
 /** Returns the label of the last fault, or undefined if there is none. */
-export const useLastFault = (lab: ObservableLab): string | undefined => useChanges(() => entriesOf(lab).at(-1)?.label);
+export const useLastFault = (lab: ObservableLab): string | undefined => useChanges(() => faultHistory.last(lab)?.label);
+
+export const useHasEarlierDisk = (lab: ObservableLab, node: NodeId): boolean =>
+  useChanges(() => faultHistory.lastOfDisk(lab, node) !== undefined);
 
 export async function applyUndo(lab: ObservableLab, undo: Undo): Promise<void> {
   switch (undo.kind) {

@@ -47,7 +47,7 @@ function shortcutAction(event: KeyboardEvent, lab: ObservableLab, actions: Actio
   }
   const target = event.target instanceof Element ? event.target : undefined;
   if ((event.ctrlKey || event.metaKey) && key === 'z' && dialog === undefined && !isTyping(target))
-    return () => void actions.undoLastFault();
+    return () => void actions.undoLastAction();
   if (event.ctrlKey || event.metaKey || event.altKey || dialog !== undefined) return undefined;
   if (key === 'Escape') return escapeAction(target, actions);
   if (isTyping(target) || target?.closest('[role=dialog],[role=menu]')) return undefined;
@@ -98,7 +98,7 @@ function plainKeyAction(
     case 'b':
       return () => void actions.branchHere();
     case 'u':
-      return () => void actions.undoLastFault();
+      return () => void actions.undoLastAction();
     case '?':
       return () => openDialog('help');
     default: {

@@ -128,7 +128,7 @@ function clusterItems({ view, actions, canAct }: PaletteContext): readonly Palet
             run: () => {},
           },
         ]),
-    { label: 'Undo last fault or write', isCommon: true, key: 'u', disabled, run: () => void actions.undoLastFault() },
+    { label: 'Undo last fault or write', isCommon: true, key: 'u', disabled, run: () => void actions.undoLastAction() },
     { label: 'Add a node…', isCommon: true, words: ['join'], disabled, run: () => openDialog('add-node') },
     {
       label: 'New cluster…',

@@ -6,6 +6,7 @@ import type { ComponentProps } from 'react';
 import { isLargeCluster } from '../../../../base/cluster-size';
 import { countOf } from '../../../../base/text/count-of';
 import type { ClusterView } from '../../../../trace/views/views';
+import { lastWriteText } from '../../../actions/undo-action';
 import { Button } from '../../../components/button';
 import { Menu } from '../../../components/menu';
 import { MenuItem } from '../../../components/menu-item';
@@ -32,7 +33,7 @@ export function RingToolbar({ frame, scene, network, view }: RingToolbarProps) {
   const { isCompact, hosts, layout, mode } = frame;
   const hasRegions = mode === 'regions';
   const lab = useLab();
-  const { healAll, undoLastFault } = useActions();
+  const { healAll, undoLastAction } = useActions();
   const { TrafficButton, compareLevels } = useViewControls();
   const select = useUiStore((ui) => ui.select); // a selected node gets a card
   const disabled = !useCanAct();
@@ -40,8 +41,8 @@ export function RingToolbar({ frame, scene, network, view }: RingToolbarProps) {
   const mayChangeRing = useAllows('ring');
   const lastFault = useLastFault(lab);
   const hasQueue = usePlayback(lab, ({ queue }) => queue.wait !== undefined); // then it is not known yet which is the last
-  const hasWrite = lab.commandLog().some(({ command }) => command.kind === 'Request' && command.request.op !== 'get');
-  const undoText = lastFault === undefined ? 'Undo the write…' : `Undo ${hasQueue ? 'the last fault' : lastFault}`;
+  const lastWrite = lastWriteText(lab);
+  const undoText = `Undo ${hasQueue ? 'the last action' : (lastFault ?? `${lastWrite}…`)}`;
   const hasCuts = view.links.cut.size > 0;
 
   const isOnSmallRing = useShows('small-ring-toolbar');
@@ -52,7 +53,7 @@ export function RingToolbar({ frame, scene, network, view }: RingToolbarProps) {
   const hasLinks = useShows('course-links');
   const hasAllCards =
     isCompact || network === undefined || network.nodes.filter(({ kind }) => kind === 'card').length === hosts.length;
-  const canUndo = lastFault !== undefined || (hasWrite && hasTrafficButton);
+  const canUndo = lastFault !== undefined || (lastWrite !== undefined && hasTrafficButton);
   const heal = { 'aria-label': healLabel(view), disabled, onClick: () => void healAll() };
   const corner = isSmall ? 'top-1 right-1 gap-1' : 'top-4 right-5 gap-2';
 
@@ -102,7 +103,7 @@ export function RingToolbar({ frame, scene, network, view }: RingToolbarProps) {
             {...look}
             {...(canUndo && { title: undoText, 'aria-label': undoText })}
             disabled={disabled || !canUndo}
-            onClick={() => void undoLastFault()}
+            onClick={() => void undoLastAction()}
           >
             {!isSmall && <Undo2 aria-hidden size="0.875rem" />}
             Undo

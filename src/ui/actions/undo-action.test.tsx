@@ -1,0 +1,42 @@
+// @module-tag long
+import { expect, it } from 'vitest';
+import { page } from 'vitest/browser';
+import { nodeId } from '../../base/ids';
+import { createLab } from '../testing/mount';
+import { mountLaboratory } from '../testing/mount-page';
+import { createActions } from './actions';
+
+const button = (name: string) => page.getByRole('button', { name, exact: true });
+
+it('names the put that followed a wipe, and leaves the earlier disk to the node’s menu', async () => {
+  const lab = await mountLaboratory({ lab: await createLab({ nodes: 3 }), ui: { selectedKey: 'cart:alice' } });
+  const commands = () => lab.commandLog().map(({ command }) => command.kind);
+  await createActions(lab).wipeNode(nodeId('n3'));
+  await expect.element(button('Undo wipe the disk of n3')).toBeVisible();
+  await lab.runFor(15_000);
+  await button('Put').click();
+  await expect.poll(commands).toEqual(['Wipe', 'Request']);
+  await lab.runFor(1000);
+
+  await button('Undo the put of “cart:alice”…').click();
+  await expect.element(button('Continue from before the put')).toBeVisible();
+  expect(button('Restore the old disk').query()).toBeNull();
+
+  await page.getByTitle('n3', { exact: true }).click();
+  await page.getByRole('menuitem', { name: 'Restore its earlier disk' }).click();
+  await expect.element(page.getByText('lose its replicas of the later writes to “cart:alice”').first()).toBeVisible();
+  expect(commands()).toEqual(['Wipe', 'Request']);
+  await button('Restore the old disk').click();
+  await expect.poll(commands).toEqual(['Wipe', 'Request', 'Kill', 'ImportDisk', 'Start']);
+});
+
+it('does not take a crash for the last action after a join', async () => {
+  const lab = await createLab();
+  const actions = createActions(await mountLaboratory({ lab }));
+  await actions.killNode(nodeId('n2'));
+  await actions.addNode({ id: 'n6' });
+  await actions.undoLastAction();
+
+  await expect.element(page.getByText('This cannot be undone: add n6.').first()).toBeVisible();
+  expect(lab.view('nodes').get(nodeId('n2'))?.state).not.toBe('live');
+});
