@@ -3,6 +3,7 @@
 
 import type { DiagramPart } from '../../../course/parts';
 import { type Entry, type FollowedRead, simulateRead, tracedReadToSteps } from '../../../trace/headlines/read-steps';
+import { clientKeyOfRecord } from '../../../trace/headlines/record-text';
 import { isClientRecord } from '../../../trace/headlines/storage-headline';
 import type {
   Listing,
@@ -160,7 +161,9 @@ export function withoutHiddenParts(picture: StoragePicture, hidden: readonly Dia
       : listing.entries;
     if (!hidden.includes('metadata')) return { ...card, listing: { ...listing, entries: all } };
 
-    const entries = all.filter(isClientRecord);
+    // Hints sort after all keys, so among them they would look out of order.
+    const keys = all.filter(({ key }) => clientKeyOfRecord(key) !== undefined);
+    const entries = 'largest' in card && keys.length > 0 ? keys : all.filter(isClientRecord);
     const total = listing.total && listing.total - (listing.entries.length - entries.length);
     const largest = 'largest' in card && !listing.hasLater && entries.at(-1)?.key;
     const empty = listing.total !== undefined && total === 0 && { size: '', share: 0 };

@@ -51,17 +51,20 @@ export function diskUseText({ place, outcome }: ReadStep): string {
   return outcome === 'over-limit' || outcome === 'unreadable' ? '' : 'one block read';
 }
 
-/** Names a table's first and last client key. Hints and metadata sort after them, so the last one may be unknown. */
+/** Names a table's first and last client key. The node's own records sort around them, so either may be unknown. */
 export function keyRangeText(table: TableCard): string {
   const { smallest, largest, listing } = table;
   const isClientKey = (key: string) => clientKeyOfRecord(key) !== undefined;
-  const listed = listing && 'entries' in listing && !listing.hasLater ? entriesOf(table).map(({ key }) => key) : [];
-  const last = [...listed, largest].findLast(isClientKey);
+  const { hasEarlier = true, hasLater = true } = listing && 'entries' in listing ? listing : {};
+  const listed = entriesOf(table).map(({ key }) => key);
+  const first = [smallest, ...(hasEarlier ? [] : listed)].find(isClientKey);
+  const last = [...(hasLater ? [] : listed), largest].findLast(isClientKey);
 
-  const ends = rangeText(smallest, last ?? largest);
+  const ends = rangeText(first ?? smallest, last ?? largest);
   const [from, to] = ends.map((end) => shortKey(end, ends, 18).text);
-  if (last === undefined && isClientKey(smallest)) return `keys from ${from}`;
-  return `${last === undefined ? '' : 'keys '}${from} … ${to}`;
+  if (first !== undefined) return last === undefined ? `keys from ${from}` : `keys ${from} … ${to}`;
+  if (last !== undefined) return `keys up to ${to}`;
+  return hasEarlier || hasLater ? '' : 'no client’s keys';
 }
 
 /** The picture's summary for screen readers: which of its cards stand in memory, and which on the disk. */
