@@ -7,6 +7,7 @@ import { assert, expect, it } from 'vitest';
 import { STAGES } from '../../base/view-names';
 import { create, replay } from '../../lab/node-lab';
 import { parseRun } from '../../lab/runs/run-file';
+import { decodeRunLink } from '../../lab/runs/run-link';
 import { keyMoments } from '../../trace/story/key-moments';
 import { beatsOf } from '../../trace/story/story';
 import { planDeck } from '../../ui/features/laboratory/slides/deck';
@@ -16,25 +17,57 @@ import { storyLines } from '../../ui/features/laboratory/story/story-lines';
 
 async function openLecture(path: string) {
   const bytes = readFileSync(new URL(`../fixtures/${path}`, import.meta.url));
-  const run = parseRun((path.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString());
+  const text = (path.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString();
+  const run = decodeRunLink(text) ?? parseRun(text);
   const lab = await replay(run);
-  return { lab, ...(await planDeck(run, lab, { selectedKey: run.shown?.key })) };
+  const deck = await planDeck(run, lab, { selectedKey: run.shown?.key });
+
+  const isTicked = (slide: unknown) => deck.defaults.some((each) => each === slide);
+  const ticked = deck.scenes.filter(({ slides }) =>
+    slides.some((slide) => isTicked(slide) && deck.pictureOf(slide).stage !== 'traffic'),
+  );
+  expect(ticked.filter(({ keySlide }) => !isTicked(keySlide)).map(({ name }) => name)).toEqual([]);
+  return { lab, ...deck };
 }
 
-it('a default deck has each view, each period of traffic once, the finished merge, and no unknown key', async () => {
+it('an improvised lecture makes its argument in at most 25 slides', async () => {
+  const { lab, defaults } = await openLecture('story/seat-lecture-link.txt');
+  const argument = [
+    'laptop gets D1',
+    'The network splits',
+    'laptop’s put succeeds',
+    'phone has not seen D2',
+    'phone’s put succeeds',
+    'D2 and D3 conflict',
+    'The network heals',
+    'descends from',
+    'n3 crashes',
+    'n2 keeps D2 as a hint',
+    'n2 hands its hint to n3',
+    'n4’s disk is wiped',
+    'anti-entropy updates n4',
+    'Only \\S+ has siblings',
+  ];
+
+  expect(defaults.length).toBeLessThanOrEqual(25);
+  expect(defaults.map(({ text }) => text).join(' ')).toMatch(new RegExp(argument.join('.*')));
+  await lab.close();
+});
+
+it('a default deck has each view with a finding, each period of traffic once, the finished merge', async () => {
   const { lab, defaults, scenes, pictureOf } = await openLecture('released/490dd679/runs/lecture.json');
   const textsIn = (stage: string) =>
     defaults.filter((slide) => pictureOf(slide).stage === stage).map(({ text }) => text);
 
-  expect(STAGES.filter((stage) => textsIn(stage).length === 0)).toEqual([]);
+  expect(STAGES.filter((stage) => textsIn(stage).length === 0)).toEqual(['messages']);
   expect(textsIn('traffic')).toEqual([
     'With no fault, all 757 requests succeeded.',
     'During the partition, 78 of 191 reads were stale.',
   ]);
-  expect(textsIn('merkle').at(-1)).toContain('the range that n1, n3 and n4 store');
-  expect(textsIn('storage')[0]).toContain('put session:5678 = “expired”');
+  expect(textsIn('merkle').at(-1)).toContain('made 1 repair');
+  expect(textsIn('storage')[0]).toContain('flushes its full memtable');
   expect(defaults.map(({ text }) => text).join()).toMatch(
-    /user:1234 = D1.*D2 does not replace D1.*n5 now has D1 and D2/,
+    /acknowledge D1.*D2 does not replace D1.*n5 now has D1 and D2/,
   );
 
   const onRing = textsIn('ring');
@@ -66,8 +99,7 @@ it('a lecture has named scenes, a short default deck, and a line for each change
   );
 
   const text = deck.map((slide) => slide.text).join('\n');
-  expect(deck).toHaveLength(65);
-  expect(deck[1]?.kind).toBe('ring');
+  expect(deck).toHaveLength(50);
   expect(text.match(/^Level \d/gm)).toEqual(['Level 1', 'Level 6']);
   expect(text).toContain('D4 “Ada, Paris, pro” descends from D2 “Ada, London, pro” and D3 “Ada, Paris, free”');
   expect(text).toContain('n2 and n5 find that only seat:12A differs');

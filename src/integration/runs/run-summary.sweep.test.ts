@@ -62,7 +62,7 @@ it.each<[string, SettingsInput, ScriptStep[]]>([
     [put('pen'), wait, { wipe: 'n1' }, { wipe: 'n3' }, { wipe: 'n4' }, wait],
   ],
   [
-    'The replicas of both keys agree. 1 key has siblings. No write was lost.',
+    'The replicas of both keys agree. Only cart:alice has siblings. No write was lost.',
     {},
     [put('pen'), put('ink', 'n3'), put('cup', 'n1', 'cart:bob'), wait],
   ],
@@ -118,10 +118,13 @@ async function compareWithRecords(lab: ObservableLab, { holdings, hints, losses 
     expect([new Map(said)]).toEqual(keys.map(({ home }) => home));
   }
   if (holdings?.kind === 'keys')
-    expect(holdings).toMatchObject({
+    expect({ ...holdings, withSiblings: holdings.withSiblings.toSorted() }).toMatchObject({
       keys: keys.length,
       differing: keys.filter(({ home }) => new Set([...home.values()].map(String)).size > 1).length,
-      withSiblings: keys.filter(({ home }) => [...home.values()].some((ids) => ids.length > 1)).length,
+      withSiblings: keys
+        .filter(({ home }) => [...home.values()].some((ids) => ids.length > 1))
+        .map(({ key }) => key)
+        .sort(),
     });
 
   const survives = (write: (typeof minted)[number]) =>

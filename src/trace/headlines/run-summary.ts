@@ -11,6 +11,7 @@ import type { TraceLog } from '../log/trace-log';
 import { MAX_REQUESTS } from '../projections/requests';
 import { MAX_KEYS } from '../projections/versions';
 import { agree, nodesText } from '../story/statements/wording';
+import { shortKey } from '../text/short-value';
 import { countText } from '../text/units';
 import { labelledName } from '../text/version-names';
 import type { ClusterView, KeyView, VersionNode } from '../views/views';
@@ -25,8 +26,13 @@ interface ReplicaGroup {
 type Holdings =
   | { readonly kind: 'no-keys' }
   | { readonly kind: 'one-key'; readonly groups: readonly ReplicaGroup[] }
-  /** `withSiblings` counts the keys of which a home replica holds several versions. */
-  | { readonly kind: 'keys'; readonly keys: number; readonly differing: number; readonly withSiblings: number };
+  /** `withSiblings` lists the keys of which a home replica holds several versions. */
+  | {
+      readonly kind: 'keys';
+      readonly keys: number;
+      readonly differing: number;
+      readonly withSiblings: readonly string[];
+    };
 
 type Losses =
   /** Without `isExact`, the view has forgotten some writes, which may be lost too. */
@@ -72,7 +78,7 @@ function holdingsOf(view: ClusterView): Holdings {
     kind: 'keys',
     keys: keys.length,
     differing: keys.filter(({ groups }) => groups.length > 1).length,
-    withSiblings: keys.filter(({ groups }) => groups.some(({ versions }) => versions.length > 1)).length,
+    withSiblings: keys.filter(({ groups }) => groups.some(({ versions }) => versions.length > 1)).map(({ key }) => key),
   };
 }
 
@@ -143,7 +149,10 @@ function holdingsText(holdings: Holdings): string {
   const all = keys === 2 ? 'both keys' : `all ${countText(keys, 'key')}`;
   const some = differing === keys ? all : `${differing} of the ${countText(keys, 'key')}`;
   const agreement = differing === 0 ? `The replicas of ${all} agree.` : `The replicas of ${some} still differ.`;
-  return withSiblings === 0 ? agreement : `${agreement} ${countText(withSiblings, 'key has', 'keys have')} siblings.`;
+  const [only, second] = withSiblings;
+  if (only === undefined) return agreement;
+  if (second === undefined) return `${agreement} Only ${shortKey(only, []).text} has siblings.`;
+  return `${agreement} ${countText(withSiblings.length, 'key')} have siblings.`;
 }
 
 function groupsText(groups: readonly ReplicaGroup[]): string {

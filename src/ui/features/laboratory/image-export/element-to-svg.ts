@@ -1,6 +1,7 @@
 // Converts a DOM subtree to a standalone SVG, including nested SVGs, canvases (redrawn as vectors), boxes and text.
 import { lastDrawingOf } from '../../../views/common/canvas';
 import { toHexColour } from './colours';
+import { drawHeadline } from './headline';
 import { HtmlTextWriter } from './html-text';
 import { PAPER_COLOUR, type Recolouring, recolour, withPaperTheme } from './paper-theme';
 import { makeTextPortable } from './portable-text';
@@ -57,8 +58,20 @@ function boxAroundAll(parts: readonly Element[]): DOMRect {
   return new DOMRect(left, top, right - left, Math.max(...boxes.map((box) => box.bottom)) - top);
 }
 
-/** Returns SVG text. The elements must be in the document. The image is cropped to what is drawn, unless it `keepsSize`. */
-export function elementsToSvg(parts: readonly Element[], keepsSize = false): string {
+/** Returns the view's headline if it stands outside the picture, as it does above one that scrolls. */
+export function outerHeadline([diagram]: readonly Element[]): string | undefined {
+  const headline = diagram?.closest('[data-view]')?.querySelector('[data-headline]');
+  return headline && !diagram?.contains(headline) ? headline.textContent : undefined;
+}
+
+interface SvgOptions {
+  /** By default, the image is cropped to what is drawn. */
+  readonly keepsSize?: boolean;
+  readonly headline?: string | undefined;
+}
+
+/** Returns SVG text. The elements must be in the document. */
+export function elementsToSvg(parts: readonly Element[], { keepsSize, headline = '' }: SvgOptions = {}): string {
   const box = boxAroundAll(parts);
   const drawing = svgElement('g', TEXT_SETTINGS);
   const texts = new HtmlTextWriter(box);
@@ -74,10 +87,13 @@ export function elementsToSvg(parts: readonly Element[], keepsSize = false): str
   const drawn = probe.getBBox();
   probe.remove();
 
-  const { left, top, width, height } = keepsSize ? new DOMRect(0, 0, box.width, box.height) : frameOf(drawn, box);
+  const frame = keepsSize ? new DOMRect(0, 0, box.width, box.height) : frameOf(drawn, box);
+  const { left, top, width } = frame;
+  const heading = drawHeadline(headline, width);
+  const height = frame.height + heading.height;
   const root = svgElement('svg', { xmlns: SVG, width, height, viewBox: `0 0 ${width} ${height}` });
-  drawing.setAttribute('transform', `translate(${-left} ${-top})`);
-  root.append(svgElement('rect', { width, height, fill: PAPER_COLOUR }), drawing);
+  drawing.setAttribute('transform', `translate(${-left} ${heading.height - top})`);
+  root.append(svgElement('rect', { width, height, fill: PAPER_COLOUR }), drawing, heading.group);
   return replaceControlCharacters(new XMLSerializer().serializeToString(root));
 }
 

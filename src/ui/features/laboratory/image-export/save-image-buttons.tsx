@@ -5,7 +5,8 @@ import { download } from '../../../browser/download';
 import { toast } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { toFileName } from '../../../format/file-name';
-import { elementsToSvg, pictureParts, toSvgBlob } from './element-to-svg';
+import { useStoryStore } from '../../../state/story-store';
+import { elementsToSvg, outerHeadline, pictureParts, toSvgBlob } from './element-to-svg';
 
 interface SaveImageButtonsProps {
   /** The diagram's `data-diagram` attribute. */
@@ -19,7 +20,9 @@ const FORMATS: readonly ImageFormat[] = ['svg', 'png'];
 export function SaveImageButtons({ diagram, name }: SaveImageButtonsProps) {
   const save = (format: ImageFormat) => {
     const parts = pictureParts(document, `[data-diagram="${diagram}"]`);
-    if (parts.length > 0) void saveImage(parts, `ringside ${name}`, format);
+    const headline =
+      diagram === 'ring' ? (useStoryStore.getState().current?.text ?? 'The cluster') : outerHeadline(parts);
+    if (parts.length > 0) void saveImage(parts, headline, `ringside ${name}`, format);
   };
   return (
     <span className="inline-flex gap-2">
@@ -37,9 +40,14 @@ type ImageFormat = 'svg' | 'png';
 /** PNG pixels per CSS px, enough for projectors and print. */
 const PIXEL_RATIO = 2;
 
-async function saveImage(parts: readonly Element[], name: string, format: ImageFormat): Promise<void> {
+async function saveImage(
+  parts: readonly Element[],
+  headline: string | undefined,
+  name: string,
+  format: ImageFormat,
+): Promise<void> {
   try {
-    const svg = elementsToSvg(parts);
+    const svg = elementsToSvg(parts, { headline });
     const file = format === 'svg' ? toSvgBlob(svg) : await toPngBlob(svg);
     download(file, `${toFileName(name, 'diagram')}.${format}`);
   } catch (thrown) {

@@ -66,7 +66,7 @@ export async function planDeck(
     (slide) => slide.kind !== 'versions' || slide.isMerge || pictureOf(slide).stage !== 'versions',
   );
   const scenes = scenesOf(slides, (slide) => pictureOf(slide).stage);
-  return { slides, scenes, defaults: defaultSlides(slides, (beat) => viewOf(beat).stage), pictureOf };
+  return { slides, scenes, defaults: defaultSlides(scenes, (beat) => viewOf(beat).stage), pictureOf };
 }
 
 /** Returns another view for a caption whose recorded view would make a misleading still. */

@@ -4,7 +4,8 @@ import type { Beat } from '../../../../trace/story/beat';
 import { involvesSiblings, isOutcome, isSetback } from '../../../../trace/story/step-kinds';
 import type { CaptionedBeat } from '../../../state/story-store';
 import { keyNamedBy, rulesOf } from '../../../views/view-table';
-import { captionsIn, statementsOf } from './scenes';
+import { captionsIn, type Scene, statementsOf } from './scenes';
+import { shortenedDeck, WANTED_SLIDES } from './shortened-deck';
 import type { Slide } from './slide-plan';
 
 /** The picture of the next slide shows these, or they only prepare what the lecturer wanted to show. */
@@ -34,17 +35,19 @@ const SHOWN_ONCE = [
   'memtable-flushed',
   'key-handed-off',
 ];
-/** A run with no more slides than this is shown whole. */
-const MAX_WHOLE_DECK = 25;
 
 type StageOf = (beat: Beat) => string;
 
-export function defaultSlides(all: readonly Slide[], stageOf: StageOf): readonly Slide[] {
-  const slides = withBriefTraffic(all, stageOf);
-  if (slides.length <= MAX_WHOLE_DECK) return slides;
+export function defaultSlides(scenes: readonly Scene[], stageOf: StageOf): readonly Slide[] {
+  const slides = withBriefTraffic(
+    scenes.flatMap((scene) => scene.slides),
+    stageOf,
+  );
+  if (slides.length <= WANTED_SLIDES) return slides;
 
   const captions = captionsIn(slides);
   const kept = new Set(notableCaptions(captions, stageOf));
+  for (const beat of remarkableOutcomes(scenes, captions)) kept.add(beat);
   for (const beat of examplesOfViews(captions, kept, stageOf)) kept.add(beat);
   for (const beat of outcomesBeforeCuts(captions)) kept.add(beat);
 
@@ -56,10 +59,29 @@ export function defaultSlides(all: readonly Slide[], stageOf: StageOf): readonly
   const merges = graphs.flatMap(({ isMerge, beat }) => (isMerge ? beat.request : []));
   for (const beat of kept) if (merges.includes(beat.request) && stageOf(beat) === 'versions') kept.delete(beat);
 
-  return slides.filter((slide) => {
+  const notable = slides.filter((slide) => {
     if (slide.kind !== 'caption') return true;
     return kept.has(slide.beat) || (slide.beat.topic === 'fault' && hasConsequence(slide.beat, captions, kept));
   });
+  const keySlides = scenes
+    .filter((scene) => scene.slides.some((slide) => notable.includes(slide)))
+    .map(({ keySlide }) => keySlide);
+  return shortenedDeck(
+    slides.filter((slide) => notable.includes(slide) || keySlides.includes(slide)),
+    scenes,
+  );
+}
+
+/** Returns each remarkable outcome once, and the success of each write that makes a conflict. */
+function remarkableOutcomes(scenes: readonly Scene[], captions: readonly CaptionedBeat[]): readonly Beat[] {
+  const outcomes = captionsIn(scenes.flatMap(({ keySlide, isRemarkable }) => (isRemarkable && keySlide) || []));
+  const concurrent = outcomes.filter((beat) => statementsOf(beat).some(involvesSiblings)).map(({ request }) => request);
+
+  return captions.filter(
+    (beat) =>
+      outcomes.find(({ text }) => text === beat.text) === beat ||
+      (isOutcome(beat) && concurrent.includes(beat.request)),
+  );
 }
 
 /** Each period of traffic has one slide. Its plot also shows the faults and the examples. */

@@ -9,9 +9,19 @@ import type { Slide } from './slide-plan';
 export interface Scene {
   /** Such as `laptop gets price:tea: a stale read`. The title page and the summary have none. */
   readonly name: string | undefined;
-  /** The name without the outcome. Slides print this, because most of them come before the outcome. */
+  /** The name without the outcome. */
   readonly action: string | undefined;
   readonly slides: readonly Slide[];
+  /** The slide that shows the outcome, or else the action. */
+  readonly keySlide: Slide | undefined;
+  /** Whether the outcome is more than a request's success or gossip at work. */
+  readonly isRemarkable: boolean;
+}
+
+/** A slide's headline names the outcome of its scene only if the slide shows it. */
+export function headlineOf(slide: Slide, scenes: readonly Scene[]): string {
+  const scene = scenes.find(({ slides }) => slides.includes(slide));
+  return (scene?.keySlide === slide ? scene.name : scene?.action) ?? 'At the end of the run';
 }
 
 export const captionsIn = (slides: readonly Slide[]): readonly CaptionedBeat[] =>
@@ -38,9 +48,23 @@ export function scenesOf(slides: readonly Slide[], stageOf: (slide: Slide) => St
     // A fault can interrupt a request, whose outcome then comes in the fault's scene.
     const [first, ...rest] = captionsIn(own);
     const request = first?.kind === 'view-opened' ? undefined : first?.request;
-    const results = request === undefined ? rest : captions.filter((each) => each.request === request);
-    const outcome = outcomeOf(results.filter(({ kind }) => kind !== 'view-opened').flatMap(statementsOf));
-    return { name: action && outcome ? `${action}: ${outcome}` : action, action, slides: own };
+    const isSearch = (each: CaptionedBeat) => each.kind === 'place-searched' && (each === first || rest.includes(each));
+    const isResult = (each: CaptionedBeat) => (request === undefined ? rest.includes(each) : each.request === request);
+    const results = captions.filter((each) => each.kind !== 'view-opened' && (isResult(each) || isSearch(each)));
+    const outcome = outcomeOf(results.flatMap(statementsOf));
+    if (action === undefined || outcome === undefined)
+      return { name: action, action, slides: own, keySlide: own[0], isRemarkable: false };
+
+    // A search ends where the key is found, and the graph of a merge says more than its caption.
+    const told =
+      outcome.statement.kind === 'place-searched'
+        ? results.findLast(isSearch)
+        : results.find((each) => statementsOf(each).includes(outcome.statement));
+    const keySlide =
+      own.find((slide) => slide.kind === 'versions' && slide.isMerge && slide.beat.request === request) ??
+      slides.find((slide) => slide.kind === 'caption' && slide.beat === told);
+    const isRemarkable = !ORDINARY_OUTCOMES.some(([kind]) => kind === outcome.statement.kind);
+    return { name: `${action}: ${outcome.text}`, action, slides: own, keySlide, isRemarkable };
   });
 }
 
@@ -67,8 +91,10 @@ function actionOf(beat: CaptionedBeat, captions: readonly CaptionedBeat[], stage
   return `${clientText(client)} ${op}s ${key}`;
 }
 
-/** A scene is named after the first of these that it has. */
-const OUTCOMES: readonly (readonly [Statement['kind'], string])[] = [
+type Outcomes = readonly (readonly [Statement['kind'], string])[];
+
+/** A scene is named after the first of these that it has, or else after an ordinary outcome. */
+const OUTCOMES: Outcomes = [
   ['write-lost', 'a write is lost'],
   ['request-failed', 'the request fails'],
   ['request-unknown', 'the outcome is unknown'],
@@ -84,20 +110,29 @@ const OUTCOMES: readonly (readonly [Statement['kind'], string])[] = [
   ['replica-repaired', 'a replica is repaired'],
   ['compaction-ended', 'a compaction'],
   ['memtable-flushed', 'a flush'],
+  ['place-searched', 'the read path'],
   ['ring-changed', 'ranges change owner'],
+];
+const ORDINARY_OUTCOMES: Outcomes = [
   ['write-succeeded', 'it succeeds'],
   ['routine-write', 'it succeeds'],
   ['read-returned', 'it succeeds'],
   ['routine-read', 'it succeeds'],
   ['marked-down', 'the failure is detected'],
-  ['seen-up', 'the others notice'],
   ['gossip-merged', 'heartbeats spread'],
 ];
 
-function outcomeOf(statements: readonly Statement[]): string | undefined {
+function outcomeOf(statements: readonly Statement[]): { text: string; statement: Statement } | undefined {
   const write = statements.find((statement) => statement.kind === 'write-replaces');
   const hasFailed = statements.some(({ kind }) => kind === 'request-failed' || kind === 'request-unknown');
-  if (write !== undefined && !hasFailed && write.concurrent.length > 0) return 'a concurrent write';
-  if (write !== undefined && !hasFailed && write.replaced.length > 1) return 'it replaces the siblings';
-  return OUTCOMES.find(([kind]) => statements.some((statement) => statement.kind === kind))?.[1];
+  if (write !== undefined && !hasFailed && write.concurrent.length > 0)
+    return { text: 'a concurrent write', statement: write };
+  if (write !== undefined && !hasFailed && write.replaced.length > 1)
+    return { text: 'it replaces the siblings', statement: write };
+
+  for (const [kind, text] of [...OUTCOMES, ...ORDINARY_OUTCOMES]) {
+    const statement = statements.find((each) => each.kind === kind);
+    if (statement !== undefined) return { text, statement };
+  }
+  return undefined;
 }

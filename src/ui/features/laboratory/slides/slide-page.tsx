@@ -12,14 +12,14 @@ interface SlidePageProps {
   /** The object URL of the picture. A title page has none. */
   readonly url: string | undefined;
   readonly runName: string;
-  readonly sceneName: string | undefined;
+  readonly headline: string;
   readonly number: number;
 }
 
 /** A little wider than 16:9, so that rounding cannot push a slide's last line onto another page. */
 const FRAME_CLASS = 'flex aspect-[1.79] min-h-0 flex-col overflow-hidden px-[3cqw] py-[1.3cqw] wrap-anywhere';
 
-export function SlidePage({ slide, url, runName, sceneName, number }: SlidePageProps) {
+export function SlidePage({ slide, url, runName, headline, number }: SlidePageProps) {
   return (
     <section
       data-slide={slide.kind}
@@ -33,12 +33,15 @@ export function SlidePage({ slide, url, runName, sceneName, number }: SlidePageP
         </div>
       ) : (
         <div className={FRAME_CLASS}>
+          <p data-slide-headline="" className="shrink-0 pb-[0.5cqw] text-[2.3cqw] leading-tight font-semibold">
+            {headline}
+          </p>
           <img src={url} alt="" className="min-h-0 w-full flex-1 object-contain" />
-          <h2 className="flex min-h-[6cqw] shrink-0 items-center justify-center text-center text-[2.3cqw] leading-tight font-semibold text-balance">
+          <h2 className="flex min-h-[5cqw] shrink-0 items-center justify-center text-center text-[2cqw] leading-tight text-balance">
             {slide.text}
           </h2>
           <p className="flex shrink-0 justify-between text-[1.2cqw] text-ink-2">
-            <span className="truncate">{[runName, sceneName].filter(Boolean).join(' · ')}</span> {number}
+            <span className="truncate">{runName}</span> {number}
           </p>
         </div>
       )}

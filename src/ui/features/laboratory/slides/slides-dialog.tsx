@@ -6,7 +6,6 @@ import { countOf } from '../../../../base/text/count-of';
 import type { Stage } from '../../../../base/view-names';
 import type { Run } from '../../../../lab/runs/run-file';
 import { showError } from '../../../browser/toast';
-import { usePageTitle } from '../../../browser/use-page-title';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { Checkbox } from '../../../components/fields';
@@ -21,9 +20,9 @@ import { StageView } from '../../../views/stage-view';
 import { compactionsOf } from '../../../views/storage/compaction-loader';
 import { useKeyModel } from '../../../views/versions/use-key-model';
 import { VersionGraph } from '../../../views/versions/version-graph';
-import { elementsToSvg, pictureParts, toSvgBlob } from '../image-export/element-to-svg';
+import { elementsToSvg, outerHeadline, pictureParts, toSvgBlob } from '../image-export/element-to-svg';
 import { type Deck, planDeck } from './deck';
-import type { Scene } from './scenes';
+import { headlineOf, type Scene } from './scenes';
 import { SlidePage } from './slide-page';
 import type { Slide } from './slide-plan';
 
@@ -96,7 +95,7 @@ export function SlidesDialog({ run, onClose }: { readonly run: Run; readonly onC
               key={slides.indexOf(slide)}
               {...{ slide, url }}
               runName={name}
-              sceneName={scenes.find((scene) => scene.slides.includes(slide))?.action}
+              headline={headlineOf(slide, scenes)}
               number={i + 1}
             />
           ))}
@@ -191,6 +190,17 @@ function show(
   withoutHistoryEntry(() => useUiStore.setState({ stage, selectedRequest }));
 }
 
+/** Browsers name the PDF after the page's title. */
+function printAs(name: string): void {
+  const { title } = document;
+  const restore = (): void => {
+    document.title = title;
+  };
+  window.addEventListener('afterprint', restore, { once: true });
+  document.title = name;
+  window.print();
+}
+
 /** `print` moves the playhead to each slide in turn, exports the picture in `canvas`, and opens the print dialog. */
 function usePrinting(name: string, pictureOf: Deck['pictureOf']) {
   const { backToNow } = useActions();
@@ -200,7 +210,6 @@ function usePrinting(name: string, pictureOf: Deck['pictureOf']) {
 
   const urls = useRef<string[]>([]);
   useEffect(() => () => urls.current.forEach(URL.revokeObjectURL), []);
-  usePageTitle(name); // browsers name the PDF after it
 
   /** Resolves to the picture's object URL, or to undefined if the dialog has been closed. */
   const drawPicture = async (slide: Exclude<Slide, { kind: 'title' }>): Promise<string | undefined> => {
@@ -212,7 +221,9 @@ function usePrinting(name: string, pictureOf: Deck['pictureOf']) {
 
     const parts = canvas.current === null ? [] : pictureParts(canvas.current, '[data-diagram]');
     if (parts.length === 0) return undefined;
-    const url = URL.createObjectURL(toSvgBlob(elementsToSvg(parts, true)));
+    const url = URL.createObjectURL(
+      toSvgBlob(elementsToSvg(parts, { keepsSize: true, headline: outerHeadline(parts) })),
+    );
     urls.current.push(url);
     return url;
   };
@@ -236,11 +247,13 @@ function usePrinting(name: string, pictureOf: Deck['pictureOf']) {
     setDrawing(slides[0]);
     const isComplete = await draw(slides).catch(showError);
 
-    flushSync(() => setDrawing(undefined));
-    show(stage, story, selectedRequest);
+    flushSync(() => {
+      setDrawing(undefined);
+      show(stage, story, selectedRequest); // this changes the page's title
+    });
     if (viewPosition === 'live') backToNow();
     else goTo(viewPosition);
-    if (isComplete) window.print();
+    if (isComplete) printAs(name);
   };
 
   return { canvas, drawing, drawn, print };
