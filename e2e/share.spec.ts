@@ -103,7 +103,7 @@ test('a shared link restores the same view in another browser', { tag: '@nightly
   await expect(openRun(other)).toBeVisible();
   // The run was reused, not opened twice.
   await expectOpenRuns(other, 2);
-  await other.getByRole('button', { name: 'Back to my cluster' }).click();
+  await other.getByRole('button', { name: 'Try it yourself' }).click();
   await expect(openRun(other)).toBeHidden();
   expect(new URL(other.url()).hash).toBe('');
   await other.close();

@@ -22,7 +22,7 @@ import { useScreen } from '../session/use-screen';
 import { withWork } from '../state/load-work';
 import { useAwaitsLinkedRun } from '../state/rerun-playback';
 import { parseTeacherRoute, useRoute } from '../state/routes';
-import { useRuns } from '../state/runs';
+import { hasUsedOwnCluster, useRuns } from '../state/runs';
 import { useTeaching } from '../state/teaching';
 import { trackFocus } from './keyboard/focus';
 import { LabPage } from './lab-page';
@@ -114,10 +114,13 @@ export function App() {
 
 /** Hides the user's own cluster, so that the first clicks cannot go to it. */
 function StartingPage({ what }: { readonly what: 'lesson' | 'exercise' }) {
+  const hasOwnCluster = useRuns(hasUsedOwnCluster);
   const progress = what === 'exercise' ? <ReplayProgress /> : <Loader aria-hidden size="1rem" className="text-ink-2" />;
   return (
     <NoticePage title={`Starting the ${what}`} actions={progress}>
-      <p>The {what} uses a separate cluster. Yours is not changed.</p>
+      <p>
+        The {what} has a cluster of its own. {hasOwnCluster && 'Yours is not changed.'}
+      </p>
     </NoticePage>
   );
 }

@@ -304,3 +304,7 @@ function swapRunUiState(from: string, to: string): void {
   const initial = { ...INITIAL_STATE, sideTab: savedStates.get(MAIN_RUN)?.sideTab ?? sideTab };
   useUiStore.setState(savedStates.get(to) ?? initial);
 }
+
+/** Whether the user has acted in the main cluster, or has data in it from an earlier visit. */
+export const hasUsedOwnCluster = ({ mainLab }: Runs): boolean =>
+  mainLab !== undefined && (mainLab.commandLog().length > 0 || mainLab.view('versions').size > 0);

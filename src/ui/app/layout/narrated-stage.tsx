@@ -7,7 +7,7 @@ import { ErrorBoundary } from '../../components/error-boundary';
 import { useActions } from '../../context/lab-context';
 import { Player } from '../../features/laboratory/playback/player';
 import { useScreen } from '../../session/use-screen';
-import { useReplay } from '../../state/rerun-playback';
+import { isRecording, useReplay } from '../../state/rerun-playback';
 import { shownRun, useRuns } from '../../state/runs';
 import { TitleFrame } from './title-frame';
 
@@ -24,6 +24,9 @@ const FloatingCards = prefetchedComponent(
   async () => (await import('../../features/laboratory/side-column/floating-cards')).FloatingCards,
 );
 
+/** The recipient of a shared run cannot use its author's actions. */
+const WITHOUT_DISABLED_CONTROLS = '[&_[data-controls]_:disabled]:hidden';
+
 interface NarratedStageProps {
   /** A row with the `StagePanel` and whatever stands beside it, or takes its place. */
   readonly children: ReactNode;
@@ -35,13 +38,14 @@ interface NarratedStageProps {
 
 export function NarratedStage({ children, below, controls }: NarratedStageProps) {
   const hasTitle = useReplay() === 'title';
+  const isShared = useReplay(isRecording);
   const isPhone = useScreen(({ size }) => size === 'phone'); // its side column has the cards
   const isIncomplete = useRuns((runs) => shownRun(runs)?.rest !== undefined);
 
   return (
     <div className="relative flex min-h-0 min-w-0 flex-1 flex-col">
       <div className={`contents ${hasTitle ? '*:opacity-20' : ''}`} inert={hasTitle}>
-        <div className="flex min-h-0 flex-1">{children}</div>
+        <div className={`flex min-h-0 flex-1 ${isShared ? WITHOUT_DISABLED_CONTROLS : ''}`}>{children}</div>
         {isIncomplete && !hasTitle && (
           <div className="relative">
             <ReplayWait />

@@ -18,6 +18,7 @@ import { DEBUG_CONFLICT_ROUTE, isDesignRoute, LAST_COMPARISON_ROUTE, parseBackRo
 import {
   changeRun,
   type Fork,
+  hasUsedOwnCluster,
   MAIN_RUN,
   type OpenRun,
   type Origin,
@@ -102,6 +103,7 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
   const { id, name, fork, isSame, skippedCommands } = run;
   const whyUnsaved = useRuns((state) => unsavedReason(run, state));
   const isSaved = run.record !== undefined && whyUnsaved === undefined;
+  const hasOwnCluster = useRuns(hasUsedOwnCluster);
 
   return (
     <section aria-label="Run" className={`${STRIP_CLASS} flex-wrap gap-y-1`}>
@@ -124,7 +126,7 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
         </span>
       )}
       <p className="min-w-0 flex-1 text-ink-2 max-lg:truncate max-sm:hidden low:truncate">
-        {runOriginText(fork)} {isSaved ? 'Saved automatically.' : 'Your own cluster is not affected.'}
+        {runOriginText(fork)} {isSaved ? 'Saved automatically.' : hasOwnCluster && 'Your own cluster is not affected.'}
       </p>
       {replay === 'rerun' && (
         <Button className={SECOND_LINE} onClick={backToNow}>
@@ -181,6 +183,7 @@ function BackButton({ run }: { readonly run: OpenRun }) {
   const { answer } = run.origin;
   const page = run.origin.page ?? designPageOf(run.route);
   const from = useRuns((runs) => originRun(runs, run));
+  const isNewcomer = !useRuns(hasUsedOwnCluster) && run.route.startsWith('#run=');
   if (run.mergeConclusion !== undefined || from?.activity === 'lesson') return null; // they have their own
 
   const goBack = (): void => {
@@ -189,11 +192,10 @@ function BackButton({ run }: { readonly run: OpenRun }) {
     if (page === undefined && answer !== undefined) useUiStore.setState({ ...answer, phoneTab: 'ring' });
   };
   const place = page?.name ?? (answer && 'the answer');
+  const target = place ?? (from && `“${from.name}”`) ?? (isNewcomer ? undefined : 'my cluster');
   return (
     <Button look={place === undefined ? 'plain' : 'primary'} className={SECOND_LINE} onClick={goBack}>
-      <span className="max-w-64 truncate">
-        Back to {place ?? (from === undefined ? 'my cluster' : `“${from.name}”`)}
-      </span>
+      <span className="max-w-64 truncate">{target === undefined ? 'Try it yourself' : `Back to ${target}`}</span>
     </Button>
   );
 }

@@ -1,32 +1,40 @@
 // What the player says about a shared run as a whole: its length before it plays, and its summary at the end.
 import { useState } from 'react';
+import { countOf } from '../../../../base/text/count-of';
 import { isAutoSpeed, MESSAGE_SECONDS, messageSecondsOf } from '../../../../lab/playback/replay-pace';
+import { endOfRun } from '../../../../lab/runs/run-file';
 import { runSummaryText, summariseRun } from '../../../../trace/headlines/run-summary';
 import { useAnnouncement } from '../../../announcer/announcer';
 import { ReplayStatus } from '../../../components/replay-status';
 import { useLab, useStatus, useViewSelector } from '../../../context/lab-context';
 import { playableUntil } from '../../../state/rerun-playback';
 import { usePercent, useReplayProgress } from '../../../state/restoring';
+import { shownRun, useRuns } from '../../../state/runs';
 import { useStoryStore } from '../../../state/story-store';
 import { storyTempo } from '../story/story-pace';
 
-/** At a fixed speed the captions do not decide the length, so nothing is shown. */
+/** The playing time depends on all the captions. Until they are known, and at a fixed speed, the run's own length is shown. */
 export function RecordingLength() {
   const { trace } = useLab();
   const { now, speed } = useStatus();
   const { navigator, beats } = useStoryStore();
   const isIncomplete = useReplayProgress(useLab()) !== undefined;
-  if (isIncomplete || navigator === undefined || !isAutoSpeed(speed)) return null;
+  const source = useRuns((runs) => shownRun(runs)?.source);
+  if (isIncomplete || navigator === undefined || !isAutoSpeed(speed))
+    return (
+      source &&
+      `${countOf(source.commands.length, 'action')} in ${minutesText(Math.ceil(endOfRun(source) / 1e6))} of lab time`
+    );
 
   const slowdown = messageSecondsOf(speed) / MESSAGE_SECONDS;
   const seconds = Math.max(1, Math.round(slowdown * storyTempo(beats, trace.beginsAt, now).seconds));
-  return (
-    <time dateTime={`PT${seconds}S`}>
-      Plays for {seconds >= 60 && `${Math.floor(seconds / 60)} min `}
-      {seconds % 60 > 0 && `${seconds % 60} s`}
-    </time>
-  );
+  return <time dateTime={`PT${seconds}S`}>Plays for {minutesText(seconds)}</time>;
 }
+
+const minutesText = (seconds: number): string =>
+  [seconds >= 60 && `${Math.floor(seconds / 60)} min`, seconds % 60 > 0 && `${seconds % 60} s`]
+    .filter(Boolean)
+    .join(' ');
 
 /** Appears while playback has caught up with the replay of its run. */
 export function ReplayWait() {
