@@ -21,8 +21,11 @@ export const lazyComponent = <Props extends object>(load: Load<Props>, fallback?
   createLazyLoader(load, fallback).Part;
 
 /** Loads the component when the browser is idle after the first paint, so that it is ready when needed. */
-export function prefetchedComponent<Props extends object>(load: Load<Props>): ComponentType<Props> {
-  const { Part, fetched } = createLazyLoader(() => firstPaint.then(load));
+export function prefetchedComponent<Props extends object>(
+  load: Load<Props>,
+  fallback?: ReactNode,
+): ComponentType<Props> {
+  const { Part, fetched } = createLazyLoader(() => firstPaint.then(load), fallback);
   preloads.push(fetched);
   fetched().catch(() => undefined); // a failed load is retried and reported when the component renders
   return Part;

@@ -1,9 +1,10 @@
 // A hook that queries the nodes for data that is not in the trace, such as disk contents. It is idle without a query.
 import { useEffect, useMemo, useSyncExternalStore } from 'react';
 import type { LabTime } from '../../base/ids';
-import { PastInspector } from '../../lab/inspection/past-inspector';
 import type { Query } from '../../lab/inspection/queries';
 import { type Inspection, InspectionSource, NOT_INSPECTED } from '../state/inspection-source';
+import { useLoadingPicture } from '../state/loading-pictures';
+import { createInspector } from '../state/prepared-inspector';
 import { useUiStore } from '../state/ui-store';
 import { useLab, useViewSource } from './lab-context';
 
@@ -16,7 +17,7 @@ const NO_SOURCE = { subscribe: () => () => undefined, snapshot: () => NOT_INSPEC
 export function useInspection<Q extends Query>(query: Q | undefined, at?: LabTime, epoch?: string): Inspection<Q> {
   const lab = useLab();
   const views = useViewSource();
-  const past = useMemo(() => new PastInspector(lab), [lab]);
+  const past = useMemo(() => createInspector(lab), [lab]);
   useEffect(() => () => past.close(), [past]);
   const text = query && JSON.stringify({ query, at, epoch });
   const source = useMemo(
@@ -46,5 +47,7 @@ export function useInspection<Q extends Query>(query: Q | undefined, at?: LabTim
     };
   }, [lab, views, source, at]);
   const { subscribe, snapshot } = source ?? NO_SOURCE;
-  return useSyncExternalStore<Inspection<Q>>(subscribe, snapshot);
+  const inspection = useSyncExternalStore<Inspection<Q>>(subscribe, snapshot);
+  useLoadingPicture(inspection.pending);
+  return inspection;
 }

@@ -114,6 +114,13 @@ export interface Caption {
   readonly isSeeking: boolean;
 }
 
+/** A picture on screen has been loading since this wall-clock time. */
+export interface PictureWait {
+  readonly sinceMs: number;
+  /** False once it has taken too long. */
+  readonly isHolding: boolean;
+}
+
 export interface Pace {
   /** The end of the trace when it last gained an event for which the conductor stops. */
   readonly seen: { readonly at: LabTime; readonly length: number };
@@ -138,6 +145,7 @@ export interface Page {
   readonly isTabHidden: boolean;
   /** The Resolve dialog covers the stage and the captions. */
   readonly isCovered: boolean;
+  readonly isPictureLoading: boolean;
   readonly waitsBetweenActions: boolean;
   readonly hasLiveClass: boolean;
   /** Whether a program or another tab also controls the lab, which then never rests. */
@@ -230,6 +238,7 @@ export interface Playback {
   readonly clock: Clock;
   readonly queue: Queue;
   readonly caption: Caption;
+  readonly pictureWait: PictureWait | undefined;
   readonly focus: Focus;
   readonly pace: Pace;
   /** The page and the story as the previous step saw them. */
@@ -276,6 +285,7 @@ export const initialPlayback = ({ ms, status, trace, page }: Now): Playback => (
   },
   queue: { actions: [], wait: undefined, reconnectedAt: undefined },
   caption: NO_CAPTION,
+  pictureWait: undefined,
   focus: NO_FOCUS,
   pace: {
     seen: { at: trace.lastAt, length: trace.length },

@@ -52,6 +52,8 @@ function startTimer(lab: ObservableLab): () => void {
 }
 
 function advance(lab: ObservableLab): void {
+  if (useStoryStore.getState().awaitsPicture) return;
+
   const at = frameClock.now();
   const { viewPosition, goTo } = useUiStore.getState();
   const { stretch } = playbackSegmentOf(viewPosition);

@@ -8,6 +8,7 @@ import * as clocks from './clock';
 import * as focuses from './focus';
 import type { Effect, Input } from './messages';
 import * as paces from './pace';
+import { followPicture, MAX_PICTURE_WAIT_MS } from './picture-wait';
 import {
   type Action,
   type Caption,
@@ -68,6 +69,7 @@ class Transition {
 
     state.clock = clocks.followPage(clocks.followLab(state.clock, now), state.page, now);
     state.caption = captions.followStory(state, now);
+    Object.assign(state, followPicture(state, now));
     state.page = now.page;
     state.story = now.story;
   }
@@ -255,6 +257,11 @@ class Transition {
     const { state, now } = this;
     const { position } = now.page;
     if (now.story === undefined) return;
+
+    if (state.pictureWait?.isHolding) {
+      this.effects.push({ kind: 'Wake', atMs: state.pictureWait.sinceMs + MAX_PICTURE_WAIT_MS });
+      if (isReplaying(position)) return;
+    }
 
     if (position !== 'live') state.caption = captions.choosePastCaption(state.caption, position, now);
     else if (!now.story.isWatched && state.clock.advancesTo !== 'end-of-caption')

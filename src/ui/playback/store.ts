@@ -7,6 +7,7 @@ import type { ObservableLab, Speed } from '../../lab/api/lab-api';
 import { hasProgram, onFirstProgramCall } from '../../lab/browser-session/global-lab';
 import { onWatchedElsewhere } from '../../lab/tabs/relay';
 import { showError } from '../browser/toast';
+import { useLoadingPictures } from '../state/loading-pictures';
 import { labOf, useRuns } from '../state/runs';
 import { useTeaching } from '../state/teaching';
 import { useUiStore } from '../state/ui-store';
@@ -36,6 +37,7 @@ function pageFor(lab: ObservableLab): Page {
     stage,
     isTabHidden: HAS_DOCUMENT && document.hidden,
     isCovered: dialog === 'resolve',
+    isPictureLoading: isDisplayed && useLoadingPictures.getState() > 0,
     waitsBetweenActions,
     hasLiveClass: useTeaching.getState().isTeaching && lab === useRuns.getState().mainLab,
     hasProgram: hasProgram() || isInOtherTab,
@@ -92,7 +94,7 @@ function onInput(): void {
     playbackOf(lab).dispatch({ kind: 'UserActive' });
 }
 
-for (const store of [useRuns, useUiStore, useTeaching]) store.subscribe(onPageChange);
+for (const store of [useRuns, useUiStore, useTeaching, useLoadingPictures]) store.subscribe(onPageChange);
 onFirstProgramCall(onPageChange);
 onWatchedElsewhere((lab) => playbackOf(lab).dispatch({ kind: 'UserActive' }));
 

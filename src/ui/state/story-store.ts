@@ -37,6 +37,8 @@ export interface StoryNavigator {
 }
 
 export interface StoryState {
+  /** Whether a replay stands still until its picture has loaded. */
+  readonly awaitsPicture?: boolean;
   /** Undefined while nothing is narrated. */
   readonly navigator: StoryNavigator | undefined;
   /** The captions of the displayed run for the selected key and view, oldest first, including any after the playhead. */

@@ -76,7 +76,9 @@ export class ViewSource {
       useUiStore.subscribe((now, before) => {
         if (now.viewPosition !== before.viewPosition) this.refresh();
       }),
-      useStoryStore.subscribe(({ tempo }, before) => tempo !== before.tempo && this.updateFrameClock()),
+      useStoryStore.subscribe(({ tempo, awaitsPicture }, before) => {
+        if (tempo !== before.tempo || awaitsPicture !== before.awaitsPicture) this.updateFrameClock();
+      }),
     ];
     this.lastStatus = this.lab.status();
     this.refresh();
@@ -175,6 +177,8 @@ export class ViewSource {
         pace: speed === 'max' ? Number.POSITIVE_INFINITY : pace,
         now,
       });
+    } else if (useStoryStore.getState().awaitsPicture) {
+      frameClock.setSource({ motion: 'still', pace: 0, now: position.at });
     } else if (position.playing === true && position.stretch !== undefined) {
       const { to, tempo } = position.stretch;
       frameClock.setSource({ motion: 'past', pace: 1, now: to, from: position.at, tempo });

@@ -25,6 +25,8 @@ interface ViewRules {
   readonly subjectOf?: (caption: Beat, selected: Subject) => Subject | undefined;
   /** Set if choosing a node here chooses the picture, and does not ask for the node's card. */
   readonly describesNode?: true;
+  /** Set if the view has no picture until it has inspected the nodes. */
+  readonly inspects?: true;
 }
 
 const everything = () => true;
@@ -69,6 +71,7 @@ const VIEW_RULES: Readonly<Record<Stage, ViewRules>> = {
     draws: everything,
     mechanism: 'anti-entropy',
     pictureOf: 'range',
+    inspects: true,
     describesNode: true,
     subjectOf: ({ subject }) => (subject?.view === 'merkle' ? { range: subject.range, pair: subject.pair } : undefined),
   },
@@ -77,6 +80,7 @@ const VIEW_RULES: Readonly<Record<Stage, ViewRules>> = {
     draws: everything,
     mechanism: 'storage',
     pictureOf: 'node',
+    inspects: true,
     describesNode: true,
     subjectOf: ({ onlyIn, nodes: [node] }) => (onlyIn === 'storage' ? { node } : undefined),
   },

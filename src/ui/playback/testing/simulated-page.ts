@@ -19,6 +19,7 @@ export const VISIBLE_PAGE: Page = {
   stage: 'ring',
   isTabHidden: false,
   isCovered: false,
+  isPictureLoading: false,
   waitsBetweenActions: false,
   hasLiveClass: false,
   hasProgram: false,

@@ -2,6 +2,7 @@
 import type { ComponentType } from 'react';
 import type { Mechanism } from '../../../base/view-names';
 import { prefetchedComponent } from '../../browser/lazy-component';
+import { prefetchedPicture } from '../common/prefetched-picture';
 
 interface MechanismParts {
   readonly Row: ComponentType;
@@ -11,18 +12,18 @@ interface MechanismParts {
 export const MECHANISM_PARTS: Readonly<Record<Mechanism, MechanismParts>> = {
   ring: {
     Row: prefetchedComponent(async () => (await import('./ring-row')).RingRow),
-    Figure: prefetchedComponent(async () => (await import('./walk-figure')).WalkFigure),
+    Figure: prefetchedPicture(async () => (await import('./walk-figure')).WalkFigure),
   },
   gossip: {
     Row: prefetchedComponent(async () => (await import('../gossip/gossip-row')).GossipRow),
-    Figure: prefetchedComponent(async () => (await import('../gossip/gossip-figure')).GossipFigure),
+    Figure: prefetchedPicture(async () => (await import('../gossip/gossip-figure')).GossipFigure),
   },
   versions: {
     Row: prefetchedComponent(async () => (await import('../versions/versions-row')).VersionsRow),
-    Figure: prefetchedComponent(async () => (await import('../versions/versions-figure')).VersionsFigure),
+    Figure: prefetchedPicture(async () => (await import('../versions/versions-figure')).VersionsFigure),
   },
   merkle: {
     Row: prefetchedComponent(async () => (await import('../merkle/merkle-row')).MerkleRow),
-    Figure: prefetchedComponent(async () => (await import('../merkle/merkle-figure')).MerkleFigure),
+    Figure: prefetchedPicture(async () => (await import('../merkle/merkle-figure')).MerkleFigure),
   },
 };

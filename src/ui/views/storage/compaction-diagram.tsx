@@ -13,6 +13,7 @@ import type { Size } from '../../browser/use-size';
 import { useViewSelector } from '../../context/lab-context';
 import { isLoaded } from '../../selectors/subject';
 import { MainDiagram } from '../../session/use-screen';
+import { useLoadingPicture } from '../../state/loading-pictures';
 import { Arrow, inBox, Lines, Picture, useFitted } from '../picture/picture';
 import { bottomOf } from '../picture/picture-layout';
 import { moving, useSteps } from '../picture/picture-motion';
@@ -37,6 +38,7 @@ const LESSON_STEP_MS = 900;
 
 export function CompactionDiagram({ compaction, narratedStep, omitted, room, onPlaying }: CompactionDiagramProps) {
   const { outputs, hasEnded, at, keys, listed, isLoading } = compaction;
+  useLoadingPicture(isLoading);
   const isLesson = useContext(MainDiagram);
   const isBusy = useViewSelector(({ view }) => isLoaded(view));
 

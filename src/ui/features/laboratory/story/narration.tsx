@@ -12,7 +12,7 @@ import type { Beat } from '../../../../trace/story/beat';
 import { useLab } from '../../../context/lab-context';
 import { currentNodes } from '../../../context/nodes';
 import { neighbour } from '../../../playback/caption';
-import { flightTimes } from '../../../playback/caption-time';
+import { flightTimes, MIN_CAPTION_MS } from '../../../playback/caption-time';
 import type { ViewEffect } from '../../../playback/messages';
 import { type Choices, type Following, isReplaying, type Playback, type StoryView } from '../../../playback/playback';
 import { playbackOf } from '../../../playback/store';
@@ -21,6 +21,7 @@ import { shownExerciseOf } from '../../../session/session';
 import { useSession } from '../../../session/store';
 import { useScreen } from '../../../session/use-screen';
 import { formOf } from '../../../state/clients';
+import { closePreparedInspector, prepareInspector } from '../../../state/prepared-inspector';
 import { playableUntil } from '../../../state/rerun-playback';
 import { replayProgressOf, shownRun, useRuns } from '../../../state/runs';
 import { type StoryNavigator, useStoryStore } from '../../../state/story-store';
@@ -88,6 +89,8 @@ function connect(lab: ObservableLab): () => void {
   const stops = [
     () => clearTimeout(start),
     playback.store.subscribe((now, before) => publish(lab, now, before)),
+    playback.store.subscribe((now) => inspectAhead(lab, feed, now)),
+    () => closePreparedInspector(lab),
     lab.on('events', () => useStoryStore.getState().steppedTo && useStoryStore.setState({ steppedTo: undefined })),
     useUiStore.subscribe((now, before) => {
       const hasOtherStory = STORY_CHOICES.some((choice) => now[choice] !== before[choice]);
@@ -157,6 +160,9 @@ function publish(lab: ObservableLab, playback: Playback, before: Playback): void
   if (subject !== before.focus.subject || typedKey !== before.focus.typedKey || recalled !== before.focus.recalled)
     useStoryStore.setState({ subject, typedKey, recalled });
 
+  const awaitsPicture = playback.pictureWait?.isHolding === true;
+  if (awaitsPicture !== shown.awaitsPicture) useStoryStore.setState({ awaitsPicture });
+
   const { position } = playback.page;
   const hasJumped = position !== before.page.position && !(isReplaying(position) && isReplaying(before.page.position));
   if (hasJumped || before.story === undefined)
@@ -164,6 +170,16 @@ function publish(lab: ObservableLab, playback: Playback, before: Playback): void
   // Another view can have a caption for the same event, or lack one.
   else if (position !== 'live' && !isReplaying(position) && current !== before.caption.current)
     useStoryStore.setState({ steppedTo: steppedEvent(lab, playback) });
+}
+
+/** Prepares the next recorded view that inspects nodes. The open view first gets time to take what was prepared for it. */
+function inspectAhead(lab: ObservableLab, feed: StoryFeed, { page, caption, pictureWait }: Playback): void {
+  const { current, shownAtMs } = caption;
+  const isDrawn = pictureWait === undefined && performance.now() > shownAtMs + MIN_CAPTION_MS;
+  if (!isReplaying(page.position) || current === undefined || !isDrawn) return;
+
+  const next = feed.recording?.views.find(({ at, stage }) => at > current.at && rulesOf(stage).inspects);
+  if (next !== undefined && next.at <= lab.now() && next.stage !== page.stage) prepareInspector(lab, next.at);
 }
 
 /** A position with an index was reached by stepping, unless it is that of a beat. */

@@ -1,0 +1,47 @@
+// Replays a shared run ahead of its playhead, so that the next recorded view can inspect the nodes at once.
+import type { LabTime } from '../../base/ids';
+import type { ObservableLab } from '../../lab/api/lab-api';
+import { PastInspector } from '../../lab/inspection/past-inspector';
+
+interface Prepared {
+  readonly at: LabTime;
+  /** Undefined once a view has taken it. */
+  readonly inspector: PastInspector | undefined;
+}
+
+const prepared = new WeakMap<ObservableLab, Prepared>();
+
+export function prepareInspector(lab: ObservableLab, at: LabTime): void {
+  const known = prepared.get(lab);
+  if (known?.at === at) return;
+
+  const inspector = known?.inspector ?? new PastInspector(lab);
+  prepared.set(lab, { at, inspector });
+  inspector.inspect({ kind: 'Records', key: '', nodes: [] }, at).catch(() => undefined); // the view reports a problem
+}
+
+export function closePreparedInspector(lab: ObservableLab): void {
+  prepared.get(lab)?.inspector?.close();
+  prepared.delete(lab);
+}
+
+/** Returns an inspector that starts with the prepared replay, unless that is already past its first query. */
+export function createInspector(lab: ObservableLab): Pick<PastInspector, 'inspect' | 'close'> {
+  let own: PastInspector | undefined;
+
+  return {
+    inspect(query, at) {
+      own ??= takePrepared(lab, at) ?? new PastInspector(lab);
+      return own.inspect(query, at);
+    },
+    close: () => own?.close(),
+  };
+}
+
+function takePrepared(lab: ObservableLab, at: LabTime): PastInspector | undefined {
+  const known = prepared.get(lab);
+  if (known === undefined || known.at > at) return undefined;
+
+  prepared.set(lab, { at: known.at, inspector: undefined });
+  return known.inspector;
+}
