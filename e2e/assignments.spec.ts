@@ -202,7 +202,7 @@ test('the grader asks for a missing maximum, offers decimal commas and keeps a d
   await page.goto('/#grade');
   await choose('Choose assignment file', 'assignment.json');
   await choose('Choose submissions', 'anonymous-folders.zip');
-  await expect(page.getByText('Participant (Moodle 4)')).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Students' }).getByText('Participant (Moodle 4)')).toBeVisible();
   await expect(page.locator('main')).not.toContainText(/Namesake|00100\d/);
 
   await page.getByLabel('Number format').selectOption(',');
@@ -212,6 +212,31 @@ test('the grader asks for a missing maximum, offers decimal commas and keeps a d
   await expect(page.getByRole('button', { name: 'Save filled-in sheet' })).toBeDisabled();
   await page.getByLabel('Maximum grade').fill('100');
   expect(String(await saveFile(page, 'Save filled-in sheet'))).toContain('sa@example.invalid,100,');
+});
+
+test('a regrade keeps the teacher’s grades unless they choose otherwise, and shows flags and reasons', async ({
+  page,
+}) => {
+  const choose = (label: string, name: string) =>
+    page.getByLabel(label, { exact: true }).setInputFiles(fixturePath('grading/regrade', name));
+  const sheet = page.getByRole('region', { name: 'Grade sheet' });
+  await page.goto('/#grade');
+  await choose('Choose assignment file', 'assignment.json');
+  await choose('Choose submissions', 'submissions.zip');
+  await choose('Choose grade sheet', 'worksheet-2.csv');
+
+  await expect(sheet.getByRole('list', { name: 'Flags' })).toContainText(/Student C.*belongs to Student A/);
+  await expect(page.getByRole('region', { name: 'Written reasons' }).getByRole('listitem')).toHaveText([
+    /overlap/,
+    /W<N/,
+    /idk/,
+  ]);
+  expect(String(await saveFile(page, 'Save filled-in sheet')).match(/Student \w/g)).toEqual(['Student C']);
+
+  await sheet.getByLabel('Replace with 22.22').check();
+  expect(String(await saveFile(page, 'Save filled-in sheet'))).toMatch(/Student B.*,22.22,.*Keep W&#60;N and R/);
+  await choose('Choose grade sheet', 'worksheet-3.csv');
+  await expect(sheet).toContainText('nothing to change');
 });
 
 test('an assignment is built, submitted by three students and exported to Canvas and Moodle', {

@@ -106,7 +106,7 @@ it('a coding result from an earlier release gets the same verdict as before', as
 
 it.each([
   [homework('canvas.zip'), homework('canvas.csv'), ['10.00', '10', '3.33', '', '', '', '', '']],
-  [homework('moodle.zip'), homework('moodle.csv'), ['100', '33.33', '', '', '', '', '']],
+  [homework('moodle.zip'), homework('moodle.csv'), ['100', '33.33']],
   [gradingCase('canvas-group.zip'), gradingCase('canvas.csv'), ['10', '3.33', '']],
   [gradingCase('corrected-name.zip'), gradingCase('canvas.csv'), ['10', '3.33', '']],
   [gradingCase('plain.zip'), gradingCase('canvas-excel.csv'), ['10', '3,33', '']],
@@ -150,7 +150,7 @@ describe('downloads from Moodle 4.5', () => {
   ])('%s (%s) gets the expected grades', async (name = '', layout) => {
     const rows = await fill(`${name}-${layout}`, textOf(`${name}-worksheet`));
     expect(rows.map((row) => [row.Identifier, row.Grade])).toEqual(
-      expected.filter((row) => row.case === name).map((row) => [row.identifier, row.grade]),
+      expected.filter((row) => row.case === name && row.grade !== '').map((row) => [row.identifier, row.grade]),
     );
 
     const table = readTable('grades.csv');
@@ -188,8 +188,7 @@ describe('downloads from Moodle 4.5', () => {
       'ID,Name,E-Mail,Status,Bewertung,Bestwertung,Änderbar,Geändert (Abgabe),Geändert (Bewertung),Kommentar';
     const sheet = textOf('plain-worksheet').replace(/.*/, headings).replace('Yes', 'Nein');
 
-    expect((await fill('plain-folders', sheet, '--column', 'Bewertung')).slice(0, 2)).toMatchObject([
-      { Bewertung: '', Kommentar: '' },
+    expect((await fill('plain-folders', sheet, '--column', 'Bewertung')).slice(0, 1)).toMatchObject([
       { Bewertung: '21.43', Kommentar: expect.stringContaining('0 of 4') },
     ]);
   });
@@ -211,31 +210,80 @@ describe('downloads from Moodle 4.5', () => {
 
   it('keeps the remark and the grade that a teacher added to an earlier release’s comment', async () => {
     const rows = await fill('plain-folders', textOf('commented-worksheet'));
-    expect(rows[1]).toEqual(readTable('sheet.csv')[1]);
-    expect(messages()).toMatch(/21\) keeps 40.00, and the computed grade is 21.43.*Filled in 2 of 4/s);
+    expect(rows.map((row) => row.Identifier)).not.toContain('Participant 21');
+    expect(messages()).toMatch(/21\) keeps 40.00, and the computed grade is 21.43.*Nothing to change/s);
   });
 
   /** What Moodle's export makes of a comment. */
   const exported = (html: string) =>
     html.replaceAll('<br>', '').replace(/&#(\d+);/g, (_, code) => String.fromCharCode(code));
 
-  it.each<[string, (html: string) => string, string, string]>([
-    ['as it was written', (html) => html, '5', '100'],
-    ['as Moodle exports it', (html) => `${exported(html)}   `, '5', '100'],
-    ['with decomposed accents', (html) => exported(html).normalize('NFD'), '5', '100'],
-    ['with text after it', (html) => `${exported(html)} See me.`, '5', '5'],
-    ['with text before it', (html) => `See me. ${exported(html)}`, '', ''],
-    ['with text inside it', (html) => exported(html).replace('overlap', 'overlap (See me.)'), '5', '5'],
-    ['that the teacher replaced', () => 'See me.', '5', '5'],
-    ['that the teacher wrote before grading', () => 'See me.', '', '100'],
-  ])('regrades a comment %s', async (_, edit, before, after) => {
-    const [first = {}] = await fill('plain-folders', textOf('plain-worksheet'));
-    const comment = edit(first[COMMENT] ?? '');
-    const rows = readTable('sheet.csv').with(0, { ...first, Grade: before, [COMMENT]: comment });
+  it.each<[string, (html: string) => string, string]>([
+    ['as it was written', (html) => html, '5'],
+    ['as Moodle exports it', (html) => `${exported(html)}   `, '5'],
+    ['with decomposed accents', (html) => exported(html).normalize('NFD'), '5'],
+    ['with text after it', (html) => `${exported(html)} See me.`, '5'],
+    ['with text before it', (html) => `See me. ${exported(html)}`, ''],
+    ['with text inside it', (html) => exported(html).replace('overlap', 'overlap (See me.)'), '5'],
+    ['that the teacher replaced', () => 'See me.', '5'],
+  ])('keeps the teacher’s grade beside a comment %s', async (_, edit, before) => {
+    const [first = {}, ...others] = await fill('plain-folders', textOf('plain-worksheet'));
+    const rows = readTable('sheet.csv').with(0, { ...first, Grade: before, [COMMENT]: edit(first[COMMENT] ?? '') });
 
-    expect((await fill('plain-folders', Papa.unparse(rows)))[0]).toMatchObject({
-      Grade: after,
-      [COMMENT]: comment.includes('See me') ? comment : first[COMMENT],
+    expect(await fill('plain-folders', Papa.unparse(rows))).toEqual(others);
+    expect(messages()).toContain(`keeps ${before || 'no grade'}, and the computed grade is 100.`);
+  });
+
+  describe('a regrade after release bd2fd933', () => {
+    const file = (name: string) => gradingCase(`regrade/${name}`);
+    const worksheet = (number: number) => readFileSync(file(`worksheet-${number}.csv`), 'utf8');
+
+    async function regrade(sheet: string, assignment = file('assignment.json'), ...options: string[]) {
+      const path = join(folder, 'sheet.csv');
+      writeFileSync(path, sheet);
+      log.mockClear();
+      await grade(file('submissions.zip'), '--assignment', assignment, '--sheet', path, ...options);
+      return readTable('sheet-graded.csv');
+    }
+
+    it('fills in the late student alone, and then has nothing to change', async () => {
+      const [late = {}, ...others] = await regrade(worksheet(2));
+      expect([late['Full name'], late.Grade, others]).toEqual(['Student C', '100', []]);
+      expect(readTable('grades.csv').map(({ points }) => points)).toEqual(['9', '2', '9']);
+      expect(messages()).toMatch(/A .* keeps 90.00, and the computed grade is 100.*B .* keeps 30.00, .* is 22.22/s);
+
+      const applied = readTable('sheet.csv').with(2, {
+        ...late,
+        Grade: '100.00',
+        [COMMENT]: exported(late[COMMENT] ?? ''),
+      });
+      for (const sheet of [Papa.unparse(applied), worksheet(3)]) {
+        expect(await regrade(sheet)).toEqual([]);
+        expect(messages()).toContain('Nothing to change');
+      }
+    });
+
+    it('notices that an item’s points have changed, and keeps a deduction on request', async () => {
+      const assignment = JSON.parse(readFileSync(file('assignment.json'), 'utf8'));
+      assignment.items[0].points = 5;
+      const path = join(folder, 'reweighted.json');
+      writeFileSync(path, JSON.stringify(assignment));
+
+      expect(await regrade(worksheet(3), path)).toMatchObject([{ 'Full name': 'Student A', Grade: '100' }]);
+      expect(messages()).toMatch(/the grade 80.00 was replaced by 100.*--keep-grades/s);
+      expect(await regrade(worksheet(3), path, '--keep-grades')).toEqual([]);
+    });
+
+    it('begins a comment with the total, and names each wrong part and a failed design’s cause', async () => {
+      const [row] = await regrade(
+        'Identifier,Full name,Grade,Maximum Grade,Feedback comments\nParticipant 4,Student B,,100,',
+      );
+      const [total, design, problem] = row?.[COMMENT]?.split(' <br>') ?? [];
+
+      expect(total).toBe('2 of 9 points.');
+      expect(design).toMatch(/not met, 598 ms.*n3 was down/);
+      expect(design).not.toContain('stale reads');
+      expect(problem).toMatch(/The least W.*The most replicas/);
     });
   });
 });

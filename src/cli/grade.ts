@@ -11,7 +11,13 @@ import { gradeSubmissions, type Submission, type Verdict } from '../course/gradi
 import { DEFAULT_TIMEOUT_SECONDS } from '../course/grading/worker-pool';
 import { gradebookToShow } from '../interop/gradebook/anonymity';
 import { answersText } from '../interop/gradebook/answers-report';
-import { fillSheet, findGradeColumn, parseMaximum, statesMaximum } from '../interop/gradebook/fill-sheet';
+import {
+  differenceText,
+  fillSheet,
+  findGradeColumn,
+  parseMaximum,
+  statesMaximum,
+} from '../interop/gradebook/fill-sheet';
 import { type Gradebook, gradeClass, studentLabel } from '../interop/gradebook/gradebook';
 import { classSummary, filesCsv, gradesCsv } from '../interop/gradebook/reports';
 import { buildRoster } from '../interop/gradebook/roster';
@@ -53,6 +59,7 @@ function parseGradeArguments(args: readonly string[]) {
       sheet: { type: 'string' },
       column: { type: 'string' },
       maximum: { type: 'string' },
+      'keep-grades': { type: 'boolean' },
       files: { type: 'string' },
       answers: { type: 'string' },
       gradescope: { type: 'string' },
@@ -82,8 +89,9 @@ export async function runGrade(args: readonly string[], usage: string, createPoo
       throw new LabError('usage', `--${option} takes a whole number from 1 to 999999.`);
   if (values.maximum !== undefined && parseMaximum(values.maximum) === undefined)
     throw new LabError('usage', '--maximum takes a positive number, such as 100.');
-  if (values.maximum !== undefined && values.sheet === undefined)
-    throw new LabError('usage', `--maximum requires --sheet. ${usage}`);
+  for (const option of ['maximum', 'keep-grades'] as const)
+    if (values[option] !== undefined && values.sheet === undefined)
+      throw new LabError('usage', `--${option} requires --sheet. ${usage}`);
 
   const pool = createPool(Number(values.jobs), Number(values.timeout));
   if (values.assignment === undefined) {
@@ -148,12 +156,22 @@ async function gradeAssignment(
   if (sheet === undefined || column === undefined) return;
 
   const maximum = parseMaximum(values.maximum ?? '');
-  const { text, filled, notes } = fillSheet(sheet, column, graded, maximum);
-  for (const note of notes) printError(note);
-  if (filled === 0) throw sheetError('no row gets a grade, for the reasons above');
+  const keepsGrade = values['keep-grades'] ? () => true : undefined;
+  const { text, filled, unchanged, differences, notes } = fillSheet(sheet, column, graded, { maximum, keepsGrade });
+  for (const note of [...notes, ...differences.map(differenceText)]) printError(note);
+  if (differences.some(({ isKept }) => !isKept))
+    printError('To keep the grades that may be yours, run this again with --keep-grades.');
+  if (differences.some(({ isKept }) => isKept))
+    printError(
+      'To replace a grade that was kept, choose it on the grading page, or empty the row’s grade and comment.',
+    );
+  if (filled + unchanged === 0) throw sheetError('no row gets a grade, for the reasons above');
+
+  // The file is written even without a change, so that an earlier run's cannot be uploaded by mistake.
   const path = `${values.sheet?.replace(/\.csv$/i, '')}-graded.csv`;
   await writeOutputFile(path, text);
-  printError(`Filled in ${filled} of ${sheet.students.length} rows: ${path}`);
+  if (filled === 0) printError('Nothing to change, so you need not upload the sheet.');
+  else printError(`Filled in ${filled} of ${sheet.students.length} rows: ${path}`);
 
   const total = sumPoints(assignment.items);
   const isStated = statesMaximum(sheet, column);

@@ -3,7 +3,8 @@ import { textDigest } from '../../base/sha256';
 import { getProblemVersion } from '../problems/kinds/index';
 import type { Problem } from '../problems/problem';
 import { problemFrom } from '../problems/problem-address';
-import { type Assignment, normalizeStudentId, type ProblemItem } from './assignment';
+import type { Assignment, ProblemItem } from './assignment';
+import { normalizeStudentId } from './student-id';
 
 export const MAX_ANSWER_CHARACTERS = 500;
 

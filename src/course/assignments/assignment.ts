@@ -11,6 +11,7 @@ import { choicesSchema, designTaskSchema } from '../design/design-task';
 import { ACTIONS } from '../exercises/exercise';
 import { customExerciseSchema, encodeCustomExercise, storedCommands } from '../grading/custom-exercise';
 import { problemOptionsSchema } from '../problems/problem-options';
+import { normalizeStudentId } from './student-id';
 
 const FORMAT = 'ringside-assignment';
 const MAX_ITEMS = 100;
@@ -134,22 +135,19 @@ export const roundPoints = (points: number): number => Math.round(points * 100) 
 export const sumPoints = (items: readonly { readonly points: number }[]): number =>
   roundPoints(items.reduce((sum, { points }) => sum + points, 0));
 
-/** Normalises a student id, so that comparisons ignore case and white space. */
-export const normalizeStudentId = (id: string): string =>
-  id
-    .normalize('NFKC')
-    .replace(/[\s\p{Cf}]/gu, '')
-    .toLowerCase();
-
 /** Returns the URL parameter that enforces the assignment's hint policy. */
 export const hintParameter = ({ hints }: Assignment): string =>
   ({ all: '', 'all-but-last': '&hide=last-hint', none: '&hide=hints' })[hints];
+
+/** Identifies a student in the links of their exercises. */
+export const variantSeed = (assignmentId: string, studentId: string): string =>
+  textDigest(`${assignmentId}/${normalizeStudentId(studentId)}`).slice(0, 16);
 
 /** Returns the link of this student's variant of the item. */
 export function studentTaskLink(assignment: Assignment, item: TaskItem, studentId: string): string {
   const fields = new URLSearchParams(`exercise=${item.name}${hintParameter(assignment)}`);
   fields.set('part-of', assignment.id);
-  fields.set('student', textDigest(`${assignment.id}/${normalizeStudentId(studentId)}`).slice(0, 16));
+  fields.set('student', variantSeed(assignment.id, studentId));
   if (item.kind === 'custom') return `${fields}&${encodeCustomExercise(item.definition)}`;
   if (item.allow !== undefined) fields.set('allow', item.allow.join());
   for (const [setting, value] of Object.entries(item.settings ?? {})) fields.append(setting, JSON.stringify(value));

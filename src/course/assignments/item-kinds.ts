@@ -76,7 +76,8 @@ const markByReplay = (
 ): Mark => ({ status: 'ungraded', result: resultFileFromAnswer(assignment, item, studentId, answer) });
 
 const ANY_LESSON: Pick<ItemKind<LessonItem>, 'note' | 'mark'> = {
-  note: () => 'Completion is self-reported',
+  note: ({ requireTasks }) =>
+    `Completion is self-reported${requireTasks ? '. A student can watch a solution with Show me, and then repeat it for the points' : ''}`,
   mark: ({ item }, answer) => gradeLesson(item, answer),
 };
 

@@ -1,7 +1,7 @@
 // A student's tries at an assigned problem, as stored and handed in, and their marks. No stored score is trusted.
 import { z } from 'zod';
 import { LabError } from '../../base/lab-error';
-import { type Marking, markAnswers } from '../problems/marking';
+import { followThroughText, type Marking, markAnswers } from '../problems/marking';
 import type { Problem } from '../problems/problem';
 import { problemOptionsSchema } from '../problems/problem-options';
 import {
@@ -11,7 +11,8 @@ import {
   problemOfSeed,
   seedOfRound,
 } from './assigned-problem';
-import { MAX_TRIES, normalizeStudentId, type ProblemItem } from './assignment';
+import { MAX_TRIES, type ProblemItem } from './assignment';
+import { normalizeStudentId } from './student-id';
 
 const trySchema = z.object({
   round: z.int().min(0),
@@ -25,7 +26,7 @@ const trySchema = z.object({
 });
 
 /** The current try with the first ones before it, and the best try. A damaged one counts as none. */
-const workSchema = z.object({
+export const problemWorkSchema = z.object({
   attempt: trySchema
     .extend({ earlier: z.array(trySchema).max(MAX_TRIES).optional() })
     .optional()
@@ -34,9 +35,9 @@ const workSchema = z.object({
 });
 
 export type ProblemTry = z.output<typeof trySchema>;
-export type ProblemWork = z.output<typeof workSchema>;
+export type ProblemWork = z.output<typeof problemWorkSchema>;
 
-export const parseProblemWork = (given: unknown): ProblemWork => workSchema.safeParse(given).data ?? {};
+export const parseProblemWork = (given: unknown): ProblemWork => problemWorkSchema.safeParse(given).data ?? {};
 
 export interface MarkedTry {
   readonly round: number;
@@ -76,9 +77,13 @@ export function gradeProblem(assigned: AssignedProblem, given: unknown): Problem
     return { score: 0, reason, ...history };
   }
 
-  const { score, mistake } = counted.marking;
-  const reason = mistake === undefined ? '' : `${counted.problem.parts[mistake.part]?.label}: ${mistake.text}`;
-  return { score, reason, ...history };
+  const { score, parts } = counted.marking;
+  const mistakes = parts.flatMap(({ feedback }, i) =>
+    feedback === undefined
+      ? []
+      : `${counted.problem.parts[i]?.label}: ${followThroughText(counted.problem, counted.marking, i) ?? feedback}`,
+  );
+  return { score, reason: mistakes.join(' '), ...history };
 }
 
 /** Committed answers stay, so neither a second tab nor an older file allows another try with the same numbers. */

@@ -1,6 +1,7 @@
 // The submission file that a student hands in (docs/formats.md). It can also restore their work in another browser.
 
 import { z } from 'zod';
+import { textDigest } from '../../base/sha256';
 import { exactObject } from '../../base/text/exact-object';
 import { parseFile } from '../../base/text/parse-file';
 import { currentLessonName } from '../content/lessons/former-names';
@@ -34,6 +35,18 @@ export function workOnItem(work: Work, item: Item): ItemWork {
     key.replace(/^lesson\/(.*)/, (_, name) => `lesson/${currentLessonName(name)}`);
   return Object.entries(work).find(([key]) => currentKey(key) === currentItemKey(item))?.[1] ?? {};
 }
+
+/** Hashes each item that has work. Times are left out, because they change when a student only looks at an exercise. */
+export const workHashes = (work: Work): readonly string[] =>
+  Object.entries(work).flatMap(([key, { solution, attempt }]) => {
+    if (solution === undefined && attempt === undefined) return [];
+    const answers = [solution, attempt].map(
+      (answer) =>
+        answer && [answer.choice, answer.commands, answer.source ?? answer.answers ?? answer.choices ?? answer.task],
+    );
+    const reason = attempt?.reason ? [attempt.reason] : [];
+    return textDigest(JSON.stringify([key, answers, ...reason])).slice(0, 16);
+  });
 
 export function submissionText(assignment: Assignment, student: Student, work: Work, savedAtMs: number): string {
   const file: AssignmentSubmission = {

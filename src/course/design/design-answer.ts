@@ -26,15 +26,15 @@ const attemptSchema = z.object({
 });
 
 /** The design that ran last, and the last one that passed. A damaged one counts as none. */
-const workSchema = z.object({
+export const designWorkSchema = z.object({
   attempt: attemptSchema.optional().catch(undefined),
   solution: z.object({ choices: choicesSchema }).optional().catch(undefined),
 });
 
 export type DesignTry = z.output<typeof trySchema>;
-export type DesignWork = z.output<typeof workSchema>;
+export type DesignWork = z.output<typeof designWorkSchema>;
 
-export const parseDesignWork = (given: unknown): DesignWork => workSchema.safeParse(given).data ?? {};
+export const parseDesignWork = (given: unknown): DesignWork => designWorkSchema.safeParse(given).data ?? {};
 
 /** The later work's designs and reason replace the earlier ones, and its new tries are appended. */
 export function mergeDesignWork(earlier: DesignWork, { attempt, solution = earlier.solution }: DesignWork): DesignWork {

@@ -38,6 +38,8 @@ export interface Outcome {
   /** `ungraded`: the worker was stopped, so the verdict is unknown. */
   readonly status: 'solved' | 'failed' | 'ungraded';
   readonly reason: string;
+  /** Replaces `reason` in the student's comment: a failed design's broken limits, with their causes. */
+  readonly comment?: string | undefined;
   /** A seed whose run shows the failure. */
   readonly seed?: number | undefined;
   /** The lab time in that run which the reason describes. */
@@ -81,8 +83,19 @@ async function gradeDesign({ task, choices }: DesignJob): Promise<Outcome> {
   try {
     const verdict = await judgeDesign(task, choices);
     const seeds = taskSeeds(task, validateDesignTask(task));
-    const lines = [`${choicesText(task, choices)}.`, verdictText(verdict), ...limitResultTexts(verdict, seeds)];
-    return { status: verdict.isPassed ? 'solved' : 'failed', reason: lines.join(' '), seed: verdict.seed };
+    const design = `${choicesText(task, choices)}.`;
+    const results = limitResultTexts(verdict, seeds);
+    const broken = verdict.limits.flatMap(({ isMet }, i) => {
+      const { example, why } = verdict.causes?.[i] ?? {};
+      return isMet ? [] : [results[i], example, why?.outcome, why?.opening].filter(Boolean);
+    });
+
+    return {
+      status: verdict.isPassed ? 'solved' : 'failed',
+      reason: [design, verdictText(verdict), ...results].join(' '),
+      comment: broken.length === 0 ? undefined : [design, ...broken].join(' '),
+      seed: verdict.seed,
+    };
   } catch (thrown) {
     if (!(thrown instanceof LabError)) throw thrown;
     return { status: 'failed', reason: thrown.message };

@@ -1,4 +1,4 @@
-// Marks a student's answers to a problem, and explains the first wrong one.
+// Marks a student's answers to a problem, and explains the wrong ones.
 import { answerText, readAnswer, type Values } from './answers';
 import type { Part, Problem } from './problem';
 
@@ -7,13 +7,15 @@ interface MarkedPart {
   /** Differs from the answer key if the part follows from a wrong answer of the student's. */
   readonly expected: Values;
   readonly score: number;
+  /** What is wrong. Undefined if the part is right. */
+  readonly feedback: string | undefined;
 }
 
 export interface Marking {
   /** From 0 to 1, with equal weight for each part. */
   readonly score: number;
   readonly parts: readonly MarkedPart[];
-  /** Undefined if every part is right. */
+  /** The first wrong part. Undefined if every part is right. */
   readonly mistake: { readonly part: number; readonly text: string } | undefined;
 }
 
@@ -27,12 +29,24 @@ export function markAnswers(problem: Problem, typed: readonly string[]): Marking
     const reading = readAnswer(part.format, typed[i] ?? '');
     const given = 'values' in reading ? reading.values : undefined;
     const score = given === undefined ? 0 : scoreOf(part, given);
+    let feedback: string | undefined;
+    if (score < 1) feedback = 'error' in reading ? reading.error : part.explain(reading.values);
 
-    parts.push({ given, expected: part.expected, score });
-    if (score < 1) mistake ??= { part: i, text: 'error' in reading ? reading.error : part.explain(reading.values) };
+    parts.push({ given, expected: part.expected, score, feedback });
+    if (feedback !== undefined) mistake ??= { part: i, text: feedback };
   }
 
   return { score: parts.reduce((sum, { score }) => sum + score, 0) / parts.length, parts, mistake };
+}
+
+/** Gives both answers to a part that was marked against the student's wrong first answer. Otherwise undefined. */
+export function followThroughText({ parts }: Problem, marking: Marking, index: number): string | undefined {
+  const own = parts[index]?.followFrom?.(marking.parts[0]?.given ?? []);
+  const right = parts[index]?.followFrom?.(parts[0]?.expected ?? []);
+  if (own === undefined || right === undefined || own.premise === right.premise) return undefined;
+
+  const textOf = ({ format, expected }: Part): string => answerText(format, expected);
+  return `With your ${own.premise}, it would be ${textOf(own)}. With ${right.premise}, it is ${textOf(right)}.`;
 }
 
 /** Returns the right answer to each part, as a student could type it. */

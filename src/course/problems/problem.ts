@@ -55,6 +55,8 @@ export interface Part {
   readonly explain: (given: Values) => string;
   /** Returns this part as it follows from the student's answer to the first part, so that a mistake costs only once. */
   readonly followFrom?: (first: Values) => Part;
+  /** The first part's answer that this part assumes, such as `R = 2`. */
+  readonly premise?: string;
 }
 
 export type Figure = RingFigure | TableFigure | TreeFigure | ReplicasFigure;

@@ -36,10 +36,14 @@ export function markAnonymous(gradebook: Gradebook, sheet: Sheet | undefined): G
 
 function withoutFormerIds(item: ItemGrade): ItemGrade {
   const { marked } = item;
-  if (marked === undefined) return item;
+  if (marked === undefined) return { ...item, formerIds: [] };
 
   const tries = marked.tries.map((each) => ({ ...each, formerId: undefined }));
-  return { ...item, marked: { ...marked, tries, counted: tries.find(({ round }) => round === marked.counted?.round) } };
+  return {
+    ...item,
+    formerIds: [],
+    marked: { ...marked, tries, counted: tries.find(({ round }) => round === marked.counted?.round) },
+  };
 }
 
 /** Returns the grades for the screen and the reports: checked against the sheet, and anonymous if the download is. */

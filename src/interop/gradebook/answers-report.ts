@@ -1,6 +1,7 @@
 // Each student's questions, typed answers and right answers, with which a teacher can explain a mark.
 
-import { sumPoints } from '../../course/assignments/assignment';
+import { itemKey, sumPoints } from '../../course/assignments/assignment';
+import { itemTitle } from '../../course/assignments/item-kinds';
 import type { MarkedTry, ProblemGrade } from '../../course/assignments/problem-tries';
 import { answerText } from '../../course/problems/answers';
 import { figureText } from '../../course/problems/figure-text';
@@ -35,10 +36,29 @@ function markText(score: number): string {
   return score === 0 ? 'wrong' : `${Math.round(100 * score)} % right`;
 }
 
+/** Returns the reasons for each design task that asks for one, so that a teacher can read them together. */
+export const writtenReasons = ({ assignment, students }: Pick<Gradebook, 'assignment' | 'students'>) =>
+  assignment.items.flatMap((item, i) => {
+    const answers = students.flatMap((student) => {
+      const grade = student.items[i];
+      return grade?.reported?.reason === undefined ? [] : { student, grade };
+    });
+    return answers.length === 0 ? [] : { key: itemKey(item), title: itemTitle(item), answers };
+  });
+
 /** Returns plain text in which no line starts with a student's text. */
 export function answersText({ assignment, students }: Pick<Gradebook, 'assignment' | 'students'>): string {
   const total = sumPoints(assignment.items);
-  const lines = [`Assignment: ${assignment.title}`, ...students.flatMap((student) => studentLines(student, total))];
+  const reasons = writtenReasons({ assignment, students }).flatMap(({ title, answers }) => [
+    '',
+    `Written reasons for “${title}”`,
+    ...answers.map(({ student, grade }) => `  From ${studentLabel(student)}, ${grade.status}. ${reportedText(grade)}`),
+  ]);
+  const lines = [
+    `Assignment: ${assignment.title}`,
+    ...(students.length > 1 ? reasons : []),
+    ...students.flatMap((student) => studentLines(student, total)),
+  ];
   return lines.map((line) => `${line.replace(CONTROL_CHARACTERS, ' ').trimEnd()}\n`).join('');
 }
 

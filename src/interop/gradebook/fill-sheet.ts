@@ -1,12 +1,13 @@
 // Writes points into the teacher's grade sheet. Of the text that students typed, only written reasons are copied.
 
 import { getOrInsert, groupBy } from '../../base/collections';
-import { normalizeStudentId, roundPoints, sumPoints } from '../../course/assignments/assignment';
+import { roundPoints, sumPoints } from '../../course/assignments/assignment';
+import { normalizeStudentId } from '../../course/assignments/student-id';
 import { markAnonymous } from './anonymity';
-import { commentAuthor, feedbackHtml } from './feedback-comment';
+import { commentHtml, commentText, feedbackText, type PreviousGrading, readComment } from './feedback-comment';
 import { type Gradebook, type StudentGrade, studentLabel } from './gradebook';
 import { createRowMatcher, UNKNOWN_ACCOUNT, UNKNOWN_ID } from './match-rows';
-import { type Cell, hasUnknownStatuses, type Row, replaceCells, type Sheet, sheetError } from './sheet';
+import { type Cell, editSheet, hasUnknownStatuses, type Row, type Sheet, type SheetStudent, sheetError } from './sheet';
 
 const ENCODING_NOTE =
   'The sheet is not in UTF-8, so it was read as Windows-1252. If its names look wrong, save it from Excel as “CSV UTF-8”.';
@@ -14,8 +15,7 @@ const ENCODING_NOTE =
 const DRAFTS_NOTE =
   'Drafts could not be checked, because the worksheet’s statuses were not recognised. Look for drafts in Moodle, or download the worksheet in English.';
 
-const REASONS_NOTE =
-  'No column for comments was found, so the written reasons are only in the table of points and feedback.';
+const REASONS_NOTE = 'No column for comments was found, so the written reasons are not in this sheet.';
 
 const EXPORT_NOTE =
   'Importing a gradebook export into Moodle overrides the assignment’s grades, and a worksheet can then no longer change them.';
@@ -29,10 +29,44 @@ export const WHICH_SHEET = {
 /** Moodle's “No” in several languages. */
 const NO = /^(No|Nein|Non|Nee|Não|Ne|Nej|Nei|Nie|Ei|Hayır|Нет|لا|いいえ|否)$/i;
 
+/** A grade in the sheet that is not the computed one, and that the teacher gave or may have given. */
+export interface GradeDifference {
+  readonly row: SheetStudent;
+  readonly inSheet: string;
+  readonly computed: string;
+  readonly cause: keyof typeof DIFFERENCE_CAUSES;
+  readonly isKept: boolean;
+}
+
+export const DIFFERENCE_CAUSES = {
+  adjusted: 'The work and its points are as before, so the grade is yours.',
+  changed: 'The work or its points have changed, and you edited the earlier grade or comment.',
+  unknown: 'The sheet does not show who gave this grade.',
+};
+
+export function differenceText({ row, inSheet, computed, cause, isKept }: GradeDifference): string {
+  const kept = `${row.label} keeps ${inSheet}, and the computed grade is ${computed}.`;
+  return `${isKept ? kept : replacementText(row, inSheet, computed)} ${DIFFERENCE_CAUSES[cause]}`;
+}
+
+const replacementText = ({ label }: SheetStudent, before: string, after: string): string =>
+  `${label}: the grade ${before} was replaced by ${after}.`;
+
+export interface FillOptions {
+  /** Applies if the sheet states no maximum. */
+  readonly maximum?: number | undefined;
+  /** Decides each `GradeDifference`. By default, a grade stays if it is surely the teacher's or has their comment. */
+  readonly keepsGrade?: ((row: SheetStudent) => boolean) | undefined;
+}
+
 export interface FilledSheet {
+  /** A Moodle worksheet has only the filled rows, because importing a row as it was exported damages its comment. */
   readonly text: string;
-  /** The number of rows that got a grade which the course site will accept. */
+  /** The number of rows that got a new grade or comment which the course site will accept. */
   readonly filled: number;
+  /** The number of graded rows that are up to date, or keep their grade. */
+  readonly unchanged: number;
+  readonly differences: readonly GradeDifference[];
   /** Messages for the teacher about skipped rows, unused submissions, and scaled or replaced grades. */
   readonly notes: readonly string[];
 }
@@ -72,11 +106,8 @@ export const statesMaximum = (sheet: Sheet, column: number): boolean => maximumP
 export const parseMaximum = (text: string): number | undefined =>
   (/^\d{1,6}([.,]\d{1,2})?$/.test(text.trim()) && parseDecimal(text)) || undefined;
 
-/**
- * `givenMaximum` applies if the sheet states none. Throws LabError `bad-sheet` if the sheet has no students or the
- * column's maximum is not a number.
- */
-export function fillSheet(sheet: Sheet, column: number, gradebook: Gradebook, givenMaximum?: number): FilledSheet {
+/** Throws LabError `bad-sheet` if the sheet has no students or the column's maximum is not a number. */
+export function fillSheet(sheet: Sheet, column: number, gradebook: Gradebook, options: FillOptions = {}): FilledSheet {
   const { assignment, students } = markAnonymous(gradebook, sheet);
   if (sheet.students.length === 0) throw sheetError('it lists no students. Export it again without filters');
   const values = new Map<Cell, string>();
@@ -87,7 +118,13 @@ export function fillSheet(sheet: Sheet, column: number, gradebook: Gradebook, gi
   const matches = students.map((student) => ({ student, ...match(student) }));
   const problems = matches.map(({ problem }) => problem);
   if (problems.every((problem) => problem === UNKNOWN_ACCOUNT || problem === UNKNOWN_ID))
-    return { text: sheet.text, filled: 0, notes: [noMatchNote(sheet, problems.includes(UNKNOWN_ACCOUNT))] };
+    return {
+      text: sheet.text,
+      filled: 0,
+      unchanged: 0,
+      differences: [],
+      notes: [noMatchNote(sheet, problems.includes(UNKNOWN_ACCOUNT))],
+    };
 
   for (const { student, problem, note } of matches) {
     if (problem !== undefined) notes.add(`The submission of ${studentLabel(student)} was not used: ${problem}.`);
@@ -102,7 +139,9 @@ export function fillSheet(sheet: Sheet, column: number, gradebook: Gradebook, gi
   /** The labels of the skipped rows, by reason. */
   const skipped = new Map<string, string[]>();
   const skip = (reason: string, label: string) => getOrInsert(skipped, reason, () => []).push(label);
-  let filled = 0;
+  const filled = new Set<Row>();
+  const differences: GradeDifference[] = [];
+  let unchanged = 0;
   for (const row of sheet.students) {
     const candidates = claims.get(`${row.cells[0]?.start}`) ?? [];
     const certain = candidates.flatMap(({ student, problem }) => (problem === undefined ? student : []));
@@ -114,33 +153,64 @@ export function fillSheet(sheet: Sheet, column: number, gradebook: Gradebook, gi
     }
 
     const { student, points, cell } = found;
-    const maximum = maximumPointsText(sheet, row.cells, column) || String(givenMaximum ?? '');
-    const grade = String(scalePoints(points, sumPoints(assignment.items), maximum, notes)).replace('.', decimalMark);
-    const changesGrade = /[^-]/.test(cell.value) && parseDecimal(cell.value) !== parseDecimal(grade);
+    const maximum = readMaximum(maximumPointsText(sheet, row.cells, column) || String(options.maximum ?? ''));
+    const maxPoints = sumPoints(assignment.items);
+    const grade = scalePoints({ points, maxPoints }, maximum);
+    if (maximum > 0 && maxPoints > 0 && maximum !== maxPoints)
+      notes.add(`Points were scaled from ${maxPoints} to the sheet’s maximum of ${maximum}.`);
+
+    const computed = String(grade).replace('.', decimalMark);
     const comment = row.cells[feedbackColumn];
-    const author = commentAuthor(comment?.value ?? '', student);
-    // A teacher who gave another grade may have replaced Ringside's whole comment.
-    if (author === 'both' || (author === 'teacher' && changesGrade)) {
-      skip(
-        'you may have edited the comment (empty it to have the row filled in)',
-        `${row.label} keeps ${cell.value || 'no grade'}, and the computed grade is ${grade}`,
-      );
+    const previous = readComment(comment?.value ?? '', student);
+    const state = rowState(cell.value, grade, maximum, previous);
+    let isKept = state === 'equal' && (comment === undefined || previous.isSame || hasRemark(previous));
+    if (state === 'outdated') notes.add(replacementText(row, cell.value, computed));
+    else if (state !== 'equal' && state !== 'ungraded') {
+      isKept = options.keepsGrade?.(row) ?? (state === 'adjusted' || hasRemark(previous));
+      differences.push({ row, inSheet: cell.value || 'no grade', computed, cause: state, isKept });
+    }
+    if (isKept) {
+      unchanged += 1;
       continue;
     }
 
-    if (changesGrade) notes.add(`${row.label}: the grade ${cell.value} was replaced by ${grade}.`);
+    if (state === 'ungraded' && previous.isSame) notes.add(`${row.label}: the removed grade was filled in again.`);
     if (row.isDraft) notes.add(`${row.label}: the graded file is a draft that was not submitted.`);
-    values.set(cell, grade);
-    if (comment !== undefined && author !== 'teacher') values.set(comment, feedbackHtml(assignment, student));
-    filled += 1;
+    values.set(cell, computed);
+    if (comment !== undefined)
+      values.set(comment, commentHtml(nextComment(comment.value, previous, feedbackText(assignment, student))));
+    filled.add(row.cells);
   }
 
   if (sheet.lms === undefined) notes.add(`${EXPORT_NOTE} ${WHICH_SHEET.Moodle}`);
-  if (filled > 0 && hasUnknownStatuses(sheet)) notes.add(DRAFTS_NOTE);
+  if (filled.size > 0 && hasUnknownStatuses(sheet)) notes.add(DRAFTS_NOTE);
   if (feedbackColumn < 0 && students.some(({ items }) => items.some(({ reported }) => reported?.reason)))
     notes.add(REASONS_NOTE);
   for (const [reason, labels] of skipped) notes.add(`Not filled in, because ${reason}: ${labels.join('; ')}.`);
-  return { text: replaceCells(sheet, values), filled, notes: [...notes] };
+
+  const omitted = sheet.lms === 'Moodle' ? sheet.rows.filter((row) => !filled.has(row)) : [];
+  return { text: editSheet(sheet, values, omitted), filled: filled.size, unchanged, differences, notes: [...notes] };
+}
+
+const hasRemark = ({ author }: PreviousGrading): boolean => author === 'teacher' || author === 'both';
+
+/** Compares the sheet's grade with the computed one. It is `outdated` if Ringside gave it, for other work. */
+function rowState(inSheet: string, computed: number, maximum: number, { author, isSame, total }: PreviousGrading) {
+  // A teacher who has edited Ringside's comment and removed its grade may be withholding it.
+  const hasGrade = /[^-]/.test(inSheet);
+  if (!hasGrade && author !== 'both') return 'ungraded';
+  if (hasGrade && parseDecimal(inSheet) === computed) return 'equal';
+  if (isSame) return 'adjusted';
+  if (total === undefined) return 'unknown';
+  return author === 'Ringside' && parseDecimal(inSheet) === scalePoints(total, maximum) ? 'outdated' : 'changed';
+}
+
+/** Returns the comment of a row that gets a grade. Whatever the teacher may have written stays. */
+function nextComment(inSheet: string, previous: PreviousGrading, feedback: string): string {
+  if (!hasRemark(previous)) return feedback;
+
+  const kept = commentText(inSheet);
+  return previous.author === 'teacher' || previous.isSame ? kept : `${feedback}\nEarlier comment: ${kept}`;
 }
 
 function noMatchNote({ lms, students }: Sheet, isByAccount: boolean): string {
@@ -200,11 +270,12 @@ function maximumPointsText({ lms, rows, headings }: Sheet, row: Row, column: num
 
 const parseDecimal = (text: string): number => Number(text.normalize('NFKC').replace(',', '.'));
 
-function scalePoints(points: number, total: number, maximum: string, notes: Set<string>): number {
+/** Returns 0 for an empty text. */
+function readMaximum(maximum: string): number {
   if (!/^(\d+([.,]\d+)?(e\+?\d\d?)?)?$/i.test(maximum.normalize('NFKC')))
     throw sheetError(`the maximum grade is “${maximum}”, not a number of points`);
-  const max = parseDecimal(maximum);
-  const isScaled = max > 0 && total > 0 && max !== total;
-  if (isScaled) notes.add(`Points were scaled from ${total} to the sheet’s maximum of ${max}.`);
-  return isScaled ? roundPoints((points * max) / total) : points;
+  return parseDecimal(maximum);
 }
+
+const scalePoints = ({ points, maxPoints }: Record<'points' | 'maxPoints', number>, maximum: number): number =>
+  maximum > 0 && maxPoints > 0 ? roundPoints((points * maximum) / maxPoints) : points;

@@ -88,6 +88,25 @@ it('a design is replayed with the teacher’s task, whatever the submission clai
   );
 });
 
+it.each(['lesson/crdt-counter', 'own-lesson/own', 'code/compare-clocks', 'design/crash'])(
+  '%s is flagged if it was done under another id, and keeps its points',
+  async (key) => {
+    const assignment = parseAssignment(readFileSync(fixturePath('teaching/every-kind.json'), 'utf8'));
+    const file = submissionText(
+      assignment,
+      { name: 'Bo', id: 'b2' },
+      { [key]: { solution: { formerIds: ['a1'] } } },
+      1,
+    );
+    const roster = buildRoster(assignment, await collect(zip({ 'b.json': file })));
+
+    const { students } = await gradeClass(assignment, roster, async () => [{ status: 'solved', reason: '' }]);
+    expect(students).toMatchObject([
+      { points: 1, flags: expect.arrayContaining([expect.stringContaining('changed from a1 to b2')]) },
+    ]);
+  },
+);
+
 it('a try is numbered among those that were allowed', async () => {
   const assignment = assignmentOf({
     kind: 'problem',
@@ -207,9 +226,10 @@ describe('grading a Canvas download', () => {
   it('fills in only the grade cells of the Canvas grade sheet', () => {
     const sheet = (first: string, second: string) =>
       `\ufeffStudent,ID,Section,Quorums 2 (8),Quorums (9)\r\n    Points Possible,,,5,3.00\r\n"Lee, Ann",2,"a\r\n""b""",007,${first}\r\n\r\n"Lee, Ann",1,"",,${second}\r\nEve,3,,,EX\r\nBo,4,,,2`;
-    const { text, notes } = fill(sheet('', '1'), gradebook);
+    const { text, notes, differences } = fill(sheet('', '1'), gradebook);
     expect(text).toBe(sheet('3', '3'));
-    expect(notes.join()).toMatch(/1 was replaced by 3.*excused: Eve.*review: Bo/);
+    expect(differences).toMatchObject([{ inSheet: '1', computed: '3', isKept: false }]);
+    expect(notes.join()).toMatch(/excused: Eve.*review: Bo/);
     expect(fill('Student,ID,Quorums\nAnn Lee,1.0,', gradebook).text).toContain('1.0,3');
     expect(() => fill('Student,ID,Section,Other (1)\n', gradebook)).toThrow('no column “Quorums”');
   });
@@ -384,7 +404,7 @@ async function gradeWithSheet(sheet: string, files: Readonly<Record<string, read
   const gradebook = await grade(Object.fromEntries(texts), assignment);
   const { text, notes } = fill(sheet, gradebook);
   return {
-    grades: Papa.parse<string[]>(text)
+    grades: Papa.parse<string[]>(text, { skipEmptyLines: true })
       .data.slice(1)
       .map((row) => row.at(-1) || '-')
       .join(''),
@@ -450,7 +470,7 @@ it.each([
     ['Participant 5', 'Cy', 'Ann Bo', ''],
   ]);
   const files = { [`${name}_5_assignsubmission_file/a.json`]: ['Bo', 'b2'] } as const;
-  expect(await gradeWithSheet(sheet, files)).toMatchObject({ grades: '11-', flags: [] });
+  expect(await gradeWithSheet(sheet, files)).toMatchObject({ grades: '11', flags: [] });
 });
 
 it.each([

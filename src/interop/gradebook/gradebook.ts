@@ -9,25 +9,32 @@ import {
   type Item,
   isTaskItem,
   itemKey,
-  normalizeStudentId,
   studentTaskLink,
   sumPoints,
 } from '../../course/assignments/assignment';
 import { itemTitle, kindOf, type Mark } from '../../course/assignments/item-kinds';
-import { workOnItem } from '../../course/assignments/submission';
+import { formerIdsOf } from '../../course/assignments/item-work';
+import { normalizeStudentId } from '../../course/assignments/student-id';
+import { workHashes, workOnItem } from '../../course/assignments/submission';
 import type { JobRunner, Outcome } from '../../course/grading/grading-job';
 import { truncatedNameList } from '../../course/grading/similarity';
 import { requireTask } from '../../course/grading/task';
 import { type Participant, participantKey, sharesNoNameWord } from './participant';
 import { type Roster, supersededFile, type Upload } from './roster';
 
-export interface ItemGrade extends Omit<Mark, 'status'>, Pick<Outcome, 'seed' | 'at' | 'held' | 'timingHash'> {
+export interface ItemGrade
+  extends Omit<Mark, 'status'>,
+    Pick<Outcome, 'seed' | 'at' | 'held' | 'timingHash' | 'comment'> {
   readonly key: string;
   readonly title: string;
   readonly status: Mark['status'] | 'missing';
   readonly reason: string;
   readonly points: number;
   readonly maxPoints: number;
+  /** Changes whenever the student's work on the item does. */
+  readonly workHash?: string | undefined;
+  /** The other student ids under which the work was done (untrusted text). */
+  readonly formerIds?: readonly string[];
 }
 
 export interface StudentGrade {
@@ -119,7 +126,10 @@ function buildUnscoredGrade(assignment: Assignment, item: Item, { submission }: 
   const answer = work.solution ?? work.attempt;
   const base = { key: itemKey(item), title: itemTitle(item), maxPoints: item.points, reason: '' };
   if (answer === undefined) return { ...base, status: 'missing', reason: 'Not done.' };
-  return { ...base, ...kindOf(item).mark({ assignment, item, studentId: submission.student.id }, answer, work) };
+
+  const mark = kindOf(item).mark({ assignment, item, studentId: submission.student.id }, answer, work);
+  const formerIds = mark.marked?.tries.flatMap(({ formerId }) => formerId ?? []) ?? formerIdsOf(work);
+  return { ...base, ...mark, formerIds, workHash: workHashes({ [base.key]: work })[0] };
 }
 
 function buildStudentGrade(
@@ -165,8 +175,8 @@ export const uploaderMismatchFlag = ({ name, participant, isAnonymous }: Student
 
 /** A former id that is a classmate's suggests a copied submission rather than a typing mistake. */
 function changedIdFlags(student: StudentGrade, students: readonly StudentGrade[]): readonly string[] {
-  const tries = student.items.flatMap(
-    ({ title, marked }) => marked?.tries.map(({ formerId }) => ({ title, formerId })) ?? [],
+  const tries = student.items.flatMap(({ title, formerIds = [] }) =>
+    formerIds.map((formerId) => ({ title, formerId })),
   );
 
   return [...groupBy(tries, ({ formerId }) => formerId)].map(([formerId = '', answered]) => {
@@ -175,7 +185,7 @@ function changedIdFlags(student: StudentGrade, students: readonly StudentGrade[]
       (other) => other !== student && normalizeStudentId(other.id) === normalizeStudentId(formerId),
     );
     const ids = student.isAnonymous ? '' : ` from ${formerId} to ${student.id}`;
-    const change = `The student id was changed${ids} after answering ${titles.join(', ')}.`;
+    const change = `The student id was changed${ids} after work on ${titles.join(', ')}.`;
 
     return owners.length === 0
       ? change

@@ -138,15 +138,18 @@ async function checkClass(seed: number): Promise<void> {
   const entries = course.files.map(({ path, text }) => ({ path, sizeBytes: text.length, read: () => utf8(text) }));
   const gradebook = await gradeClass(ASSIGNMENT, buildRoster(ASSIGNMENT, await collectFiles(entries)), async () => []);
   const sheet = parseSheet(bytes);
-  const { text, notes } = fillSheet(sheet, findGradeColumn(sheet, ASSIGNMENT.title), gradebook);
-  const after = Papa.parse<string[]>(text, { delimiter }).data;
-  expect(after).toHaveLength(head.length + rows.length);
+  const { text, notes, filled } = fillSheet(sheet, findGradeColumn(sheet, ASSIGNMENT.title), gradebook);
+  const after = Papa.parse<string[]>(text, { delimiter, skipEmptyLines: true }).data;
+  const omitsRows = sheet.lms === 'Moodle' && !notes[0]?.startsWith('No row matches');
+  expect(after).toHaveLength(head.length + (omitsRows ? filled : rows.length));
   expect(after.slice(0, head.length)).toEqual(head);
   const sameNumber = (id: string) =>
     course.students.filter((each) => each.id.replace(/^0+/, '') === id.replace(/^0+/, ''));
   for (const [i, { student, cells, label }] of rows.entries()) {
     const where = `seed ${seed}, ${course.download}, ${label}`;
-    const row = after[head.length + i] ?? [];
+    const row = omitsRows
+      ? (after.find(([identifier]) => identifier === cells[0]) ?? cells)
+      : (after[head.length + i] ?? []);
     const grade = row[GRADE_COLUMN] ?? '';
     expect(row.with(GRADE_COLUMN, ''), where).toEqual(cells);
     const own = course.files.filter(({ group }) => group === student.group);

@@ -2,7 +2,7 @@
 // file's path agrees with the id and name that the student typed.
 
 import { groupBy } from '../../base/collections';
-import { normalizeStudentId } from '../../course/assignments/assignment';
+import { normalizeStudentId } from '../../course/assignments/student-id';
 import { truncatedNameList } from '../../course/grading/similarity';
 import { type Gradebook, type StudentGrade, uploaderMismatchFlag } from './gradebook';
 import {

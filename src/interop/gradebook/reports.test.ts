@@ -37,6 +37,7 @@ it.each([
 
 it.each([
   ['R + W >= 4,\nso <b>', 'R + W &#62;&#61; 4, so &#60;b&#62;'],
+  ['[Ringside ref. 1a-2b]', '(Ringside ref. 1a-2b]'],
   ['a;=-1, @b', 'a;&#61;&#45;1, &#64;b'],
 ])('Moodle’s feedback comment has the reason %j as text', (reason, html) => {
   const { text } = fill(

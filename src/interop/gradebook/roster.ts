@@ -3,7 +3,8 @@
 import { groupBy } from '../../base/collections';
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { formatOf } from '../../base/text/parse-file';
-import { type Assignment, normalizeStudentId } from '../../course/assignments/assignment';
+import type { Assignment } from '../../course/assignments/assignment';
+import { normalizeStudentId } from '../../course/assignments/student-id';
 import { type AssignmentSubmission, parseSubmission } from '../../course/assignments/submission';
 import type { CollectedFile } from './collect-files';
 import {

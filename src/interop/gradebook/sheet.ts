@@ -4,7 +4,7 @@ import { LabError, thrownMessage } from '../../base/lab-error';
 import { decodeText } from '../../base/text/decode-text';
 import { locateInvalidUtf8 } from '../../base/text/invalid-utf8';
 import { isZip } from '../../base/zip-entries';
-import { normalizeStudentId } from '../../course/assignments/assignment';
+import { normalizeStudentId } from '../../course/assignments/student-id';
 import type { Participant } from './participant';
 
 export interface Cell {
@@ -180,13 +180,24 @@ function splitRows(text: string, separator: string): readonly Row[] {
   }
 }
 
-export function replaceCells({ text, separator }: Sheet, values: ReadonlyMap<Cell, string>): string {
+/** Returns the sheet's text with new `values`, and without the rows `omitted`. */
+export function editSheet(
+  { text, separator }: Sheet,
+  values: ReadonlyMap<Cell, string>,
+  omitted: readonly Row[],
+): string {
+  const quoted = (value: string): string =>
+    value.includes(separator) || /["\s]/.test(value) ? `"${value.replaceAll('"', '""')}"` : value;
+  const replacements = [...values].map(([{ start, end }, value]) => ({ start, end, value: quoted(value) }));
+  const deletions = omitted.map((row) => {
+    const end = row.at(-1)?.end ?? 0;
+    return { start: row[0]?.start ?? 0, end: end + (text.startsWith('\r\n', end) ? 2 : 1), value: '' };
+  });
+
   let result = '';
   let at = 0;
-  for (const [{ start, end }, value] of [...values].sort(([a], [b]) => a.start - b.start)) {
-    result +=
-      text.slice(at, start) +
-      (value.includes(separator) || /["\s]/.test(value) ? `"${value.replaceAll('"', '""')}"` : value);
+  for (const { start, end, value } of [...replacements, ...deletions].sort((a, b) => a.start - b.start)) {
+    result += text.slice(at, start) + value;
     at = end;
   }
   return result + text.slice(at);

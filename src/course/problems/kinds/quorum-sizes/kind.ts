@@ -42,7 +42,8 @@ function pose({ n, quorum }: Numbers, { asks }: Choices, whose: 'your' | 'the' =
     followFrom([first]) {
       const own = Number(first);
       const isUsable = name === asked && asks('least') && own >= 1 && own <= n;
-      return failures(what, name, isUsable ? own : size);
+      const assumed = isUsable ? own : size;
+      return { ...failures(what, name, assumed), premise: `${name} = ${assumed}` };
     },
   });
 

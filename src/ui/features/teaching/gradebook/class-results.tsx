@@ -1,13 +1,14 @@
 // Grading results: a summary for each assignment item, each student's points, and the files that were skipped.
 
 import { useState } from 'react';
+import { countOf } from '../../../../base/text/count-of';
 import { type Assignment, type Item, sumPoints } from '../../../../course/assignments/assignment';
 import type { MarkedTry, ProblemGrade } from '../../../../course/assignments/problem-tries';
 import { choicesText, designOf, validateDesignTask } from '../../../../course/design/design-task';
 import { runIncluding } from '../../../../course/grading/attempt';
 import { runFromResultFile } from '../../../../course/grading/grading-job';
 import { unbroken } from '../../../../course/problems/answers';
-import { answerRows, answersText, tryHeading } from '../../../../interop/gradebook/answers-report';
+import { answerRows, answersText, tryHeading, writtenReasons } from '../../../../interop/gradebook/answers-report';
 import {
   type Gradebook,
   type ItemGrade,
@@ -60,6 +61,7 @@ export function ClassResults({ gradebook, defaultDecimalMark }: ClassResultsProp
           </p>
         ))}
       </section>
+      <WrittenReasons gradebook={gradebook} />
       <section aria-label="Students" className={PANEL_CLASS}>
         <div className="flex flex-wrap items-center justify-between gap-2">
           <h2 className={`${HEADING_CLASS} mr-auto`}>Students: {students.length}</h2>
@@ -93,6 +95,41 @@ export function ClassResults({ gradebook, defaultDecimalMark }: ClassResultsProp
         </p>
       </section>
     </>
+  );
+}
+
+function WrittenReasons({ gradebook }: { readonly gradebook: Gradebook }) {
+  const tasks = writtenReasons(gradebook);
+  if (tasks.length === 0) return null;
+
+  return (
+    <section aria-label="Written reasons" className={PANEL_CLASS}>
+      <h2 className={HEADING_CLASS}>Written reasons</h2>
+      <p className="text-ink-2">
+        A reason does not change the points. To take some off, change the grade on your course site.
+      </p>
+      {tasks.map(({ key, title, answers }) => (
+        <details key={key} open>
+          <summary className="cursor-pointer py-1 font-medium">{title}</summary>
+          <ul className="divide-y divide-line border-t border-line">
+            {answers.map(({ student, grade: { status, reported } }) => (
+              <li key={student.file} className="grid gap-x-3 py-2 sm:grid-cols-[14rem_minmax(0,1fr)]">
+                <p>
+                  <bdi>{studentLabel(student)}</bdi>
+                  <span className="block text-xs text-ink-2">
+                    {status}
+                    {reported?.tries !== undefined && ` · ${countOf(reported.tries, 'design')} tried`}
+                  </span>
+                </p>
+                <p dir="auto" className={reported?.reason ? 'wrap-anywhere' : 'text-warn'}>
+                  {reported?.reason ? `“${reported.reason}”` : 'No reason was given.'}
+                </p>
+              </li>
+            ))}
+          </ul>
+        </details>
+      ))}
+    </section>
   );
 }
 

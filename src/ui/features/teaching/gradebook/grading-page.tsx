@@ -1,27 +1,16 @@
 // The teacher's page for grading a Canvas or Moodle download.
 
-import { useState } from 'react';
-import { thrownMessage } from '../../../../base/lab-error';
 import { gradebookToShow } from '../../../../interop/gradebook/anonymity';
-import {
-  decimalMarkOf,
-  type FilledSheet,
-  fillSheet,
-  findGradeColumn,
-  parseMaximum,
-  statesMaximum,
-  WHICH_SHEET,
-} from '../../../../interop/gradebook/fill-sheet';
-import type { Gradebook } from '../../../../interop/gradebook/gradebook';
+import { decimalMarkOf, WHICH_SHEET } from '../../../../interop/gradebook/fill-sheet';
 import type { Sheet } from '../../../../interop/gradebook/sheet';
-import { saveTextFile } from '../../../browser/text-files';
 import { showError } from '../../../browser/toast';
 import { Alert } from '../../../components/alert';
 import { Button } from '../../../components/button';
-import { Checkbox, FileButton, Input, Select } from '../../../components/fields';
+import { Checkbox, FileButton } from '../../../components/fields';
 import { getDroppedItems } from '../../laboratory/file-import/dropped-items';
-import { Field, HEADING_CLASS, PANEL_CLASS, PageFrame } from '../assignments/page-frame';
+import { PANEL_CLASS, PageFrame } from '../assignments/page-frame';
 import { ClassResults } from './class-results';
+import { GradeSheetPanel } from './grade-sheet-panel';
 import {
   changeGradingInputs,
   chooseAssignment,
@@ -29,9 +18,6 @@ import {
   loadDroppedGradingFiles,
   useGrading,
 } from './grading-state';
-
-const MAXIMUM_NOTE =
-  'This sheet does not state the assignment’s maximum grade. Enter the number from your course site; Moodle’s default is 100.';
 
 export function GradingPage() {
   const { assignment, uploads, sheet, allSeeds, progress, gradebook, error } = useGrading();
@@ -93,68 +79,4 @@ export function GradingPage() {
 function likelyDecimalMark(sheet: Sheet | undefined): string {
   const isCommaLocale = (0.5).toLocaleString().includes(',');
   return isCommaLocale || (sheet !== undefined && decimalMarkOf(sheet) === ',') ? ',' : '.';
-}
-
-interface SheetPanelProps {
-  readonly name: string;
-  readonly content: Sheet;
-  readonly gradebook: Gradebook;
-}
-
-function tryFillSheet(
-  sheet: Sheet,
-  gradebook: Gradebook,
-  chosen: string | undefined,
-  maximum: number | undefined,
-): FilledSheet & { readonly heading: string; readonly asksMaximum?: boolean } {
-  try {
-    const column = findGradeColumn(sheet, gradebook.assignment.title, chosen);
-    const result = fillSheet(sheet, column, gradebook, maximum);
-    const asksMaximum = result.filled > 0 && !statesMaximum(sheet, column);
-    return { ...result, heading: sheet.headings[column] ?? '', asksMaximum };
-  } catch (thrown) {
-    return { text: '', filled: 0, notes: [thrownMessage(thrown)], heading: chosen ?? '' };
-  }
-}
-
-/** Fills in the teacher's grade sheet and explains why any rows were left out. */
-function GradeSheetPanel({ name, content, gradebook }: SheetPanelProps) {
-  const [chosen, setChosen] = useState<string>();
-  const [typedMaximum, setTypedMaximum] = useState('');
-  const maximum = parseMaximum(typedMaximum);
-  const { text, filled, notes, heading, asksMaximum } = tryFillSheet(content, gradebook, chosen, maximum);
-  const lacksMaximum = asksMaximum === true && maximum === undefined;
-
-  return (
-    <section aria-label="Grade sheet" className={PANEL_CLASS}>
-      <h2 className={HEADING_CLASS}>
-        Grade sheet:{' '}
-        {lacksMaximum ? 'enter the maximum grade' : `${filled} of ${content.students.length} rows filled in`}
-      </h2>
-      <div className="flex flex-wrap items-end gap-3">
-        <Field label="Grade column">
-          <Select value={heading} options={[...new Set(content.headings)].filter(Boolean)} onChange={setChosen}>
-            <option value="" disabled />
-          </Select>
-        </Field>
-        {asksMaximum && (
-          <Field label="Maximum grade">
-            <Input inputMode="decimal" value={typedMaximum} onChange={setTypedMaximum} />
-          </Field>
-        )}
-        <Button
-          look="primary"
-          disabled={filled === 0 || lacksMaximum}
-          onClick={() => saveTextFile(text, `${name.replace(/\.csv$/i, '')}-graded`, 'csv')}
-        >
-          Save filled-in sheet
-        </Button>
-      </div>
-      <ul className="max-h-48 overflow-auto text-warn empty:hidden">
-        {(lacksMaximum ? [MAXIMUM_NOTE] : notes).map((note) => (
-          <li key={note}>{note}</li>
-        ))}
-      </ul>
-    </section>
-  );
 }

@@ -7,7 +7,7 @@ import { parseAssignment } from '../../../../course/assignments/assignment-file'
 import type { Gradebook } from '../../../../interop/gradebook/gradebook';
 import { gradeInWorkers, type NamedBlobs } from '../../../../interop/gradebook/gradebook-client';
 import { participantFromPath } from '../../../../interop/gradebook/participant';
-import { checkSheetSize, parseSheet, type Sheet } from '../../../../interop/gradebook/sheet';
+import { checkSheetSize, parseSheet, type Sheet, type SheetStudent } from '../../../../interop/gradebook/sheet';
 import { withChunkRetry } from '../../../browser/chunk-retry';
 import { openTextFile } from '../../../browser/text-files';
 import { showError } from '../../../browser/toast';
@@ -22,19 +22,21 @@ interface Inputs {
 
 interface GradingState extends Inputs {
   readonly sheet?: { readonly name: string; readonly content: Sheet };
+  /** The rows in which the teacher chose the computed grade over the sheet's. */
+  readonly replaced: readonly SheetStudent[];
   readonly progress?: { readonly done: number; readonly total: number } | undefined;
   readonly gradebook?: Gradebook | undefined;
   readonly error?: string | undefined;
 }
 
-export const useGrading = create<GradingState>()(() => ({ uploads: [], allSeeds: false }));
+export const useGrading = create<GradingState>()(() => ({ uploads: [], allSeeds: false, replaced: [] }));
 
 let running: AbortController | undefined;
 
 /** Cancels any grading in progress, and restarts it if both the assignment and the submissions are loaded. */
 export function changeGradingInputs(change: Partial<Inputs>): void {
   running?.abort();
-  useGrading.setState({ ...change, gradebook: undefined, error: undefined, progress: undefined });
+  useGrading.setState({ ...change, replaced: [], gradebook: undefined, error: undefined, progress: undefined });
   const { assignment, uploads, allSeeds } = useGrading.getState();
   if (assignment === undefined || uploads.length === 0) return;
   running = new AbortController();
@@ -58,7 +60,7 @@ export const chooseGradeSheet = ([file]: readonly File[]): void => void (file &&
 async function loadGradeSheet(file: File): Promise<void> {
   checkSheetSize(file.size);
   const content = parseSheet(new Uint8Array(await file.arrayBuffer()));
-  useGrading.setState({ sheet: { name: file.name, content } });
+  useGrading.setState({ sheet: { name: file.name, content }, replaced: [] });
 }
 
 /**
