@@ -76,6 +76,7 @@ test('a design task is set on the page, and both graders pass one student and fa
 
   await button(page, 'Change').click();
   await enrol(page, 'ann');
+  await button(page, 'Switch to another person').click();
   await page.getByRole('link', { name: 'Design:' }).click();
   await runDesign(page, 'sloppy', 'siblings');
   await expect(page.getByText('Solved. This design meets every limit on one seed.')).toBeVisible();
@@ -118,6 +119,7 @@ test('an assigned lesson earns its points once its task is solved, and not when 
   await page.goto('/#assign');
   await page.getByLabel('Open an assignment file').setInputFiles({ name: 'a.json', mimeType: 'text/plain', buffer });
   await page.getByLabel('No points if a task is skipped').check();
+  await expect(page.getByText('repeat it for the points')).toBeVisible();
   await button(page, 'Create link and file').click();
   const link = await page.getByLabel('Link', { exact: true }).inputValue();
 
@@ -128,6 +130,7 @@ test('an assigned lesson earns its points once its task is solved, and not when 
   await page.goto(link);
   await enrol(page, 'cy');
   await page.getByRole('link', { name: 'Lesson:' }).click();
+  await expect(button(page, 'Show me')).toHaveAccessibleDescription(/cost 4 points/);
   await button(page, 'Skip the task').click();
   await expect(page.locator('[data-lesson-done=true]')).toBeVisible();
   await button(page, 'Back to the assignment').first().click();

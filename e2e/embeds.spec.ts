@@ -73,7 +73,7 @@ test(
       await button(first, 'Get').click();
       await expect(first.getByRole('listitem').filter({ hasText: / get .*2 siblings/ })).toBeVisible();
       await expect(first.getByText('Solved.')).toBeVisible();
-      await expect(first.getByText('could not store')).toHaveCount(0);
+      await expect(first.getByText('could not be saved')).toHaveCount(0);
     });
 
     await test.step('a second copy is independent, and the first pauses until it is visible again', async () => {

@@ -180,6 +180,7 @@ test('problems are assigned, printed, solved by keyboard and by touch, and a mis
   await button(ann, 'Change').click();
   await ann.getByLabel('Student id').fill('a1');
   await button(ann, 'Start').click();
+  await button(ann, 'Correct my id').click();
   await ann.getByRole('link', { name: 'Quorum sizes' }).press('Enter');
   await expect(ann.getByRole('region', { name: 'Your answers' }).getByRole('button')).toHaveText([
     'Back to the assignment',

@@ -243,35 +243,38 @@ for (const release of ['75c538af', '45c0b4f1', 'd6ebba60'])
     });
   });
 
-test('a profile from release 490dd679 keeps all its work if localStorage is emptied after one visit', async ({
-  baseURL,
-}) => {
-  const link = (await readFile(fixturePath('released/490dd679/homework/link.txt'), 'utf8')).trim();
-  const origin = 'http://127.0.0.1:4173';
-  await withProfile('released/490dd679/profile.tgz', async (profile) => {
-    // One profile opens in the full browser. The others use its headless shell, which starts much faster.
-    const { page: first, close } = await openIn(profile, baseURL ?? '', origin, browserLaunchOptions());
-    for (const name of ['progress', 'assignments', 'assignment-draft', 'conflict'])
-      await expect.poll(() => storedWork(first, `ringside.${name}`, 'legacy')).not.toBe('');
+for (const release of ['490dd679', 'bd2fd933'])
+  test(`a profile from release ${release} keeps all its work if localStorage is emptied after one visit`, async ({
+    baseURL,
+  }) => {
+    const link = (await readFile(fixturePath('released/490dd679/homework/link.txt'), 'utf8')).trim();
+    const origin = 'http://127.0.0.1:4173';
+    await withProfile(`released/${release}/profile.tgz`, async (profile) => {
+      // One profile opens in the full browser. The others use its headless shell, which starts much faster.
+      const usesLocalStorage = release === '490dd679';
+      const options = usesLocalStorage ? browserLaunchOptions() : pageLaunchOptions();
+      const { page: first, close } = await openIn(profile, baseURL ?? '', origin, options);
+      for (const name of usesLocalStorage ? ['progress', 'assignments', 'assignment-draft', 'conflict'] : [])
+        await expect.poll(() => storedWork(first, `ringside.${name}`, 'legacy')).not.toBe('');
 
-    const page = await logInAgain(first);
-    await page.goto(origin);
-    await expect(liveNodes(page)).toHaveCount(5);
-    await expectTwentyKeys(page);
-    await runsButton(page).click();
-    await expect(page.getByRole('menuitem')).toHaveText([/^Branch/, 'Open a run…']);
+      const page = await logInAgain(first);
+      await page.goto(origin);
+      await expect(liveNodes(page)).toHaveCount(5);
+      await expectTwentyKeys(page);
+      await runsButton(page).click();
+      await expect(page.getByRole('menuitem')).toHaveText([/^Branch/, 'Open a run…']);
 
-    await page.goto(`${origin}/#lessons`);
-    await expect(page.getByText(/^2 of \d+ chapters done/)).toBeVisible();
-    await page.goto(`${origin}/#assign`);
-    await expect(page.getByLabel('Title')).toHaveValue('Draft for week 9');
-    await page.goto(`${origin}/#debug-conflict`);
-    await expect(page.getByText('quince').first()).toBeVisible();
-    await page.goto(origin + new URL(link).hash);
-    await expect(page.getByText('Student C')).toBeVisible();
-    await close();
+      await page.goto(`${origin}/#lessons`);
+      await expect(page.getByText(/^2 of \d+ chapters done/)).toBeVisible();
+      await page.goto(`${origin}/#assign`);
+      await expect(page.getByLabel('Title')).toHaveValue('Draft for week 9');
+      await page.goto(`${origin}/#debug-conflict`);
+      await expect(page.getByText('quince').first()).toBeVisible();
+      await page.goto(origin + new URL(link).hash);
+      await expect(page.getByText('Student C')).toBeVisible();
+      await close();
+    });
   });
-});
 
 test('homework saved by release 00dde93 keeps its points and code after its database is migrated', async ({
   baseURL,

@@ -59,7 +59,7 @@ async function makeWork(frame: Frame): Promise<void> {
   await expect(lesson).toBeVisible();
   await expect(async () => {
     await lesson.getByRole('button').last().press('PageDown', { timeout: 1000 });
-    expect(await storedWork(frame, 'progress')).toContain('"lessons":["');
+    expect(await storedWork(frame, 'progress@a1')).toContain('"lessons":["');
   }).toPass();
 }
 

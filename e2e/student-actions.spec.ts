@@ -2,10 +2,12 @@
 // model of what the student did. `STUDENT_SEEDS=20` runs more sequences.
 import type { Page } from '@playwright/test';
 import { type RandomStream, randomStream } from '../src/base/random';
+import { textDigest } from '../src/base/sha256';
 import { SUBMISSIONS } from '../src/course/content/coding/testing/submissions';
 import { COMPARE_CLOCKS, RECONCILE } from '../src/course/content/coding/versions';
 import { client, openQuiet } from './support/lab-page';
 import { consecutiveSeeds, seeds } from './support/samples';
+import { storedWork } from './support/stored-work';
 import { expect, test } from './support/test';
 
 const ACTIONS_PER_SEED = 45;
@@ -179,20 +181,7 @@ function lessonActions(student: Student): Actions {
   return step < LESSON_STEPS ? { next: move('Next', step + 1) } : { previous: move('Previous step (←)', step - 1) };
 }
 
-const readRecord = (page: Page, store: string, key: string): Promise<Record<string, unknown> | undefined> =>
-  page.evaluate(
-    ([name, id]) =>
-      new Promise((resolve, reject) => {
-        const opening = indexedDB.open('ringside-exercises');
-        opening.onerror = () => reject(opening.error);
-        opening.onsuccess = () => {
-          const read = opening.result.transaction(name).objectStore(name).get(id);
-          read.onsuccess = () => resolve(read.result);
-          opening.result.close();
-        };
-      }),
-    [store, key] as const,
-  );
+const readDocument = async (page: Page, name: string) => JSON.parse((await storedWork(page, name)) || '{}').value;
 
 async function expectAgreement({ page, address, work, verdict }: Student): Promise<void> {
   const [kind, name = ''] = address.split('=');
@@ -207,7 +196,8 @@ async function expectAgreement({ page, address, work, verdict }: Student): Promi
     if (verdict !== undefined) await expect(card.locator('[data-verdict]')).toContainText(verdict);
     if (work.choice !== CORRECT_CHOICE) await expect(hints).toHaveCount(work.hints);
     await expect(async () => {
-      const { hints = 0, exercise = '{}' } = (await readRecord(page, 'attempts', address.slice(1))) ?? {};
+      const { hints = 0, exercise = '{}' } =
+        (await readDocument(page, `exercise/${textDigest(address.slice(1)).slice(0, 24)}`))?.attempt ?? {};
       const { choice = 0, commands = [] } = JSON.parse(String(exercise));
       expect({ hints, choice, puts: commands.length, source: undefined }).toEqual(work);
     }).toPass();
@@ -220,7 +210,10 @@ async function expectAgreement({ page, address, work, verdict }: Student): Promi
     if (verdict !== undefined)
       await expect(page.getByRole('region', { name: 'Result', exact: true })).toContainText(verdict);
     await expect
-      .poll(async () => ({ hints: 0, ...(await readRecord(page, 'code', name)) }))
+      .poll(async () => ({
+        hints: (await readDocument(page, `code-result/${name}`))?.hints ?? 0,
+        source: await readDocument(page, `code/${name}`),
+      }))
       .toEqual({ hints: work.hints, source: work.source });
   } else if (kind === '#lesson') {
     await expect(page.getByRole('region', { name: 'Lesson', exact: true })).toContainText(`${address.at(-1)} / 4`);

@@ -19,6 +19,7 @@ import { useHeldClock } from '../playback/store';
 import { shownExerciseOf, shownLessonOf } from '../session/session';
 import { useSession } from '../session/store';
 import { useScreen } from '../session/use-screen';
+import { useOwner } from '../state/enrolments';
 import { withWork } from '../state/load-work';
 import { useAwaitsLinkedRun } from '../state/rerun-playback';
 import { parseTeacherRoute, useRoute } from '../state/routes';
@@ -58,6 +59,7 @@ export function App() {
   useLiveClass();
   useEffect(trackFocus, []);
 
+  const owner = useOwner();
   const route = useRoute();
   const hash = currentHash(); // `useRoute` renders again when it changes
   const isExercise = useSession((session) => shownExerciseOf(session) !== undefined);
@@ -79,7 +81,7 @@ export function App() {
         {route.is === 'course' && starting !== 'lesson' && <CoursePage />}
         {route.is === 'coding' && <CodingPage hash={route.hash} dialogs={<LazyDialogs />} />}
         {route.is === 'assignment' && <AssignmentPage key={route.hash} hash={route.hash} />}
-        {route.is === 'problem' && <ProblemPage key={route.hash} hash={route.hash} />}
+        {route.is === 'problem' && <ProblemPage key={route.hash + owner} hash={route.hash} />}
         {route.is === 'builder' && <BuilderPage />}
         {route.is === 'grading' && <GradingPage />}
         {route.is === 'debug-conflict' && <ConflictPage />}

@@ -6,6 +6,7 @@ import type { PreparedLesson } from '../../course/lessons/narration-client';
 import type { Move } from '../../course/lessons/task-schema';
 import type { Run } from '../../lab/runs/run-file';
 import { assignedLessonName } from '../state/course-progress';
+import { useOwner } from '../state/enrolments';
 import { type Scene, sceneOf } from '../state/lesson-scene';
 import { parseBackRoute } from '../state/routes';
 
@@ -105,5 +106,6 @@ export const hasSolvedEveryTask = ({ story, attempts }: ActiveLesson): boolean =
 /** The session storage key of the latest built-in lesson's attempts. */
 export const ATTEMPTS_KEY = 'ringside.lesson';
 
-/** Includes the file's length, so that moves are not replayed in a lesson that an update has rewritten. */
-export const attemptsId = ({ hash, text }: Pick<ActiveLesson, 'hash' | 'text'>): string => `${hash} ${text.length}`;
+/** Moves are not replayed for another student, or in a lesson whose length shows that an update has rewritten it. */
+export const attemptsId = ({ hash, text }: Pick<ActiveLesson, 'hash' | 'text'>): string =>
+  `${hash} ${text.length} ${useOwner.getState()}`.trimEnd();

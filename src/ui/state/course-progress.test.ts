@@ -8,6 +8,7 @@ import {
   NO_PROGRESS,
   recordPrediction,
   serializeProgress,
+  signedProgress,
   useProgress,
 } from './course-progress';
 
@@ -21,7 +22,7 @@ const refusalOf = (text: string): string => {
 };
 
 describe('course progress', () => {
-  beforeEach(() => useProgress.setState(NO_PROGRESS));
+  beforeEach(() => useProgress.setState(NO_PROGRESS, true));
 
   it('records each lesson once and keeps the lowest command count per exercise', () => {
     markLessonDone('consistent-hashing');
@@ -90,6 +91,13 @@ describe('course progress', () => {
     expect(missedPredictions(useProgress.getState())).toEqual([]);
   });
 
+  it('remembers under which id an imported lesson was earned, unless the student had earned it too', () => {
+    markTask('replication', 'solved');
+    const theirs = { ...NO_PROGRESS, tasks: { replication: 'solved', 'cap-theorem': 'solved' } } as const;
+    importProgress(serializeProgress(signedProgress(theirs, 'b2')));
+    expect(useProgress.getState().earnedBy).toEqual({ 'cap-theorem': 'b2' });
+  });
+
   it('rejects an invalid file with the error location and leaves progress unchanged', () => {
     markLessonDone('consistent-hashing');
     const before = useProgress.getState();
@@ -98,7 +106,7 @@ describe('course progress', () => {
     expect(refusalOf('[1]')).toContain('Choose a file saved with “Export progress”');
     expect(refusalOf(file.slice(0, 40))).toMatch(/invalid at line \d/);
     expect(refusalOf(file.replace('"exercises": {}', '"exercises": {"a": -1}'))).toMatch(/line 7.*at least 0/);
-    expect(refusalOf(file.replace('"version": 2', '"version": 3'))).toContain('reads versions 1 to 2');
+    expect(refusalOf(file.replace('"version": 2', '"version": 4'))).toContain('reads versions 1 to 3');
     expect(useProgress.getState()).toBe(before);
   });
 });

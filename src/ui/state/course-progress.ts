@@ -4,7 +4,8 @@ import { z } from 'zod';
 import { exactObject } from '../../base/text/exact-object';
 import { parseFile } from '../../base/text/parse-file';
 import { currentLessonName, currentQuestionId } from '../../course/content/lessons/former-names';
-import { WorkDocument } from './work-document';
+import { latestEnrolment } from './enrolments';
+import { followOwner } from './student-documents';
 
 export interface Progress {
   readonly lessons: readonly string[];
@@ -14,10 +15,12 @@ export interface Progress {
   readonly tasks: Readonly<Record<string, 'solved' | 'skipped'>>;
   /** The predictions that were ever wrong, by `lesson/step` from 0: how often they were answered since, and the result. */
   readonly predictions: Readonly<Record<string, { readonly answers: number; readonly isRight: boolean }>>;
+  /** For a lesson that came from a file or from a corrected id: the student id under which it was done. */
+  readonly earnedBy?: Readonly<Record<string, string>> | undefined;
 }
 
 const FORMAT = 'ringside-progress';
-const VERSION = 2;
+const VERSION = 3;
 const MAX_LESSONS = 1000;
 
 const name = z.string().min(1).max(200);
@@ -29,18 +32,19 @@ const done = {
   predictions: z
     .record(name.transform(currentQuestionId), exactObject('field', { answers: commands, isRight: z.boolean() }))
     .default({}),
+  earnedBy: z.record(name, name).optional(),
 };
 /** Merged progress may have more lessons than a file. */
 const storedSchema = z.object({ ...done, lessons: z.array(done.lessons.element) });
 const fileSchema = exactObject('field', {
   format: z.literal(FORMAT, `must be "${FORMAT}"`),
-  version: z.literal([1, VERSION], `this version is not supported: Ringside reads versions 1 to ${VERSION}`),
+  version: z.literal([1, 2, VERSION], `this version is not supported: Ringside reads versions 1 to ${VERSION}`),
   ...done,
 });
 
 export const NO_PROGRESS: Progress = { lessons: [], exercises: {}, tasks: {}, predictions: {} };
 
-export const storedProgress = new WorkDocument<Progress>({
+export const storedProgress = followOwner<Progress>({
   name: 'progress',
   schema: storedSchema,
   empty: NO_PROGRESS,
@@ -82,8 +86,18 @@ export const missedPredictions = ({ predictions }: Progress): readonly MissedPre
       return { lesson, step: Number(step) };
     });
 
-export const serializeProgress = (progress: Progress): string =>
-  `${JSON.stringify({ format: FORMAT, version: VERSION, ...progress }, undefined, 2)}\n`;
+/** Returns the progress as it leaves its student, so that the grader can flag lessons that another id hands in. */
+export function signedProgress(progress: Progress, studentId: string): Progress {
+  const signed = [...progress.lessons, ...Object.keys(progress.tasks)].map((lesson) => [lesson, studentId]);
+  return { ...progress, earnedBy: { ...Object.fromEntries(signed), ...progress.earnedBy } };
+}
+
+export function serializeProgress(progress: Progress): string {
+  const student = latestEnrolment()?.student;
+  const content = student === undefined ? progress : signedProgress(progress, student.id);
+  const version = content.earnedBy === undefined ? 2 : VERSION;
+  return `${JSON.stringify({ format: FORMAT, version, ...content }, undefined, 2)}\n`;
+}
 
 /** Merges an exported file into the current progress. Throws LabError `bad-progress` if the file is invalid. */
 export function importProgress(text: string): void {
@@ -104,5 +118,22 @@ function mergeProgress(one: Progress, other: Progress): Progress {
   const predictions = { ...one.predictions };
   for (const [id, latest] of Object.entries(other.predictions))
     if (latest.answers > (predictions[id]?.answers ?? 0)) predictions[id] = latest;
-  return { lessons: [...new Set([...one.lessons, ...other.lessons])], exercises, tasks, predictions };
+  const lessons = [...new Set([...one.lessons, ...other.lessons])];
+
+  // A lesson is credited to whoever first got furthest in it.
+  const isFurther = (lesson: string): boolean => lessonRank(other, lesson) > lessonRank(one, lesson);
+  const credits = [
+    ...Object.entries(one.earnedBy ?? {}).filter(([lesson]) => !isFurther(lesson)),
+    ...Object.entries(other.earnedBy ?? {}).filter(([lesson]) => isFurther(lesson)),
+  ];
+  return {
+    lessons,
+    exercises,
+    tasks,
+    predictions,
+    ...(credits.length > 0 && { earnedBy: Object.fromEntries(credits) }),
+  };
 }
+
+const lessonRank = ({ lessons, tasks }: Progress, lesson: string): number =>
+  tasks[lesson] === 'solved' ? 2 : Number(lessons.includes(lesson));

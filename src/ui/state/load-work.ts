@@ -1,11 +1,10 @@
 // Loads the work that several features read. Lessons and pages wait for it, but the laboratory does not.
 import { storedProgress } from './course-progress';
-import { storedEnrolments } from './enrolments';
 import { storedLessonDraft } from './lesson-draft';
 import { storedMergeFunction } from './merge-function-draft';
 import { storedProblems } from './solved-problems';
 
-const DOCUMENTS = [storedProgress, storedEnrolments, storedProblems, storedLessonDraft, storedMergeFunction];
+const DOCUMENTS = [storedProgress, storedProblems, storedLessonDraft, storedMergeFunction];
 
 /** Never rejects. */
 export const loadWork = (): Promise<unknown> => Promise.all(DOCUMENTS.map((each) => each.load()));

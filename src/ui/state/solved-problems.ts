@@ -1,6 +1,6 @@
-// Counts the practice problems that were solved in this browser.
+// Counts the practice problems that each student has solved.
 import { z } from 'zod';
-import { WorkDocument } from './work-document';
+import { followOwner } from './student-documents';
 
 const MAX_SEEDS = 1000;
 const seedsByKind = z.record(z.string(), z.array(z.number()));
@@ -13,7 +13,7 @@ function mergeSolved(solved: Solved, more: Solved): Solved {
   return all;
 }
 
-export const storedProblems = new WorkDocument<Solved>({
+export const storedProblems = followOwner<Solved>({
   name: 'problems',
   schema: seedsByKind,
   empty: {},

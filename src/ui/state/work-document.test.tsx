@@ -3,9 +3,16 @@
 import { expect, it } from 'vitest';
 import { page } from 'vitest/browser';
 import { z } from 'zod';
+import { textDigest } from '../../base/sha256';
+import { type DesignItem, emptyAssignment } from '../../course/assignments/assignment';
+import { readyTasks } from '../../course/design/task-scenarios';
+import { lazyDatabase } from '../browser/lazy-database';
 import { DRAFT_KIND } from '../features/teaching/assignments/draft';
+import { collectWork, enrol, ownedBy } from '../features/teaching/assignments/student-work';
 import { mount } from '../testing/mount';
+import { storedStudents } from './enrolments';
 import { type DocumentKind, WorkDocument } from './work-document';
+import { practiceDocument } from './work-store';
 
 async function visit<T>(kind: DocumentKind<T>): Promise<WorkDocument<T>> {
   const work = new WorkDocument(kind);
@@ -51,4 +58,50 @@ it('merges what an earlier release writes at every start, without undoing a dele
   third.offerDisplaced('draft assignment');
   await page.getByRole('button', { name: 'Show the other' }).click();
   await expect.poll(stored).toMatchObject({ title: 'Mine' });
+});
+
+it('gives an earlier release’s shared work to every id that it enrolled, also while its tab is open', async () => {
+  const design = { kind: 'design', name: 'a', points: 1, task: readyTasks()[0]?.task } as DesignItem;
+  const items = [
+    design,
+    { kind: 'code', name: 'compare-clocks', points: 1 },
+    { kind: 'lesson', name: 'replication', points: 1 },
+  ] as const;
+  const assignment = { ...emptyAssignment('week'), title: 'Week', items: [...items] };
+  const workOf = async (id: string) => {
+    const enrolment = await enrol(assignment, { name: id, id });
+    const [designed, code, lesson] = Object.values(await collectWork(assignment, ownedBy(enrolment)));
+    return [designed?.attempt?.reason, code?.attempt?.source, lesson?.solution !== undefined];
+  };
+
+  const exercises = await lazyDatabase('ringside-exercises', 2, ['attempts', 'solutions', 'code'])();
+  const documents = await lazyDatabase('ringside-work', 1, ['documents', 'legacy'])();
+  const store = (name: string, value: unknown) =>
+    documents.put('documents', { value, applied: [], displaced: [] }, name);
+  const { settings, limits, seeds, scenario } = design.task;
+  const designKey = `design=${textDigest(JSON.stringify(['week', 'a', 'A 1', settings, limits, seeds, scenario]))}`;
+  await store(
+    'enrolments',
+    ['A 1', 'b2'].map((id) => ({ id, title: '', link: '', lessons: [], student: { name: id, id } })),
+  );
+  await store('progress', { lessons: ['replication'], exercises: {} });
+  await exercises.put('attempts', { exercise: '{"attempt":{"choices":{},"reason":"Overlap"}}' }, designKey);
+  await exercises.put('code', { source: 'first' }, 'compare-clocks');
+  await storedStudents.refresh();
+
+  expect(await workOf('c3')).toEqual([undefined, undefined, false]);
+  expect(await workOf('b2')).toEqual([undefined, 'first', true]);
+  expect(await workOf('A 1')).toEqual(['Overlap', 'first', true]);
+
+  await exercises.put('code', { source: 'second' }, 'compare-clocks');
+  expect(await workOf('A 1')).toEqual(['Overlap', 'second', true]);
+});
+
+it('continues an attempt from a computer whose clock is ahead', async () => {
+  const work = practiceDocument('ahead', 'exercise=two-truths');
+  await work.add({ attempt: { exercise: 'restored', hints: 0, savedAtMs: 9 } });
+  work.set({ attempt: { exercise: 'continued', hints: 0, savedAtMs: 5 } });
+  await work.add({ attempt: { exercise: 'older file', hints: 0, savedAtMs: 1 } });
+
+  expect((await work.refresh()).attempt?.exercise).toBe('continued');
 });

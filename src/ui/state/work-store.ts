@@ -1,86 +1,118 @@
-// Stores a student's work in IndexedDB (docs/formats.md). Browsers flush localStorage lazily, so a killed browser would
-// lose the latest writes there. An embedded lab keeps its work in memory only.
+// The documents that hold a student's work on exercises and assigned items (docs/formats.md).
 
+import { useEffect, useState } from 'react';
 import { z } from 'zod';
+import { textDigest } from '../../base/sha256';
+import { tryParseJson } from '../../base/text/json-text';
+import { isSameId } from '../../course/assignments/student-id';
 import { IS_EMBED } from '../browser/embedding';
-import { drainObsoleteDatabase, lazyDatabase } from '../browser/lazy-database';
-import { createRecordStore } from '../browser/record-store';
+import { attemptSchema, legacyAttempts, legacySolutions, readLegacyCode, solutionSchema } from './legacy-work';
+import { inheritedDocument, ownedDocument } from './student-documents';
+import { type DocumentKind, isEqual, type WorkDocument } from './work-document';
 
-const connect = lazyDatabase('ringside-exercises', 2, ['attempts', 'solutions', 'code']);
-
-/** `exercise` is the text of a result file. The other fields have defaults, because earlier releases omitted them. */
-export const attemptSchema = z.object({
-  exercise: z.string(),
-  hints: z.int().min(0).default(0),
-  savedAtMs: z.number().default(0),
-});
-const solutionSchema = z.object({ name: z.string(), commands: z.int().min(0), result: z.string() });
-/** `solution` is the last source code that passed the exercise, and `hints` is the number of hints shown. */
-const codeSchema = z.object({ source: z.string(), solution: z.string(), hints: z.int().min(0) }).partial();
-
-export type StoredAttempt = z.output<typeof attemptSchema>;
-type StoredSolution = z.output<typeof solutionSchema>;
-export interface StoredCode {
-  readonly source: string;
-  readonly solution?: string | undefined;
-  readonly hints: number;
+/** The student to whom work in an assignment belongs. */
+export interface Owned {
+  readonly owner: string;
+  readonly studentId: string;
 }
 
 let hasRequestedPersistence = false;
 
 /** Asks the browser, once per page, not to evict this site's storage. It may refuse, so the page still warns. */
 export function requestPersistence(): void {
-  if (hasRequestedPersistence) return;
+  if (hasRequestedPersistence || IS_EMBED) return;
   hasRequestedPersistence = true;
   void navigator.storage?.persist?.().catch(() => undefined);
 }
 
-function createWorkStore<T>(store: string, schema: z.ZodType<T>, merge?: (stored: T, written: T) => T) {
-  const records = createRecordStore(connect, store, schema, merge);
-  const write = (key: string, record: T): Promise<void> => {
-    if (!IS_EMBED) requestPersistence();
-    return records.write(key, record);
-  };
-  return { ...records, write };
+export const documentName = (kind: string, identity: string): string => `${kind}/${textDigest(identity).slice(0, 24)}`;
+
+/** Text that a student types, or null until they do. An edit that has not seen the stored text displaces it. */
+export const typedKind = <T>(name: string, schema: z.ZodType<T>): DocumentKind<T | null> => ({
+  name,
+  schema: schema.nullable(),
+  empty: null,
+  merge: (stored, changed, base) => (!stored || isEqual(stored, base) ? changed : undefined),
+});
+
+/** Earlier releases keep assigned work under the student's id, so it belongs to whoever used that id first. */
+export const assignedDocument = <T>({ owner, studentId }: Owned, kind: DocumentKind<T>): WorkDocument<T> =>
+  ownedDocument(owner, isSameId(owner, studentId) ? kind : { ...kind, readLegacy: async () => undefined });
+
+/** Reads an earlier release's work on a problem or a design task. */
+export const readLegacyAnswer = async (key: string): Promise<unknown> =>
+  tryParseJson((await legacyAttempts.read(key))?.exercise ?? '');
+
+const exerciseSchema = z.object({ attempt: attemptSchema.optional(), solution: solutionSchema.optional() });
+type ExerciseWork = z.output<typeof exerciseSchema>;
+
+/** Keeps the latest attempt and the shortest solution of the task whose URL is `link`. */
+const exerciseKind = (link: string): DocumentKind<ExerciseWork> => ({
+  name: documentName('exercise', link),
+  schema: exerciseSchema,
+  empty: {},
+  merge(stored, { attempt, solution }, base) {
+    // An attempt that continues the stored one is later, even if that came from a computer whose clock is ahead.
+    const isLater =
+      isEqual(stored.attempt, base.attempt) || (attempt?.savedAtMs ?? -1) >= (stored.attempt?.savedAtMs ?? 0);
+    const isShorter = solution !== undefined && solution.commands <= (stored.solution?.commands ?? Infinity);
+    return { attempt: isLater ? attempt : stored.attempt, solution: isShorter ? solution : stored.solution };
+  },
+  async readLegacy() {
+    const [attempt, solution] = await Promise.all([legacyAttempts.read(link), legacySolutions.read(link)]);
+    return (attempt ?? solution) && { attempt, solution };
+  },
+});
+
+export const practiceDocument = (owner: string, link: string) => inheritedDocument(owner, exerciseKind(link));
+
+/** A variant's link also opens before its student has enrolled. That work is theirs once they do. */
+export const variantDocument = ({ owner, studentId }: Owned, link: string) =>
+  inheritedDocument(owner, exerciseKind(link), () => isSameId(owner, studentId));
+
+export const formerIdsSchema = z.array(z.string()).default([]);
+
+const codeResultSchema = z.object({
+  /** The last source code that passed the exercise. */
+  solution: z.string().optional(),
+  /** The number of hints shown. */
+  hints: z.int().min(0).default(0),
+  formerIds: formerIdsSchema,
+});
+
+export const codeDocuments = (owner: string, exercise: string) => ({
+  source: inheritedDocument(owner, {
+    ...typedKind(`code/${exercise}`, z.string()),
+    readLegacy: async () => (await readLegacyCode(exercise))?.source || undefined,
+  }),
+  result: inheritedDocument<z.output<typeof codeResultSchema>>(owner, {
+    name: `code-result/${exercise}`,
+    schema: codeResultSchema,
+    empty: { hints: 0, formerIds: [] },
+    merge: (stored, changed, base) => ({
+      // Passing code is replaced only by a check that knew of it, and so never by a file.
+      solution: stored.solution === base.solution ? changed.solution : (stored.solution ?? changed.solution),
+      hints: Math.max(stored.hints, changed.hints),
+      formerIds: [...new Set([...stored.formerIds, ...changed.formerIds])],
+    }),
+    readLegacy: () => readLegacyCode(exercise),
+  }),
+});
+
+/** Returns the document's value, or undefined while it loads. With a `label`, its other versions are offered. */
+export function useWork<T>(work: WorkDocument<T>, label?: string): T | undefined {
+  const value = work.useValue();
+  const [loaded, setLoaded] = useState<WorkDocument<T>>();
+
+  useEffect(() => {
+    void work.refresh().then(() => setLoaded(work));
+    work.offerDisplaced(label);
+    const unsubscribe = work.useValue.subscribe(requestPersistence);
+    return () => {
+      unsubscribe();
+      work.offerDisplaced(undefined);
+    };
+  }, [work, label]);
+
+  return loaded === work ? value : undefined;
 }
-
-const attempts = createWorkStore('attempts', attemptSchema);
-const solutions = createWorkStore('solutions', solutionSchema, (best, next) =>
-  next.commands <= best.commands ? next : best,
-);
-const code = createWorkStore('code', codeSchema, (stored, change) => ({ ...stored, ...change }));
-
-export const readAttempt = attempts.read;
-export const writeAttempt = attempts.write;
-
-/** Returns the saved solution of the task whose URL is `link`, or of every task if `link` is omitted. */
-export async function readSolutions(link?: string): Promise<readonly StoredSolution[]> {
-  if (link === undefined) return solutions.readAll();
-  const best = await solutions.read(link);
-  return best === undefined ? [] : [best];
-}
-
-/** Saves a solution, unless the stored one has fewer commands. */
-export const writeSolution = solutions.write;
-
-let migration: Promise<void> | undefined;
-
-/** Migrates saved code from `ringside-code`, the database of version 1. The next page load retries a failure. */
-function migrateCode(): Promise<void> {
-  migration ??= drainObsoleteDatabase('ringside-code', 'code', async (name, record) => {
-    const old = codeSchema.safeParse(record).data;
-    if (old !== undefined) await code.write(name, { ...old, ...(await code.read(name)) });
-  }).catch(() => undefined); // the records stay in the old database and remain readable from memory
-  return migration;
-}
-
-export async function readSavedCode(name: string): Promise<StoredCode | undefined> {
-  await migrateCode();
-  const stored = await code.read(name);
-  return stored && { source: stored.source ?? '', solution: stored.solution, hints: stored.hints ?? 0 };
-}
-
-/** Changes only the given fields, so that typing in one tab keeps a solution saved by another. */
-export const updateSavedCode = (name: string, change: Partial<StoredCode>): Promise<void> => code.write(name, change);
-
-export const isCodeUnsaved = code.isUnsaved;

@@ -1,6 +1,6 @@
 // A coding exercise: the task and editor on the left; the check result and a run or the examples on the right.
 
-import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { type ReactNode, useMemo, useState } from 'react';
 import { STAGE_NAMES, STAGES, type Stage } from '../../../../base/view-names';
 import { codeResultText } from '../../../../course/coding/code-result';
 import { type CodingExercise, starterCode } from '../../../../course/coding/coding-exercise';
@@ -14,9 +14,10 @@ import { Heading } from '../../../components/heading';
 import { SegmentedControl } from '../../../components/segmented-control';
 import { LabProvider } from '../../../context/lab-context';
 import { markExerciseSolved } from '../../../state/course-progress';
+import { useOwner } from '../../../state/enrolments';
 import { shownRun, useRuns } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
-import { isCodeUnsaved, readSavedCode, type StoredCode, updateSavedCode } from '../../../state/work-store';
+import { codeDocuments, useWork } from '../../../state/work-store';
 import { StageView } from '../../../views/stage-view';
 import { CodeEditor } from '../../debugger/code-editor';
 import { LabClock } from '../../laboratory/playback/lab-clock';
@@ -24,6 +25,7 @@ import { PlaybackControls } from '../../laboratory/playback/playback-controls';
 import { SpeedControl } from '../../laboratory/playback/speed-control';
 import { EventsTab } from '../../laboratory/side-column/events-tab';
 import { HandInForm } from '../exercises/hand-in-form';
+import { SaveFailure } from '../items/save-failure';
 import { CheckResult, FunctionCallDetails } from './check-result';
 import { type CheckedCode, useCodeCheck } from './use-code-check';
 
@@ -49,7 +51,7 @@ function errorMarker(result: CheckedCode | undefined) {
 }
 
 export function CodingWorkspace({ exercise, hints, isAssigned, dialogs }: CodingWorkspaceProps) {
-  const { code, update, isSaved } = useSavedCode(exercise);
+  const { code, edit, update } = useSavedCode(exercise);
   const { result, run, stage, error, check, openRun, openInLab, stop } = useCodeCheck(exercise, (passing) => {
     markExerciseSolved(exercise.name, { commands: 0 });
     return update({ solution: passing });
@@ -62,7 +64,6 @@ export function CodingWorkspace({ exercise, hints, isAssigned, dialogs }: Coding
 
   const { source, solution } = code;
   const chapter = isAssigned ? undefined : chapterOfExercise(exercise.name);
-  const edit = (text: string): void => void update({ source: text });
   const replaceCode = (text: string): void => {
     edit(text);
     toast('Your code was replaced.', { action: { label: 'Undo', onClick: () => edit(source) } });
@@ -82,12 +83,7 @@ export function CodingWorkspace({ exercise, hints, isAssigned, dialogs }: Coding
         </section>
         <section aria-label="Your solution" className="shrink-0 space-y-3 [&_.cm-editor]:max-h-[45vh]!">
           <CodeEditor label="Your JavaScript code" text={source} mark={mark} onChange={edit} />
-          {!isSaved && (
-            <p role="alert" className="text-bad">
-              Your code could not be saved because browser storage is blocked or full. Copy it before you close this
-              page.
-            </p>
-          )}
+          <SaveFailure advice={isAssigned ? 'Save a submission' : 'Copy your code'} />
           <div className="flex flex-wrap items-center gap-x-3 gap-y-2">
             <Button
               look="primary"
@@ -208,24 +204,19 @@ function ExampleList({ exercise, results }: ExampleListProps) {
 
 /** Loads the student's work on a coding exercise and saves every change. `code` is undefined while loading. */
 function useSavedCode(exercise: CodingExercise) {
-  const { name } = exercise;
-  const [code, setCode] = useState<StoredCode>();
-  const [isSaved, setSaved] = useState(true);
-  const latest = useRef<StoredCode>({ source: starterCode(exercise), hints: 0 });
-  useEffect(() => {
-    void readSavedCode(name).then((stored) => {
-      latest.current = { hints: 0, ...stored, source: stored?.source || latest.current.source };
-      setCode(latest.current);
-      setSaved(!isCodeUnsaved(name));
-    });
-  }, [name]);
-  const update = async (change: Partial<StoredCode>): Promise<void> => {
-    latest.current = { ...latest.current, ...change };
-    setCode(latest.current);
-    const saving = updateSavedCode(name, change).then(() => true);
-    setSaved(await saving.catch(() => false));
+  const documents = codeDocuments(useOwner(), exercise.name);
+  const source = useWork(documents.source, 'code');
+  const result = useWork(documents.result);
+  const isLoaded = source !== undefined && result !== undefined;
+
+  return {
+    code: isLoaded ? { ...result, source: source ?? starterCode(exercise) } : undefined,
+    edit: (text: string): void => documents.source.set(text),
+    async update(change: { readonly solution: string } | { readonly hints: number }): Promise<void> {
+      documents.result.set({ ...documents.result.value, ...change });
+      await documents.result.refresh();
+    },
   };
-  return { code, update, isSaved };
 }
 
 type View = keyof typeof NAMES;

@@ -9,6 +9,7 @@ import { checkCodeInWorker } from '../../../../course/grading/grading-client';
 import { navigate } from '../../../browser/address';
 import { withChunkRetry } from '../../../browser/chunk-retry';
 import { showError } from '../../../browser/toast';
+import { useOwner } from '../../../state/enrolments';
 import { CLUSTER_ROUTE } from '../../../state/routes';
 import { closeRun } from '../../../state/runs';
 import { openSharedRun } from '../../laboratory/sharing/shared-view-state';
@@ -17,11 +18,12 @@ export interface CheckedCode extends CodeCheck {
   readonly source: string;
 }
 
-/** The last result by exercise name, shown again when the student returns to an exercise. */
+/** The last result by exercise and student, shown again when the student returns to an exercise. */
 const lastResults = new Map<string, CheckedCode>();
 
 export function useCodeCheck(exercise: CodingExercise, onPassed: (source: string) => Promise<void>) {
-  const [result, setResult] = useState(lastResults.get(exercise.name));
+  const resultKey = `${exercise.name} ${useOwner()}`;
+  const [result, setResult] = useState(lastResults.get(resultKey));
   const [stage, setStage] = useState<CheckStage | 'opening'>();
   const [error, setError] = useState<string>();
   const running = useRef<AbortController>(undefined);
@@ -56,7 +58,7 @@ export function useCodeCheck(exercise: CodingExercise, onPassed: (source: string
     if (found === undefined) return;
     if (found.isPassed) await onPassed(source);
     const checked = { ...found, source };
-    lastResults.set(exercise.name, checked);
+    lastResults.set(resultKey, checked);
     setResult(checked);
     // Open the failing run automatically, unless an example failed or the code threw: the editor shows those better.
     const showsInEditor = found.examples.some(({ isCorrect }) => !isCorrect) || found.failure?.call.error !== undefined;

@@ -13,6 +13,7 @@ import { Input } from '../../../components/fields';
 import { toFileName } from '../../../format/file-name';
 import { useShows } from '../../../session/use-screen';
 import { assignmentRoute } from '../../../state/routes';
+import { SaveFailure } from '../items/save-failure';
 
 const ChapterLinks = lazyComponent(async () => (await import('../items/chapter-links')).ChapterLinks);
 
@@ -58,12 +59,20 @@ export function HandInOrReturnLink({ work, grade }: { readonly work: StudentWork
   const { name } = work.task.exercise;
   if (work.task.assignment !== undefined)
     return (
-      <a
-        href={assignmentRoute(work.task.assignment)}
-        className="inline-block rounded-sm py-1 font-medium underline underline-offset-2"
-      >
-        Back to the assignment
-      </a>
+      <>
+        <SaveFailure />
+        <a
+          href={assignmentRoute(work.task.assignment)}
+          className="inline-block rounded-sm py-1 font-medium underline underline-offset-2"
+        >
+          Back to the assignment
+        </a>
+      </>
     );
-  return <HandInForm kind="Exercise" name={name} textOf={(student) => resultFileText(student, work, grade)} />;
+  return (
+    <>
+      <SaveFailure advice="Save your result" />
+      <HandInForm kind="Exercise" name={name} textOf={(student) => resultFileText(student, work, grade)} />
+    </>
+  );
 }

@@ -2,33 +2,42 @@
 
 import { addTime } from '../../../../base/ids';
 import { thrownMessage } from '../../../../base/lab-error';
+import { variantSeed } from '../../../../course/assignments/assignment';
 import { countCommands, type StudentWork } from '../../../../course/grading/attempt';
 import { parseResultFile, type Result, resultFileText } from '../../../../course/grading/result-file';
 import type { Task } from '../../../../course/grading/task';
 import { currentHash, entryState, writeEntry } from '../../../browser/address';
 import { toast } from '../../../browser/toast';
 import type { Solution } from '../../../session/open-exercise';
-import {
-  attemptSchema,
-  readAttempt,
-  readSolutions,
-  type StoredAttempt,
-  writeAttempt,
-  writeSolution,
-} from '../../../state/work-store';
+import { enrolmentsIn, NO_STUDENT, useOwner } from '../../../state/enrolments';
+import { attemptSchema } from '../../../state/legacy-work';
+import { practiceDocument, requestPersistence, variantDocument } from '../../../state/work-store';
 
 const UNGRADED = { held: 0, tried: 0, miss: undefined };
+
+/** An assigned task's link identifies its student, who need not be this tab's. */
+function documentOf({ link, assignment = '' }: Task) {
+  const seed = new URLSearchParams(link).get('student');
+  const matches = enrolmentsIn(assignment).filter(({ student }) => variantSeed(assignment, student.id) === seed);
+  const enrolment = matches.find(({ owner }) => owner === useOwner.getState()) ?? matches[0];
+
+  return enrolment === undefined
+    ? practiceDocument(seed === null ? useOwner.getState() : NO_STUDENT, link)
+    : variantDocument({ owner: enrolment.owner, studentId: enrolment.student.id }, link);
+}
 
 /** Stores the attempt. A copy in the history entry survives a reload even if browser storage is blocked or full. */
 export function saveAttempt(work: StudentWork, hints: number): void {
   const last = work.commands.at(-1);
   const until = last === undefined || last.at < work.until ? work.until : addTime(last.at, 1);
-  const attempt: StoredAttempt = {
+  const attempt = {
     exercise: resultFileText('', { ...work, until }, UNGRADED),
     hints,
     savedAtMs: Date.now(),
   };
-  writeAttempt(work.task.link, attempt).catch(warnNotSaved);
+  const stored = documentOf(work.task);
+  stored.set({ ...stored.value, attempt });
+  requestPersistence();
   if (currentHash() === `#${work.task.link}`) writeEntry('replace', { state: attempt });
 }
 
@@ -36,7 +45,7 @@ export function saveAttempt(work: StudentWork, hints: number): void {
 export async function loadAttempt(
   task: Task,
 ): Promise<{ readonly work: StudentWork; readonly hints: number } | undefined> {
-  return [attemptSchema.safeParse(entryState()).data, await readAttempt(task.link)]
+  return [attemptSchema.safeParse(entryState()).data, (await documentOf(task).refresh()).attempt]
     .filter((attempt) => attempt !== undefined)
     .sort((a, b) => b.savedAtMs - a.savedAtMs)
     .flatMap(({ exercise, hints }) => {
@@ -47,14 +56,16 @@ export async function loadAttempt(
 
 /** Never rejects: shows a warning if the solution cannot be stored. */
 export const saveSolution = ({ work, grade }: Solution): Promise<void> =>
-  writeSolution(work.task.link, {
-    name: work.task.exercise.name,
-    commands: countCommands(work),
-    result: resultFileText('', work, grade),
-  }).catch(warnNotSaved);
+  documentOf(work.task).add({
+    solution: {
+      name: work.task.exercise.name,
+      commands: countCommands(work),
+      result: resultFileText('', work, grade),
+    },
+  });
 
 export async function loadSolution(task: Task): Promise<Solution | undefined> {
-  const [stored] = await readSolutions(task.link);
+  const { solution: stored } = await documentOf(task).refresh();
   const result = stored && parseResultOrWarn(stored.result);
   return result && { work: result.work, grade: { held: result.held, tried: result.tried, miss: undefined } };
 }
@@ -66,11 +77,4 @@ function parseResultOrWarn(text: string): Result | undefined {
     toast.error(`Your saved work on this exercise could not be read. ${thrownMessage(thrown)}`);
     return undefined;
   }
-}
-
-function warnNotSaved(thrown: unknown): void {
-  toast.error(
-    `This browser could not store your work (${thrownMessage(thrown)}). Use “Save result” before you leave the exercise.`,
-    { id: 'work-not-saved' },
-  );
 }

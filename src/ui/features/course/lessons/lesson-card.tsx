@@ -45,6 +45,7 @@ import { LessonEnd } from './lesson-end';
 import { LessonFooter } from './lesson-footer';
 import { leavePresentation } from './lesson-shortcuts';
 import { AnswerChoices, AnswerFeedback } from './question';
+import { SOLUTION_COST_ID, SolutionCost } from './solution-cost';
 import { useStageState, useVerdict } from './stage-state';
 import { TaskCard } from './task-card';
 
@@ -275,6 +276,7 @@ function StepFooter({ lesson, narration, hintCount, onHint }: StepContentProps &
 
   return (
     <LessonFooter>
+      {needsHelp && <SolutionCost lesson={lesson} />}
       {needsHelp && (
         <div className="flex items-center gap-2 text-sm max-sm:mr-auto max-sm:gap-1.5 in-[.course-column]:order-last in-[.course-column]:basis-full">
           {hintCount < task.hints.length && (
@@ -282,7 +284,12 @@ function StepFooter({ lesson, narration, hintCount, onHint }: StepContentProps &
               Give a tip
             </Button>
           )}
-          <Button className={HELP_BUTTON} disabled={lesson.isLoading} onClick={showSolution}>
+          <Button
+            className={HELP_BUTTON}
+            disabled={lesson.isLoading}
+            aria-describedby={SOLUTION_COST_ID}
+            onClick={showSolution}
+          >
             Show me
           </Button>
           {task.isChecked && !currentAttempt(lesson).wasMet && (

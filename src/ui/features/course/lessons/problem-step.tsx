@@ -13,6 +13,7 @@ import { completeTask, continueLesson, setAttempt } from '../../../session/comma
 import { currentAttempt } from '../../../session/lesson-attempt';
 import { useShows } from '../../../session/use-screen';
 import { ProblemBody } from '../problems/problem-sheet';
+import { SOLUTION_COST_ID, SolutionCost } from './solution-cost';
 import { WriteSteps } from './write-steps';
 
 interface ProblemStepProps {
@@ -61,8 +62,9 @@ export function ProblemStep({ lesson, posed, children }: ProblemStepProps) {
   const footer = (
     <>
       {' '}
+      {!isChecked && <SolutionCost lesson={lesson} />}
       {!isChecked && (
-        <Button look="link" onClick={showAnswer}>
+        <Button look="link" aria-describedby={SOLUTION_COST_ID} onClick={showAnswer}>
           Show me
         </Button>
       )}

@@ -21,7 +21,8 @@ import {
   serializeProgress,
   useProgress,
 } from '../../../state/course-progress';
-import { readEnrolments } from '../../../state/enrolments';
+import { isHeir, latestEnrolment, NO_STUDENT, readEnrolments, useOwner } from '../../../state/enrolments';
+import { legacySolutions, readLegacyCode } from '../../../state/legacy-work';
 import {
   assignmentRoute,
   BUILDER_ROUTE,
@@ -31,18 +32,20 @@ import {
   GRADING_ROUTE,
 } from '../../../state/routes';
 import { type Dialog, openDialog } from '../../../state/ui-store';
-import { readSavedCode, readSolutions } from '../../../state/work-store';
 import { Review } from '../lessons/review';
 import { CoursePath } from './course-path';
 
 export function CoursePage() {
   // Restore progress from the saved solutions, because earlier releases could lose it with localStorage.
   useEffect(() => {
-    void readSolutions().then((solutions) => {
+    const owner = useOwner.getState();
+    if (owner !== NO_STUDENT && !isHeir(owner)) return;
+
+    void legacySolutions.readAll().then((solutions) => {
       for (const solution of solutions) markExerciseSolved(solution.name, solution);
     });
     for (const { name } of CODING_EXERCISES)
-      void readSavedCode(name).then(
+      void readLegacyCode(name).then(
         (code) => code?.solution !== undefined && markExerciseSolved(name, { commands: 0 }),
       );
   }, []);
@@ -128,9 +131,14 @@ function ReviewOffer() {
 
 function StudentAssignments() {
   const enrolments = readEnrolments();
-  if (enrolments.length === 0) return null;
+  const student = latestEnrolment(useOwner())?.student;
+  if (student === undefined) return null;
+
   return (
     <nav aria-label="Assignments" className={`mt-3 ${NAV_CLASS}`}>
+      <span>
+        Progress of <bdi>{student.name}</bdi>
+      </span>
       {enrolments.map(({ id, title }) => navLink(assignmentRoute(id), `Assignment: ${title}`))}
     </nav>
   );

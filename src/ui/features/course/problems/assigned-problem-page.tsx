@@ -1,5 +1,5 @@
 // A problem of an assignment. Committing the answers ends a try.
-import { useEffect, useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import {
   type AssignedProblem,
   allowedTries,
@@ -13,31 +13,29 @@ import { type ProblemItem, roundPoints } from '../../../../course/assignments/as
 import { gradeProblem, type ProblemTry, type ProblemWork } from '../../../../course/assignments/problem-tries';
 import { getProblemKind } from '../../../../course/problems/kinds/index';
 import { navigate } from '../../../browser/address';
-import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { assignmentRoute } from '../../../state/routes';
+import { useWork } from '../../../state/work-store';
+import { SaveFailure } from '../items/save-failure';
 import { ProblemSheet } from './problem-sheet';
-import { addProblemWork, readProblemWork } from './problem-work';
+import { addProblemWork, answersDocument, type OwnedProblem, triesDocument } from './problem-work';
 import { useDraftAnswers } from './use-draft-answers';
 
-export function AssignedProblemPage({ assigned }: { readonly assigned: AssignedProblem }) {
+export function AssignedProblemPage({ assigned }: { readonly assigned: OwnedProblem }) {
   const { assignment, item } = assigned;
-  const [work, setWork] = useState<ProblemWork>();
-  useEffect(() => void readProblemWork(assigned).then(setWork, showError), [assigned]);
+  const work = useWork(triesDocument(assigned));
 
   const tries = allowedTries(item);
   const { round, seed, answers } = currentTry(assigned, work);
   const problem = useMemo(() => problemOfSeed(item, seed), [item, seed]);
   const best = useMemo(() => gradeProblem(assigned, work).score, [assigned, work]);
-  const [{ typed }, setDraft] = useDraftAnswers([seed, ...(item.parts ?? [])].join());
-  if (work === undefined) return null;
+  const draft = answersDocument(assigned, round);
+  const drafted = useWork(draft, answers === undefined ? 'answer' : undefined);
+  const [legacyDraft] = useDraftAnswers([seed, ...(item.parts ?? [])].join());
+  if (work === undefined || drafted === undefined) return null;
 
-  // A write that fails stays in memory, so the work is read back either way.
-  const save = (attempt: ProblemTry): void =>
-    void addProblemWork(assigned, { attempt })
-      .catch(showError)
-      .then(() => readProblemWork(assigned))
-      .then(setWork);
+  const typed = drafted ?? legacyDraft.typed;
+  const save = (attempt: ProblemTry): void => void addProblemWork(assigned, { attempt });
   const back = assignmentRoute(assignment.id);
   const worth = `${item.points} ${item.points === 1 ? 'point' : 'points'}`;
   const earned = `${roundPoints(best * item.points)} of ${worth}`;
@@ -53,7 +51,7 @@ export function AssignedProblemPage({ assigned }: { readonly assigned: AssignedP
       isWithheld={isWithheld}
       typed={answers ?? typed}
       isChecked={answers !== undefined}
-      onType={(changed) => setDraft({ typed: changed, isChecked: false })}
+      onType={(changed) => draft.set(changed)}
       onCheck={() => save({ round, seed, answers: [...typed], parts: item.parts })}
       next={
         <>
@@ -67,6 +65,7 @@ export function AssignedProblemPage({ assigned }: { readonly assigned: AssignedP
         </>
       }
     >
+      <SaveFailure />
       <p className="text-ink-2">
         {triesText(item, round)} {withholdsAnswers(item) && 'The right answers are not shown.'}
       </p>

@@ -8,10 +8,18 @@ interface MarkedAnswerProps {
   readonly part: Part;
   readonly given: Values;
   readonly isRight: boolean;
+  /** Replaces the right answer, if that depends on an earlier mistake. */
+  readonly followThrough?: string | undefined;
   readonly children: ReactNode;
 }
 
-export function MarkedAnswer({ part: { label, format, expected }, given, isRight, children }: MarkedAnswerProps) {
+export function MarkedAnswer({
+  part: { label, format, expected },
+  given,
+  isRight,
+  followThrough,
+  children,
+}: MarkedAnswerProps) {
   const answer = answerText(format, expected);
   const markOf = (text: string) => (isPhrase(format, text) ? undefined : 'no');
   const rightItems = commonPrefix(given, expected);
@@ -39,7 +47,8 @@ export function MarkedAnswer({ part: { label, format, expected }, given, isRight
             </span>
           </span>
         ))}
-        {!isRight && (
+        {followThrough !== undefined && <span className="text-ink-2">{followThrough}</span>}
+        {!isRight && followThrough === undefined && (
           <span className="text-ink-2">
             <span>Answer:</span> <span translate={markOf(answer)}>{answer}</span>
           </span>

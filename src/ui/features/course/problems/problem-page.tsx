@@ -2,7 +2,6 @@
 
 import { useState } from 'react';
 import { thrownMessage } from '../../../../base/lab-error';
-import type { AssignedProblem } from '../../../../course/assignments/assigned-problem';
 import { parseAssignmentLink } from '../../../../course/assignments/assignment-file';
 import { CHAPTERS } from '../../../../course/content/lessons/chapters';
 import { getProblemKind } from '../../../../course/problems/kinds/index';
@@ -24,6 +23,7 @@ import { AssignedProblemPage } from './assigned-problem-page';
 import { ProblemDialog } from './problem-dialog';
 import { StaticFigure } from './problem-figure';
 import { ProblemSheet } from './problem-sheet';
+import type { OwnedProblem } from './problem-work';
 import { useDraftAnswers } from './use-draft-answers';
 import { Worksheet } from './worksheet';
 
@@ -36,7 +36,7 @@ interface Practice {
   readonly isPrint: boolean;
 }
 
-function parseProblemRoute(hash: string): Practice | AssignedProblem | { readonly error: string } {
+function parseProblemRoute(hash: string): Practice | OwnedProblem | { readonly error: string } {
   const fields = new URLSearchParams(hash.slice(1));
   try {
     const assignmentId = fields.get('part-of');
@@ -48,13 +48,13 @@ function parseProblemRoute(hash: string): Practice | AssignedProblem | { readonl
   }
 }
 
-function findAssigned(id: string, name: string | null): AssignedProblem {
+function findAssigned(id: string, name: string | null): OwnedProblem {
   const enrolment = findEnrolment(id);
   check(enrolment !== undefined, 'This assignment was not started in this browser. Open your teacher’s link');
   const assignment = parseAssignmentLink(enrolment.link);
   const item = assignment.items.find((each) => each.kind === 'problem' && each.name === name);
   check(item?.kind === 'problem', 'The assignment has no such problem');
-  return { assignment, item, studentId: enrolment.student.id };
+  return { assignment, item, studentId: enrolment.student.id, owner: enrolment.owner };
 }
 
 export function ProblemPage({ hash }: { readonly hash: string }) {

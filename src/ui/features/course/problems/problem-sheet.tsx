@@ -3,7 +3,7 @@
 import { type FormEvent, type ReactNode, useEffect, useState } from 'react';
 import { demonstrationOf } from '../../../../course/lessons/problem-demonstration';
 import { readAnswer, unbroken } from '../../../../course/problems/answers';
-import { markAnswers } from '../../../../course/problems/marking';
+import { followThroughText, markAnswers } from '../../../../course/problems/marking';
 import type { Figure, Problem, ProblemKind } from '../../../../course/problems/problem';
 import { textAfterTap } from '../../../../course/problems/taps';
 import { encodeLessonLink } from '../../../../lab/runs/run-link';
@@ -194,6 +194,7 @@ function Feedback({ kind, problem, typed, next, watch: look }: ProblemBodyProps)
           part={{ ...part, ...parts[i] }}
           given={parts[i]?.given ?? []}
           isRight={parts[i]?.score === 1}
+          followThrough={followThroughText(problem, marking, i)}
         >
           {mistake?.part === i && verdictText(unbroken(mistake.text), 'mt-2')}
         </MarkedAnswer>

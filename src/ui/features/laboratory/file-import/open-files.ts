@@ -12,7 +12,7 @@ import { currentHash, navigate } from '../../../browser/address';
 import { withChunkRetry } from '../../../browser/chunk-retry';
 import { toast } from '../../../browser/toast';
 import { startLesson } from '../../../session/commands';
-import { importProgress } from '../../../state/course-progress';
+import { importProgress, storedProgress } from '../../../state/course-progress';
 import { CLUSTER_ROUTE, COURSE_ROUTE, isCompareRoute } from '../../../state/routes';
 import { openDialog, useUiStore } from '../../../state/ui-store';
 import { openSharedRun } from '../sharing/shared-view-state';
@@ -88,6 +88,7 @@ async function openContent(name: string, content: FileContent, options?: OpenOpt
     const { compareFile } = await withChunkRetry(() => import('../compare/comparison-source'));
     compareFile(text);
   } else if (is === 'progress') {
+    await storedProgress.load();
     importProgress(text);
     toast('The progress in this file was merged with your progress in this browser.');
   } else {

@@ -8,7 +8,7 @@ import { type LimitResult, limitText, metricOf } from '../../../../analysis/comp
 import { summarise } from '../../../../analysis/comparison/report';
 import type { Measurement } from '../../../../analysis/comparison/run-design';
 import { countOf } from '../../../../base/text/count-of';
-import { type DesignWork, MAX_REASON_CHARACTERS, mergeDesignWork } from '../../../../course/design/design-answer';
+import { type DesignWork, MAX_REASON_CHARACTERS } from '../../../../course/design/design-answer';
 import { jobsFor } from '../../../../course/design/design-pool';
 import {
   type Choices,
@@ -25,23 +25,25 @@ import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { Labelled, Select, TextArea } from '../../../components/fields';
 import { assignmentRoute, DESIGN_ROUTE, withBackRoute } from '../../../state/routes';
+import { useWork } from '../../../state/work-store';
 import { WhyRows } from '../../../views/why/why-rows';
 import { DesignTable } from '../../course/designs/design-table';
-import { type AssignedDesign, addDesignWork, readDesignWork } from '../../course/designs/design-work';
+import { type AssignedDesign, addDesignWork, designDocuments } from '../../course/designs/design-work';
 import { LimitMark } from '../../course/designs/limit-mark';
 import { useDesignRuns } from '../../course/designs/use-design-runs';
+import { SaveFailure } from '../../course/items/save-failure';
 import { DesignRows } from '../../laboratory/compare/design-rows';
 import { openInLaboratory, runShowing, type Target } from '../../laboratory/compare/open-design';
 import type { Results } from '../../laboratory/compare/use-results';
 import { HEADING_CLASS, LINK_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
 
 export function DesignTaskPage({ assigned }: { readonly assigned: AssignedDesign }) {
-  const [opened, setOpened] = useState<{ readonly assigned: AssignedDesign; readonly stored: DesignWork }>();
-  useEffect(
-    () => void readDesignWork(assigned).then((stored) => setOpened({ assigned, stored }), showError),
-    [assigned],
-  );
-  return opened?.assigned === assigned && <TaskWork {...opened} />;
+  const documents = useMemo(() => designDocuments(assigned), [assigned]);
+  const stored = useWork(documents.designs);
+  const reason = useWork(documents.reason, 'reason');
+  if (stored === undefined || reason === undefined) return null;
+
+  return <TaskWork {...{ assigned, stored }} reason={reason ?? ''} onReason={(text) => documents.reason.set(text)} />;
 }
 
 /** Has '' for each setting of which `given` names no option. */
@@ -50,14 +52,21 @@ const allowedChoices = ({ settings }: DesignTask, given: Choices = {}): Choices 
     settings.map(({ label, options }) => [label, options.find((option) => option.label === given[label])?.label ?? '']),
   );
 
-function TaskWork({ assigned, stored }: { readonly assigned: AssignedDesign; readonly stored: DesignWork }) {
+interface TaskWorkProps {
+  readonly assigned: AssignedDesign;
+  readonly stored: DesignWork;
+  readonly reason: string;
+  readonly onReason: (text: string) => void;
+}
+
+function TaskWork({ assigned, stored, reason, onReason }: TaskWorkProps) {
   const { task, asksReason } = assigned.item;
   const scenario = useMemo(() => validateDesignTask(task), [task]);
   const [choices, setChoices] = useState(() => allowedChoices(task, stored.attempt?.choices));
   // The last try runs again when the page opens, which brings its feedback back.
   const [tried, setTried] = useState(Object.values(choices).includes('') ? undefined : choices);
-  const { work, addWork, verdict, measurements, runs } = useDesignWork(assigned, scenario, stored, tried);
-  const { attempt, solution } = work;
+  const { verdict, measurements, runs } = useDesignWork(assigned, scenario, tried);
+  const { attempt, solution } = stored;
 
   // A result belongs to the settings that ran, so it goes when one of them changes.
   const shown = isSame(tried, choices) ? verdict : undefined;
@@ -105,11 +114,12 @@ function TaskWork({ assigned, stored }: { readonly assigned: AssignedDesign; rea
             rows={3}
             className="block py-1.5 font-sans"
             maxLength={MAX_REASON_CHARACTERS}
-            value={attempt.reason ?? ''}
-            onChange={(reason) => addWork({ attempt: { ...attempt, reason } })}
+            value={reason}
+            onChange={onReason}
           />
         </Labelled>
       )}
+      <SaveFailure />
       <p className="text-ink-2">
         {solution && `Your submission will have this design, which passed: ${choicesText(task, solution.choices)}. `}
         <a href={assignmentRoute(assigned.assignment.id)} className={LINK_CLASS}>
@@ -220,7 +230,7 @@ function RunPicture({ scenario, drawn }: { readonly scenario: Scenario; readonly
  * Runs the design that a student chose last on all of the task's seeds, and saves the result with their work. `tried`
  * is the design to run. REQUIRES: the task allows it.
  */
-function useDesignWork(assigned: AssignedDesign, scenario: Scenario, stored: DesignWork, tried: Choices | undefined) {
+function useDesignWork(assigned: AssignedDesign, scenario: Scenario, tried: Choices | undefined) {
   const { task } = assigned.item;
   const jobs = useMemo(() => jobsFor(scenario), [scenario]);
   const design = tried && designOf(task, scenario, tried);
@@ -231,21 +241,14 @@ function useDesignWork(assigned: AssignedDesign, scenario: Scenario, stored: Des
   );
   const verdict = tried && measurements.length === task.seeds ? verdictOf(task, tried, measurements) : undefined;
 
-  const [work, setWork] = useState(stored);
-  const addWork = (added: DesignWork) => {
-    const merged = mergeDesignWork(work, added);
-    setWork(merged);
-    addDesignWork(assigned, merged).catch(showError);
-  };
-
   // biome-ignore lint/correctness/useExhaustiveDependencies: the choices determine the verdict
   useEffect(() => {
     if (verdict === undefined) return;
 
     const { choices, isPassed } = verdict;
     const tries = [{ choices, isPassed, limits: verdict.limits.map(({ isMet, text }) => ({ isMet, text })) }];
-    addWork({ attempt: { choices, tries }, solution: isPassed ? { choices } : undefined });
+    void addDesignWork(assigned, { attempt: { choices, tries }, solution: isPassed ? { choices } : undefined });
   }, [verdict?.choices]);
 
-  return { work, addWork, verdict, measurements, runs };
+  return { verdict, measurements, runs };
 }

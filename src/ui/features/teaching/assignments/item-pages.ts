@@ -13,17 +13,19 @@ import {
 } from '../../../../course/assignments/assignment';
 import {
   type Answer,
+  formerIdsOf,
   type ItemWork,
   pickAnswerFields,
   resultFileFromAnswer,
+  withFormerIds,
 } from '../../../../course/assignments/item-work';
 import { gradeLesson } from '../../../../course/assignments/lesson-grade';
-import { gradeProblem } from '../../../../course/assignments/problem-tries';
+import { gradeProblem, parseProblemWork, withChangedId } from '../../../../course/assignments/problem-tries';
 import { parseDesignWork } from '../../../../course/design/design-answer';
 import { countCommands } from '../../../../course/grading/attempt';
 import { parseResultFile } from '../../../../course/grading/result-file';
 import { encodeLessonLink } from '../../../../lab/runs/run-link';
-import { assignedLessonName, markLessonDone, markTask, useProgress } from '../../../state/course-progress';
+import { assignedLessonName, NO_PROGRESS, storedProgress } from '../../../state/course-progress';
 import {
   assignmentRoute,
   codingRoute,
@@ -32,16 +34,9 @@ import {
   problemRoute,
   withBackRoute,
 } from '../../../state/routes';
-import {
-  readAttempt,
-  readSavedCode,
-  readSolutions,
-  updateSavedCode,
-  writeAttempt,
-  writeSolution,
-} from '../../../state/work-store';
-import { addDesignWork, readDesignWork } from '../../course/designs/design-work';
-import { addProblemWork, readProblemWork } from '../../course/problems/problem-work';
+import { codeDocuments, type Owned, variantDocument } from '../../../state/work-store';
+import { addDesignWork, designDocuments, readDesignWork } from '../../course/designs/design-work';
+import { addProblemWork, triesDocument } from '../../course/problems/problem-work';
 
 interface Progress {
   /** The points that the student may know of. */
@@ -54,8 +49,12 @@ interface Progress {
 
 interface ItemPage<Kind extends Item> {
   route(assigned: Assigned<Kind>): string;
-  read(assigned: Assigned<Kind>): ItemWork | Promise<ItemWork>;
-  store(assigned: Assigned<Kind>, work: ItemWork, savedAtMs: number): Promise<unknown>;
+  read(assigned: Assigned<Kind> & Owned): Promise<ItemWork>;
+  store(assigned: Assigned<Kind> & Owned, work: ItemWork, savedAtMs: number): Promise<unknown>;
+  /** Returns the work as it counts after a correction of the student's id. Default: all of it, marked with `from`. */
+  carry?(work: ItemWork, from: string, to: string): ItemWork;
+  /** Whether the student's text has other versions. REQUIRES: the work has been read. */
+  hasOtherVersions?(assigned: Assigned<Kind> & Owned): boolean;
   /** Is asked only if the work has a solution. Undefined means that the item is done, with all of its points. */
   progress?(assigned: Assigned<Kind>, work: ItemWork): Progress | undefined;
 }
@@ -64,8 +63,8 @@ interface ItemPage<Kind extends Item> {
 const lessonWork = <Kind extends LessonItem>(
   nameOf: (assigned: Assigned<Kind>) => string,
 ): Omit<ItemPage<Kind>, 'route'> => ({
-  read: (assigned) => readLessonWork(nameOf(assigned)),
-  store: async (assigned, work) => storeLesson(nameOf(assigned), work),
+  read: (assigned) => readLessonWork(assigned, nameOf(assigned)),
+  store: (assigned, work) => storeLesson(assigned, nameOf(assigned), work),
   progress({ item }, { solution = {} }) {
     const { status, points } = gradeLesson(item, solution);
     if (status !== 'skipped') return undefined;
@@ -77,8 +76,9 @@ const lessonWork = <Kind extends LessonItem>(
 
 const EXERCISE_PAGE: ItemPage<TaskItem> = {
   route: ({ assignment, item, studentId }) => `#${studentTaskLink(assignment, item, studentId)}`,
-  read: ({ assignment, item, studentId }) => readTaskWork(studentTaskLink(assignment, item, studentId)),
+  read: readTaskWork,
   store: storeTask,
+  carry: () => ({}), // another id has another variant
 };
 
 const ITEM_PAGES: { readonly [Name in Item['kind']]: ItemPage<Extract<Item, { kind: Name }>> } = {
@@ -96,15 +96,17 @@ const ITEM_PAGES: { readonly [Name in Item['kind']]: ItemPage<Extract<Item, { ki
   code: {
     route: ({ assignment, item }) =>
       withBackRoute(`${codingRoute(item.name)}${hintParameter(assignment)}`, assignmentRoute(assignment.id)),
-    read: ({ item }) => readCodeWork(item.name),
-    store: ({ item }, work) => storeCode(item.name, work),
+    read: (assigned) => readCodeWork(assigned, assigned.item.name),
+    store: (assigned, work) => storeCode(assigned, assigned.item.name, work),
+    hasOtherVersions: ({ owner, item }) => codeDocuments(owner, item.name).source.hasOtherVersions,
   },
   exercise: EXERCISE_PAGE,
   custom: EXERCISE_PAGE,
   problem: {
     route: ({ assignment, item }) => problemRoute(item.problem, { 'part-of': assignment.id, item: item.name }),
-    read: readProblemWork,
+    read: (assigned) => triesDocument(assigned).refresh(),
     store: addProblemWork,
+    carry: (work, from, to) => withChangedId(parseProblemWork(work), from, to),
     progress(assigned, work) {
       if (withholdsPoints(assigned.item)) return { points: 0, isDone: true, isUnmarked: true, prefix: 'Answered · ' };
 
@@ -117,6 +119,7 @@ const ITEM_PAGES: { readonly [Name in Item['kind']]: ItemPage<Extract<Item, { ki
     route: ({ assignment, item }) => designTaskRoute(assignment.id, item.name),
     read: readDesignWork,
     store: addDesignWork,
+    hasOtherVersions: (assigned) => designDocuments(assigned).reason.hasOtherVersions,
     progress({ item }, work) {
       const lacksReason = item.asksReason && !parseDesignWork(work).attempt?.reason?.trim();
       return lacksReason ? { points: item.points, isDone: false, prefix: 'Passed, reason missing · ' } : undefined;
@@ -134,24 +137,34 @@ export function itemProgress(assigned: Assigned, work: ItemWork): Progress {
 }
 
 /** A solved task counts at once, even if the student leaves before the lesson's last step. */
-function readLessonWork(name: string): ItemWork {
-  const { lessons, tasks } = useProgress.getState();
-  if (tasks[name] === 'solved') return { solution: { task: 'solved' } };
-  return lessons.includes(name) ? { solution: { task: tasks[name] } } : {};
+async function readLessonWork({ owner, studentId }: Owned, name: string): Promise<ItemWork> {
+  const { lessons, tasks, earnedBy } = await storedProgress.of(owner).refresh();
+  if (tasks[name] !== 'solved' && !lessons.includes(name)) return {};
+
+  return withFormerIds({ solution: { task: tasks[name] } }, [earnedBy?.[name] ?? studentId], studentId);
 }
 
-async function readCodeWork(name: string): Promise<ItemWork> {
-  const code = await readSavedCode(name);
-  if (code === undefined) return {};
-  return {
-    attempt: { source: code.source },
-    solution: code.solution === undefined ? undefined : { source: code.solution },
-    hints: code.hints,
+async function readCodeWork({ owner, studentId }: Owned, name: string): Promise<ItemWork> {
+  const documents = codeDocuments(owner, name);
+  const [source, { solution, hints, formerIds }] = await Promise.all([
+    documents.source.refresh(),
+    documents.result.refresh(),
+  ]);
+  if (source === null && solution === undefined && hints === 0) return {};
+
+  const work = {
+    attempt: { source: source ?? '' },
+    solution: solution === undefined ? undefined : { source: solution },
+    hints,
   };
+  return withFormerIds(work, formerIds, studentId);
 }
 
-async function readTaskWork(link: string): Promise<ItemWork> {
-  const [attempt, [solution]] = await Promise.all([readAttempt(link), readSolutions(link)]);
+const taskDocument = (assigned: Assigned<TaskItem> & Owned) =>
+  variantDocument(assigned, studentTaskLink(assigned.assignment, assigned.item, assigned.studentId));
+
+async function readTaskWork(assigned: Assigned<TaskItem> & Owned): Promise<ItemWork> {
+  const { attempt, solution } = await taskDocument(assigned).refresh();
   return {
     solution: solution && pickAnswerFields(JSON.parse(solution.result)),
     attempt: attempt && { ...pickAnswerFields(JSON.parse(attempt.exercise)), savedAtMs: attempt.savedAtMs },
@@ -159,35 +172,44 @@ async function readTaskWork(link: string): Promise<ItemWork> {
   };
 }
 
-function storeLesson(name: string, { solution }: ItemWork): void {
-  if (solution !== undefined) markLessonDone(name);
-  if (solution?.task === 'solved' || solution?.task === 'skipped') markTask(name, solution.task);
+async function storeLesson({ owner }: Owned, name: string, work: ItemWork): Promise<void> {
+  if (work.solution === undefined) return;
+
+  const { task } = work.solution;
+  const [formerId] = formerIdsOf(work);
+  await storedProgress.of(owner).add({
+    ...NO_PROGRESS,
+    lessons: [name],
+    tasks: task === 'solved' || task === 'skipped' ? { [name]: task } : {},
+    earnedBy: formerId ? { [name]: formerId } : undefined,
+  });
 }
 
 async function storeTask(
-  { assignment, item, studentId }: Assigned<TaskItem>,
+  assigned: Assigned<TaskItem> & Owned,
   { solution, attempt, hints = 0 }: ItemWork,
   savedAtMs: number,
 ): Promise<void> {
-  const link = studentTaskLink(assignment, item, studentId);
+  const { assignment, item, studentId } = assigned;
   const resultFileOf = (answer: Answer): string => resultFileFromAnswer(assignment, item, studentId, answer);
-  if (solution !== undefined) {
-    const result = resultFileOf(solution);
-    await writeSolution(link, { name: item.name, commands: countCommands(parseResultFile(result).work), result });
-  }
+  const solutionOf = (result: string) => ({
+    name: item.name,
+    commands: countCommands(parseResultFile(result).work),
+    result,
+  });
   const editedAtMs = typeof attempt?.savedAtMs === 'number' ? attempt.savedAtMs : savedAtMs;
-  if (attempt !== undefined && ((await readAttempt(link))?.savedAtMs ?? 0) <= editedAtMs)
-    await writeAttempt(link, { exercise: resultFileOf(attempt), hints, savedAtMs: editedAtMs });
+
+  await taskDocument(assigned).add({
+    attempt: attempt && { exercise: resultFileOf(attempt), hints, savedAtMs: editedAtMs },
+    solution: solution && solutionOf(resultFileOf(solution)),
+  });
 }
 
-/**
- * Stores the work on a coding exercise. Code has no timestamp to compare, so existing local code is replaced only if it
- * is unsolved and the file has a solution.
- */
-async function storeCode(name: string, { solution, attempt = solution, hints = 0 }: ItemWork): Promise<void> {
-  const local = await readSavedCode(name);
-  if (typeof attempt?.source !== 'string' || local?.solution !== undefined) return;
-  if (typeof solution?.source === 'string')
-    await updateSavedCode(name, { source: attempt.source, solution: solution.source, hints });
-  else if (local === undefined) await updateSavedCode(name, { source: attempt.source, hints });
+async function storeCode({ owner }: Owned, name: string, work: ItemWork): Promise<void> {
+  const { solution, attempt = solution, hints = 0 } = work;
+  const sourceOf = (answer: Answer | undefined) => (typeof answer?.source === 'string' ? answer.source : undefined);
+  const { source, result } = codeDocuments(owner, name);
+
+  await result.add({ solution: sourceOf(solution), hints, formerIds: formerIdsOf(work) });
+  await source.add(sourceOf(attempt) || null);
 }

@@ -11,7 +11,7 @@ import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { findEnrolment } from '../../../state/enrolments';
 import { PANEL_CLASS } from './page-frame';
-import { collectWork } from './student-work';
+import { collectWork, ownedBy } from './student-work';
 
 const WORK_REQUEST = 'ringside-work-request';
 const workMessageSchema = z.object({ submission: z.string(), savedHashes: z.array(z.string()) });
@@ -41,7 +41,7 @@ async function sendWork(assignment: Assignment, tab: Window): Promise<void> {
   const enrolment = findEnrolment(assignment.id);
   if (enrolment === undefined) return;
   const { student, savedHashes } = enrolment;
-  const submission = submissionText(assignment, student, await collectWork(assignment, student.id), Date.now());
+  const submission = submissionText(assignment, student, await collectWork(assignment, ownedBy(enrolment)), Date.now());
   tab.postMessage({ submission, savedHashes } satisfies WorkMessage, window.origin);
 }
 

@@ -1,92 +1,167 @@
-// Moves a student's work between this browser's stores and a submission file.
+// Moves a student's work between this browser and a submission file, and to a corrected id.
 
-import { textDigest } from '../../../../base/sha256';
-import { type Assignment, currentItemName, type Item, itemKey } from '../../../../course/assignments/assignment';
+import {
+  type Assignment,
+  CATALOGUE,
+  currentItemName,
+  type Item,
+  itemKey,
+} from '../../../../course/assignments/assignment';
 import { assignmentLink, parseAssignmentLink } from '../../../../course/assignments/assignment-file';
-import { withChangedId } from '../../../../course/assignments/problem-tries';
-import { parseSubmission, type Student, type Work, workOnItem } from '../../../../course/assignments/submission';
-import { findEnrolment, saveEnrolment } from '../../../state/enrolments';
-import { addProblemWork, readProblemWork } from '../../course/problems/problem-work';
+import { withFormerIds } from '../../../../course/assignments/item-work';
+import { isSameId } from '../../../../course/assignments/student-id';
+import {
+  type AssignmentSubmission,
+  type Student,
+  type Work,
+  workHashes,
+  workOnItem,
+} from '../../../../course/assignments/submission';
+import { leaveLesson } from '../../../session/commands';
+import { exerciseOf } from '../../../session/session';
+import { useSession } from '../../../session/store';
+import { assignedLessonName, signedProgress, storedProgress } from '../../../state/course-progress';
+import {
+  type Enrolment,
+  enrolmentsIn,
+  findEnrolment,
+  isHeir,
+  latestEnrolment,
+  ownerOf,
+  saveEnrolments,
+  setOwner,
+  useOwner,
+} from '../../../state/enrolments';
+import { assignmentRoute } from '../../../state/routes';
+import { closeRun } from '../../../state/runs';
+import { storedProblems } from '../../../state/solved-problems';
+import { type Owned, practiceDocument } from '../../../state/work-store';
 import { pageOf } from './item-pages';
 
-export async function collectWork(assignment: Assignment, studentId: string): Promise<Work> {
+export const ownedBy = ({ owner, student }: Enrolment): Owned => ({ owner, studentId: student.id });
+
+export async function collectWork(assignment: Assignment, owned: Owned): Promise<Work> {
   const entries = assignment.items.map(async (item) => [
     itemKey(item),
-    await pageOf(item).read({ assignment, item, studentId }),
+    await pageOf(item).read({ assignment, item, ...owned }),
   ]);
   return Object.fromEntries(await Promise.all(entries));
 }
 
-/** Hashes each item that has work. Times are left out, because they change when a student only looks at an exercise. */
-export const workHashes = (work: Work): readonly string[] =>
-  Object.entries(work).flatMap(([key, { solution, attempt }]) => {
-    if (solution === undefined && attempt === undefined) return [];
-    const answers = [solution, attempt].map(
-      (answer) =>
-        answer && [answer.choice, answer.commands, answer.source ?? answer.answers ?? answer.choices ?? answer.task],
-    );
-    const reason = attempt?.reason ? [attempt.reason] : [];
-    return textDigest(JSON.stringify([key, answers, ...reason])).slice(0, 16);
-  });
+/** Whether opening the enrolment would put this tab's student into another person's work. */
+export function isSomebodyElse({ owner, student }: Enrolment): boolean {
+  const present = latestEnrolment();
+  if (present === undefined || present.owner === owner || present.student.name === student.name) return false;
 
-/** Records which work is in a submission file. */
-export function markSaved(assignmentId: string, hashes: readonly string[]): void {
-  const enrolment = findEnrolment(assignmentId);
-  if (enrolment !== undefined) saveEnrolment({ ...enrolment, savedHashes: [...hashes] });
+  // Earlier releases did not ask whether two ids are one person's.
+  return !(isHeir(owner) && isHeir(present.owner));
+}
+
+/** Returns the enrolment whose id `student` may be correcting, or undefined if there is nothing to ask. */
+export function findPredecessor(assignmentId: string, student: Student): Enrolment | undefined {
+  if (ownerOf(student) === useOwner.getState()) return undefined;
+
+  const isKnown = latestEnrolment(ownerOf(student)) !== undefined;
+  const enrolment = findEnrolment(assignmentId) ?? (isKnown ? undefined : latestEnrolment());
+  return enrolment !== undefined && !isSameId(enrolment.student.id, student.id) ? enrolment : undefined;
 }
 
 /**
- * Registers the student for the assignment in this browser. If the teacher has published a new version, the work on
- * unchanged items is carried over.
+ * Registers the student for the assignment, and makes them this tab's student. If the teacher has published a new
+ * version, the work on unchanged items is carried over. So is the work of the `corrected` enrolment.
  */
-export async function enrol(assignment: Assignment, student: Student): Promise<void> {
+export async function enrol(assignment: Assignment, student: Student, corrected?: Enrolment): Promise<Enrolment> {
   const { id, title, items } = assignment;
   const link = assignmentLink(assignment);
-  const before = findEnrolment(id);
+  const current = findEnrolment(id);
+  const owner = current !== undefined && isSameId(current.student.id, student.id) ? current.owner : ownerOf(student);
+  const owned = { owner, studentId: student.id };
+
+  const before = enrolmentsIn(id).find((each) => each.owner === owner);
   if (before !== undefined && before.link !== link) {
     const earlier = parseAssignmentLink(before.link);
-    await storeWork(earlier, assignment, student.id, await collectWork(earlier, student.id), 0);
+    await storeWork(earlier, assignment, owned, await collectWork(earlier, owned), 0);
   }
-  saveEnrolment({
+  if (corrected !== undefined) await carryWork(assignment, ownedBy(corrected), owned);
+
+  const lessons = items.flatMap((item) => (item.kind === 'lesson' ? currentItemName(item) : []));
+  const enrolment = {
     id,
     title,
     link,
     student,
-    lessons: items.flatMap((item) => (item.kind === 'lesson' ? currentItemName(item) : [])),
+    owner,
+    lessons,
+    stakes: stakesOf(assignment),
     savedHashes: before?.savedHashes ?? [],
-  });
+  };
+  if (owner !== useOwner.getState()) closeActivity();
+  saveEnrolments(enrolment, ...(corrected?.id === id ? [{ ...corrected, isCorrected: true }] : []));
+  setOwner(owner);
+  return enrolment;
 }
 
-/** Keeps the enrolled student's tries at problems under a new id, so that changing the id gives no further try. */
-export async function carryTriesTo(assignment: Assignment, studentId: string): Promise<void> {
-  const formerId = findEnrolment(assignment.id)?.student.id;
-  if (formerId === undefined || formerId === studentId) return;
-
-  markSaved(assignment.id, []); // any saved submission has the former id
-  for (const item of assignment.items) {
-    if (item.kind !== 'problem') continue;
-    const work = await readProblemWork({ assignment, item, studentId: formerId });
-    await addProblemWork({ assignment, item, studentId }, withChangedId(work, formerId, studentId));
+function stakesOf({ id, items }: Assignment): Record<string, number> {
+  const stakes: Record<string, number> = {};
+  for (const item of items) {
+    if (item.kind === 'lesson' && item.requireTasks) stakes[currentItemName(item)] = item.points;
+    if (item.kind === 'own-lesson' && item.requireTasks)
+      stakes[assignedLessonName(assignmentRoute(id), item.lesson.name)] = item.points;
   }
+  return stakes;
+}
+
+/** A lesson or an exercise stays open behind other pages, and the next student must not continue it. */
+function closeActivity(): void {
+  const exercise = exerciseOf(useSession.getState());
+  if (exercise === undefined) leaveLesson();
+  else closeRun(exercise.run);
 }
 
 /**
- * Imports a submission's work into this browser and returns the assignment's id. If the text does not come from a file,
- * `savedHashes` says which of its work is in one. Rejects with a LabError.
+ * Copies the work on the assignment and on the course to a corrected id, and marks what can earn points for the grader.
+ * The former id keeps its work, in case the "correction" was another person's.
  */
+async function carryWork(assignment: Assignment, from: Owned, to: Owned): Promise<void> {
+  const progress = await storedProgress.of(from.owner).refresh();
+  await storedProgress.of(to.owner).add(signedProgress(progress, from.studentId));
+  await storedProblems.of(to.owner).add(await storedProblems.of(from.owner).refresh());
+
+  const carryItem = async (item: Item): Promise<void> => {
+    const { read, carry, store } = pageOf(item);
+    const work = await read({ assignment, item, ...from });
+    const carried = carry?.(work, from.studentId, to.studentId) ?? withFormerIds(work, [from.studentId], to.studentId);
+    await store({ assignment, item, ...to }, carried, 0);
+  };
+  const carryPractice = async (link: string): Promise<void> =>
+    practiceDocument(to.owner, link).add(await practiceDocument(from.owner, link).refresh());
+
+  await Promise.all([
+    ...assignment.items.filter(({ kind }) => kind !== 'code').map(carryItem),
+    ...CATALOGUE.code.map(({ name }) => carryItem({ kind: 'code', name, points: 0 })),
+    ...CATALOGUE.exercise.map(({ name }) => carryPractice(`exercise=${name}`)),
+  ]);
+}
+
+interface RestoreOptions {
+  /** The assignment on screen, which may be a newer version of the submission's. */
+  readonly open: Assignment | undefined;
+  readonly corrected: Enrolment | undefined;
+  /** If the submission does not come from a file: which of its work is in one. */
+  readonly savedHashes: readonly string[] | undefined;
+}
+
+/** Adds a submission to its student's work, and returns the assignment's id. Rejects with a LabError. */
 export async function restoreSubmission(
-  text: string,
-  open?: Assignment,
-  savedHashes?: readonly string[],
+  { link, student, work, savedAtMs }: AssignmentSubmission,
+  { open, corrected, savedHashes = workHashes(work) }: RestoreOptions,
 ): Promise<string> {
-  const { link, student, work, savedAtMs } = parseSubmission(text);
   const saved = parseAssignmentLink(link);
   const current = open?.id === saved.id ? open : parseAssignmentLink(findEnrolment(saved.id)?.link ?? link);
-  await storeWork(saved, current, student.id, work, savedAtMs);
-  // A file with another name is another student's, who must not inherit the tries in this browser.
-  if (findEnrolment(current.id)?.student.name === student.name) await carryTriesTo(current, student.id);
-  await enrol(current, student);
-  markSaved(current.id, savedHashes ?? workHashes(work));
+  const enrolment = await enrol(current, student, corrected);
+
+  await storeWork(saved, current, ownedBy(enrolment), work, savedAtMs);
+  saveEnrolments({ ...enrolment, savedHashes: [...savedHashes] });
   return current.id;
 }
 
@@ -105,16 +180,10 @@ const itemFingerprint = (item: Item): string => JSON.stringify({ ...item, name: 
 
 /**
  * Stores the work on items that are identical in `from` and `to`. Never overwrites a newer attempt or a shorter
- * solution.
+ * solution, and keeps replaced text as another version.
  */
-async function storeWork(
-  from: Assignment,
-  to: Assignment,
-  studentId: string,
-  work: Work,
-  savedAtMs: number,
-): Promise<void> {
+async function storeWork(from: Assignment, to: Assignment, owned: Owned, work: Work, savedAtMs: number): Promise<void> {
   const unchanged = new Set(from.items.map(itemFingerprint));
   for (const item of to.items.filter((each) => unchanged.has(itemFingerprint(each))))
-    await pageOf(item).store({ assignment: to, item, studentId }, workOnItem(work, item), savedAtMs);
+    await pageOf(item).store({ assignment: to, item, ...owned }, workOnItem(work, item), savedAtMs);
 }
