@@ -22,7 +22,10 @@ function homeworkFiles(): Files {
 
   const solvedWith = (...choices: string[]) => {
     const solution = Object.fromEntries(task.settings.map(({ label }, i) => [label, choices[i] ?? '']));
-    return assignmentOf({ kind: 'design', name: 'design', points: 4, task, solution });
+    return assignmentOf(
+      { kind: 'design', name: 'design', points: 4, task, solution },
+      { kind: 'problem', name: 'quorum-sizes', points: 1, problem: 'quorum-sizes', version: 2 },
+    );
   };
   const passing = solvedWith('2', '2');
   const failing = solvedWith('1', '1');
