@@ -37,11 +37,15 @@ test.describe(() => {
     await expect(focus(page)).toHaveText(/^A server saves each put .* return\?$/);
     await expect
       .poll(heard)
-      .toMatch(/^Step 4 of 6\. A server .* return\?\nA: An error\. B: No value\. C: The stored price\.$/);
+      .toMatch(
+        /^Step 4 of 6\. A server .* return\?\nA: An error\. B: No value\. C: The stored price\. Choose one, then press “Restart the server”\.$/,
+      );
 
     await page.keyboard.press('a');
     await button(page, 'Restart the server').click();
-    await expect.poll(heard).toMatch(/^Incorrect\. Requests fail only .*The shop is open again/ms);
+    await expect
+      .poll(heard)
+      .toMatch(/Running: Restart the server\..*Incorrect\. Requests fail only .*The shop is open again/ms);
     expect((await heard()).match(/Incorrect/g)).toHaveLength(1);
 
     expect(await controlsInLiveRegions(page)).toEqual([]);

@@ -72,6 +72,7 @@ test('a wrong answer to a chapter’s problem is explained, and new numbers comp
   await button(page, 'Try with new numbers').click();
   await enterAnswers(page, pointer('click'), answerKey(lessonProblem(stepsOf('replication').at(-1).problem, 1)));
   await expect(task(page)).toHaveAttribute('data-task', 'solved');
+  await expect(button(page, 'Next')).toBeFocused();
   await button(page, 'Course').click();
   await expect(status(page, 4)).toContainText('Task solved');
   await expect(status(page, 4).getByRole('listitem')).toHaveCount(1);

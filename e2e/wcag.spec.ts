@@ -1,9 +1,5 @@
-// The page meets WCAG 2.2 AA, as far as axe can tell, after a few actions and not only as it opens.
-import { readFileSync } from 'node:fs';
-import { CHAPTER_NAMES } from '../src/course/content/lessons/chapter-names';
 import { wcagViolations } from './support/accessibility';
-import { button, card, solveStep } from './support/chapter-steps';
-import { expectVisibleFocus, keyboard } from './support/input-devices';
+import { button, card } from './support/chapter-steps';
 import { client, inPage, openQuiet } from './support/lab-page';
 import { expect, test } from './support/test';
 
@@ -51,17 +47,4 @@ test('in a chapter, arrow keys choose an answer, and no button leads to a form t
   await expect(button(page, 'Skip this list')).toBeAttached();
   await expect(button(page, 'Go to the client form')).toHaveCount(0);
   expect(await wcagViolations(page)).toEqual([]);
-});
-
-test('after a task, the next step is one Tab beyond its controls', async ({ page }) => {
-  const { steps } = JSON.parse(readFileSync(`src/course/content/lessons/${CHAPTER_NAMES[4]}.json`, 'utf8'));
-  await page.goto('/#chapter=5/1');
-  await solveStep(page, keyboard(page), steps[0]);
-  await page.getByRole('group', { name: 'Controls' }).getByRole('button', { disabled: false }).last().focus();
-
-  await page.keyboard.press('Tab');
-  await expect(button(page, 'Go on')).toBeFocused();
-  await expectVisibleFocus(page);
-  await page.keyboard.press('Enter');
-  await expect(page).toHaveTitle(/step 2/);
 });

@@ -47,6 +47,7 @@ export async function listenTo(url: string) {
 
   return {
     press,
+    type: (text: string) => execa('xdotool', ['type', '--delay', '150', text], { env: { DISPLAY: display } }),
     timesHeard: (text: string): number => speech().split(wordsOf(text)).length - 1,
 
     /** Waits for each text in turn. Other speech may come between two texts, but not within one. */

@@ -29,10 +29,9 @@ AddVoice "en" "MALE1" "silent"
 DefaultVoice "silent"
 END
 
-# Without marks between the words, the voice receives whole sentences. Reading a page on load would move the focus.
+# Without marks between the words, the voice receives whole sentences. Orca's settings are its defaults.
 cat >.local/share/orca/orca-customizations.py <<'END'
-import re, speechd, orca.settings
-orca.settings.sayAllOnLoad = False
+import re, speechd
 speak = speechd.SSIPClient.speak
 speechd.SSIPClient.speak = lambda self, text, **more: speak(self, re.sub('<mark [^>]*>', '', text), **more)
 END

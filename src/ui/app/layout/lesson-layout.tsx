@@ -1,17 +1,16 @@
 // Layout of a lesson step at any screen size: the text, the diagram and the panels that the step asks for. The text is
-// beside the diagram in a wide window and above it otherwise. In a low window, as at 200 % zoom, the controls join the
-// text in a column that scrolls, so that the diagram keeps the full height. If it is narrow too, the whole step scrolls.
+// beside the diagram in a wide window and above it otherwise. In a low window, as at 200 % zoom, the text and its
+// controls are in a column that scrolls, so that the diagram keeps the full height. If it is narrow too, the whole step scrolls.
 
 import { useEffect, useRef } from 'react';
 import { parseStage } from '../../../base/view-names';
 import { useSize } from '../../browser/use-size';
-import { Button } from '../../components/button';
 import { ErrorBoundary } from '../../components/error-boundary';
 import { SegmentedControl } from '../../components/segmented-control';
 import { CaptionAnnouncer, LessonCaption } from '../../features/course/lessons/lesson-caption';
 import { LessonStage } from '../../features/course/lessons/lesson-stage';
 import { RequestHistory } from '../../features/course/lessons/request-history';
-import { isTapControl, TaskControls } from '../../features/course/lessons/task-controls';
+import { isTapControl } from '../../features/course/lessons/tap-targets';
 import { ClientTabs } from '../../features/laboratory/client-panel/client-tabs';
 import { RequestForm } from '../../features/laboratory/client-panel/request-form';
 import { EventsTab } from '../../features/laboratory/side-column/events-tab';
@@ -19,7 +18,6 @@ import { SelectionCards } from '../../features/laboratory/side-column/side-colum
 import { SelectedRequest } from '../../features/laboratory/story/request-line';
 import { StoryList } from '../../features/laboratory/story/story-list';
 import { type ActiveLesson, currentScene, isLessonFinished, visibleComparisonRuns } from '../../session/active-lesson';
-import { continueLesson } from '../../session/commands';
 import { useShows } from '../../session/use-screen';
 import { LESSON_STAGE_NAMES, type Scene } from '../../state/lesson-scene';
 import { useUiStore } from '../../state/ui-store';
@@ -58,7 +56,7 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
 
   const column = useFocusKeptInView(isLow);
 
-  // A node must keep its place, so a diagram of nodes leaves room for the captions and controls of its other steps.
+  // A node must keep its place, so a diagram of nodes leaves room for the captions of its other steps.
   const alike = steps.filter(
     (step, i) =>
       i === lesson.step ||
@@ -88,30 +86,16 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
   // On a phone, a version graph or an engine needs the height of the controls once they have been used.
   const isTall = scene.stage === 'storage' || (scene.stage === 'versions' && !hasCaptions);
   const needsHeight = isNarrow && isTall && task?.isChecked === false;
-  const hidesControls = needsHeight && lesson.phase === 'finished' && task?.verdict?.isMet === true;
 
   // Feedback must not move the diagram while the learner is tapping it.
   const isFixed = task && (!task.isChecked || scene.stage === 'ring' || task.controls.some(isTapControl));
-  const hasLongText = ask !== undefined || (isLessonFinished(lesson) && lesson.story.try !== undefined);
-  const cardHeight = isFixed && isNarrow && !needsHeight ? 'h-[36%]' : hasLongText ? 'max-h-[55%]' : 'max-h-[45%]';
+  const hasLongText = (ask ?? task) !== undefined || (isLessonFinished(lesson) && lesson.story.try !== undefined);
+  const fixedHeight = task?.controls.every(isTapControl) ? 'h-[42%]' : 'h-[46%]';
+  const cardHeight = isFixed && isNarrow && !needsHeight ? fixedHeight : hasLongText ? 'max-h-[55%]' : 'max-h-[45%]';
   const roomyClass = hasColumn ? 'course-column' : `${cardHeight} border-b border-line`;
   const cardClass = captionClass ?? (isLow ? 'low-lesson' : roomyClass);
   const roomyWidth = useShows('mechanisms') ? 'w-[18rem]' : 'w-[24rem] in-data-presents:w-[20rem]';
   const columnWidth = isLow ? 'w-[min(42%,24rem)]' : roomyWidth;
-  const controls = task !== undefined && !hidesControls && (
-    <ErrorBoundary key={lesson.step} name="The task’s controls" look="bar">
-      <TaskControls lesson={lesson} task={task} />
-      {/* The card's Next comes before the diagram, so a keyboard gets another where it has just finished. */}
-      {lesson.phase === 'finished' && task.verdict?.isMet && (
-        <div className="relative self-end not-focus-within:sr-only">
-          <Button look="primary" className="absolute right-2 bottom-3 z-10 whitespace-nowrap" onClick={continueLesson}>
-            Go on
-          </Button>
-        </div>
-      )}
-    </ErrorBoundary>
-  );
-  const hasControlsInColumn = isLow && hasColumn;
   const panels = hasPanels && (
     <ErrorBoundary name="The side panel" resetKey={lesson.step}>
       <LessonPanels scene={scene} hasRing={!isNarrow} />
@@ -134,11 +118,10 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
         }
       >
         <CourseCard className={problem === undefined ? cardClass : 'h-full'} />
-        {hasControlsInColumn && controls}
         {isBelowText && panels}
       </div>
       <div
-        className={`flex min-w-0 flex-1 ${scrollsWhole ? 'min-h-112' : 'min-h-0'} ${hasControlsInColumn ? TALL_RING : ''}`}
+        className={`flex min-w-0 flex-1 ${scrollsWhole ? 'min-h-112' : 'min-h-0'} ${isLow && hasColumn ? TALL_RING : ''}`}
       >
         {!showsDetails && problem === undefined && (
           <div
@@ -148,9 +131,6 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
               <LessonStage lesson={lesson} scene={scene} isNarrow={isNarrow} />
               {hasCaptions && <LessonCaption captions={captions} collapses={needsCaptionRoom} />}
             </ErrorBoundary>
-            {!hasControlsInColumn && alike.some((step) => step.task) && (
-              <div className={`flex shrink-0 items-end ${hasColumn ? 'min-h-18' : ''}`}>{controls}</div>
-            )}
           </div>
         )}
         {!isBelowText && hasPanels && (showsDetails || !isNarrow) && (

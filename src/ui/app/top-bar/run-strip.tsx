@@ -1,6 +1,7 @@
 // Strip below the top bar that identifies the displayed run and shows replay progress.
 
 import { GitBranch, X } from 'lucide-react';
+import { useAnnouncement } from '../../announcer/announcer';
 import { navigate } from '../../browser/address';
 import { Button } from '../../components/button';
 import { IconButton } from '../../components/icon-button';
@@ -73,6 +74,12 @@ interface BackgroundLessonProps {
 function BackgroundLessonStrip({ lesson, isTrial }: BackgroundLessonProps) {
   const { title, steps, here, beside } = lesson.story;
   const suggestion = isTrial && isLessonFinished(lesson) ? lesson.story.try : undefined;
+  useAnnouncement(
+    isTrial
+      ? 'The laboratory is open, with a copy of the lesson’s cluster. To return, press “Back to the lesson”.'
+      : undefined,
+    'notice',
+  );
 
   return (
     <section aria-label="Your lesson" className={STRIP_CLASS}>

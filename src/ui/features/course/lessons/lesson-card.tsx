@@ -1,7 +1,7 @@
-// The lesson card: step number, narration or question, and navigation.
+// The lesson card: the step's goal, its controls, the button that submits, Next and the help, in that order.
 
-import { ChevronLeft, Presentation } from 'lucide-react';
-import { type ComponentProps, useEffect, useMemo, useRef, useState } from 'react';
+import { ChevronLeft } from 'lucide-react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { answerLetter } from '../../../../course/lessons/lesson-text';
 import type { PreparedLesson } from '../../../../course/lessons/narration-client';
 import { Announced } from '../../../announcer/announced';
@@ -12,41 +12,24 @@ import { ArrivalHeading } from '../../../components/arrival-heading';
 import { Button } from '../../../components/button';
 import { GlossaryText, LinkedText } from '../../../components/glossary-text';
 import { IconButton } from '../../../components/icon-button';
-import { useActions } from '../../../context/lab-context';
 import {
   type ActiveLesson,
   displayedStep,
-  hasOpenTask,
   isBuiltInLesson,
   isLessonFinished,
   parentChapterOf,
 } from '../../../session/active-lesson';
-import {
-  branchFromLesson,
-  continueLesson,
-  goToPreviousStep,
-  leaveToOrigin,
-  replayStep,
-  selectAnswer,
-  setPresenting,
-  shownLesson,
-  showSolution,
-  toggleSlowPlayback,
-} from '../../../session/commands';
-import { currentAttempt } from '../../../session/lesson-attempt';
-import { useSession } from '../../../session/store';
-import { useScreen, useShows } from '../../../session/use-screen';
+import { goToPreviousStep, leaveToOrigin, selectAnswer, shownLesson } from '../../../session/commands';
+import { useShows } from '../../../session/use-screen';
 import { isDraftOfThisBrowser } from '../../../state/lesson-draft';
 import { DEMO_ROUTE, parseBackRoute } from '../../../state/routes';
 import { openDialog } from '../../../state/ui-store';
-import { AutoplaySwitch } from './autoplay-switch';
 import { chapterOf } from './chapter-progress';
 import { LessonEnd } from './lesson-end';
-import { LessonFooter } from './lesson-footer';
 import { leavePresentation } from './lesson-shortcuts';
 import { AnswerChoices, AnswerFeedback } from './question';
-import { SOLUTION_COST_ID, SolutionCost } from './solution-cost';
-import { useStageState, useVerdict } from './stage-state';
+import { useStageState } from './stage-state';
+import { goLabelOf, StepFooter, TextButton } from './step-footer';
 import { TaskCard } from './task-card';
 
 const ProblemStep = lazyComponent(async () => (await import('./problem-step')).ProblemStep);
@@ -79,9 +62,20 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
     <section
       aria-label="Lesson"
       data-lesson-done={isLessonFinished(lesson)}
-      className={`relative flex min-h-0 flex-col scroll-pt-2 scroll-pb-24 overflow-auto px-4 pt-3 in-[.low-lesson]:px-3 max-sm:px-3 ${isProblem ? 'flex-1' : ''}`}
+      className={`relative flex min-h-0 flex-col scroll-pt-2 scroll-pb-28 max-sm:scroll-pb-16 overflow-auto px-4 pt-3 in-[.low-lesson]:px-3 max-sm:px-3 ${isProblem ? 'flex-1' : ''}`}
     >
       <header className="flex items-center gap-x-3">
+        {narration !== undefined && (
+          <span className="-mr-2 -ml-1.5 flex pointer-coarse:-m-3">
+            <IconButton
+              icon={ChevronLeft}
+              tiny
+              label="Previous step (←)"
+              disabled={step === 0}
+              onClick={goToPreviousStep}
+            />
+          </span>
+        )}
         <StepNumber key={story.name} lesson={lesson} />
         <h2 className="min-w-0 flex-1 leading-tight font-semibold">
           {parent !== undefined && `Chapter ${parent.number} · `}
@@ -144,10 +138,8 @@ function StepNumber({ lesson }: { readonly lesson: ActiveLesson }) {
   );
 }
 
-const TextButton = (props: ComponentProps<typeof Button>) => <Button look="link" className="text-xs" {...props} />;
-
 const STEP_TEXT =
-  'text-[0.9375rem] leading-snug @2xl:not-in-[.embed]:text-[1.0625rem] in-[.course-column]:text-[max(1.0625rem,var(--least-question,0px))]';
+  'text-[0.9375rem] leading-snug in-[.low-lesson]:text-[0.875rem] @2xl:not-in-[.embed]:text-[1.0625rem] in-[.course-column]:text-[max(1.0625rem,var(--least-question,0px))]';
 
 interface StepContentProps {
   readonly lesson: ActiveLesson;
@@ -179,25 +171,6 @@ function StepText({ narration: { say, more, show, spans } }: Pick<StepContentPro
         </Announced>
       )}
     </>
-  );
-}
-
-function MainButton({ lesson, narration: { ask, task } }: Omit<StepContentProps, 'hintCount'>) {
-  const awaitsAnswer = useScreen((screen) => screen.awaitsAnswer);
-  const { phase, isLoading } = lesson;
-  const isOpen = phase !== 'playing' && hasOpenTask(lesson);
-  const goLabel = phase === 'asking' && ask !== undefined ? (ask.go ?? 'See what happens') : 'Next';
-  const skipLabel = task === undefined ? 'Skip' : 'Show the result';
-  return (
-    <Button
-      look={task !== undefined && phase === 'playing' ? 'plain' : 'primary'}
-      disabled={awaitsAnswer || isOpen}
-      aria-busy={isLoading}
-      onClick={continueLesson}
-      title="→"
-    >
-      {phase === 'playing' ? skipLabel : goLabel}
-    </Button>
   );
 }
 
@@ -240,7 +213,13 @@ function StepContent({ lesson, narration, hintCount }: StepContentProps) {
         </ArrivalHeading>
       )}
       {ask !== undefined && !isAnswered ? (
-        <AnswerChoices ask={ask} chosen={chosen} isOver={phase === 'playing'} onChoose={selectAnswer} />
+        <AnswerChoices
+          ask={ask}
+          go={goLabelOf(ask)}
+          chosen={chosen}
+          isOver={phase === 'playing'}
+          onChoose={selectAnswer}
+        />
       ) : (
         <div className={STEP_TEXT}>
           {ask !== undefined && chosen !== undefined && (
@@ -255,96 +234,6 @@ function StepContent({ lesson, narration, hintCount }: StepContentProps) {
         </div>
       )}
     </>
-  );
-}
-
-const HELP_BUTTON = 'max-sm:px-1.5 max-sm:text-xs';
-
-function StepFooter({ lesson, narration, hintCount, onHint }: StepContentProps & { readonly onHint: () => void }) {
-  const canPresent = useShows('present-button');
-  const { step, phase } = lesson;
-  const { task, problem } = narration;
-  const showsLinks = useShows('lesson-links');
-  const slow = useSession((session) => session.isSlow);
-  const { branchHere } = useActions();
-
-  const isDemo = lesson.hash === DEMO_ROUTE;
-  const hasFormBelow = problem !== undefined && problem.kind !== 'write-clocks';
-  const hasLinks = !isDemo && showsLinks && problem === undefined;
-  const verdict = useVerdict(lesson, task);
-  const needsHelp = task !== undefined && !verdict?.isMet;
-
-  return (
-    <LessonFooter>
-      {needsHelp && <SolutionCost lesson={lesson} />}
-      {needsHelp && (
-        <div className="flex items-center gap-2 text-sm max-sm:mr-auto max-sm:gap-1.5 in-[.course-column]:order-last in-[.course-column]:basis-full">
-          {hintCount < task.hints.length && (
-            <Button className={HELP_BUTTON} onClick={onHint}>
-              Give a tip
-            </Button>
-          )}
-          <Button
-            className={HELP_BUTTON}
-            disabled={lesson.isLoading}
-            aria-describedby={SOLUTION_COST_ID}
-            onClick={showSolution}
-          >
-            Show me
-          </Button>
-          {task.isChecked && !currentAttempt(lesson).wasMet && (
-            <Button
-              look="link"
-              className="ml-auto max-sm:text-xs max-sm:disabled:hidden"
-              disabled={phase === 'playing'}
-              onClick={continueLesson}
-            >
-              Skip the task
-            </Button>
-          )}
-        </div>
-      )}
-      <div className={`mr-auto flex items-center gap-2.5 ${needsHelp ? 'max-sm:hidden' : ''}`}>
-        {isDemo && <AutoplaySwitch lesson={lesson} />}
-        {hasLinks && !hasOpenTask(lesson) && (
-          <TextButton
-            title="Experiment on a copy of the cluster, then return to this step."
-            onClick={() => void branchFromLesson(branchHere)}
-          >
-            Open the lab
-          </TextButton>
-        )}
-        {hasLinks && phase !== 'asking' && (
-          <TextButton className="text-xs max-sm:hidden" aria-pressed={slow} onClick={toggleSlowPlayback}>
-            {slow ? 'Faster' : 'Slower'}
-          </TextButton>
-        )}
-        {(isDemo || (hasLinks && phase !== 'asking')) && <TextButton onClick={replayStep}>Replay</TextButton>}
-        {hasLinks && (
-          <span className={!canPresent || (phase === 'playing' && task !== undefined) ? 'hidden' : 'max-lg:hidden'}>
-            <IconButton
-              icon={Presentation}
-              tiny
-              label="Present in large type (Esc ends it)"
-              onClick={() => setPresenting(true)}
-            />
-          </span>
-        )}
-        {hasFormBelow && hasOpenTask(lesson) && !currentAttempt(lesson).sheet?.isChecked && (
-          <span className="text-ink-2 md:hidden">Scroll down to answer.</span>
-        )}
-      </div>
-      <div className="flex items-center gap-2 max-sm:contents">
-        <IconButton
-          icon={ChevronLeft}
-          framed
-          label="Previous step (←)"
-          disabled={step === 0}
-          onClick={goToPreviousStep}
-        />
-        <MainButton lesson={lesson} narration={narration} />
-      </div>
-    </LessonFooter>
   );
 }
 

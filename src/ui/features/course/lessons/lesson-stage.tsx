@@ -28,8 +28,7 @@ import { TONE_CLASSES } from '../../laboratory/request-details/tone-classes';
 import { DiskShares } from './disk-shares';
 import { RequestHistory, requestValueText } from './request-history';
 import { StoredKeys } from './stored-keys';
-import { TapTargets } from './tap-targets';
-import { isTapControl } from './task-controls';
+import { isTapControl, TapTargets } from './tap-targets';
 
 const ReplicaRing = lazyComponent(async () => (await import('../problems/replica-ring')).ReplicaRing);
 const SystemPicture = lazyComponent(async () => (await import('./system-picture')).SystemPicture);

@@ -1,6 +1,6 @@
 // A lesson step that poses a generated problem. A wrong answer is explained, and the next try has new numbers.
 
-import { type ReactNode, useMemo } from 'react';
+import { type ReactNode, useEffect, useMemo } from 'react';
 import { lessonProblem } from '../../../../course/lessons/lesson-problem';
 import type { LessonProblem } from '../../../../course/lessons/lesson-schema';
 import { retryOfWrite, writeOfPart } from '../../../../course/lessons/write-steps';
@@ -9,11 +9,11 @@ import { answerKey, markAnswers } from '../../../../course/problems/marking';
 import { Announced } from '../../../announcer/announced';
 import { Button } from '../../../components/button';
 import { type ActiveLesson, isBuiltInLesson } from '../../../session/active-lesson';
-import { completeTask, continueLesson, setAttempt } from '../../../session/commands';
+import { completeTask, setAttempt } from '../../../session/commands';
 import { currentAttempt } from '../../../session/lesson-attempt';
 import { useShows } from '../../../session/use-screen';
 import { ProblemBody } from '../problems/problem-sheet';
-import { SOLUTION_COST_ID, SolutionCost } from './solution-cost';
+import { SOLUTION_COST_ID } from './solution-cost';
 import { WriteSteps } from './write-steps';
 
 interface ProblemStepProps {
@@ -30,8 +30,6 @@ export function ProblemStep({ lesson, posed, children }: ProblemStepProps) {
   const problem = useMemo(() => lessonProblem(posed, round), [posed, round]);
   const isRight = isChecked && markAnswers(problem, typed).score === 1;
   const state = !isChecked ? 'open' : !isRight ? 'missed' : attempt.wasShown ? 'shown' : 'solved';
-  const showAnswer = (): void =>
-    completeTask({ ...attempt, wasShown: true, sheet: { round, typed: answerKey(problem), isChecked: true } });
 
   const { writes } = problem;
   const renew = (): void => {
@@ -59,22 +57,6 @@ export function ProblemStep({ lesson, posed, children }: ProblemStepProps) {
       </Button>
     </>
   );
-  const footer = (
-    <>
-      {' '}
-      {!isChecked && <SolutionCost lesson={lesson} />}
-      {!isChecked && (
-        <Button look="link" aria-describedby={SOLUTION_COST_ID} onClick={showAnswer}>
-          Show me
-        </Button>
-      )}
-      {!attempt.wasMet && (
-        <Button look="link" onClick={continueLesson}>
-          Skip the task
-        </Button>
-      )}
-    </>
-  );
 
   return (
     <div
@@ -83,21 +65,42 @@ export function ProblemStep({ lesson, posed, children }: ProblemStepProps) {
       className="relative min-h-0 flex-1 scroll-py-6 overflow-auto break-words [container-type:size]"
     >
       {writes ? (
-        <WriteSteps key={typed.length} {...{ problem, writes, typed, isChecked, next }} onAnswer={answer}>
-          {footer}
-        </WriteSteps>
+        <WriteSteps key={typed.length} {...{ problem, writes, typed, isChecked, next }} onAnswer={answer} />
       ) : (
         <ProblemBody
           kind={getProblemKind(posed.kind)}
           {...{ problem, typed, isChecked, next }}
-          heading={<p className="text-sm font-semibold text-accent">Your turn</p>}
+          heading={<p className="text-sm font-semibold text-accent low:hidden">Your turn</p>}
           watch={isBuiltInLesson(lesson) && hasLinks ? 'plain' : 'none'}
           onType={(changed) => answer(changed, false)}
           onCheck={() => answer(typed, true)}
-        >
-          {footer}
-        </ProblemBody>
+        />
       )}
     </div>
+  );
+}
+
+interface ProblemHelpProps extends Omit<ProblemStepProps, 'children'> {
+  readonly onSolved: () => void;
+}
+
+/** The problem's part of the step's footer. */
+export function ProblemHelp({ lesson, posed, onSolved }: ProblemHelpProps) {
+  const attempt = currentAttempt(lesson);
+  const { round = 0, typed = [], isChecked = false } = attempt.sheet ?? {};
+  const problem = useMemo(() => lessonProblem(posed, round), [posed, round]);
+
+  const isSolved = isChecked && !attempt.wasShown && markAnswers(problem, typed).score === 1;
+  useEffect(() => {
+    if (isSolved) onSolved();
+  }, [isSolved, onSolved]);
+  if (isChecked) return null;
+
+  const showAnswer = (): void =>
+    completeTask({ ...attempt, wasShown: true, sheet: { round, typed: answerKey(problem), isChecked: true } });
+  return (
+    <Button className="small:px-1.5 small:text-xs" aria-describedby={SOLUTION_COST_ID} onClick={showAnswer}>
+      Show me
+    </Button>
   );
 }

@@ -10,14 +10,21 @@ import { useAnnouncement } from '../../../announcer/announcer';
 interface AnswersProps {
   readonly ask: NarratedQuestion;
   readonly chosen: number | undefined;
+  /** The label of the button that submits the choice, if there is one. */
+  readonly go?: string;
   /** Disables the choices once the step is playing. */
   readonly isOver: boolean;
   readonly onChoose: (answer: number) => void;
 }
 
-export function AnswerChoices({ ask: { answers, dataWords }, chosen, isOver, onChoose }: AnswersProps) {
+/**
+ * Orca stays in browse mode on a radio button, where Down goes to the next line of the screen. So each answer has its own
+ * line where there is room, and is a Tab stop until one is chosen.
+ */
+export function AnswerChoices({ ask: { answers, dataWords }, chosen, go, isOver, onChoose }: AnswersProps) {
   const choices = answers.map((answer, i) => `${answerLetter(i)}: ${answer}`).join('\n');
-  useAnnouncement(isOver ? undefined : sentences(choices), 'text');
+  const instruction = go === undefined ? '' : `Choose one, then press “${go}”`;
+  useAnnouncement(isOver ? undefined : sentences(`${choices}\n${instruction}`), 'text');
 
   return (
     <RadioGroup.Root
@@ -25,12 +32,13 @@ export function AnswerChoices({ ask: { answers, dataWords }, chosen, isOver, onC
       disabled={isOver}
       value={chosen === undefined ? '' : String(chosen)}
       onValueChange={(value) => onChoose(Number(value))}
-      className="flex min-w-0 flex-1 flex-wrap gap-2"
+      className="flex min-w-0 flex-1 flex-wrap items-start gap-2 flex-col small:flex-row in-[.embed]:flex-row"
     >
       {answers.map((each, i) => (
         <RadioGroup.Item
           key={each}
           value={String(i)}
+          {...(chosen === undefined && { tabIndex: 0 })}
           title={`Press ${answerLetter(i)} or ${i + 1}`}
           aria-description={`${i + 1} of ${answers.length}`} // in place of the title, whose keys a screen reader takes
           className="min-h-8 rounded-full border border-field-line px-3 py-1 text-left font-medium hover:bg-raised data-disabled:cursor-default data-[state=checked]:border-accent data-[state=checked]:bg-raised data-[state=checked]:ring-1 data-[state=checked]:ring-accent max-sm:min-h-11 max-sm:px-4"

@@ -1,7 +1,9 @@
 // What a step's controls and diagram know, and its text depends on.
+
 import { create } from 'zustand';
-import type { NarratedTask } from '../../../../course/lessons/narrate-task';
+import type { NarratedControl, NarratedTask } from '../../../../course/lessons/narrate-task';
 import { controlValue, type Move } from '../../../../course/lessons/task-schema';
+import { announce } from '../../../announcer/announcer';
 import type { ActiveLesson } from '../../../session/active-lesson';
 
 interface StageState {
@@ -25,3 +27,10 @@ export function useVerdict({ phase, isLoading }: ActiveLesson, task: NarratedTas
   );
   return phase === 'finished' && !isLoading && !isChanged ? task?.verdict : undefined;
 }
+
+/** Whether the run has met the goal, so that continuing it could only undo that. Settings can still change. */
+export const isLocked = ({ isAction, type }: NarratedControl, { verdict }: NarratedTask): boolean =>
+  (isAction || type === 'node') && verdict?.isMet === true;
+
+/** Tells a screen reader that a button has worked, because the verdict waits for the animation. */
+export const confirmAction = (label: string): void => announce(`Running: ${label}.`, 'verdict');

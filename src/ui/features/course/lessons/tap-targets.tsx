@@ -1,14 +1,13 @@
 // Buttons on the nodes and links of a lesson's diagram. They follow the diagram's `data-node` elements, so they work on
-// every view that draws nodes. In any other view they form a row at the bottom.
+// every view that draws nodes. They are for a pointer: the task's controls have the same buttons in reading order.
 import { Link2, Scissors } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import type { NarratedControl, NarratedTask } from '../../../../course/lessons/narrate-task';
 import type { ControlValue, Move } from '../../../../course/lessons/task-schema';
 import type { ClusterView } from '../../../../trace/views/views';
-import { Button } from '../../../components/button';
 import { useView } from '../../../context/lab-context';
 import { makeMove } from '../../../session/lesson-attempt';
-import { isLocked, isTapControl } from './task-controls';
+import { isLocked } from './stage-state';
 
 interface Box {
   /** The centre, relative to the overlay. */
@@ -31,6 +30,12 @@ const LINK_BUTTON_PX = 36;
 /** This far from where two links cross at a right angle, their buttons do not overlap. */
 const MIN_ASIDE_PX = LINK_BUTTON_PX / Math.SQRT2;
 
+export const isTapControl = ({ type }: NarratedControl): boolean => ['crash', 'cut', 'node'].includes(type);
+
+/** The nodes or links that the control lets the learner choose. */
+export const targetsOf = (control: NarratedControl, view: ClusterView, boxes: NodeBoxes = {}): readonly TapTarget[] =>
+  control.type === 'cut' ? linkTargets(control, view, boxes) : nodeTargets(control, view, boxes);
+
 interface TapTargetsProps {
   readonly task: NarratedTask;
   /** The learner's latest move, which may not have run yet. */
@@ -44,36 +49,34 @@ export function TapTargets({ task, latest, isPlaying }: TapTargetsProps) {
   const { view } = useView();
   const targets = task.controls
     .filter((control) => isTapControl(control) && !isLocked(control, task))
-    .flatMap((control) =>
-      control.type === 'cut' ? linkTargets(control, view, boxes) : nodeTargets(control, view, boxes),
-    );
+    .flatMap((control) => targetsOf(control, view, boxes));
   const invites = task.moves.length === 0;
   return (
     <div
       ref={overlay}
-      className={`pointer-events-none absolute inset-0 z-2 flex flex-wrap content-end justify-center gap-2 border-0 ${isPlaying ? '*:not-focus-visible:opacity-35' : ''}`}
+      aria-hidden
+      className={`pointer-events-none absolute inset-0 z-2 border-0 ${isPlaying ? '*:opacity-35' : ''}`}
     >
       {targets.map(({ control, value, label, box, isCut }) => {
         const key = `${control.name} ${value}`;
         const tap = () => makeMove({ [control.name]: value });
         const Icon = isCut ? Link2 : Scissors;
-        return box === undefined ? (
-          <Button key={key} className="pointer-events-auto mb-2" onClick={tap}>
-            {label}
-          </Button>
-        ) : (
-          <button
-            key={key}
-            type="button"
-            aria-label={label}
-            title={label}
-            onClick={tap}
-            data-latest={control.type === 'node' && latest?.[control.name] === value ? '' : undefined}
-            style={{ left: box.x, top: box.y, width: box.width, height: box.height }}
-            className={`pointer-events-auto absolute grid -translate-1/2 cursor-pointer place-items-center border-2 hover:border-solid hover:border-accent data-latest:border-solid data-latest:border-accent data-latest:bg-accent/10 ${isCut === undefined ? '' : 'max-sm:scale-75'} ${box.isRound ? 'rounded-full' : 'rounded-xl'} ${isCut === undefined ? `border-dashed hover:bg-accent/10 ${box.isRound ? 'not-focus-visible:mask-b-from-70% not-focus-visible:mask-b-to-85%' : ''} ${invites ? 'border-accent' : 'border-accent/40'}` : isCut ? 'border-bad bg-panel text-bad' : 'border-accent bg-panel text-accent'}`}
-          >
-            {isCut !== undefined && <Icon aria-hidden size="1rem" />}
-          </button>
+        return (
+          box && (
+            <button
+              key={key}
+              type="button"
+              tabIndex={-1}
+              onMouseDown={(event) => event.preventDefault()} // a hidden element must not take the focus
+              title={label}
+              onClick={tap}
+              data-latest={control.type === 'node' && latest?.[control.name] === value ? '' : undefined}
+              style={{ left: box.x, top: box.y, width: box.width, height: box.height }}
+              className={`pointer-events-auto absolute grid -translate-1/2 cursor-pointer place-items-center border-2 hover:border-solid hover:border-accent data-latest:border-solid data-latest:border-accent data-latest:bg-accent/10 ${isCut === undefined ? '' : 'max-sm:scale-75'} ${box.isRound ? 'rounded-full' : 'rounded-xl'} ${isCut === undefined ? `border-dashed hover:bg-accent/10 ${box.isRound ? 'mask-b-from-70% mask-b-to-85%' : ''} ${invites ? 'border-accent' : 'border-accent/40'}` : isCut ? 'border-bad bg-panel text-bad' : 'border-accent bg-panel text-accent'}`}
+            >
+              {isCut !== undefined && <Icon aria-hidden size="1rem" />}
+            </button>
+          )
         );
       })}
     </div>
@@ -143,7 +146,7 @@ function useNodeBoxes() {
         const centre = { x: x + width / 2 - origin.x, y: y + height / 2 - origin.y };
         return [node.getAttribute('data-node'), { ...centre, width, height, isRound: disc !== null }];
       });
-      // A rerun replaces the diagram. Keep the buttons meanwhile, so that they do not lose the focus.
+      // A rerun replaces the diagram. Keep the buttons meanwhile, so that a tap is not lost.
       if (entries.length === 0) return;
       const next: NodeBoxes = Object.fromEntries(entries);
       setBoxes((previous) => (JSON.stringify(previous) === JSON.stringify(next) ? previous : next));

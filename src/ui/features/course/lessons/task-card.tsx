@@ -1,14 +1,17 @@
-// The text of a step in which the learner acts: the prompt, the verdict on their run, and hints.
+// A step in which the learner acts: the prompt, the controls, the verdict on their run, and hints.
 
 import { Check } from 'lucide-react';
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { NarratedTask } from '../../../../course/lessons/narrate-task';
 import { Announced } from '../../../announcer/announced';
+import { IS_EMBED } from '../../../browser/embedding';
 import { ArrivalHeading } from '../../../components/arrival-heading';
+import { ErrorBoundary } from '../../../components/error-boundary';
 import type { ActiveLesson } from '../../../session/active-lesson';
 import { currentAttempt } from '../../../session/lesson-attempt';
 import { LimitMark } from '../designs/limit-mark';
 import { useVerdict } from './stage-state';
+import { TaskControls } from './task-controls';
 
 interface TaskCardProps {
   readonly lesson: ActiveLesson;
@@ -28,29 +31,36 @@ export function TaskCard({ lesson, task, place, hintCount, children }: TaskCardP
 
   const feedback = useRef<HTMLDivElement>(null);
   useEffect(() => {
+    if (verdict === undefined && hintCount === 0) return;
+
     const card = feedback.current?.closest('section');
-    if (verdict !== undefined || hintCount > 0) card?.scrollTo({ top: verdict?.isMet ? 0 : card.scrollHeight });
+    card?.scrollTo({ top: verdict?.isMet ? 0 : card.scrollHeight });
+    // The controls can push the feedback out of view. In an embed, this would scroll the host page too.
+    if (!IS_EMBED) feedback.current?.scrollIntoView({ block: 'nearest' });
   }, [verdict, hintCount]);
 
   return (
-    <div {...{ [isChecked ? 'data-task' : 'data-act']: state }} className="space-y-2.5 max-sm:space-y-1.5">
+    <div {...{ [isChecked ? 'data-task' : 'data-act']: state }} className="space-y-2.5 small:space-y-1.5">
       <ArrivalHeading
         label="Task"
         lead={place}
         className={
           verdict?.isMet
-            ? 'text-[0.875em] text-ink-2 max-sm:hidden'
+            ? 'text-[0.875em] text-ink-2 small:hidden'
             : `font-semibold ${verdict || hintCount > 0 ? 'max-sm:text-xs' : ''}`
         }
       >
         {isChecked && (
-          <span className="mb-0.5 block text-sm font-semibold text-accent max-sm:mr-0.5 max-sm:inline max-sm:text-[1em]">
+          <span className="mb-0.5 block text-sm font-semibold text-accent small:mr-0.5 small:inline small:text-[1em]">
             Your turn<span className="sr-only">:</span>{' '}
           </span>
         )}
         {prompt}
       </ArrivalHeading>
       <BriefList briefs={task.briefs} met={verdict && task.results?.met} />
+      <ErrorBoundary name="The task’s controls" look="bar">
+        <TaskControls lesson={lesson} task={task} />
+      </ErrorBoundary>
       <div ref={feedback}>
         <Announced
           key={`${state} ${JSON.stringify(task.moves)}`}
@@ -70,12 +80,12 @@ export function TaskCard({ lesson, task, place, hintCount, children }: TaskCardP
           )}
           {verdict?.isMet && children}
         </Announced>
+        {hints.slice(0, verdict?.isMet ? 0 : hintCount).map((hint) => (
+          <Announced key={hint} kind="verdict" className="mt-1.5 text-[0.9em] text-ink-2">
+            Tip: {hint}
+          </Announced>
+        ))}
       </div>
-      {hints.slice(0, verdict?.isMet ? 0 : hintCount).map((hint) => (
-        <Announced key={hint} kind="verdict" className="text-[0.9em] text-ink-2">
-          Tip: {hint}
-        </Announced>
-      ))}
     </div>
   );
 }

@@ -1,28 +1,24 @@
-// The controls of a lesson's task, below its diagram. Nodes and links are tapped on the diagram itself.
+// The controls of a lesson's task, directly after its goal. Nodes and links can also be tapped on the diagram.
 
 import { range } from 'd3';
 import { Loader, Minus, Plus } from 'lucide-react';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
+import { nodeId } from '../../../../base/ids';
 import type { NarratedControl, NarratedTask } from '../../../../course/lessons/narrate-task';
 import { type ControlValue, controlValue, type Move } from '../../../../course/lessons/task-schema';
 import { announce } from '../../../announcer/announcer';
 import { Button } from '../../../components/button';
 import { Checkbox, Input, Select } from '../../../components/fields';
-import { useLab } from '../../../context/lab-context';
+import { useLab, useView } from '../../../context/lab-context';
 import type { ActiveLesson } from '../../../session/active-lesson';
-import { currentAttempt, makeMove, startOver } from '../../../session/lesson-attempt';
-import { useDraft, useStageState } from './stage-state';
+import { currentAttempt, makeMove } from '../../../session/lesson-attempt';
+import { confirmAction, isLocked, useDraft, useStageState, useVerdict } from './stage-state';
+import { isTapControl, targetsOf } from './tap-targets';
 
 const BUTTON = 'h-auto! min-h-9 max-w-full py-1 whitespace-normal! max-sm:min-h-11 max-sm:min-w-11 max-sm:px-2!';
 /** A focused button fades less, so that its outline keeps a contrast of 3:1. */
 const FADED = 'aria-disabled:opacity-45 aria-disabled:focus-visible:opacity-75';
-const ROW = 'flex flex-wrap items-center justify-center gap-2';
-
-export const isTapControl = ({ type }: NarratedControl): boolean => ['crash', 'cut', 'node'].includes(type);
-
-/** Whether the run has met the goal, so that continuing it could only undo that. Settings can still change. */
-export const isLocked = ({ isAction, type }: NarratedControl, { verdict }: NarratedTask): boolean =>
-  (isAction || type === 'node') && verdict?.isMet === true;
+const ROW = 'flex flex-wrap min-w-0 items-center gap-1.5';
 
 export function TaskControls({ lesson, task }: { readonly lesson: ActiveLesson; readonly task: NarratedTask }) {
   const { moves } = currentAttempt(lesson);
@@ -32,22 +28,32 @@ export function TaskControls({ lesson, task }: { readonly lesson: ActiveLesson; 
 
   const edit = (move: Move) => useStageState.setState({ edits: { of: task, draft: { ...draft, ...move } } });
   const onMove = task.go === undefined ? makeMove : edit;
-  const commit = () =>
+  const runLabel = task.go ?? 'Run';
+  const commit = () => {
+    confirmAction(runLabel);
     makeMove(
       task.go === undefined
         ? {}
         : Object.fromEntries(task.controls.map((each) => [each.name, controlValue(each, [...moves, draft])])),
     );
+  };
 
   const needsRunButton =
     task.go !== undefined || (task.controls.every(({ type }) => ['stepper', 'slider'].includes(type)) && !hasActions);
-  const isSpent = !hasActions && task.controls.every((control) => isLocked(control, task));
+  // Controls that can do no more make room for the explanation, unless they show the learner's answer.
+  const isSpent =
+    useVerdict(lesson, task)?.isMet &&
+    task.note === undefined &&
+    task.controls.every((control) => isLocked(control, task));
+  const showsAnswer = task.controls.some((control) => !isTapControl(control) && control.type !== 'button');
+  // Orca does not name the next focus if the previous one has left the page.
+  const spentClass = showsAnswer ? 'small:not-focus-within:sr-only' : 'not-focus-within:sr-only';
 
   return (
     <fieldset
       aria-label="Controls"
       aria-busy={lesson.isLoading}
-      className={`${ROW} ${isSpent ? 'invisible' : ''} relative mx-auto mb-3 max-w-[calc(100%-1rem)] min-w-0 shrink-0 gap-x-5 rounded-xl border ${moves.length === 0 ? 'border-accent ring-3 ring-accent/20' : 'border-line'} bg-panel px-4 py-2.5 text-[0.9375rem] shadow-sm low:gap-x-3 low:px-2 low:py-1.5 low:text-[0.8125rem] max-sm:mb-2 max-sm:gap-x-2 max-sm:px-2 max-sm:py-1.5 max-sm:text-[0.8125rem]`}
+      className={`${ROW} ${isSpent ? spentClass : ''} relative gap-x-3 text-[0.9375rem] small:gap-x-2 small:text-[0.8125rem]`}
     >
       {task.controls.map((control) => (
         <Control
@@ -76,12 +82,7 @@ export function TaskControls({ lesson, task }: { readonly lesson: ActiveLesson; 
           className={BUTTON}
           onClick={commit}
         >
-          {task.go ?? 'Run'}
-        </Button>
-      )}
-      {hasActions && (
-        <Button look="link" className="min-h-8 text-[0.9em]" disabled={moves.length === 0} onClick={startOver}>
-          Start over
+          {runLabel}
         </Button>
       )}
     </fieldset>
@@ -95,18 +96,26 @@ interface ControlProps {
   readonly onMove: (move: Move) => void;
 }
 
+/** Makes the move of a button with this label. */
+function press({ control, disabled, onMove }: ControlProps, value: ControlValue, label: string): void {
+  if (disabled) return;
+
+  if (onMove === makeMove) confirmAction(label); // otherwise the move only changes the draft
+  onMove({ [control.name]: value });
+}
+
 function Control(props: ControlProps) {
-  const { name, label, type, options } = props.control;
+  const { label, type, options } = props.control;
 
   switch (type) {
     case 'button':
-      // `aria-disabled` keeps the keyboard focus on the button after it has solved the task.
+      // `aria-disabled` keeps the keyboard focus on the button while its solution plays.
       return (
         <Button
           look="primary"
           className={`${BUTTON} ${FADED}`}
           aria-disabled={props.disabled}
-          onClick={() => !props.disabled && props.onMove({ [name]: true })}
+          onClick={() => press(props, true, label)}
         >
           {label}
         </Button>
@@ -120,7 +129,7 @@ function Control(props: ControlProps) {
               key={option.label}
               className={`${BUTTON} border-field-line! aria-pressed:border-accent! aria-pressed:ring-1 aria-pressed:ring-accent`}
               aria-pressed={option.value === props.value}
-              onClick={() => !props.disabled && props.onMove({ [name]: option.value })}
+              onClick={() => press(props, option.value, option.label)}
             >
               {option.label}
             </Button>
@@ -152,8 +161,34 @@ function Control(props: ControlProps) {
     case 'crash':
     case 'cut':
     case 'node':
-      return <span className={props.disabled && type !== 'node' ? 'hidden' : 'text-ink-2'}>{label}</span>;
+      return <TargetButtons {...props} onMove={makeMove} />;
   }
+}
+
+function TargetButtons(props: ControlProps) {
+  const { control, disabled } = props;
+  const { view } = useView();
+
+  return (
+    <div className={ROW}>
+      <span className="basis-full text-[0.9em] text-ink-2">{control.label}</span>
+      {targetsOf(control, view).map(({ value, label, isCut }) => {
+        const isBroken = isCut || (control.type === 'crash' && view.nodes.get(nodeId(String(value)))?.state !== 'live');
+        return (
+          <Button
+            key={String(value)}
+            size="narrow"
+            aria-label={label}
+            aria-disabled={disabled}
+            className={`${FADED} ${isBroken ? 'border-dashed border-bad! text-bad!' : 'border-accent!'}`}
+            onClick={() => press(props, value, label)}
+          >
+            <span translate="no">{[value].flat().join('–')}</span>
+          </Button>
+        );
+      })}
+    </div>
+  );
 }
 
 const positionOf = ({ control, value }: ControlProps): number =>
@@ -167,27 +202,38 @@ function moveTo({ control, disabled, onMove }: ControlProps, position: number): 
 const MAX_LISTED_POSITIONS = 256;
 
 /** The token is dragged on the ring. This list moves it without dragging (WCAG 2.5.7). */
-function TokenPosition({ control: { name, label, options }, value, onMove }: ControlProps) {
+function TokenPosition(props: ControlProps) {
+  const { control, value, onMove } = props;
+  const { name, label, options } = control;
   const { nodes, tokenRange: [low, high] = [0, 0] } = useLab().config;
   const taken = nodes.flatMap(({ id, tokens = [] }) => (id === options[0]?.value ? [] : tokens));
   const gap = Math.ceil((high - low + 1) / MAX_LISTED_POSITIONS);
   const positions = new Set([...range(low, high + 1, gap), Number(value)].sort((a, b) => a - b));
+  const free = [...positions].filter((position) => !taken.includes(position));
+  const stepped = {
+    ...control,
+    label: 'Position',
+    options: free.map((each) => ({ value: each, label: String(each) })),
+  };
 
   return (
     <div className={ROW}>
-      <span className="text-ink-2">{label}</span>
-      <Select
-        aria-label="Position of the token"
-        className="h-9 w-auto!"
-        value={String(value)}
-        options={[...positions].filter((position) => !taken.includes(position)).map(String)}
-        onChange={(position) => onMove({ [name]: Number(position) })}
-      />
+      <span className="text-[0.9em] text-ink-2">{label}</span>
+      <Stepper {...props} control={stepped} value={Number(value)}>
+        <Select
+          aria-label="Position of the token"
+          className="h-9 w-auto!"
+          value={String(value)}
+          options={free.map(String)}
+          onChange={(position) => onMove({ [name]: Number(position) })}
+        />
+      </Stepper>
     </div>
   );
 }
 
-function Stepper(props: ControlProps) {
+/** `children` replace the value. A screen reader in browse mode keeps the arrow keys, so a slider needs the buttons too. */
+function Stepper({ children, ...props }: ControlProps & { readonly children?: ReactNode }) {
   const { label, options } = props.control;
   const position = positionOf(props);
   const stepTo = (to: number): void => {
@@ -207,11 +253,11 @@ function Stepper(props: ControlProps) {
     </Button>
   );
   return (
-    <fieldset aria-label={label} className="flex items-center gap-2">
+    <fieldset aria-label={label} className={ROW}>
       <span className="font-semibold">{label}</span>
       <span className="flex items-center rounded-md border border-field-line">
         {stepButton('Decrease', Minus, position - 1)}
-        <span className="min-w-5 text-center font-semibold tabular-nums">{options[position]?.label}</span>
+        {children ?? <span className="min-w-5 text-center font-semibold tabular-nums">{options[position]?.label}</span>}
         {stepButton('Increase', Plus, position + 1)}
       </span>
     </fieldset>
@@ -222,26 +268,28 @@ function Slider(props: ControlProps) {
   const { label, options } = props.control;
   const position = positionOf(props);
   return (
-    <label className="flex items-center gap-2 font-semibold">
-      {label}
+    <Stepper {...props}>
       <input
+        aria-label={label}
         type="range"
         min={0}
         max={options.length - 1}
         value={position}
         aria-valuetext={options[position]?.label}
-        className="h-9 w-40 accent-accent max-sm:h-11 max-sm:w-32"
+        className="h-9 w-28 accent-accent max-sm:h-11 small:w-16"
         onChange={(event) => moveTo(props, event.target.valueAsNumber)}
       />
-      <span aria-hidden className="min-w-8 tabular-nums">
+      <span aria-hidden className="min-w-8 text-center font-semibold tabular-nums">
         {options[position]?.label}
       </span>
-    </label>
+    </Stepper>
   );
 }
 
 /** A control whose value takes several keystrokes or taps, and so is sent with a button. */
-function SubmittedControl({ control: { type, name, label, options, go }, value, disabled, onMove }: ControlProps) {
+function SubmittedControl(props: ControlProps) {
+  const { control, value, disabled } = props;
+  const { type, label, options, go = 'Run' } = control;
   const [edit, setEdit] = useState<{ readonly of: string; readonly draft: ControlValue }>();
   // A draft belongs to the value that it started from, so “Show me” and “Start over” replace it.
   const draft = edit?.of === JSON.stringify(value) ? edit.draft : value;
@@ -257,7 +305,7 @@ function SubmittedControl({ control: { type, name, label, options, go }, value, 
       onSubmit={(event) => {
         event.preventDefault();
         setEdit(undefined);
-        if (!disabled) onMove({ [name]: draft });
+        press(props, draft, go);
       }}
     >
       <span className="font-medium">{label}</span>
@@ -283,7 +331,7 @@ function SubmittedControl({ control: { type, name, label, options, go }, value, 
         ))
       )}
       <Button type="submit" look="primary" aria-disabled={disabled} className={`${BUTTON} ${FADED}`}>
-        {go ?? 'Run'}
+        {go}
       </Button>
     </form>
   );

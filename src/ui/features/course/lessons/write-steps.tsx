@@ -22,12 +22,10 @@ interface WriteStepsProps {
   readonly onAnswer: (typed: readonly string[], isChecked: boolean) => void;
   /** Follows the feedback. */
   readonly next: ReactNode;
-  /** The footer. */
-  readonly children: ReactNode;
 }
 
 /** REQUIRES: a parent that scrolls, and a new `key` for each write. */
-export function WriteSteps({ problem, writes, typed, isChecked, onAnswer, next, children }: WriteStepsProps) {
+export function WriteSteps({ problem, writes, typed, isChecked, onAnswer, next }: WriteStepsProps) {
   const [drafts, setDrafts] = useState<readonly string[]>([]);
   const [showsErrors, setShowsErrors] = useState(false);
 
@@ -54,7 +52,7 @@ export function WriteSteps({ problem, writes, typed, isChecked, onAnswer, next, 
   const turn = `Your turn: put ${index + 1} of ${writes.length}`;
   return (
     <div className="flex min-h-full flex-col md:grid md:grid-cols-[24rem_minmax(0,1fr)] md:grid-rows-[auto_1fr] lg:grid-cols-[30rem_minmax(0,1fr)]">
-      <div className="px-5 py-2 md:py-4">
+      <div className="px-5 py-2 md:py-4 low:py-1.5!">
         <p className="text-sm font-semibold text-accent">
           <span className="text-ok">{progress}</span>
           {turn}
@@ -65,7 +63,7 @@ export function WriteSteps({ problem, writes, typed, isChecked, onAnswer, next, 
           lead={`${progress}${turn}`}
           as="h1"
           isKnown={isChecked}
-          className="mt-1 text-base leading-snug font-semibold md:text-xl"
+          className="mt-1 text-base leading-snug font-semibold md:text-xl low:text-sm!"
         >
           A client that has read {joinWithAnd(read) || 'nothing'} puts {name} through node {via}.
         </ArrivalHeading>
@@ -114,7 +112,6 @@ export function WriteSteps({ problem, writes, typed, isChecked, onAnswer, next, 
             </p>
           </form>
         )}
-        <footer className="mt-auto flex flex-wrap items-center gap-x-5 gap-y-2">{children}</footer>
       </div>
     </div>
   );

@@ -43,7 +43,8 @@ export function AnswerField({ part: { label, format }, text, error, hasButtons, 
     return (
       <fieldset data-answer>
         <legend className="mb-1 font-medium">{label}</legend>
-        <div className="flex flex-wrap gap-1.5">
+        {/* In Orca's browse mode, Down reaches only one answer of each line. */}
+        <div className="flex flex-wrap items-start gap-1.5 in-data-task:flex-col">
           {format.names.map((name) => (
             <label
               key={name}

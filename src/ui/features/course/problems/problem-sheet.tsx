@@ -38,7 +38,7 @@ interface ProblemBodyProps {
   /** Buttons that follow the feedback. */
   readonly next: ReactNode;
   /** The footer. */
-  readonly children: ReactNode;
+  readonly children?: ReactNode;
 }
 
 interface ProblemSheetProps extends ProblemBodyProps {
@@ -96,26 +96,33 @@ export function ProblemBody(props: ProblemBodyProps) {
   const first = parts[0] && readAnswer(parts[0].format, typed[0] ?? '');
   return (
     <div className="flex min-h-full flex-col md:grid md:grid-cols-[24rem_minmax(0,1fr)] lg:grid-cols-[30rem_minmax(0,1fr)] md:grid-rows-[auto_1fr]">
-      <div className="px-5 pt-4 pb-3">
+      <div className="px-5 pt-4 pb-3 low:col-span-2 low:py-1.5">
         {heading}
         {problem.wording !== undefined && (
           <Announced kind="text" className="mb-2 text-[0.9375rem] whitespace-pre-wrap">
             {problem.wording}
           </Announced>
         )}
-        <ArrivalHeading label="Question" as="h1" isKnown={isChecked} className="text-xl leading-snug font-semibold">
+        <ArrivalHeading
+          label="Question"
+          as="h1"
+          isKnown={isChecked}
+          className="text-xl leading-snug font-semibold low:text-sm"
+        >
           {question}
         </ArrivalHeading>
         <Announced kind="text">
           {rules.map((rule) => (
-            <p key={rule} className="mt-1.5 leading-snug text-ink-2">
+            <p key={rule} className="mt-1.5 leading-snug text-ink-2 low:mr-1 low:inline low:text-xs">
               {rule}
             </p>
           ))}
         </Announced>
       </div>
-      <div className={`border-line bg-stage max-md:border-y md:row-span-2 md:border-l ${isPinned ? PINNED_CLASS : ''}`}>
-        <div className="flex items-center justify-center p-2 md:p-3 md:sticky md:top-0 md:h-[100cqh]">
+      <div
+        className={`border-line bg-stage max-md:border-y md:col-start-2 md:row-start-1 md:row-end-3 md:border-l low:row-start-2! ${isPinned ? PINNED_CLASS : ''}`}
+      >
+        <div className="flex items-center justify-center p-2 md:p-3 md:sticky md:top-0 md:h-[100cqh] low:static! low:h-auto!">
           <ProblemFigure
             figure={figure}
             isSolved={isChecked && !isWithheld}
@@ -129,7 +136,7 @@ export function ProblemBody(props: ProblemBodyProps) {
       >
         {!isChecked && <AnswerForm {...props} onTypePart={type} onActive={setActive} />}
         {isChecked && (isWithheld ? <RecordedAnswers {...props} /> : <Feedback {...props} />)}
-        <footer className="mt-auto flex flex-wrap items-center gap-x-5 gap-y-2">{children}</footer>
+        {children && <footer className="mt-auto flex flex-wrap items-center gap-x-5 gap-y-2">{children}</footer>}
       </div>
     </div>
   );
