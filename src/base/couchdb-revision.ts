@@ -1,5 +1,7 @@
 // The revisions of a CouchDB or PouchDB document: their metadata, their history, and which of them wins.
+
 import { isRecord } from './collections';
+import { LabError } from './lab-error';
 
 export interface Revision {
   readonly _id: string;
@@ -34,9 +36,15 @@ export const winnerFirst = (a: Revision, b: Revision): number =>
   generationOf(b) - generationOf(a) ||
   Number(a._rev < b._rev) - Number(a._rev > b._rev);
 
-/** The ids of a revision's ancestors, newest first. Empty if it was fetched without `revs=true`. */
+/** The ids of a revision's ancestors, newest first. Empty if it was fetched without `revs=true`. Throws LabError `bad-data`. */
 export function ancestorsOf({ _revisions: path }: Revision): readonly string[] {
   if (!isRecord(path) || !Array.isArray(path.ids)) return [];
+
+  if (path.start instanceof Object || path.ids.some((hash) => hash instanceof Object))
+    throw new LabError(
+      'bad-data',
+      '`_revisions.start` must be a number, and `_revisions.ids` a list of strings. Fetch the document again with revs=true',
+    );
 
   const start = Number(path.start);
   return path.ids.slice(1).map((hash, i) => `${start - i - 1}-${hash}`);

@@ -75,7 +75,12 @@ export function checkArguments({ roster, options }: ClusterState, command: Comma
   if (command.kind === 'Request') checkQuorum(options.settings, command.request.quorum);
   if (command.kind === 'Load') checkLoad(options.settings, command.plan);
   for (const node of nodesNamedIn(command)) if (!addedNodes.has(node)) roster.checkNode(node);
-  if (command.kind === 'AddNode') addedNodes.add(command.member.id);
+  if (command.kind === 'AddNode') {
+    const { id } = command.member;
+    if (addedNodes.has(id) || (roster.has(id) && roster.recordOf(id).state !== 'left'))
+      throw new LabError('bad-node', `${id} is already a member of this cluster: give the new node another name.`);
+    addedNodes.add(id);
+  }
   if (command.kind === 'Start' && roster.has(command.node) && roster.recordOf(command.node).state === 'left') {
     throw new LabError('left', `${command.node} has left this cluster permanently: add a node instead.`);
   }
