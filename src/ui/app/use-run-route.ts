@@ -1,7 +1,7 @@
 // Displays the run that the URL names: a lesson, an exercise, a shared run or the main cluster.
 
 import { useEffect, useState } from 'react';
-import { thrownMessage } from '../../base/lab-error';
+import { LabError, thrownMessage } from '../../base/lab-error';
 import { currentHash, onHashChange, redirect } from '../browser/address';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { firstPaint } from '../browser/lazy-component';
@@ -13,7 +13,7 @@ import { activeLesson, leaveLesson, returnToLesson, startLesson } from '../sessi
 import { loadWork } from '../state/load-work';
 import { stopAwaitingRun } from '../state/rerun-playback';
 import { endAwaitingShownRun } from '../state/restoring';
-import { CLUSTER_ROUTE, COURSE_ROUTE, parseLessonRoute, parseStageRoute } from '../state/routes';
+import { CLUSTER_ROUTE, COURSE_ROUTE, isPageRoute, parseLessonRoute, parseStageRoute } from '../state/routes';
 import { MAIN_RUN, ownRun, restoreRunUrl, shownRun, showRun, useRuns, waitUntilNoRunOpening } from '../state/runs';
 import { useUiStore } from '../state/ui-store';
 import { recordViewHistory, withoutHistoryEntry } from '../state/view-history';
@@ -113,7 +113,17 @@ async function openLink(hash: string, signal: AbortSignal): Promise<boolean> {
     const task = parseTaskLink(hash);
     if (task !== undefined && !signal.aborted) return openExercise(task);
   } else if (/own|run/.test(hash)) return openEncodedLink(hash, signal);
+  else checkPageRoute(hash);
   return true;
+}
+
+const MAX_QUOTED_CHARACTERS = 60;
+
+function checkPageRoute(hash: string): void {
+  if (isPageRoute(hash)) return;
+
+  const quoted = hash.length > MAX_QUOTED_CHARACTERS ? `${hash.slice(0, MAX_QUOTED_CHARACTERS)}…` : hash;
+  throw new LabError('bad-link', `The address “${quoted}” was not understood. Copy the whole link again.`);
 }
 
 /** Whether the URL hash names the lesson step that is already open, as it does after the browser's Back button. */
@@ -137,6 +147,7 @@ async function openEncodedLink(hash: string, signal: AbortSignal): Promise<boole
   const lesson = decodeLessonLink(hash);
   if (lesson !== undefined) return startLesson(lesson, { hash });
   const run = decodeRunLink(hash);
+  if (run === undefined) checkPageRoute(hash);
   return run === undefined || openSharedRun(run, { route: hash });
 }
 

@@ -1,11 +1,16 @@
 // The only module that uses the browser's address and history. src/ui/state/routes.ts says what an address means, and
 // view-history.ts there decides when a view gets a history entry.
+
 import { onPageHidden } from '../../lab/browser-session/page-hidden';
 import { type Entry, HistoryWriter } from './history-writer';
+import { repairShortLink } from './short-link';
 
 const writer = new HistoryWriter({
   // Other scripts may have stored a state that is not an object.
-  read: () => ({ hash: location.hash, state: typeof history.state === 'object' ? { ...history.state } : {} }),
+  read: () => ({
+    hash: repairShortLink(location.hash),
+    state: typeof history.state === 'object' ? { ...history.state } : {},
+  }),
   write: (how, { hash, state }) => history[`${how}State`](state, '', location.pathname + location.search + hash),
 });
 
@@ -71,7 +76,7 @@ export function replaceHash(hash: string): void {
 
 /** Calls `listener` after a navigation to another hash. Returns a function that removes the listener. */
 export function onHashChange(listener: (previousHash: string) => void): () => void {
-  const notify = ({ oldURL }: HashChangeEvent): void => listener(/#.+/.exec(oldURL)?.[0] ?? '');
+  const notify = ({ oldURL }: HashChangeEvent): void => listener(repairShortLink(/#.+/.exec(oldURL)?.[0] ?? ''));
   window.addEventListener('hashchange', notify);
   return () => window.removeEventListener('hashchange', notify);
 }

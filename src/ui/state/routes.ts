@@ -82,6 +82,13 @@ export const parseDialogRoute = (hash: string): Dialog | undefined =>
 /** Returns the key in a teacher's link to a live class. */
 export const parseTeacherRoute = (hash: string): string | undefined => /^#teach=(.*)/.exec(hash)?.[1];
 
+/** Whether the address names a page, a view or a dialog. Links to lessons, exercises and runs are not included. */
+export const isPageRoute = (hash: string): boolean =>
+  ['', '#', CLUSTER_ROUTE].includes(hash) ||
+  parseRoute(hash).is !== 'cluster' ||
+  isDesignRoute(hash) ||
+  (parseStageRoute(hash) ?? parseDialogRoute(hash) ?? parseTeacherRoute(hash)) !== undefined;
+
 export interface LinkedLesson {
   readonly name: string;
   /** Zero-based. */
