@@ -12,6 +12,7 @@ import { commandText } from '../../lab/runs/command-text';
 import { prepareReplay } from '../../lab/runs/replay-sync';
 import { endOfRun, type Run } from '../../lab/runs/run-file';
 import { runStep, type Script, type ScriptStep, stepText } from '../../lab/scripts/script';
+import { expectedMs } from '../../lab/scripts/script-work';
 import type { Settings } from '../../protocol/settings';
 import type { LabEvent } from '../../trace/events/event';
 import { MAX_EVENTS, TRACE_LIMITS, TraceLog } from '../../trace/log/trace-log';
@@ -171,11 +172,6 @@ async function playScript({ steps }: Script, { design, settings, seed, onEvents 
   } finally {
     await lab.close();
   }
-}
-
-function expectedMs(step: ScriptStep): number {
-  if ('runFor' in step) return step.runFor;
-  return 'load' in step ? (step.load.durationMs ?? 10_000) : 0;
 }
 
 function* playRun(run: Run, timing: Timing, { design, settings, seed, onEvents }: Trial): Steps<Played> {

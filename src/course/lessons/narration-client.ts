@@ -5,13 +5,25 @@ import type { Narrator, PreparedLesson } from './narration.worker';
 export type { PreparedLesson } from './narration.worker';
 
 /** Starts a narration worker. The caller must terminate it. */
-export function startNarrator(): WorkerClient<Narrator> {
+export function startNarrator(signal?: AbortSignal): WorkerClient<Narrator> {
   const worker = new Worker(new URL('./narration.worker.ts', import.meta.url), { type: 'module', name: 'lesson' });
-  return connectWorker<Narrator>(worker, { label: 'lesson', code: 'teller-died' });
+  return connectWorker<Narrator>(worker, { label: 'lesson', code: 'teller-died', ...(signal && { signal }) });
+}
+
+/** The user's hold on work that may take long. */
+export interface WorkControl {
+  readonly signal: AbortSignal;
+  /** Resolves when the user has accepted the warning. */
+  readonly confirm: (warning: string) => Promise<void>;
+  /** Receives the share that is done, from 0 to 1. */
+  readonly report: (done: number) => void;
 }
 
 /** `text` is the content of a lesson file. Rejects with a LabError that gives the error's location and cause. */
-export async function prepareLesson(text: string): Promise<PreparedLesson> {
-  const { call, terminate } = startNarrator();
-  return await call('narrate', text).finally(terminate);
+export async function prepareLesson(
+  text: string,
+  { signal, confirm, report }: Partial<WorkControl> = {},
+): Promise<PreparedLesson> {
+  const { call, terminate } = startNarrator(signal);
+  return await call('narrate', text, confirm, report).finally(terminate);
 }

@@ -1,11 +1,15 @@
 // Web Worker that plays and narrates a lesson, or plays a script. That work would block the main thread for too long.
 
+import { meterLabTime } from '../../cluster/conductor/time-meter';
 import { create } from '../../lab/node-lab';
+import { longWorkWarning, type Work } from '../../lab/runs/replay-work';
 import { captureRun, type Run } from '../../lab/runs/run-file';
 import { parseScript, runScript } from '../../lab/scripts/script';
+import { workOfScript } from '../../lab/scripts/script-work';
 import { serveWorker } from '../../lab/workers/worker-rpc';
 import { type Lesson, parseLesson } from './lesson';
 import type { LessonSummary } from './lesson-text';
+import { workOfLesson } from './lesson-work';
 import { type NarratedLesson, narrateAttempt, narrateLesson } from './narrate-lesson';
 import { rehearse } from './rehearsal';
 import type { Move } from './task-schema';
@@ -19,19 +23,48 @@ export interface PreparedLesson
   readonly warnings: readonly string[];
 }
 
+/** `confirm` resolves when the user has accepted long work. `report` receives the share that is done. */
+type Watchers = [
+  confirm?: ((warning: string) => Promise<void>) | undefined,
+  report?: ((done: number) => void) | undefined,
+];
+
+const PROGRESS_STEP = 0.04;
+
+async function watched<Result>(
+  what: string,
+  work: Work,
+  [confirm, report]: Watchers,
+  play: () => Promise<Result>,
+): Promise<Result> {
+  const warning = longWorkWarning(what, work);
+  if (warning !== undefined) await confirm?.(warning);
+
+  let reported = 0;
+  const stop = meterLabTime((ms) => {
+    const done = ms / work.labMs;
+    if (done < reported + PROGRESS_STEP || done > 1) return;
+    reported = done;
+    report?.(done);
+  });
+  return play().finally(stop);
+}
+
 const narrator = {
-  async narrate(text: string): Promise<PreparedLesson> {
+  async narrate(text: string, ...watchers: Watchers): Promise<PreparedLesson> {
     const { lesson, where } = parseLesson(text);
-    const narrated = await narrateLesson(lesson, where);
+    const narrated = await watched('lesson', workOfLesson(lesson), watchers, () => narrateLesson(lesson, where));
 
     return { ...lesson, ...narrated, warnings: unknownPartWarnings(narrated.steps) };
   },
   /** Plays a script file as the command line does, and returns its run. */
-  async playScript(text: string): Promise<Run> {
+  async playScript(text: string, ...watchers: Watchers): Promise<Run> {
     const { script, where } = parseScript(text);
-    const lab = await create(script.config, { seed: script.seed ?? 1 });
-    await runScript(lab, script, where);
-    return captureRun(lab);
+    return watched('script', workOfScript(script), watchers, async () => {
+      const lab = await create(script.config, { seed: script.seed ?? 1 });
+      await runScript(lab, script, where);
+      return captureRun(lab);
+    });
   },
   rehearse,
   attempt: (text: string, step: number, moves: ReadonlyMap<number, readonly Move[]>) =>

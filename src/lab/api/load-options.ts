@@ -69,7 +69,7 @@ export const loadPlanSchema = exactObject('field', {
   .refine((plan) => (plan.clients === undefined) !== (plan.perSecond === undefined), 'must have clients or perSecond')
   .refine((plan) => !plan.failover || plan.perSecond !== undefined, 'must have perSecond to use failover');
 
-const DEFAULT_LOAD = {
+export const DEFAULT_LOAD = {
   clients: 10,
   durationMs: 10_000,
   reads: 0.5,

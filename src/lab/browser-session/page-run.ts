@@ -8,7 +8,7 @@ import { settingsFrom } from '../../protocol/settings';
 import type { ExecutorName, ObservableLab } from '../api/lab-api';
 import { openWorkerConductor } from '../conductor-client/worker-conductor';
 import { RingLab } from '../facade/ring-lab';
-import { isQuickOnWorkers } from '../runs/replay-work';
+import { isQuickOnWorkers, longWorkWarning, workOfRun } from '../runs/replay-work';
 import { endOfRun, matchesTraceHash, mismatchText, type Run } from '../runs/run-file';
 import { ReplayProgress, SETTLED_AFTER_US } from './replay-progress';
 import { ReplayThrottle } from './replay-throttle';
@@ -19,6 +19,8 @@ export interface PageRunOptions {
   readonly executor?: ExecutorName;
   /** Reports that the replay has reached `at` and ends at `until`. */
   readonly onProgress?: (at: LabTime, until: LabTime) => void;
+  /** Is awaited before a replay that would take very long. */
+  readonly confirm?: ((warning: string) => Promise<void>) | undefined;
   /** Cancels the replay and deletes its disks. */
   readonly signal?: AbortSignal;
   /** Restricts commands after the replay: returns the reason to reject one, or undefined to allow it. */
@@ -47,8 +49,11 @@ type Outcome = Pick<PageRun, 'isSame' | 'mismatch'>;
 /** Replays a run at full speed. Rejects with a LabError, whose code is `cancelled` if the signal aborted. */
 export async function openPageRun(
   run: Run,
-  { executor = 'workers', onProgress, signal, refusalOf, opensEarly }: PageRunOptions = {},
+  { executor = 'workers', onProgress, signal, refusalOf, opensEarly, confirm }: PageRunOptions = {},
 ): Promise<PageRun> {
+  const warning = longWorkWarning('run', workOfRun(run));
+  if (warning !== undefined) await confirm?.(warning);
+
   const onWorkers = executor === 'workers' ? await tryOpenOnWorkers(run) : undefined;
   const { lab, close } = onWorkers ?? (await openLab(run, 'run', 'in-process', async () => undefined));
   const cancel = (): void => void lab.close();

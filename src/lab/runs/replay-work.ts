@@ -1,8 +1,10 @@
-// Estimates the work of replaying a run on Web Workers. It reads only the run, so every machine gets the same result.
+// Estimates the work of playing a run. It reads only the run, so every machine gets the same result.
 
 import type { LabTime } from '../../base/ids';
+import { countOf } from '../../base/text/count-of';
 import type { LoggedCommand } from '../../cluster/conductor/commands/command';
 import type { LoadPlan } from '../../cluster/wire/load';
+import type { Settings } from '../../protocol/settings';
 import { endOfRun, type Run } from './run-file';
 
 /**
@@ -20,11 +22,53 @@ export function isQuickOnWorkers(run: Run): boolean {
   return run.commands.reduce((sum, logged) => sum + exchangesOf(run, logged), background) <= MAX_EXCHANGES;
 }
 
-function roundsSince(run: Run, fromUs: number): number {
-  const { gossipIntervalMs, antiEntropyIntervalMs } = run.settings;
-  const elapsedMs = (endOfRun(run) - fromUs) / 1000;
-  return elapsedMs / gossipIntervalMs + elapsedMs / antiEntropyIntervalMs;
+/** The page asks before it starts more work than this, which takes minutes even in one thread. */
+export const LONG_WORK_EXCHANGES = 1_000_000;
+
+/** Beyond this many nodes, a round of gossip costs more than one exchange, because it covers all members. */
+const NODES_PER_EXCHANGE = 100;
+
+export interface Work {
+  readonly nodes: number;
+  readonly labMs: number;
+  readonly exchanges: number;
 }
+
+/** Starting a node counts as one round. */
+export function workOf(settings: Settings, labMs: number, requests: number): Work {
+  const nodes = settings.nodes.length;
+  const rounds = nodes * (1 + roundsIn(settings, labMs));
+  return { nodes, labMs, exchanges: requests + rounds * Math.max(1, nodes / NODES_PER_EXCHANGE) };
+}
+
+export function workOfRun(run: Run): Work {
+  const requests = run.commands.reduce((sum, logged) => sum + exchangesOf(run, logged), 0);
+  return workOf(run.settings, endOfRun(run) / 1000, requests);
+}
+
+/** Returns a warning if the work is beyond the limit. `what` is a noun, such as "lesson". */
+export function longWorkWarning(what: string, { nodes, labMs, exchanges }: Work): string | undefined {
+  if (exchanges <= LONG_WORK_EXCHANGES) return undefined;
+
+  const wait = exchanges > 100 * LONG_WORK_EXCHANGES ? 'hours' : 'minutes';
+  return `This ${what} simulates ${countOf(nodes, 'node')} for ${roughDuration(labMs)}. That can take ${wait} or longer.`;
+}
+
+const UNITS_MS = [
+  ['day', 86_400_000],
+  ['hour', 3_600_000],
+  ['minute', 60_000],
+] as const;
+
+function roughDuration(ms: number): string {
+  const [unit, unitMs] = UNITS_MS.find(([, each]) => ms >= 2 * each) ?? ['second', 1000];
+  return countOf(Math.max(1, Math.round(ms / unitMs)), unit);
+}
+
+const roundsIn = ({ gossipIntervalMs, antiEntropyIntervalMs }: Settings, ms: number): number =>
+  ms / gossipIntervalMs + ms / antiEntropyIntervalMs;
+
+const roundsSince = (run: Run, fromUs: number): number => roundsIn(run.settings, (endOfRun(run) - fromUs) / 1000);
 
 function exchangesOf(run: Run, { at, command }: LoggedCommand): number {
   if (command.kind === 'Load') return requestsOfLoad(run, command.plan, at);
@@ -36,9 +80,16 @@ function requestsOfLoad(run: Run, plan: LoadPlan, from: LabTime): number {
   const stop = run.commands.find(({ command }) => command.kind === 'StopLoad' && command.load === plan.load);
   const untilStopMs = ((stop?.at ?? endOfRun(run)) - from) / 1000;
   const activeMs = plan.untilStopped ? untilStopMs : Math.min(untilStopMs, plan.durationMs);
+  return requestsIn(run.settings, plan, activeMs);
+}
 
+export function requestsIn(
+  settings: Settings,
+  plan: Pick<LoadPlan, 'clients' | 'perSecond' | 'blind' | 'reads'>,
+  activeMs: number,
+): number {
   if (plan.perSecond === undefined) {
-    const { minMs, maxMs } = run.settings.link.latency;
+    const { minMs, maxMs } = settings.link.latency;
     const roundTripMs = minMs + maxMs;
     return ((plan.clients ?? 1) * activeMs) / roundTripMs;
   }

@@ -1,7 +1,6 @@
 // Root component. Chooses the page from the route and the lab's state: starting, open, locked by another tab, or failed
 // to start.
 
-import { Loader } from 'lucide-react';
 import { useEffect } from 'react';
 import { currentHash, onHashChange, replaceHash } from '../browser/address';
 import { reportUnlessCancelled, withChunkRetry } from '../browser/chunk-retry';
@@ -117,9 +116,8 @@ export function App() {
 /** Hides the user's own cluster, so that the first clicks cannot go to it. */
 function StartingPage({ what }: { readonly what: 'lesson' | 'exercise' }) {
   const hasOwnCluster = useRuns(hasUsedOwnCluster);
-  const progress = what === 'exercise' ? <ReplayProgress /> : <Loader aria-hidden size="1rem" className="text-ink-2" />;
   return (
-    <NoticePage title={`Starting the ${what}`} actions={progress}>
+    <NoticePage title={`Starting the ${what}`} actions={<ReplayProgress />}>
       <p>
         The {what} has a cluster of its own. {hasOwnCluster && 'Yours is not changed.'}
       </p>

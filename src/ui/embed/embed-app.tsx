@@ -5,6 +5,7 @@ import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { decodeLessonLink, decodeRunLink } from '../../lab/runs/run-link';
 import { LinkedRunPage } from '../app/layout/title-frame';
+import { ReplayProgress } from '../app/top-bar/replay-progress';
 import { useAppearance } from '../app/use-appearance';
 import { pageUrl } from '../browser/address';
 import { withChunkRetry } from '../browser/chunk-retry';
@@ -73,6 +74,7 @@ function StartingNotice({ error, link }: { readonly error: string | undefined; r
   return (
     <NoticePage title={error === undefined ? 'Starting the cluster' : 'This embed could not start'} actions={link}>
       {error === undefined ? <p>It runs in your browser.</p> : <p role="alert">{error}</p>}
+      <ReplayProgress />
     </NoticePage>
   );
 }
@@ -87,7 +89,9 @@ function useOpenEmbedContent(hash: string) {
   useEffect(() => {
     if (!isVisible || hasStarted.current) return;
     hasStarted.current = true;
-    const opened = isCompareRoute(hash) ? loadComparison(hash).then(setComparison) : openContent(hash);
+    const onEnded = (isShown: boolean) =>
+      setError(isShown ? undefined : 'It was cancelled. Reload the page to try again.');
+    const opened = isCompareRoute(hash) ? loadComparison(hash).then(setComparison) : openContent(hash).then(onEnded);
     opened.catch((thrown: unknown) => setError(thrownMessage(thrown))).finally(stopAwaitingRun);
   }, [isVisible, hash]);
   return { error, comparison };
@@ -117,7 +121,7 @@ function FullPageLink({ hash }: { readonly hash: string }) {
 }
 
 /** Opens the lesson, exercise or run that `hash` links to. Rejects with a LabError if it cannot be embedded. */
-async function openContent(hash: string): Promise<unknown> {
+async function openContent(hash: string): Promise<boolean> {
   const builtIn = parseLessonRoute(hash);
   if (builtIn !== undefined) return startBuiltInLesson(builtIn);
   const lesson = decodeLessonLink(hash);

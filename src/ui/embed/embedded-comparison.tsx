@@ -1,4 +1,5 @@
 // A comparison in another page's frame. Its designs open in the full page, in a new tab.
+
 import { type ReactNode, useState } from 'react';
 import { type Comparison, parseComparison } from '../../analysis/comparison/comparison';
 import { linkedComparisonText } from '../../analysis/comparison/experiments';
@@ -6,6 +7,7 @@ import { LabError } from '../../base/lab-error';
 import type { Run } from '../../lab/runs/run-file';
 import { toast } from '../browser/toast';
 import { ComparisonView } from '../features/laboratory/compare/comparison-view';
+import { LongComparison } from '../features/laboratory/compare/long-comparison';
 import { useResults } from '../features/laboratory/compare/use-results';
 import { runLink } from '../features/laboratory/sharing/run-names-and-links';
 
@@ -13,7 +15,13 @@ import { runLink } from '../features/laboratory/sharing/run-names-and-links';
 export function embedComparison(hash: string, link: ReactNode): ReactNode {
   const text = linkedComparisonText(hash);
   if (text === undefined) throw new LabError('bad-link', 'The URL has no comparison. Copy the embed code from Share.');
-  return <EmbeddedComparison initial={parseComparison(text)} link={link} />;
+
+  const comparison = parseComparison(text);
+  return (
+    <LongComparison comparison={comparison}>
+      <EmbeddedComparison initial={comparison} link={link} />
+    </LongComparison>
+  );
 }
 
 function EmbeddedComparison({ initial, link }: { readonly initial: Comparison; readonly link: ReactNode }) {

@@ -176,8 +176,8 @@ const loadLesson = (
   { text, step: wanted = 0, attempts = new Map(), hash = '', autoplay = false }: EffectOf<'LoadLesson'>,
   dispatch: Dispatch,
 ): Promise<boolean> =>
-  openRuns('lesson', { activity: 'lesson' }, async (replay, signal) => {
-    const solved = await withChunkRetry(() => withWork(prepareLesson(text)), { signal });
+  openRuns('lesson', { activity: 'lesson' }, async (replay, signal, control) => {
+    const solved = await withChunkRetry(() => withWork(prepareLesson(text, control)), { signal });
     const step = Math.max(0, Math.min(wanted, solved.steps.length - 1));
 
     let story = solved;

@@ -2,6 +2,7 @@
 
 import type { LabTime } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
+import type { WorkControl } from '../../course/lessons/narration-client';
 import type { ExecutorName } from '../../lab/api/lab-api';
 import type { PageRunOptions } from '../../lab/browser-session/page-run';
 import type { Run } from '../../lab/runs/run-file';
@@ -80,34 +81,38 @@ type Replay = (run: Run, options: ReplayOptions) => Promise<OpenRun>;
 export async function openRuns(
   name: string,
   opening: OpeningOptions,
-  prepare: (replay: Replay, signal: AbortSignal) => Promise<ShowOptions>,
+  prepare: (replay: Replay, signal: AbortSignal, control: WorkControl) => Promise<ShowOptions>,
 ): Promise<boolean> {
   const { activity } = opening;
-  const { signal, report, end } = beginOpeningRun(name, opening);
+  const { signal, report, confirm, end } = beginOpeningRun(name, opening);
   const willBeReplaced = (run: OpenRun): boolean => activity !== undefined && run.activity !== undefined;
   const opened: OpenRun[] = [];
   const origin = currentOrigin();
   const findSurplus = (count: number) => runsToClose(count, willBeReplaced);
   let shown: ShowOptions;
   try {
-    shown = await prepare(async (run, options) => {
-      await checkRecords();
-      signal.throwIfAborted();
-      if (findSurplus(opened.length + 1) === undefined)
-        throw new LabError(
-          'too-many-runs',
-          `${MAX_RUNS} runs are already open besides your cluster, which is the limit, and none of them could be saved. Close one first.`,
-        );
-      const parent = useRuns.getState().runs.find(({ id }) => id === options.fork?.run);
-      const replayed = {
-        ...(await replayRun(run, options, signal, report)),
-        activity,
-        origin: { ...origin, page: options.fromPage },
-        isAutosaved: !IS_EMBED && activity === undefined && parent?.isAutosaved !== false,
-      };
-      opened.push(replayed);
-      return replayed;
-    }, signal);
+    shown = await prepare(
+      async (run, options) => {
+        await checkRecords();
+        signal.throwIfAborted();
+        if (findSurplus(opened.length + 1) === undefined)
+          throw new LabError(
+            'too-many-runs',
+            `${MAX_RUNS} runs are already open besides your cluster, which is the limit, and none of them could be saved. Close one first.`,
+          );
+        const parent = useRuns.getState().runs.find(({ id }) => id === options.fork?.run);
+        const replayed = {
+          ...(await replayRun(run, options, signal, report, options.fork || opening.isRerun ? undefined : confirm)),
+          activity,
+          origin: { ...origin, page: options.fromPage },
+          isAutosaved: !IS_EMBED && activity === undefined && parent?.isAutosaved !== false,
+        };
+        opened.push(replayed);
+        return replayed;
+      },
+      signal,
+      { signal, report, confirm },
+    );
     await checkRecords();
     signal.throwIfAborted();
   } catch (thrown) {
@@ -175,6 +180,20 @@ function beginOpeningRun(name: string, { activity, isRerun = false, signal: oute
     controller.abort();
     if (useRuns.getState().opening?.cancel === end) useRuns.setState({ opening: undefined });
   };
+  let consent: Promise<void> | undefined;
+  const confirm = (warning: string): Promise<void> => {
+    consent ??= new Promise((resolve, reject) => {
+      signal.throwIfAborted();
+      signal.addEventListener('abort', () => reject(signal.reason));
+      const opening = { name, activity, isRerun, done: 0, cancel: end };
+      const start = (): void => {
+        useRuns.setState({ opening });
+        resolve();
+      };
+      useRuns.setState({ opening: { ...opening, question: { warning, start } } });
+    });
+    return consent;
+  };
   report(0);
   previous?.cancel(); // must follow `report`, or `waitUntilNoRunOpening` would see `opening` unset and resolve
   const hash = currentHash();
@@ -182,7 +201,7 @@ function beginOpeningRun(name: string, { activity, isRerun = false, signal: oute
   signal.addEventListener('abort', stopListening);
   outerSignal?.addEventListener('abort', end, { signal });
   if (outerSignal?.aborted === true) end();
-  return { signal, report, end };
+  return { signal, report, confirm, end };
 }
 
 async function replayRun(
@@ -201,6 +220,7 @@ async function replayRun(
   }: ReplayOptions,
   signal: AbortSignal,
   report: (done: number) => void,
+  confirm?: WorkControl['confirm'],
 ): Promise<Omit<OpenRun, 'activity' | 'origin' | 'isAutosaved'>> {
   count += 1;
   const id = `run ${count}`;
@@ -216,6 +236,7 @@ async function replayRun(
         signal,
         refusalOf,
         opensEarly,
+        confirm,
         onProgress: (now, until) => report(now / until),
       }),
     { signal },

@@ -70,6 +70,8 @@ interface Opening {
   readonly isRerun: boolean;
   /** Replay progress, from 0 to 1. */
   readonly done: number;
+  /** Set while long work waits for the user's consent. */
+  readonly question?: { readonly warning: string; readonly start: () => void } | undefined;
   readonly cancel: () => void;
 }
 

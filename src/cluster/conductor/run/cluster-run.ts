@@ -23,6 +23,7 @@ import { CommandLog } from '../commands/command-log';
 import { inspectCluster } from '../inspection/inspect-cluster';
 import type { ClusterSnapshot, HostSnapshot } from '../journal/cluster-snapshot';
 import { type LoggedSession, readLog } from '../journal/journal-pages';
+import { reportLabTime } from '../time-meter';
 import { applyCommand, checkArguments, checkCommands } from './apply-command';
 import { ClusterState, captureSnapshot, type RunOptions } from './cluster-state';
 import { runScheduledRestart, startNodes } from './lifecycle';
@@ -279,6 +280,7 @@ export class ClusterRun {
     const barrier = Math.min(limit, this.#log.nextAt, this.#restartAt, this.#requestAt);
     const until = labTime(Math.min(from + links.lookaheadUs, barrier)); // no message sent in the window arrives in it
     yield* runWindow(this.#state, roster.nodesDueBefore(until), { from, until, maxEvents: undefined }, this.#awaited);
+    reportLabTime(until - this.#now);
     this.#advanceClockTo(until);
     return true;
   }

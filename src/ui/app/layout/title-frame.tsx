@@ -1,6 +1,5 @@
 // The title of a shared run, and the page that stands in for it while the run is replayed.
 import type { ReactNode } from 'react';
-import { IS_EMBED } from '../../browser/embedding';
 import { useRemovePlaceholder } from '../../browser/use-remove-shell';
 import { useRuns } from '../../state/runs';
 import { ReplayProgress } from '../top-bar/replay-progress';
@@ -31,8 +30,8 @@ export function LinkedRunPage() {
   return (
     <main className="relative h-full bg-stage">
       <TitleFrame name={name} note={<span role="status">Loading the shared run…</span>}>
-        <div className="flex h-12 w-full max-w-md">
-          {!IS_EMBED && <ReplayProgress /> /* an embed has nothing to show after Cancel */}
+        <div className="flex min-h-12 w-full max-w-md">
+          <ReplayProgress />
         </div>
       </TitleFrame>
     </main>

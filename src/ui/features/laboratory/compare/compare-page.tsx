@@ -21,6 +21,7 @@ import { CLUSTER_ROUTE, experimentRoute, isDesignRoute } from '../../../state/ro
 import { labOf, MAIN_RUN, shownRun, useRuns } from '../../../state/runs';
 import { compareFile, comparisonOfRun, openComparison, useComparison } from './comparison-source';
 import { ComparisonView } from './comparison-view';
+import { LongComparison } from './long-comparison';
 import { openInLaboratory } from './open-design';
 import { ShareComparisonDialog } from './share-comparison-dialog';
 import { useResults } from './use-results';
@@ -58,11 +59,13 @@ export function ComparePage({ replayProgress }: { readonly replayProgress: React
         </a>
       </header>
       {comparison && (
-        <RunningComparison
-          comparison={comparison}
-          onChange={setComparison}
-          onCloseSharing={isSharing ? () => setSharing(false) : undefined}
-        />
+        <LongComparison comparison={comparison} onCancel={() => navigate(CLUSTER_ROUTE)}>
+          <RunningComparison
+            comparison={comparison}
+            onChange={setComparison}
+            onCloseSharing={isSharing ? () => setSharing(false) : undefined}
+          />
+        </LongComparison>
       )}
       {isOpening && (
         <div className="absolute inset-x-0 bottom-0 flex border-t border-line bg-raised px-4 py-1.5">

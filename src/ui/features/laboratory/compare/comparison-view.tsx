@@ -149,7 +149,11 @@ function RunControl({ comparison, results, onChange }: Omit<ComparisonViewProps,
     <>
       <Button onClick={action.run}>{action.label}</Button>
       {status === 'running' && (
-        <progress aria-label="Running the designs" value={done} className="h-1.5 w-24 accent-accent sm:w-48" />
+        <progress
+          aria-label="Running the designs"
+          value={done || undefined}
+          className="h-1.5 w-24 accent-accent sm:w-48"
+        />
       )}
     </>
   );

@@ -1,4 +1,5 @@
 // Previews the keys and values in a file before importing them.
+
 import { useEffect, useRef, useState } from 'react';
 import { thrownMessage } from '../../../../base/lab-error';
 import { countOf } from '../../../../base/text/count-of';
@@ -19,6 +20,7 @@ import { showError, toast } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { Labelled, Select } from '../../../components/fields';
+import { WorkProgress } from '../../../components/work-progress';
 import { useLab } from '../../../context/lab-context';
 import { useCanAct, usePage } from '../../../context/page-context';
 import { toValueInput } from '../../../format/values';
@@ -69,13 +71,9 @@ export function DataPreview({ name, format, onClose }: DataPreviewProps) {
             </Button>
           </>
         ) : (
-          <>
-            <progress aria-label="Keys written" max={count} value={done} className="h-1.5 min-w-0 flex-1" />
-            <span className="text-ink-2 tabular-nums">
-              {done.toLocaleString('en')} of {count.toLocaleString('en')}
-            </span>
-            <Button onClick={cancel}>Cancel</Button>
-          </>
+          <WorkProgress label="Keys written" done={done / count} onCancel={cancel}>
+            {done.toLocaleString('en')} of {count.toLocaleString('en')}
+          </WorkProgress>
         )
       }
     >

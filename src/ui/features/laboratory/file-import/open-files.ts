@@ -13,6 +13,7 @@ import { withChunkRetry } from '../../../browser/chunk-retry';
 import { toast } from '../../../browser/toast';
 import { startLesson } from '../../../session/commands';
 import { importProgress, storedProgress } from '../../../state/course-progress';
+import { openRuns } from '../../../state/open-run';
 import { CLUSTER_ROUTE, COURSE_ROUTE, isCompareRoute } from '../../../state/routes';
 import { openDialog, useUiStore } from '../../../state/ui-store';
 import { openSharedRun } from '../sharing/shared-view-state';
@@ -56,9 +57,14 @@ async function readDroppedContent(dropped: DroppedItems): Promise<FileContent> {
   return files;
 }
 
-async function playScript(text: string) {
-  const { call, terminate } = startNarrator();
-  return await call('playScript', text).finally(terminate);
+async function openScript(name: string, text: string): Promise<void> {
+  const isOpen = await openRuns(name, {}, async (replay, signal, { confirm, report }) => {
+    const { call, terminate } = startNarrator(signal);
+    const run = await call('playScript', text, confirm, report).finally(terminate);
+    await replay({ ...run, name }, {});
+    return {};
+  });
+  if (isOpen) useUiStore.getState().choose({ stage: 'ring', keptFigure: undefined });
 }
 
 /** `options` is undefined the first time a file is opened. */
@@ -83,6 +89,7 @@ async function openContent(name: string, content: FileContent, options?: OpenOpt
     return;
   }
   const { is, text } = opened;
+  const title = name.replace(/\.json$/i, '');
   if (is === 'lesson') await startLesson(text);
   else if (is === 'comparison' || (is !== 'progress' && isCompareRoute(currentHash()))) {
     const { compareFile } = await withChunkRetry(() => import('../compare/comparison-source'));
@@ -91,8 +98,9 @@ async function openContent(name: string, content: FileContent, options?: OpenOpt
     await storedProgress.load();
     importProgress(text);
     toast('The progress in this file was merged with your progress in this browser.');
-  } else {
-    const run = is === 'script' ? await playScript(text) : parseRun(text);
-    await openSharedRun({ ...run, name: run.name ?? name.replace(/\.json$/i, '') });
+  } else if (is === 'script') await openScript(title, text);
+  else {
+    const run = parseRun(text);
+    await openSharedRun({ ...run, name: run.name ?? title });
   }
 }
