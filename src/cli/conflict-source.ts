@@ -40,7 +40,7 @@ export async function scanWithProgress(address: string): Promise<ConflictExport>
     return await scanDatabase(openDatabase(address), {
       onProgress({ documents, pending, conflicts }) {
         const line = `Read ${documents.toLocaleString('en')} of ${countOf(documents + pending, 'document')}, and found ${countOf(conflicts, 'conflict')}.`;
-        if (line !== shown) stderr.write(stderr.isTTY ? `\r${line}` : `${line}\n`);
+        if (line !== shown) stderr.write(stderr.isTTY ? `\r${line}\x1b[K` : `${line}\n`);
         shown = line;
       },
     });

@@ -1,4 +1,5 @@
 // The `grade` subcommand: replays students' work and writes the grades as CSV.
+
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { stringify } from 'csv-stringify/sync';
@@ -27,6 +28,7 @@ import { readUploads } from './grade-input';
 import { threadPool } from './grade-threads';
 import { DEFAULT_DEADLINE_SECONDS, gradeForGradescope } from './gradescope';
 import type { SubcommandMain } from './subcommand';
+import { stripControlCharacters } from './terminal';
 
 const COLUMNS: Readonly<Record<keyof Verdict, string>> = {
   file: 'file',
@@ -105,8 +107,6 @@ export async function runGrade(args: readonly string[], usage: string, createPoo
   return gradeForGradescope(assignment, values.gradescope, limits);
 }
 
-/** Removes control characters, so that text written by a student cannot send escape sequences to the terminal. */
-const stripControlCharacters = (text: string): string => text.replace(/(?![\n\t])\p{Cc}/gu, ' ');
 const printError = (line: string): void => console.error(stripControlCharacters(line));
 
 async function writeTable(table: string, path: string | undefined): Promise<void> {

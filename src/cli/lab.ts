@@ -17,6 +17,7 @@ import type { Lab, ObservableLab, OperationResult } from '../lab/api/lab-api';
 import { checkLab, formatCheckReport } from '../lab/guarantees/check-report';
 import { create, replayWithHistory } from '../lab/node-lab';
 import { describeFailedAssertion } from '../lab/runs/failed-assertion';
+import { longWorkWarning, workOfRun } from '../lab/runs/replay-work';
 import {
   captureRun,
   matchesTraceHash,
@@ -27,6 +28,7 @@ import {
 } from '../lab/runs/run-file';
 import { decodeLessonLink, decodeRunLink } from '../lab/runs/run-link';
 import { parseScript, runScript, stepText } from '../lab/scripts/script';
+import { workOfScript } from '../lab/scripts/script-work';
 import { computeLoadResult, type LoadFigures, type LoadResult } from '../trace/projections/load-metrics';
 import type { Beat } from '../trace/story/beat';
 import { beatsOf } from '../trace/story/story';
@@ -44,6 +46,7 @@ import { writeOutputFile } from './files';
 import { printHistoryReport } from './history-report';
 import { type PlayResult, playLesson } from './play-lesson';
 import type { SubcommandMain } from './subcommand';
+import { warnInTerminal } from './terminal';
 import { explain } from './why';
 
 const EXPORT_FORMATS = Object.keys(EXPORTERS) as readonly ExportFormat[];
@@ -284,6 +287,7 @@ async function playScript(
   givenSeed: number | undefined,
   data: readonly Data[],
 ): Promise<PlayResult> {
+  warnInTerminal(longWorkWarning('script', workOfScript(script)));
   const lab = await create(script.config, { seed: givenSeed ?? script.seed ?? 1 });
   const imported = await importDataIntoLab(lab, data);
   const steps = await runScript(lab, script, where);
@@ -296,6 +300,7 @@ async function playScript(
 
 /** Replays a saved run. The result omits `saved` if the seed is overridden, because the trace hash will differ. */
 async function playRun(run: SavedRun, givenSeed: number | undefined): Promise<PlayResult> {
+  warnInTerminal(longWorkWarning('run', workOfRun(run)));
   const seed = givenSeed ?? run.seed;
   const lab = await replayWithHistory({ ...run, seed });
   return { lab, saved: seed === run.seed ? run : undefined, data: { steps: [] }, lines: [] };

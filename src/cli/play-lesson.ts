@@ -3,13 +3,16 @@
 import { parseLesson } from '../course/lessons/lesson';
 import { lessonProblem } from '../course/lessons/lesson-problem';
 import { answerLetter, closingNotes, solutionText } from '../course/lessons/lesson-text';
+import { workOfLesson } from '../course/lessons/lesson-work';
 import { type NarratedStep, narrateLesson } from '../course/lessons/narrate-lesson';
 import { unknownPartWarnings } from '../course/lessons/unknown-parts';
 import { answerKey } from '../course/problems/marking';
 import type { Problem } from '../course/problems/problem';
 import type { ObservableLab } from '../lab/api/lab-api';
 import { replay } from '../lab/node-lab';
+import { longWorkWarning } from '../lab/runs/replay-work';
 import type { Run } from '../lab/runs/run-file';
+import { warnInTerminal } from './terminal';
 
 /** The lab after running a script, saved run or lesson, with the output to print. */
 export interface PlayResult {
@@ -27,6 +30,7 @@ export interface PlayResult {
  */
 export async function playLesson(text: string, givenSeed: number | undefined): Promise<PlayResult> {
   const { lesson, where } = parseLesson(text);
+  warnInTerminal(longWorkWarning('lesson', workOfLesson(lesson)));
   const { run, steps, try: last } = await narrateLesson({ ...lesson, seed: givenSeed ?? lesson.seed }, where);
   const { title, about, terms, takeaway, differences, reading } = lesson;
   const warnings = unknownPartWarnings(steps);

@@ -1,9 +1,11 @@
 // Subcommand registry, help and dispatch. To add a subcommand, add an entry to SUBCOMMANDS.
+
 import { LabError } from '../base/lab-error';
 import { didYouMean } from '../base/text/did-you-mean';
 import { PAGE_ARGUMENTS } from './page.mjs';
 import type { SubcommandMain } from './subcommand';
 import { rejectSwallowedOptions } from './swallowed-options.mjs';
+import { withProgress } from './terminal';
 
 interface Subcommand {
   readonly summary: string;
@@ -12,6 +14,8 @@ interface Subcommand {
   readonly options: Readonly<Record<string, string>>;
   /** The exit code for bad input and other errors. Default 1. */
   readonly errorExitCode?: number;
+  /** Whether it can work for long without output of its own. */
+  readonly needsProgress?: boolean;
   readonly load: () => Promise<{ readonly run: SubcommandMain }>;
 }
 
@@ -61,6 +65,7 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
       '--elle FILE': 'exports the client operations as transactions, for Elle',
       '--otlp FILE': 'exports the requests as OpenTelemetry spans',
     },
+    needsProgress: true,
     load: () => import('./lab'),
   },
   grade: {
@@ -109,6 +114,7 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
       '--encoding NAME': 'the encoding of a file that is neither UTF-8 nor UTF-16',
     },
     errorExitCode: 2,
+    needsProgress: true,
     load: () => import('./check-merge'),
   },
   debug: {
@@ -155,6 +161,7 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
       '--url ADDRESS': 'where the page is hosted, default http://localhost:4173/',
       '--gradescope ZIP': 'also writes a Gradescope autograder',
     },
+    needsProgress: true,
     load: () => import('./assign'),
   },
   class: {
@@ -190,7 +197,8 @@ export async function runSubcommand(name: string, args: readonly string[], as: s
   exitOnBrokenPipe();
   try {
     const { run } = await subcommand.load();
-    await run(args, { as, usage });
+    const work = () => run(args, { as, usage });
+    await (subcommand.needsProgress ? withProgress(work) : work());
   } catch (thrown) {
     if (isUsageError(thrown)) {
       const isMisspelt = thrown.code === 'ERR_PARSE_ARGS_UNKNOWN_OPTION';
