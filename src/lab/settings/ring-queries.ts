@@ -1,7 +1,7 @@
 // Derives the ring and preference lists from the settings and the ring changes.
 import type { NodeId } from '../../base/ids';
 import type { RingChange } from '../../protocol/ring/configuration';
-import type { Ring } from '../../protocol/ring/ring';
+import { type Ring, rangeShares } from '../../protocol/ring/ring';
 import { sharedRing } from '../../protocol/ring/shared-ring';
 import type { Settings } from '../../protocol/settings';
 
@@ -18,4 +18,12 @@ export function preferenceListOf(
 ): readonly NodeId[] {
   const ring = sharedRing(settings, changes);
   return ring.preference(ring.tokenOf(key), settings.n);
+}
+
+/** Returns each node's share of all replicas, from 0 to 1. Racks can make it differ widely from its share of the ring. */
+export function replicaShares(ring: Ring, n: number): ReadonlyMap<NodeId, number> {
+  const shares = new Map<NodeId, number>();
+  for (const [arc, share] of rangeShares(ring).entries())
+    for (const node of ring.homeReplicasOf(arc, n)) shares.set(node, (shares.get(node) ?? 0) + share / n);
+  return shares;
 }

@@ -1,8 +1,8 @@
-// The legend of the enlarged hash ring: each node's colour, its number of tokens and its share of the ring.
+// The enlarged hash ring's legend: each node's colour, its number of tokens and its shares of the ring and the replicas.
 import { useMemo } from 'react';
 import { groupBy } from '../../../../base/collections';
 import { countOf } from '../../../../base/text/count-of';
-import { ownedShares, ringOf } from '../../../../lab/settings/ring-queries';
+import { ownedShares, replicaShares, ringOf } from '../../../../lab/settings/ring-queries';
 import type { Settings } from '../../../../trace/events/event';
 import { Button } from '../../../components/button';
 import { useLab, useViewSelector } from '../../../context/lab-context';
@@ -21,14 +21,23 @@ const TERMS: Readonly<Record<Settings['placement'], { readonly unit: string; rea
   modulo: { unit: 'slot', about: 'The remainder of a key’s hash chooses its slot.' },
 };
 
+const RACKS = 'Replicas skip a rack that already has one, so neighbours in one rack get uneven shares.';
+
 export function RingShares() {
   const lab = useLab();
   const changes = useViewSelector(({ view }) => view.ring.changes);
   const { unit, about } = TERMS[lab.config.placement];
+  const hasRacks = lab.config.n > 1 && lab.config.nodes.some(({ rack }) => rack !== undefined);
   const owners = useMemo(() => {
     const ring = ringOf(lab.config, changes);
     const tokens = groupBy(ring.tokens, ({ node }) => node);
-    return [...ownedShares(ring)].map(([node, share]) => ({ node, share, count: tokens.get(node)?.length ?? 0 }));
+    const replicas = replicaShares(ring, lab.config.n);
+    return [...ownedShares(ring)].map(([node, share]) => ({
+      node,
+      share,
+      stored: replicas.get(node) ?? 0,
+      count: tokens.get(node)?.length ?? 0,
+    }));
   }, [lab, changes]);
 
   return (
@@ -39,18 +48,21 @@ export function RingShares() {
       className="max-h-[24%] shrink-0 items-center gap-4 overflow-auto px-3 pb-1 text-center text-xs -outline-offset-2 [@container(min-width:60rem)]:text-sm [@container(max-height:24rem)]:flex [@container(max-height:24rem)]:pb-0"
     >
       <ul className="flex shrink-0 flex-wrap justify-center gap-x-4">
-        {owners.map(({ node, share, count }) => (
+        {owners.map(({ node, share, stored, count }) => (
           <li key={node} className="flex items-center gap-1">
             <span
               className="size-3 rounded-sm forced-color-adjust-none"
               style={{ background: nodeColour(colourIndexOf(lab, node)) }}
             />
-            <b translate="no">{`${node}:`}</b> {`${countOf(count, unit)}, ${Math.round(100 * share)}%`}
+            <b translate="no">{`${node}:`}</b>{' '}
+            {`${countOf(count, unit)}, ${Math.round(100 * share)}% (${Math.round(100 * stored)}% of replicas)`}
           </li>
         ))}
       </ul>
       <p className="shrink-0 text-ink-2">
-        <span className="[@container(max-height:24rem)]:hidden">{about} </span>
+        <span className="[@container(max-height:24rem)]:hidden">
+          {about} {hasRacks && RACKS}{' '}
+        </span>
         <span data-controls="">
           <Button look="link" className="min-h-6" onClick={() => openDialog('placement')}>
             Compare placements…
