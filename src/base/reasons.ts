@@ -24,8 +24,13 @@ type Names = readonly string[];
 const fullDisksText = (nodes: Names): string =>
   nodes.length === 1 ? `the disk of ${nodes[0]} is full` : `the disks of ${nodes.join(', ')} are full`;
 
-const shortfallText = ({ dc, isHomeOnly, count, needed }: UnmetCondition, verb: string): string =>
-  `${count} of ${needed} required ${isHomeOnly ? 'home ' : ''}replicas${dc === null ? '' : ` in ${dc}`} ${verb}`;
+const SEEMED_UP = 'seemed up';
+
+function shortfallText({ dc, isHomeOnly, count, needed }: UnmetCondition, verb: string): string {
+  const [home, place] = [isHomeOnly ? 'home ' : '', dc === null ? '' : ` in ${dc}`];
+  if (verb !== SEEMED_UP) return `${count} of ${needed} required ${home}replicas${place} ${verb}`;
+  return `it needed ${needed} ${home}${needed === 1 ? 'replica' : 'replicas'}${place}, and ${count || 'none'} ${verb}`;
+}
 
 const unmetConditionText = (unmet: UnmetCondition, verb: string): string =>
   `${unmet.option.toUpperCase()}=${unmet.level}: ${shortfallText(unmet, verb)}`;
@@ -46,6 +51,11 @@ const advise = (clause: string, advice: string, separator = ': '): Wording => ({
 });
 
 const unavailable = (clause: string): Wording => ({ clause, text: `unavailable: ${clause}` });
+
+function seemedUpText(reached: Names): string {
+  if (reached.length === 0) return 'none';
+  return `only ${reached.length > 2 ? reached.length : reached.join(' and ')}`;
+}
 
 const tooFewReached = (needed: string, reached: Names): Wording =>
   unavailable(`needs ${needed}, reached ${reached.length}${reached.length > 0 ? ` (${reached.join(' ')})` : ''}`);
@@ -74,18 +84,18 @@ const TEXTS = {
   // Why a request failed. A text starts with "unavailable" or "conflict" exactly when its code does.
   unavailable: (needed: number, among: Names | null, reached: Names) => ({
     ...tooFewReached(among === null ? `${needed} healthy nodes` : `${needed} of ${among.join(' ')}`, reached),
-    clause: `${reached.length} of ${needed} required replicas ${reached.length === 1 ? 'is' : 'are'} believed to be up`,
+    clause: `it needed ${needed} ${needed === 1 ? 'replica' : 'replicas'}, and ${seemedUpText(reached)} seemed up`,
   }),
   'unavailable-majority': (needed: number, among: Names, reached: Names) => {
     const wording = tooFewReached(`${needed} of ${among.join(' ')}`, reached);
     // During a ring change, a node that responded may belong only to the other ring.
     const count = reached.filter((node) => among.includes(node)).length;
     return count < needed
-      ? { ...wording, clause: `it reached ${count} of the ${needed} replicas that a majority needs` }
+      ? { ...wording, clause: `it reached ${count} of the ${needed} replicas that its quorum needs` }
       : wording;
   },
   'unavailable-quorum': (unmet: readonly UnmetCondition[]) => ({
-    ...unmetConditions(unmet, 'believed to be up'),
+    ...unmetConditions(unmet, SEEMED_UP),
     text: unavailable(unmetConditions(unmet, 'reachable').text).text,
   }),
   'unavailable-primary': (primary: string) => {
@@ -149,7 +159,11 @@ const TEXTS = {
     advise(`${node} went down before it answered`, 'the write may have taken effect', '; '),
 
   // Details appended to the reason for a failed request.
-  'replicas-timed-out': (nodes: Names) => `${nodes.join(', ')} did not answer in time`,
+  // `pending` are those of `nodes` that still had time. They stay in that list, because it is part of the trace hash.
+  'replicas-timed-out': (nodes: Names, pending: Names = []) => {
+    const late = nodes.filter((node) => !pending.includes(node));
+    return late.length > 0 ? `${late.join(', ')} did not answer in time` : `${nodes.join(', ')} had not answered yet`;
+  },
   'replicas-overloaded': (nodes: Names) => `${nodes.join(', ')} ${nodes.length === 1 ? 'is' : 'are'} overloaded`,
   'replicas-disk-full': fullDisksText,
   'replicas-rebuilding': (nodes: Names) =>

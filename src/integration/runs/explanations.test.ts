@@ -41,7 +41,7 @@ it.each([
   ['late-attempt-lww-cause', ['was discarded', 'examined 11 acknowledged'], /examined 15 ack/],
   ['discarded-by-itself', ['“v1-4” took effect again'], /“(v1-\d+)” was discarded: “\1”/],
   ['rejected-but-stored', ['Unknown: put r1', 'is stored on n1, n2 and n3'], /Failed|could not reach/],
-  ['reachable', ['2 of 3 required replicas believed to be up'], /are reachable/],
+  ['reachable', ['it needed 3 replicas, and 2 seemed up'], /are reachable/],
   ['load-uses-removed-node', ['requests succeeded'], /no response/],
   ['replace-blocked', ['is delayed because n3 is down', 'n6 has taken its place'], /blocked/],
   [

@@ -62,12 +62,12 @@ const CASES: Cases = {
     says: [
       'PW=2: 1 of 2 required home replicas acknowledged',
       'Fallbacks do not count towards PW',
-      'home replicas believed to be up',
+      'home replicas, and 1 seemed up',
     ],
     never: /: P?W=2\./,
   },
   'dc-each-quorum': {
-    says: ['east already has its majority', 'ann’s put fails: 1 of 2 required replicas in west believed to be up.'],
+    says: ['east already has its majority', 'ann’s put fails: it needed 2 replicas in west, and 1 seemed up.'],
     never: /each_quorum/,
   },
   'one-way-cut': {

@@ -205,13 +205,13 @@ it('tells an unknown outcome from a rejection', async () => {
   expect(outcomes(await narrate(play))).toMatchInlineSnapshot(`
     [
       "The client’s put may or may not take effect: 1 of 2 required replicas acknowledged.",
-      "The client’s put fails: 1 of 2 required replicas is believed to be up.",
+      "The client’s put fails: it needed 2 replicas, and only n5 seemed up.",
     ]
   `);
   expect(outcomes(await narrate(play, { settings: { consistency: 'cp' } }))).toMatchInlineSnapshot(`
     [
-      "The client’s put fails: it reached 1 of the 2 replicas that a majority needs.",
-      "The client’s put fails: 1 of 2 required replicas is believed to be up.",
+      "The client’s put fails: it reached 1 of the 2 replicas that its quorum needs.",
+      "The client’s put fails: it needed 2 replicas, and only n5 seemed up.",
     ]
   `);
 });

@@ -132,10 +132,8 @@ export const replicaStates = (request: CoordinatedRequest): ReplicaState[] => [
  * True if the request has outlived its timeout, for example during a node pause. The key may have been deleted and
  * purged since (rule 28), so the coordinator must not send the request's data to replicas.
  */
-export const isPastTimeout = (
-  { now, settings }: { readonly now: LabTime; readonly settings: Settings },
-  { openedAt }: CoordinatedRequest,
-): boolean => now - openedAt > usFromMs(settings.requestTimeoutMs);
+export const isPastTimeout = ({ now, settings }: Timing, { openedAt }: CoordinatedRequest): boolean =>
+  now - openedAt > usFromMs(settings.requestTimeoutMs);
 
 /** True if the node stores the key as a replica, not as a hint. */
 export const storesAsReplica = (request: CoordinatedRequest, slot: ReplicaSlot): boolean =>
@@ -147,7 +145,7 @@ function roleOf(request: CoordinatedRequest, slot: ReplicaSlot): ReplicaState['r
 }
 
 /** Explains why the request cannot reach its quorum, naming the replicas involved. */
-export function quorumFailureReason(request: CoordinatedRequest): Reason {
+export function quorumFailureReason(core: Timing, request: CoordinatedRequest): Reason {
   const { op, phase, needed, conditions, slots, outdatedBy, onWrittenBack } = request;
   const isRead = op === 'get' || phase === 'learn' || onWrittenBack !== undefined;
   if (outdatedBy !== undefined) return reasonFor('ring-changed', outdatedBy, !isRead);
@@ -158,7 +156,7 @@ export function quorumFailureReason(request: CoordinatedRequest): Reason {
   const overloaded = rejected.filter(isOverloaded);
   const others = rejected.filter((slot) => !full.includes(slot) && !isOverloaded(slot));
   const unmet = conditions && reasonFor('request-quorum-not-met', isRead, unmetConditions(conditions, acknowledged));
-  const timedOut = notesAboutReplicas('replicas-timed-out', unresponsiveSlots(request));
+  const timedOut = timeoutNotes(core, request);
   if (isRead && op !== 'get') {
     const reason = unmet ?? reasonFor('unavailable-majority', needed, request.preference, got);
     return withNotes(
@@ -180,12 +178,21 @@ export function quorumFailureReason(request: CoordinatedRequest): Reason {
   );
 }
 
+type Timing = { readonly now: LabTime; readonly settings: Settings };
 type Replicas = readonly { readonly node: NodeId }[];
 
 const nodeIdsOf = (replicas: Replicas): NodeId[] => replicas.map(({ node }) => node);
 
 const notesAboutReplicas = (code: Extract<ReasonCode, `replicas-${string}`>, replicas: Replicas): Reason[] =>
   replicas.length === 0 ? [] : [reasonFor(code, nodeIdsOf(replicas))];
+
+function timeoutNotes(core: Timing, request: CoordinatedRequest): Reason[] {
+  const silent = unresponsiveSlots(request);
+  const timeoutUs = usFromMs(core.settings.replicaTimeoutMs);
+  const pending = silent.filter((slot) => isWaiting(slot) && core.now - slot.since < timeoutUs);
+  if (pending.length === 0 || isPastTimeout(core, request)) return notesAboutReplicas('replicas-timed-out', silent);
+  return [reasonFor('replicas-timed-out', nodeIdsOf(silent), nodeIdsOf(pending))];
+}
 
 // Returns the replicas to report as timed out. Replicas that are still waiting count too, except with a per-request
 // quorum or an overloaded replica: such a request can fail before they have had time to respond.

@@ -310,7 +310,7 @@ export function respondToRequest(core: Core, request: CoordinatedRequest, outcom
 
   request.answered = true;
   request.outcome = outcome;
-  request.reason = reason ?? (outcome === 'ok' ? undefined : quorumFailureReason(request));
+  request.reason = reason ?? (outcome === 'ok' ? undefined : quorumFailureReason(core, request));
   request.merged = mergeForResponse(core, request);
   if (request.origin === undefined && !isMetricsOnly(request.request)) {
     const { merged, context, result } = request;
