@@ -3,6 +3,7 @@ import type { LabTime, RequestId } from '../../base/ids';
 import type { LoggedCommand } from '../../cluster/conductor/commands/command';
 import type { ValueSummary } from '../../trace/events/event';
 import { keyStateOf, replicaStatus } from '../../trace/facts/replicas';
+import { OUTCOME_WORDS } from '../../trace/text/outcome-words';
 import { countText, timeSpanText } from '../../trace/text/units';
 import { valueLabel } from '../../trace/text/value-label';
 import { kindOfMark } from '../../trace/traffic/outcomes';
@@ -85,7 +86,7 @@ function responseCell(response: RequestView, mark: TrafficMark | undefined, view
   const label = `${client === undefined ? op : `${client} ${op}s`} ${key}${written}${via === 'lab' ? '' : ` via ${via}`}`;
   const cell = { label, place: { at: answeredAt, request, key } };
   if (outcome !== 'ok') {
-    const text = outcome === 'unknown' ? 'outcome unknown' : 'rejected';
+    const text = outcome === 'unknown' ? OUTCOME_WORDS.unknown.label : 'rejected';
     return { ...cell, kind: 'failed', text, detail: response.reason, signature: outcome };
   }
 

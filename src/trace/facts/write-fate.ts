@@ -213,11 +213,12 @@ export class KeyFates {
     return others.length === 0 ? { kind: 'current', undoes } : { kind: 'sibling', others, isLosing: false, undoes };
   }
 
-  deleteUndoneBy(version: VersionNode): VersionNode | undefined {
+  deleteUndoneBy(version: VersionNode, isEligible = (_deletion: VersionNode) => true): VersionNode | undefined {
     if (version.value === undefined) return undefined;
     return this.versions.findLast(
       (other) =>
         other.value === undefined &&
+        isEligible(other) &&
         (other.acknowledged ?? other.purge) !== undefined &&
         (this.succeeds(other, version) || (other.mintedAt > version.mintedAt && this.outranks(other, version))) &&
         !this.isOnItsWay(other),

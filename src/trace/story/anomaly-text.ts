@@ -5,12 +5,12 @@ import type { RequestId } from '../../base/ids';
 import { versionId } from '../events/causality';
 import { siblingValues } from '../events/response-values';
 import { missedVersionOf } from '../facts/stale-reads';
-import { fateOfWrite, isLoss } from '../facts/write-fate';
-import type { FactView, RequestRecord, RequestView } from '../views/views';
+import { fateOfWrite, isLoss, KeyFates } from '../facts/write-fate';
+import type { FactView, RequestRecord, RequestView, VersionNode } from '../views/views';
 import { byName, fateText, type Namer } from './fate-text';
 
 export interface Anomaly {
-  readonly kind: 'stale' | 'lost' | 'siblings' | 'undeleted';
+  readonly kind: 'stale' | 'backward' | 'resurrected' | 'lost' | 'siblings' | 'undeleted';
   /** Short label shown in place of the outcome, e.g. `stale`. */
   readonly label: string;
   readonly explanation: string;
@@ -20,6 +20,14 @@ export interface Anomaly {
 export function anomalyOf(request: RequestView, view: FactView, name: Namer = byName): Anomaly | undefined {
   if (request.outcome !== 'ok') return undefined;
 
+  const deleted = request.op === 'get' ? deletedValueOf(request, view) : undefined;
+  if (deleted !== undefined)
+    return {
+      kind: 'resurrected',
+      label: 'resurrected',
+      explanation: `The read returned ${name(deleted)}, which had been deleted`,
+    };
+
   if (request.missed !== undefined) {
     const missed = missedVersionOf(view, request);
     const explanation = `The read missed ${missed ? name(missed) : 'a write'}, which had been acknowledged`;
@@ -27,6 +35,13 @@ export function anomalyOf(request: RequestView, view: FactView, name: Namer = by
       ? { kind: 'lost', label: 'misses a lost write', explanation }
       : { kind: 'stale', label: 'stale', explanation };
   }
+  if (request.wentBack !== undefined) {
+    const id = versionId(request.wentBack.dot);
+    const seen = view.versions.get(request.key)?.versions.get(id);
+    const explanation = `An earlier read had already returned ${seen ? name(seen) : id}, so the reads are not linearizable`;
+    return { kind: 'backward', label: 'goes backwards', explanation };
+  }
+
   const fate = request.op === 'get' ? undefined : fateOfWrite(view, request.key, request.request);
   if (isLoss(fate)) {
     const isLww = fate.kind === 'discarded' && view.cluster.settings?.conflicts === 'last-write-wins';
@@ -49,6 +64,18 @@ export function anomalyOf(request: RequestView, view: FactView, name: Namer = by
       ? 'The put was sent without a context, so it did not replace the existing versions'
       : CONCURRENT_WRITE;
   return { kind: 'siblings', label: `now ${values} siblings`, explanation };
+}
+
+/** Returns a value that a read returned although the tombstone of its delete had been purged by then. */
+function deletedValueOf({ key, siblings = [], startedAt }: RequestView, view: FactView): VersionNode | undefined {
+  const versions = view.versions.get(key)?.versions;
+  const isPurged = (version: VersionNode | undefined) => version?.purge !== undefined && version.purge.at < startedAt;
+  if (versions === undefined || ![...versions.values()].some(isPurged)) return undefined;
+
+  const fates = new KeyFates(view, key);
+  return siblings
+    .flatMap(({ dot }) => versions.get(versionId(dot)) ?? [])
+    .find((version) => fates.deleteUndoneBy(version, isPurged));
 }
 
 /** Returns the request that wrote each version of a response. All attempts of a request count as its first. */

@@ -1,6 +1,7 @@
 // Words a key moment from the statements of its steps. It says nothing that those statements do not.
 import type { NodeId } from '../../base/ids';
 import { countText } from '../text/units';
+import { falseSiblingTexts } from './statements/request-statements';
 import { type Statement, type StatementOfKind, wordingsOf } from './statements/statement';
 import { quorumText, versionsText } from './statements/terms';
 import { agree, clientText, firstThatFits, nodesText } from './statements/wording';
@@ -72,6 +73,8 @@ function sentTexts(parts: Parts, { isNewKey }: Telling): readonly string[] {
 
 /** Says what the client had seen, and so what its `write` replaces. */
 export function replacementTexts(step: StatementOfKind<'write-replaces'>, write: string): readonly string[] {
+  if (step.areKept) return falseSiblingTexts(step, write);
+
   const { replaced, concurrent } = step;
   const client = clientText(step.client);
   const them = ({ length }: readonly unknown[]) => ['it', 'both'][length - 1] ?? 'them all';

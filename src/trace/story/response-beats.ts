@@ -225,7 +225,7 @@ export function explainReplacement(
   facts: ClusterFacts,
 ): StatementOfKind<'write-replaces'> | undefined {
   const { key, context } = minted;
-  const { consistency, conflicts } = facts.settings ?? {};
+  const { consistency, conflicts, versioning } = facts.settings ?? {};
   if (client === undefined || !facts.isFullyTraced) return undefined;
   if (consistency !== 'ap' || conflicts === 'last-write-wins') return undefined;
 
@@ -254,7 +254,21 @@ export function explainReplacement(
   const [replaced, concurrent] = [facts.names(key, seen), facts.names(key, unseen)];
   const isOwn = replaced.every(({ id }) => id === (previous.minted && versionId(previous.minted)));
   const value = facts.labelled(key, minted);
-  return { kind: 'write-replaces', client, value, replaced, concurrent, seenIn: previous.op, isOwn, isOutdated };
+
+  const stored = facts.stored(minted.node, key)?.map(({ dot }) => versionId(dot)) ?? [];
+  const areKept =
+    versioning === 'plain' && minted.replaced.length === 0 && seen.every(({ dot }) => stored.includes(versionId(dot)));
+  return {
+    kind: 'write-replaces',
+    client,
+    value,
+    replaced,
+    concurrent,
+    seenIn: previous.op,
+    isOwn,
+    isOutdated,
+    areKept,
+  };
 }
 
 function describeWrite(request: StoryRequest, response: Response, facts: ClusterFacts): [Sentence, ...Sentence[]] {

@@ -3,6 +3,7 @@
 import type { RequestEvent } from '../../protocol/coordinator/request-events';
 import type { ServiceEvent } from '../../protocol/service/service-state';
 import type { EventOf, Operation, Outcome, Target } from '../events/event';
+import { OUTCOME_WORDS } from './outcome-words';
 import { clockText, type Descriptions, quorumOptionsText, siblingsText, valueText } from './shared-text';
 import { labTimeText, percentText, timeSpanText } from './units';
 
@@ -92,6 +93,6 @@ const mergedText = (merged: EventOf<'RequestAnswered'>['merged']): string =>
 
 function outcomeText(op: Operation, outcome: Outcome): string {
   if (outcome === 'ok') return 'succeeded';
-  if (outcome === 'unknown') return 'has an unknown outcome: it may have taken effect';
+  if (outcome === 'unknown') return `${OUTCOME_WORDS.unknown.verb}: it may have taken effect`;
   return op === 'get' ? 'failed' : 'failed, nothing was stored';
 }

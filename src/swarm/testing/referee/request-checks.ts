@@ -83,7 +83,7 @@ export const REQUEST_CHECKS: Checks<StatementOf<typeof REQUEST_WORDINGS>> = {
     waitsThatLong: m.eventsOf(node, 'RequestQueued').some((queued) => queued.waitUs === waitUs),
   }),
 
-  'write-replaces': ({ client, value, replaced, concurrent, seenIn, isOwn, isOutdated }, m) => {
+  'write-replaces': ({ client, value, replaced, concurrent, seenIn, isOwn, isOutdated, areKept }, m) => {
     const { created, attempt } = m.version(value) ?? {};
     const earlier = m.operations.filter(
       ({ op, key, endedAt, attempts }) =>
@@ -93,7 +93,10 @@ export const REQUEST_CHECKS: Checks<StatementOf<typeof REQUEST_WORDINGS>> = {
         attempts.some(({ received }) => received?.client === client),
     );
     const areAmong = (ids: readonly unknown[]) => replaced.every(({ id }) => ids.includes(id));
+    const keepsAll = m.settings.versioning === 'plain' && created?.replaced.length === 0;
+    const states = created ? m.with({ at: created.at }).replica(created.node as NodeId) : [];
     return {
+      saysWhetherTheyStay: states.some((set) => areKept === (keepsAll && areAmong(idsIn(set)))),
       isTheRequestsVersion: attempt === m.attempt && attempt?.received?.client === client,
       replacesThem: replaced.every((old) => {
         const dot = m.version(old)?.created.dot;

@@ -149,6 +149,11 @@ export function labelClaims({ is, label }: { is: Anomaly['kind']; label: string 
     return { succeededAtItsCoordinator: m.ownEvents('RequestAnswered').some(({ outcome }) => outcome === 'ok') };
   const labels = {
     stale: op === 'get' && isStale(then) && 'stale',
+    backward: op === 'get' && then.versions.some((version) => goesBackwards(then, version)) && 'goes backwards',
+    resurrected:
+      op === 'get' &&
+      idsIn(response).some((id) => resurrectionClaims({ id, digest: undefined, text: id }, 'lost', then).wasDeleted) &&
+      'resurrected',
     lost:
       op === 'get'
         ? missesGoneWrite() && 'misses a lost write'

@@ -124,9 +124,21 @@ export const REQUEST_WORDINGS = {
   'message-lost': messageLostText,
 };
 
+export function falseSiblingTexts(
+  { client, replaced }: { client: string; replaced: readonly Named[] },
+  write: string,
+): readonly string[] {
+  const stay = `with plain clocks ${agree(replaced, 'it stays', 'they stay')}`;
+  return [
+    `${clientText(client)} has seen ${versionsText(replaced)}, but ${stay} beside ${write}.`,
+    `${clientText(client)} has seen the old ${agree(replaced, 'value', 'values')}, but ${stay}.`,
+  ];
+}
+
 /**
  * `seenIn` is the client's last request for the key, whose response had the versions. `isOwn`: it wrote the only one.
  * `concurrent` are the key's other current values. `isOutdated`: their writes have already replaced those versions.
+ * `areKept`: the coordinator keeps them anyway, because they share a plain clock with a version that the client missed.
  */
 function writeReplacesText(write: {
   client: string;
@@ -136,7 +148,10 @@ function writeReplacesText(write: {
   seenIn: Operation;
   isOwn: boolean;
   isOutdated: boolean;
+  areKept: boolean;
 }): Wording {
+  if (write.areKept) return falseSiblingTexts(write, writeText(write.value));
+
   const { value, replaced, concurrent, seenIn, isOwn } = write;
   const client = clientText(write.client);
   const seen = (what: string) => {

@@ -1,6 +1,7 @@
 // Statements about generated traffic: the counts of a period, and the first example of each anomaly.
 import type { NodeId } from '../../../base/ids';
 import type { EventOf, LoadPlan, Operation } from '../../events/event';
+import { OUTCOME_WORDS } from '../../text/outcome-words';
 import { countText, timeSpanText } from '../../text/units';
 import { offeredIn } from '../../traffic/outcomes';
 import type { TrafficPeriod } from '../../views/views';
@@ -45,7 +46,7 @@ export const TRAFFIC_WORDINGS = {
   'traffic-bottleneck': (bottleneck: Bottleneck) => overloadText(bottleneck),
 
   'traffic-failed': (example: Example & { isUnknown: boolean; isLastRejected: boolean; end: AttemptEnd }) => {
-    const ends = `${exampleText(example)} ${example.isUnknown ? 'has an unknown outcome' : 'fails'}`;
+    const ends = `${exampleText(example)} ${OUTCOME_WORDS[example.isUnknown ? 'unknown' : 'failed'].verb}`;
     const last = example.isLastRejected ? ' from an earlier attempt. The last one fails' : '';
     return [`${ends}${last}: ${endText(example.end)}.`, `${ends}.`];
   },

@@ -8,6 +8,7 @@ import { SessionOpening } from '../../../trace/facts/session-opening';
 import type { Downtime } from '../../../trace/log/fault-history';
 import type { Held, StoryEvent } from '../../../trace/log/story-events';
 import { MESSAGE_NAMES } from '../../../trace/text/message-names';
+import { OUTCOME_WORDS } from '../../../trace/text/outcome-words';
 import type { FactView, RequestView } from '../../../trace/views/views';
 import { durationText } from '../../format/numbers';
 import { quorumName, verdictOf } from '../../selectors/request-summary';
@@ -476,7 +477,7 @@ function responseLabel(request: RequestView, at: number, labels: ValueLabels): L
   const { op, key, outcome, missed, startedAt } = request;
   const took = durationText((at - startedAt) / 1000);
   if (outcome === 'failed') return { text: `${verdictOf(request).text} · ${took}`, tone: 'bad' };
-  if (outcome !== 'ok') return { text: `outcome unknown · ${took}`, tone: 'warn' };
+  if (outcome !== 'ok') return { text: `${OUTCOME_WORDS.unknown.label} · ${took}`, tone: 'warn' };
   if (op !== 'get') return { text: `ok · ${took}`, tone: 'ok' };
   const values = returnedVersions(request);
   const miss = request.missesLostWrite ? 'misses a lost write: ' : 'stale: ';

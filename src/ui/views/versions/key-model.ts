@@ -106,10 +106,7 @@ function staleReadOf(request: RequestView, view: ClusterView): StaleRead | undef
   if (dot === undefined) return undefined;
 
   const id = versionId(dot);
-  const label = view.versions.get(request.key)?.versions.get(id)?.label ?? id;
-  const explanation =
-    anomalyOf(request, view, byLabel)?.explanation ??
-    `An earlier read had already returned ${label}, so the reads are not linearizable`;
+  const explanation = anomalyOf(request, view, byLabel)?.explanation ?? '';
   return {
     request,
     returned: request.siblings?.map((sibling) => versionId(sibling.dot)) ?? [],

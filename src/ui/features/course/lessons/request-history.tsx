@@ -149,10 +149,10 @@ export function requestValueText({ op, value, outcome, siblings = [], merged }: 
  * if the newer write was never acknowledged.
  */
 function outcomeLabel(request: RequestView, all: readonly RequestView[], view: ClusterView): Verdict {
-  const anomaly = anomalyOf(request, view)?.label;
+  const anomaly = anomalyOf(request, view);
   const missed = all.find(({ request: id }) => id === request.missed?.request);
   if (missed?.op === 'put') return { text: `stale: missed ${valuePreviewText(missed.value)}`, tone: 'warn' };
-  if (anomaly !== undefined) return { text: anomaly, tone: 'warn' };
+  if (anomaly !== undefined && anomaly.kind !== 'backward') return { text: anomaly.label, tone: 'warn' };
   if (request.outcome === 'failed' && request.needed > request.answered && request.quorum !== undefined)
     return { text: `${verdictOf(request).text} · ${quorumName(request)}=${request.needed} not reached`, tone: 'bad' };
   if (request.op !== 'get' || request.outcome !== 'ok' || request.siblings?.length === 0) return verdictOf(request);

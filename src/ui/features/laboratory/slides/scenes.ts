@@ -127,7 +127,7 @@ function outcomeOf(statements: readonly Statement[]): { text: string; statement:
   const hasFailed = statements.some(({ kind }) => kind === 'request-failed' || kind === 'request-unknown');
   if (write !== undefined && !hasFailed && write.concurrent.length > 0)
     return { text: 'a concurrent write', statement: write };
-  if (write !== undefined && !hasFailed && write.replaced.length > 1)
+  if (write !== undefined && !hasFailed && !write.areKept && write.replaced.length > 1)
     return { text: 'it replaces the siblings', statement: write };
 
   for (const [kind, text] of [...OUTCOMES, ...ORDINARY_OUTCOMES]) {
