@@ -31,9 +31,10 @@ test('Why? shows each replica of a stale read, goes to its events, and gives way
   await page.locator('[data-stage=ring] [data-ring-client=laptop]').getByRole('button', WHY).click();
   await expect(answer(page).getByRole('heading', { level: 2 })).toContainText('The get returned no value, and missed');
   await expect(answer(page).locator('[data-experiments=finished] dd')).toHaveText([
-    /the crash of n1 and the disk wipe on n2/,
-    /W=3.*Watch.*as long as at most 1 disk is lost/,
-    /does not succeed/,
+    /n2 lost.*disk wipe.*the crash of n1/,
+    /Repair n2.*Watch/,
+    /takes time/,
+    /R=3/,
   ]);
   const quorums = answer(page).getByRole('table', { name: 'Quorums' });
   await expect(quorums).toBeInViewport({ ratio: 1 });
@@ -45,10 +46,12 @@ test('Why? shows each replica of a stale read, goes to its events, and gives way
     .filter((word) => /\w/.test(word));
   expect(words.length).toBeLessThanOrEqual(100);
 
-  await answer(page).getByRole('button', { name: 'Exceptions' }).click();
+  await answer(page).getByText('Other changes').click();
+  await answer(page).getByRole('button', { name: 'Exceptions' }).first().click();
   await expect(page.getByRole('dialog')).toContainText(/^Rule 21: reads.*unless a disk is lost/);
   await page.keyboard.press('Escape');
 
+  await answer(page).getByText('Other changes').click();
   await answer(page).getByText('Replica histories').click();
   await expect(answer(page).locator('[aria-label=Replicas] > li')).toHaveText([
     /^n1.*Missed.*\(down\).*no value/,
@@ -79,7 +82,7 @@ test('Why? shows each replica of a stale read, goes to its events, and gives way
   await expect(answer(page)).toBeHidden();
 });
 
-test('Watch plays the request of any experiment from its start, in place of the last one', async ({ page }) => {
+test('Watch plays any experiment from its first difference, in place of the last one', async ({ page }) => {
   await openQuiet(page, { ...NO_REPAIR, w: 3 });
   await inPage(page, async (lab) => {
     await lab.kill('n1');
@@ -89,13 +92,13 @@ test('Watch plays the request of any experiment from its start, in place of the 
   await operations(page).last().getByRole('button', WHY).click();
 
   // More than the number of runs that can be open at once.
-  for (const change of ['W=2', 'no crash of n1', 'W=2', 'no crash of n1', 'anti-entropy on']) {
-    if (change !== 'W=2') await answer(page).getByText('Other changes').click();
+  for (const change of ['restart n1', 'no crash of n1', 'W=2', 'no crash of n1', 'anti-entropy on']) {
+    if (change !== 'restart n1') await answer(page).getByText('Other changes').click();
     await answer(page)
       .getByRole('button', { name: `Watch: ${change}` })
       .click();
     await expect(page.getByLabel('Name of this run')).toHaveValue(`Experiment: ${change}`);
-    await expect(page.locator('[data-caption]')).toContainText(/phone.*window/);
+    await expect(page.locator('[data-caption]')).toContainText(change === 'restart n1' ? /n1/ : /phone.*window/);
     if (change === 'no crash of n1') await expect(page.locator('[data-caption]')).toContainText('succe');
     await page.getByRole('button', { name: 'Back to the answer' }).click();
   }
@@ -115,7 +118,7 @@ test('a merge that brings back a removed item leads to the debugger', async ({ p
   await operations(page).last().getByRole('button').first().click();
   await operations(page).last().getByRole('button', WHY).click();
 
-  await expect(answer(page)).toContainText(/the removed “pen” is back.*The built-in merge/);
+  await expect(answer(page)).toContainText(/the removed “pen” is back.*the built-in merge/);
   await answer(page).getByRole('button', { name: 'Debug this conflict' }).click();
   await expect(page.getByText('These are the siblings of "cart" on the cluster.')).toBeVisible();
 });

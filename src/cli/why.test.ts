@@ -36,8 +36,8 @@ test.each([
     'r3',
     [
       'n2 counted as a fallback',
-      'Cause: The crash of n3.',
-      /returns “new”\):\n . R=2.\n.*Not enough in general: PR . PW ≤ N.*\n.*Usual price: reads wait/,
+      'by the crash of n3.',
+      /returns “new”\):\n . R=2.\n.*Not enough in general: fallbacks can count.*\n.*Usual price: reads wait/,
       /returns “old”, and the missing write was never.*\n . strict quorum.*\n.*overlap.*\n.*“new” does not succeed/,
       'linearizable (cp), with R≥2',
       /No difference.*anti-entropy every 2.5 s/,
@@ -49,7 +49,7 @@ test.each([
     [
       'R + W > N (3 + 1 > 3) did not help',
       'the addition of n6 and the partition',
-      /Remedy: W=2.*\nPrice: The put of “oak” does not succeed/,
+      /Remedy: Let each ring change.*\nPrice: The put of “oak” does not succeed/,
       /No difference.*hinted handoff.*anti-entropy/,
       'Joined the ring at 5.609 s. Missed “oak” at 12.002 s (n3 used an outdated ring)',
     ],
@@ -59,19 +59,19 @@ test.each([
     'r2',
     [
       'Only N=3 of the 18 nodes',
-      'Several together: the crash of n4 and the crash of n8.',
-      'W=1. In the replay, the put succeeds',
-      '(the put succeeds):\n | sloppy quorum',
+      'by the crashes of n4 and n8.',
+      'Restart n4 and n8. In the replay, the put succeeds',
+      /prevents it \(the put succeeds.*W=1.*sloppy quorum/s,
       /No difference alone: .*(no crash of n[1257]; ){4}/,
     ],
   ],
-  ['race', 'r4', ['depends on message delays', 'Remedy: R=5', /only with some message delays: R=4/]],
+  ['race', 'r4', ['depends on message delays', 'Remedy: Retry the write', /only with some message delays: R=4/]],
   [
     'dead-link-called-reachable',
     'r1',
     [
       'loses every message. Running when skipped, but no heartbeat had arrived for 5 s',
-      'Cause: The link fault between n1 and n2.',
+      'by the link fault between n1 and n2.',
     ],
   ],
   ['ended-link-fault-omitted', 'r1', ['lost every message from 0.000 s to 9.000 s. Marked down']],
@@ -96,7 +96,7 @@ test.each([
       'write back with the read’s context',
       /put r2 .*without a context/,
       '1 earlier write is not listed',
-      /last-write-wins.*\n.*the acknowledged “oak”, “elm” and “ash” are dropped/,
+      /no better.*last-write-wins/s,
     ],
   ],
   ['delete-leaves-value', 'r3', ['The delete succeeded, but “elm” survives.', /No difference.*merge on read/]],
@@ -115,11 +115,7 @@ test.each([
     '--why r1',
     /PW counts only[\s\S]*n4 n5 \| not asked \| Down since 0.000 s. Marked down by n3/,
   ],
-  [
-    'pw-blamed-on-reachability',
-    '--check',
-    /Failed: put r1 of shelf:4: PW=2: 1 of 2 required home replicas[\s\S]*--why r1/,
-  ],
+  ['pw-blamed-on-reachability', '--check', /Failed: put r1 of shelf:4: PW=2: it needed 2 home replicas[\s\S]*--why r1/],
   ['corruption-not-named-as-cause', '--why r9', /n2 .*A bit flipped on disk.*block failed its checksum/],
   ['corruption-called-no-fault', '--story', /With n2 on a damaged disk, 9 of 91 reads were stale/],
   ['dead-owner-after-join', '--check', /Waiting: n3 is down but is still a home replica/],
@@ -145,7 +141,7 @@ test.each([
   ['cp-write-back', '--story', /n1 writes the newest version back to itself and n2, and responds once a quorum/],
   ['replaces-wrong-value', '--story', /desk wrote “elm” itself, so “ash” replaces it/],
   ['handoff-untold', '--story', /n3 hands shelf:2 to .*n6, n1 and n2.* and then deletes its copy/],
-  ['failed-write-omits-n', '--why r1 --json', /"settings": "Only N=2.*Changes that helped: no crash of n1; W=1/],
+  ['failed-write-omits-n', '--why r1 --json', /"settings": "Only N=2.*Changes that helped: no crash of n1; .*W=1/],
   ['cut-links-unnamed', '--story', /The links n1–n3, n3–n4 and n3–n5 are cut/],
   ['flip-without-table', '--story', /n2 has no SSTable, so no bit was flipped/],
   ['one-loss-many-checks', '--why r3', /“elm” was discarded[\s\S]*n2’s clock was 20 s ahead[\s\S]*last-write-wins/],
@@ -170,7 +166,7 @@ test.each([
   ['local-quorums', 'r3', /only replicas in east, .* only replicas in west[\s\S]*healed[\s\S]*W=local_quorum/],
   ['failed-write-wins', 'r3', /n3 .*Discarded “1, 2”[\s\S]*not succeed .*PW=2: 1 of 2 required home replicas/],
   ['hot-key', 'r2', /queued behind other requests[\s\S]*60 operations per second on the one key hot:1/],
-  ['slow-disks', 'r2', /A disk access takes up to 4000 ms[\s\S]*succeeds\):\n . sloppy quorum/],
+  ['slow-disks', 'r2', /A disk access takes up to 4000 ms[\s\S]*succeeds\):[\s\S]*\n . sloppy quorum/],
   ['rebuilt-from-stale', 'r3', /Disk wiped[\s\S]*Has the only copy/],
   ['stale-replacements', 'r3', /n6 .*“old” from n1 in a range transfer.*in place of n2[\s\S]*Replaced by n6/],
   ['hint-outlives-purge', 'r4', /n4 had kept “row” as a hint[\s\S]*n4 .*Down since 0.133 s. Restarted at 6/],
@@ -186,11 +182,11 @@ test.each([
 test.each([
   ['quorum-without-overlap', 'r2', 'prevents it.*W=3.*What helped.* W=2.\\n . Not enough in general: R . W ≤ N'],
   ['regions-without-overlap', 'r2', 'prevents it.*W=each_quorum.*What helped.*W=quorum.\\n'],
-  ['repair-slower-than-grace', 'r3', 'Remedy: Purges wait.*What helped[^\\n]*\\n . anti-entropy on'],
+  ['repair-slower-than-grace', 'r3', 'Remedy: Purge tombstones only.*What helped.*\\n . anti-entropy on'],
   ['cp-is-not-compare-and-set', 'r3', 'What helped[^\\n]*\\n . linearizable'],
-  ['price-discarded', 'r2', '^(?!.*is (discarded|dropped)).*Sloppy quorum.*reads can be stale'],
+  ['price-discarded', 'r2', '^(?!.*is (discarded|dropped)).*sloppy quorum.*reads can be stale'],
   ['price-overwritten', 'r2', '^(?!.*(Price in this run|is dropped)).*inearizable'],
-  ['price-after-ten-seconds', 'r2', 'Remedy: R=2.*Price: A later get does not succeed'],
+  ['price-after-ten-seconds', 'r2', 'Remedy: Use majorities.*Price: A later get does not succeed'],
   ['told-to-read-first', 'r5', '^(?!.*read first).*a read that had found no value'],
   ['healed-after-cut', 'r2', 'healed at 0.107 s. Cut off from n1 since 0.107 s'],
   [
@@ -204,24 +200,24 @@ test.each([
   [
     'merge-restores-removed-item',
     'r5',
-    'removed “oak” is back.*function “merge”.*Remedy: The built-in merge.*no better.*last-write-wins',
+    'removed “oak” is back.*function “merge”.*Remedy: Use a merge.*the built-in merge.*no better.*last-write-wins',
   ],
   [
     'undone-delete-unexplained',
     'r2',
-    'later undone: “oak” is back.*Remedy: Purges wait.*n3 was down during the delete',
+    'later undone: “oak” is back.*Remedy: Purge tombstones only.*n3 was down during the delete',
   ],
-  ['cut-blamed-for-siblings', 'r5', '^(?!.*had been cut off).*No fault is needed'],
-  ['region-outage-split-up', 'r1', '^(?!.*no crash).*Cause: The outage of west'],
+  ['cut-blamed-for-siblings', 'r5', '^(?!.*had been cut off).*without any fault'],
+  ['region-outage-split-up', 'r1', '^(?!.*no crash).*by the outage of west'],
   ['named-context', 'r5', 'No difference alone: no partition'],
 ])('--check --why is right about %s', { tags: 'long' }, async (name, request, expected) => {
   expect(await outputOf(name, '--check', '--why', request)).toMatch(new RegExp(expected, 's'));
 });
 
 test.each([
-  ['lecture-run', 'r6', /^(?!.*budget).*Remedy: Strict quorum/s],
+  ['lecture-run', 'r6', /^(?!.*budget).*Remedy: Use quorums of home replicas/s],
   ['lecture-run', 'r9', /^(?!.*budget).*Remedy: Read the siblings.*merge on read/s],
-  ['idle-100-minutes', 'r3', /^(?!.*budget).*Remedy: R=2.*anti-entropy on, every 2.5 s.\n/s],
+  ['idle-100-minutes', 'r3', /^(?!.*budget).*Remedy: Use majorities.*anti-entropy on, every 2.5 s.\n/s],
 ])('--why tries every change for %s, %s', { tags: 'nightly', timeout: 120_000 }, async (name, request, expected) => {
   expect(await outputOf(name, '--why', request)).toMatch(expected);
 });

@@ -8,6 +8,7 @@ import {
   priceLabelOf,
   reasonText,
 } from '../analysis/remedies/findings';
+import { firstScreen } from '../analysis/remedies/first-screen';
 import { questionOf } from '../analysis/remedies/question';
 import type { Reason } from '../analysis/remedies/rules';
 import type { RequestId } from '../base/ids';
@@ -53,9 +54,10 @@ async function withExperiments(lab: ObservableLab, answer: Answer, isScript: boo
   const question = await questionOf(lab, answer);
   if (typeof question !== 'object' || answer.request === undefined) {
     const notes = typeof question === 'string' ? [question] : [];
+    const text = answerText(answer);
     return {
-      text: answerLines(answer, notes).join('\n'),
-      json: { ...answerText(answer), experiments: { notes, lines: [], others: [] } },
+      text: answerLines(answer, text.gist ? [`Cause: ${text.gist}`, ...notes] : notes).join('\n'),
+      json: { ...text, experiments: { notes, lines: [], others: [] } },
     };
   }
 
@@ -64,7 +66,6 @@ async function withExperiments(lab: ObservableLab, answer: Answer, isScript: boo
   );
   showProgress('');
 
-  const { cause, remedy, replayed = '', rule, price, groups, notes } = findingsText(findings, answer.request);
   const helped = ['cause', 'prevents', 'helped'].flatMap((verdict) =>
     findings.experiments.filter((each) => each.verdict === verdict),
   );
@@ -72,11 +73,16 @@ async function withExperiments(lab: ObservableLab, answer: Answer, isScript: boo
     answer,
     helped.map(({ change }) => change),
   );
+  const full = findingsText(findings, answer);
+  const { faults, remedy, replayed = '', rule, note, alternative, price, groups, notes } = firstScreen(full, text);
+  const cause = `${text.gist} ${faults}`.trim();
   const summary = [
-    `Cause: ${cause} ${text.gist}`.trim(),
+    `Cause: ${cause}`,
     `Remedy: ${remedy} ${replayed}`.trim(),
     rule?.reason ? `  ${ruleText(rule)}` : [],
+    note ? `  ${note}` : [],
     price ? `Price: ${price}` : [],
+    alternative ? `Or: ${alternative}` : [],
   ].flat();
 
   const others = groups.filter(({ lines }) => !lines.flat().some(hasHelped));
@@ -85,8 +91,16 @@ async function withExperiments(lab: ObservableLab, answer: Answer, isScript: boo
     json: {
       ...text,
       experiments: {
-        summary: { cause, remedy, replayed, rule: rule?.reason ?? '', price },
-        notes: [...(findings.faultRole ? [cause] : []), ...notes],
+        summary: {
+          cause,
+          remedy,
+          replayed,
+          rule: full.rule?.reason ?? '',
+          price,
+          note: note ?? '',
+          alternative: full.alternative,
+        },
+        notes,
         lines: helped.map(jsonLine),
         others: others.map((group) =>
           groupLines(group)

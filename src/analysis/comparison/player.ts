@@ -9,7 +9,7 @@ import { endOfRun, type Run } from '../../lab/runs/run-file';
 import type { LabEvent } from '../../trace/events/event';
 
 /** A request is closed once its slowest replica has responded or timed out. `ended` is for a load. */
-interface Milestone {
+export interface Milestone {
   readonly request: RequestId;
   readonly stage: 'answered' | 'closed' | 'ended';
   readonly client?: string | undefined;
@@ -151,7 +151,7 @@ export class Player {
   }
 }
 
-function milestonesOf(command: Command): readonly Milestone[] {
+export function milestonesOf(command: Command): readonly Milestone[] {
   if (command.kind === 'Load') return [{ request: command.plan.load, stage: 'ended' }];
   if (command.kind !== 'Request') return [];
 

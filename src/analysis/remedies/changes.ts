@@ -1,5 +1,6 @@
 // The table of alternative settings that are tried on a run, with their usual prices.
 
+import type { NodeId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import { joinWithAnd } from '../../base/text/format-list';
 import type { Command } from '../../cluster/conductor/commands/command';
@@ -17,10 +18,14 @@ export interface Change extends Variation {
   readonly name: string;
   /** The fault that it leaves out, if it is no change of settings. */
   readonly fault?: string;
+  /** How to name that fault together with others of its kind: "crashes of", and its nodes. */
+  readonly plural?: { readonly name: string; readonly nodes: readonly NodeId[] } | undefined;
+  /** Whether it leaves out several faults, which are all that the run has. */
+  readonly isEveryFault?: boolean | undefined;
   /** What follows from the new settings in any run. */
   readonly price?: string;
-  /** How many settings it changes. */
-  readonly size?: number;
+  /** Whether it changes which replicas a request waits for, so that quorum arithmetic describes it. */
+  readonly isQuorum?: boolean;
 }
 
 /** Related changes, nearest first. They are tried until one prevents the anomaly. */
@@ -39,14 +44,15 @@ const PURGE: Alternative = [
   { tombstoneReap: 'confirmed' },
   'one unreachable node blocks purging',
 ];
-/** Another consistency mode is a larger change than any quorum. */
-const MODE_SIZE = 4;
+
+export const majorityOf = (n: number): number => Math.floor(n / 2) + 1;
 
 const span = (ms: number): string => timeSpanText(1000 * ms);
 
 /** Each entry is a ladder. An alternative that the run already has is skipped. */
-function alternatives(s: Settings, hasSucceeded: boolean, runMs: number): readonly (readonly Alternative[])[] {
-  const { hintWindowMs, tombstoneGraceMs, clockLimit } = DEFAULTS;
+function alternatives({ run, hasSucceeded }: Question) {
+  const { settings: s } = run;
+  const { hintLimit, hintWindowMs, tombstoneGraceMs, clockLimit } = DEFAULTS;
   const only = (applies: boolean, ...alternative: Alternative) => (applies ? [alternative] : []);
   const isAp = s.consistency === 'ap';
   const modeName = (consistency: Settings['consistency']) => designName({ ...s, consistency });
@@ -54,7 +60,7 @@ function alternatives(s: Settings, hasSucceeded: boolean, runMs: number): readon
   const antiEntropyIntervalMs = s.antiEntropyIntervalMs / 4;
   const fasterRepair = `anti-entropy ${s.antiEntropy ? '' : 'on, '}every ${span(antiEntropyIntervalMs)}`;
   const suspectAfterMs = 10 * s.suspectAfterMs;
-  const maySuspect = !hasSucceeded && s.suspectAfterMs < runMs;
+  const maySuspect = !hasSucceeded && s.suspectAfterMs < endOfRun(run) / 1000;
 
   // A majority of the next odd N tolerates one more failure.
   const n = Math.min(DEFAULTS.n, s.nodes.length);
@@ -65,41 +71,79 @@ function alternatives(s: Settings, hasSucceeded: boolean, runMs: number): readon
   };
   const copies = (count: number) => `each key is stored ${count} times instead of ${s.n}`;
 
-  return [
-    only(isAp, 'sloppy quorum (hinted handoff on)', { hintedHandoff: true }, SLOPPY_PRICE),
-    only(true, 'dotted version vectors', { versioning: 'dotted' }, 'each sibling stores the ID of its write (a dot)'),
-    only(s.clockLimit < clockLimit, `a clock limit of ${clockLimit}`, { clockLimit }, 'clocks can take more space'),
-    only(true, 'keep siblings', { conflicts: 'siblings' }, 'clients must merge siblings'),
-    only(hasSucceeded, 'the built-in merge', BUILT_IN_MERGE, MERGE_PRICE),
-    only(hasSucceeded, 'merge on read', { conflicts: 'merge' }, MERGE_PRICE),
-    only(hasSucceeded, 'last-write-wins', { conflicts: 'last-write-wins' }, 'concurrent writes are discarded'),
-    only(true, 'read repair on', { readRepair: true }, 'reads can cause extra writes'),
-    [
+  return {
+    sloppy: only(isAp, 'sloppy quorum (hinted handoff on)', { hintedHandoff: true }, SLOPPY_PRICE),
+    dotted: only(
+      true,
+      'dotted version vectors',
+      { versioning: 'dotted' },
+      'each sibling stores the ID of its write (a dot)',
+    ),
+    clockLimit: only(
+      s.clockLimit < clockLimit,
+      `a clock limit of ${clockLimit}`,
+      { clockLimit },
+      'clocks can take more space',
+    ),
+    siblings: only(true, 'keep siblings', { conflicts: 'siblings' }, 'clients must merge siblings'),
+    builtInMerge: only(hasSucceeded, 'the built-in merge', BUILT_IN_MERGE, MERGE_PRICE),
+    merge: only(hasSucceeded, 'merge on read', { conflicts: 'merge' }, MERGE_PRICE),
+    lastWriteWins: only(
+      hasSucceeded,
+      'last-write-wins',
+      { conflicts: 'last-write-wins' },
+      'concurrent writes are discarded',
+    ),
+    readRepair: only(true, 'read repair on', { readRepair: true }, 'reads can cause extra writes'),
+    antiEntropy: [
       ...only(true, 'anti-entropy on', { antiEntropy: true }, 'replicas keep comparing their data'),
       ...only(hasSucceeded, fasterRepair, { antiEntropy: true, antiEntropyIntervalMs }, 'more background traffic'),
     ],
-    only(s.hintWindowMs < hintWindowMs, 'hints last 3 hours', { hintWindowMs }, 'more disk space'),
-    only(s.tombstoneGraceMs < tombstoneGraceMs, 'tombstones last 10 days', { tombstoneGraceMs }, 'more disk space'),
-    [PURGE],
-    only(
+    hintWindow: only(s.hintWindowMs < hintWindowMs, 'hints last 3 hours', { hintWindowMs }, 'more disk space'),
+    hintLimit: only(s.hintLimit < hintLimit, `a hint limit of ${hintLimit}`, { hintLimit }, 'more disk space'),
+    grace: only(
+      s.tombstoneGraceMs < tombstoneGraceMs,
+      'tombstones last 10 days',
+      { tombstoneGraceMs },
+      'more disk space',
+    ),
+    purge: [PURGE],
+    cp: only(
       true,
       `${modeName('cp')} (cp)`,
       { consistency: 'cp', conflicts: 'siblings' },
       'writes take two round trips, and requests fail without a majority',
     ),
-    only(true, `${modeName('ap')} (ap)`, { consistency: 'ap' }, 'reads can be stale, and writes can conflict'),
-    (hasSucceeded ? [10] : [10, 100]).map((factor) => [
-      `timeouts ${factor} times as long`,
-      { replicaTimeoutMs: factor * s.replicaTimeoutMs, requestTimeoutMs: factor * s.requestTimeoutMs },
-      'clients can wait longer when a node has failed',
-    ]),
-    only(maySuspect, `suspect a node after ${span(suspectAfterMs)}`, { suspectAfterMs }, 'failures are detected later'),
-    only(true, 'any replica coordinates', { replication: 'peer-to-peer' }, 'no single node orders the writes'),
-    only(true, 'unlimited service rate', { serviceRate: null }, 'faster nodes cost more'),
-    only(true, `N=${n}`, { n }, copies(n)),
-    only(!hasSucceeded && s.n >= DEFAULTS.n, `N=${larger.n}`, larger, copies(larger.n)),
-  ];
+    ap: only(true, `${modeName('ap')} (ap)`, { consistency: 'ap' }, 'reads can be stale, and writes can conflict'),
+    timeouts: (hasSucceeded ? [10] : [10, 100]).map(
+      (factor): Alternative => [
+        `timeouts ${factor} times as long`,
+        { replicaTimeoutMs: factor * s.replicaTimeoutMs, requestTimeoutMs: factor * s.requestTimeoutMs },
+        'clients can wait longer when a node has failed',
+      ],
+    ),
+    suspicion: only(
+      maySuspect,
+      `suspect a node after ${span(suspectAfterMs)}`,
+      { suspectAfterMs },
+      'failures are detected later',
+    ),
+    peerToPeer: only(
+      true,
+      'any replica coordinates',
+      { replication: 'peer-to-peer' },
+      'no single node orders the writes',
+    ),
+    serviceRate: only(true, 'unlimited service rate', { serviceRate: null }, 'faster nodes cost more'),
+    usualN: only(true, `N=${n}`, { n }, copies(n)),
+    largerN: only(!hasSucceeded && s.n >= DEFAULTS.n, `N=${larger.n}`, larger, copies(larger.n)),
+  };
 }
+
+export type AlternativeName = keyof ReturnType<typeof alternatives>;
+
+export const alternativeChanges = (question: Question, name: AlternativeName): Ladder =>
+  alternatives(question)[name].flatMap((each) => changeFor(question.run, each));
 
 /** The nodes and their placement stay, and R and W have their own ladders. */
 const NOT_RESET = [
@@ -118,22 +162,20 @@ const NOT_RESET = [
 
 /** Returns the changes of settings for this question, the most instructive first. */
 export function settingChanges(question: Question, isResurrected: boolean): readonly Ladder[] {
-  const { run, hasSucceeded } = question;
+  const { run } = question;
   const [r = [], w = [], pr = [], pw = []] = OPTIONS.map((option) => quorumLadder(question, option));
   const strict = changeFor(run, [`${STRICT} (hinted handoff off)`, { hintedHandoff: false }, STRICT_PRICE]);
   const overlapping = overlapChanges(question);
   const options = [
     [run.settings.consistency === 'ap' ? strict : [], overlapping.strict].flat(),
-    overlapping.plain,
+    overlapping.majorities,
     r,
     w,
     pr,
     [...pw, ...overlapping.home],
-    isResurrected ? [...r.slice(0, 1), ...overlapping.plain, ...overlapping.home].flatMap(withConfirmedPurge) : [],
+    isResurrected ? [...r.slice(0, 1), ...overlapping.majorities, ...overlapping.home].flatMap(withConfirmedPurge) : [],
   ];
-  const table = alternatives(run.settings, hasSucceeded, endOfRun(run) / 1000).map((ladder) =>
-    ladder.flatMap((each) => changeFor(run, each)),
-  );
+  const table = Object.values(alternatives(question)).map((ladder) => ladder.flatMap((each) => changeFor(run, each)));
 
   const changed = (Object.keys(run.settings) as (keyof Settings)[]).filter(
     (name) => !NOT_RESET.includes(name) && !isSame(run.settings[name], DEFAULTS[name]),
@@ -151,12 +193,12 @@ export function settingChanges(question: Question, isResurrected: boolean): read
 }
 
 /** A confirmed purge makes a delete last, but only overlapping quorums make every read see it. */
-function withConfirmedPurge({ name, price, settings, size = 1, ...rest }: Change): Change | [] {
+export function withConfirmedPurge({ name, price, settings, ...rest }: Change): Ladder {
   if (settings?.tombstoneReap !== 'grace-only') return [];
 
   const [purge, config, purgePrice] = PURGE;
   const texts = { name: `${purge}, with ${name}`, price: `${purgePrice}; ${price}` };
-  return { ...rest, ...texts, settings: { ...settings, ...config }, size: size + 1 };
+  return [{ ...rest, ...texts, settings: { ...settings, ...config } }];
 }
 
 /** Returns nothing if the alternative is impossible or changes nothing. A mode names what else it has to change. */
@@ -176,8 +218,21 @@ function changeFor(run: Run, [name, config, price]: Alternative): Change | [] {
     r: isAllowed(settings, { r }) ? r : undefined,
     w: isAllowed(settings, { w }) ? w : undefined,
   }));
-  const size = (config.consistency ? MODE_SIZE : Object.keys(config).length) + needs.length;
-  return { name: needs.length > 0 ? `${name}, with ${joinWithAnd(needs)}` : name, price, settings, edit, size };
+  const isQuorum = config.hintedHandoff === false;
+  return { name: needs.length > 0 ? `${name}, with ${joinWithAnd(needs)}` : name, price, settings, edit, isQuorum };
+}
+
+/** Changes the mode or N together with the quorums, which replace those of the requests. */
+export function designChange({ run }: Question, config: Partial<Settings>, price: string): Ladder {
+  const check = checkDesign(run, { config });
+  if (!check.accepted || isSame(check.settings, run.settings)) return [];
+
+  const { settings } = check;
+  const options = (['r', 'w'] as const).filter((option) => option in config);
+  const quorums = joinWithAnd(options.map((option) => `${option.toUpperCase()}=${settings[option]}`));
+  const design = config.consistency ?? (config.n && `N=${config.n}`);
+  const edit = editQuorums(() => Object.fromEntries(options.map((option) => [option, undefined])));
+  return [{ name: design ? `${design} with ${quorums}` : quorums, price, settings, edit }];
 }
 
 const OPTIONS = ['r', 'w', 'pr', 'pw'] as const;
@@ -215,7 +270,15 @@ function quorumChange(question: Question, levels: QuorumOptions, price: string, 
     ),
   );
   const name = joinWithAnd(given.map(([option, level]) => `${option.toUpperCase()}=${level}`));
-  return [{ name, price, settings, edit, size: given.length + Object.keys(config).length }];
+  return [{ name, price, settings, edit, isQuorum: true }];
+}
+
+/** Raises the quorums behind a wrong answer to these levels, or lowers that of an unsuccessful request. */
+export function levelChange(question: Question, levels: QuorumOptions): Ladder {
+  if (!isAllowed(question.run.settings, levels)) return [];
+
+  const prices = (Object.entries(levels) as [Option, QuorumLevel][]).map((each) => quorumPrice(question, ...each));
+  return quorumChange(question, levels, prices.join('; '));
 }
 
 function quorumLadder(question: Question, option: Option): Ladder {
@@ -239,12 +302,13 @@ function quorumLadder(question: Question, option: Option): Ladder {
   return (hasSucceeded ? levels : levels.toReversed())
     .filter((level) => isBeyond(question, level, current))
     .filter((level) => isPlain(option) || !hasSucceeded || sizeOf(settings, level) <= plainSize)
-    .flatMap((level) => quorumChange(question, { [option]: level }, quorumPrice(settings, option, level, current)));
+    .flatMap((level) => levelChange(question, { [option]: level }));
 }
 
-function quorumPrice(settings: Settings, option: Option, level: QuorumLevel, current: QuorumLevel): string {
+function quorumPrice({ run, hasSucceeded }: Question, option: Option, level: QuorumLevel): string {
+  const { settings } = run;
   const size = sizeOf(settings, level);
-  if (size > sizeOf(settings, current)) {
+  if (hasSucceeded) {
     const replicas = countText(
       size,
       `${level === 'local_quorum' ? 'local ' : ''}${isPlain(option) ? '' : 'home '}replica`,
@@ -254,28 +318,45 @@ function quorumPrice(settings: Settings, option: Option, level: QuorumLevel, cur
   }
   if (!isPlain(option)) return 'fallbacks can fill more of the quorum';
 
-  const { n, r, w } = settings;
-  if (option === 'r') return size + w > n ? '' : `reads can miss a write with W=${w}`;
+  const other = weakestLevel(run, option === 'r' ? 'w' : 'r');
+  const levels = [level, other];
+  const overlaps =
+    size + sizeOf(settings, other) > settings.n || (levels.includes('each_quorum') && levels.includes('local_quorum'));
+  const where = levels.every((each) => each === 'local_quorum') ? ' in another datacenter' : '';
+  if (option === 'r') return overlaps ? '' : `reads can miss a write with W=${other}${where}`;
 
   const place = level === 'local_quorum' ? 'in only one datacenter' : `on only ${countText(size, 'node')}`;
-  return `an acknowledged write may be ${place}${size + r > n ? '' : `, and reads with R=${r} can miss it`}`;
+  return `an acknowledged write may be ${place}${overlaps ? '' : `, and reads with R=${other}${where} can miss it`}`;
+}
+
+/** The smallest quorum of the run's reads, or of its writes. */
+function weakestLevel({ commands, settings }: Run, option: 'r' | 'w'): QuorumLevel {
+  const usesIt = (command: Command) =>
+    command.kind === 'Load' || (command.kind === 'Request' && (command.request.op === 'get') === (option === 'r'));
+  const levels = commands.flatMap(({ command }) =>
+    usesIt(command) ? (quorumOf(command)?.[option] ?? settings[option]) : [],
+  );
+  return [...new Set(levels)].sort((a, b) => sizeOf(settings, a) - sizeOf(settings, b))[0] ?? settings[option];
 }
 
 /** The textbook's remedies that need two settings: majorities of home replicas for both reads and writes. */
-function overlapChanges(question: Question): Readonly<Record<'plain' | 'strict' | 'home', readonly Change[]>> {
+export function overlapChanges(question: Question): Readonly<Record<'majorities' | 'strict' | 'home', Ladder>> {
   const { settings } = question.run;
   const { r, w = settings.w } = question;
-  if (!question.hasSucceeded || r === undefined) return { plain: [], strict: [], home: [] };
+  if (!question.hasSucceeded || r === undefined) return { majorities: [], strict: [], home: [] };
 
-  const majority = Math.floor(settings.n / 2) + 1;
+  const majority = majorityOf(settings.n);
   const raised = { ...(r < majority && { r: majority }), ...(w < majority && { w: majority }) };
   const price = `requests wait for ${majority} home replicas, and fail with fewer`;
-  if (!hasFallbacks(settings))
-    return { plain: raised.r && raised.w ? quorumChange(question, raised, price) : [], strict: [], home: [] };
+  const majorities =
+    raised.r && raised.w
+      ? quorumChange(question, raised, `requests wait for ${majority} replicas, and fail with fewer`)
+      : levelChange(question, raised);
+  if (!hasFallbacks(settings)) return { majorities, strict: [], home: [] };
 
   const strict = quorumChange(question, raised, price, { hintedHandoff: false });
   return {
-    plain: [],
+    majorities,
     strict: strict.map((change) => ({ ...change, name: `${STRICT} with ${change.name}` })),
     home: quorumChange(question, { pr: majority, pw: majority }, price),
   };

@@ -7,6 +7,8 @@ import { nodesText } from '../../trace/story/statements/wording';
 export interface CommandKind<Of = Command> {
   /** Names the fault that an experiment can leave out. Returns undefined for a command that is no fault, or ends one. */
   fault(command: Of, settings: Settings): string | undefined;
+  /** Names several such faults, before the list of their nodes. */
+  readonly plural?: string;
   /** A lost `disk` or a changed `ring` can withhold a rule. */
   readonly risk: 'disk' | 'ring' | 'none';
   /** Forbids skipping idle time, because time then orders the writes, or the trace may not show what a disk holds. */
@@ -25,9 +27,9 @@ export const COMMAND_KINDS: { readonly [Of in Command as Of['kind']]: CommandKin
   Start: NO_FAULT,
   ResumeNode: NO_FAULT,
   Heal: NO_FAULT,
-  Kill: { ...PLAIN, fault: ({ node }) => `crash of ${node}` },
-  PauseNode: { ...PLAIN, fault: ({ node }) => `pause of ${node}` },
-  Wipe: { ...PLAIN, risk: 'disk', fault: ({ node }) => `disk wipe on ${node}` },
+  Kill: { ...PLAIN, plural: 'crashes of', fault: ({ node }) => `crash of ${node}` },
+  PauseNode: { ...PLAIN, plural: 'pauses of', fault: ({ node }) => `pause of ${node}` },
+  Wipe: { ...PLAIN, plural: 'disk wipes on', risk: 'disk', fault: ({ node }) => `disk wipe on ${node}` },
   FlipBit: { ...PLAIN, risk: 'disk', keepsTime: true, fault: ({ node }) => `bit flip on ${node}` },
   ImportDisk: { ...PLAIN, risk: 'disk', keepsTime: true, fault: ({ node }) => `disk import on ${node}` },
   SetClock: { ...PLAIN, keepsTime: true, fault: ({ node }) => `clock change on ${node}` },
@@ -40,12 +42,14 @@ export const COMMAND_KINDS: { readonly [Of in Command as Of['kind']]: CommandKin
   },
   SetDisk: {
     ...PLAIN,
+    plural: 'slow disks on',
     fault: ({ node, latency }, { disk }) => (latency.maxMs > disk.maxMs ? `slow disk on ${node}` : undefined),
   },
   Message: { ...PLAIN, fault: ({ fate }) => (fate === 'drop' ? 'dropped message' : 'manual action on a message') },
   Cut: { ...PLAIN, fault: ({ links }) => (links.length > 2 ? 'partition' : links[0] && `cut ${between(links)}`) },
   SetLink: {
     ...PLAIN,
+    plural: 'link faults between',
     fault({ links, settings: { loss, latency, duplicate } }, settings) {
       const dcOf = (node: string) => settings.nodes.find(({ id }) => id === node)?.dc;
       const isWorse = links

@@ -1,20 +1,24 @@
 // Replays a question's run with and without changes, within a budget, and keeps only the results of its requests.
-import { addTime } from '../../base/ids';
+import { addTime, type LabTime } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import type { Steps } from '../../base/maybe-promise';
 import type { Command } from '../../cluster/conductor/commands/command';
 import type { Run } from '../../lab/runs/run-file';
 import type { Settings } from '../../protocol/settings';
+import type { LabEvent } from '../../trace/events/event';
+import { changesFaults } from '../../trace/facts/faults';
 import { FactTracker } from '../../trace/projections/fact-tracker';
 import { RequestResults, type RunResults } from '../../trace/why/request-results';
 import { CommandAdapter } from '../comparison/adapt-commands';
 import { type Order, Player } from '../comparison/player';
+import type { Action } from './actions';
 import { COMMAND_KINDS } from './command-kinds';
 import { MIN_AFTERMATH_US, type Question } from './question';
 import { QuietStretches } from './quiet-stretches';
 
 export interface Variation {
   readonly settings?: Settings;
+  readonly action?: Action;
   /** Returns the command to apply in place of the run's, or undefined to leave it out. */
   readonly edit?: (command: Command, index: number) => Command | undefined;
 }
@@ -22,6 +26,8 @@ export interface Variation {
 export interface Replay extends RunResults {
   /** Gives the same results on any lab. */
   readonly run: Run;
+  /** The faults and the events of the question's key, in a form that can be compared between replays. */
+  readonly history: readonly { readonly at: LabTime; readonly what: string }[];
 }
 
 export class BudgetExceeded extends Error {}
@@ -60,12 +66,13 @@ export class Experimenter {
    * change makes an earlier command impossible.
    */
   *varied(
-    order: Order,
-    { settings = order.run.settings, edit = (command) => command }: Variation,
+    recorded: Order,
+    { settings = recorded.run.settings, edit = (command) => command, action }: Variation,
     seed: number,
     isEnough: (replay: Replay) => boolean,
   ): Steps<Replay | undefined> {
     const { request } = this.question;
+    const order = action?.(recorded) ?? recorded;
     const { player, results, quiet, snapshot } = yield* this.open({ ...order.run, settings, seed, commands: [] });
     const adapter = new CommandAdapter(order.run, {}, settings, seed);
 
@@ -107,6 +114,7 @@ export class Experimenter {
     const { view } = tracker;
     const results = new RequestResults(view);
     const quiet = new QuietStretches(this.question.run, run.settings, view);
+    const history: Replay['history'][number][] = [];
 
     const player = yield* Player.open(run, (events) => {
       this.spend(1 + events.length);
@@ -114,6 +122,7 @@ export class Experimenter {
         tracker.apply(event);
         results.update();
         quiet.observe(event);
+        if (isPartOfHistory(event, this.question.answer.key)) history.push({ at: event.at, what: identityOf(event) });
       }
     });
 
@@ -122,7 +131,14 @@ export class Experimenter {
       results: results.byHand(),
       generated: results.generated(),
       view,
+      history,
     });
     return { player, results, quiet, snapshot };
   }
 }
+
+const isPartOfHistory = (event: LabEvent, key: string): boolean =>
+  changesFaults(event) || ('key' in event && event.key === key && !event.kind.startsWith('Message'));
+
+const identityOf = (event: LabEvent): string =>
+  JSON.stringify(event, ['kind', 'node', 'subject', 'request', 'needed', 'outcome']);

@@ -1,6 +1,7 @@
 // The changes that leave faults and ring changes out of a run.
 import { groupBy } from '../../base/collections';
 import type { Command } from '../../cluster/conductor/commands/command';
+import { nodesNamedIn } from '../../cluster/conductor/run/apply-command';
 import type { Run } from '../../lab/runs/run-file';
 import type { Settings } from '../../protocol/settings';
 import { momentText } from '../../trace/text/units';
@@ -17,9 +18,17 @@ interface FaultChanges {
 /** Covers the faults and ring changes up to the time `until`. */
 export function faultChanges({ commands, settings }: Run, until: number): FaultChanges {
   const faults = commands.flatMap(({ at, command }, index) => {
-    const { fault, risk }: CommandKind = COMMAND_KINDS[command.kind];
-    const name = at <= until && (outageText(command, at, commands, settings) ?? fault(command, settings));
-    return name ? { name, at, index, risk } : [];
+    const { fault, risk, plural }: CommandKind = COMMAND_KINDS[command.kind];
+    const outage = outageText(command, at, commands, settings);
+    const name = at <= until && (outage ?? fault(command, settings));
+    if (!name) return [];
+    return {
+      name,
+      at,
+      index,
+      risk,
+      plural: plural && !outage ? { name: plural, nodes: nodesNamedIn(command) } : undefined,
+    };
   });
   const omitting = (name: string, parts: readonly { readonly index: number }[]): Change => {
     const omitted = new Set(parts.map(({ index }) => index));
@@ -30,14 +39,14 @@ export function faultChanges({ commands, settings }: Run, until: number): FaultC
   const byName = groupBy(faults, ({ name }) => name);
   const actions = [...groupBy(faults, ({ name, at }) => `${name} at ${momentText(at)}`)].reverse();
   const each = actions.map(([timedName, parts]) => {
-    const { name = '' } = parts[0] ?? {};
-    return omitting(byName.get(name)?.length === parts.length ? name : timedName, parts);
+    const { name = '', plural } = parts[0] ?? {};
+    return { ...omitting(byName.get(name)?.length === parts.length ? name : timedName, parts), plural };
   });
   if (each.length < 2) return { all: each[0], each };
 
   const hasRingChange = faults.some(({ risk }) => risk === 'ring');
   const all = omitting(hasRingChange ? 'fault or ring change' : 'fault at all', faults);
-  return { all: { ...all, fault: `one or more of the faults${hasRingChange ? ' and ring changes' : ''}` }, each };
+  return { all: { ...all, isEveryFault: true }, each };
 }
 
 /** Returns undefined unless the command is one of the crashes of all of a datacenter's nodes at one instant. */

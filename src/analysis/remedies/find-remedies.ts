@@ -1,4 +1,4 @@
-// Finds a request's cause and what prevents it, by replaying its run with changes.
+// Replays a request's run with the usual remedies for its diagnosis, without its faults, and with other settings.
 import { labTime, type RequestId } from '../../base/ids';
 import { runSteps, type Steps } from '../../base/maybe-promise';
 import { prepareReplay } from '../../lab/runs/replay-sync';
@@ -6,8 +6,6 @@ import { endOfRun } from '../../lab/runs/run-file';
 import type { RequestResult } from '../../trace/why/request-results';
 import {
   digestsOf,
-  harmsOf,
-  hasSummedNumbers,
   haveSameResponse,
   isImproved,
   keepsDeletedValue,
@@ -21,9 +19,10 @@ import type { Order } from '../comparison/player';
 import { type Change, type Ladder, settingChanges } from './changes';
 import { BudgetExceeded, Experimenter, type Replay, type Variation } from './experimenter';
 import { faultChanges } from './fault-changes';
-import { type Experiment, type Findings, hasHelped } from './findings';
+import { type Experiment, type Findings, hasHelped, type Recommendation } from './findings';
 import type { Question } from './question';
 import { mayBeShortened } from './quiet-stretches';
+import { type Remedy, remediesFor } from './remedy-table';
 import { type Reason, reasonFor } from './rules';
 
 /** The budget is the work of this many replays, within the two bounds. */
@@ -41,7 +40,16 @@ const MAX_SEEDS_PER_RECURRENCE = 4;
 /** The latest faults are tried before the settings without a rule, and any others after them. */
 const FIRST_FAULTS = 8;
 
-const NOTHING = { seeds: { tried: 0, recurred: 0 }, experiments: [] };
+/** The answer shows a remedy and one alternative. */
+const MAX_REMEDIES = 2;
+
+function withoutReplays(question: Question, status: Findings['status']): Findings {
+  const first = remediesFor(question).flat().slice(0, 1);
+  const remedies = first.map(({ change, ...advice }) =>
+    change ? { advice: advice.advice, price: change.price ?? '' } : advice,
+  );
+  return { status, seeds: { tried: 0, recurred: 0 }, experiments: [], remedies };
+}
 
 /** Receives the share of the work that is done, and the findings so far. */
 type OnProgress = (done: number, findings: Findings) => void;
@@ -54,7 +62,7 @@ export async function findRemedies(
 ): Promise<Findings> {
   await prepareReplay(question.run.settings);
   const findings = await runSteps(withinBudget(search(question, onProgress, maxBudget)));
-  return findings ?? { ...NOTHING, status: 'too-long' };
+  return findings ?? withoutReplays(question, 'too-long');
 }
 
 function* search(question: Question, onProgress: OnProgress | undefined, maxBudget: number): Steps<Findings> {
@@ -64,7 +72,7 @@ function* search(question: Question, onProgress: OnProgress | undefined, maxBudg
   const experimenter = new Experimenter(question, mayBeIdle ? maxBudget : maxWork);
   const { order, ...original } = yield* experimenter.original();
   const before = original.results.get(question.request);
-  if (before === undefined || !isReproduced(before, question)) return { ...NOTHING, status: 'not-reproduced' };
+  if (before === undefined || !isReproduced(before, question)) return withoutReplays(question, 'not-reproduced');
 
   let baseline: Replay = original;
   let work = experimenter.spent;
@@ -109,6 +117,8 @@ class Search {
   private readonly seeds: number[] = [];
   private recurred = 0;
   private readonly experiments: Experiment[] = [];
+  private readonly usual: readonly Remedy[];
+  private readonly remedies: Recommendation[] = [];
   /** Only what becomes of a write depends on what happens after its response. */
   private readonly followsFate: boolean;
   /** Later commands cannot affect the anomaly. */
@@ -124,6 +134,7 @@ class Search {
     private readonly before: RequestResult,
   ) {
     const [anomaly] = before.anomalies;
+    this.usual = remediesFor(question);
     this.followsFate = before.op !== 'get' && anomaly !== 'unsuccessful' && anomaly !== 'siblings';
     this.decidedAt = this.followsFate || before.outcome === 'unanswered' ? endOfRun(order.run) : before.at;
   }
@@ -133,6 +144,7 @@ class Search {
     const { experimenter } = this;
     const { all, each } = faultChanges(this.order.run, this.decidedAt);
     yield* withinBudget(this.trySeeds(work));
+    for (const remedy of this.usual) if (this.remedies.length < MAX_REMEDIES) yield* this.tryRemedy(remedy);
 
     if (all === undefined) this.faultRole = 'absent';
     else {
@@ -154,13 +166,25 @@ class Search {
     return this.findings('finished');
   }
 
+  /** Recommends the first variant that helps, or that cannot be replayed. */
+  private *tryRemedy(remedy: Remedy): Steps<void> {
+    for (const { change, ...advice } of remedy) {
+      const experiment = change && (yield* this.test(change));
+      if (experiment && !hasHelped(experiment)) continue;
+
+      this.remedies.push({ ...advice, experiment });
+      return;
+    }
+  }
+
   private findings(status: Findings['status']): Findings {
     const end = endOfRun(this.order.run);
     return {
       status,
       seeds: { tried: this.seeds.length, recurred: this.recurred },
       experiments: [...this.experiments],
-      before: this.before,
+      remedies: [...this.remedies],
+      usualAdvice: this.usual[0]?.[0]?.advice,
       faultRole: this.faultRole,
       isShortened: this.original.run.commands.some(({ at }, i) => at < (this.order.run.commands[i]?.at ?? 0)),
       endsAt: end < endOfRun(this.question.run) ? end : undefined,
@@ -186,10 +210,10 @@ class Search {
     return result && { original: this.original, before: this.before, changed, result };
   }
 
-  /** A change of settings must also leave the client better off. */
-  private persistsIn(replay: Replay, { settings }: Variation): boolean {
+  /** A remedy must also leave the client better off. */
+  private persistsIn(replay: Replay, { settings, action }: Variation): boolean {
     const pair = this.pairWith(replay);
-    return pair === undefined || (settings ? !isImproved(pair) : persists(pair));
+    return pair === undefined || (settings || action ? !isImproved(pair) : persists(pair));
   }
 
   /**
@@ -243,16 +267,19 @@ class Search {
   }
 
   private *test(change: Change): Steps<Experiment> {
+    const known = this.experiments.find((each) => each.change === change.name);
+    if (known) return known;
+
     const outcome = (yield* withinBudget(this.outcomeOf(change))) ?? { verdict: 'untried' };
-    const blank = { reason: '', result: '', isTradeOff: false, price: '', isUsualPrice: false, rank: [] };
-    const experiment = { change: change.name, fault: change.fault, ...blank, ...outcome };
+    const blank = { reason: '', result: '', isTradeOff: false, price: '', isUsualPrice: false };
+    const { name, fault, plural, isEveryFault } = change;
+    const experiment = { change: name, fault, plural, isEveryFault, ...blank, ...outcome };
     this.experiments.push(experiment);
     return experiment;
   }
 
   private *outcomeOf(change: Change): Steps<Partial<Experiment> & Pick<Experiment, 'verdict'>> {
     const { question, before } = this;
-    const { request } = question;
     const isFault = change.fault !== undefined;
 
     // Only a setting that helps has to be replayed to the end, for its price.
@@ -263,9 +290,10 @@ class Search {
     if (this.dependsOnGuess(replay)) return { verdict: 'ambiguous' };
 
     const { result } = pair;
-    const shown = { at: labTime(Math.max(0, result.sentAt - 1)), request, key: result.key };
+    const shown = this.firstDifference(replay, result);
     const run = { ...replay.run, name: `Experiment: ${change.name}`, shown };
-    const reason = isFault ? undefined : this.reasonIn(replay);
+    const found = isFault || change.action ? undefined : this.reasonIn(replay);
+    const reason = found?.section || change.isQuorum ? found : undefined;
     const price = isFault ? '' : priceText(pair);
     const isTradeOff = before.outcome === 'ok' ? result.outcome !== 'ok' : result.anomalies.includes('stale');
     const described = { run, price, isTradeOff, result: resultText(pair) };
@@ -281,18 +309,24 @@ class Search {
     if (doubt !== undefined) return { verdict: doubt, run };
     if (isFault) return { ...described, verdict: 'cause' };
 
-    const harms = harmsOf(pair).map(({ kind }) => kind);
-    const more = (name: 'lost' | 'failed') => replay.generated[name] > this.original.generated[name];
-    const losesData = harms.includes('dropped') || more('lost') || hasSummedNumbers(pair);
-    const hasFailures = harms.includes('failed') || more('failed');
     return {
       ...described,
       ...reason,
       verdict: reason?.section ? 'prevents' : 'helped',
-      rank: [losesData, !reason?.section, hasFailures, isTradeOff, change.size].map(Number),
       price: price || (change.price ?? ''),
       isUsualPrice: price === '',
     };
+  }
+
+  /** Returns where to open a replay: at its first difference from the original, or the start of the request with that. */
+  private firstDifference({ history, results }: Replay, result: RequestResult) {
+    const { key } = result;
+    const index = this.original.history.findIndex(({ what }, i) => what !== history[i]?.what);
+    const times = [this.original.history[index], history[index]].flatMap((event) => event?.at ?? []);
+    const at = Math.min(...times, ...(this.followsFate && times.length > 0 ? [] : [result.sentAt]));
+
+    const during = [...results.values()].findLast((each) => each.key === key && each.sentAt <= at && at <= each.at);
+    return { at: labTime(Math.max(0, (during?.sentAt ?? at) - 1)), key, ...(during && { request: during.request }) };
   }
 
   /** Any change shifts the message delays, so it would seem to help against an outcome that is rare anyway. */

@@ -3,10 +3,14 @@ import { groupBy } from '../../base/collections';
 import type { LabTime } from '../../base/ids';
 import { joinWithAnd } from '../../base/text/format-list';
 import type { Run } from '../../lab/runs/run-file';
+import { nodesText } from '../../trace/story/statements/wording';
 import { countText, momentText } from '../../trace/text/units';
-import type { RequestSummary } from '../../trace/why/answer';
-import type { RequestResult } from '../../trace/why/request-results';
+import type { Answer } from '../../trace/why/answer';
+import { type DiagnosisKind, diagnose } from '../../trace/why/diagnosis';
+import { badlyLinkedNode } from '../../trace/why/obstacles';
+import type { Change } from './changes';
 import { USE_COMPARE } from './question';
+import type { Advice } from './remedy-table';
 import type { Reason } from './rules';
 
 const VERDICTS = {
@@ -22,9 +26,9 @@ const VERDICTS = {
   untried: 'Not tried within the budget',
 };
 
-export interface Experiment extends Reason {
+export interface Experiment extends Reason, Pick<Change, 'plural' | 'isEveryFault'> {
   readonly change: string;
-  /** What it leaves out, such as "the partition". Undefined for a change of settings. */
+  /** What it leaves out, such as "the partition". Undefined for any other change. */
   readonly fault: string | undefined;
   /** `prevents`: the change helped, and its rule applies. */
   readonly verdict: keyof typeof VERDICTS;
@@ -32,23 +36,28 @@ export interface Experiment extends Reason {
   readonly result: string;
   /** Whether the request then fails instead of returning a wrong value, or the reverse. */
   readonly isTradeOff: boolean;
-  /** Remedies are ordered by the first of these numbers that differs, the lowest first. */
-  readonly rank: readonly number[];
   /** What else got worse in that run or, if nothing did, what the change usually costs. */
   readonly price: string;
   readonly isUsualPrice: boolean;
-  /** The run that was tested, which opens at the start of the request. */
+  /** The run that was tested, which opens where it first differs from the original. */
   readonly run?: Run;
+}
+
+/** A usual remedy that helped in `experiment`, or that was not replayed. */
+export interface Recommendation extends Advice {
+  readonly experiment?: Experiment | undefined;
 }
 
 export interface Findings {
   readonly status: 'running' | 'finished' | 'too-long' | 'not-reproduced';
   /** The other seeds that were tried without a change, and how many of them had the anomaly too. */
   readonly seeds: { readonly tried: number; readonly recurred: number };
-  /** If the run has faults, the first leaves out all of them. */
+  /** Of those that leave out faults, the first leaves out all. */
   readonly experiments: readonly Experiment[];
-  /** What was wrong with the request. */
-  readonly before?: Pick<RequestResult, 'anomalies' | 'isUnreachable'>;
+  /** In the order of the table of remedies. */
+  readonly remedies: readonly Recommendation[];
+  /** The table's first remedy, whether or not it helped. */
+  readonly usualAdvice?: string | undefined;
   /** Set if the run has no fault, or the anomaly also happens without any. */
   readonly faultRole?: 'absent' | 'unneeded' | undefined;
   /** Whether the replays skipped quiet stretches. */
@@ -72,13 +81,17 @@ interface RemedyText {
   readonly price: string;
   /** What the client got in the replay. */
   readonly replayed?: string;
-  readonly rule?: Reason;
-  /** The experiment to watch, or `resolve` for siblings. */
-  readonly action?: Experiment | 'resolve';
+  readonly rule?: Reason | undefined;
+  readonly note?: string | undefined;
+  readonly experiment?: Experiment | undefined;
+  readonly canResolve?: boolean | undefined;
 }
 
 export interface FindingsText extends RemedyText {
-  readonly cause: string;
+  /** The faults without which it does not happen. It may be empty. */
+  readonly faults: string;
+  /** The next usual remedy, as a sentence. It may be empty. */
+  readonly alternative: string;
   /** All experiments but the remedy's. */
   readonly groups: readonly Group[];
   /** About the search. */
@@ -87,88 +100,105 @@ export interface FindingsText extends RemedyText {
 
 const sentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
 
-export function findingsText(findings: Findings, request: RequestSummary): FindingsText {
-  const remedy = remedyText(findings, request);
-  const others = findings.experiments.filter((each) => each !== remedy.action);
+export function findingsText(findings: Findings, answer: Answer): FindingsText {
+  const op = answer.request?.op ?? 'request';
+  const remedy = remedyText(findings, op);
+  const others = findings.experiments.filter((each) => each !== remedy.experiment);
   const groups = Object.entries(VERDICTS).flatMap(([verdict, title]) => {
     const own = others.filter((each) => each.verdict === verdict);
     return [...groupBy(own, ({ result }) => result)].map(([result, alike]) => ({
-      title: result ? `${title} (the ${request.op} ${result})` : title,
+      title: result ? `${title} (the ${op} ${result})` : title,
       lines: [...groupBy(alike, ({ reason, price }) => reason + price).values()],
     }));
   });
-  return { cause: causeText(findings), ...remedy, groups, notes: notesOf(findings) };
+
+  const faults = faultsText(findings, answer);
+  const [, next] = findings.remedies;
+  const alternative = next ? sentence(`${next.advice}${next.experiment ? '' : ' (not replayed)'}`) : '';
+  return { faults, alternative, ...remedy, groups, notes: notesOf(findings) };
 }
 
 const isComplete = ({ status, experiments }: Findings): boolean =>
   status === 'finished' && experiments.every(({ verdict }) => verdict !== 'untried');
 
-function causeText(findings: Findings): string {
-  if (findings.faultRole === 'absent') return 'No fault was injected.';
-  if (findings.faultRole === 'unneeded') return 'No fault is needed for this.';
+/** These diagnoses name a fault, which is not repeated if it is the only cause. */
+const NAMING_A_FAULT: readonly (DiagnosisKind | undefined)[] = ['partition', 'entry-down', 'wrong-clock', 'copy-lost'];
+/** These lie in the settings or the clients. */
+const EXPOSED_BY_A_FAULT: readonly (DiagnosisKind | undefined)[] = [
+  'small-quorums',
+  'local-quorums',
+  'fallback-counted',
+  'no-context',
+  'concurrent-writes',
+  'plain-clocks',
+  'truncated-clock',
+  'early-purge',
+  'merge-kept-removal',
+];
 
-  const [all, ...each] = findings.experiments.filter(({ fault }) => fault !== undefined);
-  const listed = (faults: readonly Experiment[]) =>
-    faults.length > MAX_LISTED_CAUSES
-      ? `${faults.length} faults`
-      : joinWithAnd(faults.map(({ fault = '' }) => fault).reverse());
-  const causes = each.filter(hasHelped);
-  if (causes.length > 0) return sentence(`${causes.length > 1 ? 'several together: ' : ''}${listed(causes)}`);
+function faultsText({ experiments, status }: Findings, answer: Answer): string {
+  // These diagnoses name every lost disk or bad link. The replays would name only those that the request happens to need.
+  const kind = diagnose(answer)?.kind;
+  const isAboutLinks = kind === 'slow-replicas' || kind === 'lost-messages';
+  if (kind === 'all-copies-lost' || (isAboutLinks && badlyLinkedNode(answer))) return '';
 
-  const isEachCleared =
-    each.length > 0 && each.every(({ verdict }) => ['same', 'different', 'lucky'].includes(verdict));
-  if (all?.verdict === 'cause' && isEachCleared && isComplete(findings))
-    return 'Several faults; removing just one does not help.';
-  if (all?.verdict === 'cause') return sentence(all.fault ?? '');
-  return isComplete(findings) ? 'The replays do not show whether a fault is to blame.' : 'Not found so far.';
+  const [all, ...each] = experiments.filter(({ fault }) => fault !== undefined);
+  const causes = (each.length > 0 ? each : [all ?? []].flat()).filter((one) => hasHelped(one) && !one.isEveryFault);
+  const isNamed = NAMING_A_FAULT.includes(kind);
+  if (causes.length > 0)
+    return isNamed && faultNames(causes).length === 1
+      ? ''
+      : `This was ${EXPOSED_BY_A_FAULT.includes(kind) ? 'exposed' : 'caused'} by ${listed(faultNames(causes))}.`;
+
+  // Each fault is enough without the others.
+  const isShared = all?.verdict === 'cause' && each.length > 0 && status === 'finished' && !isNamed;
+  return isShared ? `It followed ${listed(faultNames(each))}.` : '';
 }
 
-const DELETE_AGAIN = 'Read the siblings, and delete again or write back with the read’s context.';
-const RESOLVE: RemedyText = {
-  remedy: 'Read the siblings, merge them, and write back with the read’s context.',
-  price: 'The application must decide what to keep.',
-  rule: {
-    reason: 'the store keeps siblings by design. That write replaces them, as long as no other is concurrent',
-    section: 'rule-9-put-and-its-context',
-  },
-  action: 'resolve',
-};
-
-function remedyText(findings: Findings, { op, outcome, hasSiblings, missed, undeleted }: RequestSummary): RemedyText {
-  const { experiments, before } = findings;
-  const changes = experiments.filter(({ fault }) => fault === undefined);
-  const remedies = changes.filter(hasHelped);
-  const [best] = remedies.sort((a, b) => a.rank.map((own, i) => own - (b.rank[i] ?? 0)).find(Boolean) ?? 0);
-
-  // A rule applies only to false siblings, which a setting should remove.
-  const isAboutSiblings = before ? before.anomalies[0] === 'siblings' : hasSiblings && !missed;
-  if (isAboutSiblings && best?.verdict !== 'prevents')
-    return undeleted.length > 0 ? { ...RESOLVE, remedy: DELETE_AGAIN } : RESOLVE;
-
-  const isDilemma =
-    isComplete(findings) && changes.some((each) => each.isTradeOff) && remedies.every((each) => each.isTradeOff);
-  const answer = before?.isUnreachable ? 'a wrong answer' : 'a stale answer';
-  const dilemma =
-    isDilemma && (missed || outcome !== 'ok') ? `The only choice found is between ${answer} and none.` : '';
-  if (best !== undefined) {
-    const unfinished = isComplete(findings) ? '' : ' The search is unfinished.';
-    return {
-      remedy: sentence(best.change) + unfinished,
-      replayed: `In the replay, the ${op} ${best.result}.`,
-      price: `${sentence(best.price || 'nothing got worse in the replay')} ${dilemma}`.trim(),
-      rule: best,
-      action: best,
-    };
-  }
-
-  if (!isComplete(findings)) return { remedy: 'None so far: the search is unfinished.', price: '' };
-  const why = before?.isUnreachable
-    ? 'no setting can read the value while all its replicas are down or paused'
-    : 'no change that was tried is shown to help';
-  return { remedy: `None: ${why}.`, price: dilemma };
+/** `faults` has the latest first. Those of one kind get one name. */
+function faultNames(faults: readonly Experiment[]): readonly string[] {
+  const kinds = groupBy(faults.toReversed(), ({ plural, fault = '' }) => plural?.name ?? fault);
+  return [...kinds].map(([name, alike]) => {
+    const nodes = new Set(alike.flatMap(({ plural }) => plural?.nodes ?? []));
+    return alike.length > 1 ? `the ${name} ${nodesText([...nodes].sort())}` : (alike[0]?.fault ?? '');
+  });
 }
 
-function notesOf({ status, seeds, experiments, isShortened, endsAt }: Findings): readonly string[] {
+function listed(names: readonly string[]): string {
+  const more = names.length - MAX_LISTED_CAUSES;
+  return joinWithAnd([...names.slice(0, MAX_LISTED_CAUSES), ...(more > 0 ? [`${more} more`] : [])]);
+}
+
+function recommendationText({ advice, note, price, experiment, canResolve }: Recommendation, op: string): RemedyText {
+  const common = { remedy: sentence(advice), note, experiment, canResolve };
+  if (experiment === undefined)
+    return { ...common, replayed: 'This was not replayed.', price: price ? sentence(price) : '' };
+
+  return {
+    ...common,
+    replayed: `In the replay, the ${op} ${experiment.result}.`,
+    price: sentence(experiment.price || 'nothing got worse in the replay'),
+    rule: note ? undefined : experiment,
+  };
+}
+
+function remedyText(findings: Findings, op: string): RemedyText {
+  const { status, remedies, experiments, usualAdvice } = findings;
+  if (remedies[0]) return recommendationText(remedies[0], op);
+
+  const note = usualAdvice && `The usual remedy, to ${usualAdvice}, was not shown to help.`;
+  const others = experiments.filter((each) => each.fault === undefined && hasHelped(each));
+  const experiment = others.find(({ isTradeOff }) => !isTradeOff) ?? others[0];
+  if (experiment && status === 'finished')
+    return recommendationText({ advice: experiment.change, experiment, ...(note && { note }) }, op);
+
+  const remedy = isComplete(findings)
+    ? 'No single change that was tried helps.'
+    : 'None so far: the search is unfinished.';
+  return { remedy, note, price: '' };
+}
+
+function notesOf({ status, seeds, experiments, isShortened, endsAt, faultRole }: Findings): readonly string[] {
   if (status === 'too-long') return [`No change was tried, because this run is too long. ${USE_COMPARE}`];
   if (status === 'not-reproduced')
     return [
@@ -177,6 +207,7 @@ function notesOf({ status, seeds, experiments, isShortened, endsAt }: Findings):
 
   const untried = experiments.filter(({ verdict }) => verdict === 'untried').length;
   const notes = [
+    faultRole === 'unneeded' && 'It also happens in a replay without any fault.',
     seeds.recurred < seeds.tried &&
       `This outcome depends on message delays: it recurred with ${seeds.recurred} of ${countText(seeds.tried, 'other seed')}.`,
     seeds.tried === 0 && 'No other seed could be tried, so these results may depend on message delays.',

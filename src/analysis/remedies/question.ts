@@ -1,13 +1,23 @@
 // What the experiments need to know about an answer to "why?".
-import type { LabTime, RequestId } from '../../base/ids';
+import type { LabTime, NodeId, RequestId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import { isLoadRequest } from '../../base/load-request-ids';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { branchOf, withoutReloads } from '../../lab/runs/branch';
 import type { Run } from '../../lab/runs/run-file';
+import { isCutEitherWay, isResponsive } from '../../trace/facts/faults';
+import type { FactView } from '../../trace/views/views';
 import { type Answer, fatedWrites, hasAnomaly } from '../../trace/why/answer';
+import type { Diagnosis } from '../../trace/why/diagnosis';
+import { openingOf } from '../../trace/why/opening';
 
 export interface Question {
+  readonly answer: Answer;
+  readonly diagnosis: Diagnosis | undefined;
+  /** The best other node that the client could have contacted, and whether it reached most of the home replicas. */
+  readonly otherEntry: { readonly node: NodeId; readonly reachesMajority: boolean } | undefined;
+  /** Whether a link was cut when the request was sent. */
+  readonly hasCuts: boolean;
   readonly run: Run;
   readonly request: RequestId;
   /** The time of the response, or up to which a write's fate is followed. */
@@ -51,11 +61,36 @@ export async function questionOf(
   const [smallest] = relevant.flatMap((write) => write.quorum?.needed ?? []).sort((a, b) => a - b);
   const quorums = op === 'get' ? { r: quorum?.needed, w: smallest } : { r: undefined, w: quorum?.needed };
 
+  const view = lab.trace.at(answer.at - summary.tookUs);
+  const { diagnosis } = openingOf(answer);
+  const entry = diagnosis?.kind === 'entry-down' ? diagnosis.nodes[0] : summary.via;
+  const situation = {
+    answer,
+    diagnosis,
+    otherEntry: otherEntryOf(view, answer, entry),
+    hasCuts: view.links.cut.size > 0,
+  };
+
   try {
     const run = withoutReloads(await branchOf(lab, end as LabTime));
-    return { run, request, at, hasSucceeded, digests: values.map(({ digest }) => digest), ...quorums };
+    return { run, request, at, hasSucceeded, digests: values.map(({ digest }) => digest), ...quorums, ...situation };
   } catch (thrown) {
     if (!(thrown instanceof LabError)) throw thrown;
     return `No change was tried. ${thrown.message}`;
   }
+}
+
+/** Prefers a node that reaches more home replicas, then one in the client's datacenter, then a home replica. */
+function otherEntryOf(view: FactView, { rows }: Answer, entry: NodeId | undefined): Question['otherEntry'] {
+  const home = rows.flatMap(({ node, isHome }) => (isHome ? node : []));
+  const ownDc = entry && view.nodes.get(entry)?.dc;
+  const [best] = [...new Set([...home, ...view.ring.members.map(({ id }) => id)])]
+    .filter((node) => node !== entry && isResponsive(view, node))
+    .map((node) => ({
+      node,
+      reached: home.filter((replica) => isResponsive(view, replica) && !isCutEitherWay(view, node, replica)).length,
+      isLocal: view.nodes.get(node)?.dc === ownDc,
+    }))
+    .sort((a, b) => b.reached - a.reached || Number(b.isLocal) - Number(a.isLocal));
+  return best && { node: best.node, reachesMajority: 2 * best.reached > home.length };
 }

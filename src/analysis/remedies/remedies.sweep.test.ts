@@ -153,12 +153,19 @@ function disturbed(script: Script, reason: string, random: RandomStream): Script
   });
   for (let disks = Number(/at most (\d) disk/.exec(reason)?.[1] ?? 0); disks > 0; disks--)
     steps.splice(pick(random, [...steps.keys()]), 0, { wipe: pick(random, ids) });
+  if (!reason.includes('the clocks agree'))
+    steps.unshift({ setClock: [ids[steps.length % ids.length], { offsetMs: 9000 }] });
 
   return validateScript({ ...script, seed: pick(random, [1, 2, 3, 4, 5, 6]) + (script.seed ?? 0), steps });
 }
 
-/** Undefined if the variant does not test the rule, because the request fails or rule 21 names an exception. */
-async function holdsIn(variant: Script, request: string, problem: string): Promise<boolean | undefined> {
+/** Undefined if the variant does not test the rule, because the request fails or the sentence names the exception. */
+async function holdsIn(
+  variant: Script,
+  request: string,
+  problem: string,
+  reason: string,
+): Promise<boolean | undefined> {
   const lab = await play(variant);
   const problems = problemsOf(whyRequest(lab.trace, requestId(request)));
   const isPurgedEarly = lab
@@ -168,7 +175,7 @@ async function holdsIn(variant: Script, request: string, problem: string): Promi
   const versions = siblings.flatMap(({ dot }) => lab.view('versions').get(key)?.versions.get(versionId(dot)) ?? []);
   await lab.close();
 
-  if (problems.includes('unsuccessful') || (isPurgedEarly && ['stale', 'backward'].includes(problem))) return undefined;
+  if (problems.includes('unsuccessful') || (isPurgedEarly && reason.includes('purged early'))) return undefined;
   if (problem !== 'siblings') return !problems.includes(problem);
   return versions.every(({ context }) => versions.every(({ dot }) => !covers(context, dot)));
 }
@@ -219,7 +226,7 @@ async function refute(
     const variant = isAvailability
       ? await barelyReachable(changed, request, reason, random)
       : disturbed(changed, reason, random);
-    const holds = await holdsIn(variant, isAvailability ? 'r1' : request, problem);
+    const holds = await holdsIn(variant, isAvailability ? 'r1' : request, problem, reason);
     if (isAvailability ? !holds : holds === false) return JSON.stringify({ reason, request, variant });
     if (holds) tested++;
   }

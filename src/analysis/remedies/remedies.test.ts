@@ -3,7 +3,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { requestId } from '../../base/ids';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { create, replay } from '../../lab/node-lab';
-import type { Answer, RequestSummary } from '../../trace/why/answer';
+import type { Answer } from '../../trace/why/answer';
 import { whyRequest } from '../../trace/why/why';
 import { answerText } from '../../trace/why/why-text';
 import { findRemedies } from './find-remedies';
@@ -22,7 +22,8 @@ const ask = async (lab: ObservableLab, request: string) =>
 const verdictsOf = ({ experiments }: Findings) =>
   Object.fromEntries(experiments.map(({ change, verdict }) => [change, verdict]));
 
-const textOf = (findings: Findings) => findingsText(findings, { op: 'put' } as RequestSummary);
+const textOf = async (question: Question, budget?: number) =>
+  findingsText(await findRemedies(question, undefined, budget), question.answer);
 
 async function slowPut(): Promise<Question> {
   const lab = await open({ w: 3 });
@@ -46,28 +47,25 @@ it('reports lines as they are found, and says what the budget left untried', asy
   const question = await slowPut();
   const counts = new Set<number>();
   await findRemedies(question, (_, { experiments }) => counts.add(experiments.filter(hasHelped).length));
-  expect([...counts]).toEqual(expect.arrayContaining([1, 2]));
+  expect([...counts]).toEqual(expect.arrayContaining([3, 4]));
 
-  const text = textOf(await findRemedies(question, undefined, 1400));
+  const text = await textOf(question, 1400);
   expect(text.notes.join()).toMatch(/The budget ran out.*Compare/);
   expect(text.remedy).toContain('search is unfinished');
   expect(text.groups.at(-1)?.title).toBe('Not tried within the budget');
-  expect(textOf(await findRemedies(question, undefined, 100)).notes.join()).toMatch(/too long.*Compare/);
+  expect(await textOf(question, 100)).toMatchObject({
+    remedy: expect.stringContaining('slow disk on n3'),
+    replayed: 'This was not replayed.',
+    notes: [expect.stringMatching(/too long.*Compare/)],
+  });
 });
 
-it('finds that faults cause a loss only together, and says that nothing prevents it', async () => {
-  const lab = await open({});
-  await lab.put('k', 'pen');
-  for (const node of ['n1', 'n2', 'n3', 'n1', 'n2', 'n3']) {
-    await lab.wipe(node);
-    await lab.runFor(2);
-  }
+it('says that the usual remedy did not help, and offers a change that did', async () => {
+  const question = await slowPut();
+  const { note, experiment } = await textOf({ ...question, diagnosis: { kind: 'outdated-context' } });
 
-  expect(textOf(await findRemedies(await ask(lab, 'r1')))).toMatchObject({
-    cause: 'Several faults; removing just one does not help.',
-    remedy: expect.stringMatching(/^None: /),
-    price: '',
-  });
+  expect(note).toMatch(/usual remedy, to read first.*not shown to help/);
+  expect(experiment).toMatchObject({ change: 'W=2', result: 'succeeds' });
 });
 
 it('drops the same message in every replay', async () => {
@@ -79,7 +77,7 @@ it('drops the same message in every replay', async () => {
   await put;
 
   const { experiments, seeds } = await findRemedies(await ask(lab, 'r1'));
-  expect(experiments.filter(hasHelped).map(({ change }) => change)).toEqual(['no dropped message', 'W=2']);
+  expect(experiments.filter(hasHelped).map(({ change }) => change)).toEqual(['W=2', 'no dropped message']);
   expect(seeds).toEqual({ tried: 8, recurred: 8 });
 });
 

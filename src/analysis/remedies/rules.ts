@@ -96,6 +96,15 @@ const canMissWrites = ({ settings, hasRingChange, hasEarlyPurge, hasSkew }: Case
 const diskCondition = (lostDisks: number): string =>
   lostDisks === 0 ? 'replicas keep their data' : `at most ${countText(lostDisks, 'disk is', 'disks are')} lost`;
 
+/** The exceptions to a rule about reads that the cluster's own settings open. */
+const settingConditions = ({ conflicts, tombstoneReap }: Settings): readonly string[] => [
+  ...(conflicts === 'last-write-wins' ? ['the clocks agree'] : []),
+  ...(tombstoneReap === 'grace-only' ? ['no tombstone is purged early'] : []),
+];
+
+const readConditions = ({ settings, lostDisks }: Case, ...others: string[]): string =>
+  joinWithAnd([...others, diskCondition(lostDisks), ...settingConditions(settings)]);
+
 function overlap(changed: Case): Reason | undefined {
   const { settings, asked, writes, lostDisks, canFallBack } = changed;
   const read = quorumOf(settings, asked, canFallBack);
@@ -106,8 +115,10 @@ function overlap(changed: Case): Reason | undefined {
 
   const exceedsN = read.needed + w > settings.n + lostDisks;
   if (!exceedsN && (lostDisks > 0 || !written.every((write) => mustOverlap(settings.n, read, write)))) {
-    const disks = lostDisks > 0 ? ` + ${countText(lostDisks, 'lost disk')}` : '';
-    return { reason: `${sum} ≤ N${disks} (${read.needed} + ${w} ≤ ${settings.n}${lost})` };
+    if (canFallBack && Math.min(read.needed, w) === 0)
+      return { reason: 'fallbacks can count unless both PR and PW are set' };
+    if (read.needed + w > settings.n) return { reason: 'a replica that has lost its disk still counts' };
+    return { reason: `${sum} ≤ N (${read.needed} + ${w} ≤ ${settings.n})` };
   }
   if (canMissWrites(changed)) return undefined;
 
@@ -115,9 +126,12 @@ function overlap(changed: Case): Reason | undefined {
   const sizes = exceedsN ? `quorums with ${sum} > N${lost}` : 'local majorities';
   const strict = isSloppy(settings) ? 'without fallbacks,' : 'strict';
   const quorums = canFallBack ? `${sizes}${exceedsN ? '' : ' of home replicas'}` : `${strict} ${sizes}`;
-  const conditions = [...(isLocal ? [`both go through ${read.dc}`] : []), diskCondition(lostDisks)];
+  const conditions = readConditions(changed, ...(isLocal ? [`both go through ${read.dc}`] : []));
+  const [wide, narrow] = read.level === 'each_quorum' ? ['read', 'writer'] : ['write', 'reader'];
+  const premise =
+    exceedsN || isLocal ? `${quorums} overlap` : `the ${wide} has a majority in the ${narrow}’s datacenter too`;
   return {
-    reason: `${quorums} overlap, so reads see earlier acknowledged writes, as long as ${joinWithAnd(conditions)}`,
+    reason: `${premise}, so reads see earlier acknowledged writes, as long as ${conditions}`,
     section: 'rule-21-reads',
   };
 }
@@ -126,7 +140,7 @@ function linearizability(changed: Case): Reason | undefined {
   const { consistency, r, w } = changed.settings;
   if (consistency !== 'cp' || canMissWrites(changed) || changed.lostDisks >= Math.min(r, w)) return undefined;
   return {
-    reason: `in cp, each key behaves like a single copy, as long as ${diskCondition(changed.lostDisks)}`,
+    reason: `in cp, each key behaves like a single copy, as long as ${readConditions(changed)}`,
     section: 'rule-18-cp-linearizable-registers',
   };
 }
@@ -136,7 +150,7 @@ function readOfAll(changed: Case): Reason | undefined {
   const readsAll = !canFallBack && quorumOf(settings, asked, false).needed === settings.n;
   if (!readsAll || lostDisks > 0 || canMissWrites(changed)) return undefined;
   return {
-    reason: `reads of all replicas cannot go backwards, as long as ${diskCondition(0)}`,
+    reason: `reads of all replicas cannot go backwards, as long as ${readConditions(changed)}`,
     section: 'rule-21-reads',
   };
 }
@@ -166,9 +180,10 @@ function confirmedPurge(changed: Case): Reason | undefined {
   if (settings.tombstoneReap !== 'confirmed' || canMissWrites(changed) || lostDisks > 0 || isTruncated)
     return undefined;
 
+  const clocks = settings.conflicts === 'last-write-wins' ? 'the clocks agree' : 'no clock is truncated';
   const reads = asked.op === 'get' && overlap(changed)?.section ? '' : '; reads also need overlapping quorums';
   return {
-    reason: `tombstones stay until every replica has them, so a delete lasts, as long as no disk is lost and no clock is truncated${reads}`,
+    reason: `tombstones stay until every replica has them, so a delete lasts, as long as no disk is lost and ${clocks}${reads}`,
     section: 'purging-after-confirmation',
   };
 }
@@ -186,7 +201,8 @@ function trueSiblings({ settings, isTruncated }: Case): Reason | undefined {
 function threeWayMerge({ settings, result }: Case): Reason | undefined {
   if (settings.conflicts !== 'merge' || settings.mergeFunction || !result.response?.merged) return undefined;
   return {
-    reason: 'a three-way merge applies both sides’ removals, as long as the values are JSON arrays or objects',
+    reason:
+      'a three-way merge applies both sides’ removals, as long as the values are JSON arrays or objects and both sides read the same version',
     section: 'what-merge-does',
   };
 }
@@ -203,8 +219,13 @@ function reachableQuorum({ settings, asked: { op, quorum = {}, dc }, result, can
   });
   const coordinator = op !== 'get' && settings.replication === 'primary-secondary' ? 'key’s primary' : 'coordinator';
   const context = op !== 'get' && settings.consistency === 'cp' ? ' with a current context' : '';
+  const conditions = [
+    ...(canFallBack && op !== 'get' ? ['fallbacks have room for hints'] : []),
+    ...(settings.serviceRate ? ['no node is overloaded'] : []),
+  ];
+  const condition = conditions.length > 0 ? `, as long as ${joinWithAnd(conditions)}` : '';
   return {
-    reason: `a ${op}${context} succeeds while the ${coordinator} reaches ${joinWithAnd(needs)} in time${itself}`,
+    reason: `a ${op}${context} succeeds while the ${coordinator} reaches ${joinWithAnd(needs)} in time${itself}${condition}`,
     section: 'rule-46-a-reachable-quorum-serves-the-request',
   };
 }

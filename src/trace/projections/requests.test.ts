@@ -106,7 +106,7 @@ describe('the trace’s requests projection', () => {
       .by('n1', { kind: 'RequestOutdated', request: req(1), replica: node('n4'), ring: '1.2' });
     expect(view(trace)?.replicas.map(({ node: name, state, refusedFor }) => [name, state, refusedFor])).toEqual([
       ['n1', 'waiting', undefined],
-      ['n2', 'refused', 'lost-copies'],
+      ['n2', 'refused', 'rebuilding'],
       ['n4', 'refused', 'newer-ring'],
       ['n3', 'skipped', undefined],
     ]);

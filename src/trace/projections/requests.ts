@@ -8,7 +8,7 @@ import { isOverwrite } from '../facts/overwrite';
 import { countOfResponse } from '../facts/quorum-count';
 import { isBeyondReach } from '../facts/write-fate';
 import { setBounded } from '../views/bounded';
-import type { ClusterView, ReplicaView, RequestView } from '../views/views';
+import type { ClusterView, Rejection, ReplicaView, RequestView } from '../views/views';
 import { type ClientContexts, recordResponse } from './client-contexts';
 import type { Projection } from './projection';
 import { endedRecord } from './records';
@@ -184,13 +184,12 @@ function applyRequestEvent(view: RequestView, event: LabEvent): RequestView {
     case 'ReplicaTimedOut':
       return withFailedReplica(view, event.replica, { state: 'timed-out' }, event.replacement);
     case 'ReplicaRefused': {
-      const refusedFor = event.because === 'no-hint' ? 'no-room' : event.because;
+      const refusedFor = rejectionOf(event);
       return withFailedReplica(view, event.replica, { state: 'refused', refusedFor }, event.replacement);
     }
     case 'ReadRefused':
-      return withFailedReplica(view, event.replica, { state: 'refused', refusedFor: 'lost-copies' });
     case 'RequestOutdated':
-      return withFailedReplica(view, event.replica, { state: 'refused', refusedFor: 'newer-ring' });
+      return withFailedReplica(view, event.replica, { state: 'refused', refusedFor: rejectionOf(event) });
 
     case 'RequestAnswered':
       return applyResponse(view, event);
@@ -335,3 +334,9 @@ function withReplica(
 }
 
 const msSinceRequestStart = (view: RequestView, at: LabTime): number => (at - view.startedAt) / 1000;
+
+/** The events keep older names, which are part of the trace hash. */
+export function rejectionOf(event: EventOf<'ReplicaRefused' | 'ReadRefused' | 'RequestOutdated'>): Rejection {
+  if (event.kind === 'ReplicaRefused') return event.because === 'no-hint' ? 'hint-limit' : event.because;
+  return event.kind === 'ReadRefused' ? 'rebuilding' : 'newer-ring';
+}

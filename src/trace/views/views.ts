@@ -150,7 +150,7 @@ export type ReplicaView = ReplicaState & {
   readonly replacedBy: NodeId | undefined;
   /** For a get, whether the replica had the key. */
   readonly found: boolean | undefined;
-  readonly refusedFor: 'no-room' | 'overloaded' | 'disk-full' | 'lost-copies' | 'newer-ring' | undefined;
+  readonly refusedFor: Rejection | undefined;
 };
 
 export interface RequestView {
@@ -236,3 +236,6 @@ export interface CountsView {
   readonly readRepairs: number;
   readonly readRepairsSent: number;
 }
+
+/** Why a replica rejected its part of a request. */
+export type Rejection = 'hint-limit' | 'overloaded' | 'disk-full' | 'rebuilding' | 'newer-ring';

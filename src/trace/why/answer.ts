@@ -5,6 +5,7 @@ import type { RingWaitCause } from '../facts/ring-wait';
 import type { QuorumGap } from '../facts/stale-reads';
 import type { Named, Quorum } from '../story/statements/terms';
 import type { Failure } from '../story/statements/wording';
+import type { Rejection } from '../views/views';
 
 type Versions = readonly Named[];
 
@@ -33,8 +34,6 @@ export type PeerChange =
   | 'unanswered'
   | 'suspected'
   | 'marked-down';
-
-export type Rejection = 'hint-limit' | 'overloaded' | 'disk-full' | 'rebuilding' | 'newer-ring';
 
 export type MissReason =
   | 'down'
@@ -128,6 +127,8 @@ export interface Write {
   readonly storedOn: readonly NodeId[];
   /** The earlier of these writes that its context does not cover. */
   readonly unseen: Versions;
+  /** The version that its client had read and changed, if there is just one. */
+  readonly base: Named | undefined;
   readonly isBlind: boolean;
   /** Its client's last read of the key had found no version, and so gave it no context. */
   readonly hadReadNothing: boolean;
@@ -176,7 +177,15 @@ export interface RequestSummary {
 /** What the opening sentences need to know about the cluster. */
 export type Rules = Pick<
   Settings,
-  'n' | 'consistency' | 'replication' | 'conflicts' | 'versioning' | 'hintedHandoff' | 'tombstoneGraceMs'
+  | 'n'
+  | 'consistency'
+  | 'replication'
+  | 'conflicts'
+  | 'versioning'
+  | 'hintedHandoff'
+  | 'tombstoneGraceMs'
+  | 'tombstoneReap'
+  | 'replicaTimeoutMs'
 > & { readonly members: number };
 
 /** A load that was running, and that the request belongs to or waited behind. */

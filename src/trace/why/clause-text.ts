@@ -5,7 +5,8 @@ import type { StoreCause } from '../events/event';
 import { versionsText, writeText } from '../story/statements/terms';
 import { ringWaitCauseText } from '../text/ring-text';
 import { momentText, percentText, timeSpanText } from '../text/units';
-import type { Clause, MissReason, NodeChange, PeerChange, Rejection } from './answer';
+import type { Rejection } from '../views/views';
+import type { Clause, MissReason, NodeChange, PeerChange } from './answer';
 import { USUAL_LINK_MS } from './evidence';
 
 const SOURCES: Partial<Record<StoreCause | 'write-back', string>> = {

@@ -18,10 +18,11 @@ import { descendsFrom, isOverwrite } from '../facts/overwrite';
 import { keyStateOf, responseStatus } from '../facts/replicas';
 import type { TraceLog } from '../log/trace-log';
 import { FactTracker } from '../projections/fact-tracker';
+import { rejectionOf } from '../projections/requests';
 import { isReplacement } from '../projections/versions';
 import type { Named } from '../story/statements/terms';
 import type { FactView, RequestView, VersionNode } from '../views/views';
-import { type Clause, type MissReason, type NodeChange, type Rejection, type Reply, subjectOf } from './answer';
+import { type Clause, type MissReason, type NodeChange, type Reply, subjectOf } from './answer';
 import { endedLinkFaults, isEndedBy, isRecovery, isUnreliable, type Recovery, recoveryClause } from './recoveries';
 
 const CHANGES: Partial<Record<LabEvent['kind'], NodeChange>> = {
@@ -40,7 +41,6 @@ const HINT_ENDS = {
   HintRefused: 'rejected',
 } as const;
 const LOSSES = { dead: 'down', cut: 'cut', loss: 'dropped', hand: 'dropped' } as const;
-const REJECTIONS = { 'no-hint': 'hint-limit', overloaded: 'overloaded', 'disk-full': 'disk-full' } as const;
 /** Latencies up to these are those of a default cluster, and explain nothing. */
 export const USUAL_LINK_MS = 15;
 const USUAL_DISK_MS = 1;
@@ -58,11 +58,6 @@ export interface Inquiry {
   readonly name: (version: SiblingSummary) => Named;
   /** The context that a successful read returned. */
   readonly context: Clock | undefined;
-}
-
-function rejectionOf(event: EventOf<'ReplicaRefused' | 'ReadRefused' | 'RequestOutdated'>): Rejection {
-  if (event.kind === 'ReplicaRefused') return REJECTIONS[event.because];
-  return event.kind === 'ReadRefused' ? 'rebuilding' : 'newer-ring';
 }
 
 export class Evidence {

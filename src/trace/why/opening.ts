@@ -7,35 +7,28 @@ import { quorumGapText } from '../story/statements/response-statements';
 import { type Named, quorumText, versionsText, writeText } from '../story/statements/terms';
 import { agree, nodesText } from '../story/statements/wording';
 import { countText, timeSpanText } from '../text/units';
-import {
-  type Answer,
-  type Clause,
-  fatedWrites,
-  type MissReason,
-  type Rejection,
-  type RequestSummary,
-  type Row,
-  subjectOf,
-  type Write,
-} from './answer';
+import type { Rejection } from '../views/views';
+import type { Answer, MissReason, RequestSummary, Row, Write } from './answer';
+import { type Diagnosis, diagnose, fatedWriteOf } from './diagnosis';
+import { cutOffFrom, endOfCopy, has, LOSSES, type Obstacle, obstacleOf } from './obstacles';
 
 interface Opening {
   readonly cause?: string | undefined;
   /** The rule that applies, such as R + W ≤ N. */
   readonly arithmetic?: string | undefined;
-  /** The mechanism in a few words. */
-  readonly gist?: string | undefined;
 }
 
-export function openingOf(answer: Answer): Opening {
+export const openingOf = (answer: Answer): Opening & { readonly diagnosis: Diagnosis | undefined } => ({
+  ...sentencesOf(answer),
+  diagnosis: diagnose(answer),
+});
+
+function sentencesOf(answer: Answer): Opening {
   const { request, writes, values } = answer;
   if (request !== undefined && request.outcome !== 'ok') return failure(answer, request);
 
-  const fated = fatedWrites(answer);
-  const back = fated.find(({ fate }) => fate === 'resurrected');
-  const gone = fated.find(({ version }) => !request?.missed || version.id === request.missed.version.id);
-  if (back) return resurrection(answer, back);
-  if (gone) return gone.fate === 'lost' ? loss(answer, gone) : discard(answer, gone);
+  const fated = fatedWriteOf(answer);
+  if (fated?.fate) return { resurrected: resurrection, lost: loss, discarded: discard }[fated.fate](answer, fated);
   if (request?.missed) return staleRead(answer, request, request.missed.version);
   if (answer.restored) return restoredItems(answer.restored);
 
@@ -45,16 +38,14 @@ export function openingOf(answer: Answer): Opening {
     values.length > 1 || holdsSiblings || Boolean(request?.undeleted.length || request?.survivors.length);
   const duplicate = writes.find((write) => write.isDuplicate && (hasSiblings || write.request === request?.request));
   if (duplicate) {
-    const gist = `A retry duplicated ${operationText(duplicate.version)}.`;
-    return { cause: gist, gist, arithmetic: 'A write that has seen only one of the two versions leaves the other.' };
+    const cause = `A retry duplicated ${operationText(duplicate.version)}.`;
+    return { cause, arithmetic: 'A write that has seen only one of the two versions leaves the other.' };
   }
   if (truncators.length > 0 && hasSiblings) {
     const returning = request?.undeleted.length ? 'a deleted value' : 'a replaced version';
-    const gist = `${namesOf(truncators)} truncated the key’s clock`;
     return {
       cause: unseenText(answer),
-      gist: `${gist}.`,
-      arithmetic: `${gist}, so ${returning} can return as a false sibling.`,
+      arithmetic: `${namesOf(truncators)} truncated the key’s clock, so ${returning} can return as a false sibling.`,
     };
   }
 
@@ -65,9 +56,7 @@ export function openingOf(answer: Answer): Opening {
 
 const namesOf = (rows: readonly Row[]): string => nodesText(rows.map(({ node }) => node));
 
-const has = ({ clauses }: Row, subject: string): boolean => clauses.some((clause) => subjectOf(clause) === subject);
-
-const operationText = (version: Named): string =>
+export const operationText = (version: Named): string =>
   version.digest === undefined ? 'the delete' : `the put of ${version.text}`;
 
 /** Gives the nodes with the same predicate one clause. `was` is the form of that verb for their number. */
@@ -79,17 +68,6 @@ function describeNodes(rows: readonly Row[], predicateOf: (row: Row, was: string
   });
   return clauses.join(clauses.length > 2 ? '; ' : ', and ');
 }
-
-const LOSSES: Readonly<Record<string, string>> = {
-  wiped: 'in a disk wipe',
-  imported: 'in a disk import',
-  replaced: 'to disk corruption',
-  unreadable: 'to disk corruption',
-  'not-recovered': 'in a restart',
-  expired: 'when the hint expired',
-  lost: 'with a corrupt hint',
-  purged: 'when the tombstone was purged',
-};
 
 const rejectionTexts = (was: string): Readonly<Record<Rejection, string>> => ({
   'hint-limit': `${was} at the hint limit`,
@@ -119,22 +97,12 @@ function missText(because: MissReason, from: NodeId, write: string, was: string)
 
 /** Says why a node does not have the version, if its row shows that. */
 function lackText(row: Row, version: Named, was: string): string | undefined {
-  const { clauses } = row;
-  const stored = clauses.findLastIndex(
-    (clause) =>
-      (clause.kind === 'stored' || clause.kind === 'hinted') && clause.versions.some(({ id }) => id === version.id),
-  );
-  if (stored >= 0) {
-    const next = clauses
-      .slice(stored)
-      .map(subjectOf)
-      .find((subject) => subject in LOSSES || ['delivered', 'handed-off', 'removed'].includes(subject));
-    if (next === 'delivered') return 'had delivered and deleted the hint';
-    if (next === 'removed') return 'left the ring';
-    if (next !== undefined) return LOSSES[next] && `lost ${writeText(version)} ${LOSSES[next]}`;
-  }
+  const end = endOfCopy(row, version);
+  if (end === 'delivered') return 'had delivered and deleted the hint';
+  if (end === 'removed') return 'left the ring';
+  if (end !== undefined) return LOSSES[end] && `lost ${writeText(version)} ${LOSSES[end]}`;
 
-  const miss = clauses.find((clause) => clause.kind === 'missed' && clause.version.id === version.id);
+  const miss = row.clauses.find((clause) => clause.kind === 'missed' && clause.version.id === version.id);
   if (miss?.kind === 'missed') return missText(miss.because, miss.from, operationText(version), was);
   return row.standsInFor && `stood in for a home replica without having ${writeText(version)}`;
 }
@@ -154,11 +122,7 @@ function staleRead(answer: Answer, { quorum, missed }: RequestSummary, version: 
     `It heard ${only}from ${namesOf(readers)}${quorum ? ` (${quorumText(quorum)})` : ''}: ${reasons}.${obstacles && ` It used a fallback because ${obstacles}.`}`;
 
   if (missed?.isRight) return { cause, arithmetic: 'They had no older value to return either.' };
-  if (allowedBy.length > 0) {
-    const gist =
-      allowedBy[0]?.kind === 'fallback-counted' ? 'Fallbacks counted as replicas.' : 'The quorums need not overlap.';
-    return { cause, gist, arithmetic: `Here ${allowedBy.map(quorumGapText).join(', and ')}.` };
-  }
+  if (allowedBy.length > 0) return { cause, arithmetic: `Here ${allowedBy.map(quorumGapText).join(', and ')}.` };
 
   const write = writes.find((each) => each.version.id === version.id);
   if (missed?.earlier && write && rules.consistency === 'ap') {
@@ -185,39 +149,26 @@ function staleRead(answer: Answer, { quorum, missed }: RequestSummary, version: 
   };
 }
 
-const ENDINGS: Readonly<Record<string, readonly string[]>> = {
-  down: ['restarted'],
-  paused: ['resumed', 'restarted'],
-  cut: ['healed'],
-  'cut-in': ['healed'],
-  'cut-out': ['healed'],
-};
-
 /** Says what kept a node from serving the request, if its row shows that. */
-function obstacleText(row: Row, { at, request }: Answer, was: string): string | undefined {
-  const { reply, clauses } = row;
+function obstacleText(row: Row, answer: Answer, was: string): string | undefined {
   if (has(row, 'not-written-back')) return 'did not acknowledge the write-back that a cp read makes before it responds';
-  if (reply.is === 'read' || reply.is === 'acknowledged') return undefined;
-  if (reply.is === 'rejected') return reply.because && rejectionTexts(was)[reply.because];
 
-  const sentAt = at - (request?.tookUs ?? 0);
-  const hasEnded = (fault: Clause) =>
-    clauses.some((end) => end.at > fault.at && end.at <= sentAt && ENDINGS[subjectOf(fault)]?.includes(subjectOf(end)));
-  const current = clauses.filter((clause) => clause.at <= at && !hasEnded(clause));
-  const find = (...subjects: string[]) => current.find((clause) => subjects.includes(subjectOf(clause)));
-
-  const stop = find('down', 'paused');
-  const cut = find('cut', 'cut-in', 'cut-out');
-  const link = find('slow-link');
-  if (stop) return `${was} ${subjectOf(stop)}${find('leaving') ? ' and not yet removed from the ring' : ''}`;
-  if (cut?.kind === 'peer') return `${was} cut off from ${cut.peer}`;
-  if (find('reachable')) return `${was} believed to be down, although reachable by then`;
-  if (find('dropped')) return `${was} not heard because a message was dropped`;
-  if (find('queued')) return `${was} busy with other requests`;
-  if (reply.is !== 'timed-out' && !find('unheard')) return find('slow-disk') && 'had a slow disk';
-  if (find('slow-disk')) return 'had a slow disk';
-  if (link?.kind === 'slow-link') return `${was} behind a ${link.loss > 0 ? 'lossy' : 'slow'} link`;
-  return 'did not respond in time';
+  const leaving = has(row, 'leaving') ? ' and not yet removed from the ring' : '';
+  const texts: Readonly<Record<Obstacle, string>> = {
+    ...rejectionTexts(was),
+    down: `${was} down${leaving}`,
+    paused: `${was} paused${leaving}`,
+    cut: `${was} cut off from ${cutOffFrom(row, answer)}`,
+    suspected: `${was} believed to be down, although reachable by then`,
+    dropped: `${was} not heard because a message was dropped`,
+    queued: `${was} busy with other requests`,
+    'slow-disk': 'had a slow disk',
+    'slow-link': `${was} behind a slow link`,
+    'lossy-link': `${was} behind a lossy link`,
+    late: 'did not respond in time',
+  };
+  const obstacle = obstacleOf(row, answer);
+  return obstacle && texts[obstacle];
 }
 
 function failure(answer: Answer, summary: RequestSummary): Opening {
@@ -239,10 +190,7 @@ function failure(answer: Answer, summary: RequestSummary): Opening {
       `The client cannot know it, but the write was not rolled back: it took effect, and is stored on ${nodesText(storedOn)}.`,
   ];
 
-  // That a node was down adds nothing to naming its crash.
-  const kinds = new Set(answer.rows.flatMap((row) => obstacleText(row, answer, 'was') ?? []));
   return {
-    gist: kinds.size === 1 && !kinds.has('was down') ? `${obstacles}.` : undefined,
     cause: sentences.filter(Boolean).join(' '),
     arithmetic: obstacles && toleranceText(answer, summary),
   };
@@ -292,7 +240,6 @@ function discard(answer: Answer, loser: Write): Opening {
     const cause = unseenText(answer, loser.version);
     return {
       cause,
-      gist: cause ? 'The writes were concurrent, and last-write-wins keeps only one.' : arithmetic,
       arithmetic: `${arithmetic} A context does not change which write wins.`,
     };
   }
@@ -303,7 +250,6 @@ function discard(answer: Answer, loser: Write): Opening {
   const because = skews.length > 0 ? `, because ${joinWithAnd(skews)}` : '';
   return {
     cause: `Although ${operationText(earlier.version)} came first, it has the higher timestamp${because}.`,
-    gist: 'The earlier write has the higher timestamp, so last-write-wins keeps it.',
     arithmetic,
   };
 }
@@ -326,10 +272,6 @@ function resurrection(answer: Answer, { version, at }: Write): Opening {
   const purge = `${namesOf(purgers)} purged the tombstone after its grace period of ${timeSpanText(1000 * rules.tombstoneGraceMs)}`;
   return {
     cause: cause && `${cause}.`,
-    gist:
-      purgers.length > 0
-        ? `${namesOf(purgers)} purged the tombstone while a copy of ${version.text} remained.`
-        : undefined,
     arithmetic: purgers.length > 0 ? `${purge}, so nothing there marked ${version.text} as deleted.` : undefined,
   };
 }
@@ -347,13 +289,13 @@ function unseenText({ writes, rules }: Answer, version?: Named): string | undefi
   return `${sent} with a context that did not include ${joinWithAnd(write.unseen.map(writeText))}, so the writes are concurrent.`;
 }
 
+export const mergeName = (functionName: string | undefined): string =>
+  functionName === undefined ? 'The built-in merge' : `The merge function${functionName && ` “${functionName}”`}`;
+
 function restoredItems({ items, removedBy, siblings, functionName }: NonNullable<Answer['restored']>): Opening {
-  const merge =
-    functionName === undefined ? 'The built-in merge' : `The merge function${functionName && ` “${functionName}”`}`;
   const inputs = joinWithAnd(siblings.map(writeText));
   return {
-    gist: `${merge} kept the removed ${itemsText(items)}.`,
-    cause: `${merge} combined the siblings ${inputs}, and kept ${itemsText(items)} although ${operationText(removedBy)} had removed ${agree(items, 'it', 'them')}.`,
+    cause: `${mergeName(functionName)} combined the siblings ${inputs}, and kept ${itemsText(items)} although ${operationText(removedBy)} had removed ${agree(items, 'it', 'them')}.`,
     arithmetic:
       'A merge can tell a removal from an addition only by comparing the siblings with their common ancestor.',
   };
@@ -380,10 +322,6 @@ function conflict(answer: Answer): Opening {
   const cause = unseenText(answer);
   return {
     cause,
-    gist:
-      versioning === 'plain'
-        ? 'Plain version vectors cannot tell siblings apart.'
-        : cause && 'The writes were concurrent.',
     arithmetic: consistency === 'cp' ? 'In cp mode, a key keeps only one version.' : policies[conflicts],
   };
 }

@@ -56,8 +56,8 @@ export interface RequestResult {
   readonly missing?: RequestId | undefined;
   /** For an acknowledged put: its value is lost, or was overwritten by a client that had not read it. */
   readonly isDropped?: boolean;
-  /** For an unsuccessful get: every node with a current version was down or paused. */
-  readonly isUnreachable?: boolean;
+  /** A later blind write replaced it, as its client intended. */
+  readonly isOverwritten?: boolean;
 }
 
 export interface RunResults {
@@ -119,6 +119,28 @@ function isDropped({ requests, cluster }: FactView, fate: WriteFate): boolean {
   return !isSameWrite(by, version) && !covers(context, version.dot) && (by.value !== undefined || context.length > 0);
 }
 
+/** Generated requests come from many clients, so one's read says nothing about another's write. */
+export function hadReadNothing({ requests }: FactView, key: string, { client, mintedAt }: VersionNode): boolean {
+  const read = [...requests.recent.values()].findLast(
+    (each) =>
+      each.op === 'get' &&
+      each.key === key &&
+      each.client === client &&
+      !isLoadRequest(each.request) &&
+      (each.answeredAt ?? mintedAt) < mintedAt,
+  );
+  return read?.outcome === 'ok' && read.context.length === 0;
+}
+
+/** Whether a client replaced the write on purpose: after its acknowledgement, and without relying on a read. */
+function isOverwritten(view: FactView, fate: WriteFate): boolean {
+  if (!('by' in fate) || fate.by === undefined || fate.version.acknowledged === undefined) return false;
+
+  const sent = fate.by.request && view.requests.recent.get(fate.by.request);
+  if (!sent || sent.given?.length || hadReadNothing(view, fate.key, fate.by)) return false;
+  return sent.startedAt >= fate.version.acknowledged.at;
+}
+
 export class RequestResults {
   private readonly results = new Map<RequestId, RequestResult>();
   /** An event that the records do not read leaves their `changes` as they were. */
@@ -166,13 +188,10 @@ export class RequestResults {
       isRingSettled: isRingSettled(this.view) && this.results.get(request)?.isRingSettled !== false,
     };
 
-    const ofKey = op === 'get' && end ? new KeyFates(this.view, key) : undefined;
-    if (outcome !== 'ok' || response === undefined) {
-      const current = ofKey?.state.siblings ?? [];
-      const isUnreachable = current.length > 0 && current.every((each) => ofKey?.of(each)?.kind === 'unreachable');
-      return { ...common, values: [], anomalies: ['unsuccessful'], lostWrites: [], isUnreachable };
-    }
+    if (outcome !== 'ok' || response === undefined)
+      return { ...common, values: [], anomalies: ['unsuccessful'], lostWrites: [] };
 
+    const ofKey = op === 'get' ? new KeyFates(this.view, key) : undefined;
     const { siblings = [] } = response;
     const fates = ofKey?.versions.flatMap((version) => ofKey.of(version) ?? []) ?? [];
     const returned = fates.filter(({ version }) => siblings.some(({ dot }) => versionId(dot) === version.id));
@@ -199,7 +218,12 @@ export class RequestResults {
     const fate = op !== 'get' && outcome === 'ok' && fateOfWrite(this.view, key, request);
     if (!fate) return result;
 
-    const fated = { ...result, fate: fate.kind, isDropped: op === 'put' && isDropped(this.view, fate) };
+    const fated = {
+      ...result,
+      fate: fate.kind,
+      isDropped: op === 'put' && isDropped(this.view, fate),
+      isOverwritten: isOverwritten(this.view, fate),
+    };
     if (isLoss(fate))
       return { ...fated, anomalies: [fate.kind, ...anomalies], lostWrites: [request], missing: request };
 

@@ -101,7 +101,7 @@ export interface Harm {
 /** Returns what got worse for the requests that were sent by hand: the most serious first, and writes before reads. */
 export function harmsOf(pair: ResultPair): readonly Harm[] {
   const { original, before, changed, result } = pair;
-  const dropped = droppedPuts(pair);
+  const dropped = droppedPuts(pair).filter(({ isOverwritten }) => !isOverwritten);
 
   const harms = [...changed.results.values()].flatMap((to): Harm | [] => {
     const old = original.results.get(to.request);

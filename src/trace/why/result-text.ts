@@ -2,6 +2,7 @@
 import { joinWithAnd } from '../../base/text/format-list';
 import { versionsText } from '../story/statements/terms';
 import { agree } from '../story/statements/wording';
+import { OUTCOME_WORDS } from '../text/outcome-words';
 import { countText } from '../text/units';
 import { putName, valueName } from '../text/version-names';
 import type { Anomaly, RequestResult, RunResults } from './request-results';
@@ -39,8 +40,8 @@ export function resultText(pair: ResultPair): string {
   const { op, outcome, fate } = result;
   const [anomaly] = result.anomalies;
   const [cured] = before.anomalies;
-  if (outcome === 'failed') return 'fails instead';
-  if (outcome !== 'ok') return outcome === 'unknown' ? 'has an unknown outcome instead' : 'gets no response instead';
+  if (outcome === 'failed' || outcome === 'unknown') return `${OUTCOME_WORDS[outcome].verb} instead`;
+  if (outcome !== 'ok') return 'gets no response instead';
 
   if (op === 'get') {
     const values = valuesText(result, original);
@@ -57,7 +58,7 @@ export function resultText(pair: ResultPair): string {
   const wasLost = cured === 'lost' || cured === 'discarded';
   if (anomaly === 'lost' || anomaly === 'discarded') return `succeeds, but is ${anomaly}`;
   if (anomaly === 'siblings' || (fate === 'sibling' && wasLost)) return 'succeeds, as a sibling';
-  if (cured === 'unsuccessful') return 'succeeds';
+  if (cured === 'unsuccessful') return OUTCOME_WORDS.ok.verb;
   if (cured === 'resurrected') return 'succeeds, and is not undone';
   if (!wasLost) return 'succeeds, and leaves no sibling';
   return fate === 'replaced' ? 'succeeds, and a later write replaces it' : 'succeeds, and is kept';
@@ -113,6 +114,7 @@ function harmText({ kind, to }: Harm, pair: ResultPair): string {
   if (to === result) return `the ${to.op} ${HARM_TEXTS[kind]}`;
   if (to.written) return `the put of ${writtenText(to, pair)} ${HARM_TEXTS[kind]}`;
 
+  const effect = kind === 'dropped' && to.fate === 'discarded' ? 'loses to another write' : HARM_TEXTS[kind];
   const when = to.sentAt < result.sentAt ? 'an earlier' : 'a later';
-  return `${when} ${to.op}${to.key === result.key ? '' : ' of another key'} ${HARM_TEXTS[kind]}`;
+  return `${when} ${to.op}${to.key === result.key ? '' : ' of another key'} ${effect}`;
 }

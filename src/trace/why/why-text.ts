@@ -6,10 +6,12 @@ import { joinWithAnd } from '../../base/text/format-list';
 import { skewText } from '../story/statements/fate-statements';
 import { quorumText, versionsText, writeText } from '../story/statements/terms';
 import { agree, clientText, nodesText, shortReason } from '../story/statements/wording';
+import { OUTCOME_WORDS } from '../text/outcome-words';
 import { countText, momentText, percentText, timeSpanText } from '../text/units';
 import type { Answer, Clause, Load, RequestSummary, Row, Write } from './answer';
-import { fatedWrites, subjectOf } from './answer';
+import { fatedWrites, hasAnomaly, subjectOf } from './answer';
 import { clauseText, REJECTIONS } from './clause-text';
+import { diagnosisText } from './diagnosis-text';
 import { itemsText, openingOf, waitSentences } from './opening';
 
 export interface Sentence {
@@ -39,7 +41,7 @@ export interface AnswerText {
   readonly outcome: string;
   /** Who responded, and why they lacked the value or could not be reached. */
   readonly opening: string;
-  /** The mechanism in a few words, to go with the cause that the experiments find. It may be empty. */
+  /** The diagnosis. Empty if nothing went wrong. */
   readonly gist: string;
   /** Identifies the request or key, with its numbers and times. */
   readonly reference: string;
@@ -245,8 +247,6 @@ function surpriseText(write: string, fate: keyof typeof FATES, returned: string 
 
 /** A cp read that fails in its write-back counts the replicas that have the newest version, and not all responses. */
 function failureText(reported: NonNullable<RequestSummary['reported']>, rows: readonly Row[]): string | undefined {
-  if (reported.reasonData?.code === 'conflict') return reported.reason;
-
   const reason = shortReason(reported);
   const isInWriteBack = rows.some(({ clauses }) => clauses.some((clause) => subjectOf(clause) === 'not-written-back'));
   return isInWriteBack ? reason.replace('replicas answered', 'replicas confirmed the newest version') : reason;
@@ -282,18 +282,19 @@ function headlineOf({
   const undeletion = undeleted.length > 0 ? `, ${which} survived a delete` : undefined;
   const restoration =
     restored && `, in which the removed ${itemsText(restored.items)} ${agree(restored.items, 'is', 'are')} back`;
+  const hasTombstone = summary.hasSiblings && values.length === 1;
   const surprise =
     fate && version
       ? surpriseText(writeText(version), fate, op === 'get' ? result : undefined)
-      : (restoration ?? undeletion ?? survival);
+      : (restoration ?? undeletion ?? (hasTombstone ? ', with a tombstone as its sibling' : survival));
   const miss = missed?.isRight
     ? ', which is right, although no responder had the tombstone'
     : missed && `, and missed ${writeText(missed.version)}`;
   const reason = reported && failureText(reported, rows);
   const ending = {
     ok: `${op === 'get' ? `returned ${result}` : 'succeeded'}${miss ?? surprise}`,
-    failed: `failed: ${reason}`,
-    unknown: `has an unknown outcome: ${reason}`,
+    failed: `${OUTCOME_WORDS.failed.label}: ${reason}`,
+    unknown: `${OUTCOME_WORDS.unknown.verb}: ${reason}`,
     abandoned: 'had no response when its client gave up',
     unanswered: 'has had no response',
   }[outcome];
@@ -321,7 +322,7 @@ const GAPS = {
 
 /** `remedies` are the changes that helped in an experiment. */
 export function answerText(answer: Answer, remedies: readonly string[] = []): AnswerText {
-  const { cause, arithmetic, gist = '' } = openingOf(answer);
+  const { cause, arithmetic, diagnosis } = openingOf(answer);
   const settings = [arithmetic, remedies.length > 0 && `Changes that helped: ${remedies.join('; ')}.`];
   const gaps = [
     answer.unlisted > 0 && `${countText(answer.unlisted, 'earlier write is', 'earlier writes are')} not listed.`,
@@ -331,7 +332,7 @@ export function answerText(answer: Answer, remedies: readonly string[] = []): An
   return {
     ...headlineOf(answer),
     opening: [cause, arithmetic].filter(Boolean).join(' '),
-    gist,
+    gist: hasAnomaly(answer) ? diagnosisText(diagnosis, answer) : '',
     writes: [...answer.writes.map((write) => writeSentence(write, answer)), ...answer.loads.map(loadSentence)],
     rows: joinRows(answer),
     settings: settings.filter(Boolean).join(' ') || undefined,

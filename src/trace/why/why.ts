@@ -20,7 +20,7 @@ import { labelledName, valueName } from '../text/version-names';
 import type { ClusterView, FactView, RequestView, VersionNode } from '../views/views';
 import type { Answer, Clause, Load, RequestSummary, Row, Rules, Write } from './answer';
 import { Evidence, type Inquiry } from './evidence';
-import { discardedByRead, hasSiblings, undeletedValues, valueUndoing } from './request-results';
+import { discardedByRead, hadReadNothing, hasSiblings, undeletedValues, valueUndoing } from './request-results';
 import { restoredItemsOf } from './restored-items';
 
 const MAX_WRITES = 4;
@@ -156,6 +156,8 @@ function rulesOf({ cluster, ring }: FactView): Rules {
     versioning,
     hintedHandoff,
     tombstoneGraceMs,
+    tombstoneReap: cluster.settings.tombstoneReap,
+    replicaTimeoutMs: cluster.settings.replicaTimeoutMs,
     members: ring.members.length,
   };
 }
@@ -364,8 +366,10 @@ function writesOf(
         : conflicts !== 'last-write-wins' ||
           doStampsDecide ||
           (showsOverwrites && overwritesUnread(view, version, other));
+    const base = all.find(({ id, dot }) => version.parents.join() === id && covers(context, dot));
     return {
       version: name(version),
+      base: base && name(base),
       request,
       client: version.client,
       coordinator,
@@ -386,19 +390,6 @@ function writesOf(
       fate: loss || (isBack ? 'resurrected' : undefined),
     };
   });
-}
-
-/** Generated requests come from many clients, so one's read says nothing about another's write. */
-function hadReadNothing({ requests }: FactView, key: string, { client, mintedAt }: VersionNode): boolean {
-  const read = [...requests.recent.values()].findLast(
-    (each) =>
-      each.op === 'get' &&
-      each.key === key &&
-      each.client === client &&
-      !isLoadRequest(each.request) &&
-      (each.answeredAt ?? mintedAt) < mintedAt,
-  );
-  return read?.outcome === 'ok' && read.context.length === 0;
 }
 
 /**

@@ -107,11 +107,11 @@ function replicaVerdict({ closedAt, skipped }: RequestView, replica: ReplicaView
 }
 
 const REJECTION_REASONS: Readonly<Record<NonNullable<ReplicaView['refusedFor']>, string>> = {
-  'lost-copies': 'lost data',
+  rebuilding: 'lost data',
   'newer-ring': 'newer ring',
   'disk-full': 'disk full',
   overloaded: 'overloaded',
-  'no-room': 'hint limit reached',
+  'hint-limit': 'hint limit reached',
 };
 
 /** Describes a replica's rejection, with the reason if the trace has one. */

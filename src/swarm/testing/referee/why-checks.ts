@@ -1,5 +1,7 @@
 import type { Answer, Load, RequestSummary, Write } from '../../../trace/why/answer';
+import { diagnose } from '../../../trace/why/diagnosis';
 import { hasSeen, outcomeOf } from './client-history';
+import { diagnosisClaims } from './diagnosis-checks';
 import { areDistinct, areEqual, areSame, type Claims, idsIn, idsOf, type Moment, ofAll } from './moment';
 import { isQuorumRight } from './request-checks';
 import { gapClaims, goesBackwards, isStale, resurrectionClaims } from './response-checks';
@@ -196,6 +198,7 @@ export function answerClaims(answer: Answer, end: Moment): Claims {
     ...ofAll(writes, (write) => writeClaims(write, isFollowed ? m.with({ at: end.at }) : m)),
     ...ofAll(loads, (load) => loadClaims(load, m)),
     ...ofAll(allowedBy, (gap) => gapClaims(gap, m.version(request?.missed?.version), m)),
+    ...diagnosisClaims(diagnose(answer), isFollowed && request?.outcome === 'ok' ? m.with({ at: end.at }) : m),
     ...rulesClaims(answer.rules, m),
   };
 }

@@ -2,7 +2,8 @@
 import { defaultLink } from '../../../base/default-link';
 import type { NodeId } from '../../../base/ids';
 import type { LinkSettings } from '../../../cluster/wire/link';
-import type { Clause, MissReason, NodeChange, PeerChange, Rejection, Row } from '../../../trace/why/answer';
+import type { Rejection } from '../../../trace/views/views';
+import type { Clause, MissReason, NodeChange, PeerChange, Row } from '../../../trace/why/answer';
 import { hasSeen, idOf, type Version } from './client-history';
 import { areSame, type Claims, idsIn, idsOf, type Moment, ofAll } from './moment';
 

@@ -39,7 +39,17 @@ export function VersionsFigure() {
 }
 
 function KeyFigure({ name }: { readonly name: string }) {
-  const followed = useKeyModel(name);
+  return <FollowedFigure name={name} followed={useKeyModel(name)} />;
+}
+
+interface FollowedFigureProps {
+  readonly name: string;
+  readonly followed: FollowedKey;
+  /** Leaves out the note, because the text beside the figure explains it. */
+  readonly isExplained?: boolean;
+}
+
+export function FollowedFigure({ name, followed, isExplained = false }: FollowedFigureProps) {
   const hidden = useHiddenParts();
   const isUntraced = useViewSelector(({ view }) => mayBeUntraced(view, name));
   const { model } = followed;
@@ -57,7 +67,7 @@ function KeyFigure({ name }: { readonly name: string }) {
 
   const pair = hidden.includes('clock') || hidden.includes('comparison') ? undefined : pickPairToCompare(model);
   const comparison = pair && featured.length <= 2 ? { pair, relation: compareVersions(pair, model) } : undefined;
-  const hasNote = all.every(isShown) && !hidden.some((part) => NOTE_PARTS.includes(part));
+  const hasNote = !isExplained && all.every(isShown) && !hidden.some((part) => NOTE_PARTS.includes(part));
   const source = isUntraced ? ' The trace may lack some versions.' : '';
   const scene = { followed, versions, featured, comparison, hidden };
 

@@ -1,12 +1,15 @@
 // Runs the experiments for an answer to "why?" in Compare's workers, and lays the answer out around their findings.
 import { type ReactNode, useEffect, useState } from 'react';
 import { type Findings, findingsText } from '../../../../analysis/remedies/findings';
+import { firstScreen } from '../../../../analysis/remedies/first-screen';
 import { type Question, questionOf } from '../../../../analysis/remedies/question';
 import { textDigest } from '../../../../base/sha256';
 import type { Job } from '../../../../course/design/design-pool';
 import { runToJson } from '../../../../lab/runs/run-file';
 import { type Answer, hasAnomaly } from '../../../../trace/why/answer';
+import { type DiagnosisKind, diagnose } from '../../../../trace/why/diagnosis';
 import { quorumDiagramOf } from '../../../../trace/why/quorum-diagram';
+import type { AnswerText } from '../../../../trace/why/why-text';
 import { useRethrow } from '../../../browser/use-rethrow';
 import { Button } from '../../../components/button';
 import { useLab } from '../../../context/lab-context';
@@ -16,6 +19,7 @@ import { useDesignRuns } from '../../course/designs/use-design-runs';
 import { ExperimentList } from './experiment-list';
 import { QuorumTable } from './quorum-table';
 import { WhySummary } from './why-summary';
+import { WhyVersions } from './why-versions';
 
 /** Experiments would give away the answer to an exercise or a design task. */
 function showsTask({ runs, shown }: Runs): boolean {
@@ -31,18 +35,29 @@ const jobFor = (question: Question): Job<Findings> => ({
   run: (worker, onProgress) => worker.call('findRemedies', question, onProgress),
 });
 
+/** The version graph explains these. */
+const ABOUT_VERSIONS: readonly (DiagnosisKind | undefined)[] = [
+  'no-context',
+  'concurrent-writes',
+  'wrong-clock',
+  'plain-clocks',
+  'truncated-clock',
+  'duplicate-write',
+  'merge-kept-removal',
+];
+
 const FOLD = 'min-h-6 w-fit cursor-pointer text-ink-2';
 
 interface WhyExperimentsProps {
   readonly answer: Answer;
   /** The trace index up to which a write's fate is followed. */
   readonly until: number | undefined;
-  readonly gist: string;
+  readonly text: AnswerText;
   /** What happened at each replica. It is folded away if there are experiments. */
   readonly children: ReactNode;
 }
 
-export function WhyExperiments({ answer, until, gist, children }: WhyExperimentsProps) {
+export function WhyExperiments({ answer, until, text, children }: WhyExperimentsProps) {
   const lab = useLab();
   const isTask = useRuns(showsTask);
   const rethrow = useRethrow();
@@ -64,11 +79,14 @@ export function WhyExperiments({ answer, until, gist, children }: WhyExperiments
   const [state, { status, done, error, canRetry, cancel, resume }] = useDesignRuns((stateOf) =>
     typeof job === 'object' ? stateOf(job) : undefined,
   );
-  const diagram = quorumDiagramOf(answer);
+  const { gist } = text;
+  const isAboutVersions = ABOUT_VERSIONS.includes(diagnose(answer)?.kind);
+  const diagram = isAboutVersions && !isTask ? undefined : quorumDiagramOf(answer);
   const quorums = diagram && <QuorumTable diagram={diagram} />;
   if (isTask || typeof job === 'string' || !hasAnomaly(answer))
     return (
       <>
+        {!isTask && gist && <WhySummary {...{ answer, gist }} />}
         {quorums}
         {children}
         {!isTask && typeof job === 'string' && <p className="text-ink-2">{job}</p>}
@@ -76,12 +94,17 @@ export function WhyExperiments({ answer, until, gist, children }: WhyExperiments
     );
 
   const found = state?.result ?? state?.partial;
-  const findings = found && answer.request && findingsText(found, answer.request);
+  const findings = found && firstScreen(findingsText(found, answer), text, diagram);
   const notes = <p className="text-ink-2">{findings?.notes.join(' ')}</p>;
 
   return (
     <section aria-label="Experiments" data-experiments={job && status} className="flex flex-col gap-[0.7em]">
-      {findings && <WhySummary {...{ answer, gist, findings }} />}
+      <div className="flex flex-wrap items-start gap-x-[1.2em] gap-y-[0.7em]">
+        <div className="flex min-w-0 grow basis-[24em] flex-col gap-[0.7em]">
+          <WhySummary {...{ answer, gist, findings }} />
+        </div>
+        {isAboutVersions && <WhyVersions answer={answer} />}
+      </div>
       {status === 'running' && (
         <p data-controls="" className="flex flex-wrap items-center gap-x-3 text-ink-2">
           Replaying with changes…

@@ -1,4 +1,4 @@
-// The answer to "why?" in three lines: the cause, one remedy and its price.
+// The answer to "why?" in short: the cause, a remedy with its price, and the next remedy.
 import type { ReactNode } from 'react';
 import type { FindingsText } from '../../../../analysis/remedies/findings';
 import type { Answer } from '../../../../trace/why/answer';
@@ -14,11 +14,12 @@ import { RuleText } from './rule-text';
 interface WhySummaryProps {
   readonly answer: Answer;
   readonly gist: string;
-  readonly findings: FindingsText;
+  /** Undefined until the replays have a result. */
+  readonly findings?: FindingsText | undefined;
 }
 
 export function WhySummary({ answer, gist, findings }: WhySummaryProps) {
-  const { cause, remedy, replayed, rule, action, price } = findings;
+  const { faults = '', remedy, replayed, rule, note, experiment, canResolve, alternative, price } = findings ?? {};
   const canAct = useCanAct();
 
   // In a small window, this would push the price off the first screen.
@@ -26,6 +27,11 @@ export function WhySummary({ answer, gist, findings }: WhySummaryProps) {
   const evidence = (
     <>
       {replayed && <p>{replayed}</p>}
+      {note && (
+        <p className="text-ink-2">
+          <GlossaryText text={note} />
+        </p>
+      )}
       {rule?.reason && (
         <p className="text-ink-2">
           <RuleText rule={rule} />
@@ -37,28 +43,32 @@ export function WhySummary({ answer, gist, findings }: WhySummaryProps) {
   return (
     <>
       <dl className="grid items-baseline gap-x-[1em] low:grid-cols-[auto_1fr] @md:grid-cols-[auto_1fr] @2xl:gap-y-[0.75em]">
-        <Line label="Cause" text={cause}>
+        <Line label="Cause" text={gist}>
           <span className="text-ink-2">
-            <GlossaryText text={gist} />
+            <GlossaryText text={faults} />
           </span>
         </Line>
-        <Line label="Remedy" text={remedy}>
-          {typeof action === 'object' && <WatchButton experiment={action} look="primary" />}
-          {action === 'resolve' && !IS_EMBED && (
-            <Button
-              look="primary"
-              data-controls=""
-              disabled={!canAct}
-              onClick={() => openDialog('resolve', { selectedKey: answer.key })}
-            >
-              Resolve…
-            </Button>
-          )}
-          {!isSmall && evidence}
-        </Line>
+        {remedy && (
+          <Line label="Remedy" text={remedy}>
+            {experiment && <WatchButton experiment={experiment} look="primary" />}{' '}
+            {canResolve && !IS_EMBED && (
+              <Button
+                {...(!experiment && { look: 'primary' })}
+                data-controls=""
+                disabled={!canAct}
+                onClick={() => openDialog('resolve', { selectedKey: answer.key })}
+              >
+                Resolve…
+              </Button>
+            )}
+            {!isSmall && evidence}
+          </Line>
+        )}
         {price && <Line label="Price" text={price} />}
+        {alternative && !isSmall && <Line label="Or" text={alternative} />}
       </dl>
       {isSmall && evidence}
+      {isSmall && alternative && <p>Or: {alternative}</p>}
     </>
   );
 }

@@ -75,7 +75,7 @@ export function WhyView({ question }: { readonly question: Question }) {
       >
         {found && answer && (
           <div className="flex flex-col gap-[0.7em] pb-2 text-[clamp(0.875rem,min(1.6cqw,3.2cqh),1.5rem)] leading-snug wrap-anywhere low:text-[0.8125rem]">
-            <WhyExperiments key={JSON.stringify(question)} answer={found} until={question.until} gist={answer.gist}>
+            <WhyExperiments key={JSON.stringify(question)} answer={found} until={question.until} text={answer}>
               {answer.opening && (
                 <p className="mb-[0.4em]">
                   <GlossaryText text={answer.opening} />

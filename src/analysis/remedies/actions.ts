@@ -1,0 +1,87 @@
+// What a client or an operator can do about a request, as edits of its run.
+import { addTime, type NodeId, type RequestId, requestId, usFromMs } from '../../base/ids';
+import type { Command, LoggedCommand, RequestCommand } from '../../cluster/conductor/commands/command';
+import { endOfRun } from '../../lab/runs/run-file';
+import { type Milestone, milestonesOf, type Order } from '../comparison/player';
+import { COMMAND_KINDS } from './command-kinds';
+
+export type Action = (order: Order) => Order;
+
+/** A command, or a wait in ms. */
+type Step = Command | number;
+
+/** Replaces each command by steps. A step waits for a request before it, and a wait delays the rest of the run. */
+const rewrite =
+  (stepsOf: (command: Command, newId: () => RequestId) => readonly Step[]): Action =>
+  ({ run, awaited, routes }) => {
+    const numbers = run.commands.map(
+      ({ command }) => (command.kind === 'Request' && Number.parseInt(command.request.request.slice(1), 10)) || 0,
+    );
+    let lastNumber = numbers.reduce((a, b) => Math.max(a, b), 0);
+    const newId = () => requestId(`r${++lastNumber}`);
+
+    const commands: LoggedCommand[] = [];
+    const waits: (readonly Milestone[])[] = [];
+    let pending: readonly Milestone[] = [];
+    let delayUs = 0;
+    for (const [i, { at, command }] of run.commands.entries()) {
+      const steps = stepsOf(command, newId);
+      pending = [...pending, ...(awaited[i] ?? [])];
+      for (const step of steps) {
+        if (typeof step === 'number') {
+          delayUs += usFromMs(step);
+          continue;
+        }
+        commands.push({ at: addTime(at, delayUs), command: step });
+        waits.push(pending);
+        pending = step === steps.at(-1) ? [] : milestonesOf(step);
+      }
+    }
+
+    waits.push([...pending, ...(awaited[run.commands.length] ?? [])]);
+    return { run: { ...run, commands, until: addTime(endOfRun(run), delayUs) }, awaited: waits, routes };
+  };
+
+export const isRequest = (command: Command, id: RequestId): command is RequestCommand =>
+  command.kind === 'Request' && command.request.request === id;
+
+const atRequest = (id: RequestId, stepsOf: (command: RequestCommand, newId: () => RequestId) => readonly Step[]) =>
+  rewrite((command, newId) => (isRequest(command, id) ? stepsOf(command, newId) : [command]));
+
+const renamed = (command: RequestCommand, request: RequestId): Command => ({
+  ...command,
+  request: { ...command.request, request },
+});
+
+export const sendThrough = (id: RequestId, via: NodeId): Action => atRequest(id, (command) => [{ ...command, via }]);
+
+export const precede = (id: RequestId, steps: readonly Step[]): Action =>
+  atRequest(id, (command) => [...steps, command]);
+
+/** The second attempt keeps the request's id, so that it is the one that is judged. */
+export const retryAfter = (id: RequestId, waitMs: number): Action =>
+  atRequest(id, (command, newId) => [renamed(command, newId()), waitMs, command]);
+
+export const repeatBefore = (id: RequestId, write: RequestCommand): Action =>
+  atRequest(id, (command, newId) => [renamed(write, newId()), command]);
+
+export const leaveOut = (...kinds: readonly Command['kind'][]): Action =>
+  rewrite((command) => (kinds.includes(command.kind) ? [] : [command]));
+
+/** Waits after each lost disk, or each ring change. */
+export const waitAfter = (risk: 'disk' | 'ring', waitMs: number): Action =>
+  rewrite((command) => (COMMAND_KINDS[command.kind].risk === risk ? [command, waitMs] : [command]));
+
+/** Gives each of these writes the context of a get that its client sends just before. Its value stays the same. */
+export const readBefore = (writes: readonly RequestId[]): Action =>
+  rewrite((command, newId) => {
+    if (command.kind !== 'Request') return [command];
+    const { request: write } = command;
+    if (write.op === 'get' || !writes.includes(write.request)) return [command];
+
+    const read = { request: newId(), op: 'get', key: write.key, client: write.client } as const;
+    return [
+      { ...command, request: read },
+      { ...command, request: { ...write, context: { answer: read.request } } },
+    ];
+  });

@@ -1,0 +1,104 @@
+// @module-tag long
+// The diagnosis and remedy of first-week incidents, for which Why? once gave poor advice.
+import { readFileSync } from 'node:fs';
+import { expect, it, onTestFinished } from 'vitest';
+import { requestId } from '../../base/ids';
+import { fixturePath } from '../../base/testing/fixtures';
+import { create, replay } from '../../lab/node-lab';
+import { parseRun, serialiseRun } from '../../lab/runs/run-file';
+import { parseScript, runScript } from '../../lab/scripts/script';
+import { anomalyOf } from '../../trace/story/anomaly-text';
+import { quorumDiagramOf } from '../../trace/why/quorum-diagram';
+import { whyRequest } from '../../trace/why/why';
+import { answerText } from '../../trace/why/why-text';
+import { findRemedies } from './find-remedies';
+import { findingsText } from './findings';
+import { firstScreen } from './first-screen';
+import { type Question, questionOf } from './question';
+
+async function play(name: string) {
+  const { script } = parseScript(readFileSync(fixturePath('diagnosis', `${name}.json`), 'utf8'));
+  const lab = await create(script.config, { seed: script.seed ?? 1 });
+  onTestFinished(() => lab.close());
+  await runScript(lab, script);
+  return lab;
+}
+
+async function ask(name: string, request: string) {
+  const lab = await play(name);
+  const answer = whyRequest(lab.trace, requestId(request)) ?? expect.unreachable();
+  const question = (await questionOf(lab, answer)) as Question;
+  const shown = new Set<string>();
+  const findings = await findRemedies({ ...question, namesContexts: true }, (_, soFar) =>
+    shown.add(findingsText(soFar, answer).remedy),
+  );
+
+  const text = answerText(answer);
+  const screen = firstScreen(findingsText(findings, answer), text, quorumDiagramOf(answer));
+  return { ...screen, ...text, shown, experiments: findings.experiments };
+}
+
+it.for<[name: string, request: string, screen: RegExp, others?: RegExp]>([
+  ['local-majorities', 'r3', /share no replica.*each_quorum.*majority in the writer’s datacenter too/],
+  ['cp-minority', 'r2', /only n1 seemed up.*partition.*majority’s side.*CAP.*ap with W=1/],
+  ['ca-one-down', 'r2', /ca needs every replica.*Restart n3.*cp with R=2 and W=2/],
+  ['single-copy-wiped', 'r2', /only copy.*N=3 with R=2 and W=2.*returns “a”/],
+  ['dead-entry-node', 'r2', /entry node.*another node.*returns “a”/],
+  ['slow-links', 'r1', /n2 and n3.*too slow.*\| Use timeouts/],
+  ['false-suspicion', 'r2', /believed to be down.*Suspect nodes later/],
+  ['just-healed', 'r2', /believed to be down.*\| Retry after.*returns “a”/],
+  ['single-copy-down', 'r2', /only replica.*Restart n1.*returns “a”.*N=3/],
+  ['three-wipes', 'r2', /Every copy.*n1, n2 and n3.*backup.*not replayed.*No quorum helps/, /^(?!.*≤)/],
+  ['no-context', 'r3', /“updated” had no context.*\| Read first.*returns “updated”/, /^(?!.*dropped)/],
+  ['cp-conflict', 'r3', /after the client’s read.*\| Read first.*succeeds/],
+  ['missed-write', 'r3', /need not overlap.*R=2 and W=2.*the clocks agree/, /anti-entropy on: ;/],
+  ['union-merge', 'r4', /built-in merge.*both sides read the same version/],
+  ['two-copies', 'r2', /Restart n2.*N=3 with R=2 and W=2/, /sloppy[^;]*room for hints/],
+  ['each-quorum', 'r2', /W=local_quorum/, /W=quorum: [^|]*reads with R=local_quorum can miss it/],
+  ['four-crashes', 'r1', /Four of five nodes were down.*crashes of n1, n2, n3 and n4.*Restart/],
+  ['unfinished-write', 'r5', /not rolled back.*Retry the write.*returns “v1”/],
+  ['hint-limit', 'r2', /n4 had a full hint store.*hints drain/],
+  ['slow-clock', 'r2', /n3’s clock was 4 s behind.*\| Correct n3’s clock/, /^(?!.*“queued” is dropped)/],
+  ['both-copies-removed', 'r2', /Every copy.*N=3/, /^(?!.*PR \+ PW)/],
+  ['plain-clocks', 'r9', /false siblings.*dotted version vectors/],
+])('advises on %s, %s', async ([name, request, screen, others = /./]) => {
+  const { outcome, gist, faults, remedy, replayed, rule, note, alternative, shown, experiments } = await ask(
+    name,
+    request,
+  );
+
+  expect([outcome, gist, faults, remedy, replayed, rule?.reason, note, alternative].join(' | ')).toMatch(screen);
+  expect(experiments.map(({ change, reason, price }) => `${change}: ${reason}; ${price}`).join(' | ')).toMatch(others);
+  expect([...shown]).toEqual([remedy]);
+});
+
+it('opens the replay of a confirmed purge before the original purge, and names the exception of last-write-wins', async () => {
+  const [purge] = (await play('early-purge')).events({ kind: 'TombstoneReaped' });
+  const { experiment, rule } = await ask('early-purge', 'r3');
+
+  expect(experiment?.run?.shown?.at).toBeGreaterThan(10_000_000);
+  expect(experiment?.run?.shown?.at).toBeLessThan(purge?.at ?? 0);
+  expect(rule?.reason).toMatch(/no disk is lost and the clocks agree$/);
+});
+
+it('saves a client’s remedy as a run that can be continued', async () => {
+  const { experiment } = await ask('no-context', 'r3');
+  const lab = await replay(parseRun(serialiseRun(experiment?.run ?? expect.unreachable())));
+  onTestFinished(() => lab.close());
+
+  expect([...lab.view('requests').recent.values()].map(({ op }) => op)).toEqual(['put', 'get', 'put', 'get']);
+  expect(await lab.get('user')).toMatchObject({ request: 'r5', outcome: 'ok' });
+});
+
+it.each([
+  ['early-purge', 'r3', 'resurrected'],
+  ['unfinished-write', 'r5', 'goes backwards'],
+])('marks the get of %s in the Story', async (name, request, label) => {
+  const view = (await play(name)).trace.latest();
+  expect(anomalyOf(view.requests.recent.get(requestId(request)) ?? expect.unreachable(), view)?.label).toBe(label);
+});
+
+it('does not call a fallback late that has only just been asked', async () => {
+  const lab = await play('fallback-not-late');
+  expect(lab.view('requests').recent.get(requestId('r1'))?.reason).toMatch(/; n2, n3 did not answer in time$/);
+});

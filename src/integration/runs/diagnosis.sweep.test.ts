@@ -1,0 +1,130 @@
+// @module-tag long
+// Nearly every anomaly of a random run gets a diagnosis, and the referee accepts a diagnosis only where it is true.
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { randomIncident } from '../../analysis/remedies/testing/random-incident';
+import { nodeId } from '../../base/ids';
+import { fixturePath } from '../../base/testing/fixtures';
+import { sweep } from '../../base/testing/sweep';
+import { create } from '../../lab/node-lab';
+import { parseScript, runScript, type Script, validateScript } from '../../lab/scripts/script';
+import type { SettingsInput } from '../../protocol/settings';
+import { diagnosisClaims } from '../../swarm/testing/referee/diagnosis-checks';
+import { falseClaimsOf, hearPlan } from '../../swarm/testing/referee/referee';
+import { TraceLog } from '../../trace/log/trace-log';
+import { hasAnomaly } from '../../trace/why/answer';
+import { type Diagnosis, type DiagnosisKind, diagnose } from '../../trace/why/diagnosis';
+import { whyRequest } from '../../trace/why/why';
+import { answerText } from '../../trace/why/why-text';
+
+/** Returns the answer for each request of the script, with the truth about its run. */
+async function hear(script: Script) {
+  const lab = await create(script.config, { seed: script.seed ?? 1 });
+  await runScript(lab, script);
+  const run = { seed: lab.seed, steps: [...lab.commandLog()], healAt: lab.now() + 1000 };
+  const requests = [...lab.view('requests').recent.keys()];
+  await lab.close();
+
+  const { outcome, end, utterances } = hearPlan({
+    ...run,
+    config: script.config as SettingsInput,
+    mayLose: [],
+    gone: [],
+    isRefereed: true,
+  });
+  const trace = new TraceLog();
+  trace.append(outcome.events);
+  return { end, utterances, answers: requests.flatMap((request) => whyRequest(trace, request) ?? []) };
+}
+
+const fixture = (name: string) => parseScript(readFileSync(fixturePath('diagnosis', `${name}.json`), 'utf8')).script;
+
+it('diagnoses at least 95 % of the anomalies of random runs, all of them truly', { timeout: 600_000 }, async ({
+  annotate,
+}) => {
+  let [anomalies, diagnosed] = [0, 0];
+  for (const seed of sweep({ whole: 200, sample: 20 })) {
+    const { answers, end } = await hear(randomIncident(seed));
+    for (const answer of answers.filter(hasAnomaly)) {
+      const { gist } = answerText(answer);
+      const claims = falseClaimsOf({ kind: 'why', ...answer }, end);
+      expect.soft(claims, `seed ${seed}, ${answer.request?.request}: ${gist}`).toEqual([]);
+
+      anomalies++;
+      if (diagnose(answer)) diagnosed++;
+      else expect(gist).toMatch(/^No diagnosis/);
+    }
+  }
+  await annotate(`${diagnosed} of ${anomalies} have a diagnosis`);
+  expect(diagnosed / anomalies).toBeGreaterThanOrEqual(0.95);
+});
+
+it.each<[string, DiagnosisKind]>([
+  ['cp-early-purge', 'early-purge'],
+  ['delete-undone-by-clock', 'wrong-clock'],
+  ['hint-limit', 'hint-limit'],
+  ['just-healed', 'false-suspicion'],
+  ['local-majorities', 'local-quorums'],
+  ['plain-clocks', 'plain-clocks'],
+  ['three-wipes', 'all-copies-lost'],
+  ['unfinished-write', 'unfinished-write'],
+])('the referee accepts what is said of %s, with the diagnosis %s', async (name, kind) => {
+  const { answers, utterances } = await hear(fixture(name));
+  expect(answers.map((answer) => diagnose(answer)?.kind)).toContain(kind);
+  expect(utterances.flatMap(({ statement, moment }) => falseClaimsOf(statement, moment))).toEqual([]);
+});
+
+it('the Story says that a value stays under plain clocks, and the referee rejects that it is replaced', async () => {
+  const { utterances } = await hear(fixture('plain-clocks'));
+  const { statement, moment, word } =
+    utterances.find((each) => each.statement.kind === 'write-replaces') ?? expect.unreachable();
+
+  expect(word(statement)).toBe('a has seen “a1”, but with plain clocks it stays beside “a2”.');
+  expect(falseClaimsOf({ ...statement, areKept: false } as typeof statement, moment)).toEqual(['saysWhetherTheyStay']);
+});
+
+it('the referee rejects every kind of diagnosis for a healthy read', async () => {
+  const steps = [{ put: ['k', 'pen'], client: 'ann' }, { put: ['k', 'ink'], client: 'ann' }, { get: 'k' }];
+  const { answers, end } = await hear(validateScript({ config: { nodes: 3 }, steps }));
+  const [other, write] = answers.map(({ writes }) => writes.at(-1));
+  const read = answers.at(-1);
+  if (!other || !write || !read) expect.unreachable();
+
+  const node = nodeId('n1');
+  const nodes = [node];
+  const wrong: { [Kind in DiagnosisKind]: Omit<Diagnosis<Kind>, 'kind'> } = {
+    'entry-down': { nodes },
+    'replicas-down': { nodes },
+    'coordinator-lost': { nodes },
+    partition: { nodes },
+    'disk-full': { nodes },
+    'hint-limit': { nodes },
+    overloaded: { nodes },
+    rebuilding: { nodes },
+    'false-suspicion': { nodes },
+    'lost-messages': { nodes },
+    'slow-replicas': { nodes },
+    'outdated-context': {},
+    'outdated-ring': {},
+    'no-context': { write },
+    'concurrent-writes': { write, other, base: undefined, loser: undefined },
+    'wrong-clock': { winner: other, loser: write, node, ms: 1000 },
+    'small-quorums': { r: 2, w: 1 },
+    'fallback-counted': { nodes, towards: 'read' },
+    'local-quorums': { writtenIn: 'east', readIn: 'west' },
+    'unfinished-write': { write },
+    'copy-lost': { write, nodes },
+    'all-copies-lost': { write, nodes },
+    'replicas-moved': { write },
+    'early-purge': { nodes },
+    'old-backup': { nodes },
+    'plain-clocks': {},
+    'truncated-clock': { nodes },
+    'duplicate-write': { write },
+    'merge-kept-removal': { items: ['pen'], removedBy: write.version, siblings: [], functionName: undefined },
+  };
+
+  const moment = end.with({ at: read.at, key: 'k', request: 'r3' });
+  for (const [kind, fields] of Object.entries(wrong))
+    expect(diagnosisClaims({ kind, ...fields } as Diagnosis, moment)).toEqual({ [`diagnosis ${kind}`]: false });
+});

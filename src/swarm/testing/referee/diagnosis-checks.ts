@@ -1,0 +1,168 @@
+// Checks each kind of diagnosis against what happened: the commands, the messages and the disks.
+import type { NodeId } from '../../../base/ids';
+import type { Write } from '../../../trace/why/answer';
+import { type Diagnosis, type DiagnosisTable, lookUp } from '../../../trace/why/diagnosis';
+import { hasSeen } from './client-history';
+import { type Claims, idsIn, type Moment } from './moment';
+import { goesBackwards, isStale } from './response-checks';
+import { entryOf, possibleHomes, startOf } from './why-row-checks';
+
+/** `m` is the moment of the response or, if the diagnosis is about a write's fate, up to which that is followed. */
+export const diagnosisClaims = (diagnosis: Diagnosis | undefined, m: Moment): Claims =>
+  diagnosis ? { [`diagnosis ${diagnosis.kind}`]: lookUp(CHECKS, diagnosis, m) } : {};
+
+const ofEach =
+  (isTrue: (node: NodeId, m: Moment) => boolean) =>
+  ({ nodes }: { readonly nodes: readonly NodeId[] }, m: Moment): boolean =>
+    nodes.length > 0 && nodes.every((node) => isTrue(node, m));
+
+const wasStopped = (node: NodeId, m: Moment) => m.was(node, 'down', startOf(m)) || m.was(node, 'paused', startOf(m));
+
+/** The nodes that sent the request on, or would have. */
+const sendersOf = (m: Moment) =>
+  [entryOf(m), ...m.ownEvents('RequestForwarded').map(({ to }) => to)] as readonly NodeId[];
+
+const wasCutOff = (node: NodeId, m: Moment) =>
+  sendersOf(m).some((peer) => m.wasCut(peer, node, startOf(m)) || m.wasCut(node, peer, startOf(m)));
+
+const wasSkipped = (node: NodeId, m: Moment) =>
+  sendersOf(m).some((peer) =>
+    m.witness
+      .belief(peer, node)
+      .during(startOf(m), m.at)
+      .some(({ status }) => status !== 'up'),
+  );
+
+const hasReason = (m: Moment, code: RegExp, node?: NodeId) =>
+  m
+    .ownEvents('RequestAnswered')
+    .some(({ reasonData: reason }) => reason && code.test(reason.code) && (!node || reason.args.flat().includes(node)));
+
+const hasRejected = (node: NodeId, cause: string, m: Moment) =>
+  m.ownEvents('ReplicaRefused').some(({ replica, because }) => replica === node && because === cause);
+
+const hasRingChange = (m: Moment) => m.commands('AddNode', 0).length + m.commands('RemoveNode', 0).length > 0;
+
+function hadSeen(write: Write, other: Write['version'], m: Moment): boolean | undefined {
+  const [own, seen] = [m.version(write.version), m.version(other)];
+  return own && seen && hasSeen(own.created.context, seen.created.dot);
+}
+
+/** The requests of the acknowledged writes that the read missed. */
+const missedWrites = (m: Moment): readonly Moment[] =>
+  m.acknowledged.filter((write) => isStale(m, write)).map(({ attempt }) => m.with({ request: attempt.id }));
+
+function isLocalTo(dc: string, m: Moment): boolean {
+  const { r, w } = m.attempt?.received?.quorum ?? {};
+  return (r ?? w) === 'local_quorum' && m.dcOf(entryOf(m) ?? '') === dc;
+}
+
+const respondedAsFallback = (node: NodeId, m: Moment) =>
+  m.ownEvents('ReplicaAnswered').some(({ replica }) => replica === node) &&
+  m.ownEvents('CoordinationStarted').some(({ preference }) => !preference.includes(node));
+
+function lostAMessage(node: NodeId, m: Moment): boolean {
+  const isDropped = m
+    .events('MessageLost', startOf(m))
+    .some(({ from, to, because }) => [from, to].includes(node) && (because === 'loss' || because === 'hand'));
+  return (
+    isDropped || sendersOf(m).some((peer) => m.wasLossy(peer, node, startOf(m)) || m.wasLossy(node, peer, startOf(m)))
+  );
+}
+
+/** A slow link can also delay the heartbeats, so that the node is skipped. */
+function wasLate(node: NodeId, m: Moment): boolean {
+  const isAsked = sendersOf(m).includes(node) || m.ownEvents('MessageSent').some(({ to }) => to === node);
+  const hasWaited =
+    m.at - startOf(m) >= 1000 * m.settings.replicaTimeoutMs || m.attempt?.end?.kind === 'ClientTimedOut';
+  const isOk = m.attempt?.end?.kind === 'RequestAnswered' && m.attempt.end.outcome === 'ok';
+  return !isOk && m.was(node, 'up', startOf(m)) && ((isAsked && hasWaited) || wasSkipped(node, m));
+}
+
+const CHECKS: DiagnosisTable<Moment, boolean> = {
+  'entry-down': ofEach((node, m) => (entryOf(m) === node || hasReason(m, /^node-down/, node)) && wasStopped(node, m)),
+  'replicas-down': (diagnosis, m) =>
+    ofEach(wasStopped)(diagnosis, m) &&
+    possibleHomes(m).some((home) => home.some((node) => diagnosis.nodes.includes(node))),
+  'coordinator-lost': ofEach(
+    (node, m) => m.sent('CoordinateWrite', undefined, node).length > 0 && (wasStopped(node, m) || wasCutOff(node, m)),
+  ),
+  partition: ofEach(wasCutOff),
+  'disk-full': ofEach((node, m) => hasRejected(node, 'disk-full', m) || hasReason(m, /disk-full/, node)),
+  'hint-limit': ofEach((node, m) => hasRejected(node, 'no-hint', m) || hasReason(m, /hint-limit/, node)),
+  overloaded: ofEach(
+    (node, m) =>
+      hasRejected(node, 'overloaded', m) ||
+      hasReason(m, /overloaded/, node) ||
+      m.ownEvents('RequestQueued').some((event) => event.node === node),
+  ),
+  rebuilding: ofEach(
+    (node, m) => m.ownEvents('ReadRefused').some(({ replica }) => replica === node) || hasReason(m, /rebuilding/, node),
+  ),
+  'false-suspicion': ofEach((node, m) => m.was(node, 'up', startOf(m)) && wasSkipped(node, m)),
+  'lost-messages': ofEach(lostAMessage),
+  'slow-replicas': ofEach(wasLate),
+  'outdated-context': (_, m) =>
+    hasReason(m, /^conflict/) &&
+    m.versions.some(({ created }) => !hasSeen(m.attempt?.received?.context ?? [], created.dot)),
+  'outdated-ring': (_, m) => hasRingChange(m) && hasReason(m, /ring-changed|not-a-|abandoned/),
+
+  'no-context': ({ write }, m) => m.version(write.version)?.created.context.length === 0 && m.versions.length > 1,
+  'concurrent-writes': ({ write, other, base, loser }, m) =>
+    hadSeen(write, other.version, m) === false &&
+    hadSeen(other, write.version, m) === false &&
+    (base === undefined || [write, other].every((each) => hadSeen(each, base, m))) &&
+    (loser === undefined || m.settings.conflicts === 'last-write-wins'),
+  'wrong-clock': ({ winner, loser, node, ms }, m) => {
+    const [first, second] = [winner, loser].map(({ version }) => m.version(version)?.created);
+    if (first === undefined || second === undefined) return false;
+
+    const isSkewed = [first, second].some(
+      (each) => each.node === node && Math.abs(each.writtenMs - each.at / 1000 - ms) <= 1,
+    );
+    return isSkewed && first.at < second.at && first.writtenMs >= second.writtenMs;
+  },
+  'plain-clocks': (_, m) => {
+    const siblings = idsIn(m.operation?.response).flatMap((id) => m.version({ id })?.created ?? []);
+    return (
+      m.settings.versioning === 'plain' &&
+      siblings.some(({ dot }) => m.versions.some(({ created }) => hasSeen(created.context, dot)))
+    );
+  },
+  'truncated-clock': ofEach((node, m) =>
+    m.events('ClockTruncated', 0).some((each) => each.node === node && each.key === m.key),
+  ),
+  'duplicate-write': ({ write }, m) => (m.version(write.version)?.operation.versions.length ?? 0) > 1,
+  'merge-kept-removal': ({ removedBy }, m) =>
+    m.operation?.response?.merged !== undefined && idsIn(m.operation.response).includes(removedBy.id ?? ''),
+
+  'small-quorums': ({ r, w }, m) =>
+    r + w <= m.settings.n && m.needed === r && missedWrites(m).some(({ needed }) => needed === w),
+  'fallback-counted': (diagnosis, m) =>
+    missedWrites(m).some((write) => ofEach(respondedAsFallback)(diagnosis, diagnosis.towards === 'read' ? m : write)),
+  'local-quorums': ({ writtenIn, readIn }, m) =>
+    writtenIn !== readIn && isLocalTo(readIn, m) && missedWrites(m).some((write) => isLocalTo(writtenIn, write)),
+  'unfinished-write': ({ write }, m) =>
+    goesBackwards(m, write.version) &&
+    !m.with({ at: startOf(m) - 1 }).acknowledged.some(({ id }) => id === write.version.id),
+  'copy-lost': (diagnosis, m) => {
+    const { version, at } = diagnosis.write;
+    const hasLost = (node: NodeId) =>
+      m.holds(node, version, at) &&
+      !m
+        .with({ at: startOf(m) })
+        .holders(version)
+        .includes(node);
+    return ofEach(hasLost)(diagnosis, m);
+  },
+  'all-copies-lost': ({ write, nodes }, m) =>
+    m.holders(write.version).length === 0 && nodes.every((node) => m.holds(node, write.version, write.at)),
+  'replicas-moved': ({ write }, m) =>
+    hasRingChange(m) && (isStale(m, write.version) || goesBackwards(m, write.version)),
+  'early-purge': ofEach((node, m) =>
+    m
+      .events('TombstoneReaped', 0)
+      .some((each) => each.node === node && each.key === m.key && each.because === 'grace-only'),
+  ),
+  'old-backup': ofEach((node, m) => m.commands('ImportDisk', 0).some((each) => each.node === node)),
+};

@@ -1,0 +1,162 @@
+// Words a diagnosis as the cause on the first screen of the answer to "why?".
+import type { NodeId } from '../../base/ids';
+import { joinWithAnd } from '../../base/text/format-list';
+import { skewText } from '../story/statements/fate-statements';
+import { MAX_NAMED_VERSIONS, quorumText, versionsText, writeText } from '../story/statements/terms';
+import { agree, nodesText } from '../story/statements/wording';
+import { timeSpanText } from '../text/units';
+import type { Answer, Write } from './answer';
+import { type Diagnosis, type DiagnosisTable, lookUp, nodesBehind } from './diagnosis';
+import { badlyLinkedNode, cutOffFrom, endOfCopy, LOSSES } from './obstacles';
+import { itemsText, mergeName, operationText } from './opening';
+
+type Nodes = readonly NodeId[];
+
+const NO_DIAGNOSIS = 'No diagnosis: the trace does not show the mechanism.';
+
+export const diagnosisText = (diagnosis: Diagnosis | undefined, answer: Answer): string =>
+  diagnosis ? `${lookUp(TEXTS, diagnosis, answer).replace(/^the /, 'The ')}.` : NO_DIAGNOSIS;
+
+const were = (nodes: Nodes): string => `${nodesText(nodes)} ${agree(nodes, 'was', 'were')}`;
+
+const NUMBERS = ['None', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine'];
+const numberText = (count: number): string => NUMBERS[count] ?? `${count}`;
+
+function stopText(nodes: Nodes, answer: Answer): string {
+  const paused = nodesBehind(answer, 'paused').filter((node) => nodes.includes(node));
+  if (paused.length === 0) return 'down';
+  return paused.length === nodes.length ? 'paused' : 'down or paused';
+}
+
+/** Names the unreachable nodes without which a lesser problem would not have mattered. */
+function meanwhileText(answer: Answer): string {
+  const stopped = nodesBehind(answer, 'down', 'paused');
+  const cut = nodesBehind(answer, 'cut');
+  if (cut.length > 0) return `, while ${were([...stopped, ...cut])} unreachable`;
+  return stopped.length > 0 ? `, while ${were(stopped)} ${stopText(stopped, answer)}` : '';
+}
+
+/** Returns the key's primary, if a write failed because that was unreachable. */
+function lostPrimary({ request, rules }: Answer): string | undefined {
+  const { code, args = [] } = request?.reported?.reasonData ?? {};
+  const isSilent = code === 'coordinator-timeout' && rules.replication === 'primary-secondary';
+  return code === 'unavailable-primary' || isSilent ? `${args[0]}` : undefined;
+}
+
+export function needText({ request, rules }: Answer): string {
+  const { quorum } = request ?? {};
+  if (quorum === undefined || rules.n === 1) return '';
+  if (rules.consistency === 'ca') return ', and ca needs every replica';
+  if (quorum.level === 'each_quorum') return ', and each_quorum needs a majority in every datacenter';
+  return quorum.needed === rules.n ? `, and ${quorumText(quorum)} needs every copy` : '';
+}
+
+function replicasDownText({ nodes }: Diagnosis<'replicas-down'>, answer: Answer): string {
+  const { rows, rules, request } = answer;
+  const state = stopText(nodes, answer);
+  const primary = lostPrimary(answer);
+  if (primary) return `Only the key’s primary accepts writes, and ${primary} was ${state}`;
+
+  const effect = request?.outcome === 'ok' ? ', so only fallbacks responded' : needText(answer);
+  const stopped = rows.filter(({ node }) => nodes.includes(node));
+  const [dc, ...otherDcs] = new Set(stopped.map((row) => row.dc));
+  const local = rows.filter((row) => row.isHome && row.dc === dc);
+  const replicas =
+    dc && otherDcs.length === 0
+      ? { total: local.length, noun: `replicas in ${dc}` }
+      : { total: rules.n, noun: 'replicas' };
+  const { total, noun } = stopped.every(({ isHome }) => isHome) ? replicas : { total: rules.members, noun: 'nodes' };
+  if (total === 1) return `The key’s only replica${dc ? ` in ${dc}` : ''}, ${nodes[0]}, was ${state}${effect}`;
+
+  const share = nodes.length >= total ? 'All' : `${numberText(nodes.length)} of ${numberText(total).toLowerCase()}`;
+  return `${share} ${noun} ${agree(nodes, 'was', 'were')} ${state}${effect}`;
+}
+
+function partitionText({ nodes }: Diagnosis<'partition'>, answer: Answer): string {
+  const primary = lostPrimary(answer);
+  if (primary) return `A partition cut ${answer.request?.via} off from ${primary}, the key’s primary`;
+
+  const stopped = nodesBehind(answer, 'down', 'paused');
+  const also = stopped.length > 0 ? ` while ${were(stopped)} ${stopText(stopped, answer)}` : '';
+  const cut = answer.rows.filter(({ node }) => nodes.includes(node));
+  const sender = cut[0] && cutOffFrom(cut[0], answer);
+  const beyond = cut.flatMap((row) => (cutOffFrom(row, answer) === sender ? row.node : []));
+  return `A partition separated ${sender} from ${nodesText(beyond.sort())}${also}${needText(answer) || ', which left it too few replicas'}`;
+}
+
+function concurrencyText({ write, other, base, loser }: Diagnosis<'concurrent-writes'>, { rows }: Answer): string {
+  const wasCutOff = ({ version }: Write) =>
+    rows.some(({ clauses }) =>
+      clauses.some(
+        (clause) => clause.kind === 'missed' && clause.because === 'cut' && clause.version.id === version.id,
+      ),
+    );
+  const when = wasCutOff(write) && wasCutOff(other) ? ', during a partition' : '';
+  const effect = loser ? ', and last-write-wins keeps only one' : '';
+  if (base?.digest !== undefined && write.client !== other.client)
+    return `Both clients changed ${base.text} without seeing each other’s write${when}${effect}`;
+  return `${operationText(write.version)} had not seen ${writeText(other.version)}${when}${effect || ', so both are kept'}`;
+}
+
+/** Says how the nodes lost their copies: "in a disk wipe". */
+function lossText({ write, nodes }: Diagnosis<'copy-lost' | 'all-copies-lost'>, { rows }: Answer): string {
+  const ends = rows.flatMap((row) => (nodes.includes(row.node) && endOfCopy(row, write.version)) || []);
+  return [...new Set(ends.map((end) => LOSSES[end] ?? 'on removal from the ring'))].join(' or ');
+}
+
+const TEXTS: DiagnosisTable<Answer, string> = {
+  'entry-down': ({ nodes }, answer) => `The client’s entry node, ${nodesText(nodes)}, was ${stopText(nodes, answer)}`,
+  'replicas-down': replicasDownText,
+  'coordinator-lost': ({ nodes }) => `The write was forwarded to ${nodesText(nodes)}, not yet known to be unreachable`,
+  partition: partitionText,
+  'disk-full': ({ nodes }, answer) => `${nodesText(nodes)} had a full disk${meanwhileText(answer)}`,
+  'hint-limit': ({ nodes }, answer) => `${nodesText(nodes)} had a full hint store${meanwhileText(answer)}`,
+  overloaded: ({ nodes }, answer) => `${were(nodes)} overloaded${meanwhileText(answer)}`,
+  rebuilding: ({ nodes }, answer) => `${were(nodes)} still rebuilding lost data${meanwhileText(answer)}`,
+  'false-suspicion': ({ nodes }, answer) =>
+    `${were(nodes)} reachable, but still believed to be down${meanwhileText(answer)}`,
+  'lost-messages': ({ nodes }, answer) => {
+    const node = badlyLinkedNode(answer);
+    const loss = node
+      ? `${node}’s links to ${nodesText(nodes)} lost messages`
+      : `Messages to or from ${nodesText(nodes)} were lost`;
+    return loss + (meanwhileText(answer) || needText(answer));
+  },
+  'slow-replicas': ({ nodes }, answer) => {
+    const node = nodesBehind(answer, 'slow-disk', 'late').length === 0 && badlyLinkedNode(answer);
+    const subject = node ? `${node}’s links to ${nodesText(nodes)} were` : `${were(nodes)} running, but`;
+    return `${subject} too slow for the timeout${meanwhileText(answer) || needText(answer)}`;
+  },
+  'outdated-context': () => 'Another write came after the client’s read, and cp rejects an outdated context',
+  'outdated-ring': () => 'The ring was changing, and the request went by an outdated version of it',
+
+  'no-context': ({ write }) =>
+    `${operationText(write.version)} had no context, so it did not replace ${write.unseen.length > MAX_NAMED_VERSIONS ? 'the earlier values' : versionsText(write.unseen)}`,
+  'concurrent-writes': concurrencyText,
+  'wrong-clock': ({ winner, node, ms }) =>
+    `${skewText({ node, ms })}, so last-write-wins chose ${writeText(winner.version)}, the earlier write`,
+  'plain-clocks': () => 'Plain version vectors made false siblings: a value stayed although a later writer had seen it',
+  'truncated-clock': ({ nodes }) =>
+    `${nodesText(nodes)} truncated the key’s clock, so replaced versions can look concurrent`,
+  'duplicate-write': ({ write }) => `A retry duplicated ${operationText(write.version)}`,
+  'merge-kept-removal': ({ functionName, items }) => `${mergeName(functionName)} kept the removed ${itemsText(items)}`,
+
+  'small-quorums': ({ r, w }, { rules }) => `The quorums need not overlap: R + W ≤ N (${r} + ${w} ≤ ${rules.n})`,
+  'fallback-counted': ({ nodes, towards }) =>
+    `The ${towards} counted the ${agree(nodes, 'fallback', 'fallbacks')} ${joinWithAnd(nodes)}, so the quorums did not overlap`,
+  'local-quorums': ({ writtenIn, readIn }) =>
+    `The write’s local quorum in ${writtenIn} and the read’s in ${readIn} share no replica`,
+  'unfinished-write': ({ write }) =>
+    `${operationText(write.version)} ${write.reported ? 'did not succeed but was not rolled back' : 'was still in progress'}, so only some replicas had it`,
+  'copy-lost': (diagnosis, answer) =>
+    `${nodesText(diagnosis.nodes)} lost ${writeText(diagnosis.write.version)} ${lossText(diagnosis, answer)}, and responded before being repaired`,
+  'all-copies-lost': (diagnosis, answer) => {
+    const { write, nodes } = diagnosis;
+    const how = nodes.length > 0 ? `: on ${nodesText(nodes)}, ${lossText(diagnosis, answer)}` : '';
+    return `${agree(nodes, 'The only', 'Every')} copy of ${writeText(write.version)} was lost${how}`;
+  },
+  'replicas-moved': ({ write }) => `A ring change moved the key to replicas that lacked ${writeText(write.version)}`,
+  'early-purge': ({ nodes }, { rules }) =>
+    `${nodesText(nodes)} purged the tombstone after ${timeSpanText(1000 * rules.tombstoneGraceMs)}, while a copy of the deleted value remained`,
+  'old-backup': ({ nodes }) => `${were(nodes)} restored from a backup that is older than the delete`,
+};

@@ -1,0 +1,29 @@
+// The Overview's version graph as it was at the moment of an answer, wherever the playhead is.
+import { useMemo } from 'react';
+import { labTime } from '../../../../base/ids';
+import { findWholeValue } from '../../../../lab/inspection/whole-values';
+import type { Answer } from '../../../../trace/why/answer';
+import { useLab } from '../../../context/lab-context';
+import type { FollowedKey } from '../../../views/versions/use-key-model';
+import { FollowedFigure } from '../../../views/versions/versions-figure';
+import { versionsModel } from '../../../views/versions/versions-model';
+
+export function WhyVersions({ answer }: { readonly answer: Answer }) {
+  const lab = useLab();
+  const followed = useMemo((): FollowedKey => {
+    // A write can be discarded long after its response.
+    const { key, rows } = answer;
+    const at = labTime(Math.max(answer.at, ...rows.flatMap(({ clauses }) => clauses.map((clause) => clause.at))));
+    const view = lab.trace.copyAtIndex(lab.trace.indexAfter(at));
+    return {
+      ...versionsModel({ view, at, settings: lab.config, selection: {} }, key, {}),
+      wholeValueOf: ({ value }) => value && (findWholeValue(lab, key, value, undefined) ?? value),
+    };
+  }, [lab, answer]);
+
+  return (
+    <div className="h-[19em] min-h-64 w-[25em] max-w-full shrink-0 rounded-lg border border-line">
+      <FollowedFigure name={answer.key} followed={followed} isExplained />
+    </div>
+  );
+}
