@@ -47,7 +47,7 @@ it('diagnoses at least 95 % of the anomalies of random runs, all of them truly',
     const { answers, end } = await hear(randomIncident(seed));
     for (const answer of answers.filter(hasAnomaly)) {
       const { gist } = answerText(answer);
-      const claims = falseClaimsOf({ kind: 'why', ...answer }, end);
+      const claims = falseClaimsOf({ kind: 'why', ...answer, diagnosis: diagnose(answer) }, end);
       expect.soft(claims, `seed ${seed}, ${answer.request?.request}: ${gist}`).toEqual([]);
 
       anomalies++;

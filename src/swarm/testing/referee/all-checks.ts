@@ -3,7 +3,6 @@ import type { CheckReason } from '../../../checks/trace-model/check-reasons';
 import type { SummaryStatement } from '../../../lab/guarantees/summary-statements';
 import type { Anomaly } from '../../../trace/story/anomaly-text';
 import type { Statement } from '../../../trace/story/statements/statement';
-import type { Answer } from '../../../trace/why/answer';
 import { MEMBERSHIP_CHECKS, RING_CHECKS } from './cluster-checks';
 import { COUNTED_CHECKS } from './counted-checks';
 import { FATE_CHECKS } from './fate-checks';
@@ -14,11 +13,11 @@ import { REASON_CHECKS, SUMMARY_CHECKS } from './report-checks';
 import { REQUEST_CHECKS } from './request-checks';
 import { labelClaims, RESPONSE_CHECKS } from './response-checks';
 import { TRAFFIC_CHECKS } from './traffic-checks';
-import { answerClaims } from './why-checks';
+import { answerClaims, type DiagnosedAnswer } from './why-checks';
 
 /** An answer to "why?", and the label on a request's line in the Story. */
 type Shown =
-  | ({ readonly kind: 'why' } & Answer)
+  | ({ readonly kind: 'why' } & DiagnosedAnswer)
   | { readonly kind: 'label'; readonly is: Anomaly['kind']; readonly label: string };
 
 export type Said = Statement | CheckReason | SummaryStatement | Shown;

@@ -1,7 +1,7 @@
 // Checks each kind of diagnosis against what happened: the commands, the messages and the disks.
 import type { NodeId } from '../../../base/ids';
 import type { Write } from '../../../trace/why/answer';
-import { type Diagnosis, type DiagnosisTable, lookUp } from '../../../trace/why/diagnosis';
+import type { Diagnosis, DiagnosisKind, DiagnosisTable } from '../../../trace/why/diagnosis';
 import { hasSeen } from './client-history';
 import { type Claims, idsIn, type Moment } from './moment';
 import { goesBackwards, isStale } from './response-checks';
@@ -9,7 +9,10 @@ import { entryOf, possibleHomes, startOf } from './why-row-checks';
 
 /** `m` is the moment of the response or, if the diagnosis is about a write's fate, up to which that is followed. */
 export const diagnosisClaims = (diagnosis: Diagnosis | undefined, m: Moment): Claims =>
-  diagnosis ? { [`diagnosis ${diagnosis.kind}`]: lookUp(CHECKS, diagnosis, m) } : {};
+  diagnosis ? { [`diagnosis ${diagnosis.kind}`]: holds(diagnosis, m) } : {};
+
+const holds = <Kind extends DiagnosisKind>(diagnosis: Diagnosis<Kind>, m: Moment): boolean =>
+  CHECKS[diagnosis.kind](diagnosis, m);
 
 const ofEach =
   (isTrue: (node: NodeId, m: Moment) => boolean) =>

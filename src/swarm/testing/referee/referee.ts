@@ -18,6 +18,7 @@ import { momentText } from '../../../trace/story/moment-text';
 import { wordingsOf } from '../../../trace/story/statements/statement';
 import { firstThatFits } from '../../../trace/story/statements/wording';
 import { Story } from '../../../trace/story/story';
+import { diagnose } from '../../../trace/why/diagnosis';
 import { whyKey, whyRequest } from '../../../trace/why/why';
 import { answerLines } from '../../../trace/why/why-text';
 import { type Finding, newFinding } from '../../finding';
@@ -152,7 +153,9 @@ function answersOf(trace: TraceLog, end: Moment): readonly Utterance[] {
   return answers.flatMap((answer) =>
     answer === undefined || answer.gap === 'untraced'
       ? []
-      : utterance({ kind: 'why', ...answer } as const, end, (said) => answerLines(said).join('\n')),
+      : utterance({ kind: 'why', ...answer, diagnosis: diagnose(answer) } as const, end, (said) =>
+          answerLines(said).join('\n'),
+        ),
   );
 }
 

@@ -1,5 +1,5 @@
 import type { Answer, Load, RequestSummary, Write } from '../../../trace/why/answer';
-import { diagnose } from '../../../trace/why/diagnosis';
+import type { Diagnosis } from '../../../trace/why/diagnosis';
 import { hasSeen, outcomeOf } from './client-history';
 import { diagnosisClaims } from './diagnosis-checks';
 import { areDistinct, areEqual, areSame, type Claims, idsIn, idsOf, type Moment, ofAll } from './moment';
@@ -137,8 +137,10 @@ function rulesClaims({ members, ...settings }: Answer['rules'], m: Moment): Clai
   };
 }
 
+export type DiagnosedAnswer = Answer & { readonly diagnosis: Diagnosis | undefined };
+
 /** `end` is the end of the run, until which a write is followed if it did not succeed or is lost. */
-export function answerClaims(answer: Answer, end: Moment): Claims {
+export function answerClaims(answer: DiagnosedAnswer, end: Moment): Claims {
   const { key, at, request, values, writes, loads, rows, allowedBy } = answer;
   const m = end.with({ at, key, request: request?.request });
   const ownWrite = writes.find((write) => write.request === request?.request);
@@ -198,7 +200,7 @@ export function answerClaims(answer: Answer, end: Moment): Claims {
     ...ofAll(writes, (write) => writeClaims(write, isFollowed ? m.with({ at: end.at }) : m)),
     ...ofAll(loads, (load) => loadClaims(load, m)),
     ...ofAll(allowedBy, (gap) => gapClaims(gap, m.version(request?.missed?.version), m)),
-    ...diagnosisClaims(diagnose(answer), isFollowed && request?.outcome === 'ok' ? m.with({ at: end.at }) : m),
+    ...diagnosisClaims(answer.diagnosis, isFollowed && request?.outcome === 'ok' ? m.with({ at: end.at }) : m),
     ...rulesClaims(answer.rules, m),
   };
 }

@@ -3,10 +3,14 @@ import { useMemo } from 'react';
 import { labTime } from '../../../../base/ids';
 import { findWholeValue } from '../../../../lab/inspection/whole-values';
 import type { Answer } from '../../../../trace/why/answer';
+import { lazyComponent } from '../../../browser/lazy-component';
 import { useLab } from '../../../context/lab-context';
 import type { FollowedKey } from '../../../views/versions/use-key-model';
-import { FollowedFigure } from '../../../views/versions/versions-figure';
 import { versionsModel } from '../../../views/versions/versions-model';
+
+const FollowedFigure = lazyComponent(
+  async () => (await import('../../../views/versions/versions-figure')).FollowedFigure,
+);
 
 export function WhyVersions({ answer }: { readonly answer: Answer }) {
   const lab = useLab();
