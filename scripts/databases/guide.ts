@@ -6,7 +6,6 @@ const blocks = codeBlocksOf(readFileSync(new URL('../../docs/fix-a-conflict.md',
 const versionsOf = (name: string) => blocks.filter(({ file }) => file === name).map(({ text }) => text);
 
 export const [BUG = '', FIX = ''] = versionsOf('sync.mjs');
-export const [RESOLVER = ''] = versionsOf('resolve.mjs');
 export const CALL = 'mergeLists(base, local, remote)';
 
 export interface List {

@@ -10,8 +10,18 @@ export interface Revision {
   readonly [field: string]: unknown;
 }
 
-/** The fields that the database adds only if a request asks for them. */
-export const REQUESTED_METADATA = ['_revisions', '_revs_info', '_conflicts', '_deleted_conflicts', '_local_seq'];
+/** The field in which Ringside notes a leaf's `deletedBranchOf`, so that a form or a link with that leaf has it too. */
+export const DELETED_BRANCH = '_deleted_branch';
+
+/** The fields that a document has only if a request asks for its history or its other leaves. */
+export const REQUESTED_METADATA = [
+  '_revisions',
+  '_revs_info',
+  '_conflicts',
+  '_deleted_conflicts',
+  '_local_seq',
+  DELETED_BRANCH,
+];
 /** `_attachments` is data. */
 export const METADATA = ['_id', '_rev', ...REQUESTED_METADATA];
 
@@ -54,6 +64,18 @@ export function nearestCommonAncestor(leaves: readonly Revision[]): string | und
   const [first = [], ...others] = leaves.map(ancestorsOf);
   const histories = others.map((history) => new Set(history));
   return first.find((rev) => histories.every((history) => history.has(rev)));
+}
+
+/**
+ * The newest ancestor that a live leaf shares with a deleted leaf, but not with all live ones. Resolving a conflict
+ * deletes the leaf that it merged, so another live leaf may already have the edits up to this revision.
+ */
+export function deletedBranchOf(leaf: Revision, leaves: readonly Revision[]): string | undefined {
+  const deleted = new Set(leaves.filter(isDeleted).flatMap(ancestorsOf));
+  const fork = ancestorsOf(leaf).find((rev) => deleted.has(rev));
+  return fork === undefined || leaves.every((one) => isDeleted(one) || ancestorsOf(one).includes(fork))
+    ? undefined
+    : fork;
 }
 
 /** The ids of the other live leaves, if the revision was fetched with `conflicts=true`. */

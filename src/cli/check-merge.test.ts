@@ -121,7 +121,7 @@ describe('the behaviour table of a module', { tags: 'nightly' }, () => {
       'winner-wrong-side',
       3,
       /\{"model":\{"winner":"local"\}\}/,
-      /both change it +wins +loses +conflicts are won by local/,
+      /both change it +kept +overruled +conflicts are won by local/,
     ],
   ])('%s exits with %i', async (name, exit, output, accepted) => {
     const path = (file: string) => fixturePath('merging/modules', name, file);
@@ -152,9 +152,9 @@ describe('a report that starts from the user’s conflict', { tags: 'nightly' },
     [
       'lost-move-has-no-row',
       3,
-      /moves an item\. Then the result lacks[\s\S]*excuses, in your own conflict: local set the order/,
+      /moves an item\. Then the result lacks[\s\S]*would allow this in your own conflict: local set the order/,
       /"waive"/,
-      [0, /moves an item +lost[\s\S]*excuses, in your own conflict: local set the order/],
+      [0, /moves an item +lost[\s\S]*allows this in your own conflict: local set the order/],
     ],
     ['measurement-summed', 1, /^.*1 lost: local set oak.density to 0.7/, /wrong result/],
     ['optional-argument-omitted', 3, /leaves out localSetAt, remoteSetAt/, /--accept/],

@@ -3,12 +3,22 @@
 import { parseArgs } from 'node:util';
 import { isRecord } from '../base/collections';
 import { LabError } from '../base/lab-error';
-import { parseMergeCheck } from '../conflicts/checker/check-input';
+import { countOf } from '../base/text/count-of';
+import { isSearchable, parseMergeCheck } from '../conflicts/checker/check-input';
 import { runMergeCheck, runOwnCheck } from '../conflicts/checker/check-merge';
-import { type ListedVerdict, listSummary } from '../conflicts/checker/conflict-list';
+import {
+  type ConflictGroup,
+  findWriterOffer,
+  groupVerdicts,
+  type ListedVerdict,
+  listSummary,
+  TONE_MARKS,
+} from '../conflicts/checker/conflict-list';
 import { ownReportText, reportText } from '../conflicts/checker/report';
-import { type ConflictExport, deletedLeavesText, obstacleOf } from '../interop/data/database-export';
-import { conflictFileReader, rejectAddresses, scanWithProgress } from './conflict-source';
+import { modelFor } from '../conflicts/model/declarations';
+import type { ModelSpec } from '../conflicts/model/model-spec';
+import { type ConflictExport, deletedLeavesText, deletesText, obstacleOf } from '../interop/data/database-export';
+import { conflictFileReader, readModelFile, rejectAddresses, scanWithProgress } from './conflict-source';
 import { writeOutputFile } from './files';
 import { ModuleThread, parseTimeout, requireModuleFile } from './merge-module';
 import type { ModuleJob } from './module-jobs';
@@ -18,7 +28,7 @@ const EXIT_CODES = { passed: 0, counterexample: 1, inconclusive: 3 } as const;
 const OWN_EXIT_CODES = { good: 0, bad: 1, warning: 3, neutral: 3 } as const;
 const UNFINISHED_EXIT_CODE = 2;
 const LOAD_SECONDS = 120;
-const MAX_LISTED = 20;
+const MAX_GROUPS = 30;
 
 /** Rejects with LabError `bad-arguments` on bad input, or if a call exceeds the time limit or ends the thread. */
 async function checkModule<Job extends ModuleJob>(path: string, timeoutSeconds: number, job: Job) {
@@ -38,26 +48,49 @@ function listExitCode(verdicts: readonly ListedVerdict[], unfinished: string | u
   return verdicts.every(({ group }) => group === 'kept') ? OWN_EXIT_CODES.good : OWN_EXIT_CODES.warning;
 }
 
-/** Judges every conflict of a database or its export. Returns the exit code. */
-async function checkList({ conflicts, unfinished }: ConflictExport, module: string, options: Options): Promise<number> {
-  const { call, signature, json, all } = options;
-  const job = { kind: 'list', exportName: options.export, call, input: { conflicts, signature } } as const;
-  const verdicts = await checkModule(module, options.timeoutSeconds, job);
-  const summary = listSummary(verdicts);
+/** Each group with its example, or with all of its documents. */
+function groupLines(groups: readonly ConflictGroup[], all = false): readonly string[] {
+  const shown = all ? groups : groups.slice(0, MAX_GROUPS);
+  const lines = shown.flatMap(({ tone, title, documents }) => [
+    `${TONE_MARKS[tone]} ${title}, ${documents.length.toLocaleString('en')}`,
+    ...(all ? documents : documents.slice(0, 1)).map(({ key, text }) => `    ${key}  ${text}`),
+  ]);
+  return shown.length < groups.length ? [...lines, `${countOf(groups.length - shown.length, 'more group')}.`] : lines;
+}
 
-  const listed = all ? verdicts : verdicts.filter(({ group }) => group !== 'kept').slice(0, MAX_LISTED);
+/** Judges every conflict of a database or its export. Returns the exit code. */
+async function checkList(exported: ConflictExport, module: string, options: Options): Promise<number> {
+  const { conflicts, unfinished } = exported;
+  const { call, signature, model, json, all } = options;
+  const job = { kind: 'list', exportName: options.export, call, input: { conflicts, signature, model } } as const;
+  const verdicts = await checkModule(module, options.timeoutSeconds, job);
+  const summary = listSummary(verdicts, model);
+  const groups = groupVerdicts(verdicts);
+  const possibleDeletes = exported.deletes?.keys ?? [];
+
+  const offer = findWriterOffer(verdicts, groups);
+  const hasMore =
+    possibleDeletes.length > 0 || groups.some(({ documents }, i) => documents.length > 1 || i >= MAX_GROUPS);
   const lines = [
-    ...(unfinished === undefined ? [] : [unfinished]),
+    unfinished,
     summary,
-    // A document's id or field must not send control codes to the terminal.
-    ...listed.map(({ key, text }) => `  ${key}  ${text}`.replace(/\p{Cc}/gu, ' ')),
-    ...(listed.length === MAX_LISTED && verdicts.length > MAX_LISTED ? ['To list every conflict, add --all.'] : []),
+    ...groupLines(groups, all),
+    deletesText(exported),
+    ...(all ? possibleDeletes.map((key) => `    ${key}`) : []),
+    offer &&
+      `${offer.question} If so, declare that in a file for --model: ${JSON.stringify({ fields: { [offer.path]: 'writer' } })}`,
+    hasMore && !all && 'To list every document, add --all.',
   ];
-  console.log(json ? JSON.stringify({ summary, unfinished, conflicts: verdicts }, undefined, 2) : lines.join('\n'));
+  // A document's id or field must not send control codes to the terminal.
+  const text = lines.flatMap((line) => (line ? line.replace(/\p{Cc}/gu, ' ') : [])).join('\n');
+  const listed = verdicts.map(({ outcomes, contested, size, ...verdict }) => verdict);
+  console.log(
+    json ? JSON.stringify({ summary, unfinished, groups, conflicts: listed, possibleDeletes }, undefined, 2) : text,
+  );
   return listExitCode(verdicts, unfinished);
 }
 
-type Options = ReturnType<typeof parseOptions>;
+type Options = Omit<ReturnType<typeof parseOptions>, 'model'> & { readonly model: ModelSpec | undefined };
 
 function parseOptions(args: readonly string[], usage: string) {
   const { values, positionals } = parseArgs({
@@ -66,6 +99,7 @@ function parseOptions(args: readonly string[], usage: string) {
     options: {
       module: { type: 'string' },
       couchdb: { type: 'string' },
+      model: { type: 'string' },
       export: { type: 'string' },
       call: { type: 'string' },
       signature: { type: 'string' },
@@ -101,9 +135,16 @@ function parseOptions(args: readonly string[], usage: string) {
 
 /** Checks the content of a conflict file. Returns the exit code. */
 async function checkConflict(value: unknown, values: Options): Promise<number> {
-  const { module, call, signature, save, page, timeoutSeconds } = values;
+  const { module, call, signature, model, save, page, timeoutSeconds } = values;
   const inputWith = (changes: object) =>
-    isRecord(value) ? { ...value, ...(signature !== undefined && { signature, call: undefined }), ...changes } : value;
+    isRecord(value)
+      ? {
+          ...value,
+          ...(model && { model }),
+          ...(signature !== undefined && { signature, call: undefined }),
+          ...changes,
+        }
+      : value;
   const job = { exportName: values.export, call, page };
   if (values.own) {
     const input = inputWith({});
@@ -145,19 +186,24 @@ async function checkExport(exported: ConflictExport, options: Options): Promise<
   if (conflict === undefined || another !== undefined || couchdb !== undefined)
     return checkList(exported, module, options);
 
-  for (const note of [...conflict.notes, deletedLeavesText(conflict)]) if (note !== '') console.error(note);
+  for (const note of [...conflict.notes, deletedLeavesText(conflict), deletesText(exported)])
+    if (note !== '') console.error(note);
   const obstacle = obstacleOf(conflict);
   if (obstacle !== undefined) throw new LabError('bad-data', obstacle);
 
   const input = { base: conflict.base, siblings: conflict.siblings };
-  const hasBase = parseMergeCheck(input).base !== undefined;
+  const check = parseMergeCheck(input);
+  const hasBase = check.base !== undefined;
+  const model = options.model && modelFor(check, options.model);
   // Without a base, the search would invent conflicts from edits that nobody may have made.
-  const code = await checkConflict(input, hasBase ? options : { ...options, own: true });
+  const own = options.own || !hasBase || !isSearchable(check);
+  const code = await checkConflict(input, { ...options, model, own });
   return code === OWN_EXIT_CODES.good && !hasBase ? OWN_EXIT_CODES.warning : code;
 }
 
 export const run: SubcommandMain = async (args, { usage }) => {
-  const options = parseOptions(args, usage);
+  const parsed = parseOptions(args, usage);
+  const options = { ...parsed, model: await readModelFile(parsed.model, parsed.encoding) };
   const { couchdb, module = '', path, encoding } = options;
   if (couchdb !== undefined) requireModuleFile(module);
 

@@ -2,6 +2,8 @@
 
 import { LabError } from '../base/lab-error';
 import { countOf } from '../base/text/count-of';
+import { parseModel } from '../conflicts/checker/check-input';
+import type { ModelSpec } from '../conflicts/model/model-spec';
 import { readLiteral } from '../conflicts/values/read-literal';
 import { type ConflictExport, readConflictExport, withoutHttpHeaders } from '../interop/data/database-export';
 import { rejectBinaryResponse } from '../interop/data/multipart';
@@ -30,6 +32,14 @@ export function conflictFileReader(path: string, encoding: string | undefined): 
     }
     return last.source;
   };
+}
+
+/** Reads the file of `--model`, if there is one. Rejects with LabError. */
+export async function readModelFile(
+  path: string | undefined,
+  encoding: string | undefined,
+): Promise<ModelSpec | undefined> {
+  return path === undefined ? undefined : parseModel(readLiteral(await readText(path, encoding), path));
 }
 
 /** Reports its progress on standard error. */

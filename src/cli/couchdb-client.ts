@@ -1,11 +1,14 @@
 // Reads from one CouchDB database. Only this file sees the credentials, and no message has them or the server's own text.
 import { unescape as decodeLeniently } from 'node:querystring';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { z } from 'zod';
 import { LabError } from '../base/lab-error';
 import { tryParseJson } from '../base/text/json-text';
 
 const TIMEOUT_SECONDS = 60;
 const MAX_RESPONSE_MIB = 256;
+const MAX_RETRIES = 4;
+const MAX_RETRY_SECONDS = 30;
 const EXAMPLE = 'such as http://localhost:5984/lists';
 const SET_CREDENTIALS = 'the environment variables COUCHDB_USER and COUCHDB_PASSWORD';
 
@@ -15,6 +18,9 @@ export type ReadDatabase = <T>(
   schema: z.ZodType<T>,
   body?: object,
 ) => Promise<T>;
+
+/** A request for less may succeed. */
+export class ResponseTooLarge extends LabError {}
 
 function parseAddress(address: string): URL {
   const url = URL.canParse(address) ? new URL(address) : undefined;
@@ -47,11 +53,17 @@ function takeCredentials(address: string, { username, password }: URL): string |
 function statusProblem(status: number, hasCredentials: boolean): string {
   if (status === 401 && hasCredentials) return 'the user name or password is wrong';
   if (status === 401) return `it needs a login. Set ${SET_CREDENTIALS}`;
-  if (status === 403) return 'this user may not read it';
+  if (status === 403)
+    return 'this user may not read it, or the account is locked for some minutes after several wrong passwords';
+  if (status === 429)
+    return `the server rejected ${MAX_RETRIES + 1} attempts as too many requests (HTTP status 429). Try again later`;
   if (status === 404) return 'there is no such database';
   if (status < 400) return 'the server redirects to another address, which Ringside does not follow. Give that address';
   return `the server responded with HTTP status ${status}`;
 }
+
+const hasDropped = (thrown: unknown): boolean =>
+  /SOCKET|ECONNRESET|EPIPE|CONTENT_LENGTH/.test(Object(thrown).cause?.code);
 
 function connectionProblem(thrown: unknown): string {
   const { name, cause } = Object(thrown);
@@ -59,25 +71,36 @@ function connectionProblem(thrown: unknown): string {
   if (name === 'TimeoutError') return `the server did not respond within ${TIMEOUT_SECONDS} s`;
   if (code === 'ECONNREFUSED') return 'the connection was refused. Check that CouchDB runs on this port';
   if (code === 'ENOTFOUND') return 'there is no such host';
-  return /SOCKET|ECONNRESET|EPIPE|CONTENT_LENGTH/.test(code)
-    ? 'the connection dropped. Try again'
-    : `the connection failed (${code})`;
+  return hasDropped(thrown) ? 'the connection dropped. Try again' : `the connection failed (${code})`;
+}
+
+/** Repeats a request that the server rejects with 429. It waits as `Retry-After` says, or else twice as long each time. */
+async function withRetries(send: () => Promise<Response>): Promise<Response> {
+  for (let retries = 0; ; retries++) {
+    // The server may have closed an idle connection while the last response was being parsed.
+    const response = await send().catch((thrown: unknown) => (hasDropped(thrown) ? send() : Promise.reject(thrown)));
+    if (response.status !== 429 || retries === MAX_RETRIES) return response;
+
+    await response.body?.cancel();
+    const asked = Number.parseInt(response.headers.get('retry-after') ?? '', 10);
+    await sleep(1000 * Math.min(asked >= 0 ? asked : 2 ** retries, MAX_RETRY_SECONDS));
+  }
 }
 
 /** Returns undefined if the body is too large. */
-async function readBody({ body }: Response): Promise<string | undefined> {
+async function readBody({ body }: Response, maxMib: number): Promise<string | undefined> {
   const parts: Uint8Array[] = [];
   let size = 0;
   for await (const part of body ?? []) {
     size += part.length;
-    if (size > MAX_RESPONSE_MIB * 2 ** 20) return undefined;
+    if (size > maxMib * 2 ** 20) return undefined;
     parts.push(part);
   }
   return Buffer.concat(parts).toString();
 }
 
 /** Makes no request yet. Call it before loading the user's module. Throws LabError `bad-arguments`. */
-export function openDatabase(address: string): ReadDatabase {
+export function openDatabase(address: string, maxResponseMib = MAX_RESPONSE_MIB): ReadDatabase {
   const url = parseAddress(address);
   const authorization = takeCredentials(address, url);
   const database = url.origin + url.pathname.replace(/\/+$/, '');
@@ -86,20 +109,23 @@ export function openDatabase(address: string): ReadDatabase {
     'content-type': 'application/json',
     ...(authorization && { authorization }),
   };
-  const fail = (problem: string): never => {
-    throw new LabError('no-database', `${database} cannot be read: ${problem}.`);
+  const fail = (problem: string, Failure = LabError): never => {
+    throw new Failure('no-database', `${database} cannot be read: ${problem}.`);
   };
   const failToConnect = (thrown: unknown) => fail(connectionProblem(thrown));
 
   return async (path, schema, body) => {
-    const response = await fetch(`${database}/${path}`, {
-      headers,
-      redirect: 'manual',
-      signal: AbortSignal.timeout(TIMEOUT_SECONDS * 1000),
-      ...(body && { method: 'POST', body: JSON.stringify(body) }),
-    }).catch(failToConnect);
+    const response = await withRetries(() =>
+      fetch(`${database}/${path}`, {
+        headers,
+        redirect: 'manual',
+        signal: AbortSignal.timeout(TIMEOUT_SECONDS * 1000),
+        ...(body && { method: 'POST', body: JSON.stringify(body) }),
+      }),
+    ).catch(failToConnect);
     const text =
-      (await readBody(response).catch(failToConnect)) ?? fail(`a response is larger than ${MAX_RESPONSE_MIB} MiB`);
+      (await readBody(response, maxResponseMib).catch(failToConnect)) ??
+      fail(`a response is larger than ${maxResponseMib} MiB`, ResponseTooLarge);
     if (!response.ok) fail(statusProblem(response.status, authorization !== undefined));
 
     return (

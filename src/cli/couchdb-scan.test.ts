@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { json } from 'node:stream/consumers';
 import { expect, it, onTestFinished } from 'vitest';
 import { fixturePath } from '../base/testing/fixtures';
 import { openDatabase } from './couchdb-client';
@@ -30,6 +31,8 @@ it.each<[string, (response: ServerResponse) => unknown]>([
   ['the response is cut off', (response) => response.end('{"results":[]}')],
   ['the server redirects', (response) => response.writeHead(307, { location: '/elsewhere' }).end()],
   ['HTTP status 500', (response) => response.writeHead(500).end()],
+  ['may not read it, or the account is locked', (response) => response.writeHead(403).end()],
+  ['rejected 5 attempts', (response) => response.writeHead(429, { 'retry-after': '0' }).end()],
 ])('a scan is unfinished, and says "%s"', async (message, fail) => {
   const { paths, read } = await serve(fail);
   const { conflicts, unfinished } = await scanDatabase(read);
@@ -60,3 +63,56 @@ it.each(['ann:secret@localhost/lists', 'http://ann:12/secret@localhost/lists', '
   'the address %s is rejected without being repeated',
   (address) => expect(() => openDatabase(address)).toThrow(/^--couchdb takes(?!.*secret)/),
 );
+
+it('a scan repeats a request after a 429', async () => {
+  const statuses = [429, 429];
+  const end = JSON.stringify({ results: [], last_seq: 'end', pending: 0 });
+  const { read } = await serve((response) =>
+    response.writeHead(statuses.pop() ?? 200, { 'retry-after': '0' }).end(end),
+  );
+  expect((await scanDatabase(read)).unfinished).toBeUndefined();
+  expect(statuses).toEqual([]);
+});
+
+it('a scan repeats a request whose connection was closed before a response', async () => {
+  let attempts = 0;
+  const end = JSON.stringify({ results: [], last_seq: 'end', pending: 0 });
+  const { read } = await serve((response) => (++attempts === 1 ? response.destroy() : response.end(end)));
+  expect((await scanDatabase(read)).unfinished).toBeUndefined();
+});
+
+/** Scans seven documents with the leaves 2-a and 2-b, and accepts responses of up to 1 MiB. */
+async function scanLeaves(rowOf: (id: string, rev: string) => object) {
+  const changed = [...'abcdefg'].map((id) => ({ id, changes: [{ rev: '2-b' }, { rev: '2-a' }] }));
+  const server = createServer(async (request, response) => {
+    if (request.method === 'GET') return response.end(JSON.stringify({ results: changed, last_seq: 7, pending: 0 }));
+
+    const { docs } = (await json(request)) as { docs: { id: string; rev: string }[] };
+    return response.end(JSON.stringify({ results: docs.map(({ id, rev }) => ({ id, docs: [rowOf(id, rev)] })) }));
+  }).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  onTestFinished(() => server.close().closeAllConnections());
+  return scanDatabase(openDatabase(`http://127.0.0.1:${(server.address() as AddressInfo).port}/lists`, 1));
+}
+
+it('a scan halves a batch whose response is too large, and counts possible deletes', async () => {
+  const scanWith = (length: number) =>
+    scanLeaves((_id, _rev) => ({
+      ok: { _id, _rev, ...(_rev === '2-a' ? { _deleted: true } : { text: 'x'.repeat(length) }) },
+    }));
+  expect(await scanWith(400_000)).toMatchObject({
+    conflicts: [],
+    unfinished: undefined,
+    deletes: { keys: [...'abcdefg'] },
+  });
+  await expect(scanWith(2 ** 20)).rejects.toThrow('larger than 1 MiB');
+});
+
+it.each(['2-a', '1-f'])('a scan says that the server failed to read revision %s', async (failing) => {
+  const { conflicts } = await scanLeaves((id, rev) =>
+    rev === failing
+      ? { error: { id, rev, error: 'internal_fabric_error', reason: 'timeout' } }
+      : { ok: { _id: id, _rev: rev, _revisions: { start: 2, ids: [rev.slice(2), 'f'] } } },
+  );
+  expect(conflicts[0]?.incomplete).toContain('The server failed to read "a"');
+});

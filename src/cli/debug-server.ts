@@ -27,9 +27,10 @@ import type { JobFailure } from './module-jobs';
 import { findTestProject, folderPrefix } from './test-project';
 import type { WatchedModule } from './watched-module';
 
-/** At most one of the two is set. */
+/** A `file` excludes the others, because it has its own data and model. */
 export interface DebugData {
   readonly file?: MergeCheck;
+  readonly model?: MergeCheck['model'] | undefined;
   readonly exported?: ConflictExport | undefined;
 }
 
@@ -44,7 +45,8 @@ export interface DebugTarget {
 /** An HTTP status, and the value or the error message. */
 type Response = readonly [number, unknown];
 
-const MAX_BODY_BYTES = 4 * 2 ** 20;
+/** Enough for a base, 32 siblings and an expected value of the largest size. */
+const MAX_BODY_BYTES = 36 * 2 ** 20;
 const MAX_LIST_BYTES = 2 * MAX_DATA_MIB * 2 ** 20;
 /** How long the browser may take to open a single-use address. */
 const SINGLE_USE_MS = 60_000;
@@ -66,7 +68,7 @@ async function moduleStatus(target: DebugTarget, seen: number | undefined): Prom
 
   const { revision } = module;
   const source = await readText(path).catch((thrown: unknown) => `// ${thrownMessage(thrown)}`);
-  const { file, exported, error: conflictError } = await tryReadConflict(target);
+  const { file, exported, model, error: conflictError } = await tryReadConflict(target);
   if (exported && !exportIds.has(exported)) exportIds.set(exported, randomUUID());
   const exportId = exported && exportIds.get(exported);
   const conflict = file && { ...file.asWritten, expected: file.expected, model: file.model };
@@ -75,7 +77,7 @@ async function moduleStatus(target: DebugTarget, seen: number | undefined): Prom
   const settings = findTsconfig(dirname(resolve(path)));
   const tsconfig =
     settings === undefined || settings === resolve('tsconfig.json') ? undefined : relative('.', settings);
-  return { revision, path, folder, source, project, tsconfig, call, conflict, exportId, conflictError };
+  return { revision, path, folder, source, project, tsconfig, call, conflict, model, exportId, conflictError };
 }
 
 /** The page marks the line of an error only in the source that it shows. */
@@ -108,9 +110,9 @@ async function respond(target: DebugTarget, name: string, body: unknown, signal:
   if (request === undefined) return NOT_DATA;
 
   const { module, call } = target;
-  const { file } = await tryReadConflict(target);
+  const { file, model: fileModel = file?.model } = await tryReadConflict(target);
   const { usesFileCode, model, ...values } = request;
-  const { edits, invariant } = (usesFileCode && file?.model) || {};
+  const { edits, invariant } = (usesFileCode && fileModel) || {};
   const input = { ...values, model: { ...model, edits, invariant }, signature: file?.signature };
   if (name === 'check') {
     const job = { input: { ...input, conflicts: file?.conflicts }, call, choosesExport: call === undefined };

@@ -226,6 +226,15 @@ test('the conflicts of an export are judged again after a save', async () => {
   expect(await post('list', { conflicts })).toMatchObject([{ key: 'deep', group: 'lost' }]);
 });
 
+test('the page gets the model of --model, also after a save', async () => {
+  const files = { 'a.mjs': 'export default (local, remote) => local;', 'model.json': '{"fields":{"by":"writer"}}' };
+  const { post, save } = await serveProject(files, 'a.mjs', '--model', 'model.json');
+  expect(await post('status', {})).toMatchObject({ model: { fields: { by: { type: 'writer' } } } });
+
+  await save('model.json', '{"fields":{"by":"author"}}');
+  expect(await post('status', {})).toMatchObject({ conflictError: expect.stringContaining('Invalid fields.by') });
+});
+
 test('a request without the token, from another origin or with code runs nothing', async () => {
   const mark = (name: string) => `process.getBuiltinModule('fs').writeFileSync('${name}', '')`;
   const code = mark('injected');

@@ -3,7 +3,7 @@ import { parseArgs } from 'node:util';
 import { LabError, thrownMessage } from '../base/lab-error';
 import { validateCall } from '../conflicts/calls/module-run';
 import { parseMergeCheck } from '../conflicts/checker/check-input';
-import { conflictFileReader, rejectAddresses, scanWithProgress } from './conflict-source';
+import { conflictFileReader, readModelFile, rejectAddresses, scanWithProgress } from './conflict-source';
 import { type DebugData, debugServer } from './debug-server';
 import { pageFolder } from './installed-page';
 import { parseTimeout, requireModuleFile } from './merge-module';
@@ -24,6 +24,7 @@ export const run: SubcommandMain = async (args, { usage }) => {
     options: {
       call: text,
       couchdb: text,
+      model: text,
       timeout: { ...text, default: '10' },
       port: text,
       encoding: text,
@@ -43,6 +44,8 @@ export const run: SubcommandMain = async (args, { usage }) => {
   const timeoutSeconds = parseTimeout(values.timeout, usage);
   requireModuleFile(path);
   if (call !== undefined) validateCall(call);
+  const readModel = () => readModelFile(values.model, values.encoding);
+  await readModel(); // a mistake in it should not cost a scan
 
   const scanned = couchdb === undefined ? undefined : await scanWithProgress(couchdb);
   if (scanned?.unfinished !== undefined) console.error(scanned.unfinished);
@@ -50,7 +53,10 @@ export const run: SubcommandMain = async (args, { usage }) => {
   const readFile = conflictPath === undefined ? undefined : conflictFileReader(conflictPath, values.encoding);
   const readConflict = async (): Promise<DebugData> => {
     const source = (await readFile?.()) ?? { exported: scanned };
-    return 'file' in source ? { file: parseMergeCheck(source.file) } : source;
+    const model = await readModel();
+    return 'file' in source
+      ? { file: { ...parseMergeCheck(source.file), ...(model && { model }) } }
+      : { ...source, model };
   };
   const { file } = await readConflict();
   if (file?.call !== undefined && call === undefined)
@@ -59,7 +65,7 @@ export const run: SubcommandMain = async (args, { usage }) => {
   const loadSeconds = Math.max(MIN_LOAD_SECONDS, LOAD_FACTOR * timeoutSeconds);
   const module = new WatchedModule(
     { path, timeoutSeconds, loadSeconds },
-    conflictPath === undefined ? [] : [conflictPath],
+    [conflictPath, values.model].filter((one) => one !== undefined),
   );
   if (call === undefined) {
     const chosen = await module.run({ kind: 'choose', input: file && { base: file.base, siblings: file.siblings } });

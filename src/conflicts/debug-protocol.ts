@@ -21,6 +21,8 @@ export interface ModuleStatus {
   readonly call: string | undefined;
   /** The data of the conflict file, if the command line names one. */
   readonly conflict: SharedConflict | undefined;
+  /** The model of `--model`, unless `conflict` has it. */
+  readonly model: SharedConflict['model'];
   /** Set if the conflicts come from a database or its export. It changes with the response to `export`. */
   readonly exportId: string | undefined;
   /** Why the conflict file cannot be read any more. */

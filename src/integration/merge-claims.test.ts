@@ -2,9 +2,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { fixturePath } from '../base/testing/fixtures';
+import { parseMergeCheck } from '../conflicts/checker/check-input';
 import { runOwnCheck } from '../conflicts/checker/check-merge';
 import { ownReportText } from '../conflicts/checker/report';
 import { draftExpected } from '../conflicts/copied-test/draft';
+import { findJsonStrings } from '../conflicts/model/json-strings';
+import { readConflictExport } from '../interop/data/database-export';
 
 const call = 'merge(base, local, remote)';
 
@@ -14,6 +17,7 @@ function readCase(name: string) {
 }
 
 const MERGED = { title: 'Weekend', items: ['jam', 'oil'] };
+const DOUBLING = '(base, a, b) => ({ qty: a.qty + b.qty, updatedAt: [a.updatedAt, b.updatedAt].sort()[1] })';
 const ALL_MARKED = String.raw`(base, a, b) => '<<<<<<< a\n' + a + '=======\n' + b + '>>>>>>> b\n'`;
 
 it.each<[string, object, RegExp]>([
@@ -35,6 +39,17 @@ it.each<[string, object, RegExp]>([
   ['pair', {}, /^bad.*remote changed 10 to 124 in progress/],
   ['pair', { mergeFunction: '() => {}' }, /^bad/],
   ['pair-larger-wins', {}, /^warning: 2 edits, 1 overruled/],
+  ['counter-lost-base', {}, /^neutral.*qty is 43, but without the base/],
+  ['counter-lost-base', { mergeFunction: DOUBLING }, /^neutral.*qty is 88/],
+  ['counter-lost-base', { mergeFunction: DOUBLING, model: {} }, /^neutral.*qty is 88/],
+  ['unknown-editor', {}, /^warning.*remote has "555-0195" for phone.*unknown which side/],
+  ['writer', { model: {} }, /^warning.*overruled: local set updatedBy/],
+  ['writer', {}, /^good.*Declared: updatedBy \(writer\)\.$/],
+  ['writer', { model: { fields: { updatedBy: 'ignore' } } }, /^good.*updatedBy \(ignore\)/],
+  ['writer', { call: `({ ...${call}, updatedBy: 'nobody' })` }, /^neutral.*updatedBy is "nobody"/],
+  ['writer', { call: `({ ...${call}, title: base.title })` }, /^bad.*local set title/],
+  ['model-hides-order', {}, /^warning: Two devices.*tags/],
+  ['model-hides-order', { model: { fields: { tags: 'set' } } }, /^good/],
 ])('the verdict on %s with %j', { tags: 'long' }, async (name, changes, expected) => {
   const { verdict } = (await runOwnCheck({ ...readCase(name), ...changes })).own;
   expect(`${verdict.tone}: ${verdict.text}`).toMatch(expected);
@@ -72,4 +87,45 @@ it('a report names no call that the database does not make', async () => {
   const text = ownReportText(await runOwnCheck(input, { module: { merge: () => 0 }, call: 'pouchdb(merge)' }));
   expect(text).toContain('without calling the function');
   expect(text).not.toContain('Called');
+});
+
+async function draftOf(file: object) {
+  const { base, siblings, model } = parseMergeCheck(file);
+  const conflict = { base, siblings, isBaseUnknown: base === undefined };
+  const result = { value: (await runOwnCheck(file)).own.result };
+  return draftExpected({ conflict, result, model, json: findJsonStrings(conflict, model) }).expected;
+}
+
+it.each<[string, object, unknown]>([
+  ['counter-lost-base', {}, expect.objectContaining({ qty: 43 })],
+  ['markers-apart', {}, 'Oil the new chain\nCheck both brakes'],
+  ['final-newline', {}, '{\n  "theme": "dark",\n  "font": "mono"\n}\n'],
+  [
+    'final-newline',
+    { call: String.raw`${call}.replaceAll('\n', '\r\n')` },
+    '{\r\n  "theme": "dark",\r\n  "font": "mono"\r\n}\r\n',
+  ],
+  ['final-newline', { call: `JSON.stringify(JSON.parse(${call}))` }, '{"theme":"dark","font":"mono"}'],
+])('the draft for %s with %j is what the fixed function returns', async (name, changes, expected) => {
+  expect(await draftOf({ ...readCase(name), ...changes })).toEqual(expected);
+});
+
+it.each([{}, { expected: { qty: 72 } }, { call: '({ qty: 82 })', model: { fields: { qty: 'counter' } } }])(
+  'a branch that was merged before is neither green nor red, with %j',
+  async (changes) => {
+    const text = readFileSync(fixturePath('merge-claims', 'second-round/conflict.json'), 'utf8');
+    const { base, siblings } = readConflictExport(text)?.conflicts[0] ?? {};
+    const { mergeFunction } = readCase('second-round');
+    const { verdict } = (await runOwnCheck({ base, siblings, mergeFunction, call, ...changes })).own;
+    expect(`${verdict.tone}: ${verdict.text}`).toMatch(/^neutral.*deleted after 2-b2, and may have been merged before/);
+  },
+);
+
+it.each([undefined, ['pen']])('a delete among three siblings is overruled, with the base %j', async (base) => {
+  const input = { base, siblings: [undefined, ['cup', 'pen'], ['ink', 'pen']], call };
+  const verdictOn = async (mergeFunction: string) => (await runOwnCheck({ ...input, mergeFunction })).own.verdict.text;
+  expect(await verdictOn('(base, a = [], b = []) => [...new Set([...a, ...b])].sort()')).toMatch(
+    /^3 edits, 1 overruled: local removed the value/,
+  );
+  expect(await verdictOn('(base, a, b) => a ?? b')).toMatch(/1 lost, 1 overruled.*sibling 3 \w+ item "ink"/);
 });

@@ -12,7 +12,7 @@ import {
 } from '../../sandbox/modules/load-modules';
 import { sandbox } from '../../sandbox/sandbox';
 import type { CallDoubt } from '../checker/call-doubt';
-import { type MergeCheck, type MergeCheckInput, parseMergeCheck } from '../checker/check-input';
+import { MAX_RESULT_LENGTH, type MergeCheck, type MergeCheckInput, parseMergeCheck } from '../checker/check-input';
 import { chooseSandboxCall } from '../checker/choose-call';
 import { trialOf, yieldChangedTarget } from '../checker/guess-call';
 import { buildReplay, type Replay } from '../checker/replay';
@@ -78,7 +78,12 @@ export async function runDebugCall(input: MergeCheckInput): Promise<DebugRun> {
     const check = parseMergeCheck(input);
     const { mergeFunction = '', imports, base, siblings } = check;
     const nowMs = fixedTimeFor([base, siblings]);
-    const modules = loadModules(await sandbox(), mergeFunction, { imports, nowMs, tracksInfluence: true });
+    const modules = loadModules(await sandbox(), mergeFunction, {
+      imports,
+      nowMs,
+      tracksInfluence: true,
+      maxReplyLength: MAX_RESULT_LENGTH,
+    });
     if ('error' in modules) return { failure: modules };
 
     const { offers, chosen } = chooseSandboxCall(check, modules, await sandbox());

@@ -62,7 +62,7 @@ it('an inferred last-write-wins design passes only after its losses are accepted
   const module = (a: Note, b: Note) => ((a.ts - b.ts || a.value - b.value) > 0 ? a : b);
   const first = await check(input, module);
   expect(first.text).toMatch(
-    /\n\nInconclusive.*\nAccepting excuses: value: the later side wins.*taken whole from the later side/s,
+    /\n\nInconclusive.*\nThe suggested model would allow: value: the later side wins.*taken whole from the later side/s,
   );
   expect((await check({ ...input, ...first.suggestion }, module)).text).toMatch(
     /\n\nPassed.*value: the later side wins/s,

@@ -2,12 +2,14 @@
 import { groupBy } from '../../base/collections';
 import { ACTIONS, type ActionKind, isSimilarAction, REMOVALS } from '../model/actions';
 import { locationText } from '../model/diff';
+import { editedPlaces } from '../model/edit-outcomes';
 import { type Field, isPathWithin } from '../model/field';
 import { mirrored, namesPath, parseTitle, type RowTitle, SIDES, titleText } from '../model/intended';
 import { type ModelSpec, typeText } from '../model/model-spec';
 import { hasAssumedType } from '../model/resolve-model';
 import { isMergedWhole } from './judge';
 import { isLoss, type Observation, TIMINGS } from './observations';
+import { fateOfDropped } from './own-conflict';
 
 const STATUSES = ['lost', 'failed', 'intended', 'clash', 'declined', 'note', 'kept'] as const;
 
@@ -23,13 +25,15 @@ export interface BehaviourRow
   readonly status: (typeof STATUSES)[number];
   /** What excuses the row. For a lost or failed row, it is an assumption that the user has not accepted. */
   readonly excuse: string | undefined;
+  /** For each side: true if the diagram of the row's conflict calls its edit overruled. */
+  readonly overruled: readonly boolean[];
   /** True if `model.intended` excuses the row. */
   readonly isMarked?: boolean;
   /** What the edit did to a field other than its own. */
   readonly sideEffect?: string | undefined;
 }
 
-type Entry = Omit<BehaviourRow, 'situation' | 'title' | 'behaviour' | 'sideEffect'> &
+type Entry = Omit<BehaviourRow, 'situation' | 'title' | 'behaviour' | 'sideEffect' | 'overruled'> &
   Pick<Observation, 'sideEffect'> &
   RowTitle;
 
@@ -104,6 +108,21 @@ function behaviourOf(
   return outcomes.includes('lost') || isEverKept(REMOVALS) ? undefined : `${side}removals are undone`;
 }
 
+function findOverruled(
+  { conflict, outcomes }: Pick<Entry, 'conflict' | 'outcomes'>,
+  model: ModelSpec,
+): readonly boolean[] {
+  const places = outcomes.some(isLoss) ? editedPlaces(conflict, { value: conflict.merged }, model) : [];
+  return outcomes.map((fate, side) => {
+    const fates = places.flatMap((place) =>
+      place.edits.flatMap((edit) =>
+        edit.sibling === side && edit.outcome === 'dropped' ? fateOfDropped(place, edit) : [],
+      ),
+    );
+    return isLoss(fate) && fate !== 'duplicated' && fates.length > 0 && fates.every((one) => one === 'overruled');
+  });
+}
+
 const SIDE_EFFECTS = {
   'edit-lost': (place: string) => `the edit of ${place} is lost`,
   removed: (place: string) => `${place} disappears`,
@@ -162,7 +181,16 @@ export function behaviourTable(
       );
       const [behaviour, ...others] = new Set(group.map((entry) => behaviourOf(entry, excused)));
       const sideEffect = effect && SIDE_EFFECTS[effect.kind](locationText(effect.at));
-      return { ...row, sideEffect, paths, situation, title, behaviour: others.length === 0 ? behaviour : undefined };
+      const overruled = findOverruled(row, stated);
+      return {
+        ...row,
+        overruled,
+        sideEffect,
+        paths,
+        situation,
+        title,
+        behaviour: others.length === 0 ? behaviour : undefined,
+      };
     })
     .sort((a, b) => rank(a) - rank(b));
 }

@@ -53,7 +53,11 @@ export interface MergeCheck extends Conflict, Pick<MergeCheckInput, 'imports' | 
   readonly conflicts: number;
 }
 
-const MAX_VALUE_LENGTH = 16_000;
+/** In characters of JSON, for each version. The search merges thousands of variations, so its limit is lower. */
+const MAX_JUDGED_LENGTH = 2 ** 20;
+const MAX_SEARCHED_LENGTH = 16_000;
+/** A merge may be longer than each of its inputs. */
+export const MAX_RESULT_LENGTH = 3 * MAX_JUDGED_LENGTH;
 const MAX_DEPTH = 32;
 
 const isShallow = (value: unknown, depth = 0): boolean =>
@@ -72,13 +76,7 @@ const taggedSchema = z
     }
   });
 
-const valueSchema = taggedSchema
-  .refine(
-    (value) => JSON.stringify(withoutMetadata(value, REQUESTED_METADATA)).length <= MAX_VALUE_LENGTH,
-    `must be at most ${MAX_VALUE_LENGTH} characters of JSON; a few items per list are enough`,
-  )
-  .transform(untagUndefined)
-  .optional();
+const valueSchema = taggedSchema.transform(untagUndefined).optional();
 
 const outcomeSchema = z.union([
   z.object({ error: z.string(), declinedWith: taggedSchema.optional() }),
@@ -131,11 +129,30 @@ function withSiblings(input: unknown): unknown {
   throw new LabError('bad-arguments', 'Invalid input: give either both local and remote, or siblings.');
 }
 
+/** The length of the longest version, in characters of JSON. */
+export const sizeOf = ({ base, siblings }: Conflict): number =>
+  Math.max(...[base, ...siblings].map((one) => JSON.stringify(withoutMetadata(one, REQUESTED_METADATA))?.length ?? 0));
+
+export const isTooLarge = (conflict: Conflict): boolean => sizeOf(conflict) > MAX_JUDGED_LENGTH;
+export const isSearchable = (conflict: Conflict): boolean => sizeOf(conflict) <= MAX_SEARCHED_LENGTH;
+
+/** Throws LabError `bad-arguments`. */
+export function requireSearchable(conflict: Conflict): void {
+  if (!isSearchable(conflict))
+    throw new LabError(
+      'bad-arguments',
+      `This conflict is too large for the search, which takes at most ${MAX_SEARCHED_LENGTH} characters of JSON for each version. Keep a few items of each list, or judge only this conflict with --own.`,
+    );
+}
+
 /** Throws LabError `bad-arguments`. */
 export function parseMergeCheck(input: unknown): MergeCheck {
   const { base, signature, mergeFunction, ...rest } = parse(checkSchema, withSiblings(input), 'input');
   const source = signature === undefined || !mergeFunction ? mergeFunction : withSignature(mergeFunction, signature);
   const asWritten = { base, siblings: rest.siblings };
+  if (isTooLarge(asWritten))
+    throw new LabError('bad-arguments', 'This document is too large to judge: a version has more than 1 MB of JSON.');
+
   return {
     ...rest,
     ...readRevisions(asWritten),

@@ -8,23 +8,25 @@ import { serialiseRun } from '../../lab/runs/run-file';
 import { encodeRunLink } from '../../lab/runs/run-link';
 import type { OptionalJson } from '../../protocol/versions/three-way';
 import { parseCall } from '../../sandbox/modules/call-line';
+import { isDeclared } from '../model/declarations';
 import { diff, locationText } from '../model/diff';
 import { editedPlaces, showsLoss } from '../model/edit-outcomes';
 import { allFields, type Conflict, type Field, isPathWithin, isTimeType } from '../model/field';
 import { mapConflict } from '../model/json-strings';
-import { ALGEBRAIC_LAWS, isModelGiven, typeText } from '../model/model-spec';
+import { ALGEBRAIC_LAWS, isModelGiven, type ModelSpec, typeText } from '../model/model-spec';
+import { segmentsOf } from '../model/resolve-model';
 import { plainConflict, tagDates } from '../model/tagged';
 import { behaviourTable } from './behaviour-table';
 import { requireKnownNames } from './call-names';
 import { findOmittedParameters, otherArgumentOrders, signatureFromParameterNames } from './calling';
-import { type MergeCheck, parseMergeCheck } from './check-input';
+import { isSearchable, type MergeCheck, parseMergeCheck, requireSearchable } from './check-input';
 import { conflictLink } from './conflict-link';
 import { callAs, findBestCall, fullSignature, trialOf } from './guess-call';
 import { askForType, type Decision, searchUnderModels } from './model-search';
 import type { CallListener } from './module-function';
 import { isCoupled, isRecomputed, MAX_OBSERVATIONS } from './observations';
 import { checkOwnConflict, excuseOf, type OwnCheck } from './own-check';
-import type { MergeOutcome } from './own-conflict';
+import { findingsAsGiven, isDefect, type MergeOutcome } from './own-conflict';
 import { buildReplay } from './replay';
 import {
   type Counterexample,
@@ -109,6 +111,15 @@ function ownReportOf(own: OwnCheck, verdict: Verdict, isDecisive: boolean) {
   };
 }
 
+/** A model that only gives types to other fields says nothing about a loss. */
+function mayExcuse({ fields, ...rules }: ModelSpec, own: OwnCheck): boolean {
+  const losses = findingsAsGiven(own).filter(isDefect);
+  return (
+    isModelGiven(rules) ||
+    (fields !== undefined && losses.every(({ path }) => isDeclared({ fields }, segmentsOf(path))))
+  );
+}
+
 /** Judges only the user's conflict. Rejects as `runMergeCheck` does. */
 export async function runOwnCheck(
   input: unknown,
@@ -120,7 +131,8 @@ export async function runOwnCheck(
   const { own } = await judgeOwnConflict(given, code);
 
   // Only the search can tell whether the data model allows a loss.
-  const mayBeExcused = ['loss', 'unresolved'].includes(own.verdict.kind) && isModelGiven(given.model);
+  const mayBeExcused =
+    ['loss', 'unresolved'].includes(own.verdict.kind) && mayExcuse(given.model, own) && isSearchable(given);
   const { verdict } = mayBeExcused ? (await runMergeCheck(input, options, onCall)).own : own;
   return { ...ownReportOf(own, verdict, restsOnExpected(verdict)), callText: code.call };
 }
@@ -133,6 +145,7 @@ export async function runMergeCheck(
 ): Promise<MergeReport> {
   const { page = 'http://localhost:4173/', onProgress } = options;
   const { given, load } = loadCheck(parseMergeCheck(input), options, onCall);
+  requireSearchable(given);
   const code = await load(given.call !== undefined);
   const judged = await judgeOwnConflict(given, code);
   // The search has no clock if a cluster's nodes would have none, but the debugger always has one.
@@ -240,7 +253,7 @@ function explainOwnLoss(search: Search, own: OwnCheck, omitted: Omitted): readon
   if (own.verdict.kind === 'unresolved' && mayDecline(search)) return [excuseOf(own)];
   const hasCopy = 'value' in result && editedPlaces(own.conflict, result).some(({ kind }) => kind === 'copy');
   if (own.verdict.kind !== 'loss' && !hasCopy) return [];
-  if (isModelGiven(search.check.model) || (hasDeclined && mayDecline(search))) return [excuseOf(own)];
+  if (mayExcuse(search.check.model, own) || (hasDeclined && mayDecline(search))) return [excuseOf(own)];
   return [asQuestion('Fix the loss in your own conflict, or give a model that allows it.', 'loss')];
 }
 
@@ -250,12 +263,13 @@ function linkToObserved(page: string, { results, ...own }: OwnCheck, call: strin
       ? { value: one.value, nowMs: one.nowMs, flaw: one.flaw, localTime: one.localTime }
       : { error: one.error, declinedWith: one.declinedWith };
   const asPassed = (value: OptionalJson) => (parseCall(call).withDates ? tagDates(value) : value);
-  const conflict = given.ancestry ? mapConflict(given.asWritten, asPassed) : own.conflict;
+  const { base, siblings } = given.ancestry ? mapConflict(given.asWritten, asPassed) : own.conflict;
   const expected = asPassed(given.expected);
 
   return tryIgnoringLabError(() =>
     conflictLink(page, {
-      ...conflict,
+      base,
+      siblings,
       expected,
       observed: { call, results: [outcomeOf(results[0]), outcomeOf(results[1])] },
     }),

@@ -1,8 +1,9 @@
-// The verdicts on many conflicts, such as all those of a database, and their summary.
+// The verdicts on many conflicts, such as all those of a database: their groups and their summary.
+import { groupBy } from '../../base/collections';
 import { countOf } from '../../base/text/count-of';
+import { declarationsText } from '../model/declarations';
 import type { Conflict } from '../model/field';
-import type { OwnCheck } from './own-check';
-import { findingsAsGiven } from './own-conflict';
+import type { ModelSpec } from '../model/model-spec';
 import type { Tone } from './verdict';
 
 export interface ListedConflict extends Conflict {
@@ -11,52 +12,115 @@ export interface ListedConflict extends Conflict {
   readonly incomplete?: string | undefined;
 }
 
-/** Each group, the worst first, with what the summary says of one conflict and of several. */
-const GROUPS = {
-  'brought back': ['brings back a removed item', 'bring back a removed item'],
-  lost: ['loses an edit', 'lose an edit'],
-  failed: ['makes the function fail', 'make the function fail'],
-  wrong: ['has a wrong result', 'have a wrong result'],
-  incomplete: ['lacks leaf revisions', 'lack leaf revisions'],
-  divergent: ['depends on the argument order', 'depend on the argument order'],
-  overruled: ['overrules an edit', 'overrule an edit'],
-  unresolved: ['is left unresolved', 'are left unresolved'],
-  unjudged: ['cannot be judged', 'cannot be judged'],
-  'no base': ['has no base', 'have no base'],
-  kept: ['keeps every edit', 'keep every edit'],
-} as const;
+/** Each kind of outcome, the worst first: its colour, its title, and what the summary says of one conflict and of several. */
+const KINDS = {
+  'brought back': ['bad', 'a removed item comes back', 'brings back a removed item', 'bring back a removed item'],
+  lost: ['bad', 'an edit is lost', 'loses an edit', 'lose an edit'],
+  failed: ['bad', 'the function fails', 'makes the function fail', 'make the function fail'],
+  wrong: ['bad', 'the result is wrong', 'has a wrong result', 'have a wrong result'],
+  incomplete: ['neutral', 'not all revisions were read', 'was not read in full', 'were not read in full'],
+  'merged before': [
+    'neutral',
+    'a branch may have been merged before',
+    'may have been merged before',
+    'may have been merged before',
+  ],
+  divergent: [
+    'warning',
+    'the result depends on the argument order',
+    'depends on the argument order',
+    'depend on the argument order',
+  ],
+  overruled: ['warning', 'one edit overrules another', 'overrules an edit', 'overrule an edit'],
+  unresolved: ['warning', 'left unresolved', 'is left unresolved', 'are left unresolved'],
+  unjudged: ['neutral', 'cannot be judged', 'cannot be judged', 'cannot be judged'],
+  'too large': ['neutral', 'too large to judge', 'is too large', 'are too large'],
+  'no base': ['neutral', 'the base is missing', 'has no base', 'have no base'],
+  order: ['neutral', 'only the order of items differs', 'differs only in order', 'differ only in order'],
+  kept: ['good', 'every edit is kept', 'keeps every edit', 'keep every edit'],
+} as const satisfies Record<string, readonly [Tone, string, string, string]>;
 
-export interface ListedVerdict {
-  readonly key: string;
-  readonly group: keyof typeof GROUPS;
-  readonly tone: Tone;
+export const TONE_MARKS = { good: '✓', warning: '!', neutral: '?', bad: '✗' } as const;
+
+export interface ListedOutcome {
+  readonly kind: keyof typeof KINDS;
+  /** Such as `contacts[].phone`. Empty if the outcome is about the whole document. */
+  readonly path: string;
   readonly text: string;
 }
 
-export function groupOf(own: OwnCheck): ListedVerdict['group'] {
-  const { tone, kind } = own.verdict;
-  if (tone === 'bad') {
-    const fate = findingsAsGiven(own)[0]?.fate;
-    if (fate === 'brought back' || fate === 'lost') return fate;
-    return fate === 'no result' ? 'failed' : 'wrong';
-  }
-
-  if (own.conflict.base === undefined) return 'no base';
-  return kind === 'kept' || kind === 'divergent' || kind === 'overruled' || kind === 'unresolved' ? kind : 'unjudged';
+export interface ListedVerdict {
+  readonly key: string;
+  /** The kind of its worst outcome. */
+  readonly group: ListedOutcome['kind'];
+  readonly tone: Tone;
+  readonly text: string;
+  /** One for each kind and path, the worst first. A red conflict has only its red ones. */
+  readonly outcomes: readonly ListedOutcome[];
+  /** The paths that several sides changed, and that could hold a writer's id. Absent if its edits are unknown. */
+  readonly contested?: readonly string[];
+  /** In characters of JSON. */
+  readonly size: number;
 }
 
-const ORDER = Object.keys(GROUPS);
+export interface ConflictGroup extends Pick<ListedOutcome, 'kind' | 'path'> {
+  readonly tone: Tone;
+  /** Such as `contacts[]: a removed item comes back`. */
+  readonly title: string;
+  /** The first is the group's example: the smallest of those with the fewest other outcomes. */
+  readonly documents: readonly Pick<ListedVerdict, 'key' | 'text'>[];
+}
 
-export const worstFirst = (a: ListedVerdict, b: ListedVerdict): number =>
-  ORDER.indexOf(a.group) - ORDER.indexOf(b.group) || (a.key < b.key ? -1 : 1);
+const ORDER = Object.keys(KINDS);
+
+export const rankOfKind = (kind: ListedOutcome['kind']): number => ORDER.indexOf(kind);
+
+/** The worst kind comes first, and then the larger group. A conflict with several outcomes is in several groups. */
+export function groupVerdicts(verdicts: readonly ListedVerdict[]): readonly ConflictGroup[] {
+  const members = verdicts
+    .toSorted((a, b) => a.outcomes.length - b.outcomes.length || a.size - b.size)
+    .flatMap(({ key, outcomes }) => outcomes.map((outcome) => ({ key, ...outcome })));
+
+  const groups = [...groupBy(members, ({ kind, path }) => `${kind} ${path}`).values()].map((group) => {
+    const { kind = 'kept', path = '' } = group[0] ?? {};
+    const [tone, words] = KINDS[kind];
+    const title = path === '' ? words.replace(/./, (first) => first.toUpperCase()) : `${path}: ${words}`;
+    return { kind, path, tone, title, documents: group.map(({ key, text }) => ({ key, text })) };
+  });
+  return groups.sort((a, b) => rankOfKind(a.kind) - rankOfKind(b.kind) || b.documents.length - a.documents.length);
+}
 
 /** Such as `212 conflicts: 37 bring back a removed item, 12 have no base, 163 keep every edit.` */
-export function listSummary(verdicts: readonly ListedVerdict[]): string {
+export function listSummary(verdicts: readonly ListedVerdict[], model: ModelSpec = {}): string {
   if (verdicts.length === 0) return 'No document has a conflict.';
 
-  const parts = Object.entries(GROUPS).flatMap(([name, [one, several]]) => {
+  const parts = Object.entries(KINDS).flatMap(([name, [, , one, several]]) => {
     const { length } = verdicts.filter(({ group }) => group === name);
     return length === 0 ? [] : `${length.toLocaleString('en')} ${length === 1 ? one : several}`;
   });
-  return `${countOf(verdicts.length, 'conflict')}: ${parts.join(', ')}.`;
+  return `${countOf(verdicts.length, 'conflict')}: ${parts.join(', ')}. ${declarationsText(model)}`.trim();
+}
+
+const MIN_WRITER_SHARE = 0.9;
+/** Fewer conflicts may all be about one field by chance. */
+const MIN_WRITER_CONFLICTS = 5;
+
+/** Finds a field that may only name a document's last writer: both sides change it in nearly every conflict. */
+export function findWriterOffer(verdicts: readonly ListedVerdict[], groups: readonly ConflictGroup[]) {
+  const judged = verdicts.filter(({ contested }) => contested !== undefined);
+  const counts = groupBy(
+    judged.flatMap(({ contested = [] }) => contested),
+    (path) => path,
+  );
+  const minimum = Math.max(MIN_WRITER_CONFLICTS, MIN_WRITER_SHARE * judged.length);
+
+  for (const { kind, path } of groups) {
+    const { length } = counts.get(path) ?? [];
+    if (kind !== 'overruled' || length < minimum) continue;
+    if (groups.some((other) => other.tone === 'bad' && other.path === path)) continue;
+
+    const question = `Both sides change ${path} in ${length.toLocaleString('en')} of ${countOf(judged.length, 'judged conflict')}. Does it only record who wrote last?`;
+    return { path, question };
+  }
+  return undefined;
 }

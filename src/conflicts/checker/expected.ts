@@ -129,7 +129,7 @@ export function compareWithExpected(approved: ApprovedResult, result: MergeOutco
   const found = findDifferences(expected, value);
   const noted = found.filter(noteOf);
   const tolerated = found.filter((one) => noteOf(one) || isAsWritten(one));
-  const differences = found.filter((one) => !tolerated.includes(one));
+  const differences = found.filter((one) => !noteOf(one) && !isAsWritten(one));
   const notes = noted.map((one) => `${locationText(one.at)} ${noteOf(one)}`);
   const comparison = { value: expected, differences, tolerated, notes };
 

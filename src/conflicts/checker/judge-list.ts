@@ -1,8 +1,9 @@
 // Judges each conflict of a list as the debugger judges one.
 import { LabError } from '../../base/lab-error';
-import { type MergeCheck, type MergeCheckInput, parseMergeCheck } from './check-input';
+import { isTooLarge, type MergeCheck, type MergeCheckInput, parseMergeCheck, sizeOf } from './check-input';
 import { judgeOwnConflict, loadCheck, type MergeCheckOptions } from './check-merge';
-import { groupOf, type ListedConflict, type ListedVerdict, worstFirst } from './conflict-list';
+import { type ListedConflict, type ListedVerdict, rankOfKind } from './conflict-list';
+import { listedVerdict } from './listed-verdict';
 import type { CallListener } from './module-function';
 
 export interface ListInput extends Pick<MergeCheckInput, 'mergeFunction' | 'imports' | 'call' | 'signature' | 'model'> {
@@ -19,12 +20,21 @@ export async function judgeList(
   const verdicts: ListedVerdict[] = [];
   const checks = new Map<string, MergeCheck>();
   for (const { key, base, siblings, incomplete } of conflicts) {
+    const skip = (kind: ListedVerdict['group'], text: string) =>
+      verdicts.push({
+        key,
+        group: kind,
+        tone: 'neutral',
+        text,
+        outcomes: [{ kind, path: '', text }],
+        size: sizeOf({ base, siblings }),
+      });
     try {
       if (incomplete === undefined) checks.set(key, withData(common, parseMergeCheck({ base, siblings })));
-      else verdicts.push({ key, group: 'incomplete', tone: 'neutral', text: incomplete });
+      else skip('incomplete', incomplete);
     } catch (thrown) {
       if (!(thrown instanceof LabError)) throw thrown;
-      verdicts.push({ key, group: 'unjudged', tone: 'neutral', text: thrown.message });
+      skip(isTooLarge({ base, siblings }) ? 'too large' : 'unjudged', thrown.message);
     }
   }
 
@@ -35,13 +45,13 @@ export async function judgeList(
     const { given, load } = loadCheck(check, { ...options, call }, onCall);
     const code = await load(true);
     const { own } = await judgeOwnConflict(given, code);
-    verdicts.push({ key, group: groupOf(own), tone: own.verdict.tone, text: own.verdict.text });
+    verdicts.push(listedVerdict(key, own, check));
 
     // Guessing takes many calls, so the first trustworthy guess serves for the rest.
     if (code.doubt === undefined && own.editCount > 1 && (check.base === undefined || 'value' in own.results[0]))
       call ??= code.call;
   }
-  return verdicts.sort(worstFirst);
+  return verdicts.sort((a, b) => rankOfKind(a.group) - rankOfKind(b.group) || (a.key < b.key ? -1 : 1));
 }
 
 function withData(common: MergeCheck, { base, siblings, ancestry, asWritten }: MergeCheck): MergeCheck {

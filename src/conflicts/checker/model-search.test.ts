@@ -58,7 +58,7 @@ it('a row can be marked as intended by the title that the report shows', async (
   const intended = (await check(input)).table.flatMap(({ status, title }) => (status === 'lost' ? title : []));
   expect(intended).toContain('the value: only local removes an item (or vice versa)');
   expect((await check({ ...input, model: { intended } })).text).toMatch(
-    /\n\nPassed.*excuses, in your own conflict: local removed item "a"/s,
+    /\n\nPassed.*allows this in your own conflict: local removed item "a"/s,
   );
 });
 

@@ -3,7 +3,8 @@
 import { tryIgnoringLabError } from '../../base/lab-error';
 import { joinWithAnd } from '../../base/text/format-list';
 import type { OptionalJson } from '../../protocol/versions/three-way';
-import { type Ancestry, ancestryText } from '../model/ancestry';
+import { type Ancestry, ancestryText, mergedBeforeText } from '../model/ancestry';
+import { declarationsText, isDeclared, modelFor } from '../model/declarations';
 import { locationText, valueText } from '../model/diff';
 import { editedPlaces, findSumsAndSorts } from '../model/edit-outcomes';
 import { type Conflict, propertyOf, textOf } from '../model/field';
@@ -19,10 +20,12 @@ import {
   describeOwnConflict,
   divergenceText,
   findingsAsGiven,
+  findingsAt,
   isDefect,
   type MergeOutcome,
   type OwnConflict,
   readResult,
+  swappedText,
 } from './own-conflict';
 import { decideVerdict, type Ground, isDoubtful, type Verdict } from './verdict';
 
@@ -81,11 +84,14 @@ function findDivergence({ conflict, results }: OwnRun, own: OwnConflict, { model
   if (isUnresolved && findDifferences(given.value, swapped.value).every(isBetweenMarkers)) return undefined;
 
   const plain = plainConflict(conflict);
-  const root = tryIgnoringLabError(() => resolveModel(plain, model)) ?? resolveModel(plain, {});
+  const root = tryIgnoringLabError(() => resolveModel(plain, modelFor(plain, model))) ?? resolveModel(plain, {});
   const difference = divergenceText(root, toPlain(given.value), toPlain(swapped.value));
+  if (difference !== undefined || model.edits !== undefined) return difference;
 
   // An inferred type cannot say that a difference, such as the order of a list, does not matter.
-  return difference ?? (isModelGiven(model) ? undefined : own.swapped && `with the arguments swapped, ${own.swapped}`);
+  const open = findDifferences(given.value, swapped.value).find(({ keys = [] }) => !isDeclared(model, keys));
+  const finding = own.findings.find(({ order }) => order === 'swapped');
+  return open && `with the arguments swapped, ${finding?.text ?? swappedText(open)}`;
 }
 
 function summaryOf({ edits }: OwnConflict, [given, swapped]: OwnRun['results'], divergence: string | undefined) {
@@ -198,9 +204,17 @@ function missingBaseGrounds(
   { ancestry, call = '' }: OwnRun,
   own: OwnConflict,
   { conflict, result }: ReturnType<typeof readResult>,
+  model: ModelSpec,
 ): readonly Ground[] {
+  if (ancestry === undefined || conflict.base !== undefined) return [];
+
   const defects = findingsAsGiven(own).filter(isDefect);
-  if (ancestry === undefined || conflict.base !== undefined || defects.length === 0) return [];
+  const places = 'value' in result ? editedPlaces(conflict, result, model) : [];
+  if (defects.length === 0)
+    return places
+      .filter(({ needsBase }) => needsBase)
+      .flatMap(findingsAt)
+      .map(({ text }) => cannotJudge('needs-base', text));
   if ('error' in result) {
     const mayNeedBase = /\b(base|rxdb)\b/.test(call) || result.declinedWith !== undefined;
     return mayNeedBase
@@ -208,7 +222,7 @@ function missingBaseGrounds(
       : [];
   }
 
-  const oneSided = editedPlaces(conflict, result).filter(
+  const oneSided = places.filter(
     ({ edits, kind }) => kind === undefined && edits.length > 0 && edits.length < conflict.siblings.length,
   );
   const mayBeRemovals =
@@ -217,22 +231,42 @@ function missingBaseGrounds(
   return mayBeRemovals ? [cannotJudge('needs-base', reason)] : [];
 }
 
+/** Whether an edit is kept or lost depends on the base. A failure, a lost type or a duplicate does not. */
+function mergedBeforeGrounds(
+  { ancestry }: OwnRun,
+  own: OwnConflict,
+  expectation: Expectation | undefined,
+): readonly Ground[] {
+  const reason = mergedBeforeText(ancestry);
+  const isBroken = findingsAsGiven(own).some(({ fate }) => ['no result', 'corrupted', 'duplicated'].includes(fate));
+  if (reason === undefined || (isBroken && expectation === undefined)) return [];
+  return [{ kind: 'merged-before', text: `${expectation?.headline ?? 'Cannot judge.'} ${reason}` }];
+}
+
 /** Adds to a verdict what it leaves open. A base that may hide edits allows no green. */
-function withCaveats(verdict: Verdict, run: OwnRun, hasExpected: boolean): Verdict {
+function withCaveats(verdict: Verdict, run: OwnRun, { expected, model }: OwnContext): Verdict {
+  const hasExpected = expected !== undefined;
   const {
     conflict,
     ancestry,
     results: [result],
   } = run;
   const hasUncheckedRemovals = conflict.base === undefined && 'value' in result && !hasExpected && !isDoubtful(verdict);
-  const isUnverified = ancestry?.base === 'unverified' && !hasExpected;
+  const isUnverified =
+    ancestry !== undefined && (ancestry.base === 'unverified' || conflict.isBaseUnknown) && !hasExpected;
   const text = [
     verdict.text + parsingAdvice(run),
     'value' in result && result.isUncalled && 'The database resolves a deletion without calling the function.',
     result.localTime &&
       `The function parses ${valueText(result.localTime)}, so its result depends on the machine’s time zone.`,
     hasUncheckedRemovals && 'Without a base, removals were not checked.',
+    hasUncheckedRemovals &&
+      conflict.isBaseUnknown &&
+      verdict.tone !== 'good' &&
+      'It is unknown which side changed a value.',
     ancestry && (!hasExpected || verdict.tone !== 'good' || ancestry.hasSeveralForks) && ancestryText(ancestry),
+    verdict.kind === 'needs-base' && mergedBeforeText(ancestry),
+    !hasExpected && declarationsText(modelFor(conflict, model)),
   ]
     .filter(Boolean)
     .join(' ');
@@ -263,8 +297,12 @@ export function checkOwnConflict(run: OwnRun, context: OwnContext): OwnCheck {
 }
 
 function checkRun(run: OwnRun, context: OwnContext): OwnCheck {
-  const { conflict, results, withDates = false, call, doubt } = run;
+  const { results, withDates = false, call, doubt, ancestry } = run;
   const { model, expected, readsJson } = context;
+  const isNewKey = ancestry ? ancestry.base === 'never existed' : model.missingBase;
+  const conflict =
+    run.conflict.base === undefined && !isNewKey ? { ...run.conflict, isBaseUnknown: true } : run.conflict;
+
   const json = readsJson ? findJsonStrings(plainConflict(conflict), model) : undefined;
   const read = (result: MergeOutcome) => readResult(conflict, result, json, model);
   const given = read(results[0]);
@@ -287,10 +325,13 @@ function checkRun(run: OwnRun, context: OwnContext): OwnCheck {
   const decided = decideVerdict([
     ...results.flatMap(sandboxGrounds),
     ...callGrounds(doubt, expectation, results[0]),
-    ...(expectation?.isMet || (expectation && 'value' in given.result) ? [] : missingBaseGrounds(run, own, given)),
+    ...(expectation?.isMet || (expectation && 'value' in given.result)
+      ? []
+      : missingBaseGrounds(run, own, given, model)),
+    ...mergedBeforeGrounds(run, own, expectation),
     expectation ? expectationGround(expectation, undeclared, model) : withRemarks(editsGround(own, undeclared), given),
   ]);
-  const verdict = withCaveats(decided, run, expectation !== undefined);
+  const verdict = withCaveats(decided, { ...run, conflict }, context);
 
   const summary = summaryOf(own, parsed.results, divergence);
   const diverges = undeclared !== undefined && !isDoubtful(verdict);

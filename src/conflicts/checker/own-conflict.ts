@@ -7,14 +7,25 @@ import type { CallOutput, CodeFailure } from '../../sandbox/modules/load-modules
 import { bodiesOf, hasMetadata } from '../model/ancestry';
 import { diff, locationText, valueText } from '../model/diff';
 import { type EditedPlace, editedPlaces, replacedIndex, type SiblingEdit, typeName } from '../model/edit-outcomes';
-import { type Conflict, distinct, type Field, isArray, isPresent, ROOT, textOf } from '../model/field';
+import {
+  type Conflict,
+  distinct,
+  type Field,
+  isArray,
+  isList,
+  isPresent,
+  itemPath,
+  propertyPath,
+  ROOT,
+  textOf,
+} from '../model/field';
 import { sideName } from '../model/intended';
 import { type JsonStrings, mapConflict } from '../model/json-strings';
 import type { ModelSpec } from '../model/model-spec';
 import { NAMES } from '../model/occurrences';
 import type { TextChange } from '../model/text-changes';
 import { hasLines, hasNewMarkers } from '../model/text-edits';
-import { findDifferences } from '../values/differences';
+import { type Difference, findDifferences } from '../values/differences';
 import { settleNotes } from '../values/notes';
 import { findChangedType } from '../values/restore-types';
 
@@ -38,10 +49,16 @@ export interface OwnFinding {
    */
   readonly fate: (typeof FATES)[number];
   readonly at: string;
+  /** `at` without ids and indexes, such as `items[].qty`. Empty for the whole value. */
+  readonly path: string;
+  /** True if the result has a list's items in a new order, although no side moved one. */
+  readonly isNewOrder?: boolean;
   readonly text: string;
   /** Set if the finding occurs in only one argument order. */
   readonly order: 'as given' | 'swapped' | undefined;
 }
+
+type PlaceFinding = Pick<OwnFinding, 'fate' | 'at' | 'text'>;
 
 export interface OwnConflict {
   /** What became of the edits in the given order, such as `2 edits, 1 lost.` */
@@ -136,7 +153,7 @@ function changeText(change: TextChange, at: string): string {
 }
 
 /** One finding for each side that lost words, and one for damage to what no side changed. */
-function textFindings(place: EditedPlace): readonly Omit<OwnFinding, 'order'>[] {
+function textFindings(place: EditedPlace): readonly PlaceFinding[] {
   const { at, edits, text } = place;
   const within = at === ROOT ? '' : ` of ${locationText(at)}`;
   const losses = edits.flatMap(({ sibling, outcome }) => {
@@ -167,13 +184,13 @@ export function fateOfDropped(place: EditedPlace, { sibling, value }: SiblingEdi
   const [change] = lostChangesOf(place, sibling);
   if (change !== undefined) return fateOfChange(change);
   if (place.sum !== undefined) return 'lost';
-  if (place.moves !== undefined) return 'overruled';
+  if (place.moves !== undefined || kind === 'deletion') return 'overruled';
   if (kind !== 'duplicated' && edits.some(({ outcome }) => outcome === 'kept')) return 'overruled';
   if (value === undefined) return 'brought back';
   return kind === 'order' ? 'reordered' : 'lost';
 }
 
-export function findingsAt(edited: EditedPlace): readonly Omit<OwnFinding, 'order'>[] {
+export function findingsAt(edited: EditedPlace): readonly PlaceFinding[] {
   const { at, base, edits, merged, kind, sum, moves } = edited;
   const place = kind === 'order' ? `the ${at}` : locationText(at);
   if (moves !== undefined) return [{ fate: merged === undefined ? 'overruled' : 'left unresolved', at, text: moves }];
@@ -187,6 +204,14 @@ export function findingsAt(edited: EditedPlace): readonly Omit<OwnFinding, 'orde
     return [{ fate: 'corrupted', at, text }];
   }
 
+  if (edited.needsBase)
+    return [
+      {
+        fate: 'unexplained',
+        at,
+        text: `${place} is ${valueText(merged)}, but without the base it is unknown by how much each side changed it`,
+      },
+    ];
   if (sum !== undefined)
     return [{ fate: 'lost', at, text: `${place} is ${valueText(merged)}, but as a counter it must be ${sum}` }];
 
@@ -219,9 +244,17 @@ export function findingsAt(edited: EditedPlace): readonly Omit<OwnFinding, 'orde
       };
     }
 
+    const isDeletion = isDeletionMarker(at) && !base && Boolean(value) && typeof value !== 'object';
+    if (edited.isBaseUnknown && value !== undefined && !isDeletion) {
+      const difference =
+        merged === undefined
+          ? `${place}, but the result lacks it`
+          : `${valueText(value, merged)} for ${place}, but the result has ${valueText(merged, value)}`;
+      return { fate, at, text: `${sideName(sibling)} has ${difference}` };
+    }
+
     const isAdded = base === undefined && fate !== 'overruled' && merged === undefined;
     const written = isAdded ? `added ${place}` : `set ${place} to ${valueText(value, merged)}`;
-    const isDeletion = isDeletionMarker(at) && !base && Boolean(value) && typeof value !== 'object';
     const change = isDeletion ? `marked the record as deleted with ${place}` : written;
     const missing = isDeletion ? 'the deletion is lost' : 'it is missing';
     const result = merged === undefined ? missing : `the result has ${valueText(merged, value)}`;
@@ -244,6 +277,14 @@ export function divergenceText(root: Field, one: OptionalJson, other: OptionalJs
 export const hasCompetingEdits = (conflict: Conflict): boolean =>
   editedPlaces(conflict).some(({ at, edits }) => !isStamp(at) && distinct(edits.map(({ value }) => value)).length > 1);
 
+export function pathOf({ steps }: EditedPlace): string {
+  const path = steps.reduce(
+    (outer, { spec, id, isMapKey }) => (isList(spec) ? itemPath(outer) : propertyPath(outer, isMapKey ? '*' : id)),
+    ROOT,
+  );
+  return path === ROOT ? '' : path;
+}
+
 const placesOf = (conflict: Conflict, result: MergeOutcome, model: ModelSpec) =>
   editedPlaces(conflict, 'value' in result ? result : undefined, model);
 
@@ -256,13 +297,18 @@ function findingsOf(
   if ('error' in result) {
     const mayDecline = model.declines ?? (conflict.base !== undefined && hasCompetingEdits(conflict));
     const fate = mayDecline && result.declinedWith !== undefined ? 'left unresolved' : 'no result';
-    return [{ fate, at: '', text: result.error }];
+    return [{ fate, at: '', path: '', text: result.error }];
   }
 
   const lostType = findChangedType(result.value, [conflict.base, ...conflict.siblings]);
-  const findings = places.filter(({ kind }) => kind !== 'retyped' || lostType === undefined).flatMap(findingsAt);
+  const findings = places
+    .filter(({ kind }) => kind !== 'retyped' || lostType === undefined)
+    .flatMap((place) => {
+      const isNewOrder = place.kind === 'order' && place.edits.length === 0;
+      return findingsAt(place).map((one) => ({ ...one, path: pathOf(place), ...(isNewOrder && { isNewOrder }) }));
+    });
   const damage = result.flaw ?? lostType;
-  return damage === undefined ? findings : [{ fate: 'corrupted', at: '', text: damage }, ...findings];
+  return damage === undefined ? findings : [{ fate: 'corrupted', at: '', path: '', text: damage }, ...findings];
 }
 
 /** The outcome of each edit at a place. In a text, each change is an edit. */
@@ -281,10 +327,11 @@ export function describeOwnConflict(
   const places = placesOf(conflict, given, model);
   const first = findingsOf(conflict, given, model, places);
   const second = given === swapped ? first : findingsOf(conflict, swapped, model);
-  const isIn = (list: typeof first, { text }: (typeof first)[number]) => list.some((one) => one.text === text);
+  const inFirst = new Set(first.map(({ text }) => text));
+  const inSecond = new Set(second.map(({ text }) => text));
   const findings = [
-    ...first.map((one) => ({ ...one, order: isIn(second, one) ? undefined : ('as given' as const) })),
-    ...second.flatMap((one) => (isIn(first, one) ? [] : { ...one, order: 'swapped' as const })),
+    ...first.map((one) => ({ ...one, order: inSecond.has(one.text) ? undefined : ('as given' as const) })),
+    ...second.flatMap((one) => (inFirst.has(one.text) ? [] : { ...one, order: 'swapped' as const })),
   ].sort((a, b) => rankOf(a) - rankOf(b));
 
   const made = places.flatMap(outcomesAt);
@@ -316,10 +363,11 @@ function describeOtherResult(given: MergeOutcome, swapped: MergeOutcome): string
   if ('error' in given) return `the result is ${valueText(swapped.value)}`;
 
   const [first] = findDifferences(given.value, swapped.value);
-  if (first === undefined) return undefined;
-  const { at, actual, expected } = first;
-  return `${locationText(at)} is ${valueText(actual, expected)} instead of ${valueText(expected, actual)}`;
+  return first && swappedText(first);
 }
+
+export const swappedText = ({ at, actual, expected }: Omit<Difference, 'keys'>): string =>
+  `${locationText(at)} is ${valueText(actual, expected)} instead of ${valueText(expected, actual)}`;
 
 export const findingsAsGiven = ({ findings }: OwnConflict) => findings.filter(({ order }) => order !== 'swapped');
 

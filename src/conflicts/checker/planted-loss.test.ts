@@ -159,7 +159,7 @@ it.each(Object.entries(LOSSES))(
         expect(first.verdict, first.text).not.toBe('passed');
         const accepted = first.suggestion && (await check(plant(target.merge), first.suggestion));
         if (accepted?.verdict !== 'passed') return;
-        const acceptances = first.text.split('\n').filter((line) => line.startsWith('Accepting'));
+        const acceptances = first.text.split('\n').filter((line) => line.startsWith('The suggested model would allow'));
         expect(acceptances.join(), first.text).toContain(shownTitle(first));
         expect(plantedRow(accepted)?.status, accepted.text).toBe('intended');
         expect(accepted.text).toContain(shownTitle(accepted));

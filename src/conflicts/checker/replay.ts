@@ -12,6 +12,7 @@ import { compileCustomMerge, type MergeCode } from '../../sandbox/calls/merge-fu
 import { textOf } from '../model/field';
 import { mergeInOrder } from '../model/merge-order';
 import { hasTags, tagDates, toPlain } from '../model/tagged';
+import { isSearchable } from './check-input';
 import { CLIENTS } from './edits';
 import type { Law } from './laws';
 import type { MergedConflict } from './report';
@@ -45,6 +46,7 @@ export async function buildReplay(conflict: Replayed, code: MergeCode): Promise<
     return { obstacle: `a replay has at most ${CLIENTS.length} siblings` };
   if (law === undefined && toTagAndPayload(valueFrom(base)).payloadBytes > MAX_ANCESTOR_BYTES)
     return { obstacle: `nodes keep only ancestors of up to ${MAX_ANCESTOR_BYTES / 1024} KiB` };
+  if (law === undefined && !isSearchable(conflict)) return { obstacle: 'the versions are too large for a replay' };
 
   if (await reproduces(conflict, code)) return { run: conflictRun(conflict, code) };
 

@@ -163,10 +163,8 @@ export function verdictHeadline(findings: Findings): string {
 }
 
 /** The word for what happened to one side's edit. */
-export function outcomeText({ status, outcomes }: BehaviourRow, side: number): string {
-  if (status === 'clash') return outcomes[side] === 'kept' ? 'wins' : 'loses';
-  return outcomes[side] ?? '';
-}
+export const outcomeText = ({ outcomes, overruled }: BehaviourRow, side: number): string =>
+  overruled[side] ? 'overruled' : (outcomes[side] ?? '');
 
 export function rowRemark(row: BehaviourRow): string {
   const remarks = [row.isErratic && 'two devices end up different', statusRemark(row), row.sideEffect];
@@ -196,9 +194,9 @@ export function excusedLines(findings: Findings, shown: readonly ShownRow[]): re
   );
   const lines = [...new Set(rows.map(({ excuse }) => excuse))].map((excuse) => {
     const losses = rows.filter((row) => row.excuse === excuse).map(({ title }) => title);
-    return `${isPass ? 'Also excused' : 'Accepting excuses'}: ${losses.join('; ')} (reason: ${excuse}).`;
+    return `${isPass ? 'Also excused' : 'The suggested model would allow'}: ${losses.join('; ')} (reason: ${excuse}).`;
   });
-  const yours = `${isPass ? 'The model excuses' : 'Accepting excuses'}, in your own conflict: ${own.findings.map(findingText).join('; ')}.`;
+  const yours = `${isPass ? 'The model allows' : 'The suggested model would allow'} this in your own conflict: ${own.findings.map(findingText).join('; ')}.`;
   return own.findings.length > 0 && (isPass || (suggestion && !suggestion.signature)) ? [yours, ...lines] : lines;
 }
 

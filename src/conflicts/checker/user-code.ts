@@ -23,7 +23,7 @@ import { valueText } from '../model/diff';
 import { type Conflict, isObject } from '../model/field';
 import { mentionsJsonParse } from '../model/json-strings';
 import type { KnownNames } from './call-names';
-import type { MergeCheck } from './check-input';
+import { MAX_RESULT_LENGTH, type MergeCheck } from './check-input';
 import { type ChosenCall, chooseModuleCall, chooseSandboxCall } from './choose-call';
 import { callAs, fullSignature } from './guess-call';
 import { type CallListener, exposeExports, findModuleFunction, knownNamesOf } from './module-function';
@@ -167,7 +167,12 @@ function loadInSandbox(check: MergeCheck, isolated: BatchingSandbox, hasClock: b
     );
 
   const nowMs = hasClock ? fixedTimeFor([base, siblings]) : undefined;
-  const modules = loadModules(isolated, mergeFunction, { imports, nowMs, tracksInfluence: true });
+  const modules = loadModules(isolated, mergeFunction, {
+    imports,
+    nowMs,
+    tracksInfluence: true,
+    maxReplyLength: MAX_RESULT_LENGTH,
+  });
   if ('error' in modules) throw rejection(modules);
 
   const chosen = call === undefined ? chooseSandboxCall(check, modules, isolated).chosen : writtenCall(call);

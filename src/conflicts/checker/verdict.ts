@@ -14,6 +14,8 @@ const PRECEDENCE = {
   /** The database no longer has the base, or it was not fetched, and the function may need it. */
   'needs-base': ['neutral', 'inconclusive'],
   unexpected: ['bad', 'counterexample'],
+  /** One leaf may already have some edits of another, so the base does not show what is left to merge. */
+  'merged-before': ['neutral', 'inconclusive'],
   /** Without a data model, the expected value alone says what is correct. */
   'expected-but-divergent': ['warning', 'passed'],
   expected: ['good', 'passed'],
@@ -72,7 +74,7 @@ export const asQuestion = (question: string, kind: Ground['kind'] = 'question'):
 
 /** True if the verdict says nothing about the function, so that no edit should be marked as kept or lost. */
 export const isDoubtful = ({ kind }: Ground): boolean =>
-  kind === 'not-reproduced' || kind === 'uncertain-call' || kind === 'needs-base';
+  kind === 'not-reproduced' || kind === 'uncertain-call' || kind === 'needs-base' || kind === 'merged-before';
 
 /** True if the comparison with the expected value outranks what the other sources found. */
 export const restsOnExpected = ({ kind }: Ground): boolean =>

@@ -18,6 +18,8 @@ import { isEmpty } from '../values/notes';
 export interface DraftInput extends Pick<ApprovedResult, 'conflict' | 'model'> {
   readonly result: MergeOutcome;
   readonly json: JsonStrings | undefined;
+  /** Why the draft may be wrong although it has every edit. */
+  readonly caveat?: string | undefined;
 }
 
 /** `source` says where a value comes from, such as `local`. */
@@ -113,6 +115,10 @@ function optionsAt(place: EditedPlace, choose: Choose): readonly Option[] {
     : sides;
 }
 
+/** The value at a place if every choice takes the option at `index`. */
+const resolvedWith = (place: EditedPlace, index: number): OptionalJson =>
+  optionsAt(place, (_, options) => options.at(index)?.value).at(index)?.value;
+
 /** The expected value of a function that declines this conflict. Undefined if it has no reason to. */
 export function declinedValue({ conflict, result, json }: DraftInput): OptionalJson {
   if (conflict.siblings.includes(undefined) || !hasCompetingEdits(readResult(conflict, result, json).conflict))
@@ -151,19 +157,31 @@ export function draftExpected(input: DraftInput, picks: ReadonlyMap<string, stri
   const correct = (place: EditedPlace) => {
     const { at, steps, base, edits, merged, kind } = place;
     const fates = findingsAt(place).map(({ fate }) => fate);
-    if (fates.length === 0 || kind === 'copy' || (edits.length === 0 && isEmpty(base) && isEmpty(merged))) return;
+    if (
+      fates.length === 0 ||
+      kind === 'copy' ||
+      kind === 'deletion' ||
+      (edits.length === 0 && isEmpty(base) && isEmpty(merged))
+    )
+      return;
 
     if (fates.every((fate) => fate === 'left unresolved') && hasNewMarkers([], textOf(merged))) {
-      const resolved = { source: 'resolve', value: optionsAt(place, (_, [first]) => first?.value)[0]?.value };
-      const options = [{ source: 'leave unresolved', value: merged }, resolved];
-      if (choose(`the conflict markers in ${locationText(at)}`, options, merged) === merged) return;
+      const options = [
+        { source: 'leave unresolved', value: merged },
+        { source: 'resolve', value: resolvedWith(place, 0) },
+      ];
+      const hasOverlap = textOf(resolvedWith(place, 0)) !== textOf(resolvedWith(place, -1));
+      const preferred = hasOverlap ? merged : resolvedWith(place, 0);
+      if (choose(`the conflict markers in ${locationText(at)}`, options, preferred) === merged) return;
     }
 
     const returned = fates.includes('unexplained') ? [{ source: 'your function', value: merged }] : [];
     const options = [...optionsAt(place, choose), ...returned];
     // The current time is only a note, but it should not replace the time of an item that a side has just added.
     const isNote = 'value' in result && kind === undefined && textOf(valueAt(result.value, steps)) !== textOf(merged);
-    const isAccepted = fates.includes('overruled') || (isNote && (base !== undefined || edits.length !== 1));
+    const isSidesCount = place.needsBase && edits.some((one) => one.value === merged);
+    const isAccepted =
+      fates.includes('overruled') || isSidesCount || (isNote && (base !== undefined || edits.length !== 1));
     const chosen = choose(locationText(at), options, isAccepted ? merged : options[0]?.value);
     const part = kind === 'order' ? reordered(place, valueAt(value, steps), chosen) : chosen;
     value = withPart(value, steps, part, siblings);
@@ -176,6 +194,11 @@ export function draftExpected(input: DraftInput, picks: ReadonlyMap<string, stri
   // If the whole value is JSON text, the function may return it parsed.
   const isParsed =
     input.json?.names.includes(ROOT) && 'value' in input.result && typeof input.result.value === 'object';
-  const printed = isParsed ? value : (input.json?.print(value) ?? value);
+  const examples = [
+    'value' in input.result ? input.result.value : undefined,
+    ...input.conflict.siblings,
+    input.conflict.base,
+  ];
+  const printed = isParsed ? value : (input.json?.printLike(value, examples) ?? value);
   return { expected: printed === undefined ? UNDEFINED : printed, choices };
 }

@@ -50,6 +50,13 @@ function conditionFor({ keys, actual, expected }: Difference, part: string): str
   return String.raw`${part}?.replace?.(/\r?\n$/, '') === expected${accessOf(keys)}.replace(/\r?\n$/, '')`;
 }
 
+/** A fix of the text's content will probably keep its ending, which the debugger accepts. */
+const differsInFinalNewline = ({ keys, actual, expected }: Difference): boolean =>
+  keys !== undefined &&
+  typeof actual === 'string' &&
+  typeof expected === 'string' &&
+  actual.endsWith('\n') !== expected.endsWith('\n');
+
 export interface TestedResult extends ApprovedResult {
   readonly result?: MergeOutcome | undefined;
   readonly shape: ResultShape | undefined;
@@ -72,7 +79,9 @@ export function normaliserFor(test: TestedResult, runner: Runner) {
       !tolerated.some((one) => accessOf(one.keys) === accessOf(keys) && isTime(one.actual, nowMs)),
   );
   const accepting = [
-    ...tolerated.map((one) => acceptingLine(one, (part) => conditionFor(one, part))),
+    ...[...tolerated, ...comparison.differences.filter(differsInFinalNewline)].map((one) =>
+      acceptingLine(one, (part) => conditionFor(one, part)),
+    ),
     ...unstamped.map(({ keys, actual }) =>
       acceptingLine({ keys, expected: actual }, (part) => `new Date(${part}).getTime() === NOW`),
     ),

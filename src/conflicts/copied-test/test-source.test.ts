@@ -9,6 +9,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { runDebugCall } from '../calls/debug-run';
 import { type MergeCheckInput, parseMergeCheck } from '../checker/check-input';
 import { checkOwnConflict } from '../checker/own-check';
+import { mentionsJsonParse } from '../model/json-strings';
 import { taggedDate } from '../model/tagged';
 import { draftExpected } from './draft';
 import { writeTest } from './test-source';
@@ -27,7 +28,8 @@ async function copyFrom(input: MergeCheckInput) {
     shape,
     skippedImports,
   } = await runDebugCall(input);
-  const { conflict, results, json, verdict } = checkOwnConflict(observed, { model: {}, readsJson: false });
+  const readsJson = mentionsJsonParse(String(input.mergeFunction));
+  const { conflict, results, json, verdict } = checkOwnConflict(observed, { model: {}, readsJson });
   const draft = { conflict, result: results[0], json, model: parseMergeCheck(input).model };
   const { expected = draftExpected(draft).expected } = parseMergeCheck(input);
   return {
@@ -112,6 +114,17 @@ const CASES: Readonly<Record<string, Case>> = {
     fix: 'export default (a, b) => (a.at.getTime() > b.at.getTime() ? a : b);',
   },
   'lost words': { ...TEXT, bug: exported('remote'), fix: exported('"long nails\\nglue"') },
+  'lost words, with a new final newline': {
+    ...TEXT,
+    bug: exported('"nails\\nglue\\n"'),
+    fix: exported('"long nails\\nglue\\n"'),
+  },
+  'a lost field in JSON text with a final newline': {
+    base: '{"a":1,"b":1}\n',
+    siblings: ['{"a":2,"b":1}\n', '{"a":1,"b":2}\n'],
+    bug: exported('JSON.stringify(JSON.parse(local)) + "\\n"'),
+    fix: exported('JSON.stringify({ ...JSON.parse(local), b: JSON.parse(remote).b }) + "\\n"'),
+  },
   'a line that comes back': { ...TEXT, bug: exported('local'), fix: exported('"long nails\\nglue"') },
   'a repeated line': { ...TEXT, bug: exported('"long nails\\nglue\\nglue"'), fix: exported('"long nails\\nglue"') },
   'a fix that sets a stamped field': { ...STAMPED, bug: exported('remote'), fix: exported(STAMPING_FIX) },

@@ -1,6 +1,7 @@
 // What the revision histories of conflicting CouchDB documents say about their base.
 import {
   ancestorsOf,
+  DELETED_BRANCH,
   generationOf,
   isDeleted,
   isRevision,
@@ -8,6 +9,7 @@ import {
   nearestCommonAncestor,
   REQUESTED_METADATA,
   type Revision,
+  shortRevisionId,
   withoutMetadata,
 } from '../../base/couchdb-revision';
 import { LabError } from '../../base/lab-error';
@@ -24,6 +26,8 @@ export interface Ancestry {
   readonly hasHistories: boolean;
   /** True if some pair of leaves has a nearer ancestor than that. */
   readonly hasSeveralForks: boolean;
+  /** The last revision of a leaf's branch that may have been merged into another leaf already. */
+  readonly deletedBranch: string | undefined;
 }
 
 /** A lone surrogate cannot be encoded. */
@@ -49,6 +53,11 @@ export function ancestryText({ base, documentId, rev, hasSeveralForks }: Ancestr
   const forks = hasSeveralForks ? 'Pairs of leaves have different ancestors, so no single base shows every edit. ' : '';
   return (forks + texts[base]).trim();
 }
+
+/** Says why a merge with this base may repeat edits. Undefined if the revision tree shows no such risk. */
+export const mergedBeforeText = (ancestry: Ancestry | undefined): string | undefined =>
+  ancestry?.deletedBranch &&
+  `A leaf continues a branch that was deleted after ${shortRevisionId(ancestry.deletedBranch)}, and may have been merged before. Merging it again would apply its earlier edits twice.`;
 
 /** True if the values are a database's documents, whose metadata is never an edit. */
 export const hasMetadata = ({ siblings }: Conflict): boolean =>
@@ -98,7 +107,15 @@ function findAncestry(documentId: string, leaves: readonly Revision[], base: unk
     hasHistories && leaves.some((a, i) => leaves.slice(i + 1).some((b) => nearestCommonAncestor([a, b]) !== rev));
   // The database cuts a history off at its `_revs_limit`.
   const areWhole = leaves.length > 1 && leaves.every((leaf) => ancestorsOf(leaf).length === generationOf(leaf) - 1);
-  const withBase = (state: Ancestry['base']) => ({ base: state, documentId, rev, hasHistories, hasSeveralForks });
+  const deletedBranch = leaves.map((leaf) => leaf[DELETED_BRANCH]).find((one) => typeof one === 'string');
+  const withBase = (state: Ancestry['base']) => ({
+    base: state,
+    documentId,
+    rev,
+    hasHistories,
+    hasSeveralForks,
+    deletedBranch,
+  });
 
   if (base === undefined) {
     if (rev === undefined && areWhole) return withBase('never existed');

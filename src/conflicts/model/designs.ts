@@ -3,7 +3,7 @@ import type { Json } from '../../protocol/value';
 import type { OptionalJson } from '../../protocol/versions/three-way';
 
 import { isHlc, isTimestampValue, isWallTime } from './clock';
-import { entriesOf, isArray, isObject, isPresent, keyFields, propertyAt, textOf } from './field';
+import { entriesOf, isArray, isObject, isPresent, isSame, keyFields, propertyAt, textOf } from './field';
 import type { FieldSpec } from './model-spec';
 import {
   baseSiblingPairs,
@@ -12,19 +12,24 @@ import {
   NAMES,
   type Occurrences,
   occurrencesAt,
-  samplesOf,
+  valuesOf,
 } from './occurrences';
 
-const fieldNames = (seen: Occurrences): readonly string[] => [
-  ...new Set(samplesOf(seen).filter(isObject).flatMap(Object.keys)),
-];
+/** An object with more keys is a map, so none of them is a timestamp or a flag. Comparing them all would be slow. */
+const MAX_RECORD_FIELDS = 500;
+
+function fieldNames(seen: Occurrences): readonly string[] {
+  const records = valuesOf(seen).filter(isObject);
+  const names = new Set(records.flatMap(Object.keys));
+  return names.size > MAX_RECORD_FIELDS ? [] : [...names];
+}
 
 /** Returns the paths of a record's fields, followed by those of its nested objects' fields. */
 function fieldPaths(seen: Occurrences): readonly string[] {
   const names = fieldNames(seen);
   const innerPaths = (name: string) => {
     const field = occurrencesAt(seen, name);
-    return samplesOf(field).some(isHlc) ? [] : fieldNames(field).map((part) => `${name}.${part}`);
+    return valuesOf(field).some(isHlc) ? [] : fieldNames(field).map((part) => `${name}.${part}`);
   };
   return [...names, ...names.flatMap(innerPaths)];
 }
@@ -33,7 +38,7 @@ function fieldPaths(seen: Occurrences): readonly string[] {
 export function looksLikeMap(samples: readonly Json[]): boolean {
   const objects = samples.filter(isObject);
   const entries = [...new Map(objects.flatMap((one) => Object.entries(one)))];
-  if (entries.length > 0 && entries.every(([key]) => /\d$|\d.*\d|.@./.test(key))) return true;
+  if (entries.length > 0 && entries.every(([key]) => ID_KEY.test(key))) return true;
   const values = objects.flatMap((one) => Object.values(one)).filter(isPresent);
   if (new Set(values.map((value) => (isArray(value) ? 'array' : typeof value))).size !== 1) return false;
   if (objects.some((one) => Object.keys(one).length < entries.length)) return true;
@@ -43,9 +48,18 @@ export function looksLikeMap(samples: readonly Json[]): boolean {
   return entries.length > 1 && new Set(values.map((value) => Object.keys(value).sort().join())).size === 1;
 }
 
+const ID_KEY = /\d$|\d.*\d|.@./;
+
+/** Stricter than `looksLikeMap`: most keys look like ids, or the entries are objects of one kind. */
+export function isKeyedById(samples: readonly Json[]): boolean {
+  const entries = samples.filter(isObject).flatMap((one) => Object.entries(one));
+  if (entries.filter(([key]) => ID_KEY.test(key)).length > entries.length / 2) return true;
+  return entries.every(([, value]) => isObject(value)) && looksLikeMap(samples);
+}
+
 /** True if the values are timestamps or numbers, and no sibling lowered them. */
 export function mayBeClock(seen: Occurrences): boolean {
-  const samples = samplesOf(seen);
+  const samples = valuesOf(seen);
   return samples.length > 0 && samples.every(isTimestampValue) && !hasMovedInDirection(seen, -1);
 }
 
@@ -61,17 +75,17 @@ export function findClocks(seen: Occurrences): readonly Clock[] {
   const pairs = seen.flatMap((one) =>
     baseSiblingPairs([isPresent(one.base) ? one : { base: one.siblings[0], siblings: one.siblings.slice(1) }]),
   );
-  const edits = pairs.filter(([before, after]) => textOf(before) !== textOf(after));
+  const edits = pairs.filter(([before, after]) => !isSame(before, after));
   const pathDiffers = (path: string, [before, after]: readonly [Json, Json]) =>
-    textOf(propertyAt(before, path)) !== textOf(propertyAt(after, path));
+    !isSame(propertyAt(before, path), propertyAt(after, path));
   const names = fieldNames(seen);
-  const records = samplesOf(seen);
+  const records = valuesOf(seen);
   const clocks = fieldPaths(seen).flatMap((path) => {
     const field = occurrencesAt(seen, path);
     if (!mayBeClock(field) || NAMES.quantity(path) || NAMES.counter(path) || NAMES.fixed(path)) return [];
     const isNested = !names.includes(path);
     const isNamed = NAMES.timestamp(path) || NAMES.clock(path);
-    const isTime = samplesOf(field).every((one) => isWallTime(one) || isHlc(one));
+    const isTime = valuesOf(field).every((one) => isWallTime(one) || isHlc(one));
     const hasOtherEdit = edits.some((edit) => names.some((name) => !path.startsWith(name) && pathDiffers(name, edit)));
     const followsEdits = hasOtherEdit && edits.every((edit) => pathDiffers(path, edit));
     if (records.some((one) => !isPresent(propertyAt(one, path))) && !isNamed) return [];
@@ -88,7 +102,7 @@ export function findFieldClocks(seen: Occurrences): readonly string[] {
   const names = fieldNames(seen);
   const patterns = fieldPaths(seen).flatMap((path) => {
     const field = occurrencesAt(seen, path);
-    const isTime = samplesOf(field).every((one) => isWallTime(one) || isHlc(one));
+    const isTime = valuesOf(field).every((one) => isWallTime(one) || isHlc(one));
     if (!mayBeClock(field)) return [];
     return names.flatMap((name) => {
       const container = path.slice(0, -name.length - 1);
@@ -108,7 +122,7 @@ export const findDeletedFlag = (seen: Occurrences): string | undefined =>
     const field = occurrencesAt(seen, name);
     const isCleared = field.some(({ base, siblings }) => base && siblings.some((one) => !one));
     const isFlag = (one: Json) => typeof one === 'boolean' || isTimestampValue(one);
-    return NAMES.deletion(name) && !isCleared && samplesOf(field).length > 0 && samplesOf(field).every(isFlag);
+    return NAMES.deletion(name) && !isCleared && valuesOf(field).length > 0 && valuesOf(field).every(isFlag);
   });
 
 /** The value by which a tombstone refers to an entry of a collection. */
@@ -153,7 +167,7 @@ export function findTombstoneField(
     }),
   );
   const others = fieldPaths(record).filter((path) => {
-    const samples = samplesOf(occurrencesAt(record, path));
+    const samples = valuesOf(occurrencesAt(record, path));
     return path.split('.')[0] !== name && samples.length > 0 && samples.every((one) => typeof one === 'object');
   });
   const shown = others.find((path) => {

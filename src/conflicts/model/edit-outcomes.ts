@@ -1,11 +1,12 @@
 // Lists each edit that each sibling made, and whether the merge kept, combined or dropped it. Needs no data model.
 // An edit counts as kept or combined only if the result shows it.
 
+import { groupBy } from '../../base/collections';
 import { tryParseJson } from '../../base/text/json-text';
 import type { Json } from '../../protocol/value';
 import type { OptionalJson } from '../../protocol/versions/three-way';
 import { isTimestampValue } from './clock';
-import { type Clock, findClocks } from './designs';
+import { type Clock, findClocks, isKeyedById } from './designs';
 import { entryLocation, inSameOrder, isEquivalent } from './diff';
 import {
   type Conflict,
@@ -18,6 +19,7 @@ import {
   isList,
   isObject,
   isPresent,
+  isSame,
   itemId,
   ROOT,
   repeatedIds,
@@ -53,6 +55,8 @@ export interface PlaceStep {
   /** Set for a Map or a Set. */
   readonly tag: string | undefined;
   readonly id: string;
+  /** True if `id` identifies an entry of a map, and is no field name. */
+  readonly isMapKey: boolean;
 }
 
 export interface SiblingEdit {
@@ -76,9 +80,13 @@ export interface EditedPlace {
   /**
    * `duplicated`: `merged` lists the copies of an item. `order`: the values list the ids of a list's items. `retyped`:
    * `merged` has a type that no input has. `sorted`: like `order`, but the merge only sorted the list. `copy`: a new
-   * field that holds a side's whole version.
+   * field that holds a side's whole version. `deletion`: a side deleted the key, and the result merges the other sides.
    */
-  readonly kind?: 'duplicated' | 'order' | 'retyped' | 'sorted' | 'copy';
+  readonly kind?: 'duplicated' | 'order' | 'retyped' | 'sorted' | 'copy' | 'deletion';
+  /** True if `edits` are only the sides' values, of which any may be the old one. */
+  readonly isBaseUnknown?: boolean;
+  /** True for a declared counter, or a sum of the sides' values, that cannot be checked without the base. */
+  readonly needsBase?: boolean;
   /** For a declared counter that is wrong: the value that it must have. */
   readonly sum?: number;
   /** For `order`: how the list's items are identified. */
@@ -98,15 +106,42 @@ interface Parts extends Conflict, Pick<EditedPlace, 'at' | 'steps' | 'merged'> {
 
 interface Comparison {
   readonly hasBase: boolean;
+  readonly isBaseUnknown?: boolean;
   readonly hasResult: boolean;
   readonly model: ModelSpec;
 }
 
 type Result = { readonly value: OptionalJson };
 
-function allPlaces({ base, siblings }: Conflict, result: Result | undefined, model: ModelSpec) {
-  const comparison = { hasBase: base !== undefined, hasResult: result !== undefined, model };
-  return placesIn({ at: ROOT, steps: [], base, siblings, merged: result?.value }, comparison);
+function allPlaces({ base, siblings, isBaseUnknown = false }: Conflict, result: Result | undefined, model: ModelSpec) {
+  const comparison = { hasBase: base !== undefined, isBaseUnknown, hasResult: result !== undefined, model };
+  const root = { at: ROOT, steps: [], base, siblings, merged: result?.value };
+  const live = siblings.filter((one) => one !== undefined);
+  const overrulesDeletion =
+    live.length < siblings.length && root.merged !== undefined && distinct([base, ...live]).length > 1;
+  if (!overrulesDeletion || live.length < 2) return placesIn(root, comparison);
+
+  // The deletion is one edit, and the edits of the other sides are judged among themselves.
+  const liveSides = [...siblings.keys()].filter((side) => siblings[side] !== undefined);
+  const others = placesIn({ ...root, siblings: live }, comparison).map((place) => withSides(place, liveSides));
+  const edits = siblings.flatMap((value, sibling): SiblingEdit[] =>
+    value === undefined ? [{ sibling, value, outcome: 'dropped' }] : [],
+  );
+  return [{ at: ROOT, steps: [], base, edits, merged: root.merged, kind: 'deletion' } as const, ...others];
+}
+
+/** For a place that was found among some of the siblings. `sides` are their indexes among all. */
+function withSides(place: EditedPlace, sides: readonly number[]): EditedPlace {
+  const { edits, text } = place;
+  const renumber = <T extends { readonly sibling: number }>(one: T): T => ({
+    ...one,
+    sibling: sides[one.sibling] ?? 0,
+  });
+  return {
+    ...place,
+    edits: edits.map(renumber),
+    ...(text && { text: { ...text, changes: text.changes.map(renumber) } }),
+  };
 }
 
 const isJudged = ({ kind }: EditedPlace): boolean => kind !== 'sorted';
@@ -126,10 +161,11 @@ export function findSumsAndSorts(conflict: Conflict, result: Result) {
 
 /** A result that holds a side's whole version in a new place leaves that side's edits for the user to resolve. */
 function withConflictCopies({ siblings }: Conflict, places: readonly EditedPlace[]): readonly EditedPlace[] {
+  const added = places.filter(({ edits, base }) => edits.length === 0 && !isPresent(base));
   const holdsCopy = ({ base, edits, merged }: EditedPlace, side: OptionalJson) =>
     edits.length === 0 && !isPresent(base) && isObject(side) && textOf(merged).includes(textOf(side));
   const isSaved = ({ sibling, outcome }: SiblingEdit) =>
-    outcome === 'dropped' && places.some((place) => holdsCopy(place, siblings[sibling]));
+    outcome === 'dropped' && added.some((place) => holdsCopy(place, siblings[sibling]));
   const saved = places.flatMap(({ edits }) => edits.filter(isSaved));
 
   return places.map((place) => {
@@ -198,18 +234,19 @@ function placesIn(given: Parts, comparison: Comparison): readonly EditedPlace[] 
   const merged = comparableWith([base, ...siblings], given.merged);
   const parts = { ...given, merged };
   const inputs = hasBase ? [base, ...siblings] : siblings;
-  if (distinct([...inputs, ...(hasResult ? [merged] : [])]).length === 1) return [];
+  if (inputs.every((one) => isSame(one, hasResult ? merged : inputs[0]))) return [];
+
+  const names = given.steps.map(({ id }) => id);
+  const declared = declaredSpec(comparison.model, names);
+  const hasSidesValue = () => !hasResult || siblings.some((one) => isSame(one, merged));
+  if (declared?.type === 'ignore' || (declared?.type === 'writer' && hasSidesValue())) return [];
 
   const present = [base, ...siblings, merged].filter((value) => value !== undefined);
   const holders = siblings.filter((value) => value !== undefined).length;
   // Treat an item as a single edit if it was removed, or if only one sibling added it and the merge left it alone.
   const isAddition = holders === 0 || (holders === 1 && (at === ROOT || distinct(present).length < 2));
   const isWhole = (base === undefined ? isAddition : holders < siblings.length) || (hasResult && merged === undefined);
-  const names = given.steps.map(({ id }) => id);
-  const isTuple =
-    base !== undefined &&
-    replacedIndex(present) !== undefined &&
-    (field ?? declaredSpec(comparison.model, names)) === undefined;
+  const isTuple = base !== undefined && replacedIndex(present) !== undefined && (field ?? declared) === undefined;
   const spec = isWhole || isTuple ? undefined : inferContainerSpec(present, merged, field);
   if (spec === undefined) return [wholePlace(parts, comparison)];
 
@@ -238,7 +275,7 @@ export function typeName(value: Json): string {
 /** Compares the values at a location as wholes. */
 function wholePlace(
   { at, steps, base, siblings, merged, isClock, field }: Parts,
-  { hasBase, hasResult, model }: Comparison,
+  { hasBase, isBaseUnknown, hasResult, model }: Comparison,
 ): EditedPlace {
   const isEdit = (value: OptionalJson) =>
     hasBase ? textOf(value) !== textOf(base) : distinct(siblings).length > 1 && (value !== undefined || at === ROOT);
@@ -253,10 +290,20 @@ function wholePlace(
   const isUnresolved = typeof merged === 'string' && hasNewMarkers([base, ...siblings].map(String), merged);
   const found = edited.length > 0 ? textChangesAt({ at, base, siblings, merged }) : undefined;
   const text = found && isUnresolved ? withMarkers(found, merged) : found;
-  const sum = missedSum(model, { steps, base, merged }, values);
+  const declared = declaredSpec(
+    model,
+    steps.map(({ id }) => id),
+  );
+  const sum = isBaseUnknown ? undefined : missedSum(declared, model, { base, merged }, values);
+  const needsBase =
+    isBaseUnknown &&
+    typeof merged === 'number' &&
+    values.length > 1 &&
+    (declared?.type === 'counter' || (!values.includes(merged) && isSumOf(0, values, merged)));
   const outcomeOf = (value: OptionalJson, sibling: number): EditOutcome => {
     if (field !== undefined && value !== undefined && isEquivalent(field, value, merged)) return 'kept';
     if (isRetyped) return 'dropped';
+    if (needsBase) return 'unknown';
     if (sum !== undefined) return siblings.indexOf(merged) === sibling ? 'kept' : 'dropped';
     if (isUnresolved && !text?.changes.some((one) => one.sibling === sibling && one.loss)) return 'unresolved';
     if (text !== undefined && typeof merged === 'string') return textOutcomeOf(text, sibling, String(value), merged);
@@ -277,14 +324,19 @@ function wholePlace(
     ...(isRetyped && { kind: 'retyped' }),
     ...(text && { text }),
     ...(sum !== undefined && { sum }),
+    ...(isBaseUnknown && { isBaseUnknown }),
+    ...(needsBase && { needsBase }),
   };
 }
 
 /** The value that a declared counter must have, if the result has another. None is required below its minimum. */
-function missedSum(model: ModelSpec, place: Pick<Parts, 'steps' | 'base' | 'merged'>, edits: readonly OptionalJson[]) {
-  const { steps, base, merged } = place;
-  const names = steps.map(({ id }) => id);
-  const { type, min = -Infinity } = declaredSpec(model, names) ?? {};
+function missedSum(
+  declared: FieldSpec | undefined,
+  model: ModelSpec,
+  { base, merged }: Pick<Parts, 'base' | 'merged'>,
+  edits: readonly OptionalJson[],
+) {
+  const { type, min = -Infinity } = declared ?? {};
   if (type !== 'counter' || ![base ?? edits[0], merged, ...edits].every(Number.isFinite)) return undefined;
 
   const sum = sumOfEdits(base, edits);
@@ -331,22 +383,25 @@ function entryPlaces({ at, steps, base, siblings, merged, field }: Parts, spec: 
     return clocks[0]?.isLikely ? clocks[0].path : undefined;
   };
   const tag = tagOf(siblings.find(isPresent));
-  const repeated = repeatedIds(spec, merged);
+  const isMapKey =
+    tag === 'Map' || at === '_attachments' || (!isList(spec) && isKeyedById([base, ...siblings].filter(isPresent)));
+  const repeated = new Set(repeatedIds(spec, merged));
+  const itemsById = groupBy(repeated.size > 0 && isArray(merged) ? merged : [], (item) => itemId(spec, item));
 
   return [...ids].flatMap((id): readonly EditedPlace[] => {
     const place = {
       at: entryLocation(spec, at, id),
-      steps: [...steps, { spec, tag, id }],
+      steps: [...steps, { spec, tag, id, isMapKey }],
       base: old.get(id),
     };
     const values = sides.map((side) => side.get(id));
     const isClock = () => clockName() === id;
     // An item's type cannot say that its absence does not matter.
     const child = field && (now.has(id) ? entryField(field, id) : field.children.get(id));
-    if (!isArray(merged) || !repeated.includes(id))
+    if (!repeated.has(id))
       return placesIn({ ...place, siblings: values, merged: now.get(id), isClock, field: child }, comparison);
 
-    const copies = merged.filter((item) => itemId(spec, item) === id);
+    const copies = itemsById.get(id) ?? [];
     const edits = values.flatMap((value, sibling): SiblingEdit[] => {
       const outcome = copies.map(textOf).includes(textOf(value)) ? 'kept' : 'dropped';
       return textOf(value) === textOf(place.base) ? [] : [{ sibling, value, outcome }];
@@ -457,7 +512,7 @@ function editOutcomeOf(
 
 const SUM_TOLERANCE = 1e-9;
 
-/** The value of a counter after all of the edits. A missing base is 0. */
+/** The value of a counter after all of the edits. A new counter starts at 0. */
 export const sumOfEdits = (base: OptionalJson, edits: readonly OptionalJson[]): number =>
   edits.reduce<number>((total, one) => total + Number(one) - Number(base ?? 0), Number(base ?? 0));
 

@@ -9,6 +9,8 @@ import type { FieldSpec, ModelSpec } from './model-spec';
 export interface Conflict {
   readonly base: OptionalJson;
   readonly siblings: readonly OptionalJson[];
+  /** True if there is no base although there may have been one. Otherwise, siblings without a base created the key. */
+  readonly isBaseUnknown?: boolean;
 }
 
 export interface Field {
@@ -47,6 +49,16 @@ export const textOf = (value: OptionalJson): string => (value === undefined ? ''
 export const distinct = <T extends OptionalJson>(values: readonly T[]): T[] => [
   ...new Map(values.map((value) => [textOf(value), value])).values(),
 ];
+
+/** True if the values have the same `textOf`. It builds no text, which matters for a large document. */
+export function isSame(a: OptionalJson, b: OptionalJson): boolean {
+  if (a === b) return true;
+  if (isArray(a)) return isArray(b) && a.length === b.length && a.every((item, i) => isSame(item, b[i]));
+  if (!isObject(a) || !isObject(b)) return false;
+
+  const names = Object.keys(a);
+  return names.length === Object.keys(b).length && names.every((name) => isSame(a[name], propertyOf(b, name)));
+}
 
 export const propertyOf = (value: OptionalJson, name: string): OptionalJson =>
   isObject(value) && Object.hasOwn(value, name) ? value[name] : undefined;
@@ -90,7 +102,8 @@ export const itemId = (spec: FieldSpec, item: Json): string => keyOf(spec, item)
 /** The ids that occur more than once in a list. */
 export function repeatedIds(spec: FieldSpec, list: OptionalJson): readonly string[] {
   const ids = isArray(list) ? list.map((item) => itemId(spec, item)) : [];
-  return ids.filter((id, i) => ids.indexOf(id) < i);
+  const unseen = new Set(ids);
+  return ids.filter((id) => !unseen.delete(id));
 }
 
 /** Returns a list's items by identity, or an object's properties by name. Empty for a scalar. */

@@ -69,6 +69,9 @@ export function inferType(seen: Occurrences, { name, isRoot, hasTimestamp, isRec
   return { candidates: NAMES.fixed(name) ? [CONSTANT] : [...candidates, CONSTANT] };
 }
 
+/** A field with more values than this is no sequence of stages, such as draft, sent and paid. */
+const MAX_STAGES = 100;
+
 function inferScalarType(name: string, samples: readonly Json[], seen: Occurrences): Inference {
   const bounds = [
     ...specsIf(!hasMovedInDirection(seen, -1), { type: 'max' }),
@@ -93,7 +96,7 @@ function inferScalarType(name: string, samples: readonly Json[], seen: Occurrenc
   const isText = samples.every((one) => typeof one === 'string') && /\s/.test(samples.join(''));
   const progressions = [samples, [...samples.slice(0, 1), ...samples.slice(1).reverse()]]
     .map((values): FieldSpec => ({ type: 'max', values }))
-    .filter((spec) => !hasMovedInDirection(seen, -1, spec));
+    .filter((spec) => samples.length <= MAX_STAGES && !hasMovedInDirection(seen, -1, spec));
   return {
     candidates: [
       REGISTER,

@@ -3,7 +3,7 @@
 import { tryParseJson } from '../../base/text/json-text';
 import type { Json } from '../../protocol/value';
 import type { OptionalJson } from '../../protocol/versions/three-way';
-import { type Conflict, isArray, isObject, ROOT } from './field';
+import { type Conflict, isArray, isObject, ROOT, textOf } from './field';
 import type { ModelSpec } from './model-spec';
 
 /** Replaces values, but nothing inside a replaced one. An array's items have its name followed by `[]`. */
@@ -22,11 +22,35 @@ function parseContainer(text: Json): Json {
   return (mayBeContainer && (tryParseJson(text) as OptionalJson)) || text;
 }
 
+const indentOf = (text: string): string => /\n([ \t]+)/.exec(text)?.[1] ?? '';
+
+function printLike(value: OptionalJson, examples: readonly OptionalJson[], names: readonly string[]): OptionalJson {
+  const texts = new Map(names.map((name): [string, string[]] => [name, []]));
+  for (const example of examples)
+    mapByName(example, (part, name) => {
+      if (parseContainer(part) !== part) texts.get(name)?.push(String(part));
+      return part;
+    });
+
+  return mapByName(value, (part, name) => {
+    const [first, ...others] = texts.get(name) ?? [];
+    if (first === undefined || part === null || typeof part !== 'object') return part;
+    if (textOf(parseContainer(first)) === textOf(part)) return first;
+
+    // An empty list or object shows no indentation.
+    const filled = [first, ...others].find((text) => /[^\s[\]{}]/.test(text)) ?? first;
+    const lines = JSON.stringify(part, undefined, indentOf(filled)).split('\n');
+    return lines.join(filled.trim().includes('\r\n') ? '\r\n' : '\n') + first.slice(first.trimEnd().length);
+  });
+}
+
 export interface JsonStrings {
   /** The fields' names, as `mapByName` gives them. */
   readonly names: readonly string[];
   parse(value: OptionalJson): OptionalJson;
   print(value: OptionalJson): OptionalJson;
+  /** Like `print`, but with the indentation and line endings that the first of the examples has in each field. */
+  printLike(value: OptionalJson, examples: readonly OptionalJson[]): OptionalJson;
 }
 
 /** A module may parse JSON text in a helper, but a function in the sandbox has all of its sources here. */
@@ -44,8 +68,7 @@ export function findJsonStrings({ base, siblings }: Conflict, model: ModelSpec):
   );
   for (const value of edits || invariant ? [] : [base, ...siblings])
     mapByName(value, (part, name) => {
-      if (parseContainer(part) !== part)
-        indents.set(name, indents.get(name) || (/\n([ \t]+)/.exec(String(part))?.[1] ?? ''));
+      if (parseContainer(part) !== part) indents.set(name, indents.get(name) || indentOf(String(part)));
       else if (part !== null) plain.add(name);
       return part;
     });
@@ -53,6 +76,7 @@ export function findJsonStrings({ base, siblings }: Conflict, model: ModelSpec):
   if (indents.size === 0) return undefined;
   return {
     names: [...indents.keys()],
+    printLike: (value, examples) => printLike(value, examples, [...indents.keys()]),
     parse: (value) => mapByName(value, (part, name) => (indents.has(name) ? parseContainer(part) : part)),
     print: (value) =>
       mapByName(value, (part, name) =>

@@ -1,16 +1,20 @@
 // What the user's data shows about one field: its values, and how the siblings changed them.
+
+import { getOrInsert } from '../../base/collections';
 import type { Json } from '../../protocol/value';
-import { type Conflict, compareFieldValues, distinct, entriesOf, isPresent, propertyAt } from './field';
+import { type Conflict, compareFieldValues, distinct, entriesOf, isPresent, isSame, propertyAt } from './field';
 import type { FieldSpec } from './model-spec';
 
 /** The base and sibling values of one field, wherever it occurs. A field of a list item occurs once per item. */
 export type Occurrences = readonly Conflict[];
 
-export const samplesOf = (seen: Occurrences): readonly Json[] =>
-  distinct(seen.flatMap(({ base, siblings }) => [base, ...siblings]).filter(isPresent));
+export const valuesOf = (seen: Occurrences): readonly Json[] =>
+  seen.flatMap(({ base, siblings }) => [base, ...siblings.filter((one) => !isSame(one, base))].filter(isPresent));
+
+export const samplesOf = (seen: Occurrences): readonly Json[] => distinct(valuesOf(seen));
 
 export const isChanged = (seen: Occurrences): boolean =>
-  seen.some(({ base, siblings }) => distinct(base === undefined ? siblings : [base, ...siblings]).length > 1);
+  seen.some(({ base, siblings }) => siblings.some((one) => !isSame(one, base === undefined ? siblings[0] : base)));
 
 /** Pairs the base with each sibling, skipping missing and null values. */
 export const baseSiblingPairs = (seen: Occurrences): readonly (readonly [Json, Json])[] =>
@@ -38,7 +42,7 @@ export function entryOccurrences(spec: FieldSpec, seen: Occurrences): ReadonlyMa
     const old = entriesOf(spec, base);
     const sides = siblings.filter(isPresent).map((sibling) => entriesOf(spec, sibling));
     for (const id of new Set([old, ...sides].flatMap((entries) => [...entries.keys()])))
-      byId.set(id, [...(byId.get(id) ?? []), { base: old.get(id), siblings: sides.map((side) => side.get(id)) }]);
+      getOrInsert(byId, id, () => []).push({ base: old.get(id), siblings: sides.map((side) => side.get(id)) });
   }
   return byId;
 }

@@ -63,7 +63,7 @@ export const normalisePath = (path: string): string =>
     .replace(/\[(\d+)\]/g, '.$1')
     .replace(/^\./, '');
 
-const segmentsOf = (path: string): readonly string[] => normalisePath(path).split('.').filter(Boolean);
+export const segmentsOf = (path: string): readonly string[] => normalisePath(path).split('.').filter(Boolean);
 
 /** The model's field types, the most specific first. */
 export const rulesOf = (model: ModelSpec): readonly { path: string; segments: readonly string[]; spec: FieldSpec }[] =>
@@ -234,9 +234,21 @@ function childPositions(spec: FieldSpec, position: Position, lists: readonly Fie
   }));
 }
 
+/** Inferring types from every item of a large document would take seconds. */
+const MAX_ITEM_EXAMPLES = 1000;
+
+/** Of a very long collection: its first items, the edited ones, and one for each set of field names. */
+function examplesAmong(items: Occurrences): Occurrences {
+  if (items.length <= MAX_ITEM_EXAMPLES) return items;
+
+  const byFields = new Map(items.map((item) => [isObject(item.base) && Object.keys(item.base).join(), item]));
+  const edited = items.filter((item) => isChanged([item]));
+  return [...new Set([...items.slice(0, MAX_ITEM_EXAMPLES), ...edited, ...byFields.values()])];
+}
+
 function itemPosition(spec: FieldSpec, { path, seen, inLww, implied }: Position): Position | undefined {
   if (spec.type !== 'map' && spec.key === undefined) return undefined;
-  const entries = [...entryOccurrences(spec, seen).values()].flat();
+  const entries = examplesAmong([...entryOccurrences(spec, seen).values()].flat());
   return {
     path: isList(spec) ? itemPath(path) : childPath(path, '*'),
     name: '',

@@ -15,6 +15,7 @@ import {
   isArray,
   isObject,
   isPresent,
+  isSame,
   itemPath,
   propertyAt,
   propertyOf,
@@ -127,13 +128,17 @@ function findNote(leaf: Leaf, nowMs: number | undefined): readonly [OptionalJson
 }
 
 function itemPlaces({ at, keys, names, inputs }: Place, items: readonly Json[]): readonly Place[] {
-  const [key] = findItemKeyFields([inputs.base, ...inputs.siblings].filter(isArray));
+  const lists = [inputs.base, ...inputs.siblings].filter(isArray);
+  const [key] = findItemKeyFields(lists);
+  const itemsById = new Map(
+    key === undefined ? [] : lists.map((list) => [list, new Map(list.map((item) => [propertyAt(item, key), item]))]),
+  );
 
   return items.map((actual, i) => {
     const id = key === undefined ? undefined : propertyAt(actual, key);
     const itemIn = (list: OptionalJson) => {
       if (!isArray(list)) return undefined;
-      return key === undefined ? list[i] : list.find((item) => propertyAt(item, key) === id);
+      return key === undefined ? list[i] : itemsById.get(list)?.get(id);
     };
     const location = { at: itemPath(at, literalText(id ?? i)), keys: [...keys, i], names: [...names, '*'] };
     return { ...location, inputs: mapConflict(inputs, itemIn), actual };
@@ -153,11 +158,14 @@ export function mapLeaves(
   value: OptionalJson,
   model: ModelSpec,
   map: (leaf: Leaf) => OptionalJson,
+  isSkipped: (place: Place) => boolean = () => false,
 ) {
   const declared = rulesOf(model).flatMap(({ segments, spec }) => (spec.stamped ? segments.slice(-1) : []));
 
   const visit = (place: Place): OptionalJson => {
     const { inputs, actual, names } = place;
+    if (isSkipped(place)) return actual;
+
     const versions = [actual, ...inputs.siblings, inputs.base];
     if (isArray(actual)) return itemPlaces(place, actual).map((item) => visit(item) ?? null);
     if (tagOf(actual) === 'Map') {
@@ -177,6 +185,8 @@ export function mapLeaves(
   return visit({ at: ROOT, keys: [], names: [], inputs: conflict, actual: value });
 }
 
+const isUntouched = ({ inputs, actual }: Place): boolean => inputs.siblings.every((one) => isSame(one, actual));
+
 /**
  * Undoes the differences between a result and its inputs that are only notes. `nowMs` is the time that the function
  * read, if it did. `stamps` are the notes about that time which the model does not declare.
@@ -188,7 +198,7 @@ export function settleNotes(
 ) {
   const notes: string[] = [];
   const stamps: string[] = [];
-  const value = mapLeaves(inputs, result.value, model, (leaf) => {
+  const settle = (leaf: Leaf) => {
     const [settled, note] = findNote(leaf, result.nowMs) ?? [leaf.actual];
     if (textOf(settled) === textOf(leaf.actual)) return leaf.actual;
 
@@ -196,6 +206,6 @@ export function settleNotes(
     notes.push(text);
     if (note === STAMP_NOTE && !leaf.isStamped) stamps.push(text);
     return settled;
-  });
-  return { value, notes, stamps };
+  };
+  return { value: mapLeaves(inputs, result.value, model, settle, isUntouched), notes, stamps };
 }

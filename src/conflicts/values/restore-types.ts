@@ -1,6 +1,7 @@
 // The checker edits plain JSON. These functions give its values the Date, Map and Set types that the user's data has in
 // the same places, and find where a result has lost one.
 
+import { getOrInsert } from '../../base/collections';
 import { isDate } from '../../base/text/date-text';
 import type { Json } from '../../protocol/value';
 import type { OptionalJson } from '../../protocol/versions/three-way';
@@ -34,12 +35,29 @@ export function restoreTypes(value: OptionalJson, samples: readonly OptionalJson
   return isObject(restored) && hasTag('Map') ? taggedMap(Object.entries(restored), samples) : restored;
 }
 
+/** The types that the inputs have at one place, and inside it. All items of a list share one place. */
+interface InputTypes {
+  readonly tags: readonly ReturnType<typeof tagOf>[];
+  at(name: string): InputTypes;
+}
+
+function inputTypesOf(inputs: readonly OptionalJson[]): InputTypes {
+  const inner = new Map<string, InputTypes>();
+  return {
+    tags: [...new Set(inputs.map(untagUndefined).filter(isPresent).map(tagOf))],
+    at: (name) => getOrInsert(inner, name, () => inputTypesOf(partsAt(inputs, name))),
+  };
+}
+
 /**
  * Describes the first place where all inputs have a Date, Map or Set and the result does not, or where only the result
  * has a Map, a Set or NaN.
  */
-export function findChangedType(result: OptionalJson, inputs: readonly OptionalJson[], at = ROOT): string | undefined {
-  const tags = inputs.map(untagUndefined).filter(isPresent).map(tagOf);
+export const findChangedType = (result: OptionalJson, inputs: readonly OptionalJson[]): string | undefined =>
+  changedTypeAt(ROOT, result, inputTypesOf(inputs));
+
+function changedTypeAt(at: string, result: OptionalJson, types: InputTypes): string | undefined {
+  const { tags } = types;
   if (!isPresent(untagUndefined(result))) return undefined;
 
   const tag = tagOf(result);
@@ -54,7 +72,7 @@ export function findChangedType(result: OptionalJson, inputs: readonly OptionalJ
   if (typeof content !== 'object' || tagOf(content) !== undefined) return undefined;
   for (const [name, part] of Object.entries(content ?? {})) {
     const path = isArray(content) ? itemPath(at, name) : propertyPath(at, name);
-    const found = findChangedType(part, partsAt(inputs, name), path);
+    const found = changedTypeAt(path, part, types.at(isArray(content) ? '0' : name));
     if (found !== undefined) return found;
   }
   return undefined;

@@ -4,6 +4,8 @@
 import { getOrInsert } from '../../base/collections';
 import {
   ancestorsOf,
+  DELETED_BRANCH,
+  deletedBranchOf,
   generationOf,
   isDeleted,
   isRevision,
@@ -40,6 +42,8 @@ interface RevisionTree {
   readonly listed: Set<string>;
   /** The revisions that were requested, but that the database does not have. */
   readonly missing: Set<string>;
+  /** The revisions that were requested, but that the server failed to read. */
+  readonly failed: Set<string>;
 }
 
 /** Finds the documents in any response. `items` has everything that stands in a document's place. */
@@ -47,7 +51,11 @@ function readResponses(responses: readonly unknown[]) {
   const items: Located[] = [];
   const trees = new Map<string, RevisionTree>();
   const treeOf = (id: string) =>
-    getOrInsert(trees, id, (): RevisionTree => ({ revisions: new Map(), listed: new Set(), missing: new Set() }));
+    getOrInsert(
+      trees,
+      id,
+      (): RevisionTree => ({ revisions: new Map(), listed: new Set(), missing: new Set(), failed: new Set() }),
+    );
   const missingWithoutId: string[] = [];
 
   const visit = (value: unknown): void => {
@@ -67,7 +75,10 @@ function readResponses(responses: readonly unknown[]) {
       // `changes` also lists deleted leaves, so `_conflicts` is the better list.
       if (typeof id === 'string' && Array.isArray(changes) && changes.length > 1 && !deleted && !Object(doc)._conflicts)
         for (const change of changes) treeOf(id).listed.add(String(change?.rev));
-      if (isObject(error) && error.error === 'not_found') treeOf(String(error.id)).missing.add(String(error.rev));
+      if (isObject(error) && typeof error.error === 'string' && 'rev' in error) {
+        const tree = treeOf(String(error.id));
+        (error.error === 'not_found' ? tree.missing : tree.failed).add(String(error.rev));
+      }
       if (typeof missing === 'string') missingWithoutId.push(missing);
 
       const inner = ENVELOPES.map((name) => fields[name]).find((field) => typeof field === 'object' && field !== null);
@@ -116,8 +127,14 @@ export function parseCouchDbExport({ documents, notes }: Omit<JsonDocuments, 'is
 export const isDesignDocument = (id: string): boolean => id.startsWith('_design/');
 
 /** Puts the content first, where the user looks for it. */
-const shownRevision = ({ _id, _rev, _revisions, ...fields }: Revision): Json =>
-  ({ ...withoutMetadata(fields), _id, _rev, ...(_revisions !== undefined && { _revisions }) }) as Json;
+const shownRevision = ({ _id, _rev, _revisions, ...fields }: Revision, deletedBranch = fields[DELETED_BRANCH]): Json =>
+  ({
+    ...withoutMetadata(fields),
+    _id,
+    _rev,
+    ...(_revisions !== undefined && { _revisions }),
+    ...(deletedBranch !== undefined && { [DELETED_BRANCH]: deletedBranch }),
+  }) as Json;
 
 /** Returns each document that has several leaves, even if only one is live. The winner is the first sibling. */
 export function findCouchDbConflicts(
@@ -130,8 +147,14 @@ export function findCouchDbConflicts(
     if (isDesignDocument(key) && trees.size > 1) return [];
 
     const { ancestors, leaves } = leavesOf(tree);
-    if ([...tree.listed].some((rev) => !tree.revisions.has(rev) && !ancestors.has(rev)))
-      return [{ key, base: undefined, siblings: [], notes, incomplete: missingLeavesText(key) }];
+    const live = leaves.filter((leaf) => !isDeleted(leaf)).sort(winnerFirst);
+    const isAbsentLeaf = (rev: string) => !tree.revisions.has(rev) && !ancestors.has(rev);
+    const isAbsentBase = (rev: string) =>
+      !tree.revisions.has(rev) && live.length > 1 && rev === nearestCommonAncestor(live);
+    const unread = (incomplete: string) => [{ key, base: undefined, siblings: [], notes, incomplete }];
+    if ([...tree.failed].some((rev) => isAbsentLeaf(rev) || isAbsentBase(rev)))
+      return unread(`The server failed to read "${key}". Try again, and check the server’s log if it fails again.`);
+    if ([...tree.listed].some(isAbsentLeaf)) return unread(missingLeavesText(key));
     if (leaves.length < 2) return [];
 
     // The debugger reads `{ missing }` as a base that is gone, because open_revs reports one so.
@@ -141,12 +164,12 @@ export function findCouchDbConflicts(
       if (found !== undefined) return shownRevision({ ...found, _revisions: undefined });
       return tree.missing.has(rev) || missingWithoutId.has(rev) ? { missing: rev } : undefined;
     };
-    const live = leaves.filter((leaf) => !isDeleted(leaf)).sort(winnerFirst);
     const deletedLeaves = leaves
       .filter(isDeleted)
       .sort(winnerFirst)
       .map((leaf) => ({ rev: leaf._rev, leaf: shownRevision(leaf), base: baseOf([...live, leaf]) }));
-    return [{ key, base: baseOf(live), siblings: live.map(shownRevision), deletedLeaves, notes }];
+    const siblings = live.map((leaf) => shownRevision(leaf, deletedBranchOf(leaf, leaves)));
+    return [{ key, base: baseOf(live), siblings, deletedLeaves, notes }];
   });
 }
 

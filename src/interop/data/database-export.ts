@@ -68,6 +68,18 @@ export interface ConflictExport {
   readonly conflicts: readonly StoredConflict[];
   /** For the scan of a database: why it stopped before the end. */
   readonly unfinished?: string | undefined;
+  /** The other documents for which `mayHideDelete` holds. A scan has all of their keys, but only the first documents. */
+  readonly deletes?: { readonly keys: readonly string[]; readonly documents: readonly StoredConflict[] };
+}
+
+/** True for one live leaf beside deleted ones: either a delete competes with an edit, or a conflict was resolved. */
+export const mayHideDelete = ({ siblings, deletedLeaves = [] }: StoredConflict): boolean =>
+  siblings.length === 1 && deletedLeaves.length > 0;
+
+/** Empty if there is no such document. */
+export function deletesText({ deletes }: Pick<ConflictExport, 'deletes'>): string {
+  if (!deletes?.keys.length) return '';
+  return `Not judged: ${countOf(deletes.keys.length, 'document')} in which a delete may compete with an edit. A resolved conflict looks the same.`;
 }
 
 export const isLiveConflict = ({ siblings, incomplete }: StoredConflict): boolean =>
@@ -126,11 +138,16 @@ export function readConflictExport(text: string, name = 'The export'): ConflictE
     if (found === undefined) return undefined;
 
     const conflicts = found.conflicts.length > 1 ? found.conflicts.filter(isLiveConflict) : found.conflicts;
+    const documents = found.conflicts.length > 1 ? found.conflicts.filter(mayHideDelete) : [];
+    const deletes = { keys: documents.map(({ key }) => key), documents };
+    if (conflicts.length === 0 && documents.length > 0)
+      rejectData(`it shows no conflict between live leaves. ${deletesText({ deletes })} To judge one, export it alone`);
+
     const advice = found.format === COUCHDB_FORMAT ? '. To list every leaf, use GET /DB/_changes?style=all_docs' : '';
     if (conflicts.length === 0) rejectData(`it shows no conflict${advice}`);
     if (conflicts.length > MAX_CONFLICTS)
       rejectData(`it has more than ${countOf(MAX_CONFLICTS, 'conflict')}: split it`);
-    return { ...found, conflicts };
+    return { ...found, conflicts, deletes };
   } catch (thrown) {
     if (!(thrown instanceof LabError)) throw thrown;
     throw new LabError('bad-data', `${name} cannot be judged: ${thrown.message}.`, { cause: thrown });

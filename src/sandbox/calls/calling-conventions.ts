@@ -2,7 +2,7 @@
 // conventions of frameworks follow their source code: rxdb 17 (replication-protocol/conflicts.ts), WatermelonDB 0.28
 // (sync/impl/helpers.js) and pouch-resolve-conflicts 1.2. scripts/databases compares them with those libraries.
 import { isRecord } from '../../base/collections';
-import { inventRevisionId, isRevision, METADATA, winnerFirst } from '../../base/couchdb-revision';
+import { DELETED_BRANCH, inventRevisionId, isRevision, METADATA, winnerFirst } from '../../base/couchdb-revision';
 import { type Argument, parseSignature, type Signature } from '../../base/text/merge-signature';
 import type { Json } from '../../protocol/value';
 import type { OptionalJson } from '../../protocol/versions/three-way';
@@ -133,7 +133,13 @@ function stripMetadataFields(names: readonly string[], result: OptionalJson, { l
 }
 
 /** The only fields of a PouchDB document that may begin with an underscore, apart from those of a replication's. */
-export const POUCHDB_FIELDS = [...METADATA, '_attachments', '_deleted', '_access', '_removed'];
+export const POUCHDB_FIELDS = [
+  ...METADATA.filter((name) => name !== DELETED_BRANCH),
+  '_attachments',
+  '_deleted',
+  '_access',
+  '_removed',
+];
 
 /** Puts the winner first, and lists the other leaves in its `_conflicts`. Deletions go last. */
 export function asPouchDbLeaves(siblings: readonly OptionalJson[]): readonly OptionalJson[] {

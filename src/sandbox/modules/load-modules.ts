@@ -86,6 +86,8 @@ export interface LoadOptions {
   readonly isSloppy?: boolean;
   /** Reports every result that an ignored import may have affected as `unsupported`. It adds steps, so nodes omit it. */
   readonly tracksInfluence?: boolean;
+  /** Raises the limit on a result, in characters. */
+  readonly maxReplyLength?: number;
 }
 
 export interface LoadedModules {
@@ -250,7 +252,7 @@ export function loadModules(isolated: Sandbox, source: string, options: LoadOpti
     const ran = run({ before, own, after: evaluateScript(codec), given });
     // No reply says what influenced this call. A stub is always truthy, so it may have kept a loop from ending.
     if (!ran.ok) return { ...locate(ran.thrown), ...(tracksInfluence && { unsupported: 'an ignored import' }) };
-    if (codec === TAGGED_CODEC && ran.text.length > MAX_REPLY_LENGTH) return TOO_LONG;
+    if (codec === TAGGED_CODEC && ran.text.length > (options.maxReplyLength ?? MAX_REPLY_LENGTH)) return TOO_LONG;
 
     const reply = replySchema.safeParse(tryParseJson(ran.text)).data;
     if (reply === undefined) return UNREADABLE;

@@ -144,7 +144,9 @@ const sharesSituation = (a: string, b: string): boolean =>
     ),
   );
 
-function outcomeLook({ status, outcomes }: BehaviourRow, side: number): string {
+function outcomeLook({ status, outcomes, overruled }: BehaviourRow, side: number): string {
+  if (overruled[side]) return 'border-warn bg-warn-soft text-warn';
+
   const isKept = outcomes[side] === 'kept' || outcomes[side] === 'combined';
   if (status === 'lost' && !isKept) return 'border-bad bg-bad/10 text-bad';
   return isKept && status !== 'clash' && status !== 'failed'

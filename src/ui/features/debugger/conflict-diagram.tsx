@@ -14,6 +14,7 @@ import { SegmentedControl } from '../../components/segmented-control';
 import { rowKey } from './behaviour-table';
 import { editForm, modelText, setExpected, showFile } from './conflict-form';
 import { ConflictGraph } from './conflict-graph';
+import { useIsListed, useOpenExport } from './conflict-import';
 import { SandboxHelp } from './sandbox-help';
 import type { DebuggerState } from './use-debugger';
 import type { Checked } from './use-merge-check';
@@ -132,11 +133,12 @@ export function ConflictDiagram({ state, selected, onSelect }: ResultProps) {
   const { own, problem, isError, isStale, check } = state;
   const { model } = state.modelState;
   const headline = own?.verdict;
+  const { chosen } = useOpenExport() ?? {};
+  const title = useIsListed() && chosen ? chosen.key : 'Your conflict';
 
   const other = check.checked && findSituation(check.checked, selected);
   const isSwapped = selected === 'swapped';
-  const drawn =
-    other ?? (own && { title: 'Your conflict', conflict: own.conflict, result: own.results[isSwapped ? 1 : 0] });
+  const drawn = other ?? (own && { title, conflict: own.conflict, result: own.results[isSwapped ? 1 : 0] });
 
   return (
     <ScrollRegion

@@ -34,6 +34,21 @@ export function useOpenExport(): OpenExport | undefined {
   return useConflictForm((form) => form.generation) === open?.generation ? open : undefined;
 }
 
+/** True if the export has more to show than one conflict. */
+export const hasList = ({ conflicts, unfinished, deletes }: ConflictExport): boolean =>
+  conflicts.length !== 1 || unfinished !== undefined || Boolean(deletes?.keys.length);
+
+/** True if the form is for one of a list's documents. */
+export function useIsListed(): boolean {
+  const { exported } = useOpenExport() ?? {};
+  return (
+    exported !== undefined && hasList(exported) && exported.conflicts.length + (exported.deletes?.keys.length ?? 0) > 0
+  );
+}
+
+/** What Expected held when the user left each conflict. */
+const expectedTexts = new WeakMap<StoredConflict, string>();
+
 /** Shows the export beside the form, without changing the form. */
 export function attachExport(exported: ConflictExport, chosen: StoredConflict | undefined): void {
   useExportStore.setState({ open: { exported, chosen, generation: useConflictForm.getState().generation } });
@@ -48,7 +63,12 @@ export function chooseConflict(
   const baseNote = exported.format === COUCHDB_FORMAT ? [] : ['The export does not include the base.'];
   const note = chosen ? [`Read "${key}" as ${exported.format}.`, ...notes, ...baseNote].join(' ') : '';
 
-  replaceForm({ ...toBaseAndSiblingFields({ base, siblings }), note, ...change });
+  const { open } = useExportStore.getState();
+  const form = useConflictForm.getState();
+  if (open?.chosen && open.generation === form.generation) expectedTexts.set(open.chosen, form.expected);
+
+  const expected = (chosen && expectedTexts.get(chosen)) ?? '';
+  replaceForm({ ...toBaseAndSiblingFields({ base, siblings }), expected, note, ...change });
   attachExport(exported, chosen);
 }
 
@@ -61,9 +81,10 @@ const valueIn = (text: string): unknown =>
   tryIgnoringLabError(() => readLiteral(withoutHttpHeaders(text), 'the value'));
 
 /** The conflict of the export that the form shows, as after a reload. */
-export function conflictInForm({ conflicts }: ConflictExport): StoredConflict | undefined {
+export function conflictInForm({ conflicts, deletes }: ConflictExport): StoredConflict | undefined {
   const local = valueIn(useConflictForm.getState().siblings[0] ?? '');
-  return conflicts.find(({ key }) => conflicts.length === 1 || (isRevision(local) && local._id === key));
+  const shown = [...conflicts, ...(deletes?.documents ?? [])].find(({ key }) => isRevision(local) && local._id === key);
+  return shown ?? (conflicts.length === 1 ? conflicts[0] : undefined);
 }
 
 const CHECK_MERGE_FIELDS = ['base', 'mergeFunction', 'call', 'expected', 'observed'];

@@ -24,7 +24,7 @@ import {
   setExpected,
   useConflictForm,
 } from './conflict-form';
-import { importConflict, setField } from './conflict-import';
+import { importConflict, setField, useIsListed } from './conflict-import';
 import { DraftDialog } from './draft-dialog';
 import { droppedFolder, SOURCE_FILE } from './dropped-folder';
 
@@ -113,6 +113,7 @@ function ExpectedField({ draftInput }: Pick<ConflictInputsProps, 'draftInput'>) 
 
 export function ConflictInputs({ draftInput, hasExamples }: ConflictInputsProps) {
   const { base, siblings, note, replaced } = useConflictForm();
+  const isListed = useIsListed();
   const [importError, setImportError] = useState<string>();
   const reportFailure = useCallback((loading: Promise<void>) => {
     setImportError(undefined);
@@ -153,8 +154,8 @@ export function ConflictInputs({ draftInput, hasExamples }: ConflictInputsProps)
     label: i === 0 ? 'Base' : sideName(i - 1).replace(/./, (first) => first.toUpperCase()),
   }));
 
-  return (
-    <div className="space-y-2">
+  const boxes = (
+    <>
       <p className="text-xs text-ink-2">
         Paste or drop JSON, JavaScript literals, console output, CouchDB leaves or Riak siblings.
       </p>
@@ -184,27 +185,44 @@ export function ConflictInputs({ draftInput, hasExamples }: ConflictInputsProps)
         ))}
         <ExpectedField draftInput={draftInput} />
       </div>
+    </>
+  );
+
+  return (
+    <div className="space-y-2">
+      {isListed ? (
+        <details className="space-y-2">
+          <summary className="mb-0 cursor-pointer py-1 font-semibold">Versions and Expected</summary>
+          {boxes}
+        </details>
+      ) : (
+        boxes
+      )}
       <Alert text={importError} className="text-xs break-words text-bad" />
-      <div className="flex flex-wrap items-center gap-1.5 text-xs">
-        <Button size="tiny" onClick={() => setField(fields.length, '')}>
-          Add a sibling
-        </Button>
-        <FileButton size="tiny" label="Open files" multiple onFiles={(files) => reportFailure(loadFiles(files))} />
-        {hasExamples && (
-          <div className="min-w-40 flex-1">
-            <Select
-              aria-label="Load an example"
-              value=""
-              options={[['', 'Load an example'], ...Object.keys(EXAMPLES)]}
-              onChange={(name) => {
-                setImportError(undefined);
-                if (EXAMPLES[name] !== undefined) replaceForm(formFromExample(EXAMPLES[name]));
-              }}
-              className="h-7"
-            />
-          </div>
-        )}
-      </div>
+      {(hasExamples || !isListed) && (
+        <div className="flex flex-wrap items-center gap-1.5 text-xs">
+          {!isListed && (
+            <Button size="tiny" onClick={() => setField(fields.length, '')}>
+              Add a sibling
+            </Button>
+          )}
+          <FileButton size="tiny" label="Open files" multiple onFiles={(files) => reportFailure(loadFiles(files))} />
+          {hasExamples && (
+            <div className="min-w-40 flex-1">
+              <Select
+                aria-label="Load an example"
+                value=""
+                options={[['', 'Load an example'], ...Object.keys(EXAMPLES)]}
+                onChange={(name) => {
+                  setImportError(undefined);
+                  if (EXAMPLES[name] !== undefined) replaceForm(formFromExample(EXAMPLES[name]));
+                }}
+                className="h-7"
+              />
+            </div>
+          )}
+        </div>
+      )}
     </div>
   );
 }

@@ -54,12 +54,10 @@ it('lists the conflicts of a CouchDB export, and gives an incomplete one no verd
   await expect.element(summary).toHaveTextContent(/^2 conflicts: 1 has no base, 1 keeps every edit\.$/);
 
   await expect.element(graph).toHaveTextContent(', winner');
-  await page.getByText('Also tried').click();
-  await button('title: both change it').first().click();
-  await expect.element(graph).toHaveTextContent(/^title: both change it(?!.*winner)/);
-  await button('Draw your conflict').click();
+  expect(page.getByText('Also tried').query()).toBeNull();
 
-  await button('? deep').click();
+  await page.getByText('Versions and Expected').click();
+  await button('deep The base').click();
   await expect.element(verdict).toHaveTextContent('/deep?rev=3-d253');
   await field('Base').fill(await response('deep.rev1.json'));
   await expect.element(alert).toHaveTextContent('nearest common ancestor is 3-d253');
@@ -71,8 +69,71 @@ it('lists the conflicts of a CouchDB export, and gives an incomplete one no verd
   await button('Include 2-41227c').click();
   await expect.element(graph).toHaveTextContent(/base 1-a17a29.*remote.*removed/);
 
+  await field('Local').fill(await responses('again.revs.json', 'again.base.json'));
+  await page.getByText('Also tried').click();
+  await button('title: both change it').first().click();
+  await expect.element(graph).toHaveTextContent(/^title: both change it(?!.*winner).*overruled/);
+  await expect.element(button('title: both change it').first()).toHaveTextContent('overruled');
+
   const note = page.getByText('as CouchDB or PouchDB documents');
   await expect.element(note).toBeVisible();
   await field('Local').clear();
   await expect.element(note).not.toBeInTheDocument();
+});
+
+/** The base and two leaves of a document. The sides have different writers. */
+function revisionsOf(_id: string, base: object, local: object, remote: object = {}) {
+  const leaf = (hash: string, minute: number, change: object) => ({
+    ...base,
+    ...change,
+    updatedBy: hash,
+    updatedAt: `2026-11-02T08:0${minute}:00Z`,
+    _id,
+    _rev: `2-${hash}`,
+    _revisions: { start: 2, ids: [hash, 'f'] },
+  });
+  return [
+    { ...base, updatedBy: 'office', updatedAt: '2026-11-02T08:00:00Z', _id, _rev: '1-f' },
+    leaf('b', 1, local),
+    leaf('a', 2, remote),
+  ];
+}
+
+it('shows both bugs of a database at once, keeps Expected, and lets the fix pass', async () => {
+  const resolver = (name: string) => commands.readFile(`src/integration/fixtures/merge-claims/fieldbook/${name}.mjs`);
+  const documents = [...'0123456789'].flatMap((i) => [
+    revisionsOf(`customer_${i}`, { contacts: [{ id: 'p' }, { id: `q${i}` }] }, { contacts: [{ id: 'p' }] }),
+    revisionsOf(`job_${i}`, { urgent: true }, { urgent: false }),
+  ]);
+  const exported = readConflictExport(
+    JSON.stringify([...documents, revisionsOf('gone', { qty: 2 }, { qty: 1 }, { _deleted: true })].flat()),
+  );
+  assert(exported !== undefined);
+  const ConflictPage = await loadConflictPage();
+  openExport(exported);
+  editForm({ code: await resolver('buggy') });
+  await mount(<ConflictPage />, { window: [1366, 650] });
+  const verdict = page.getByRole('status', { name: 'Verdict' });
+
+  await expect.element(button('contacts[]: a removed item comes back 10')).toBeInViewport({ ratio: 1 });
+  await expect.element(button('job_0 local set urgent to false')).toBeInViewport({ ratio: 1 });
+  await page.getByText('Versions and Expected').click();
+  await button('Draft…').click();
+  await button('Use as Expected').click();
+  await button('urgent: an edit is lost').click();
+  await button('job_7').click();
+  await expect.element(field('Expected')).toHaveValue('');
+  await button('customer_0').click();
+  await expect.element(verdict).toHaveTextContent(/^Not as expected/);
+
+  editForm({ code: await resolver('fixed') });
+  await expect.element(verdict).toHaveTextContent(/^As expected/);
+  await button('Declare it a writer field').click();
+  await expect
+    .element(summary)
+    .toHaveTextContent(/^20 conflicts: 20 keep every edit\. Declared: updatedBy \(writer\)\.$/);
+
+  await button('gone').click();
+  await button('Include 2-a').click();
+  await expect.element(verdict).toHaveTextContent('overruled: remote removed the value');
 });

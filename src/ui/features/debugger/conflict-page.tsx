@@ -12,6 +12,7 @@ import { CodePane, ModuleSummary } from './code-pane';
 import { ConflictDetails } from './conflict-details';
 import { ConflictDiagram } from './conflict-diagram';
 import { formFromFile, loadForm, replaceForm } from './conflict-form';
+import { useIsListed } from './conflict-import';
 import { ConflictInputs } from './conflict-inputs';
 import { ConflictList } from './conflict-list';
 import { ModelEditor } from './model-editor';
@@ -39,6 +40,11 @@ const COLUMNS = {
   module: 'lg:grid-cols-[minmax(0,3.5fr)_minmax(0,10.5fr)]',
 };
 
+const COLUMNS_WITH_LIST = {
+  pasted: 'lg:grid-cols-[minmax(0,4.3fr)_minmax(0,3.7fr)_minmax(0,6fr)]',
+  module: 'lg:grid-cols-[minmax(0,5.5fr)_minmax(0,8.5fr)]',
+};
+
 export const loadConflictPage = () => loadForm().then(() => ConflictPage);
 
 function ConflictPage() {
@@ -51,6 +57,8 @@ function ConflictPage() {
   /** `as given`, `swapped`, `counterexample`, or a row's key. */
   const [selected, select] = useState('as given');
   const { node, modelState, draftInput } = state;
+  const isListed = useIsListed();
+  const columns = isListed ? COLUMNS_WITH_LIST : COLUMNS;
 
   return (
     <div className="flex h-full flex-col bg-panel">
@@ -62,11 +70,13 @@ function ConflictPage() {
         </a>
       </PageHeader>
       <main
-        className={`flex min-h-0 flex-1 flex-col lg:grid lg:grid-rows-[minmax(0,1fr)_fit-content(32%)] ${node ? COLUMNS.module : COLUMNS.pasted}`}
+        className={`flex min-h-0 flex-1 flex-col lg:grid lg:grid-rows-[minmax(0,1fr)_fit-content(32%)] ${node ? columns.module : columns.pasted}`}
       >
         <ConflictDiagram state={state} selected={selected} onSelect={select} />
         <div className="min-h-0 overflow-y-auto lg:contents">
-          <div className="relative space-y-2 border-line p-3 lg:col-start-1 lg:row-span-2 lg:row-start-1 lg:overflow-y-auto lg:border-r">
+          <div
+            className={`relative border-line p-3 lg:col-start-1 lg:row-span-2 lg:row-start-1 lg:overflow-y-auto lg:border-r ${isListed ? 'flex flex-col gap-1 pb-1' : 'space-y-2'}`}
+          >
             {node?.status && <ModuleSummary status={node.status} run={state.run} />}
             <ConflictList node={node} />
             <ConflictInputs draftInput={draftInput} hasExamples={node === undefined} />

@@ -49,6 +49,7 @@ export function DraftDialog({ input, action, onApprove, onClose }: DraftDialogPr
       }
     >
       <div className="space-y-3 text-xs wrap-anywhere">
+        {input.caveat && <p className="font-semibold text-warn">{input.caveat} This draft may do so too.</p>}
         {declined !== undefined && (
           <label className="flex min-h-6 items-center gap-2">
             <input

@@ -46,8 +46,9 @@ export function sideRemarks(line: DocumentLine, place: EditedPlace, side: number
   });
 }
 
-function deedText({ kind, base, merged }: EditedPlace, { value }: SiblingEdit): string {
+function deedText({ kind, base, merged, isBaseUnknown }: EditedPlace, { value }: SiblingEdit): string {
   if (value === undefined) return 'removed this';
+  if (isBaseUnknown) return `has ${merged === undefined ? 'this' : valueText(value, merged)}`;
   if (base === undefined && merged === undefined) return 'added this';
   return `${kind === 'order' ? 'ordered this as' : 'set this to'} ${valueText(value, merged)}`;
 }

@@ -4,6 +4,7 @@ import { useMemo } from 'react';
 import { thrownMessage } from '../../../base/lab-error';
 import { parseJsonFile } from '../../../base/text/json-text';
 import { parseModel } from '../../../conflicts/checker/check-input';
+import { modelFor } from '../../../conflicts/model/declarations';
 import { locationText } from '../../../conflicts/model/diff';
 import { allFields, type Conflict, type Field, isArray, isObject } from '../../../conflicts/model/field';
 import { SIDES } from '../../../conflicts/model/intended';
@@ -164,8 +165,11 @@ export interface ModelState {
   readonly error: string | undefined;
 }
 
-/** Resolves the field types of a conflict from the data model that the user is editing. */
-export function useDataModel(conflict: Conflict, text: string): ModelState {
+/**
+ * Resolves the field types of a conflict from the data model that the user is editing. If the model `isShared` with
+ * other documents, it may name fields that this one lacks.
+ */
+export function useDataModel(conflict: Conflict, text: string, isShared = false): ModelState {
   const resolved = useMemo(() => {
     let model: ModelSpec = {};
     try {
@@ -174,12 +178,15 @@ export function useDataModel(conflict: Conflict, text: string): ModelState {
       const json = model.fields && findJsonStrings(conflict, model);
       return {
         model,
-        root: resolveModel(json ? mapConflict(conflict, json.parse) : conflict, model),
+        root: resolveModel(
+          json ? mapConflict(conflict, json.parse) : conflict,
+          isShared ? modelFor(conflict, model) : model,
+        ),
         error: undefined,
       };
     } catch (thrown) {
       return { model, root: resolveModel(conflict, {}), error: thrownMessage(thrown) };
     }
-  }, [conflict, text]);
+  }, [conflict, text, isShared]);
   return { conflict, text, ...resolved };
 }

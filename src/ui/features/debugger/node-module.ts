@@ -12,7 +12,7 @@ import type { ModelSpec } from '../../../conflicts/model/model-spec';
 import { UNDEFINED } from '../../../conflicts/model/tagged';
 import type { ConflictExport } from '../../../interop/data/database-export';
 import { currentHash, entryState, onHashChange, writeEntry } from '../../browser/address';
-import { openModuleData } from './conflict-form';
+import { editForm, modelText, openModuleData } from './conflict-form';
 import { attachExport, conflictInForm, openExport } from './conflict-import';
 
 export interface NodeModule {
@@ -54,6 +54,15 @@ function openExportIfChanged(exported: ConflictExport, conflictDigest: string): 
   writeEntry('replace', { state: { conflictDigest } });
 }
 
+/** As for the conflict file, edits on the page last until the file changes. A new export has cleared the model. */
+function openModelIfChanged({ model, exportId }: ModuleStatus): void {
+  if (model === undefined) return;
+
+  const modelDigest = textDigest(JSON.stringify([model, exportId]));
+  if (entryState().modelDigest !== modelDigest) editForm({ model: modelText(model) });
+  writeEntry('replace', { state: { modelDigest } });
+}
+
 /** Reports the module's status after each save, until `signal` aborts. */
 async function watchModule(token: string, signal: AbortSignal, onChange: (module: NodeModule) => void): Promise<void> {
   let status: ModuleStatus | undefined;
@@ -67,6 +76,7 @@ async function watchModule(token: string, signal: AbortSignal, onChange: (module
       if (exportId !== undefined && exportId !== openedId)
         openExportIfChanged(await post(token, 'export', '{}', signal), exportId);
       openedId = exportId;
+      openModelIfChanged(status);
 
       if (status.revision !== revision) onChange({ token, status, error: status.conflictError });
       revision = status.revision;
@@ -98,7 +108,7 @@ const codeOf = ({ edits, invariant }: ModelSpec = {}): string => JSON.stringify(
 function requestBody({ status }: NodeModule, { base, siblings, expected, model = {} }: SharedConflict): string {
   const { edits, invariant, ...plainModel } = model;
   const usesFileCode = (edits ?? invariant) !== undefined;
-  if (usesFileCode && codeOf(model) !== codeOf(status?.conflict?.model))
+  if (usesFileCode && codeOf(model) !== codeOf(status?.model ?? status?.conflict?.model))
     throw new Error(
       'The page sends no code to Node. Put edits and invariant in a conflict file, and give it to the command.',
     );

@@ -3,20 +3,23 @@
 import { useMemo, useState } from 'react';
 import { thrownMessage } from '../../../base/lab-error';
 import type { DebugRun } from '../../../conflicts/calls/debug-run';
+import { isSearchable } from '../../../conflicts/checker/check-input';
 import type { SharedConflict } from '../../../conflicts/checker/conflict-link';
 import { checkOwnConflict, type OwnRun, withReportedVerdict } from '../../../conflicts/checker/own-check';
 import type { DraftInput } from '../../../conflicts/copied-test/draft';
+import type { TestedFile } from '../../../conflicts/copied-test/test-command';
 import type { TestedCode } from '../../../conflicts/copied-test/test-source';
-import { bodiesOf, namesMetadata } from '../../../conflicts/model/ancestry';
+import { bodiesOf, mergedBeforeText, namesMetadata } from '../../../conflicts/model/ancestry';
+import { modelFor } from '../../../conflicts/model/declarations';
 import type { Conflict } from '../../../conflicts/model/field';
 import { mentionsJsonParse } from '../../../conflicts/model/json-strings';
 import { plainConflict } from '../../../conflicts/model/tagged';
 import { mergeFunctionSourceFor } from '../../../conflicts/model-template';
 import { obstacleOf } from '../../../interop/data/database-export';
 import { codeFor, isOwnCode, readConflict, readExpected, useConflictForm } from './conflict-form';
-import { useOpenExport } from './conflict-import';
+import { useIsListed, useOpenExport } from './conflict-import';
 import { useDataModel } from './model-editor';
-import { useNodeModule, useNodeRun } from './node-module';
+import { type NodeModule, useNodeModule, useNodeRun } from './node-module';
 import { useMergeCheck } from './use-merge-check';
 import { usePreview } from './use-preview';
 
@@ -64,6 +67,27 @@ function useFormData() {
   return { data, conflict, plain, obstacle, prompt, ancestry: check?.ancestry, asWritten };
 }
 
+/** The data model as the user edits it, and the part of it that is about this conflict. */
+function useFormModel(conflict: Conflict) {
+  const text = useConflictForm((form) => form.model);
+  const isShared = useOpenExport() !== undefined;
+  const modelState = useDataModel(conflict, text, isShared);
+  const { model: whole } = modelState;
+  const model = useMemo(() => (isShared ? modelFor(conflict, whole) : whole), [isShared, conflict, whole]);
+  return { modelState, model };
+}
+
+/** Undefined until the function has been called. */
+function testedCodeOf(run: DebugRun, status: NodeModule['status'], pasted: TestedFile): TestedCode | undefined {
+  const { call, bindings = [], shape, skippedImports } = run;
+  if (call === undefined) return undefined;
+  if (status === undefined) return { ...pasted, call, bindings, shape, skippedImports };
+
+  const { path, folder, source, project, tsconfig } = status;
+  const file = { fileName: path.replace(/.*[\\/]/, ''), folder, source, project, tsconfig, hasUnknownImports: true };
+  return { ...file, call, bindings, shape, skippedImports };
+}
+
 export function useDebugger() {
   const form = useConflictForm();
   const { imports, generation } = form;
@@ -73,8 +97,8 @@ export function useDebugger() {
   const { data, conflict, plain, obstacle, prompt, ancestry, asWritten } = useFormData();
   const expected = useMemo(() => attempt(() => readExpected(form.expected)), [form.expected]);
 
-  const modelState = useDataModel(plain, form.model);
-  const { root, model } = modelState;
+  const { modelState, model } = useFormModel(plain);
+  const { root } = modelState;
   const template = useMemo(() => mergeFunctionSourceFor(root, plain, model), [root, plain, model]);
   const mergeFunction = codeFor(form.code, conflict) ?? template;
   // An earlier verdict stays on the page only if it is about an earlier version of this function, and never
@@ -114,16 +138,23 @@ export function useDebugger() {
     [observed, model, expected, readsJson],
   );
 
+  // A list has real conflicts in place of invented ones.
+  const isListed = useIsListed();
+  const hasSearch = useMemo(() => !isListed && isSearchable(conflict), [isListed, conflict]);
   // The checker would blame the function for a call that we guessed wrongly, or for a base that the database lacks.
   const canCheck =
-    isCurrent && modelState.error === undefined && run.doubt === undefined && alone?.verdict.kind !== 'needs-base';
+    hasSearch &&
+    isCurrent &&
+    modelState.error === undefined &&
+    run.doubt === undefined &&
+    alone?.verdict.kind !== 'needs-base';
   const checkRequest = useMemo(
     () =>
       canCheck && request ? { input: { ...request, call: run.call, model }, generation, origin, node } : undefined,
     [canCheck, request, run.call, model, generation, origin, node],
   );
   const check = useMergeCheck(checkRequest);
-  const checked = check.checked?.request.origin === origin ? check.checked : undefined;
+  const checked = hasSearch && check.checked?.request.origin === origin ? check.checked : undefined;
   const own = alone && withReportedVerdict(alone, checked?.report.own.verdict);
 
   const isReadable = data.value !== undefined && expected.error === undefined;
@@ -131,23 +162,10 @@ export function useDebugger() {
     node?.error ?? (isReadable ? blockerOf(run, node !== undefined) : (data.error ?? expected.error ?? obstacle));
   const code = recorded ? { observed: form.observed } : { call: call ?? run.call, mergeFunction, imports };
   const work: SharedConflict = { ...asWritten, expected: expected.value, model, ...code };
-  const file = status
-    ? {
-        fileName: status.path.replace(/.*[\\/]/, ''),
-        folder: status.folder,
-        source: status.source,
-        project: status.project,
-        tsconfig: status.tsconfig,
-        hasUnknownImports: true,
-      }
-    : { fileName: form.fileName, source: mergeFunction, imports };
-  const tested: TestedCode | undefined =
-    run.call === undefined
-      ? undefined
-      : { ...file, call: run.call, bindings: run.bindings ?? [], shape: run.shape, skippedImports: run.skippedImports };
+  const tested = testedCodeOf(run, status, { fileName: form.fileName, source: mergeFunction, imports });
   const canDraft = own !== undefined && isCurrent && data.value !== undefined;
   const draftInput: DraftInput | undefined = canDraft
-    ? { conflict: own.conflict, result: own.results[0], json: own.json, model }
+    ? { conflict: own.conflict, result: own.results[0], json: own.json, model, caveat: mergedBeforeText(ancestry) }
     : undefined;
 
   return {
