@@ -138,6 +138,23 @@ function failWritesWhileFull(): void {
   };
 }
 
+/** Lets the test wait for one tab's saves before the other tab acts, which a person could not do as quickly. */
+function countTransactions(): void {
+  const { transaction } = IDBDatabase.prototype;
+  let open = 0;
+  const count = (change: number): void => {
+    open += change;
+    document.documentElement.toggleAttribute('data-storing', open > 0);
+  };
+
+  IDBDatabase.prototype.transaction = function (...args) {
+    const started = transaction.apply(this, args);
+    count(1);
+    for (const end of ['complete', 'abort']) started.addEventListener(end, () => count(-1));
+    return started;
+  };
+}
+
 const setFull = (tabs: readonly Tab[], isFull: boolean) =>
   Promise.all(tabs.map(({ page }) => page.evaluate((value) => sessionStorage.setItem('isFull', value), `${isFull}`)));
 
@@ -160,6 +177,7 @@ class Computer {
   async start(): Promise<void> {
     const [first, second] = this.tabs;
     await first.page.context().addInitScript(failWritesWhileFull);
+    await first.page.context().addInitScript(countTransactions);
     await first.page.goto(`/${LINK}`);
     await enter(first.page, this.ann);
     await this.handIn(first);
@@ -341,6 +359,7 @@ for (const seed of consecutiveSeeds(1, Number(process.env.STUDENT_SEEDS ?? 4)))
     for (const [name, run] of random.sample(actions, actions.length)) {
       const tab = computer.pick(computer.tabs);
       await test.step(`${tab.student.name} in tab ${computer.tabs.indexOf(tab) + 1}: ${name}`, () => run(tab));
+      await expect(tab.page.locator('html')).not.toHaveAttribute('data-storing');
     }
     for (const tab of computer.tabs) await computer.handIn(tab);
     await computer.changeId(computer.tabs[0], false);
