@@ -23,7 +23,7 @@ export function KeyChooser({ shown }: { readonly shown: string }) {
           type="button"
           title={shown}
           aria-description="Choose another key"
-          className="rounded-md border border-line bg-panel px-1.5 text-left hover:bg-raised in-[.lesson-stage]:min-h-0! in-[.lesson-stage]:min-w-0! in-[.lesson-stage]:border-0 in-[.lesson-stage]:bg-transparent in-[.lesson-stage]:px-0"
+          className="rounded-md border border-line bg-panel px-1.5 text-left hover:bg-raised in-[.exporting]:border-x-0 in-[.exporting]:border-transparent in-[.exporting]:bg-transparent in-[.exporting]:px-0 in-[.lesson-stage]:min-h-0! in-[.lesson-stage]:min-w-0! in-[.lesson-stage]:border-0 in-[.lesson-stage]:bg-transparent in-[.lesson-stage]:px-0"
         >
           <bdi
             translate="no"
@@ -31,7 +31,12 @@ export function KeyChooser({ shown }: { readonly shown: string }) {
           >
             {name}
           </bdi>
-          <ChevronDown aria-hidden data-controls="" data-optional="" className="ml-1 inline size-3.5 text-ink-2" />
+          <ChevronDown
+            aria-hidden
+            data-controls=""
+            data-optional=""
+            className="ml-1 inline size-3.5 text-ink-2 in-[.exporting]:hidden"
+          />
         </button>
       }
     >

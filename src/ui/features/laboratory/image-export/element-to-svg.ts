@@ -114,6 +114,9 @@ function frameOf(drawn: DOMRect, box: DOMRect) {
 /** The lengths of a border's dashes and gaps, in multiples of its width. */
 const BORDER_DASHES: Readonly<Record<string, readonly number[]>> = { dashed: [3, 2], dotted: [1, 1] };
 
+const isFramed = ({ borderTopWidth, borderLeftWidth }: CSSStyleDeclaration): boolean =>
+  Number.parseFloat(borderTopWidth) > 0 && Number.parseFloat(borderLeftWidth) > 0;
+
 class DomConverter {
   constructor(
     private readonly origin: DOMRect,
@@ -141,6 +144,7 @@ class DomConverter {
       return;
     }
     const frame = this.drawBox(box, style, into) ? element : outerFrame;
+    if (!isFramed(style)) this.drawRules(box, style, into);
     for (const child of element.childNodes) {
       if (child instanceof Element) this.convertElement(child, into, frame);
       else if (child instanceof Text) this.texts.write(child, element, frame, into);
@@ -158,11 +162,11 @@ class DomConverter {
     const background = toHexColour(style.backgroundColor);
     const border = Number.parseFloat(style.borderTopWidth);
     const line = toHexColour(style.borderTopColor);
-    const isFramed = border > 0 && Number.parseFloat(style.borderLeftWidth) > 0 && line.alpha > 0;
-    if (background.alpha === 0 && !isFramed) return false;
+    const hasFrame = isFramed(style) && line.alpha > 0;
+    if (background.alpha === 0 && !hasFrame) return false;
 
     const dashes = BORDER_DASHES[style.borderTopStyle]?.map((length) => length * border).join(' ');
-    const inset = isFramed ? border / 2 : 0;
+    const inset = hasFrame ? border / 2 : 0;
     const radius = Math.min(Number.parseFloat(style.borderTopLeftRadius) || 0, box.width / 2, box.height / 2);
     into.append(
       svgElement('rect', {
@@ -173,11 +177,32 @@ class DomConverter {
         rx: radius,
         fill: background.alpha === 0 ? 'none' : background.hex,
         'fill-opacity': background.alpha,
-        ...(isFramed ? { stroke: line.hex, 'stroke-opacity': line.alpha, 'stroke-width': border } : {}),
-        ...(isFramed && dashes !== undefined && { 'stroke-dasharray': dashes }),
+        ...(hasFrame ? { stroke: line.hex, 'stroke-opacity': line.alpha, 'stroke-width': border } : {}),
+        ...(hasFrame && dashes !== undefined && { 'stroke-dasharray': dashes }),
       }),
     );
     return true;
+  }
+
+  /** Draws borders that a box has on only some of its sides. */
+  private drawRules(box: DOMRect, style: CSSStyleDeclaration, into: SVGElement): void {
+    for (const side of ['Top', 'Right', 'Bottom', 'Left'] as const) {
+      const thickness = Number.parseFloat(style[`border${side}Width`]);
+      if (thickness === 0) continue;
+
+      const { hex, alpha } = toHexColour(style[`border${side}Color`]);
+      const isUpright = side === 'Left' || side === 'Right';
+      into.append(
+        svgElement('rect', {
+          x: this.x(side === 'Right' ? box.right - thickness : box.left),
+          y: this.y(side === 'Bottom' ? box.bottom - thickness : box.top),
+          width: isUpright ? thickness : box.width,
+          height: isUpright ? box.height : thickness,
+          fill: hex,
+          'fill-opacity': alpha,
+        }),
+      );
+    }
   }
 
   private readonly x = (left: number): number => Math.round((left - this.origin.left) * 100) / 100;

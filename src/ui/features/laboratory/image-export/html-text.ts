@@ -53,7 +53,8 @@ export class HtmlTextWriter {
         Math.abs(fragment.baseline - last.baseline) < fontPx / 4 &&
         Math.abs(gapEm) < SPACE_EM.max;
       const line = continuesLine ? last : this.beginLine(fragment, block, attributes, into);
-      if (continuesLine && gapEm > SPACE_EM.min) line.element.append(' ');
+      // LibreOffice drops an ordinary space that stands alone between two parts.
+      if (continuesLine && gapEm > SPACE_EM.min) appendSpace(line.element);
 
       const part = svgElement('tspan', { ...attributes, ...(decoration && { 'text-decoration': decoration }) });
       part.textContent = style.textTransform === 'uppercase' ? fragment.text.toUpperCase() : fragment.text;
@@ -75,6 +76,13 @@ export class HtmlTextWriter {
     into.append(element);
     return { element, block, left, right, baseline };
   }
+}
+
+/** Adds the space to the last part, unless that would underline it. */
+function appendSpace(line: SVGElement): void {
+  const part = line.lastElementChild;
+  if (part === null || part.hasAttribute('text-decoration')) line.append('\u00a0');
+  else part.append(' ');
 }
 
 function blockOf(element: Element, frame: Element | undefined): Element {

@@ -41,6 +41,7 @@ export function withPaperTheme(read: (recolouring: Recolouring) => void): void {
   noTransitions.textContent = '* { transition: none !important }';
 
   document.head.append(noTransitions);
+  page.classList.add('exporting'); // a control inside a sentence becomes plain text
   page.dataset.theme = 'light';
   page.style.setProperty('--stage', PAPER_COLOUR);
 
@@ -49,6 +50,7 @@ export function withPaperTheme(read: (recolouring: Recolouring) => void): void {
   } finally {
     if (theme === undefined) delete page.dataset.theme;
     else page.dataset.theme = theme;
+    page.classList.remove('exporting');
     page.style.removeProperty('--stage');
     page.getBoundingClientRect(); // applies the page's colours before transitions return
     noTransitions.remove();
