@@ -197,3 +197,22 @@ test('on a phone, both clients write without leaving the picture', { tag: '@nigh
   await button(client(page), 'Put').click();
   await expect(page.locator('[data-ring-client]')).toContainText([/^laptop put D2.*also\s+got D1/, /^phone put D1/]);
 });
+
+test('a link opens the figure that its author kept, from the moment at which they chose it', async ({ page }) => {
+  await openQuiet(page);
+  await inPage(page, (lab) => lab.put('cart:alice', 'pen'));
+  await runFor(page, 2000);
+  await button(page, 'Merkle trees').click();
+  await inPage(page, (lab) => lab.put('cart:bob', 'ink'));
+  await runFor(page, 2000);
+  await button(page, 'Share').click();
+  const link = await page.getByRole('textbox', { name: 'Link' }).inputValue();
+
+  await page.goto('about:blank');
+  await page.goto(link);
+  await button(page, 'Play').click();
+  await page.getByRole('slider', { name: 'Position in the story' }).press('Home');
+  await expect(page.locator('[data-figure]').first()).toHaveAttribute('data-figure', 'ring');
+  await button(page, 'Play').click();
+  await expect(button(page, 'Merkle trees')).toHaveAttribute('aria-pressed', 'true');
+});

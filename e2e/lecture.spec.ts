@@ -232,7 +232,7 @@ test('the link and the slides of a lecture show the views, keys and contents tha
   const link = await page.getByRole('textbox', { name: 'Link' }).inputValue();
   await button(page, 'Save as slides…').click();
   const ticked = page.getByRole('dialog').getByRole('checkbox', { checked: true });
-  await expect(ticked.and(page.getByRole('checkbox', { name: /^Where does cart:alice belong/ }))).toHaveCount(1);
+  await expect(ticked.and(page.getByRole('checkbox', { name: /^Title: / }))).toHaveCount(1);
   await expect(page.getByRole('checkbox', { name: /^Level 3/ })).not.toBeChecked();
   await button(page, 'None').click();
   await expect(ticked).toHaveCount(0);

@@ -40,7 +40,8 @@ export function snapshotRun({ source, name, lab, rest }: OpenRun): Run {
 export function resumableRun(open: OpenRun): Run {
   const run = snapshotRun(open);
   const key = run.commands.flatMap(({ command }) => (command.kind === 'Request' ? command.request.key : [])).at(-1);
-  return { ...run, shown: { key, stage: viewsOf(open.lab).at(-1)?.stage, views: run.shown?.views } };
+  const { stage, figure } = viewsOf(open.lab).at(-1) ?? {};
+  return { ...run, shown: { key, stage, figure, views: run.shown?.views } };
 }
 
 export const hasOwnCommands = (run: OpenRun): boolean => run.record !== undefined || hasUnsavedCommands(run);

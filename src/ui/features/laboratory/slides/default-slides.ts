@@ -95,7 +95,7 @@ function withBriefTraffic(slides: readonly Slide[], stageOf: StageOf): readonly 
   });
 }
 
-/** Returns a caption for each visit to a view that would have no slide. A return to the Ring needs none. */
+/** Returns a caption for each visit to a view that would have no slide. A return to the Overview needs none. */
 function examplesOfViews(captions: readonly Beat[], kept: ReadonlySet<Beat>, stageOf: StageOf): readonly Beat[] {
   const visits: { readonly stage: string; readonly beats: Beat[] }[] = [];
   for (const beat of captions) {

@@ -18,10 +18,11 @@ export interface Scene {
   readonly isRemarkable: boolean;
 }
 
-/** A slide's headline names the outcome of its scene only if the slide shows it. */
+/** A slide's headline names the outcome of its scene only once that has been shown. */
 export function headlineOf(slide: Slide, scenes: readonly Scene[]): string {
   const scene = scenes.find(({ slides }) => slides.includes(slide));
-  return (scene?.keySlide === slide ? scene.name : scene?.action) ?? 'At the end of the run';
+  const shown = scene?.slides.slice(0, scene.slides.indexOf(slide) + 1);
+  return (shown?.some((each) => each === scene?.keySlide) ? scene?.name : scene?.action) ?? 'At the end of the run';
 }
 
 export const captionsIn = (slides: readonly Slide[]): readonly CaptionedBeat[] =>
