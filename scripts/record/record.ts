@@ -121,7 +121,7 @@ function pixelsOf({ png }: Frame) {
   return { rgba, width, height };
 }
 
-const FRAME_MS = 200;
+const FRAME_MS = 250;
 const LAST_FRAME_MS = 4000;
 
 const PARTS = new Map([
@@ -165,7 +165,7 @@ async function playHandoff(page: Page): Promise<void> {
   await page.waitForTimeout(3000); // until the put is over, or the click would be queued with a notice
   await page.getByRole('button', { name: /^heal/i }).click();
   await page.mouse.move(0, 0);
-  await page.locator('[data-ring] [data-part~=hint]').first().waitFor({ state: 'detached' });
+  await page.locator('[data-caption]', { hasText: 'as siblings' }).waitFor();
   await page.waitForTimeout(2000);
 }
 

@@ -89,7 +89,7 @@ export interface Exercise {
     readonly stage?: Exclude<Stage, 'ring' | 'messages'>;
     /** What the story leaves out, because it gives the answer away or is beside the point. */
     readonly omits?: readonly BeatClass[];
-    /** The machines' true capacities. The Ring then shows each node's share as the fill of its disk. */
+    /** The machines' true capacities. The Overview then shows each node's share as the fill of its disk. */
     readonly capacities?: Readonly<Record<string, number>>;
   };
   /** The target: the number of commands in the solution that the last hint describes. */

@@ -53,7 +53,7 @@ export interface StoryState {
   readonly subject: Subject;
   /** The figure that the captions have opened in the Overview. */
   readonly figure: Mechanism;
-  /** The key in the client's form, while the Ring shows it in place of the caption's. */
+  /** The key in the client's form, while the Overview shows it in place of the caption's. */
   readonly typedKey: string | undefined;
   /** Takes the place of `current` on the stage, while that shows a request which the user has selected. */
   readonly recalled: { readonly caption: CaptionedBeat | undefined } | undefined;

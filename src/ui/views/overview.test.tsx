@@ -7,7 +7,7 @@ import { ringOf } from '../../lab/settings/ring-queries';
 import { elementsToSvg, pictureParts } from '../features/laboratory/image-export/element-to-svg';
 import { useStoryStore } from '../state/story-store';
 import { useUiStore } from '../state/ui-store';
-import { createLab, mount, screenshot, textProblems } from '../testing/mount';
+import { createLab, mount, playUntil, screenshot, textProblems } from '../testing/mount';
 import { mountLaboratory, mountLesson } from '../testing/mount-page';
 import { RingRow } from './mechanisms/ring-row';
 import { walkOf } from './mechanisms/walk';
@@ -63,6 +63,18 @@ it('shows all four mechanisms react to a seat that is sold twice, in a still fra
     (each) => each.checkVisibility({ opacityProperty: true }) && each.closest('.sr-only') === null,
   );
   expect(controls.length, controls.map((each) => each.ariaLabel ?? each.textContent).join('|')).toBeLessThanOrEqual(55);
+});
+
+it('shows a handoff after the heal without the outdated verdicts of gossip', async () => {
+  const lab = await sellSeatTwice(await createLab());
+  await mountLaboratory({ lab, ui: { selectedKey: SEAT } });
+  await lab.pause();
+  await lab.heal('n2', 'n4');
+  await playUntil(/hands (over )?its hint/);
+
+  await expect.poll(() => texts('[data-card]').join()).toContain('2 siblings');
+  expect(texts('[data-finding]')[1]).toContain('down');
+  expect(texts('[data-card]').join()).not.toMatch(/marked down|suspected|cut off/);
 });
 
 it('keeps, releases and enlarges a figure by keyboard', async () => {

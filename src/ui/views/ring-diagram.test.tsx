@@ -129,7 +129,7 @@ function clientProblems(): readonly string[] {
   });
 }
 
-it.each(Object.entries(SCENARIOS))('no text or arrow collides with %s', { timeout: 120_000 }, async (_, scenario) => {
+it.each(Object.entries(SCENARIOS))('no text or arrow collides with %s', async (_, scenario) => {
   const lab = await labAfter(scenario);
   for (const size of SIZES) {
     await show(lab, size);
@@ -152,6 +152,18 @@ it('the first screen has idle clients and names the replicas, and a put moves no
   await lab.client('phone').put('cart:alice', 'pen');
   await expect.poll(() => textOf('[data-ring-client=phone]')).toMatch(/^phone put .*D1 W=2 n1✓ n.✓$/);
   expect(places()).toEqual(before);
+});
+
+it('offers cutting from the first write until the first fault', async () => {
+  const lab = await createLab();
+  const tip = page.getByText('Drag across links to cut them');
+  await show(lab);
+  expect(tip.query()).toBeNull();
+
+  await lab.client('phone').put(KEY, 'pen');
+  await expect.element(tip).toBeVisible();
+  await lab.kill('n2');
+  await expect.element(tip).not.toBeInTheDocument();
 });
 
 describe('after the seat steps', () => {

@@ -1,4 +1,4 @@
-// The frame of every view but the Ring: a headline, one picture, and a row of controls with the Details switch.
+// The frame of every view but the Overview: a headline, one picture, and a row of controls with the Details switch.
 
 import { Loader } from 'lucide-react';
 import { type ReactNode, useContext } from 'react';

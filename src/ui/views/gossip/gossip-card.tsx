@@ -25,7 +25,7 @@ interface GossipCardProps {
   readonly hasAllBars: boolean;
 }
 
-/** Cards glide when a partition regroups them, as in the Ring view. */
+/** Cards glide when a partition regroups them, as in the Overview. */
 const GLIDE = 'ease-in-out contain-layout motion-safe:transition-[top,left] motion-safe:duration-700';
 /** A narrower card leaves out the suspicion timeout and the confirmations. */
 const ROOMY_WIDTH = 215;

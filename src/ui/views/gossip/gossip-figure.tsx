@@ -79,7 +79,7 @@ function TablesFigure({ hidden }: FigureProps) {
           key('suspected', parts.isBrief ? 'suspected' : `suspected: has not risen for ${timeout}`)}
         {tones.has('down') && key('down', parts.isBrief ? 'marked down' : 'stopped rising, so it is marked down')}
         {!hasDoubts && !hidden.includes('exchange') && !hidden.includes('heartbeat') && key('risen', 'has just risen')}
-        {!hasDoubts && hasCounters && isOverdue && (
+        {!(hasDoubts && parts.isBrief) && hasCounters && isOverdue && (
           <p data-part="legend">━ {parts.isBrief ? 'silence' : `silence, suspicious after ${timeout}`}</p>
         )}
       </Arrangement>

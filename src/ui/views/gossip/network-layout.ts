@@ -1,4 +1,4 @@
-// Places each node's card, which holds its membership table, as the Ring view places it, and joins the cards by links.
+// Places each node's card, which holds its membership table, as the Overview places it, and joins the cards by links.
 
 import type { NodeId } from '../../../base/ids';
 import type { Sides } from '../../../trace/facts/partition';

@@ -1,4 +1,4 @@
-// What the Ring view's grid shows: the few nodes that work on a key, or those that take part in a ring change.
+// What the Overview's grid shows: the few nodes that work on a key, or those that take part in a ring change.
 import type { NodeId } from '../../../base/ids';
 import { countOf } from '../../../base/text/count-of';
 import { isDown } from '../../../trace/facts/faults';

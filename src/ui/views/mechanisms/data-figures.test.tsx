@@ -39,7 +39,7 @@ const MECHANISMS = [
 const all = (selector: string) => [...document.querySelectorAll(selector)];
 const textsOf = (selector: string) => all(selector).map(({ textContent }) => textContent.replace(/\s+/g, ' ').trim());
 const findings = () => textsOf('[data-finding]');
-const inspections = () => expect.poll(() => all('[aria-busy=true]'), { timeout: 20_000 }).toEqual([]);
+const inspections = () => expect.poll(() => all('[aria-busy=true]')).toEqual([]);
 
 /** Mounts both rows, and both figures in every room. */
 async function mountAll(lab: ObservableLab, selectedKey: string | undefined, rooms = ROOMS): Promise<void> {

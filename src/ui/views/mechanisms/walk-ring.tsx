@@ -18,6 +18,7 @@ interface WalkRingProps {
   readonly fontPx: number;
 }
 
+const SKIPPED = 'color-mix(in srgb, var(--accent) 45%, var(--panel))';
 const ORIGIN = { x: 0, y: 0 };
 /** Ranges that are narrower on average are not separated. */
 const MIN_RANGE_PX = 3;
@@ -40,16 +41,13 @@ export const WalkRing = memo(function WalkRing({ ring, walk, marked, radius, fon
   return (
     <>
       <circle r={inner + thickness / 2} fill="var(--panel)" stroke="var(--line-strong)" strokeWidth={thickness} />
-      {steps.map(
-        (step, i) =>
-          step.kind !== 'skipped' && (
-            <path
-              key={step.node}
-              d={bandPath(inner, radius, { start: steps[i - 1]?.angle ?? 0, end: step.angle })}
-              fill={stepColour(step)}
-            />
-          ),
-      )}
+      {steps.map((step, i) => (
+        <path
+          key={`${step.node} ${step.angle}`}
+          d={bandPath(inner - 0.5 * thickness, radius + 1, { start: steps[i - 1]?.angle ?? 0, end: step.angle })}
+          fill={step.kind === 'skipped' ? SKIPPED : stepColour(step)}
+        />
+      ))}
       {marked !== undefined && (
         <path
           data-ranges-of={marked}
@@ -62,13 +60,10 @@ export const WalkRing = memo(function WalkRing({ ring, walk, marked, radius, fon
       )}
       <path d={gaps.join('')} stroke="var(--panel)" strokeWidth="1.3" />
       {walk !== undefined && (
-        <circle
-          data-part="key"
-          cy={thickness / 2 - radius}
-          r={0.62 * thickness}
-          fill="var(--ink)"
-          stroke="var(--panel)"
-        />
+        <g data-part="key" fill="var(--ink)">
+          <rect x={-2} y={-radius - 1} width={2} height={2 * thickness} />
+          <circle cx={-1} cy={2 * thickness - radius} r={0.45 * thickness} />
+        </g>
       )}
       {fits(heading, fontPx) && (
         <text y={hasDetail ? -0.6 * fontPx : 0} fontSize={fontPx} fontWeight={600} fill="var(--ink)" {...CENTRED}>

@@ -1,4 +1,4 @@
-// A node outside the Ring view, with the look of its card or tile there.
+// A node outside the Overview, with the look of its card or tile there.
 import type { HTMLAttributes, ReactNode } from 'react';
 import { CARD_LOOKS, CARD_NAME, CARD_SHAPE, TILE_SHAPE } from '../ring/cards/card-text';
 

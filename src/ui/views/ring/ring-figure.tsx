@@ -1,4 +1,4 @@
-// The hash ring outside the Ring view, as in a problem. It has no cards, so each token shows its node's name.
+// The hash ring outside the Overview, as in a problem. It has no cards, so each token shows its node's name.
 import type { ReactNode } from 'react';
 import { KeyWalkMarks } from './band/key-walk-marks';
 import { RingBand } from './band/ring-band';

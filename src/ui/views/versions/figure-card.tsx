@@ -53,7 +53,10 @@ export function FigureCard({ version, box, shape, model, fields, clock, timestam
   const width = box.width - 2 * CARD.padding;
   const clockWidth = shape === 'row' ? CLOCK_SHARE * width : width;
   const headingWidth = width - widthOf(label, tag) - (shape === 'row' ? clockWidth : 0);
-  const writers = [...(version.client ? [`by ${version.client}`, version.client] : []), `via ${version.coordinator}`];
+  const writers = [
+    ...(version.client ? [`${version.client} via ${version.coordinator}`, version.client] : []),
+    `via ${version.coordinator}`,
+  ];
   const writer = writers.find((text) => widthOf(text) <= headingWidth);
 
   // A label is never cut. It shrinks a little, and otherwise leaves the version's name to stand alone.

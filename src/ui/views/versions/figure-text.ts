@@ -68,7 +68,11 @@ export function noteText(headline: VersionsHeadline, model: KeyModel, relation: 
 
 function concurrencyText({ summary }: KeyModel, relation: Relation | undefined): string {
   if (summary.siblings.length > 2) return 'No writer had seen the others’ versions, so all are kept.';
-  if (relation?.kind === 'concurrent') return 'Each clock is ahead in a counter, so neither replaces the other.';
+  if (relation?.kind === 'concurrent') {
+    const { rows } = relation;
+    const [one, other] = [rows.find(({ left, right }) => left > right), rows.find(({ left, right }) => left < right)];
+    return `One clock is ahead for ${one?.actor} and one for ${other?.actor}, so both are kept.`;
+  }
   if (relation?.kind === 'dots') return 'Neither context includes the other’s dot (+), so both are kept.';
   return 'Neither writer had seen the other’s version, so both are kept.';
 }

@@ -1,4 +1,4 @@
-// The legend of the Ring view. Its samples are drawn by the code that draws the view.
+// The legend of the Overview. Its samples are drawn by the code that draws the view.
 import { nodeId } from '../../../../base/ids';
 import type { MessageKind } from '../../../../trace/events/event';
 import { Heading } from '../../../components/heading';

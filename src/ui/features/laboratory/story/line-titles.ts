@@ -129,7 +129,7 @@ function updatedNodes({ statement }: Beat): readonly NodeId[] {
 }
 
 function detectionTitle({ of, isPartition }: { readonly of: NodeId; readonly isPartition: boolean }): string {
-  return isPartition ? 'Gossip detects the partition' : `Gossip marks ${of} as down`;
+  return isPartition ? 'Gossip marks cut-off nodes down' : `Gossip marks ${of} as down`;
 }
 
 /** For a request that is too old to be in the list of recent requests. */

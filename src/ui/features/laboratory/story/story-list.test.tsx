@@ -57,7 +57,7 @@ it('has one line, mark and control for each action or finding, and ends on the c
     'laptop get → D1 — ok',
     'Partition: n1 n2 | n3 n4 n5',
     'laptop put D2 — ok · 1 hint',
-    'Gossip detects the partition',
+    'Gossip marks cut-off nodes down',
     'phone put D3 — ok · 1 hint',
   ]);
   expect(caption()).toBe('Both sides have now accepted a write to seat:14C, so D2 and D3 conflict.');

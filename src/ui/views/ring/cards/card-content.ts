@@ -15,7 +15,7 @@ import { JOIN_COLOUR } from '../scene/join';
 import { type KeyLoad, keyLoadOf } from '../scene/key-load';
 import { type NodeStatus, nodeStatus } from '../scene/node-status';
 import { quotedChip } from '../scene/value-chips';
-import { arrangeNotes, type CardNote, cardNotes, loadNote, type NoteContext, roleOf } from './card-notes';
+import { arrangeNotes, type CardNote, cardNotes, hidesBeliefs, loadNote, type NoteContext, roleOf } from './card-notes';
 import { CARD_PADDING_EM, CHIP_FRAME_EM, NAME_EM, smallTextEm, textEm, twoLinesEm, wrappedTextEm } from './card-text';
 import { type CardValue, cardValues, type ValueOptions, versionsHeld } from './card-values';
 import { lostValues, valuesGoneSince } from './former-values';
@@ -110,7 +110,7 @@ export function nodeContents(context: CardContext, layout: NetworkLayout): reado
     const slot = layout.slots.get(node);
     if (slot === undefined) return [];
 
-    const status = nodeStatus(node, view, frame.sides, hidden.includes('gossip'));
+    const status = nodeStatus(node, view, frame.sides, hidesBeliefs(context));
     const look = lookOf(context, node, status, slot);
     const text = nodeText(context, node, status, layout.withCards.has(node) || holders.has(node));
     // The hub has its full height from the start, so that its links stay in place while it fills.

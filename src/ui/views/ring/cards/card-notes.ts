@@ -46,6 +46,13 @@ export interface NoteContext {
   readonly hidden: readonly DiagramPart[];
 }
 
+/** Just after a heal, outdated verdicts would bury the repair that the caption describes. Gossip's row still has them. */
+export function hidesBeliefs({ scene, hidden, isGuided }: Pick<NoteContext, 'scene' | 'hidden' | 'isGuided'>): boolean {
+  const kind = scene.beat?.statement.kind;
+  const isRepair = kind === 'hint-sent' || kind === 'siblings-stored' || kind === 'replica-repaired';
+  return hidden.includes('gossip') || (isRepair && !isGuided);
+}
+
 /** What the card's chips already say. */
 export interface ShownValues {
   readonly siblings: number;

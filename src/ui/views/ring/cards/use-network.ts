@@ -18,6 +18,7 @@ import type { RingFrame } from '../scene/use-ring-frame';
 import type { RingScene } from '../scene/use-ring-scene';
 import { useStableValue } from '../scene/use-stable-value';
 import { type NodeContent, nodeContents } from './card-content';
+import { hidesBeliefs } from './card-notes';
 
 export interface Network {
   /** The nodes that have a card or a tile. On a heat map, the others are dots. */
@@ -61,7 +62,7 @@ export function useNetwork(
   const hidden = useScreen((screen) => screen.hidden);
   const isGuided = useScreen(({ guide }) => guide !== undefined);
   const hasToolbar = useShows('ring-toolbar') && scene.controls !== 'none';
-  const hasBeliefs = useShows('ring-details') && frame.mode !== 'heat' && !hidden.includes('gossip');
+  const hasBeliefs = useShows('ring-details') && frame.mode !== 'heat' && !hidesBeliefs({ scene, hidden, isGuided });
   const before = useViewAtStepStart(scene.highlights.includes('copies'));
 
   const featured = useStableValue(featuredNodes(frame, scene, view, selected));
@@ -99,7 +100,7 @@ export function useNetwork(
 
   const fontPx = layout.card?.fontPx ?? frame.stage.fontPx;
   const { panels, lanes = [] } = layout;
-  const heal = !hasToolbar || frame.isCompact ? undefined : healBox(gaps[0], lanes[0], frame.stage.fontPx);
+  const heal = !hasToolbar || frame.isCompact ? undefined : healBox(gaps[0], frame.stage.fontPx);
   return { ...geometry, nodes, panels, lanes, heal, links, hub, suspicions, fontPx };
 }
 
@@ -166,11 +167,11 @@ function heatDots({ mode, nodes, layout: { centre, inner } }: RingFrame) {
   );
 }
 
-/** On a line that is shorter than `longLine`, the button is small and stands at the end. */
+/** The button stands at the line's end, where no message dies. On a line shorter than `longLine`, it has no title. */
 const HEAL_EM = { width: 8.4, smallWidth: 3.4, height: 1.7, longLine: 34 };
 const MIN_HEAL_HEIGHT_PX = 24;
 
-function healBox(gap: Gap | undefined, lane: Lane | undefined, fontPx: number): Box | undefined {
+function healBox(gap: Gap | undefined, fontPx: number): Box | undefined {
   if (gap === undefined) return undefined;
 
   const { axis, a, b } = gap;
@@ -179,8 +180,8 @@ function healBox(gap: Gap | undefined, lane: Lane | undefined, fontPx: number): 
   if (axis === 'x') return boxAround({ x: b.x, y: b.y - 0.4 * height }, smallWidth, height);
   if (b.x - a.x < HEAL_EM.longLine * fontPx) return boxAround({ ...b, x: b.x - smallWidth }, smallWidth, height);
 
-  const left = a.x + (lane?.edge === 'left' ? lane.width : 0);
-  return boxAround({ ...b, x: (left + b.x) / 2 }, HEAL_EM.width * fontPx, height);
+  const width = HEAL_EM.width * fontPx;
+  return boxAround({ ...b, x: b.x - width / 2 }, width, height);
 }
 
 const gapsBetween = ({ panels, axis }: NetworkLayout): readonly Gap[] =>

@@ -127,11 +127,11 @@ function candidates({ width, height }: Size, { bounds, target, home }: PillReque
     .filter((box) => isBoxInside(box, bounds));
 }
 
-function placeCost(box: Box, { lanes, links }: PillSpace): number {
+function placeCost(box: Box, { lanes, links, fontPx }: PillSpace): number {
   const isInLane = lanes.some(
     (lane) => boxesOverlap(lane, box) && (lane.edge === 'left' ? box.x === lane.x : box.y === lane.y),
   );
-  const covered = links.filter((link) => crosses(link, box)).length;
+  const covered = links.filter((link) => crosses(link, insetBox(box, -fontPx / 2, -fontPx / 2))).length;
   return (isInLane ? 0 : COSTS.offLane) + Math.min(2, covered) * COSTS.coveredLink;
 }
 

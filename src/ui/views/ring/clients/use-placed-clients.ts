@@ -54,6 +54,7 @@ export function usePlacedClients(
       const forms = pillForms(client, {
         fontPx,
         namesKey,
+        hasOtherKey: !isSpelledOut && scene.selectedKey !== undefined && client.key !== scene.selectedKey.name,
         isSpelledOut,
         hasWhy,
         isBrief: i > 0 && clients.length > MAX_FULL_PILLS,
@@ -124,10 +125,10 @@ function useIdleClients({ frame, scene, view }: LayerProps, clients: readonly Cl
 }
 
 /** An idle client waits at the end of its lane that is nearer to its node. */
-function surroundingsOf({ frame, network }: LayerProps, node: NodeId | undefined, isIdle: boolean) {
+function surroundingsOf({ frame, scene, network }: LayerProps, node: NodeId | undefined, isIdle: boolean) {
   const panel = network.panels.find(({ group }) => node !== undefined && group.nodes.includes(node));
   const whole = diagramBounds(frame.layout);
-  const top = frame.mode === 'network' ? frame.stage.network.y : whole.y;
+  const top = frame.mode === 'network' && scene.controls === 'all' ? frame.stage.network.y : whole.y;
   const isConfined = panel !== undefined && (frame.sides.length > 0 || network.lanes.length > 0);
   const bounds = isConfined ? panel.box : { ...whole, y: top, height: whole.y + whole.height - top };
   // A card grows downwards, so a pill lines up with its first two lines.

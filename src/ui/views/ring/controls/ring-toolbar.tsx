@@ -1,7 +1,7 @@
 // The actions on the whole cluster, in the picture's top right corner. Buttons that come and go stand at the far end,
 // so that the others keep their places.
 
-import { Undo2 } from 'lucide-react';
+import { Scissors, Undo2 } from 'lucide-react';
 import type { ComponentProps } from 'react';
 import { isLargeCluster } from '../../../../base/cluster-size';
 import { countOf } from '../../../../base/text/count-of';
@@ -10,7 +10,7 @@ import { lastWriteText } from '../../../actions/undo-action';
 import { Button } from '../../../components/button';
 import { Menu } from '../../../components/menu';
 import { MenuItem } from '../../../components/menu-item';
-import { useActions, useLab } from '../../../context/lab-context';
+import { useActions, useLab, useViewSelector } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
 import { useViewControls } from '../../../context/view-controls';
 import { usePlayback } from '../../../playback/store';
@@ -41,6 +41,7 @@ export function RingToolbar({ frame, scene, network, view }: RingToolbarProps) {
   const mayChangeRing = useAllows('ring');
   const lastFault = useLastFault(lab);
   const hasQueue = usePlayback(lab, ({ queue }) => queue.wait !== undefined); // then it is not known yet which is the last
+  useViewSelector(() => lab.commandLog().length); // a command can reach the log after its events have been drawn
   const lastWrite = lastWriteText(lab);
   const undoText = `Undo ${hasQueue ? 'the last action' : (lastFault ?? `${lastWrite}…`)}`;
   const hasCuts = view.links.cut.size > 0;
@@ -54,6 +55,9 @@ export function RingToolbar({ frame, scene, network, view }: RingToolbarProps) {
   const hasAllCards =
     isCompact || network === undefined || network.nodes.filter(({ kind }) => kind === 'card').length === hosts.length;
   const canUndo = lastFault !== undefined || (lastWrite !== undefined && hasTrafficButton);
+  const hasOnlyRequests = lab.commandLog().every(({ command }) => command.kind === 'Request');
+  const hasRoomForTip = isFull && !isSmall && hasTrafficButton && hasAllCards && mode === 'network';
+  const offersCutting = hasRoomForTip && !disabled && lastWrite !== undefined && hasOnlyRequests && !hasCuts;
   const heal = { 'aria-label': healLabel(view), disabled, onClick: () => void healAll() };
   const corner = isSmall ? 'top-1 right-1 gap-1' : 'top-4 right-5 gap-2';
 
@@ -64,6 +68,11 @@ export function RingToolbar({ frame, scene, network, view }: RingToolbarProps) {
         data-controls=""
         className={`absolute flex! ${isCompact ? `top-1 left-1 flex-col-reverse gap-1 ${isFull ? 'w-19' : ''}` : corner}`}
       >
+        {offersCutting && (
+          <p className="pointer-events-none flex items-center gap-1.5 font-medium text-accent pointer-coarse:hidden">
+            <Scissors aria-hidden size="0.875rem" /> Drag across links to cut them
+          </p>
+        )}
         {mayCut && hasCuts && !network?.heal && (
           <Button {...look} {...heal} className={`${look.className ?? ''} border-bad! font-semibold text-bad!`}>
             Heal
@@ -123,7 +132,7 @@ function HealOnLine({ box, ...button }: { readonly box: Box } & ComponentProps<'
       {...button}
       type="button"
       data-controls=""
-      className="group absolute z-2 flex! min-h-0! min-w-0! items-center rounded-full border border-bad bg-panel p-[0.14em] text-bad shadow-sm"
+      className="group absolute z-2 flex! min-h-0! min-w-0! items-center rounded-md bg-stage text-bad"
       style={boxStyle(box, box.height / 2)}
     >
       {hasTitle && (
@@ -131,7 +140,7 @@ function HealOnLine({ box, ...button }: { readonly box: Box } & ComponentProps<'
           Partition
         </span>
       )}
-      <span className="grid h-full flex-1 place-items-center rounded-full bg-bad leading-none font-semibold text-panel group-enabled:group-hover:brightness-110 group-disabled:opacity-45">
+      <span className="grid h-full flex-1 place-items-center rounded-md bg-bad shadow-sm leading-none font-semibold text-panel group-enabled:group-hover:brightness-110 group-disabled:opacity-45">
         Heal
       </span>
     </button>

@@ -1,4 +1,4 @@
-// Paints the Ring's labels and the headings of its panels.
+// Paints the Overview's labels and the headings of its panels.
 import { memo } from 'react';
 import { LabelMarks } from './label-marks';
 import type { RingLabels } from './ring-labels';

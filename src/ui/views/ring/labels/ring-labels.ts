@@ -1,4 +1,4 @@
-// Places all of the Ring's labels, as a pure function of what it shows.
+// Places all of the Overview's labels, as a pure function of what it shows.
 import { mean } from 'd3';
 import { countOf } from '../../../../base/text/count-of';
 import { truncateMiddle } from '../../../../base/text/truncate';

@@ -1,4 +1,4 @@
-// Decides the Ring view's mode and divides its stage, as a pure function of the cluster's shape and the stage's size.
+// Decides the Overview's mode and divides its stage, as a pure function of the cluster's shape and the stage's size.
 import { isLargeCluster } from '../../../../base/cluster-size';
 import type { NodeId } from '../../../../base/ids';
 import type { Ring } from '../../../../lab/settings/ring-queries';

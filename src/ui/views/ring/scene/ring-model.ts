@@ -1,4 +1,4 @@
-// What the Ring is about at one moment: a key, a request and a beat.
+// What the Overview is about at one moment: a key, a request and a beat.
 import type { RequestId } from '../../../../base/ids';
 import { isLoadRequest } from '../../../../base/load-request-ids';
 import type { Beat } from '../../../../trace/story/beat';
