@@ -57,7 +57,8 @@ export function RingToolbar({ frame, scene, network, view }: RingToolbarProps) {
   const canUndo = lastFault !== undefined || (lastWrite !== undefined && hasTrafficButton);
   const hasOnlyRequests = lab.commandLog().every(({ command }) => command.kind === 'Request');
   const hasRoomForTip = isFull && !isSmall && hasTrafficButton && hasAllCards && mode === 'network';
-  const offersCutting = hasRoomForTip && !disabled && lastWrite !== undefined && hasOnlyRequests && !hasCuts;
+  const isHealthy = !hasCuts && hosts.every((node) => view.nodes.get(node)?.state === 'live');
+  const offersCutting = hasRoomForTip && !disabled && lastWrite !== undefined && hasOnlyRequests && isHealthy;
   const heal = { 'aria-label': healLabel(view), disabled, onClick: () => void healAll() };
   const corner = isSmall ? 'top-1 right-1 gap-1' : 'top-4 right-5 gap-2';
 
