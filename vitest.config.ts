@@ -129,6 +129,9 @@ function browserProject(
   };
 }
 
+/** This only catches hangs. A wait can include bundling a worker, which takes over ten seconds beside other stages. */
+const COMPONENT_WAIT_MS = 90_000;
+
 const componentProject: TestProjectConfiguration = {
   plugins: [browserBundles(), tailwindcss()],
   worker: { format: 'es' },
@@ -141,15 +144,14 @@ const componentProject: TestProjectConfiguration = {
     provide: { sweeps: 'sample', firstSeed },
     fileParallelism: false,
     ...COMMON,
-    testTimeout: 120_000,
-    expect: { poll: { timeout: 20_000 } },
+    expect: { poll: { timeout: COMPONENT_WAIT_MS } },
     browser: {
       enabled: true,
       headless: true,
       screenshotFailures: false,
       provider: playwright({
         launchOptions: PAGE_BROWSER,
-        actionTimeout: 20_000,
+        actionTimeout: COMPONENT_WAIT_MS,
         // Vitest scales down a test's frame if it is larger than this.
         contextOptions: { viewport: { width: 1920, height: 1200 } },
       }),

@@ -67,3 +67,9 @@ it('reports text that overlaps, is cut off or leaves its box', async () => {
     'outside its box: drawn',
   ]);
 });
+
+it('fails a wait for something that never appears', async () => {
+  await mount(null);
+  const wait = async () => await expect.element(page.getByText('absent'), { timeout: 100 }).toBeVisible();
+  await expect(wait()).rejects.toThrow(/absent/);
+});
