@@ -189,6 +189,7 @@ function staleRead(answer: Answer, { missed, quorum }: RequestSummary): Diagnosi
   if (fallback) return fallback;
   if (allowedBy.length > 0 && quorum && write.quorum)
     return { kind: 'small-quorums', r: quorum.needed, w: write.quorum.needed };
+  if (missed?.earlier && write.isDuplicate) return { kind: 'duplicate-write', write };
   if (missed?.earlier && rules.consistency === 'ap') return { kind: 'unfinished-write', write };
 
   const hasMoved = ['joined', 'removed', 'old-ring', 'handed-off'].some((subject) =>
