@@ -120,9 +120,11 @@ const CHECKS: DiagnosisTable<Moment, boolean> = {
     const [first, second] = [winner, loser].map(({ version }) => m.version(version)?.created);
     if (first === undefined || second === undefined) return false;
 
-    const isSkewed = [first, second].some(
-      (each) => each.node === node && Math.abs(each.writtenMs - each.at / 1000 - ms) <= 1,
-    );
+    const isSkewed = [first, second].some((each) => {
+      const changes = m.with({ at: each.at }).commands('SetClock', 0);
+      const offsetMs = changes.findLast((change) => change.node === node)?.offsetMs ?? 0;
+      return each.node === node && Math.abs(offsetMs - ms) < 1;
+    });
     return isSkewed && first.at < second.at && first.writtenMs >= second.writtenMs;
   },
   'plain-clocks': (_, m) => {
