@@ -2,7 +2,7 @@
 import { performance } from 'node:perf_hooks';
 import { clearInterval, setInterval } from 'node:timers';
 import { format } from 'node:util';
-import { meterLabTime } from '../cluster/conductor/time-meter';
+import { meterLabTime } from '../base/time-meter';
 
 const QUIET_MS = 3000;
 const REFRESH_MS = 1000;

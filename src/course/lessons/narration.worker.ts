@@ -1,6 +1,6 @@
 // Web Worker that plays and narrates a lesson, or plays a script. That work would block the main thread for too long.
 
-import { meterLabTime } from '../../cluster/conductor/time-meter';
+import { meterLabTime } from '../../base/time-meter';
 import { create } from '../../lab/node-lab';
 import { longWorkWarning, type Work } from '../../lab/runs/replay-work';
 import { captureRun, type Run } from '../../lab/runs/run-file';

@@ -23,7 +23,7 @@ import { CommandLog } from '../commands/command-log';
 import { inspectCluster } from '../inspection/inspect-cluster';
 import type { ClusterSnapshot, HostSnapshot } from '../journal/cluster-snapshot';
 import { type LoggedSession, readLog } from '../journal/journal-pages';
-import { reportLabTime } from '../time-meter';
+import { reportLabTime } from '../../../base/time-meter';
 import { applyCommand, checkArguments, checkCommands } from './apply-command';
 import { ClusterState, captureSnapshot, type RunOptions } from './cluster-state';
 import { runScheduledRestart, startNodes } from './lifecycle';
