@@ -11,6 +11,7 @@
 import { isLargeCluster } from '../../../base/cluster-size';
 import { addTime, type LabTime, labTime, type NodeId, type RequestId } from '../../../base/ids';
 import { type MaybePromise, runSteps, type Steps, wait } from '../../../base/maybe-promise';
+import { reportLabTime } from '../../../base/time-meter';
 import { CORRUPT } from '../../../storage/format/corruption';
 import { pacedLatencyMs, type Scene } from '../../wire/auto-speed';
 import type { Executor } from '../../wire/executor';
@@ -23,7 +24,6 @@ import { CommandLog } from '../commands/command-log';
 import { inspectCluster } from '../inspection/inspect-cluster';
 import type { ClusterSnapshot, HostSnapshot } from '../journal/cluster-snapshot';
 import { type LoggedSession, readLog } from '../journal/journal-pages';
-import { reportLabTime } from '../../../base/time-meter';
 import { applyCommand, checkArguments, checkCommands } from './apply-command';
 import { ClusterState, captureSnapshot, type RunOptions } from './cluster-state';
 import { runScheduledRestart, startNodes } from './lifecycle';
