@@ -1,4 +1,4 @@
-// The limits of a live class. docs/live-class.md lists them for teachers.
+// The limits of a live class. docs/teaching.md lists them for teachers.
 
 export const MAX_ROOMS = 200;
 export const ROOM_LIFETIME_MS = 12 * 3_600_000;

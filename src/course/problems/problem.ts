@@ -1,4 +1,4 @@
-// A short-answer problem as plain data, and the definition of a kind of problem. See docs/problems.md.
+// A short-answer problem as plain data, and the definition of a kind of problem. See docs/exercises.md.
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { type RandomStream, randomStream } from '../../base/random';
 import type { TokenRange } from '../../protocol/ring/chosen-tokens';
