@@ -53,6 +53,21 @@ export function* checkCommands(state: ClusterState, commands: readonly Command[]
   }
 }
 
+/** Throws a LabError for a mistake in a saved run that shows before its commands are due. */
+export function checkSavedCommands(state: ClusterState, commands: readonly Command[]): void {
+  const { roster } = state;
+  const names = new Set<NodeId>();
+  for (const command of commands) {
+    const id = command.kind === 'AddNode' ? command.member.id : undefined;
+    if (id !== undefined && (names.has(id) || (roster.has(id) && roster.recordOf(id).state !== 'left')))
+      throw new LabError(
+        'bad-ring-change',
+        `${id} is already a member of this cluster: give the new node another name.`,
+      );
+    checkArguments(state, command, names);
+  }
+}
+
 type ImportDisk = Extract<Command, { kind: 'ImportDisk' }>;
 
 function* checkImport(state: ClusterState, command: ImportDisk): Steps<void> {
@@ -71,16 +86,11 @@ function* readDiskImage({ ring }: ClusterState, { node, zip }: ImportDisk): Step
  * Throws a LabError if the command names an unknown node or has an invalid link or quorum. `addedNodes` holds the
  * nodes added by earlier commands and is updated with this command's.
  */
-export function checkArguments({ roster, options }: ClusterState, command: Command, addedNodes: Set<NodeId>): void {
+function checkArguments({ roster, options }: ClusterState, command: Command, addedNodes: Set<NodeId>): void {
   if (command.kind === 'Request') checkQuorum(options.settings, command.request.quorum);
   if (command.kind === 'Load') checkLoad(options.settings, command.plan);
   for (const node of nodesNamedIn(command)) if (!addedNodes.has(node)) roster.checkNode(node);
-  if (command.kind === 'AddNode') {
-    const { id } = command.member;
-    if (addedNodes.has(id) || (roster.has(id) && roster.recordOf(id).state !== 'left'))
-      throw new LabError('bad-node', `${id} is already a member of this cluster: give the new node another name.`);
-    addedNodes.add(id);
-  }
+  if (command.kind === 'AddNode') addedNodes.add(command.member.id);
   if (command.kind === 'Start' && roster.has(command.node) && roster.recordOf(command.node).state === 'left') {
     throw new LabError('left', `${command.node} has left this cluster permanently: add a node instead.`);
   }

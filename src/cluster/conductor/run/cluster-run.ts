@@ -24,7 +24,7 @@ import { CommandLog } from '../commands/command-log';
 import { inspectCluster } from '../inspection/inspect-cluster';
 import type { ClusterSnapshot, HostSnapshot } from '../journal/cluster-snapshot';
 import { type LoggedSession, readLog } from '../journal/journal-pages';
-import { applyCommand, checkArguments, checkCommands } from './apply-command';
+import { applyCommand, checkCommands, checkSavedCommands } from './apply-command';
 import { ClusterState, captureSnapshot, type RunOptions } from './cluster-state';
 import { runScheduledRestart, startNodes } from './lifecycle';
 import { describePendingWork, hasPendingWork, isIdle } from './pending-work';
@@ -63,8 +63,8 @@ export class ClusterRun {
     this.#state = new ClusterState(options, executor);
     this.#now = options.standing?.at ?? labTime(0);
     this.#log = new CommandLog(upcoming, this.#now);
-    const names = new Set<NodeId>();
-    for (const { command } of upcoming) checkArguments(this.#state, command, names);
+    const commands = upcoming.map(({ command }) => command);
+    checkSavedCommands(this.#state, commands);
   }
 
   get now(): LabTime {
