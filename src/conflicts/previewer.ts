@@ -36,14 +36,20 @@ export class Previewer {
     if (request === undefined) return;
     this.#next = undefined;
     this.#isBusy = true;
+    const isCold = this.#worker === undefined;
     this.#worker ??= startMergeWorker();
     const worker = this.#worker;
-    worker
-      .call('debug', request, () => worker === this.#worker && this.#startTimer(request))
-      .then(
-        (preview) => this.#finishPreview(request, preview),
-        (thrown: unknown) => worker === this.#worker && this.#failPreview(request, thrownMessage(thrown)),
-      );
+
+    const preview = async (): Promise<DebugRun> => {
+      // The limit is for the user's function, so it must not include the start of the sandbox.
+      if (isCold) await worker.call('warmUp');
+      if (worker === this.#worker) this.#startTimer(request);
+      return worker.call('debug', request);
+    };
+    preview().then(
+      (result) => this.#finishPreview(request, result),
+      (thrown: unknown) => worker === this.#worker && this.#failPreview(request, thrownMessage(thrown)),
+    );
   }
 
   #startTimer(request: MergeCheckInput): void {
