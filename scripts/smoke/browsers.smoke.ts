@@ -266,8 +266,9 @@ async function playLesson(): Promise<void> {
 async function offline(): Promise<void> {
   page.deployServiceWorker();
   await page.load('lessons');
-  // A worker takes control of the page while it is still activating, and handles no request until that has ended.
-  await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state)).toBe('activated');
+  await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
+  // A worker handles no request until it is activated. Firefox does not always update the `state` that the page sees.
+  expect(await page.evaluate(async () => (await fetch('index.html')).ok)).toBe(true);
   page.stopServer();
 
   await page.load('debug-conflict');
