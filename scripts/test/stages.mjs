@@ -122,6 +122,12 @@ const FULL = [
     ...MANY_PAGE_TESTS,
   },
   {
+    name: 'components:nightly',
+    title: 'Every chapter in Chromium',
+    needsBrowser: true,
+    runner: vitestRunner('nightly'),
+  },
+  {
     name: 'firefox',
     title: 'Contract tests in Firefox',
     skipReason: () => whyUnavailable('firefox'),

@@ -22,6 +22,10 @@ test('each tier runs the stages of the tier before it, and the nightly tier runs
   expect(parseOptions(['--full']).stages.map(({ name }) => name)).toEqual(full);
 });
 
+test.each(['unit', 'components', 'e2e'])('every part of the %s tests has a stage', (script) => {
+  expect(selectedNames({ only: [script] })).toEqual(['quick', 'long', 'nightly'].map((part) => `${script}:${part}`));
+});
+
 test('--only selects stages by their names or their npm scripts', () => {
   expect(selectedNames({ only: ['unit,e2e:quick', 'torture'] })).toEqual([
     'unit:quick',
