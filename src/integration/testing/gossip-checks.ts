@@ -145,6 +145,9 @@ const runningIn = ({ states }: Witness): NodeId[] =>
 const doubters = (w: Witness, subject: NodeId): NodeId[] =>
   runningIn(w).filter((node) => beliefOf(w, node, subject) !== 'up');
 
+const markedDown = (w: Witness): NodeId[] =>
+  [...w.states.keys()].filter((subject) => runningIn(w).some((node) => beliefOf(w, node, subject) === 'down'));
+
 function believed(belief: string, { subjects, by }: Extract<GossipFinding, { by: number }>, w: Witness): Claims {
   const counts = subjects.map((subject) => runningIn(w).filter((node) => beliefOf(w, node, subject) === belief).length);
   return { isBelieved: !counts.includes(0), by: counts[0] === by };
@@ -168,7 +171,12 @@ export const FINDING_CHECKS: Checks<GossipFinding, Witness> = {
       doubters(w, subject).every((node) => isDoubtedElsewhere && areApart(w, node, subject)),
     ),
   }),
-  suspected: (finding, w) => believed('suspected', finding, w),
+  suspected: (finding, w) => ({ ...believed('suspected', finding, w), noneIsMarked: markedDown(w).length === 0 }),
+  'partly-marked': ({ subjects, suspected }, w) => ({
+    subjects: areSame(subjects, markedDown(w)),
+    suspected:
+      [...w.states.keys()].filter((node) => doubters(w, node).length > 0).length === subjects.length + suspected,
+  }),
   'marked-down': (finding, w) => believed('down', finding, w),
   'marked-but-running': (finding, w) => ({
     ...believed('down', finding, w),

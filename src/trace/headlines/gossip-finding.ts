@@ -26,6 +26,8 @@ export type GossipFinding =
     } & Subjects)
   /** `by` counts the running nodes that believe this of the first subject. */
   | ({ readonly kind: 'suspected' | 'marked-down' | 'marked-but-running'; readonly by: number } & Subjects)
+  /** These nodes are marked down, and `suspected` others are only suspected so far. */
+  | ({ readonly kind: 'partly-marked'; readonly suspected: number } & Subjects)
   | { readonly kind: 'sides-marked-down'; readonly sides: number; readonly isComplete: boolean };
 
 /** How many running nodes have each belief about one node. */
@@ -58,7 +60,7 @@ function countDoubts({ view }: Cluster, running: readonly NodeId[], sideOf: Read
   return (subject: NodeId | undefined): Readonly<Doubts> => (subject && bySubject.get(subject)) || NO_DOUBTS;
 }
 
-/** A fault that is still unnoticed comes first, then a new suspicion, and then the verdicts. */
+/** A fault that is still unnoticed comes first, and then the suspicions and verdicts. */
 export function gossipFinding(cluster: Cluster): GossipFinding {
   const { view, nodes } = cluster;
   if (nodes.length === 1) return { kind: 'alone' };
@@ -98,7 +100,9 @@ export function gossipFinding(cluster: Cluster): GossipFinding {
   // An isolated node's suspicions never end, so they must not hide the others' verdicts.
   const suspected = nodes.filter((node) => isDoubted(node) && doubtsOf(node).down === 0);
   const confirmable = suspected.filter((node) => doubtsOf(node).suspected > doubtsOf(node).isolated);
-  if (confirmable.length > 0 || (suspected.length > 0 && marked.length === 0))
+  if (confirmable.length > 0 && marked.length > 0)
+    return { kind: 'partly-marked', subjects: marked, suspected: suspected.length };
+  if (suspected.length > 0 && marked.length === 0)
     return { kind: 'suspected', subjects: suspected, by: doubtsOf(suspected[0]).suspected };
   if (marked.length === 0) return { kind: 'unsuspected', hasCuts: view.links.cut.size > 0 };
 
@@ -141,6 +145,8 @@ export function gossipFindingText(finding: GossipFinding): string {
       const belief = `${subjectsAre(finding)} ${finding.kind === 'suspected' ? 'suspected' : 'marked down'}`;
       return finding.subjects.length === 1 ? `${belief} by ${countOf(finding.by, 'node')}` : belief;
     }
+    case 'partly-marked':
+      return `${subjectsAre(finding)} marked down; ${finding.suspected} suspected`;
     case 'marked-but-running':
       return `${subjectsAre(finding)} running, but marked down`;
     case 'sides-marked-down':

@@ -58,6 +58,8 @@ function TablesFigure({ hidden }: FigureProps) {
     const hasCounters = fitsCounters(tables, parts.drawing);
     const key = (tone: Tone, text: string) => <Key {...{ tone, text }} isSquare={!hasCounters} />;
     const hasDoubts = tones.has('down') || tones.has('suspected');
+    const hasFreeLine = !parts.isLow && hasCounters && !isUnnoticed && !tones.has('suspected');
+    const explainsRisen = (!hasDoubts || hasFreeLine) && !hidden.includes('exchange') && !hidden.includes('heartbeat');
     const lead = hasCounters
       ? 'The latest heartbeat that each node has heard:'
       : 'Each row is one node’s view of its peers:';
@@ -78,7 +80,7 @@ function TablesFigure({ hidden }: FigureProps) {
         {tones.has('suspected') &&
           key('suspected', parts.isBrief ? 'suspected' : `suspected: has not risen for ${timeout}`)}
         {tones.has('down') && key('down', parts.isBrief ? 'marked down' : 'stopped rising, so it is marked down')}
-        {!hasDoubts && !hidden.includes('exchange') && !hidden.includes('heartbeat') && key('risen', 'has just risen')}
+        {explainsRisen && key('risen', 'has just risen')}
         {!(hasDoubts && parts.isBrief) && hasCounters && isOverdue && (
           <p data-part="legend">━ {parts.isBrief ? 'silence' : `silence, suspicious after ${timeout}`}</p>
         )}

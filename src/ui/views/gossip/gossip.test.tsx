@@ -83,6 +83,16 @@ describe('the row and the figure', () => {
     await expect.poll(finding).toBe('n4 is marked down by 4 nodes');
   });
 
+  it('name the first verdict while other nodes are only suspected', async () => {
+    const lab = await started();
+    await lab.partition([['n1', 'n2']]);
+    while (lab.events({ kind: 'NodeDeclaredDown' }).length === 0) await lab.runFor(10);
+    await mountAll(lab);
+
+    await expect.poll(finding).toMatch(/^n\d is marked down; \d suspected$/);
+    expectAllToFit();
+  });
+
   const LONG_NAMES = ['frankfurt-rack-1', 'frankfurt-rack-2', 'singapore-rack-1', 'singapore-rack-2'];
 
   it.each<[string, ConfigInput, string[][], string]>([
