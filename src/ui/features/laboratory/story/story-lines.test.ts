@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Lab } from '../../../../lab/api/lab-api';
 import { create } from '../../../../lab/node-lab';
+import type { Beat } from '../../../../trace/story/beat';
 import { beatsOf } from '../../../../trace/story/story';
 import { lineTitle } from './line-titles';
 import { storyLines } from './story-lines';
@@ -28,6 +29,23 @@ it('a hint is stored on its request’s line, and delivered on a line of its own
   expect(lines.map(([name]) => name)).toEqual(['n5 crashes', 'put', 'n5 restarts', 'Hinted handoff updates n5']);
   expect(lines[1]?.[1]).toContain('hint-stored');
   expect(lines[3]?.[1]).toContain('hint-deleted');
+});
+
+it('a new line is added below the others, although its silent steps began earlier', async () => {
+  const lab = await create({}, { seed: 1 });
+  await lab.partition([['n1', 'n2']]);
+  await Promise.all(['n1', 'n4'].map((via) => lab.client(via).put('seat:14C', via, { via })));
+  await lab.runFor(15_000);
+  await lab.heal();
+  await lab.runFor(5000);
+  const beats = beatsOf(lab.events());
+  const [seenUp, hintSent, ...rest] = beats.slice(beats.findIndex(({ kind }) => kind === 'seen-up'));
+  expect(hintSent?.kind).toBe('hint-sent');
+
+  // Another node can send its hint before the first caption of gossip.
+  const lines = storyLines([hintSent, seenUp, ...rest] as Beat[], new Map());
+  expect(lines.map((line) => line.beats[0]?.kind)).toEqual(['seen-up', 'hint-sent']);
+  await lab.close();
 });
 
 it('a fault and a request of the same instant keep their order', async () => {

@@ -79,7 +79,12 @@ export function storyLines(
     const previous = lines.at(-1);
     const open = previous !== undefined && continues(previous, beat) ? previous : work.get(beat.topic);
     const line = open ?? { id: `beat ${beat.id}`, at: beat.at, beats: [] };
-    if (line.beats.push(beat) === 1) lines.push(line);
+    // A line appears with its first caption, and must not appear above one that is already shown.
+    if (line.beats.every(isSilent)) {
+      if (open !== undefined) lines.splice(lines.lastIndexOf(open), 1);
+      lines.push(line);
+    }
+    line.beats.push(beat);
     if (TOPIC_TITLES[beat.topic] === undefined) work.clear();
     else if (line.beats[0]?.topic === beat.topic) work.set(beat.topic, line);
   }
