@@ -9,7 +9,7 @@ import { movingKeys } from '../scene/moving-keys';
 import { type NodeStatus, nodeStatus } from '../scene/node-status';
 import { partitionSides } from '../scene/partition-sides';
 import { chipsText } from '../scene/value-chips';
-import { copyFlows, type Flow, keyFlows, messageFlows, timerFlows } from './flows';
+import { copyFlows, type Flow, type Followed, keyFlows, messageFlows, timerFlows } from './flows';
 import { spritesAt, stillSprites } from './message-sprites';
 import { replicaWaits } from './replica-waits';
 
@@ -28,7 +28,7 @@ const timeOf = (lab: ObservableLab, type: MessageKind, from = 0, to?: string): n
     .find((event) => event.kind === 'MessageSent' && event.type === type && (to ?? event.to) === event.to)?.at ??
     Number.NaN);
 
-function shownAt(lab: ObservableLab, at: number, followed = FOLLOWED) {
+function shownAt(lab: ObservableLab, at: number, followed: Followed = FOLLOWED) {
   const view = lab.trace.at(at);
   const sprites = spritesAt(view.messages, { at, lingerUs: 1, steps: false, cutSince: () => undefined });
   const request = [...view.requests.recent.values()].at(-1);
@@ -76,6 +76,20 @@ describe('the ring during a request', () => {
     expect(coloursAt(timeOf(lab, 'ReplicatePut'))).toEqual(['pen 0', 'pen 0', 'pen 0']);
     expect(coloursAt(timeOf(lab, 'CoordinateWrite'))).toEqual(['ink 1', 'ink 1']);
     expect(coloursAt(timeOf(lab, 'ReplicatePut', from + 500_000, 'n2'))).toEqual(['ink 1', 'ink 1']);
+    await lab.close();
+  });
+
+  it('names the version on a label that its value would make too long, except in a lesson', async () => {
+    const lab = await create({ w: 3 }, { seed: 1 });
+    await lab.kill('n3');
+    await lab.put(KEY, { status: 'sold', holder: 'ben', price: 95 }, { via: 'n1' });
+    const hintAt = timeOf(lab, 'ReplicatePut', 0, 'n2');
+
+    expect(shownAt(lab, timeOf(lab, 'ReplicatePut')).messages).toContain('n1>n4 write: sold, ben, 95');
+    expect(shownAt(lab, hintAt).messages).toEqual(['n1>n2 hint for n3: D1']);
+    expect(shownAt(lab, hintAt, { ...FOLLOWED, prefersValues: true }).messages).toEqual([
+      'n1>n2 hint for n3: sold, ben, 95',
+    ]);
     await lab.close();
   });
 

@@ -9,7 +9,7 @@ import { durationText } from '../../../format/numbers';
 import { CUT_MARK, lossPosition } from '../../common/loss-position';
 import { messageTone } from '../../common/message-styles';
 import { batchChip, isHeldBy, keyChip, type MovingKey } from '../scene/moving-keys';
-import type { Chip } from '../scene/value-chips';
+import { type Chip, chipsText, onlyName } from '../scene/value-chips';
 import { messageLabel } from './message-labels';
 import type { MessageSprite } from './message-sprites';
 import type { ReplicaWait } from './replica-waits';
@@ -42,6 +42,8 @@ export interface Followed {
   readonly beat: Beat | undefined;
   readonly selected: string | undefined;
   readonly hidesValues: boolean;
+  /** A lesson speaks of values, so its labels never give way to the versions' names. */
+  readonly prefersValues?: boolean;
   /** For lessons that have not introduced read repair. */
   readonly hidesRepairName?: boolean;
   /** Set if regions have panels. Names the link between two regions, on which messages travel together. */
@@ -50,6 +52,8 @@ export interface Followed {
 
 /** More labels than this would hide the links. */
 const MAX_LABELS = 8;
+/** A longer label would hide its own arrow. */
+const MAX_LABEL_CHARACTERS = 22;
 /** A cross any further along a link would lie under the receiver. */
 const LAST_LOSS_POSITION = 0.94;
 /** The position of a cut's marker, or of a partition's gap. */
@@ -97,14 +101,17 @@ export function messageFlows(sprites: readonly MessageSprite[], view: ClusterVie
     const counted = count === 1 ? single : `${hasValue ? '' : `${single} `}×${count}`;
     // The nodes of one region stand too close for a label between them.
     const name = followed.regionLink !== undefined && regionLink === undefined ? '' : counted;
+    const isBare = look === 'bare' && count === 1;
+    const isLong = chipsText(value).length + (isBare ? 0 : name.length) > MAX_LABEL_CHARACTERS;
+    const chips = isLong && !followed.prefersValues ? value.map(onlyName) : value;
 
     return {
       from: flight.from,
       to: flight.to,
       along,
       name,
-      chips: followed.hidesValues ? [] : value,
-      isBare: look === 'bare' && count === 1,
+      chips: followed.hidesValues ? [] : chips,
+      isBare,
       tone: look === 'hint' ? 'warn' : messageTone(flight.type),
       message: flight,
       hasArrived: phase === 'arrived',

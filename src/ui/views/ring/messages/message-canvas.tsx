@@ -50,6 +50,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
   const lingerUs = fadeOutDurationUs(pace);
   const { config } = useLab();
   const hidden = useScreen((screen) => screen.hidden);
+  const isGuided = useScreen(({ guide }) => guide !== undefined);
   const isOnSlide = useContext(OnSlide);
   const drawnAt = useRef(Number.NaN);
   const reducedMotion = useMemo(() => matchMedia('(prefers-reduced-motion: reduce)'), []);
@@ -66,6 +67,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
     beat,
     selected,
     hidesValues: hidesUserText,
+    prefersValues: isGuided,
     hidesRepairName,
     regionLink: frame.mode === 'regions' ? ({ from, to }: MessageView) => regionLinkOf(paths, from, to) : undefined,
   };
