@@ -54,6 +54,9 @@ it('shows all four mechanisms react to a seat that is sold twice, in a still fra
   await expect.poll(() => texts('[data-finding]').filter((text) => before.includes(text))).toEqual([]);
   await expect.poll(() => texts('[data-finding]')[0]).toBe('Replicas n4, n1, n5; fallbacks n2, n3');
   await screenshot('overview-conflict');
+  expect(texts('figure > p')).toEqual([
+    'D2 has the higher counter for n1, and D3 for n4, so both are kept. No node has both yet.',
+  ]);
 
   expect(frame()).toEqual(firstFrame);
   expect(textProblems()).toEqual([]);
@@ -75,6 +78,8 @@ it('shows a handoff after the heal without the outdated verdicts of gossip', asy
   await expect.poll(() => texts('[data-card]').join()).toContain('2 siblings');
   expect(texts('[data-finding]')[1]).toContain('down');
   expect(texts('[data-card]').join()).not.toMatch(/marked down|suspected|cut off/);
+  expect(texts('[data-card=n2]').join()).toContain('until n4 confirms it');
+  expect(texts('[data-card=n3]').join()).toContain('until n1 is reachable');
 });
 
 it('keeps, releases and enlarges a figure by keyboard', async () => {

@@ -220,6 +220,7 @@ describe('after the seat steps', () => {
     await show(lab, LAPTOP, { selectedKey: KEY, selectedNode: lab.config.nodes[0]?.id });
     await expect.poll(() => all('[data-doubt]').length).toBeGreaterThan(0);
     expect(all('[data-ring] [stroke="var(--bad)"]')).toEqual([]);
+    expect(textOf('[data-node=n1]')).toContain('marked down by 3');
   });
 });
 

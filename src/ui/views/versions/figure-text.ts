@@ -5,7 +5,7 @@ import { discardText, nodesWithAllSiblings, type VersionsHeadline } from '../../
 import type { VersionNode } from '../../../trace/views/views';
 import { findMergeNote } from '../../selectors/key-notes';
 import type { KeyModel } from './key-model';
-import type { Relation } from './relation';
+import type { Comparison } from './relation';
 import { describeFate } from './version-text';
 
 const MAX_NAMED = 3;
@@ -47,13 +47,13 @@ export function findingText(headline: VersionsHeadline, { summary }: KeyModel): 
   }
 }
 
-/** `relation` compares two of the versions in the figure. It is undefined if the figure hides their clocks. */
-export function noteText(headline: VersionsHeadline, model: KeyModel, relation: Relation | undefined): string {
+/** `comparison` is of two versions in the figure. It is undefined if the figure hides their clocks. */
+export function noteText(headline: VersionsHeadline, model: KeyModel, comparison: Comparison | undefined): string {
   const [current] = model.summary.siblings;
 
   switch (headline.kind) {
     case 'siblings':
-      return `${concurrencyText(model, relation)} ${meetingText(model)}`;
+      return `${concurrencyText(model, comparison)} ${meetingText(model)}`;
     case 'false-siblings':
       return 'The stored clock no longer shows which version replaced which.';
     case 'lost':
@@ -66,14 +66,15 @@ export function noteText(headline: VersionsHeadline, model: KeyModel, relation: 
   }
 }
 
-function concurrencyText({ summary }: KeyModel, relation: Relation | undefined): string {
+function concurrencyText({ summary }: KeyModel, comparison: Comparison | undefined): string {
   if (summary.siblings.length > 2) return 'No writer had seen the others’ versions, so all are kept.';
-  if (relation?.kind === 'concurrent') {
-    const { rows } = relation;
+  if (comparison?.relation.kind === 'concurrent') {
+    const { rows } = comparison.relation;
+    const [first, second] = comparison.pair;
     const [one, other] = [rows.find(({ left, right }) => left > right), rows.find(({ left, right }) => left < right)];
-    return `One clock is ahead for ${one?.actor} and one for ${other?.actor}, so both are kept.`;
+    return `${first.label} has the higher counter for ${one?.actor}, and ${second.label} for ${other?.actor}, so both are kept.`;
   }
-  if (relation?.kind === 'dots') return 'Neither context includes the other’s dot (+), so both are kept.';
+  if (comparison?.relation.kind === 'dots') return 'Neither context includes the other’s dot (+), so both are kept.';
   return 'Neither writer had seen the other’s version, so both are kept.';
 }
 

@@ -75,7 +75,7 @@ export function FollowedFigure({ name, followed, isExplained = false }: Followed
     <FigureFrame
       title={title}
       description={describeScene(scene)}
-      note={hasNote && noteText(headline, model, comparison?.relation) + source}
+      note={hasNote && noteText(headline, model, comparison) + source}
     >
       {(room) => featured.length > 0 && <Graph scene={scene} room={room} />}
     </FigureFrame>

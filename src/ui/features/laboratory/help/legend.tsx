@@ -26,6 +26,7 @@ const PLAIN_CARD: CardContent = {
   fontPx: 13,
   state: 'live',
   suspicion: 'none',
+  markedDownBy: 0,
   confirmed: 0,
   needed: 0,
   paused: false,

@@ -4,6 +4,7 @@ import type { NodeId } from '../../../../base/ids';
 import { countOf } from '../../../../base/text/count-of';
 import type { DiagramPart } from '../../../../course/parts';
 import type { Settings } from '../../../../trace/events/event';
+import { isCutEitherWay, isResponsive } from '../../../../trace/facts/faults';
 import type { ClusterView } from '../../../../trace/views/views';
 import { nodeListText } from '../../../format/numbers';
 import { clockAndDiskLabels, keyCountText } from '../../../selectors/node-conditions';
@@ -68,7 +69,7 @@ export interface ShownValues {
 export function cardNotes(
   context: NoteContext,
   node: NodeId,
-  { label, conditionText, pendingHints }: NodeStatus,
+  { label, conditionText, pendingHints, markedDownBy }: NodeStatus,
   values: ShownValues,
 ): readonly CardNote[] {
   const { view, config, frame, scene, hidden } = context;
@@ -91,7 +92,7 @@ export function cardNotes(
   const notes: readonly (CardNote | false | undefined)[] = [
     !isPlain && {
       text: hidden.includes('gossip') ? label : conditionText,
-      shorter: label === 'marked down' ? [`up, ${label}`, label] : [label],
+      shorter: label === 'marked down' ? [`${label} by ${markedDownBy}`, label] : [label],
       tone: shown.state === 'live' ? 'strong' : 'bad',
     },
     isPlain && frame.join?.node === node && { text: 'joined', tone: 'strong' },
@@ -99,7 +100,7 @@ export function cardNotes(
     status && { text: status, tone: status === 'conflict' ? 'bad' : 'strong' },
     hint,
     // In a lesson, this could answer the question of what becomes of a hint.
-    !context.isGuided && untilNote(values.hintOwners),
+    !context.isGuided && untilNote(view, node, values.hintOwners),
     handedOff !== undefined && {
       text: `handed over ${handedOff}`,
       shorter: [`−${handedOff}`],
@@ -152,8 +153,13 @@ export function roleOf(
   return standsIn || fallbacks.includes(node) ? 'fallback' : undefined;
 }
 
-function untilNote(owners: readonly NodeId[]): CardNote | undefined {
+function untilNote(view: ClusterView, holder: NodeId, owners: readonly NodeId[]): CardNote | undefined {
   if (owners.length === 0) return undefined;
+
+  if (owners.every((owner) => isResponsive(view, owner) && !isCutEitherWay(view, holder, owner))) {
+    const text = owners.length === 1 ? `until ${owners[0]} confirms it` : 'until they confirm it';
+    return { text, shorter: ['until confirmed'], tone: 'plain', part: 'hint' };
+  }
 
   const until = owners.length === 1 ? `until ${owners[0]} is` : 'until they are';
   return { text: `${until} reachable`, shorter: [`${until} back`], tone: 'plain', part: 'hint' };

@@ -24,6 +24,8 @@ export interface NodeStatus {
   readonly state: NodeView['state'];
   /** The most severe status that any live peer assigns to the node. */
   readonly suspicion: 'none' | 'suspected' | 'down';
+  /** How many live peers have marked it down. */
+  readonly markedDownBy: number;
   /** The confirmation count of the suspicion that has the most, out of `needed`. Both are 0 until one arrives. */
   readonly confirmed: number;
   readonly needed: number;
@@ -96,6 +98,7 @@ export function nodeStatus(
 
   return {
     ...peers.marks,
+    markedDownBy: peers.markedDownBy,
     state: shown?.state ?? 'dead',
     paused: shown?.paused === true,
     role,
@@ -150,6 +153,7 @@ function peerBeliefs(subject: NodeId, view: ClusterView, sides: readonly NodeGro
   };
   return {
     marks: { suspicion: isExplained ? 'none' : worst, confirmed: confirmers.length, needed } as const,
+    markedDownBy: down.length,
     condition: isExplained ? undefined : condition(),
     descriptions: [
       suspecting.length > 0 &&
