@@ -17,6 +17,7 @@ test.use({ simulated: true, ownPage: true });
 /** Has one item of each kind. */
 const ASSIGNMENT: Assignment = JSON.parse(readFileSync(fixturePath('teaching/every-kind.json'), 'utf8'));
 const LINK = `#${encodeLinkParameter('assignment', JSON.stringify(ASSIGNMENT))}`;
+const OTHER_LINK = `#${encodeLinkParameter('assignment', JSON.stringify({ ...ASSIGNMENT, id: 'other' }))}`;
 const KINDS = ASSIGNMENT.items.map(({ kind }) => kind);
 
 const FIELDS = { code: 'Your JavaScript code', design: 'Why does your design', problem: 'The least R' };
@@ -392,14 +393,13 @@ test('a corrected id takes the work and the other tab along, and leaves nothing 
 test('earlier work goes to the first student, and the next is not put into that student’s assignment', async ({
   page,
 }) => {
-  const other = `#${encodeLinkParameter('assignment', JSON.stringify({ ...ASSIGNMENT, id: 'other' }))}`;
   await page.goto('/#code=compare-clocks');
   await fieldOf(page, 'code').fill('// before enrolling');
   await page.goto(`/${LINK}`);
   await enter(page, newStudent('Ann', 'a1'));
   await expect(progressOf(page)).toContainText('Started');
 
-  await page.goto(`/${other}`);
+  await page.goto(`/${OTHER_LINK}`);
   await enter(page, newStudent('Bob', 'b2'));
   await button(page, 'Switch to another person').click();
   await expect(progressOf(page)).toBeVisible();
@@ -407,4 +407,25 @@ test('earlier work goes to the first student, and the next is not put into that 
   await page.goto(`/${LINK}`);
   await enter(page, newStudent('Bob', 'b2'));
   await expect(progressOf(page)).not.toContainText('Started');
+});
+
+test('the address of an item does not open it for a student who has not started its assignment', async ({ page }) => {
+  const tab: Tab = { page, student: newStudent('Ann', 'a1') };
+  await page.goto(`/${LINK}`);
+  await enter(page, tab.student);
+  await openItem(tab, 'design');
+  const design = page.url();
+  await openItem(tab, 'problem');
+  const problem = page.url();
+
+  await page.goto(`/${OTHER_LINK}`);
+  await enter(page, newStudent('Bob', 'b2'));
+  await button(page, 'Switch to another person').click();
+  await expect(progressOf(page)).toBeVisible();
+
+  await page.goto(problem);
+  await expect(page.getByText('You have not started this assignment')).toBeVisible();
+  await page.goto(design);
+  await enter(page, tab.student);
+  await expect(button(page, 'Run this design')).toBeVisible();
 });

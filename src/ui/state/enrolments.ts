@@ -121,6 +121,17 @@ export const latestEnrolment = (owner = useOwner.getState()): Enrolment | undefi
 
 export const isHeir = (owner: string): boolean => storedStudents.value.heirs.includes(owner);
 
+/** Like `findEnrolment`, but never returns one that would put this tab's student into another person's work. */
+export function findOwnEnrolment(assignmentId: string): Enrolment | undefined {
+  const found = findEnrolment(assignmentId);
+  const present = latestEnrolment();
+  if (found === undefined || present === undefined) return found;
+
+  const isSamePerson = present.owner === found.owner || present.student.name === found.student.name;
+  // Earlier releases did not ask whether two ids are one person's.
+  return isSamePerson || (isHeir(found.owner) && isHeir(present.owner)) ? found : undefined;
+}
+
 /** The owner is the student's id. If somebody else has typed that id by mistake, the name keeps their work apart. */
 export function ownerOf({ id, name }: Enrolment['student']): string {
   const withId = storedStudents.value.enrolments.filter(({ student }) => isSameId(student.id, id));

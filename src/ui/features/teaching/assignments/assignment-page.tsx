@@ -25,7 +25,14 @@ import { ArrivalHeading } from '../../../components/arrival-heading';
 import { Button } from '../../../components/button';
 import { FileButton, Input } from '../../../components/fields';
 import { LoadingPage } from '../../../components/loading-page';
-import { type Enrolment, findEnrolment, saveEnrolments, storedStudents, useOwner } from '../../../state/enrolments';
+import {
+  type Enrolment,
+  findEnrolment,
+  findOwnEnrolment,
+  saveEnrolments,
+  storedStudents,
+  useOwner,
+} from '../../../state/enrolments';
 import { assignmentRoute, designTaskRoute } from '../../../state/routes';
 import { useFailedSaves } from '../../../state/work-document';
 import { requestPersistence } from '../../../state/work-store';
@@ -34,7 +41,7 @@ import { IdentityQuestion } from './identity-question';
 import { itemProgress, pageOf } from './item-pages';
 import { OwnTabOffer, requestWorkFromOpener } from './own-tab';
 import { Field, HEADING_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
-import { collectWork, enrol, findPredecessor, isSomebodyElse, ownedBy, restoreSubmission } from './student-work';
+import { collectWork, enrol, findPredecessor, ownedBy, restoreSubmission } from './student-work';
 
 const DesignTaskPage = lazyComponent(async () => (await import('./design-task-page')).DesignTaskPage, <LoadingPage />);
 
@@ -55,7 +62,7 @@ function findAssignmentForHash(hash: string): { readonly assignment?: Assignment
 /** Returns undefined unless `hash` is the address of a design task in an assignment that the student has started. */
 function findDesignTask(hash: string) {
   const { assignment } = findAssignmentForHash(hash);
-  const enrolment = assignment && findEnrolment(assignment.id);
+  const enrolment = assignment && findOwnEnrolment(assignment.id);
   if (assignment === undefined || enrolment === undefined) return undefined;
 
   const designs = assignment.items.filter((item) => item.kind === 'design');
@@ -79,8 +86,7 @@ type Mode =
 function AssignmentOverview({ hash }: { readonly hash: string }) {
   const [{ assignment, error }, setOpened] = useState(() => findAssignmentForHash(hash));
   useOwner(); // the enrolment depends on the tab's student
-  const found = storedStudents.useValue(() => assignment && findEnrolment(assignment.id));
-  const enrolment = found === undefined || isSomebodyElse(found) ? undefined : found;
+  const enrolment = storedStudents.useValue(() => assignment && findOwnEnrolment(assignment.id));
   const [mode, setMode] = useState<Mode>({ is: enrolment === undefined ? 'editing' : 'showing' });
   useEffect(reportIfFormsBlocked, []);
 

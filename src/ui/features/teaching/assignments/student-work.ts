@@ -25,7 +25,6 @@ import {
   type Enrolment,
   enrolmentsIn,
   findEnrolment,
-  isHeir,
   latestEnrolment,
   ownerOf,
   saveEnrolments,
@@ -46,15 +45,6 @@ export async function collectWork(assignment: Assignment, owned: Owned): Promise
     await pageOf(item).read({ assignment, item, ...owned }),
   ]);
   return Object.fromEntries(await Promise.all(entries));
-}
-
-/** Whether opening the enrolment would put this tab's student into another person's work. */
-export function isSomebodyElse({ owner, student }: Enrolment): boolean {
-  const present = latestEnrolment();
-  if (present === undefined || present.owner === owner || present.student.name === student.name) return false;
-
-  // Earlier releases did not ask whether two ids are one person's.
-  return !(isHeir(owner) && isHeir(present.owner));
 }
 
 /** Returns the enrolment whose id `student` may be correcting, or undefined if there is nothing to ask. */
