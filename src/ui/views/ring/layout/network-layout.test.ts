@@ -114,3 +114,9 @@ it('cards inside the hash ring clear its band and each other, even if their toke
       expect(distance(centreOf(box), stage.ring.centre) + box.height / 2).toBeLessThan(stage.ring.inner);
   }
 });
+
+it('a large ring stands beside the network in a chapter on a laptop', () => {
+  const chapter = { width: 982, height: 560, hasClients: false, toolbar: 'none' } as const;
+  const { ring, network } = layoutStage({ ...LAB, ...chapter, ring: 'large' });
+  expect(network.x).toBeGreaterThan(ring.centre.x + ring.inner);
+});

@@ -46,7 +46,7 @@ const NEARLY_LAPTOP_FONT_PX = { network: 13.5, ring: 15 };
 const TOOLBAR = { height: 48, smallHeight: 34, width: 420, noticeWidth: 260, noticeHeight: 42 };
 const TOOLBAR_COLUMNS = { none: 0, heal: 42, full: 80 };
 const TITLE_EM = 2.2;
-const MIN_WIDE = { widthEm: 41, largeRingWidthEm: 56, ratio: 1.2 };
+const MIN_WIDE = { widthEm: 41, largeRingWidthEm: 54, ratio: 1.2 };
 const MIN_LARGE_RING_PX = 130;
 /** The most that a large ring takes of the stage's width. */
 const LARGE_RING_SHARE = { plain: 0.52, join: 0.43 };
