@@ -54,6 +54,17 @@ it('an improvised lecture makes its argument in at most 25 slides', async () => 
   await lab.close();
 });
 
+it('a hint that the quorum did not need is named before its delivery', async () => {
+  const lab = await create({}, { seed: 77 });
+  await lab.kill('n3');
+  await lab.runFor(8000);
+  for (let nights = 1; nights <= 4; nights++) await lab.put('room:204', nights);
+
+  const moments = keyMoments(beatsOf(lab.events()), lab.view('requests').recent);
+  expect(moments.map(({ text }) => text).join('\n')).toMatch(/put succeeds\. n2 keeps .+ as a hint for n3\./);
+  await lab.close();
+});
+
 it('a default deck has each view with a finding, each period of traffic once, the finished merge', async () => {
   const { lab, defaults, scenes, pictureOf } = await openLecture('released/490dd679/runs/lecture.json');
   const textsIn = (stage: string) =>

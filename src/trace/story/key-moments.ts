@@ -134,10 +134,8 @@ class Chooser {
   private tellOutcome(outcome: Beat, steps: readonly Beat[]): KeyMoment {
     if (outcome.statement.kind !== 'write-succeeded') return this.tell('outcome', [outcome]);
 
-    const { by, quorum } = outcome.statement;
-    const counted = by.length === quorum.needed ? by : []; // otherwise the quorum had no use for some of them
     const sent = [...steps.filter((step) => isOneOf(['request-sent'], step)), ...creationIn(steps)];
-    const hints = steps.filter(({ statement }) => statement.kind === 'hint-stored' && counted.includes(statement.node));
+    const hints = steps.filter((step) => isOneOf(['hint-stored'], step));
     return this.tell('outcome', [...sent, ...hints, outcome]);
   }
 

@@ -141,16 +141,26 @@ function successTexts(parts: Parts, { isFirst }: Telling): readonly string[] {
   const plain = [`${acknowledged} ${result}.`, `${acknowledge} ${result}.`];
 
   const hints = parts.filter((part) => part.kind === 'hint-stored');
-  if (hints.length > 0) {
-    const keep = `${nodesText(hints.map(({ node }) => node))} ${agree(hints, 'keeps', 'keep')}`;
-    const asHints = `as ${agree(hints, 'a hint', 'hints')} for ${nodesText(hints.map(({ owner }) => owner))}`;
-    const count = `That makes ${countText(by.length, 'acknowledgement')}`;
-    const kept = [value ?? 'the tombstone', 'it'].map((what) => `${keep} ${what} ${asHints}. ${count} ${result}.`);
-    return [...kept, `${keep} ${agree(hints, 'a hint', 'hints')}. ${count} ${result}.`, ...plain];
+  // With more acknowledgements than it needed, the quorum had no use for some of them.
+  const counted = by.length === quorum.needed ? hints.filter(({ node }) => by.includes(node)) : [];
+  if (counted.length > 0) {
+    const count = `That makes ${countText(by.length, 'acknowledgement')} ${result}.`;
+    return [...keepingTexts(counted, value).map((kept) => `${kept} ${count}`), ...plain];
   }
+  if (hints.length > 0)
+    return [...plain.flatMap((text) => keepingTexts(hints, value).map((kept) => `${text} ${kept}`)), ...plain];
 
   const isEarly = isFirst && stragglers.length > 0;
   return isEarly ? [`${acknowledged} ${result} without waiting for ${nodesText(stragglers)}.`, ...plain] : plain;
+}
+
+function keepingTexts(hints: readonly StatementOfKind<'hint-stored'>[], value: string | undefined): readonly string[] {
+  const keep = `${nodesText(hints.map(({ node }) => node))} ${agree(hints, 'keeps', 'keep')}`;
+  const asHints = `as ${agree(hints, 'a hint', 'hints')} for ${nodesText(hints.map(({ owner }) => owner))}`;
+  return [
+    ...[value ?? 'the tombstone', 'it'].map((what) => `${keep} ${what} ${asHints}.`),
+    `${keep} ${agree(hints, 'a hint', 'hints')}.`,
+  ];
 }
 
 function readTexts(parts: Parts): readonly string[] {
