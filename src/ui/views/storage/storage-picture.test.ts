@@ -1,11 +1,12 @@
 import { unzipSync } from 'fflate';
-import { describe, expect, it } from 'vitest';
+import { assert, describe, expect, it } from 'vitest';
 import { type NodeId, nodeId } from '../../../base/ids';
 import { randomStream } from '../../../base/random';
 import { create } from '../../../lab/node-lab';
 import { storageHeadline, storageHeadlineText } from '../../../trace/headlines/storage-headline';
 import { currentClientRead, storageNode } from '../../selectors/subject';
 import { buildStoragePicture, type Card, entriesOf, type StoragePicture, withoutHiddenParts } from './storage-picture';
+import { keyRangeText } from './storage-text';
 import { type FileBlock, type FileEntry, parseLog, parseTable, probesOf } from './testing/leveldb-files';
 
 type Lab = Awaited<ReturnType<typeof create>>;
@@ -204,6 +205,24 @@ describe('the Storage view', () => {
     const lab = await create({ nodes: 1, n: 1, r: 1, w: 1, memtableBytes: 512 });
     for (const key of ['a', 'b', 'c']) await lab.put(key, 'x'.repeat(600));
     expect(withoutHiddenParts((await shown(lab, N1, 'c')).picture, ['unsearched']).levels).not.toEqual([]);
+    await lab.close();
+  });
+
+  it('gives a table the range of its client keys, and lists no hint among them', async () => {
+    const lab = await create({ nodes: 2, n: 1, r: 1, w: 1, memtableBytes: 2048 });
+    await lab.kill('n2');
+    await lab.runFor(10_000);
+    for (const key of 'abcdefgh') await lab.put(key, 'x'.repeat(300), { via: 'n1' });
+    await lab.runFor(1000);
+
+    const { picture } = await shown(lab, N1, '');
+    const [whole, table] = [picture, withoutHiddenParts(picture, ['metadata'])].map(({ levels }) =>
+      levels[0]?.tables.at(-1),
+    );
+    assert(whole !== undefined && table !== undefined);
+    expect(entriesOf(whole).map(({ key }) => key[0])).toEqual(expect.arrayContaining(['d', 'h', 'm']));
+    expect(new Set(entriesOf(table).map(({ key }) => key[0]))).toEqual(new Set('d'));
+    expect(keyRangeText(whole)).toMatch(/^keys [a-h] … [a-h]$/);
     await lab.close();
   });
 
