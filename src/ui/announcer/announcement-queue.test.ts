@@ -48,6 +48,12 @@ test('a verdict comes first, at once and once', () => {
   expect(heardIn(60)).toEqual(['The put fails.']);
 });
 
+test('a verdict of one word is spoken together with its explanation', () => {
+  queue.add('Only one range moves.', 'text');
+  queue.add('Correct.', 'verdict');
+  expect(heardIn(1)).toEqual(['Correct. Only one range moves.']);
+});
+
 test('leaving a step drops all but errors, and the next step does not wait', () => {
   queue.add('The put fails.', 'result');
   queue.add('Incorrect.', 'verdict');

@@ -82,6 +82,9 @@ export class AnnouncementQueue {
     this.waiting = this.waiting.filter((each) => !isUrgent(each));
 
     if (this.waiting.length > MAX_WAITING) return [...urgent, ...this.waiting.splice(0)];
+    // A busy screen reader reads the live region late, when the next text has already replaced a bare “Correct.”
+    if (urgent.length > 0 && !urgent.some(({ text }) => text.includes(' ')))
+      return [...urgent, ...this.waiting.splice(0, 1)];
     return urgent.length > 0 || this.speaking !== undefined ? urgent : this.waiting.splice(0, 1);
   }
 }

@@ -189,7 +189,7 @@ function StepContent({ lesson, narration, hintCount }: StepContentProps) {
 
   if (problem !== undefined)
     return (
-      <ProblemStep lesson={lesson} posed={problem}>
+      <ProblemStep lesson={lesson} posed={problem} place={place}>
         {text}
       </ProblemStep>
     );

@@ -15,8 +15,9 @@ export function lessonShortcutHandler(key: string): (() => void) | undefined {
   const active = shownLesson();
   const isPresenting = isPresentation(useSession.getState());
   if (active === undefined) return undefined;
-  // An answer key pressed too early or late must not branch the run or open a dialog in front of the class.
-  const ignore = isPresenting && /^[a-e]$/i.test(key) ? () => undefined : undefined;
+  // An answer key pressed too early or late must not branch the run or open a dialog. Nor must B, which takes a
+  // screen reader to the next button, and reaches the page whenever the screen reader has left browse mode.
+  const ignore = (isPresenting || !isLessonFinished(active)) && /^[a-e]$/i.test(key) ? () => undefined : undefined;
   if (key === 'PageUp' || (key === 'ArrowLeft' && !isLessonFinished(active))) return goToPreviousStep;
   if (isLessonFinished(active))
     return key === 'PageDown' && isPresenting ? () => void openNextLesson(active).catch(reportUnlessCancelled) : ignore;

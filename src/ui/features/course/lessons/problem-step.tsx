@@ -19,11 +19,13 @@ import { WriteSteps } from './write-steps';
 interface ProblemStepProps {
   readonly lesson: ActiveLesson;
   readonly posed: LessonProblem;
+  /** The step's number, as a sentence. */
+  readonly place: string;
   /** The step's text, which follows a right answer. */
   readonly children: ReactNode;
 }
 
-export function ProblemStep({ lesson, posed, children }: ProblemStepProps) {
+export function ProblemStep({ lesson, posed, place, children }: ProblemStepProps) {
   const hasLinks = useShows('course-links');
   const attempt = currentAttempt(lesson);
   const { round = 0, typed = [], isChecked = false } = attempt.sheet ?? {};
@@ -70,7 +72,16 @@ export function ProblemStep({ lesson, posed, children }: ProblemStepProps) {
         <ProblemBody
           kind={getProblemKind(posed.kind)}
           {...{ problem, typed, isChecked, next }}
-          heading={<p className="text-sm font-semibold text-accent low:hidden">Your turn</p>}
+          heading={
+            <Announced
+              kind="text"
+              lead={place}
+              isHeld={isChecked}
+              className="text-sm font-semibold text-accent low:hidden"
+            >
+              Your turn
+            </Announced>
+          }
           watch={isBuiltInLesson(lesson) && hasLinks ? 'plain' : 'none'}
           onType={(changed) => answer(changed, false)}
           onCheck={() => answer(typed, true)}
@@ -80,7 +91,7 @@ export function ProblemStep({ lesson, posed, children }: ProblemStepProps) {
   );
 }
 
-interface ProblemHelpProps extends Omit<ProblemStepProps, 'children'> {
+interface ProblemHelpProps extends Pick<ProblemStepProps, 'lesson' | 'posed'> {
   readonly onSolved: () => void;
 }
 

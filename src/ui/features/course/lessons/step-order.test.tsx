@@ -5,6 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { CHAPTER_NAMES } from '../../../../course/content/lessons/chapter-names';
 import { continueLesson, shownLesson } from '../../../session/commands';
+import { useUiStore } from '../../../state/ui-store';
 import type { MountOptions } from '../../../testing/mount';
 import { mountLaboratory } from '../../../testing/mount-page';
 import { startBuiltInLesson } from './lesson-catalogue';
@@ -125,20 +126,47 @@ for (const [index, name] of CHAPTER_NAMES.entries())
     }
   });
 
-it('confirms a choice, and takes a tap on the diagram too', async () => {
-  await openChapter('consistent-hashing', 0, { hasMotion: true });
+/** Returns a function that gives the announcements since this call. */
+function listen(): () => string {
   const announcer = page.getByTestId('announcer').element();
   const heard: unknown[] = [];
   const listener = new MutationObserver(() => heard.push(announcer.getAttribute('data-announced')));
   listener.observe(announcer, { attributes: true });
   onTestFinished(() => listener.disconnect());
+  return () => heard.join(' ');
+}
+
+it('confirms a choice, and takes a tap on the diagram too', async () => {
+  await openChapter('consistent-hashing', 0, { hasMotion: true });
+  const heard = listen();
 
   await button('Choose cairo').click();
-  await expect.poll(() => heard.join()).toContain('Running: Choose cairo.');
+  await expect.poll(heard).toContain('Running: Choose cairo.');
 
   await page.getByTitle('Choose rome').click();
   await skipAnimation();
   await expect.element(button('Next')).toHaveFocus();
+});
+
+it('gives a stepper’s value with its buttons, and announces the number of a problem’s step', async () => {
+  await openChapter('consistent-hashing', 5);
+  await expect.element(button('Increase rome’s capacity')).toHaveAccessibleDescription('Now 1');
+
+  const heard = listen();
+  await button('Increase rome’s capacity').click();
+  await skipAnimation();
+  await button('Next').click();
+  await expect.poll(heard).toContain('Step 7 of 7. Your turn. B leaves.');
+});
+
+it('keeps a screen reader’s B and C from the laboratory’s shortcuts', async () => {
+  await openChapter('consistent-hashing', 5);
+  await expect.element(page.getByRole('group', { name: 'Task' })).toHaveFocus();
+  await userEvent.keyboard('cb');
+
+  expect(useUiStore.getState().dialog).toBeUndefined();
+  await button('Increase rome’s capacity').click();
+  await expect.element(page.getByText(/rome has half of all tokens/)).toBeVisible();
 });
 
 it('changes a slider without arrow keys', async () => {

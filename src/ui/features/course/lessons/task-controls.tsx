@@ -245,6 +245,7 @@ function Stepper({ children, ...props }: ControlProps & { readonly children?: Re
       look="quiet"
       size="square"
       aria-label={`${verb} ${label}`}
+      aria-description={`Now ${options[position]?.label}`}
       aria-disabled={options[to] === undefined}
       className={`size-9 text-accent! -outline-offset-2 max-sm:size-11 ${FADED}`}
       onClick={() => stepTo(to)}
