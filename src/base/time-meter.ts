@@ -3,7 +3,10 @@
 
 const listeners = new Set<(advancedUs: number) => void>();
 
-/** Calls `listener` after each scheduling window, with the total since this call. Returns a function that stops that. */
+/**
+ * Calls `listener` after each scheduling window and each start of a node, with the total since this call. Returns a
+ * function that stops that.
+ */
 export function meterLabTime(listener: (totalMs: number) => void): () => void {
   let totalUs = 0;
   const add = (advancedUs: number): void => {

@@ -25,6 +25,18 @@ it.each([
   expect(printed.error).toHaveBeenCalledWith('a b');
 });
 
+it('shows progress while the nodes start', async () => {
+  const now = vi.spyOn(performance, 'now').mockReturnValue(0);
+  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  process.stderr.isTTY = true;
+
+  await withProgress(async () => {
+    now.mockReturnValue(5000);
+    await (await create({ nodes: 3 })).close();
+  });
+  expect(write.mock.calls.join('')).toContain('Working for 5 s (Ctrl+C stops)');
+});
+
 it.each([
   ['long work in a terminal', true, 5000, /Working for 5 s, [\d.]+ s of lab time simulated.*\r.\[K$/],
   ['short work', true, 2000, /^$/],

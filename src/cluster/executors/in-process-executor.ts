@@ -4,6 +4,7 @@ import { assert } from '../../base/assert';
 import { getOrInsert } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
 import { type MaybePromise, runSteps, type Steps, wait } from '../../base/maybe-promise';
+import { reportLabTime } from '../../base/time-meter';
 import type { Settings } from '../../protocol/settings';
 import type { Disk, FileStore } from '../../storage/disk/disk';
 import { memoryDisk } from '../../storage/disk/memory-disk';
@@ -127,7 +128,10 @@ export class InProcessExecutor implements Executor {
 
   *#startAll(specs: readonly StartSpec[]): Steps<StartReport[]> {
     const reports: StartReport[] = [];
-    for (const { node } of specs) reports.push(yield* wait(this.#hostOf(node).start()));
+    for (const { node } of specs) {
+      reports.push(yield* wait(this.#hostOf(node).start()));
+      reportLabTime(0); // thousands of nodes take minutes to start
+    }
     return reports;
   }
 
