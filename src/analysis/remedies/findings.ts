@@ -169,8 +169,14 @@ function listed(names: readonly string[]): string {
   return joinWithAnd([...names.slice(0, MAX_LISTED_CAUSES), ...(more > 0 ? [`${more} more`] : [])]);
 }
 
-function recommendationText({ advice, note, price, experiment, canResolve }: Recommendation, op: string): RemedyText {
-  const common = { remedy: sentence(advice), note, experiment, canResolve };
+function recommendationText(recommendation: Recommendation, op: string): RemedyText {
+  const { advice, note, followUp, price, experiment, canResolve } = recommendation;
+  const common = {
+    remedy: sentence(advice),
+    note: [note, followUp].join(' ').trim() || undefined,
+    experiment,
+    canResolve,
+  };
   if (experiment === undefined)
     return { ...common, replayed: 'This was not replayed.', price: price ? sentence(price) : '' };
 

@@ -64,7 +64,7 @@ it('says that the usual remedy did not help, and offers a change that did', asyn
   const question = await slowPut();
   const { note, experiment } = await textOf({ ...question, diagnosis: { kind: 'outdated-context' } });
 
-  expect(note).toMatch(/usual remedy, to read first.*not shown to help/);
+  expect(note).toMatch(/usual remedy, to read again.*not shown to help/);
   expect(experiment).toMatchObject({ change: 'W=2', result: 'succeeds' });
 });
 

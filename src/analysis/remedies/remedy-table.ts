@@ -35,6 +35,8 @@ export interface Advice {
   readonly advice: string;
   /** A sentence that is shown in place of a rule. */
   readonly note?: string;
+  /** A sentence about what remains to be done, which is not replayed. */
+  readonly followUp?: string;
   /** The usual price of advice that is not replayed. */
   readonly price?: string;
   /** Whether the Resolve dialog deals with the siblings that exist now. */
@@ -52,7 +54,7 @@ const REMEDIES: DiagnosisTable<Question, readonly Remedy[]> = {
     adding({ canResolve: true }, readFirst(blindWrites(q))),
     adding({ note: READ_ANYWAY }, mergeSiblings(q)),
   ],
-  'outdated-context': (_, q) => [readFirst([q.request])],
+  'outdated-context': (_, q) => [readFirst([q.request], 'again')],
   'concurrent-writes': ({ loser }, q) => [
     loser ? setting(q, 'siblings', 'keep siblings, and merge them in the application') : mergeSiblings(q),
   ],
@@ -71,9 +73,10 @@ const REMEDIES: DiagnosisTable<Question, readonly Remedy[]> = {
   'small-quorums': (_, q) => [
     [...localMajorities(q), ...majorities(q), ...homeMajorities(q), ...levels(q, { r: q.run.settings.n })],
   ],
-  'fallback-counted': (_, q) => [homeMajorities(q)],
+  'fallback-counted': (_, q) => [homeMajorities(q), heal(q)],
   'local-quorums': (_, q) => [
     [...levels(q, { r: 'each_quorum' }), ...levels(q, { pr: 'each_quorum', pw: 'local_quorum' })],
+    heal(q),
     levels(q, { w: 'each_quorum' }),
   ],
   'unfinished-write': ({ write }, q) => [
@@ -93,7 +96,10 @@ const REMEDIES: DiagnosisTable<Question, readonly Remedy[]> = {
     repair(q, 'ring', 'let each ring change and a repair finish before going on'),
     majorities(q),
   ],
-  'early-purge': (_, q) => [confirmedPurges(q), setting(q, 'grace', 'lengthen the grace period, and repair within it')],
+  'early-purge': (_, q) =>
+    [confirmedPurges(q), setting(q, 'grace', 'lengthen the grace period, and repair within it')].map((remedy) =>
+      adding({ followUp: 'Also delete this key again.' }, remedy),
+    ),
   'old-backup': () => [
     [
       {
@@ -126,14 +132,14 @@ const REMEDIES: DiagnosisTable<Question, readonly Remedy[]> = {
   ],
   'slow-replicas': (_, q) => [
     replaceSlowDisks(q),
-    setting(q, 'timeouts'),
+    longerTimeouts(q),
     avoidBadLinks(q),
     lowerToMajority(q),
     nodesBehind(q.answer, 'slow-link').length > 0 ? act('repair the slow links', leaveOut('SetLink'), UNTIL_THEN) : [],
   ],
   'false-suspicion': (_, q) => [
     retry(q, gossipMs(q), 'gossip has caught up'),
-    setting(q, 'suspicion', 'suspect nodes later'),
+    setting(q, 'suspicion', 'wait longer before suspecting a node'),
   ],
   'lost-messages': (_, q) => [
     act('repair the lossy links', leaveOut('SetLink'), UNTIL_THEN),
@@ -148,7 +154,7 @@ export const remediesFor = (question: Question): readonly Remedy[] =>
   question.diagnosis ? lookUp(REMEDIES, question.diagnosis, question).filter(({ length }) => length > 0) : [];
 
 const CAP = 'This is CAP’s choice between consistency and availability.';
-const READ_ANYWAY = 'Also read before each write, although that alone did not prevent these siblings.';
+const READ_ANYWAY = 'Also read before each write, although the replay did not show that this is enough.';
 const UNTIL_THEN = 'such requests can fail until then';
 const RETRY_PRICE = 'the client waits longer, and a write can take effect twice';
 const USUAL_N = 3;
@@ -159,6 +165,8 @@ const gossipMs = ({ run }: Question): number => ROUNDS * run.settings.gossipInte
 const repairMs = ({ run }: Question): number => ROUNDS * run.settings.antiEntropyIntervalMs;
 
 const adding = (fields: Partial<Advice>, remedy: Remedy): Remedy => remedy.map((each) => ({ ...each, ...fields }));
+
+const namedNodes = (nodes: readonly NodeId[]): string => nodesText(nodes).replace(/^\d+ /, 'those $&');
 
 function isDatacenterOutage(stopped: readonly NodeId[], { answer }: Question): boolean {
   const home = answer.rows.filter(({ isHome }) => isHome);
@@ -300,8 +308,8 @@ function blindWrites({ run, answer }: Question): readonly RequestId[] {
   return [...listed, ...writes.slice(1).flatMap(({ request, context }) => (context === undefined ? request : []))];
 }
 
-function readFirst(writes: readonly RequestId[]): Remedy {
-  const advice = 'read first, apply the change to what was read, and write with that context';
+function readFirst(writes: readonly RequestId[], when: 'first' | 'again' = 'first'): Remedy {
+  const advice = `read ${when}, apply the change to what was read, and write with that context`;
   const change = { name: 'read before writing', action: readBefore(writes), price: 'each update needs a read' };
   return [{ advice, change, note: 'The replay adds the read, but writes the same value.' }];
 }
@@ -313,6 +321,17 @@ const retry = (q: Question, waitMs: number, until: string): Remedy =>
     retryAfter(q.request, waitMs),
     q.answer.request?.outcome === 'unknown' ? RETRY_PRICE : 'the client waits longer',
   );
+
+/** Longer timeouts only tolerate a link fault or a stopped replica, so the operator should still remove those. */
+function longerTimeouts(q: Question): Remedy {
+  const down = nodesBehind(q.answer, 'down');
+  const hasLinkFault =
+    nodesBehind(q.answer, 'slow-link').length > 0 && q.run.commands.some(({ command }) => command.kind === 'SetLink');
+  const tasks = [hasLinkFault && 'repair the slow links', down.length > 0 && `restart ${namedNodes(down)}`].filter(
+    Boolean,
+  );
+  return adding(tasks.length > 0 ? { followUp: `Also ${tasks.join(', and ')}.` } : {}, setting(q, 'timeouts'));
+}
 
 function replaceSlowDisks({ answer }: Question): Remedy {
   const nodes = nodesBehind(answer, 'slow-disk');
@@ -352,7 +371,9 @@ const otherSide = (q: Question): Remedy =>
 function bringBack(q: Question, heals: boolean, purpose = ''): Remedy {
   const entry = q.diagnosis?.kind === 'entry-down' ? q.diagnosis.nodes : [];
   const paused = nodesBehind(q.answer, 'paused');
-  const down = [...new Set([...entry, ...nodesBehind(q.answer, 'down')])].filter((node) => !paused.includes(node));
+  const down = [...new Set([...entry, ...nodesBehind(q.answer, 'down')])]
+    .filter((node) => !paused.includes(node))
+    .sort();
   const cuts = heals ? q.run.commands.filter(({ at }) => at <= q.at) : [];
   const commands: readonly Command[] = [
     ...cuts.flatMap(({ command }): Command | [] => (command.kind === 'Cut' ? { ...command, kind: 'Heal' } : [])),
@@ -361,8 +382,7 @@ function bringBack(q: Question, heals: boolean, purpose = ''): Remedy {
   ];
   if (commands.length === 0) return [];
 
-  const task = (verb: string, nodes: readonly NodeId[]) =>
-    nodes.length > 0 && `${verb} ${nodesText(nodes).replace(/^\d+ /, 'those $&')}`;
+  const task = (verb: string, nodes: readonly NodeId[]) => nodes.length > 0 && `${verb} ${namedNodes(nodes)}`;
   const advice = [heals && 'heal the partition', task('restart', down), task('resume', paused)]
     .filter(Boolean)
     .join(', and ');
@@ -374,7 +394,9 @@ function bringBack(q: Question, heals: boolean, purpose = ''): Remedy {
   ];
 }
 
-const restart = (q: Question): Remedy => [...bringBack(q, false), ...(q.hasCuts ? bringBack(q, true) : [])];
+const heal = (q: Question): Remedy => (q.hasCuts ? bringBack(q, true) : []);
+
+const restart = (q: Question): Remedy => [...bringBack(q, false), ...heal(q)];
 
 const restore = (q: Question, purpose = ''): Remedy => bringBack(q, nodesBehind(q.answer, 'cut').length > 0, purpose);
 

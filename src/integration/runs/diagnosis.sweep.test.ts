@@ -93,7 +93,7 @@ it('the referee rejects every kind of diagnosis for a healthy read', async () =>
   const node = nodeId('n1');
   const nodes = [node];
   const wrong: { [Kind in DiagnosisKind]: Omit<Diagnosis<Kind>, 'kind'> } = {
-    'entry-down': { nodes },
+    'entry-down': { nodes, others: [] },
     'replicas-down': { nodes },
     'coordinator-lost': { nodes },
     partition: { nodes },

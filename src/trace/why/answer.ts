@@ -127,6 +127,8 @@ export interface Write {
   readonly storedOn: readonly NodeId[];
   /** The earlier of these writes that its context does not cover. */
   readonly unseen: Versions;
+  /** Its context omits one of `unseen` although it covers a version that descends from that one, as after a truncation. */
+  readonly omitsAncestor: boolean;
   /** The version that its client had read and changed, if there is just one. */
   readonly base: Named | undefined;
   readonly isBlind: boolean;

@@ -48,7 +48,16 @@ export function needText({ request, rules }: Answer): string {
   if (quorum === undefined || rules.n === 1) return '';
   if (rules.consistency === 'ca') return ', and ca needs every replica';
   if (quorum.level === 'each_quorum') return ', and each_quorum needs a majority in every datacenter';
-  return quorum.needed === rules.n ? `, and ${quorumText(quorum)} needs every copy` : '';
+
+  const mayUseFallbacks =
+    rules.consistency === 'ap' && rules.hintedHandoff && rules.members > rules.n && !quorum.homeLevel;
+  return quorum.needed === rules.n && !mayUseFallbacks ? `, and ${quorumText(quorum)} needs every copy` : '';
+}
+
+function entryDownText({ nodes, others }: Diagnosis<'entry-down'>, answer: Answer): string {
+  const entry = `The client’s entry node, ${nodesText(nodes)}, was ${stopText(nodes, answer)}`;
+  if (others.length === 0) return entry;
+  return `${entry}, and ${were(others)} ${stopText(others, answer)}, which left too few replicas`;
 }
 
 function replicasDownText({ nodes }: Diagnosis<'replicas-down'>, answer: Answer): string {
@@ -105,7 +114,7 @@ function lossText({ write, nodes }: Diagnosis<'copy-lost' | 'all-copies-lost'>, 
 }
 
 const TEXTS: DiagnosisTable<Answer, string> = {
-  'entry-down': ({ nodes }, answer) => `The client’s entry node, ${nodesText(nodes)}, was ${stopText(nodes, answer)}`,
+  'entry-down': entryDownText,
   'replicas-down': replicasDownText,
   'coordinator-lost': ({ nodes }) => `The write was forwarded to ${nodesText(nodes)}, not yet known to be unreachable`,
   partition: partitionText,
@@ -137,7 +146,7 @@ const TEXTS: DiagnosisTable<Answer, string> = {
     `${skewText({ node, ms })}, so last-write-wins chose ${writeText(winner.version)}, the earlier write`,
   'plain-clocks': () => 'Plain version vectors made false siblings: a value stayed although a later writer had seen it',
   'truncated-clock': ({ nodes }) =>
-    `${nodesText(nodes)} truncated the key’s clock, so replaced versions can look concurrent`,
+    `${nodesText(nodes)} truncated the key’s vector clock at its limit, so replaced versions can look concurrent`,
   'duplicate-write': ({ write }) => `A retry duplicated ${operationText(write.version)}`,
   'merge-kept-removal': ({ functionName, items }) => `${mergeName(functionName)} kept the removed ${itemsText(items)}`,
 

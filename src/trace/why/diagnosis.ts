@@ -8,7 +8,6 @@ type Nodes = readonly NodeId[];
 
 /** The diagnoses that consist of the nodes which did not serve a request. */
 type NodeProblem =
-  | 'entry-down'
   | 'replicas-down'
   | 'coordinator-lost'
   | 'partition'
@@ -21,6 +20,8 @@ type NodeProblem =
   | 'slow-replicas';
 
 interface Fields extends Record<NodeProblem, { nodes: Nodes }> {
+  /** `others` were stopped too. It is empty if another entry node could have reached a quorum without them. */
+  'entry-down': { nodes: Nodes; others: Nodes };
   'outdated-context': object;
   'outdated-ring': object;
   'no-context': { write: Write };
@@ -96,10 +97,6 @@ export const nodesBehind = (answer: Answer, ...obstacles: readonly (Obstacle | u
 
 /** The reasons whose first argument names the nodes that have the problem. */
 const REPORTED_PROBLEMS: Readonly<Record<string, NodeProblem>> = {
-  'node-down': 'entry-down',
-  'node-down-before-receipt': 'entry-down',
-  'node-down-during-read': 'entry-down',
-  'node-down-during-write': 'entry-down',
   overloaded: 'overloaded',
   'key-overloaded': 'overloaded',
   'coordinator-overloaded': 'overloaded',
@@ -108,6 +105,7 @@ const REPORTED_PROBLEMS: Readonly<Record<string, NodeProblem>> = {
   'coordinators-disk-full': 'disk-full',
   'coordinator-hint-limit': 'hint-limit',
 };
+const ENTRY_REASONS = ['node-down', 'node-down-before-receipt', 'node-down-during-read', 'node-down-during-write'];
 const RING_REASONS = ['ring-changed', 'not-a-home-replica', 'not-a-member', 'coordinator-abandoned'];
 
 /** What can fail a request whose quorum is reachable, the most definite first. */
@@ -127,11 +125,12 @@ function failure(answer: Answer, request: RequestSummary): Diagnosis | undefined
   const reported = REPORTED_PROBLEMS[code];
   if (code === 'conflict') return { kind: 'outdated-context' };
   if (RING_REASONS.includes(code)) return { kind: 'outdated-ring' };
+  if (ENTRY_REASONS.includes(code)) return entryDown(named, answer);
   if (reported) return { kind: reported, nodes: named };
 
   const stopped = nodesBehind(answer, 'down', 'paused');
   const cut = nodesBehind(answer, 'cut');
-  if (request.via && stopped.includes(request.via)) return { kind: 'entry-down', nodes: [request.via] };
+  if (request.via && stopped.includes(request.via)) return entryDown([request.via], answer);
 
   const blocks = (nodes: Nodes) =>
     code === 'unavailable-primary' ? named.every((node) => nodes.includes(node)) : !hasQuorumWithout(nodes, answer);
@@ -148,6 +147,11 @@ function failure(answer: Answer, request: RequestSummary): Diagnosis | undefined
     answer.rules.replication === 'peer-to-peer' &&
     named.every((node) => stopped.includes(node) || cut.includes(node));
   return hasLostCoordinator ? { kind: 'coordinator-lost', nodes: named } : (hindrance ?? partition ?? down);
+}
+
+function entryDown(nodes: Nodes, answer: Answer): Diagnosis {
+  const others = nodesBehind(answer, 'down', 'paused').filter((node) => !nodes.includes(node));
+  return { kind: 'entry-down', nodes, others: hasQuorumWithout([...nodes, ...others], answer) ? [] : others };
 }
 
 const majorityOf = ({ length }: readonly Row[]): number => Math.floor(length / 2) + 1;
@@ -263,7 +267,5 @@ function siblings(answer: Answer, { survivors, request }: RequestSummary): Diagn
   if (write === undefined || other === undefined) return truncation(answer);
   if (write.isBlind && !write.hadReadNothing) return { kind: 'no-context', write };
 
-  // A truncated context hides what its client had seen, unless both writes began from the same version.
-  const isFork = write.base?.id === other.base?.id && (write.isBlind || write.base !== undefined);
-  return (isFork ? undefined : truncation(answer)) ?? concurrency(write, other);
+  return (write.omitsAncestor ? truncation(answer) : undefined) ?? concurrency(write, other);
 }

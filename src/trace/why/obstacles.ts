@@ -49,11 +49,20 @@ export function cutOffFrom(row: Row, answer: Answer): NodeId | undefined {
     .find((peer) => answer.request === undefined || senders.includes(peer));
 }
 
+/** Whether an unsuccessful request counted only the replicas of another datacenter. */
+function isRemoteToQuorum({ dc }: Row, { request, rows }: Answer): boolean {
+  const { level, homeLevel = level } = request?.quorum ?? {};
+  const entry = rows.find(({ node }) => node === request?.via);
+  const isLocal = level === 'local_quorum' && homeLevel === 'local_quorum';
+  return isLocal && request?.outcome !== 'ok' && entry !== undefined && entry.dc !== dc;
+}
+
 /** Returns what kept a node from serving the request, if its row shows that. */
 export function obstacleOf(row: Row, answer: Answer): Obstacle | undefined {
   const { reply } = row;
   const missedWriteBack = has(row, 'not-written-back');
   if (reply.is === 'acknowledged' || (reply.is === 'read' && !missedWriteBack)) return undefined;
+  if (isRemoteToQuorum(row, answer)) return undefined;
   if (reply.is === 'rejected') return reply.because;
 
   const current = currentClauses(row, answer);

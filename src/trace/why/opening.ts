@@ -41,7 +41,7 @@ function sentencesOf(answer: Answer): Opening {
     const cause = `A retry duplicated ${operationText(duplicate.version)}.`;
     return { cause, arithmetic: 'A write that has seen only one of the two versions leaves the other.' };
   }
-  if (truncators.length > 0 && hasSiblings) {
+  if (truncators.length > 0 && hasSiblings && diagnose(answer)?.kind !== 'concurrent-writes') {
     const returning = request?.undeleted.length ? 'a deleted value' : 'a replaced version';
     return {
       cause: unseenText(answer),

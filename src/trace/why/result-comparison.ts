@@ -46,7 +46,7 @@ export function persists({ before, result }: ResultPair): boolean {
 
 /** Whether the client is better off, whatever the anomaly is now called. This decides what is a remedy. */
 export function isImproved(pair: ResultPair): boolean {
-  const { before, result, changed } = pair;
+  const { original, before, result, changed } = pair;
   if (hasWrongValue(result) || keepsDeletedValue(pair)) return false;
 
   switch (before.anomalies[0]) {
@@ -59,7 +59,10 @@ export function isImproved(pair: ResultPair): boolean {
       return hasFewer && !droppedPuts(pair).some((put) => hasValueOf(before, put) && !hasValueOf(result, put));
     }
     case 'discarded': {
-      const isStillDropped = before.missing !== undefined && changed.results.get(before.missing)?.isDropped;
+      const [was, is] = [original, changed].map(({ results }) => before.missing && results.get(before.missing));
+      // A put that lost on arrival is better off if it holds until a later put replaces it on purpose.
+      const hasHeld = was && is?.isOverwritten && !hasValueOf(was, was) && hasValueOf(is, is);
+      const isStillDropped = is?.isDropped && !hasHeld;
       return !persists(pair) && !(isStillDropped && (result.op !== 'get' || haveSameResponse(result, before)));
     }
     default:

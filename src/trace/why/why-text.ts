@@ -242,7 +242,8 @@ function loadSentence({
 /** `returned` is undefined for a write. */
 function surpriseText(write: string, fate: keyof typeof FATES, returned: string | undefined): string {
   if (fate === 'resurrected' && returned === undefined) return `, but was later undone: ${write} is back`;
-  return fate === 'resurrected' && write === returned ? ', although it was deleted' : `, but ${write} ${FATES[fate]}`;
+  if (write !== returned) return `, but ${write} ${FATES[fate]}`;
+  return fate === 'resurrected' ? ', although it was deleted' : `, but another put of ${write} ${FATES[fate]}`;
 }
 
 /** A cp read that fails in its write-back counts the replicas that have the newest version, and not all responses. */
@@ -282,7 +283,7 @@ function headlineOf({
   const undeletion = undeleted.length > 0 ? `, ${which} survived a delete` : undefined;
   const restoration =
     restored && `, in which the removed ${itemsText(restored.items)} ${agree(restored.items, 'is', 'are')} back`;
-  const hasTombstone = summary.hasSiblings && values.length === 1;
+  const hasTombstone = summary.hasSiblings && (values.length === 1 || (survivors.length > 0 && left.length === 0));
   const surprise =
     fate && version
       ? surpriseText(writeText(version), fate, op === 'get' ? result : undefined)

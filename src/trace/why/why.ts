@@ -329,6 +329,14 @@ function withRivals(view: FactView, key: string, versions: readonly VersionNode[
   return [...(view.versions.get(key)?.versions.values() ?? [])].filter((version) => chosen.includes(version));
 }
 
+/** Returns the versions that a context covers, directly or through their own contexts. `versions` has the oldest first. */
+function ancestorsOf(context: VersionNode['context'], versions: readonly VersionNode[]): readonly VersionNode[] {
+  const found: VersionNode[] = [];
+  for (const version of versions.toReversed())
+    if (covers(context, version.dot) || found.some((later) => covers(later.context, version.dot))) found.push(version);
+  return found;
+}
+
 /** With `showsOverwrites`, a write that replaced another without a context says so even under last-write-wins. */
 function writesOf(
   view: FactView,
@@ -367,6 +375,9 @@ function writesOf(
           doStampsDecide ||
           (showsOverwrites && overwritesUnread(view, version, other));
     const base = all.find(({ id, dot }) => version.parents.join() === id && covers(context, dot));
+    const unseen = followed
+      .slice(0, i)
+      .filter((other) => sent !== undefined && isRival(other) && !covers(context, other.dot));
     return {
       version: name(version),
       base: base && name(base),
@@ -378,10 +389,8 @@ function writesOf(
       reported: response && response.outcome !== 'ok' ? failureOf(response) : undefined,
       acknowledgedBy: acknowledged?.by,
       storedOn: response && response.outcome !== 'ok' ? holders.toSorted() : [],
-      unseen: followed
-        .slice(0, i)
-        .filter((other) => sent !== undefined && isRival(other) && !covers(context, other.dot))
-        .map(name),
+      unseen: unseen.map(name),
+      omitsAncestor: unseen.some((other) => ancestorsOf(context, all).includes(other)),
       isBlind: context.length === 0,
       hadReadNothing: context.length === 0 && !isLoadRequest(request) && hadReadNothing(view, key, version),
       isLate: version.late !== undefined,

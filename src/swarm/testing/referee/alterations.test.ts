@@ -28,6 +28,7 @@ const VAGUER = [
   'traffic-failover.isOnlyOther',
   'traffic-period.before.perSecond',
   'why.slow-link.at',
+  'why.writes.omitsAncestor',
   'write-lost.isKeyNamed',
   'write-replaces.isOutdated',
   'write-replaces.isOwn',

@@ -82,8 +82,23 @@ function wasLate(node: NodeId, m: Moment): boolean {
   return !isOk && m.was(node, 'up', startOf(m)) && ((isAsked && hasWaited) || wasSkipped(node, m));
 }
 
+const hasTruncated = (node: NodeId, m: Moment) =>
+  m.events('ClockTruncated', 0).some((each) => each.node === node && each.key === m.key);
+
+/** Whether the response, or a node, has a version that a write has replaced. */
+function hasReplacedVersion(m: Moment): boolean {
+  const returned = idsIn(m.operation?.response);
+  return m.versions.some(
+    (old) =>
+      (returned.includes(old.id) || (m.operation?.op === 'delete' && m.holders(old).length > 0)) &&
+      m.versions.some(({ created }) => hasSeen(created.context, old.created.dot)),
+  );
+}
+
 const CHECKS: DiagnosisTable<Moment, boolean> = {
-  'entry-down': ofEach((node, m) => (entryOf(m) === node || hasReason(m, /^node-down/, node)) && wasStopped(node, m)),
+  'entry-down': (diagnosis, m) =>
+    ofEach((node) => entryOf(m) === node || hasReason(m, /^node-down/, node))(diagnosis, m) &&
+    [...diagnosis.nodes, ...diagnosis.others].every((node) => wasStopped(node, m)),
   'replicas-down': (diagnosis, m) =>
     ofEach(wasStopped)(diagnosis, m) &&
     possibleHomes(m).some((home) => home.some((node) => diagnosis.nodes.includes(node))),
@@ -134,9 +149,7 @@ const CHECKS: DiagnosisTable<Moment, boolean> = {
       siblings.some(({ dot }) => m.versions.some(({ created }) => hasSeen(created.context, dot)))
     );
   },
-  'truncated-clock': ofEach((node, m) =>
-    m.events('ClockTruncated', 0).some((each) => each.node === node && each.key === m.key),
-  ),
+  'truncated-clock': (diagnosis, m) => ofEach(hasTruncated)(diagnosis, m) && hasReplacedVersion(m),
   'duplicate-write': ({ write }, m) => (m.version(write.version)?.operation.versions.length ?? 0) > 1,
   'merge-kept-removal': ({ removedBy }, m) =>
     m.operation?.response?.merged !== undefined && idsIn(m.operation.response).includes(removedBy.id ?? ''),

@@ -1,3 +1,4 @@
+import type { Clock } from '../../../protocol/versions/clock';
 import type { Answer, Load, RequestSummary, Write } from '../../../trace/why/answer';
 import type { Diagnosis } from '../../../trace/why/diagnosis';
 import { hasSeen, outcomeOf } from './client-history';
@@ -6,6 +7,17 @@ import { areDistinct, areEqual, areSame, type Claims, idsIn, idsOf, type Moment,
 import { isQuorumRight } from './request-checks';
 import { gapClaims, goesBackwards, isStale, resurrectionClaims } from './response-checks';
 import { entryOf, possibleHomes, REQUESTS, rowClaims, startOf } from './why-row-checks';
+
+function ancestorIds(context: Clock, m: Moment): ReadonlySet<string> {
+  const contexts = new Set([context]);
+  const ids = new Set<string>();
+  for (const each of contexts)
+    for (const { id, created } of m.versions.filter((version) => hasSeen(each, version.created.dot))) {
+      ids.add(id);
+      contexts.add(created.context);
+    }
+  return ids;
+}
 
 /** `m` is the moment up to which fates are followed. */
 function writeClaims(write: Write, m: Moment): Claims {
@@ -68,6 +80,7 @@ function writeClaims(write: Write, m: Moment): Claims {
       const dot = m.version(other)?.created.dot;
       return other.id !== version.id && (dot === undefined || !hasSeen(context, dot));
     }),
+    omitsAnAncestor: !write.omitsAncestor || unseen.some(({ id }) => ancestorIds(context, m).has(id ?? '')),
     isItsWriters: write.client === undefined || write.client === attempt.received?.client,
     hadNoContext: write.isBlind === (context.length === 0),
     hadReadNothing: !write.hadReadNothing || (context.length === 0 && lastRead?.response?.context.length === 0),
