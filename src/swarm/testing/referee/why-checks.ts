@@ -94,14 +94,14 @@ function writeClaims(write: Write, m: Moment): Claims {
   };
 }
 
-function summaryClaims(
-  { request, op, client, via, quorum, outcome, tookUs, reported, missed, survivors, undeleted }: RequestSummary,
-  m: Moment,
-): Claims {
+function summaryClaims(summary: RequestSummary, m: Moment): Claims {
+  const { request, op, client, via, quorum, outcome, tookUs, reported, missed, survivors, undeleted } = summary;
   const { attempt, operation } = m;
   const end = attempt?.end !== undefined && attempt.end.at <= m.at ? attempt.end : undefined;
   const real = end === undefined ? 'unanswered' : end.kind === 'ClientTimedOut' ? 'abandoned' : end.outcome;
   const earlier = m.with({ request: missed?.earlier?.request }).operation?.response;
+  const isUnmerged = end?.kind === 'RequestAnswered' && (op !== 'get' || end.merged === undefined);
+  const siblings = isUnmerged ? (end.siblings ?? []) : [];
 
   return {
     isThatRequest: request === attempt?.id && op === operation?.op,
@@ -109,6 +109,7 @@ function summaryClaims(
     wentViaThatNode: (via ?? 'lab') === entryOf(m),
     endedSo: outcome === real && (end?.at ?? m.at) === m.at && tookUs === m.at - startOf(m),
     isItsReason: reported?.reason === (end?.kind === 'RequestAnswered' && real !== 'ok' ? end.reason : undefined),
+    hasSiblings: summary.hasSiblings === (siblings.length > 1 && siblings.some(({ value }) => value !== undefined)),
     leftThem:
       areDistinct(idsOf(survivors)) &&
       survivors.every(
