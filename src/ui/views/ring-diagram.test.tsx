@@ -240,6 +240,12 @@ it.each(['left', 'right'] as const)('a %s click on a node opens one popup, and E
   await expect.element(page.getByRole('complementary', { name: 'node' })).toBeVisible();
 });
 
+it('the enlarged ring’s legend shows the uneven shares of the replicas that racks cause', async () => {
+  const nodes = ['a', 'a', 'b', 'b', 'c'].map((rack, i) => ({ id: `n${i + 1}`, rack }));
+  await show(await labAfter({ config: { nodes } }), [1110, 525], { selectedKey: KEY, isRingEnlarged: true });
+  await expect.element(page.getByRole('listitem').filter({ hasText: 'n5:' })).toHaveTextContent('(33% of replicas)');
+});
+
 it('the enlarged ring keeps the clients on their sides, and Escape shrinks it', async () => {
   await show(await labAfter(SEATS), [1110, 525], { selectedKey: KEY, isRingEnlarged: true });
   expect(all('[data-mode=placement] [data-request-arrow]')).toHaveLength(2);

@@ -28,6 +28,8 @@ export function RingShares() {
   const changes = useViewSelector(({ view }) => view.ring.changes);
   const { unit, about } = TERMS[lab.config.placement];
   const hasRacks = lab.config.n > 1 && lab.config.nodes.some(({ rack }) => rack !== undefined);
+  // Racks and datacenters make the walk skip nodes, so an arc no longer tells how much its node stores.
+  const skipsNodes = hasRacks || lab.config.nodes.some(({ dc }) => dc !== undefined);
   const owners = useMemo(() => {
     const ring = ringOf(lab.config, changes);
     const tokens = groupBy(ring.tokens, ({ node }) => node);
@@ -54,8 +56,8 @@ export function RingShares() {
               className="size-3 rounded-sm forced-color-adjust-none"
               style={{ background: nodeColour(colourIndexOf(lab, node)) }}
             />
-            <b translate="no">{`${node}:`}</b>{' '}
-            {`${countOf(count, unit)}, ${Math.round(100 * share)}% (${Math.round(100 * stored)}% of replicas)`}
+            <b translate="no">{`${node}:`}</b> {`${countOf(count, unit)}, ${Math.round(100 * share)}%`}
+            {skipsNodes && ` (${Math.round(100 * stored)}% of replicas)`}
           </li>
         ))}
       </ul>
