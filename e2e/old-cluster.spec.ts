@@ -59,6 +59,7 @@ test('a link plays before its replay has ended, and shows the progress when it c
   const { sessions, ...run } = parseRun(readFileSync(fixturePath('sessions/overnight.json'), 'utf8'));
   const commands = sessions?.[0]?.commands ?? [];
   await page.goto(`/#${encodeRunLink({ ...run, commands, until: labTime(ENDLESS_S * 1e6) })}`);
+  await page.getByRole('button', { name: 'Start anyway' }).click();
 
   await play(page);
   await expect(page.locator('[data-caption]')).toContainText('later');

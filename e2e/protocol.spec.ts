@@ -105,7 +105,7 @@ test('a put rejected in cp mode shows the replicas needed and reached, and sugge
   await expect(refused).toContainText(/put cart:alice .*?unavailable/);
   await expect(refused).toContainText(`needs 2 of ${[...list].join(' ')}, reached 1 (${first})`);
   await expect(refused).toContainText(advice);
-  await expect(page.locator('[data-caption]')).toContainText('phone’s put fails: 1 of 2 required replicas');
+  await expect(page.locator('[data-caption]')).toContainText(`it needed 2 replicas, and only ${first} seemed up`);
   await expect(toast(page)).toHaveCount(0); // it would repeat the caption, and cover a node
   await refused.getByRole('button').first().click();
   const card = refused.getByText(`Sent to ${first}.`);
