@@ -64,8 +64,9 @@ const AccessibleNodeRow = memo(({ node, nodes, statusText, isLive }: AccessibleN
   const { toggleNode, isolateNode } = useActions();
   const select = useUiStore((ui) => ui.select);
   const canAct = useCanAct();
-  // A lesson's task has its own Crash buttons, and a disabled one of the same name would come first.
-  const hasFaults = useScreen(({ guide }) => guide === undefined) || canAct;
+  // A lesson's task has its own Crash buttons, and a disabled one of the same name would come first. The recipient of a
+  // shared run, who has no form, gets no disabled controls.
+  const hasFaults = useScreen(({ guide, shows }) => guide === undefined && shows['client-form']) || canAct;
   const [open, setOpen] = useState(false);
   return (
     <li>
