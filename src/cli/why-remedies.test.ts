@@ -78,8 +78,8 @@ function shapeOf(value: unknown, name = ''): unknown {
   );
 }
 
-test('--json keeps the fields, lines and verdicts of an earlier release', async () => {
-  const [released] = JSON.parse(read('early-wipe-output-490dd679')).why;
+test.each(['490dd679', 'bd2fd933'])('--json keeps the fields, lines and verdicts of release %s', async (release) => {
+  const [released] = JSON.parse(read(`early-wipe-output-${release}`)).why;
   const { json } = await explanationOf('early-wipe', 'r2');
 
   expect(json).toEqual(shapeOf(released));
