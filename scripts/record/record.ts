@@ -28,13 +28,19 @@ async function createSiblings(lab: Lab): Promise<void> {
 }
 
 async function screenshotViews(browser: Browser, address: string, folder: string): Promise<void> {
-  const page = await browser.newPage({ viewport: { width: 1366, height: 720 }, reducedMotion: 'reduce' });
+  const [width, height] = [1366, 720];
+  const page = await browser.newPage({ viewport: { width, height }, reducedMotion: 'reduce' });
   const saveScreenshot = async (name: string) => {
     await page.locator(`[data-stage=${name}] [data-diagram]`).waitFor();
     await page.waitForTimeout(1000); // the view starts fetching node data only after its first render
     await page.getByText('Loading the diagram…').waitFor({ state: 'detached' });
     await page.locator('[data-stage] [aria-busy=true]').waitFor({ state: 'detached' });
-    await page.locator(name === 'ring' ? 'main' : '[data-stage]').screenshot({ path: join(folder, `${name}.png`) });
+    const path = join(folder, `${name}.png`);
+    const stage = page.locator('[data-stage]');
+    const { x = 0, y = 0 } = (await stage.boundingBox()) ?? {};
+    // The Overview's mechanisms stand beside its stage.
+    if (name === 'ring') await page.screenshot({ path, clip: { x, y, width: width - x, height: height - y } });
+    else await stage.screenshot({ path });
   };
   await page.addInitScript(DEFINE_NAME);
   await page.goto(address);
