@@ -300,10 +300,11 @@ function AdviceLine({ request }: { readonly request: RequestView }) {
 /** Offered if the request met siblings, or a value that is concurrent with a deletion. */
 function ResolveButton({ request }: { readonly request: RequestView }) {
   const canAct = useCanAct();
+  const hasForm = useShows('client-form'); // the recipient of a shared run has none
   const { op, outcome } = request;
   const found = returnedValues(request).length;
   const hasConflict = found > 1 || (op === 'get' && found === 1 && returnedVersions(request).length > 1);
-  if (outcome !== 'ok' || op === 'delete' || !hasConflict) return null;
+  if (outcome !== 'ok' || op === 'delete' || !hasConflict || !(hasForm || canAct)) return null;
   // Switch to the client that read the siblings, because its causal context covers them all.
   const openResolveDialog = () => {
     const { clients, client, select, choose } = useUiStore.getState();
