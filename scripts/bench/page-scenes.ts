@@ -52,7 +52,8 @@ async function createBenchPage(page: Page, address: string): Promise<Bench> {
 
 /** Shows the view in the page's main area (`data-stage`). Older builds lack that area and show views in tabs. */
 export async function showView(page: Page, view: Stage): Promise<void> {
-  const name = new RegExp(`^${view}$`, 'i');
+  const names = view === 'ring' ? 'overview|ring' : view; // the base checkout may have the tab's earlier name
+  const name = new RegExp(`^(${names})$`, 'i');
   if ((await page.locator('[data-stage]').count()) > 0) await page.getByRole('radio', { name }).click();
   else if (view !== 'ring') await page.getByRole('tab', { name }).click();
 }
