@@ -243,7 +243,7 @@ it.each(['left', 'right'] as const)('a %s click on a node opens one popup, and E
 it('the enlarged ring’s legend shows the uneven shares of the replicas that racks cause', async () => {
   const nodes = ['a', 'a', 'b', 'b', 'c'].map((rack, i) => ({ id: `n${i + 1}`, rack }));
   await show(await labAfter({ config: { nodes } }), [1110, 525], { selectedKey: KEY, isRingEnlarged: true });
-  await expect.element(page.getByRole('listitem').filter({ hasText: 'n5:' })).toHaveTextContent('(33% of replicas)');
+  await expect.element(page.getByText(/^n5: 16 virtual nodes/)).toHaveTextContent('(33% of replicas)');
 });
 
 it('the enlarged ring keeps the clients on their sides, and Escape shrinks it', async () => {
