@@ -32,7 +32,7 @@ test('Why? shows each replica of a stale read, goes to its events, and gives way
   await expect(answer(page).getByRole('heading', { level: 2 })).toContainText('The get returned no value, and missed');
   await expect(answer(page).locator('[data-experiments=finished] dd')).toHaveText([
     /n2 lost.*disk wipe.*the crash of n1/,
-    /Repair n2.*Watch/,
+    /Restart n3, and repair n2.*Watch/,
     /takes time/,
     /R=3/,
   ]);

@@ -52,7 +52,7 @@ test.for<Case>([
   ['overlap-remains', 'r1', /Two of four.*Restart/, /W=2.*on only 2 nodes\..*N=5. A put succeeds/],
   ['forwarded-twice', 'r3', /survived a delete.*retry duplicated/, /^(?!.*(read first|not acknowledged))/],
   ['read-discards', 'r3', /“tea” was discarded.*had not seen.*Keep siblings/, /context does not change which/],
-  ['early-wipe-counter', 'r2', /Repair n2/, /R=3.*at most 1 disk is lost/],
+  ['early-wipe-counter', 'r2', /[Rr]epair n2/, /R=3.*at most 1 disk is lost/],
 ])('%s, %s', (each) => expectAnswer(...each));
 
 test.for<Case>([

@@ -62,6 +62,9 @@ export const precede = (id: RequestId, steps: readonly Step[]): Action =>
 export const retryAfter = (id: RequestId, waitMs: number): Action =>
   atRequest(id, (command, newId) => [renamed(command, newId()), waitMs, command]);
 
+export const retryThrough = (id: RequestId, via: NodeId): Action =>
+  atRequest(id, (command, newId) => [renamed(command, newId()), { ...command, via }]);
+
 export const repeatBefore = (id: RequestId, write: RequestCommand): Action =>
   atRequest(id, (command, newId) => [renamed(write, newId()), command]);
 

@@ -22,7 +22,8 @@ import { faultChanges } from './fault-changes';
 import { type Experiment, type Findings, hasHelped, type Recommendation } from './findings';
 import type { Question } from './question';
 import { mayBeShortened } from './quiet-stretches';
-import { type Remedy, remediesFor } from './remedy-table';
+import type { Remedy } from './remedy';
+import { remediesFor } from './remedy-table';
 import { type Reason, reasonFor } from './rules';
 
 /** The budget is the work of this many replays, within the two bounds. */

@@ -10,7 +10,7 @@ import { type DiagnosisKind, diagnose } from '../../trace/why/diagnosis';
 import { badlyLinkedNode } from '../../trace/why/obstacles';
 import type { Change } from './changes';
 import { USE_COMPARE } from './question';
-import type { Advice } from './remedy-table';
+import type { Advice } from './remedy';
 import type { Reason } from './rules';
 
 const VERDICTS = {

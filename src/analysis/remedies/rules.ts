@@ -114,10 +114,11 @@ function overlap(changed: Case): Reason | undefined {
   const lost = lostDisks > 0 ? ` + ${lostDisks}` : '';
 
   const exceedsN = read.needed + w > settings.n + lostDisks;
-  if (!exceedsN && (lostDisks > 0 || !written.every((write) => mustOverlap(settings.n, read, write)))) {
+  const overlaps = written.every((write) => mustOverlap(settings.n, read, write));
+  if (!exceedsN && (lostDisks > 0 || !overlaps)) {
     if (canFallBack && Math.min(read.needed, w) === 0)
       return { reason: 'fallbacks can count unless both PR and PW are set' };
-    if (read.needed + w > settings.n) return { reason: 'a replica that has lost its disk still counts' };
+    if (overlaps) return { reason: 'a replica that has lost its disk still counts' };
     return { reason: `${sum} ≤ N (${read.needed} + ${w} ≤ ${settings.n})` };
   }
   if (canMissWrites(changed)) return undefined;

@@ -66,6 +66,7 @@ it.each<[string, DiagnosisKind]>([
   ['just-healed', 'false-suspicion'],
   ['local-majorities', 'local-quorums'],
   ['plain-clocks', 'plain-clocks'],
+  ['stopped-holder', 'copy-lost'],
   ['three-wipes', 'all-copies-lost'],
   ['unfinished-write', 'unfinished-write'],
 ])('the referee accepts what is said of %s, with the diagnosis %s', async (name, kind) => {
@@ -81,6 +82,18 @@ it('the Story says that a value stays under plain clocks, and the referee reject
 
   expect(word(statement)).toBe('a has seen “a1”, but with plain clocks it stays beside “a2”.');
   expect(falseClaimsOf({ ...statement, areKept: false } as typeof statement, moment)).toEqual(['saysWhetherTheyStay']);
+});
+
+it('the referee rejects a wrong holder of the only copy', async () => {
+  const { answers, end } = await hear(fixture('stopped-holder'));
+  const read = answers.at(-1) ?? expect.unreachable();
+  const diagnosis = diagnose(read) as Diagnosis<'copy-lost'>;
+  const moment = end.with({ at: read.at, key: read.key, request: 'r2' });
+
+  expect(diagnosis.stoppedHolder).toBe('n2');
+  expect(diagnosisClaims({ ...diagnosis, stoppedHolder: nodeId('n3') }, moment)).toEqual({
+    'diagnosis copy-lost': false,
+  });
 });
 
 it('the referee rejects every kind of diagnosis for a healthy read', async () => {
@@ -113,7 +126,7 @@ it('the referee rejects every kind of diagnosis for a healthy read', async () =>
     'fallback-counted': { nodes, towards: 'read' },
     'local-quorums': { writtenIn: 'east', readIn: 'west' },
     'unfinished-write': { write },
-    'copy-lost': { write, nodes },
+    'copy-lost': { write, nodes, stoppedHolder: undefined },
     'all-copies-lost': { write, nodes },
     'replicas-moved': { write },
     'early-purge': { nodes },

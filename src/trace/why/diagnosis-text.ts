@@ -113,6 +113,14 @@ function lossText({ write, nodes }: Diagnosis<'copy-lost' | 'all-copies-lost'>, 
   return [...new Set(ends.map((end) => LOSSES[end] ?? 'on removal from the ring'))].join(' or ');
 }
 
+function copyLostText(diagnosis: Diagnosis<'copy-lost'>, answer: Answer): string {
+  const { write, nodes, stoppedHolder } = diagnosis;
+  const loss = `${nodesText(nodes)} lost ${writeText(write.version)} ${lossText(diagnosis, answer)}`;
+  return stoppedHolder
+    ? `${loss}, and the only copy left was on ${stoppedHolder}, which was ${stopText([stoppedHolder], answer)}`
+    : `${loss}, and responded before being repaired`;
+}
+
 const TEXTS: DiagnosisTable<Answer, string> = {
   'entry-down': entryDownText,
   'replicas-down': replicasDownText,
@@ -157,8 +165,7 @@ const TEXTS: DiagnosisTable<Answer, string> = {
     `The write’s local quorum in ${writtenIn} and the read’s in ${readIn} share no replica`,
   'unfinished-write': ({ write }) =>
     `${operationText(write.version)} ${write.reported ? 'did not succeed but was not rolled back' : 'was still in progress'}, so only some replicas had it`,
-  'copy-lost': (diagnosis, answer) =>
-    `${nodesText(diagnosis.nodes)} lost ${writeText(diagnosis.write.version)} ${lossText(diagnosis, answer)}, and responded before being repaired`,
+  'copy-lost': copyLostText,
   'all-copies-lost': (diagnosis, answer) => {
     const { write, nodes } = diagnosis;
     const how = nodes.length > 0 ? `: on ${nodesText(nodes)}, ${lossText(diagnosis, answer)}` : '';

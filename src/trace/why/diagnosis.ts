@@ -33,8 +33,8 @@ interface Fields extends Record<NodeProblem, { nodes: Nodes }> {
   'fallback-counted': { nodes: Nodes; towards: 'read' | 'write' };
   'local-quorums': { writtenIn: string; readIn: string };
   'unfinished-write': { write: Write };
-  /** `nodes` had lost the write before they responded to the read, but it survives elsewhere. */
-  'copy-lost': { write: Write; nodes: Nodes };
+  /** `nodes` had lost the write before they responded to the read. `stoppedHolder` has the only copy that is left. */
+  'copy-lost': { write: Write; nodes: Nodes; stoppedHolder: NodeId | undefined };
   /** `nodes` had the copies. It may be empty, because a row shows only its last events. */
   'all-copies-lost': { write: Write; nodes: Nodes };
   'replicas-moved': { write: Write };
@@ -185,7 +185,10 @@ function staleRead(answer: Answer, { missed, quorum }: RequestSummary): Diagnosi
     return { kind: 'early-purge', nodes: nodesOf(purgers) };
 
   const losers = readers.filter((row) => !purgers.includes(row) && (endOfCopy(row, write.version) ?? '') in LOSSES);
-  if (losers.some(({ isHome }) => isHome)) return { kind: 'copy-lost', write, nodes: nodesOf(losers) };
+  if (losers.some(({ isHome }) => isHome)) {
+    const stoppedHolder = nodesWith(answer, 'only-copy').find((node) => stopped.includes(node));
+    return { kind: 'copy-lost', write, nodes: nodesOf(losers), stoppedHolder };
+  }
 
   const [written, read] = allowedBy.filter((gap) => gap.kind === 'local-quorum');
   const fallback = allowedBy.find((gap) => gap.kind === 'fallback-counted');

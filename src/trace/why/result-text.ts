@@ -51,7 +51,7 @@ export function resultText(pair: ResultPair): string {
       return `returns ${values}${(anomaly && READ_NOTES[anomaly]) ?? ''}`;
     if (before.missing && pair.changed.results.get(before.missing)?.outcome !== 'ok')
       return `returns ${values}, and the missing write was never acknowledged`;
-    return `returns ${values}, but ${cured === 'backward' ? 'no earlier read returned newer data' : 'misses no acknowledged write'}`;
+    return `returns ${values}, and ${cured === 'backward' ? 'no earlier read returned newer data' : 'misses no acknowledged write'}`;
   }
 
   if (anomaly === 'resurrected') return 'succeeds, but is undone';

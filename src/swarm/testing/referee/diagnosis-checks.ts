@@ -171,7 +171,9 @@ const CHECKS: DiagnosisTable<Moment, boolean> = {
         .with({ at: startOf(m) })
         .holders(version)
         .includes(node);
-    return ofEach(hasLost)(diagnosis, m);
+    const { stoppedHolder } = diagnosis;
+    const isStranded = (node: NodeId) => wasStopped(node, m) && m.holders(version).join() === node;
+    return ofEach(hasLost)(diagnosis, m) && (stoppedHolder === undefined || isStranded(stoppedHolder));
   },
   'all-copies-lost': ({ write, nodes }, m) =>
     m.holders(write.version).length === 0 && nodes.every((node) => m.holds(node, write.version, write.at)),

@@ -1,0 +1,114 @@
+// The usual remedies that change settings or quorums.
+import type { QuorumOptions } from '../../protocol/quorum-levels';
+import type { Diagnosis } from '../../trace/why/diagnosis';
+import {
+  type AlternativeName,
+  alternativeChanges,
+  type Change,
+  designChange,
+  levelChange,
+  majorityOf,
+  overlapChanges,
+  withConfirmedPurge,
+} from './changes';
+import type { Question } from './question';
+import { adding, optionOf, type Remedy, USUAL_N } from './remedy';
+
+const use = (changes: readonly Change[], purpose = ''): Remedy =>
+  changes.map((change) => ({ advice: `use ${purpose}${change.name}`, change }));
+
+export const setting = (q: Question, name: AlternativeName, advice?: string): Remedy =>
+  adding(advice ? { advice } : {}, use(alternativeChanges(q, name)));
+
+export const levels = (q: Question, quorums: QuorumOptions): Remedy => use(levelChange(q, quorums));
+
+export const majorities = (q: Question): Remedy =>
+  use(overlapChanges(q).majorities, 'majorities for reads and writes: ');
+
+export const homeMajorities = (q: Question): Remedy => use(overlapChanges(q).home, 'quorums of home replicas: ');
+
+/** Applies if the read and the writes were coordinated in one datacenter. */
+export function localMajorities(q: Question): Remedy {
+  const { rows, writes } = q.answer;
+  const coordinators = rows.filter(
+    (row) => row.isCoordinator || writes.some((write) => write.coordinator === row.node),
+  );
+  const isLocal = coordinators.length > 0 && new Set(coordinators.map(({ dc }) => dc)).size === 1;
+  return isLocal ? levels(q, { r: 'local_quorum', w: 'local_quorum' }) : [];
+}
+
+/** Applies if an unsuccessful request needed more than a majority, or one in a particular datacenter. */
+export function lowerToMajority(q: Question): Remedy {
+  const { consistency, n, r, w } = q.run.settings;
+  const { needed = 0, level } = q.answer.request?.quorum ?? {};
+  const majority = majorityOf(n);
+  if (q.hasSucceeded) return [];
+  if (consistency === 'ca')
+    return use(
+      designChange(q, { consistency: 'cp', r: majority, w: majority }, 'a replica can lag behind'),
+      'majorities: ',
+    );
+
+  const local = levels(q, { [optionOf(q)]: level === 'local_quorum' ? 'quorum' : 'local_quorum' });
+  if (needed <= majority) return local;
+
+  // Lowering only one of "one" and "all" would give up their overlap.
+  const changes =
+    Math.min(r, w) < majority
+      ? designChange(q, { r: majority, w: majority }, `reads and writes both wait for ${majority} replicas`)
+      : levelChange(q, { [optionOf(q)]: majority });
+  return [...local, ...use(changes, 'majorities: ')];
+}
+
+/** The quorums below a majority, the largest first. */
+export function reachableQuorum(q: Question): Remedy {
+  const { consistency, n, replicasPerDc } = q.run.settings;
+  const option = optionOf(q);
+  const sizes = replicasPerDc ? [1] : Array.from({ length: majorityOf(n) - 1 }, (_, i) => i + 1).reverse();
+  const lowered = sizes.flatMap((size) =>
+    consistency === 'ap'
+      ? levelChange(q, { [option]: size })
+      : designChange(q, { consistency: 'ap', [option]: size }, 'reads can be stale, and writes can conflict'),
+  );
+
+  const sloppy = q.answer.request?.quorum?.homeLevel ? levelChange(q, { [`p${option}`]: 0 }) : [];
+  return [...sloppy, ...lowered].map((change) => ({
+    advice: `use ${change.name}, if stale reads are acceptable`,
+    change,
+  }));
+}
+
+function withReplicas(q: Question, n: number): Remedy {
+  const price = `each key is stored ${n} times instead of ${q.run.settings.n}`;
+  return use(designChange(q, { n, r: majorityOf(n), w: majorityOf(n) }, price));
+}
+
+export function threeReplicas(q: Question): Remedy {
+  const { n, nodes } = q.run.settings;
+  if (n >= USUAL_N) return [];
+  return nodes.length < USUAL_N
+    ? [{ advice: 'grow to three nodes, with N=3, R=2 and W=2', price: 'more nodes and disk space' }]
+    : withReplicas(q, USUAL_N);
+}
+
+export function moreCopies({ write, nodes }: Diagnosis<'all-copies-lost'>, q: Question): readonly Remedy[] {
+  const { n } = q.run.settings;
+  const majority = majorityOf(n);
+  const backup = [
+    { advice: 'restore a backup, or write the value again', price: 'a backup lacks the writes made after it' },
+  ];
+  if (nodes.length < n) return [(write.quorum?.needed ?? n) < majority ? levels(q, { w: majority }) : [], backup];
+
+  const larger = n < USUAL_N ? threeReplicas(q) : withReplicas(q, 2 * majority + 1);
+  const note = 'No quorum helps once every copy is gone: only more copies or a backup do.';
+  return [adding({ note }, larger), adding({ note }, backup)];
+}
+
+export function confirmedPurges(q: Question): Remedy {
+  const advice = 'purge tombstones only after every replica confirms them';
+  const { majorities, home } = overlapChanges(q);
+  const withOverlap = [...majorities, ...home].flatMap((quorums) =>
+    withConfirmedPurge(quorums).map((change) => ({ advice: `${advice}, and use ${quorums.name}`, change })),
+  );
+  return [...setting(q, 'purge', advice), ...withOverlap];
+}
