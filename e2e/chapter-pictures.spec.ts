@@ -34,7 +34,7 @@ test('keys change owner while a token moves, and chapter 4 continues with that r
   await page.goto('/#chapter=3/4');
   const token = page.getByRole('slider', { name: 'tokyo’s token' });
   const act = page.locator('[data-act]');
-  await expect(page.locator('[data-card=cairo]')).toContainText('44 keys · overloaded');
+  await expect(page.locator('[data-card=cairo]')).toContainText('44 keys, overloaded');
 
   const { x = 0, y = 0, width = 0, height = 0 } = (await page.locator('[data-ring]').boundingBox()) ?? {};
   await token.hover();

@@ -67,9 +67,8 @@ test('the guarantees depend on the settings, and the indicator stays in view on 
   await openQuiet(page, { consistency: 'cp' });
   await page.setViewportSize({ width: 390, height: 700 });
   await inPage(page, async (lab) => {
-    await lab.partition([['n3']]);
-    await lab.put('cart:alice', 'pen', { via: 'n1' });
-    await lab.runFor(2000);
+    await lab.kill('n1');
+    await lab.put('cart:alice', 'pen', { via: 'n2' });
   });
   await expect(page.getByRole('banner').locator('[data-indicator]')).toBeInViewport({ ratio: 1 });
   await guaranteeIndicator(page).click();
@@ -101,7 +100,7 @@ test('“replicas agree” stays pending after a reload while a partition keeps 
   await expect(guaranteeIndicator(page)).toHaveAttribute('data-indicator', 'not-yet');
   await page.reload();
   await expect(guaranteeIndicator(page)).toHaveAttribute('data-indicator', 'not-yet');
-  await guaranteeIndicator(page).click();
+  await runCommand(page, 'Show the guarantees');
   await expect(guarantee(page, 'replicas agree')).toContainText('replicas of cart:alice differ');
   await expect(page.getByText('only the time since the page was reloaded')).toBeVisible();
 
