@@ -72,7 +72,7 @@ test('the link of a three-hour run plays all its puts without a warning', { tag:
   await page.reload();
   await play(page);
 
-  await expect(page.locator('[data-summary]')).toBeVisible();
+  await expect(page.locator('[data-summary]')).toBeVisible({ timeout: 400_000 }); // it replays three lab hours
   await expect(operations(page)).toHaveText([/pen, ink/, /later/, /morning/]);
   await expect(page.getByText('differently')).toHaveCount(0);
 });
