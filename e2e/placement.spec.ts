@@ -36,7 +36,7 @@ test('the placement comparison shows how many keys a join or leave would move, w
 test('the page explains a key’s placement and a request’s quorum; a saved SVG keeps special characters in keys', {
   tag: '@nightly',
 }, async ({ page }) => {
-  const key = 'a <b>&amp; "key" 名前';
+  const key = '<b>&amp; "k" 名前'; // short enough for the figure's title
   await openQuiet(page);
   await inPage(page, (lab, name) => lab.put(name, 1), key);
   const [owner] = await inPage(page, (lab) => lab.view('requests').recent.values().next().value?.preference ?? []);

@@ -98,7 +98,7 @@ const CHECKS: Readonly<Record<string, (playback: Playback) => Promise<void>>> = 
 
   async 'compare-clocks'({ key: [order, merged], stage }) {
     expect(order).toEqual(['before']);
-    await expect(stage.locator('[data-via]')).toContainText(/got Y$/);
+    await expect(stage.locator('[data-via]')).toContainText(/got Y\s*$/);
     await expectDrawn(
       () => matches(stage.getByRole('region', { name: /^Versions on/ }).filter({ hasText: /Y/ }), /[A-D]:\d/g),
       merged,

@@ -25,8 +25,8 @@ const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const RESTARTED_VIEWS = ['Overview', 'Gossip', 'Merkle', 'Storage'];
 /** The narration and the guarantees report the restart itself, which is a kill in one run and a reload in the other. */
 const ABOUT_THE_RESTART = '[data-caption], [aria-label=Guarantees], [aria-label=Story]';
-/** Each run has its own undo history, so this button is compared before and after the reload instead. */
-const UNDO = 'button[title^=Undo]';
+/** Each run has its own undo history, so this is compared before and after the reload. A write's title ends in dots. */
+const UNDO_OF_A_FAULT = 'button[title^=Undo]:not([title$="…"])';
 
 // Tall enough that no list is shortened.
 test.use({ viewport: { width: 1440, height: 1400 } });
@@ -93,7 +93,7 @@ async function viewText(page: Page, view: string): Promise<string> {
     while (walker.nextNode())
       if (walker.currentNode.parentElement?.closest(ignored) === null) lines.push(walker.currentNode.textContent);
     return lines.join('\n');
-  }, `${ABOUT_THE_RESTART}, ${UNDO}`);
+  }, ABOUT_THE_RESTART);
 }
 
 /** What no restart may change: a key's history, the story, the requests, and each client's form and context. */
@@ -109,7 +109,7 @@ async function storyText(page: Page) {
   const versions = (await viewText(page, 'Versions')).replace(/^sent( \d+×)?$/gm, 'waiting');
   await viewText(page, 'Overview');
   // A fault can still be undone after a reload. A branch from before a write is offered only until then.
-  const undo = await page.locator(UNDO).filter({ hasNotText: 'the write' }).allTextContents();
+  const undo = await page.locator(UNDO_OF_A_FAULT).evaluateAll((all) => all.map((each) => each.getAttribute('title')));
   // Which line is open depends on the caption, so compare the lines' headings.
   const beats = await page.getByRole('region', { name: 'Story' }).locator('li > button').allTextContents();
   const story = beats.filter((beat) => !beat.includes('The page was reloaded')).slice(-5);
