@@ -1,7 +1,8 @@
 // @module-tag long
 import { expect, it } from 'vitest';
-import { page } from 'vitest/browser';
+import { page, userEvent } from 'vitest/browser';
 import { nodeId } from '../../base/ids';
+import { navigate } from '../browser/address';
 import { createLab } from '../testing/mount';
 import { mountLaboratory } from '../testing/mount-page';
 import { createActions } from './actions';
@@ -28,6 +29,41 @@ it('names the put that followed a wipe, and leaves the earlier disk to the node�
   expect(commands()).toEqual(['Wipe', 'Request']);
   await button('Restore the old disk').click();
   await expect.poll(commands).toEqual(['Wipe', 'Request', 'Kill', 'ImportDisk', 'Start']);
+});
+
+it('lets the user pass over its question: with Escape, a click elsewhere, or another page', async () => {
+  const lab = await mountLaboratory({ lab: await createLab({ nodes: 3 }), ui: { selectedKey: 'cart' } });
+  await lab.put('cart', 'pen');
+  const undo = button('Undo the put of “cart”…');
+  const answer = button('Continue from before the put');
+
+  await undo.click();
+  await expect.element(answer).toHaveFocus();
+  await userEvent.keyboard('{Escape}');
+  await expect.element(answer).not.toBeInTheDocument();
+  await expect.element(undo).toHaveFocus();
+
+  await undo.click();
+  await expect.element(answer).toHaveFocus();
+  const field = page.getByRole('textbox', { name: 'Key' });
+  await field.click();
+  await expect.element(field).toHaveFocus();
+
+  navigate('#debug-conflict');
+  await expect.element(answer).not.toBeInTheDocument();
+});
+
+it('leaves Ctrl+Z to the field that is being typed in', async () => {
+  const lab = await mountLaboratory({ lab: await createLab({ nodes: 3 }) });
+  await createActions(lab).killNode(nodeId('n2'));
+  const field = page.getByRole('textbox', { name: 'Key' });
+  await field.click();
+  await userEvent.keyboard('{End}x{Control>}z{/Control}');
+  await expect.element(field).toHaveValue('cart:alice');
+  expect(lab.commandLog()).toHaveLength(1);
+
+  await userEvent.keyboard('{Escape}{Control>}z{/Control}');
+  await expect.poll(() => lab.commandLog().map(({ command }) => command.kind)).toEqual(['Kill', 'Start']);
 });
 
 it('does not take a crash for the last action after a join', async () => {

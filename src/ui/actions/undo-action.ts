@@ -4,6 +4,7 @@ import type { NodeId } from '../../base/ids';
 import { countOf } from '../../base/text/count-of';
 import { truncateEnd } from '../../base/text/truncate';
 import type { ObservableLab } from '../../lab/api/lab-api';
+import { onHashChange } from '../browser/address';
 import { ask, type Choice } from '../browser/question-toast';
 import { toast } from '../browser/toast';
 import { applyUndo, faultHistory, type Undo, type UndoEntry } from '../state/fault-history';
@@ -67,17 +68,19 @@ export function lastWriteText(lab: ObservableLab): string | undefined {
   return write && `the ${write.op} of ${keyText(write.key)}`;
 }
 
-/** The question is withdrawn when another command is given or another run is displayed, which would outdate it. */
+/** The question is withdrawn when another command is given or another run or page is displayed, which would outdate it. */
 function askAbout(lab: ObservableLab, title: string, text: string, choices: readonly Choice[]): void {
   ask(UNDO_TOAST, title, text, choices);
 
   const commands = lab.commandLog().length;
-  const check = (): void => {
-    if (labOf(useRuns.getState().shown) === lab && lab.commandLog().length === commands) return;
+  const withdraw = (): void => {
     toast.dismiss(UNDO_TOAST);
     for (const unsubscribe of subscriptions) unsubscribe();
   };
-  const subscriptions = [lab.on('status', check), useRuns.subscribe(check)];
+  const check = (): void => {
+    if (labOf(useRuns.getState().shown) !== lab || lab.commandLog().length !== commands) withdraw();
+  };
+  const subscriptions = [lab.on('status', check), useRuns.subscribe(check), onHashChange(withdraw)];
 }
 
 const keyText = (key: string): string => `“${truncateEnd(key, MAX_KEY_CHARACTERS)}”`;

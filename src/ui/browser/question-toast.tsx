@@ -1,5 +1,6 @@
 // A question with its answers, shown as a notification so that the page behind it stays in view.
 
+import type { KeyboardEvent } from 'react';
 import { announce } from '../announcer/announcer';
 import { toast } from './toast';
 
@@ -10,23 +11,36 @@ export interface Choice {
 
 /** The first choice gets the focus, so it must be harmless. Asking again with the same `id` replaces the question. */
 export function ask(id: string, title: string, text: string, choices: readonly Choice[]): void {
+  const opener = document.activeElement;
+  const answer = ({ choose }: Choice): void => {
+    toast.dismiss(id);
+    if (opener instanceof HTMLElement) opener.focus({ preventScroll: true });
+    choose?.();
+  };
+  const cancelOnEscape = (event: KeyboardEvent): void => {
+    const cancel = choices.find(({ choose }) => choose === undefined);
+    if (event.key !== 'Escape' || cancel === undefined) return;
+    event.preventDefault();
+    answer(cancel);
+  };
+
   const description = (
     <>
       <p className="text-ink wrap-anywhere">{text}</p>
       <p className="mt-2 flex flex-wrap gap-1.5">
-        {choices.map(({ label, choose }, i) => (
+        {choices.map((choice, i) => (
           <button
-            key={label}
+            key={choice.label}
             type="button"
             className={`h-7 rounded-md border px-2 ${i === 0 ? 'border-transparent bg-accent font-medium text-accent-ink' : 'border-line text-ink hover:bg-raised'}`}
             // biome-ignore lint/a11y/noAutofocus: a keyboard shortcut can ask the question
             autoFocus={i === 0}
-            onClick={() => {
-              toast.dismiss(id);
-              choose?.();
-            }}
+            // If sonner sees the focus arrive, it takes it back from whatever the user clicks next.
+            onFocus={(event) => event.stopPropagation()}
+            onKeyDown={cancelOnEscape}
+            onClick={() => answer(choice)}
           >
-            {label}
+            {choice.label}
           </button>
         ))}
       </p>
