@@ -27,10 +27,12 @@ function checkSummary({ report, request }: Checked): { readonly text: string; re
   const rows = tableRows(report, true);
   if (rows.length === 0) return { text: 'No other situation could be tried.' };
 
+  if (rows.some(raisesQuestion)) return { text: 'Can these invented situations happen in your program?' };
   return {
-    text: rows.some(raisesQuestion)
-      ? 'Can these invented situations happen in your program?'
-      : 'None of the invented situations raises a question.',
+    text:
+      report.questions.length > 0 || report.counterexample !== undefined
+        ? 'None of the invented situations shows a problem, but the guessed data model raises a question.'
+        : 'None of the invented situations raises a question.',
   };
 }
 

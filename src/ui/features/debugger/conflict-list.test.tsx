@@ -137,3 +137,19 @@ it('shows both bugs of a database at once, keeps Expected, and lets the fix pass
   await button('Include 2-a').click();
   await expect.element(verdict).toHaveTextContent('overruled: remote removed the value');
 });
+
+it('counts what an edit has fixed, and does not deny the question that it shows', async () => {
+  const ConflictPage = await loadConflictPage();
+  await mount(<ConflictPage />, { window: [1440, 900] });
+  const others = page.getByRole('status', { name: 'Other situations' });
+  await field('Merge function').fill(BUG);
+  await field('Local').fill(await responses('again.revs.json', 'again.base.json'));
+  await page.getByText('Also tried').click();
+  await expect.element(others).toHaveAttribute('aria-busy', 'false');
+  await expect.element(others).toHaveTextContent('Can these invented situations happen');
+
+  await field('Merge function').fill(FIX);
+  await expect.element(others).toHaveTextContent(/[1-9] fixed, 0 new$/);
+  await expect.element(page.getByRole('region', { name: 'Question' })).toBeVisible();
+  expect(others).toHaveTextContent('but the guessed data model raises a question');
+});
