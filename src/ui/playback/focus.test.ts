@@ -68,3 +68,29 @@ it.each(['traffic', 'ring'] as const)(
     ]);
   },
 );
+
+it('heads Traffic with the latest period, unless the user has selected another', async () => {
+  const page = await openSimulatedPage({ nodes: 3 });
+  page.change({ stage: 'traffic' });
+  void page.lab.startLoad({ perSecond: 12, keys: 40, durationMs: 10_000 });
+  while (page.lab.now() < 3e6) await page.pass(500);
+  const healthy = trafficModel(page.moment());
+  for (const node of ['n2', 'n3']) void page.lab.kill(node);
+  while (page.lab.now() < 6e6) await page.pass(500);
+
+  expect(trafficModel(page.moment()).headline).toMatch(/^With n2 and n3 down/);
+  expect(trafficModel(page.moment(), { selectedFrom: healthy.period?.from }).headline).toMatch(/succeeded/);
+});
+
+it('draws Messages anew when only Details changes', async () => {
+  const page = await openSimulatedPage();
+  void page.put('phone', 'pen');
+  void page.get('laptop');
+  await page.pass(15_000);
+  const [moment, steps, cache] = [page.moment(), [], {}];
+  const itemCount = (isBrief: boolean) => messagesModel(moment, { steps, isBrief }, cache).sequence.items.length;
+
+  const brief = itemCount(true);
+  expect(itemCount(false)).toBeGreaterThan(brief);
+  expect(itemCount(true)).toBe(brief);
+});

@@ -3,6 +3,7 @@
 import { range } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
+import { nodeId } from '../../base/ids';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { useShortcuts } from '../app/keyboard/use-shortcuts';
 import type { ConfigInput } from '../context/page-context';
@@ -253,4 +254,17 @@ it('the enlarged ring keeps the clients on their sides, and Escape shrinks it', 
 
   await userEvent.keyboard('{Escape}');
   await expect.poll(() => all('[data-mode=network]')).toHaveLength(1);
+});
+
+it('a suspected node’s card fills a dot for each confirmation that has arrived', async () => {
+  const lab = await createLab();
+  await lab.pauseNode('n2');
+  const beliefs = () => [...lab.view('membership').values()].flatMap((row) => row.get(nodeId('n2')) ?? []);
+  const confirmations = () =>
+    Math.max(0, ...beliefs().map(({ status, confirmers }) => (status === 'suspected' ? confirmers.length : 0)));
+  for (let ms = 0; ms < 15_000 && confirmations() === 0; ms += 5) await lab.runFor(5);
+  await show(lab);
+
+  expect(confirmations()).toBeGreaterThan(0);
+  expect(all('[data-card=n2] .rounded-full.bg-ink')).toHaveLength(confirmations());
 });

@@ -5,7 +5,7 @@ import { create } from '../../../../lab/node-lab';
 import type { Beat } from '../../../../trace/story/beat';
 import { beatsOf } from '../../../../trace/story/story';
 import { captionText } from '../../../state/story-store';
-import { captionsOf } from './captions';
+import { captionsOf, withBriefDetection } from './captions';
 import { StoryFeed } from './story-feed';
 
 async function narrate(act: (lab: ObservableLab) => Promise<unknown>) {
@@ -341,4 +341,20 @@ it('captions a generated key only if it is selected, but still reports a lost wr
   expect(feed.captions({ view: 'traffic' }).map(({ kind }) => kind)).not.toContain('load-ended');
   expect(feed.beats({ view: 'traffic' }).map(({ kind }) => kind)).toContain('load-ended');
   await lab.close();
+});
+
+it('keeps one verdict for two nodes that stop together, and one recovery when they resume', {
+  tags: 'long',
+}, async () => {
+  const { beats } = await narrate(async (lab) => {
+    for (const node of ['n1', 'n2']) await lab.pauseNode(node);
+    await lab.runFor(20_000);
+    for (const node of ['n1', 'n2']) await lab.resumeNode(node);
+    await lab.runFor(10_000);
+  });
+  const detections = (list: readonly Beat[]) =>
+    list.map(({ kind }) => kind).filter((kind) => kind === 'marked-down' || kind === 'seen-up');
+
+  expect(detections(beats).filter((kind) => kind === 'seen-up').length).toBeGreaterThan(1);
+  expect(detections(withBriefDetection(beats))).toEqual(['marked-down', 'seen-up']);
 });

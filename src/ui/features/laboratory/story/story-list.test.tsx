@@ -105,10 +105,21 @@ it('goes to a line by a click on its mark, and on from there by keyboard', async
   await expect.poll(caption).toMatch(/^The network splits/);
   await expect.poll(() => titles().at(-1)).toBe('phone put');
 
+  await userEvent.hover(marks('[data-timeline]')[5] as HTMLElement); // the drag has ended
   await userEvent.keyboard('{ArrowRight}');
   await expect.poll(caption).toMatch(/^laptop puts D2 “sold, ben, 95”/);
   await userEvent.keyboard('{End}');
   expect(useUiStore.getState().viewPosition).toBe('live');
+});
+
+it('marks the last line as current when earlier lines are folded away', async () => {
+  const lab = await createLab({ nodes: 3 });
+  for (let i = 1; i <= 36; i++) await lab.client('phone').put(KEY, `v${i}`);
+  await lab.runFor(100);
+  await show(lab);
+
+  await expect.element(story().getByRole('button', { name: 'Show earlier lines' })).toBeInTheDocument();
+  expect(all('[aria-label=Story] [data-current]')[0]).toHaveTextContent('= v36');
 });
 
 it('names the keys if there are two, and keeps long names, values and sides on one line', async () => {

@@ -60,6 +60,15 @@ describe('a message on the ring', () => {
     expect(spriteOf(ended(11_000, 'cut'), at(12_000, 8000))).toMatchObject({ phase: 'lost', along: 0.7 });
   });
 
+  it('stops only in the direction that is cut', () => {
+    const cutFrom = (node: string) => ({
+      ...at(10_000),
+      cutSince: (from: string) => (from === node ? 500 : undefined),
+    });
+    expect(spriteOf(flight(), cutFrom('n1'))?.along).toBeCloseTo(0.45);
+    expect(spriteOf(flight(), cutFrom('n2'))?.along).toBeCloseTo(0.9);
+  });
+
   it('travels part of the link even if it was dropped at send time', () => {
     expect(spriteOf(ended(1000, 'cut'), at(3000, 500))).toMatchObject({ phase: 'flying', along: 0.2 });
     expect(spriteOf(ended(1000, 'cut'), at(6000, 500))).toMatchObject({ phase: 'lost', along: 0.45 });

@@ -1,0 +1,15 @@
+import { afterEach, expect, it } from 'vitest';
+import { changeForm, formOf, renameClient } from './clients';
+import { useUiStore } from './ui-store';
+
+afterEach(() => useUiStore.setState(useUiStore.getInitialState(), true));
+
+it('keeps the active client and its form through a rename of it or of another', () => {
+  changeForm('phone', (form) => ({ ...form, key: 'seat' }));
+  renameClient('phone', 'ana');
+  renameClient('laptop', 'ben');
+
+  const ui = useUiStore.getState();
+  expect(ui).toMatchObject({ clients: ['ana', 'ben'], client: 'ana' });
+  expect(formOf(ui, ui.client).key).toBe('seat');
+});
