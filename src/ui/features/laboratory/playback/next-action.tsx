@@ -19,6 +19,8 @@ const LOOK =
   'flex flex-wrap items-center justify-center gap-x-2 gap-y-1 rounded-lg border border-accent bg-panel px-3 py-1 text-center [overflow-wrap:anywhere] small:px-2 small:py-0.5 small:text-xs';
 
 const ABOVE_GIVE_UP = 'max-sm:mb-7';
+/** The question stays until it is answered, so it takes a corner, which the ring of nodes leaves free. */
+const IN_CORNER = 'not-small:w-46 not-small:self-end not-small:px-1.5 not-small:py-2';
 
 function describeWait({ queue, clock, page }: Playback) {
   if (queue.wait === undefined || page.position !== 'live') return undefined;
@@ -68,7 +70,10 @@ export function NextAction() {
 
   const asksAboutRepair = wait.isStopped && wait.isRepair;
   return (
-    <div data-testid="next-action" className={`${LOOK} ${wait.isStuck ? ABOVE_GIVE_UP : ''}`}>
+    <div
+      data-testid="next-action"
+      className={`${LOOK} ${wait.isStuck ? ABOVE_GIVE_UP : ''} ${asksAboutRepair ? IN_CORNER : ''}`}
+    >
       <p role="status">
         <strong className="font-semibold">Next: {wait.action}</strong>
         {asksAboutRepair ? '. The nodes are still catching up.' : `, after ${wait.cause}.`}

@@ -1,0 +1,99 @@
+// What the laboratory's controls pass on to the lab and to the views.
+// @module-tag long
+import { expect, it } from 'vitest';
+import { page } from 'vitest/browser';
+import { labTime, nodeId } from '../../../base/ids';
+import { playHistory } from '../../playback/replay';
+import { changeForm } from '../../state/clients';
+import { useUiStore } from '../../state/ui-store';
+import { createLab, mount, screenshot } from '../../testing/mount';
+import { mountLaboratory } from '../../testing/mount-page';
+import { boxesOverlap } from '../../views/ring/geometry/label-placement';
+import { ClockAndDiskDialog } from './faults/clock-and-disk-dialog';
+
+const KEY = 'cart:alice';
+
+const button = (name: string) => page.getByRole('button', { name, exact: true });
+
+it.each([
+  [true, ['pen']],
+  [false, []],
+])('Delete with the blind option %s leaves %j', async (blind, left) => {
+  const lab = await createLab({ nodes: 3 });
+  await lab.client('phone').put(KEY, 'pen');
+  await mountLaboratory({ lab, ui: { selectedKey: KEY } });
+  changeForm('phone', (form) => ({ ...form, blind }));
+
+  await button('Delete').click();
+  await expect.poll(() => [...lab.view('requests').recent.values()][1]?.outcome).toBe('ok');
+  expect((await lab.get(KEY)).siblings).toEqual(left);
+});
+
+it('the Clock and disk dialog gives each number to its own setting', async () => {
+  const node = nodeId('n2');
+  const lab = await mount(<ClockAndDiskDialog node={node} onClose={() => undefined} />);
+  const numbers = {
+    'Offset from lab time (ms)': '2000',
+    'Drift (ppm)': '50',
+    'Latency from (ms)': '3',
+    'to (ms)': '9',
+  };
+  for (const [label, typed] of Object.entries(numbers)) await page.getByLabelText(label, { exact: true }).fill(typed);
+  await button('Set the clock').click();
+  await button('Set the disk latency').click();
+
+  await expect
+    .poll(() => lab.view('nodes').get(node))
+    .toMatchObject({ clock: { offsetMs: 2000, driftPpm: 50 }, disk: { minMs: 3, maxMs: 9 } });
+});
+
+it('choosing a pair in the Merkle view keeps the chosen range', async () => {
+  const lab = await createLab();
+  for (let i = 0; i < 30; i++) await lab.put(`key${i}`, i);
+  await lab.runFor(500);
+  await mountLaboratory({ lab, ui: { stage: 'merkle' } });
+  const picker = (name: string) => page.getByRole('combobox', { name });
+  const select = (name: string) => picker(name).element() as HTMLSelectElement;
+  await expect.element(picker('Range')).toBeVisible();
+
+  const first = select('Range').value;
+  const nodesOf = ({ text }: HTMLOptionElement) => text.match(/n\d/g) ?? [];
+  const range = [...select('Range').options].findLast(({ value }) => value !== first) ?? expect.unreachable();
+  const [a, b, c] = nodesOf(range);
+  await picker('Range').selectOptions(range.value);
+  await expect.poll(() => select('Range').value).toBe(range.value);
+
+  for (const pair of [`${a},${b}`, `${a},${c}`, `${b},${c}`]) {
+    await picker('Pair').selectOptions(pair);
+    await expect.poll(() => select('Pair').value).toBe(pair);
+    expect(select('Range').value).toBe(range.value);
+  }
+});
+
+it('a stretch of history plays to its end, and not on into the present', async () => {
+  const lab = await createLab({ nodes: 3 });
+  await lab.runFor(3000);
+  await mount(null, { lab });
+  const [from, to] = [labTime(1_000_000), labTime(1_600_000)];
+  playHistory(from, { from, to, tempo: { after: (us, seconds) => us + seconds * 1e6 } });
+
+  await expect.poll(() => useUiStore.getState().viewPosition).toEqual({ at: to });
+});
+
+it('the question whether to wait for the repair covers no node and no client', async () => {
+  const lab = await createLab();
+  await lab.partition([['n1', 'n2']]);
+  await lab.client('laptop').put(KEY, ['pen', 'cup'], { via: 'n4' });
+  await lab.client('phone').put(KEY, ['pen', 'map'], { via: 'n1' });
+  await mountLaboratory({ lab, ui: { selectedKey: KEY } });
+  await lab.pause();
+  await page.getByRole('button', { name: /^heal/ }).click();
+  await button('Get').click();
+  await expect.element(button('After the repair')).toBeVisible();
+  await screenshot('repair-question');
+
+  const question = page.getByTestId('next-action').element().getBoundingClientRect();
+  const drawn = [...document.querySelectorAll('[data-card], [data-ring-client]')];
+  expect(drawn).toHaveLength(7);
+  expect(drawn.filter((each) => boxesOverlap(each.getBoundingClientRect(), question))).toEqual([]);
+});
