@@ -85,8 +85,9 @@ it('the question whether to wait for the repair covers no node and no client', a
   await lab.partition([['n1', 'n2']]);
   await lab.client('laptop').put(KEY, ['pen', 'cup'], { via: 'n4' });
   await lab.client('phone').put(KEY, ['pen', 'map'], { via: 'n1' });
-  await mountLaboratory({ lab, ui: { selectedKey: KEY } });
-  await lab.pause();
+  await lab.runFor(15_000);
+  await mountLaboratory({ lab, ui: { selectedKey: KEY, waitsBetweenActions: true } });
+  await button('Play').click();
   await page.getByRole('button', { name: /^heal/ }).click();
   await button('Get').click();
   await expect.element(button('After the repair')).toBeVisible();

@@ -25,6 +25,6 @@ it('asks each missed prediction afresh', async () => {
   await page.getByRole('button', { name: 'Next question' }).click();
 
   await expect.element(heading).not.toHaveTextContent(first);
-  expect(answer).toBeEnabled();
+  await expect.element(answer).toBeEnabled();
   expect(page.getByText(/^(Correct|Incorrect)\./).query()).toBeNull();
 });

@@ -20,7 +20,7 @@ const LOOK =
 
 const ABOVE_GIVE_UP = 'max-sm:mb-7';
 /** The question stays until it is answered, so it takes a corner, which the ring of nodes leaves free. */
-const IN_CORNER = 'not-small:w-46 not-small:self-end not-small:px-1.5 not-small:py-2';
+const IN_CORNER = 'w-45 self-end px-1! py-2 small:w-auto small:self-center';
 
 function describeWait({ queue, clock, page }: Playback) {
   if (queue.wait === undefined || page.position !== 'live') return undefined;

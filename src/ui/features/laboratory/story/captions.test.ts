@@ -343,18 +343,22 @@ it('captions a generated key only if it is selected, but still reports a lost wr
   await lab.close();
 });
 
-it('keeps one verdict for two nodes that stop together, and one recovery when they resume', {
+it('keeps one verdict for each fault, and one recovery for each repair', {
   tags: 'long',
 }, async () => {
   const { beats } = await narrate(async (lab) => {
     for (const node of ['n1', 'n2']) await lab.pauseNode(node);
     await lab.runFor(20_000);
-    for (const node of ['n1', 'n2']) await lab.resumeNode(node);
-    await lab.runFor(10_000);
+    for (const node of ['n1', 'n2']) {
+      await lab.resumeNode(node);
+      await lab.runFor(20_000);
+    }
   });
   const detections = (list: readonly Beat[]) =>
     list.map(({ kind }) => kind).filter((kind) => kind === 'marked-down' || kind === 'seen-up');
+  const lastRepair = beats.findLast(({ topic }) => topic === 'fault');
+  const withOneRepair = beats.filter((beat) => beat !== lastRepair);
 
-  expect(detections(beats).filter((kind) => kind === 'seen-up').length).toBeGreaterThan(1);
-  expect(detections(withBriefDetection(beats))).toEqual(['marked-down', 'seen-up']);
+  expect(detections(withBriefDetection(beats))).toEqual(['marked-down', 'seen-up', 'seen-up']);
+  expect(detections(withBriefDetection(withOneRepair))).toEqual(['marked-down', 'seen-up']);
 });
