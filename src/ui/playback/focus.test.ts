@@ -82,7 +82,7 @@ it('heads Traffic with the latest period, unless the user has selected another',
   expect(trafficModel(page.moment(), { selectedFrom: healthy.period?.from }).headline).toMatch(/succeeded/);
 });
 
-it('draws Messages anew when only Details changes', async () => {
+it('redraws Messages when only Details changes', async () => {
   const page = await openSimulatedPage();
   void page.put('phone', 'pen');
   void page.get('laptop');
