@@ -5,7 +5,7 @@ import { defineConfig, type TestProjectConfiguration } from 'vitest/config';
 import { findBrowserOfKind, KINDS, type KindName } from './scripts/browsers/browser-kinds.mjs';
 import { plainProvider } from './scripts/browsers/plain-provider.mjs';
 import { pageLaunchOptions } from './scripts/find-browser.mjs';
-import { browserBundles } from './scripts/test/browser-bundles.mjs';
+import { browserBundles, RESETTABLE_STORES } from './scripts/test/browser-bundles.mjs';
 import { plainExports } from './scripts/test/plain-exports.mjs';
 import { TAG_FILTERS } from './scripts/test/stages.mjs';
 
@@ -89,13 +89,14 @@ function plainProject(name: KindName, include: string[]): TestProjectConfigurati
 function nodeProject(name: string, sweeps: Sweeps, include: string[]): TestProjectConfiguration {
   return {
     plugins: [plainExports()],
+    resolve: RESETTABLE_STORES,
     test: {
       name,
       environment: 'node',
       include,
       exclude: ['src/**/*.browser.test.ts', PACKAGE_TEST, ...filesSkippedByTag()],
       provide: { sweeps, firstSeed },
-      setupFiles: ['src/base/testing/seed-properties.ts'],
+      setupFiles: ['src/base/testing/seed-properties.ts', 'src/ui/testing/reset-before-file.ts'],
       // Reloading modules for each small test file takes longer than its tests.
       pool: 'threads',
       isolate: false,

@@ -10,6 +10,10 @@ const WORKER_URL = /\bnew URL\('(\.[^']+)', import\.meta\.url\)/g;
 /** Marks a module that re-exports a library, so that a bundle gets the same instance as the test runner. */
 const SHARED = '/@shared/';
 
+export const RESETTABLE_STORES = {
+  alias: [{ find: /^zustand$/, replacement: resolve(root, 'src/ui/testing/resettable-stores.ts') }],
+};
+
 /** @param {string} file */
 const urlOf = (file) => `/${normalizePath(relative(root, file))}`;
 
@@ -55,7 +59,7 @@ async function bundle(file) {
     configFile: false,
     logLevel: 'error',
     plugins: [servedWorkers],
-    resolve: { alias: [{ find: /^zustand$/, replacement: resolve(root, 'src/ui/testing/resettable-stores.ts') }] },
+    resolve: RESETTABLE_STORES,
     build: {
       write: false,
       minify: false,

@@ -1,8 +1,6 @@
-import { afterEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { changeForm, formOf, renameClient } from './clients';
 import { useUiStore } from './ui-store';
-
-afterEach(() => useUiStore.setState(useUiStore.getInitialState(), true));
 
 it('keeps the active client and its form through a rename of it or of another', () => {
   changeForm('phone', (form) => ({ ...form, key: 'seat' }));

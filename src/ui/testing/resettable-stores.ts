@@ -1,4 +1,4 @@
-// Takes the place of `zustand` in component tests, so that every global store can be reset without being listed.
+// Takes the place of `zustand` in tests, so that every global store can be reset without being listed.
 import { create as createHook } from 'zustand/react';
 import type { StateCreator } from 'zustand/vanilla';
 
