@@ -59,12 +59,16 @@ test('the Storage view shows overwritten keys being compacted, and a read from a
   await expect(engine).toContainText(/last compaction .* obsolete versions? dropped/);
   expect((await inPage(page, (lab) => lab.get('fill1'))).siblings).toHaveLength(1);
 
-  await page.getByRole('button', { name: 'Read a key from an SSTable' }).click();
+  await page.getByRole('button', { name: 'Read from an SSTable' }).click();
   const read = page.getByRole('region', { name: 'Last read' });
   await expect(read.getByRole('listitem').last()).toContainText(/SSTable \d+: Found: Bloom filter match; block/);
   await expect(engine.locator('[data-filter]').filter({ hasText: 'Every tested bit is 1“maybe”' })).toHaveCount(1);
 
-  await page.getByRole('button', { name: 'Read a ruled-out key' }).click();
+  await page.setViewportSize({ width: 1366, height: 900 });
+  const ruledOut = page.getByRole('button', { name: 'Read a ruled-out key' });
+  const disk = page.getByRole('button', { name: 'Disk', exact: true });
+  expect((await disk.boundingBox())?.y, 'the tools fit in one row').toBe((await ruledOut.boundingBox())?.y);
+  await ruledOut.click();
   await expect(engine.locator('[data-filter]').filter({ hasText: '“absent”' }).first()).toBeVisible();
 
   // A paused lab is at the end of the get, whose steps are captions like any other.

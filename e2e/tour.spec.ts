@@ -108,7 +108,7 @@ test('every step of the documented tour works', async ({ page }) => {
   await tourButton(storage, 'Write until n1 flushes').click();
   await expect(storage.locator('[data-table]').first()).toBeVisible();
   await showDetails(page);
-  await tourButton(storage, 'Read a key from an SSTable').click();
+  await tourButton(storage, 'Read from an SSTable').click();
   await expect(storage).toContainText('Found: Bloom filter match');
   await tourButton(storage, 'Disk').click();
   await page.getByRole('menuitem', { name: 'Flip a bit in the log' }).click();

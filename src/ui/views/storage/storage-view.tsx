@@ -111,7 +111,7 @@ function NodeStorage({ node, nodes, replicas }: NodeStorageProps) {
       }
       notices={<Notices {...{ node, replicas }} problem={snapshot?.problem} />}
       controls={<NodeTiles {...{ node, nodes, replicas }} />}
-      details="keys and Bloom bits"
+      details="keys, Bloom bits"
       footer={<Tools {...{ node, chosen, canFill }} engine={engine} onFollow={followKey} />}
       isLoading={snapshot === undefined}
       action={needsSamples && !canFill ? { label: 'Write sample keys', run: () => void loadSamples() } : undefined}
@@ -248,7 +248,7 @@ function Tools({ node, engine, chosen, canFill, onFollow }: ToolsProps) {
       )}
       {stored !== undefined && (
         <Button size="small" disabled={!canAct} onClick={() => sendGet(stored)}>
-          Read a key from an SSTable
+          Read from an SSTable
         </Button>
       )}
       {canFill && engine?.storage.isOpen !== false && (hasActions || hasTables) && (
