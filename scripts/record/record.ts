@@ -13,11 +13,11 @@ import { dist, ensureBuild } from '../build.mjs';
 import { root } from '../install.mjs';
 import { screenshotConflict, screenshotDemonstration, screenshotFailedTest, screenshotHomework } from './guides';
 
-/** Runs in the page: 120 keys, then a partition with a write to the cart on each side. */
-async function createSiblings(lab: Lab): Promise<void> {
+/** Runs in the page: writes `keyCount` keys, then makes a partition with a write to the cart on each side. */
+async function createSiblings(lab: Lab, keyCount: number): Promise<void> {
   const phone = lab.client('phone');
   const laptop = lab.client('laptop');
-  for (let i = 1; i < 120; i++) await lab.put(`user:${i}`, `visits ${i}`);
+  for (let i = 1; i < keyCount; i++) await lab.put(`user:${i}`, `visits ${i}`);
   await phone.put('cart:alice', ['pen'], { via: 'n1' });
   await laptop.get('cart:alice', { via: 'n4' });
   await lab.runFor(3000);
@@ -45,18 +45,29 @@ async function screenshotViews(browser: Browser, address: string, folder: string
   await page.addInitScript(DEFINE_NAME);
   await page.goto(address);
   await page.waitForFunction(() => window.ringside !== undefined);
-  await page.evaluate(
-    async () => void (await window.ringside?.create({ merkleBuckets: 8 }, { executor: 'in-process', seed: 1 })),
-  );
-  await page.evaluate(`(${createSiblings.toString()})(window.ringside)`);
-  await page.locator('[data-latest] > button', { hasText: 'laptop put' }).click(); // selects the cart
-  for (const name of ['ring', 'versions', 'gossip', 'merkle']) {
-    await page.goto(`${address}#stage=${name}`);
-    await saveScreenshot(name);
+  // A Merkle tree needs many keys, but their marks would fill the Overview's timeline.
+  for (const [keyCount, names] of [
+    [1, ['ring', 'versions', 'gossip']],
+    [120, ['merkle']],
+  ] as const) {
+    await page.evaluate(
+      async () => void (await window.ringside?.create({ merkleBuckets: 8 }, { executor: 'in-process', seed: 1 })),
+    );
+    await page.evaluate(`(${createSiblings.toString()})(window.ringside, ${keyCount})`);
+    await page.locator('[data-latest] > button', { hasText: 'laptop put' }).click(); // selects the cart
+    for (const name of names) {
+      await page.goto(`${address}#stage=${name}`);
+      await saveScreenshot(name);
+    }
   }
-  await page.goto(`${address}#lesson=read-path/3`);
-  await page.setViewportSize({ width: 1366, height: 720 });
-  await page.waitForTimeout(8000); // wait for the lesson step to finish playing
+
+  await page.evaluate(async () => (await window.ringside?.create({}, { executor: 'in-process', seed: 1 }))?.play());
+  await page.goto(`${address}#stage=storage`);
+  await page.setViewportSize({ width, height: 650 });
+  for (const name of ['Write until n1 flushes', 'Write until n1 flushes', 'Read from an SSTable']) {
+    await page.getByRole('button', { name }).click();
+    await page.waitForTimeout(12_000); // until its steps have been narrated
+  }
   await saveScreenshot('storage');
   await page.setViewportSize({ width: 1200, height: 650 });
   for (const [name, hash, ready] of [
@@ -65,6 +76,7 @@ async function screenshotViews(browser: Browser, address: string, folder: string
   ] as const) {
     await page.goto(`${address}#${hash}`);
     await page.getByText(ready).first().waitFor();
+    await page.getByRole('progressbar').waitFor({ state: 'hidden' });
     await page.screenshot({ path: join(folder, `${name}.png`) });
   }
   await page.close();
