@@ -29,7 +29,7 @@ export function stageLine(result) {
   const { name, title, seconds, passed, failed, skipped } = result;
   const status = failed > 0 ? 'FAIL' : passed > 0 ? 'ok' : 'skip';
   const counts = totalsLine(result) + (skipped > 0 ? `, ${skipped} skipped` : '');
-  return `${status.padEnd(5)}${name.padEnd(18)}${title.padEnd(40)}${seconds.toFixed(0).padStart(5)} s  ${counts}`;
+  return `${status.padEnd(5)}${name.padEnd(18)} ${title.padEnd(40)}${seconds.toFixed(0).padStart(5)} s  ${counts}`;
 }
 
 /** @param {readonly StageResult[]} results */
