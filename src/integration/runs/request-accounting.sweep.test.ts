@@ -8,6 +8,7 @@ import type { ObservableLab } from '../../lab/api/lab-api';
 import { checkLab } from '../../lab/guarantees/check-report';
 import { create } from '../../lab/node-lab';
 import { runScript, validateScript } from '../../lab/scripts/script';
+import type { LabEvent } from '../../trace/events/event';
 import { computeLoadResult } from '../../trace/projections/load-metrics';
 import { beatsOf } from '../../trace/story/story';
 import { addTotals, NO_TOTALS } from '../../trace/traffic/outcomes';
@@ -95,15 +96,20 @@ function expectLoadResults(lab: ObservableLab, naive: readonly NaiveRequest[]) {
   }
 }
 
-/** A crowded slice has only some of its marks. An unanswered request is marked when it was due or was paused. */
-function expectMarks({ slices }: TrafficView, naive: readonly NaiveRequest[], pauses: readonly number[]) {
+/** A crowded slice has only some of its marks. An unanswered request is marked when it stalled. */
+function expectMarks({ slices }: TrafficView, naive: readonly NaiveRequest[], events: readonly LabEvent[]) {
+  const pauses = events.flatMap(({ kind, at }) => (kind === 'NodePaused' ? at : []));
+  const stalls = new Map(
+    events.flatMap((event) => (event.kind === 'RequestStalled' ? [[event.request, event.at]] : [])),
+  );
   const due = naive.flatMap(({ outcome, dueAt }) => (outcome === 'unanswered' ? dueAt : []));
 
   for (const { marks, counts } of slices.filter((slice) => slice.counts.requests < 100)) {
     expect(marks).toHaveLength(counts.requests + counts.unanswered);
-    for (const { at, latencyUs } of marks.filter(({ response }) => response === 'unanswered')) {
+    for (const { request, at, latencyUs } of marks.filter(({ response }) => response === 'unanswered')) {
       expect(due).toContain(at - latencyUs);
-      if (latencyUs > 0) expect(pauses).toContain(at);
+      if (stalls.has(request)) expect(at).toBe(stalls.get(request));
+      else if (latencyUs > 0) expect(pauses).toContain(at);
     }
   }
 }
@@ -127,8 +133,7 @@ async function expectSameAccounts(config: object, seed: number) {
   const expected = { requests: ok + notOk, failed: notOk, unknown, unanswered };
   expect(traffic.slices.reduce(addTotals, NO_TOTALS).counts).toMatchObject(expected);
   expect(traffic.periods.reduce(addTotals, NO_TOTALS).counts).toMatchObject(expected);
-  const pauses = events.flatMap(({ kind, at }) => (kind === 'NodePaused' ? at : []));
-  expectMarks(traffic, naive, pauses);
+  expectMarks(traffic, naive, events);
 
   const { figures, violated } = await runDesign(script, {}, seed);
   expect(figures).toMatchObject({ ...expected, offered, attempts, succeeded: ok });
@@ -164,4 +169,5 @@ describe.each(Object.entries(MODES))('in the mode %s', { tags: 'nightly' }, (_na
 it.each([
   ['a retry waits at a paused node that is not its entry node', MODES.overloaded, 7520037],
   ['there are over 1,000 requests', MODES['last-write-wins'], 7520003],
+  ['a retry stalls after the period in which its request was due', MODES.ca, 8300019],
 ])('every account of the requests is the same if %s', (_, config, seed) => expectSameAccounts(config, seed));

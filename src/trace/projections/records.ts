@@ -125,7 +125,9 @@ function recordStall(state: RecordsState, event: EventOf<'RequestStalled'>): voi
   const { request, op, key, via, at, because, client } = event;
   const before = state.open.get(request);
   const start = before ?? { request, op, key, at, node: via, attempts: 1 };
-  const after = { ...start, via, outcome: 'unanswered', obstacle: because, ...(client && { client }) } as const;
+  // A retry may stall in a later period than the one in which its request was due.
+  const cause = { obstacle: because, ...(before?.outcome === 'pending' && { stalledAt: at }) };
+  const after = { ...start, ...cause, via, outcome: 'unanswered', ...(client && { client }) } as const;
 
   if (because === 'paused') setBounded(state.open, request, after, MAX_OPEN);
   state.changes = [{ before, after }];

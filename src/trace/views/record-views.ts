@@ -25,7 +25,7 @@ export interface RequestRecord {
   readonly outcome: Outcome | 'pending' | 'unanswered';
   /** For an unanswered request: the reason. */
   readonly obstacle?: 'paused' | 'down' | 'reload' | undefined;
-  /** When a pause stopped the request, if that was after it was due. */
+  /** When the request met a paused node, if that was after it was due. */
   readonly stalledAt?: LabTime;
   /** The response to the last attempt, or its timeout. */
   readonly end?: EventOf<'RequestAnswered' | 'ClientTimedOut'>;

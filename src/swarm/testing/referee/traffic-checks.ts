@@ -22,14 +22,14 @@ function stalledAt({ attempts, sentAt }: Operation, m: Moment): number | undefin
   const own = attempts.map(({ id }) => m.with({ request: id }));
   const latest = own.findLast((each) => ATTEMPT_STARTS.some((kind) => each.ownEvents(kind).length > 0));
   const { received, via, end } = latest?.attempt ?? {};
-  const wasStalled = (latest?.ownEvents('RequestStalled').length ?? 0) > 0;
+  const stall = latest?.ownEvents('RequestStalled')[0];
   if (end !== undefined && end.at < m.at) return undefined; // its client is about to retry
-  if (received === undefined || received.at > m.at) return wasStalled ? sentAt : undefined;
+  if (received === undefined || received.at > m.at) return stall?.at;
 
   const pause = m.events('NodePaused', received.at).find(({ subject }) => subject === via);
   if (pause !== undefined) return pause.at;
   const isReloaded = m.events('LabOpened', received.at).some(({ session }) => session > 1);
-  return isReloaded || wasStalled ? sentAt : undefined;
+  return stall?.at ?? (isReloaded ? sentAt : undefined);
 }
 
 /** Whether some acknowledged write is on no disk, or has a lower timestamp than one that is. */
