@@ -239,7 +239,7 @@ async function expectReadableDiagram(page: Page): Promise<void> {
   const heightOfDiagram = (stage: Element) => {
     const boxOf = (selector: string) => stage.querySelector(selector)?.getBoundingClientRect();
     const { top, bottom } = stage.getBoundingClientRect();
-    const toolbar = [...stage.querySelectorAll('button')].find(({ textContent }) => /^\s*heal/i.test(textContent));
+    const toolbar = [...stage.querySelectorAll('button')].find(({ textContent }) => textContent.trim() === 'Undo');
     const above = boxOf('[data-view] header') ?? toolbar?.getBoundingClientRect();
     return (boxOf('[data-view] > [data-controls]')?.top ?? bottom) - (above?.bottom ?? top);
   };
