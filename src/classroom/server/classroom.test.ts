@@ -90,7 +90,7 @@ async function startServers(usesRedis: boolean, options: Partial<ClassroomOption
 
 const isRedisInstalled = hasRedis();
 
-it('redis-server is installed', ({ skip }) => requireProgram('redis-server', skip));
+it('redis-server is installed', { tags: 'long' }, ({ skip }) => requireProgram('redis-server', skip));
 
 it('connecting to an unused Redis port fails with a clear error', async () => {
   await expect(redisBackend(`redis://127.0.0.1:${await freePort()}`, () => undefined)).rejects.toThrow(
