@@ -65,9 +65,13 @@ test('the Storage view shows overwritten keys being compacted, and a read from a
   await expect(engine.locator('[data-filter]').filter({ hasText: 'Every tested bit is 1“maybe”' })).toHaveCount(1);
 
   await page.setViewportSize({ width: 1366, height: 900 });
+  await page.getByRole('checkbox', { name: /^Details/ }).uncheck(); // its label is then longer
   const ruledOut = page.getByRole('button', { name: 'Read a ruled-out key' });
   const disk = page.getByRole('button', { name: 'Disk', exact: true });
-  expect((await disk.boundingBox())?.y, 'the tools fit in one row').toBe((await ruledOut.boundingBox())?.y);
+  await expect(async () => {
+    expect((await ruledOut.boundingBox())?.y, 'the tools fit in one row').toBe((await disk.boundingBox())?.y);
+  }).toPass({ timeout: 30_000 });
+  await showDetails(page);
   await ruledOut.click();
   await expect(engine.locator('[data-filter]').filter({ hasText: '“absent”' }).first()).toBeVisible();
 
