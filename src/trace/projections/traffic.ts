@@ -3,7 +3,7 @@ import { type LabTime, labTime, type NodeId, type RequestId } from '../../base/i
 import { isTracedLoadRequest, loadOf } from '../../base/load-request-ids';
 import { isOverload } from '../../base/reasons';
 import type { EventOf, LabEvent } from '../events/event';
-import { isGone } from '../facts/faults';
+import { changesFaults, isGone } from '../facts/faults';
 import {
   copyReview,
   initialReview,
@@ -55,6 +55,8 @@ export interface TrafficState extends Series {
   /** For the loads that are not fully traced: when their unanswered requests were counted, and how many each time. */
   stalls: readonly Stall[];
   hasChangedCuts: boolean;
+  /** The first event that marked a node down since the faults last changed. It may precede the first period. */
+  detection: LabEvent | undefined;
   readonly review: KeyReview;
   nextReviewAt: number;
   unreviewedWrites: number;
@@ -72,6 +74,7 @@ export const trafficProjection: Projection<TrafficState> = {
     byLoad: new Map(),
     stalls: [],
     hasChangedCuts: false,
+    detection: undefined,
     review: initialReview(),
     nextReviewAt: 0,
     unreviewedWrites: 0,
@@ -93,6 +96,9 @@ export const trafficProjection: Projection<TrafficState> = {
   apply(state: TrafficState, event: LabEvent, whole: ClusterView): void {
     const { kind } = event;
     if (kind === 'MessageSent' || kind === 'MessageDelivered') return;
+
+    if (changesFaults(event)) state.detection = undefined;
+    if (kind === 'NodeDeclaredDown') state.detection ??= event;
 
     const isFirst = state.periods.length === 0;
     if (isFirst && whole.records.changes.length === 0 && kind !== 'LoadStarted') return;
@@ -123,9 +129,11 @@ function record(state: TrafficState, event: LabEvent, whole: ClusterView): void 
     case 'LoadStalled':
       countStalled(state, event, whole);
       return;
-    case 'NodeDeclaredDown':
-      changePeriod(state, at, ({ markedDown = { node: event.of, at } }) => ({ markedDown }));
+    case 'NodeDeclaredDown': {
+      const isDetection = event === state.detection;
+      changePeriod(state, at, ({ markedDown = { node: event.of, at, isDetection } }) => ({ markedDown }));
       return;
+    }
     case 'UtilisationReported':
       if (event.rejected > 0) recordBottleneck(state, event);
       return;

@@ -117,8 +117,11 @@ export interface TrafficPeriod extends TrafficTotals {
   readonly delayed: number;
   /** Writes of earlier periods that were lost in this one. */
   readonly earlierLost: number;
-  /** The first node that gossip marked down in the period. */
-  readonly markedDown: { readonly node: NodeId; readonly at: LabTime } | undefined;
+  /**
+   * The first node that gossip marked down in the period. `isDetection` is false if gossip had marked a node down under
+   * the same faults before the period began.
+   */
+  readonly markedDown: { readonly node: NodeId; readonly at: LabTime; readonly isDetection: boolean } | undefined;
   /** Requests that failed because a node was too busy. */
   readonly overloaded: number;
   /** The nodes that rejected work because they were too busy (rule 47). */

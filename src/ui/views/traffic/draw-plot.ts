@@ -137,7 +137,7 @@ function drawDetections(context: Context, { bands, x, right, latency, lane }: Pl
 
   for (const [i, { period, from, to }] of bands.entries()) {
     const { markedDown } = period;
-    if (markedDown === undefined || markedDown.at < from) continue;
+    if (!markedDown?.isDetection || markedDown.at < from) continue;
 
     const at = Math.round(x(markedDown.at)) + 0.5;
     const room = (i === bands.length - 1 ? right : x(to)) - at - 6;

@@ -1,6 +1,6 @@
 // @module-tag long
 import axe from 'axe-core';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { createLab } from '../../testing/mount';
 import { mountLaboratory } from '../../testing/mount-page';
@@ -40,4 +40,29 @@ it('the rate and the workload change running traffic, and untraced requests are 
   await lab.load({ clients: 1, durationMs: 200 });
   await expect.element(view).toHaveTextContent('coordinated omission');
   expect((await axe.run('[data-stage=traffic]', { resultTypes: ['violations'] })).violations).toEqual([]);
+});
+
+it('marks the detection of a new fault, but not of a partition that was detected before the traffic', async () => {
+  const lab = await createLab();
+  await lab.runFor(2000);
+  await lab.partition([
+    ['n1', 'n2'],
+    ['n3', 'n4', 'n5'],
+  ]);
+  await lab.runFor(8000);
+  await lab.startLoad({ perSecond: 1, untilStopped: true });
+  await lab.runFor(15_000);
+  // The small side marks its last peer down much later than the others (rule 23).
+  expect(lab.view('traffic').periods).toMatchObject([{ markedDown: { node: 'n4' } }]);
+
+  const fillText = vi.spyOn(CanvasRenderingContext2D.prototype, 'fillText');
+  onTestFinished(() => fillText.mockRestore());
+  const labels = () => fillText.mock.calls.map(([text]) => text);
+  await mountLaboratory({ lab, window: [1440, 900], ui: { stage: 'traffic' } });
+  await expect.poll(labels).toContain('100 ms');
+  expect(labels()).not.toContain('detected');
+
+  await lab.kill('n5');
+  await lab.runFor(12_000);
+  await expect.poll(labels).toContain('detected');
 });
