@@ -117,12 +117,19 @@ export function RequestLine({ request, line, currentId, isLatest = false, namesK
 }
 
 /** Says why a write made or merged siblings, or else what led to the current caption. */
-function summaryOf({ op }: RequestView, { beats, captions }: RequestLineProps['line'], currentId: number | undefined) {
+function summaryOf(
+  { request, op }: RequestView,
+  { beats, captions }: RequestLineProps['line'],
+  currentId: number | undefined,
+) {
   const before = captionBefore(currentId, captions);
+  if (before === undefined) return undefined;
+
   const write = beats.map(({ statement }) => statement).find(involvesSiblings);
-  return before !== undefined && write?.kind === 'write-replaces'
-    ? replacementTexts(write, `its ${op}`)[0]
-    : before?.text;
+  if (write?.kind === 'write-replaces') return replacementTexts(write, `its ${op}`)[0];
+
+  // The line also holds the open view's later captions, such as those of gossip, which do not explain the request.
+  return before.request === request ? before.text : undefined;
 }
 
 /** The lines are in the order of their beginnings, which would hide that something happened in the middle of one. */

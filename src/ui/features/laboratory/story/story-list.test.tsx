@@ -112,6 +112,24 @@ it('goes to a line by a click on its mark, and on from there by keyboard', async
   expect(useUiStore.getState().viewPosition).toBe('live');
 });
 
+it('explains a request by its own captions, and not by the gossip that follows it', async () => {
+  const lab = await createLab();
+  await lab.runFor(1000);
+  await lab.kill('n3');
+  await lab.client('phone').put('cart:alice', 'pen');
+  await lab.runFor(8000);
+  await mountLaboratory({ lab, ui: { selectedKey: 'cart:alice', viewPosition: { at: labTime(0) } } });
+  const note = () => all('[aria-label=Story] [data-request][data-current] p')[0]?.textContent;
+
+  await playUntil(/^phone puts/);
+  await nextCaption();
+  await expect.poll(note).toMatch(/^phone puts/);
+
+  useUiStore.setState({ stage: 'gossip' });
+  await playUntil(/confirmation 1 of 2/);
+  expect(note()?.trim()).toBe('Why?');
+});
+
 it('marks the last line as current when earlier lines are folded away', async () => {
   const lab = await createLab({ nodes: 3 });
   for (let i = 1; i <= 36; i++) await lab.client('phone').put(KEY, `v${i}`);
