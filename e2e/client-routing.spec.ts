@@ -17,7 +17,7 @@ test('Resolve… and the palette’s Get use the client’s side of a partition'
   await chooseVia(page, 'n4');
   await putByHand(page, 'cart:alice', 'ink');
   await client(page).getByRole('button', { name: 'Resolve…' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Keep sibling 2' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Keep this: sibling 2' }).click();
   await expect.poll(answered).toHaveLength(4);
   await runCommand(page, 'Get cart:alice');
   await expect.poll(async () => (await answered()).slice(1)).toEqual(['put n4', 'get n4', 'put n4', 'get n4']);

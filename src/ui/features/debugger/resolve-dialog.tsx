@@ -290,7 +290,7 @@ function SiblingChoice({ siblings, origins, base, disabled, onKeep, onEdit }: Si
             <Button look="quiet" aria-label={`Edit ${name}`} onClick={() => onEdit(value)}>
               edit
             </Button>
-            <Button disabled={disabled} aria-label={`Keep ${name}`} onClick={() => onKeep(value)}>
+            <Button disabled={disabled} aria-label={`Keep this: ${name}`} onClick={() => onKeep(value)}>
               Keep this
             </Button>
           </li>
