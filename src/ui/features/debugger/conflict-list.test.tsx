@@ -153,3 +153,17 @@ it('counts what an edit has fixed, and does not deny the question that it shows'
   await expect.element(page.getByRole('region', { name: 'Question' })).toBeVisible();
   expect(others).toHaveTextContent('but the guessed data model raises a question');
 });
+
+it('a version’s field grows and shrinks with its text', async () => {
+  const ConflictPage = await loadConflictPage();
+  await mount(<ConflictPage />, { window: [1440, 900] });
+  const local = field('Local');
+  const heightPx = () => local.element().clientHeight;
+  await local.fill('one line');
+  const shortPx = heightPx();
+
+  await local.fill('another line\n'.repeat(30));
+  expect(heightPx()).toBeGreaterThan(shortPx);
+  await local.fill('one line');
+  expect(heightPx()).toBe(shortPx);
+});

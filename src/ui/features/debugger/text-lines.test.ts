@@ -16,3 +16,8 @@ it('the lines hold the whole text and the whole reference, and nothing else', ()
 it('white space is visible, except single spaces between words', () => {
   expect(withVisibleSpace('\ta b  c \r\n')).toBe('→a b··c·␍↵');
 });
+
+it('lines keep the numbers of the reference text, and an added line has none', () => {
+  const lines = diffLines('pen\nink\nmap\n', 'pen\ncup\nink\nmap\n');
+  expect(lines.map(({ number }) => number)).toEqual([1, undefined, 2, 3]);
+});
