@@ -22,3 +22,10 @@ it('predicts the number of keys that a new node then copies', { tags: 'long' }, 
   expect(text).toContain(`n6 will copy ${lab.view('nodes').get(n6)?.keys} of the 16 stored keys`);
   await lab.close();
 });
+
+it('says that a few percent of the keys move when one node of 20 leaves', { tags: 'long' }, async () => {
+  const lab = await create({ nodes: 20 });
+  const text = describeKeyMovement(lab.config, [], { kind: 'remove', node: nodeId('n7') });
+  expect(text).toMatch(/^[3-7]\u00a0% of the keys change owner/);
+  await lab.close();
+});

@@ -222,7 +222,12 @@ describe('the Storage view', () => {
     assert(whole !== undefined && table !== undefined);
     expect(entriesOf(whole).map(({ key }) => key[0])).toEqual(expect.arrayContaining(['d', 'h', 'm']));
     expect(new Set(entriesOf(table).map(({ key }) => key[0]))).toEqual(new Set('d'));
-    expect(keyRangeText(whole)).toMatch(/^keys [a-h] … [a-h]$/);
+
+    const keys = entriesOf(table)
+      .map(({ key }) => key.at(-1))
+      .sort();
+    expect(new Set(keys).size).toBeGreaterThan(1);
+    expect(keyRangeText(whole)).toBe(`keys ${keys[0]} … ${keys.at(-1)}`);
     await lab.close();
   });
 
