@@ -1,6 +1,10 @@
 import { expect, it, onTestFinished } from 'vitest';
+import { nodeId } from '../../../../base/ids';
 import { create } from '../../../../lab/node-lab';
-import { changeRun, type OpenRun, useRuns } from '../../../state/runs';
+import { changeRun, type OpenRun, setMainLab, useRuns } from '../../../state/runs';
+import { useUiStore } from '../../../state/ui-store';
+import { useViewChoices } from '../../../state/view-choices';
+import { resetStores } from '../../../testing/resettable-stores';
 import { recordViews, viewsOf } from './view-log';
 
 it('adds no view to a recording until it has been replayed to its end', async () => {
@@ -15,5 +19,17 @@ it('adds no view to a recording until it has been replayed to its end', async ()
 
   changeRun(run.id, { rest: undefined });
   await expect.poll(() => viewsOf(lab).map(({ stage }) => stage)).toEqual(['traffic', 'ring']);
+  await lab.close();
+});
+
+it('records the pair of replicas that the user chooses in the Merkle view', async () => {
+  const lab = await create();
+  setMainLab(lab);
+  onTestFinished(resetStores);
+  recordViews();
+
+  useUiStore.getState().choose({ stage: 'merkle' });
+  useViewChoices.setState({ merkle: { pair: [nodeId('n2'), nodeId('n4')] } });
+  await expect.poll(() => viewsOf(lab).at(-1)).toMatchObject({ stage: 'merkle', pair: ['n2', 'n4'] });
   await lab.close();
 });
