@@ -1,7 +1,7 @@
 // What the laboratory's controls pass on to the lab and to the views.
 // @module-tag long
-import { expect, it } from 'vitest';
-import { page } from 'vitest/browser';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { type Locator, page, userEvent } from 'vitest/browser';
 import { labTime, nodeId } from '../../../base/ids';
 import { playHistory } from '../../playback/replay';
 import { changeForm } from '../../state/clients';
@@ -9,7 +9,10 @@ import { useUiStore } from '../../state/ui-store';
 import { createLab, mount, screenshot } from '../../testing/mount';
 import { mountLaboratory } from '../../testing/mount-page';
 import { boxesOverlap } from '../../views/ring/geometry/label-placement';
+import { VersionsView } from '../../views/versions/versions-view';
 import { ClockAndDiskDialog } from './faults/clock-and-disk-dialog';
+import { RemoveNodeDialog } from './membership/remove-node-dialog';
+import { PlacementDialog } from './placement/placement-dialog';
 
 const KEY = 'cart:alice';
 
@@ -97,4 +100,55 @@ it('the question whether to wait for the repair covers no node and no client', a
   const drawn = [...document.querySelectorAll('[data-card], [data-ring-client]')];
   expect(drawn).toHaveLength(7);
   expect(drawn.filter((each) => boxesOverlap(each.getBoundingClientRect(), question))).toEqual([]);
+});
+
+it('the Remove dialog allows a removal that leaves N nodes, but not fewer', async () => {
+  const dialog = <RemoveNodeDialog node={nodeId('n2')} onClose={() => undefined} />;
+  await mount(dialog, { lab: await createLab({ nodes: 4, n: 3 }) });
+  await expect.element(button('Remove n2')).toBeVisible();
+  expect(button('Remove n2')).toBeEnabled();
+
+  await mount(dialog, { lab: await createLab({ nodes: 3, n: 3 }) });
+  await expect.element(page.getByText('That would leave 2 nodes for N=3 replicas.')).toBeVisible();
+  expect(button('Remove n2')).toBeDisabled();
+});
+
+it('a node’s button in the placement comparison has the colour of its bar after another node is removed', async () => {
+  await mount(<PlacementDialog onClose={() => undefined} />);
+  await button('n1').click();
+  await page.getByRole('menuitem', { name: 'Remove n1' }).click();
+  await expect.element(button('n3')).toBeVisible();
+  expect(button('n1').query()).toBeNull();
+
+  const colourIn = (parent: Locator) =>
+    getComputedStyle(parent.element().querySelector('[style*=background]') ?? expect.unreachable()).backgroundColor;
+  const bar = page.getByRole('listitem').filter({ hasText: 'n3' }).first();
+  expect(colourIn(button('n3'))).toBe(colourIn(bar));
+});
+
+it('Enter in the key search prefers an exact match to an earlier key that contains it', async () => {
+  const lab = await createLab({ nodes: 3 });
+  for (const key of ['big-cart', 'cart', 'lamp']) await lab.put(key, 'pen');
+  await mount(<VersionsView />, { lab, ui: { selectedKey: 'lamp' } });
+
+  await button('lamp').click();
+  await page.getByRole('textbox', { name: 'Find' }).fill('cart');
+  await userEvent.keyboard('{Enter}');
+  await expect.element(page.getByRole('textbox', { name: 'Find' })).not.toBeInTheDocument();
+  expect(page.getByRole('button', { name: /^(big-)?cart$/ })).toHaveTextContent(/^cart$/);
+});
+
+it('a key press wakes a cluster that rests after five minutes without input', async () => {
+  const lab = await mountLaboratory();
+  await button('Play').click();
+
+  const now = performance.now.bind(performance);
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => now() + 5 * 60_000);
+  onTestFinished(() => clock.mockRestore());
+  const notice = page.getByText('The cluster is resting.');
+  await expect.element(notice).toBeVisible();
+
+  await userEvent.keyboard('{Shift}');
+  expect(notice.query()).toBeNull();
+  await expect.poll(() => lab.status().transport).toBe('playing');
 });
