@@ -1,15 +1,18 @@
 // @module-tag long
 // The network with friendly and ugly data, at the sizes that it has on the page.
 import { range } from 'd3';
+import { useState } from 'react';
 import { describe, expect, it } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { nodeId } from '../../base/ids';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { useShortcuts } from '../app/keyboard/use-shortcuts';
 import type { ConfigInput } from '../context/page-context';
+import { OwnershipCard } from '../features/laboratory/placement/ownership-card';
 import { FloatingCards } from '../features/laboratory/side-column/floating-cards';
 import { createLab, type MountOptions, mount, textProblems } from '../testing/mount';
 import { boxesOverlap, distanceToBox, insetBox, isBoxInside } from './ring/geometry/label-placement';
+import { MovableTokenContext } from './ring/scene/movable-token';
 import { RingDiagram } from './ring-diagram';
 import { OnStage } from './why/why-button';
 
@@ -267,4 +270,54 @@ it('a suspected node’s card fills a dot for each confirmation that has arrived
 
   expect(confirmations()).toBeGreaterThan(0);
   expect(all('[data-card=n2] .rounded-full.bg-ink')).toHaveLength(confirmations());
+});
+
+it('before the first request, only the chosen client is outlined in the accent colour', async () => {
+  await show(await createLab(), LAPTOP, { client: 'laptop' });
+  const outlineOf = (name: string) =>
+    getComputedStyle(all('[data-client]').find((pill) => pill.textContent.includes(name)) ?? expect.unreachable())
+      .borderColor;
+  const sample = document.body.appendChild(document.createElement('span'));
+  sample.style.color = 'var(--accent)';
+  const accent = getComputedStyle(sample).color;
+  sample.remove();
+
+  expect(outlineOf('laptop')).toBe(accent);
+  expect(outlineOf('phone')).not.toBe(accent);
+});
+
+it('a click on empty space closes the placement explanation', async () => {
+  await mount(
+    <>
+      <Stage />
+      <OwnershipCard />
+    </>,
+    { size: LAPTOP, ui: { selectedKey: KEY, explained: 'key' } },
+  );
+  const explanation = page.getByRole('complementary', { name: 'Placement explanation' });
+  await expect.element(explanation).toBeVisible();
+
+  await page.getByRole('main').click({ position: { x: 2, y: LAPTOP[1] / 2 } });
+  expect(explanation.query()).toBeNull();
+});
+
+function StageWithMovableToken({ start }: { readonly start: number }) {
+  const [position, onMove] = useState(start);
+  return (
+    <MovableTokenContext value={{ node: 'n1', position, onMove, onRelease: () => undefined }}>
+      <Stage />
+    </MovableTokenContext>
+  );
+}
+
+it('the arrow keys move a token past other tokens and across zero, in both directions', async () => {
+  const nodes = [1, 0, 63].map((token, i) => ({ id: `n${i + 1}`, tokens: [token] }));
+  const lab = await createLab({ nodes, tokenRange: [0, 63] });
+  await mount(<StageWithMovableToken start={1} />, { lab, ui: { isRingEnlarged: true } });
+  const handle = page.getByRole('slider', { name: 'n1’s token' });
+
+  await userEvent.type(handle, '{ArrowLeft}');
+  expect(handle.element().ariaValueNow).toBe('62');
+  await userEvent.type(handle, '{ArrowRight}');
+  expect(handle.element().ariaValueNow).toBe('1');
 });
