@@ -25,7 +25,15 @@ import {
 import { changesCuts, completeSides, mayChangeConditions, updatePeriods } from '../traffic/periods';
 import { addToSeries, amendMark, removeMark, type Series, SLICE_US } from '../traffic/slices';
 import { setBounded } from '../views/bounded';
-import type { ClusterView, RecordChange, TrafficMark, TrafficPeriod, TrafficTotals, TrafficView } from '../views/views';
+import type {
+  Backlog,
+  ClusterView,
+  RecordChange,
+  TrafficMark,
+  TrafficPeriod,
+  TrafficTotals,
+  TrafficView,
+} from '../views/views';
 import { MAX_LOADS } from './loads';
 import type { Projection } from './projection';
 
@@ -100,13 +108,21 @@ export const trafficProjection: Projection<TrafficState> = {
     if (changesFaults(event)) state.detection = undefined;
     if (kind === 'NodeDeclaredDown') state.detection ??= event;
 
-    const isFirst = state.periods.length === 0;
+    const period = state.periods.at(-1);
+    const isFirst = period === undefined;
     if (isFirst && whole.records.changes.length === 0 && kind !== 'LoadStarted') return;
     if (isFirst) state.review.isAllChanged = true;
 
     if (state.hasChangedCuts && !changesCuts(event)) completeSides(state.periods, whole);
     state.hasChangedCuts = changesCuts(event);
     if (isFirst || mayChangeConditions(event)) updatePeriods(state.periods, event, whole);
+
+    if (state.periods.at(-1)?.from !== period?.from) {
+      // A fault usually has its most hints at its very end, after its last sample.
+      const backlog = { ...state.backlog, hints: hintsWaiting(whole) };
+      if (!isFirst) raisePeak(state, period.from, backlog);
+      raisePeak(state, event.at, backlog);
+    }
 
     for (const change of whole.records.changes) countRecord(state, change, whole);
     record(state, event, whole);
@@ -119,7 +135,9 @@ function record(state: TrafficState, event: LabEvent, whole: ClusterView): void 
   const { at } = event;
   switch (event.kind) {
     case 'LoadStarted':
-      if (event.trace !== 'all' && event.reads < 1) state.backlog = { ...state.backlog, differing: undefined };
+      if (event.trace === 'all' || event.reads === 1) return;
+      state.backlog = { ...state.backlog, differing: undefined };
+      changePeriod(state, at, ({ peakBacklog }) => ({ peakBacklog: { ...peakBacklog, differing: undefined } }));
       return;
     case 'LoadCounted':
       if (!isUntraced(event.load, whole)) return;
@@ -288,6 +306,16 @@ function sampleBacklog(state: TrafficState, { kind, at }: LabEvent, whole: Clust
 
   state.backlog = { hints, differing };
   addToSeries(state, at, NO_TOTALS);
+  raisePeak(state, at, state.backlog);
+}
+
+function raisePeak(state: TrafficState, at: LabTime, { hints, differing }: Backlog): void {
+  changePeriod(state, at, ({ peakBacklog: peak }) => ({
+    peakBacklog: {
+      hints: Math.max(peak.hints, hints),
+      differing: differing === undefined ? undefined : Math.max(peak.differing ?? 0, differing),
+    },
+  }));
 }
 
 export function hintsWaiting(view: ClusterView): number {

@@ -54,6 +54,7 @@ export function updatePeriods(periods: TrafficPeriod[], event: LabEvent, view: C
       postponed: 0,
       delayed: 0,
       earlierLost: 0,
+      peakBacklog: { hints: 0, differing: undefined },
       markedDown: undefined,
       overloaded: 0,
       bottlenecks: [],

@@ -117,6 +117,8 @@ export interface TrafficPeriod extends TrafficTotals {
   readonly delayed: number;
   /** Writes of earlier periods that were lost in this one. */
   readonly earlierLost: number;
+  /** The highest samples of the backlog. Hints are also counted when the period begins and ends. */
+  readonly peakBacklog: Backlog;
   /**
    * The first node that gossip marked down in the period. `isDetection` is false if gossip had marked a node down under
    * the same faults before the period began.

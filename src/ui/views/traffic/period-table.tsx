@@ -1,5 +1,4 @@
 // The plot's figures as a table, for screen readers.
-import { max } from 'd3';
 import { latencyText } from '../../../trace/story/statements/traffic-text';
 import { labTimeText } from '../../../trace/text/units';
 import { useHiddenParts } from '../../session/use-screen';
@@ -51,7 +50,7 @@ export function PeriodTable({ data }: { readonly data: PlotData }) {
           {data.bands.map((band) => (
             <tr key={band.period.from}>
               <th scope="row">{spokenLabel(band.label)}</th>
-              {cellsOf(band, data).map(
+              {cellsOf(band).map(
                 (cell, i) => isShown(COLUMNS[i + 1]) && <td key={COLUMNS[i + 1]}>{cell ?? NOT_MEASURED}</td>,
               )}
             </tr>
@@ -62,10 +61,9 @@ export function PeriodTable({ data }: { readonly data: PlotData }) {
   );
 }
 
-function cellsOf({ period, from, to }: Band, { backlog }: PlotData): readonly (string | number | undefined)[] {
+function cellsOf({ period }: Band): readonly (string | number | undefined)[] {
   const { requests, failed, unknown, unanswered, stale, reads, siblings, lost, writes, unchecked } = period.counts;
   const share = (part: number, whole: number) => (whole === 0 && unchecked > 0 ? undefined : `${part} of ${whole}`);
-  const levels = backlog.filter(({ at }, i) => at <= to && (backlog[i + 1]?.at ?? to) >= from);
 
   return [
     labTimeText(period.from),
@@ -78,7 +76,7 @@ function cellsOf({ period, from, to }: Band, { backlog }: PlotData): readonly (s
     share(lost, writes),
     latencyText(period, 0.5),
     latencyText(period, 0.99),
-    max(levels, ({ hints }) => hints),
-    max(levels, ({ differing }) => differing),
+    period.peakBacklog.hints,
+    period.peakBacklog.differing,
   ];
 }

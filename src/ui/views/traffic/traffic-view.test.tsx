@@ -32,6 +32,7 @@ it('the rate and the workload change running traffic, and untraced requests are 
   await press('Apply');
   await expect.poll(sending).toMatchObject([{ perSecond: 16, keys: 7, trace: 'counts' }]);
   await expect.element(view).toHaveTextContent(/not checked for stale reads.*Bars aggregate/);
+  expect(page.getByRole('cell').last()).toHaveTextContent('not measured'); // the keys whose replicas differ
 
   await press('Stop traffic');
   await expect.poll(sending).toEqual([]);
@@ -65,4 +66,25 @@ it('marks the detection of a new fault, but not of a partition that was detected
   await lab.kill('n5');
   await lab.runFor(12_000);
   await expect.poll(labels).toContain('detected');
+});
+
+it('counts the hints of a partition’s last moment among its most hints, also after the repair', async () => {
+  const lab = await createLab();
+  await lab.runFor(1000);
+  await lab.partition([['n1', 'n3']]);
+  await lab.startLoad({ perSecond: 40, keys: 40, reads: 0, untilStopped: true });
+  await lab.runFor(2200);
+  const sample = lab.view('traffic').backlog;
+  const hints = [...lab.view('nodes').values()].reduce((sum, { hintsHeld }) => sum + hintsHeld, 0);
+  expect(hints).toBeGreaterThan(sample.hints);
+  expect(sample.differing).toBeGreaterThan(0);
+
+  await lab.heal();
+  await lab.runFor(3000);
+  await mountLaboratory({ lab, window: [1440, 900], ui: { stage: 'traffic' } });
+
+  const cells = page.getByRole('row', { name: /^partition/ }).getByRole('cell');
+  const figures = () => cells.elements().map(({ textContent }) => Number(textContent));
+  await expect.poll(figures).not.toHaveLength(0);
+  expect(figures().slice(-2)).toEqual([hints, sample.differing]);
 });
