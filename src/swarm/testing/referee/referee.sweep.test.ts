@@ -1,5 +1,6 @@
 // @module-tag long
 import { afterEach, expect, it, vi } from 'vitest';
+import { nodeId } from '../../../base/ids';
 import { sweep } from '../../../base/testing/sweep';
 import * as datacenters from '../../../trace/facts/datacenters';
 import * as overwrite from '../../../trace/facts/overwrite';
@@ -10,6 +11,8 @@ import { checkPlan } from '../../run-seed';
 import { savedPlan } from '../saved-plans';
 import { generateStoryPlan } from './generate-story-plan';
 import { falseClaimsOf as claimsAgainst, hearPlan, refereePlan } from './referee';
+import { linksBetween, step } from './story-faults';
+import { RETRYING_LOAD } from './story-scenes';
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -73,6 +76,26 @@ it('rejects a period that does not count its stale reads', () => {
     return claimsAgainst({ ...statement, period }, moment);
   });
   expect(claims).toContain('stale');
+});
+
+it('rejects a period that leaves out a retry whose request was due before the period', () => {
+  const node = nodeId('n1');
+  const pausedAt = 210_000; // the first attempt fails at 207 ms, and the client retries 10 ms later
+  const steps = [
+    step(1, { kind: 'Cut', links: linksBetween([node], ['n2', 'n3'].map(nodeId)) }),
+    step(1000, { kind: 'Load', plan: { ...RETRYING_LOAD, timeoutMs: 900, via: [node], durationMs: 250 } }),
+    step(pausedAt, { kind: 'PauseNode', node }),
+    step(900_000, { kind: 'ResumeNode', node }),
+  ];
+  const plan = { seed: 1, config: { nodes: 3 }, mayLose: [], gone: [], isRefereed: true, steps, healAt: 3_000_000 };
+
+  const rulings = hearPlan(plan).utterances.flatMap(({ statement, moment }) => {
+    if (statement.kind !== 'period-counts' || statement.period.from !== pausedAt) return [];
+
+    const period = { ...statement.period, postponed: 0, counts: { ...statement.period.counts, unanswered: 0 } };
+    return { original: claimsAgainst(statement, moment), altered: claimsAgainst({ ...statement, period }, moment) };
+  });
+  expect(rulings).toEqual([{ original: [], altered: expect.arrayContaining(['unanswered']) }]);
 });
 
 it('finds a region that is falsely said to be behind, and minimises the plan', () => {
