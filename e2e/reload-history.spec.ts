@@ -6,7 +6,7 @@ import { chromium, type Page } from '@playwright/test';
 import { startPlainBrowser } from '../scripts/browsers/plain-browser.mjs';
 import { findBrowser } from '../scripts/find-browser.mjs';
 import type { Lab } from '../src/lab/api/lab-api';
-import { inPage, openPage, ringLink, ringNode } from './support/lab-page';
+import { client, inPage, openPage, operations, putByHand, ringLink, ringNode } from './support/lab-page';
 import { pressShortcut } from './support/runs';
 import { expect, test } from './support/test';
 
@@ -72,6 +72,24 @@ test('history from before a reload can be viewed and reached by stepping back', 
   await page.reload();
   await waitForHistory(page);
   expect(await seenAt(page, before.at)).toEqual(before);
+});
+
+test('a put whose response was reached with Next is still successful after a reload', async ({ page }) => {
+  await openPage(page);
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  await expect.poll(() => inPage(page, (lab) => lab.status().transport)).toBe('paused');
+  await putByHand(page, 'cart', 'milk');
+  for (const caption of ['phone puts cart', 'put succeeds']) {
+    await page.getByRole('button', { name: 'Next', exact: true }).click();
+    await expect(page.locator('[data-caption]')).toContainText(caption);
+  }
+  const [answeredAt, now] = await inPage(page, (lab) => [lab.events({ kind: 'RequestAnswered' })[0]?.at, lab.now()]);
+  expect(answeredAt, 'Next stops at the instant of the response').toBe(now);
+
+  await page.reload();
+  await waitForHistory(page);
+  await expect(operations(page).last()).toContainText('ok · 2 acks (W=2)');
+  await expect(client(page)).toContainText('from its last put');
 });
 
 test('a shared run includes history from before a reload', { tag: '@nightly' }, async ({ page, browser }) => {

@@ -44,7 +44,7 @@ export interface ResumeOptions {
   readonly earlier: LegacyCluster | undefined;
   /** The error message if a legacy cluster was stored but could not be read. */
   readonly unreadable: string | undefined;
-  /** The latest lab time shown before the reload, and the creation time of the cluster that it belongs to. */
+  /** The `resumeAt` that the page last received, and the creation time of the cluster that it belongs to. */
   readonly seen: { readonly created: number; readonly at: LabTime } | undefined;
 }
 

@@ -187,6 +187,11 @@ export class Conductor {
     return this.#driver.state();
   }
 
+  /** The time at which the cluster should resume if the page is reloaded now. */
+  resumeAt(): LabTime {
+    return this.#driver.run.resumeAt;
+  }
+
   /** Returns the hex SHA-256 of the trace so far (one JSON line per event), without `ForeignMessageIgnored` events. */
   hash(): string {
     return this.#driver.run.hash();

@@ -421,7 +421,7 @@ it.each(sweep({ whole: 20, sample: 2 }))(
     checkNames(saved.trace.latest(), names);
 
     sessions.crash();
-    const reloaded = await sessions.resume(undefined, { created: lab.opened.created, at: lab.now() });
+    const reloaded = await sessions.resume(undefined, { created: lab.opened.created, at: lab.resumeAt });
     const history = new TraceLog();
     history.append(lab.events());
     reloaded.prependHistory(history);

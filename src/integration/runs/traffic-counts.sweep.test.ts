@@ -164,7 +164,7 @@ async function expectRightCounts(config: SettingsInput, seed: number) {
   expect(history.completeFrom).toBeGreaterThan(0);
 
   sessions.crash();
-  const reloaded = await sessions.resume(undefined, { created: lab.opened.created, at: lab.now() });
+  const reloaded = await sessions.resume(undefined, { created: lab.opened.created, at: lab.resumeAt });
   await reloaded.load({ ...workload, durationMs: 1000 });
   reloaded.prependHistory(history);
   expectCounts(reloaded.view('traffic'), [...lab.events(), ...reloaded.events()], config);

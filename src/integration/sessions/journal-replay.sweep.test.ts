@@ -26,15 +26,23 @@ function countingClock() {
   return { ...realClock, nowMs: () => readings++ / 4 };
 }
 
-const seenIn = (lab: RingLab) => ({ created: lab.opened.created, at: lab.now() });
+const seenIn = (lab: RingLab) => ({ created: lab.opened.created, at: lab.resumeAt });
 
-/** Asserts that the replay contains each session's original events (`emitted`), up to the next session's start. */
-function expectSame(replayed: readonly (readonly LabEvent[])[], emitted: readonly (readonly LabEvent[])[]): void {
+/**
+ * Asserts that the replay contains each session's original events (`emitted`), up to the next session's start. A
+ * session that saved its clock must also keep the number of events that it had shown by then (`shown`).
+ */
+function expectSame(
+  replayed: readonly (readonly LabEvent[])[],
+  emitted: readonly (readonly LabEvent[])[],
+  shown: readonly number[] = [],
+): void {
   expect(replayed.length).toBe(emitted.length - 1);
   for (const [i, played] of replayed.entries()) {
     const seen = emitted[i] ?? [];
     const next = emitted[i + 1]?.[0]?.at ?? 0;
     expect(played.length).toBeGreaterThanOrEqual(seen.filter(({ at }) => at < next).length);
+    expect(played.length).toBeGreaterThanOrEqual(shown[i] ?? 0);
     const both = Math.min(played.length, seen.length);
     const differs = played.findIndex((event, k) => k < both && JSON.stringify(event) !== JSON.stringify(seen[k]));
     expect(differs === -1 ? 'same' : { session: i + 1, replayed: played[differs], original: seen[differs] }).toBe(
@@ -51,6 +59,7 @@ it.each(SEEDS)('replaying the journal reproduces sessions that crashed at random
   const random = randomStream(seed, 'deaths');
   const sessions = new Sessions(countingClock());
   const emitted: (readonly LabEvent[])[] = [];
+  const shown: number[] = [];
   let lab = await sessions.create({ antiEntropyIntervalMs: 1000 }, seed);
   for (let i = 0; i < 4; i++) {
     const trace = [...lab.events()];
@@ -60,12 +69,14 @@ it.each(SEEDS)('replaying the journal reproduces sessions that crashed at random
     const day = () => playRandomHistory(lab, seed * 10 + i, PRESETS.chaos);
     const hasDied = await sessions.crashesDuring(day, { among: CALLS, number, lands: random.chance(0.5) });
     if (!hasDied) await (random.chance(0.5) ? lab.close() : sessions.crash());
-    lab = await sessions.resume(undefined, random.chance(0.5) ? seenIn(lab) : undefined);
+    const seen = random.chance(0.5) ? seenIn(lab) : undefined;
+    shown.push(seen === undefined ? 0 : trace.length);
+    lab = await sessions.resume(undefined, seen);
   }
   emitted.push(lab.events());
   const run = await captureRun(lab);
   sessions.crash();
-  expectSame(replayJournal(sessions.journal), emitted);
+  expectSame(replayJournal(sessions.journal), emitted, shown);
   expect(emitted.flatMap(violatedGuarantees)).toEqual([]);
   const again = await replay(parseRun(serialiseRun(run)));
   expect(await again.traceHash()).toBe(run.trace);

@@ -19,7 +19,7 @@ async function reloadAfter(act: (lab: RingLab) => Promise<unknown>, restores = t
   await act(first);
   const before = first.trace.latest();
   sessions.crash();
-  const lab = await sessions.resume(undefined, { created: first.opened.created, at: first.now() });
+  const lab = await sessions.resume(undefined, { created: first.opened.created, at: first.resumeAt });
   const history = new TraceLog();
   history.append(first.events());
   if (restores) lab.prependHistory(history);
@@ -92,7 +92,7 @@ it.each([
   expect(JSON.stringify(rerun.commands)).not.toContain('"counter"');
   await lab.runFor(100);
   sessions.crash();
-  await sessions.resume(undefined, { created: lab.opened.created, at: lab.now() });
+  await sessions.resume(undefined, { created: lab.opened.created, at: lab.resumeAt });
   sessions.crash();
   expect(replayJournal(sessions.journal)[1]).toEqual(lab.events());
 });

@@ -1,5 +1,5 @@
-// Stores the last displayed lab time in localStorage, which is synchronous and so works while the page unloads. The
-// conductor's journal stores all other state.
+// Stores the lab time at which the cluster resumes in localStorage, which is synchronous and so works while the page
+// unloads. The conductor's journal stores all other state.
 
 import { labTime } from '../../base/ids';
 import { thrownMessage } from '../../base/lab-error';
@@ -35,7 +35,7 @@ export function removeLegacyRecord(name: string): void {
 
 export function saveClock(name: string, lab: RingLab): void {
   try {
-    localStorage.setItem(clockKey(name), `${lab.opened.created} ${lab.now()}`);
+    localStorage.setItem(clockKey(name), `${lab.opened.created} ${lab.resumeAt}`);
   } catch {
     // the clock then resumes from the last journal entry
   }

@@ -2,6 +2,7 @@
 // from this thread or a worker. The façade calls methods by name and receives an ordered feed of events. The feed
 // arrives in numbered parts; each result names the last part that its call produced.
 
+import type { LabTime } from '../../base/ids';
 import type { Conductor } from '../../cluster/conductor/conductor';
 import type { ConductorState, OpenedSession } from '../../cluster/conductor/conductor-api';
 import type { TimedReply } from '../../cluster/wire/grant';
@@ -13,6 +14,8 @@ export interface Feed {
   readonly events: readonly LabEvent[];
   readonly replies: readonly TimedReply[];
   readonly status: ConductorState;
+  /** The time at which the cluster should resume after a reload, so that its history keeps these events. */
+  readonly resumeAt: LabTime;
   /** Set if the events belong to an earlier session of a replay. */
   readonly isHistory?: boolean;
 }

@@ -93,7 +93,7 @@ export class ConductorService implements ConductorPort {
         const before = this.delivered;
         const status = { ...REPLAYING_HISTORY, now: (events.at(-1) as LabEvent).at };
         this.opened = opened;
-        this.send(events, [], { status, isHistory: true });
+        this.send(events, [], { status, resumeAt: status.now, isHistory: true });
         onHistory();
         return before;
       },
@@ -141,7 +141,10 @@ export class ConductorService implements ConductorPort {
   private send(
     events: readonly LabEvent[],
     replies: readonly TimedReply[],
-    state: Pick<Feed, 'status' | 'isHistory'> = { status: this.conductor.state() },
+    state: Pick<Feed, 'status' | 'resumeAt' | 'isHistory'> = {
+      status: this.conductor.state(),
+      resumeAt: this.conductor.resumeAt(),
+    },
   ): void {
     this.part += 1;
     const fed = this.feed({ part: this.part, events, replies, ...state });

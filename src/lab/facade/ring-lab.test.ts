@@ -28,7 +28,7 @@ describe('RingLab.open', () => {
     });
     await realClock.yieldToEventLoop(); // let the open call return
     const at = labTime(3);
-    feed({ part: 1, events: [], replies: [], status: { ...status, now: at, unsaved: undefined } });
+    feed({ part: 1, events: [], replies: [], resumeAt: at, status: { ...status, now: at, unsaved: undefined } });
     expect((await opening).now()).toBe(at);
   });
 });

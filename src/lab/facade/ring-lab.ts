@@ -116,6 +116,9 @@ export class RingLab implements ObservableLab {
   /** During `replayPaused`: the status that the queued calls will set. The page plays the history with it meanwhile. */
   private upcoming: Pick<LabStatus, 'transport' | 'speed'> | undefined;
 
+  /** The time at which the cluster should resume if the page is reloaded now. */
+  resumeAt = labTime(0);
+
   /** Set it after the calls of a replay have been queued. */
   throttle: FeedThrottle | undefined;
 
@@ -542,7 +545,7 @@ export class RingLab implements ObservableLab {
     return this.port;
   }
 
-  private handleFeed({ part, events, replies, status: state, isHistory }: Feed): void {
+  private handleFeed({ part, events, replies, status: state, resumeAt, isHistory }: Feed): void {
     const status = { ...state, ...this.upcoming, executor: this.executor };
     this.trace.append(events);
     const own = isHistory === true ? [] : events;
@@ -551,6 +554,7 @@ export class RingLab implements ObservableLab {
     if (this.config.mergeFunction !== undefined) warnOnMergeProblems(this.warnings, this.config, own);
     const changed = JSON.stringify(status) !== JSON.stringify(this.current);
     if (this.current.phase !== 'closed') this.current = status;
+    this.resumeAt = resumeAt;
     for (const event of own)
       if (event.kind === 'LoadEnded') this.programs.holdResponse(() => this.loads.end(event.load));
     for (const reply of replies) this.programs.holdResponse(() => this.operations.handleReply(reply));

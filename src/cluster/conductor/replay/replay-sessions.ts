@@ -1,7 +1,7 @@
 // Replays a cluster's earlier sessions from the journal, on memory disks. Events that were not durable when the page
 // closed are omitted, and each session starts from the same disk contents as the real one did.
 import { append } from '../../../base/collections';
-import type { LabTime, NodeId } from '../../../base/ids';
+import { addTime, type LabTime, type NodeId } from '../../../base/ids';
 import { type MaybePromise, type Steps, wait } from '../../../base/maybe-promise';
 import type { Settings } from '../../../protocol/settings';
 import type { Disk, DiskSession } from '../../../storage/disk/disk';
@@ -183,7 +183,14 @@ function* replaySessionToCutoff(
     yield* wait(run.step());
     yield* emitDurableEvents();
   }
-  while (yield* wait(run.advance(cutoff.at))) yield* emitDurableEvents();
+
+  // The user may have stepped through only a part of the last instant. A later write in it must not hide that part.
+  while (yield* wait(run.advance(addTime(cutoff.at, -1)))) yield* emitDurableEvents();
+  while (run.nextAt < cutoff.at) {
+    yield* wait(run.step());
+    yield* emitDurableEvents();
+  }
+  yield* wait(run.advance(cutoff.at));
   while (run.log.length < commands) {
     yield* wait(run.step());
     yield* emitDurableEvents();

@@ -71,6 +71,14 @@ export class ClusterRun {
     return this.#now;
   }
 
+  /**
+   * The time at which another session would start. A replay keeps only the events before that time, so it lies after
+   * the current instant if a single step has entered it.
+   */
+  get resumeAt(): LabTime {
+    return this.#insideInstant ? addTime(this.#now, 1) : this.#now;
+  }
+
   /** The state from which another session would resume. */
   get snapshot(): ClusterSnapshot {
     return captureSnapshot(this.#state, this.#now);
@@ -170,7 +178,7 @@ export class ClusterRun {
 
   /** Saves the state first if `isHealthy`. Otherwise the next session resumes from the last saved state. */
   closeJournal(isHealthy: boolean): MaybePromise<void> {
-    if (isHealthy) void this.#state.saveSnapshot(this.#now);
+    if (isHealthy) void this.#state.saveSnapshot(this.resumeAt);
     return this.#state.options.journal?.close();
   }
 
