@@ -92,6 +92,23 @@ test('a put whose response was reached with Next is still successful after a rel
   await expect(client(page)).toContainText('from its last put');
 });
 
+test('a get keeps its response after the tab crashes', { tag: '@nightly' }, async ({ page, context }) => {
+  await openPage(page);
+  await inPage(page, async (lab) => {
+    await lab.speed(5);
+    await lab.get('cart');
+  });
+  const session = await context.newCDPSession(page);
+  const crashed = page.waitForEvent('crash');
+  void session.send('Page.crash').catch(() => undefined); // a crashed page never responds
+  await crashed;
+
+  const next = await context.newPage();
+  await openPage(next);
+  await waitForHistory(next);
+  expect(await inPage(next, (lab) => lab.events({ from: 0, kind: 'RequestAnswered' }).length)).toBe(1);
+});
+
 test('a shared run includes history from before a reload', { tag: '@nightly' }, async ({ page, browser }) => {
   await openPage(page);
   const before = await createHistory(page);

@@ -254,6 +254,10 @@ async function openOwnedLab(options: OpenOptions, started?: RingLab): Promise<Ri
   const offPersistence = requestPersistence(lab);
   const cancelRestore = restoreHistory(lab);
   const offHidden = onPageHidden(() => saveClock(name, lab));
+  // A tab that crashes is not hidden first, and a response writes nothing to the disks.
+  const offResponses = lab.on('events', (events) => {
+    if (events.some(({ kind }) => kind === 'RequestAnswered')) saveClock(name, lab);
+  });
   owned = {
     lab,
     name,
@@ -262,6 +266,7 @@ async function openOwnedLab(options: OpenOptions, started?: RingLab): Promise<Ri
       cancelRestore();
       offRelay();
       offHidden();
+      offResponses();
     },
   };
   if (displayedRun === undefined) exposeGlobally(lab);
