@@ -145,6 +145,19 @@ async function mainJob(): Promise<void> {
     .toBeGreaterThan(0);
 }
 
+async function reloadAfterStep(): Promise<void> {
+  await createCluster({});
+  await page.evaluate(async (lab) => {
+    await lab.pause();
+    void lab.put('cart', 'pen');
+    while (lab.events({ kind: 'RequestAnswered' }).length === 0) await lab.step();
+  });
+
+  await page.load();
+  await waitForNode('n1', 'live');
+  await expect.poll(() => page.evaluate((lab) => lab.events({ from: 0, kind: 'RequestAnswered' }).length)).toBe(1);
+}
+
 async function stackOverflow(): Promise<void> {
   const mergeFunction = `(base, s) => {
     const recurse = () => recurse();
@@ -304,6 +317,7 @@ describe.each(BROWSERS)('%s', (name, packages, launch) => {
     mainJob,
   );
   it('produces the same trace as Node when a merge function overflows the stack', stackOverflow);
+  outsideChromium('keeps a response that was reached by stepping across a reload', reloadAfterStep);
   outsideChromium('previews a function typed into the merge editor, and keeps it without localStorage', mergeEditor);
   outsideChromium('replays a link from an earlier release to its recorded trace hash', releasedLink);
   outsideChromium('compares designs with the same figures as Node, and opens one in Traffic', comparison);
