@@ -87,6 +87,16 @@ test('Next runs a paused lab to each beat in turn', async ({ page }) => {
   await expect(page.getByText('You are viewing the past')).toBeHidden();
 });
 
+test('a phone held sideways shows the latest line of the story', { tag: '@nightly' }, async ({ page }) => {
+  await page.setViewportSize({ width: 844, height: 340 });
+  await openQuiet(page);
+  for (const value of ['pen', 'ink', 'cup']) {
+    await putByHand(page, 'cart', value);
+    await expect(operations(page).last()).toContainText(new RegExp(`${value}.*ok`));
+  }
+  await expect(operations(page).last().getByRole('button').first()).toBeInViewport({ ratio: 0.99 });
+});
+
 test('the lab can wait between actions, and each action resumes it', { tag: '@nightly' }, async ({ page }) => {
   await openPlaying(page);
   await withPlayerOptions(page, (options) => options.getByLabel('Wait between actions').check());

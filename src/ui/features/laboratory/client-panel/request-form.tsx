@@ -96,7 +96,7 @@ export function RequestForm({ isRow = false }: { readonly isRow?: boolean }) {
         )}
       </div>
       {!isSimplified && <LevelControl />}
-      <div className={isRow || isSimplified ? 'empty:hidden' : 'min-h-8'}>
+      <div className={isRow || isSimplified ? 'empty:hidden' : 'min-h-8 low:min-h-4'}>
         <RequestQueueLine client={client.name}>
           {!isSimplified && hasContext && <CausalContextLine client={client} />}
           {isRow && !hasContext && <p className="h-lh text-xs" />}

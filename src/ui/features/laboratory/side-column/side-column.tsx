@@ -68,7 +68,7 @@ export function SideTabs() {
       className="flex h-full flex-1 flex-col bg-panel"
     >
       {isPhone && <SelectionCards />}
-      <div className="flex shrink-0 items-center gap-3 pt-1.5 pr-3.5 pl-2.5">
+      <div className="flex shrink-0 items-center gap-3 pt-1.5 pr-3.5 pl-2.5 low:pt-0">
         <Tabs.List aria-label="Side column" className="flex flex-1 gap-0.5">
           {SIDE_TABS.map((value) => (
             <Tabs.Trigger
@@ -81,7 +81,11 @@ export function SideTabs() {
           ))}
         </Tabs.List>
       </div>
-      <Tabs.Content value="story" tabIndex={-1} className="flex min-h-28 flex-1 flex-col data-[state=inactive]:hidden">
+      <Tabs.Content
+        value="story"
+        tabIndex={-1}
+        className="flex min-h-28 flex-1 flex-col low:min-h-9 low:*:min-h-0 data-[state=inactive]:hidden"
+      >
         <ErrorBoundary name="The story">{!isRestoring && <StoryList />}</ErrorBoundary>
       </Tabs.Content>
       <Tabs.Content value="events" tabIndex={-1} className="flex min-h-64 flex-1 flex-col data-[state=inactive]:hidden">
