@@ -3,10 +3,13 @@
 import { type ReactNode, useState } from 'react';
 import { expect, it, onTestFinished } from 'vitest';
 import { page } from 'vitest/browser';
+import { validateScenario } from '../../analysis/comparison/comparison';
 import { currentHash } from '../browser/address';
 import { lazyComponent } from '../browser/lazy-component';
 import { ChunkError } from '../components/chunk-error';
 import { PageHeader } from '../components/page-header';
+import { startDesignTask, useTaskSource } from '../state/design-task-source';
+import { BUILDER_ROUTE } from '../state/routes';
 import { useUiStore } from '../state/ui-store';
 import { recordViewHistory, withoutHistoryEntry } from '../state/view-history';
 import { mount } from '../testing/mount';
@@ -55,4 +58,13 @@ it('the address still follows the chosen view after a navigation has restored an
 
   choose({ stage: 'storage' });
   expect(currentHash()).toBe('#stage=storage');
+});
+
+it('starting a design task opens the assignment builder with the comparison', async () => {
+  await mount(null);
+  const comparison = { scenario: validateScenario({ steps: [{ kill: 'n1' }] }), designs: [] };
+
+  startDesignTask(comparison);
+  expect(currentHash()).toBe(BUILDER_ROUTE);
+  expect(useTaskSource.getState()).toBe(comparison);
 });

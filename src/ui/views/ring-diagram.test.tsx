@@ -259,6 +259,27 @@ it('the enlarged ring keeps the clients on their sides, and Escape shrinks it', 
   await expect.poll(() => all('[data-mode=network]')).toHaveLength(1);
 });
 
+it('the ring that a join has enlarged can be shrunk during the join', async () => {
+  const lab = await labAfter({});
+  await lab.addNode();
+  for (let ms = 0; ms < 5000 && lab.view('ring').change === undefined; ms++) await lab.runFor(1);
+  expect(lab.view('ring').change).toBeDefined();
+  await show(lab, [1110, 525]);
+
+  await button('Shrink the hash ring').click();
+  await expect.poll(() => all('[data-mode=network]')).toHaveLength(1);
+});
+
+it('a node that was removed while down keeps its card, because it can still be started', async () => {
+  const lab = await labAfter({});
+  await lab.kill('n2');
+  await lab.removeNode('n2');
+  for (let ms = 0; ms < 60_000 && lab.view('ring').changes.length === 0; ms += 50) await lab.runFor(50);
+  expect(lab.view('ring').changes).toHaveLength(1);
+  await show(lab);
+  expect(textOf('[data-card=n2]')).toContain('removed');
+});
+
 it('a suspected node’s card fills a dot for each confirmation that has arrived', async () => {
   const lab = await createLab();
   await lab.pauseNode('n2');
@@ -299,6 +320,17 @@ it('a click on empty space closes the placement explanation', async () => {
 
   await page.getByRole('main').click({ position: { x: 2, y: LAPTOP[1] / 2 } });
   expect(explanation.query()).toBeNull();
+});
+
+it('a click on empty space closes a node’s details', async () => {
+  await show(await labAfter({}));
+  await page.getByTitle('n2', { exact: true }).click();
+  await page.getByRole('menuitem', { name: 'Show details' }).click();
+  const details = page.getByRole('complementary', { name: 'node' });
+  await expect.element(details).toBeVisible();
+
+  await page.getByRole('main').click({ position: { x: 2, y: LAPTOP[1] / 2 } });
+  expect(details.query()).toBeNull();
 });
 
 function StageWithMovableToken({ start }: { readonly start: number }) {

@@ -9,6 +9,7 @@ import { resolveFocus } from '../../../trace/headlines/gossip-focus';
 import { gossipDetailText, gossipHeadline, gossipHeadlineText } from '../../../trace/headlines/gossip-headline';
 import { HeartbeatHistory } from '../../../trace/log/heartbeat-history';
 import { nodeStatus } from '../ring/scene/node-status';
+import { toneOf } from './belief-squares';
 import { HeartbeatChart } from './heartbeat-chart';
 import { suspicionSteps } from './suspicion-path';
 
@@ -37,6 +38,18 @@ function shown(lab: ObservableLab, subject?: string, observer?: string) {
     listed: nodeStatus(focus.subject, view).text,
   };
 }
+
+it('a square has the colour of what its observer believes about its subject', async () => {
+  const lab = await started();
+  await lab.kill('n3');
+  await lab.runFor(25_000);
+  const view = lab.trace.latest();
+  const state = { view, at: lab.now(), nodes: [...view.nodes.keys()], settings: lab.config };
+  await lab.close();
+
+  expect(toneOf(state, nodeId('n1'), n3)).toBe('down');
+  expect(toneOf(state, n3, nodeId('n1'))).toBe('stopped');
+});
 
 describe('the gossip view’s headline and suspicion timeline', () => {
   it('name the partition, and not a later crash, as the cause of the other side’s verdicts', async () => {

@@ -12,6 +12,7 @@ import { useUiStore } from '../../state/ui-store';
 import { createLab, mount, screenshot, textProblems } from '../../testing/mount';
 import { MerkleFigure } from '../merkle/merkle-figure';
 import { MerkleRow } from '../merkle/merkle-row';
+import { LOOKS } from '../merkle/merkle-tree';
 import { MerkleView } from '../merkle/merkle-view';
 import { VersionsFigure } from '../versions/versions-figure';
 import { VersionsRow } from '../versions/versions-row';
@@ -231,6 +232,7 @@ describe('a seat that was sold on both sides of a partition', () => {
     expect(tops).toEqual([tops[0], tops[0]]);
     expect(textsOf('[data-differs]')).toEqual(CHANGES);
     expect(textsOf('#merkle :is(h2, [data-key])')).toEqual(['If n1 and n4 compared their trees', `${SEAT} D3 D2`]);
+    expect(all('#merkle [data-key] path').map((sign) => sign.getAttribute('d'))).toEqual([LOOKS.differs.sign]);
 
     const [cut] = lab.trace.latest().links.cut.values();
     useUiStore.getState().goTo({ at: cut?.since ?? lab.now() });

@@ -88,3 +88,18 @@ it('counts the hints of a partition’s last moment among its most hints, also a
   await expect.poll(figures).not.toHaveLength(0);
   expect(figures().slice(-2)).toEqual([hints, sample.differing]);
 });
+
+it('the table counts a write of unknown outcome once, and not also as failed', async () => {
+  const lab = await createLab({ nodes: 3, w: 3 });
+  await lab.partition([['n1']]);
+  await lab.load({ perSecond: 20, reads: 0, durationMs: 500 });
+  await lab.runFor(3000);
+  const { failed, unknown } = lab.view('traffic').periods[0].counts;
+  expect(unknown).toBeGreaterThan(0);
+  await mountLaboratory({ lab, window: [1440, 900], ui: { stage: 'traffic' } });
+
+  const cells = page.getByRole('row', { name: /^partition/ }).getByRole('cell');
+  await expect.poll(() => cells.elements()).not.toHaveLength(0);
+  const figures = cells.elements().map(({ textContent }) => Number(textContent));
+  expect(figures.slice(2, 4)).toEqual([failed - unknown, unknown]);
+});

@@ -33,14 +33,39 @@ it('counts a problem as solved only if every part is correct', async () => {
   expect(page.getByRole('banner')).toHaveTextContent('1 solved');
 });
 
-it('shows each recorded answer under its own question when the marks are withheld', async () => {
-  const { kind, problem } = quorumProblem(1);
-  const typed = ['7', '8', '9'];
+/** Mounts a problem that the student has answered before. */
+async function showChecked({ kind, problem }: ReturnType<typeof quorumProblem>, typed: string[], isWithheld: boolean) {
   const ignore = () => undefined;
   await mount(
-    <ProblemBody {...{ kind, problem, typed }} isChecked isWithheld onType={ignore} onCheck={ignore} next={null} />,
+    <ProblemBody {...{ kind, problem, typed, isWithheld }} isChecked onType={ignore} onCheck={ignore} next={null} />,
   );
+}
 
-  const shown = problem.parts.map(({ label }) => page.getByText(label).element().nextElementSibling?.textContent);
+it('shows each recorded answer under its own question when the marks are withheld', async () => {
+  const quorum = quorumProblem(1);
+  const typed = ['7', '8', '9'];
+  await showChecked(quorum, typed, true);
+
+  const shown = quorum.problem.parts.map(
+    ({ label }) => page.getByText(label).element().nextElementSibling?.textContent,
+  );
   expect(shown).toEqual(typed);
+});
+
+it('does not draw the solution when the marks are withheld', async () => {
+  const solution = page.getByRole('img', { name: /\. Write: / });
+  await showChecked(quorumProblem(1), ['7', '8', '9'], false);
+  expect(solution.elements()).toHaveLength(1);
+
+  await showChecked(quorumProblem(1), ['7', '8', '9'], true);
+  expect(solution.elements()).toEqual([]);
+});
+
+it('moves the focus to a new question, but not to one that is already answered', async () => {
+  const question = page.getByRole('group', { name: 'Question', exact: true });
+  await showChecked(quorumProblem(1), ['7', '8', '9'], true);
+  expect(question).not.toHaveFocus();
+
+  await mount(<ProblemPage hash={quorumProblem(2).hash} />);
+  await expect.element(question).toHaveFocus();
 });

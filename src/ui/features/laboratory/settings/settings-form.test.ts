@@ -68,6 +68,7 @@ describe('the settings form', () => {
       expect(isInRange(setting, ''), setting.name).toBe(setting.name === 'serviceRate');
       for (const typed of ['-7e30', '-1', 'x']) expect(isInRange(setting, typed), setting.name).toBe(false);
       if (setting.max !== undefined) expect(isInRange(setting, String(setting.max + 1)), setting.name).toBe(false);
+      if (setting.unit !== 'ms') expect(isInRange(setting, String(setting.min)), setting.name).toBe(true);
       if (setting.unit === 'count') expect(isInRange(setting, '1.5'), setting.name).toBe(false);
     }
   });
