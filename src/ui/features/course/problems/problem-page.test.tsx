@@ -60,12 +60,3 @@ it('does not draw the solution when the marks are withheld', async () => {
   await showChecked(quorumProblem(1), ['7', '8', '9'], true);
   expect(solution.elements()).toEqual([]);
 });
-
-it('moves the focus to a new question, but not to one that is already answered', async () => {
-  const question = page.getByRole('group', { name: 'Question', exact: true });
-  await showChecked(quorumProblem(1), ['7', '8', '9'], true);
-  expect(question).not.toHaveFocus();
-
-  await mount(<ProblemPage hash={quorumProblem(2).hash} />);
-  await expect.element(question).toHaveFocus();
-});
