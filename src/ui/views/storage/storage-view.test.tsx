@@ -24,7 +24,7 @@ it('a Bloom filter that rules a key out names a bit that is 0', async () => {
     await mount(<StorageView />, { lab, ui: { stage: 'storage', selectedKey: key, showsDetails: true } });
     await expect.element(verdict).toBeVisible();
 
-    const { textContent, title } = verdict.element();
+    const { textContent, title } = verdict.element() as HTMLElement;
     const bits = document.querySelector('[data-bits]')?.getAttribute('data-bits');
     expect(bits?.[Number(textContent.match(/\d+/))]).toBe('0');
     mostProbes = Math.max(mostProbes, title.split(',').length);

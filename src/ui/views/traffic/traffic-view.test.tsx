@@ -1,6 +1,6 @@
 // @module-tag long
 import axe from 'axe-core';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { assert, expect, it, onTestFinished, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { createLab } from '../../testing/mount';
 import { mountLaboratory } from '../../testing/mount-page';
@@ -94,7 +94,9 @@ it('the table counts a write of unknown outcome once, and not also as failed', a
   await lab.partition([['n1']]);
   await lab.load({ perSecond: 20, reads: 0, durationMs: 500 });
   await lab.runFor(3000);
-  const { failed, unknown } = lab.view('traffic').periods[0].counts;
+  const [period] = lab.view('traffic').periods;
+  assert(period);
+  const { failed, unknown } = period.counts;
   expect(unknown).toBeGreaterThan(0);
   await mountLaboratory({ lab, window: [1440, 900], ui: { stage: 'traffic' } });
 

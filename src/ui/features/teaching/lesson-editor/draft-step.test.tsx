@@ -1,5 +1,5 @@
 // @module-tag long
-import { expect, it } from 'vitest';
+import { assert, expect, it } from 'vitest';
 import { page } from 'vitest/browser';
 import { draftFromFile } from '../../../../course/lessons/editing/draft';
 import { LESSON_FORMAT } from '../../../../course/lessons/lesson-schema';
@@ -25,6 +25,7 @@ it.each([
 ])('“%s” leaves the steps %j', async (name, texts) => {
   const draft = draftFromFile(FILE);
   const { steps } = draft.lesson;
+  assert(steps[1]);
   setDraft(draft);
   await mount(<DraftStep steps={steps} step={steps[1]} index={1} played={undefined} onPreview={undefined} />);
 
