@@ -8,6 +8,8 @@ export interface Heap {
   readonly bytes: number;
 }
 
+export type HeapSampler = () => Promise<readonly Heap[]>;
+
 interface CdpMessage {
   readonly id?: number;
   readonly method?: string;
@@ -83,7 +85,7 @@ class Target {
 }
 
 /** Returns a function that measures the page and its current workers. Call before navigating. */
-export async function createHeapSampler(page: Page): Promise<() => Promise<readonly Heap[]>> {
+export async function createHeapSampler(page: Page): Promise<HeapSampler> {
   const session: CDPSession = await page.context().newCDPSession(page);
   const target = new Target('page', (method, params) => session.send(method as never, params as never));
   for (const method of [

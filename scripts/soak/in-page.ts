@@ -1,4 +1,5 @@
 // The in-page part of the soak test. These functions are serialised, so they must not capture outer variables.
+import type { ObservableLab } from '../../src/lab/api/lab-api';
 import type { LoadOptions } from '../../src/lab/api/load-options';
 import type { SettingsInput } from '../../src/protocol/settings';
 import type { LabEvent } from '../../src/trace/events/event';
@@ -17,6 +18,8 @@ export interface SoakStatus {
   readonly operations: number;
   /** The total number of trace events, including those the page has evicted. */
   readonly events: number;
+  /** The index from which the page keeps every event. It rises each time the page drops its oldest events. */
+  readonly completeFrom: number;
   /** The error that stopped the lab, if any. Undefined while the lab is only waiting for a slow node. */
   readonly problem: string | undefined;
 }
@@ -42,7 +45,7 @@ export async function startLoads(loads: readonly LoadOptions[]): Promise<void> {
 }
 
 export function readStatus(): SoakStatus {
-  const lab = window.ringside;
+  const lab = window.ringside as ObservableLab | undefined;
   if (lab === undefined) throw new Error('the page has no cluster');
   const { phase, problem } = lab.status();
   const counts = [...lab.view('loads').all.values()].flatMap(({ nodes }) => [...nodes.values()]);
@@ -50,6 +53,7 @@ export function readStatus(): SoakStatus {
     labMs: lab.now() / 1000,
     operations: counts.reduce((sum, { ok }) => sum + ok, 0),
     events: window.soaked.count,
+    completeFrom: lab.trace.completeFrom,
     problem: phase === 'stalled' ? undefined : problem,
   };
 }

@@ -3,9 +3,8 @@ import type { Page } from 'playwright';
 import { evaluateGuarantees } from '../../src/checks/guarantee-status';
 import { affectsGuarantees } from '../../src/checks/relevant-events';
 import type { LabEvent } from '../../src/trace/events/event';
-import { MAX_EVENTS } from '../../src/trace/log/trace-log';
 import { FaultSchedule, type Step } from './faults';
-import { createHeapSampler } from './heaps';
+import { createHeapSampler, type HeapSampler } from './heaps';
 import {
   applyLabCalls,
   drainEvents,
@@ -26,6 +25,12 @@ export interface SoakPlan {
   readonly minutes: number;
   readonly nodes: number;
   readonly seed: number;
+}
+
+export interface SoakResult {
+  readonly failures: readonly string[];
+  /** What the run was too short to check. */
+  readonly unchecked: readonly string[];
 }
 
 // Under full load, a real minute covers only seconds of lab time. These settings make gossip, failure detection, repair
@@ -62,8 +67,8 @@ export class Soak {
   #begun = 0;
   /** The latest count of successful requests, and the time at which it last increased. */
   #progress = { at: 0, operations: 0 };
-  /** The number of progress lines printed before the page's event buffer filled. */
-  #linesToFill = 0;
+  /** The trace's `completeFrom` when the page's heap was last sampled. */
+  #sampledFrom = 0;
 
   constructor(page: Page, plan: SoakPlan) {
     this.#page = page;
@@ -74,8 +79,8 @@ export class Soak {
     this.#memory = new MemoryMonitor(lasting);
   }
 
-  /** Returns the failure messages. Throws if the page hangs. */
-  async run(address: string): Promise<readonly string[]> {
+  /** Throws if the page hangs. */
+  async run(address: string): Promise<SoakResult> {
     const { nodes, seed, minutes } = this.#plan;
     const heaps = await createHeapSampler(this.#page);
     await this.#page.goto(address);
@@ -88,22 +93,36 @@ export class Soak {
     this.#begun = performance.now();
     this.#progress = { at: this.#begun, operations: 0 };
     for (let line = 1; line <= LINES; line++) {
-      const at = await this.#injectFaultsUntil(this.#begun + (line / LINES) * minutes * 60_000);
-      if (at.events < MAX_EVENTS) this.#linesToFill = line;
-      this.#printProgress(at, this.#memory.addSample(await withTimeout(heaps())));
+      const at = await this.#injectFaultsUntil(this.#begun + (line / LINES) * minutes * 60_000, heaps);
+      this.#printProgress(at, this.#memory.addWorkerSample(await withTimeout(heaps())));
     }
     await this.#applyLabCallsInPage(this.#faults.callsToEndAllFaults());
-    return [...this.#findMemoryGrowth(), ...(await this.#findViolatedGuarantees())];
+
+    const failures: string[] = [];
+    const unchecked: string[] = [];
+    for (const { state, message } of this.#memory.verdicts()) {
+      if (state === 'grows') failures.push(message);
+      else if (state === 'inconclusive') unchecked.push(message);
+      else console.log(message);
+    }
+    return { failures: [...failures, ...(await this.#findViolatedGuarantees())], unchecked };
   }
 
   /** Injects faults until the wall-clock time `until`. Those that are due are injected even if that time has passed. */
-  async #injectFaultsUntil(until: number): Promise<SoakStatus> {
+  async #injectFaultsUntil(until: number, heaps: HeapSampler): Promise<SoakStatus> {
     for (;;) {
       const now = await this.#pollStatus();
+      await this.#samplePageAfterDrop(now, heaps);
       await this.#applyLabCallsInPage(this.#faults.faultCallsDueAt(now.labMs));
       if (performance.now() >= until) return now;
       await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
     }
+  }
+
+  async #samplePageAfterDrop({ completeFrom }: SoakStatus, heaps: HeapSampler): Promise<void> {
+    if (completeFrom === this.#sampledFrom) return;
+    this.#sampledFrom = completeFrom;
+    this.#memory.addPageSample(await withTimeout(heaps()));
   }
 
   async #pollStatus(): Promise<SoakStatus> {
@@ -121,12 +140,6 @@ export class Soak {
   async #collectEvents(): Promise<void> {
     const events = JSON.parse(await this.#runInPage(drainEvents, undefined)) as LabEvent[];
     for (const event of events) if (affectsGuarantees(event) && isCheckedEvent(event)) this.#events.push(event);
-  }
-
-  #findMemoryGrowth(): readonly string[] {
-    if (this.#linesToFill <= LINES / 2) return this.#memory.describeGrowingHeaps(['page', 'conductor', 'a node']);
-    console.log('The trace buffer was still filling for more than half of the run, so page memory is not checked.');
-    return this.#memory.describeGrowingHeaps(['conductor', 'a node']);
   }
 
   /** Waits for repair to finish, then returns a message for each guarantee that fails the run. */

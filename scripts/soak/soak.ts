@@ -1,5 +1,5 @@
 // `npm run soak`: runs many workers in a real browser under full load and faults for 30 minutes. Fails on memory
-// growth, a hang or a violated guarantee.
+// growth, a hang or a violated guarantee. A run that is too short to judge the memory is inconclusive.
 import { parseArgs } from 'node:util';
 import { thrownMessage } from '../../src/base/lab-error';
 import { withProfile, withSite } from '../browsers/automation.mjs';
@@ -9,10 +9,16 @@ import { Soak, type SoakPlan } from './run';
 const plan = planFromArguments();
 if (!ensureBuild()) process.exit(1);
 const runSoak = (address: string) => withProfile((page) => new Soak(page, plan).run(address));
-const problems = await withSite(dist, runSoak).catch((thrown: unknown) => [thrownMessage(thrown)]);
-for (const problem of problems) console.error(`FAILED: ${problem}`);
-if (problems.length === 0) console.log('Passed.');
-process.exitCode = problems.length > 0 ? 1 : 0;
+const { failures, unchecked } = await withSite(dist, runSoak).catch((thrown: unknown) => ({
+  failures: [thrownMessage(thrown)],
+  unchecked: [],
+}));
+
+for (const message of unchecked) console.error(`INCONCLUSIVE: ${message}. Run for more minutes.`);
+for (const message of failures) console.error(`FAILED: ${message}`);
+if (failures.length > 0) process.exitCode = 1;
+else if (unchecked.length > 0) process.exitCode = 3;
+else console.log('Passed.');
 
 function planFromArguments(): SoakPlan {
   try {

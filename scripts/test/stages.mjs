@@ -180,7 +180,7 @@ const NIGHTLY = [
   {
     name: 'soak',
     title: 'Hangs and leaks under load',
-    args: ['--minutes=5', '--nodes=12'],
+    args: ['--minutes=30', '--nodes=12'], // enough samples of the page's heap on a slow machine too
     runArgs: (seed) => [`--seed=${seed}`],
     ...ON_BUILT_PAGE,
     alone: true, // it fails if the cluster makes no progress
