@@ -217,6 +217,12 @@ describe('after the seat steps', () => {
     expect(button(/^Undo/).element().getBoundingClientRect().toJSON()).toEqual(before);
   });
 
+  it.each([false, true])('Undo offers to take back the last write (small map: %s)', async (compact) => {
+    const lab = await labAfter(SEATS);
+    await mount(<Stage compact={compact} />, { lab, size: compact ? [256, 200] : LAPTOP, ui: { selectedKey: KEY } });
+    await expect.element(button(/^Undo the put of “seat:14C”/)).toBeEnabled();
+  });
+
   it('nothing is red once the links are healed, although nodes are still marked down', async () => {
     const lab = await labAfter(SEATS);
     await lab.runFor(20_000);

@@ -47,14 +47,15 @@ export function RingToolbar({ frame, scene, network, view }: RingToolbarProps) {
   const hasCuts = view.links.cut.size > 0;
 
   const isOnSmallRing = useShows('small-ring-toolbar');
-  const hasTrafficButton = useShows('traffic-button') && !isCompact;
+  const isOwnRun = useShows('traffic-button'); // neither a lesson nor a task
+  const hasTrafficButton = isOwnRun && !isCompact;
   const isFull = (!isCompact || isOnSmallRing) && scene.controls === 'all';
   const isSmall = isNarrowStage(layout, useTheme().scale) || isCompact;
   const look = isSmall ? ({ size: 'small', className: 'min-h-0! min-w-0! px-1.5! text-xs' } as const) : {};
   const hasLinks = useShows('course-links');
   const hasAllCards =
     isCompact || network === undefined || network.nodes.filter(({ kind }) => kind === 'card').length === hosts.length;
-  const canUndo = lastFault !== undefined || (lastWrite !== undefined && hasTrafficButton);
+  const canUndo = lastFault !== undefined || (lastWrite !== undefined && isOwnRun);
   const hasOnlyRequests = lab.commandLog().every(({ command }) => command.kind === 'Request');
   const hasRoomForTip = isFull && !isSmall && hasTrafficButton && hasAllCards && mode === 'network';
   const isHealthy = !hasCuts && hosts.every((node) => view.nodes.get(node)?.state === 'live');
