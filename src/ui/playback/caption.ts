@@ -134,7 +134,13 @@ function carryOver({ caption, story: before, page }: Playback, now: Now): Captio
   const known = new Set(before.beats.map(({ id }) => id));
   const isPast = ({ id, index, onlyIn }: Beat) => !known.has(id) && (index <= before.length || onlyIn !== undefined);
   const marked = markRead(caption, now, isPast);
-  return { ...marked, current: current ?? story.beats.findLast(({ id }) => marked.readIds.has(id)) };
+  const read = story.beats.filter(({ id }) => marked.readIds.has(id));
+  if (current === undefined) return { ...marked, current: read.at(-1) };
+
+  // The other view may have had no caption for the latest events. With nothing left to read, the caption catches up.
+  const later = read.slice(read.indexOf(current) + 1);
+  const missed = later.findLast(({ id, onlyIn }) => !known.has(id) && onlyIn === undefined);
+  return { ...marked, current: read.length === story.beats.length ? (missed ?? current) : current };
 }
 
 /** The story was read again, with other ids. If the history before a reload has arrived, its last writes are news. */

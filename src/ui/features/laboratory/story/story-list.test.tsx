@@ -219,3 +219,38 @@ it.each([
     await expectLabels('D4');
   },
 );
+
+it.each([
+  ['Details', { showsDetails: true }],
+  ['the Overview', { stage: 'ring' }],
+] as const)('returns to a handoff that Messages has no caption for, with %s', async (_, choice) => {
+  const lab = await createLab();
+  await lab.kill('n3');
+  await lab.client('phone').put('cart:alice', 'pen');
+  await lab.runFor(1000);
+  await lab.start('n3');
+  await lab.runFor(8000);
+  await mountLaboratory({ lab, ui: { selectedKey: 'cart:alice' } });
+  await expect.poll(() => titles().at(-1)).toBe('Hinted handoff updates n3');
+  const before = [titles(), caption()];
+
+  useUiStore.setState({ stage: 'messages' });
+  await expect.poll(caption).toBe('n3 restarts.');
+  useUiStore.setState(choice);
+  await expect.poll(() => [titles(), caption()]).toEqual(before);
+});
+
+it('lists the places that a routine get searches under that get', async () => {
+  const lab = await createLab({ nodes: 3 });
+  await lab.client('phone').put(KEY, 'free');
+  for (let i = 0; i < 4; i++) await lab.client('phone').get(KEY, { via: 'n1' });
+  await lab.runFor(100);
+  await lab.client('phone').put(KEY, 'sold');
+  await lab.runFor(100);
+  await mountLaboratory({ lab, ui: { selectedKey: KEY, stage: 'storage', viewPosition: { at: labTime(0) } } });
+
+  for (let i = 0; i < 4; i++) {
+    await playUntil(/looks for/);
+    await expect.poll(() => headings().findIndex((each) => each.closest('[data-current]'))).toBe(1 + i);
+  }
+});

@@ -1,6 +1,7 @@
 // The model of Story and of the timeline. Their lines come from the story's outline, so they are the same in every view.
 
 import { groupBy } from '../../../../base/collections';
+import type { LabTime } from '../../../../base/ids';
 import type { Beat } from '../../../../trace/story/beat';
 import type { RequestsView } from '../../../../trace/views/views';
 import type { StoryState } from '../../../state/story-store';
@@ -94,7 +95,9 @@ const lastBegun = (lines: readonly StoryLine[], index: number): number =>
 /** Finds the position of a beat's line. A step that only one view narrates belongs to the line that it follows. */
 function lineFinder(lines: readonly StoryLine[]): (beat: Beat) => number {
   const positions = new Map(lines.flatMap(({ beats }, position) => beats.map(({ id }) => [id, position] as const)));
-  return ({ id, index }) => positions.get(id) ?? lastBegun(lines, index);
+  // A routine request has only one beat, at its end.
+  const lastStarted = (at: LabTime) => lines.findLastIndex((line) => line.request !== undefined && line.at < at);
+  return ({ id, index, at }) => positions.get(id) ?? Math.max(lastBegun(lines, index), lastStarted(at));
 }
 
 export interface Timeline {
