@@ -175,6 +175,7 @@ test('student text is not interpreted as HTML, and the teacher can hide it, remo
 
   await clickButton(classBar(page), 'Hide student text');
   await expect(bo.getByRole('listitem')).toHaveText([/pen/, /\(hidden\)/]);
+  await expect(classBar(page).getByRole('button', { name: 'Show student text' })).toBeVisible();
   await expect(page.locator('[data-ring] [data-replica]').first()).toContainText(/^D\d/);
   expect(await page.locator('body').textContent()).not.toContain('Rude');
   await page.reload();
