@@ -132,7 +132,9 @@ function carryOver({ caption, story: before, page }: Playback, now: Now): Captio
 
   // Beats that only the new view narrates, and that are already past, must not be narrated now.
   const known = new Set(before.beats.map(({ id }) => id));
-  const isPast = ({ id, index, onlyIn }: Beat) => !known.has(id) && (index <= before.length || onlyIn !== undefined);
+  const firstUnread = story.beats.find(({ id }) => known.has(id) && !caption.readIds.has(id));
+  const narratedIndex = firstUnread?.index ?? before.length;
+  const isPast = ({ id, index, onlyIn }: Beat) => !known.has(id) && (index <= narratedIndex || onlyIn !== undefined);
   const marked = markRead(caption, now, isPast);
   const read = story.beats.filter(({ id }) => marked.readIds.has(id));
   if (current === undefined) return { ...marked, current: read.at(-1) };
