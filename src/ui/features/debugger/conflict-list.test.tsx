@@ -24,9 +24,20 @@ it('does not show the verdicts of one export while it judges the next', async ()
   const first = readConflictExport(TWO_CONFLICTS);
   assert(first !== undefined);
   openExport(first);
-  editForm({ code: BUG });
   await mount(<ConflictList node={undefined} />);
-  await expect.element(summary).toHaveTextContent('1 brings back a removed item');
+
+  // The observer runs as soon as the verdicts are drawn, while React's passive effects are still pending.
+  const line = summary.element();
+  const drawn = new Promise((resolve) => {
+    const observer = new MutationObserver(() => {
+      if (!line.textContent.includes('1 brings back a removed item')) return;
+      observer.disconnect();
+      resolve(undefined);
+    });
+    observer.observe(line, { childList: true, characterData: true, subtree: true });
+  });
+  editForm({ code: BUG });
+  await drawn;
 
   const conflicts = first.conflicts.map((conflict, i) => ({ ...conflict, key: `other-${i}` }));
   flushSync(() => openExport({ ...first, conflicts }));
