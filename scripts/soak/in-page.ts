@@ -70,10 +70,9 @@ export async function applyLabCalls(steps: readonly Step[]): Promise<void> {
   await Promise.all(steps.map(({ call, given }) => lab[call]?.(...given)));
 }
 
-/** REQUIRES: all faults have ended. */
-export async function stopLoadAndSettle(): Promise<void> {
+/** Does not call `whenIdle`: in a large cluster with the soak's settings, some Merkle comparison is always running. */
+export async function stopLoadAndPause(): Promise<void> {
   await window.ringside?.stopLoad();
-  await window.ringside?.whenIdle();
   await window.ringside?.pause();
 }
 

@@ -13,7 +13,7 @@ import {
   type SoakStatus,
   startLoads,
   startSoakCluster,
-  stopLoadAndSettle,
+  stopLoadAndPause,
 } from './in-page';
 import { MemoryMonitor } from './memory';
 import { guaranteeFailures } from './verdict';
@@ -144,7 +144,7 @@ export class Soak {
 
   /** Waits for repair to finish, then returns a message for each guarantee that fails the run. */
   async #findViolatedGuarantees(): Promise<readonly string[]> {
-    await this.#runInPage(stopLoadAndSettle, undefined);
+    await this.#runInPage(stopLoadAndPause, undefined);
     for (let passedMs = 0; ; passedMs += REPAIR_STEP_MS) {
       await this.#runInPage(runFor, REPAIR_STEP_MS);
       await this.#collectEvents();
