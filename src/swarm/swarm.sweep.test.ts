@@ -110,6 +110,17 @@ describe('regressions found by randomised testing', () => {
     expect(causesIn(events.filter(({ kind }) => kind !== 'LinkChanged'))).toEqual(['unexplained']);
   });
 
+  it('a node may use a new ring and crash before it reports that (seed 8400136; rule 46)', () => {
+    const { events, findings } = runPlan(savedPlan('seed 8400136'));
+    const causeWithout = (omitted?: string) =>
+      failedRequests(runFromTrace(events.filter(({ kind }) => kind !== omitted))).at(-1)?.cause;
+
+    expect(findings).toEqual([]);
+    expect(causeWithout()).toBe('ring-change');
+    expect(causeWithout('NodeCrashed')).toBe('unexplained');
+    expect(causeWithout('RingAdopted')).toBe('unexplained');
+  });
+
   it('all nodes mark a dead node down, even if some did so before its last heartbeat (seed 1153; rule 23)', () => {
     expect(findingsOfSavedPlan(1153)).toEqual([]);
   });

@@ -3,6 +3,7 @@
 import { countWhile, getOrInsert, groupBy } from '../../base/collections';
 import { defaultLink } from '../../base/default-link';
 import { type NodeId, usFromMs } from '../../base/ids';
+import { isNewerRing } from '../../protocol/ring/configuration';
 import type { LabEvent, LinkSettings } from '../../trace/events/event';
 import type { AdoptedRing } from '../trace-model/ring-history';
 import type { Run } from '../trace-model/run';
@@ -47,6 +48,8 @@ export class ClusterHistory {
   readonly #rings = new Map<string, AdoptedRing>();
   /** By node: every ring that it adopts in the whole trace. */
   readonly #adoptions: ReadonlyMap<string, readonly LabEvent[]>;
+  /** By node: every time that it crashes or is killed in the whole trace. */
+  readonly #crashes: ReadonlyMap<string, readonly LabEvent[]>;
   /** By observer and peer: the latest period in which the peer was suspected or marked down. */
   readonly #suspicions = new Map<string, Map<NodeId, Period>>();
   /** By node: when it last sent pings to find fallbacks. */
@@ -57,6 +60,10 @@ export class ClusterHistory {
     this.#adoptions = groupBy(
       run.events.filter(({ kind }) => kind === 'RingAdopted'),
       ({ node }) => node,
+    );
+    this.#crashes = groupBy(
+      run.events.filter((event) => event.kind === 'NodeCrashed' || event.kind === 'NodeKilled'),
+      ({ subject }) => subject,
     );
   }
 
@@ -127,10 +134,18 @@ export class ClusterHistory {
     return this.#rings.get(node);
   }
 
-  /** True if the node may have switched rings. It uses a new ring for one disk access before it reports that. */
+  /**
+   * True if the node may have switched rings. It uses a new ring for one disk access before it reports that, and never
+   * reports it if it goes down first.
+   */
   wasSwitchingRings(node: NodeId, since: number, until: number): boolean {
     const reportedBy = until + usFromMs(this.slowestDiskMs(node, since));
-    return this.#adoptions.get(node)?.some(({ at }) => at > since && at <= reportedBy) === true;
+    const isInTime = ({ at }: LabEvent): boolean => at > since && at <= reportedBy;
+    if (this.#adoptions.get(node)?.some(isInTime)) return true;
+
+    const own = this.ringAt(node);
+    const hasNewerRing = [...this.#rings.values()].some((ring) => own === undefined || isNewerRing(ring, own));
+    return hasNewerRing && this.#crashes.get(node)?.some(isInTime) === true;
   }
 
   /** True if the node was down or paused at any time. */
