@@ -39,6 +39,7 @@ const HEAL = { heal: [] };
 const WAIT = { runFor: 2500 };
 const ONLY_ON_N1 = [isolate('n1'), put('a', { w: 1 })];
 const ON_BOTH_SIDES = [...ONLY_ON_N1, put('b', { via: 'n2' }), HEAL];
+const MISSED_PURGE = [put('a', ANN), isolate('n3'), remove(ANN), WAIT];
 
 type Row<Expected = object> = readonly [name: string, config: SettingsInput, steps: object[], expected: Expected];
 
@@ -74,12 +75,7 @@ it.each<Row>([
     { kind: 'lost', loss: { nodes: ['n1'] } },
   ],
   ['purged', PURGING, [remove(), WAIT], { kind: 'purged' }],
-  [
-    'resurrected',
-    PURGING,
-    [put('a', ANN), isolate('n3'), remove(ANN), WAIT],
-    { kind: 'current', holders: ['n3'], undoes: { id: 'n1:2' } },
-  ],
+  ['resurrected', PURGING, MISSED_PURGE, { kind: 'current', holders: ['n3'], undoes: { id: 'n1:2' } }],
 ])('the first write is %s', async (_name, config, steps, expected) => {
   const { view } = await play(config, steps);
   expect(fateOfWrite(view, 'k', requestId('r1'))).toMatchObject(expected);
@@ -252,8 +248,30 @@ it.each<Row<string>>([
   ['concurrent writes', {}, ON_BOTH_SIDES, 'sibling sibling sibling'],
   ['concurrent timestamps', LWW, ON_BOTH_SIDES, 'losing current current'],
   ['a missed overwrite', LWW, [put('a'), isolate('n3'), put('b'), put('c')], 'current current stale'],
+  ['a purge, and a put by the same coordinator', PURGING, [...MISSED_PURGE, put('b')], 'current current stale'],
+  [
+    'a purge, and a put by another coordinator',
+    PURGING,
+    [...MISSED_PURGE, put('b', { via: 'n2' })],
+    'sibling sibling sibling',
+  ],
 ])('the status of each home replica after %s', async (_name, config, steps, expected) => {
   const { view, last } = await play(config, steps);
   const state = keyStateOf(view, 'k');
   expect(last.preference.map((node) => replicaStatus(state, node).status).join(' ')).toBe(expected);
+});
+
+it.each([
+  ['n1', ['b']],
+  ['n2', ['a', 'b']],
+])('after a missed purge and a put through %s, the current versions are what a read returns', async (via, values) => {
+  const steps = [...MISSED_PURGE, put('b', { via }), HEAL, { runFor: 10_000 }, get({ r: 3 })];
+  const { view, last } = await play({ ...PURGING, readRepair: false }, steps);
+
+  expect(last.siblings).toMatchObject(values.map(version));
+  expect(
+    keyStateOf(view, 'k')
+      .siblings.map(({ value }) => value?.preview)
+      .sort(),
+  ).toEqual(values);
 });

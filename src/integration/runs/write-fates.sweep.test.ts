@@ -284,6 +284,7 @@ it('the views agree when a fallback responds to a read with its hint', () => {
 it.each([
   'an expired node restarts',
   'a hint outlives a purge',
+  'a new write follows an early purge',
   'a register’s last write is outranked',
   'a load discards an earlier write',
   'an unacknowledged successor is lost on its way',

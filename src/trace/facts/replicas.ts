@@ -33,21 +33,39 @@ export function keyStateOf(
   if (key === undefined) return { key, siblings: [], losing: [], nodes: [], hints };
   const { settings } = view.cluster;
   const nodes = [...key.holders.keys()].filter(includes);
-  const ids = new Set([
-    ...nodes.flatMap((node) => key.holders.get(node)?.holds ?? []),
-    ...hints.flatMap(({ holds }) => holds),
-  ]);
-  const purged = [...key.versions.values()].filter(({ purge }) => purge?.because === 'confirmed');
+  const copies = [...nodes.map((node) => key.holders.get(node)?.holds ?? []), ...hints.map(({ holds }) => holds)];
+  const ids = new Set(copies.flat());
+  const purged = [...key.versions.values()].filter(({ purge }) => purge !== undefined);
+  const confirmed = purged.filter(({ purge }) => purge?.because === 'confirmed');
   const stored = [...ids]
     .flatMap((id) => key.versions.get(id) ?? [])
-    .filter((version) => !purged.some((tombstone) => staysDeleted(key, version, tombstone, settings)));
+    .filter((version) => !confirmed.some((tombstone) => staysDeleted(key, version, tombstone, settings)));
   const held = settings?.conflicts === 'last-write-wins' ? withoutPurged(stored) : stored;
   const concurrent = withoutAncestors(held);
   const winner = winningVersion(held, concurrent, settings);
-  if (winner === undefined) return { key, siblings: concurrent, losing: [], nodes, hints };
+  if (winner === undefined) {
+    const siblings = concurrent.filter((version) => !isCoveredAfterPurge(version, purged, concurrent, copies));
+    return { key, siblings, losing: [], nodes, hints };
+  }
 
   const losing = concurrent.filter((one) => one !== winner && one.replacedBy === undefined);
   return { key, siblings: [winner], losing, nodes, hints };
+}
+
+/**
+ * A coordinator that has purged a tombstone goes on with a higher counter (rule 15). The clock of its next write thus
+ * covers its own deleted versions, and a merge drops them although no writer's context has them.
+ */
+function isCoveredAfterPurge(
+  { id, dot }: VersionNode,
+  tombstones: readonly VersionNode[],
+  others: readonly VersionNode[],
+  copies: readonly (readonly string[])[],
+): boolean {
+  if (!tombstones.some(({ clock }) => covers(clock, dot))) return false;
+
+  const later = others.filter((other) => other.dot.actor === dot.actor && other.dot.counter > dot.counter);
+  return copies.some((holds) => !holds.includes(id) && later.some((other) => holds.includes(other.id)));
 }
 
 /** Under last-write-wins, a copy of a purged tombstone loses to every version that it did not delete (rule 28). */
