@@ -232,9 +232,12 @@ export function explainReplacement(
   // A write with an unknown outcome can return a context too.
   const gaveContext = ({ outcome, siblings }: RequestView) =>
     outcome === 'ok' || siblings?.every(({ dot }) => covers(context, dot));
-  const previous = [...facts.view.requests.recent.values()].findLast(
-    (other) => other.client === client && other.key === key && gaveContext(other) && (other.answeredAt ?? at) <= at,
-  );
+  // Responses can arrive out of order, and a client can send the context of an earlier one.
+  const previous = [...facts.view.requests.recent.values()]
+    .filter((other) => other.client === client && other.key === key && (other.answeredAt ?? at) <= at)
+    .filter((other) => gaveContext(other) && other.context.every((entry) => covers(context, entry)))
+    .sort((a, b) => (a.answeredAt ?? at) - (b.answeredAt ?? at))
+    .at(-1);
   if (previous === undefined || previous.merged !== undefined) return undefined;
 
   const write = facts.write(key, minted.dot);
