@@ -39,14 +39,18 @@ function currentClauses({ clauses }: Row, { at, request }: Answer): readonly Cla
   return clauses.filter((clause) => clause.at <= at && !hasEnded(clause));
 }
 
-/** Returns the sender of the request that the node was cut off from. A cut that only holds up a hint does not count. */
-export function cutOffFrom(row: Row, answer: Answer): NodeId | undefined {
+/** Whether the request may have used the link with `peer`. A link that only holds up a hint does not count. */
+function isSender(peer: NodeId, { request, rows }: Answer): boolean {
   const hasCoordinated = (each: Row) =>
     each.isCoordinator || has(each, 'unanswered') || (each.reply.is === 'rejected' && !each.reply.because);
-  const senders = [answer.request?.via, ...answer.rows.filter(hasCoordinated).map(({ node }) => node)];
+  return request === undefined || peer === request.via || rows.some((row) => row.node === peer && hasCoordinated(row));
+}
+
+/** Returns the sender of the request that the node was cut off from. */
+export function cutOffFrom(row: Row, answer: Answer): NodeId | undefined {
   return currentClauses(row, answer)
     .flatMap((clause) => (clause.kind === 'peer' && CUTS.includes(clause.what) ? clause.peer : []))
-    .find((peer) => answer.request === undefined || senders.includes(peer));
+    .find((peer) => isSender(peer, answer));
 }
 
 /** Whether an unsuccessful request counted only the replicas of another datacenter. */
@@ -76,7 +80,7 @@ export function obstacleOf(row: Row, answer: Answer): Obstacle | undefined {
   if (find('slow-disk')) return 'slow-disk';
 
   // The first timeout can end a request, and with it the wait for a node whose round trip is as slow.
-  const link = find('slow-link');
+  const link = current.find((clause) => clause.kind === 'slow-link' && isSender(clause.peer, answer));
   const { outcome } = answer.request ?? {};
   const hasTimeout =
     outcome === 'abandoned' || (outcome !== 'ok' && answer.rows.some((each) => each.reply.is === 'timed-out'));
