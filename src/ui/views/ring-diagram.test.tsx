@@ -2,11 +2,12 @@
 // The network with friendly and ugly data, at the sizes that it has on the page.
 import { range } from 'd3';
 import { useState } from 'react';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import { nodeId } from '../../base/ids';
+import { labTime, nodeId } from '../../base/ids';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { useShortcuts } from '../app/keyboard/use-shortcuts';
+import { frameClock } from '../browser/frame-clock';
 import type { ConfigInput } from '../context/page-context';
 import { OwnershipCard } from '../features/laboratory/placement/ownership-card';
 import { FloatingCards } from '../features/laboratory/side-column/floating-cards';
@@ -311,6 +312,33 @@ it('before the first request, only the chosen client is outlined in the accent c
 
   expect(outlineOf('laptop')).toBe(accent);
   expect(outlineOf('phone')).not.toBe(accent);
+});
+
+it('a frame between two renders shows no running timer beside the hint that its timeout caused', async () => {
+  const drawnTexts = () => [
+    ...((document.querySelector('[data-ring] canvas') as { written?: Map<string, number> }).written?.keys() ?? []),
+  ];
+  const lab = await createLab({ w: 3 });
+  await lab.kill('n3');
+  await lab.pause();
+  void lab
+    .client('phone')
+    .put('cart:alice', 'pen', { via: 'n1' })
+    .catch(() => undefined);
+  await lab.runFor(60);
+  await show(lab, LAPTOP, { selectedKey: 'cart:alice' });
+  await expect.poll(drawnTexts).toContainEqual(expect.stringMatching(/^n3: /));
+
+  // With time stopped, the views do not render again.
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  onTestFinished(() => void vi.useRealTimers());
+  await lab.runFor(45);
+  lab.trace.latest(); // any reader of the trace updates the live view in place
+  frameClock.setSource({ motion: 'still', pace: 0, now: labTime(lab.now() - 1) }); // a time not drawn yet
+  await new Promise(requestAnimationFrame);
+
+  expect(drawnTexts()).toContain('hint for n3');
+  expect(drawnTexts()).not.toContainEqual(expect.stringMatching(/^n3: /));
 });
 
 it('a click on empty space closes the placement explanation', async () => {

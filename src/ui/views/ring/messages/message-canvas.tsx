@@ -19,7 +19,7 @@ import type { RingFrame } from '../scene/use-ring-frame';
 import { drawFlows } from './draw-flows';
 import { copyFlows, isTransfer, joinFlows, keyFlows, messageFlows, timerFlows } from './flows';
 import { fadeOutDurationUs, type MessageSprite, nextInFlightTime, spritesAt, stillSprites } from './message-sprites';
-import { replicaWaits } from './replica-waits';
+import { type ReplicaWait, replicaWaits } from './replica-waits';
 
 interface MessageCanvasProps extends LayerProps {
   readonly theme: ResolvedTheme;
@@ -72,10 +72,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
     regionLink: frame.mode === 'regions' ? ({ from, to }: MessageView) => regionLinkOf(paths, from, to) : undefined,
   };
   const hasTimers = hasLabels && scene.timed && !hidden.includes('timer') && (!isOnSlide || beat?.kind === 'timed-out');
-  // An expired timer explains what is sent instead, and so leaves once the caption reports the success.
-  const waits = (hasTimers ? replicaWaits(view, scene.timed) : []).filter(
-    ({ hasTimedOut }) => !hasTimedOut || beat?.tone !== 'success',
-  );
+  const renderedWaits = hasTimers ? shownWaits(props) : [];
   const keys =
     hasLabels && scene.transfers === 'keys' && !hidesUserText && frame.join === undefined
       ? movingKeys(view, config, beat?.key ?? followed.key)
@@ -103,6 +100,8 @@ export function MessageCanvas(props: MessageCanvasProps) {
       steps || flight.type === 'DeliverHint' || flight.due - flight.sentAt >= MIN_ANIMATED_FLIGHT_US * pace;
     const labelled = hasLabels ? messageFlows(sprites.filter(isReadable), view, followed) : [];
     const isLabelled = (id: string) => labelled.some(({ message }) => message?.id === id);
+    // A live view changes between renders. Timers from the last render would contradict its newer messages.
+    const waits = renderedWaits.length === 0 ? [] : shownWaits(props);
     const running = waits.filter(({ message, hasTimedOut }) => hasTimedOut || !steps || !isLabelled(message.id));
     const flows = [
       ...timerFlows(running, at, config.replicaTimeoutMs, steps),
@@ -157,7 +156,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
 
   useFrame((at) => {
     if (at !== drawnAt.current) draw(at);
-    const isCounting = waits.some(({ message }) => at < message.sentAt + 1000 * config.replicaTimeoutMs);
+    const isCounting = renderedWaits.some(({ message }) => at < message.sentAt + 1000 * config.replicaTimeoutMs);
     return isCounting ? at : nextInFlightTime(view.messages, at, MIN_ANIMATED_FLIGHT_US * pace);
   });
   // Also redraw on render: selection, hover, size and theme can change while paused.
@@ -167,6 +166,14 @@ export function MessageCanvas(props: MessageCanvasProps) {
   const hasClearLinks = frame.hosts.length <= MAX_NODES_WITH_CLEAR_LINKS && network.panels.length === 0;
   const zIndex = hasClearLinks || frame.isCompact ? 2 : 0;
   return <canvas ref={canvas} className="pointer-events-none absolute will-change-transform" style={{ zIndex }} />;
+}
+
+/** An expired timer explains what is sent instead, and so leaves once the caption reports the success. */
+function shownWaits({ view, scene: { timed, beat } }: MessageCanvasProps): readonly ReplicaWait[] {
+  if (timed === undefined) return [];
+
+  const waits = replicaWaits(view, view.requests.recent.get(timed.request) ?? timed);
+  return waits.filter(({ hasTimedOut }) => !hasTimedOut || beat?.tone !== 'success');
 }
 
 /** Whether a message belongs to what the picture shows. Messages between a heat map's dots would cover the map. */
