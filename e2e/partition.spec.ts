@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { encodeLessonLink } from '../src/lab/runs/run-link';
 import { inPage, nodeRow, openQuiet } from './support/lab-page';
-import { clippedTexts, smallTexts } from './support/readable';
+import { clippedTexts, drawnTexts, smallTexts, watchCanvases } from './support/readable';
 import { expect, test } from './support/test';
 
 async function writeOnBothSides(page: Page, consistency: 'ap' | 'cp'): Promise<void> {
@@ -32,6 +32,7 @@ test('on a phone, the ring shows which side of a partition can write and what th
 
 test('a hint is labelled with its owner and delivered after the partition heals', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
+  await watchCanvases(page);
   await writeOnBothSides(page, 'ap');
   await expect(nodeRow(page, 'n2')).toContainText(/for n1.*cup/);
   await page.keyboard.press('Control+k');
@@ -45,6 +46,8 @@ test('a hint is labelled with its owner and delivered after the partition heals'
     for (let ms = 0; ms < 10_000 && !isSent(); ms += 4) await lab.runFor(4);
   });
   await expect(page.locator('[data-region]')).toHaveCount(0);
+  // The file is a copy of the screen, which follows the lab with a short delay.
+  await expect.poll(() => drawnTexts(page)).toContain('hint to n1');
 
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   const download = page.waitForEvent('download');

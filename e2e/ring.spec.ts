@@ -1,5 +1,5 @@
 // The main picture: the nodes' cards, the hash ring, labelled messages, timers and the client's slots.
-import type { Locator, Page } from '@playwright/test';
+import type { Locator } from '@playwright/test';
 import {
   clickOnRing,
   client,
@@ -15,14 +15,9 @@ import {
   showNodeDetails,
   showTab,
 } from './support/lab-page';
-import { watchCanvases } from './support/readable';
+import { drawnTexts, watchCanvases } from './support/readable';
 import { cardFontPx, ringDiameter } from './support/ring-size';
 import { expect, test } from './support/test';
-
-const drawnTexts = (page: Page) =>
-  page
-    .locator('[data-ring] canvas')
-    .evaluate((canvas) => [...((canvas as { written?: Map<string, number> }).written?.keys() ?? [])]);
 
 test.describe('on a touch screen', () => {
   test.use({ hasTouch: true, viewport: { width: 390, height: 800 } });

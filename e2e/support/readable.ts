@@ -29,6 +29,12 @@ export const smallTexts = (page: Page, minPx = 11, within = 'body'): Promise<rea
 /** Records the texts, font sizes and text boxes drawn on each canvas. Call before navigating. */
 export const watchCanvases = (page: Page): ReturnType<Page['addInitScript']> => page.addInitScript(recordCanvasTexts);
 
+/** Returns the texts that the ring's canvas shows now. REQUIRES: `watchCanvases`. */
+export const drawnTexts = (page: Page) =>
+  page
+    .locator('[data-ring] canvas')
+    .evaluate((canvas) => [...((canvas as { written?: Map<string, number> }).written?.keys() ?? [])]);
+
 /** Returns controls with a hit area under 44 px, as `width × height: name`. Skips those partly scrolled out of view. */
 export const smallTargets = (page: Page): Promise<readonly string[]> =>
   page.evaluate(() => {
