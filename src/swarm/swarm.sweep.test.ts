@@ -110,6 +110,16 @@ describe('regressions found by randomised testing', () => {
     expect(causesIn(events.filter(({ kind }) => kind !== 'LinkChanged'))).toEqual(['unexplained']);
   });
 
+  it('a replica acknowledges a delete that arrives after its purge, and stores nothing (seed 7590517; rule 28)', () => {
+    const { events } = runPlan(savedPlan('seed 7590517'));
+    const purge = events.findLastIndex(({ kind }) => kind === 'TombstoneReaped');
+    const afterPurge = events.slice(purge);
+
+    expect(afterPurge).toContainEqual(expect.objectContaining({ kind: 'MessageSent', type: 'AcknowledgePut' }));
+    expect(afterPurge).not.toContainEqual(expect.objectContaining({ kind: 'VersionStored' }));
+    expect(findingsOfSavedPlan(7590517)).toEqual([]);
+  });
+
   it('a node may use a new ring and crash before it reports that (seed 8400136; rule 46)', () => {
     const { events, findings } = runPlan(savedPlan('seed 8400136'));
     const causeWithout = (omitted?: string) =>

@@ -1,10 +1,12 @@
 // Checks that a node acknowledges a write only after storing it in a replica or hint, and deletes a hint only after its
-// owner has stored all of it (rules 26, 34). Must hold at all times.
+// owner has stored all of it (rules 26, 34). A write that a confirmed purge has deleted need not be stored again
+// (rule 28). Must hold at all times.
 
 import { getOrInsert } from '../../base/collections';
 import type { NodeId, RequestId } from '../../base/ids';
 import { versionId } from '../../trace/events/causality';
 import type { Clock, Dot, EventOf, LabEvent, SiblingSummary } from '../../trace/events/event';
+import { versionKey } from '../trace-model/key-history';
 import { ReplicaTracker, type TrackedReplica } from '../trace-model/replica-tracker';
 import type { Run } from '../trace-model/run';
 import type { CheckResult, Subject, Violation } from '../trace-model/verdict';
@@ -24,6 +26,10 @@ interface CheckState {
   readonly accounted: VersionCoverage;
   /** The versions created for each request. A re-forwarded write may have two. */
   readonly minted: Map<RequestId, readonly Dot[]>;
+  /** By key, the versions that no confirmed purge has deleted yet. Kept only under last-write-wins. */
+  readonly unpurged: Map<string, Dot[]>;
+  /** The `versionKey` of each version that a confirmed purge has deleted. */
+  readonly purged: Set<string>;
   readonly examined: Subject[];
 }
 
@@ -35,6 +41,8 @@ export function checkDurableBeforeResponse(run: Run): CheckResult {
     everHeld: new Map(),
     accounted,
     minted: new Map(),
+    unpurged: new Map(),
+    purged: new Set(),
     examined: [],
   };
   const violations: Violation[] = [];
@@ -43,6 +51,7 @@ export function checkDurableBeforeResponse(run: Run): CheckResult {
     state.copies.apply(event);
     if (event.kind === 'VersionStored') recordEverHeld(state, event);
     accounted.apply(event);
+    if (run.settings.conflicts === 'last-write-wins') trackPurges(state, event);
     if (event.kind === 'VersionMinted') {
       state.minted.set(event.request, [...(state.minted.get(event.request) ?? []), event.dot]);
     }
@@ -63,6 +72,21 @@ function recordEverHeld({ everHeld }: CheckState, event: EventOf<'VersionStored'
   for (const sibling of event.siblings) held.shown.set(versionId(sibling.dot), sibling);
 }
 
+// Under last-write-wins, a replica drops a version that its purge record deletes, and stores nothing. The record is on
+// disk, and may have come from another node. It spares a write made after the purge, whatever its timestamp.
+function trackPurges({ unpurged, purged, accounted }: CheckState, event: LabEvent): void {
+  if (event.kind === 'VersionMinted') getOrInsert(unpurged, event.key, () => []).push(event.dot);
+  if (event.kind !== 'TombstoneReaped' || event.because !== 'confirmed') return;
+
+  const tombstones = { clock: [], siblings: event.dots.map((dot) => ({ dot, value: undefined })) };
+  const left: Dot[] = [];
+  for (const dot of unpurged.get(event.key) ?? []) {
+    if (accounted.isCoveredByReplica(event.key, tombstones, dot)) purged.add(versionKey(event.key, dot));
+    else left.push(dot);
+  }
+  unpurged.set(event.key, left);
+}
+
 const asReplica = ({ covered, shown }: EverHeld): Omit<TrackedReplica, 'since'> => ({
   clock: [...covered.values()],
   siblings: [...shown.values()],
@@ -80,7 +104,7 @@ function checkEvent(state: CheckState, event: LabEvent): readonly Violation[] {
 // Reports a node that acknowledged a write before storing it. Skips requests that created no version, such as the
 // write-back of a `cp` read.
 function checkAcknowledgement(
-  { copies, minted, accounted, examined }: CheckState,
+  { copies, minted, purged, accounted, examined }: CheckState,
   node: NodeId,
   { at, key, request, to }: EventOf<'MessageSent'>,
 ): readonly Violation[] {
@@ -91,6 +115,7 @@ function checkAcknowledgement(
   const hints = copies.hintsOf(node, key);
   const durable = dots.some(
     (dot) =>
+      purged.has(versionKey(key, dot)) ||
       (own !== undefined && accounted.isCoveredByReplica(key, own, dot)) ||
       hints.some((hint) => accounted.isCoveredByHint(key, hint, dot)),
   );
@@ -100,7 +125,7 @@ function checkAcknowledgement(
 }
 
 function checkHintDeletion(
-  { copies, everHeld, run, accounted, examined }: CheckState,
+  { copies, everHeld, purged, run, accounted, examined }: CheckState,
   node: NodeId,
   { at, key, owner }: EventOf<'HintDeleted'>,
 ): readonly Violation[] {
@@ -109,7 +134,9 @@ function checkHintDeletion(
   const ever = everHeld.get(replicaKey(owner, key));
   const held = ever && asReplica(ever);
   const hint = copies.hintSiblings(node, owner, key) ?? [];
-  const missing = hint.filter(({ dot }) => held === undefined || !accounted.isCoveredByReplica(key, held, dot));
+  const missing = hint
+    .filter(({ dot }) => !purged.has(versionKey(key, dot)))
+    .filter(({ dot }) => held === undefined || !accounted.isCoveredByReplica(key, held, dot));
   return missing.map(({ dot }) => ({
     at,
     node,

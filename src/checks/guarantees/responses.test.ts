@@ -189,6 +189,45 @@ describe('checkDurableBeforeResponse (rules 26, 34)', () => {
     expect(violationMessages(times(20, 5), checkDurableBeforeResponse)).toHaveLength(1);
   });
 
+  describe('under last-write-wins, a write that a node neither holds nor stores', () => {
+    const write = { at: 'n1', key: 'k', text: 'a', clock: 'n1:2' };
+    const late = { ...write, request: 1, dot: 'n1:1', writtenMs: 10 };
+    const purge = (because: 'confirmed' | 'grace-only', key = 'k'): EventBody => ({
+      kind: 'TombstoneReaped',
+      key,
+      dots: [sibling('n1:2', 'a').dot],
+      because,
+    });
+    const withTombstone = (writtenMs: number): TraceBuilder => {
+      const trace = opened({ conflicts: 'last-write-wins' });
+      put(trace, { ...write, request: 2, dot: 'n1:2', writtenMs });
+      return trace;
+    };
+    const violationsAfter = (purged: EventBody, tombstoneMs: number) => {
+      const trace = withTombstone(tombstoneMs);
+      put(trace, late);
+      trace.by('n5', hintFor('n3')).by('n2', purged).by('n2', acknowledge);
+      trace.by('n5', { kind: 'HintDeleted', key: 'k', owner: node('n3'), held: 0 });
+      return violationMessages(trace, checkDurableBeforeResponse);
+    };
+
+    it('may be acknowledged, and its hint deleted, once a confirmed purge has deleted it', () => {
+      expect(violationsAfter(purge('confirmed'), 20)).toEqual([]);
+    });
+
+    it('is caught if it is newer than the tombstone, or the purge left no record of its key', () => {
+      expect(violationsAfter(purge('confirmed'), 5)).toHaveLength(2);
+      expect(violationsAfter(purge('grace-only'), 20)).toHaveLength(2);
+      expect(violationsAfter(purge('confirmed', 'other'), 20)).toHaveLength(2);
+    });
+
+    it('is caught if a node with a slow clock made it after the purge', () => {
+      const trace = withTombstone(20).by('n2', purge('confirmed'));
+      put(trace, late);
+      expect(violationMessages(trace.by('n2', acknowledge), checkDurableBeforeResponse)).toHaveLength(1);
+    });
+  });
+
   it('catches a hint that is deleted before its owner has stored the write', () => {
     const gone: EventBody = { kind: 'HintDeleted', key: 'k', owner: node('n3'), held: 0 };
     const delivered = written()
