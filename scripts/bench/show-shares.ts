@@ -32,9 +32,11 @@ async function profileByLayer(work: () => void): Promise<readonly (readonly [par
 function layerOfFrame(functionName: string, url: string): string {
   if (functionName === '(garbage collector)') return 'garbage collection';
   if (functionName === '(idle)') return 'idle';
-  const folder = /\/src\/(\w+)\//.exec(url)?.[1];
+  // The checkout's own path may contain any folder name.
+  const path = url.includes('/node_modules/') ? '' : (/.*\/src\/(.*)/.exec(url)?.[1] ?? '');
+  const folder = /^(\w+)\//.exec(path)?.[1];
   if (folder === undefined) return url.includes('node_modules') ? 'libraries' : 'V8, Node and the bench';
-  return folder === 'cluster' ? clusterLayerOf(url) : folder;
+  return folder === 'cluster' ? clusterLayerOf(path) : folder;
 }
 
 const clusterLayerOf = (url: string): string => {

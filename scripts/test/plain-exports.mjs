@@ -1,5 +1,10 @@
 // Vitest's module runner defines every export as a getter on a dictionary-mode object, so each call across modules costs
 // a hash lookup and a getter call. Once a source module has run, this plugin turns its exports into plain properties.
+import { join } from 'node:path';
+import { normalizePath } from 'vite';
+import { root } from '../install.mjs';
+
+const SOURCE_FOLDER = normalizePath(join(root, 'src/'));
 
 /** Using an object as a prototype makes V8 leave dictionary mode. A re-export in an import cycle stays a getter. */
 const FLATTEN = `
@@ -16,7 +21,7 @@ export const plainExports = () => ({
   name: 'plain-exports',
   enforce: 'post',
   transform: (code, id) =>
-    /\/src\/.*(?<!\.test)\.ts$/.test(id) && !/^export let /m.test(code)
+    id.startsWith(SOURCE_FOLDER) && /(?<!\.test)\.ts$/.test(id) && !/^export let /m.test(code)
       ? { code: code + FLATTEN, map: null }
       : undefined,
 });

@@ -3,9 +3,9 @@
 // @module-tag long
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { build } from 'vite';
+import { build, normalizePath } from 'vite';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { getOrInsert } from '../base/collections';
 import type { LabError } from '../base/lab-error';
@@ -55,7 +55,7 @@ beforeAll(async () => {
         name: 'mutations',
         enforce: 'pre',
         transform: (code, id) => {
-          const file = id.split('/src/')[1] ?? '';
+          const file = posix.relative(normalizePath(join(root, 'src')), id);
           unseen.delete(file);
           return withMutations(file, code);
         },
