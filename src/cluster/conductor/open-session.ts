@@ -115,9 +115,10 @@ async function resumeCluster(
   const { storage, pages, unreadable = resume.unreadable } = await readJournal(found);
   const { earlier, seen } = resume;
   const first = pages?.first ?? { ...defaults, ...earlier?.cluster };
-  if (first.executor === 'in-process' || (pages !== undefined && pages.standing === undefined)) {
-    return createCluster(storage, first);
-  }
+  // Without a snapshot, the cluster's replacement was interrupted, unless it ran and every write of its journal failed.
+  const hasRunUnsaved = pages?.now.standingBytes === 0 && seen?.created === first.created;
+  const isUnfinished = pages !== undefined && pages.standing === undefined && !hasRunUnsaved;
+  if (first.executor === 'in-process' || isUnfinished) return createCluster(storage, first);
 
   const executor = await storage.executorFor(first);
   if (pages?.standing !== undefined) {

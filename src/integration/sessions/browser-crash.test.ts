@@ -4,6 +4,8 @@
 import { describe, expect, it } from 'vitest';
 import { textOf } from '../../base/bytes';
 import type { ClusterSnapshot } from '../../cluster/conductor/journal/cluster-snapshot';
+import { headWrite, type JournalHead, SNAPSHOT_PAGE } from '../../cluster/conductor/journal/journal';
+import { INITIAL_HEAD } from '../../cluster/conductor/journal/journal-pages';
 import type { StartSpec } from '../../cluster/wire/grant';
 import type { RingLab } from '../../lab/facade/ring-lab';
 import type { DiskWrite } from '../../storage/disk/disk';
@@ -69,6 +71,37 @@ describe('after a browser crash, the reopened lab', () => {
     expect(next.now()).toBeGreaterThan(lab.now());
     sessions.crash(); // a second crash, with no change in between
     expect(visibleStateOf(await sessions.resume())).toEqual(before);
+  });
+});
+
+describe('a journal without a snapshot', () => {
+  /** `head` is the head record that the journal is left with, if not the one that it has. */
+  async function readAfterResume(head: JournalHead | undefined, wasShown: boolean) {
+    const sessions = new Sessions();
+    const lab = await sessions.create({ nodes: 3 });
+    await lab.put('cart', 'milk');
+    sessions.crash();
+
+    const journal = await sessions.journal.open();
+    const noSnapshot = { kind: 'DeleteFile', store: 'manifest', file: SNAPSHOT_PAGE } as const;
+    await journal.commit(head === undefined ? [noSnapshot] : [noSnapshot, headWrite(head)]);
+    await journal.close();
+
+    const next = await sessions.resume(
+      undefined,
+      wasShown ? { created: lab.opened.created, at: lab.now() } : undefined,
+    );
+    expect(next.config.nodes).toHaveLength(3);
+    return (await next.get('cart')).siblings;
+  }
+
+  it('keeps the disks of a cluster that ran while every write of its journal failed', async () => {
+    expect(await readAfterResume(INITIAL_HEAD, true)).toEqual(['milk']);
+  });
+
+  it('finishes an interrupted replacement, whether or not the new cluster was recorded', async () => {
+    expect(await readAfterResume(INITIAL_HEAD, false)).toEqual([]);
+    expect(await readAfterResume(undefined, true)).toEqual([]);
   });
 });
 

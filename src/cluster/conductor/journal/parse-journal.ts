@@ -10,7 +10,7 @@ export interface JournalPages {
   readonly first: ClusterPage;
   readonly now: JournalHead;
   /**
-   * Undefined if this cluster never started a node. The nodes' disks may then still hold the previous cluster's data.
+   * Undefined if this cluster never saved a snapshot. The nodes' disks may then still hold the previous cluster's data.
    */
   readonly standing: ClusterSnapshot | undefined;
 }
