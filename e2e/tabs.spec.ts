@@ -130,8 +130,8 @@ test('a waiting tab takes over when the owning tab closes, but not when the owni
   expect(await inPage(second, async (lab) => (await lab.get('k')).siblings)).toEqual(['left behind']);
 });
 
-// Simulates Safari, which revokes locks when a page enters the back/forward cache. Chromium never caches a page that
-// holds a lock, so the test steals the lock instead.
+// Simulates Safari, which revokes locks when a page enters the back/forward cache. Chromium keeps them (see
+// frozen-tabs.spec.ts), so the test steals the lock instead.
 test('a tab whose Web Lock is revoked reacquires it and keeps its data', { tag: '@nightly' }, async ({
   page: first,
   context,

@@ -76,5 +76,14 @@ test.describe('with a bug planted in the protocol', () => {
     );
     expect(read?.siblings).toEqual(['pen']);
     await expect(banner).toBeHidden();
+
+    await page.reload();
+    await expect(liveNodes(page)).toHaveCount(5);
+    const reread = await inPage(
+      page,
+      (lab, via) => lab.speed('max').then(() => lab.get('planted', { via, r: 1 })),
+      node,
+    );
+    expect(reread?.siblings).toEqual(['pen']);
   });
 });

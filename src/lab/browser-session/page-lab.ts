@@ -4,9 +4,11 @@
 import { LabError, thrownMessage } from '../../base/lab-error';
 import type { OpenOptions } from '../../cluster/conductor/conductor-api';
 import { realClock } from '../../cluster/wall-clock';
+import { nodeResourceName } from '../../cluster/wire/worker-messages';
 import { type SettingsInput, settingsFrom } from '../../protocol/settings';
+import { whenDisksReleased } from '../../storage/indexeddb/disk-locks';
 import { parseExecutor, parseSeed } from '../api/arguments';
-import type { CreateOptions, ExecutorName, ObservableLab, Speed } from '../api/lab-api';
+import type { CreateOptions, ObservableLab, Speed } from '../api/lab-api';
 import { preloadConductorWorker } from '../conductor-client/preload-conductor';
 import { openWorkerConductor, type StartControl } from '../conductor-client/worker-conductor';
 import { RingLab } from '../facade/ring-lab';
@@ -23,10 +25,12 @@ export type PageLab =
   | {
       readonly state: 'taken';
       watch(): Promise<ObservableLab>;
-      takeOver(): Promise<ObservableLab>;
+      takeOver(): Promise<PageLab>;
       /** Resolves to true once the cluster is unlocked and this tab is visible, or to false if `signal` aborts. */
       freed(signal: AbortSignal): Promise<boolean>;
     }
+  /** This tab owns the cluster, but a frozen tab still has its disks open. `next` resolves once it has closed them. */
+  | { readonly state: 'waiting'; readonly next: Promise<PageLab> }
   | { readonly state: 'refused'; readonly code: string; readonly message: string };
 
 /** How a resumed cluster runs. */
@@ -37,7 +41,9 @@ export interface Playback {
 
 const AUTOPLAY: Playback = { speed: 'auto', isPaused: false };
 const DEFAULT_NAME = 'demo';
-const WATCH_TIMEOUT_MS = 3000;
+const DEFAULT_SEED = 1;
+/** Another tab that has not responded after this long is taken to be frozen. */
+const OTHER_TAB_TIMEOUT_MS = 3000;
 const RELOAD_GRACE_MS = 1500;
 /** Delays deleting the disks left over from replayed runs, so that it does not slow start-up. */
 const CLEANUP_DELAY_MS = 1000;
@@ -45,11 +51,15 @@ const CLEANUP_DELAY_MS = 1000;
 const INSECURE_NOTICE =
   'Over plain http, browsers have no Web Locks, so the cluster runs as a Simulation and is lost on reload. Open the page over https or from localhost to keep it.';
 
+const REPLACED = 'The cluster was closed so that another could replace it.';
+const TAKEN_OVER = 'Another tab has taken over this cluster. Reload this page to watch it, or to take it back.';
+
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => realClock.after(ms, resolve));
 
 interface OwnedLab {
   readonly lab: RingLab;
-  readonly name: string;
+  /** The stored cluster's name. Undefined for a stand-in, which stores nothing. */
+  readonly name: string | undefined;
   readonly detach: () => void;
 }
 
@@ -64,6 +74,10 @@ export function onLabReplaced(listener: (lab: ObservableLab) => void): () => voi
   replacedListeners.add(listener);
   return () => replacedListeners.delete(listener);
 }
+
+/** Whether the lab is a Simulation that runs in place of the stored cluster. */
+export const isStandIn = (lab: ObservableLab | undefined): boolean =>
+  owned !== undefined && owned.lab === lab && owned.name === undefined;
 
 /** Points `window.ringside` at the displayed run, or back at the page's own cluster. */
 export function exposeDisplayedRun(run: ObservableLab | undefined): void {
@@ -87,38 +101,64 @@ export async function openPageLab(
   try {
     if (!isSecureContext) {
       onOpening?.();
-      // An in-process cluster has no disks, so it needs no lock.
-      return { state: 'open', lab: await playDefaultCluster(name, 'in-process'), notice: INSECURE_NOTICE };
+      const lab = await startPlayback(await inTurn(() => replaceWithStandIn({}, DEFAULT_SEED)), AUTOPLAY);
+      return { state: 'open', lab, notice: INSECURE_NOTICE };
     }
-    if (!(await takeLock(name, false))) {
-      let watched: ObservableLab | undefined;
-      return {
-        state: 'taken',
-        watch: async () => {
-          const { watchLab } = await import('../tabs/watched-lab');
-          watched = await watchLab(name, sleep(WATCH_TIMEOUT_MS));
-          return watched;
-        },
-        takeOver: async () => {
-          await watched?.close();
-          await takeLock(name, true);
-          return (await resumeSavedCluster(name)).lab;
-        },
-        freed: (signal) => waitUntilFree(name, signal),
-      };
-    }
-    const reopening = resumeSavedCluster(name, playback);
+    if (!(await takeLock(name, false))) return ownedByOtherTab(name);
+
+    const reopening = resumeOrWait(name, playback);
     onOpening?.();
-    return { state: 'open', ...(await reopening) };
+    return await reopening;
   } catch (thrown) {
-    return {
-      state: 'refused',
-      code: thrown instanceof LabError ? thrown.code : 'unexpected',
-      message: thrownMessage(thrown),
-    };
+    return refusal(thrown);
   } finally {
     realClock.after(CLEANUP_DELAY_MS, () => void cleanUpOrphanedRunDisks());
   }
+}
+
+const refusal = (thrown: unknown): PageLab => ({
+  state: 'refused',
+  code: thrown instanceof LabError ? thrown.code : 'unexpected',
+  message: thrownMessage(thrown),
+});
+
+function ownedByOtherTab(name: string): PageLab {
+  let watched: ObservableLab | undefined;
+  return {
+    state: 'taken',
+    watch: async () => {
+      const { watchLab } = await import('../tabs/watched-lab');
+      watched = await watchLab(name, sleep(OTHER_TAB_TIMEOUT_MS));
+      return watched;
+    },
+    takeOver: async () => {
+      await watched?.close();
+      await takeLock(name, true);
+
+      // The disks' locks are never stolen: a frozen tab's workers would go on writing when it wakes.
+      const released = whenDisksReleased(nodeResourceName(name, ''));
+      const isAwake = await Promise.race([released.then(() => true), sleep(OTHER_TAB_TIMEOUT_MS)]);
+      return isAwake ? resumeOrWait(name) : waitForDisks(name, released);
+    },
+    freed: (signal) => waitUntilFree(name, signal),
+  };
+}
+
+function waitForDisks(name: string, released: Promise<void>, playback?: Playback): PageLab {
+  return { state: 'waiting', next: released.then(() => resumeOrWait(name, playback)).catch(refusal) };
+}
+
+/** The disks can be locked although the cluster is not, if a tab that was waiting for them has reloaded or closed. */
+function resumeOrWait(name: string, playback?: Playback): Promise<PageLab> {
+  return inTurn(async () => {
+    if (lock?.name !== name) return ownedByOtherTab(name); // a third tab has taken over meanwhile
+    try {
+      return { state: 'open', ...(await resumeSavedCluster(name, playback)) };
+    } catch (thrown) {
+      if (!(thrown instanceof LabError && thrown.code === 'disk-locked')) throw thrown;
+      return waitForDisks(name, whenDisksReleased(nodeResourceName(name, '')), playback);
+    }
+  });
 }
 
 async function cleanUpOrphanedRunDisks(): Promise<void> {
@@ -126,8 +166,44 @@ async function cleanUpOrphanedRunDisks(): Promise<void> {
   await runDisks?.removeOrphanedRunDisks();
 }
 
-/** Makes `createPageLab` calls run one at a time, because two concurrent clusters would share disks. */
-let replacing: Promise<unknown> = Promise.resolve();
+let lastTurn: Promise<unknown> = Promise.resolve();
+
+/** Opens and closes the page's labs one at a time, because two concurrent clusters would share disks. */
+function inTurn<T>(work: () => Promise<T>): Promise<T> {
+  const done = lastTurn.then(work);
+  lastTurn = done.catch(() => undefined);
+  return done;
+}
+
+/**
+ * Runs a Simulation in place of the page's cluster. Nothing stored is changed, so a reload brings that cluster back,
+ * and another tab may open it meanwhile.
+ */
+export function openStandIn(config: SettingsInput = {}, seed = DEFAULT_SEED): Promise<ObservableLab> {
+  return inTurn(async () => {
+    const lab = await replaceWithStandIn(config, seed);
+    announceReplacement(lab);
+    return lab;
+  });
+}
+
+async function replaceWithStandIn(config: SettingsInput, seed: number): Promise<RingLab> {
+  const cluster = { settings: settingsFrom(config, 'in-process'), seed, executor: 'in-process' } as const;
+  const lab = await RingLab.open({ name: DEFAULT_NAME, cluster, transient: true }, openWorkerConductor);
+
+  await closeOwnedLab(REPLACED);
+  lock?.lock.release();
+  lock = undefined;
+
+  owned = { lab, name: undefined, detach: () => undefined };
+  if (displayedRun === undefined) exposeGlobally(lab);
+  return lab;
+}
+
+function announceReplacement(lab: ObservableLab): void {
+  exposeDisplayedRun(undefined);
+  for (const listener of replacedListeners) listener(lab);
+}
 
 /**
  * Replaces the page's cluster with a new one on empty disks. Invalid settings throw LabError `bad-config` and leave the
@@ -138,9 +214,7 @@ export function createPageLab(
   options: CreateOptions = {},
   control?: StartControl,
 ): Promise<ObservableLab> {
-  const replaced = replacing.then(() => replaceLab(config, options, control));
-  replacing = replaced.catch(() => undefined);
-  return replaced;
+  return inTurn(() => replaceLab(config, options, control));
 }
 
 async function replaceLab(
@@ -151,7 +225,7 @@ async function replaceLab(
   warnOnSetupOptions('create', options);
   rejectMisplacedOptions(config);
   const { name = DEFAULT_NAME } = options;
-  const seed = parseSeed(options.seed ?? 1);
+  const seed = parseSeed(options.seed ?? DEFAULT_SEED);
   const executor = parseExecutor(options.executor ?? 'workers');
   if (!/^[A-Za-z0-9_-]{1,40}$/.test(name))
     throw new LabError('bad-name', 'A cluster name must have 1–40 letters, digits, - or _.');
@@ -173,13 +247,12 @@ async function replaceLab(
   }
   preloadConductorWorker(); // load the new worker while the old cluster shuts down
   const opening = { name, cluster: { settings, seed, executor } };
-  const closeOld = () => closeOwnedLab('The cluster was closed so that another could replace it.');
+  const closeOld = () => closeOwnedLab(REPLACED);
   let started: RingLab | undefined;
   if (control === undefined || executor === 'workers') await closeOld();
   else started = await (await import('./cancellable-start')).startBeforeClosing(opening, control, closeOld);
-  displayedRun = undefined;
   const lab = await openOwnedLab(opening, started);
-  for (const listener of replacedListeners) listener(lab);
+  announceReplacement(lab);
   return lab;
 }
 
@@ -208,26 +281,24 @@ async function waitUntilFree(name: string, signal: AbortSignal): Promise<boolean
 // visible again, the cluster is reopened from disk, since another tab may have written to it meanwhile.
 async function handleLockLost(name: string): Promise<void> {
   if (lock?.name === name) lock = undefined;
-  if (owned?.name !== name) return;
-  await closeOwnedLab('Another tab has taken over this cluster. Reload this page to watch it, or to take it back.');
+
+  // A cluster that is still starting is closed once it has started, or the other tab would wait for ever.
+  const wasClosed = await inTurn(async () => {
+    if (owned?.name !== name || lock?.name === name) return false;
+    await closeOwnedLab(TAKEN_OVER);
+    return true;
+  });
+  if (!wasClosed) return;
+
   await whenVisible();
-  if (owned !== undefined || !(await takeLock(name, false))) return;
-  const { lab } = await resumeSavedCluster(name);
-  for (const listener of replacedListeners) listener(lab);
+  await inTurn(async () => {
+    if (owned !== undefined || !(await takeLock(name, false))) return;
+    const { lab } = await resumeSavedCluster(name);
+    for (const listener of replacedListeners) listener(lab);
+  });
 }
 
-async function playDefaultCluster(
-  name: string,
-  executor: ExecutorName,
-  saved?: Pick<OpenOptions, 'resume'>,
-  playback = AUTOPLAY,
-) {
-  const lab = await openOwnedLab({
-    name,
-    cluster: { settings: settingsFrom({}, executor), seed: 1, executor },
-    ...saved,
-  });
-  const { speed, isPaused } = lab.opened.session > 1 ? playback : AUTOPLAY;
+async function startPlayback(lab: RingLab, { speed, isPaused }: Playback): Promise<RingLab> {
   await lab.speed(speed);
   await (isPaused ? lab.pause() : lab.play());
   return lab;
@@ -235,9 +306,12 @@ async function playDefaultCluster(
 
 async function resumeSavedCluster(
   name: string,
-  playback?: Playback,
+  playback = AUTOPLAY,
 ): Promise<{ lab: ObservableLab; notice: string | undefined }> {
-  const lab = await playDefaultCluster(name, 'workers', { resume: loadResumeState(name) }, playback);
+  const cluster = { settings: settingsFrom({}, 'workers'), seed: DEFAULT_SEED, executor: 'workers' } as const;
+  const lab = await openOwnedLab({ name, cluster, resume: loadResumeState(name) });
+  await startPlayback(lab, lab.opened.session > 1 ? playback : AUTOPLAY);
+
   const { unreadable } = lab.opened;
   const notice =
     unreadable === undefined

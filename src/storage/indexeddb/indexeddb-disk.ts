@@ -6,6 +6,7 @@ import type { LabError } from '../../base/lab-error';
 import type { Disk } from '../disk/disk';
 import { openNextVersion } from './database';
 import { diskError, toOpenError } from './disk-errors';
+import { diskLockName } from './disk-locks';
 import { IndexedDbSession } from './indexeddb-session';
 
 export interface IndexedDbOptions {
@@ -148,7 +149,7 @@ function takeNodeLock(name: string, signal: AbortSignal, onLost: () => void): Pr
         resolve({ release });
       });
     };
-    navigator.locks.request(`disk of ${name}`, { signal }, holdLock).catch((thrown: unknown) => {
+    navigator.locks.request(diskLockName(name), { signal }, holdLock).catch((thrown: unknown) => {
       if (isHeld) onLost();
       else reject(signal.aborted ? diskError('disk-locked', thrown) : diskError('disk-unavailable', thrown));
     });

@@ -95,6 +95,7 @@ export function App() {
         {isCluster && state.is === 'starting' && !hasPlaceholder() && <LoadingPage />}
         {isCluster && state.is === 'opening' && <RunLoadingPage />}
         {isCluster && state.is === 'taken' && <OtherTabPage busy={state.busy} onWatch={watch} onTakeOver={takeOver} />}
+        {isCluster && state.is === 'waiting' && <SleepingTabPage />}
         {isCluster && state.is === 'refused' && (
           <StartupErrorPage code={state.code} message={state.message} onRunInMemory={runInMemory} onRetry={retry} />
         )}
@@ -163,6 +164,17 @@ function OtherTabPage({ busy, onWatch, onTakeOver }: OtherTabPageProps) {
   );
 }
 
+function SleepingTabPage() {
+  return (
+    <NoticePage title="Waiting for the other tab">
+      <p className="text-ink" role="alert">
+        The other tab is asleep, and still has the cluster’s disks open. Switch to that tab to wake it, or close it.
+      </p>
+      <p>The cluster then resumes here automatically, with its data.</p>
+    </NoticePage>
+  );
+}
+
 interface StartupErrorPageProps {
   readonly code: string;
   readonly message: string;
@@ -188,7 +200,7 @@ function StartupErrorPage({ code, message, onRunInMemory, onRetry }: StartupErro
       </p>
       <p>
         You can still run a Simulation: the same protocol and storage engine, in one thread with in-memory disks. It
-        gives the same trace but is lost on reload.
+        starts empty and is lost on reload. Your saved cluster and its data are not changed.
       </p>
       <p className="font-mono text-xs">{code}</p>
     </NoticePage>

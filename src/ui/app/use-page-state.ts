@@ -2,7 +2,7 @@
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { LabError, thrownMessage } from '../../base/lab-error';
 import type { ObservableLab } from '../../lab/api/lab-api';
-import { createPageLab, onLabReplaced, type PageLab } from '../../lab/browser-session/page-lab';
+import { createPageLab, onLabReplaced, openStandIn, type PageLab } from '../../lab/browser-session/page-lab';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { toast } from '../browser/toast';
 import type { Page } from '../context/page-context';
@@ -23,6 +23,8 @@ export type PageState =
   /** A run is being replayed and no other lab is open. */
   | { readonly is: 'opening' }
   | { readonly is: 'taken'; readonly taken: LockedLab; readonly busy: boolean }
+  /** A frozen tab still has the disks open. */
+  | { readonly is: 'waiting'; readonly next: Promise<PageLab> }
   | { readonly is: 'refused'; readonly code: string; readonly message: string };
 
 const NOTICE_MS = 15_000;
@@ -53,6 +55,8 @@ const toPageState = (opened: PageLab): PageState => {
       return activateMainLab(opened.lab);
     case 'taken':
       return { is: 'taken', taken: opened, busy: false };
+    case 'waiting':
+      return { is: 'waiting', next: opened.next };
     case 'refused':
       return { is: 'refused', code: opened.code, message: opened.message };
   }
@@ -79,19 +83,27 @@ export function usePageState() {
   const join = useCallback(async (taken: LockedLab, how: 'watch' | 'takeOver') => {
     setState((now) => (now.is === 'taken' ? { ...now, busy: true } : now));
     try {
-      const lab = await taken[how]();
-      setState(activateMainLab(lab, how === 'watch' ? taken : undefined));
+      setState(how === 'watch' ? activateMainLab(await taken.watch(), taken) : toPageState(await taken.takeOver()));
     } catch (thrown) {
       if (how === 'watch') toast.error(thrownMessage(thrown), { duration: NOTICE_MS });
       setState(how === 'watch' ? { is: 'taken', taken, busy: false } : errorState(thrown));
     }
   }, []);
 
+  const next = state.is === 'waiting' ? state.next : undefined;
+  useEffect(() => {
+    let isWaiting = true;
+    void next?.then((opened) => isWaiting && setState(toPageState(opened)));
+    return () => {
+      isWaiting = false;
+    };
+  }, [next]);
+
   const [replacing, setReplacing] = useState(false);
-  const create = useCallback<Page['create']>(async (config, options, control) => {
+  const replace = useCallback(async (openLab: () => Promise<ObservableLab>) => {
     setReplacing(true);
     try {
-      startPlaying(await withChunkRetry(() => createPageLab(config, options, control)));
+      startPlaying(await withChunkRetry(openLab));
     } catch (thrown) {
       throw thrown instanceof LabError && thrown.code === 'taken' ? new LabError('taken', LOCKED_MESSAGE) : thrown;
     } finally {
@@ -106,10 +118,11 @@ export function usePageState() {
     () => ({
       watching: watching !== undefined,
       replacing,
-      create,
+      create: (...given) => replace(() => createPageLab(...given)),
+      runAsSimulation: (...given) => replace(() => openStandIn(...given)),
       takeOver: watching === undefined ? undefined : () => join(watching, 'takeOver'),
     }),
-    [watching, replacing, create, join],
+    [watching, replacing, replace, join],
   );
 
   const retry = useCallback(() => {
@@ -133,7 +146,7 @@ export function usePageState() {
     page,
     watch: () => taken !== undefined && void join(taken, 'watch'),
     takeOver: () => taken !== undefined && void join(taken, 'takeOver'),
-    runInMemory: () => void create({}, { executor: 'in-process' }).catch((thrown) => setState(errorState(thrown))),
+    runInMemory: () => void page.runAsSimulation().catch((thrown) => setState(errorState(thrown))),
     retry,
   };
 }

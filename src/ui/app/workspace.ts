@@ -7,6 +7,7 @@ import { LabError, thrownMessage } from '../../base/lab-error';
 import { MECHANISMS, STAGES } from '../../base/view-names';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { onPageHidden } from '../../lab/browser-session/page-hidden';
+import { isStandIn } from '../../lab/browser-session/page-lab';
 import { pendingHistory } from '../../lab/browser-session/restore-history';
 import { parseRun, serialiseRun } from '../../lab/runs/run-file';
 import { currentHash } from '../browser/address';
@@ -48,7 +49,8 @@ const labSchema = playbackSchema.extend({
 const valueSchema = z.object({ text: z.string(), type: z.enum(['auto', 'string', 'json', 'bytes']) });
 const workspaceSchema = z.object({
   hash: z.string(),
-  main: labSchema.extend({ session: z.int() }),
+  /** A stand-in has no session: its faults and selection do not belong to the cluster that a reload resumes. */
+  main: labSchema.extend({ session: z.int().optional() }),
   runs: z.array(
     labSchema.extend({
       id: z.string(),
@@ -113,9 +115,10 @@ function save(): void {
   // A stopped lab is reloaded to get it running again, which it would not do while its history is displayed.
   const hasStopped = labOf(shown)?.status().phase === 'failed';
   const at = viewPosition === 'live' || hasStopped ? undefined : viewPosition.at;
+  const session = isStandIn(mainLab) ? undefined : mainLab.view('cluster').session;
   const workspace: Workspace = {
     hash: currentHash(),
-    main: { ...labState(mainLab), ...mainPlayback(mainLab), session: mainLab.view('cluster').session },
+    main: { ...labState(mainLab), ...mainPlayback(mainLab), session },
     runs: runs.map(
       ({ id, name, lab, fork, route, isSame, mismatch, skippedCommands, origin, record, safeCommands }) => ({
         ...{ id, name, fork, route, isSame, mismatch, skippedCommands, record, safeCommands },
@@ -181,8 +184,9 @@ async function restore(saved: Workspace, mainLab: ObservableLab): Promise<void> 
   const isBehindPage = saved.runs.some(({ id, route }) => id === saved.shown && route !== '' && route !== saved.hash);
   const isSamePage = saved.hash === currentHash() && !opensActivity && !isBehindPage;
 
+  const isResumed = saved.main.session !== undefined && mainLab.view('cluster').session > saved.main.session;
   /** The runs' new ids. The main cluster has none if it was reset, as a Simulation is. */
-  const ids = new Map(mainLab.view('cluster').session > saved.main.session ? [[MAIN_RUN, MAIN_RUN]] : []);
+  const ids = new Map(isResumed ? [[MAIN_RUN, MAIN_RUN]] : []);
   const showsMain = isSamePage && ids.has(saved.shown);
   const showsOther = isSamePage && saved.runs.some(({ id }) => id === saved.shown);
   const releaseMain = showsOther ? holdClock(mainLab, 'restoring') : undefined;

@@ -15,7 +15,7 @@ export const useCacheStatus = create<CacheStatus>()(() => ({ cachedBuild: undefi
 
 /** Does nothing on the development server or over plain http. Rejects if the browser blocks storage. */
 export async function enableOffline(): Promise<void> {
-  if (IS_EMBED) return; // a Web Lock would keep the host page out of the back/forward cache
+  if (IS_EMBED) return; // in some browsers, a Web Lock would keep the host page out of the back/forward cache
 
   const build = buildOf(document);
   if (build === undefined || !('serviceWorker' in navigator)) return;

@@ -8,7 +8,7 @@ import { Logo } from './logo';
 interface NoticePageProps {
   readonly title: string;
   readonly children: ReactNode;
-  readonly actions: ReactNode;
+  readonly actions?: ReactNode;
 }
 
 export function NoticePage({ title, children, actions }: NoticePageProps) {
@@ -20,7 +20,7 @@ export function NoticePage({ title, children, actions }: NoticePageProps) {
         <Logo />
         <h1 className="mt-4 text-base font-semibold">{title}</h1>
         <div className="mt-2 space-y-2 break-words text-ink-2">{children}</div>
-        <div className="mt-5 flex flex-wrap gap-2">{actions}</div>
+        {actions !== undefined && <div className="mt-5 flex flex-wrap gap-2">{actions}</div>}
       </section>
     </main>
   );

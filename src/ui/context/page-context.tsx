@@ -13,8 +13,13 @@ export interface Page {
   readonly watching: boolean;
   /** True while a new cluster is being created. The old cluster closes then, which is not an error. */
   readonly replacing: boolean;
-  /** Replaces the cluster. Rejects with a LabError if the config is invalid or `control` aborts; the old one stays. */
+  /**
+   * Replaces the cluster and erases its disks, so the user must have agreed to that. Rejects with a LabError if the
+   * config is invalid or `control` aborts; the old one then stays.
+   */
   create(config: ConfigInput, options: CreateOptions, control?: StartControl): Promise<void>;
+  /** Runs a Simulation in place of the cluster, which stays stored and returns after a reload. */
+  runAsSimulation(config?: ConfigInput, seed?: number): Promise<void>;
   /** Takes the lab over from the tab that owns it. */
   takeOver: (() => Promise<void>) | undefined;
 }

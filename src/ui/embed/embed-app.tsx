@@ -37,6 +37,7 @@ const PAGE: Page = {
   watching: false,
   replacing: false,
   create: () => Promise.reject(new Error(UNAVAILABLE)),
+  runAsSimulation: () => Promise.reject(new Error(UNAVAILABLE)),
   takeOver: undefined,
 };
 

@@ -53,6 +53,7 @@ const PAGE: Page = {
   watching: false,
   replacing: false,
   takeOver: undefined,
+  runAsSimulation: async (config, seed) => setMainLab(await createLab(config, seed)),
   create: async (config, { seed }) => setMainLab(await createLab(config, seed)),
 };
 

@@ -93,15 +93,13 @@ function allCrashedReason(view: ClusterView): string | undefined {
 /** Offers the in-process simulation when all nodes have crashed, typically because browser storage is unavailable. */
 function AllNodesCrashedBanner({ reason }: { readonly reason: string }) {
   const lab = useLab();
-  const { create } = usePage();
-  const recreateAsSimulation = () =>
-    create({ ...lab.config, nodes: [...lab.config.nodes] }, { seed: lab.seed, executor: 'in-process' }).catch(
-      showError,
-    );
-  const advice = 'A Simulation still works: the same cluster with its disks in memory.';
+  const { runAsSimulation } = usePage();
+  const simulate = () => runAsSimulation({ ...lab.config, nodes: [...lab.config.nodes] }, lab.seed).catch(showError);
+  const advice =
+    'A Simulation still works, with empty disks in memory. This cluster’s disks are kept, and a reload returns to it.';
   return (
     <ErrorBanner title="Every node has crashed" problem={reason} advice={advice}>
-      <Button look="primary" onClick={() => void recreateAsSimulation()}>
+      <Button look="primary" onClick={() => void simulate()}>
         Run as Simulation
       </Button>
       <Button onClick={reloadPage}>Reload</Button>

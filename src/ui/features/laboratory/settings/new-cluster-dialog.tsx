@@ -5,6 +5,7 @@ import { isLargeCluster, MAX_SMALL_CLUSTER_SIZE } from '../../../../base/cluster
 import { thrownMessage } from '../../../../base/lab-error';
 import { countOf } from '../../../../base/text/count-of';
 import type { ExecutorName } from '../../../../lab/api/lab-api';
+import { isStandIn } from '../../../../lab/browser-session/page-lab';
 import { PAGE_THREE_REGIONS, PAGE_TWO_REGIONS } from '../../../../lab/settings/region-presets';
 import { checkSettings, defaultSettings } from '../../../../lab/settings/validate-settings';
 import { navigate } from '../../../browser/address';
@@ -54,7 +55,10 @@ const validateSeed = (typed: string): string | undefined =>
 export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) {
   const lab = useLab();
   const { create } = usePage();
-  const isMainRun = useRuns(({ shown }) => shown === MAIN_RUN);
+  const replaced = useRuns(({ shown, mainLab }) => {
+    if (shown !== MAIN_RUN) return 'your own cluster (not the run you are viewing)';
+    return isStandIn(mainLab) ? 'both this Simulation and any cluster saved in this browser,' : 'the current cluster';
+  });
   const [form, setForm] = useState(() => clusterFormOf(lab.config));
   const [seed, setSeed] = useState(String(lab.seed));
   const [chosenExecutor, setExecutor] = useState<ExecutorName>(lab.executor);
@@ -124,7 +128,7 @@ export function NewClusterDialog({ onClose }: { readonly onClose: () => void }) 
     <DialogFrame
       wide
       title="New cluster"
-      description={`Replaces ${isMainRun ? 'the current cluster' : 'your own cluster (not the run you are viewing)'} and erases its disks. Settings cannot be changed after creation.`}
+      description={`Replaces ${replaced} and erases its disks. Settings cannot be changed after creation.`}
       onClose={onClose}
       footer={
         <>
