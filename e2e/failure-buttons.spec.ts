@@ -146,7 +146,7 @@ async function press(page: Page, failure: Locator, name: string): Promise<void> 
   else await expect(failure).toBeHidden();
 
   if (name === 'Run as Simulation') {
-    await page.waitForFunction(() => window.ringside !== undefined);
+    await expect.poll(() => inPage(page, (lab) => lab?.executor)).toBe('in-process');
     const result = await inPage(page, (lab) => lab.speed('max').then(() => lab.put('cart', 'simulated')));
     expect(result.outcome).toBe('ok');
   }
