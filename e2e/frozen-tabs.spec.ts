@@ -23,9 +23,9 @@ const OFTEN = { intervals: [200] };
 const freeze = (tab: Tab) => tab.send('Page.setWebLifecycleState', { state: 'frozen' });
 const wake = (tab: Tab) => tab.send('Page.setWebLifecycleState', { state: 'active' });
 
-async function takeOver(tab: Tab): Promise<void> {
-  await tab.evaluate(`[...document.querySelectorAll('button')].find((each) => each.innerText === 'Take over').click()`);
-}
+const button = (name: string) =>
+  `[...document.querySelectorAll('button')].find((each) => each.innerText === '${name}')`;
+const takeOver = (tab: Tab) => tab.evaluate(`${button('Take over')}.click()`);
 
 /** Writes a key with its name as the value, and leaves the lab slow to save CPU time. */
 async function put(tab: Tab, key: string): Promise<void> {
@@ -111,8 +111,11 @@ test('a waiting tab goes on waiting after a reload, and gives way to a third tab
   await put(first, 'pen');
   const second = await openTab();
   await expectText(second, TAKEN);
+  await second.evaluate(`${button('Watch')}.click()`);
+  await expectText(second, 'You are watching');
   await freeze(first);
   await takeOver(second);
+  expect(await second.evaluate(`${button('Take over')}?.disabled`), 'a second press is possible').not.toBe(false);
   await expectText(second, ASLEEP);
 
   await second.evaluate(`document.body.innerText = ''`);

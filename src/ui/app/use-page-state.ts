@@ -81,7 +81,7 @@ export function usePageState() {
   }, [open]);
 
   const join = useCallback(async (taken: LockedLab, how: 'watch' | 'takeOver') => {
-    setState((now) => (now.is === 'taken' ? { ...now, busy: true } : now));
+    setState({ is: 'taken', taken, busy: true }); // also when watching, so that Take over cannot be pressed twice
     try {
       setState(how === 'watch' ? activateMainLab(await taken.watch(), taken) : toPageState(await taken.takeOver()));
     } catch (thrown) {
