@@ -237,6 +237,16 @@ test('a regrade keeps the teacher’s grades unless they choose otherwise, and s
   expect(String(await saveFile(page, 'Save filled-in sheet'))).toMatch(/Student B.*,22.22,.*Keep W&#60;N and R/);
   await choose('Choose grade sheet', 'worksheet-3.csv');
   await expect(sheet).toContainText('nothing to change');
+
+  // Ringside's own grade is replaced although its row has a remark, unless the teacher keeps it.
+  await choose('Choose assignment file', '../remarks/assignment.json');
+  await choose('Choose submissions', '../remarks/submissions.zip');
+  await choose('Choose grade sheet', '../remarks/worksheet-remark.csv');
+  await expect(sheet.getByLabel('Replace with 41.67')).toBeChecked();
+  await expect(sheet.getByLabel('Keep 90.00')).toBeChecked();
+  expect(String(await saveFile(page, 'Save filled-in sheet'))).toMatch(/Student B.*,41.67,.*Good try.*5 of 12 points/);
+  await sheet.getByLabel('Keep 8.33').check();
+  expect(String(await saveFile(page, 'Save filled-in sheet'))).not.toContain('Student B');
 });
 
 test('an assignment is built, submitted by three students and exported to Canvas and Moodle', {

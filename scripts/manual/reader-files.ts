@@ -15,7 +15,7 @@ export function readerFilesOf(page: string, blocks: readonly CodeBlock[]): Files
   return {};
 }
 
-/** The assignment that the guide builds on the page, and a submission of each design that it tries. */
+/** The assignment that the guide builds on the page, a submission of each design that it tries, and their worksheet. */
 function homeworkFiles(): Files {
   const task = readyTasks()[0]?.task;
   assert(task !== undefined, 'there is a ready task');
@@ -32,8 +32,13 @@ function homeworkFiles(): Files {
 
   return {
     'week-3.json': assignmentText(passing),
-    'submissions/a.json': solvedSubmission(passing, 'Student A', 'a1'),
-    'submissions/b.json': solvedSubmission(failing, 'Student B', 'b2'),
+    'submissions/Student A_1_assignsubmission_file/a.json': solvedSubmission(passing, 'Student A', 'a1'),
+    'submissions/Student B_2_assignsubmission_file/b.json': solvedSubmission(failing, 'Student B', 'b2'),
+    'worksheet.csv': [
+      'Identifier,Full name,Status,Grade,Maximum Grade,Feedback comments',
+      'Participant 1,Student A,Submitted for grading,,100.00,',
+      'Participant 2,Student B,Submitted for grading,,100.00,',
+    ].join('\n'),
   };
 }
 

@@ -286,6 +286,20 @@ describe('downloads from Moodle 4.5', () => {
       expect(problem).toMatch(/The least W.*The most replicas/);
     });
   });
+
+  it('a resubmission gets its grade, and one block below the remark on a comment of release 10f0e110', async () => {
+    const file = (name: string) => gradingCase(`remarks/${name}`);
+    const path = join(folder, 'sheet.csv');
+    writeFileSync(path, readFileSync(file('worksheet-again.csv')));
+    await grade(file('submissions-again.zip'), '--assignment', file('assignment.json'), '--sheet', path);
+
+    const row = readTable('sheet-graded.csv').find((each) => each['Full name'] === 'Student B');
+    expect(row?.Grade).toBe('58.33');
+    expect(exported(row?.[COMMENT] ?? '')).toMatch(
+      /^Good try\. Keep W<N & R<N; hand in again by Friday\. +7 of 12 points\.[^[]*\[Ringside ref\. [\w-]+\]$/,
+    );
+    expect(messages()).toMatch(/Student B.*the grade 41.67 was replaced by 58.33.*--keep-grades/s);
+  });
 });
 
 it.each([

@@ -160,10 +160,10 @@ async function gradeAssignment(
   const { text, filled, unchanged, differences, notes } = fillSheet(sheet, column, graded, { maximum, keepsGrade });
   for (const note of [...notes, ...differences.map(differenceText)]) printError(note);
   if (differences.some(({ isKept }) => !isKept))
-    printError('To keep the grades that may be yours, run this again with --keep-grades.');
+    printError('To keep these earlier grades, run this again with --keep-grades.');
   if (differences.some(({ isKept }) => isKept))
     printError(
-      'To replace a grade that was kept, choose it on the grading page, or empty the row’s grade and comment.',
+      'To replace a grade that was kept, choose it on the grading page, or enter the computed grade on your course site. The next grading then updates its feedback.',
     );
   if (filled + unchanged === 0) throw sheetError('no row gets a grade, for the reasons above');
 

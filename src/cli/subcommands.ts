@@ -77,7 +77,7 @@ export const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
       '--sheet FILE': 'Moodle’s grading worksheet or Canvas’s gradebook export; filled in as NAME-graded.csv',
       '--column NAME': "the sheet's grade column, if it is not detected",
       '--maximum POINTS': 'the maximum grade on the course site, for a sheet that states none',
-      '--keep-grades': 'keeps every grade in the sheet that you may have given or changed yourself',
+      '--keep-grades': 'keeps every grade in the sheet that you may have given or changed, or that has your remark',
       '--answers FILE': 'saves each student’s problems, answers and tries as text, and lists the written reasons',
       '--files FILE': 'saves a CSV that says what happened to each file',
       '--all-seeds': 'replays all 40 seeds of each solution in an assignment instead of a sample',

@@ -1,4 +1,4 @@
-// The comment that a student reads in Moodle, and what a comment in the sheet says about the previous grading.
+// The comment that a student reads in Moodle. It has two parts: the teacher's remark, and then Ringside's block.
 
 import { textDigest } from '../../base/sha256';
 import { type Assignment, type Item, roundPoints, sumPoints } from '../../course/assignments/assignment';
@@ -7,14 +7,22 @@ import { CONTROL_CHARACTERS, reportedText, scoreText } from './reports';
 
 const DIGEST_DIGITS = 8;
 
-/** These match a comment without its white space. A reference has the digests of the graded work and of the text. */
-const REFERENCE = /\[Ringsideref\.([\da-f]+)-([\da-f]+)\]/;
-const TOTAL = /^([\d.]+)of([\d.]+)points?\./;
-const LEGACY_PREFIX = 'Ringside:';
-const LEGACY_REFERENCE = /\[ref\.[\da-f]+\]/;
+/** A reference ends a block. It has the digests of the graded work and of the block's text. */
+const REFERENCE = /\[\s*Ringside\s*ref\.\s*(?<work>[\da-f]+)-\s*(?<digest>[\da-f]+)\s*\]/;
+const TOTAL = /(\d{1,6}(?:\.\d\d?)?)\s*of\s*(\d{1,6}(?:\.\d\d?)?)\s*points?\./;
+const LEGACY_PREFIX = /Ringside:/;
+const LEGACY_REFERENCE = /\[\s*ref\.\s*(?<digest>[\da-f]+)\s*\]/;
+/** Release 10f0e110 put its block first, and the comment that it found after this label. */
+const NESTING_LABEL = /Earlier\s+comment:\s*/;
 
-/** HTML's own signs, and those that would start a formula if a spreadsheet split the comment at a comma or semicolon. */
-const UNSAFE_SIGNS = /[&<>]|(?<=[&<>,;][\s"=+\-@＝＋－＠]*)[=+\-@＝＋－＠]/g;
+/** The formats of a block that has a reference, newest first. */
+const BLOCK_FORMATS = [
+  { start: TOTAL, reference: REFERENCE },
+  { start: LEGACY_PREFIX, reference: LEGACY_REFERENCE },
+];
+
+/** HTML's own signs, and those that would start a formula, also if a spreadsheet splits at a comma or semicolon. */
+const UNSAFE_SIGNS = /[&<>]|(?<=(?:^|[&<>,;])[\s"=+\-@＝＋－＠]*)[=+\-@＝＋－＠]/g;
 
 /** Moodle's editor and export change the white space, and other programs may decompose accents. */
 const withoutSpace = (text: string): string => text.replace(CONTROL_CHARACTERS, '').replace(/\s/g, '').normalize();
@@ -30,7 +38,7 @@ const gradingDigest = ({ items }: StudentGrade): string =>
   );
 
 /** Moodle exports a comment as plain text, but imports it as HTML. */
-export const commentHtml = (text: string): string =>
+const commentHtml = (text: string): string =>
   text
     .split(/\r\n?|\n/)
     .map((line) => line.replace(UNSAFE_SIGNS, (sign) => `&#${sign.charCodeAt(0)};`))
@@ -55,61 +63,144 @@ function itemLine(grade: ItemGrade, item: Item | undefined): string {
 }
 
 /** Returns the total, one line for each item, and a reference. That is visible, because Moodle exports no tags. */
-export function feedbackText(assignment: Assignment, student: StudentGrade): string {
+function blockText(assignment: Assignment, student: StudentGrade): string {
   const maximum = sumPoints(assignment.items);
   const total = `${student.points} of ${maximum} ${maximum === 1 ? 'point' : 'points'}.`;
   const body = [total, ...student.items.map((grade, i) => itemLine(grade, assignment.items[i]))].join('\n');
   return `${body}\n[Ringside ref. ${gradingDigest(student)}-${digestOf(body)}]`;
 }
 
+interface Total {
+  readonly points: number;
+  readonly maxPoints: number;
+}
+
+/** What a comment in the sheet says about the previous grading. */
 export interface PreviousGrading {
-  /** `both` means that the teacher has edited Ringside's comment, or may have. */
-  readonly author: 'nobody' | 'Ringside' | 'teacher' | 'both';
-  /** Whether the comment shows that the work and its points are as before. */
+  /** The comment as plain text. */
+  readonly text: string;
+  /** All that the teacher wrote or may have written. That includes an edited block, but not its reference. */
+  readonly remark: string;
+  /** The state of the newest block. */
+  readonly block: 'missing' | 'unedited' | 'edited';
+  /** Whether that block shows that the work and its points are as before. */
   readonly isSame: boolean;
-  /** The total that the comment states. */
-  readonly total?: { readonly points: number; readonly maxPoints: number } | undefined;
+  /** The total that the block states, if that is known. */
+  readonly total?: Total | undefined;
+}
+
+/** Returns the comment, as HTML, of a row that gets the computed grade. */
+export function nextComment(previous: PreviousGrading, assignment: Assignment, student: StudentGrade): string {
+  if (previous.block === 'edited' && previous.isSame) return commentHtml(previous.text);
+
+  return commentHtml([previous.remark, blockText(assignment, student)].filter(Boolean).join('\n\n'));
 }
 
 export function readComment(comment: string, student: StudentGrade): PreviousGrading {
-  if (comment === '') return { author: 'nobody', isSame: false };
+  const asText = readPlainComment(comment.normalize(), student);
+  if (asText.block === 'unedited') return asText;
 
-  const asText = readPlainComment(withoutSpace(comment), student);
-  return asText.author === 'Ringside' ? asText : readPlainComment(withoutSpace(commentText(comment)), student);
+  const decoded = commentText(comment);
+  const isHtml = /<br>\[(Ringside )?ref\./.test(comment) || commentHtml(decoded) === comment;
+  return isHtml ? readPlainComment(decoded.normalize(), student) : asText;
 }
+
+/** A reference, and the text since the one before it. */
+interface Section {
+  /** The text that is not an unedited block. */
+  readonly remark: string;
+  readonly uneditedBlock: string | undefined;
+  /** The digest of the graded work. The references of earlier releases have none. */
+  readonly work: string | undefined;
+}
+
+/** Splits a text at the references of one format. `rest` follows the last of them. */
+function splitAtReferences(text: string, { start, reference }: (typeof BLOCK_FORMATS)[number]) {
+  const sections: Section[] = [];
+  const withoutLabel = (part: string): string => (sections.length === 0 ? part : part.replace(NESTING_LABEL, ''));
+  let rest = text;
+
+  for (let match = reference.exec(rest); match !== null; match = reference.exec(rest)) {
+    const { work, digest } = match.groups ?? {};
+    const before = rest.slice(0, match.index);
+    const starts = [...before.matchAll(new RegExp(`(?=${start.source})`, 'g'))].map(({ index }) => index);
+    const at = starts.find((index) => digestOf(before.slice(index)) === digest);
+    const uneditedBlock = at === undefined ? undefined : before.slice(at);
+
+    sections.push({ remark: withoutLabel(before.slice(0, at)), uneditedBlock, work });
+    rest = rest.slice(match.index + match[0].length);
+  }
+  return { sections, rest: withoutLabel(rest) };
+}
+
+/** Returns the text without its unedited blocks and its references, and the section of its first and newest block. */
+function removeBlocks(text: string): { readonly remark: string; readonly newest: Section | undefined } {
+  let remark = text;
+  let newest: Section | undefined;
+
+  for (const format of BLOCK_FORMATS) {
+    const split = splitAtReferences(remark, format);
+    remark = joinRemarks([...split.sections.map((section) => section.remark), split.rest]);
+    newest ??= split.sections[0];
+  }
+  return { remark, newest };
+}
+
+const joinRemarks = (parts: readonly string[]): string =>
+  parts
+    .map((part) => part.trim())
+    .filter(Boolean)
+    .join('\n');
 
 function readPlainComment(text: string, student: StudentGrade): PreviousGrading {
-  const reference = REFERENCE.exec(text);
-  if (reference === null) return readLegacyComment(text, student);
+  const { remark, newest } = removeBlocks(text);
+  if (newest === undefined) return readUncheckedComment(text, student);
 
-  const body = text.slice(0, reference.index);
-  const isUnedited = text === body + reference[0] && digestOf(body) === reference[2];
-  const [, points, maxPoints] = TOTAL.exec(body) ?? [];
-  return {
-    author: isUnedited ? 'Ringside' : 'both',
-    isSame: reference[1] === gradingDigest(student),
-    total: points === undefined ? undefined : { points: Number(points), maxPoints: Number(maxPoints) },
-  };
+  const { work, uneditedBlock } = newest;
+  const block = uneditedBlock === undefined ? 'edited' : 'unedited';
+  if (work === undefined) return { text, remark, block, ...compareScores(uneditedBlock ?? newest.remark, student) };
+
+  const [, points, maxPoints] = TOTAL.exec(uneditedBlock ?? newest.remark) ?? [];
+  const total = points === undefined ? undefined : { points: Number(points), maxPoints: Number(maxPoints) };
+  return { text, remark, block, isSame: work === gradingDigest(student), total };
 }
 
-/** The comments of earlier releases do not identify the work, so only their points for each item can be compared. */
-function readLegacyComment(text: string, { items }: StudentGrade): PreviousGrading {
-  if (!text.includes(LEGACY_PREFIX) && !LEGACY_REFERENCE.test(text)) return { author: 'teacher', isSame: false };
+/** The first releases wrote no reference, so their block is known to be unedited only if this work would get the same. */
+function readUncheckedComment(text: string, student: StudentGrade): PreviousGrading {
+  const start = text.search(LEGACY_PREFIX);
+  if (start < 0) return { text, remark: text.trim(), block: 'missing', isSame: false };
 
-  // The first releases wrote no checksum, so their comment is known to be unedited only if this work would get the same.
+  const scores = compareScores(text.slice(start), student);
   const withReason = (item: ItemGrade): string =>
     scoreText(item) + (item.reported?.reason === undefined ? '' : reportedText(item));
-  const unchecked = [scoreText, withReason].map((textOf) => withoutSpace(LEGACY_PREFIX + items.map(textOf).join('')));
-  const body = text.slice(0, text.lastIndexOf('['));
-  const author = [`${body}[ref.${digestOf(body)}]`, ...unchecked].includes(text) ? 'Ringside' : 'both';
+  const after = [withReason, scoreText]
+    .map((textOf) => textAfter(text.slice(start), LEGACY_PREFIX.source + student.items.map(textOf).join('')))
+    .find((rest) => rest !== undefined && !rest.includes('(self-reported)'));
+  if (after === undefined) return { text, remark: text.trim(), block: 'edited', ...scores };
 
-  const scores: { points: number; maxPoints: number }[] = [];
-  let rest = text;
+  return { text, remark: joinRemarks([text.slice(0, start), after]), block: 'unedited', ...scores };
+}
+
+/** Returns what follows `prefix`, or undefined if the text does not begin with it. White space is ignored. */
+function textAfter(text: string, prefix: string): string | undefined {
+  let end = 0;
+  for (const character of withoutSpace(prefix)) {
+    const at = text.indexOf(character, end);
+    if (at < 0 || withoutSpace(text.slice(end, at)) !== '') return undefined;
+    end = at + character.length;
+  }
+  return text.slice(end);
+}
+
+/** The blocks of earlier releases do not identify the work, so only their points for each item can be compared. */
+function compareScores(block: string, { items }: StudentGrade): Pick<PreviousGrading, 'isSame' | 'total'> {
+  const scores: Total[] = [];
+  let rest = withoutSpace(block);
   for (const { title } of items) {
     const label = withoutSpace(`${title}:`);
     rest = rest.split(label).slice(1).join(label);
     const [, points, maxPoints] = /^(\d+(?:\.\d+)?)of(\d+(?:\.\d+)?)\./.exec(rest) ?? [];
-    if (points === undefined) return { author, isSame: false };
+    if (points === undefined) return { isSame: false };
     scores.push({ points: Number(points), maxPoints: Number(maxPoints) });
   }
 
@@ -117,5 +208,5 @@ function readLegacyComment(text: string, { items }: StudentGrade): PreviousGradi
     ({ points, maxPoints }, i) => points === scores[i]?.points && maxPoints === scores[i]?.maxPoints,
   );
   const maxPoints = roundPoints(scores.reduce((sum, score) => sum + score.maxPoints, 0));
-  return { author, isSame, total: { points: sumPoints(scores), maxPoints } };
+  return { isSame, total: { points: sumPoints(scores), maxPoints } };
 }

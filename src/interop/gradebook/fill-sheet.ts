@@ -4,7 +4,7 @@ import { getOrInsert, groupBy } from '../../base/collections';
 import { roundPoints, sumPoints } from '../../course/assignments/assignment';
 import { normalizeStudentId } from '../../course/assignments/student-id';
 import { markAnonymous } from './anonymity';
-import { commentHtml, commentText, feedbackText, type PreviousGrading, readComment } from './feedback-comment';
+import { nextComment, type PreviousGrading, readComment } from './feedback-comment';
 import { type Gradebook, type StudentGrade, studentLabel } from './gradebook';
 import { createRowMatcher, UNKNOWN_ACCOUNT, UNKNOWN_ID } from './match-rows';
 import { type Cell, editSheet, hasUnknownStatuses, type Row, type Sheet, type SheetStudent, sheetError } from './sheet';
@@ -29,7 +29,7 @@ export const WHICH_SHEET = {
 /** Moodle's “No” in several languages. */
 const NO = /^(No|Nein|Non|Nee|Não|Ne|Nej|Nei|Nie|Ei|Hayır|Нет|لا|いいえ|否)$/i;
 
-/** A grade in the sheet that is not the computed one, and that the teacher gave or may have given. */
+/** A grade in the sheet that is not the computed one, and that the teacher may want to keep. */
 export interface GradeDifference {
   readonly row: SheetStudent;
   readonly inSheet: string;
@@ -40,6 +40,7 @@ export interface GradeDifference {
 
 export const DIFFERENCE_CAUSES = {
   adjusted: 'The work and its points are as before, so the grade is yours.',
+  outdated: 'The work or its points have changed. The earlier grade is Ringside’s, and your remark stays.',
   changed: 'The work or its points have changed, and you edited the earlier grade or comment.',
   unknown: 'The sheet does not show who gave this grade.',
 };
@@ -55,8 +56,8 @@ const replacementText = ({ label }: SheetStudent, before: string, after: string)
 export interface FillOptions {
   /** Applies if the sheet states no maximum. */
   readonly maximum?: number | undefined;
-  /** Decides each `GradeDifference`. By default, a grade stays if it is surely the teacher's or has their comment. */
-  readonly keepsGrade?: ((row: SheetStudent) => boolean) | undefined;
+  /** Decides each `GradeDifference`. The default is `keepsByDefault`. */
+  readonly keepsGrade?: ((row: SheetStudent, cause: GradeDifference['cause']) => boolean) | undefined;
 }
 
 export interface FilledSheet {
@@ -163,10 +164,10 @@ export function fillSheet(sheet: Sheet, column: number, gradebook: Gradebook, op
     const comment = row.cells[feedbackColumn];
     const previous = readComment(comment?.value ?? '', student);
     const state = rowState(cell.value, grade, maximum, previous);
-    let isKept = state === 'equal' && (comment === undefined || previous.isSame || hasRemark(previous));
-    if (state === 'outdated') notes.add(replacementText(row, cell.value, computed));
+    let isKept = state === 'equal' && (comment === undefined || previous.isSame);
+    if (state === 'outdated' && previous.remark === '') notes.add(replacementText(row, cell.value, computed));
     else if (state !== 'equal' && state !== 'ungraded') {
-      isKept = options.keepsGrade?.(row) ?? (state === 'adjusted' || hasRemark(previous));
+      isKept = options.keepsGrade?.(row, state) ?? keepsByDefault(state, previous);
       differences.push({ row, inSheet: cell.value || 'no grade', computed, cause: state, isKept });
     }
     if (isKept) {
@@ -177,8 +178,7 @@ export function fillSheet(sheet: Sheet, column: number, gradebook: Gradebook, op
     if (state === 'ungraded' && previous.isSame) notes.add(`${row.label}: the removed grade was filled in again.`);
     if (row.isDraft) notes.add(`${row.label}: the graded file is a draft that was not submitted.`);
     values.set(cell, computed);
-    if (comment !== undefined)
-      values.set(comment, commentHtml(nextComment(comment.value, previous, feedbackText(assignment, student))));
+    if (comment !== undefined) values.set(comment, nextComment(previous, assignment, student));
     filled.add(row.cells);
   }
 
@@ -192,25 +192,23 @@ export function fillSheet(sheet: Sheet, column: number, gradebook: Gradebook, op
   return { text: editSheet(sheet, values, omitted), filled: filled.size, unchanged, differences, notes: [...notes] };
 }
 
-const hasRemark = ({ author }: PreviousGrading): boolean => author === 'teacher' || author === 'both';
+/** A grade stays if it is surely the teacher's, or if it may be and has their remark. */
+const keepsByDefault = (cause: GradeDifference['cause'], { remark }: PreviousGrading): boolean =>
+  cause === 'adjusted' || (cause !== 'outdated' && remark !== '');
 
 /** Compares the sheet's grade with the computed one. It is `outdated` if Ringside gave it, for other work. */
-function rowState(inSheet: string, computed: number, maximum: number, { author, isSame, total }: PreviousGrading) {
-  // A teacher who has edited Ringside's comment and removed its grade may be withholding it.
+function rowState(inSheet: string, computed: number, maximum: number, previous: PreviousGrading) {
+  const { remark, block, isSame, total } = previous;
+
+  // A teacher who has added to Ringside's comment and removed its grade may be withholding it.
   const hasGrade = /[^-]/.test(inSheet);
-  if (!hasGrade && author !== 'both') return 'ungraded';
+  if (!hasGrade && (block === 'missing' || remark === '')) return 'ungraded';
   if (hasGrade && parseDecimal(inSheet) === computed) return 'equal';
   if (isSame) return 'adjusted';
   if (total === undefined) return 'unknown';
-  return author === 'Ringside' && parseDecimal(inSheet) === scalePoints(total, maximum) ? 'outdated' : 'changed';
-}
 
-/** Returns the comment of a row that gets a grade. Whatever the teacher may have written stays. */
-function nextComment(inSheet: string, previous: PreviousGrading, feedback: string): string {
-  if (!hasRemark(previous)) return feedback;
-
-  const kept = commentText(inSheet);
-  return previous.author === 'teacher' || previous.isSame ? kept : `${feedback}\nEarlier comment: ${kept}`;
+  const isOurs = hasGrade && block === 'unedited' && parseDecimal(inSheet) === scalePoints(total, maximum);
+  return isOurs ? 'outdated' : 'changed';
 }
 
 function noMatchNote({ lms, students }: Sheet, isByAccount: boolean): string {

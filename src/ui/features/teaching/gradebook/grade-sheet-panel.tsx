@@ -57,8 +57,8 @@ export function GradeSheetPanel({ name, content, gradebook }: SheetPanelProps) {
   const [chosen, setChosen] = useState<string>();
   const [typedMaximum, setTypedMaximum] = useState('');
   const maximum = parseMaximum(typedMaximum);
-  const replaced = useGrading((state) => state.replaced);
-  const options: FillOptions = { maximum, keepsGrade: (row) => !replaced.includes(row) };
+  const choices = useGrading((state) => state.choices);
+  const options: FillOptions = { maximum, keepsGrade: (row, cause) => choices.get(row) ?? cause !== 'outdated' };
   const { text, filled, unchanged, differences, notes, heading, asksMaximum } = tryFillSheet(
     content,
     gradebook,
@@ -117,10 +117,10 @@ export function GradeSheetPanel({ name, content, gradebook }: SheetPanelProps) {
   );
 }
 
-/** Lists each of the sheet's grades beside the computed one. The sheet's stays unless the teacher chooses otherwise. */
+/** Lists each of the sheet's grades beside the computed one. At first, only Ringside's own are replaced. */
 function GradeChoices({ differences }: { readonly differences: readonly GradeDifference[] }) {
   const replaceWhere = (replaces: (difference: GradeDifference) => boolean): void =>
-    useGrading.setState({ replaced: differences.filter(replaces).map(({ row }) => row) });
+    useGrading.setState({ choices: new Map(differences.map((each) => [each.row, !replaces(each)])) });
 
   const option = (difference: GradeDifference, isKept: boolean, label: string) => (
     <label className="flex min-h-8 min-w-36 items-center gap-1.5 tabular-nums">

@@ -22,21 +22,21 @@ interface Inputs {
 
 interface GradingState extends Inputs {
   readonly sheet?: { readonly name: string; readonly content: Sheet };
-  /** The rows in which the teacher chose the computed grade over the sheet's. */
-  readonly replaced: readonly SheetStudent[];
+  /** For each row in which the teacher has chosen: whether it keeps the sheet's grade. */
+  readonly choices: ReadonlyMap<SheetStudent, boolean>;
   readonly progress?: { readonly done: number; readonly total: number } | undefined;
   readonly gradebook?: Gradebook | undefined;
   readonly error?: string | undefined;
 }
 
-export const useGrading = create<GradingState>()(() => ({ uploads: [], allSeeds: false, replaced: [] }));
+export const useGrading = create<GradingState>()(() => ({ uploads: [], allSeeds: false, choices: new Map() }));
 
 let running: AbortController | undefined;
 
 /** Cancels any grading in progress, and restarts it if both the assignment and the submissions are loaded. */
 export function changeGradingInputs(change: Partial<Inputs>): void {
   running?.abort();
-  useGrading.setState({ ...change, replaced: [], gradebook: undefined, error: undefined, progress: undefined });
+  useGrading.setState({ ...change, choices: new Map(), gradebook: undefined, error: undefined, progress: undefined });
   const { assignment, uploads, allSeeds } = useGrading.getState();
   if (assignment === undefined || uploads.length === 0) return;
   running = new AbortController();
@@ -60,7 +60,7 @@ export const chooseGradeSheet = ([file]: readonly File[]): void => void (file &&
 async function loadGradeSheet(file: File): Promise<void> {
   checkSheetSize(file.size);
   const content = parseSheet(new Uint8Array(await file.arrayBuffer()));
-  useGrading.setState({ sheet: { name: file.name, content }, replaced: [] });
+  useGrading.setState({ sheet: { name: file.name, content }, choices: new Map() });
 }
 
 /**
