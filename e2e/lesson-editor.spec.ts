@@ -48,6 +48,12 @@ async function recordAndWrite(page: Page): Promise<void> {
   await expect(button(page, 'Share or embed')).toBeDisabled();
   expect(await seriousViolations(page.getByRole('dialog'), 'all')).toEqual([]);
   await page.getByLabel('B is the right answer').check();
+
+  await button(page, 'Hide parts…').last().click();
+  const parts = page.getByRole('region', { name: 'Hiding parts of a view' });
+  await expect(parts).toContainText(/show\.hide.*ring: replica, stale, hint/);
+  await button(page, 'Hide parts…').last().click();
+  await expect(parts).toBeHidden();
 }
 
 test('a lesson is recorded across a reload, embedded, and changed in another profile', async ({ page, browser }) => {

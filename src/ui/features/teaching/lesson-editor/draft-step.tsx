@@ -24,6 +24,7 @@ import type { NarratedStep } from '../../../../course/lessons/narrate-lesson';
 import { Button } from '../../../components/button';
 import { Checkbox, PlainSelect } from '../../../components/fields';
 import { IconButton } from '../../../components/icon-button';
+import { ManualSection } from '../../../components/manual-section';
 import { LESSON_STAGE_NAMES } from '../../../state/lesson-scene';
 import { addField, DraftField, MistakeAt, useMistakeAt } from './draft-field';
 import { DraftQuestion } from './draft-question';
@@ -138,6 +139,7 @@ export function DraftStep({ steps, step, index, played, onPreview }: DraftStepPr
 
       <div className="flex flex-wrap items-center gap-x-4 gap-y-2 text-xs text-ink-2">
         <ViewSelect step={step} index={index} />
+        <PartsHelp />
         <WaitField step={step} index={index} />
         <Checkbox
           className="mr-auto gap-1"
@@ -209,6 +211,27 @@ function ViewSelect({ step, index }: StepProps) {
         className={`${SMALL_CONTROL} w-32`}
       />
     </label>
+  );
+}
+
+function PartsHelp() {
+  const [isOpen, setOpen] = useState(false);
+
+  return (
+    <>
+      <Button look="link" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+        Hide parts…
+      </Button>
+      {isOpen && (
+        <section aria-label="Hiding parts of a view" className="order-last basis-full space-y-2 text-ink">
+          <p>
+            To hide a part of the view, download the lesson, add the part’s name to the step’s <code>show.hide</code>,
+            and open the file again.
+          </p>
+          <ManualSection page="lessons" anchor="parts-of-a-diagram" />
+        </section>
+      )}
+    </>
   );
 }
 
