@@ -1,13 +1,16 @@
 // A live class with the real `class` command, a teacher's page and students' phones.
+import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { decode } from 'fast-png';
 import jsQR from 'jsqr';
 import { addItem, classBar, clickButton, joinClass, startTeaching, waitForText } from '../scripts/browsers/live-class';
 import { pageLaunchOptions } from '../scripts/find-browser.mjs';
+import { fixturePath } from '../src/base/testing/fixtures';
 import { CLASS_FROM_SOURCE, startClassProcess } from '../src/classroom/testing/class-process';
 import { replay } from '../src/lab/node-lab';
 import { decodeRunLink } from '../src/lab/runs/run-link';
 import { seriousViolations } from './support/accessibility';
+import { dropFile } from './support/drop-file';
 import { inPage, liveNodes } from './support/lab-page';
 import { test as base, expect, ownOrigins } from './support/test';
 import { translatePages } from './support/translator';
@@ -155,6 +158,32 @@ test('a teacher and three students hold a poll and edit one cart across a partit
     'notebook',
   ]);
   await replayed.close();
+});
+
+test('a reload during the teacher’s own lesson keeps the class at its step, with its votes', async ({
+  page,
+  browser,
+  server,
+}) => {
+  const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
+  const ann = await joinClass(browser, `${server.url}join.html`, 'Ann', await startTeaching(page, server.link));
+  await clickButton(page, 'Continue');
+  await dropFile(page, 'lesson.json', readFileSync(fixturePath('teaching/own-lesson.json'), 'utf8'));
+  await clickButton(classBar(page), 'Bring everyone to this step');
+  await expect(async () => {
+    if (await lesson.getByText('3 / ').isVisible()) return;
+    if (await lesson.getByRole('radiogroup').isVisible()) await page.keyboard.press('a');
+    await page.keyboard.press('PageDown');
+    await expect(lesson).toContainText('3 / ', { timeout: 1000 });
+  }).toPass();
+  await expect(ann.getByText(/step 3/i)).toBeVisible();
+  await clickButton(ann, /^B\. /);
+  await waitForText(classBar(page), '1 of 1 voted');
+
+  await page.reload();
+  await expect(lesson).toContainText('3 / ');
+  await clickButton(classBar(page), 'Reveal the votes');
+  await waitForText(ann, /^B\. .*100%$/);
 });
 
 test('student text is not interpreted as HTML, and the teacher can hide it, remove its author and end the class', async ({

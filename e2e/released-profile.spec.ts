@@ -243,7 +243,7 @@ for (const release of ['75c538af', '45c0b4f1', 'd6ebba60'])
     });
   });
 
-for (const release of ['490dd679', 'bd2fd933'])
+for (const release of ['490dd679', 'bd2fd933', '10f0e110'])
   test(`a profile from release ${release} keeps all its work if localStorage is emptied after one visit`, async ({
     baseURL,
   }) => {

@@ -1,4 +1,4 @@
-// Two students use one browser in two tabs, in a seeded order. What each sees and hands in must agree with a model:
+// Two students use one browser and its tabs, in a seeded order. What each sees and hands in must agree with a model:
 // no typed text is lost silently, and no points pass to another person unflagged. `STUDENT_SEEDS=20` runs more orders.
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
@@ -19,6 +19,9 @@ const ASSIGNMENT: Assignment = JSON.parse(readFileSync(fixturePath('teaching/eve
 const LINK = `#${encodeLinkParameter('assignment', JSON.stringify(ASSIGNMENT))}`;
 const OTHER_LINK = `#${encodeLinkParameter('assignment', JSON.stringify({ ...ASSIGNMENT, id: 'other' }))}`;
 const KINDS = ASSIGNMENT.items.map(({ kind }) => kind);
+const MAX_TABS = 3;
+const THE_SAME = 'Yes, open that work';
+const NOT_THE_SAME = 'No, keep it apart';
 
 const FIELDS = { code: 'Your JavaScript code', design: 'Why does your design', problem: 'The least R' };
 const TYPED_KINDS = ['code', 'design', 'problem'] as const;
@@ -32,7 +35,8 @@ interface Work {
 }
 
 interface Student extends Work {
-  readonly name: string;
+  /** As they last spelled it. */
+  name: string;
   readonly id: string;
   /** Whether they have taken the other's work by "correcting" the id. */
   hasTakenWork?: boolean;
@@ -40,8 +44,7 @@ interface Student extends Work {
 
 interface Tab {
   readonly page: Page;
-  student: Student;
-  /** The open item. A tab stays on it while the other tab works. */
+  /** The open item. A tab stays on it while other tabs work, until another student signs in. */
   item?: Kind | undefined;
 }
 
@@ -50,8 +53,21 @@ const fieldOf = (page: Page, kind: TypedKind): Locator => page.getByRole('textbo
 const progressOf = (page: Page): Locator => page.getByRole('region', { name: 'Progress', exact: true });
 const newStudent = (name: string, id: string): Student => ({ name, id, texts: {}, solvers: {} });
 
+const isOverview = (page: Page): boolean => /#assignment(=|\/[\w-]+$)/.test(page.url());
+
+/** Returns the kind of the item at the page's address. */
+function itemAt(page: Page): Kind | undefined {
+  const { hash } = new URL(page.url());
+  if (hash.includes('&definition=')) return 'custom';
+  if (/^#assignment\/.+\//.test(hash)) return 'design';
+  return KINDS.find((kind) => hash.startsWith(`#${kind}=`));
+}
+
+const expectName = (page: Page, { name, id }: Student): Promise<void> =>
+  expect(page.locator('[data-student]'), 'the student whom the page names').toContainText(`${name} (${id})`);
+
 async function openOverview(tab: Tab): Promise<void> {
-  if (tab.item !== undefined) await tab.page.evaluate((hash) => location.assign(hash), LINK);
+  if (!isOverview(tab.page)) await tab.page.evaluate((hash) => location.assign(hash), LINK);
   tab.item = undefined;
   await expect(progressOf(tab.page)).toBeVisible();
 }
@@ -159,24 +175,28 @@ function countTransactions(): void {
 const setFull = (tabs: readonly Tab[], isFull: boolean) =>
   Promise.all(tabs.map(({ page }) => page.evaluate((value) => sessionStorage.setItem('isFull', value), `${isFull}`)));
 
+function newTab(page: Page): Tab {
+  page.on('dialog', (dialog) => void dialog.accept());
+  return { page };
+}
+
 class Computer {
   readonly ann = newStudent('Ann', 'a1');
   readonly bob = newStudent('Bob', 'b2');
-  readonly tabs: readonly [Tab, Tab];
-  private readonly files: { student: Student; buffer: Buffer; work: Work }[] = [];
+  /** Who is signed in. */
+  student = this.ann;
+  readonly tabs: Tab[];
+  private readonly files: { student: Student; buffer: Buffer; work: Student }[] = [];
   private readonly random: RandomStream;
   private textCount = 0;
 
   constructor(first: Page, second: Page, random: RandomStream) {
-    this.tabs = [
-      { page: first, student: this.ann },
-      { page: second, student: this.ann },
-    ];
+    this.tabs = [first, second].map(newTab);
     this.random = random;
   }
 
   async start(): Promise<void> {
-    const [first, second] = this.tabs;
+    const [first, second] = this.tabs as [Tab, Tab];
     await first.page.context().addInitScript(failWritesWhileFull);
     await first.page.context().addInitScript(countTransactions);
     await first.page.goto(`/${LINK}`);
@@ -191,9 +211,11 @@ class Computer {
   }
 
   async type(tab: Tab, wanted: TypedKind): Promise<void> {
-    const { page, student } = tab;
+    const { page } = tab;
+    const { student } = this;
     const kind = wanted === 'problem' && student.solvers.problem ? 'code' : wanted;
     await openItem(tab, kind);
+    await expectName(page, student);
     if (kind === 'design' && student.texts.design === undefined) await runDesign(page, '3');
     await expectText(page, kind, student.texts[kind]);
 
@@ -203,11 +225,94 @@ class Computer {
   }
 
   async solve(tab: Tab, kind: Kind): Promise<void> {
-    if (tab.student.solvers[kind] !== undefined) return this.type(tab, 'code');
+    const { student } = this;
+    if (student.solvers[kind] !== undefined) return this.type(tab, 'code');
 
     await openItem(tab, kind);
-    await SOLUTIONS[kind](tab.page, tab.student);
-    tab.student.solvers[kind] = tab.student.id;
+    await expectName(tab.page, student);
+    await SOLUTIONS[kind](tab.page, student);
+    student.solvers[kind] = student.id;
+  }
+
+  /** Opens an item with a Ctrl-click, and solves it in the new tab. */
+  async solveInNewTab(tab: Tab, kind: Kind): Promise<void> {
+    await openOverview(tab);
+    const link = progressOf(tab.page).getByRole('link').nth(KINDS.indexOf(kind));
+    const [page] = await Promise.all([
+      tab.page.context().waitForEvent('page'),
+      link.click({ modifiers: ['ControlOrMeta'] }),
+    ]);
+    await page.waitForURL(/#/);
+    await page.bringToFront();
+
+    const opened = { ...newTab(page), item: kind };
+    this.tabs.push(opened);
+    await this.solve(opened, kind);
+    await expect(page.locator('html')).not.toHaveAttribute('data-storing');
+    if (this.tabs.length > MAX_TABS) await this.close(tab);
+  }
+
+  /** Types, and closes the tab at once. */
+  async typeAndClose(tab: Tab): Promise<void> {
+    await this.type(tab, 'code');
+    if (this.tabs.length === 1) return;
+
+    await this.close(tab);
+    await this.handIn(this.pick(this.tabs));
+  }
+
+  private async close(tab: Tab): Promise<void> {
+    this.tabs.splice(this.tabs.indexOf(tab), 1);
+    await Promise.all([tab.page.waitForEvent('close'), tab.page.close({ runBeforeUnload: true })]);
+  }
+
+  private async traverse(tab: Tab, direction: 'Back' | 'Forward'): Promise<void> {
+    const { page } = tab;
+    if (await page.evaluate(`navigation.canGo${direction}`)) await page[`go${direction}`]();
+
+    tab.item = itemAt(page);
+    if (tab.item !== undefined) await expect(progressOf(page)).toBeHidden();
+  }
+
+  /** Goes back, and works on the item that it finds there, whoever opened that before. */
+  async goBack(tab: Tab): Promise<void> {
+    await this.traverse(tab, 'Back');
+    if (tab.item !== undefined) await this.solve(tab, tab.item);
+  }
+
+  /** Leaves an item by Back, and lets the other student return to it by Forward. */
+  async handOverHistory(tab: Tab, kind: Kind): Promise<void> {
+    const { name } = this.student;
+    await openOverview(tab);
+    await openItem(tab, kind);
+    await expectName(tab.page, this.student);
+    await this.traverse(tab, 'Back');
+    await this.changeId(tab, false);
+
+    await this.traverse(tab, 'Forward');
+    await expect(tab.page.getByText(`That page belonged to ${name}`).first()).toBeVisible();
+    await this.solve(tab, kind);
+  }
+
+  /** Enters the same id with another spelling of the name. Saying No first must leave the work intact. */
+  async misspell(tab: Tab): Promise<void> {
+    const { page } = tab;
+    const { student } = this;
+    const change = async (next: Student, answer: string): Promise<void> => {
+      await openOverview(tab);
+      await button(page, 'Change').click();
+      await enter(page, next);
+      await this.become(tab, next, 'Switch to another person', answer);
+      await this.handIn(tab);
+    };
+
+    const name = `${student.name}${++this.textCount}`;
+    if (this.pick([true, false])) {
+      await change(newStudent(name, student.id), NOT_THE_SAME);
+      this.files.pop();
+    }
+    student.name = name;
+    await change(student, THE_SAME);
   }
 
   /** Does `work` without storage. The page must say so, and save the work once there is room again. */
@@ -227,7 +332,7 @@ class Computer {
   }
 
   async changeId(tab: Tab, isCorrection: boolean): Promise<void> {
-    const former = tab.student;
+    const former = this.student;
     const next = former === this.ann ? this.bob : this.ann;
     await openOverview(tab);
     await button(tab.page, 'Change').click();
@@ -251,6 +356,7 @@ class Computer {
       .setInputFiles({ name: 'a.json', mimeType: 'text/plain', buffer });
     await before?.waitForElementState('hidden');
 
+    student.name = work.name;
     await this.become(tab, student, 'Switch to another person');
     await this.receive(tab, work);
     await this.handIn(tab);
@@ -258,7 +364,8 @@ class Computer {
 
   /** Saves a submission, and compares it with the model. The grader flags the former ids that it names. */
   async handIn(tab: Tab): Promise<void> {
-    const { page, student } = tab;
+    const { page } = tab;
+    const { student } = this;
     await openOverview(tab);
     const [download] = await Promise.all([
       page.waitForEvent('download'),
@@ -267,7 +374,7 @@ class Computer {
     const buffer = readFileSync(await download.path());
     const { work, student: named } = JSON.parse(String(buffer));
 
-    expect(named.id, 'the tab’s student').toBe(student.id);
+    expect(named, 'who is signed in').toEqual({ name: student.name, id: student.id });
     if (!student.hasTakenWork) expect(String(buffer), 'honest work').not.toContain('formerId');
     for (const item of ASSIGNMENT.items) {
       const { solution, attempt } = work[`${item.kind}/${item.name}`] ?? {};
@@ -281,17 +388,28 @@ class Computer {
     this.files.push({ student, buffer, work: structuredClone(student) });
   }
 
-  /** Answers the question about the new id, if there is one. */
-  private async become(tab: Tab, student: Student, answer: string): Promise<void> {
-    const choice = button(tab.page, answer);
-    await expect(choice.or(progressOf(tab.page))).toBeVisible();
-    if (await choice.isVisible()) await choice.click();
-    tab.student = student;
+  /** Answers the questions about the new id and name, if there are any. The other tabs must leave the former's work. */
+  async become(tab: Tab, student: Student, aboutId: string, aboutName = THE_SAME): Promise<void> {
+    for (const answer of [aboutId, aboutName]) {
+      const question = tab.page.getByRole('region', { name: 'Change of student' });
+      await expect(question.or(progressOf(tab.page))).toBeVisible();
+      if (await button(tab.page, answer).isVisible()) await button(tab.page, answer).click();
+    }
+    await expectName(tab.page, student);
+
+    const isSwitch = student !== this.student;
+    this.student = student;
+    for (const other of isSwitch ? this.tabs.filter((each) => each !== tab) : []) {
+      await expect(other.page.getByText(`(${student.id}) signed in from another tab`).first()).toBeVisible();
+      await expect.poll(() => itemAt(other.page), 'the other tab’s item').toBeUndefined();
+      other.item = undefined;
+    }
   }
 
-  /** Adds work to the tab's student. Wherever it replaces their text, they take the way back. */
+  /** Adds work to the student who is signed in. Wherever it replaces their text, they take the way back. */
   private async receive(tab: Tab, { texts, solvers }: Work): Promise<void> {
-    const { page, student } = tab;
+    const { page } = tab;
+    const { student } = this;
     Object.assign(student.solvers, { ...solvers, ...student.solvers });
 
     for (const kind of ['code', 'design'] as const) {
@@ -318,7 +436,6 @@ async function answerOffer(page: Page, answer: string): Promise<void> {
 
 async function startComputer(page: Page, random: RandomStream): Promise<Computer> {
   const computer = new Computer(page, await page.context().newPage(), random);
-  for (const tab of computer.tabs) tab.page.on('dialog', (dialog) => void dialog.accept());
   await computer.start();
   return computer;
 }
@@ -336,6 +453,8 @@ function actionsOn(computer: Computer): readonly Action[] {
     ...typing,
     ['change to the other person', (tab) => computer.changeId(tab, false)],
     ['restore a file', (tab) => computer.restore(tab)],
+    ['go back', (tab) => computer.goBack(tab)],
+    ['solve in a new tab', (tab) => computer.solveInNewTab(tab, computer.pick(KINDS))],
   ];
 
   return [
@@ -346,11 +465,14 @@ function actionsOn(computer: Computer): readonly Action[] {
     withoutRoom(computer.pick(solving)),
     ['call the other id a correction', (tab) => computer.changeId(tab, true)],
     ['reload', (tab) => computer.reload(tab)],
+    ['go forward as the other person', (tab) => computer.handOverHistory(tab, computer.pick(KINDS))],
+    ['type and close the tab', (tab) => computer.typeAndClose(tab)],
+    ['misspell the name', (tab) => computer.misspell(tab)],
   ];
 }
 
 for (const seed of consecutiveSeeds(1, Number(process.env.STUDENT_SEEDS ?? 4)))
-  test(`two students in two tabs keep their own work, seed ${seed}`, { tag: seed === 1 ? [] : '@nightly' }, async ({
+  test(`two students in several tabs keep their own work, seed ${seed}`, { tag: seed === 1 ? [] : '@nightly' }, async ({
     page,
   }) => {
     const random = randomStream(seed, 'shared computer');
@@ -359,35 +481,54 @@ for (const seed of consecutiveSeeds(1, Number(process.env.STUDENT_SEEDS ?? 4)))
 
     for (const [name, run] of random.sample(actions, actions.length)) {
       const tab = computer.pick(computer.tabs);
-      await test.step(`${tab.student.name} in tab ${computer.tabs.indexOf(tab) + 1}: ${name}`, () => run(tab));
-      await expect(tab.page.locator('html')).not.toHaveAttribute('data-storing');
+      await test.step(`${computer.student.name} in tab ${computer.tabs.indexOf(tab) + 1}: ${name}`, () => run(tab));
+      for (const { page } of computer.tabs) await expect(page.locator('html')).not.toHaveAttribute('data-storing');
     }
     for (const tab of computer.tabs) await computer.handIn(tab);
-    await computer.changeId(computer.tabs[0], false);
+    await computer.changeId(computer.pick(computer.tabs), false);
   });
 
-test('a corrected id takes the work and the other tab along, and leaves nothing to the id’s real holder', async ({
-  page,
-}) => {
+test('a corrected id takes the work along, and leaves nothing to the id’s real holder', async ({ page }) => {
   const computer = await startComputer(page, randomStream(1, 'correction'));
-  const [first, second] = computer.tabs;
+  const [first, second] = computer.tabs as [Tab, Tab];
   const change = async (student: Student, answer: string) => {
     await openOverview(first);
     await button(page, 'Change').click();
     await enter(page, student);
-    await button(page, answer).click();
-    first.student = student;
+    await computer.become(first, student, answer, NOT_THE_SAME);
   };
   await computer.type(second, 'code');
   await computer.type(first, 'code');
 
-  const corrected = { ...computer.ann, id: 'a2', hasTakenWork: true };
-  await change(corrected, 'Correct my id');
-  await computer.type(first, 'code');
-  await expectText(second.page, 'code', corrected.texts.code);
+  await change({ ...computer.ann, id: 'a2', hasTakenWork: true }, 'Correct my id');
+  await computer.type(second, 'code');
 
   await change(newStudent('Cy', 'a1'), 'Switch to another person');
   await computer.handIn(first);
+});
+
+test('Forward opens the next student’s variant of an exercise', async ({ page }) => {
+  const computer = await startComputer(page, randomStream(1, 'history'));
+  const [tab] = computer.tabs as [Tab];
+
+  await computer.handOverHistory(tab, 'exercise');
+  await computer.handIn(tab);
+  await computer.changeId(tab, false);
+});
+
+test('a student keeps the id of each assignment, and its items earn points under that id', async ({ page }) => {
+  const computer = await startComputer(page, randomStream(1, 'two ids'));
+  const [first, second] = computer.tabs as [Tab, Tab];
+  await first.page.goto(`/${OTHER_LINK}`);
+  await enter(first.page, newStudent('Ann', 'a2'));
+  await button(first.page, 'Correct my id').click();
+  await expectName(first.page, newStudent('Ann', 'a2'));
+
+  await computer.type(second, 'code');
+  await computer.solve(second, 'lesson');
+  await computer.handIn(second);
+  await first.page.reload();
+  await expectName(first.page, newStudent('Ann', 'a2'));
 });
 
 test('earlier work goes to the first student, and the next is not put into that student’s assignment', async ({
@@ -410,22 +551,28 @@ test('earlier work goes to the first student, and the next is not put into that 
 });
 
 test('the address of an item does not open it for a student who has not started its assignment', async ({ page }) => {
-  const tab: Tab = { page, student: newStudent('Ann', 'a1') };
+  const tab: Tab = { page };
+  const ann = newStudent('Ann', 'a1');
   await page.goto(`/${LINK}`);
-  await enter(page, tab.student);
+  await enter(page, ann);
   await openItem(tab, 'design');
   const design = page.url();
   await openItem(tab, 'problem');
   const problem = page.url();
+  await openItem(tab, 'exercise');
+  const exercise = page.url();
 
   await page.goto(`/${OTHER_LINK}`);
   await enter(page, newStudent('Bob', 'b2'));
   await button(page, 'Switch to another person').click();
   await expect(progressOf(page)).toBeVisible();
 
+  await page.goto(exercise);
+  await expect(page.getByText('That page belonged to Ann').first()).toBeVisible();
+  await expect(page.getByLabel('Student id')).toHaveValue('');
   await page.goto(problem);
   await expect(page.getByText('You have not started this assignment')).toBeVisible();
   await page.goto(design);
-  await enter(page, tab.student);
+  await enter(page, ann);
   await expect(button(page, 'Run this design')).toBeVisible();
 });

@@ -18,7 +18,7 @@ import { useHeldClock } from '../playback/store';
 import { shownExerciseOf, shownLessonOf } from '../session/session';
 import { useSession } from '../session/store';
 import { useScreen } from '../session/use-screen';
-import { useOwner } from '../state/enrolments';
+import { onSwitchInOtherTab, useOwner } from '../state/enrolments';
 import { withWork } from '../state/load-work';
 import { useAwaitsLinkedRun } from '../state/rerun-playback';
 import { parseTeacherRoute, useRoute } from '../state/routes';
@@ -28,6 +28,7 @@ import { trackFocus } from './keyboard/focus';
 import { LabPage } from './lab-page';
 import { LinkedRunPage } from './layout/title-frame';
 import { LazyDialogs } from './lazy-dialogs';
+import { leaveStudentsWork } from './student-switch';
 import { ReplayProgress } from './top-bar/replay-progress';
 import { useAppearance } from './use-appearance';
 import { usePageState } from './use-page-state';
@@ -57,6 +58,7 @@ export function App() {
   const awaitsExercise = useRunRoute();
   useLiveClass();
   useEffect(trackFocus, []);
+  useEffect(() => onSwitchInOtherTab(leaveStudentsWork), []);
 
   const owner = useOwner();
   const route = useRoute();

@@ -2,7 +2,7 @@
 
 import { useEffect, useState } from 'react';
 import { LabError, thrownMessage } from '../../base/lab-error';
-import { currentHash, onHashChange, redirect } from '../browser/address';
+import { currentHash, entryState, onHashChange, redirect, writeEntry } from '../browser/address';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { firstPaint } from '../browser/lazy-component';
 import { toast } from '../browser/toast';
@@ -10,7 +10,10 @@ import { startBuiltInLesson } from '../features/course/lessons/lesson-catalogue'
 import { openSharedRun } from '../features/laboratory/sharing/shared-view-state';
 import { isBuiltInLesson, isLessonFinished } from '../session/active-lesson';
 import { activeLesson, leaveLesson, returnToLesson, startLesson } from '../session/commands';
-import { loadWork } from '../state/load-work';
+import { type Session, shownLessonOf } from '../session/session';
+import { useSession } from '../session/store';
+import { isOtherStudentsEntry } from '../state/history-student';
+import { loadWork, withWork } from '../state/load-work';
 import { stopAwaitingRun } from '../state/rerun-playback';
 import { endAwaitingShownRun } from '../state/restoring';
 import { CLUSTER_ROUTE, COURSE_ROUTE, isPageRoute, parseLessonRoute, parseStageRoute } from '../state/routes';
@@ -62,12 +65,21 @@ export function useRunRoute(): boolean {
     else void resumed.then(() => signal.aborted || openCurrentUrl());
     const stopListening = onHashChange(onNavigation);
     const stopRecording = recordViewHistory();
+    const stopNotingSteps = useSession.subscribe(noteLessonStep);
     return () => {
       stopListening();
+      stopNotingSteps();
       stopRecording();
     };
   }, []);
   return awaitsExercise;
+}
+
+/** The address of a teacher's own lesson has no step, so its history entry keeps that for a reload. */
+function noteLessonStep(session: Session): void {
+  const lesson = shownLessonOf(session);
+  if (lesson === undefined || isBuiltInLesson(lesson) || lesson.hash !== currentHash()) return;
+  if (entryState().lessonStep !== lesson.step) writeEntry('replace', { state: { lessonStep: lesson.step } });
 }
 
 /** Never rejects: if the chunk fails to load, the cluster runs without the rest of the workspace. */
@@ -99,8 +111,10 @@ async function openLinkOrRestoreUrl(hash: string, signal: AbortSignal): Promise<
 async function openLink(hash: string, signal: AbortSignal): Promise<boolean> {
   const builtIn = parseLessonRoute(hash);
   if (isActiveLessonLink(hash)) returnToLesson();
-  else if (builtIn !== undefined) return startBuiltInLesson(builtIn);
-  else if (OPENS_AN_EXERCISE.test(hash)) {
+  else if (builtIn !== undefined) {
+    const step = (await isOtherStudentsEntry()) ? undefined : builtIn.step;
+    return !signal.aborted && startBuiltInLesson({ ...builtIn, step });
+  } else if (OPENS_AN_EXERCISE.test(hash)) {
     const [{ parseTaskLink }, { openExercise }] = await withChunkRetry(
       () =>
         Promise.all([
@@ -145,10 +159,23 @@ async function openEncodedLink(hash: string, signal: AbortSignal): Promise<boole
   const { decodeLessonLink, decodeRunLink } = await withChunkRetry(() => import('../../lab/runs/run-link'), { signal });
   if (signal.aborted) return false;
   const lesson = decodeLessonLink(hash);
-  if (lesson !== undefined) return startLesson(lesson, { hash });
+  if (lesson !== undefined) return openOwnLesson(lesson, hash, signal);
   const run = decodeRunLink(hash);
   if (run === undefined) checkPageRoute(hash);
   return run === undefined || openSharedRun(run, { route: hash });
+}
+
+/** Resumes the lesson if the same student has been at this history entry before. */
+async function openOwnLesson(text: string, hash: string, signal: AbortSignal): Promise<boolean> {
+  const { lessonStep } = entryState();
+  if (!Number.isInteger(lessonStep)) return startLesson(text, { hash });
+
+  const { readAttempts } = await withChunkRetry(() => withWork(import('../session/lesson-work')), { signal });
+  const isResumed = !(await isOtherStudentsEntry());
+  if (signal.aborted) return false;
+
+  const place = { step: Number(lessonStep), attempts: readAttempts({ hash, text }) };
+  return startLesson(text, { hash, ...(isResumed && place) });
 }
 
 /** Shows the live view of the user's own run. A finished lesson is closed; an unfinished one stays open in the background. */

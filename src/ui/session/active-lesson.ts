@@ -46,7 +46,7 @@ export interface ActiveLesson {
   /** Index of the chosen answer, by step. */
   readonly answers: ReadonlyMap<number, number>;
   readonly attempts: ReadonlyMap<number, Attempt>;
-  /** The URL hash that opens the lesson; empty if it came from a file. */
+  /** The URL hash that opens the lesson; empty if the lesson is too long for a link. */
   readonly hash: string;
   /** Whether steps play faster and advance without a click. */
   readonly autoplay: boolean;
@@ -103,7 +103,7 @@ export const hasSolvedEveryTask = ({ story, attempts }: ActiveLesson): boolean =
     return !isChecked || (wasMet && !wasShown);
   });
 
-/** The session storage key of the latest built-in lesson's attempts. */
+/** The session storage key of the latest lesson's attempts. */
 export const ATTEMPTS_KEY = 'ringside.lesson';
 
 /** Moves are not replayed for another student, or in a lesson whose length shows that an update has rewritten it. */

@@ -2,6 +2,7 @@
 
 import { navigate } from '../browser/address';
 import { parseBackRoute } from '../state/routes';
+import { closeRun } from '../state/runs';
 import type { Attempt } from './active-lesson';
 import { awaitLoad } from './loads';
 import type { LessonRequest } from './messages';
@@ -49,6 +50,13 @@ export const returnToLesson = (): void => dispatch({ kind: 'ReturnToLesson' });
 
 /** Closes the lesson's runs and returns to the main cluster. */
 export const leaveLesson = (): void => dispatch({ kind: 'LeaveLesson' });
+
+/** A lesson or an exercise stays open behind other pages, and the next student must not continue it. */
+export function closeActivity(): void {
+  const exercise = activeExercise();
+  if (exercise === undefined) leaveLesson();
+  else closeRun(exercise.run);
+}
 
 /** Leaves the lesson, and returns to the page that opened it. */
 export function leaveToOrigin(): void {

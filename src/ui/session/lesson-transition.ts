@@ -399,7 +399,7 @@ export class LessonTransition {
   // Effects. A lesson in the background never disturbs the displayed run.
 
   private saveAttempts(): void {
-    if (isBuiltInLesson(this.lesson)) this.effects.push({ kind: 'SaveAttempts', lesson: this.lesson });
+    if (this.lesson.hash !== '') this.effects.push({ kind: 'SaveAttempts', lesson: this.lesson });
   }
 
   private advance(to: LabTime, done: LessonInput): void {

@@ -1,4 +1,4 @@
-// The learner's work on the steps of the latest built-in lesson. It is stored per tab, so that it survives a reload.
+// The learner's work on the steps of the latest lesson. It is stored per tab, so that it survives a reload.
 
 import { z } from 'zod';
 import { MAX_MOVES, moveSchema } from '../../course/lessons/task-schema';

@@ -4,7 +4,8 @@ import { z } from 'zod';
 import { exactObject } from '../../base/text/exact-object';
 import { parseFile } from '../../base/text/parse-file';
 import { currentLessonName, currentQuestionId } from '../../course/content/lessons/former-names';
-import { latestEnrolment } from './enrolments';
+import { type Enrolment, latestEnrolment, readEnrolments, useOwner } from './enrolments';
+import { assignmentRoute } from './routes';
 import { followOwner } from './student-documents';
 
 export interface Progress {
@@ -56,14 +57,33 @@ export const useProgress = storedProgress.useValue;
 /** The name under which a teacher's own lesson counts as done. It cannot be that of a built-in lesson. */
 export const assignedLessonName = (assignmentRoute: string, lesson: string): string => `${assignmentRoute}/${lesson}`;
 
-export const markLessonDone = (lesson: string): void => addProgress({ lessons: [lesson] });
+/** Returns the signed-in person's enrolments that give points for the lesson whose progress has this name. */
+export const enrolmentsWithLesson = (lesson: string): readonly Enrolment[] =>
+  readEnrolments().filter(
+    ({ id, lessons }) => lessons.includes(lesson) || lesson.startsWith(assignedLessonName(assignmentRoute(id), '')),
+  );
 
-export const markExerciseSolved = (exercise: string, solved: { readonly commands: number }): void =>
-  addProgress({ exercises: { [exercise]: solved.commands } });
+/** The student may have enrolled for a lesson's assignment under another id than they signed in with. */
+function addLessonProgress(lesson: string, more: Partial<Progress>): void {
+  addProgress(more);
+  for (const { owner } of enrolmentsWithLesson(lesson)) if (owner !== useOwner.getState()) addProgressOf(owner, more);
+}
+
+export const markLessonDone = (lesson: string): void => addLessonProgress(lesson, { lessons: [lesson] });
+
+export function markExerciseSolved(
+  exercise: string,
+  solved: { readonly commands: number },
+  owner = useOwner.getState(),
+): void {
+  const more = { exercises: { [exercise]: solved.commands } };
+  if (owner === useOwner.getState()) addProgress(more);
+  else addProgressOf(owner, more);
+}
 
 /** A solved task stays solved. */
 export const markTask = (lesson: string, result: Progress['tasks'][string]): void =>
-  addProgress({ tasks: { [lesson]: result } });
+  addLessonProgress(lesson, { tasks: { [lesson]: result } });
 
 export function recordPrediction(lesson: string, step: number, isRight: boolean): void {
   const id = `${lesson}/${step}`;
@@ -107,6 +127,10 @@ export function importProgress(text: string): void {
 
 function addProgress(more: Partial<Progress>): void {
   storedProgress.set(mergeProgress(storedProgress.value, { ...NO_PROGRESS, ...more }));
+}
+
+function addProgressOf(owner: string, more: Partial<Progress>): void {
+  void storedProgress.of(owner).add({ ...NO_PROGRESS, ...more });
 }
 
 function mergeProgress(one: Progress, other: Progress): Progress {

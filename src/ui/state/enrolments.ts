@@ -1,15 +1,16 @@
-// The students who have started assignments in this browser, and which of them works in this tab.
+// The students who have started assignments in this browser, and which of them is signed in, in all tabs.
+//
+// Work is stored under an *owner*, which stands for a student id. A *person* is all the owners that a student has called
+// their own, because they keep the id under which they enrolled for each assignment.
 
 import { z } from 'zod';
 import { create } from 'zustand';
 import { isSameId, normalizeStudentId } from '../../course/assignments/student-id';
 import { currentLessonName } from '../../course/content/lessons/former-names';
-import { readStored, writeStored } from '../browser/local-storage';
 import { isEqual, WorkDocument } from './work-document';
 
 /** A student whose enrolment is dropped at this limit gets their work back by enrolling again. */
 const MAX_ENROLMENTS = 200;
-const TAB_OWNER_KEY = 'ringside.owner';
 
 /** Owns the work that is done before anybody enrols, and what earlier releases shared between all students. */
 export const NO_STUDENT = '';
@@ -77,69 +78,148 @@ export const storedStudents = new WorkDocument<z.output<typeof studentsSchema>>(
   },
 });
 
-/** Whose work this tab shows. Another student's enrolment in another tab does not change it. */
+const signInSchema = z.object({
+  /** The owner who last signed in. */
+  owner: z.string(),
+  /** The owners of each person who has several. No owner is in two lists. */
+  persons: z.array(z.array(z.string())),
+  /** Pairs of owners with the same id, whom a student has called different people. */
+  distinct: z.array(z.tuple([z.string(), z.string()])),
+});
+
+type SignIn = z.output<typeof signInSchema>;
+type Persons = SignIn['persons'];
+
+/** This is not part of `students`, because an open tab of release 10f0e110 drops the fields that it does not know. */
+const storedSignIn = new WorkDocument<SignIn>({
+  name: 'sign-in',
+  schema: signInSchema,
+  empty: { owner: NO_STUDENT, persons: [], distinct: [] },
+  merge(stored, changed, base) {
+    const newer = <Key extends keyof SignIn>(key: Key) => (isEqual(changed[key], base[key]) ? stored : changed)[key];
+    return { owner: newer('owner'), persons: newer('persons'), distinct: newer('distinct') };
+  },
+});
+
+/** The owner who is signed in. They get the work that is done outside an assignment. */
 export const useOwner = create<string>()(() => NO_STUDENT);
 
-export function setOwner(owner: string): void {
-  writeStored(TAB_OWNER_KEY, owner, 'sessionStorage');
+let switchListener: ((former: string, next: string) => void) | undefined;
+
+/** Sets the only listener, which is called just before this tab follows another tab's change of student. */
+export function onSwitchInOtherTab(listener: typeof switchListener): void {
+  switchListener = listener;
+}
+
+async function followSignIn(): Promise<void> {
+  await Promise.all([storedStudents.refresh(), storedSignIn.refresh()]);
+  if (storedSignIn.value.owner === NO_STUDENT) storedSignIn.set(signInOfEarlierRelease(storedStudents.value));
+
+  const former = useOwner.getState();
+  const { owner } = storedSignIn.value;
+  if (former !== owner && former !== NO_STUDENT) switchListener?.(former, owner);
   useOwner.setState(owner);
+}
+
+/** Earlier releases did not store whom a corrected id belongs to, or ask about ids at all. Only then does a name count. */
+export function signInOfEarlierRelease({ enrolments, heirs }: z.output<typeof studentsSchema>): SignIn {
+  const isOnePerson = (one: Enrolment, other: Enrolment): boolean =>
+    one.student.name === other.student.name &&
+    !isSameId(one.student.id, other.student.id) &&
+    (one.id === other.id ? one.isCorrected === true : heirs.includes(one.owner) && heirs.includes(other.owner));
+
+  let persons: Persons = [];
+  for (const one of enrolments)
+    for (const other of enrolments) if (isOnePerson(one, other)) persons = joined(persons, one.owner, other.owner);
+
+  return { owner: enrolments.find(({ isCorrected }) => !isCorrected)?.owner ?? NO_STUDENT, persons, distinct: [] };
+}
+
+let loading: Promise<void> | undefined;
+
+/** Resolves when `useOwner` and the enrolments are known. Never rejects. */
+export function loadStudents(): Promise<void> {
+  if (loading === undefined && typeof document !== 'undefined') {
+    // A frozen or cached tab misses the notification of a switch.
+    document.addEventListener('visibilitychange', () => document.hidden || void followSignIn());
+  }
+  loading ??= followSignIn();
+  return loading;
 }
 
 legacyEnrolments.useValue.subscribe(() => void storedStudents.refresh());
 storedStudents.useValue.subscribe(({ enrolments }) => {
-  const owner = useOwner.getState() || readStored(TAB_OWNER_KEY, z.string(), 'sessionStorage');
-  const enrolment = ownOrLatest(enrolments, owner);
-  if (enrolment !== undefined) setOwner(enrolment.owner);
+  if (enrolments.length > 0 && useOwner.getState() === NO_STUDENT) void followSignIn();
 });
+storedSignIn.useValue.subscribe(({ owner }) => owner === useOwner.getState() || void followSignIn());
 
-/** Follows a correction of the owner's id, unless it changed the name too, which suggests another person. */
-function ownOrLatest(enrolments: readonly Enrolment[], owner: string | undefined): Enrolment | undefined {
-  const own = enrolments.find((each) => each.owner === owner);
-  if (!own?.isCorrected) return own ?? enrolments[0];
+const ownersOfPerson = (persons: Persons, owner: string): readonly string[] =>
+  persons.find((owners) => owners.includes(owner)) ?? [owner];
 
-  return (
-    enrolments.find(
-      ({ id, student, isCorrected }) => id === own.id && student.name === own.student.name && !isCorrected,
-    ) ?? own
-  );
+function joined(persons: Persons, one: string, other: string): Persons {
+  const owners = [...new Set([...ownersOfPerson(persons, one), ...ownersOfPerson(persons, other)])];
+  return [owners, ...persons.filter((each) => !each.includes(one) && !each.includes(other))].slice(0, MAX_ENROLMENTS);
+}
+
+export const isSamePerson = (one: string, other: string): boolean =>
+  ownersOfPerson(storedSignIn.value.persons, one).includes(other);
+
+export const isSignedIn = (owner: string): boolean => isSamePerson(useOwner.getState(), owner);
+
+export const areKnownToDiffer = (one: string, other: string): boolean =>
+  storedSignIn.value.distinct.some((pair) => pair.includes(one) && pair.includes(other));
+
+/** What a student has said about themselves when signing in. */
+interface Relations {
+  /** Whether the owner is not, after all, the same person as those they were joined with. */
+  readonly leavesPerson: boolean;
+  readonly sameAs: readonly string[];
+  readonly distinctFrom: readonly string[];
+}
+
+/** Makes `owner` the student of all tabs. The other tabs follow by themselves. */
+export function signIn(owner: string, { leavesPerson, sameAs, distinctFrom }: Relations): void {
+  let { persons, distinct } = storedSignIn.value;
+  if (leavesPerson) persons = persons.map((owners) => owners.filter((each) => each !== owner));
+  for (const other of sameAs) persons = joined(persons, owner, other);
+  for (const other of distinctFrom) if (!areKnownToDiffer(owner, other)) distinct = [[owner, other], ...distinct];
+
+  useOwner.setState(owner);
+  storedSignIn.set({
+    owner,
+    persons: persons.filter((owners) => owners.length > 1),
+    distinct: distinct.slice(0, MAX_ENROLMENTS),
+  });
 }
 
 export const enrolmentsIn = (assignmentId: string): readonly Enrolment[] =>
   storedStudents.value.enrolments.filter(({ id }) => id === assignmentId);
 
-/** Returns the enrolment of this tab's student, or else the assignment's latest. */
-export const findEnrolment = (assignmentId: string): Enrolment | undefined =>
-  ownOrLatest(enrolmentsIn(assignmentId), useOwner.getState());
+/** Returns the signed-in person's enrolment for the assignment. */
+export function findEnrolment(assignmentId: string): Enrolment | undefined {
+  const own = enrolmentsIn(assignmentId).filter(({ owner, isCorrected }) => isSignedIn(owner) && !isCorrected);
+  return own.find(({ owner }) => owner === useOwner.getState()) ?? own[0];
+}
 
-/** Returns one enrolment for each assignment, most recently opened first. */
+/** Returns the assignment's link as the signed-in person has it, or else as anybody last opened it. */
+export const findAssignmentLink = (assignmentId: string): string | undefined =>
+  (findEnrolment(assignmentId) ?? enrolmentsIn(assignmentId)[0])?.link;
+
+/** Returns the signed-in person's enrolments, most recently opened first. */
 export const readEnrolments = (): readonly Enrolment[] =>
   [...new Set(storedStudents.value.enrolments.map(({ id }) => id))].flatMap((id) => findEnrolment(id) ?? []);
 
-/** Returns the latest enrolment of an owner, by default that of this tab's student. */
+/** Returns the latest enrolment of an owner, by default of the one who is signed in. */
 export const latestEnrolment = (owner = useOwner.getState()): Enrolment | undefined =>
   storedStudents.value.enrolments.find((each) => each.owner === owner);
 
+/** Returns the result of `find`, or else the signed-in owner's latest enrolment, and renders again if it changes. */
+export function useEnrolment(find: () => Enrolment | undefined): Enrolment | undefined {
+  useOwner();
+  return storedStudents.useValue(() => find() ?? latestEnrolment());
+}
+
 export const isHeir = (owner: string): boolean => storedStudents.value.heirs.includes(owner);
-
-/** Like `findEnrolment`, but never returns one that would put this tab's student into another person's work. */
-export function findOwnEnrolment(assignmentId: string): Enrolment | undefined {
-  const found = findEnrolment(assignmentId);
-  const present = latestEnrolment();
-  if (found === undefined || present === undefined) return found;
-
-  const isSamePerson = present.owner === found.owner || present.student.name === found.student.name;
-  // Earlier releases did not ask whether two ids are one person's.
-  return isSamePerson || (isHeir(found.owner) && isHeir(present.owner)) ? found : undefined;
-}
-
-/** The owner is the student's id. If somebody else has typed that id by mistake, the name keeps their work apart. */
-export function ownerOf({ id, name }: Enrolment['student']): string {
-  const withId = storedStudents.value.enrolments.filter(({ student }) => isSameId(student.id, id));
-  if (withId.length === 0) return normalizeStudentId(id);
-
-  const known = withId.find(({ student }) => isSameId(student.name, name)) ?? withId.find((each) => !each.isCorrected);
-  return known?.owner ?? `${normalizeStudentId(id)} ${normalizeStudentId(name)}`;
-}
 
 export function saveEnrolments(latest: Enrolment, ...others: readonly Enrolment[]): void {
   const { enrolments, heirs } = storedStudents.value;

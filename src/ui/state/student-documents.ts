@@ -1,7 +1,7 @@
 // All of a student's work follows one rule: it is a WorkDocument whose name includes its owner.
 import { create } from 'zustand';
 import { getOrInsert } from '../../base/collections';
-import { isHeir, NO_STUDENT, storedStudents, useOwner } from './enrolments';
+import { isHeir, loadStudents, NO_STUDENT, useOwner } from './enrolments';
 import { type DocumentKind, isEqual, WorkDocument } from './work-document';
 
 /** By name. There is at most one for each item that this tab has shown to each student. */
@@ -22,7 +22,7 @@ export function inheritedDocument<T>(owner: string, kind: DocumentKind<T>, inher
   return owner === NO_STUDENT ? unowned : ownedDocument(owner, { ...kind, readLegacy });
 }
 
-/** Gives access to a document of whichever student works in this tab. */
+/** Gives access to a document of whichever student is signed in. */
 export function followOwner<T>(kind: DocumentKind<T>) {
   const of = (owner: string): WorkDocument<T> => inheritedDocument(owner, kind);
   const current = (): WorkDocument<T> => of(useOwner.getState());
@@ -45,6 +45,6 @@ export function followOwner<T>(kind: DocumentKind<T>) {
       return useValue.getState();
     },
     set: (value: T): void => current().set(value),
-    load: (): Promise<void> => storedStudents.load().then(() => current().load()),
+    load: (): Promise<void> => loadStudents().then(() => current().load()),
   };
 }

@@ -7,12 +7,15 @@ import { textDigest } from '../../base/sha256';
 import { type DesignItem, emptyAssignment } from '../../course/assignments/assignment';
 import { readyTasks } from '../../course/design/task-scenarios';
 import { lazyDatabase } from '../browser/lazy-database';
+import { AssignmentPage } from '../features/teaching/assignments/assignment-page';
 import { DRAFT_KIND } from '../features/teaching/assignments/draft';
-import { collectWork, enrol, ownedBy } from '../features/teaching/assignments/student-work';
+import { nextQuestion } from '../features/teaching/assignments/identity';
+import { collectWork, enrol, ownedBy, updatedEnrolment } from '../features/teaching/assignments/student-work';
 import { mount } from '../testing/mount';
-import { storedStudents } from './enrolments';
+import { findEnrolment, saveEnrolments, signIn, storedStudents } from './enrolments';
+import { assignmentRoute } from './routes';
 import { type DocumentKind, WorkDocument } from './work-document';
-import { practiceDocument } from './work-store';
+import { codeDocuments, practiceDocument } from './work-store';
 
 async function visit<T>(kind: DocumentKind<T>): Promise<WorkDocument<T>> {
   const work = new WorkDocument(kind);
@@ -95,6 +98,26 @@ it('gives an earlier release’s shared work to every id that it enrolled, also 
 
   await exercises.put('code', { source: 'second' }, 'compare-clocks');
   expect(await workOf('A 1')).toEqual(['Overlap', 'second', true]);
+});
+
+it('work that release 10f0e110 hid behind a misspelt name returns, together with the work done since', async () => {
+  const names = ['compare-clocks', 'merge-carts'];
+  const items = names.map((name) => ({ kind: 'code', name, points: 1 }) as const);
+  const assignment = { ...emptyAssignment('hidden'), title: 'Hidden', items };
+  const student = { name: 'Student A', id: 'sa' };
+  const since = await updatedEnrolment(assignment, student, 'sa astudent');
+  saveEnrolments(since, { ...since, owner: 'sa', isCorrected: true });
+  signIn(since.owner, { leavesPerson: false, sameAs: [], distinctFrom: [] });
+  await codeDocuments('sa', 'compare-clocks').source.add('before');
+  await codeDocuments(since.owner, 'merge-carts').source.add('since');
+
+  await mount(<AssignmentPage hash={assignmentRoute('hidden')} />);
+  await page.getByRole('button', { name: 'Yes, open that work' }).click();
+  await expect.element(page.getByRole('region', { name: 'Progress' })).toBeVisible();
+
+  const work = await collectWork(assignment, ownedBy(findEnrolment('hidden') ?? since));
+  expect(Object.values(work).map(({ attempt }) => attempt)).toEqual([{ source: 'before' }, { source: 'since' }]);
+  expect(nextQuestion('hidden', { student, answers: [], asksAgain: true })).toBeUndefined();
 });
 
 it('continues an attempt from a computer whose clock is ahead', async () => {

@@ -4,8 +4,10 @@
 import type { ReactNode } from 'react';
 import { findCodingExercise } from '../../../../course/content/coding/index';
 import { PageHeader } from '../../../components/page-header';
-import { COURSE_ROUTE } from '../../../state/routes';
+import { findEnrolment, useEnrolment, useOwner } from '../../../state/enrolments';
+import { assignmentRoute, COURSE_ROUTE } from '../../../state/routes';
 import { hiddenHintsFor } from '../../teaching/assignments/hint-policy';
+import { StudentName } from '../items/student-name';
 import { CodingWorkspace } from './coding-workspace';
 
 interface CodingPageProps {
@@ -20,12 +22,17 @@ export function CodingPage({ hash, dialogs }: CodingPageProps) {
   const back = fields.get('back');
   const hide = back === null ? fields.get('hide') : hiddenHintsFor(back);
   const exercise = findCodingExercise(name);
+  const enrolment = useEnrolment(() => findEnrolment(`#${back}`.replace(assignmentRoute(''), '')));
+  const signedIn = useOwner();
+  const owner = enrolment?.owner ?? signedIn;
+
   return (
     <div className="flex h-full flex-col bg-panel">
-      <PageHeader title={`Coding exercise: ${exercise?.title ?? name}`}>
+      <PageHeader title={`Coding exercise: ${exercise?.title ?? name}`} className="min-h-11 flex-wrap gap-x-3">
         <a href={back === null ? COURSE_ROUTE : `#${back}`} className="font-medium text-ink-2 hover:text-ink">
           Back to the {back === null ? 'course' : 'assignment'}
         </a>
+        <StudentName key={hash} enrolment={enrolment} className="ml-auto" />
       </PageHeader>
       <main className="min-h-0 flex-1">
         {exercise === undefined ? (
@@ -34,7 +41,8 @@ export function CodingPage({ hash, dialogs }: CodingPageProps) {
           </p>
         ) : (
           <CodingWorkspace
-            key={name}
+            key={`${name} ${owner}`}
+            owner={owner}
             exercise={exercise}
             hints={hide === 'hints' ? [] : exercise.hints.slice(0, hide === 'last-hint' ? -1 : undefined)}
             isAssigned={back !== null}

@@ -14,7 +14,6 @@ import { Heading } from '../../../components/heading';
 import { SegmentedControl } from '../../../components/segmented-control';
 import { LabProvider } from '../../../context/lab-context';
 import { markExerciseSolved } from '../../../state/course-progress';
-import { useOwner } from '../../../state/enrolments';
 import { shownRun, useRuns } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
 import { codeDocuments, useWork } from '../../../state/work-store';
@@ -39,6 +38,8 @@ const STAGE_TEXT = {
 
 interface CodingWorkspaceProps {
   readonly exercise: CodingExercise;
+  /** Whose code this is. */
+  readonly owner: string;
   readonly hints: readonly string[];
   /** If true, the student hands in the assignment's file instead of this exercise's result file. */
   readonly isAssigned: boolean;
@@ -50,10 +51,10 @@ function errorMarker(result: CheckedCode | undefined) {
   return error && { line: error.line, message: error.message };
 }
 
-export function CodingWorkspace({ exercise, hints, isAssigned, dialogs }: CodingWorkspaceProps) {
-  const { code, edit, update } = useSavedCode(exercise);
-  const { result, run, stage, error, check, openRun, openInLab, stop } = useCodeCheck(exercise, (passing) => {
-    markExerciseSolved(exercise.name, { commands: 0 });
+export function CodingWorkspace({ exercise, owner, hints, isAssigned, dialogs }: CodingWorkspaceProps) {
+  const { code, edit, update } = useSavedCode(exercise, owner);
+  const { result, run, stage, error, check, openRun, openInLab, stop } = useCodeCheck(exercise, owner, (passing) => {
+    markExerciseSolved(exercise.name, { commands: 0 }, owner);
     return update({ solution: passing });
   });
   const current = result?.source === code?.source ? result : undefined;
@@ -203,8 +204,8 @@ function ExampleList({ exercise, results }: ExampleListProps) {
 }
 
 /** Loads the student's work on a coding exercise and saves every change. `code` is undefined while loading. */
-function useSavedCode(exercise: CodingExercise) {
-  const documents = codeDocuments(useOwner(), exercise.name);
+function useSavedCode(exercise: CodingExercise, owner: string) {
+  const documents = codeDocuments(owner, exercise.name);
   const source = useWork(documents.source, 'code');
   const result = useWork(documents.result);
   const isLoaded = source !== undefined && result !== undefined;

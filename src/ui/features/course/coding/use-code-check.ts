@@ -9,7 +9,6 @@ import { checkCodeInWorker } from '../../../../course/grading/grading-client';
 import { navigate } from '../../../browser/address';
 import { withChunkRetry } from '../../../browser/chunk-retry';
 import { showError } from '../../../browser/toast';
-import { useOwner } from '../../../state/enrolments';
 import { CLUSTER_ROUTE } from '../../../state/routes';
 import { closeRun } from '../../../state/runs';
 import { openSharedRun } from '../../laboratory/sharing/shared-view-state';
@@ -21,8 +20,8 @@ export interface CheckedCode extends CodeCheck {
 /** The last result by exercise and student, shown again when the student returns to an exercise. */
 const lastResults = new Map<string, CheckedCode>();
 
-export function useCodeCheck(exercise: CodingExercise, onPassed: (source: string) => Promise<void>) {
-  const resultKey = `${exercise.name} ${useOwner()}`;
+export function useCodeCheck(exercise: CodingExercise, owner: string, onPassed: (source: string) => Promise<void>) {
+  const resultKey = `${exercise.name} ${owner}`;
   const [result, setResult] = useState(lastResults.get(resultKey));
   const [stage, setStage] = useState<CheckStage | 'opening'>();
   const [error, setError] = useState<string>();

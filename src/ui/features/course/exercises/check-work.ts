@@ -14,10 +14,9 @@ import { withChunkRetry } from '../../../browser/chunk-retry';
 import { showError } from '../../../browser/toast';
 import { activeExercise, changeExercise } from '../../../session/commands';
 import type { Check, OpenExercise } from '../../../session/open-exercise';
-import { markExerciseSolved } from '../../../state/course-progress';
 import { labOf } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
-import { saveSolution } from './saved-work';
+import { solutionSaver } from './saved-work';
 
 export function captureStudentWork(lab: ObservableLab, { task, choice, variant, begins }: OpenExercise): StudentWork {
   const commands = lab.commandLog().filter(({ at }) => at >= begins);
@@ -125,6 +124,7 @@ async function gradeAttempt({ run, task, check }: OpenExercise, work: StudentWor
   grading?.abort();
   grading = new AbortController();
   const { signal } = grading;
+  const saveSolution = solutionSaver(task);
 
   // A success that depended on timing is not announced again after each command. Its verdict stays meanwhile.
   const isRepeated = check?.is === 'graded' && check.finding.says === finding.says;
@@ -140,7 +140,6 @@ async function gradeAttempt({ run, task, check }: OpenExercise, work: StudentWor
     if (grade === undefined) return;
     if (isPassed(grade)) await saveSolution({ work, grade }); // save before the card says "Solved"
     changeExercise(run, { check: { is: 'graded', finding, grade, work } });
-    if (isPassed(grade)) markExerciseSolved(task.exercise.name, { commands: countCommands(work) });
   } catch (thrown) {
     changeExercise(run, { check: { is: 'failed', reason: thrownMessage(thrown) } });
     throw thrown;

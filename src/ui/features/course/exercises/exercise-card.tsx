@@ -19,14 +19,17 @@ import { shownExerciseOf } from '../../../session/session';
 import { useSession } from '../../../session/store';
 import { useScreen, useShows } from '../../../session/use-screen';
 import { formOf } from '../../../state/clients';
+import { storedStudents } from '../../../state/enrolments';
 import { openRun } from '../../../state/open-run';
 import { assignmentRoute, COURSE_ROUTE } from '../../../state/routes';
 import { closeRun, useRuns } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
+import { StudentName } from '../items/student-name';
 import { CheckOutcome } from './check-outcome';
 import { captureStudentWork } from './check-work';
 import { HandInOrReturnLink } from './hand-in-form';
 import { restartExercise } from './open-exercise';
+import { ownEnrolmentOf } from './saved-work';
 
 export function ExerciseCard() {
   const open = useSession(shownExerciseOf);
@@ -45,6 +48,7 @@ function OpenExerciseCard({ open }: OpenExerciseProps) {
   const more = useRef<HTMLDivElement>(null);
   const { run, isNew, check, hints } = open;
   const { exercise } = open.task;
+  const enrolment = storedStudents.useValue(() => ownEnrolmentOf(open.task));
   const solved = check?.is === 'graded' && isPassed(check.grade) ? check : undefined;
 
   useEffect(() => {
@@ -76,6 +80,7 @@ function OpenExerciseCard({ open }: OpenExerciseProps) {
       className="relative flex min-h-0 scroll-py-1 flex-col gap-2 overflow-y-auto px-4 py-2.5 outline-none small:gap-1 small:px-3 small:py-1.5 small:text-xs"
     >
       <CardHeader open={open} />
+      <StudentName key={open.task.link} enrolment={enrolment} className="-mt-1 shrink-0 text-xs low:-order-1" />
       <ArrivalHeading
         label="Goal"
         isKnown={!isNew}

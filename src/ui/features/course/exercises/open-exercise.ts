@@ -1,9 +1,12 @@
 // Starts an exercise in its own run, with the exercise's settings and only its allowed actions.
 
+import { isTaskItem, studentTaskLink } from '../../../../course/assignments/assignment';
+import { parseAssignmentLink } from '../../../../course/assignments/assignment-file';
 import { forbiddenReason } from '../../../../course/exercises/allowed-actions';
 import { buildAttemptRun, buildSetupRun } from '../../../../course/grading/attempt';
-import type { Task } from '../../../../course/grading/task';
+import { requireTask, type Task } from '../../../../course/grading/task';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
+import { redirect } from '../../../browser/address';
 import { startPlaying } from '../../../playback/store';
 import { provideExerciseEffects } from '../../../session/effects';
 import { awaitLoad } from '../../../session/loads';
@@ -11,18 +14,43 @@ import type { EffectOf } from '../../../session/messages';
 import type { OpenExercise } from '../../../session/open-exercise';
 import { dispatch } from '../../../session/store';
 import { selectKeyAndFillForm } from '../../../state/clients';
+import { type Enrolment, enrolmentsIn, findEnrolment } from '../../../state/enrolments';
+import { reportOtherStudent } from '../../../state/history-student';
 import { openRuns } from '../../../state/open-run';
+import { assignmentRoute } from '../../../state/routes';
 import { labOf } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
 import { applyAssignedHintPolicy } from '../../teaching/assignments/hint-policy';
 import { captureStudentWork, followCluster } from './check-work';
-import { loadAttempt, loadSolution, saveAttempt } from './saved-work';
+import { isVariantOf, loadAttempt, loadSolution, ownEnrolmentOf, saveAttempt } from './saved-work';
 
 provideExerciseEffects({ load: loadExercise, save: saveWork });
 
-/** Switches to the exercise if it is already open; otherwise replays the saved attempt. Settles like `openRun`. */
-export const openExercise = (linked: Task): Promise<boolean> =>
-  awaitLoad((load) => dispatch({ kind: 'OpenExercise', load, task: applyAssignedHintPolicy(linked) }));
+/**
+ * Switches to the exercise if it is already open; otherwise replays the saved attempt. The link of another enrolled
+ * student's variant opens the signed-in student's. Settles like `openRun`.
+ */
+export async function openExercise(linked: Task): Promise<boolean> {
+  const assignmentId = linked.assignment ?? '';
+  const other = enrolmentsIn(assignmentId).find((enrolment) => isVariantOf(linked, enrolment));
+  if (other === undefined || ownEnrolmentOf(linked) !== undefined) return openTask(applyAssignedHintPolicy(linked));
+
+  const own = findEnrolment(assignmentId);
+  const task = own && findVariant(own, linked.exercise.name);
+  reportOtherStudent(other, own);
+  if (task !== undefined) return openTask(task);
+
+  redirect(assignmentRoute(assignmentId));
+  return true;
+}
+
+const openTask = (task: Task): Promise<boolean> => awaitLoad((load) => dispatch({ kind: 'OpenExercise', load, task }));
+
+function findVariant({ link, student }: Enrolment, name: string): Task | undefined {
+  const assignment = parseAssignmentLink(link);
+  const item = assignment.items.filter(isTaskItem).find((each) => each.name === name);
+  return item && requireTask(studentTaskLink(assignment, item, student.id));
+}
 
 /** Replaces the attempt with an empty one. Hints that were revealed stay revealed. */
 export const restartExercise = (choice: number, variant: number): Promise<boolean> =>

@@ -9,21 +9,34 @@ import type { Task } from '../../../../course/grading/task';
 import { currentHash, entryState, writeEntry } from '../../../browser/address';
 import { toast } from '../../../browser/toast';
 import type { Solution } from '../../../session/open-exercise';
-import { enrolmentsIn, NO_STUDENT, useOwner } from '../../../state/enrolments';
+import { markExerciseSolved } from '../../../state/course-progress';
+import { type Enrolment, findEnrolment, NO_STUDENT, useOwner } from '../../../state/enrolments';
 import { attemptSchema } from '../../../state/legacy-work';
 import { practiceDocument, requestPersistence, variantDocument } from '../../../state/work-store';
 
 const UNGRADED = { held: 0, tried: 0, miss: undefined };
 
-/** An assigned task's link identifies its student, who need not be this tab's. */
-function documentOf({ link, assignment = '' }: Task) {
-  const seed = new URLSearchParams(link).get('student');
-  const matches = enrolmentsIn(assignment).filter(({ student }) => variantSeed(assignment, student.id) === seed);
-  const enrolment = matches.find(({ owner }) => owner === useOwner.getState()) ?? matches[0];
+/** Whether the task is this enrolment's variant of an assigned exercise. */
+export const isVariantOf = ({ link }: Task, { id, student }: Enrolment): boolean =>
+  variantSeed(id, student.id) === new URLSearchParams(link).get('student');
 
+/** Returns the signed-in person's enrolment, if the task earns points in it. */
+export function ownEnrolmentOf(task: Task): Enrolment | undefined {
+  const enrolment = findEnrolment(task.assignment ?? '');
+  return enrolment !== undefined && isVariantOf(task, enrolment) ? enrolment : undefined;
+}
+
+/** The variant of a student who has not enrolled in this browser has no owner yet. */
+function ownerOf(task: Task): string {
+  const isVariant = new URLSearchParams(task.link).has('student');
+  return isVariant ? (ownEnrolmentOf(task)?.owner ?? NO_STUDENT) : useOwner.getState();
+}
+
+function documentOf(task: Task) {
+  const enrolment = ownEnrolmentOf(task);
   return enrolment === undefined
-    ? practiceDocument(seed === null ? useOwner.getState() : NO_STUDENT, link)
-    : variantDocument({ owner: enrolment.owner, studentId: enrolment.student.id }, link);
+    ? practiceDocument(ownerOf(task), task.link)
+    : variantDocument({ owner: enrolment.owner, studentId: enrolment.student.id }, task.link);
 }
 
 /** Stores the attempt. A copy in the history entry survives a reload even if browser storage is blocked or full. */
@@ -38,14 +51,18 @@ export function saveAttempt(work: StudentWork, hints: number): void {
   const stored = documentOf(work.task);
   stored.set({ ...stored.value, attempt });
   requestPersistence();
-  if (currentHash() === `#${work.task.link}`) writeEntry('replace', { state: attempt });
+  if (currentHash() === `#${work.task.link}`)
+    writeEntry('replace', { state: { ...attempt, attemptOwner: ownerOf(work.task) } });
 }
 
-/** Returns the newer of the stored attempt and the one in the browser's history entry. */
+/** Returns the newer of the stored attempt and the same student's in the browser's history entry. */
 export async function loadAttempt(
   task: Task,
 ): Promise<{ readonly work: StudentWork; readonly hints: number } | undefined> {
-  return [attemptSchema.safeParse(entryState()).data, (await documentOf(task).refresh()).attempt]
+  const { attemptOwner = ownerOf(task), ...state } = entryState();
+  const inEntry = attemptOwner === ownerOf(task) ? attemptSchema.safeParse(state).data : undefined;
+
+  return [inEntry, (await documentOf(task).refresh()).attempt]
     .filter((attempt) => attempt !== undefined)
     .sort((a, b) => b.savedAtMs - a.savedAtMs)
     .flatMap(({ exercise, hints }) => {
@@ -54,15 +71,21 @@ export async function loadAttempt(
     })[0];
 }
 
-/** Never rejects: shows a warning if the solution cannot be stored. */
-export const saveSolution = ({ work, grade }: Solution): Promise<void> =>
-  documentOf(work.task).add({
-    solution: {
-      name: work.task.exercise.name,
-      commands: countCommands(work),
-      result: resultFileText('', work, grade),
-    },
-  });
+/**
+ * Returns a function that saves a solution for the student who is signed in now, even if another is by then. It never
+ * rejects, and shows a warning if the solution cannot be stored.
+ */
+export function solutionSaver(task: Task): (solution: Solution) => Promise<void> {
+  const stored = documentOf(task);
+  const owner = useOwner.getState();
+
+  return async ({ work, grade }) => {
+    const { name } = task.exercise;
+    const commands = countCommands(work);
+    await stored.add({ solution: { name, commands, result: resultFileText('', work, grade) } });
+    markExerciseSolved(name, { commands }, owner);
+  };
+}
 
 export async function loadSolution(task: Task): Promise<Solution | undefined> {
   const { solution: stored } = await documentOf(task).refresh();

@@ -18,12 +18,16 @@ import {
   isBuiltInLesson,
   isLessonFinished,
   parentChapterOf,
+  progressNameOf,
 } from '../../../session/active-lesson';
 import { goToPreviousStep, leaveToOrigin, selectAnswer, shownLesson } from '../../../session/commands';
 import { useShows } from '../../../session/use-screen';
+import { enrolmentsWithLesson } from '../../../state/course-progress';
+import { useEnrolment } from '../../../state/enrolments';
 import { isDraftOfThisBrowser } from '../../../state/lesson-draft';
 import { DEMO_ROUTE, parseBackRoute } from '../../../state/routes';
 import { openDialog } from '../../../state/ui-store';
+import { StudentName } from '../items/student-name';
 import { chapterOf } from './chapter-progress';
 import { LessonEnd } from './lesson-end';
 import { leavePresentation } from './lesson-shortcuts';
@@ -49,6 +53,12 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
   const isAuthor = useMemo(() => isDraftOfThisBrowser(lesson.text), [lesson.text]);
   const isEditable =
     hasLinks && !isBuiltInLesson(lesson) && back === undefined && (isAuthor || isLessonFinished(lesson));
+
+  const progressName = progressNameOf(lesson);
+  const findAssigned = () => enrolmentsWithLesson(progressName ?? '')[0];
+  const enrolment = useEnrolment(findAssigned);
+  // A teacher who has tried their homework as a student presents other lessons without that name.
+  const namesStudent = progressName !== undefined && (canLeave || findAssigned() !== undefined);
 
   const [hints, setHints] = useState({ of: '', count: 0 });
   const place = `${story.name}/${step}`;
@@ -88,6 +98,7 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
           </TextButton>
         )}
       </header>
+      {namesStudent && <StudentName key={lesson.hash} enrolment={enrolment} className="shrink-0 text-xs" />}
       {step === 0 &&
         story.version >= 2 &&
         chapter === undefined &&

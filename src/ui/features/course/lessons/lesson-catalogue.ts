@@ -9,6 +9,7 @@ import { currentHash } from '../../../browser/address';
 import { reportUnlessCancelled, withChunkRetry } from '../../../browser/chunk-retry';
 import { type ActiveLesson, isBuiltInLesson } from '../../../session/active-lesson';
 import { startLesson } from '../../../session/commands';
+import { withWork } from '../../../state/load-work';
 import { DEMO_ROUTE, type LinkedLesson, lessonRoute } from '../../../state/routes';
 
 /** Returns the lessons in course order. */
@@ -30,7 +31,7 @@ export const loadLessonSource = async (name: string): Promise<string | undefined
 /** Resolves to false if the user navigates elsewhere first. Rejects with a LabError. */
 export async function startBuiltInLesson({ name, step }: LinkedLesson): Promise<boolean> {
   const address = currentHash();
-  const { LESSON_SOURCES, readAttempts } = await withChunkRetry(() => import('../items/built-in-lessons'));
+  const { LESSON_SOURCES, readAttempts } = await withChunkRetry(() => withWork(import('../items/built-in-lessons')));
   const text = LESSON_SOURCES.get(name);
   if (currentHash() !== address) return false;
   if (text === undefined)

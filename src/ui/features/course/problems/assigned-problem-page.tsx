@@ -14,15 +14,18 @@ import { gradeProblem, type ProblemTry, type ProblemWork } from '../../../../cou
 import { getProblemKind } from '../../../../course/problems/kinds/index';
 import { navigate } from '../../../browser/address';
 import { Button } from '../../../components/button';
+import { findEnrolment, useEnrolment } from '../../../state/enrolments';
 import { assignmentRoute } from '../../../state/routes';
 import { useWork } from '../../../state/work-store';
 import { SaveFailure } from '../items/save-failure';
+import { StudentName } from '../items/student-name';
 import { ProblemSheet } from './problem-sheet';
 import { addProblemWork, answersDocument, type OwnedProblem, triesDocument } from './problem-work';
 import { useDraftAnswers } from './use-draft-answers';
 
 export function AssignedProblemPage({ assigned }: { readonly assigned: OwnedProblem }) {
   const { assignment, item } = assigned;
+  const enrolment = useEnrolment(() => findEnrolment(assignment.id));
   const work = useWork(triesDocument(assigned));
 
   const tries = allowedTries(item);
@@ -48,6 +51,7 @@ export function AssignedProblemPage({ assigned }: { readonly assigned: OwnedProb
       problem={problem}
       origin={{ label: 'Assignment', hash: back }}
       status={withholdsPoints(item) ? worth : earned}
+      student={<StudentName enrolment={enrolment} />}
       isWithheld={isWithheld}
       typed={answers ?? typed}
       isChecked={answers !== undefined}

@@ -15,7 +15,7 @@ import { useRemovePlaceholder } from '../../../browser/use-remove-shell';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
 import { NoticePage } from '../../../components/notice-page';
-import { findOwnEnrolment } from '../../../state/enrolments';
+import { findEnrolment } from '../../../state/enrolments';
 import { COURSE_ROUTE, problemRoute } from '../../../state/routes';
 import { markProblemSolved, solvedCount } from '../../../state/solved-problems';
 import { SaveImageButtons } from '../../laboratory/image-export/save-image-buttons';
@@ -49,7 +49,7 @@ function parseProblemRoute(hash: string): Practice | OwnedProblem | { readonly e
 }
 
 function findAssigned(id: string, name: string | null): OwnedProblem {
-  const enrolment = findOwnEnrolment(id);
+  const enrolment = findEnrolment(id);
   check(enrolment !== undefined, 'You have not started this assignment in this browser. Open your teacher’s link');
   const assignment = parseAssignmentLink(enrolment.link);
   const item = assignment.items.find((each) => each.kind === 'problem' && each.name === name);

@@ -45,9 +45,11 @@ interface ProblemSheetProps extends ProblemBodyProps {
   /** The page that lists the problem. */
   readonly origin: { readonly label: string; readonly hash: string };
   readonly status: string;
+  /** Names the student who earns the problem's points. */
+  readonly student?: ReactNode;
 }
 
-export function ProblemSheet({ origin, status, ...props }: ProblemSheetProps) {
+export function ProblemSheet({ origin, status, student, ...props }: ProblemSheetProps) {
   const { kind } = props;
   return (
     <div data-problem={kind.name} className="flex h-full flex-col bg-bg">
@@ -58,7 +60,10 @@ export function ProblemSheet({ origin, status, ...props }: ProblemSheetProps) {
           </a>{' '}
           · {kind.title}
         </p>
-        <p className="shrink-0 text-ink-2">{status}</p>
+        <div className="max-w-2/5 items-baseline gap-x-4 text-right text-ink-2 sm:flex">
+          {student}
+          <p className="shrink-0">{status}</p>
+        </div>
       </PageHeader>
       <main className="relative min-h-0 flex-1 overflow-auto break-words [container-type:size]">
         <ProblemBody {...props} />

@@ -16,6 +16,7 @@ import { importProgress, storedProgress } from '../../../state/course-progress';
 import { openRuns } from '../../../state/open-run';
 import { CLUSTER_ROUTE, COURSE_ROUTE, isCompareRoute } from '../../../state/routes';
 import { openDialog, useUiStore } from '../../../state/ui-store';
+import { lessonHash } from '../sharing/run-names-and-links';
 import { openSharedRun } from '../sharing/shared-view-state';
 import type { DroppedItems } from './dropped-items';
 import { readDroppedFiles } from './folder-files';
@@ -90,7 +91,7 @@ async function openContent(name: string, content: FileContent, options?: OpenOpt
   }
   const { is, text } = opened;
   const title = name.replace(/\.json$/i, '');
-  if (is === 'lesson') await startLesson(text);
+  if (is === 'lesson') await startLesson(text, { hash: lessonHash(text) });
   else if (is === 'comparison' || (is !== 'progress' && isCompareRoute(currentHash()))) {
     const { compareFile } = await withChunkRetry(() => import('../compare/comparison-source'));
     compareFile(text);

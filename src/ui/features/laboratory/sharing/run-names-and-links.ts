@@ -29,6 +29,12 @@ export const runLink = (run: Run): RunLink => buildShareLink(() => encodeRunLink
 
 export const lessonLink = (text: string): RunLink => buildShareLink(() => encodeLessonLink(text));
 
+/** The hash with which a lesson reopens after a reload, or '' if it is too long for a link. */
+export function lessonHash(text: string): string {
+  const { address } = lessonLink(text);
+  return address === undefined ? '' : new URL(address).hash;
+}
+
 export function buildShareLink(part: () => string): RunLink {
   try {
     const address = pageUrl(`#${part()}`);

@@ -8,6 +8,7 @@ import { countOf } from '../../../../base/text/count-of';
 import { type Assignment, itemKey, sumPoints } from '../../../../course/assignments/assignment';
 import { parseAssignmentLink } from '../../../../course/assignments/assignment-file';
 import { itemTitle } from '../../../../course/assignments/item-kinds';
+import { studentText } from '../../../../course/assignments/student-id';
 import {
   parseSubmission,
   type Student,
@@ -27,27 +28,28 @@ import { FileButton, Input } from '../../../components/fields';
 import { LoadingPage } from '../../../components/loading-page';
 import {
   type Enrolment,
+  findAssignmentLink,
   findEnrolment,
-  findOwnEnrolment,
   saveEnrolments,
   storedStudents,
   useOwner,
 } from '../../../state/enrolments';
 import { assignmentRoute, designTaskRoute } from '../../../state/routes';
-import { useFailedSaves } from '../../../state/work-document';
+import { isEqual, useFailedSaves } from '../../../state/work-document';
 import { requestPersistence } from '../../../state/work-store';
 import { SaveFailure } from '../../course/items/save-failure';
+import { type Answer, type Identity, nextQuestion, type Question } from './identity';
 import { IdentityQuestion } from './identity-question';
 import { itemProgress, pageOf } from './item-pages';
 import { OwnTabOffer, requestWorkFromOpener } from './own-tab';
 import { Field, HEADING_CLASS, PANEL_CLASS, PageFrame } from './page-frame';
-import { collectWork, enrol, findPredecessor, ownedBy, restoreSubmission } from './student-work';
+import { collectWork, enrol, ownedBy, restoreSubmission, updatedEnrolment } from './student-work';
 
 const DesignTaskPage = lazyComponent(async () => (await import('./design-task-page')).DesignTaskPage, <LoadingPage />);
 
 function findAssignmentForHash(hash: string): { readonly assignment?: Assignment; readonly error?: string } {
   const prefix = assignmentRoute('');
-  const link = hash.startsWith(prefix) ? findEnrolment(hash.split('/')[1] ?? '')?.link : hash;
+  const link = hash.startsWith(prefix) ? findAssignmentLink(hash.split('/')[1] ?? '') : hash;
   if (link === undefined)
     return {
       error: 'This assignment was not started in this browser. Open your teacher’s link, or restore your file.',
@@ -62,7 +64,7 @@ function findAssignmentForHash(hash: string): { readonly assignment?: Assignment
 /** Returns undefined unless `hash` is the address of a design task in an assignment that the student has started. */
 function findDesignTask(hash: string) {
   const { assignment } = findAssignmentForHash(hash);
-  const enrolment = assignment && findOwnEnrolment(assignment.id);
+  const enrolment = assignment && findEnrolment(assignment.id);
   if (assignment === undefined || enrolment === undefined) return undefined;
 
   const designs = assignment.items.filter((item) => item.kind === 'design');
@@ -72,47 +74,63 @@ function findDesignTask(hash: string) {
 
 export function AssignmentPage({ hash }: { readonly hash: string }) {
   const owner = useOwner();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the enrolment depends on the tab's student
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the enrolment depends on who is signed in
   const assigned = useMemo(() => findDesignTask(hash), [hash, owner]);
-  return assigned === undefined ? <AssignmentOverview hash={hash} /> : <DesignTaskPage assigned={assigned} />;
+  if (assigned === undefined) return <AssignmentOverview hash={hash} />;
+  return <DesignTaskPage key={assigned.owner} assigned={assigned} />;
 }
 
-type Enrol = (corrected?: Enrolment) => Promise<unknown>;
+/** A student who is signing in. `apply` enrols them once they have answered every question. */
+interface Applicant extends Identity {
+  readonly assignmentId: string;
+  readonly apply: (answers: readonly Answer[]) => Promise<unknown>;
+}
 
 type Mode =
   | { readonly is: 'showing' | 'editing' | 'changing' }
-  | { readonly is: 'asking'; readonly former: Enrolment; readonly next: Student; readonly apply: Enrol };
+  | { readonly is: 'asking'; readonly applicant: Applicant; readonly question: Question };
+
+const applicantFor = (assignment: Assignment, student: Student): Applicant => ({
+  assignmentId: assignment.id,
+  student,
+  answers: [],
+  apply: (answers) => enrol(assignment, student, answers),
+});
+
+/** Release 10f0e110 could put a student beside their own work without asking, so the list begins with that question. */
+function arrivalMode(assignment: Assignment | undefined): Mode {
+  const enrolment = assignment && findEnrolment(assignment.id);
+  const applicant = assignment && enrolment && applicantFor(assignment, enrolment.student);
+  const question = applicant && nextQuestion(applicant.assignmentId, applicant);
+  return applicant && question ? { is: 'asking', applicant, question } : { is: 'showing' };
+}
 
 function AssignmentOverview({ hash }: { readonly hash: string }) {
   const [{ assignment, error }, setOpened] = useState(() => findAssignmentForHash(hash));
-  useOwner(); // the enrolment depends on the tab's student
-  const enrolment = storedStudents.useValue(() => assignment && findOwnEnrolment(assignment.id));
-  const [mode, setMode] = useState<Mode>({ is: enrolment === undefined ? 'editing' : 'showing' });
+  useOwner(); // the enrolment depends on who is signed in
+  const enrolment = storedStudents.useValue(() => assignment && findEnrolment(assignment.id));
+  const [mode, setMode] = useState(() => arrivalMode(assignment));
   useEffect(reportIfFormsBlocked, []);
+  // After a switch in another tab, an open form or question is about the wrong student.
+  useEffect(() => useOwner.subscribe(() => setMode((now) => (now.is === 'changing' ? now : { is: 'showing' }))), []);
 
-  const finish = useCallback(async (change: Promise<unknown>): Promise<void> => {
+  const changeStudent = useCallback(async (applicant: Applicant): Promise<void> => {
+    const question = nextQuestion(applicant.assignmentId, applicant);
+    if (question !== undefined) return setMode({ is: 'asking', applicant, question });
+
     setMode({ is: 'changing' });
-    await change.finally(() => setMode({ is: 'showing' }));
+    await applicant.apply(applicant.answers).finally(() => setMode({ is: 'showing' }));
   }, []);
-  const changeStudent = useCallback(
-    async (assignmentId: string, next: Student, apply: Enrol): Promise<void> => {
-      const former = findPredecessor(assignmentId, next);
-      if (former === undefined) await finish(apply());
-      else setMode({ is: 'asking', former, next, apply });
-    },
-    [finish],
-  );
 
   const restore = useCallback(
     (text: string, savedHashes?: readonly string[]): Promise<void> => {
       const submission = parseSubmission(text);
-      return changeStudent(submission.assignment, submission.student, async (corrected) => {
-        const route = assignmentRoute(
-          await restoreSubmission(submission, { open: assignment, corrected, savedHashes }),
-        );
+      const apply = async (answers: readonly Answer[]): Promise<void> => {
+        const route = assignmentRoute(await restoreSubmission(submission, { open: assignment, answers, savedHashes }));
         redirect(route);
         setOpened(findAssignmentForHash(route));
-      });
+      };
+      return changeStudent({ assignmentId: submission.assignment, student: submission.student, answers: [], apply });
     },
     [assignment, changeStudent],
   );
@@ -130,23 +148,28 @@ function AssignmentOverview({ hash }: { readonly hash: string }) {
       {assignment !== undefined && showsForm && (
         <StudentForm
           student={enrolment?.student}
-          onSubmit={(student) =>
-            changeStudent(assignment.id, student, (corrected) => enrol(assignment, student, corrected)).catch(showError)
-          }
+          onSubmit={(student) => {
+            const asksAgain = isEqual(student, enrolment?.student);
+            changeStudent({ ...applicantFor(assignment, student), asksAgain }).catch(showError);
+          }}
         />
       )}
       {mode.is === 'asking' && (
         <IdentityQuestion
-          former={mode.former.student}
-          next={mode.next}
-          onAnswer={(isCorrection) => finish(mode.apply(isCorrection ? mode.former : undefined)).catch(showError)}
+          key={mode.applicant.answers.length}
+          question={mode.question}
+          next={mode.applicant.student}
+          onAnswer={(isSamePerson) => {
+            const answers = [...mode.applicant.answers, { ...mode.question, isSamePerson }];
+            changeStudent({ ...mode.applicant, answers }).catch(showError);
+          }}
           onCancel={() => setMode({ is: 'showing' })}
         />
       )}
       {assignment !== undefined && enrolment !== undefined && mode.is === 'showing' && (
         <>
           <p>
-            {enrolment.student.name} ({enrolment.student.id}){' '}
+            <span data-student="">{studentText(enrolment.student)}</span>{' '}
             <Button look="link" onClick={() => setMode({ is: 'editing' })}>
               Change
             </Button>
@@ -206,11 +229,8 @@ function AssignmentProgress({
   const [work, setWork] = useState<Work>();
   // biome-ignore lint/correctness/useExhaustiveDependencies: another student gets a new component
   useEffect(() => {
-    const refresh = (): void => {
-      saveEnrolments(findEnrolment(assignment.id) ?? enrolment); // a new tab opens as the latest student
-      collectWork(assignment, ownedBy(enrolment)).then(setWork, showError);
-    };
-    void enrol(assignment, student).catch(showError).then(refresh);
+    const refresh = (): void => void collectWork(assignment, ownedBy(enrolment)).then(setWork, showError);
+    void updatedEnrolment(assignment, student, enrolment.owner).then(saveEnrolments).catch(showError).then(refresh);
     window.addEventListener('focus', refresh); // items may be open in other tabs
     return () => window.removeEventListener('focus', refresh);
   }, [assignment]);

@@ -24,6 +24,7 @@ import { currentHash } from '../../../browser/address';
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { Labelled, Select, TextArea } from '../../../components/fields';
+import { findEnrolment, useEnrolment } from '../../../state/enrolments';
 import { assignmentRoute, DESIGN_ROUTE, withBackRoute } from '../../../state/routes';
 import { useWork } from '../../../state/work-store';
 import { WhyRows } from '../../../views/why/why-rows';
@@ -32,6 +33,7 @@ import { type AssignedDesign, addDesignWork, designDocuments } from '../../cours
 import { LimitMark } from '../../course/designs/limit-mark';
 import { useDesignRuns } from '../../course/designs/use-design-runs';
 import { SaveFailure } from '../../course/items/save-failure';
+import { StudentName } from '../../course/items/student-name';
 import { DesignRows } from '../../laboratory/compare/design-rows';
 import { openInLaboratory, runShowing, type Target } from '../../laboratory/compare/open-design';
 import type { Results } from '../../laboratory/compare/use-results';
@@ -61,6 +63,7 @@ interface TaskWorkProps {
 
 function TaskWork({ assigned, stored, reason, onReason }: TaskWorkProps) {
   const { task, asksReason } = assigned.item;
+  const enrolment = useEnrolment(() => findEnrolment(assigned.assignment.id));
   const scenario = useMemo(() => validateDesignTask(task), [task]);
   const [choices, setChoices] = useState(() => allowedChoices(task, stored.attempt?.choices));
   // The last try runs again when the page opens, which brings its feedback back.
@@ -83,7 +86,7 @@ function TaskWork({ assigned, stored, reason, onReason }: TaskWorkProps) {
   };
 
   return (
-    <PageFrame title={task.title}>
+    <PageFrame title={task.title} aside={<StudentName enrolment={enrolment} className="ml-auto" />}>
       <p className="text-[0.9375rem] whitespace-pre-line">{task.brief}</p>
       <p className="text-ink-2">{fixedSettingsText(task, scenario)}</p>
       <form onSubmit={submit} className={PANEL_CLASS}>

@@ -9,7 +9,7 @@ import { submissionText } from '../../../../course/assignments/submission';
 import { pageUrl } from '../../../browser/address';
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
-import { findOwnEnrolment } from '../../../state/enrolments';
+import { findEnrolment } from '../../../state/enrolments';
 import { PANEL_CLASS } from './page-frame';
 import { collectWork, ownedBy } from './student-work';
 
@@ -38,7 +38,7 @@ export function requestWorkFromOpener(onWork: (work: WorkMessage) => void): (() 
 }
 
 async function sendWork(assignment: Assignment, tab: Window): Promise<void> {
-  const enrolment = findOwnEnrolment(assignment.id);
+  const enrolment = findEnrolment(assignment.id);
   if (enrolment === undefined) return;
   const { student, savedHashes } = enrolment;
   const submission = submissionText(assignment, student, await collectWork(assignment, ownedBy(enrolment)), Date.now());

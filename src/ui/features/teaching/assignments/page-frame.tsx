@@ -12,10 +12,12 @@ interface PageFrameProps {
   readonly title: string;
   /** Replaces the application's own handling of dropped files. */
   readonly onDrop?: (data: DataTransfer) => void;
+  /** Ends the header. */
+  readonly aside?: ReactNode;
   readonly children: ReactNode;
 }
 
-export function PageFrame({ title, onDrop, children }: PageFrameProps) {
+export function PageFrame({ title, onDrop, aside, children }: PageFrameProps) {
   const interceptFileDrag = (event: DragEvent): void => {
     if (onDrop === undefined || !event.dataTransfer.types.includes('Files')) return;
     event.preventDefault();
@@ -25,10 +27,11 @@ export function PageFrame({ title, onDrop, children }: PageFrameProps) {
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: each page also has buttons that choose files
     <div className="relative h-full overflow-auto bg-stage" onDragOver={interceptFileDrag} onDrop={interceptFileDrag}>
-      <PageHeader title={title} className="min-h-13 gap-x-3">
+      <PageHeader title={title} className="min-h-13 flex-wrap gap-x-3">
         <a href={COURSE_ROUTE} className="font-medium text-ink-2">
           Course
         </a>
+        {aside}
       </PageHeader>
       <main className="mx-auto max-w-4xl space-y-4 px-4 pt-8 pb-12 break-words">
         <h1 className="text-2xl font-semibold tracking-tight">{title}</h1>

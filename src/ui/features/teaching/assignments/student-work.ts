@@ -1,4 +1,4 @@
-// Moves a student's work between this browser and a submission file, and to a corrected id.
+// Enrols a student, and moves their work between this browser and a submission file, and to a corrected id.
 
 import {
   type Assignment,
@@ -17,24 +17,25 @@ import {
   workHashes,
   workOnItem,
 } from '../../../../course/assignments/submission';
-import { leaveLesson } from '../../../session/commands';
-import { exerciseOf } from '../../../session/session';
-import { useSession } from '../../../session/store';
+import { toast } from '../../../browser/toast';
+import { closeActivity } from '../../../session/commands';
 import { assignedLessonName, signedProgress, storedProgress } from '../../../state/course-progress';
 import {
   type Enrolment,
   enrolmentsIn,
+  findAssignmentLink,
   findEnrolment,
-  latestEnrolment,
-  ownerOf,
+  isSamePerson,
   saveEnrolments,
-  setOwner,
+  signIn,
+  storedStudents,
   useOwner,
 } from '../../../state/enrolments';
+import { STUDENT_TOAST } from '../../../state/history-student';
 import { assignmentRoute } from '../../../state/routes';
-import { closeRun } from '../../../state/runs';
 import { storedProblems } from '../../../state/solved-problems';
 import { type Owned, practiceDocument } from '../../../state/work-store';
+import { type Answer, findNamedOwner, newOwner } from './identity';
 import { pageOf } from './item-pages';
 
 export const ownedBy = ({ owner, student }: Enrolment): Owned => ({ owner, studentId: student.id });
@@ -47,24 +48,46 @@ export async function collectWork(assignment: Assignment, owned: Owned): Promise
   return Object.fromEntries(await Promise.all(entries));
 }
 
-/** Returns the enrolment whose id `student` may be correcting, or undefined if there is nothing to ask. */
-export function findPredecessor(assignmentId: string, student: Student): Enrolment | undefined {
-  if (ownerOf(student) === useOwner.getState()) return undefined;
+/** Registers the student for the assignment, and signs them in. REQUIRES: `nextQuestion` has nothing more to ask. */
+export async function enrol(
+  assignment: Assignment,
+  student: Student,
+  answers: readonly Answer[] = [],
+): Promise<Enrolment> {
+  const answered = (about: Answer['about'], isSame: boolean): readonly Enrolment[] =>
+    answers.filter((each) => each.about === about && each.isSamePerson === isSame).map(({ other }) => other);
+  const [corrected] = answered('id', true);
+  const [claimed] = answered('name', true);
+  const named = findNamedOwner(assignment.id, student);
+  const owner = claimed?.owner ?? named ?? newOwner(student);
 
-  const isKnown = latestEnrolment(ownerOf(student)) !== undefined;
-  const enrolment = findEnrolment(assignmentId) ?? (isKnown ? undefined : latestEnrolment());
-  return enrolment !== undefined && !isSameId(enrolment.student.id, student.id) ? enrolment : undefined;
+  // Whoever returns to an id that was called a mistake is not the person who called it that.
+  const leavesPerson =
+    enrolmentsIn(assignment.id).some((each) => each.owner === owner && each.isCorrected) ||
+    answered('id', false).some((other) => isSamePerson(other.owner, owner));
+  const isSwitch = findEnrolment(assignment.id)?.owner !== owner;
+
+  const enrolment = await updatedEnrolment(assignment, student, owner);
+  const changed: Enrolment[] = [];
+  if (named !== undefined && named !== owner) changed.push(...(await mergeOwner(named, enrolment)));
+  if (corrected !== undefined) await carryWork(assignment, ownedBy(corrected), ownedBy(enrolment));
+  if (corrected?.id === assignment.id) changed.push({ ...corrected, isCorrected: true });
+
+  if (isSwitch && owner !== useOwner.getState()) closeActivity();
+  toast.dismiss(STUDENT_TOAST);
+  saveEnrolments(enrolment, ...changed);
+  signIn(isSwitch || answers.length > 0 ? owner : useOwner.getState(), {
+    leavesPerson,
+    sameAs: [corrected?.owner ?? [], named ?? []].flat(),
+    distinctFrom: answered('name', false).map((other) => other.owner),
+  });
+  return enrolment;
 }
 
-/**
- * Registers the student for the assignment, and makes them this tab's student. If the teacher has published a new
- * version, the work on unchanged items is carried over. So is the work of the `corrected` enrolment.
- */
-export async function enrol(assignment: Assignment, student: Student, corrected?: Enrolment): Promise<Enrolment> {
+/** Returns the owner's enrolment for this version of the assignment. The work on unchanged items is carried over. */
+export async function updatedEnrolment(assignment: Assignment, student: Student, owner: string): Promise<Enrolment> {
   const { id, title, items } = assignment;
   const link = assignmentLink(assignment);
-  const current = findEnrolment(id);
-  const owner = current !== undefined && isSameId(current.student.id, student.id) ? current.owner : ownerOf(student);
   const owned = { owner, studentId: student.id };
 
   const before = enrolmentsIn(id).find((each) => each.owner === owner);
@@ -72,23 +95,23 @@ export async function enrol(assignment: Assignment, student: Student, corrected?
     const earlier = parseAssignmentLink(before.link);
     await storeWork(earlier, assignment, owned, await collectWork(earlier, owned), 0);
   }
-  if (corrected !== undefined) await carryWork(assignment, ownedBy(corrected), owned);
 
   const lessons = items.flatMap((item) => (item.kind === 'lesson' ? currentItemName(item) : []));
-  const enrolment = {
-    id,
-    title,
-    link,
-    student,
-    owner,
-    lessons,
-    stakes: stakesOf(assignment),
-    savedHashes: before?.savedHashes ?? [],
-  };
-  if (owner !== useOwner.getState()) closeActivity();
-  saveEnrolments(enrolment, ...(corrected?.id === id ? [{ ...corrected, isCorrected: true }] : []));
-  setOwner(owner);
-  return enrolment;
+  const savedHashes = before?.savedHashes ?? [];
+  return { id, title, link, student, owner, lessons, stakes: stakesOf(assignment), savedHashes };
+}
+
+/** Adds all the work of `owner` to that of `to`, who has the same id. Returns the other enrolments that this changes. */
+async function mergeOwner(owner: string, to: Enrolment): Promise<readonly Enrolment[]> {
+  const changed: Enrolment[] = [];
+  for (const from of storedStudents.value.enrolments.filter((each) => each.owner === owner)) {
+    const assignment = parseAssignmentLink(from.link);
+    if (from.id !== to.id && !from.isCorrected) changed.push(await updatedEnrolment(assignment, to.student, to.owner));
+
+    await carryWork(assignment, ownedBy(from), ownedBy(to));
+    changed.push({ ...from, isCorrected: true });
+  }
+  return changed;
 }
 
 function stakesOf({ id, items }: Assignment): Record<string, number> {
@@ -101,16 +124,9 @@ function stakesOf({ id, items }: Assignment): Record<string, number> {
   return stakes;
 }
 
-/** A lesson or an exercise stays open behind other pages, and the next student must not continue it. */
-function closeActivity(): void {
-  const exercise = exerciseOf(useSession.getState());
-  if (exercise === undefined) leaveLesson();
-  else closeRun(exercise.run);
-}
-
 /**
- * Copies the work on the assignment and on the course to a corrected id, and marks what can earn points for the grader.
- * The former id keeps its work, in case the "correction" was another person's.
+ * Copies the work on the assignment and on the course to another owner. If the id differs, marks what can earn points
+ * for the grader. The former owner keeps its work, in case the "correction" was another person's.
  */
 async function carryWork(assignment: Assignment, from: Owned, to: Owned): Promise<void> {
   const progress = await storedProgress.of(from.owner).refresh();
@@ -120,8 +136,8 @@ async function carryWork(assignment: Assignment, from: Owned, to: Owned): Promis
   const carryItem = async (item: Item): Promise<void> => {
     const { read, carry, store } = pageOf(item);
     const work = await read({ assignment, item, ...from });
-    const carried = carry?.(work, from.studentId, to.studentId) ?? withFormerIds(work, [from.studentId], to.studentId);
-    await store({ assignment, item, ...to }, carried, 0);
+    const marked = carry?.(work, from.studentId, to.studentId) ?? withFormerIds(work, [from.studentId], to.studentId);
+    await store({ assignment, item, ...to }, isSameId(from.studentId, to.studentId) ? work : marked, 0);
   };
   const carryPractice = async (link: string): Promise<void> =>
     practiceDocument(to.owner, link).add(await practiceDocument(from.owner, link).refresh());
@@ -136,7 +152,7 @@ async function carryWork(assignment: Assignment, from: Owned, to: Owned): Promis
 interface RestoreOptions {
   /** The assignment on screen, which may be a newer version of the submission's. */
   readonly open: Assignment | undefined;
-  readonly corrected: Enrolment | undefined;
+  readonly answers: readonly Answer[];
   /** If the submission does not come from a file: which of its work is in one. */
   readonly savedHashes: readonly string[] | undefined;
 }
@@ -144,11 +160,11 @@ interface RestoreOptions {
 /** Adds a submission to its student's work, and returns the assignment's id. Rejects with a LabError. */
 export async function restoreSubmission(
   { link, student, work, savedAtMs }: AssignmentSubmission,
-  { open, corrected, savedHashes = workHashes(work) }: RestoreOptions,
+  { open, answers, savedHashes = workHashes(work) }: RestoreOptions,
 ): Promise<string> {
   const saved = parseAssignmentLink(link);
-  const current = open?.id === saved.id ? open : parseAssignmentLink(findEnrolment(saved.id)?.link ?? link);
-  const enrolment = await enrol(current, student, corrected);
+  const current = open?.id === saved.id ? open : parseAssignmentLink(findAssignmentLink(saved.id) ?? link);
+  const enrolment = await enrol(current, student, answers);
 
   await storeWork(saved, current, ownedBy(enrolment), work, savedAtMs);
   saveEnrolments({ ...enrolment, savedHashes: [...savedHashes] });

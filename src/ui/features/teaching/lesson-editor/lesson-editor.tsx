@@ -15,7 +15,7 @@ import { leaveLesson, startLesson } from '../../../session/commands';
 import { openRun } from '../../../state/open-run';
 import { closeRun, labOf, useRuns } from '../../../state/runs';
 import { LessonShareDialog } from '../../laboratory/sharing/lesson-share-dialog';
-import { lessonLink } from '../../laboratory/sharing/run-names-and-links';
+import { lessonHash } from '../../laboratory/sharing/run-names-and-links';
 import { DraftField, MistakeAt, Mistakes } from './draft-field';
 import { DraftStep, textStepButton } from './draft-step';
 import { changeLesson, recordResults, setDraft, undoEdit, useDraft } from './draft-store';
@@ -155,11 +155,9 @@ function DraftStatus({ check, onShowMistake }: { readonly check: DraftCheck; rea
 /** Plays the lesson at the students' address. Actions after its end are appended to the draft. */
 async function previewDraft(draft: Draft, run: Run, step: number): Promise<void> {
   const text = JSON.stringify(draft.lesson);
-  const { address } = lessonLink(text);
 
   setDraft({ ...withSource(draft, run), origin: textDigest(text) });
-  if (await startLesson(text, { step, hash: address === undefined ? '' : new URL(address).hash }))
-    replaceRecordingRun(undefined);
+  if (await startLesson(text, { step, hash: lessonHash(text) })) replaceRecordingRun(undefined);
 }
 
 /** Hands the teacher the lesson's cluster as its last step leaves it. */
