@@ -387,6 +387,8 @@ test.describe(() => {
     const frame = page.frameLocator('iframe');
     const progress = frame.getByRole('region', { name: 'Progress' });
     await page.addInitScript('navigator.storage.persist = async () => !(document.body.dataset.persist = "asked")');
+    // Some browsers deny a cross-site frame all storage, and the page then gives the stronger warning.
+    const unsaved = /Your work on 1 item is not in a saved submission|Your latest work is not saved in this browser/;
     let commands = 0;
     const workOnExercise = async (value: string) => {
       await progress.locator('a[href^="#exercise="]').first().click();
@@ -405,14 +407,15 @@ test.describe(() => {
       await expect(progress).toContainText('The browser may delete your work');
       await expect(frame.locator('body[data-persist]')).toHaveCount(0);
       await workOnExercise('pen');
-      await expect(progress).toContainText('Your work on 1 item is not in a saved submission');
+      await expect(progress).toContainText(unsaved);
       await Promise.all([
         page.waitForEvent('download'),
         frame.getByRole('button', { name: 'Save submission' }).click(),
       ]);
       await expect(progress).toContainText('All your work is in a saved submission');
+      await expect(progress).not.toContainText(unsaved);
       await workOnExercise('ink');
-      await expect(progress).toContainText('not in a saved submission');
+      await expect(progress).toContainText(unsaved);
 
       const opened = page.context().waitForEvent('page');
       await frame.getByRole('button', { name: 'Open in its own tab' }).click();
