@@ -64,11 +64,28 @@ function contextFrom(key: string, options: WriteOptions, client: string | undefi
 }
 
 const MAX_NAME = 40;
+const INVISIBLE_NAMES: Readonly<Record<string, string>> = {
+  '\t': ' (a tab)',
+  '\n': ' (a line break)',
+  '\r': ' (a line break)',
+  '\u200d': ' (a joiner, as in some emoji)',
+};
 
 export function parseClientName(name: unknown): string {
-  // Control characters are rejected because they would be invisible in the UI.
-  if (typeof name === 'string' && name.trim() === name && /^[^\p{C}]+$/u.test(name) && [...name].length <= MAX_NAME)
-    return name;
+  // Control and format characters are rejected because they would be invisible in the UI.
+  const [invisible] = (typeof name === 'string' && /\p{C}/u.exec(name)) || [];
+  if (invisible !== undefined) {
+    const code = invisible.codePointAt(0)?.toString(16).toUpperCase().padStart(4, '0');
+    const character = `U+${code}${INVISIBLE_NAMES[invisible] ?? ''}`;
+    throw new LabError(
+      'bad-client',
+      `A client name cannot contain the invisible character ${character}. Remove it from ${JSON.stringify(name)}.`,
+    );
+  }
+
+  if (typeof name === 'string' && name.trim() !== name)
+    throw new LabError('bad-client', `A client name cannot begin or end with a space; got ${JSON.stringify(name)}.`);
+  if (typeof name === 'string' && name !== '' && [...name].length <= MAX_NAME) return name;
   throw new LabError(
     'bad-client',
     `A client name must have 1 to ${MAX_NAME} characters, for example 'phone'; got ${JSON.stringify(name) ?? 'nothing'}.`,

@@ -24,7 +24,12 @@ describe('an invalid script', () => {
     [withSteps('"kill"'), 'line 3, column 5: a step must be an object, such as {"kill": "n1"}'],
     [withSteps('{ "kill": 1 }'), 'line 3, column 7: kill takes a node.'],
     [withSteps('{ "runFor": "5" }'), 'line 3, column 7: The duration must be a number of lab milliseconds from 0 to'],
-    [withSteps('{ "get": "k", "client": "a\\nb" }'), 'line 3, column 19: A client name must have 1 to 40 characters'],
+    [
+      withSteps('{ "get": "k", "client": "a\\nb" }'),
+      'line 3, column 19: A client name cannot contain the invisible character U+000A (a line break)',
+    ],
+    [withSteps('{ "get": "k", "client": "a\\u200db" }'), 'U+200D (a joiner, as in some emoji)'],
+    [withSteps('{ "get": "k", "client": "a " }'), 'cannot begin or end with a space'],
     [
       withSteps('{ "put": ["k"] }'),
       'line 3, column 7: put takes [key, value], with optional via, w, pw, client, blind, context and as',
