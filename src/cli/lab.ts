@@ -46,7 +46,7 @@ import { writeOutputFile } from './files';
 import { printHistoryReport } from './history-report';
 import { type PlayResult, playLesson } from './play-lesson';
 import type { SubcommandMain } from './subcommand';
-import { warnInTerminal } from './terminal';
+import { printWarning } from './terminal';
 import { explain } from './why';
 
 const EXPORT_FORMATS = Object.keys(EXPORTERS) as readonly ExportFormat[];
@@ -287,7 +287,7 @@ async function playScript(
   givenSeed: number | undefined,
   data: readonly Data[],
 ): Promise<PlayResult> {
-  warnInTerminal(longWorkWarning('script', workOfScript(script)));
+  printWarning(longWorkWarning('script', workOfScript(script)));
   const lab = await create(script.config, { seed: givenSeed ?? script.seed ?? 1 });
   const imported = await importDataIntoLab(lab, data);
   const steps = await runScript(lab, script, where);
@@ -300,7 +300,7 @@ async function playScript(
 
 /** Replays a saved run. The result omits `saved` if the seed is overridden, because the trace hash will differ. */
 async function playRun(run: SavedRun, givenSeed: number | undefined): Promise<PlayResult> {
-  warnInTerminal(longWorkWarning('run', workOfRun(run)));
+  printWarning(longWorkWarning('run', workOfRun(run)));
   const seed = givenSeed ?? run.seed;
   const lab = await replayWithHistory({ ...run, seed });
   return { lab, saved: seed === run.seed ? run : undefined, data: { steps: [] }, lines: [] };

@@ -12,7 +12,7 @@ import type { ObservableLab } from '../lab/api/lab-api';
 import { replay } from '../lab/node-lab';
 import { longWorkWarning } from '../lab/runs/replay-work';
 import type { Run } from '../lab/runs/run-file';
-import { warnInTerminal } from './terminal';
+import { printWarning } from './terminal';
 
 /** The lab after running a script, saved run or lesson, with the output to print. */
 export interface PlayResult {
@@ -30,7 +30,7 @@ export interface PlayResult {
  */
 export async function playLesson(text: string, givenSeed: number | undefined): Promise<PlayResult> {
   const { lesson, where } = parseLesson(text);
-  warnInTerminal(longWorkWarning('lesson', workOfLesson(lesson)));
+  printWarning(longWorkWarning('lesson', workOfLesson(lesson)));
   const { run, steps, try: last } = await narrateLesson({ ...lesson, seed: givenSeed ?? lesson.seed }, where);
   const { title, about, terms, takeaway, differences, reading } = lesson;
   const warnings = unknownPartWarnings(steps);

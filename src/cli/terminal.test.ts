@@ -1,7 +1,7 @@
 import { performance } from 'node:perf_hooks';
 import { afterEach, expect, it, vi } from 'vitest';
 import { create } from '../lab/node-lab';
-import { guardConsole, withProgress } from './terminal';
+import { guardConsole, printWarning, withProgress } from './terminal';
 
 const { isTTY } = process.stderr;
 
@@ -23,6 +23,14 @@ it.each([
   console.error('a\rb');
   expect(printed.log).toHaveBeenCalledWith(expected);
   expect(printed.error).toHaveBeenCalledWith('a b');
+});
+
+it('prints a warning although standard error is redirected', () => {
+  const error = vi.spyOn(console, 'error').mockImplementation(() => {});
+  process.stderr.isTTY = false;
+
+  printWarning('That can take hours or longer.');
+  expect(error).toHaveBeenCalledWith('That can take hours or longer.');
 });
 
 it('shows progress while the nodes start', async () => {

@@ -31,8 +31,8 @@ export function guardConsole(args: readonly string[]): void {
   }
 }
 
-export function warnInTerminal(warning: string | undefined): void {
-  if (warning !== undefined && process.stderr.isTTY) console.error(warning);
+export function printWarning(warning: string | undefined): void {
+  if (warning !== undefined) console.error(warning);
 }
 
 /** Shows progress in a terminal once the work has written nothing to standard error for a few seconds. */
