@@ -78,6 +78,7 @@ const TITLES: Titles = {
   'tombstone-purged': ({ node }) => `${node} purges a tombstone`,
   'key-resurrected': ({ key }) => `The deleted ${key.text} returns`,
   'resurrection-spread': ({ node }) => `A deleted value spreads to ${node}`,
+  'hint-dropped': ({ because }) => (because === 'expired' ? 'Hint expires' : 'Hint is lost'),
   'hint-destroyed': ({ node, count }) => `${node} loses ${countText(count, 'hint')}`,
 
   'load-started': ({ isFirst }) => (isFirst ? 'Traffic starts' : 'Another workload starts'),

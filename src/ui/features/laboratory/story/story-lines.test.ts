@@ -6,8 +6,8 @@ import { beatsOf } from '../../../../trace/story/story';
 import { lineTitle } from './line-titles';
 import { storyLines } from './story-lines';
 
-async function linesOf(act: (lab: Lab) => Promise<void>) {
-  const lab = await create({}, { seed: 1 });
+async function linesOf(act: (lab: Lab) => Promise<void>, config = {}) {
+  const lab = await create(config, { seed: 1 });
   await act(lab);
   const lines = storyLines(beatsOf(lab.events()), lab.view('requests').recent);
   await lab.close();
@@ -29,6 +29,15 @@ it('a hint is stored on its request’s line, and delivered on a line of its own
   expect(lines.map(([name]) => name)).toEqual(['n5 crashes', 'put', 'n5 restarts', 'Hinted handoff updates n5']);
   expect(lines[1]?.[1]).toContain('hint-stored');
   expect(lines[3]?.[1]).toContain('hint-deleted');
+});
+
+it('a hint that expires is not titled as a handoff', async () => {
+  const act = async (lab: Lab) => {
+    await lab.kill('n5');
+    await lab.put('cart', 'pen');
+    await lab.runFor(3000);
+  };
+  expect((await linesOf(act, { hintWindowMs: 1000 })).map(([name]) => name)).toContain('Hint expires');
 });
 
 it('a new line is added below the others, although its silent steps began earlier', async () => {
