@@ -47,7 +47,7 @@ test('Why? shows each replica of a stale read, goes to its events, and gives way
   expect(words.length).toBeLessThanOrEqual(100);
 
   await answer(page).getByText('Other changes').click();
-  await answer(page).getByRole('button', { name: 'Exceptions' }).first().click();
+  await answer(page).getByRole('button', { name: 'Rule', exact: true }).first().click();
   await expect(page.getByRole('dialog')).toContainText(/^Rule 21: reads.*unless a disk is lost/);
   await page.keyboard.press('Escape');
 

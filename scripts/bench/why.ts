@@ -6,6 +6,7 @@ import { type Question, questionOf } from '../../src/analysis/remedies/question'
 import { requestId } from '../../src/base/ids';
 import type { ObservableLab } from '../../src/lab/api/lab-api';
 import { create, replay } from '../../src/lab/node-lab';
+import { parseRun, type Run } from '../../src/lab/runs/run-file';
 import { parseScript, runScript } from '../../src/lab/scripts/script';
 import { whyRequest } from '../../src/trace/why/why';
 import { median } from './variants';
@@ -34,11 +35,22 @@ async function idleRun(firstStep: number) {
   return questionAbout(lab, 'r3');
 }
 
+/** Five minutes of traffic on other keys come before the crash and the put that fails. */
+async function trafficRun(edit: (run: Run) => Run) {
+  const run = parseRun(readFileSync('src/integration/fixtures/why/traffic-5-minutes.json', 'utf8'));
+  return questionAbout(await replay({ ...edit(run), trace: undefined }), 'r2');
+}
+
+const withoutTraffic = (run: Run): Run => ({
+  ...run,
+  commands: run.commands.filter(({ command }) => command.kind !== 'Load' && command.kind !== 'StopLoad'),
+});
+
 async function questionAbout(lab: ObservableLab, request: string): Promise<Question> {
   const answer = whyRequest(lab.trace, requestId(request));
   const question = answer && (await questionOf(lab, answer));
   await lab.close();
-  if (typeof question !== 'object') throw new Error('The read of the benchmark must be stale.');
+  if (typeof question !== 'object') throw new Error('The request of the benchmark must go wrong.');
   return question;
 }
 
@@ -81,4 +93,10 @@ const idle = await measure('after 100 idle minutes', await idleRun(0), 1);
 const extra = (idle.ms - busy.ms) / idle.plainMs;
 console.log(
   `The idle time costs ${extra.toFixed(1)} plain replays, and gives ${idle.remedies === busy.remedies ? 'the same' : 'other'} remedies.`,
+);
+
+const quiet = await measure('five minutes without traffic', await trafficRun(withoutTraffic), 1);
+const loaded = await measure('five minutes of other traffic', await trafficRun((run) => run), 1);
+console.log(
+  `The traffic makes it ${(loaded.ms / quiet.ms).toFixed(2)} times as costly, and gives ${loaded.remedies === quiet.remedies ? 'the same' : 'other'} remedies.`,
 );

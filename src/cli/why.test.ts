@@ -186,7 +186,7 @@ test.each([
   ['cp-is-not-compare-and-set', 'r3', 'What helped[^\\n]*\\n . linearizable'],
   ['price-discarded', 'r2', '^(?!.*is (discarded|dropped)).*sloppy quorum.*reads can be stale'],
   ['price-overwritten', 'r2', '^(?!.*(Price in this run|is dropped)).*inearizable'],
-  ['price-after-ten-seconds', 'r2', 'Remedy: Use majorities.*Price: A later get does not succeed'],
+  ['price-after-ten-seconds', 'r2', 'Or: Use majorities.*Price in this run: a later get does not succeed'],
   ['told-to-read-first', 'r5', '^(?!.*read first).*a read that had found no value'],
   ['healed-after-cut', 'r2', 'healed at 0.107 s. Cut off from n1 since 0.107 s'],
   [
@@ -215,9 +215,14 @@ test.each([
 });
 
 test.each([
-  ['lecture-run', 'r6', /^(?!.*budget).*Remedy: Use quorums of home replicas/s],
+  ['lecture-run', 'r6', /^(?!.*budget).*Remedy: Let n1 and n5 catch up.*Or: Use quorums of home replicas/s],
   ['lecture-run', 'r9', /^(?!.*budget).*Remedy: Read the siblings.*merge on read/s],
-  ['idle-100-minutes', 'r3', /^(?!.*budget).*Remedy: Use majorities.*anti-entropy on, every 2.5 s.\n/s],
+  [
+    'traffic-15-minutes',
+    'r2',
+    /^(?!.*budget).*by the crash of n1.*In the replay, the put succeeds.*traffic on other keys/s,
+  ],
+  ['idle-100-minutes', 'r3', /^(?!.*budget).*Or: Use majorities.*anti-entropy on, every 2.5 s.\n/s],
 ])('--why tries every change for %s, %s', { tags: 'nightly', timeout: 120_000 }, async (name, request, expected) => {
   expect(await outputOf(name, '--why', request)).toMatch(expected);
 });

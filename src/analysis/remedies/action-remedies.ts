@@ -3,6 +3,7 @@ import type { NodeId, RequestId } from '../../base/ids';
 import type { Command } from '../../cluster/conductor/commands/command';
 import { agree, nodesText } from '../../trace/story/statements/wording';
 import { timeSpanText } from '../../trace/text/units';
+import type { Write } from '../../trace/why/answer';
 import { type Diagnosis, nodesBehind } from '../../trace/why/diagnosis';
 import { needText } from '../../trace/why/diagnosis-text';
 import { badlyLinkedNode } from '../../trace/why/obstacles';
@@ -16,13 +17,23 @@ import {
   retryAfter,
   retryThrough,
   sendThrough,
-  waitAfter,
 } from './actions';
+import {
+  addedSucceed,
+  allOf,
+  areRepaired,
+  areRunning,
+  type Goal,
+  hasCorrectClocks,
+  hasSucceeded,
+  hasUsualDisks,
+  hasUsualLinks,
+  isHealed,
+} from './goals';
 import type { Question } from './question';
 import { adding, optionOf, type Remedy, USUAL_N } from './remedy';
-import { setting } from './setting-remedies';
 
-export const UNTIL_THEN = 'such requests can fail until that is done';
+const UNTIL_THEN = 'such requests can fail until that is done';
 export const RETRY_PRICE = 'the client waits longer, and a write can take effect twice';
 /** News reaches every node of a small cluster, and anti-entropy every pair of replicas, within this many rounds. */
 const ROUNDS = 3;
@@ -30,19 +41,21 @@ const ROUNDS = 3;
 export const gossipMs = ({ run }: Question): number => ROUNDS * run.settings.gossipIntervalMs;
 export const repairMs = ({ run }: Question): number => ROUNDS * run.settings.antiEntropyIntervalMs;
 
-const namedNodes = (nodes: readonly NodeId[]): string => nodesText(nodes).replace(/^\d+ /, 'those $&');
+export const namedNodes = (nodes: readonly NodeId[]): string => nodesText(nodes).replace(/^\d+ /, 'those $&');
 
-export const act = (advice: string, action: Action, price: string): Remedy => [
-  { advice, change: { name: advice, action, price } },
+export const act = (advice: string, action: Action, goal: Goal, price: string): Remedy => [
+  { advice, change: { name: advice, action, goal, price } },
 ];
 
 /** For an action that lets the request reach its quorum. `cp` may then still reject the context of a write. */
-function unblock(q: Question, advice: string, action: Action, price: string): Remedy {
+function unblock(q: Question, advice: string, action: Action, goal: Goal, price: string): Remedy {
   const mayConflict = q.run.settings.consistency === 'cp' && optionOf(q) === 'w';
   const withRead: Action = (order) => readBefore([q.request])(action(order));
   return [
-    ...act(advice, action, price),
-    ...(mayConflict ? act(`${advice}, and read before writing`, withRead, price) : []),
+    ...act(advice, action, goal, price),
+    ...(mayConflict
+      ? act(`${advice}, and read before writing`, withRead, allOf(goal, addedSucceed('reads')), price)
+      : []),
   ];
 }
 
@@ -65,7 +78,12 @@ export function blindWrites({ run, answer }: Question): readonly RequestId[] {
 
 export function readFirst(writes: readonly RequestId[], when: 'first' | 'again' = 'first'): Remedy {
   const advice = `read ${when}, apply the change to what was read, and write with that context`;
-  const change = { name: 'read before writing', action: readBefore(writes), price: 'each update needs a read' };
+  const change = {
+    name: 'read before writing',
+    action: readBefore(writes),
+    goal: addedSucceed('reads'),
+    price: 'each update needs a read',
+  };
   return [{ advice, change, note: 'The replay adds the read, but writes the same value.' }];
 }
 
@@ -73,9 +91,13 @@ export const retry = (q: Question, waitMs: number, until: string): Remedy =>
   unblock(
     q,
     `retry after ${timeSpanText(1000 * waitMs)}, when ${until}`,
-    retryAfter(q.request, waitMs),
-    q.answer.request?.outcome === 'unknown' ? RETRY_PRICE : 'the client waits longer',
+    retryAfter(q.request, [waitMs]),
+    hasSucceeded,
+    retryPrice(q),
   );
+
+const retryPrice = ({ answer }: Question): string =>
+  answer.request?.outcome === 'unknown' ? RETRY_PRICE : 'the client waits longer';
 
 /** The first attempt may have taken effect, which only a read can show. */
 export function retryElsewhere({ otherEntry, request }: Question): Remedy {
@@ -83,34 +105,90 @@ export function retryElsewhere({ otherEntry, request }: Question): Remedy {
 
   const { node } = otherEntry;
   const advice = `read through a live replica, such as ${node}, and write again if the first attempt did not take effect`;
-  return act(advice, (order) => readBefore([request])(retryThrough(request, node)(order)), 'the client waits longer');
-}
-
-/** Longer timeouts only tolerate a link fault or a stopped replica, so the operator should still remove those. */
-export function longerTimeouts(q: Question): Remedy {
-  const down = nodesBehind(q.answer, 'down');
-  const hasLinkFault =
-    nodesBehind(q.answer, 'slow-link').length > 0 && q.run.commands.some(({ command }) => command.kind === 'SetLink');
-  const tasks = [hasLinkFault && 'repair the slow links', down.length > 0 && `restart ${namedNodes(down)}`].filter(
-    Boolean,
+  return act(
+    advice,
+    (order) => readBefore([request])(retryThrough(request, node)(order)),
+    allOf(areRunning([node]), addedSucceed('reads')),
+    'the client waits longer',
   );
-  return adding(tasks.length > 0 ? { followUp: `Also ${tasks.join(', and ')}.` } : {}, setting(q, 'timeouts'));
 }
 
-export function replaceSlowDisks({ answer }: Question): Remedy {
-  const nodes = nodesBehind(answer, 'slow-disk');
+/** Longer timeouts or smaller quorums only tolerate a slow disk, a link fault or a stopped replica, so the operator should still remove those. */
+export function withRepairs(q: Question, remedy: Remedy): Remedy {
+  const down = stayingNodes(q, nodesBehind(q.answer, 'down'));
+  const hasLinkFault = repairLinks(q, 'slow').length > 0;
+  const tasks = [
+    replaceSlowDisks(q)[0]?.advice,
+    hasLinkFault && 'repair the slow links',
+    down.length > 0 && `restart ${namedNodes(down)}`,
+  ].filter(Boolean);
+  return adding(tasks.length > 0 ? { followUp: `Also ${tasks.join(', and ')}.` } : {}, remedy);
+}
+
+const hasCommand = ({ run, at }: Question, kind: Command['kind']): boolean =>
+  run.commands.some((logged) => logged.at <= at && logged.command.kind === kind);
+
+export function replaceSlowDisks(q: Question): Remedy {
+  const nodes = nodesBehind(q.answer, 'slow-disk');
   const advice = `repair or replace the slow ${agree(nodes, 'disk', 'disks')} on ${nodesText(nodes)}`;
-  return nodes.length > 0 ? act(advice, leaveOut('SetDisk'), UNTIL_THEN) : [];
+  if (nodes.length === 0) return [];
+  return hasCommand(q, 'SetDisk')
+    ? act(advice, leaveOut('SetDisk', nodes), hasUsualDisks(nodes), UNTIL_THEN)
+    : [{ advice, price: UNTIL_THEN }];
 }
 
-export function retryWrite({ run, request }: Question, write: RequestId): Remedy {
+/** The links that a cluster's settings give it, such as those between regions, are no fault. */
+export function repairLinks(q: Question, fault: 'slow' | 'lossy'): Remedy {
+  const applies = nodesBehind(q.answer, `${fault}-link`).length > 0 && hasCommand(q, 'SetLink');
+  return applies ? act(`repair the ${fault} links`, leaveOut('SetLink'), hasUsualLinks, UNTIL_THEN) : [];
+}
+
+/** Repeats a write before the question's read, and through that read's entry node, which reaches a quorum. */
+export function repeatWrite(
+  { run, request, answer }: Question,
+  write: RequestId,
+  advice: string,
+  price: string,
+): Remedy {
   const sent = run.commands.map(({ command }) => command).find((command) => isRequest(command, write));
-  return sent ? act('retry the write until it succeeds', repeatBefore(request, sent), RETRY_PRICE) : [];
+  if (sent === undefined || answer.request?.op !== 'get') return [{ advice, price }];
+  return act(advice, repeatBefore(request, { ...sent, via: answer.request.via }), addedSucceed('writes'), price);
+}
+
+export function retryWrite(q: Question, { request, coordinator }: Write): Remedy {
+  const where = q.stopped.includes(coordinator) ? ' through a live node' : '';
+  return repeatWrite(q, request, `retry the write${where} until it succeeds`, RETRY_PRICE);
+}
+
+/** A clock that has been corrected leaves its timestamps behind. */
+export function correctClock({ winner, loser, node, ms }: Diagnosis<'wrong-clock'>, q: Question): Remedy {
+  if (!(ms > 0 ? winner : loser).stamp?.isCorrected) {
+    const advice = `correct ${node}’s clock, and keep all clocks in step`;
+    const followUp = 'Also repeat the discarded write, once the clocks have passed the winner’s timestamp.';
+    return adding({ followUp }, act(advice, leaveOut('SetClock'), hasCorrectClocks, 'clocks need NTP and monitoring'));
+  }
+
+  if (1000 * (winner.stamp?.ms ?? 0) < q.answer.at)
+    return repeatWrite(q, loser.request, 'repeat the discarded write', 'the client must still have the value');
+  return [
+    {
+      advice: 'repeat the discarded write once the clocks have passed that timestamp, or use a new key',
+      price: 'this key cannot be changed until then',
+    },
+  ];
 }
 
 function through(q: Question, place: string, price: string): Remedy {
   const node = q.otherEntry?.node;
-  return node ? unblock(q, `send the request to ${place}, such as ${node}`, sendThrough(q.request, node), price) : [];
+  return node
+    ? unblock(
+        q,
+        `send the request to ${place}, such as ${node}`,
+        sendThrough(q.request, node),
+        areRunning([node]),
+        price,
+      )
+    : [];
 }
 
 export const otherNode = (q: Question): Remedy =>
@@ -131,13 +209,49 @@ export const otherSide = (q: Question): Remedy =>
     'clients that cannot reach that side must wait',
   );
 
-/** Brings the stopped nodes back before the request and, with `heals`, the cut links. */
+const stayingNodes = ({ leaving }: Question, nodes: readonly NodeId[]): readonly NodeId[] =>
+  nodes.filter((node) => !leaving.some((each) => each.node === node));
+
+/** Nobody can resume a node that has stalled, so the client has to wait. */
+function outwaitPause(q: Question, paused: readonly NodeId[]): Remedy {
+  const steps = [...paused.map((node): Command => ({ kind: 'ResumeNode', node })), gossipMs(q)];
+  const pauses = agree(paused, 'pause is', 'pauses are');
+  const followUp = `Also find out why ${namedNodes(paused)} stalled, as in a long garbage collection.`;
+  const advice = `retry when the ${pauses} over`;
+  return adding({ followUp }, unblock(q, advice, retryAfter(q.request, steps), areRunning(paused), retryPrice(q)));
+}
+
+/** Brings the stopped nodes back before the request and, with `heals`, the cut links. A leaving node is the last resort. */
 function bringBack(q: Question, heals: boolean, purpose = ''): Remedy {
   const entry = q.diagnosis?.kind === 'entry-down' ? q.diagnosis.nodes : [];
   const paused = nodesBehind(q.answer, 'paused');
   const down = [...new Set([...entry, ...nodesBehind(q.answer, 'down')])]
     .filter((node) => !paused.includes(node))
     .sort();
+  if (down.length === 0 && paused.length > 0 && !heals) return outwaitPause(q, paused);
+
+  const [leaver] = q.leaving.filter(({ node }) => down.includes(node));
+  if (leaver === undefined) return recover(q, { down, paused, heals }, purpose);
+
+  const change = `${leaver.change} of ${leaver.node}`;
+  const awaited = stayingNodes(q, q.awaited);
+  const staying = [...new Set([...stayingNodes(q, down), ...awaited])].sort();
+  const waits = awaited.length > 0 ? { followUp: `The ${change} waits for ${namedNodes(awaited)}.` } : {};
+  return [
+    ...(staying.length + paused.length > 0 || heals
+      ? adding(waits, recover(q, { down: staying, paused, heals }, purpose))
+      : retry(q, repairMs(q), `the ${change} has finished`)),
+    ...recover(q, { down, paused, heals }, purpose),
+  ];
+}
+
+interface Recovery {
+  readonly down: readonly NodeId[];
+  readonly paused: readonly NodeId[];
+  readonly heals: boolean;
+}
+
+function recover(q: Question, { down, paused, heals }: Recovery, purpose: string): Remedy {
   const cuts = heals ? q.run.commands.filter(({ at }) => at <= q.at) : [];
   const commands: readonly Command[] = [
     ...cuts.flatMap(({ command }): Command | [] => (command.kind === 'Cut' ? { ...command, kind: 'Heal' } : [])),
@@ -146,15 +260,20 @@ function bringBack(q: Question, heals: boolean, purpose = ''): Remedy {
   ];
   if (commands.length === 0) return [];
 
-  const task = (verb: string, nodes: readonly NodeId[]) => nodes.length > 0 && `${verb} ${namedNodes(nodes)}`;
-  const advice = [heals && 'heal the partition', task('restart', down), task('resume', paused)]
+  const advice = [
+    heals && 'heal the partition',
+    down.length > 0 && `restart ${namedNodes(down)}`,
+    paused.length > 0 && `wait for ${namedNodes(paused)} to resume`,
+  ]
     .filter(Boolean)
     .join(', and ');
   const after = (waitMs: number) => precede(q.request, [...commands, waitMs]);
+  const goal = allOf(areRunning([...down, ...paused]), ...(heals ? [isHealed] : []));
+  const lagging = q.answer.lags.map(({ node }) => node);
   const price = q.hasSucceeded ? 'the value cannot be read until then' : UNTIL_THEN;
   return [
-    ...unblock(q, advice + purpose, after(gossipMs(q)), price),
-    ...act(`${advice}, and wait for repair`, after(repairMs(q)), price),
+    ...unblock(q, advice + purpose, after(gossipMs(q)), goal, price),
+    ...act(`${advice}, and wait for repair`, after(repairMs(q)), allOf(goal, areRepaired(lagging)), price),
   ];
 }
 
@@ -164,22 +283,3 @@ export const restart = (q: Question): Remedy => [...bringBack(q, false), ...heal
 
 export const restore = (q: Question, purpose = ''): Remedy =>
   bringBack(q, nodesBehind(q.answer, 'cut').length > 0, purpose);
-
-export function repair(q: Question, advice: string, action: Action): Remedy {
-  const settings = { ...q.run.settings, antiEntropy: true };
-  const price = 'the repair takes time and bandwidth';
-  return [{ advice, change: { name: advice, settings, action, price } }];
-}
-
-export function repairLostCopies({ nodes, stoppedHolder: node }: Diagnosis<'copy-lost'>, q: Question): Remedy {
-  const advice = `repair ${nodesText(nodes)} with anti-entropy before ${agree(nodes, 'it serves', 'they serve')} reads`;
-  const afterLoss = repair(q, advice, waitAfter('disk', repairMs(q)));
-  if (node === undefined) return afterLoss;
-
-  const isPaused = nodesBehind(q.answer, 'paused').includes(node);
-  const steps = [{ kind: isPaused ? 'ResumeNode' : 'Start', node } as const, repairMs(q)];
-  return [
-    ...repair(q, `${isPaused ? 'resume' : 'restart'} ${node}, and ${advice}`, precede(q.request, steps)),
-    ...afterLoss,
-  ];
-}

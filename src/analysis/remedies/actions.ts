@@ -59,8 +59,8 @@ export const precede = (id: RequestId, steps: readonly Step[]): Action =>
   atRequest(id, (command) => [...steps, command]);
 
 /** The second attempt keeps the request's id, so that it is the one that is judged. */
-export const retryAfter = (id: RequestId, waitMs: number): Action =>
-  atRequest(id, (command, newId) => [renamed(command, newId()), waitMs, command]);
+export const retryAfter = (id: RequestId, steps: readonly Step[]): Action =>
+  atRequest(id, (command, newId) => [renamed(command, newId()), ...steps, command]);
 
 export const retryThrough = (id: RequestId, via: NodeId): Action =>
   atRequest(id, (command, newId) => [renamed(command, newId()), { ...command, via }]);
@@ -68,12 +68,33 @@ export const retryThrough = (id: RequestId, via: NodeId): Action =>
 export const repeatBefore = (id: RequestId, write: RequestCommand): Action =>
   atRequest(id, (command, newId) => [renamed(write, newId()), command]);
 
-export const leaveOut = (...kinds: readonly Command['kind'][]): Action =>
-  rewrite((command) => (kinds.includes(command.kind) ? [] : [command]));
+/** With `nodes`, the commands for other nodes stay. */
+export const leaveOut = (kind: Command['kind'], nodes?: readonly NodeId[]): Action =>
+  rewrite((command) => {
+    const isOfNodes = nodes === undefined || ('node' in command && nodes.includes(command.node));
+    return command.kind === kind && isOfNodes ? [] : [command];
+  });
 
-/** Waits after each lost disk, or each ring change. */
-export const waitAfter = (risk: 'disk' | 'ring', waitMs: number): Action =>
-  rewrite((command) => (COMMAND_KINDS[command.kind].risk === risk ? [command, waitMs] : [command]));
+/** Waits after each lost disk, or each ring change. A node that loses its disk while it is down must start first. */
+export const waitAfter =
+  (risk: 'disk' | 'ring', waitMs: number): Action =>
+  (order) => {
+    const down = new Set<NodeId>();
+    const damaged = new Set<NodeId>();
+
+    return rewrite((command) => {
+      if (command.kind === 'Kill') down.add(command.node);
+      if (command.kind === 'Start') {
+        down.delete(command.node);
+        return damaged.delete(command.node) ? [command, waitMs] : [command];
+      }
+      if (COMMAND_KINDS[command.kind].risk !== risk) return [command];
+      if (risk === 'ring' || !('node' in command) || !down.has(command.node)) return [command, waitMs];
+
+      damaged.add(command.node);
+      return [command];
+    })(order);
+  };
 
 /** Gives each of these writes the context of a get that its client sends just before. Its value stays the same. */
 export const readBefore = (writes: readonly RequestId[]): Action =>

@@ -11,6 +11,7 @@ import { designName } from '../../trace/text/shared-text';
 import { countText, timeSpanText } from '../../trace/text/units';
 import { checkDesign, isSame } from '../comparison/designs';
 import type { Variation } from './experimenter';
+import type { Goal } from './goals';
 import type { Question } from './question';
 import { hasFallbacks } from './rules';
 
@@ -26,6 +27,8 @@ export interface Change extends Variation {
   readonly price?: string;
   /** Whether it changes which replicas a request waits for, so that quorum arithmetic describes it. */
   readonly isQuorum?: boolean;
+  /** What its `action` must achieve. */
+  readonly goal?: Goal;
 }
 
 /** Related changes, nearest first. They are tried until one prevents the anomaly. */

@@ -32,7 +32,11 @@ export const COMMAND_KINDS: { readonly [Of in Command as Of['kind']]: CommandKin
   Wipe: { ...PLAIN, plural: 'disk wipes on', risk: 'disk', fault: ({ node }) => `disk wipe on ${node}` },
   FlipBit: { ...PLAIN, risk: 'disk', keepsTime: true, fault: ({ node }) => `bit flip on ${node}` },
   ImportDisk: { ...PLAIN, risk: 'disk', keepsTime: true, fault: ({ node }) => `disk import on ${node}` },
-  SetClock: { ...PLAIN, keepsTime: true, fault: ({ node }) => `clock change on ${node}` },
+  SetClock: {
+    ...PLAIN,
+    keepsTime: true,
+    fault: ({ node, offsetMs, driftPpm }) => (offsetMs || driftPpm ? `clock change on ${node}` : undefined),
+  },
   RemoveNode: { ...PLAIN, risk: 'ring', fault: ({ node }) => `removal of ${node}` },
   AddNode: {
     ...PLAIN,

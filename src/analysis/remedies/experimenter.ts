@@ -1,5 +1,5 @@
 // Replays a question's run with and without changes, within a budget, and keeps only the results of its requests.
-import { addTime, type LabTime } from '../../base/ids';
+import { addTime, type LabTime, type NodeId, usFromMs } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import type { Steps } from '../../base/maybe-promise';
 import type { Command } from '../../cluster/conductor/commands/command';
@@ -11,14 +11,17 @@ import { FactTracker } from '../../trace/projections/fact-tracker';
 import { RequestResults, type RunResults } from '../../trace/why/request-results';
 import { CommandAdapter } from '../comparison/adapt-commands';
 import { type Order, Player } from '../comparison/player';
-import type { Action } from './actions';
+import { type Action, isRequest } from './actions';
 import { COMMAND_KINDS } from './command-kinds';
+import { type Situation, situationOf } from './goals';
 import { MIN_AFTERMATH_US, type Question } from './question';
 import { QuietStretches } from './quiet-stretches';
 
 export interface Variation {
   readonly settings?: Settings;
   readonly action?: Action;
+  /** The action waits `maxMs` before the question's request. That wait ends as soon as these replicas are repaired. */
+  readonly repair?: { readonly nodes: readonly NodeId[]; readonly maxMs: number };
   /** Returns the command to apply in place of the run's, or undefined to leave it out. */
   readonly edit?: (command: Command, index: number) => Command | undefined;
 }
@@ -26,6 +29,8 @@ export interface Variation {
 export interface Replay extends RunResults {
   /** Gives the same results on any lab. */
   readonly run: Run;
+  /** Undefined if the question's request was never sent. */
+  readonly situation: Situation | undefined;
   /** The faults and the events of the question's key, in a form that can be compared between replays. */
   readonly history: readonly { readonly at: LabTime; readonly what: string }[];
 }
@@ -36,6 +41,8 @@ export class BudgetExceeded extends Error {}
 const WORK_PER_NODE = 20;
 /** What follows the request shows a change's price. It is replayed for about this much work. */
 const AFTERMATH_WORK = 60_000;
+
+const REPAIR_CHECK_US = 1_000_000;
 
 export class Experimenter {
   /** The simulated work so far: one unit for each event and each scheduling window. */
@@ -67,13 +74,13 @@ export class Experimenter {
    */
   *varied(
     recorded: Order,
-    { settings = recorded.run.settings, edit = (command) => command, action }: Variation,
+    { settings = recorded.run.settings, edit = (command) => command, action, repair }: Variation,
     seed: number,
     isEnough: (replay: Replay) => boolean,
   ): Steps<Replay | undefined> {
     const { request } = this.question;
     const order = action?.(recorded) ?? recorded;
-    const { player, results, quiet, snapshot } = yield* this.open({ ...order.run, settings, seed, commands: [] });
+    const { player, view, results, quiet, snapshot } = yield* this.open({ ...order.run, settings, seed, commands: [] });
     const adapter = new CommandAdapter(order.run, {}, settings, seed);
 
     let isPossible = true;
@@ -83,10 +90,25 @@ export class Experimenter {
       return !isPossible || endsEarly === true;
     };
 
+    let next = 0;
+    const { skipsQuietStretches, question } = this;
+    const waitUntil = (at: LabTime) =>
+      skipsQuietStretches ? quiet.waitUntil(player, at, isOver) : player.runUntil(at, isOver);
+
     yield* player.playInOrder(order, {
       isOver,
-      waitUntil: this.skipsQuietStretches ? (at) => quiet.waitUntil(player, at, isOver) : undefined,
+      *waitUntil(at) {
+        const command = order.run.commands[next]?.command;
+        if (repair === undefined || command === undefined || !isRequest(command, request)) return yield* waitUntil(at);
+
+        const isRepaired = () =>
+          repair.nodes.every((node) => situationOf(view, question.answer).repaired.includes(node));
+        yield* waitUntil(addTime(at, -usFromMs(repair.maxMs)));
+        do yield* player.runUntil(Math.min(at, player.cluster.now + REPAIR_CHECK_US) as LabTime);
+        while (player.cluster.now < at && !isRepaired());
+      },
       adapt(command, i) {
+        next = i + 1;
         const edited = edit(command, i);
         return edited === undefined || edited.kind === 'Message' ? edited : adapter.adapt(edited);
       },
@@ -115,6 +137,8 @@ export class Experimenter {
     const results = new RequestResults(view);
     const quiet = new QuietStretches(this.question.run, run.settings, view);
     const history: Replay['history'][number][] = [];
+    const { request, answer } = this.question;
+    let situation: Situation | undefined;
 
     const player = yield* Player.open(run, (events) => {
       this.spend(1 + events.length);
@@ -122,7 +146,8 @@ export class Experimenter {
         tracker.apply(event);
         results.update();
         quiet.observe(event);
-        if (isPartOfHistory(event, this.question.answer.key)) history.push({ at: event.at, what: identityOf(event) });
+        if ('request' in event && event.request === request) situation ??= situationOf(view, answer);
+        if (isPartOfHistory(event, answer.key)) history.push({ at: event.at, what: identityOf(event) });
       }
     });
 
@@ -131,9 +156,10 @@ export class Experimenter {
       results: results.byHand(),
       generated: results.generated(),
       view,
+      situation,
       history,
     });
-    return { player, results, quiet, snapshot };
+    return { player, view, results, quiet, snapshot };
   }
 }
 

@@ -1,8 +1,9 @@
 // Replays a request's run with the usual remedies for its diagnosis, without its faults, and with other settings.
 import { labTime, type RequestId } from '../../base/ids';
 import { runSteps, type Steps } from '../../base/maybe-promise';
+import type { Command } from '../../cluster/conductor/commands/command';
 import { prepareReplay } from '../../lab/runs/replay-sync';
-import { endOfRun } from '../../lab/runs/run-file';
+import { endOfRun, type Run } from '../../lab/runs/run-file';
 import type { RequestResult } from '../../trace/why/request-results';
 import {
   digestsOf,
@@ -24,7 +25,7 @@ import type { Question } from './question';
 import { mayBeShortened } from './quiet-stretches';
 import type { Remedy } from './remedy';
 import { remediesFor } from './remedy-table';
-import { type Reason, reasonFor } from './rules';
+import { isSameRule, type Reason, reasonFor } from './rules';
 
 /** The budget is the work of this many replays, within the two bounds. */
 const BUDGET_REPLAYS = 28;
@@ -40,6 +41,9 @@ const RECURRENCES_WORK = 20_000;
 const MAX_SEEDS_PER_RECURRENCE = 4;
 /** The latest faults are tried before the settings without a rule, and any others after them. */
 const FIRST_FAULTS = 8;
+
+/** The usual remedies and the other seeds count for at most this share of the progress. */
+const FIRST_SHARE = 0.5;
 
 /** The answer shows a remedy and one alternative. */
 const MAX_REMEDIES = 2;
@@ -62,8 +66,32 @@ export async function findRemedies(
   maxBudget = MAX_BUDGET,
 ): Promise<Findings> {
   await prepareReplay(question.run.settings);
+
+  // Traffic on other keys is most of a replay's work, and seldom decides what happens to the request.
+  const run = withoutOtherTraffic(question);
+  if (run !== undefined) {
+    const report: OnProgress = (done, found) => onProgress?.(done, { ...found, omitsTraffic: true });
+    const found = await runSteps(withinBudget(search({ ...question, run }, report, maxBudget)));
+    if (found?.status === 'finished') return { ...found, omitsTraffic: true };
+  }
+
   const findings = await runSteps(withinBudget(search(question, onProgress, maxBudget)));
   return findings ?? withoutReplays(question, 'too-long');
+}
+
+/** Undefined if there is none, if the diagnosis blames load, or if a command names a message, whose id would change. */
+function withoutOtherTraffic({ run, answer, diagnosis }: Question): Run | undefined {
+  const all = run.commands.map(({ command }) => command);
+  const others = all.flatMap((each) =>
+    each.kind === 'Load' && !answer.key.startsWith(each.plan.prefix) ? each.plan.load : [],
+  );
+  if (others.length === 0 || diagnosis?.kind === 'overloaded' || all.some(({ kind }) => kind === 'Message'))
+    return undefined;
+
+  const isOther = (command: Command) =>
+    (command.kind === 'Load' && others.includes(command.plan.load)) ||
+    (command.kind === 'StopLoad' && others.includes(command.load));
+  return { ...run, commands: run.commands.filter(({ command }) => !isOther(command)), trace: undefined };
 }
 
 function* search(question: Question, onProgress: OnProgress | undefined, maxBudget: number): Steps<Findings> {
@@ -90,14 +118,17 @@ function* search(question: Question, onProgress: OnProgress | undefined, maxBudg
 
   experimenter.spent = 0;
   experimenter.budget = Math.min(maxBudget, Math.max(MIN_BUDGET, BUDGET_REPLAYS * work));
-  return yield* new Search(question, experimenter, order, baseline, before).run(work, onProgress);
+  return yield* new Search(question, experimenter, order, baseline, before, work, onProgress).run();
 }
 
 const summaryOf = ({ results }: Replay) =>
   [...results].map(([request, result]) => [request, result.outcome, result.anomalies, digestsOf(result)]);
 
-function isReproduced(result: RequestResult, { hasSucceeded, digests }: Question): boolean {
-  const { op, outcome, anomalies } = result;
+function isReproduced(result: RequestResult, { hasSucceeded, digests, answer }: Question): boolean {
+  const { op, outcome, anomalies, response } = result;
+  const reported = answer.request?.reported?.reasonData?.code;
+  if (reported !== undefined && reported !== response?.reasonData?.code) return false;
+
   const returned = op === 'get' ? digestsOf(result) : [];
   return anomalies.length > 0 && (outcome === 'ok') === hasSucceeded && isSame(returned, digests.toSorted());
 }
@@ -117,6 +148,9 @@ class Search {
   /** The other seeds that were tried. Those with which the anomaly recurred come first. */
   private readonly seeds: number[] = [];
   private recurred = 0;
+  private hasTriedSeeds = false;
+  /** The share of the work that is done. */
+  private done = 0;
   private readonly experiments: Experiment[] = [];
   private readonly usual: readonly Remedy[];
   private readonly remedies: Recommendation[] = [];
@@ -126,13 +160,18 @@ class Search {
   private readonly decidedAt: number;
   private faultRole: Findings['faultRole'];
 
-  /** `original` is the unchanged replay, whose quiet stretches may be shortened. `before` has the recorded times. */
+  /**
+   * `original` is the unchanged replay, whose quiet stretches may be shortened. `before` has the recorded times. `work`
+   * is that of one replay.
+   */
   constructor(
     private readonly question: Question,
     private readonly experimenter: Experimenter,
     private readonly order: Order,
     private readonly original: Replay,
     private readonly before: RequestResult,
+    private readonly work: number,
+    private readonly onProgress: OnProgress | undefined,
   ) {
     const [anomaly] = before.anomalies;
     this.usual = remediesFor(question);
@@ -140,12 +179,11 @@ class Search {
     this.decidedAt = this.followsFate || before.outcome === 'unanswered' ? endOfRun(order.run) : before.at;
   }
 
-  /** `work` is that of one replay. */
-  *run(work: number, onProgress: OnProgress | undefined): Steps<Findings> {
-    const { experimenter } = this;
+  *run(): Steps<Findings> {
     const { all, each } = faultChanges(this.order.run, this.decidedAt);
-    yield* withinBudget(this.trySeeds(work));
+    this.report();
     for (const remedy of this.usual) if (this.remedies.length < MAX_REMEDIES) yield* this.tryRemedy(remedy);
+    yield* withinBudget(this.trySeeds());
 
     if (all === undefined) this.faultRole = 'absent';
     else {
@@ -159,22 +197,29 @@ class Search {
     const rest = settings.filter((ladder) => !likely.includes(ladder));
     const ladders = [...likely, ...faults.slice(0, FIRST_FAULTS), ...rest, ...faults.slice(FIRST_FAULTS)];
 
+    const start = this.done;
     for (const [i, ladder] of ladders.entries()) {
-      if (experimenter.spent < experimenter.budget)
-        onProgress?.(Math.max(i / ladders.length, experimenter.spent / experimenter.budget), this.findings('running'));
+      this.report(start + ((1 - start) * i) / ladders.length);
       yield* this.climb(ladder);
     }
     return this.findings('finished');
+  }
+
+  /** Until the number of changes is known, each replay counts for the same small share. */
+  private report(done = Math.min(FIRST_SHARE, this.done + 1 / BUDGET_REPLAYS)): void {
+    const { spent, budget } = this.experimenter;
+    this.done = Math.max(this.done, done);
+    if (spent < budget) this.onProgress?.(Math.max(this.done, spent / budget), this.findings('running'));
   }
 
   /** Recommends the first variant that helps, or that cannot be replayed. */
   private *tryRemedy(remedy: Remedy): Steps<void> {
     for (const { change, ...advice } of remedy) {
       const experiment = change && (yield* this.test(change));
-      if (experiment && !hasHelped(experiment)) continue;
-
-      this.remedies.push({ ...advice, experiment });
-      return;
+      const isFound = experiment === undefined || hasHelped(experiment);
+      if (isFound) this.remedies.push({ ...advice, experiment });
+      this.report();
+      if (isFound) return;
     }
   }
 
@@ -203,7 +248,7 @@ class Search {
     };
 
     const found = under(replay, variation);
-    return found?.section && found.reason === under(this.original)?.reason ? undefined : found;
+    return found?.section && isSameRule(found, under(this.original)) ? undefined : found;
   }
 
   private pairWith(changed: Replay): ResultPair | undefined {
@@ -214,7 +259,11 @@ class Search {
   /** A remedy must also leave the client better off. */
   private persistsIn(replay: Replay, { settings, action }: Variation): boolean {
     const pair = this.pairWith(replay);
-    return pair === undefined || (settings || action ? !isImproved(pair) : persists(pair));
+    if (pair === undefined) return true;
+
+    // An action leaves the conflict policy as it is, so a write that it lets through competes like any other.
+    const isUnblocked = action && this.before.outcome !== 'ok' && pair.result.fate === 'discarded';
+    return (settings || action) && !isUnblocked ? !isImproved(pair) : persists(pair);
   }
 
   /**
@@ -244,14 +293,18 @@ class Search {
     return replay && this.persistsIn(replay, change);
   }
 
-  private *trySeeds(work: number): Steps<void> {
-    const wanted = Math.max(MIN_RECURRENCES, Math.min(MAX_RECURRENCES, Math.floor(RECURRENCES_WORK / work)));
+  /** A remedy with a rule needs no other seeds, so they are tried only when they are first needed. */
+  private *trySeeds(): Steps<void> {
+    if (this.hasTriedSeeds) return;
+    this.hasTriedSeeds = true;
 
+    const wanted = Math.max(MIN_RECURRENCES, Math.min(MAX_RECURRENCES, Math.floor(RECURRENCES_WORK / this.work)));
     for (let i = 1; i <= wanted * MAX_SEEDS_PER_RECURRENCE && this.recurred < wanted; i++) {
       const seed = this.question.run.seed + i;
       const recurs = yield* this.persistsWith({}, seed);
       if (recurs) this.seeds.splice(this.recurred++, 0, seed);
       else if (recurs === false) this.seeds.push(seed);
+      this.report();
     }
   }
 
@@ -289,6 +342,7 @@ class Search {
     const pair = replay && this.pairWith(replay);
     if (replay === undefined || pair === undefined) return { verdict: 'impossible' };
     if (this.dependsOnGuess(replay)) return { verdict: 'ambiguous' };
+    if (change.goal && !(replay.situation && change.goal(replay.situation, pair))) return { verdict: 'unachieved' };
 
     const { result } = pair;
     const shown = this.firstDifference(replay, result);
@@ -332,6 +386,7 @@ class Search {
 
   /** Any change shifts the message delays, so it would seem to help against an outcome that is rare anyway. */
   private *doubtAbout(change: Change): Steps<'lucky' | 'unproven' | undefined> {
+    yield* this.trySeeds();
     if (this.recurred < Math.min(MIN_RECURRENCES, this.seeds.length)) return 'unproven';
     for (const seed of this.seeds) if (yield* this.persistsWith(change, seed)) return 'lucky';
     return undefined;

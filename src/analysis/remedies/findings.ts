@@ -22,6 +22,7 @@ const VERDICTS = {
   lucky: 'Helped only with some message delays',
   unproven: 'Helped, but possibly by luck',
   ambiguous: 'Not judged, because the run does not say which response supplied a context',
+  unachieved: 'Not replayed, because the replay did not achieve this',
   impossible: 'Not tried, because another command would be impossible',
   untried: 'Not tried within the budget',
 };
@@ -62,6 +63,8 @@ export interface Findings {
   readonly faultRole?: 'absent' | 'unneeded' | undefined;
   /** Whether the replays skipped quiet stretches. */
   readonly isShortened?: boolean;
+  /** Whether the replays left out generated traffic on other keys. */
+  readonly omitsTraffic?: boolean;
   /** Set if the replays end before the run does. */
   readonly endsAt?: LabTime | undefined;
 }
@@ -192,11 +195,12 @@ function remedyText(findings: Findings, op: string): RemedyText {
   const { status, remedies, experiments, usualAdvice } = findings;
   if (remedies[0]) return recommendationText(remedies[0], op);
 
+  if (status === 'running') return { remedy: '', price: '' };
+
   const note = usualAdvice && `The usual remedy, to ${usualAdvice}, was not shown to help.`;
   const others = experiments.filter((each) => each.fault === undefined && hasHelped(each));
   const experiment = others.find(({ isTradeOff }) => !isTradeOff) ?? others[0];
-  if (experiment && status === 'finished')
-    return recommendationText({ advice: experiment.change, experiment, ...(note && { note }) }, op);
+  if (experiment) return recommendationText({ advice: experiment.change, experiment, ...(note && { note }) }, op);
 
   const remedy = isComplete(findings)
     ? 'No single change that was tried helps.'
@@ -204,7 +208,8 @@ function remedyText(findings: Findings, op: string): RemedyText {
   return { remedy, note, price: '' };
 }
 
-function notesOf({ status, seeds, experiments, isShortened, endsAt, faultRole }: Findings): readonly string[] {
+function notesOf(findings: Findings): readonly string[] {
+  const { status, seeds, experiments, isShortened, omitsTraffic, endsAt, faultRole } = findings;
   if (status === 'too-long') return [`No change was tried, because this run is too long. ${USE_COMPARE}`];
   if (status === 'not-reproduced')
     return [
@@ -216,8 +221,11 @@ function notesOf({ status, seeds, experiments, isShortened, endsAt, faultRole }:
     faultRole === 'unneeded' && 'It also happens in a replay without any fault.',
     seeds.recurred < seeds.tried &&
       `This outcome depends on message delays: it recurred with ${seeds.recurred} of ${countText(seeds.tried, 'other seed')}.`,
-    seeds.tried === 0 && 'No other seed could be tried, so these results may depend on message delays.',
+    seeds.tried === 0 &&
+      status === 'finished' &&
+      'No other seed could be tried, so these results may depend on message delays.',
     isShortened && 'The replays skip the stretches in which nothing could happen, so their times are earlier.',
+    omitsTraffic && `The replays and their prices leave out the traffic on other keys. ${USE_COMPARE}`,
     endsAt !== undefined && `The replays end at ${momentText(endsAt)}, so the prices leave out later requests.`,
     untried > 0 && `The budget ran out with ${countText(untried, 'change')} left to try. ${USE_COMPARE}`,
   ];

@@ -31,7 +31,7 @@ export function firstScreen(all: FindingsText, { outcome, gist }: AnswerText, di
   };
 
   const faults = ifItFits(all.faults, 'Cause: ');
-  const rule = all.rule && ifItFits(reasonText(all.rule), 'The remedy’s rule: ') ? all.rule : undefined;
+  const rule = all.rule && ifItFits(reasonText(all.rule), 'Why the remedy helps: ') ? all.rule : undefined;
   const alternative = ifItFits(all.alternative, 'Another remedy: ');
   return { ...all, faults, rule, alternative, notes: [...moved, ...all.notes] };
 }

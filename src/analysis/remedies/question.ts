@@ -6,6 +6,8 @@ import type { ObservableLab } from '../../lab/api/lab-api';
 import { branchOf, withoutReloads } from '../../lab/runs/branch';
 import type { Run } from '../../lab/runs/run-file';
 import { isCutEitherWay, isResponsive } from '../../trace/facts/faults';
+import { ringWaitCause } from '../../trace/facts/ring-wait';
+import { fateOfVersion } from '../../trace/facts/write-fate';
 import type { FactView } from '../../trace/views/views';
 import { type Answer, fatedWrites, hasAnomaly } from '../../trace/why/answer';
 import type { Diagnosis } from '../../trace/why/diagnosis';
@@ -18,6 +20,13 @@ export interface Question {
   readonly otherEntry: { readonly node: NodeId; readonly reachesMajority: boolean } | undefined;
   /** Whether a link was cut when the request was sent. */
   readonly hasCuts: boolean;
+  /** The nodes that were down or paused then. */
+  readonly stopped: readonly NodeId[];
+  /** The nodes that were being removed or replaced then, and the stopped nodes that this waited for. */
+  readonly leaving: readonly { readonly node: NodeId; readonly change: 'removal' | 'replacement' }[];
+  readonly awaited: readonly NodeId[];
+  /** The nodes that had the write that a read missed. */
+  readonly holders: readonly NodeId[];
   readonly run: Run;
   readonly request: RequestId;
   /** The time of the response, or up to which a write's fate is followed. */
@@ -69,6 +78,10 @@ export async function questionOf(
     diagnosis,
     otherEntry: otherEntryOf(view, answer, entry),
     hasCuts: view.links.cut.size > 0,
+    stopped: [...view.nodes.keys()].filter((node) => !isResponsive(view, node)),
+    leaving: leavingNodes(view),
+    awaited: ringWaitCause(view)?.down ?? [],
+    holders: fateOfVersion(view, answer.key, missed?.version.id ?? '')?.holders ?? [],
   };
 
   try {
@@ -79,6 +92,12 @@ export async function questionOf(
     return `No change was tried. ${thrown.message}`;
   }
 }
+
+const leavingNodes = ({ ring }: FactView): Question['leaving'] =>
+  ring.leaving.map((node) => ({
+    node,
+    change: ring.added.some(({ replaces }) => replaces === node) ? 'replacement' : 'removal',
+  }));
 
 /** Prefers a node that reaches more home replicas, then one in the client's datacenter, then a home replica. */
 function otherEntryOf(view: FactView, { rows }: Answer, entry: NodeId | undefined): Question['otherEntry'] {

@@ -1,6 +1,6 @@
 // @module-tag long
-// Tests the experiments of random scripts. The run behind each line must have the printed outcome, and each printed
-// rule must hold within its printed condition, with other coordinators, partitions, crashes, lost disks and delays.
+// Tests the experiments of random scripts. The run behind each line must have the printed outcome, and each
+// rule must hold within its conditions, with other coordinators, partitions, crashes, lost disks and delays.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { requestId } from '../../base/ids';
@@ -21,6 +21,7 @@ import { whyRequest } from '../../trace/why/why';
 import { findRemedies } from './find-remedies';
 import { type Experiment, hasHelped } from './findings';
 import { type Question, questionOf } from './question';
+import type { Conditions } from './rules';
 
 const STEPS = 14;
 const VARIANTS = 8;
@@ -128,11 +129,11 @@ function problemsOf(answer: Answer | undefined): readonly string[] {
 
 const someOf = <Item>(random: RandomStream, items: readonly Item[]) => items.filter(() => pick(random, [true, false]));
 
-/** Changes coordinators, delays and faults, as far as the printed condition allows. */
-function disturbed(script: Script, reason: string, random: RandomStream): Script {
+/** Changes coordinators, delays and faults, as far as the conditions allow. */
+function disturbed(script: Script, conditions: Conditions, random: RandomStream): Script {
   const { nodes } = script.config as Settings;
   const ids = nodes.map(({ id }) => id);
-  const region = /go through (\w+)/.exec(reason)?.[1];
+  const region = conditions.dc;
   const entries = nodes.flatMap(({ id, dc }) => (dc === (region ?? dc) ? id : []));
 
   const steps = script.steps.flatMap((step): object[] => {
@@ -151,20 +152,19 @@ function disturbed(script: Script, reason: string, random: RandomStream): Script
       isRequest(step) && pick(random, [true, region !== undefined]) ? { ...step, via: pick(random, entries) } : step;
     return [...pick(random, [[], [], [pick(random, extras)]]), ...('wipe' in step ? [] : [own])];
   });
-  for (let disks = Number(/at most (\d) disk/.exec(reason)?.[1] ?? 0); disks > 0; disks--)
+  for (let disks = conditions.lostDisks ?? 0; disks > 0; disks--)
     steps.splice(pick(random, [...steps.keys()]), 0, { wipe: pick(random, ids) });
-  if (!reason.includes('the clocks agree'))
-    steps.unshift({ setClock: [ids[steps.length % ids.length], { offsetMs: 9000 }] });
+  if (!conditions.clocksAgree) steps.unshift({ setClock: [ids[steps.length % ids.length], { offsetMs: 9000 }] });
 
   return validateScript({ ...script, seed: pick(random, [1, 2, 3, 4, 5, 6]) + (script.seed ?? 0), steps });
 }
 
-/** Undefined if the variant does not test the rule, because the request fails or the sentence names the exception. */
+/** Undefined if the variant does not test the rule, because the request fails or the conditions exclude it. */
 async function holdsIn(
   variant: Script,
   request: string,
   problem: string,
-  reason: string,
+  conditions: Conditions,
 ): Promise<boolean | undefined> {
   const lab = await play(variant);
   const problems = problemsOf(whyRequest(lab.trace, requestId(request)));
@@ -175,13 +175,19 @@ async function holdsIn(
   const versions = siblings.flatMap(({ dot }) => lab.view('versions').get(key)?.versions.get(versionId(dot)) ?? []);
   await lab.close();
 
-  if (problems.includes('unsuccessful') || (isPurgedEarly && reason.includes('purged early'))) return undefined;
+  if (problems.includes('unsuccessful') || (isPurgedEarly && conditions.noEarlyPurge)) return undefined;
+  if (problem === 'lost' && problems.includes('discarded')) return conditions.isNotDiscarded ? undefined : false;
   if (problem !== 'siblings') return !problems.includes(problem);
   return versions.every(({ context }) => versions.every(({ dot }) => !covers(context, dot)));
 }
 
 /** Leaves only the nodes that the rule asks for on the request's side, and waits out the exceptions of rule 46. */
-async function barelyReachable(script: Script, request: string, reason: string, random: RandomStream): Promise<Script> {
+async function barelyReachable(
+  script: Script,
+  request: string,
+  { reaches = [] }: Conditions,
+  random: RandomStream,
+): Promise<Script> {
   const { nodes, suspectAfterMs } = script.config as Settings;
   const { context: _, ...asked } = script.steps.filter(isRequest)[Number(request.slice(1)) - 1] as {
     put?: [string];
@@ -192,15 +198,13 @@ async function barelyReachable(script: Script, request: string, reason: string, 
   await lab.close();
 
   const side = new Set<string>();
-  for (const [, needed, region, fallbacks] of [
-    ...reason.matchAll(/(\d) of (?:the|(\w+)’s) \d replicas( or)?/g),
-  ].reverse()) {
+  for (const { needed, dc: region, orFallbacks: fallbacks } of reaches.toReversed()) {
     // A fallback stands in only for a replica of its own datacenter (rule 42).
     const spare = pick(random, [1, 2, 3, 4, 5, 6, 7]);
     const ids = [...nodes.slice(spare), ...nodes.slice(0, spare)]
       .filter(({ id, dc }) => dc === (region ?? dc) && (fallbacks || home.includes(id)))
       .flatMap(({ id, dc }, i, all) => (dc && all.slice(0, i).filter((each) => each.dc === dc).length > 2 ? [] : id));
-    while (ids.filter((id) => side.has(id)).length < Number(needed)) side.add(pick(random, ids));
+    while (ids.filter((id) => side.has(id)).length < needed) side.add(pick(random, ids));
   }
 
   const others = nodes.filter(({ id }) => !side.has(id));
@@ -213,7 +217,7 @@ async function barelyReachable(script: Script, request: string, reason: string, 
 /** Tries variants of the edited script. Returns one that refutes the rule, or else the number that tested it. */
 async function refute(
   script: Script,
-  { run, reason }: Experiment,
+  { run, reason, conditions = {} }: Experiment,
   request: string,
   problem: string,
   random: RandomStream,
@@ -224,10 +228,10 @@ async function refute(
   for (let i = 0; i < variants; i++) {
     const isAvailability = problem === 'unsuccessful';
     const variant = isAvailability
-      ? await barelyReachable(changed, request, reason, random)
-      : disturbed(changed, reason, random);
-    const holds = await holdsIn(variant, isAvailability ? 'r1' : request, problem, reason);
-    if (isAvailability ? !holds : holds === false) return JSON.stringify({ reason, request, variant });
+      ? await barelyReachable(changed, request, conditions, random)
+      : disturbed(changed, conditions, random);
+    const holds = await holdsIn(variant, isAvailability ? 'r1' : request, problem, conditions);
+    if (isAvailability ? !holds : holds === false) return JSON.stringify({ reason, conditions, request, variant });
     if (holds) tested++;
   }
   return tested;
@@ -278,16 +282,16 @@ async function expectLine({ run, result, price }: Experiment, { request, digests
   await lab.close();
 }
 
-it.each([
-  ['other-region', 'r2', 'R=local_quorum', 'both go through east', ''],
-  ['early-wipe', 'r2', 'R=2', 'replicas keep their data', 'at most 2 disks are lost'],
-  ['local-quorum', 'r1', 'W=local_quorum', 'east’s 3', 'the 6'],
-  ['sibling-explosion', 'r8', 'dotted version vectors', '', ''],
-  ['merge-restores-removed-item', 'r5', 'the built-in merge', '', ''],
-  ['read-all', 'r4', 'R=3', '', ''],
+it.each<[string, string, string, Conditions?]>([
+  ['other-region', 'r2', 'R=local_quorum', { dc: undefined }],
+  ['early-wipe', 'r2', 'R=2', { lostDisks: 2 }],
+  ['local-quorum', 'r1', 'W=local_quorum', { reaches: [{ needed: 2, dc: undefined, orFallbacks: false }] }],
+  ['sibling-explosion', 'r8', 'dotted version vectors'],
+  ['merge-restores-removed-item', 'r5', 'the built-in merge'],
+  ['read-all', 'r4', 'R=3'],
 ])(
   'in %s, the rule for %s with %s holds, but not with a weaker condition (rule 21)',
-  async (name, id, change, condition, weaker) => {
+  async (name, id, change, weaker) => {
     const { script } = parseScript(readFileSync(fixturePath('why', `${name}.json`), 'utf8'));
     const lab = await play(script);
     const answer = whyRequest(lab.trace, requestId(id)) as Answer;
@@ -296,10 +300,17 @@ it.each([
 
     const { experiments } = await findRemedies(question);
     const experiment = experiments.find((each) => each.change === change) ?? expect.unreachable();
-    const attempt = (reason: string, variants: number) =>
-      refute(script, { ...experiment, reason }, id, problemsOf(answer)[0] ?? '', randomStream(1, 'remedies'), variants);
-    expect(await attempt(experiment.reason, 3 * VARIANTS)).toBeGreaterThan(0);
-    if (condition) expect(await attempt(experiment.reason.replace(condition, weaker), 100)).toBeTypeOf('string');
+    const attempt = (conditions: Conditions, variants: number) =>
+      refute(
+        script,
+        { ...experiment, conditions },
+        id,
+        problemsOf(answer)[0] ?? '',
+        randomStream(1, 'remedies'),
+        variants,
+      );
+    expect(await attempt({ ...experiment.conditions }, 3 * VARIANTS)).toBeGreaterThan(0);
+    if (weaker) expect(await attempt({ ...experiment.conditions, ...weaker }, 100)).toBeTypeOf('string');
   },
 );
 

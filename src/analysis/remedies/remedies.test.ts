@@ -138,7 +138,11 @@ it('says that a write survives fewer lost disks than its W', async () => {
 
   const { experiments } = await findRemedies(await ask(lab, 'r1'));
   expect(experiments).toContainEqual(
-    expect.objectContaining({ change: 'W=2', verdict: 'prevents', reason: expect.stringContaining('at most 1 disk') }),
+    expect.objectContaining({
+      change: 'W=2',
+      verdict: 'prevents',
+      conditions: expect.objectContaining({ lostDisks: 1 }),
+    }),
   );
 });
 
@@ -198,10 +202,60 @@ it('does not skip the time that a purge needs', async () => {
 
 it.each([
   ['clock drift', (lab: ObservableLab) => lab.setClock('n1', { driftPpm: 100 })],
-  ['load', (lab: ObservableLab) => lab.startLoad({ perSecond: 0.1, durationMs: 300_000 })],
+  ['load', (lab: ObservableLab) => lab.startLoad({ perSecond: 0.1, durationMs: 300_000, prefix: 'k' })],
 ])('skips nothing under %s', { tags: 'nightly' }, async (_, begin) => {
   const findings = await readAfterPause({}, (lab) => Promise.all([lab.start('n3'), begin(lab)]));
   expect(findings).toMatchObject({ status: 'finished', isShortened: false });
+});
+
+it('reports progress from the first replay, and the remedy before any other change is tried', async () => {
+  const reports: Findings[] = [];
+  await findRemedies(await slowPut(), (_, findings) => reports.push(findings));
+
+  expect(reports[0]?.experiments).toEqual([]);
+  expect(reports.find(({ remedies }) => remedies.length > 0)?.experiments).toHaveLength(1);
+});
+
+it('does not judge a retry that failed in its replay', async () => {
+  const lab = await open({ r: 1, w: 3, antiEntropy: false, readRepair: false });
+  await lab.partition([['n1']]);
+  await lab.put('k', 'pen', { via: 'n1' });
+  await lab.get('k', { via: 'n1' });
+  await lab.get('k', { via: 'n2' });
+
+  const question = await ask(lab, 'r3');
+  const findings = await findRemedies(question);
+  expect(verdictsOf(findings)).toMatchObject({ 'retry the write until it succeeds': 'unachieved' });
+  expect(findingsText(findings, question.answer).groups.map(({ title }) => title)).toContainEqual(
+    expect.stringMatching(/^Not replayed/),
+  );
+});
+
+it('repairs only the slow disk that it names', async () => {
+  const lab = await open({});
+  await lab.setDisk('n2', { latency: 2000 });
+  await lab.setDisk('n3', { latency: 2000 });
+  await lab.put('k', 'pen', { via: 'n2' });
+
+  const { remedy, experiment } = await textOf(await ask(lab, 'r1'));
+  expect(remedy).toBe('Repair or replace the slow disk on n2.');
+  expect(experiment?.run?.commands.map(({ command }) => command)).toMatchObject([{ node: 'n3' }, { kind: 'Request' }]);
+});
+
+it.each([
+  ['load:', {}, true],
+  ['k', {}, undefined],
+  ['load:', { nodes: 4, hintLimit: 2, w: 3 }, undefined],
+])('with traffic on %s and %j, whether the replays leave it out is %s', async (prefix, config, omitsTraffic) => {
+  const lab = await open({ w: 3, ...config });
+  await lab.kill('n1');
+  await lab.load({ clients: 1, durationMs: 3000, prefix, reads: 0, via: ['n2'] });
+  const question = await ask(lab, (await lab.put('k', 'pen', { via: 'n2' })).request);
+
+  const findings = await findRemedies(question);
+  expect(findings.status).toBe('finished');
+  expect(findings.omitsTraffic).toBe(omitsTraffic);
+  expect(findingsText(findings, question.answer).notes.join().includes('traffic on other keys')).toBe(!!omitsTraffic);
 });
 
 it('says that the acknowledgements for a crashed coordinator were lost', async () => {

@@ -52,9 +52,9 @@ it.for<[name: string, request: string, screen: RegExp, others?: RegExp]>([
   ['three-wipes', 'r2', /Every copy.*n1, n2 and n3.*backup.*not replayed.*No quorum helps/, /^(?!.*≤)/],
   ['no-context', 'r3', /“updated” had no context.*\| Read first.*returns “updated”/, /^(?!.*dropped)/],
   ['cp-conflict', 'r3', /after the client’s read.*\| Read again.*succeeds/],
-  ['missed-write', 'r3', /need not overlap.*R=2 and W=2.*the clocks agree/, /anti-entropy on: ;/],
-  ['union-merge', 'r4', /built-in merge.*both sides read the same version/],
-  ['two-copies', 'r2', /Restart n2.*N=3 with R=2 and W=2/, /sloppy[^;]*room for hints/],
+  ['missed-write', 'r3', /need not overlap.*\| Repair n\d.*R=2 and W=2/, /anti-entropy on: ;/],
+  ['union-merge', 'r4', /built-in merge.*compares both sides with their ancestor/],
+  ['two-copies', 'r2', /Restart n2.*N=3 with R=2 and W=2/, /sloppy[^;]*or their fallbacks/],
   ['each-quorum', 'r2', /W=local_quorum/, /W=quorum: [^|]*reads with R=local_quorum can miss it/],
   ['four-crashes', 'r1', /Four of five nodes were down.*crashes of n1, n2, n3 and n4.*Restart/],
   ['unfinished-write', 'r5', /not rolled back.*Retry the write.*returns “v1”/],
@@ -65,7 +65,7 @@ it.for<[name: string, request: string, screen: RegExp, others?: RegExp]>([
     /n3’s clock was 4 s behind.*\| Correct n3’s clock.*Also repeat the discarded write/,
     /^(?!.*“queued” is dropped)/,
   ],
-  ['both-copies-removed', 'r2', /Every copy.*N=3/, /^(?!.*PR \+ PW)/],
+  ['both-copies-removed', 'r2', /only copies.*n1 and n2.*removed.*Restart n1.*returns “a”/, /^(?!.*PR \+ PW)/],
   ['plain-clocks', 'r9', /false siblings.*dotted version vectors/],
   ['conflict-with-small-clocks', 'r4', /had not seen “cup”.*\| Read the siblings/],
   ['entry-and-replica-down', 'r2', /n3, was down, and n2 was down, which left too few.*Restart n2 and n3/],
@@ -82,6 +82,20 @@ it.for<[name: string, request: string, screen: RegExp, others?: RegExp]>([
     'r4',
     /but another put of “ink” was discarded.*n1’s clock was 90 s ahead.*\| Correct n1’s clock/,
   ],
+  ['restart-then-overwrite', 'r4', /n3, was down.*\| Restart n3/],
+  ['expired-hint', 'r3', /n3 missed.*hint expired, and nothing had repaired.*1 \+ 2 ≤ 3.*\| Repair n3.*returns “new”/],
+  ['removed-nodes', 'r3', /only copies of “new” are on n1 and n2.*Restart n1.*returns “new”/],
+  ['wiped-while-down', 'r2', /\| Repair n3 with anti-entropy.*returns “v1”/],
+  ['retry-through-dead-node', 'r4', /Retry the write through a live node.*returns “v2”/],
+  ['lost-delete', 'r3', /\| Delete the key again.*returns no value.*Use W=2/],
+  ['clock-corrected', 'r4', /^(?!.*(Correct n1|clock change)).*timestamp is still .* ahead.*\| Repeat the discarded/],
+  ['overload-rule', 'r1', /Add capacity/, /unlimited service rate: ;/],
+  ['region-returns', 'r3', /no hint was made.*\| Let the replicas in west catch up.*returns “paid”/],
+  ['being-replaced', 'r2', /\| Restart n2\..*succeeds.*The replacement of n1 waits for n2/],
+  ['hint-resurrects', 'r4', /n4 still had the deleted value as a hint.*no hint is left/],
+  ['client-retry', 'r4', /A retry duplicated the put/],
+  ['stall', 'r2', /\| Retry when the pauses are over.*succeeds.*why n2 and n3 stalled/],
+  ['removal-against-edit', 'r4', /merge gave up.*one side removed the item .*pen.* and the other edited it/],
 ])('advises on %s, %s', async ([name, request, screen, others = /./]) => {
   const { outcome, gist, faults, remedy, replayed, rule, note, alternative, shown, experiments } = await ask(
     name,
@@ -90,16 +104,22 @@ it.for<[name: string, request: string, screen: RegExp, others?: RegExp]>([
 
   expect([outcome, gist, faults, remedy, replayed, rule?.reason, note, alternative].join(' | ')).toMatch(screen);
   expect(experiments.map(({ change, reason, price }) => `${change}: ${reason}; ${price}`).join(' | ')).toMatch(others);
-  expect([...shown]).toEqual([remedy]);
+  expect([...shown].filter(Boolean)).toEqual([remedy]);
+  expect(experiments.map(({ reason }) => reason).join()).not.toContain('as long as');
 });
 
-it('opens the replay of a confirmed purge before the original purge, and names the exception of last-write-wins', async () => {
+it('opens the replay of a confirmed purge before the original purge, and keeps the exception of last-write-wins', async () => {
   const [purge] = (await play('early-purge')).events({ kind: 'TombstoneReaped' });
   const { experiment, rule } = await ask('early-purge', 'r3');
 
   expect(experiment?.run?.shown?.at).toBeGreaterThan(10_000_000);
   expect(experiment?.run?.shown?.at).toBeLessThan(purge?.at ?? 0);
-  expect(rule?.reason).toMatch(/no disk is lost and the clocks agree$/);
+  expect(rule?.conditions).toMatchObject({ lostDisks: 0, clocksAgree: true });
+});
+
+it('does not claim that W=2 keeps a write from last-write-wins', async () => {
+  const { rule } = await ask('durability-rule', 'r1');
+  expect(rule).toMatchObject({ reason: 'a write waits for 2 copies', conditions: { isNotDiscarded: true } });
 });
 
 it('saves a client’s remedy as a run that can be continued', async () => {
@@ -117,6 +137,14 @@ it.each([
 ])('marks the get of %s in the Story', async (name, request, label) => {
   const view = (await play(name)).trace.latest();
   expect(anomalyOf(view.requests.recent.get(requestId(request)) ?? expect.unreachable(), view)?.label).toBe(label);
+});
+
+it('marks a replica that acknowledged one coordinator, although the other gave up on it', async () => {
+  const lab = await play('two-coordinators');
+  const answer = whyRequest(lab.trace, requestId('r10')) ?? expect.unreachable();
+
+  expect(answerText(answer).outcome).toContain('1 of 2 required replicas acknowledged');
+  expect(quorumDiagramOf(answer)?.marks).toMatchObject([{ nodes: ['n3'] }]);
 });
 
 it('does not call a fallback late that has only just been asked', async () => {

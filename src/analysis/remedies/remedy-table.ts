@@ -1,21 +1,19 @@
 // The usual remedies for each diagnosis, in a textbook's order. A replay decides which of them is shown.
 import type { NodeId } from '../../base/ids';
 import { nodesText } from '../../trace/story/statements/wording';
-import { type DiagnosisTable, lookUp, nodesBehind } from '../../trace/why/diagnosis';
+import { type DiagnosisTable, lookUp } from '../../trace/why/diagnosis';
 import {
-  act,
   avoidBadLinks,
   blindWrites,
+  correctClock,
   gossipMs,
   heal,
-  longerTimeouts,
   mergeSiblings,
   otherNode,
   otherSide,
   RETRY_PRICE,
   readFirst,
-  repair,
-  repairLostCopies,
+  repairLinks,
   repairMs,
   replaceSlowDisks,
   restart,
@@ -24,11 +22,13 @@ import {
   retry,
   retryElsewhere,
   retryWrite,
-  UNTIL_THEN,
+  withRepairs,
 } from './action-remedies';
-import { leaveOut, waitAfter } from './actions';
+import { waitAfter } from './actions';
+import { isRingSettled } from './goals';
 import type { Question } from './question';
 import { adding, type Remedy } from './remedy';
+import { recoverLoss, repair, repairLostCopies, withCatchUp } from './repair-remedies';
 import {
   confirmedPurges,
   homeMajorities,
@@ -36,7 +36,6 @@ import {
   localMajorities,
   lowerToMajority,
   majorities,
-  moreCopies,
   reachableQuorum,
   setting,
   threeReplicas,
@@ -51,15 +50,8 @@ const REMEDIES: DiagnosisTable<Question, readonly Remedy[]> = {
   'concurrent-writes': ({ loser }, q) => [
     loser ? setting(q, 'siblings', 'keep siblings, and merge them in the application') : mergeSiblings(q),
   ],
-  'wrong-clock': ({ node }, q) => [
-    adding(
-      { followUp: WRITE_AGAIN },
-      act(
-        `correct ${node}’s clock, and keep all clocks in step`,
-        leaveOut('SetClock'),
-        'clocks need NTP and monitoring',
-      ),
-    ),
+  'wrong-clock': (diagnosis, q) => [
+    correctClock(diagnosis, q),
     setting(q, 'siblings', 'keep siblings, which needs no timestamps'),
   ],
   'plain-clocks': (_, q) => [setting(q, 'dotted'), mergeSiblings(q)],
@@ -70,33 +62,40 @@ const REMEDIES: DiagnosisTable<Question, readonly Remedy[]> = {
     [{ advice: 'record removals in the value, as an observed-remove set does', price: 'values grow' }],
   ],
 
-  'small-quorums': (_, q) => [
-    [...localMajorities(q), ...majorities(q), ...homeMajorities(q), ...levels(q, { r: q.run.settings.n })],
-  ],
-  'fallback-counted': (_, q) => [homeMajorities(q), heal(q)],
-  'local-quorums': (_, q) => [
-    ...[
-      [...levels(q, { r: 'each_quorum' }), ...levels(q, { pr: 'each_quorum', pw: 'local_quorum' })],
-      levels(q, { w: 'each_quorum' }),
-    ].map((remedy) => adding(q.hasCuts ? { followUp: 'Also heal the partition.' } : {}, remedy)),
-    heal(q),
-  ],
+  'small-quorums': (_, q) =>
+    withCatchUp(q, [
+      [...localMajorities(q), ...majorities(q), ...homeMajorities(q), ...levels(q, { r: q.run.settings.n })],
+    ]),
+  'fallback-counted': (_, q) => withCatchUp(q, [homeMajorities(q), heal(q)]),
+  'local-quorums': (_, q) =>
+    withCatchUp(q, [
+      ...[
+        [...levels(q, { r: 'each_quorum' }), ...levels(q, { pr: 'each_quorum', pw: 'local_quorum' })],
+        levels(q, { w: 'each_quorum' }),
+      ].map((remedy) => adding(q.hasCuts ? { followUp: 'Also heal the partition.' } : {}, remedy)),
+      heal(q),
+    ]),
   'unfinished-write': ({ write }, q) => [
-    write.reported ? retryWrite(q, write.request) : [],
+    write.reported ? retryWrite(q, write) : [],
     setting(q, 'cp', 'use cp, whose reads copy their result to a majority'),
   ],
   'copy-lost': (diagnosis, q) => [
     repairLostCopies(diagnosis, q),
     [...majorities(q), ...levels(q, { r: q.run.settings.n })],
   ],
-  'all-copies-lost': moreCopies,
+  'all-copies-lost': recoverLoss,
   'replicas-moved': (_, q) => [
-    repair(q, 'let each ring change and a repair finish before going on', waitAfter('ring', repairMs(q))),
+    repair(
+      q,
+      'let each ring change and a repair finish before going on',
+      waitAfter('ring', repairMs(q)),
+      isRingSettled,
+    ),
     majorities(q),
   ],
-  'early-purge': (_, q) =>
-    [confirmedPurges(q), setting(q, 'grace', 'lengthen the grace period, and repair within it')].map((remedy) =>
-      adding({ followUp: 'Also delete this key again.' }, remedy),
+  'early-purge': (diagnosis, q) =>
+    [confirmedPurges(diagnosis, q), setting(q, 'grace', 'lengthen the grace period, and repair within it')].map(
+      (remedy) => adding({ followUp: 'Also delete this key again.' }, remedy),
     ),
   'old-backup': () => [
     [
@@ -135,17 +134,17 @@ const REMEDIES: DiagnosisTable<Question, readonly Remedy[]> = {
   ],
   'slow-replicas': (_, q) => [
     replaceSlowDisks(q),
-    longerTimeouts(q),
+    withRepairs(q, setting(q, 'timeouts')),
     avoidBadLinks(q),
-    lowerToMajority(q),
-    nodesBehind(q.answer, 'slow-link').length > 0 ? act('repair the slow links', leaveOut('SetLink'), UNTIL_THEN) : [],
+    withRepairs(q, lowerToMajority(q)),
+    repairLinks(q, 'slow'),
   ],
   'false-suspicion': (_, q) => [
     retry(q, gossipMs(q), 'gossip has caught up'),
     setting(q, 'suspicion', 'wait longer before suspecting a node'),
   ],
   'lost-messages': (_, q) => [
-    act('repair the lossy links', leaveOut('SetLink'), UNTIL_THEN),
+    repairLinks(q, 'lossy'),
     avoidBadLinks(q),
     lowerToMajority(q),
     [{ advice: 'retry the request', price: RETRY_PRICE }],
@@ -157,7 +156,6 @@ export const remediesFor = (question: Question): readonly Remedy[] =>
   question.diagnosis ? lookUp(REMEDIES, question.diagnosis, question).filter(({ length }) => length > 0) : [];
 
 const CAP = 'Until the partition is healed, this is CAP’s choice between consistency and availability.';
-const WRITE_AGAIN = 'Also repeat the discarded write, once the clocks have passed the winner’s timestamp.';
 const READ_ANYWAY = 'Also read before each write, although the replay did not show that this is enough.';
 
 function isDatacenterOutage(stopped: readonly NodeId[], { answer }: Question): boolean {

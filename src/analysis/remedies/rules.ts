@@ -1,4 +1,4 @@
-// The textbook's rule for each anomaly, with its condition. docs/semantics.md has the rarer exceptions.
+// The textbook's rule for each anomaly. Why? prints only its reason, and links to its conditions in docs/semantics.md.
 import { joinWithAnd } from '../../base/text/format-list';
 import { isSloppy } from '../../protocol/quorum-kind';
 import { countsOnlyHomeReplicas, type QuorumOptions, resolveQuorum } from '../../protocol/quorum-levels';
@@ -7,14 +7,50 @@ import { mustOverlap, type QuorumSize } from '../../trace/facts/stale-reads';
 import { countText } from '../../trace/text/units';
 import { type KeyHazards, keyHazards } from '../../trace/why/key-hazards';
 import type { Anomaly, RequestResult } from '../../trace/why/request-results';
+import { isSame } from '../comparison/designs';
 import { COMMAND_KINDS } from './command-kinds';
 import type { Replay, Variation } from './experimenter';
 
-/** With `section`, a rule and its anchor in docs/semantics.md. Without it, arithmetic that shows what is lacking. */
+/** What a rule assumes. The sweep looks for a run within these conditions that refutes it. */
+export interface Conditions {
+  /** At most this many of the key's disks are lost. */
+  readonly lostDisks?: number;
+  /** The kind of quorums whose overlap it rests on. */
+  readonly quorums?: 'strict' | 'home' | 'local' | 'each' | 'all';
+  /** The reads and writes enter the cluster in this datacenter. */
+  readonly dc?: string | undefined;
+  readonly clocksAgree?: boolean;
+  /** Last-write-wins does not discard the write in favour of a concurrent one. */
+  readonly isNotDiscarded?: boolean;
+  readonly noEarlyPurge?: boolean;
+  readonly noTruncation?: boolean;
+  readonly noOverload?: boolean;
+  /** Both sides of a merge read the same JSON value, and neither edits what the other removes. */
+  readonly editsAreDisjoint?: boolean;
+  /** The coordinator reaches this many replicas, of all or of one datacenter. Fallbacks need room for hints. */
+  readonly reaches?: readonly {
+    readonly needed: number;
+    readonly dc: string | undefined;
+    readonly orFallbacks: boolean;
+  }[];
+  /** The number of replicas that `reaches` chooses from. */
+  readonly replicas?: number;
+  /** The key's primary is that coordinator. */
+  readonly needsPrimary?: boolean;
+  readonly hasCurrentContext?: boolean;
+}
+
+/** With `section`, the anchor of a rule in docs/semantics.md. Without it, arithmetic that shows what is lacking. */
 export interface Reason {
+  /** One clause, which promises nothing. */
   readonly reason: string;
   readonly section?: string;
+  readonly conditions?: Conditions;
 }
+
+/** Whether both are the same rule under the same conditions. */
+export const isSameRule = (one: Reason, other: Reason | undefined): boolean =>
+  one.section === other?.section && isSame(one.conditions, other?.conditions);
 
 interface Sent {
   readonly op: RequestResult['op'];
@@ -93,17 +129,12 @@ function quorumOf(settings: Settings, { op, quorum = {}, dc }: Sent, isHomeOnly:
 const canMissWrites = ({ settings, hasRingChange, hasEarlyPurge, hasSkew }: Case): boolean =>
   hasRingChange || hasEarlyPurge || (hasSkew && settings.conflicts === 'last-write-wins');
 
-const diskCondition = (lostDisks: number): string =>
-  lostDisks === 0 ? 'replicas keep their data' : `at most ${countText(lostDisks, 'disk is', 'disks are')} lost`;
-
-/** The exceptions to a rule about reads that the cluster's own settings open. */
-const settingConditions = ({ conflicts, tombstoneReap }: Settings): readonly string[] => [
-  ...(conflicts === 'last-write-wins' ? ['the clocks agree'] : []),
-  ...(tombstoneReap === 'grace-only' ? ['no tombstone is purged early'] : []),
-];
-
-const readConditions = ({ settings, lostDisks }: Case, ...others: string[]): string =>
-  joinWithAnd([...others, diskCondition(lostDisks), ...settingConditions(settings)]);
+/** Includes the exceptions to a rule about reads that the cluster's own settings open. */
+const readConditions = ({ settings, lostDisks }: Case): Conditions => ({
+  lostDisks,
+  clocksAgree: settings.conflicts === 'last-write-wins',
+  noEarlyPurge: settings.tombstoneReap === 'grace-only',
+});
 
 function overlap(changed: Case): Reason | undefined {
   const { settings, asked, writes, lostDisks, canFallBack } = changed;
@@ -111,7 +142,6 @@ function overlap(changed: Case): Reason | undefined {
   const written = writes.map((write) => quorumOf(settings, write, canFallBack));
   const w = Math.min(settings.n, ...written.map(({ needed }) => needed));
   const sum = canFallBack ? 'PR + PW' : 'R + W';
-  const lost = lostDisks > 0 ? ` + ${lostDisks}` : '';
 
   const exceedsN = read.needed + w > settings.n + lostDisks;
   const overlaps = written.every((write) => mustOverlap(settings.n, read, write));
@@ -124,25 +154,30 @@ function overlap(changed: Case): Reason | undefined {
   if (canMissWrites(changed)) return undefined;
 
   const isLocal = !exceedsN && read.level === 'local_quorum' && written.some(({ level }) => level === read.level);
-  const sizes = exceedsN ? `quorums with ${sum} > N${lost}` : 'local majorities';
-  const strict = isSloppy(settings) ? 'without fallbacks,' : 'strict';
-  const quorums = canFallBack ? `${sizes}${exceedsN ? '' : ' of home replicas'}` : `${strict} ${sizes}`;
-  const conditions = readConditions(changed, ...(isLocal ? [`both go through ${read.dc}`] : []));
-  const [wide, narrow] = read.level === 'each_quorum' ? ['read', 'writer'] : ['write', 'reader'];
-  const premise =
-    exceedsN || isLocal ? `${quorums} overlap` : `the ${wide} has a majority in the ${narrow}’s datacenter too`;
-  return {
-    reason: `${premise}, so reads see earlier acknowledged writes, as long as ${conditions}`,
+  const rule = (reason: string, conditions: Conditions): Reason => ({
+    reason,
     section: 'rule-21-reads',
-  };
+    conditions: { ...readConditions(changed), ...conditions },
+  });
+  if (isLocal) return rule(`majorities in ${read.dc} overlap`, { quorums: 'local', dc: read.dc });
+  if (!exceedsN) {
+    const [wide, narrow] = read.level === 'each_quorum' ? ['read', 'writer'] : ['write', 'reader'];
+    return rule(`the ${wide} has a majority in the ${narrow}’s datacenter too`, { quorums: 'each' });
+  }
+
+  const areMajorities = read.needed === w && w === Math.floor(settings.n / 2) + 1;
+  const quorums = `${areMajorities ? 'majorities' : 'the quorums'}${canFallBack ? ' of home replicas' : ''}`;
+  const shared = lostDisks > 0 ? ` in ${read.needed + w - settings.n} replicas` : '';
+  return rule(`${quorums} overlap${shared}`, { quorums: canFallBack ? 'home' : 'strict' });
 }
 
 function linearizability(changed: Case): Reason | undefined {
   const { consistency, r, w } = changed.settings;
   if (consistency !== 'cp' || canMissWrites(changed) || changed.lostDisks >= Math.min(r, w)) return undefined;
   return {
-    reason: `in cp, each key behaves like a single copy, as long as ${readConditions(changed)}`,
+    reason: 'in cp, a key’s reads and writes have one order',
     section: 'rule-18-cp-linearizable-registers',
+    conditions: readConditions(changed),
   };
 }
 
@@ -151,28 +186,33 @@ function readOfAll(changed: Case): Reason | undefined {
   const readsAll = !canFallBack && quorumOf(settings, asked, false).needed === settings.n;
   if (!readsAll || lostDisks > 0 || canMissWrites(changed)) return undefined;
   return {
-    reason: `reads of all replicas cannot go backwards, as long as ${readConditions(changed)}`,
+    reason: 'the read hears from every replica',
     section: 'rule-21-reads',
+    conditions: { ...readConditions(changed), quorums: 'all' },
   };
 }
 
 /** A hint that expires leaves only as many copies as the cluster's W. */
-function durability({ settings, writes, lostDisks, canFallBack, hasRingChange }: Case): Reason | undefined {
+function durability({ settings, writes, lostDisks, canFallBack, hasRingChange, hasSkew }: Case): Reason | undefined {
   const sizes = writes.map((write) => quorumOf(settings, write, false).needed);
   const w = Math.min(canFallBack ? settings.w : settings.n, ...sizes);
   if (w <= lostDisks) return { reason: `W=${w} need not survive ${countText(lostDisks, 'lost disk')}` };
-  if (hasRingChange) return undefined;
+
+  const isLastWriteWins = settings.conflicts === 'last-write-wins';
+  if (hasRingChange || (isLastWriteWins && hasSkew)) return undefined;
   return {
-    reason: `a write acknowledged with W=${w} survives, as long as ${diskCondition(w - 1)}`,
+    reason: `a write waits for ${countText(w, 'copy', 'copies')}`,
     section: 'rule-38-per-request-r-and-w',
+    conditions: { lostDisks: w - 1, clocksAgree: isLastWriteWins, isNotDiscarded: isLastWriteWins },
   };
 }
 
 function keptSiblings({ settings }: Case): Reason | undefined {
   if (settings.consistency === 'cp' || settings.conflicts === 'last-write-wins') return undefined;
   return {
-    reason: `a value stays until a client that has seen it replaces it, as long as ${diskCondition(0)}`,
+    reason: 'a write replaces only what its client has seen',
     section: 'rule-9-put-and-its-context',
+    conditions: { lostDisks: 0 },
   };
 }
 
@@ -181,11 +221,11 @@ function confirmedPurge(changed: Case): Reason | undefined {
   if (settings.tombstoneReap !== 'confirmed' || canMissWrites(changed) || lostDisks > 0 || isTruncated)
     return undefined;
 
-  const clocks = settings.conflicts === 'last-write-wins' ? 'the clocks agree' : 'no clock is truncated';
-  const reads = asked.op === 'get' && overlap(changed)?.section ? '' : '; reads also need overlapping quorums';
+  const reads = asked.op === 'get' ? overlap(changed)?.conditions : undefined;
   return {
-    reason: `tombstones stay until every replica has them, so a delete lasts, as long as no disk is lost and ${clocks}${reads}`,
+    reason: 'a purge waits for every replica and hint',
     section: 'purging-after-confirmation',
+    conditions: { ...reads, lostDisks: 0, clocksAgree: settings.conflicts === 'last-write-wins', noTruncation: true },
   };
 }
 
@@ -194,39 +234,40 @@ function trueSiblings({ settings, isTruncated }: Case): Reason | undefined {
   if (versioning === 'plain' || conflicts === 'last-write-wins' || consistency === 'cp' || isTruncated)
     return undefined;
   return {
-    reason: 'dotted version vectors keep only concurrent writes as siblings, as long as no clock is truncated',
+    reason: 'a dot identifies the write behind each sibling',
     section: 'rule-13-ancestors-and-siblings',
+    conditions: { noTruncation: true },
   };
 }
 
 function threeWayMerge({ settings, result }: Case): Reason | undefined {
   if (settings.conflicts !== 'merge' || settings.mergeFunction || !result.response?.merged) return undefined;
   return {
-    reason:
-      'a three-way merge applies both sides’ removals, as long as the values are JSON arrays or objects and both sides read the same version',
+    reason: 'a three-way merge compares both sides with their ancestor',
     section: 'what-merge-does',
+    conditions: { editsAreDisjoint: true },
   };
 }
 
 function reachableQuorum({ settings, asked: { op, quorum = {}, dc }, result, canFallBack }: Case): Reason | undefined {
   if (!result.isRingSettled) return undefined;
 
-  const resolved = resolveQuorum(settings, op, quorum, dc);
-  const itself = op !== 'get' && resolved.needed === 1 && !quorum.pw ? ', counting itself' : '';
-  const needs = resolved.conditions.flatMap(({ option, dc, needed }) => {
+  const reaches = resolveQuorum(settings, op, quorum, dc)
+    .conditions.filter(({ needed }) => needed > 0)
+    .map(({ option, dc, needed }) => ({ needed, dc, orFallbacks: canFallBack && !countsOnlyHomeReplicas(option) }));
+  const needs = reaches.map(({ needed, dc, orFallbacks }) => {
     const replicas = dc ? `${dc}’s ${settings.replicasPerDc?.[dc]}` : `the ${settings.n}`;
-    const fallbacks = canFallBack && !countsOnlyHomeReplicas(option) ? ' or their fallbacks' : '';
-    return needed > 0 ? `${needed} of ${replicas} replicas${fallbacks}` : [];
+    return `${needed} of ${replicas} replicas${orFallbacks ? ' or their fallbacks' : ''}`;
   });
-  const coordinator = op !== 'get' && settings.replication === 'primary-secondary' ? 'key’s primary' : 'coordinator';
-  const context = op !== 'get' && settings.consistency === 'cp' ? ' with a current context' : '';
-  const conditions = [
-    ...(canFallBack && op !== 'get' ? ['fallbacks have room for hints'] : []),
-    ...(settings.serviceRate ? ['no node is overloaded'] : []),
-  ];
-  const condition = conditions.length > 0 ? `, as long as ${joinWithAnd(conditions)}` : '';
   return {
-    reason: `a ${op}${context} succeeds while the ${coordinator} reaches ${joinWithAnd(needs)} in time${itself}${condition}`,
+    reason: `the ${op} needs ${joinWithAnd(needs)}`,
     section: 'rule-46-a-reachable-quorum-serves-the-request',
+    conditions: {
+      reaches,
+      replicas: settings.n,
+      noOverload: true,
+      needsPrimary: op !== 'get' && settings.replication === 'primary-secondary',
+      hasCurrentContext: op !== 'get' && settings.consistency === 'cp',
+    },
   };
 }

@@ -91,21 +91,27 @@ export function threeReplicas(q: Question): Remedy {
     : withReplicas(q, USUAL_N);
 }
 
-export function moreCopies({ write, nodes }: Diagnosis<'all-copies-lost'>, q: Question): readonly Remedy[] {
+/** Applies if a lost write had reached only some replicas, and needed fewer than a majority. */
+export function largerWriteQuorum({ write, nodes }: Diagnosis<'all-copies-lost'>, q: Question): Remedy {
   const { n } = q.run.settings;
-  const majority = majorityOf(n);
+  return nodes.length < n && (write.quorum?.needed ?? n) < majorityOf(n) ? levels(q, { w: majorityOf(n) }) : [];
+}
+
+export function moreCopies(diagnosis: Diagnosis<'all-copies-lost'>, q: Question): readonly Remedy[] {
+  const { n } = q.run.settings;
   const backup = [
     { advice: 'restore a backup, or write the value again', price: 'a backup lacks the writes made after it' },
   ];
-  if (nodes.length < n) return [(write.quorum?.needed ?? n) < majority ? levels(q, { w: majority }) : [], backup];
+  if (diagnosis.nodes.length < n) return [largerWriteQuorum(diagnosis, q), backup];
 
-  const larger = n < USUAL_N ? threeReplicas(q) : withReplicas(q, 2 * majority + 1);
+  const larger = n < USUAL_N ? threeReplicas(q) : withReplicas(q, 2 * majorityOf(n) + 1);
   const note = 'No quorum helps once every copy is gone: only more copies or a backup do.';
   return [adding({ note }, larger), adding({ note }, backup)];
 }
 
-export function confirmedPurges(q: Question): Remedy {
-  const advice = 'purge tombstones only after every replica confirms them';
+export function confirmedPurges({ hintHolders }: Diagnosis<'early-purge'>, q: Question): Remedy {
+  const hints = hintHolders.length > 0 ? ' and no hint is left' : '';
+  const advice = `purge tombstones only after every replica confirms them${hints}`;
   const { majorities, home } = overlapChanges(q);
   const withOverlap = [...majorities, ...home].flatMap((quorums) =>
     withConfirmedPurge(quorums).map((change) => ({ advice: `${advice}, and use ${quorums.name}`, change })),

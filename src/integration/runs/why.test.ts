@@ -120,3 +120,26 @@ it('a hint is credited only with the version that it brought', async () => {
   expect(answer && answerLines(answer).join('\n')).toMatch(/n3 .*Got “a” from a hint at [\d.]+ s, and kept “b”/);
   await lab.close();
 });
+
+it('a cut that stopped none of a request’s messages is not blamed for its failure', async () => {
+  const lab = await create({ nodes: 3, w: 3 }, { seed: 1 });
+  await lab.setDisk('n3', { latency: 300 });
+  const put = lab.put('k', 'pen', { via: 'n1' });
+  await lab.runFor(50);
+  await lab.cut('n1', 'n3');
+  await put;
+
+  const answer = whyRequest(lab.trace, requestId('r1')) ?? expect.unreachable();
+  expect(answerText(answer).gist).toMatch(/^n3 was running, but too slow/);
+  expect(answerLines(answer).join('\n')).not.toMatch(/cut/i);
+  await lab.close();
+});
+
+it('a stale read says how its replica missed the write, and where the hint is', async () => {
+  const { lab } = await staleRead();
+  const answer = whyRequest(lab.trace, READ);
+
+  expect(answer?.rows.find(({ node }) => node === 'n3')?.contact).toMatchObject({ is: 'answered' });
+  expect(answer?.lags).toMatchObject([{ node: 'n3', because: 'cut', hint: 'pending' }]);
+  await lab.close();
+});

@@ -15,6 +15,7 @@ import { explainSiblings } from './response-beats';
 import type { Finding } from './statements/repair-statements';
 import type { Statement } from './statements/statement';
 import { type Named, versionsText } from './statements/terms';
+import { wasUnreachable } from './story-request';
 
 const MAX_REMEMBERED = 2_000;
 
@@ -74,7 +75,7 @@ export class RepairBeats {
         const versions = this.facts.names(key, event.siblings);
         const stored = this.facts.stored(owner, key);
         const hasWrite = versions.every((version) => stored?.some(({ id }) => id === version.id));
-        const healed = request.unreachable.has(owner) && this.facts.isHealthy ? 'healed' : undefined;
+        const healed = wasUnreachable(request, owner) && this.facts.isHealthy ? 'healed' : undefined;
         const cause = hasWrite ? 'unacknowledged' : healed;
         say({ kind: 'hint-stored', node, owner, versions, cause }, 'waiting', request.received.request);
         return;

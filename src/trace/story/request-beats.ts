@@ -7,6 +7,7 @@ import { isCut, isDown, obstacleBetween } from '../facts/faults';
 import { overwrittenDots } from '../facts/overwrite';
 import { countOfResponse } from '../facts/quorum-count';
 import { outranks, responseStatus } from '../facts/replicas';
+import { RequestContacts } from '../facts/request-contacts';
 import { pushBounded, setBounded } from '../views/bounded';
 import type { Beat } from './beat';
 import type { BeatList, Draft } from './beat-list';
@@ -16,7 +17,14 @@ import { describeResponse, describeRoutineRequest, explainReplacement, type Sent
 import type { AfterTimeout, Surplus } from './statements/request-statements';
 import type { Statement } from './statements/statement';
 import { quorumOf } from './statements/terms';
-import { decidingResponders, entryNodes, operationOf, responseTexts, type StoryRequest } from './story-request';
+import {
+  decidingResponders,
+  entryNodes,
+  operationOf,
+  responseTexts,
+  type StoryRequest,
+  wasUnreachable,
+} from './story-request';
 
 /** At most this many unanswered requests are followed at once, and one more if it is for the selected key. */
 const MAX_FOLLOWED = 2;
@@ -45,6 +53,8 @@ export class RequestBeats {
   ) {}
 
   add(event: NodeEvent): void {
+    for (const { contacts, isClosed } of this.followed) if (!isClosed) contacts.apply(event);
+
     if (event.kind === 'LabOpened') this.endSession();
     else if (event.kind === 'RequestReceived') this.receive(event);
     else if (event.kind === 'MessageLost') this.loseMessage(event);
@@ -107,7 +117,7 @@ export class RequestBeats {
       merge: undefined,
       refusal: undefined,
       lostAt: undefined,
-      unreachable: new Set(),
+      contacts: new RequestContacts(received.request, this.facts.view),
       isDecided: false,
       isAnswered: false,
       isClosed: false,
@@ -377,7 +387,7 @@ export class RequestBeats {
     this.listNodes(request, 'timed-out', node, [replica, replacement], (silent, fallbacks) => {
       const next = this.afterTimeout(request, fallbacks.length > 0, isOver);
       const wereUnreachable =
-        this.facts.isHealthy && silent.every((each) => each !== node && request.unreachable.has(each));
+        this.facts.isHealthy && silent.every((each) => each !== node && wasUnreachable(request, each));
       return { kind: 'timed-out', node, silent, wereUnreachable, afterUs, fallbacks, next };
     });
   }
@@ -421,9 +431,6 @@ export class RequestBeats {
 
   private loseMessage({ id, from, to, type, because, at }: NodeEvent<'MessageLost'>): void {
     const request = this.messages.get(id);
-    if (because === 'cut') request?.unreachable.add(from);
-    if (because === 'cut' || because === 'dead') request?.unreachable.add(to);
-
     // The picture does not explain these losses, so they are narrated even after another.
     const hasRestarted = because === 'dead' && !isDown(this.facts.view, to);
     const isHidden = (type === 'AcknowledgePut' || hasRestarted) && request?.isDecided === false;

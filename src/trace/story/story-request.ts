@@ -3,6 +3,7 @@
 import type { LabTime, NodeId } from '../../base/ids';
 import { LAB, type Target } from '../events/event';
 import type { ReplicaStatus } from '../facts/replicas';
+import type { RequestContacts } from '../facts/request-contacts';
 import type { Beat } from './beat';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
 import type { ClientOperation } from './statements/request-statements';
@@ -49,8 +50,8 @@ export interface StoryRequest {
   refusal: NodeEvent<'RequestRefused'> | undefined;
   /** When the first message was lost. Later losses are left to the timeouts that they cause. */
   lostAt: LabTime | undefined;
-  /** Both ends of each message that a cut link stopped, and each recipient that was down. */
-  readonly unreachable: Set<NodeId>;
+  /** Kept up to date only while the request is followed. */
+  readonly contacts: RequestContacts;
   /** The coordinator has decided the outcome, which may still be on its way to the client. */
   isDecided: boolean;
   isAnswered: boolean;
@@ -60,6 +61,12 @@ export interface StoryRequest {
 /** Returns the node that received the request. There is none if it was down, and the lab responded in its place. */
 export const entryNodes = ({ received: { node } }: StoryRequest): readonly NodeId[] =>
   String(node) === LAB ? [] : [node];
+
+/** Whether a cut or a crash stopped the request's message to the node, or the response. */
+export function wasUnreachable({ contacts }: StoryRequest, node: NodeId): boolean {
+  const { is, because } = contacts.of(node) ?? {};
+  return is === 'lost' && (because === 'cut' || because === 'down');
+}
 
 export function operationOf({ received }: StoryRequest, facts: ClusterFacts): ClientOperation {
   const { client, op, key } = received;

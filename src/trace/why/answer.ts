@@ -1,6 +1,7 @@
 // The answer to "why?": what happened at each replica of a key. It is data, so that a test can check every field.
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
-import type { LoadPlan, Operation, Outcome, Settings, StoreCause } from '../events/event';
+import type { EventOf, LoadPlan, Operation, Outcome, Settings, StoreCause } from '../events/event';
+import type { Contact } from '../facts/request-contacts';
 import type { RingWaitCause } from '../facts/ring-wait';
 import type { QuorumGap } from '../facts/stale-reads';
 import type { Named, Quorum } from '../story/statements/terms';
@@ -105,6 +106,8 @@ export interface Row {
   readonly isCoordinator: boolean;
   readonly standsInFor: NodeId | undefined;
   readonly reply: Reply;
+  /** What became of the request there. Undefined for a node that it did not need. */
+  readonly contact: Contact | undefined;
   /** In time order. */
   readonly clauses: readonly Clause[];
   /** Whether earlier clauses are left out. */
@@ -138,9 +141,33 @@ export interface Write {
   readonly isLate: boolean;
   /** A retry stored the write twice, and its client was told of the other version. */
   readonly isDuplicate: boolean;
-  /** If timestamps decided between these writes: its timestamp, and how far its coordinator's clock was ahead. */
-  readonly stamp: { readonly ms: number; readonly skewMs: number } | undefined;
+  /** Its outcome was unknown, and its client sent the same value with the same context again. Both versions are kept. */
+  readonly isRepeated: boolean;
+  /**
+   * If timestamps decided between these writes: its timestamp, how far its coordinator's clock was ahead, and whether
+   * that clock has been corrected since.
+   */
+  readonly stamp: { readonly ms: number; readonly skewMs: number; readonly isCorrected: boolean } | undefined;
   readonly fate: 'lost' | 'discarded' | 'resurrected' | undefined;
+  /** For a lost write: the removed nodes that still have it, and would hand it over after a restart. */
+  readonly strandedOn: readonly NodeId[];
+}
+
+/** A home replica that served a stale read, and had not received the write by any repair. */
+export interface Lag {
+  readonly node: NodeId;
+  /** Why it missed the write. */
+  readonly because: MissReason;
+  /** Undefined if the hint ended in another way, or the trace does not show it. */
+  readonly hint: 'pending' | 'expired' | 'never-made' | undefined;
+  readonly holder: NodeId | undefined;
+}
+
+/** Why a read's merge left the siblings. `removed` is an item that one side removed and the other edited. */
+interface Unmerged {
+  readonly outcome: Exclude<EventOf<'SiblingsMerged'>['outcome'], 'merged'>;
+  readonly paths: readonly string[];
+  readonly removed: string | undefined;
 }
 
 interface EarlierRead {
@@ -211,6 +238,8 @@ export interface Answer {
   /** What a successful get returned, or a key's current values. */
   readonly values: Versions;
   readonly restored?: Restored | undefined;
+  readonly unmerged?: Unmerged | undefined;
+  readonly lags: readonly Lag[];
   readonly writes: readonly Write[];
   readonly loads: readonly Load[];
   readonly rows: readonly Row[];

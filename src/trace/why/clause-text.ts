@@ -2,12 +2,12 @@
 import { assertUnreachable } from '../../base/assert';
 import type { NodeId } from '../../base/ids';
 import type { StoreCause } from '../events/event';
+import { USUAL_LINK_MS } from '../facts/request-contacts';
 import { versionsText, writeText } from '../story/statements/terms';
 import { ringWaitCauseText } from '../text/ring-text';
 import { momentText, percentText, timeSpanText } from '../text/units';
 import type { Rejection } from '../views/views';
 import type { Clause, MissReason, NodeChange, PeerChange } from './answer';
-import { USUAL_LINK_MS } from './evidence';
 
 const SOURCES: Partial<Record<StoreCause | 'write-back', string>> = {
   'write-back': 'the write-back of a cp request',

@@ -1,13 +1,15 @@
 // Words a diagnosis as the cause on the first screen of the answer to "why?".
+import { groupBy } from '../../base/collections';
 import type { NodeId } from '../../base/ids';
 import { joinWithAnd } from '../../base/text/format-list';
 import { skewText } from '../story/statements/fate-statements';
+import { mergeFailureText } from '../story/statements/response-statements';
 import { MAX_NAMED_VERSIONS, quorumText, versionsText, writeText } from '../story/statements/terms';
 import { agree, nodesText } from '../story/statements/wording';
 import { timeSpanText } from '../text/units';
-import type { Answer, Write } from './answer';
+import type { Answer, Lag, MissReason, Write } from './answer';
 import { type Diagnosis, type DiagnosisTable, lookUp, nodesBehind } from './diagnosis';
-import { badlyLinkedNode, cutOffFrom, endOfCopy, LOSSES } from './obstacles';
+import { badlyLinkedNode, endOfCopy, LOSSES } from './obstacles';
 import { itemsText, mergeName, operationText } from './opening';
 
 type Nodes = readonly NodeId[];
@@ -15,7 +17,68 @@ type Nodes = readonly NodeId[];
 const NO_DIAGNOSIS = 'No diagnosis: the trace does not show the mechanism.';
 
 export const diagnosisText = (diagnosis: Diagnosis | undefined, answer: Answer): string =>
-  diagnosis ? `${lookUp(TEXTS, diagnosis, answer).replace(/^the /, 'The ')}.` : NO_DIAGNOSIS;
+  diagnosis ? `${lookUp(TEXTS, diagnosis, answer).replace(/^the /, 'The ')}.${unmergedText(answer)}` : NO_DIAGNOSIS;
+
+function unmergedText({ unmerged }: Answer): string {
+  if (unmerged === undefined) return '';
+
+  const { removed } = unmerged;
+  const item = removed ? `the item ${removed}` : 'the value';
+  const why = removed === undefined ? mergeFailureText(unmerged) : `one side removed ${item} and the other edited it`;
+  return ` The merge gave up on the siblings, because ${why}.`;
+}
+
+const ABSENCES: Partial<Record<MissReason, string>> = {
+  down: ' while down',
+  paused: ' while paused',
+  cut: ' while cut off',
+};
+
+/** REQUIRES: the lags have the same reason, and their hints the same state. */
+function lagText(lags: readonly Lag[]): string {
+  const [{ because, hint }] = lags as [Lag];
+  const nodes = lags.map(({ node }) => node);
+  const holders = [...new Set(lags.flatMap(({ holder }) => holder ?? []))].sort();
+  const miss = `${nodesText(nodes)} missed the write${ABSENCES[because] ?? ''}`;
+  const hints = agree(nodes, 'its hint', 'their hints');
+  const unrepaired = `and nothing had repaired ${agree(nodes, 'it', 'them')}`;
+
+  if (hint === 'pending') return `${miss}, and ${hints} ${agree(nodes, 'was', 'were')} still on ${nodesText(holders)}.`;
+  if (hint === 'expired') return `${miss}, ${hints} expired, ${unrepaired}.`;
+  return `${miss}, ${hint === 'never-made' ? 'no hint was made, ' : ''}${unrepaired}.`;
+}
+
+/** Says why the replicas that served a stale read were still behind, before the reason why they were enough. */
+function afterLags({ lags }: Answer, text: string): string {
+  const groups = groupBy(lags, ({ because, hint }) => `${ABSENCES[because]} ${hint}`);
+  return [...[...groups.values()].map(lagText), text].join(' ');
+}
+
+function wrongClockText({ winner, loser, node, ms }: Diagnosis<'wrong-clock'>, { at }: Answer): string {
+  const choice = `${skewText({ node, ms })}, so last-write-wins chose ${writeText(winner.version)}, the earlier write`;
+  if (!(ms > 0 ? winner : loser).stamp?.isCorrected) return choice;
+
+  const leadUs = Math.round(1000 * (winner.stamp?.ms ?? 0)) - at;
+  if (leadUs <= 0) return `${choice}. The clock has been corrected since`;
+  return `${choice}. The clock has been corrected, but the stored timestamp is still ${timeSpanText(leadUs)} ahead, and writes are discarded until then`;
+}
+
+function allCopiesLostText(diagnosis: Diagnosis<'all-copies-lost'>, answer: Answer): string {
+  const { write, nodes } = diagnosis;
+  const { version, strandedOn } = write;
+  if (strandedOn.length > 0)
+    return `The only ${agree(strandedOn, 'copy', 'copies')} of ${writeText(version)} ${agree(strandedOn, 'is', 'are')} on ${nodesText(strandedOn)}, which ${agree(strandedOn, 'was', 'were')} removed from the ring`;
+
+  const how = nodes.length > 0 ? `: on ${nodesText(nodes)}, ${lossText(diagnosis, answer)}` : '';
+  return `${agree(nodes, 'The only', 'Every')} copy of ${writeText(version)} was lost${how}`;
+}
+
+function earlyPurgeText({ nodes, hintHolders }: Diagnosis<'early-purge'>, { rules }: Answer): string {
+  const purge = `${nodesText(nodes)} purged the tombstone after ${timeSpanText(1000 * rules.tombstoneGraceMs)}`;
+  return hintHolders.length > 0
+    ? `${purge}, while ${nodesText(hintHolders)} still had the deleted value as a hint`
+    : `${purge}, while a copy of the deleted value remained`;
+}
 
 const were = (nodes: Nodes): string => `${nodesText(nodes)} ${agree(nodes, 'was', 'were')}`;
 
@@ -88,8 +151,8 @@ function partitionText({ nodes }: Diagnosis<'partition'>, answer: Answer): strin
   const stopped = nodesBehind(answer, 'down', 'paused');
   const also = stopped.length > 0 ? ` while ${were(stopped)} ${stopText(stopped, answer)}` : '';
   const cut = answer.rows.filter(({ node }) => nodes.includes(node));
-  const sender = cut[0] && cutOffFrom(cut[0], answer);
-  const beyond = cut.flatMap((row) => (cutOffFrom(row, answer) === sender ? row.node : []));
+  const sender = cut[0]?.contact?.from;
+  const beyond = cut.flatMap((row) => (row.contact?.from === sender ? row.node : []));
   return `A partition separated ${sender} from ${nodesText(beyond.sort())}${also}${needText(answer) || ', which left it too few replicas'}`;
 }
 
@@ -140,7 +203,7 @@ const TEXTS: DiagnosisTable<Answer, string> = {
     return loss + (meanwhileText(answer) || needText(answer));
   },
   'slow-replicas': ({ nodes }, answer) => {
-    const node = nodesBehind(answer, 'slow-disk', 'late').length === 0 && badlyLinkedNode(answer);
+    const node = nodesBehind(answer, 'slow-disk', 'delayed', 'late').length === 0 && badlyLinkedNode(answer);
     const subject = node ? `${node}’s links to ${nodesText(nodes)} were` : `${were(nodes)} running, but`;
     return `${subject} too slow for the timeout${meanwhileText(answer) || needText(answer)}`;
   },
@@ -150,29 +213,27 @@ const TEXTS: DiagnosisTable<Answer, string> = {
   'no-context': ({ write }) =>
     `${operationText(write.version)} had no context, so it did not replace ${write.unseen.length > MAX_NAMED_VERSIONS ? 'the earlier values' : versionsText(write.unseen)}`,
   'concurrent-writes': concurrencyText,
-  'wrong-clock': ({ winner, node, ms }) =>
-    `${skewText({ node, ms })}, so last-write-wins chose ${writeText(winner.version)}, the earlier write`,
+  'wrong-clock': wrongClockText,
   'plain-clocks': () => 'Plain version vectors made false siblings: a value stayed although a later writer had seen it',
   'truncated-clock': ({ nodes }) =>
     `${nodesText(nodes)} truncated the key’s vector clock at its limit, so replaced versions can look concurrent`,
   'duplicate-write': ({ write }) => `A retry duplicated ${operationText(write.version)}`,
   'merge-kept-removal': ({ functionName, items }) => `${mergeName(functionName)} kept the removed ${itemsText(items)}`,
 
-  'small-quorums': ({ r, w }, { rules }) => `The quorums need not overlap: R + W ≤ N (${r} + ${w} ≤ ${rules.n})`,
-  'fallback-counted': ({ nodes, towards }) =>
-    `The ${towards} counted the ${agree(nodes, 'fallback', 'fallbacks')} ${joinWithAnd(nodes)}, so the quorums did not overlap`,
-  'local-quorums': ({ writtenIn, readIn }) =>
-    `The write’s local quorum in ${writtenIn} and the read’s in ${readIn} share no replica`,
+  'small-quorums': ({ r, w }, answer) =>
+    afterLags(answer, `The quorums need not overlap: R + W ≤ N (${r} + ${w} ≤ ${answer.rules.n})`),
+  'fallback-counted': ({ nodes, towards }, answer) =>
+    afterLags(
+      answer,
+      `The ${towards} counted the ${agree(nodes, 'fallback', 'fallbacks')} ${joinWithAnd(nodes)}, so the quorums did not overlap`,
+    ),
+  'local-quorums': ({ writtenIn, readIn }, answer) =>
+    afterLags(answer, `The write’s local quorum in ${writtenIn} and the read’s in ${readIn} share no replica`),
   'unfinished-write': ({ write }) =>
     `${operationText(write.version)} ${write.reported ? 'did not succeed but was not rolled back' : 'was still in progress'}, so only some replicas had it`,
   'copy-lost': copyLostText,
-  'all-copies-lost': (diagnosis, answer) => {
-    const { write, nodes } = diagnosis;
-    const how = nodes.length > 0 ? `: on ${nodesText(nodes)}, ${lossText(diagnosis, answer)}` : '';
-    return `${agree(nodes, 'The only', 'Every')} copy of ${writeText(write.version)} was lost${how}`;
-  },
+  'all-copies-lost': allCopiesLostText,
   'replicas-moved': ({ write }) => `A ring change moved the key to replicas that lacked ${writeText(write.version)}`,
-  'early-purge': ({ nodes }, { rules }) =>
-    `${nodesText(nodes)} purged the tombstone after ${timeSpanText(1000 * rules.tombstoneGraceMs)}, while a copy of the deleted value remained`,
+  'early-purge': earlyPurgeText,
   'old-backup': ({ nodes }) => `${were(nodes)} restored from a backup that is older than the delete`,
 };

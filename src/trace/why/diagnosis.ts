@@ -1,7 +1,7 @@
 // The mechanism behind an anomaly or an unsuccessful request. It is data, so that it can be checked and given remedies.
 import type { NodeId } from '../../base/ids';
 import type { Named } from '../story/statements/terms';
-import { type Answer, fatedWrites, hasAnomaly, type RequestSummary, type Row, type Write } from './answer';
+import { type Answer, fatedWrites, hasAnomaly, type RequestSummary, type Row, subjectOf, type Write } from './answer';
 import { endOfCopy, has, LOSSES, type Obstacle, obstacleOf } from './obstacles';
 
 type Nodes = readonly NodeId[];
@@ -38,7 +38,8 @@ interface Fields extends Record<NodeProblem, { nodes: Nodes }> {
   /** `nodes` had the copies. It may be empty, because a row shows only its last events. */
   'all-copies-lost': { write: Write; nodes: Nodes };
   'replicas-moved': { write: Write };
-  'early-purge': { nodes: Nodes };
+  /** `hintHolders` kept the deleted value as a hint until after the purge. */
+  'early-purge': { nodes: Nodes; hintHolders: Nodes };
   'old-backup': { nodes: Nodes };
   'plain-clocks': object;
   'truncated-clock': { nodes: Nodes };
@@ -116,7 +117,7 @@ const HINDRANCES: readonly (readonly [NodeProblem, ...Obstacle[]])[] = [
   ['rebuilding', 'rebuilding'],
   ['false-suspicion', 'suspected'],
   ['lost-messages', 'dropped', 'lossy-link'],
-  ['slow-replicas', 'slow-disk', 'slow-link', 'late'],
+  ['slow-replicas', 'slow-disk', 'slow-link', 'delayed', 'late'],
 ];
 
 function failure(answer: Answer, request: RequestSummary): Diagnosis | undefined {
@@ -181,8 +182,7 @@ function staleRead(answer: Answer, { missed, quorum }: RequestSummary): Diagnosi
 
   const readers = rows.filter(({ reply }) => reply.is === 'read');
   const purgers = readers.filter((row) => endOfCopy(row, write.version) === 'purged');
-  if (purgers.length > 0 && rules.tombstoneReap === 'grace-only')
-    return { kind: 'early-purge', nodes: nodesOf(purgers) };
+  if (purgers.length > 0 && rules.tombstoneReap === 'grace-only') return earlyPurge(answer, nodesOf(purgers));
 
   const losers = readers.filter((row) => !purgers.includes(row) && (endOfCopy(row, write.version) ?? '') in LOSSES);
   if (losers.some(({ isHome }) => isHome)) {
@@ -191,9 +191,10 @@ function staleRead(answer: Answer, { missed, quorum }: RequestSummary): Diagnosi
   }
 
   const [written, read] = allowedBy.filter((gap) => gap.kind === 'local-quorum');
-  const fallback = allowedBy.find((gap) => gap.kind === 'fallback-counted');
   if (written && read) return { kind: 'local-quorums', writtenIn: written.dc, readIn: read.dc };
-  if (fallback) return fallback;
+
+  // A fallback comes first in the list only if the quorums would otherwise overlap.
+  if (allowedBy[0]?.kind === 'fallback-counted') return allowedBy[0];
   if (allowedBy.length > 0 && quorum && write.quorum)
     return { kind: 'small-quorums', r: quorum.needed, w: write.quorum.needed };
   if (missed?.earlier && write.isDuplicate) return { kind: 'duplicate-write', write };
@@ -242,10 +243,27 @@ function resurrection(answer: Answer): Diagnosis | undefined {
   if (restored.length > 0) return { kind: 'old-backup', nodes: restored };
 
   const purgers = nodesWith(answer, 'purged');
-  if (purgers.length > 0 && answer.rules.tombstoneReap === 'grace-only') return { kind: 'early-purge', nodes: purgers };
+  if (purgers.length > 0 && answer.rules.tombstoneReap === 'grace-only') return earlyPurge(answer, purgers);
 
   const deletion = answer.writes.findLast(({ version, fate }) => version.digest === undefined && fate === 'lost');
   return deletion ? loss(answer, deletion) : truncation(answer);
+}
+
+function earlyPurge({ rows, values, writes }: Answer, nodes: Nodes): Diagnosis {
+  const purges = rows.flatMap(({ clauses }) => clauses.filter((clause) => subjectOf(clause) === 'purged'));
+  const purgedAt = Math.min(...purges.map(({ at }) => at));
+  const back = [...values, ...writes.flatMap(({ version, fate }) => (fate === 'resurrected' ? version : []))];
+
+  const keptHint = ({ clauses }: Row) => {
+    const last = clauses.findLast(({ kind, at }) => at < purgedAt && (kind === 'hinted' || kind === 'hint-ended'));
+    const isDelivered = clauses.some(
+      (clause) => clause.at >= purgedAt && ['delivered', 'hint-held'].includes(subjectOf(clause)),
+    );
+    return (
+      isDelivered && last?.kind === 'hinted' && last.versions.some(({ id }) => back.some((each) => each.id === id))
+    );
+  };
+  return { kind: 'early-purge', nodes, hintHolders: nodesOf(rows.filter(keptHint)) };
 }
 
 function truncation(answer: Answer): Diagnosis | undefined {
@@ -255,7 +273,7 @@ function truncation(answer: Answer): Diagnosis | undefined {
 
 function siblings(answer: Answer, { survivors, request }: RequestSummary): Diagnosis | undefined {
   const { writes, values, rules } = answer;
-  const duplicate = writes.find(({ isDuplicate }) => isDuplicate);
+  const duplicate = writes.find(({ isDuplicate, isRepeated }) => isDuplicate || isRepeated);
   if (duplicate) return { kind: 'duplicate-write', write: duplicate };
 
   const kept = writes.filter(({ version }) => [...values, ...survivors].some(({ id }) => id === version.id));

@@ -1,21 +1,20 @@
 // Replays a part of the trace from a checkpoint, and notes what happened at each node to one key and one request.
 import { getOrInsert } from '../../base/collections';
-import { defaultLink } from '../../base/default-link';
 import type { LabTime, MessageId, NodeId, RequestId } from '../../base/ids';
 import { covers, versionId } from '../events/causality';
-import {
-  type Clock,
-  type EventOf,
-  LAB,
-  type LabEvent,
-  type LinkSettings,
-  type Settings,
-  type SiblingSummary,
-} from '../events/event';
-import { changesFaults } from '../facts/faults';
+import { type Clock, type EventOf, LAB, type LabEvent, type SiblingSummary } from '../events/event';
+import { changesFaults, isCut } from '../facts/faults';
 import { homeReplicasOf } from '../facts/home-replicas';
 import { descendsFrom, isOverwrite } from '../facts/overwrite';
 import { keyStateOf, responseStatus } from '../facts/replicas';
+import {
+  isRequestMessage,
+  linksBetween,
+  RequestContacts,
+  stopOf,
+  USUAL_DISK_MS,
+  USUAL_LINK_MS,
+} from '../facts/request-contacts';
 import type { TraceLog } from '../log/trace-log';
 import { FactTracker } from '../projections/fact-tracker';
 import { rejectionOf } from '../projections/requests';
@@ -23,7 +22,7 @@ import { isReplacement } from '../projections/versions';
 import type { Named } from '../story/statements/terms';
 import type { FactView, RequestView, VersionNode } from '../views/views';
 import { type Clause, type MissReason, type NodeChange, type Reply, subjectOf } from './answer';
-import { endedLinkFaults, isEndedBy, isRecovery, isUnreliable, type Recovery, recoveryClause } from './recoveries';
+import { endedLinkFaults, isEndedBy, isRecovery, type Recovery, recoveryClause } from './recoveries';
 
 const CHANGES: Partial<Record<LabEvent['kind'], NodeChange>> = {
   DiskWiped: 'wiped',
@@ -41,9 +40,6 @@ const HINT_ENDS = {
   HintRefused: 'rejected',
 } as const;
 const LOSSES = { dead: 'down', cut: 'cut', loss: 'dropped', hand: 'dropped' } as const;
-/** Latencies up to these are those of a default cluster, and explain nothing. */
-export const USUAL_LINK_MS = 15;
-const USUAL_DISK_MS = 1;
 /** Only the first of these is noted for a node. */
 const NOTED_ONCE = ['dropped', 'delayed', 'reachable', 'unheard', 'old-ring', 'slow-link', 'slow-disk'];
 const KEYLESS: ReadonlySet<LabEvent['kind']> = new Set(['HintsRecovered', 'BitFlipped', 'DiskImported', 'RingAdopted']);
@@ -64,6 +60,8 @@ export class Evidence {
   readonly view: FactView;
   readonly clauses = new Map<NodeId, Clause[]>();
   readonly replies = new Map<NodeId, Reply>();
+  readonly contacts: RequestContacts;
+  merge: EventOf<'SiblingsMerged'> | undefined;
   /** How each write's message to a node ended, by `r1 n2`. */
   readonly deliveries = new Map<string, MissReason | 'arrived'>();
   /** The writes' requests, which the views may have dropped by the end, and the responses to their clients. */
@@ -96,6 +94,7 @@ export class Evidence {
   ) {
     this.tracker = new FactTracker(trace.copyAtIndex(index));
     this.view = this.tracker.view;
+    this.contacts = new RequestContacts(inquiry.request, this.view);
   }
 
   /** Reads the events before `end`. The request's own events count only in the first call. */
@@ -127,39 +126,59 @@ export class Evidence {
     }
   }
 
-  /** Notes the faults of the node, and of its links with `peer`. Returns whether one of them stops messages. */
-  noteFaults(node: NodeId, peer: NodeId | undefined, at: LabTime): boolean {
-    const { nodes, links, cluster } = this.view;
-    const { settings } = cluster;
-    const { state = 'live', since = at, paused, full, rebuilding, disk = settings?.disk } = nodes.get(node) ?? {};
-    const isStopped = state !== 'live' || paused === true;
-    if (isStopped) this.note(node, { kind: 'state', what: paused ? 'paused' : 'down', at: since });
+  /** Notes that the node is down or paused, or has a full or lost disk. */
+  noteState(node: NodeId, at: LabTime): void {
+    const { since = at, full, rebuilding } = this.view.nodes.get(node) ?? {};
+    const stop = this.view.nodes.has(node) && stopOf(this.view, node);
+    if (stop) this.note(node, { kind: 'state', what: stop, at: since });
     if (full) this.note(node, { kind: 'state', what: 'full', at: full.since });
     if (rebuilding && rebuilding.because !== 'disk-replaced')
       this.note(node, { kind: 'state', what: 'rebuilding', at: rebuilding.since });
-    if (disk && disk.maxMs > USUAL_DISK_MS && !isStopped) this.note(node, { kind: 'slow-disk', maxMs: disk.maxMs, at });
-    if (peer === undefined || peer === node) return isStopped;
+  }
 
-    const directions = [`${peer}>${node}`, `${node}>${peer}`];
-    const [inward, outward] = directions.map((link) => links.cut.get(link)?.since);
+  /** Notes the fault behind what has become of the request at the node. */
+  noteContact(node: NodeId, at: LabTime): void {
+    const { from: peer, because } = this.contacts.of(node) ?? {};
+    this.noteState(node, at);
+    if (peer === undefined) return;
+
+    if (because === 'cut') this.noteCut(node, peer);
+    if (because === 'slow-link' || because === 'lossy-link') this.noteLink(node, peer, at, true);
+  }
+
+  /** Notes the state of a node that has a copy to send to `peer` or to get from it, and of the link between the two. */
+  noteTransfer(node: NodeId, peer: NodeId, at: LabTime): void {
+    this.noteState(node, at);
+    if (!this.noteCut(node, peer)) this.noteLatencies(node, peer, at);
+  }
+
+  /** Returns whether either direction is cut. */
+  private noteCut(node: NodeId, peer: NodeId): boolean {
+    const [inward, outward] = [`${peer}>${node}`, `${node}>${peer}`].map(
+      (link) => this.view.links.cut.get(link)?.since,
+    );
     if (inward !== undefined)
       this.note(node, { kind: 'peer', peer, what: inward === outward ? 'cut' : 'cut-in', at: inward });
     if (outward !== undefined && outward !== inward)
       this.note(node, { kind: 'peer', peer, what: 'cut-out', at: outward });
-
-    if (isStopped || (inward ?? outward) !== undefined || settings === undefined) return true;
-
-    for (const { latency, loss } of this.linksBetween(node, peer, settings)) {
-      if (latency.maxMs > USUAL_LINK_MS || loss > 0)
-        this.note(node, { kind: 'slow-link', peer, maxMs: latency.maxMs, loss, at });
-    }
-    return false;
+    return (inward ?? outward) !== undefined;
   }
 
-  private linksBetween(node: NodeId, peer: NodeId, settings: Settings): readonly LinkSettings[] {
-    const { nodes, links } = this.view;
-    const unchanged = defaultLink(settings, nodes.get(node)?.dc, nodes.get(peer)?.dc);
-    return [`${peer}>${node}`, `${node}>${peer}`].map((direction) => links.changed.get(direction)?.link ?? unchanged);
+  /** These explain how long a response takes, whether or not it comes in time. */
+  private noteLatencies(node: NodeId, peer: NodeId, at: LabTime): void {
+    if (stopOf(this.view, node)) return;
+
+    const disk = this.view.nodes.get(node)?.disk ?? this.view.cluster.settings?.disk;
+    if (disk && disk.maxMs > USUAL_DISK_MS) this.note(node, { kind: 'slow-disk', maxMs: disk.maxMs, at });
+    if (!isCut(this.view, peer, node)) this.noteLink(node, peer, at, false);
+  }
+
+  /** With `isCause`, the link lost a message or was too slow, even if its latency is the usual one. */
+  private noteLink(node: NodeId, peer: NodeId, at: LabTime, isCause: boolean): void {
+    const links = linksBetween(this.view, peer, node);
+    const unusual = links.filter(({ latency, loss }) => latency.maxMs > USUAL_LINK_MS || (isCause && loss > 0));
+    for (const { latency, loss } of isCause && unusual.length === 0 ? links : unusual)
+      this.note(node, { kind: 'slow-link', peer, maxMs: latency.maxMs, loss, at });
   }
 
   /** Notes when the node joined the ring, which may be before the first event that was read. */
@@ -212,6 +231,7 @@ export class Evidence {
         if (how === 'in-flight' && (event.kind === 'LabOpened' || id.endsWith(` ${node}`)))
           this.deliveries.set(id, 'stopped');
     if (event.kind === 'MessageSent' && request !== undefined) this.messages.set(event.id, request);
+    for (const changed of this.isOpen ? this.contacts.apply(event) : []) this.noteContact(changed, event.at);
     if (isOfWrite) this.readWrite(event, request);
     if (isOwn) this.readRequest(event, node);
     else if (event.kind === 'DiskWiped' && !hadHint) return;
@@ -315,11 +335,9 @@ export class Evidence {
     const afterUs = at - this.startedAt;
 
     switch (event.kind) {
-      case 'RequestStalled':
-        this.noteFaults(event.via, undefined, at);
-        return;
       case 'CoordinationStarted':
-        this.noteFaults(node, undefined, at);
+        this.noteState(node, at);
+        this.noteLatencies(node, node, at);
         this.beginRead(node);
         if (homeReplicasOf(this.view, event.key).some((home) => !event.preference.includes(home)))
           this.note(node, { kind: 'state', what: 'old-ring', at });
@@ -344,14 +362,17 @@ export class Evidence {
       case 'RequestForwarded':
         this.haveForwarded.add(node);
         return;
+      case 'SiblingsMerged':
+        this.merge = event;
+        return;
       case 'RequestQueued':
         this.note(node, { kind: 'queued', waitUs: event.waitUs, at });
         return;
 
       case 'MessageSent':
         if (event.type === 'ReturnReplica') this.haveRead.add(node);
-        if (event.type !== 'ReadReplica' && event.type !== 'ReplicatePut' && event.type !== 'CoordinateWrite') return;
-        this.noteFaults(event.to, node, at);
+        if (!isRequestMessage(event.type)) return;
+        this.noteLatencies(event.to, node, at);
         if (!this.replies.has(event.to)) this.replies.set(event.to, { is: 'silent' });
         return;
       case 'MessageDelivered':
@@ -374,9 +395,10 @@ export class Evidence {
       case 'ReadRefused':
       case 'RequestOutdated': {
         const replica = 'replica' in event ? event.replica : event.asked;
-        this.noteFaults(replica, node, at);
         if (event.kind === 'CoordinatorSilent')
           this.note(replica, { kind: 'peer', peer: node, what: 'unanswered', at });
+        // With two coordinators, one can give up on a replica that has acknowledged the other's write.
+        if (event.kind === 'ReplicaTimedOut' && this.replies.get(replica)?.is === 'acknowledged') return;
         if ('afterUs' in event) this.reply(replica, { is: 'timed-out', afterUs });
         else this.reply(replica, { is: 'rejected', afterUs, because: rejectionOf(event) });
         return;
@@ -405,12 +427,10 @@ export class Evidence {
 
   private readMishap(event: EventOf<'MessageLost' | 'MessageRetimed'>): void {
     const { from, to, at } = event;
-    const isRequest = event.type === 'ReadReplica' || event.type === 'ReplicatePut' || event.type === 'CoordinateWrite';
-    const [node, peer] = isRequest ? [to, from] : [from, to];
+    const [node, peer] = isRequestMessage(event.type) ? [to, from] : [from, to];
 
     if (event.kind === 'MessageRetimed') this.note(node, { kind: 'peer', peer, what: 'delayed', at });
     else if (LOSSES[event.because] === 'dropped') this.note(node, { kind: 'peer', peer, what: 'dropped', at });
-    else this.noteFaults(node, peer, at);
   }
 
   /** A rejection lists only the home replicas that were skipped. The coordinator did not trust its fallbacks either. */
@@ -419,22 +439,29 @@ export class Evidence {
     if (settings?.consistency !== 'ap' || !settings.hintedHandoff) return;
 
     const beliefs = [...(this.trace.atIndex(this.index).membership.get(coordinator) ?? [])];
-    for (const [node, { status, statusSince }] of beliefs)
-      if (status !== 'up' && !this.clauses.has(node))
-        this.noteBelief(coordinator, { node, because: status, since: statusSince }, at);
+    for (const [node, { status, statusSince }] of beliefs) {
+      if (status === 'up' || this.contacts.of(node)) continue;
+
+      this.contacts.skip(coordinator, node);
+      this.noteBelief(coordinator, { node, because: status, since: statusSince }, at);
+    }
   }
 
   /** Notes what keeps a node from delivering its hint, once all faults of an instant have happened. */
   private noteHintHolders(at: LabTime): void {
     for (const { holder, owner, key, holds } of this.view.hints.held.values())
-      if (key === this.inquiry.key && holds.some((id) => this.inquiry.ids.has(id))) this.noteFaults(holder, owner, at);
+      if (key === this.inquiry.key && holds.some((id) => this.inquiry.ids.has(id)))
+        this.noteTransfer(holder, owner, at);
   }
 
   /** Notes what the coordinator believed of a node that it skipped, beside what was true. */
   private noteBelief(peer: NodeId, belief: EventOf<'RequestRefused'>['skipped'][number], at: LabTime): void {
     const { node, because, since } = belief;
     this.note(node, { kind: 'peer', peer, what: because === 'down' ? 'marked-down' : because, at: since as LabTime });
-    if (this.noteFaults(node, peer, at)) return;
+    this.noteContact(node, at);
+
+    const truth = this.contacts.of(node)?.because;
+    if (truth === 'down' || truth === 'paused' || truth === 'cut') return;
 
     const believed: Clause = { kind: 'peer', peer, what: 'suspected', at };
     for (const event of this.trace.events({ from: since, to: at }))
@@ -447,9 +474,8 @@ export class Evidence {
     for (const fault of endedLinkFaults(this.linkChanges, [node, peer], since as LabTime, settings))
       this.note(node, fault);
 
-    if (this.linksBetween(node, peer, settings).some((link) => isUnreliable(link, settings)))
-      this.note(node, { kind: 'unheard', forMs: settings.suspectAfterMs, at });
-    else this.note(node, { kind: 'state', what: 'reachable', at });
+    if (truth === 'suspected') this.note(node, { kind: 'state', what: 'reachable', at });
+    else this.note(node, { kind: 'unheard', forMs: settings.suspectAfterMs, at });
   }
 
   /** Undefined if the node must merge a hint after a clock was truncated: that merge can keep false siblings. */

@@ -10,7 +10,7 @@ import { countText, timeSpanText } from '../text/units';
 import type { Rejection } from '../views/views';
 import type { Answer, MissReason, RequestSummary, Row, Write } from './answer';
 import { type Diagnosis, diagnose, fatedWriteOf } from './diagnosis';
-import { cutOffFrom, endOfCopy, has, LOSSES, type Obstacle, obstacleOf } from './obstacles';
+import { endOfCopy, has, LOSSES, type Obstacle, obstacleOf } from './obstacles';
 
 interface Opening {
   readonly cause?: string | undefined;
@@ -36,7 +36,9 @@ function sentencesOf(answer: Answer): Opening {
   const holdsSiblings = answer.rows.some(({ reply }) => reply.is === 'held' && reply.versions.length > 1);
   const hasSiblings =
     values.length > 1 || holdsSiblings || Boolean(request?.undeleted.length || request?.survivors.length);
-  const duplicate = writes.find((write) => write.isDuplicate && (hasSiblings || write.request === request?.request));
+  const duplicate = writes.find(
+    (write) => (write.isDuplicate || write.isRepeated) && (hasSiblings || write.request === request?.request),
+  );
   if (duplicate) {
     const cause = `A retry duplicated ${operationText(duplicate.version)}.`;
     return { cause, arithmetic: 'A write that has seen only one of the two versions leaves the other.' };
@@ -158,14 +160,15 @@ function obstacleText(row: Row, answer: Answer, was: string): string | undefined
     ...rejectionTexts(was),
     down: `${was} down${leaving}`,
     paused: `${was} paused${leaving}`,
-    cut: `${was} cut off from ${cutOffFrom(row, answer)}`,
+    cut: `${was} cut off from ${row.contact?.from}`,
     suspected: `${was} believed to be down, although reachable by then`,
     dropped: `${was} not heard because a message was dropped`,
+    delayed: `${was} not heard in time because a message was delayed`,
     queued: `${was} busy with other requests`,
     'slow-disk': 'had a slow disk',
     'slow-link': `${was} behind a slow link`,
     'lossy-link': `${was} behind a lossy link`,
-    late: 'did not respond in time',
+    late: 'did not respond in time, for a reason that the trace does not show',
   };
   const obstacle = obstacleOf(row, answer);
   return obstacle && texts[obstacle];
@@ -217,10 +220,10 @@ function toleranceText({ rules, rows }: Answer, { quorum, op }: RequestSummary):
   return `Only N=${n} of the ${members} nodes ${n === 1 ? 'stores' : 'store'} this key and the others cannot count, so ${tolerance}.`;
 }
 
-function loss({ rows, rules }: Answer, { version, quorum, acknowledgedBy }: Write): Opening {
+function loss({ rows, rules }: Answer, { version, quorum, acknowledgedBy, strandedOn }: Write): Opening {
   const reasons = describeNodes(rows, (row, was) => lackText(row, version, was));
   return {
-    cause: `No copy is left${reasons && `: ${reasons}`}.`,
+    cause: `No copy is left${strandedOn.length > 0 ? ' in the ring' : ''}${reasons && `: ${reasons}`}.`,
     arithmetic:
       quorum &&
       acknowledgedBy &&

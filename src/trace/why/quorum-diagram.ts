@@ -2,6 +2,7 @@
 import type { NodeId } from '../../base/ids';
 import { type Quorum, quorumText } from '../story/statements/terms';
 import type { Answer, Row } from './answer';
+import { has } from './obstacles';
 
 export interface QuorumDiagram {
   /** The home replicas and the other marked nodes, ordered by `place`: their datacenter, and their role if it is another. */
@@ -21,7 +22,9 @@ export function quorumDiagramOf({ request, rows, writes }: Answer): QuorumDiagra
     label: size ? `${text} (${quorumText(size)})` : text,
     nodes,
   });
-  const responders = rows.flatMap(({ node, reply }) =>
+  // A coordinator that was given up on has acknowledged only its own attempt.
+  const counted = rows.filter((row) => row.isCoordinator || !has(row, 'unanswered'));
+  const responders = counted.flatMap(({ node, reply }) =>
     reply.is === (op === 'get' ? 'read' : 'acknowledged') ? node : [],
   );
   const marks = [mark(op === 'get' ? 'Answered the read' : 'Acknowledged the write', quorum, responders)];

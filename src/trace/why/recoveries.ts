@@ -1,6 +1,7 @@
 // Finds the ends of the faults in a row of the answer to "why?".
 import type { LabTime, NodeId } from '../../base/ids';
-import type { EventOf, LabEvent, LinkSettings, Settings } from '../events/event';
+import type { EventOf, LabEvent, Settings } from '../events/event';
+import { isUnreliable } from '../facts/request-contacts';
 import type { Clause } from './answer';
 
 export type Recovery = EventOf<'NodeStarted' | 'NodeResumed' | 'LinkHealed'>;
@@ -29,10 +30,6 @@ export function recoveryClause(node: NodeId, event: Recovery): Clause {
     return { kind: 'peer', peer: event.from === node ? event.to : event.from, what: 'healed', at };
   return { kind: 'changed', what: event.kind === 'NodeStarted' ? 'restarted' : 'resumed', at };
 }
-
-/** Whether the link can lose a message, or take half of the time that a coordinator waits for a round trip. */
-export const isUnreliable = ({ loss, latency }: LinkSettings, { replicaTimeoutMs }: Settings): boolean =>
-  loss > 0 || 2 * latency.maxMs >= replicaTimeoutMs;
 
 /** Returns the periods in which the node's link to `peer` was unreliable, and that ended at `since` or later. */
 export function endedLinkFaults(

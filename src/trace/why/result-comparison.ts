@@ -24,10 +24,12 @@ const hasValueOf = (result: RequestResult, { key, written }: RequestResult): boo
   key === result.key && written !== undefined && digestsOf(result).includes(written.digest);
 
 /** Whether the request still has its anomaly, or one wrong value in place of another. This decides what is a cause. */
-export function persists({ before, result }: ResultPair): boolean {
+export function persists(pair: ResultPair): boolean {
+  const { before, result } = pair;
   const [anomaly] = before.anomalies;
   if (anomaly === 'unsuccessful') return result.outcome !== 'ok';
   if (hasWrongValue(result)) return true;
+  if (rejectsLostDelete(pair)) return false;
 
   switch (anomaly) {
     case 'siblings':
@@ -70,10 +72,17 @@ export function isImproved(pair: ResultPair): boolean {
   }
 }
 
+/** Whether a read missed a lost delete whose client is now told that it did not succeed, so that the value may stay. */
+function rejectsLostDelete({ original, changed, before }: ResultPair): boolean {
+  const [was, is] = [original, changed].map(({ results }) => before.missing && results.get(before.missing));
+  return before.op === 'get' && was?.op === 'delete' && was.fate === 'lost' && is !== undefined && is.outcome !== 'ok';
+}
+
 /** Whether the anomaly was a delete without effect, and the response still has a value from before that delete. */
-export function keepsDeletedValue({ original, before, result }: ResultPair): boolean {
+export function keepsDeletedValue(pair: ResultPair): boolean {
+  const { original, before, result } = pair;
   const deletion = before.missing && original.results.get(before.missing);
-  if (deletion?.op !== 'delete') return false;
+  if (deletion?.op !== 'delete' || rejectsLostDelete(pair)) return false;
 
   return [...original.results.values()].some(
     (put) =>

@@ -53,17 +53,15 @@ export interface AnswerText {
   readonly gap: string | undefined;
 }
 
-const blocksMessages = (clause: Clause): boolean =>
-  ['down', 'paused', 'cut', 'cut-in', 'cut-out'].includes(subjectOf(clause));
-
 const NOT_AWAITED = 'not awaited';
 
 /** A request ends as soon as its outcome is certain. The silence of a node that nothing held up is then no fault. */
-function wasNotAwaited({ clauses }: Row, request: RequestSummary | undefined): boolean {
+function wasNotAwaited({ contact }: Row, request: RequestSummary | undefined): boolean {
   const { outcome, reported } = request ?? {};
-  if (outcome === 'ok') return !clauses.some(blocksMessages);
+  const { is, because } = contact ?? {};
+  if (outcome === 'ok') return is !== 'lost' && because !== 'down' && because !== 'paused';
   if (reported?.reasonData?.code.startsWith('node-down-during')) return false;
-  return (outcome === 'failed' || outcome === 'unknown') && clauses.every((clause) => toneOf(clause) !== 'fault');
+  return (outcome === 'failed' || outcome === 'unknown') && is !== 'lost' && because === undefined;
 }
 
 function replyText(row: Row, request: RequestSummary | undefined): string {

@@ -2,13 +2,14 @@
 
 import { assert } from '../../base/assert';
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
-import { isLoadRequest, loadOf } from '../../base/load-request-ids';
+import { loadOf } from '../../base/load-request-ids';
 import { isOverload } from '../../base/reasons';
-import { covers, versionId } from '../events/causality';
+import { versionId } from '../events/causality';
 import { type EventOf, LAB, type LabEvent, type ResponseEvent, type SiblingSummary } from '../events/event';
 import { homeReplicasOf, purgeBlockers } from '../facts/home-replicas';
-import { descendsFrom, isSameWrite } from '../facts/overwrite';
+import { descendsFrom } from '../facts/overwrite';
 import { hasUntracedLoad, keyStateOf } from '../facts/replicas';
+import { type Contact, stopOf } from '../facts/request-contacts';
 import { ringWaitCause } from '../facts/ring-wait';
 import { missesOnlyTombstone, quorumGaps } from '../facts/stale-reads';
 import { deleteUndoneBy, fateOfVersion, fateOfWrite, isLoss, lostWrites } from '../facts/write-fate';
@@ -20,8 +21,10 @@ import { labelledName, valueName } from '../text/version-names';
 import type { ClusterView, FactView, RequestView, VersionNode } from '../views/views';
 import type { Answer, Clause, Load, RequestSummary, Row, Rules, Write } from './answer';
 import { Evidence, type Inquiry } from './evidence';
-import { discardedByRead, hadReadNothing, hasSiblings, undeletedValues, valueUndoing } from './request-results';
+import { lagsOf } from './lag';
+import { discardedByRead, hasSiblings, undeletedValues, valueUndoing } from './request-results';
 import { restoredItemsOf } from './restored-items';
+import { overwritesUnread, writesOf } from './writes';
 
 const MAX_WRITES = 4;
 const MAX_CLAUSES = 8;
@@ -67,11 +70,19 @@ export function whyRequest(trace: TraceLog, id: RequestId, until = trace.length)
   const home = request?.preference.length ? request.preference : homeReplicasOf(moment, key);
   if (via !== undefined && response?.node !== via && !evidence.replies.has(via))
     evidence.replies.set(via, { is: 'silent' });
-  noteStanding(evidence, home, at, request?.coordinator ?? via);
+  const primary = response?.reasonData?.code === 'unavailable-primary' ? home[0] : undefined;
+  if (via && primary && !evidence.contacts.of(primary)) {
+    evidence.contacts.skip(via, primary);
+    evidence.noteContact(primary, at);
+  }
+  noteStanding(evidence, home, at);
   if (response?.outcome !== 'ok') for (const [node, phase] of evidence.phases) evidence.note(node, phase);
 
   const [holder, ...others] = (missed && fateOfVersion(moment, key, missed.id)?.holders) ?? [];
   if (missed && holder && others.length === 0) evidence.note(holder, { kind: 'only-copy', version: name(missed), at });
+
+  const contacts = contactsOf(evidence, [...home, via, others.length === 0 ? holder : undefined]);
+  const lags = missed && record?.missed ? lagsOf(evidence, missed, gap !== undefined) : [];
   if (followsFate) evidence.readUntil(until);
   evidence.noteRecoveries();
 
@@ -99,7 +110,7 @@ export function whyRequest(trace: TraceLog, id: RequestId, until = trace.length)
     },
   };
   const values = result ? valuesOf(moment, result, name) : [];
-  const rows = rowsOf(evidence, home, request, (node) => evidence.replies.get(node) ?? { is: 'not-asked' });
+  const rows = rowsOf(evidence, home, request, contacts, (node) => evidence.replies.get(node) ?? { is: 'not-asked' });
   const isBusy =
     isOverload(summary.reported?.reasonData) ||
     rows.some(({ clauses, reply }) => clauses.some(({ kind }) => kind === 'queued') || isOverloaded(reply));
@@ -111,11 +122,45 @@ export function whyRequest(trace: TraceLog, id: RequestId, until = trace.length)
     write.request === id && ownFate !== undefined && !followsFate ? { ...write, fate: undefined } : write,
   );
   const restored = result && restoredOf(moment, result, name);
-  const answer = { key, at, request: summary, values, restored, writes, loads, rows, gap, rejected: [] };
+  const unmerged = result && unmergedOf(evidence);
+  const answer = {
+    key,
+    at,
+    request: summary,
+    values,
+    restored,
+    unmerged,
+    lags,
+    writes,
+    loads,
+    rows,
+    gap,
+    rejected: [],
+  };
 
   const write = missed?.request && evidence.requests.get(missed.request);
   const gaps = request && write && record?.missed ? quorumGaps(moment, request, write) : [];
   return { ...answer, unlisted: countUnlisted(siblings, writes), rules: rulesOf(moment), allowedBy: gaps };
+}
+
+/** A `needed` node that the request never came near can still have been down or paused. */
+function contactsOf(
+  { view, contacts, replies, clauses }: Evidence,
+  needed: readonly (NodeId | undefined)[],
+): ReadonlyMap<NodeId, Contact | undefined> {
+  const contactOf = (node: NodeId): Contact | undefined =>
+    contacts.of(node) ??
+    (needed.includes(node) ? { is: 'not-asked', from: undefined, because: stopOf(view, node) } : undefined);
+
+  const nodes = [...needed.filter((node) => node !== undefined), ...replies.keys(), ...clauses.keys()];
+  return new Map(nodes.map((node) => [node, contactOf(node)]));
+}
+
+function unmergedOf({ merge }: Evidence): Answer['unmerged'] {
+  if (merge === undefined || merge.outcome === 'merged') return undefined;
+
+  const removal = merge.conflicts.find(({ ours, theirs }) => ours === undefined || theirs === undefined);
+  return { outcome: merge.outcome, paths: merge.conflicts.map(({ path }) => path), removed: removal?.path };
 }
 
 function valuesOf(view: FactView, { key, merged, siblings = [] }: ResponseEvent, name: Namer): readonly Named[] {
@@ -202,13 +247,6 @@ function versionsBehind(
   return isWorthShowing && only && previous && overwritesUnread(view, only, previous) ? [previous, only] : behind;
 }
 
-/** Whether `write` replaced the acknowledged `previous` without a context or, in `cp`, overlapped it. */
-function overwritesUnread({ cluster }: FactView, write: VersionNode, previous: VersionNode): boolean {
-  if (previous.acknowledged === undefined || write.acknowledged === undefined) return false;
-  if (cluster.settings?.consistency === 'cp') return write.acknowledged.startedAt < previous.acknowledged.at;
-  return write.overwrote?.includes(previous.id) === true;
-}
-
 /**
  * Explains a key's replicas after the events before the index `until`. Undefined if the views do not have the key. With
  * `hasLabels`, values are named as in the Versions view: `D2`.
@@ -231,12 +269,13 @@ export function whyKey(trace: TraceLog, key: string, until = trace.length, hasLa
   const home = homeReplicasOf(view, key);
   noteStanding(evidence, home, at);
   for (const node of purgeBlockers(view, key, at)) {
-    evidence.noteFaults(node, home[0], at);
+    evidence.contacts.skip(home[0] ?? node, node);
+    evidence.noteContact(node, at);
     evidence.note(node, { kind: 'blocks-purge', at });
   }
   evidence.noteRecoveries();
 
-  const rows = rowsOf(evidence, home, undefined, (node) => {
+  const rows = rowsOf(evidence, home, undefined, contactsOf(evidence, []), (node) => {
     const held = known?.holders.get(node)?.holds.flatMap((id) => known.versions.get(id) ?? []) ?? [];
     return { is: 'held', versions: held.map(name) };
   });
@@ -245,7 +284,7 @@ export function whyKey(trace: TraceLog, key: string, until = trace.length, hasLa
   const rejected = requests.flatMap(({ op, outcome, request }) =>
     op === 'get' || outcome === 'running' ? [] : request,
   );
-  const answer = { key, at, request: undefined, values, writes, loads: [], rows, gap, rejected };
+  const answer = { key, at, request: undefined, values, lags: [], writes, loads: [], rows, gap, rejected };
   return { ...answer, unlisted: countUnlisted(siblings, writes), rules: rulesOf(view), allowedBy: [] };
 }
 
@@ -329,96 +368,21 @@ function withRivals(view: FactView, key: string, versions: readonly VersionNode[
   return [...(view.versions.get(key)?.versions.values() ?? [])].filter((version) => chosen.includes(version));
 }
 
-/** Returns the versions that a context covers, directly or through their own contexts. `versions` has the oldest first. */
-function ancestorsOf(context: VersionNode['context'], versions: readonly VersionNode[]): readonly VersionNode[] {
-  const found: VersionNode[] = [];
-  for (const version of versions.toReversed())
-    if (covers(context, version.dot) || found.some((later) => covers(later.context, version.dot))) found.push(version);
-  return found;
-}
-
-/** With `showsOverwrites`, a write that replaced another without a context says so even under last-write-wins. */
-function writesOf(
-  view: FactView,
-  evidence: Evidence,
-  showsOverwrites: boolean,
-  read?: ResponseEvent,
-): readonly Write[] {
-  const { key, followed, name } = evidence.inquiry;
-  const { conflicts, consistency } = view.cluster.settings ?? {};
-  const fates = followed.map(({ id }) => fateOfVersion(view, key, id));
-  const leftOut = read ? discardedByRead(view, read).map(({ version }) => version) : [];
-  const all = [...(view.versions.get(key)?.versions.values() ?? [])];
-  const isOutranked = ({ mintedAt, writtenMs = 0 }: VersionNode) =>
-    followed.some((other) => other.mintedAt < mintedAt && (other.writtenMs ?? 0) > writtenMs);
-  const doStampsDecide =
-    conflicts === 'last-write-wins' &&
-    (leftOut.length > 0 || fates.some((fate) => fate?.kind === 'discarded') || followed.some(isOutranked));
-
-  return followed.flatMap((version, i): Write | [] => {
-    const { request, coordinator, mintedAt: at, acknowledged, writtenMs = 0, skewMs = 0 } = version;
-    if (request === undefined) return [];
-
-    const fate = fates[i];
-    const isBack = fate !== undefined && 'undoes' in fate && fate.undoes !== undefined;
-    const loss = isLoss(fate) ? fate.kind : leftOut.includes(version) && 'discarded';
-    const holders = isLoss(fate) || hasUntracedLoad(view, key) ? [] : (fate?.holders ?? []);
-    const sent = evidence.requests.get(request);
-    const response = evidence.responses.get(request);
-
-    // In `cp`, a version's context is what its coordinator knew, and a client's context names only the newest version.
-    const context = consistency === 'cp' && sent ? (sent.given ?? []) : version.context;
-    const isRival = (other: VersionNode) =>
-      consistency === 'cp'
-        ? overwritesUnread(view, version, other)
-        : conflicts !== 'last-write-wins' ||
-          doStampsDecide ||
-          (showsOverwrites && overwritesUnread(view, version, other));
-    const base = all.find(({ id, dot }) => version.parents.join() === id && covers(context, dot));
-    const unseen = followed
-      .slice(0, i)
-      .filter((other) => sent !== undefined && isRival(other) && !covers(context, other.dot));
-    return {
-      version: name(version),
-      base: base && name(base),
-      request,
-      client: version.client,
-      coordinator,
-      at,
-      quorum: sent?.needed ? quorumOf(sent, sent.needed) : undefined,
-      reported: response && response.outcome !== 'ok' ? failureOf(response) : undefined,
-      acknowledgedBy: acknowledged?.by,
-      storedOn: response && response.outcome !== 'ok' ? holders.toSorted() : [],
-      unseen: unseen.map(name),
-      omitsAncestor: unseen.some((other) => ancestorsOf(context, all).includes(other)),
-      isBlind: context.length === 0,
-      hadReadNothing: context.length === 0 && !isLoadRequest(request) && hadReadNothing(view, key, version),
-      isLate: version.late !== undefined,
-      isDuplicate: !acknowledged && all.some((twin) => twin.acknowledged && isSameWrite(twin, version)),
-      stamp: doStampsDecide ? { ms: writtenMs, skewMs } : undefined,
-      fate: loss || (isBack ? 'resurrected' : undefined),
-    };
-  });
-}
-
-/**
- * Notes the faults of the nodes that did not respond, the changes of the ring, and the writes that a replica missed.
- * `peer` is the request's coordinator.
- */
-function noteStanding(evidence: Evidence, home: readonly NodeId[], at: LabTime, peer?: NodeId): void {
+/** Notes the states of the nodes that did not respond, the changes of the ring, and the writes that a replica missed. */
+function noteStanding(evidence: Evidence, home: readonly NodeId[], at: LabTime): void {
   const { key, followed, name } = evidence.inquiry;
   const { view, replies, clauses, deliveries } = evidence;
   const { hints, nodes: holders } = keyStateOf(view, key);
   const isWriting = followed.some(({ request }) => request !== undefined && request === evidence.inquiry.request);
   for (const { holder, owner, holds } of hints) {
-    evidence.noteFaults(holder, owner, at);
+    evidence.noteTransfer(holder, owner, at);
     if (!isWriting && holds.some((id) => evidence.inquiry.ids.has(id)))
       evidence.note(holder, { kind: 'hint-held', owner, at });
   }
 
   for (const node of new Set([...home, ...holders, ...replies.keys(), ...clauses.keys()])) {
     const { is = 'silent' } = replies.get(node) ?? {};
-    if (is === 'silent') evidence.noteFaults(node, home.includes(node) || replies.has(node) ? peer : undefined, at);
+    if (is === 'silent') evidence.noteState(node, at);
     if (is === 'silent' && home.includes(node) && view.ring.leaving.includes(node))
       evidence.note(node, { kind: 'leaving', delay: ringWaitCause(view), at });
 
@@ -453,7 +417,7 @@ function noteStanding(evidence: Evidence, home: readonly NodeId[], at: LabTime, 
         at: version.mintedAt,
       });
       if (because === 'old-ring') evidence.noteJoin(node);
-      if (because === 'in-flight') evidence.noteFaults(node, version.coordinator, at);
+      if (because === 'in-flight') evidence.noteTransfer(node, version.coordinator, at);
     }
   }
 }
@@ -462,6 +426,7 @@ function rowsOf(
   { view, clauses, replies, order }: Evidence,
   home: readonly NodeId[],
   request: RequestView | undefined,
+  contacts: ReadonlyMap<NodeId, Contact | undefined>,
   replyOf: (node: NodeId) => Row['reply'],
 ): readonly Row[] {
   // A damaged disk or a new member elsewhere in the cluster has nothing to do with this key.
@@ -489,6 +454,7 @@ function rowsOf(
       isCoordinator: node === request?.coordinator,
       standsInFor: request?.replicas.find((replica) => replica.node === node)?.standsInFor,
       reply,
+      contact: contacts.get(node),
       clauses: own.slice(-MAX_CLAUSES),
       hasEarlier: own.length > MAX_CLAUSES,
     };

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { tryAlterations } from './alterations';
 import { generateStoryPlan } from './generate-story-plan';
-import { hearPlan, type Utterance } from './referee';
+import { falseClaimsOf, hearPlan, type Utterance } from './referee';
 import { isUntraced } from './traffic-checks';
 
 /** With one of these altered, the sentence says less, or says the same in other words. */
@@ -71,4 +71,29 @@ it('rejects a statement with one altered field, in a sample', () => expectReject
 
 it('rejects a statement with one altered field', { tags: 'nightly', timeout: 600_000 }, () =>
   expectRejections(80, 12, 4000),
+);
+
+const NODE_PROBLEMS = ['replicas-down', 'partition', 'false-suspicion', 'lost-messages', 'slow-replicas'] as const;
+
+/** A few swaps stay true, as for a node that was cut off and then paused during one request. */
+function expectSwapsRejected(seeds: number, leastSwaps: number): void {
+  const utterances = Array.from({ length: seeds }, (_, i) => hearPlan(generateStoryPlan(i + 1)).utterances).flat();
+  const verdicts = utterances.flatMap(({ statement, moment }) => {
+    if (statement.kind !== 'why') return [];
+
+    const { diagnosis } = statement;
+    if (!diagnosis || !('nodes' in diagnosis) || !NODE_PROBLEMS.some((kind) => kind === diagnosis.kind)) return [];
+    return NODE_PROBLEMS.filter((kind) => kind !== diagnosis.kind).map(
+      (kind) => falseClaimsOf({ ...statement, diagnosis: { kind, nodes: diagnosis.nodes } }, moment).length > 0,
+    );
+  });
+
+  expect(verdicts.length).toBeGreaterThan(leastSwaps);
+  expect(verdicts.filter(Boolean).length / verdicts.length).toBeGreaterThanOrEqual(0.95);
+}
+
+it('rejects a diagnosis of another kind for the same nodes, in a sample', () => expectSwapsRejected(20, 20), 120_000);
+
+it('rejects a diagnosis of another kind for the same nodes', { tags: 'nightly', timeout: 600_000 }, () =>
+  expectSwapsRejected(200, 500),
 );

@@ -3,6 +3,7 @@ import type { NodeId } from '../../../base/ids';
 import type { Write } from '../../../trace/why/answer';
 import type { Diagnosis, DiagnosisKind, DiagnosisTable } from '../../../trace/why/diagnosis';
 import { hasSeen } from './client-history';
+import { sendersOf, wasHindered, wasOnlySilent } from './hindrance-checks';
 import { type Claims, idsIn, type Moment } from './moment';
 import { goesBackwards, isStale } from './response-checks';
 import { entryOf, possibleHomes, startOf } from './why-row-checks';
@@ -21,20 +22,12 @@ const ofEach =
 
 const wasStopped = (node: NodeId, m: Moment) => m.was(node, 'down', startOf(m)) || m.was(node, 'paused', startOf(m));
 
-/** The nodes that sent the request on, or would have. */
-const sendersOf = (m: Moment) =>
-  [entryOf(m), ...m.ownEvents('RequestForwarded').map(({ to }) => to)] as readonly NodeId[];
+const wasHinderedBy =
+  (...causes: readonly Parameters<typeof wasHindered>[2][]) =>
+  (node: NodeId, m: Moment): boolean =>
+    sendersOf(m).some((from) => causes.some((because) => wasHindered(node, from, because, m)));
 
-const wasCutOff = (node: NodeId, m: Moment) =>
-  sendersOf(m).some((peer) => m.wasCut(peer, node, startOf(m)) || m.wasCut(node, peer, startOf(m)));
-
-const wasSkipped = (node: NodeId, m: Moment) =>
-  sendersOf(m).some((peer) =>
-    m.witness
-      .belief(peer, node)
-      .during(startOf(m), m.at)
-      .some(({ status }) => status !== 'up'),
-  );
+const wasCutOff = wasHinderedBy('cut');
 
 const hasReason = (m: Moment, code: RegExp, node?: NodeId) =>
   m
@@ -60,26 +53,39 @@ function isLocalTo(dc: string, m: Moment): boolean {
   return (r ?? w) === 'local_quorum' && m.dcOf(entryOf(m) ?? '') === dc;
 }
 
+/** Whether the two requests would have shared a replica without fallbacks. A named level may be about datacenters. */
+function wouldOverlap(read: Moment, write: Moment): boolean {
+  const { all, quorum } = read.attempt?.received ?? {};
+  const hasLevels = [quorum?.r, write.attempt?.received?.quorum?.w].every((level) => `${level}`.endsWith('_quorum'));
+  return all === true || hasLevels || (read.needed ?? 0) + (write.needed ?? 0) > read.settings.n;
+}
+
 const respondedAsFallback = (node: NodeId, m: Moment) =>
   m.ownEvents('ReplicaAnswered').some(({ replica }) => replica === node) &&
   m.ownEvents('CoordinationStarted').some(({ preference }) => !preference.includes(node));
 
-function lostAMessage(node: NodeId, m: Moment): boolean {
-  const isDropped = m
-    .events('MessageLost', startOf(m))
-    .some(({ from, to, because }) => [from, to].includes(node) && (because === 'loss' || because === 'hand'));
-  return (
-    isDropped || sendersOf(m).some((peer) => m.wasLossy(peer, node, startOf(m)) || m.wasLossy(node, peer, startOf(m)))
-  );
-}
-
 /** A slow link can also delay the heartbeats, so that the node is skipped. */
 function wasLate(node: NodeId, m: Moment): boolean {
-  const isAsked = sendersOf(m).includes(node) || m.ownEvents('MessageSent').some(({ to }) => to === node);
-  const hasWaited =
-    m.at - startOf(m) >= 1000 * m.settings.replicaTimeoutMs || m.attempt?.end?.kind === 'ClientTimedOut';
-  const isOk = m.attempt?.end?.kind === 'RequestAnswered' && m.attempt.end.outcome === 'ok';
-  return !isOk && m.was(node, 'up', startOf(m)) && ((isAsked && hasWaited) || wasSkipped(node, m));
+  const { end } = m.attempt ?? {};
+  if (end?.kind === 'RequestAnswered' && end.outcome === 'ok') return false;
+
+  const hasWaited = m.at - startOf(m) >= 1000 * m.settings.replicaTimeoutMs || end?.kind === 'ClientTimedOut';
+  const hasTimedOut = hasWaited && sendersOf(m).some((from) => wasOnlySilent(node, from, m));
+  return hasTimedOut || (m.was(node, 'up', startOf(m)) && wasHinderedBy('slow-link', 'slow-disk')(node, m));
+}
+
+/** Whether the version has a twin: by a retry of the same request, or by its client's next request. */
+export function wasRepeated({ version: named, isRepeated }: Write, m: Moment): boolean {
+  const version = m.version(named);
+  if (version === undefined || !isRepeated) return (version?.operation.versions.length ?? 0) > 1;
+
+  const { created, operation, attempt } = version;
+  const isTwin = (other: typeof version) =>
+    other.created.at > created.at &&
+    other.created.value?.digest === created.value?.digest &&
+    other.attempt.received?.client === attempt.received?.client &&
+    !hasSeen(other.created.context, created.dot);
+  return (operation.outcome === 'unknown' || operation.versions.length > 1) && m.versions.some(isTwin);
 }
 
 const hasTruncated = (node: NodeId, m: Moment) =>
@@ -117,8 +123,8 @@ const CHECKS: DiagnosisTable<Moment, boolean> = {
   rebuilding: ofEach(
     (node, m) => m.ownEvents('ReadRefused').some(({ replica }) => replica === node) || hasReason(m, /rebuilding/, node),
   ),
-  'false-suspicion': ofEach((node, m) => m.was(node, 'up', startOf(m)) && wasSkipped(node, m)),
-  'lost-messages': ofEach(lostAMessage),
+  'false-suspicion': ofEach(wasHinderedBy('suspected')),
+  'lost-messages': ofEach(wasHinderedBy('lossy-link', 'dropped')),
   'slow-replicas': ofEach(wasLate),
   'outdated-context': (_, m) =>
     hasReason(m, /^conflict/) &&
@@ -150,14 +156,17 @@ const CHECKS: DiagnosisTable<Moment, boolean> = {
     );
   },
   'truncated-clock': (diagnosis, m) => ofEach(hasTruncated)(diagnosis, m) && hasReplacedVersion(m),
-  'duplicate-write': ({ write }, m) => (m.version(write.version)?.operation.versions.length ?? 0) > 1,
+  'duplicate-write': ({ write }, m) => wasRepeated(write, m),
   'merge-kept-removal': ({ removedBy }, m) =>
     m.operation?.response?.merged !== undefined && idsIn(m.operation.response).includes(removedBy.id ?? ''),
 
   'small-quorums': ({ r, w }, m) =>
     r + w <= m.settings.n && m.needed === r && missedWrites(m).some(({ needed }) => needed === w),
   'fallback-counted': (diagnosis, m) =>
-    missedWrites(m).some((write) => ofEach(respondedAsFallback)(diagnosis, diagnosis.towards === 'read' ? m : write)),
+    missedWrites(m).some(
+      (write) =>
+        wouldOverlap(m, write) && ofEach(respondedAsFallback)(diagnosis, diagnosis.towards === 'read' ? m : write),
+    ),
   'local-quorums': ({ writtenIn, readIn }, m) =>
     writtenIn !== readIn && isLocalTo(readIn, m) && missedWrites(m).some((write) => isLocalTo(writtenIn, write)),
   'unfinished-write': ({ write }, m) =>
@@ -179,10 +188,16 @@ const CHECKS: DiagnosisTable<Moment, boolean> = {
     m.holders(write.version).length === 0 && nodes.every((node) => m.holds(node, write.version, write.at)),
   'replicas-moved': ({ write }, m) =>
     hasRingChange(m) && (isStale(m, write.version) || goesBackwards(m, write.version)),
-  'early-purge': ofEach((node, m) =>
-    m
-      .events('TombstoneReaped', 0)
-      .some((each) => each.node === node && each.key === m.key && each.because === 'grace-only'),
-  ),
+  'early-purge': (diagnosis, m) => {
+    const purges = m.events('TombstoneReaped', 0).filter((each) => each.key === m.key && each.because === 'grace-only');
+    const hadHint = (node: NodeId) =>
+      m.records.some(
+        (record) =>
+          record.node === node && record.owner && purges.some(({ at }) => record.contents.during(at).some(Boolean)),
+      );
+    return (
+      ofEach((node) => purges.some((each) => each.node === node))(diagnosis, m) && diagnosis.hintHolders.every(hadHint)
+    );
+  },
   'old-backup': ofEach((node, m) => m.commands('ImportDisk', 0).some((each) => each.node === node)),
 };

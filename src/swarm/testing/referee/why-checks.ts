@@ -1,12 +1,14 @@
+import type { NodeId } from '../../../base/ids';
 import type { Clock } from '../../../protocol/versions/clock';
-import type { Answer, Load, RequestSummary, Write } from '../../../trace/why/answer';
+import type { Answer, Lag, Load, RequestSummary, Write } from '../../../trace/why/answer';
 import type { Diagnosis } from '../../../trace/why/diagnosis';
 import { hasSeen, outcomeOf } from './client-history';
-import { diagnosisClaims } from './diagnosis-checks';
+import { diagnosisClaims, wasRepeated } from './diagnosis-checks';
+import { contactClaims } from './hindrance-checks';
 import { areDistinct, areEqual, areSame, type Claims, idsIn, idsOf, type Moment, ofAll } from './moment';
 import { isQuorumRight } from './request-checks';
 import { gapClaims, goesBackwards, isStale, resurrectionClaims } from './response-checks';
-import { entryOf, possibleHomes, REQUESTS, rowClaims, startOf } from './why-row-checks';
+import { entryOf, possibleHomes, REQUESTS, rowClaims, startOf, wasMissed } from './why-row-checks';
 
 function ancestorIds(context: Clock, m: Moment): ReadonlySet<string> {
   const contexts = new Set([context]);
@@ -17,6 +19,57 @@ function ancestorIds(context: Clock, m: Moment): ReadonlySet<string> {
       contexts.add(created.context);
     }
   return ids;
+}
+
+function hasSkew(node: NodeId, m: Moment): boolean {
+  const changes = m.commands('SetClock', 0).filter((change) => change.node === node);
+  const { driftPpm } = changes.findLast((change) => change.driftPpm !== undefined) ?? {};
+  return (
+    Boolean(driftPpm) ||
+    (changes.length > 0 && changes.findLast(({ offsetMs }) => offsetMs !== undefined)?.offsetMs !== 0)
+  );
+}
+
+function lagClaims({ node, because, hint, holder }: Lag, missed: RequestSummary['missed'], m: Moment): Claims {
+  const write = m.version(missed?.version);
+  if (write === undefined) return { lagsBehindAWrite: false };
+
+  const hints = m.records.filter(
+    ({ owner, contents }) =>
+      owner === node && contents.during(write.created.at, m.at).some((set) => idsIn(set).includes(write.id)),
+  );
+  const own = hints.find((record) => record.node === holder);
+  const isThatHint = {
+    pending: () => own?.contents.during(m.at).some((set) => idsIn(set).includes(write.id)),
+    expired: () =>
+      own &&
+      m
+        .events('HintExpired', write.created.at)
+        .some((each) => each.node === holder && each.owner === node && each.key === m.key),
+    'never-made': () => hints.every(({ contents }) => contents.changeTimes[0] === m.at),
+  };
+  return {
+    servedTheRead: m.ownEvents('ReplicaAnswered').some(({ replica }) => replica === node),
+    missedTheWrite: wasMissed(node, write, because, m),
+    wasNotRepaired: m
+      .with({ at: m.at - 1 })
+      .replica(node, write.created.at)
+      .every((set) => !idsIn(set).includes(write.id)),
+    [`hint: ${hint}`]: hint === undefined || isThatHint[hint](),
+  };
+}
+
+function isMergeAsSaid({ outcome, paths, removed }: NonNullable<Answer['unmerged']>, m: Moment): boolean {
+  const merge = m.ownEvents('SiblingsMerged').at(-1);
+  const removals = merge?.conflicts.filter(({ ours, theirs }) => ours === undefined || theirs === undefined) ?? [];
+  return (
+    merge?.outcome === outcome &&
+    removed === removals[0]?.path &&
+    areEqual(
+      paths,
+      merge.conflicts.map(({ path }) => path),
+    )
+  );
 }
 
 /** `m` is the moment up to which fates are followed. */
@@ -88,8 +141,13 @@ function writeClaims(write: Write, m: Moment): Claims {
       write.isLate === (outcomeOf(attempt) === 'unknown' && (attempt.end?.at ?? created.at) < created.at) ||
       attempt.end?.at === created.at,
     hasATwin: !write.isDuplicate || (acknowledgedBy === undefined && operation.versions.length > 1),
+    wasSentAgain: !write.isRepeated || wasRepeated(write, m),
     hasThatStamp:
       stamp === undefined || (stamp.ms === created.writtenMs && Math.abs(stamp.skewMs - (clock?.offsetMs ?? 0)) < 1),
+    isCorrectedSo:
+      stamp === undefined || stamp.isCorrected === (stamp.skewMs !== 0 && !hasSkew(created.node as NodeId, m)),
+    isStrandedThere:
+      areDistinct(write.strandedOn) && write.strandedOn.every((node) => m.isRemoved(node) && m.holds(node, version)),
     hasThatFate: fate === undefined || fates[fate](),
   };
 }
@@ -210,7 +268,10 @@ export function answerClaims(answer: DiagnosedAnswer, end: Moment): Claims {
           .sent(kind)
           .every(({ to }) => named.includes(to)),
       ),
-    ...ofAll(rows, (row) => rowClaims(row, m)),
+    mergeGaveUp: answer.unmerged === undefined || isMergeAsSaid(answer.unmerged, m),
+    listsEachLagOnce: areDistinct(answer.lags.map(({ node }) => node)),
+    ...ofAll(answer.lags, (lag) => lagClaims(lag, request?.missed, m)),
+    ...ofAll(rows, (row) => ({ ...rowClaims(row, m), ...contactClaims(row, m) })),
     ...ofAll(writes, (write) => writeClaims(write, isFollowed ? m.with({ at: end.at }) : m)),
     ...ofAll(loads, (load) => loadClaims(load, m)),
     ...ofAll(allowedBy, (gap) => gapClaims(gap, m.version(request?.missed?.version), m)),

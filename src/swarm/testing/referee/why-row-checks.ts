@@ -35,7 +35,7 @@ function lossesOf(m: Moment, to: NodeId) {
 }
 
 /** Returns the times at which the request's coordinator learned that the node had rejected it for this reason. */
-function rejectionTimes(node: NodeId, because: Rejection, m: Moment): readonly number[] {
+export function rejectionTimes(node: NodeId, because: Rejection, m: Moment): readonly number[] {
   const refused = (cause: string) => m.ownEvents('ReplicaRefused').filter((each) => each.because === cause);
   const rejections = {
     'hint-limit': refused('no-hint'),
@@ -47,7 +47,7 @@ function rejectionTimes(node: NodeId, because: Rejection, m: Moment): readonly n
   return rejections.flatMap(({ replica, at }) => (replica === node ? at : []));
 }
 
-function wasMissed(node: NodeId, write: Version, because: MissReason, end: Moment): boolean {
+export function wasMissed(node: NodeId, write: Version, because: MissReason, end: Moment): boolean {
   const m = end.with({ request: write.attempt.id });
   const then = m.with({ at: write.created.at });
   const from = write.created.node as NodeId;
@@ -143,9 +143,9 @@ const linkStates = (from: NodeId, to: NodeId, m: Moment): readonly LinkSettings[
     (link) => link ?? defaultLink(m.settings, m.dcOf(from), m.dcOf(to)),
   );
 
-const bothWays = (a: NodeId, b: NodeId, m: Moment) => [...linkStates(a, b, m), ...linkStates(b, a, m)];
+export const bothWays = (a: NodeId, b: NodeId, m: Moment) => [...linkStates(a, b, m), ...linkStates(b, a, m)];
 
-const isReliable = ({ loss, latency }: LinkSettings, m: Moment): boolean =>
+export const isReliable = ({ loss, latency }: LinkSettings, m: Moment): boolean =>
   loss === 0 && latency.maxMs < m.settings.replicaTimeoutMs / 2;
 
 function tookPartInPhase(node: NodeId, what: Extract<Clause, { kind: 'phase' }>['what'], end: Moment): boolean {

@@ -127,18 +127,23 @@ function readReturnedText(
   ];
 }
 
-function mergeFailedText(merge: {
-  node: NodeId;
+type MergeFailure = {
   outcome: Exclude<EventOf<'SiblingsMerged'>['outcome'], 'merged'>;
   paths: readonly string[];
-}): Wording {
+};
+
+export function mergeFailureText(merge: MergeFailure): string {
   const paths = merge.paths.slice(0, 3).map((path) => path || 'the whole value');
-  const why = {
+  return {
     conflict: `both changed ${joinWithAnd(paths) || 'the same field'} differently`,
     'no-ancestor': 'their common ancestor is not available',
     'too-many': 'there are too many',
     failed: 'the merge function failed',
   }[merge.outcome];
+}
+
+function mergeFailedText(merge: MergeFailure & { node: NodeId }): Wording {
+  const why = mergeFailureText(merge);
   return [`${merge.node} cannot merge the siblings, because ${why}.`, `${merge.node} cannot merge the siblings.`];
 }
 

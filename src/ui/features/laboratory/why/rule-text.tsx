@@ -1,4 +1,4 @@
-// A remedy's rule, with a link that opens its section of docs/semantics.md. The manual has no public address.
+// The reason why a remedy helps, with a link that opens its rule in docs/semantics.md. The manual has no public address.
 import { reasonText } from '../../../../analysis/remedies/findings';
 import type { Reason } from '../../../../analysis/remedies/rules';
 import { Button } from '../../../components/button';
@@ -13,11 +13,11 @@ export function RuleText({ rule }: { readonly rule: Reason }) {
       <GlossaryText text={reasonText(rule)} skipTabStops />{' '}
       {section && (
         <Popover
-          label="The rule and its exceptions"
+          label="The rule and its conditions"
           className="max-h-(--radix-popover-content-available-height) w-160 max-w-[calc(100vw-1rem)] overflow-y-auto p-3 text-sm text-ink"
           trigger={
             <Button look="link" data-controls="">
-              Exceptions
+              Rule
             </Button>
           }
         >
