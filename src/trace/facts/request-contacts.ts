@@ -3,7 +3,6 @@
 import { defaultLink } from '../../base/default-link';
 import type { MessageId, NodeId, RequestId } from '../../base/ids';
 import type { EventOf, LabEvent, LinkSettings, Settings } from '../events/event';
-import { rejectionOf } from '../projections/requests';
 import type { FactView, Rejection } from '../views/views';
 import { isCut, isDown, isResponsive } from './faults';
 
@@ -44,6 +43,12 @@ export const isRequestMessage = (type: string): boolean =>
 /** Messages that only say that the work goes on. */
 const isInterim = (type: string): boolean => type === 'AcceptWrite' || type === 'ExtendTimeout';
 
+/** The events keep older names, which are part of the trace hash. */
+export function rejectionOf(event: EventOf<'ReplicaRefused' | 'ReadRefused' | 'RequestOutdated'>): Rejection {
+  if (event.kind === 'ReplicaRefused') return event.because === 'no-hint' ? 'hint-limit' : event.because;
+  return event.kind === 'ReadRefused' ? 'rebuilding' : 'newer-ring';
+}
+
 /** Whether the link can lose a message, or take half of the time that a coordinator waits for a round trip. */
 export const isUnreliable = ({ loss, latency }: LinkSettings, { replicaTimeoutMs }: Settings): boolean =>
   loss > 0 || 2 * latency.maxMs >= replicaTimeoutMs;
@@ -62,7 +67,7 @@ export function stopOf(view: FactView, node: NodeId): 'down' | 'paused' | undefi
 }
 
 /** Says why `from` does not hear from a node that it believes to be down. */
-export function skippedContact(view: FactView, from: NodeId, node: NodeId): Contact {
+function skippedContact(view: FactView, from: NodeId, node: NodeId): Contact {
   const { settings } = view.cluster;
   const faulty = linksBetween(view, from, node).filter((link) => settings && isUnreliable(link, settings));
 

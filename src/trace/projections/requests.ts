@@ -6,9 +6,10 @@ import { versionId } from '../events/causality';
 import { type EventOf, LAB, type LabEvent, type ReplicaState, type Target } from '../events/event';
 import { isOverwrite } from '../facts/overwrite';
 import { countOfResponse } from '../facts/quorum-count';
+import { rejectionOf } from '../facts/request-contacts';
 import { isBeyondReach } from '../facts/write-fate';
 import { setBounded } from '../views/bounded';
-import type { ClusterView, Rejection, ReplicaView, RequestView } from '../views/views';
+import type { ClusterView, ReplicaView, RequestView } from '../views/views';
 import { type ClientContexts, recordResponse } from './client-contexts';
 import type { Projection } from './projection';
 import { endedRecord } from './records';
@@ -334,9 +335,3 @@ function withReplica(
 }
 
 const msSinceRequestStart = (view: RequestView, at: LabTime): number => (at - view.startedAt) / 1000;
-
-/** The events keep older names, which are part of the trace hash. */
-export function rejectionOf(event: EventOf<'ReplicaRefused' | 'ReadRefused' | 'RequestOutdated'>): Rejection {
-  if (event.kind === 'ReplicaRefused') return event.because === 'no-hint' ? 'hint-limit' : event.because;
-  return event.kind === 'ReadRefused' ? 'rebuilding' : 'newer-ring';
-}

@@ -11,13 +11,13 @@ import {
   isRequestMessage,
   linksBetween,
   RequestContacts,
+  rejectionOf,
   stopOf,
   USUAL_DISK_MS,
   USUAL_LINK_MS,
 } from '../facts/request-contacts';
 import type { TraceLog } from '../log/trace-log';
 import { FactTracker } from '../projections/fact-tracker';
-import { rejectionOf } from '../projections/requests';
 import { isReplacement } from '../projections/versions';
 import type { Named } from '../story/statements/terms';
 import type { FactView, RequestView, VersionNode } from '../views/views';
