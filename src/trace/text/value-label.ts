@@ -143,11 +143,18 @@ function partExcerpt(content: Content, id: string, group: readonly Content[], ch
     const unshared = [...parts].filter(([otherId]) => otherId === id || !content.parts.has(otherId));
     return unshared.map(([, { value }]) => value);
   });
-  return excerptOf(
-    content.parts.size > 1 && !text.endsWith('…') ? `${text}…` : text,
-    rivals.filter((rival) => rival !== text),
-    characters,
-  );
+  const ids = [...content.parts.keys()];
+  const hasEarlier = content.shape === 'list' && id !== ids[0];
+  const hasLater = ids.length > 1 && !(hasEarlier && id === ids.at(-1) && !content.isTruncated);
+  const excerptWithin = (room: number) =>
+    excerptOf(
+      hasLater && !text.endsWith('…') ? `${text}…` : text,
+      rivals.filter((rival) => rival !== text),
+      room,
+    );
+
+  const excerpt = excerptWithin(characters);
+  return !hasEarlier || excerpt.startsWith('…') ? excerpt : `…${excerptWithin(characters - 1).replace(/^…/, '')}`;
 }
 
 /** Writes the parts with these ids in their written order, with `…` for the rest. */

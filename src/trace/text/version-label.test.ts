@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { historyOf, summaryOf, type Write } from '../testing/value-history';
-import { LABEL_CHARACTERS } from './value-label';
+import { LABEL_CHARACTERS, valueLabel } from './value-label';
 import { versionLabel } from './version-label';
 
 function labels(...writes: readonly Write[]): readonly string[] {
@@ -116,4 +116,9 @@ it('fits, tells long siblings apart, and splits no number or character', { tags:
     }
   });
   fc.assert(property, { seed: 1, numRuns: 200 });
+});
+
+it('marks a cut at the start of a list', () => {
+  const packing = summaryOf(['boots', 'map', 'tent']);
+  expect(valueLabel(packing, [summaryOf(['boots', 'map', 'stove'])], 6)).toBe('…tent');
 });
