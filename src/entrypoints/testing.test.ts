@@ -28,7 +28,7 @@ it('withCluster rethrows a failure with the seed, the commands and a replay link
   await expect(test()).rejects.toBe(failure);
   expect(failure.message).toMatch(/^the ink is gone\n\nSeed 7\./);
   expect(failure.message).toContain('0.000  cut: n1, n2 – n3, n4, n5\n');
-  expect(failure.message).toContain('phone puts cart:alice ["pen"] via n1\n');
+  expect(failure.message).toContain('phone puts cart:alice ["pen"] via n1 → ok\n');
   expect(failure.stack).toContain(failure.message);
   const [, link = ''] = /Replay this run: (http:\/\/localhost:9\/#run=\S+)/.exec(failure.message) ?? [];
   const run = decodeRunLink(link);
@@ -36,6 +36,36 @@ it('withCluster rethrows a failure with the seed, the commands and a replay link
   const lab = await replay(run as NonNullable<typeof run>);
   expect((await lab.get('cart:alice', { via: 'n1' })).siblings).toEqual([['pen']]);
   await lab.close();
+});
+
+it('withCluster prints each response and each link’s loss, and its link opens on the last key', async () => {
+  const test = withCluster({ nodes: 3 }, async (lab) => {
+    await lab.get('tab');
+    for (const cents of [100, 150]) await lab.put('tab', cents);
+    const { siblings = [] } = await lab.get<number>('tab');
+    const total = siblings.reduce((sum, cents) => sum + cents, 0);
+    for (const node of ['n2', 'n3']) await lab.setLink('n1', node, { loss: 1 });
+    await lab.put('card:7', 'x', { via: 'n1' });
+    throw new Error(`the total is ${total}`);
+  });
+  const message = await test().then(String, String);
+
+  expect(message).toMatch(/total is 250.*get tab → ok, not found\n.*get tab → ok, 2 siblings: 1[05]0 and 1[05]0\n/s);
+  expect(message.match(/n\d . n\d loses 100.%/g)).toEqual([
+    expect.stringContaining('n1 – n2'),
+    expect.stringContaining('n1 – n3'),
+  ]);
+  expect(message).toMatch(/put card:7 x via n1 → unknown: \w/);
+  expect(decodeRunLink(/Replay this run: (\S+)/.exec(message)?.[1] ?? '')?.shown?.key).toBe('card:7');
+});
+
+it('events warns of an unknown kind, and still returns nothing', async () => {
+  const warnings: string[] = [];
+  await withCluster({ nodes: 3 }, (lab) => {
+    lab.on('warning', (message) => warnings.push(message));
+    expect([lab.events({ kind: 'HintStord' }), lab.events({ kind: 'HintStored' })]).toEqual([[], []]);
+  })();
+  expect(warnings).toEqual([expect.stringMatching(/no event has the kind 'HintStord'.*HintStored/)]);
 });
 
 it('withCluster also adds the seed to a DOMException timeout', async () => {

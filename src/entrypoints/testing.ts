@@ -1,5 +1,5 @@
 // Entry point of `ringside-lab/testing`: gives each test its own cluster, in any test runner. A failure reports the
-// seed, the commands and a replay link.
+// seed, the commands with their responses, and a replay link.
 
 import { LabError, tryIgnoringLabError } from '../base/lab-error';
 import type { MergeCheckInput, NamedSidesInput } from '../conflicts/checker/check-input';
@@ -7,7 +7,7 @@ import { type MergeCheckOptions, runMergeCheck } from '../conflicts/checker/chec
 import type { MergeReport } from '../conflicts/checker/report';
 import type { Lab } from '../lab/api/lab-api';
 import { create } from '../lab/node-lab';
-import { commandText } from '../lab/runs/command-text';
+import { commandLines } from '../lab/runs/command-lines';
 import { DEFAULT_PAGE, describeFailedAssertion } from '../lab/runs/failed-assertion';
 import { captureRun, type Run, serialiseRun } from '../lab/runs/run-file';
 import { encodeRunLink } from '../lab/runs/run-link';
@@ -36,8 +36,6 @@ export type ClusterTest = (lab: Lab) => unknown;
 
 /** Serialises the run so far as a file that the page and `ringside-lab lab` can open. */
 export const runFile = async (lab: Lab, name?: string): Promise<string> => serialiseRun(await captureRun(lab, name));
-
-const MAX_LISTED_COMMANDS = 50;
 
 /** Usage: `test('…', withCluster({ nodes: 5 }, async (lab) => { … }))`. Closes the cluster when the test ends. */
 export function withCluster(
@@ -87,16 +85,14 @@ const setErrorField = (thrown: Error, field: 'message' | 'stack', text: string):
   Reflect.defineProperty(thrown, field, { value: text, writable: true, configurable: true });
 
 async function reproductionText(lab: Lab, page: string): Promise<string> {
-  const run = await captureRun(lab);
-  const commands = run.commands.slice(-MAX_LISTED_COMMANDS);
-  const left = run.commands.length - commands.length;
+  const captured = await captureRun(lab);
+  const key = captured.commands
+    .flatMap(({ command }) => (command.kind === 'Request' ? command.request.key : []))
+    .at(-1);
+  const run = key === undefined ? captured : { ...captured, shown: { key } };
   return [
     `Seed ${run.seed}. Commands, in seconds of lab time:`,
-    ...(left === 0 ? [] : [`  … ${left} earlier`]),
-    ...commands.map(
-      ({ at, command }) =>
-        `  ${(at / 1_000_000).toFixed(3).padStart(8)}  ${commandText(command).replace(/\s+/gu, ' ')}`,
-    ),
+    ...commandLines(run, lab.view('requests')),
     `Replay this run: ${replayLinkText(run, page)}`,
   ].join('\n');
 }

@@ -35,7 +35,7 @@ export interface CreateOptions {
 /** A stored value: a string, JSON or bytes. Tombstones and missing keys have no value. */
 export type PlainValue = Json | Uint8Array;
 
-export interface OperationResult {
+export interface OperationResult<Value = PlainValue> {
   /** Identifies the request in trace events and in the `requests` view. */
   readonly request: RequestId;
   readonly outcome: Outcome;
@@ -49,7 +49,7 @@ export interface OperationResult {
    * The concurrent values after the read or write, all covered by `context`. Empty if the key was not found; absent if
    * the request failed.
    */
-  readonly siblings?: readonly PlainValue[];
+  readonly siblings?: readonly Value[];
   /** Opaque causal context to pass to the next put or delete of the key. Absent if the key has no known versions. */
   readonly context?: string;
   /** The coordinating node, or `lab` if no node could accept the request. */
@@ -58,6 +58,15 @@ export interface OperationResult {
   readonly replicas: readonly ReplicaState[];
   /** Lab time in µs at which the client received the response. */
   readonly at: LabTime;
+}
+
+/**
+ * `Value` is the caller's claim about the stored values, and is not checked. The second signature lets a program
+ * implement or wrap a get without a type parameter.
+ */
+interface Reader {
+  get<Value = PlainValue>(key: string, options?: GetOptions): Promise<OperationResult<NoInfer<Value>>>;
+  get(key: string, options?: GetOptions): Promise<OperationResult>;
 }
 
 export type { Speed };
@@ -99,10 +108,9 @@ export interface ClientPutOptions extends PutOptions {
  * Several clients can run concurrently: the clock stops until each has made its next call. The same code, settings and
  * seed therefore give the same trace, provided the code awaits only the lab.
  */
-export interface LabClient {
+export interface LabClient extends Reader {
   readonly name: string;
   put(key: string, value: unknown, options?: ClientPutOptions): Promise<OperationResult>;
-  get(key: string, options?: GetOptions): Promise<OperationResult>;
   delete(key: string, options?: ClientPutOptions): Promise<OperationResult>;
   /** Waits for the given amount of lab time. */
   wait(labMs: number): Promise<void>;
@@ -124,13 +132,12 @@ export interface AddNodeOptions {
 
 export type DamagedFile = 'log' | 'manifest' | 'table';
 
-export interface Lab {
+export interface Lab extends Reader {
   readonly config: Settings;
   readonly seed: number;
   readonly executor: ExecutorName;
   /** Rejects with a LabError on an invalid key, value, node name, context or quorum, before anything is sent. */
   put(key: string, value: unknown, options?: PutOptions): Promise<OperationResult>;
-  get(key: string, options?: GetOptions): Promise<OperationResult>;
   delete(key: string, options?: PutOptions): Promise<OperationResult>;
   /**
    * Returns the named client. The lab stores its contexts, so all handles with the same name share them. Throws

@@ -61,6 +61,7 @@ import {
   warnIfNothingFlipped,
   warnOnMergeProblems,
   warnOnUnknownEvent,
+  warnOnUnknownKind,
   warnOnUnknownOptions,
 } from '../warnings/warnings';
 import { AwaitedPromise, rejectOnThrow } from './awaited-promise';
@@ -221,7 +222,8 @@ export class RingLab implements ObservableLab {
     this.programs.active = true;
     return {
       name: named,
-      get: (key, options = {}) => this.sendClientCall('client.get', options, buildGet(key, options, named)),
+      get: (key: string, options: GetOptions = {}) =>
+        this.sendClientCall('client.get', options, buildGet(key, options, named)),
       put: (key, value, options = {}) =>
         this.sendClientCall('client.put', options, buildPut(key, value, options, named)),
       delete: (key, options = {}) => this.sendClientCall('client.delete', options, buildDelete(key, options, named)),
@@ -373,6 +375,7 @@ export class RingLab implements ObservableLab {
 
   events(filter: EventFilter = {}): readonly LabEvent[] {
     warnOnUnknownOptions(this.warnings, 'events', filter);
+    warnOnUnknownKind(this.warnings, filter?.kind);
     return this.trace.events(filter);
   }
 

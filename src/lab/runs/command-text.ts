@@ -62,7 +62,7 @@ function requestText({ request, via }: RequestCommand): string {
 }
 
 /** Describes links as two node groups where possible; otherwise lists them, or counts them if there are many. */
-function linksText(links: readonly Link[]): string {
+export function linksText(links: readonly Link[]): string {
   const names = [...new Set(links.flatMap(({ from, to }) => [from, to]))];
   if (names.length > 2 && links.length === names.length * (names.length - 1)) return `all links of ${names.join(', ')}`;
   const left = links.filter(({ to }) => to === links[0]?.to).map(({ from }) => from);

@@ -4,6 +4,7 @@ import { LabError, thrownMessage } from '../../base/lab-error';
 import { didYouMean, suggestWord } from '../../base/text/did-you-mean';
 import type { Settings } from '../../protocol/settings';
 import type { LabEvent, RingChange } from '../../trace/events/event';
+import { EVENT_KINDS } from '../../trace/events/event-class';
 import { awaitedOwners } from '../../trace/facts/home-replicas';
 import { ringWaitCause } from '../../trace/facts/ring-wait';
 import type { TraceLog } from '../../trace/log/trace-log';
@@ -148,6 +149,14 @@ export function warnOnUnknownEvent(warnings: Warnings, event: string): void {
   warnings.warnOnce(
     `on ${event}`,
     `on('${event}', …) will never fire${didYouMean(event, EVENTS)}: the events are ${EVENTS.join(', ')}.`,
+  );
+}
+
+export function warnOnUnknownKind(warnings: Warnings, kind: string | undefined): void {
+  if (kind === undefined || EVENT_KINDS.some((known) => known === kind)) return;
+  warnings.warnOnce(
+    `events kind ${kind}`,
+    `events finds nothing, because no event has the kind '${kind}'${didYouMean(String(kind), EVENT_KINDS)}.`,
   );
 }
 

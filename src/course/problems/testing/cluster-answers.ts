@@ -54,13 +54,13 @@ export async function answersOfCluster(kind: ProblemKind, problem: Problem, seed
     const get = lab.get.bind(lab);
     const put = lab.put.bind(lab);
     const client = lab.client.bind(lab);
-    lab.get = (...given) => recorded(get(...given));
+    lab.get = (...given: Parameters<typeof lab.get>) => recorded(get(...given));
     lab.put = (...given) => recorded(put(...given));
     lab.client = (name) => {
       const named = client(name);
       return {
         ...named,
-        get: (...given) => recorded(named.get(...given)),
+        get: (...given: Parameters<typeof named.get>) => recorded(named.get(...given)),
         put: (...given) => recorded(named.put(...given)),
       };
     };
