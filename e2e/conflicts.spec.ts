@@ -41,7 +41,7 @@ test('a keyboard user can create a partition, and merge the resulting siblings r
     .toBe(1);
 });
 
-test('a function that is typed for a key’s siblings in the debugger can be applied to the whole run', async ({
+test('a function that is typed for a key’s siblings in the debugger gives the value that Resolve stores', async ({
   page,
 }) => {
   await openQuiet(page);
@@ -57,18 +57,21 @@ test('a function that is typed for a key’s siblings in the debugger can be app
   await page.keyboard.type('conflict');
   await page.keyboard.press('Enter');
   await page.getByRole('dialog').getByRole('button', { name: 'Debug this conflict' }).click();
-  const yours = page.locator('[data-version=result]');
-  await expect(yours).toContainText(/"cup".*"ink"/);
+  await expect(page.getByRole('table', { name: 'Edits' })).toContainText(/phone D2.*laptop D3/);
   await page.getByRole('textbox', { name: 'Merge function' }).fill('(base, siblings) => siblings.flat().length');
-  await page.getByRole('textbox', { name: 'Call', exact: true }).fill('merge(base, [local, remote])');
-  await expect(yours).toContainText('4');
-  await page.getByRole('button', { name: 'Replay with this function' }).click();
-  await expect(page.getByRole('button', { name: 'Back to my cluster' })).toBeVisible();
-  const mergeEvents = () =>
-    inPage(page, async (lab) =>
-      lab.events({ kind: 'SiblingsMerged' }).map((event) => 'value' in event && event.value?.preview),
-    );
-  await expect.poll(mergeEvents).toContain('4');
+  await page.getByRole('textbox', { name: 'Call', exact: true }).fill('merge(base, siblings)');
+  await expect(page.locator('[data-version=result]').first()).toContainText('4');
+
+  // A replay shows another run, and the way back still leads to the user's own.
+  await page.getByRole('button', { name: 'Replay on a cluster' }).first().click();
+  await page.getByRole('link', { name: 'Back to the debugger' }).click();
+  await expect(page.locator('[data-version=result]').first()).toContainText('4');
+  await page.getByRole('button', { name: 'Back to Resolve' }).click();
+  await expect(page.getByLabel('Or store the result of your merge function')).toHaveValue('4');
+  await page.getByRole('button', { name: 'Put merged value' }).click();
+  await expect
+    .poll(() => inPage(page, async (lab) => (await lab.get('cart:alice', { all: true })).siblings))
+    .toEqual([4]);
 });
 
 test('the command palette finds actions by common synonyms', async ({ page }) => {

@@ -15,7 +15,7 @@ const readCase = (file: string, folder = 'merging') => readFileSync(fixturePath(
 
 const partsOf = (page: Page) => ({
   field: (name: string) => page.getByRole('textbox', { name, exact: true }),
-  graph: page.getByRole('figure', { name: 'Version graph' }),
+  table: page.getByRole('table', { name: 'Edits' }),
   verdict: page.getByRole('status', { name: 'Verdict' }),
   others: page.getByRole('status', { name: 'Other situations' }),
   button: (name: string) => page.getByRole('button', { name }),
@@ -32,6 +32,8 @@ async function openDebugger(page: Page) {
   return partsOf(page);
 }
 
+const TEA_IS_BACK = 'Local removed “tea” from items, but the result still has it.';
+
 const FIXED_CART = `(base, [a, b]) => ({
   items: [...new Set([...a.items, ...b.items])].sort()
     .filter((item) => !base.items.includes(item) || (a.items.includes(item) && b.items.includes(item))),
@@ -40,9 +42,9 @@ const FIXED_CART = `(base, [a, b]) => ({
 test('the debugger opens on a cart with a bug, confirms its fix, and keeps the work through errors and a reload', async ({
   page,
 }) => {
-  const { field, graph, verdict, own, others, unfold } = await openDebugger(page);
-  await expect(graph).toContainText(/local.*"tea" removed ✗ brought back.*remote.*"oil" ✓ kept/);
-  await expect(verdict).toContainText('2 edits, 1 brought back');
+  const { field, table, verdict, own, others, unfold } = await openDebugger(page);
+  await expect(table).toContainText(/item "tea".*− removed.*✗ brought back.*\+ "oil".*✓ kept/);
+  await expect(verdict).toHaveText(TEA_IS_BACK);
   await expect(page.getByText('Also tried')).toBeVisible();
   await expect(others).toBeHidden();
   await unfold();
@@ -59,7 +61,7 @@ test('the debugger opens on a cart with a bug, confirms its fix, and keeps the w
     await expect(page.getByRole('alert')).toContainText(error);
     await expect(verdict).toHaveText('Out of date: 2 edits, none lost.');
     await expect(others).toContainText('Out of date');
-    await expect(graph).toContainText('removed ✓ kept');
+    await expect(table).toContainText('missing ✓ kept');
   }
   await field('Local').fill('{"items":');
   await page.reload();
@@ -77,7 +79,7 @@ test('a replay ends on the version graph, which marks the item that came back', 
   page,
 }) => {
   const { button, verdict } = await openDebugger(page);
-  await expect(verdict).toContainText('1 brought back');
+  await expect(verdict).toHaveText(TEA_IS_BACK);
   await button('Replay on a cluster').first().click();
 
   await expect(page.locator('[data-merge=merged]')).toHaveText(
@@ -101,14 +103,14 @@ test('an import is ignored or read from the project folder, and an error scrolls
     await writeFile(testInfo.outputPath('app', path), text);
   }
   const { field, button, verdict } = await openDebugger(page);
-  const diagram = page.getByRole('region', { name: 'Diagram' });
+  const result = page.getByRole('region', { name: 'Result', exact: true });
 
   await field('Merge function').fill(source);
   await button('Ignore this import').click();
   await expect(page.getByRole('alert')).toContainText('the import "../lib/sets" is missing');
   await page.getByLabel('Open the project folder').setInputFiles(testInfo.outputPath('app'));
-  await expect(verdict).toHaveText(/^2 edits, 1 brought back/);
-  await expect(diagram).toContainText('did nothing: log.debug() of ./log');
+  await expect(verdict).toHaveText(TEA_IS_BACK);
+  await expect(result).toContainText('did nothing: log.debug() of ./log');
 
   // Dropping the folder again reads its files again.
   await writeFile(testInfo.outputPath('app', 'lib/sets.js'), 'exports.union = () => ["jam", "oil"];');
@@ -120,7 +122,7 @@ test('an import is ignored or read from the project folder, and an error scrolls
 
   // A package is not read from the folder.
   await field('Merge function').fill(source.replace('../lib/sets', 'sets'));
-  await expect(diagram.getByRole('code')).toHaveText(
+  await expect(result.getByRole('code')).toHaveText(
     /^npx --no ringside-lab debug src\/merge.js conflict.json --call "merge\(/,
   );
   await expect(button('Copy the command')).toBeVisible();
@@ -139,10 +141,10 @@ test('an import is ignored or read from the project folder, and an error scrolls
 test('the debugger asks one question, and replays a counterexample on a cluster', { tag: '@nightly' }, async ({
   page,
 }) => {
-  const { field, graph, others, unfold } = await openDebugger(page);
+  const { field, table, others, unfold } = await openDebugger(page);
   await unfold();
   await field('Base').fill('{"base":10,"siblings":[7,12]}');
-  await expect(graph).toContainText(/combined.*combined.*result\s*9 \+ both changes added up/);
+  await expect(table).toContainText(/7 \(−3\).*12 \(\+2\).*9 ✓ added up/);
   await expect(page.getByRole('region', { name: 'Question' })).toContainText(/^Specify the type of the value/);
   await page.getByRole('button', { name: 'Accept the suggestion' }).click();
   await expect(others).toContainText('Passed');
@@ -154,7 +156,7 @@ test('the debugger asks one question, and replays a counterexample on a cluster'
   await expect(others).toContainText('Counterexample');
   await expect(page.getByRole('region', { name: 'Counterexample' })).toContainText('is 12 but should be 9');
   await page.getByRole('button', { name: 'Draw the counterexample' }).click();
-  await expect(graph).toContainText(/^Counterexample.*7 ✗ lost.*12 ✓ kept/);
+  await expect(table).toContainText(/7 \(−3\).*12 ✗ as a counter it must be 9/);
   await page.getByRole('button', { name: 'Replay on a cluster' }).last().click();
   await expect(page.getByRole('region', { name: 'Run', exact: true })).toContainText('is 12 but should be 9');
   await expect
@@ -171,7 +173,7 @@ test('the debugger asks one question, and replays a counterexample on a cluster'
 test('selecting a situation draws it, and its loss can be marked as intended and unmarked', {
   tag: '@nightly',
 }, async ({ page }) => {
-  const { field, graph, verdict, others, rows, unfold } = await openDebugger(page);
+  const { field, table, verdict, others, rows, unfold } = await openDebugger(page);
   await unfold();
   await field('Base').fill(
     JSON.stringify({
@@ -185,9 +187,9 @@ test('selecting a situation draws it, and its loss can be marked as intended and
   );
   const row = rows.first();
   await row.getByRole('button', { name: /tags: local empties it, remote adds an item.*kept.*lost/ }).click();
-  await expect(graph).toContainText(/^tags: local empties it.*"oil" ✗ lost/);
+  await expect(table).toContainText(/item "oil".*✗ remote’s edit is lost/);
   await expect(verdict).toHaveText('Your conflict: 2 edits, none lost.');
-  await expect(graph).toBeInViewport({ ratio: 1 });
+  await expect(table).toBeInViewport({ ratio: 1 });
   await expect(field('Merge function')).toBeInViewport();
   await row.getByRole('button', { name: 'Mark as intended' }).click();
   await expect(others).toContainText(/Passed.*excuses a loss in 1 of/);
@@ -198,22 +200,22 @@ test('selecting a situation draws it, and its loss can be marked as intended and
 });
 
 test('the debugger reads CouchDB leaf revisions, Riak siblings and a drag-and-dropped file', async ({ page }) => {
-  const { field, graph } = await openDebugger(page);
+  const { field, table } = await openDebugger(page);
   await field('Local').fill('{"items":["mine"]}');
   await field('Base').fill(readCase('couch-open-revs.json', 'imports'));
-  await expect(graph).toContainText(/2-bbbbbb…, winner.*state: "final".*state: "draft"/);
+  await expect(table).toContainText(/2-bbbbbb…, winner.*state.*"final".*"draft"/);
   await field('Local').fill(readCase('riak-siblings.txt', 'imports'));
-  await expect(graph).toContainText(/result.*"jam".*"oil".*"tea"/);
+  await expect(table).toContainText(/"jam", "oil", "tea"/);
   await field('Base').fill(readCase('page-tombstone-leaf.txt'));
   await expect(field('Remote')).toHaveValue('deleted');
-  await expect(graph).toContainText(/remote.*removed/);
+  await expect(table).toContainText('deleted');
   const dataTransfer = await page.evaluateHandle((text) => {
     const transfer = new DataTransfer();
     transfer.items.add(new File([text], 'cart.json'));
     return transfer;
   }, readCase('cart-template.json'));
   await page.getByRole('main').dispatchEvent('drop', { dataTransfer });
-  await expect(graph).toContainText(/result.*productId: "oil"/);
+  await expect(table).toContainText('productId "oil"');
   await page.getByRole('button', { name: 'Restore your previous work' }).click();
   await expect(field('Local')).toHaveValue('{"items":["mine"]}');
 });
@@ -230,16 +232,16 @@ test('siblings on the cluster open in the debugger with one click', async ({ pag
   });
   await showTab(page, 'Versions');
   await page.getByRole('button', { name: 'Debug this conflict' }).click();
-  const { field, graph } = partsOf(page);
+  const { field, table } = partsOf(page);
   await expect(field('Base')).toHaveValue('["pen","ink"]');
-  await expect(graph).toContainText(/result.*"pen" absent.*"cup".*"ink"/);
+  await expect(table).toContainText(/phone D2.*laptop D3.*item "pen".*− removed.*missing ✓ kept/);
 });
 
 test('pasted files run under a visible call, and the first wrong path is in view on a laptop', {
   tag: '@nightly',
 }, async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
-  const { field, graph, verdict } = await openDebugger(page);
+  const { field, table, verdict } = await openDebugger(page);
   for (const [name, call, headline] of [
     ['class-method', 'new Bookings().merge(base, [local, remote])', '2 edits, none lost.'],
     ['dates-ignored', 'withDates(merge(base, local, remote))', 'updatedAt is {}, and no longer a Date'],
@@ -248,21 +250,21 @@ test('pasted files run under a visible call, and the first wrong path is in view
     ['function-chosen-silently', 'mergeBooking(base, [local, remote])', '2 edits, none lost.'],
     ['swapped-only-loss', 'merge(base, local, remote)', '3 edits, none lost.'],
     ['known-signature-not-used', 'merge(local, remote, base)', '2 edits, none lost.'],
-    ['two-arguments-misread', 'overlay(local, remote)', '1 lost: local set room'],
+    ['two-arguments-misread', 'overlay(local, remote)', 'Local set room'],
     ['unused-import', 'merge(base, [local, remote])', '2 edits, none lost.'],
-    ['result-cut-off', 'merge(base, [local, remote])', '1 lost: remote set e'],
+    ['result-cut-off', 'merge(base, [local, remote])', 'Remote set e'],
   ] as const) {
     await field('Base').fill(readCase(`${name}.json`, 'merging/pasted-code'));
     await expect(field('Call')).toHaveValue(call);
     await expect(verdict).toContainText(headline);
   }
-  await expect(graph.locator('[data-version=result] [data-wrong=true]').first()).toBeInViewport({ ratio: 1 });
+  await expect(table.locator('[data-tone=bad]').first()).toBeInViewport({ ratio: 1 });
 
   const fields = Array.from({ length: 60 }, (_, i) => `f${i}: ${i},`).join('\n');
   await field('Local').fill(`{ ${fields} last: 'wrong' }`);
   await field('Expected').fill(`{ ${fields} last: 'right' }`);
   await field('Merge function').fill(`${'//\n'.repeat(19)}(base, [local]) => local;`);
-  await expect(graph.getByText('expected "right"')).toBeInViewport({ ratio: 1 });
+  await expect(table.getByRole('row', { name: /^last.*not as expected "right"/ })).toBeInViewport({ ratio: 1 });
   for (const line of [0, 19]) await expect(page.locator('.cm-line').nth(line)).toBeInViewport({ ratio: 1 });
 
   await field('Remote').fill(`{ ${fields} }`);
@@ -270,11 +272,11 @@ test('pasted files run under a visible call, and the first wrong path is in view
   await expect(page.getByText('Cannot read the base at line 60')).toBeInViewport();
 });
 
-test('an ambiguous call is a question, pasted data meets no example code, and no box hides another', async ({
+test('an ambiguous call is a question, pasted data meets no example code, and the worst row is in view', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
-  const { field, graph, verdict } = await openDebugger(page);
+  const { field, table, verdict } = await openDebugger(page);
   const paste = (name: string) => field('Base').fill(readCase(`${name}.json`, 'merging/debugger'));
 
   const { base, siblings } = JSON.parse(readCase('data-before-code.json', 'merging/debugger'));
@@ -289,14 +291,11 @@ test('an ambiguous call is a question, pasted data meets no example code, and no
   await expect(verdict).toHaveText('2 edits, none lost.');
 
   await paste('json-in-string');
-  await expect(graph).toContainText(/books.*"ulysses" removed ✗ brought back/);
+  await expect(table).toContainText(/books.*"ulysses".*− removed.*✗ brought back/);
 
   await paste('result-covers-sides');
-  await expect(verdict).toContainText('local removed orders["o1"]');
-  const boxes = await graph.locator('[data-version]').all();
-  for (const box of boxes) await expect(box).toBeInViewport({ ratio: 1 });
-  const [, local, , result] = await Promise.all(boxes.map((box) => box.boundingBox()));
-  expect(result?.y).toBeGreaterThan((local?.y ?? Infinity) + (local?.height ?? 0));
+  await expect(verdict).toContainText(/^Local removed .* from orders/);
+  await expect(table.locator('[data-tone=bad]').first()).toBeInViewport({ ratio: 1 });
 });
 
 test('an edited call, an import and an expected value go from red to green, into a test and into a link', {
@@ -409,10 +408,9 @@ test('the user approves a draft for a test, and accepts a fix that differs in or
   await expect(verdict).toHaveText('As expected.');
 });
 
-test('a text is drawn as lines, and the result box has what the function returned', async ({ page }) => {
+test('a text shows its changed words, and the whole result has what the function returned', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
-  const { field, graph } = await openDebugger(page);
-  const box = (name: string) => graph.locator(`[data-version=${name}]`);
+  const { field, table, button } = await openDebugger(page);
   const paste = (name: string) => {
     const read = (file: string) => readCase(file, `merging/own-conflict/${name}`);
     const code = { mergeFunction: read('merge.mjs'), call: 'merge(base, local, remote)' };
@@ -420,28 +418,27 @@ test('a text is drawn as lines, and the result box has what the function returne
   };
 
   await paste('result-box');
-  await expect(box('result')).toContainText('updatedAt: "2024-02-03T08:01:00.000Z" ? no side wrote this');
+  await page.getByText('The whole result').click();
+  await expect(page.getByRole('region', { name: 'Edits' })).toContainText('"updatedAt": "2024-02-03T08:01:00.000Z"');
   await paste('spaces-to-newlines');
-  await expect(box('result')).toContainText('Water↵');
+  await button('Show the word diff').click();
+  await expect(page.getByRole('region', { name: 'Result against the base' })).toContainText('↵');
 
   const lines = Array.from({ length: 40 }, (_, i) => `step ${i + 1}`);
   const [base, local, remote] = [lines, lines.with(2, 'step three'), lines.with(29, 'step thirty')].map((one) =>
     one.join('\n'),
   );
   await field('Base').fill(JSON.stringify({ base, local, remote, mergeFunction: '(local, remote) => local' }));
-  await expect(box('remote').locator('[data-wrong=true]')).toHaveText('30 step 30thirty ✗ lost');
-  await expect(box('remote').getByRole('insertion')).toBeInViewport({ ratio: 1 });
-  await expect(box('result')).not.toContainText('thirty');
-  await box('remote').getByRole('button', { name: '10 unchanged lines' }).click();
-  await expect(box('remote')).toContainText('40 step 40');
+  await expect(table.locator('[data-loss=bad]')).toContainText('✗ line 30: step 30thirty');
+  await expect(table.locator('[data-loss=bad]').getByRole('insertion')).toBeInViewport({ ratio: 1 });
+  await expect(table.locator('[data-version=result]').getByRole('insertion')).toHaveText('three');
 });
 
 test('a long document shows its lost edit and a made-up value at once, and no verdict outlives its function', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
-  const { field, graph, verdict, button } = await openDebugger(page);
-  const result = graph.locator('[data-version=result]');
+  const { field, table, verdict, button } = await openDebugger(page);
 
   const rows = Array.from({ length: 12 }, (_, i) => ({ id: `r${i}`, owner: 'Ana', due: i }));
   const local = [...rows, { id: 'new', owner: 'Ben', due: 20 }];
@@ -456,16 +453,16 @@ test('a long document shows its lost edit and a made-up value at once, and no ve
   );
   await expect(page.getByRole('alert')).toContainText('the import "@/util" is missing');
   await expect(verdict).toBeEmpty();
-  await expect(graph).toHaveCount(0);
+  await expect(table).toHaveCount(0);
   await expect(page.getByLabel('Open the project folder')).toBeAttached();
 
   await button('Paste @/util too').click();
   await field('@/util').fill(
     'export const join = ({ rows }) => ({ rows: rows.map((r) => ({ ...r, due: Math.min(r.due, 14) })) });',
   );
-  const lost = result.locator('[data-wrong=true]');
-  await expect(lost).toHaveText('owner: "Ana" ✗ lost: remote set this to "Chloe"');
-  await expect(result.locator('mark')).toHaveText('14');
-  for (const part of [lost, result.locator('mark'), result.getByText('rows["r5"]')])
-    await expect(part).toBeInViewport({ ratio: 1 });
+  const lost = table.locator('[data-tone=bad]');
+  const madeUp = table.locator('[data-tone=neutral]');
+  await expect(lost).toHaveText(/^id "r5" › owner "Ana" unchanged "Chloe".*"Ana" ✗ remote’s edit is lost/);
+  await expect(madeUp).toContainText('14 ? no side wrote this');
+  for (const row of [lost, madeUp]) await expect(row).toBeInViewport({ ratio: 1 });
 });

@@ -249,7 +249,7 @@ test('the CLI debugs a function with its imports, and the page follows a saved f
   page.setDefaultTimeout(90_000);
   const shows = (text: string) => page.getByText(text).first().waitFor();
   await page.goto(await addressIn(server.stdout));
-  await shows('2 edits, 1 brought back');
+  await shows('but the result still has it');
   expect(await page.getByText(/^(Replay on a cluster|No replay|Share$|No link|Load an example)/).count()).toBe(0);
 
   const fix =

@@ -171,7 +171,7 @@ export async function screenshotConflict(browser: Browser, address: string, fold
   await page
     .getByLabel('Open files')
     .setInputFiles({ name: 'sync.mjs', mimeType: 'text/plain', buffer: Buffer.from(source) });
-  await page.getByRole('status', { name: 'Verdict' }).getByText('3 edits, 1 brought back').waitFor();
+  await page.getByRole('status', { name: 'Verdict' }).getByText('but the result still has it').waitFor();
   await page.waitForTimeout(SETTLE_MS);
   await page.screenshot({ path: join(folder, 'fix-a-conflict.png') });
   await page.close();

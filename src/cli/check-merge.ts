@@ -8,14 +8,17 @@ import { isSearchable, parseMergeCheck } from '../conflicts/checker/check-input'
 import { runMergeCheck, runOwnCheck } from '../conflicts/checker/check-merge';
 import {
   type ConflictGroup,
-  findWriterOffer,
+  findOffers,
   groupVerdicts,
   type ListedVerdict,
   listSummary,
+  listWarning,
+  type Offer,
   TONE_MARKS,
 } from '../conflicts/checker/conflict-list';
 import { ownReportText, reportText } from '../conflicts/checker/report';
-import { modelFor } from '../conflicts/model/declarations';
+import { passes } from '../conflicts/checker/verdict';
+import { absentPathsText, modelFor } from '../conflicts/model/declarations';
 import type { ModelSpec } from '../conflicts/model/model-spec';
 import { type ConflictExport, deletedLeavesText, deletesText, obstacleOf } from '../interop/data/database-export';
 import { conflictFileReader, readModelFile, rejectAddresses, scanWithProgress } from './conflict-source';
@@ -45,7 +48,9 @@ async function checkModule<Job extends ModuleJob>(path: string, timeoutSeconds: 
 function listExitCode(verdicts: readonly ListedVerdict[], unfinished: string | undefined): number {
   if (unfinished !== undefined || verdicts.some(({ group }) => group === 'incomplete')) return UNFINISHED_EXIT_CODE;
   if (verdicts.some(({ tone }) => tone === 'bad')) return OWN_EXIT_CODES.bad;
-  return verdicts.every(({ group }) => group === 'kept') ? OWN_EXIT_CODES.good : OWN_EXIT_CODES.warning;
+  return verdicts.every(({ group }) => group === 'kept' || group === 'same change')
+    ? OWN_EXIT_CODES.good
+    : OWN_EXIT_CODES.warning;
 }
 
 /** Each group with its example, or with all of its documents. */
@@ -58,6 +63,11 @@ function groupLines(groups: readonly ConflictGroup[], all = false): readonly str
   return shown.length < groups.length ? [...lines, `${countOf(groups.length - shown.length, 'more group')}.`] : lines;
 }
 
+function offerLine({ question, path, types: [yes, no] }: Offer): string {
+  const declaration = JSON.stringify({ fields: { [path]: yes } });
+  return `${question} If so, declare that in a file for --model: ${declaration}${no ? ` If not, declare it a "${no}".` : ''}`;
+}
+
 /** Judges every conflict of a database or its export. Returns the exit code. */
 async function checkList(exported: ConflictExport, module: string, options: Options): Promise<number> {
   const { conflicts, unfinished } = exported;
@@ -68,7 +78,8 @@ async function checkList(exported: ConflictExport, module: string, options: Opti
   const groups = groupVerdicts(verdicts);
   const possibleDeletes = exported.deletes?.keys ?? [];
 
-  const offer = findWriterOffer(verdicts, groups);
+  const warning = listWarning(verdicts) || undefined;
+  const calls = [...new Set(verdicts.flatMap((verdict) => verdict.call ?? []))];
   const hasMore =
     possibleDeletes.length > 0 || groups.some(({ documents }, i) => documents.length > 1 || i >= MAX_GROUPS);
   const lines = [
@@ -77,15 +88,18 @@ async function checkList(exported: ConflictExport, module: string, options: Opti
     ...groupLines(groups, all),
     deletesText(exported),
     ...(all ? possibleDeletes.map((key) => `    ${key}`) : []),
-    offer &&
-      `${offer.question} If so, declare that in a file for --model: ${JSON.stringify({ fields: { [offer.path]: 'writer' } })}`,
+    ...findOffers(verdicts, groups).map(offerLine),
+    warning,
+    ...calls.map((made) => `Called ${made}.`),
     hasMore && !all && 'To list every document, add --all.',
   ];
   // A document's id or field must not send control codes to the terminal.
   const text = lines.flatMap((line) => (line ? line.replace(/\p{Cc}/gu, ' ') : [])).join('\n');
-  const listed = verdicts.map(({ outcomes, contested, size, ...verdict }) => verdict);
+  const listed = verdicts.map(({ outcomes, contested, complexity, absentPaths, ...verdict }) => verdict);
   console.log(
-    json ? JSON.stringify({ summary, unfinished, groups, conflicts: listed, possibleDeletes }, undefined, 2) : text,
+    json
+      ? JSON.stringify({ summary, unfinished, warning, groups, conflicts: listed, possibleDeletes }, undefined, 2)
+      : text,
   );
   return listExitCode(verdicts, unfinished);
 }
@@ -154,7 +168,8 @@ async function checkConflict(value: unknown, values: Options): Promise<number> {
         : checkModule(module, timeoutSeconds, { ...job, kind: 'own', input });
     const report = await checking;
     console.log(values.json ? JSON.stringify(report, undefined, 2) : ownReportText(report, values.all));
-    return OWN_EXIT_CODES[report.own.verdict.tone];
+    const { verdict } = report.own;
+    return OWN_EXIT_CODES[passes(verdict) ? 'good' : verdict.tone];
   }
 
   const checkWith = (changes: object) =>
@@ -194,9 +209,12 @@ async function checkExport(exported: ConflictExport, options: Options): Promise<
   const input = { base: conflict.base, siblings: conflict.siblings };
   const check = parseMergeCheck(input);
   const hasBase = check.base !== undefined;
-  const model = options.model && modelFor(check, options.model);
   // Without a base, the search would invent conflicts from edits that nobody may have made.
   const own = options.own || !hasBase || !isSearchable(check);
+  // The search rejects a path that its conflict lacks, but one model serves all kinds of document in a database.
+  const model = own ? options.model : options.model && modelFor(check, options.model);
+  const dropped = Object.keys(options.model?.fields ?? {}).filter((path) => !(path in (model?.fields ?? {})));
+  if (dropped.length > 0) console.error(absentPathsText(dropped));
   const code = await checkConflict(input, { ...options, model, own });
   return code === OWN_EXIT_CODES.good && !hasBase ? OWN_EXIT_CODES.warning : code;
 }

@@ -86,10 +86,14 @@ async function failedRun({ path, call }: DebugTarget, { error, place }: JobFailu
   return { call, failure: { error, ...(isInSource && { file: '', line: place.line }) } };
 }
 
-async function listVerdicts({ module, call }: DebugTarget, body: unknown, signal: AbortSignal): Promise<Response> {
-  const input = listRequestSchema.safeParse(body).data;
-  if (input === undefined) return NOT_DATA;
+async function listVerdicts(target: DebugTarget, body: unknown, signal: AbortSignal): Promise<Response> {
+  const request = listRequestSchema.safeParse(body).data;
+  if (request === undefined) return NOT_DATA;
 
+  const { module, call } = target;
+  const { conflicts, model, usesFileCode } = request;
+  const { invariant } = (usesFileCode && (await tryReadConflict(target)).model) || {};
+  const input = { conflicts, model: { ...model, invariant } };
   const reply = await module.run({ kind: 'list', input, call, choosesExport: call === undefined }, signal);
   return 'value' in reply ? [200, reply.value] : [422, reply.error];
 }

@@ -42,7 +42,7 @@ export const dataRequestSchema = z.strictObject({
 });
 
 /** The body of `list`, which judges each conflict. */
-export const listRequestSchema = dataRequestSchema.pick({ model: true }).extend({
+export const listRequestSchema = dataRequestSchema.pick({ model: true, usesFileCode: true }).extend({
   conflicts: z.array(
     z.strictObject({
       key: z.string(),

@@ -46,7 +46,11 @@ it.each<[string, object, RegExp]>([
   ['writer', { model: {} }, /^warning.*overruled: local set updatedBy/],
   ['writer', {}, /^good.*Declared: updatedBy \(writer\)\.$/],
   ['writer', { model: { fields: { updatedBy: 'ignore' } } }, /^good.*updatedBy \(ignore\)/],
-  ['writer', { call: `({ ...${call}, updatedBy: 'nobody' })` }, /^neutral.*updatedBy is "nobody"/],
+  [
+    'writer',
+    { call: `({ ...${call}, updatedBy: 'nobody' })` },
+    /^bad.*updatedBy is "nobody", but as a writer it must be/,
+  ],
   ['writer', { call: `({ ...${call}, title: base.title })` }, /^bad.*local set title/],
   ['model-hides-order', {}, /^warning: Two devices.*tags/],
   ['model-hides-order', { model: { fields: { tags: 'set' } } }, /^good/],

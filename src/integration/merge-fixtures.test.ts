@@ -68,7 +68,7 @@ it.each(FIXTURES.map((one) => [one.name, one] as const))('%s', async (_, fixture
     return;
   }
 
-  const { verdict } = withReportedVerdict(own, report.own.verdict);
+  const { verdict } = withReportedVerdict(own, report.own);
   expect([report.own.verdict.tone, report.text.split('\n')[0]]).toEqual([verdict.tone, verdict.text]);
   expect((await runOwnCheck({ ...fixture.input, conflicts: 100 }, { module })).own.verdict.text).toBe(verdict.text);
   if (!report.hasModel) expect(report.text).not.toContain('loses data');
@@ -195,7 +195,7 @@ it('a loss that the data model allows is amber in the debugger, and passes the c
   const report = await runMergeCheck(input);
 
   expect(own.verdict.tone).toBe('bad');
-  expect([report.verdict, withReportedVerdict(own, report.own.verdict).verdict.tone]).toEqual(['passed', 'warning']);
+  expect([report.verdict, withReportedVerdict(own, report.own).verdict.tone]).toEqual(['passed', 'warning']);
 });
 
 it('a result that breaks a framework’s requirement is not as expected, because its test fails', async () => {

@@ -25,6 +25,7 @@ import {
   observeConflict,
   type ResultShape,
 } from '../checker/run-call';
+import { loadOwnInvariant } from '../checker/user-code';
 
 export interface DebugRun {
   /** The user's call, or else the best guess. */
@@ -53,7 +54,7 @@ export interface DebugRun {
 async function makeCall(check: MergeCheck, modules: LoadedModules, call: string): Promise<DebugRun> {
   const isolated = await sandbox();
   const evaluate: Evaluator = (caller, args) => modules.evaluate(isolated, caller, args);
-  const ran = await runSteps(observeConflict(evaluate, parseCall(call), check));
+  const ran = await runSteps(observeConflict(evaluate, parseCall(call), check, await loadOwnInvariant(check)));
   const explain = (result: MergeResult) => ('error' in result ? modules.explain(result) : result);
   const observed = { ...ran, results: [explain(ran.results[0]), explain(ran.results[1])] } as const;
 

@@ -22,6 +22,7 @@ import {
   knownNamesOf,
 } from '../checker/module-function';
 import { type Evaluator, findResultShape, observeConflict } from '../checker/run-call';
+import { loadOwnInvariant } from '../checker/user-code';
 import type { DebugRun } from './debug-run';
 
 export interface ModuleCall {
@@ -117,7 +118,9 @@ export async function runModuleCall(input: unknown, target: ModuleCall): Promise
     return { ...evaluated, error, ...(place?.line !== undefined && { file: '', line: place.line }) };
   };
 
-  const observed = await runSteps(observeConflict(evaluateWithPlace, parseCall(call), check));
+  const observed = await runSteps(
+    observeConflict(evaluateWithPlace, parseCall(call), check, await loadOwnInvariant(check)),
+  );
   const [given] = observed.results;
   requireKnownNames(call, given, knownNamesOf(module));
   const shape = await findResultShape(evaluateWithPlace, parseCall(call), check);

@@ -2,12 +2,12 @@
 import { groupBy } from '../../base/collections';
 import { ACTIONS, type ActionKind, isSimilarAction, REMOVALS } from '../model/actions';
 import { locationText } from '../model/diff';
-import { editedPlaces } from '../model/edit-outcomes';
 import { type Field, isPathWithin } from '../model/field';
 import { mirrored, namesPath, parseTitle, type RowTitle, SIDES, titleText } from '../model/intended';
 import { type ModelSpec, typeText } from '../model/model-spec';
 import { hasAssumedType } from '../model/resolve-model';
 import { isMergedWhole } from './judge';
+import { judgedPlaces } from './judged-places';
 import { isLoss, type Observation, TIMINGS } from './observations';
 import { fateOfDropped } from './own-conflict';
 
@@ -112,12 +112,16 @@ function findOverruled(
   { conflict, outcomes }: Pick<Entry, 'conflict' | 'outcomes'>,
   model: ModelSpec,
 ): readonly boolean[] {
-  const places = outcomes.some(isLoss) ? editedPlaces(conflict, { value: conflict.merged }, model) : [];
+  const places = outcomes.some(isLoss) ? judgedPlaces(conflict, { value: conflict.merged }, model) : [];
   return outcomes.map((fate, side) => {
     const fates = places.flatMap((place) =>
-      place.edits.flatMap((edit) =>
-        edit.sibling === side && edit.outcome === 'dropped' ? fateOfDropped(place, edit) : [],
-      ),
+      place.edits.flatMap((edit) => {
+        if (edit.sibling !== side) return [];
+        // A type such as `max` takes the other side's value.
+        if (edit.outcome === 'combined' && place.ruling && place.edits.some(({ outcome }) => outcome === 'kept'))
+          return 'overruled';
+        return edit.outcome === 'dropped' ? fateOfDropped(place, edit) : [];
+      }),
     );
     return isLoss(fate) && fate !== 'duplicated' && fates.length > 0 && fates.every((one) => one === 'overruled');
   });

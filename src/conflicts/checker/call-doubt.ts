@@ -160,12 +160,29 @@ function* distinctCandidates(calls: readonly string[], { conflict, tryCall }: Ca
   const keyOf = (result: MergeResult) => ('value' in result ? textOf(result.value) : 'error');
   const candidates = new Map<string, Candidate>();
   for (const call of calls) {
-    const result = yield* tryCall(call);
+    const result = yield* tryCall(call, conflict);
     const swapped = yield* tryCall(call, { ...conflict, siblings: conflict.siblings.toReversed() });
     const key = `${keyOf(result)}\n${keyOf(swapped)}`;
     if (!candidates.has(key)) candidates.set(key, { call, result });
   }
   return [...candidates.values()];
+}
+
+/** Matches `[a, b]` as a parameter, or before `=`. */
+const PAIR_PATTERN = /^\[[^,.]+,[^,.]+\]/;
+const PAIR_DECLARATION = /\b(?:const|let|var)\s*\[[^,.\]]+,[^,.\]]+\]\s*=\s*(\[\.\.\.)?([\w$]+)/g;
+
+/** A function that takes a list may be meant to get all siblings, unless it destructures two of them. */
+function* findListCandidates({ call, found, isStated }: Guess, trial: CallTrial): Steps<readonly Candidate[]> {
+  const { parameters, source } = found;
+  const withAll = call.replace('[local, remote]', 'siblings');
+  if (isStated || withAll === call || trial.whole.siblings.length < 3) return [];
+
+  const names = parameters.map(parameterName);
+  const takesPair =
+    parameters.some((one) => PAIR_PATTERN.test(one)) ||
+    [...source.matchAll(PAIR_DECLARATION)].some(([, , name = '']) => names.includes(name));
+  return takesPair ? [] : yield* distinctCandidates([call, withAll], { ...trial, conflict: trial.whole });
 }
 
 export function* findDoubt(guess: Guess, trial: CallTrial): Steps<CallDoubt | undefined> {
@@ -182,6 +199,9 @@ export function* findDoubt(guess: Guess, trial: CallTrial): Steps<CallDoubt | un
   const rivals = others.filter((other) => other !== call);
   const candidates = rivals.length === 0 ? [] : yield* distinctCandidates([call, ...rivals], trial);
   if (candidates.length > 1) return { kind: 'candidates', candidates };
+
+  const withLists = yield* findListCandidates(guess, trial);
+  if (withLists.length > 1) return { kind: 'candidates', candidates: withLists };
 
   if (!isUseless(result, trial) || (isStated && functions.length < 2)) return undefined;
   return (yield* mergesEqualVersions(call, trial)) ? undefined : { kind: 'misfit' };

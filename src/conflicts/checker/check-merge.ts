@@ -2,7 +2,7 @@
 // the report.
 
 import { LabError, tryIgnoringLabError } from '../../base/lab-error';
-import { runSteps, type Steps } from '../../base/maybe-promise';
+import { runSteps, type Steps, wait } from '../../base/maybe-promise';
 import { isDate, zoneOf } from '../../base/text/date-text';
 import { serialiseRun } from '../../lab/runs/run-file';
 import { encodeRunLink } from '../../lab/runs/run-link';
@@ -25,7 +25,7 @@ import { callAs, findBestCall, fullSignature, trialOf } from './guess-call';
 import { askForType, type Decision, searchUnderModels } from './model-search';
 import type { CallListener } from './module-function';
 import { isCoupled, isRecomputed, MAX_OBSERVATIONS } from './observations';
-import { checkOwnConflict, excuseOf, type OwnCheck } from './own-check';
+import { checkOwnConflict, excuseOf, findBrokenDeclaration, type OwnCheck } from './own-check';
 import { findingsAsGiven, isDefect, type MergeOutcome } from './own-conflict';
 import { buildReplay } from './replay';
 import {
@@ -53,7 +53,7 @@ import {
 } from './search';
 import { checkTable, findIntendedErrors } from './table-check';
 import { timeZonesForEdits } from './timestamps';
-import { type LoadedCode, loadUserCode } from './user-code';
+import { type LoadedCode, loadOwnInvariant, loadUserCode } from './user-code';
 import { asQuestion, decideVerdict, type Ground, restsOnExpected, type Verdict } from './verdict';
 
 export interface MergeCheckOptions {
@@ -87,7 +87,7 @@ export function loadCheck(parsed: MergeCheck, options: MergeCheckOptions, onCall
 
 /** Merges and judges the user's conflict, as the debugger does. */
 export async function judgeOwnConflict(given: MergeCheck, { call, doubt, evaluate, names, readsJson }: LoadedCode) {
-  const observed = await runSteps(observeConflict(evaluate, parseCall(call), given));
+  const observed = await runSteps(observeConflict(evaluate, parseCall(call), given, await loadOwnInvariant(given)));
   if (given.call !== undefined) requireKnownNames(call, observed.results[0], names);
 
   const { model, expected, ancestry } = given;
@@ -95,7 +95,7 @@ export async function judgeOwnConflict(given: MergeCheck, { call, doubt, evaluat
 }
 
 function ownReportOf(own: OwnCheck, verdict: Verdict, isDecisive: boolean) {
-  const { conflict, results, diverges, expectation, json, ...described } = own;
+  const { conflict, results, diverges, expectation, json, places, ...described } = own;
   const [result] = results;
   return {
     own: {
@@ -111,8 +111,14 @@ function ownReportOf(own: OwnCheck, verdict: Verdict, isDecisive: boolean) {
   };
 }
 
-/** A model that only gives types to other fields says nothing about a loss. */
+/**
+ * A model that only gives types to other fields says nothing about a loss. Only `intended` excuses a broken declaration,
+ * or a loss among more than two siblings, which the search need not have merged in the same way.
+ */
 function mayExcuse({ fields, ...rules }: ModelSpec, own: OwnCheck): boolean {
+  const isBeyondSearch = own.conflict.siblings.length > 2 || findBrokenDeclaration(own) !== undefined;
+  if (own.verdict.kind === 'loss' && isBeyondSearch && !rules.intended?.length) return false;
+
   const losses = findingsAsGiven(own).filter(isDefect);
   return (
     isModelGiven(rules) ||
@@ -192,7 +198,7 @@ export async function runMergeCheck(
     conflictLink: code.isDirect ? linkToObserved(page, own, call, given) : undefined,
     omitted: omitted.map(({ name }) => name),
     skippedStatements: code.modules?.skipped.flatMap(({ error, isDeferred }) => (isDeferred ? [] : error)) ?? [],
-    conflict: await runSteps(mergeConflict(search, check)),
+    conflict: await runSteps(mergeConflict(search, check, parseCall(call).takesAll)),
     table: table.map((row) => ({ ...row, conflict: asGiven(code, row.conflict) })),
     selfSet: [...search.selfSet],
     questions: verdict.questions,
@@ -392,8 +398,9 @@ function* decideWithoutGuesses(search: Search): Steps<Decision> {
 const mergeAll = ({ code, signature }: Search, conflict: Conflict): Steps<MergeResult> =>
   mergePairwise(conflict, code.calledAs(signature).merge);
 
-function* mergeConflict(search: Search, { base, siblings }: Conflict): Steps<MergedConflict> {
-  const result = yield* mergeAll(search, { base, siblings });
+function* mergeConflict(search: Search, { base, siblings }: Conflict, isOneCall = false): Steps<MergedConflict> {
+  const { merge } = search.code.calledAs(search.signature);
+  const result = yield* isOneCall ? wait(merge({ base, siblings })) : mergeAll(search, { base, siblings });
   const [merged, error] = 'value' in result ? [result.value] : [undefined, result.error];
   const places = editedPlaces({ base, siblings }, 'value' in result ? result : undefined);
   return asGiven(search.code, { base, siblings, merged, error, places });

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { fixturePath } from '../../base/testing/fixtures';
 import type { Json } from '../../protocol/value';
 import type { ModelSpec } from '../model/model-spec';
-import { findWriterOffer, groupVerdicts, type ListedConflict, listSummary } from './conflict-list';
+import { findOffers, groupVerdicts, type ListedConflict, listSummary } from './conflict-list';
 import { judgeList } from './judge-list';
 
 type Fields = Readonly<Record<string, Json>>;
@@ -40,7 +40,7 @@ async function judge(name: 'buggy' | 'fixed', conflicts = CONFLICTS, model: Mode
   return {
     summary: listSummary(verdicts, model),
     groups: groups.map(({ title, documents }) => `${title}: ${documents.map(({ key }) => key).join(' ')}`),
-    offer: findWriterOffer(verdicts, groups)?.path,
+    offer: findOffers(verdicts, groups)[0]?.path,
   };
 }
 
@@ -51,7 +51,7 @@ it('groups conflicts by what went wrong and where, with the simplest example fir
       'contacts[]: a removed item comes back: short a-long both',
       'vans.*.fuel: an edit is lost: map-1 map-2',
       'urgent: an edit is lost: both',
-      'updatedBy: one edit overrules another: right clash',
+      'updatedBy: one edit overrules another: right map-1 map-2 short a-long clash both',
       'title: one edit overrules another: clash',
     ],
     offer: 'updatedBy',

@@ -10,6 +10,7 @@ import { hasMetadata } from '../model/ancestry';
 import { locationText, sortArrays } from '../model/diff';
 import { type Conflict, distinct, ROOT, textOf } from '../model/field';
 import type { ModelSpec } from '../model/model-spec';
+import { declaredSpec } from '../model/resolve-model';
 import { tagDates, tagOf, toPlain, untagUndefined } from '../model/tagged';
 import { withoutFinalNewline } from '../model/text-edits';
 import { type Difference, differenceText, findDifferences } from '../values/differences';
@@ -80,6 +81,9 @@ function noteOn({ keys, actual, expected }: Difference, leaf: Leaf | undefined, 
   return isEmptyField && !isEditedNull ? emptyNote(actual, expected) : undefined;
 }
 
+const isInIgnoredField = ({ keys = [] }: Difference, model: ModelSpec): boolean =>
+  keys.some((_, i) => declaredSpec(model, keys.slice(0, i + 1).map(String))?.type === 'ignore');
+
 function stampAdvice({ at }: Difference): string {
   const field = JSON.stringify({ fields: { [at.replace(/\[.*?\]/g, '[]')]: { type: 'version', stamped: true } } });
   return ` If it should get the current time, declare that in the data model: ${field}`;
@@ -126,7 +130,7 @@ export function compareWithExpected(approved: ApprovedResult, result: MergeOutco
     one.actual !== undefined &&
     one.actual === dateTexts.get(String(toPlain(one.expected)));
 
-  const found = findDifferences(expected, value);
+  const found = findDifferences(expected, value).filter((one) => !isInIgnoredField(one, approved.model));
   const noted = found.filter(noteOf);
   const tolerated = found.filter((one) => noteOf(one) || isAsWritten(one));
   const differences = found.filter((one) => !noteOf(one) && !isAsWritten(one));

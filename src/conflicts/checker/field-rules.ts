@@ -47,6 +47,8 @@ export interface FieldError {
   readonly message: string;
   /** The result has a field that no input has. */
   readonly isExtra?: boolean;
+  /** The correct values of the field that was checked, if the rule can list them. */
+  readonly allowed?: readonly OptionalJson[];
 }
 
 const mapMerge = <A, B>({ base, ours, theirs, merged }: Merge<A>, map: (value: A) => B): Merge<B> => ({
@@ -82,16 +84,22 @@ function expectOneOf(field: Field, at: string, merged: OptionalJson, allowed: re
   if (allowed.some((value) => matchesExpected(field, value, merged))) return undefined;
   const [first] = allowed;
   const [change] = allowed.length === 1 && isRecord(field.spec) ? diff(field, first, merged, at) : [];
-  if (change !== undefined) return changeError(change, reason);
+  if (change !== undefined) return { ...changeError(change, reason), allowed };
   const expected = [...new Set(allowed.map((value) => valueText(value, merged)))].join(' or ');
-  return fieldError(field, at, `is ${valueText(merged, first)} but should be ${expected}: ${reason}`);
+  return { ...fieldError(field, at, `is ${valueText(merged, first)} but should be ${expected}: ${reason}`), allowed };
 }
 
-/** Checks the result of merging two siblings. `deletes` is the model property of that name. */
-export function checkResult(root: Field, conflict: Conflict, merged: OptionalJson, deletes: boolean | RemovalPolicy) {
+/** Checks the result of merging two siblings. `deletes` is the model property of that name. `at` locates the values. */
+export function checkResult(
+  root: Field,
+  conflict: Conflict,
+  merged: OptionalJson,
+  deletes: boolean | RemovalPolicy,
+  at = ROOT,
+) {
   const [ours, theirs] = conflict.siblings;
   const policy = typeof deletes === 'string' ? deletes : undefined;
-  return checkField(root, ROOT, { base: conflict.base, ours, theirs, merged }, policy);
+  return checkField(root, at, { base: conflict.base, ours, theirs, merged }, policy);
 }
 
 /** Checks one field of a merge result. `policy` says whether a removal or a concurrent update wins. */
@@ -348,7 +356,7 @@ function checkEntries(field: Field, at: string, merge: Merge): FieldError | unde
 
   if (spec.sorted && textOf(fromEntries(field, entries.merged)) !== textOf(merged))
     return fieldError(field, at, `is ${valueText(merged)}, which is not sorted`);
-  if (spec.type === 'ordered-list' && !keepsOrder(entries))
+  if (spec.type === 'ordered-list' && findMisplacedItems(entries.base, [entries.ours, entries.theirs], entries.merged))
     return fieldError(field, at, `is ${valueText(merged)}, which does not keep the order of the siblings' items`);
   return undefined;
 }
@@ -366,16 +374,26 @@ function checkItemCounts(field: Field, at: string, merge: Merge): FieldError | u
   return undefined;
 }
 
-function keepsOrder({ base, ours, theirs, merged }: Merge<ReadonlyMap<string, Json>>): boolean {
-  const movers = [ours, theirs].filter((side) => !inSameOrder(base, side));
-  const bothAdded = [...ours.keys()].some((id) => theirs.has(id) && !base.has(id));
+type Items = ReadonlyMap<string, Json>;
+
+/** The rule of an ordered list, for any number of siblings. Returns the ids of two items that must be in this order. */
+export function findMisplacedItems(base: Items, sides: readonly Items[], merged: Items): readonly string[] | undefined {
+  const movers = sides.filter((side) => !inSameOrder(base, side));
+  if (movers.some((one) => movers.some((other) => !inSameOrder(one, other)))) return undefined;
+
+  const holdersOf = (id: string) => sides.filter((side) => side.has(id)).length;
+  const isAddedTwice = sides.some((side) => [...side.keys()].some((id) => !base.has(id) && holdersOf(id) > 1));
+  // If a sibling moved items or several added the same item, the positions of new items are undefined.
+  const checksNew = movers.length === 0 && !isAddedTwice;
   // An item that one sibling removed but the merge kept has no defined position.
-  const isInBothSiblings = (id: string) => ours.has(id) && theirs.has(id);
-  // If a sibling moved items or both added the same item, the positions of new items are undefined.
-  const checksNew = movers.length === 0 && !bothAdded;
-  const checked = new Map([...merged].filter(([id]) => (base.has(id) ? isInBothSiblings(id) : checksNew)));
-  if (movers.length === 2 && !inSameOrder(ours, theirs)) return true;
-  return (movers.length > 0 ? movers : [ours, theirs]).every((side) => inSameOrder(side, checked));
+  const checked = new Map([...merged].filter(([id]) => (base.has(id) ? holdersOf(id) === sides.length : checksNew)));
+  const contradicted = (movers.length > 0 ? movers : sides).find((side) => !inSameOrder(side, checked));
+  if (contradicted === undefined) return undefined;
+
+  const wanted = [...contradicted.keys()].filter((id) => checked.has(id));
+  const found = [...checked.keys()].filter((id) => contradicted.has(id));
+  const index = wanted.findIndex((id, i) => id !== found[i]);
+  return [wanted[index] ?? '', found[index] ?? ''];
 }
 
 /** True if concurrent decrements take a counter below its `min`. The model does not define that result. */

@@ -1,6 +1,6 @@
 // Proposes a call for each function of a file, by trying a few on the user's conflict.
 import { tryIgnoringLabError } from '../../base/lab-error';
-import { type Steps, wait } from '../../base/maybe-promise';
+import type { Steps } from '../../base/maybe-promise';
 import { tryParseJson } from '../../base/text/json-text';
 import { likelySignature, parseSignature, roleOf, SIGNATURES, WITH_DATES } from '../../base/text/merge-signature';
 import type { OptionalJson } from '../../protocol/versions/three-way';
@@ -11,11 +11,13 @@ import { type Conflict, isArray, isObject, textOf } from '../model/field';
 import { mapConflict } from '../model/json-strings';
 import { mapParts, plainConflict, toPlain } from '../model/tagged';
 import { equalVersions, resemblesUserData } from './calling';
-import { asPassed, type Evaluator, type MergeResult, NO_VALUE, runCall } from './run-call';
+import { asPassed, type Evaluator, type MergeResult, mergeAsCalled, NO_VALUE, runCall } from './run-call';
 
 export interface CallTrial {
   /** The base and two siblings. */
   readonly conflict: Conflict;
+  /** The base and all siblings. */
+  readonly whole: Conflict;
   /** `data` replaces the conflict. */
   readonly tryCall: (call: string, data?: Conflict) => Steps<MergeResult>;
 }
@@ -24,10 +26,11 @@ export function trialOf(evaluate: Evaluator, { base, siblings }: Conflict): Call
   const conflict = { base, siblings: siblings.slice(0, 2) };
   return {
     conflict,
+    whole: { base, siblings },
     *tryCall(call, data = conflict) {
       const plan = tryIgnoringLabError(() => parseCall(call));
       if (plan === undefined) return { error: 'the call is invalid', kind: 'crashed' };
-      return yield* wait(runCall(evaluate, plan, asPassed(plan, data)));
+      return yield* mergeAsCalled(plan, asPassed(plan, data), (some) => runCall(evaluate, plan, some));
     },
   };
 }

@@ -27,7 +27,7 @@ export async function judgeList(
         tone: 'neutral',
         text,
         outcomes: [{ kind, path: '', text }],
-        size: sizeOf({ base, siblings }),
+        complexity: [1, siblings.length, 0, sizeOf({ base, siblings })],
       });
     try {
       if (incomplete === undefined) checks.set(key, withData(common, parseMergeCheck({ base, siblings })));
@@ -38,18 +38,21 @@ export async function judgeList(
     }
   }
 
-  let { call } = options;
+  let guessed: string | undefined;
   // A conflict with a base gives the better guess of the call.
   const ordered = [...checks].sort(([, a], [, b]) => Number(a.base === undefined) - Number(b.base === undefined));
   for (const [key, check] of ordered) {
+    // A function that takes a list may be meant to get all leaves, which only a conflict with more than two can show.
+    const mayTakeAll = check.siblings.length > 2 && guessed?.includes('[local, remote]');
+    const call = options.call ?? (mayTakeAll ? undefined : guessed);
     const { given, load } = loadCheck(check, { ...options, call }, onCall);
     const code = await load(true);
     const { own } = await judgeOwnConflict(given, code);
-    verdicts.push(listedVerdict(key, own, check));
+    verdicts.push(listedVerdict(key, own, check, code.call));
 
     // Guessing takes many calls, so the first trustworthy guess serves for the rest.
     if (code.doubt === undefined && own.editCount > 1 && (check.base === undefined || 'value' in own.results[0]))
-      call ??= code.call;
+      guessed ??= code.call;
   }
   return verdicts.sort((a, b) => rankOfKind(a.group) - rankOfKind(b.group) || (a.key < b.key ? -1 : 1));
 }

@@ -3,11 +3,12 @@
 import { tryIgnoringLabError } from '../../base/lab-error';
 import { joinWithAnd } from '../../base/text/format-list';
 import type { OptionalJson } from '../../protocol/versions/three-way';
-import { type Ancestry, ancestryText, mergedBeforeText } from '../model/ancestry';
-import { declarationsText, isDeclared, modelFor } from '../model/declarations';
+import { parseCall } from '../../sandbox/modules/call-line';
+import { type Ancestry, ancestryText, bodiesOf, isNewKey, mergedBeforeText } from '../model/ancestry';
+import { declarationsText, findAbsentPaths, isDeclared, modelFor } from '../model/declarations';
 import { locationText, valueText } from '../model/diff';
-import { editedPlaces, findSumsAndSorts } from '../model/edit-outcomes';
-import { type Conflict, propertyOf, textOf } from '../model/field';
+import { type EditedPlace, findSumsAndSorts } from '../model/edit-outcomes';
+import { type Conflict, isSame, propertyOf, textOf } from '../model/field';
 import { findJsonStrings, type JsonStrings } from '../model/json-strings';
 import { isModelGiven, type ModelSpec } from '../model/model-spec';
 import { resolveModel } from '../model/resolve-model';
@@ -24,10 +25,13 @@ import {
   isDefect,
   type MergeOutcome,
   type OwnConflict,
+  type OwnFinding,
   readResult,
   swappedText,
 } from './own-conflict';
-import { decideVerdict, type Ground, isDoubtful, type Verdict } from './verdict';
+import { plainFindingText } from './plain-words';
+import { findSameChanges, sameChangeText } from './same-change';
+import { decideVerdict, type Ground, isDoubtful, passes, type Verdict } from './verdict';
 
 /** What a function did with the user's conflict. */
 export interface OwnRun {
@@ -47,6 +51,9 @@ export interface OwnContext {
   readonly expected?: OptionalJson;
   /** False if the code cannot look inside strings that hold JSON text, so that they are compared whole. */
   readonly readsJson: boolean;
+  /** True if a table shows the counts and the paths, so that the verdict names only the worst finding, in plain words. */
+  readonly isPlain?: boolean;
+  readonly sideNames?: Conflict['sideNames'];
 }
 
 export interface OwnCheck extends OwnConflict, Pick<OwnRun, 'conflict' | 'results'> {
@@ -61,6 +68,8 @@ export interface OwnCheck extends OwnConflict, Pick<OwnRun, 'conflict' | 'result
   readonly json: JsonStrings | undefined;
   /** The differences that are neither a loss nor an obstacle to a green verdict, such as a final newline. */
   readonly notes: readonly string[];
+  /** The declared paths that this conflict lacks. */
+  readonly absentPaths: readonly string[];
   /** The verdict on this conflict alone. */
   readonly verdict: Verdict;
 }
@@ -148,22 +157,71 @@ function expectationGround({ isMet, headline }: Expectation, divergence: string 
   return { kind: isDecisive ? 'expected-but-divergent' : 'divergent', text: `${headline} ${devicesText(divergence)}` };
 }
 
-function editsGround(own: OwnConflict, divergence: string | undefined): Ground {
+function findingText({ places }: OwnConflict, finding: OwnFinding, { isPlain }: OwnContext): string {
+  const place = isPlain ? places.find(({ at }) => at === finding.at) : undefined;
+  return place === undefined ? finding.text : plainFindingText(place, finding);
+}
+
+/** The counts and the worst finding, or only that finding if the wording is plain. */
+function editsText(own: OwnConflict, context: OwnContext): string {
   const [worst, ...others] = findingsAsGiven(own);
+  if (worst === undefined) return own.edits;
+  if (context.isPlain && worst.fate !== 'no result')
+    return `${findingText(own, worst, context).replace(/^(both|the|local|remote|sibling|all) /, (word) => word.charAt(0).toUpperCase() + word.slice(1))}.`;
+
   // After several counts, a colon alone would attach the worst finding to the last of them.
-  const label = others.some(({ fate }) => fate !== worst?.fate) ? '. The most serious' : '';
-  const text = worst === undefined ? own.edits : `${own.edits.slice(0, -1)}${label}: ${worst.text}.`;
+  const label = others.some(({ fate }) => fate !== worst.fate) ? '. The most serious' : '';
+  return `${own.edits.slice(0, -1)}${label}: ${worst.text}.`;
+}
+
+const ALLOWED = 'Your data model allows this.';
+
+/** A field that the function adds is usually bookkeeping, which the model can exclude. */
+function unexplainedAdvice({ places }: OwnConflict, { at }: OwnFinding): string {
+  const { edits = [], base, steps = [], ruling, kind } = places.find((place) => place.at === at) ?? {};
+  if (ruling?.status === 'misfit') return 'Correct the data model';
+
+  const isNewField =
+    edits.length === 0 && base === undefined && kind === undefined && steps.at(-1)?.spec.type === 'record';
+  return isNewField ? 'Fill in Expected, or give it the type "ignore" in the data model' : 'Fill in Expected';
+}
+
+/** `isEdited` is true if a side changed anything, even a field that is not judged. */
+function editsGround(own: OwnConflict, divergence: string | undefined, context: OwnContext, isEdited: boolean): Ground {
+  const [worst] = findingsAsGiven(own);
+  const text = editsText(own, context);
   if (worst !== undefined && isDefect(worst)) return { kind: 'loss', text: alsoDivergent(text, divergence) };
+  if (worst?.isAllowed) return { kind: 'excused', text: `${alsoDivergent(text, divergence)} ${ALLOWED}` };
   if (worst?.fate === 'left unresolved') return { kind: 'unresolved', text: alsoDivergent(text, divergence) };
 
   const unexplained =
-    worst?.fate === 'unexplained' ? cannotJudge('no-evidence', `${worst.text}. Fill in Expected`) : undefined;
+    worst?.fate === 'unexplained'
+      ? cannotJudge('no-evidence', `${findingText(own, worst, context)}. ${unexplainedAdvice(own, worst)}`)
+      : undefined;
   if (divergence !== undefined)
     return { kind: 'divergent', text: `${devicesText(divergence)} ${unexplained?.text ?? own.edits}` };
   if (unexplained !== undefined) return unexplained;
-  if (own.editCount === 0)
+  if (own.editCount === 0 && !isEdited)
     return cannotJudge('no-evidence', 'neither side edited anything. Change the data, or fill in Expected');
   return { kind: worst === undefined ? 'kept' : 'overruled', text };
+}
+
+/** The first finding that contradicts a declared type or the invariant. */
+export function findBrokenDeclaration(own: OwnConflict): OwnFinding | undefined {
+  const isBroken = ({ ruling }: EditedPlace) => ruling?.status === 'broken';
+  const paths = own.places.filter(isBroken).map(({ at }) => at);
+  return findingsAsGiven(own).find((one) => one.fate === 'wrong' || (isDefect(one) && paths.includes(one.at)));
+}
+
+/** An expected value cannot make a result correct that the user's own declarations reject. */
+function declarationGrounds(
+  own: OwnConflict,
+  expectation: Expectation | undefined,
+  context: OwnContext,
+): readonly Ground[] {
+  const broken = expectation?.isMet ? findBrokenDeclaration(own) : undefined;
+  if (broken === undefined) return [];
+  return [{ kind: 'loss', text: `As expected, but against your data model: ${findingText(own, broken, context)}.` }];
 }
 
 /** Correct programs add up counters, sort lists and set timestamps. Only the user can tell whether theirs should. */
@@ -181,12 +239,19 @@ function withRemarks(ground: Ground, { conflict, result, stamps }: ReturnType<ty
 }
 
 /** An item too many or too few shifts the indexes of its list, so the edit says more than the first difference. */
-function namingTheEdit(expectation: Expectation, own: OwnConflict, approved: () => OwnConflict): Expectation {
+function namingTheEdit(
+  expectation: Expectation,
+  own: OwnConflict,
+  approved: () => OwnConflict,
+  context: OwnContext,
+): Expectation {
   if (!expectation.differences[0]?.keys?.some((key) => typeof key === 'number')) return expectation;
 
   const accepted = approved().findings.map(({ at }) => at);
   const edit = findingsAsGiven(own).find((one) => isDefect(one) && one.at.endsWith(']') && !accepted.includes(one.at));
-  return edit === undefined ? expectation : { ...expectation, headline: `Not as expected: ${edit.text}.` };
+  return edit === undefined
+    ? expectation
+    : { ...expectation, headline: `Not as expected: ${findingText(own, edit, context)}.` };
 }
 
 /** A function that parses its arguments throws a SyntaxError if they are not text. */
@@ -204,12 +269,11 @@ function missingBaseGrounds(
   { ancestry, call = '' }: OwnRun,
   own: OwnConflict,
   { conflict, result }: ReturnType<typeof readResult>,
-  model: ModelSpec,
 ): readonly Ground[] {
   if (ancestry === undefined || conflict.base !== undefined) return [];
 
   const defects = findingsAsGiven(own).filter(isDefect);
-  const places = 'value' in result ? editedPlaces(conflict, result, model) : [];
+  const places = 'value' in result ? own.places : [];
   if (defects.length === 0)
     return places
       .filter(({ needsBase }) => needsBase)
@@ -249,14 +313,18 @@ function withCaveats(verdict: Verdict, run: OwnRun, { expected, model }: OwnCont
   const {
     conflict,
     ancestry,
+    call,
     results: [result],
   } = run;
+  const { length } = conflict.siblings;
+  const isPairwise = length > 2 && call !== undefined && !tryIgnoringLabError(() => parseCall(call))?.takesAll;
   const hasUncheckedRemovals = conflict.base === undefined && 'value' in result && !hasExpected && !isDoubtful(verdict);
   const isUnverified =
     ancestry !== undefined && (ancestry.base === 'unverified' || conflict.isBaseUnknown) && !hasExpected;
   const text = [
     verdict.text + parsingAdvice(run),
     'value' in result && result.isUncalled && 'The database resolves a deletion without calling the function.',
+    isPairwise && verdict.kind !== 'uncertain-call' && `The ${length} siblings were merged in pairs.`,
     result.localTime &&
       `The function parses ${valueText(result.localTime)}, so its result depends on the machine’s time zone.`,
     hasUncheckedRemovals && 'Without a base, removals were not checked.',
@@ -271,7 +339,7 @@ function withCaveats(verdict: Verdict, run: OwnRun, { expected, model }: OwnCont
     .filter(Boolean)
     .join(' ');
 
-  if (verdict.tone === 'good' && (isUnverified || ancestry?.hasSeveralForks))
+  if (passes(verdict) && (isUnverified || ancestry?.hasSeveralForks))
     return decideVerdict([{ kind: 'uncertain-base', text }]);
   return { ...verdict, text };
 }
@@ -282,7 +350,7 @@ export function checkOwnConflict(run: OwnRun, context: OwnContext): OwnCheck {
 
   const others = (run.alternatives ?? []).map((one) => checkRun({ ...run, ...one }, context));
   const wrong = others.find(({ verdict, findings }) => verdict.tone === 'bad' && findings.some(isDefect));
-  const worse = wrong ?? others.find(({ verdict }) => own.verdict.tone === 'good' && verdict.tone !== 'good');
+  const worse = wrong ?? others.find(({ verdict }) => passes(own.verdict) && !passes(verdict));
   if (worse === undefined) return own;
 
   const revisions = joinWithAnd(worse.conflict.siblings.map((one) => String(propertyOf(one, '_rev') ?? 'a deletion')));
@@ -298,10 +366,9 @@ export function checkOwnConflict(run: OwnRun, context: OwnContext): OwnCheck {
 
 function checkRun(run: OwnRun, context: OwnContext): OwnCheck {
   const { results, withDates = false, call, doubt, ancestry } = run;
-  const { model, expected, readsJson } = context;
-  const isNewKey = ancestry ? ancestry.base === 'never existed' : model.missingBase;
-  const conflict =
-    run.conflict.base === undefined && !isNewKey ? { ...run.conflict, isBaseUnknown: true } : run.conflict;
+  const { model, expected, readsJson, sideNames } = context;
+  const isBaseUnknown = run.conflict.base === undefined && !isNewKey(ancestry, model);
+  const conflict = { ...run.conflict, ...(isBaseUnknown && { isBaseUnknown }), ...(sideNames && { sideNames }) };
 
   const json = readsJson ? findJsonStrings(plainConflict(conflict), model) : undefined;
   const read = (result: MergeOutcome) => readResult(conflict, result, json, model);
@@ -318,33 +385,56 @@ function checkRun(run: OwnRun, context: OwnContext): OwnCheck {
   const expectation =
     expected === undefined
       ? undefined
-      : namingTheEdit(compareWithExpected({ conflict, expected, model, withDates }, results[0]), own, describeExpected);
+      : namingTheEdit(
+          compareWithExpected({ conflict, expected, model, withDates }, results[0]),
+          own,
+          describeExpected,
+          context,
+        );
 
   const divergence = findDivergence(parsed, own, context);
   const undeclared = hasDeclaredRoles(model, call) ? undefined : divergence;
+  const bodies = bodiesOf(conflict);
+  const isEdited =
+    isModelGiven(model) && bodies.siblings.some((one) => !isSame(one, bodies.base ?? bodies.siblings[0]));
+  const ofEdits = () => {
+    const ground = editsGround(own, undeclared, context, isEdited);
+    const [sameChange] = ground.kind === 'kept' ? findSameChanges(own.places, model) : [];
+    return withRemarks(sameChange ? { kind: 'same-change', text: sameChangeText(sameChange) } : ground, given);
+  };
   const decided = decideVerdict([
     ...results.flatMap(sandboxGrounds),
     ...callGrounds(doubt, expectation, results[0]),
-    ...(expectation?.isMet || (expectation && 'value' in given.result)
-      ? []
-      : missingBaseGrounds(run, own, given, model)),
+    ...(expectation?.isMet || (expectation && 'value' in given.result) ? [] : missingBaseGrounds(run, own, given)),
     ...mergedBeforeGrounds(run, own, expectation),
-    expectation ? expectationGround(expectation, undeclared, model) : withRemarks(editsGround(own, undeclared), given),
+    expectation ? expectationGround(expectation, undeclared, model) : ofEdits(),
+    ...declarationGrounds(own, expectation, context),
   ]);
   const verdict = withCaveats(decided, { ...run, conflict }, context);
 
   const summary = summaryOf(own, parsed.results, divergence);
   const diverges = undeclared !== undefined && !isDoubtful(verdict);
   const { notes } = expectation ?? given;
-  return { ...own, conflict, results, summary, divergence, diverges, expectation, json, notes, verdict };
+  const absentPaths = findAbsentPaths(conflict, 'value' in results[0] ? results[0].value : undefined, model);
+  return { ...own, conflict, results, summary, divergence, diverges, expectation, json, notes, absentPaths, verdict };
 }
 
 /** The ground for a loss in the user's conflict, if the checker found that their data model allows it. */
 export const excuseOf = ({ verdict }: OwnCheck): Ground => ({
   kind: 'excused',
-  text: `${verdict.text} Your data model allows this.`,
+  text: `${verdict.text} ${ALLOWED}`,
 });
 
 /** Adds what the checker found. `reported` may be about earlier code, so it counts only if it is about the same loss. */
-export const withReportedVerdict = (own: OwnCheck, reported: Verdict | undefined): OwnCheck =>
-  reported?.text === excuseOf(own).text ? { ...own, verdict: decideVerdict([own.verdict, reported]) } : own;
+export function withReportedVerdict(
+  own: OwnCheck,
+  reported: Pick<OwnCheck, 'verdict' | 'findings'> | undefined,
+): OwnCheck {
+  const lossesOf = ({ findings }: Pick<OwnCheck, 'findings'>) =>
+    findings.map(({ fate, at }) => `${fate} ${at}`).join('\n');
+  const isExcused =
+    reported?.verdict.kind === 'excused' &&
+    ['loss', 'unresolved'].includes(own.verdict.kind) &&
+    lossesOf(reported) === lossesOf(own);
+  return isExcused && own.expectation === undefined ? { ...own, verdict: decideVerdict([excuseOf(own)]) } : own;
+}

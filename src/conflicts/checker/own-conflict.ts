@@ -5,10 +5,13 @@ import { countOf } from '../../base/text/count-of';
 import type { OptionalJson } from '../../protocol/versions/three-way';
 import type { CallOutput, CodeFailure } from '../../sandbox/modules/load-modules';
 import { bodiesOf, hasMetadata } from '../model/ancestry';
-import { diff, locationText, valueText } from '../model/diff';
+import { isTimestampValue, isWallTime } from '../model/clock';
+import { withoutExtraFields, withoutIgnoredFields } from '../model/declarations';
+import { diff, locationText, valueText, withIdLabels } from '../model/diff';
 import { type EditedPlace, editedPlaces, replacedIndex, type SiblingEdit, typeName } from '../model/edit-outcomes';
 import {
   type Conflict,
+  compareFieldValues,
   distinct,
   type Field,
   isArray,
@@ -21,13 +24,15 @@ import {
 } from '../model/field';
 import { sideName } from '../model/intended';
 import { type JsonStrings, mapConflict } from '../model/json-strings';
-import type { ModelSpec } from '../model/model-spec';
+import { type ModelSpec, typeText } from '../model/model-spec';
 import { NAMES } from '../model/occurrences';
+import { toPlain } from '../model/tagged';
 import type { TextChange } from '../model/text-changes';
 import { hasLines, hasNewMarkers } from '../model/text-edits';
 import { type Difference, findDifferences } from '../values/differences';
 import { settleNotes } from '../values/notes';
 import { findChangedType } from '../values/restore-types';
+import { judgedPlaces } from './judged-places';
 
 const FATES = [
   'no result',
@@ -36,6 +41,7 @@ const FATES = [
   'brought back',
   'lost',
   'reordered',
+  'wrong',
   'left unresolved',
   'unexplained',
   'overruled',
@@ -43,7 +49,8 @@ const FATES = [
 
 export interface OwnFinding {
   /**
-   * `corrupted`: a type is lost. `unexplained`: the result does not follow from the inputs, but may be correct.
+   * `corrupted`: a type is lost. `wrong`: the result breaks a declared type or the invariant.
+   * `unexplained`: the result does not follow from the inputs, but may be correct.
    * `left unresolved`: it has conflict markers or a conflict copy, or the function declined.
    * `overruled`: another side edited the same place, and the result has that edit.
    */
@@ -53,12 +60,14 @@ export interface OwnFinding {
   readonly path: string;
   /** True if the result has a list's items in a new order, although no side moved one. */
   readonly isNewOrder?: boolean;
+  /** True for a loss that the field's declared type allows. */
+  readonly isAllowed?: boolean;
   readonly text: string;
   /** Set if the finding occurs in only one argument order. */
   readonly order: 'as given' | 'swapped' | undefined;
 }
 
-type PlaceFinding = Pick<OwnFinding, 'fate' | 'at' | 'text'>;
+type PlaceFinding = Pick<OwnFinding, 'fate' | 'at' | 'text' | 'isAllowed'>;
 
 export interface OwnConflict {
   /** What became of the edits in the given order, such as `2 edits, 1 lost.` */
@@ -70,12 +79,16 @@ export interface OwnConflict {
   readonly swapped: string | undefined;
   /** The most serious first. */
   readonly findings: readonly OwnFinding[];
+  /** For the given order. */
+  readonly places: readonly EditedPlace[];
 }
 
 export type MergeOutcome = (
   | {
       readonly value: OptionalJson;
       readonly flaw?: string | undefined;
+      /** Why the model's invariant rejects the value. */
+      readonly rejection?: string | undefined;
       readonly reportsConflict?: boolean;
       readonly isUncalled?: boolean;
     }
@@ -83,20 +96,21 @@ export type MergeOutcome = (
 ) &
   Pick<CallOutput, 'unsupported' | 'ignored' | 'nowMs' | 'localTime'>;
 
-export const isDefect = ({ fate }: Pick<OwnFinding, 'fate'>): boolean =>
-  FATES.indexOf(fate) < FATES.indexOf('left unresolved');
+export const isDefect = ({ fate, isAllowed }: Pick<OwnFinding, 'fate' | 'isAllowed'>): boolean =>
+  !isAllowed && FATES.indexOf(fate) < FATES.indexOf('left unresolved');
 
 const fieldNameOf = (at: string): string => /[\w$]+$/.exec(at)?.[0] ?? '';
-const isStamp = (at: string): boolean => NAMES.timestamp(fieldNameOf(at)) || NAMES.clock(fieldNameOf(at));
+export const isStamp = (at: string): boolean => NAMES.timestamp(fieldNameOf(at)) || NAMES.clock(fieldNameOf(at));
 const isDeletionMarker = (at: string): boolean => NAMES.deletion(fieldNameOf(at));
 
 /**
  * Orders findings, the most important first. A defect outranks the rest. Among defects, a lost deletion marker outranks
  * other losses, and a timestamp comes last, because it only goes with the edit that matters.
  */
-function rankOf(finding: Pick<OwnFinding, 'fate' | 'at'>): number {
-  const { fate, at } = finding;
-  if (isStamp(at) && fate !== 'corrupted') return FATES.indexOf(isDefect(finding) ? 'reordered' : fate) + 0.5;
+function rankOf(finding: Omit<PlaceFinding, 'text'>): number {
+  const { fate, at, isAllowed } = finding;
+  if (isAllowed) return FATES.indexOf('unexplained') + (isStamp(at) ? 0.8 : 0.7);
+  if (isStamp(at) && fate !== 'corrupted') return FATES.indexOf(isDefect(finding) ? 'wrong' : fate) + 0.5;
   return FATES.indexOf(fate) - (isDeletionMarker(at) ? 0.5 : 0);
 }
 
@@ -115,19 +129,35 @@ function readJsonText(conflict: Conflict, result: MergeOutcome, json: JsonString
 
 /**
  * Gives a conflict and its result the form in which they are judged: JSON text is parsed, and a document's metadata
- * and the differences that are only notes are taken out. `unsettled` still has those differences.
+ * and the differences that are only notes are taken out, as are the fields that the model excludes. `unsettled` is the
+ * result with those differences and fields.
  */
-export function readResult(given: Conflict, returned: MergeOutcome, json: JsonStrings | undefined, model?: ModelSpec) {
+export function readResult(
+  given: Conflict,
+  returned: MergeOutcome,
+  json: JsonStrings | undefined,
+  model: ModelSpec = {},
+) {
   const body =
     hasMetadata(given) && 'value' in returned ? { ...returned, value: withoutMetadata(returned.value) } : returned;
-  const { conflict, result } = readJsonText(bodiesOf(given), body, json);
+  const { conflict: whole, result } = readJsonText(bodiesOf(given), body, json);
+  const conflict = mapConflict(whole, (value) => withoutIgnoredFields(value, model));
   if ('error' in result) return { conflict, result, unsettled: result, notes: [], stamps: [] };
 
-  const { value, ...noted } = settleNotes(conflict, result, model);
+  const compared = withoutExtraFields(withoutIgnoredFields(result.value, model), conflict, model);
+  const { value, ...noted } = settleNotes(conflict, { ...result, value: compared }, model);
   return { conflict, result: { ...result, value }, unsettled: result, ...noted };
 }
 
-export function fateOfChange({ loss, added }: TextChange): OwnFinding['fate'] {
+/** Words the location of a place. */
+export function placeText({ at, steps, kind }: EditedPlace): string {
+  const last = steps.at(-1)?.spec;
+  const isOwnId = last !== undefined && isList(last) && last.key === undefined;
+  const labelled = withIdLabels(isOwnId ? at.replace(/\[[^[]*\]$/, (item) => withIdLabels(item, 'value')) : at);
+  return kind === 'order' ? `the ${labelled}` : locationText(labelled);
+}
+
+function fateOfChange({ loss, added }: TextChange): OwnFinding['fate'] {
   if (loss === 'overruled') return loss;
   return added === '' ? 'brought back' : 'lost';
 }
@@ -139,12 +169,13 @@ const lostChangesOf = ({ text }: EditedPlace, side: number): readonly TextChange
 
 const quoteWords = (text: string): string => valueText(text.trim() || text);
 
-function changeText(change: TextChange, at: string): string {
+function changeText(change: TextChange, edited: EditedPlace): string {
   const { sibling, line, removed, added, loss } = change;
-  const place = [...(line === undefined ? [] : [`line ${line}`]), ...(at === ROOT ? [] : [locationText(at)])].join(
-    ' of ',
-  );
-  const edit = (verb: string) => `${sideName(sibling)} ${verb}${place && ` in ${place}`}`;
+  const place = [
+    ...(line === undefined ? [] : [`line ${line}`]),
+    ...(edited.at === ROOT ? [] : [placeText(edited)]),
+  ].join(' of ');
+  const edit = (verb: string) => `${sideName(sibling, edited.sideNames)} ${verb}${place && ` in ${place}`}`;
   const outcome = (text: string) => (loss === 'overruled' ? 'the result has the other side’s change' : text);
 
   if (added === '') return `${edit(`removed ${quoteWords(removed)}`)}, but ${outcome('the result still has it')}`;
@@ -155,11 +186,11 @@ function changeText(change: TextChange, at: string): string {
 /** One finding for each side that lost words, and one for damage to what no side changed. */
 function textFindings(place: EditedPlace): readonly PlaceFinding[] {
   const { at, edits, text } = place;
-  const within = at === ROOT ? '' : ` of ${locationText(at)}`;
+  const within = at === ROOT ? '' : ` of ${placeText(place)}`;
   const losses = edits.flatMap(({ sibling, outcome }) => {
     const [first, ...more] = outcome === 'unresolved' ? [] : lostChangesOf(place, sibling);
     const rest = more.length === 0 ? '' : ` (and ${countOf(more.length, 'more change')})`;
-    return first === undefined ? [] : { fate: fateOfChange(first), at, text: changeText(first, at) + rest };
+    return first === undefined ? [] : { fate: fateOfChange(first), at, text: changeText(first, place) + rest };
   });
 
   if (text?.repeatedInsertion !== undefined) {
@@ -178,21 +209,65 @@ function textFindings(place: EditedPlace): readonly PlaceFinding[] {
   return losses;
 }
 
+const isMiscounted = ({ ruling }: EditedPlace): boolean =>
+  ruling?.status === 'broken' && ruling.spec.type === 'counter';
+
 /** What became of an edit that the result does not have. */
 export function fateOfDropped(place: EditedPlace, { sibling, value }: SiblingEdit): OwnFinding['fate'] {
   const { kind, edits } = place;
   const [change] = lostChangesOf(place, sibling);
   if (change !== undefined) return fateOfChange(change);
-  if (place.sum !== undefined) return 'lost';
+  if (isMiscounted(place)) return 'lost';
   if (place.moves !== undefined || kind === 'deletion') return 'overruled';
   if (kind !== 'duplicated' && edits.some(({ outcome }) => outcome === 'kept')) return 'overruled';
   if (value === undefined) return 'brought back';
   return kind === 'order' ? 'reordered' : 'lost';
 }
 
-export function findingsAt(edited: EditedPlace): readonly PlaceFinding[] {
-  const { at, base, edits, merged, kind, sum, moves } = edited;
-  const place = kind === 'order' ? `the ${at}` : locationText(at);
+/** True if the result has a time that is earlier than the one which a side wrote. */
+export const goesBackInTime = (merged: OptionalJson, value: OptionalJson): boolean =>
+  [merged, value]
+    .map((one) => toPlain(one))
+    .every((one) => isWallTime(one) || (typeof one !== 'number' && isTimestampValue(one))) &&
+  compareFieldValues({ type: 'timestamp' }, toPlain(merged), toPlain(value)) < 0;
+
+/** Says what a declared type requires, such as `as a counter it must be 30`. Undefined if it lists no values. */
+export function requirementText({ ruling, merged }: EditedPlace): string | undefined {
+  if (ruling?.allowed === undefined) return undefined;
+
+  const { spec, allowed } = ruling;
+  const values = allowed.map((value) => (value === undefined ? 'absent' : valueText(value, merged))).join(' or ');
+  if (spec.conflict !== undefined) return `with ${spec.conflict} it must be ${values}`;
+  if (spec.type === 'lww') return `by the later ${spec.by} it must be ${values}`;
+  if (spec.atomic) return `in an atomic record it must be ${values}`;
+  const isPlain = ['register', 'constant', 'text'].includes(spec.type);
+  return `as ${isPlain ? `a ${spec.type}` : typeText({ type: spec.type })} it must be ${values}`;
+}
+
+/** The findings at a place, as its declared type, if it has one, judges them. */
+export function findingsAt(place: EditedPlace): readonly PlaceFinding[] {
+  const { at, ruling, merged, kind } = place;
+  const found = editFindingsAt(place);
+  if (ruling === undefined) return found;
+
+  const isCorrupt = kind === 'duplicated' || kind === 'retyped';
+  if (ruling.status === 'met')
+    return found.map((one) =>
+      isDefect(one) && !isCorrupt && one.fate !== 'duplicated' ? { ...one, isAllowed: true } : one,
+    );
+  if (isCorrupt || (found.some(isDefect) && !isMiscounted(place))) return found;
+
+  const message = ruling.message ?? '';
+  if (ruling.status === 'misfit') return [{ fate: 'unexplained', at, text: message }];
+
+  const requirement = requirementText(place);
+  const text = requirement ? `${placeText(place)} is ${valueText(merged)}, but ${requirement}` : message;
+  return [{ fate: isMiscounted(place) ? 'lost' : 'wrong', at, text }];
+}
+
+function editFindingsAt(edited: EditedPlace): readonly PlaceFinding[] {
+  const { at, base, edits, merged, kind, moves } = edited;
+  const place = placeText(edited);
   if (moves !== undefined) return [{ fate: merged === undefined ? 'overruled' : 'left unresolved', at, text: moves }];
   if (kind === 'copy') return [{ fate: 'left unresolved', at, text: `${place} holds a copy of one side’s version` }];
   if (kind === 'duplicated' && isArray(merged))
@@ -212,8 +287,6 @@ export function findingsAt(edited: EditedPlace): readonly PlaceFinding[] {
         text: `${place} is ${valueText(merged)}, but without the base it is unknown by how much each side changed it`,
       },
     ];
-  if (sum !== undefined)
-    return [{ fate: 'lost', at, text: `${place} is ${valueText(merged)}, but as a counter it must be ${sum}` }];
 
   const inText = textFindings(edited);
   if (edits.some(({ outcome }) => outcome === 'unresolved') && hasNewMarkers([], textOf(merged)))
@@ -233,6 +306,7 @@ export function findingsAt(edited: EditedPlace): readonly PlaceFinding[] {
     const { sibling, value, outcome } = edit;
     if (outcome !== 'dropped') return [];
 
+    const side = sideName(sibling, edited.sideNames);
     const fate = fateOfDropped(edited, edit);
     const index = kind === undefined ? replacedIndex([base, value, merged]) : undefined;
     if (index !== undefined) {
@@ -240,7 +314,7 @@ export function findingsAt(edited: EditedPlace): readonly PlaceFinding[] {
       return {
         fate,
         at,
-        text: `${sideName(sibling)} changed ${before} to ${after} in ${place}, but the result has ${found}`,
+        text: `${side} changed ${before} to ${after} in ${place}, but the result has ${found}`,
       };
     }
 
@@ -250,15 +324,16 @@ export function findingsAt(edited: EditedPlace): readonly PlaceFinding[] {
         merged === undefined
           ? `${place}, but the result lacks it`
           : `${valueText(value, merged)} for ${place}, but the result has ${valueText(merged, value)}`;
-      return { fate, at, text: `${sideName(sibling)} has ${difference}` };
+      return { fate, at, text: `${side} has ${difference}` };
     }
 
     const isAdded = base === undefined && fate !== 'overruled' && merged === undefined;
     const written = isAdded ? `added ${place}` : `set ${place} to ${valueText(value, merged)}`;
     const change = isDeletion ? `marked the record as deleted with ${place}` : written;
     const missing = isDeletion ? 'the deletion is lost' : 'it is missing';
-    const result = merged === undefined ? missing : `the result has ${valueText(merged, value)}`;
-    const text = `${sideName(sibling)} ${value === undefined ? `removed ${place}` : change}, but ${result}`;
+    const verb = goesBackInTime(merged, value) ? 'goes back to' : 'has';
+    const result = merged === undefined ? missing : `the result ${verb} ${valueText(merged, value)}`;
+    const text = `${side} ${value === undefined ? `removed ${place}` : change}, but ${result}`;
     return { fate, at, text };
   });
 }
@@ -270,7 +345,7 @@ export const rankOfPlace = (place: EditedPlace): number => Math.min(Number.MAX_V
 export function divergenceText(root: Field, one: OptionalJson, other: OptionalJson): string | undefined {
   const [{ at = '', before, after } = {}] = diff(root, one, other);
   const values = `${valueText(before, after)} on one and ${valueText(after, before)} on the other`;
-  return at === '' ? undefined : `${locationText(at)} is ${values}`;
+  return at === '' ? undefined : `${locationText(withIdLabels(at))} is ${values}`;
 }
 
 /** True if two sides changed one value in different ways. Their timestamps always differ, so those do not count. */
@@ -286,7 +361,7 @@ export function pathOf({ steps }: EditedPlace): string {
 }
 
 const placesOf = (conflict: Conflict, result: MergeOutcome, model: ModelSpec) =>
-  editedPlaces(conflict, 'value' in result ? result : undefined, model);
+  judgedPlaces(conflict, 'value' in result ? result : undefined, model);
 
 function findingsOf(
   conflict: Conflict,
@@ -308,7 +383,10 @@ function findingsOf(
       return findingsAt(place).map((one) => ({ ...one, path: pathOf(place), ...(isNewOrder && { isNewOrder }) }));
     });
   const damage = result.flaw ?? lostType;
-  return damage === undefined ? findings : [{ fate: 'corrupted', at: '', path: '', text: damage }, ...findings];
+  const whole = (fate: OwnFinding['fate'], text: string | undefined) =>
+    text === undefined ? [] : [{ fate, at: '', path: '', text }];
+  const rejection = result.rejection && `the result breaks the invariant: ${result.rejection}`;
+  return [...whole('corrupted', damage), ...whole('wrong', rejection), ...findings];
 }
 
 /** The outcome of each edit at a place. In a text, each change is an edit. */
@@ -355,6 +433,7 @@ export function describeOwnConflict(
     isAllLost: made.length > 0 && made.every((outcome) => outcome === 'dropped'),
     swapped: findings.find(({ order }) => order === 'swapped')?.text ?? describeOtherResult(given, swapped),
     findings,
+    places,
   };
 }
 
@@ -369,7 +448,8 @@ function describeOtherResult(given: MergeOutcome, swapped: MergeOutcome): string
 export const swappedText = ({ at, actual, expected }: Omit<Difference, 'keys'>): string =>
   `${locationText(at)} is ${valueText(actual, expected)} instead of ${valueText(expected, actual)}`;
 
-export const findingsAsGiven = ({ findings }: OwnConflict) => findings.filter(({ order }) => order !== 'swapped');
+export const findingsAsGiven = ({ findings }: Pick<OwnConflict, 'findings'>) =>
+  findings.filter(({ order }) => order !== 'swapped');
 
 export const findingText = ({ text, order }: OwnFinding): string =>
   order === undefined

@@ -9,6 +9,7 @@ import { toTagAndPayload, valueFrom } from '../../protocol/value';
 import { MAX_ANCESTOR_BYTES } from '../../protocol/versions/superseded';
 import type { OptionalJson } from '../../protocol/versions/three-way';
 import { compileCustomMerge, type MergeCode } from '../../sandbox/calls/merge-function';
+import { parseCall } from '../../sandbox/modules/call-line';
 import { textOf } from '../model/field';
 import { mergeInOrder } from '../model/merge-order';
 import { hasTags, tagDates, toPlain } from '../model/tagged';
@@ -50,6 +51,8 @@ export async function buildReplay(conflict: Replayed, code: MergeCode): Promise<
 
   if (await reproduces(conflict, code)) return { run: conflictRun(conflict, code) };
 
+  if (siblings.length > 2 && code.mergeCall !== undefined && parseCall(code.mergeCall).takesAll)
+    return { obstacle: 'nodes merge siblings in pairs, and would get a different result' };
   const cause = /\bpouchdb\(/.test(code.mergeCall ?? '') ? 'have no winning revision' : 'store only JSON';
   return { obstacle: `nodes ${cause}, and would get a different result` };
 }

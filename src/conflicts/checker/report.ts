@@ -4,6 +4,7 @@ import { groupBy } from '../../base/collections';
 import { countOf } from '../../base/text/count-of';
 import type { OptionalJson } from '../../protocol/versions/three-way';
 import type { CallOutput } from '../../sandbox/modules/load-modules';
+import { absentPathsText } from '../model/declarations';
 import { locationText, valueText } from '../model/diff';
 import type { EditedPlace } from '../model/edit-outcomes';
 import { type Conflict, type Field, textOf } from '../model/field';
@@ -74,7 +75,7 @@ export interface MergeReport {
   /** The calls of ignored imports while merging the user's own conflict. */
   readonly ignored: NonNullable<CallOutput['ignored']>;
   /** What happened to each edit of the user's own conflict, in both argument orders, and the debugger's verdict on it. */
-  readonly own: Omit<OwnCheck, 'conflict' | 'results' | 'diverges' | 'expectation' | 'json'> & {
+  readonly own: Omit<OwnCheck, 'conflict' | 'results' | 'diverges' | 'expectation' | 'json' | 'places'> & {
     /** What the function returned for the siblings in their given order. Undefined if it failed, or for a deletion. */
     readonly result: OptionalJson;
     readonly hasResult: boolean;
@@ -229,8 +230,8 @@ export function noteLines(findings: Findings): readonly string[] {
   ];
 }
 
-export const callLine = ({ call: { name, signature, isDirect }, callText, omitted }: Findings): string =>
-  `Called ${name === '' ? callText : `${name} as ${signature}`}, ${isDirect ? 'directly in Node' : 'in the sandbox'}${omitted.length > 0 ? `, without ${omitted.join(', ')}` : ''}.`;
+export const callLine = ({ call: { isDirect }, callText, omitted }: Findings): string =>
+  `Called ${callText}, ${isDirect ? 'directly in Node' : 'in the sandbox'}${omitted.length > 0 ? `, without ${omitted.join(', ')}` : ''}.`;
 
 export const otherViolationLines = ({ violations }: Findings): readonly string[] =>
   violations.slice(1).map(({ message }) => `Also: ${message}.`);
@@ -283,6 +284,8 @@ const fold = (lines: readonly string[], limit: number): readonly string[] =>
 const FIXED_ROLES_ADVICE =
   'If the arguments are never swapped, add "waive": ["commutativity", "associativity"] to the conflict file’s "model".';
 
+const COUNTER_ADVICE = 'To answer, give the field the type "counter" or "register" in the data model.';
+
 /** Begins with the debugger's headline, which has the first finding or difference. */
 function ownConflictLines({ own, expected, diverges }: OwnReport, limit: number): readonly string[] {
   const { verdict, result, hasResult, notes } = own;
@@ -303,6 +306,8 @@ function ownConflictLines({ own, expected, diverges }: OwnReport, limit: number)
     ...(isSwappedShown ? [line('swapped', own.swapped ?? '')] : []),
     ...(hasResult ? [line('result', result === undefined ? '(deleted)' : valueText(result))] : []),
     ...(diverges && verdict.tone === 'warning' ? [FIXED_ROLES_ADVICE] : []),
+    ...(verdict.kind === 'same-change' ? [COUNTER_ADVICE] : []),
+    ...(own.absentPaths.length > 0 ? [absentPathsText(own.absentPaths)] : []),
   ];
 }
 
@@ -316,7 +321,7 @@ export function ownReportText(report: OwnReport, isFull = false): string {
     ...ownConflictLines(report, isFull ? Infinity : MAX_OWN_FINDINGS),
     ...(own.verdict.question === undefined ? [] : [own.verdict.question]),
     ...(ignored.length === 0 ? [] : [ignoredCallsText(ignored)]),
-    ...(own.isCalled ? [`Called ${callText}.`] : []),
+    own.isCalled ? `Called ${callText}.` : `The call ${callText} was not made.`,
   ]);
 }
 

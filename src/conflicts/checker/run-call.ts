@@ -3,6 +3,7 @@
 import { withoutMetadata } from '../../base/couchdb-revision';
 import { isPromise, type MaybePromise, type Steps, wait } from '../../base/maybe-promise';
 import type { Json } from '../../protocol/value';
+import type { OptionalJson } from '../../protocol/versions/three-way';
 import {
   asPouchDbLeaves,
   type CallOrigin,
@@ -21,7 +22,7 @@ import { mapParts, tagDates, toPlain, UNDEFINED, untagUndefined } from '../model
 export type Evaluator = (caller: string, args: readonly unknown[]) => MaybePromise<Evaluated>;
 
 /** `declined`: the function returned nothing or threw its own error, possibly to leave the siblings unmerged. */
-export type MergeResult = (Resolution | MergeFailure) & CallOutput;
+export type MergeResult = ((Resolution & { readonly rejection?: string | undefined }) | MergeFailure) & CallOutput;
 
 interface MergeFailure extends CodeFailure {
   readonly kind: 'declined' | 'crashed';
@@ -96,7 +97,7 @@ export const asPassed = (
   dateTexts?: Map<Json, string>,
 ): Conflict => mapConflict({ base, siblings }, withDates ? (value) => tagDates(value, dateTexts) : undefined);
 
-/** Merges two siblings. The values are tagged JSON, from `asPassed`. */
+/** Merges two siblings, or any number if the plan `takesAll`. The values are tagged JSON, from `asPassed`. */
 export function runCall(
   evaluate: Evaluator,
   plan: CallPlan,
@@ -122,6 +123,33 @@ export function* mergePairwise(
   return result;
 }
 
+/** Merges the siblings as the call takes them: all at once, or in pairs. */
+export const mergeAsCalled = (
+  { takesAll }: CallPlan,
+  conflict: Conflict,
+  merge: (some: Conflict) => MaybePromise<MergeResult>,
+): Steps<MergeResult> => (takesAll ? wait(merge(conflict)) : mergePairwise(conflict, merge));
+
+/** Returns a message if the user's invariant rejects the result of one call. The values are tagged JSON. */
+export type InvariantCheck = (merged: OptionalJson, conflict: Conflict) => string | undefined;
+
+/** Makes one call of the user's own conflict. */
+type OwnMerge = (conflict: Conflict) => MaybePromise<MergeResult>;
+
+/** Returns a function for the calls of one merge. A rejection stays with the results of the later calls. */
+function ownMergeOf(evaluate: Evaluator, plan: CallPlan, checkInvariant: InvariantCheck | undefined): OwnMerge {
+  let rejection: string | undefined;
+  return (conflict) => {
+    const check = (result: MergeResult): MergeResult => {
+      if ('error' in result) return result;
+      rejection ??= checkInvariant?.(result.value, conflict);
+      return rejection === undefined ? result : { ...result, rejection };
+    };
+    const result = runCall(evaluate, plan, conflict, 'own');
+    return isPromise(result) ? result.then(check) : check(result);
+  };
+}
+
 export interface ObservedConflict {
   readonly conflict: Conflict;
   readonly withDates: boolean;
@@ -132,10 +160,10 @@ export interface ObservedConflict {
 }
 
 /** PouchDB chooses the order of the arguments, so it is the same on every device. */
-function* observeInPouchDb(evaluate: Evaluator, plan: CallPlan, conflict: Conflict): Steps<ObservedConflict> {
+function* observeInPouchDb(merge: OwnMerge, plan: CallPlan, conflict: Conflict): Steps<ObservedConflict> {
   const live = conflict.siblings.filter((one) => one !== undefined);
   const siblings = asPouchDbLeaves(live.length > 1 ? live : conflict.siblings);
-  const merged = yield* mergePairwise({ ...conflict, siblings }, (pair) => runCall(evaluate, plan, pair, 'own'));
+  const merged = yield* mergePairwise({ ...conflict, siblings }, merge);
 
   const result = 'value' in merged ? { ...merged, value: withoutMetadata(merged.value, ['_conflicts']) } : merged;
   return { conflict, withDates: plan.withDates, results: [result, result] };
@@ -150,7 +178,7 @@ const INVENTED_REVISIONS = [
 ] as const;
 
 function* observeWithRevisions(
-  evaluate: Evaluator,
+  merge: OwnMerge,
   plan: CallPlan,
   conflict: Conflict,
   ids: readonly string[],
@@ -158,7 +186,7 @@ function* observeWithRevisions(
   const siblings = conflict.siblings.map((one, i) =>
     isObject(one) ? { _id: 'document', _rev: `${ids[Math.min(i, 1)]}${i + 1}`, ...one } : one,
   );
-  const observed = yield* observeInPouchDb(evaluate, plan, { ...conflict, siblings });
+  const observed = yield* observeInPouchDb(merge, plan, { ...conflict, siblings });
 
   const [merged] = observed.results;
   const invented = conflict.siblings.some((one) => isObject(one) && '_id' in one) ? ['_rev'] : ['_id', '_rev'];
@@ -167,21 +195,26 @@ function* observeWithRevisions(
 }
 
 /** Merges the user's own conflict, with its values exactly as given. */
-export function* observeConflict(evaluate: Evaluator, plan: CallPlan, data: Conflict): Steps<ObservedConflict> {
+export function* observeConflict(
+  evaluate: Evaluator,
+  plan: CallPlan,
+  data: Conflict,
+  checkInvariant?: InvariantCheck,
+): Steps<ObservedConflict> {
   const conflict = asPassed(plan, data);
+  const newMerge = () => ownMergeOf(evaluate, plan, checkInvariant);
   if (plan.framework === 'pouchdb') {
-    if (hasMetadata(conflict)) return yield* observeInPouchDb(evaluate, plan, conflict);
+    if (hasMetadata(conflict)) return yield* observeInPouchDb(newMerge(), plan, conflict);
 
     const [first, ...others] = INVENTED_REVISIONS;
-    const observed = yield* observeWithRevisions(evaluate, plan, conflict, first);
+    const observed = yield* observeWithRevisions(newMerge(), plan, conflict, first);
     const alternatives: ObservedConflict[] = [];
-    for (const ids of others) alternatives.push(yield* observeWithRevisions(evaluate, plan, conflict, ids));
+    for (const ids of others) alternatives.push(yield* observeWithRevisions(newMerge(), plan, conflict, ids));
     return { ...observed, alternatives };
   }
 
-  const merge = (pair: Conflict) => runCall(evaluate, plan, pair, 'own');
-  const given = yield* mergePairwise(conflict, merge);
-  const swapped = yield* mergePairwise({ ...conflict, siblings: conflict.siblings.toReversed() }, merge);
+  const given = yield* mergeAsCalled(plan, conflict, newMerge());
+  const swapped = yield* mergeAsCalled(plan, { ...conflict, siblings: conflict.siblings.toReversed() }, newMerge());
   return { conflict, withDates: plan.withDates, results: [given, swapped] };
 }
 
@@ -210,7 +243,7 @@ const SHAPE_SCRIPT = `(result) => {
 /** Calls the function once more, on the first two siblings. */
 export async function findResultShape(evaluate: Evaluator, plan: CallPlan, data: Conflict): Promise<ResultShape> {
   const { base, siblings } = asPassed(plan, data);
-  const call = prepareCall(plan.signature, base, siblings, 'search');
+  const call = prepareCall(plan.signature, base, siblings.slice(0, 2), 'search');
   if (!('args' in call)) return 'plain';
 
   const merged = `(await (${plan.caller})(...$given))${plan.wrapper === undefined ? '' : `?.["${plan.wrapper}"]`}`;

@@ -1,6 +1,7 @@
 // Runs the user's code. Edit operations and the invariant run in the sandbox; the merge function may also run directly.
 
 import { getOrInsert } from '../../base/collections';
+import { withoutMetadata } from '../../base/couchdb-revision';
 import { LabError } from '../../base/lab-error';
 import { expectSync, isPromise, type MaybePromise, runSteps, type Steps } from '../../base/maybe-promise';
 import { type CustomMergeResult, formatMergeError } from '../../protocol/versions/custom-merge';
@@ -19,16 +20,18 @@ import {
 import { findMainFunction } from '../../sandbox/modules/main-function';
 import { type BatchingSandbox, type Sandbox, sandbox } from '../../sandbox/sandbox';
 import { encodeValue } from '../../sandbox/value-codec';
+import { bodiesOf, hasMetadata, isNewKey, namesMetadata } from '../model/ancestry';
 import { valueText } from '../model/diff';
 import { type Conflict, isObject } from '../model/field';
 import { mentionsJsonParse } from '../model/json-strings';
+import { plainConflict, toPlain } from '../model/tagged';
 import type { KnownNames } from './call-names';
 import { MAX_RESULT_LENGTH, type MergeCheck } from './check-input';
 import { type ChosenCall, chooseModuleCall, chooseSandboxCall } from './choose-call';
 import { callAs, fullSignature } from './guess-call';
 import { type CallListener, exposeExports, findModuleFunction, knownNamesOf } from './module-function';
 import { type PlainData, plainDataOf } from './plain-data';
-import { asPassed, type Evaluator, type MergeResult } from './run-call';
+import { asPassed, type Evaluator, type InvariantCheck, type MergeResult } from './run-call';
 
 interface EditArguments {
   readonly client: string;
@@ -224,6 +227,28 @@ function loadModelCode({ model, base, siblings }: MergeCheck, isolated: Sandbox)
       return typeof result.value === 'string' ? result.value : `it returned ${valueText(result.value)}`;
     },
   });
+}
+
+/** The model's invariant for the user's own conflict, if there is one. Rejects with LabError `bad-arguments`. */
+export async function loadOwnInvariant(check: MergeCheck): Promise<InvariantCheck | undefined> {
+  const { model, ancestry } = check;
+  if (model.invariant === undefined) return undefined;
+
+  const isolated = await sandbox();
+  const { checkInvariant } = loadModelCode({ ...check, model: { invariant: model.invariant } }, isolated)(isolated);
+  const isBaseUnknown = check.base === undefined && !isNewKey(ancestry, model);
+  const hidesMetadata = !namesMetadata(model.invariant);
+
+  return (merged, given) => {
+    const isDocument = hidesMetadata && hasMetadata(given);
+    const conflict = plainConflict(isDocument ? bodiesOf(given) : given);
+    const value = toPlain(isDocument ? withoutMetadata(merged) : merged);
+    const rejection = checkInvariant(value, conflict);
+    // Without the base, a rejection is certain only if it does not depend on the base.
+    const dependsOnBase = () =>
+      conflict.siblings.some((base) => checkInvariant(value, { ...conflict, base }) !== rejection);
+    return rejection !== undefined && isBaseUnknown && dependsOnBase() ? undefined : rejection;
+  };
 }
 
 /**

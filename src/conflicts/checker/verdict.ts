@@ -35,6 +35,8 @@ const PRECEDENCE = {
   /** The result has a value that no side wrote, or there was no edit to look for. */
   'no-evidence': ['neutral', 'passed'],
   overruled: ['warning', 'passed'],
+  /** Several sides made the same change to a number, which is right unless it is a counter. It changes no exit code. */
+  'same-change': ['neutral', 'passed'],
   kept: ['good', 'passed'],
 } as const satisfies Record<string, readonly [Tone, string]>;
 
@@ -71,6 +73,9 @@ export const asQuestion = (question: string, kind: Ground['kind'] = 'question'):
   text: question,
   question,
 });
+
+/** True if the verdict gives the exit code 0. */
+export const passes = ({ tone, kind }: Verdict): boolean => tone === 'good' || kind === 'same-change';
 
 /** True if the verdict says nothing about the function, so that no edit should be marked as kept or lost. */
 export const isDoubtful = ({ kind }: Ground): boolean =>

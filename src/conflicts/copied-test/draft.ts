@@ -3,13 +3,25 @@
 import type { Json } from '../../protocol/value';
 import type { OptionalJson } from '../../protocol/versions/three-way';
 import type { ApprovedResult } from '../checker/expected';
-import { findingsAt, hasCompetingEdits, type MergeOutcome, readResult } from '../checker/own-conflict';
+import { judgedPlaces } from '../checker/judged-places';
+import { findingsAt, hasCompetingEdits, type MergeOutcome, placeText, readResult } from '../checker/own-conflict';
+import { counterValue, isSameChange } from '../checker/same-change';
 import { locationText } from '../model/diff';
 import { type EditedPlace, editedPlaces, type PlaceStep, parseId, sumOfEdits, valueAt } from '../model/edit-outcomes';
-import { distinct, entriesOf, isArray, isList, isPresent, ROOT, textOf } from '../model/field';
+import {
+  compareFieldValues,
+  distinct,
+  entriesOf,
+  isArray,
+  isList,
+  isPresent,
+  isSame,
+  ROOT,
+  textOf,
+} from '../model/field';
 import { sideName } from '../model/intended';
 import type { JsonStrings } from '../model/json-strings';
-import { contentOf, taggedMap, UNDEFINED } from '../model/tagged';
+import { contentOf, taggedMap, toPlain, UNDEFINED } from '../model/tagged';
 import { competes, distinctSplices, type TextChange, terminated } from '../model/text-changes';
 import { applySplices } from '../model/text-diff';
 import { hasNewMarkers, withoutFinalNewline } from '../model/text-edits';
@@ -18,9 +30,13 @@ import { isEmpty } from '../values/notes';
 export interface DraftInput extends Pick<ApprovedResult, 'conflict' | 'model'> {
   readonly result: MergeOutcome;
   readonly json: JsonStrings | undefined;
+  /** The result with the arguments swapped, if the test will require the expected value of it too. */
+  readonly swapped?: MergeOutcome | undefined;
   /** Why the draft may be wrong although it has every edit. */
   readonly caveat?: string | undefined;
 }
+
+const SUM = 'sum of both changes';
 
 /** `source` says where a value comes from, such as `local`. */
 type Option = { readonly source: string; readonly value: OptionalJson };
@@ -51,7 +67,8 @@ function withPart(
   const index = ids.includes(id) ? ids.indexOf(id) : insertionIndex(id, ids, orders);
   entries.splice(index, Number(ids.includes(id)), ...(inner === undefined ? [] : [[id, inner] as [string, Json]]));
 
-  if (!isList(spec)) return tag === 'Map' ? taggedMap(entries, [whole, ...sides]) : Object.fromEntries(entries);
+  if (!isList(spec) && !isArray(whole))
+    return tag === 'Map' ? taggedMap(entries, [whole, ...sides]) : Object.fromEntries(entries);
   const items = entries.map(([, item]) => item);
   return tag === 'Set' ? { $js: tag, value: items } : items;
 }
@@ -72,8 +89,25 @@ function reordered({ list = { type: 'set' } }: EditedPlace, value: OptionalJson,
   return items.map((one) => (one.rank < 0 ? one : (moved.shift() ?? one)).item);
 }
 
+/** An order that satisfies a declared list: sorted, or with each side's new items beside their neighbours. */
+function declaredOrder(
+  { steps, list = { type: 'set' }, ruling, merged }: EditedPlace,
+  siblings: readonly OptionalJson[],
+): Json {
+  if (ruling?.spec.sorted && isArray(merged)) return merged.toSorted((a, b) => compareFieldValues(list, a, b));
+
+  const orders = siblings.map((side) => [...entriesOf(list, valueAt(side, steps)).keys()]);
+  const ids: string[] = [];
+  for (const id of new Set(orders.flat())) ids.splice(insertionIndex(id, ids, orders), 0, id);
+  return ids.map(parseId);
+}
+
 /** Applies every side's changes to the base. Each group of competing changes is one choice. */
-function draftText({ at, base, edits }: EditedPlace, changes: readonly TextChange[], choose: Choose): string {
+function draftText(
+  { at, base, edits, sideNames }: EditedPlace,
+  changes: readonly TextChange[],
+  choose: Choose,
+): string {
   const text = terminated(String(base));
   const groups: TextChange[][] = [];
   for (const change of distinctSplices(changes).toSorted((a, b) => a.from - b.from)) {
@@ -91,7 +125,7 @@ function draftText({ at, base, edits }: EditedPlace, changes: readonly TextChang
         group.filter(({ sibling }) => sibling === side),
       ).slice(from);
     const sides = distinct(group.map(({ sibling }) => sibling)).sort();
-    const options = sides.map((side) => ({ source: sideName(side), value: wordsOf(side) }));
+    const options = sides.map((side) => ({ source: sideName(side, sideNames), value: wordsOf(side) }));
     const column = from - text.slice(0, from).lastIndexOf('\n');
     const place = `line ${group[0]?.line ?? 1}, column ${column} of ${locationText(at)}`;
     return { from, to, added: String(choose(place, options, wordsOf(group.find(({ loss }) => !loss)?.sibling))) };
@@ -101,17 +135,23 @@ function draftText({ at, base, edits }: EditedPlace, changes: readonly TextChang
 }
 
 function optionsAt(place: EditedPlace, choose: Choose): readonly Option[] {
-  const { base, edits, text, sum, kind, moves } = place;
-  if (sum !== undefined) return [{ source: 'both', value: sum }];
+  const { base, edits, text, ruling, kind, moves, sideNames } = place;
+  if (ruling?.allowed !== undefined)
+    return ruling.allowed.map((allowed, i) => {
+      const edit = edits.find(({ value }) => isSame(toPlain(value), allowed));
+      return edit
+        ? { source: sideName(edit.sibling, sideNames), value: edit.value }
+        : { source: `correct value ${i + 1}`, value: allowed };
+    });
   if (edits.length === 0) return [{ source: kind === 'order' ? 'the sides’ order' : 'base', value: base }];
   if (text !== undefined) return [{ source: 'all edits', value: draftText(place, text.changes, choose) }];
 
   const values = edits.map(({ value }) => value);
-  const sides = edits.map(({ sibling, value }) => ({ source: sideName(sibling), value }));
+  const sides = edits.map(({ sibling, value }) => ({ source: sideName(sibling, sideNames), value }));
   if (moves !== undefined && base === undefined) return [{ source: 'not here', value: undefined }, ...sides];
   if (distinct(values).length === 1) return sides.slice(0, 1);
   return [base, ...values].every(Number.isFinite)
-    ? [...sides, { source: 'sum of both changes', value: sumOfEdits(base, values) }]
+    ? [...sides, { source: SUM, value: sumOfEdits(base, values) }]
     : sides;
 }
 
@@ -142,7 +182,7 @@ export function draftExpected(input: DraftInput, picks: ReadonlyMap<string, stri
 
   // A container that is missing, duplicated or of the wrong type hides the edits inside it, so start from a side's.
   let value = 'value' in unsettled ? unsettled.value : siblings[0];
-  for (const { kind, steps, merged } of editedPlaces(conflict, { value })) {
+  for (const { kind, steps, merged } of editedPlaces(conflict, { value }, input.model)) {
     const part = siblings.map((side) => valueAt(side, steps));
     const isHidden = kind === 'duplicated' || kind === 'retyped' || (!isPresent(merged) && part.every(isPresent));
     if (isHidden)
@@ -156,7 +196,17 @@ export function draftExpected(input: DraftInput, picks: ReadonlyMap<string, stri
 
   const correct = (place: EditedPlace) => {
     const { at, steps, base, edits, merged, kind } = place;
-    const fates = findingsAt(place).map(({ fate }) => fate);
+    if (isSameChange(place, input.model)) {
+      const options = [
+        { source: 'the same change, once', value: merged },
+        { source: SUM, value: counterValue(place) },
+      ];
+      value = withPart(value, steps, choose(placeText(place), options, merged), siblings);
+      return;
+    }
+
+    const findings = findingsAt(place).filter(({ isAllowed }) => !isAllowed);
+    const fates = findings.map(({ fate }) => fate);
     if (
       fates.length === 0 ||
       kind === 'copy' ||
@@ -182,13 +232,19 @@ export function draftExpected(input: DraftInput, picks: ReadonlyMap<string, stri
     const isSidesCount = place.needsBase && edits.some((one) => one.value === merged);
     const isAccepted =
       fates.includes('overruled') || isSidesCount || (isNote && (base !== undefined || edits.length !== 1));
-    const chosen = choose(locationText(at), options, isAccepted ? merged : options[0]?.value);
-    const part = kind === 'order' ? reordered(place, valueAt(value, steps), chosen) : chosen;
+    const chosen = choose(
+      kind === 'order' ? locationText(at) : placeText(place),
+      options,
+      isAccepted ? merged : options[0]?.value,
+    );
+    const isOrderOfSides = kind === 'order' && edits.length === 0 && place.ruling?.status === 'broken';
+    const order = isOrderOfSides ? declaredOrder(place, siblings) : chosen;
+    const part = kind === 'order' ? reordered(place, valueAt(value, steps), order) : chosen;
     value = withPart(value, steps, part, siblings);
   };
   // The order of a list is judged last, when it has the right items.
   for (const isOrder of [false, true])
-    for (const place of editedPlaces(conflict, { value }, input.model))
+    for (const place of judgedPlaces(conflict, { value }, input.model))
       if ((place.kind === 'order') === isOrder) correct(place);
 
   // If the whole value is JSON text, the function may return it parsed.

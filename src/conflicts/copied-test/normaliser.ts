@@ -5,6 +5,7 @@ import { type ApprovedResult, compareWithExpected, ignoredMetadata, leavesOf } f
 import type { MergeOutcome } from '../checker/own-conflict';
 import type { ResultShape } from '../checker/run-call';
 import { isObject, textOf } from '../model/field';
+import { rulesOf } from '../model/resolve-model';
 import { tagOf, toPlain, untagUndefined } from '../model/tagged';
 import type { Difference } from '../values/differences';
 import { isTime } from '../values/notes';
@@ -57,6 +58,17 @@ const differsInFinalNewline = ({ keys, actual, expected }: Difference): boolean 
   typeof expected === 'string' &&
   actual.endsWith('\n') !== expected.endsWith('\n');
 
+const OMIT_SOURCE = `/** Copies a value without an ignored field. In its path, '*' stands for every item or entry. */
+function omit(value, [name, ...rest]) {
+  if (!Array.isArray(value) && Object.prototype.toString.call(value) !== '[object Object]') return value;
+  const isOnPath = (key) => name === '*' || name === key;
+  const entries = Object.entries(value)
+    .filter(([key]) => rest.length > 0 || !isOnPath(key))
+    .map(([key, part]) => [key, isOnPath(key) ? omit(part, rest) : part]);
+  return Array.isArray(value) ? entries.map(([, part]) => part) : Object.fromEntries(entries);
+}
+`;
+
 export interface TestedResult extends ApprovedResult {
   readonly result?: MergeOutcome | undefined;
   readonly shape: ResultShape | undefined;
@@ -101,14 +113,17 @@ export function normaliserFor(test: TestedResult, runner: Runner) {
     ['_id', '_rev'].includes(name) || ('value' in result && name in Object(result.value));
   const ignored = isObject(expected) ? ignoredMetadata(test).filter(mayOccur) : [];
   const data = copyOf(ignored.length > 0 ? 'body' : 'result');
+  const omitted = rulesOf(test.model).filter(({ spec, segments }) => spec.type === 'ignore' && segments.length > 0);
+  const withoutIgnored = (code: string) =>
+    omitted.reduce((inner, { segments }) => `omit(${inner}, [${segments.map(quote).join(', ')}])`, code);
   return {
-    expected: copyOf(sourceText(expected, 'const expected = plain('.length)),
+    expected: withoutIgnored(copyOf(sourceText(expected, 'const expected = plain('.length))),
     isStamped: stamped.length > 0,
     lines: [
       ...(ignored.length > 0 ? [`const { ${ignored.join(', ')}, ...body } = result;`] : []),
       ...(accepting.length > 0 ? [`let actual = ${data};`, '// These differences do not count.', ...accepting] : []),
     ],
-    actual: accepting.length === 0 ? data : 'actual',
-    helper: hasHelper ? [helperSource(hasCollections)] : [],
+    actual: withoutIgnored(accepting.length === 0 ? data : 'actual'),
+    helper: [...(hasHelper ? [helperSource(hasCollections)] : []), ...(omitted.length > 0 ? [OMIT_SOURCE] : [])],
   };
 }

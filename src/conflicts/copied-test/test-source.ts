@@ -14,11 +14,11 @@ import {
 import { fixedTimeFor } from '../../sandbox/fixed-time';
 import { type CallPlan, parseCall, withProperty } from '../../sandbox/modules/call-line';
 import type { Binding } from '../../sandbox/modules/load-modules';
-import type { ApprovedResult } from '../checker/expected';
-import { rankOfPlace, readResult } from '../checker/own-conflict';
+import { type ApprovedResult, compareWithExpected } from '../checker/expected';
+import { judgedPlaces } from '../checker/judged-places';
+import { placeText, rankOfPlace, readResult } from '../checker/own-conflict';
 import { asPassed, type ResultShape } from '../checker/run-call';
-import { locationText } from '../model/diff';
-import { type EditedPlace, editedPlaces, parseId, type SiblingEdit } from '../model/edit-outcomes';
+import { type EditedPlace, parseId, type SiblingEdit } from '../model/edit-outcomes';
 import { type Conflict, isList, textOf } from '../model/field';
 import { sideName } from '../model/intended';
 import { untagUndefined } from '../model/tagged';
@@ -190,31 +190,51 @@ function frameworkLines(
 }
 
 /** Lines that define `result`. Each call gets its own base, because the function may change its arguments. */
-function callLines({ expression, signature }: CallPlan, { base, siblings }: Conflict): readonly string[] {
+function callLines({ expression, signature, takesAll }: CallPlan, { base, siblings }: Conflict): readonly string[] {
   const call = prepareCall(signature.replace(/ =>.*/, ''), base, siblings);
   const mayDelete = siblings.includes(undefined) && 'args' in call && call.read(null).value === undefined;
   const merging = /^[\w$.]+\([^()]*\)$/.test(expression) ? expression : `(${expression})`;
-  const inputs = (local: string, remote: OptionalJson) => [
-    ...(/\bbase\b/.test(expression) ? [declaration('const base', base)] : []),
-    local,
-    declaration('const remote', remote),
-    ...(/\bsiblings\b/.test(expression) ? ['const siblings = [local, remote];'] : []),
-  ];
-  if (siblings.length === 2 && !mayDelete)
-    return [...inputs(declaration('const local', siblings[0]), siblings[1]), `const result = await ${merging};`];
-
+  const usesBase = /\bbase\b/.test(expression);
   const deletion = mayDelete ? ['if (result === null || result === false) result = undefined; // a deletion'] : [];
-  const merges = siblings.slice(1).flatMap((remote) => {
-    const lines = [...inputs('const local = result;', remote), `result = await ${merging};`, ...deletion];
-    return ['{', ...lines.map(indent), '}'];
-  });
-  return [declaration('let result', siblings[0]), ...merges];
+  const baseLines = usesBase ? [declaration('const base', base)] : [];
+  const resultLines = [`${mayDelete ? 'let' : 'const'} result = await ${merging};`, ...deletion];
+
+  if (takesAll) {
+    const list = ['const siblings = [', ...siblings.map((one) => indent(`${sourceText(one, 2)},`)), '];'];
+    const sides = /\b(local|remote)\b/.test(expression) ? ['const [local, remote] = siblings;'] : [];
+    return [...baseLines, ...list, ...sides, ...resultLines];
+  }
+  if (siblings.length === 2)
+    return [
+      ...baseLines,
+      declaration('const local', siblings[0]),
+      declaration('const remote', siblings[1]),
+      ...resultLines,
+    ];
+
+  const step = [
+    ...(usesBase ? ['const base = newBase();'] : []),
+    'const local = result;',
+    `result = await ${merging};`,
+    ...deletion,
+  ];
+  return [
+    ...(usesBase ? [`const newBase = () => (${sourceText(base, 'const newBase = () => ('.length)});`] : []),
+    declaration('let result', siblings[0]),
+    'const others = [',
+    ...siblings.slice(1).map((one) => indent(`${sourceText(one, 2)},`)),
+    '];',
+    'for (const remote of others) {',
+    ...step.map(indent),
+    '}',
+  ];
 }
 
 const MAX_NAME_LENGTH = 40;
 
 /** Such as `removal of tea`. Of a text's changes, it names one that the result lacks. */
-function editName({ at, steps, base, kind, text }: EditedPlace, { sibling, value }: SiblingEdit): string {
+function editName(place: EditedPlace, { sibling, value }: SiblingEdit): string {
+  const { at, steps, base, kind, text } = place;
   const changes = text?.changes.filter((one) => one.sibling === sibling) ?? [];
   const { added = '', removed = '' } = changes.find(({ loss }) => loss) ?? changes[0] ?? {};
   const words = (added || removed).trim().replace(/\s+/g, ' ');
@@ -224,13 +244,13 @@ function editName({ at, steps, base, kind, text }: EditedPlace, { sibling, value
 
   const step = steps.at(-1);
   const id = step && isList(step.spec) ? parseId(step.id) : undefined;
-  const name = typeof id === 'string' && id.length <= MAX_NAME_LENGTH ? id : locationText(at);
+  const name = typeof id === 'string' && id.length <= MAX_NAME_LENGTH ? id : placeText(place);
   if (value === undefined) return `removal of ${name}`;
   return `${base === undefined ? 'addition of' : 'change to'} ${name}`;
 }
 
 /** Names an edit that the expected value has, and preferably one that the result gets wrong. */
-function titleOf({ conflict: given, expected, result = { value: expected }, json }: TestCase): string {
+function titleOf({ conflict: given, expected, result = { value: expected }, json, model }: TestCase): string {
   if (
     untagUndefined(expected) === undefined
       ? !given.siblings.includes(undefined)
@@ -238,20 +258,38 @@ function titleOf({ conflict: given, expected, result = { value: expected }, json
   )
     return 'leaves the conflict unresolved';
 
-  const editsIn = (outcome: typeof result) => {
-    const read = readResult(given, outcome, json);
-    const places = editedPlaces(read.conflict, 'value' in read.result ? read.result : undefined);
-    return places.flatMap((place) =>
-      place.edits.map((edit) => ({ place, edit, id: textOf([place.at, edit.sibling]) })),
-    );
+  const placesIn = (outcome: typeof result) => {
+    const read = readResult(given, outcome, json, model);
+    return judgedPlaces(read.conflict, 'value' in read.result ? read.result : undefined, model);
   };
+  const editsOf = (places: readonly EditedPlace[]) =>
+    places.flatMap((place) => place.edits.map((edit) => ({ place, edit, id: textOf([place.at, edit.sibling]) })));
   const isKept = ({ edit }: { readonly edit: SiblingEdit }) => edit.outcome === 'kept' || edit.outcome === 'combined';
+  const titleFor = ({ place, edit }: { readonly place: EditedPlace; readonly edit: SiblingEdit }) =>
+    `keeps ${sideName(edit.sibling, place.sideNames)}'s ${editName(place, edit)}`;
 
-  const required = editsIn({ value: untagUndefined(expected) }).filter(isKept);
-  const wrong = editsIn(result).filter((one) => !isKept(one) || one.place.kind === 'duplicated');
+  const approved = placesIn({ value: untagUndefined(expected) });
+  const actual = placesIn(result);
+  const required = editsOf(approved).filter(isKept);
+  const wrong = editsOf(actual).filter((one) => !isKept(one) || one.place.kind === 'duplicated');
   const missed = wrong.filter(({ id }) => required.some((one) => one.id === id));
-  const [named] = [...missed.toSorted((a, b) => rankOfPlace(a.place) - rankOfPlace(b.place)), ...required];
-  return named ? `keeps ${sideName(named.edit.sibling)}'s ${editName(named.place, named.edit)}` : 'merges the conflict';
+  const [worst] = missed.toSorted((a, b) => rankOfPlace(a.place) - rankOfPlace(b.place));
+  if (worst !== undefined) return titleFor(worst);
+
+  // The result may have every edit, and still differ from the expected value.
+  const differs = ({ at, merged }: EditedPlace, others: readonly EditedPlace[]) =>
+    !others.some((other) => other.at === at && textOf(other.merged) === textOf(merged));
+  const failing =
+    'value' in result
+      ? (actual.find((one) => differs(one, approved)) ?? approved.find((one) => differs(one, actual)))
+      : undefined;
+  if (failing !== undefined) return `gets ${placeText(failing)} right`;
+
+  const isFailing =
+    'value' in result &&
+    compareWithExpected({ conflict: given, expected, model, withDates: false }, result).isReordered;
+  if (isFailing) return 'gets the order right';
+  return required[0] ? titleFor(required[0]) : 'merges the conflict';
 }
 
 /** Throws LabError `bad-arguments` if the call is invalid, or if no test could agree with the debugger. */

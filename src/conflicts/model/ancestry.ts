@@ -16,6 +16,7 @@ import { LabError } from '../../base/lab-error';
 import type { OptionalJson } from '../../protocol/versions/three-way';
 import { type Conflict, isArray, isPresent, propertyOf } from './field';
 import { mapConflict } from './json-strings';
+import type { ModelSpec } from './model-spec';
 
 export interface Ancestry {
   /** `unverified`: the leaves lack the histories that would show whether the base is their nearest common ancestor. */
@@ -58,6 +59,10 @@ export function ancestryText({ base, documentId, rev, hasSeveralForks }: Ancestr
 export const mergedBeforeText = (ancestry: Ancestry | undefined): string | undefined =>
   ancestry?.deletedBranch &&
   `A leaf continues a branch that was deleted after ${shortRevisionId(ancestry.deletedBranch)}, and may have been merged before. Merging it again would apply its earlier edits twice.`;
+
+/** For siblings without a base: true if there never was one, because they created the key. */
+export const isNewKey = (ancestry: Ancestry | undefined, { missingBase = false }: ModelSpec): boolean =>
+  ancestry ? ancestry.base === 'never existed' : missingBase;
 
 /** True if the values are a database's documents, whose metadata is never an edit. */
 export const hasMetadata = ({ siblings }: Conflict): boolean =>

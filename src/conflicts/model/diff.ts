@@ -133,6 +133,10 @@ export const valueText = (value: OptionalJson, other?: OptionalJson): string =>
     textOf(value).length > MAX_SHOWN_LENGTH && textOf(value) !== textOf(other) ? other : undefined,
   );
 
+/** For a location in which brackets hold an item's id: labels each id that is a number, so that it is not read as an index. */
+export const withIdLabels = (at: string, label = 'id'): string =>
+  at.replace(/"(?:[^"\\]|\\.)*"|\[(-?[\d.]+)\]/g, (found, id) => (id === undefined ? found : `[${label}=${id}]`));
+
 /** Words a location, such as `["tea"].qty`, or a model path, such as `items[].qty`, without the model's notation. */
 export function locationText(at: string): string {
   const [, id, name] = /^\[("[^"]*"|[^\]"]+)\](?:\.(.+))?$/.exec(at) ?? [];

@@ -1,4 +1,5 @@
-// Lists each edit that each sibling made, and whether the merge kept, combined or dropped it. Needs no data model.
+// Lists each edit that each sibling made, and whether the merge kept, combined or dropped it. Needs no data model, and
+// uses one only to match up the parts of the values.
 // An edit counts as kept or combined only if the result shows it.
 
 import { groupBy } from '../../base/collections';
@@ -6,6 +7,7 @@ import { tryParseJson } from '../../base/text/json-text';
 import type { Json } from '../../protocol/value';
 import type { OptionalJson } from '../../protocol/versions/three-way';
 import { isTimestampValue } from './clock';
+import { containerSpecAt, inferContainerSpec } from './containers';
 import { type Clock, findClocks, isKeyedById } from './designs';
 import { entryLocation, inSameOrder, isEquivalent } from './diff';
 import {
@@ -25,10 +27,8 @@ import {
   repeatedIds,
   textOf,
 } from './field';
-import { findItemKeyFields } from './infer-type';
 import { sideName } from './intended';
 import type { FieldSpec, ModelSpec } from './model-spec';
-import { NAMES } from './occurrences';
 import { declaredSpec } from './resolve-model';
 import { contentOf, plainConflict, tagOf, toPlain } from './tagged';
 import { findTextChanges, type TextChanges, withMarkers } from './text-changes';
@@ -68,6 +68,16 @@ export interface SiblingEdit {
   readonly outcome: EditOutcome | undefined;
 }
 
+export interface Ruling {
+  /** `misfit`: the inputs contradict the type, so it says nothing about the result. */
+  readonly status: 'met' | 'broken' | 'misfit';
+  readonly spec: FieldSpec;
+  /** For a broken rule: the correct values, if the rule can list them. */
+  readonly allowed?: readonly OptionalJson[] | undefined;
+  /** Unless the rule is met: what is wrong. */
+  readonly message?: string | undefined;
+}
+
 /** A location in the value that a sibling or the merge changed. */
 export interface EditedPlace {
   /** The location, such as `items["tea"].qty`. */
@@ -87,8 +97,9 @@ export interface EditedPlace {
   readonly isBaseUnknown?: boolean;
   /** True for a declared counter, or a sum of the sides' values, that cannot be checked without the base. */
   readonly needsBase?: boolean;
-  /** For a declared counter that is wrong: the value that it must have. */
-  readonly sum?: number;
+  /** What a type that the user declared says about the result here. Only `judgedPlaces` sets it. */
+  readonly ruling?: Ruling;
+  readonly sideNames?: Conflict['sideNames'];
   /** For `order`: how the list's items are identified. */
   readonly list?: FieldSpec;
   /** For an edited text: the lines and words that each side changed. */
@@ -147,8 +158,12 @@ function withSides(place: EditedPlace, sides: readonly number[]): EditedPlace {
 const isJudged = ({ kind }: EditedPlace): boolean => kind !== 'sorted';
 
 /** Without a base, every value on which the siblings differ counts as an edit. Omit `result` if the merge failed. */
-export const editedPlaces = (conflict: Conflict, result?: Result, model: ModelSpec = {}): readonly EditedPlace[] =>
-  withCompetingMoves(withConflictCopies(conflict, allPlaces(conflict, result, model).filter(isJudged)));
+export function editedPlaces(conflict: Conflict, result?: Result, model: ModelSpec = {}): readonly EditedPlace[] {
+  const { sideNames } = conflict;
+  const places = allPlaces(conflict, result, model).filter(isJudged);
+  const named = sideNames === undefined ? places : places.map((place) => ({ ...place, sideNames }));
+  return withCompetingMoves(withConflictCopies(conflict, named));
+}
 
 /** The locations of the numbers whose changes the merge added up, and of the lists that it sorted unasked. */
 export function findSumsAndSorts(conflict: Conflict, result: Result) {
@@ -191,7 +206,7 @@ function isDestination({ base, steps, edits, kind }: EditedPlace, origin: PlaceS
 function withCompetingMoves(places: readonly EditedPlace[]): readonly EditedPlace[] {
   const judged = new Map<EditedPlace, EditedPlace>();
   for (const origin of places) {
-    const { steps, edits } = origin;
+    const { steps, edits, sideNames } = origin;
     const step = steps.at(-1);
     const isTaken = edits.length > 1 && edits.every(({ value, outcome }) => value === undefined && outcome === 'kept');
     if (step === undefined || !isTaken) continue;
@@ -199,7 +214,7 @@ function withCompetingMoves(places: readonly EditedPlace[]): readonly EditedPlac
     const targets = edits.map(({ sibling }) => places.find((place) => isDestination(place, step, sibling)));
     const survivor = targets.find((target) => target?.merged !== undefined);
     const winner = targets.indexOf(survivor);
-    const deeds = edits.map(({ sibling }, i) => `${sideName(sibling)} ${deedText(origin, targets[i])}`);
+    const deeds = edits.map(({ sibling }, i) => `${sideName(sibling, sideNames)} ${deedText(origin, targets[i])}`);
 
     for (const [i, target] of targets.entries()) {
       if (winner < 0 || target === survivor) continue;
@@ -208,7 +223,8 @@ function withCompetingMoves(places: readonly EditedPlace[]): readonly EditedPlac
       const marked = place.edits.map(
         (one): SiblingEdit => (one.sibling === edits[i]?.sibling ? { ...one, outcome } : one),
       );
-      const ending = outcome === 'dropped' ? `follows only ${sideName(edits[winner]?.sibling ?? 0)}` : 'has both';
+      const ending =
+        outcome === 'dropped' ? `follows only ${sideName(edits[winner]?.sibling ?? 0, sideNames)}` : 'has both';
       judged.set(place, { ...place, edits: marked, moves: `${deeds.join(' and ')}, but the result ${ending}` });
     }
   }
@@ -246,11 +262,13 @@ function placesIn(given: Parts, comparison: Comparison): readonly EditedPlace[] 
   // Treat an item as a single edit if it was removed, or if only one sibling added it and the merge left it alone.
   const isAddition = holders === 0 || (holders === 1 && (at === ROOT || distinct(present).length < 2));
   const isWhole = (base === undefined ? isAddition : holders < siblings.length) || (hasResult && merged === undefined);
-  const isTuple = base !== undefined && replacedIndex(present) !== undefined && (field ?? declared) === undefined;
-  const spec = isWhole || isTuple ? undefined : inferContainerSpec(present, merged, field);
+  const isTuple = base !== undefined && field === undefined && replacedIndex(present) !== undefined;
+  const infer = () => (isTuple && declared === undefined ? undefined : inferContainerSpec(present, merged, field));
+  const spec = isWhole ? undefined : containerSpecAt(comparison.model, names, parts, infer);
   if (spec === undefined) return [wholePlace(parts, comparison)];
 
-  return [...entryPlaces(parts, spec, comparison), ...orderPlace(parts, spec, comparison)];
+  const ignoresOrder = declared?.type === 'set' || declared?.type === 'keyed-list' || !isList(spec);
+  return [...entryPlaces(parts, spec, comparison), ...(ignoresOrder ? [] : orderPlace(parts, spec, comparison))];
 }
 
 /** For equally long lists of numbers, such as a page and a page count: the only index at which they differ. */
@@ -294,7 +312,6 @@ function wholePlace(
     model,
     steps.map(({ id }) => id),
   );
-  const sum = isBaseUnknown ? undefined : missedSum(declared, model, { base, merged }, values);
   const needsBase =
     isBaseUnknown &&
     typeof merged === 'number' &&
@@ -304,7 +321,6 @@ function wholePlace(
     if (field !== undefined && value !== undefined && isEquivalent(field, value, merged)) return 'kept';
     if (isRetyped) return 'dropped';
     if (needsBase) return 'unknown';
-    if (sum !== undefined) return siblings.indexOf(merged) === sibling ? 'kept' : 'dropped';
     if (isUnresolved && !text?.changes.some((one) => one.sibling === sibling && one.loss)) return 'unresolved';
     if (text !== undefined && typeof merged === 'string') return textOutcomeOf(text, sibling, String(value), merged);
     return hasLatestTime && isLaterTime(merged, value) ? 'combined' : editOutcomeOf(base, value, values, merged);
@@ -323,24 +339,9 @@ function wholePlace(
     merged,
     ...(isRetyped && { kind: 'retyped' }),
     ...(text && { text }),
-    ...(sum !== undefined && { sum }),
     ...(isBaseUnknown && { isBaseUnknown }),
     ...(needsBase && { needsBase }),
   };
-}
-
-/** The value that a declared counter must have, if the result has another. None is required below its minimum. */
-function missedSum(
-  declared: FieldSpec | undefined,
-  model: ModelSpec,
-  { base, merged }: Pick<Parts, 'base' | 'merged'>,
-  edits: readonly OptionalJson[],
-) {
-  const { type, min = -Infinity } = declared ?? {};
-  if (type !== 'counter' || ![base ?? edits[0], merged, ...edits].every(Number.isFinite)) return undefined;
-
-  const sum = sumOfEdits(base, edits);
-  return sum >= min && Math.abs(Number(merged) - sum) > (model.tolerance ?? SUM_TOLERANCE) ? sum : undefined;
 }
 
 /** A field with one line of at most this many words, such as a title, is usually replaced whole. */
@@ -385,7 +386,8 @@ function entryPlaces({ at, steps, base, siblings, merged, field }: Parts, spec: 
   const tag = tagOf(siblings.find(isPresent));
   const isMapKey =
     tag === 'Map' || at === '_attachments' || (!isList(spec) && isKeyedById([base, ...siblings].filter(isPresent)));
-  const repeated = new Set(repeatedIds(spec, merged));
+  // The behaviour table, which passes a field, also shows the repeats that the field's type excuses.
+  const repeated = new Set(spec.repeats && field === undefined ? [] : repeatedIds(spec, merged));
   const itemsById = groupBy(repeated.size > 0 && isArray(merged) ? merged : [], (item) => itemId(spec, item));
 
   return [...ids].flatMap((id): readonly EditedPlace[] => {
@@ -468,28 +470,6 @@ function comparableWith(inputs: readonly OptionalJson[], returned: OptionalJson)
 
 const isLaterTime = (merged: OptionalJson, value: OptionalJson): boolean =>
   isTimestampValue(toPlain(merged)) && compareFieldValues({ type: 'timestamp' }, toPlain(merged), toPlain(value)) > 0;
-
-/** Infers how to match up the entries of these values. Returns undefined if they can only be compared whole. */
-export function inferContainerSpec(
-  values: readonly Json[],
-  merged: OptionalJson,
-  field?: Field,
-): FieldSpec | undefined {
-  if (values.every((one) => tagOf(one) === 'Set')) return { type: 'set' };
-  if (values.every((one) => tagOf(one) === 'Map')) return { type: 'record' };
-  if (values.some(tagOf)) return undefined;
-
-  if (values.every(isObject)) return { type: 'record' };
-  if (!values.every(isArray)) return undefined;
-  if (field !== undefined && isList(field.spec)) return field.spec;
-
-  // The result may have duplicated items, so it has no say in what identifies one, unless that is only a guess.
-  const inputs = merged === undefined ? values : values.slice(0, -1);
-  const [id] = findItemKeyFields(inputs).filter(NAMES.id);
-  const [key] = id === undefined ? findItemKeyFields(values.map(distinct)) : [id];
-  if (key !== undefined) return { type: 'keyed-list', key };
-  return inputs.every((list) => distinct(list).length === list.length) ? { type: 'set' } : undefined;
-}
 
 /** `edits` holds the values of all siblings that changed this location, including `value`. */
 function editOutcomeOf(

@@ -33,7 +33,8 @@ export interface RowTitle {
 }
 
 export const SIDES = ['local', 'remote'] as const;
-export const sideName = (index: number): string => SIDES[index] ?? `sibling ${index + 1}`;
+export const sideName = (index: number, names: readonly string[] = SIDES): string =>
+  names[index] ?? `sibling ${index + 1}`;
 const MIRRORED = 'or vice versa';
 
 export function titleText({ paths, actions, timing, isMirrored }: RowTitle): string {

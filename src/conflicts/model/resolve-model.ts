@@ -113,8 +113,12 @@ export function resolveModel(conflict: Conflict, model: ModelSpec, assumptions: 
     }));
     const spec = assumptions.get(path) ?? candidates[0] ?? { type: 'register' };
     const item = itemPosition(spec, position);
+    // An ignored field may be one that only the merge function writes.
+    const ignored = matching.flatMap((rule) =>
+      rule.spec.type === 'ignore' && rule.segments.length === segments.length + 1 ? rule.segments.slice(-1) : [],
+    );
     const resolveChildren = (lists: readonly Field[]) =>
-      new Map(childPositions(spec, position, lists).map((child) => [child.name, resolveField(child)]));
+      new Map(childPositions(spec, position, lists, ignored).map((child) => [child.name, resolveField(child)]));
     const children = resolveChildren([]);
     const lists = [...children.values()].filter((child) => child.spec.tombstones !== undefined);
     return {
@@ -200,11 +204,21 @@ const fillWildcard = (pattern: string, name: string): string => pattern.replace(
 
 const TIME: readonly FieldSpec[] = [{ type: 'timestamp' }, { type: 'version' }];
 
-/** Describes each field of a record for type inference. `lists` are the record's collections that have tombstones. */
-function childPositions(spec: FieldSpec, position: Position, lists: readonly Field[]): readonly Position[] {
+/**
+ * Describes each field of a record for type inference. `lists` are the record's collections that have tombstones.
+ * The record has the `ignored` fields even if the data lacks them.
+ */
+function childPositions(
+  spec: FieldSpec,
+  position: Position,
+  lists: readonly Field[],
+  ignored: readonly string[],
+): readonly Position[] {
   if (!isRecord(spec)) return [];
   const { path, seen, keys = [], inLww } = position;
-  const fields = [...entryOccurrences(spec, seen)];
+  const known = entryOccurrences(spec, seen);
+  const absent = ignored.filter((name) => name !== '*' && !known.has(name));
+  const fields = [...known, ...absent.map((name): [string, Occurrences] => [name, []])];
   const implied = new Map(position.implied);
   const addImpliedSpecs = (name: string, ...specs: FieldSpec[]) => implied.set(childPath(path, name), specs);
   const { by, deletedFlag } = spec;
@@ -264,14 +278,17 @@ function completeSpec(given: FieldSpec, { path, seen, record = [] }: Position): 
   const spec = { ...given };
   if (spec.type === 'keyed-list') spec.key ??= findItemKeyFields(samplesOf(seen).filter(isArray))[0];
   if (spec.type === 'lww') spec.by ??= findClocks(seen)[0]?.path;
-  const mismatch =
-    describeMissingField(spec, seen, record) ?? describeShapeMismatch(spec, seen) ?? describeChangeMismatch(spec, seen);
+  const mismatch = describeMissingField(spec, seen, record) ?? describeMismatch(spec, seen);
   if (mismatch === undefined) return spec;
   throw new LabError(
     'bad-config',
     `The type ${specText(spec)} does not fit "${path}": ${mismatch}. Correct the model or the data.`,
   );
 }
+
+/** Says why a type contradicts the data, if it does. */
+export const describeMismatch = (spec: FieldSpec, seen: Occurrences): string | undefined =>
+  describeShapeMismatch(spec, seen) ?? describeChangeMismatch(spec, seen);
 
 function describeMissingField(
   { type, by, deletedFlag, tombstones }: FieldSpec,

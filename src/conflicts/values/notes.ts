@@ -199,7 +199,10 @@ export function settleNotes(
   const notes: string[] = [];
   const stamps: string[] = [];
   const settle = (leaf: Leaf) => {
-    const [settled, note] = findNote(leaf, result.nowMs) ?? [leaf.actual];
+    // Any other declared type says which time is correct.
+    const { type = 'version' } = declaredSpec(model, leaf.names) ?? {};
+    const nowMs = type === 'version' || type === 'custom' ? result.nowMs : undefined;
+    const [settled, note] = findNote(leaf, nowMs) ?? [leaf.actual];
     if (textOf(settled) === textOf(leaf.actual)) return leaf.actual;
 
     const text = `${locationText(leaf.at)} ${note}`;

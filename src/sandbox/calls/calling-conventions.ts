@@ -20,6 +20,8 @@ interface Inputs {
   readonly base: OptionalJson;
   readonly local: OptionalJson;
   readonly remote: OptionalJson;
+  /** Local, remote and any others. */
+  readonly siblings: readonly OptionalJson[];
 }
 
 export interface Resolution {
@@ -55,13 +57,14 @@ let last: { readonly text: string; readonly signature: Signature | undefined } |
 export function prepareCall(
   text: string,
   base: OptionalJson,
-  [local, remote]: readonly OptionalJson[],
+  siblings: readonly OptionalJson[],
   origin: CallOrigin = 'node',
 ): PreparedCall | Resolution {
   if (last?.text !== text) last = { text, signature: parseSignature(text) };
   const { signature } = last;
   if (signature === undefined) throw new Error(`broken invariant: ${text} is a valid signature`);
-  const inputs = { base, local, remote, origin };
+  const [local, remote] = siblings;
+  const inputs = { base, local, remote, siblings, origin };
   const { framework, wrapper } = signature;
   const args = signature.args.map((argument) => argumentValue(argument, inputs));
   // A side that equals the base conflicts only if it was saved again, which nothing but a real conflict shows.
@@ -97,7 +100,7 @@ function argumentValue(argument: Argument, inputs: Inputs): unknown {
   if ('items' in argument) return argument.items.map((item) => argumentValue(item, inputs));
   if ('fields' in argument)
     return Object.fromEntries(argument.fields.map(([name, part]) => [name, argumentValue(part, inputs)]));
-  return argument.role === 'siblings' ? [inputs.local, inputs.remote] : inputs[argument.role];
+  return inputs[argument.role];
 }
 
 /** True if the return value means "no result": undefined, or null or false when no input is null or a boolean. */
@@ -105,9 +108,9 @@ const meansNoValue = (value: OptionalJson, inputs: readonly OptionalJson[]): boo
   value === undefined ||
   ((value === null || value === false) && inputs.every((one) => one !== null && typeof one !== 'boolean'));
 
-function resolutionFromReturnValue(value: OptionalJson, { base, local, remote }: Inputs): Resolution {
-  if (!meansNoValue(value, [base, local, remote])) return { value };
-  return { value: undefined, isDeclined: local !== undefined && remote !== undefined };
+function resolutionFromReturnValue(value: OptionalJson, { base, siblings }: Inputs): Resolution {
+  if (!meansNoValue(value, [base, ...siblings])) return { value };
+  return { value: undefined, isDeclined: !siblings.includes(undefined) };
 }
 
 function signalsConflict(name: string, value: Json): boolean {

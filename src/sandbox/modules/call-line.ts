@@ -19,6 +19,8 @@ export interface CallPlan {
   readonly framework: Signature['framework'];
   /** The property of the result that holds the merged value. */
   readonly wrapper: string | undefined;
+  /** True if the call uses `siblings`. The debugger then passes all of them at once. Nodes always merge in pairs. */
+  readonly takesAll: boolean;
 }
 
 const FRAMEWORKS = ['rxdb', 'watermelondb', 'pouchdb'];
@@ -85,6 +87,16 @@ function splitWrapper(node: AnyNode): { readonly inner: AnyNode; readonly wrappe
   return isWord ? { inner: object, wrapper: String(property.value) } : { inner: node };
 }
 
+/** True if the expression reads the variable. A property with that name does not count. */
+function usesVariable(node: unknown, name: string): boolean {
+  if (typeof node !== 'object' || node === null) return false;
+
+  const { type, computed } = node as { readonly type?: string; readonly computed?: boolean };
+  if (type === 'Identifier') return 'name' in node && node.name === name;
+  const isPropertyName = (key: string) => !computed && (key === 'key' || key === 'property');
+  return Object.entries(node).some(([key, part]) => !isPropertyName(key) && usesVariable(part, name));
+}
+
 /** Code that awaits a result and copies its property `name`, which may be a getter. */
 const unwrapping = (expression: string, name: string): string => `((result) => {
   const pick = (whole) => whole && { ...([Object, Array].includes(whole.constructor) && whole), "${name}": whole["${name}"] };
@@ -121,6 +133,7 @@ function planCall(call: string): CallPlan {
     expression: textOf(dates?.first ?? whole),
     framework: parseSignature(signature)?.framework,
     wrapper,
+    takesAll: framework === undefined && usesVariable(inner, 'siblings'),
   });
 
   if (framework === undefined) {

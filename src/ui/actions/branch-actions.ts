@@ -3,21 +3,16 @@ import { type LabTime, labTime } from '../../base/ids';
 import { LabError, thrownMessage } from '../../base/lab-error';
 import { truncateEnd } from '../../base/text/truncate';
 import type { ObservableLab } from '../../lab/api/lab-api';
-import type { branchOf } from '../../lab/runs/branch';
 import type { Run } from '../../lab/runs/run-file';
 import { withChunkRetry } from '../browser/chunk-retry';
 import { toast } from '../browser/toast';
 import { clockText } from '../format/numbers';
 import { holdClock, playbackOf, startPlaying } from '../playback/store';
 import { type OpenRunOptions, openRun } from '../state/open-run';
-import { resetRequestQuorum } from '../state/request-quorum';
 import { labOf, shownRun, useRuns } from '../state/runs';
 import { openDialog, useUiStore } from '../state/ui-store';
 
-type Changes = Parameters<typeof branchOf>[2];
-
 interface BranchOptions extends Pick<OpenRunOptions, 'name' | 'executor'> {
-  readonly changes?: Changes;
   /** The index of the first command to leave out. By default, the branch ends at the displayed time. */
   readonly before?: number;
 }
@@ -27,8 +22,6 @@ const CONTINUED = ' (continued)';
 
 export const branchActions = (lab: ObservableLab) => ({
   branchHere: async () => void (await openBranch(lab, {})),
-  /** Replays the same commands from the start to the displayed time, with changed settings. */
-  branchWith: async (changes: Changes, name: string) => void (await openBranch(lab, { changes, name })),
   /** Branches the run onto the in-process executor and resumes it there. The trace is the same as on Web Workers. */
   async continueAsSimulation() {
     const { speed } = lab.status();
@@ -56,7 +49,7 @@ export async function continueBefore(lab: ObservableLab, before: number): Promis
   playbackOf(branch).dispatch({ kind: 'Restore', saved: { speed, isPaused: true, isAutoPaused: true } });
 }
 
-async function openBranch(lab: ObservableLab, { changes, before, ...options }: BranchOptions): Promise<boolean> {
+async function openBranch(lab: ObservableLab, { before, ...options }: BranchOptions): Promise<boolean> {
   const { viewPosition } = useUiStore.getState();
   const shownAt = viewPosition === 'live' ? lab.now() : viewPosition.at;
   const at = before === undefined ? shownAt : momentBefore(lab, before);
@@ -66,7 +59,7 @@ async function openBranch(lab: ObservableLab, { changes, before, ...options }: B
     const [{ branchOf }, { commandText }] = await withChunkRetry(() =>
       Promise.all([import('../../lab/runs/branch'), import('../../lab/runs/command-text')]),
     );
-    const whole = await branchOf(lab, at, changes);
+    const whole = await branchOf(lab, at);
     const run: Run = { ...whole, commands: whole.commands.slice(0, before) };
 
     // People remember what they did, and not when.
@@ -74,11 +67,7 @@ async function openBranch(lab: ObservableLab, { changes, before, ...options }: B
     const action = landmark && truncateEnd(commandText(landmark.command), MAX_NAMED_CHARACTERS);
     const name = action ? `Branch after: ${action}` : `Branch at ${clockText(at)}`;
 
-    const settingsDiffer = JSON.stringify(lab.config) !== JSON.stringify(run.settings);
-    const fork = { run: shown, at: settingsDiffer ? labTime(0) : at }; // changed settings apply from the start
-    const isOpen = await openRun(run, { name, ...options, fork });
-    if (isOpen && settingsDiffer) resetRequestQuorum();
-    return isOpen;
+    return await openRun(run, { name, ...options, fork: { run: shown, at } });
   } catch (thrown) {
     showBranchError(thrown);
     return false;

@@ -12,13 +12,24 @@ export interface MergeProposal {
   readonly union: PlainValue | undefined;
   /** Items and fields that a sibling removed from the ancestor but that the union would bring back. */
   readonly resurrected: readonly string[];
+  /** True if the three-way merge adds up the siblings' changes to a number. */
+  readonly hasSum: boolean;
+}
+
+/** True if `merged` has a number where no sibling has that number. */
+function hasNewNumber(merged: unknown, siblings: readonly unknown[]): boolean {
+  if (typeof merged === 'number') return !siblings.includes(merged);
+  if (typeof merged !== 'object' || merged === null) return false;
+
+  const partsOf = (name: string) => siblings.flatMap((one) => (Array.isArray(one) ? one : [Object(one)[name]]));
+  return Object.entries(merged).some(([name, part]) => hasNewNumber(part, partsOf(name)));
 }
 
 export function proposeMerge(siblings: readonly PlainValue[], ancestry: SiblingAncestry | undefined): MergeProposal {
   const union = unionOf(siblings);
   const resurrected =
     ancestry?.base === undefined || union === undefined ? [] : findResurrected(ancestry.base, siblings, union);
-  return { threeWay: ancestry?.together, union, resurrected };
+  return { threeWay: ancestry?.together, union, resurrected, hasSum: hasNewNumber(ancestry?.together, siblings) };
 }
 
 /** Returns the three-way merge, or else the union if it resurrects no removed item. */
@@ -26,8 +37,9 @@ export const safeMergeValue = ({ threeWay, union, resurrected }: MergeProposal):
   threeWay ?? (resurrected.length === 0 ? union : undefined);
 
 /** Returns the label for the proposed value in the resolve dialog. */
-export function describeProposal({ threeWay, union, resurrected }: MergeProposal): string {
-  if (threeWay !== undefined) return 'Or merge: combine the changes from each sibling';
+export function describeProposal({ threeWay, union, resurrected, hasSum }: MergeProposal): string {
+  if (threeWay !== undefined)
+    return `Or merge: combine the changes from each sibling${hasSum ? '. Changes to a number are added up' : ''}`;
   if (union === undefined) return 'Or enter your own value';
   return `Or merge: the union of the siblings${resurrected.length === 0 ? '' : `. This resurrects ${itemNamesText(resurrected)}`}`;
 }

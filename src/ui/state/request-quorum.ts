@@ -34,8 +34,6 @@ export function setRequestQuorum(levels: QuorumOptions): void {
     changeForm(name, (form) => ({ ...form, quorum: quorumField('load', { ...form.quorum, ...levels })?.quorum ?? {} }));
 }
 
-export const resetRequestQuorum = (): void => setRequestQuorum({ r: undefined, w: undefined });
-
 /** Sets the level of every client's reads and writes, and of the traffic. Undefined selects the cluster's R and W. */
 export function setRequestLevel(level: QuorumLevel | undefined): void {
   setRequestQuorum({ r: level, w: level });

@@ -1,23 +1,22 @@
-// Below the debugger's diagram: the rest of the user's conflict, and what the checker found in other situations.
+// Below the debugger's table: the rest of the user's conflict, and what the checker found in other situations.
 
 import { useState } from 'react';
 import type { OwnCheck } from '../../../conflicts/checker/own-check';
-import { findingsAsGiven, readResult } from '../../../conflicts/checker/own-conflict';
+import { readResult } from '../../../conflicts/checker/own-conflict';
 import { raisesQuestion, tableRows, verdictHeadline } from '../../../conflicts/checker/report';
-import { isDoubtful } from '../../../conflicts/checker/verdict';
 import { valueText } from '../../../conflicts/model/diff';
 import { isModelGiven } from '../../../conflicts/model/model-spec';
 import { Alert } from '../../components/alert';
-import type { ResultProps } from './conflict-diagram';
 import { setExpected } from './conflict-form';
+import type { ResultProps } from './conflict-result';
 import { CopyTestButton } from './copy-test-button';
 import { MergeVerdict } from './merge-verdict';
-import { BranchButton, ReplayButton } from './replay-button';
+import { ReplayButton } from './replay-button';
 import type { DebuggerState } from './use-debugger';
 import type { Checked } from './use-merge-check';
 
 const VERDICT_COLOURS = { passed: 'text-ok', counterexample: 'text-bad', inconclusive: 'text-warn' } as const;
-const MAX_FINDINGS = 12;
+const MAX_NOTES = 12;
 
 /** Without a model the checker only guesses what is correct, so its report is a question and not a verdict. */
 function checkSummary({ report, request }: Checked): { readonly text: string; readonly colour?: string } {
@@ -41,26 +40,16 @@ function OwnConflictDetails({ state, own }: { readonly state: DebuggerState; rea
   const [result] = own.results;
   // A fix may depend on the argument order in another way, so only a test of a result without defects compares both.
   const isSymmetric = own.diverges && own.verdict.tone !== 'bad';
-  const test = draftInput && { ...draftInput, isSymmetric };
+  const test = draftInput && { ...draftInput, isSymmetric, swapped: isSymmetric ? own.results[1] : undefined };
   const canCopy = work !== undefined && own.verdict.kind !== 'uncertain-call';
   const notes = own.notes.filter((note) => !own.verdict.text.includes(note));
   const outcome = 'value' in result ? `The merged value is ${valueText(result.value)}.` : 'The siblings stay.';
-  // The headline has the first finding, or else the comparison with the expected value.
-  const findings =
-    own.expectation || isDoubtful(own.verdict)
-      ? []
-      : findingsAsGiven(own).slice(own.verdict.kind === 'divergent' ? 0 : 1, MAX_FINDINGS);
 
   return (
     <section aria-label="Your conflict" className={`space-y-1 text-xs wrap-anywhere ${isStale ? 'text-ink-2' : ''}`}>
-      {findings.map(({ fate, text }) => (
-        <p key={text}>
-          <span className="font-medium">Also {fate}:</span> {text}.
-        </p>
-      ))}
       {notes.length > 0 && (
         <p>
-          <span className="font-medium">Note:</span> {notes.slice(0, MAX_FINDINGS).join('; ')}.
+          <span className="font-medium">Note:</span> {notes.slice(0, MAX_NOTES).join('; ')}.
         </p>
       )}
       <p>
@@ -80,10 +69,9 @@ function OwnConflictDetails({ state, own }: { readonly state: DebuggerState; rea
               replay={isStale ? undefined : run.replay}
               conclusion={`${outcome} ${own.verdict.text}`}
               model={state.modelState.model}
-              {...readResult(own.conflict, result, own.json)}
+              {...readResult(own.conflict, result, own.json, state.modelState.model)}
             />
           )}
-          {node === undefined && <BranchButton replay={isStale ? undefined : run.replay} />}
         </div>
       )}
     </section>

@@ -18,6 +18,7 @@ import { readLiteral } from '../../../conflicts/values/read-literal';
 import { readConflictExport, withoutHttpHeaders } from '../../../interop/data/database-export';
 import { storedMergeFunction } from '../../state/merge-function-draft';
 import { isEqual, WorkDocument } from '../../state/work-document';
+import { type ClusterConflict, useClusterConflict } from './cluster-conflict';
 import { importsFromFolder } from './dropped-folder';
 
 const MAX_REPLACED = 5;
@@ -72,8 +73,6 @@ interface FormState extends ConflictForm {
   readonly generation: number;
   /** The user's work before a link, an example, a file or a key's siblings replaced it, newest first. */
   readonly replaced: readonly ConflictForm[];
-  /** The `generation` that holds the siblings of a key on the cluster. */
-  readonly clusterGeneration?: number;
   /** The imported file in the editor. Empty for the main source. */
   readonly shownFile: string;
   /** The project that the user dropped. The browser allows reading it only until the page closes. */
@@ -124,12 +123,21 @@ useConflictForm.subscribe((state, before) => {
   storedWork.set({ form: formSchema.parse(state), replaced: state.replaced });
 
   const hasNewCode = state.code !== before.code || state.call !== before.call || state.imports !== before.imports;
-  if (!hasNewCode || state.generation !== state.clusterGeneration) return;
+  if (!hasNewCode || state.generation !== useClusterConflict.getState().conflict?.generation) return;
 
   // The settings of a new cluster offer the function that the user wrote for this one.
   const mergeImports = Object.keys(state.imports).length > 0 ? state.imports : undefined;
   storedMergeFunction.set({ text: state.code, options: { mergeCall: state.call?.trim() || undefined, mergeImports } });
 });
+
+/** Undefined unless the form holds the siblings of a key on a cluster. */
+export function useConflictOnCluster(): ClusterConflict | undefined {
+  const conflict = useClusterConflict((state) => state.conflict);
+  const isShown = useConflictForm(
+    ({ generation, siblings }) => generation === conflict?.generation && siblings.length === conflict.sides.length,
+  );
+  return isShown ? conflict : undefined;
+}
 
 export function editForm(change: Partial<ConflictForm>): void {
   // A recorded result is about one function and its inputs.

@@ -4,7 +4,7 @@ import { type ReactNode, useState } from 'react';
 import { type ConflictGroup, TONE_MARKS } from '../../../conflicts/checker/conflict-list';
 import type { StoredConflict } from '../../../interop/data/data-file';
 import { Button } from '../../components/button';
-import { TONE_COLOURS } from './conflict-diagram';
+import { TONE_COLOURS } from './edit-row';
 
 const ROWS_PER_PAGE = 100;
 

@@ -7,7 +7,12 @@ import { isObject } from '../../../conflicts/model/field';
 import { readLiteral } from '../../../conflicts/values/read-literal';
 import { COUCHDB_FORMAT } from '../../../interop/data/couchdb';
 import type { StoredConflict } from '../../../interop/data/data-file';
-import { type ConflictExport, readConflictExport, withoutHttpHeaders } from '../../../interop/data/database-export';
+import {
+  type ConflictExport,
+  mayHideDelete,
+  readConflictExport,
+  withoutHttpHeaders,
+} from '../../../interop/data/database-export';
 import {
   editForm,
   fieldText,
@@ -24,6 +29,8 @@ interface OpenExport {
   readonly chosen: StoredConflict | undefined;
   /** The form's generation, which ends when other work replaces the export. */
   readonly generation: number;
+  /** True while the chosen document's deleted leaf is only shown, because it may be what is left of a resolved conflict. */
+  readonly isDeleteUnjudged: boolean;
 }
 
 /** It is not stored, so only the chosen conflict is kept in the browser. */
@@ -51,7 +58,23 @@ const expectedTexts = new WeakMap<StoredConflict, string>();
 
 /** Shows the export beside the form, without changing the form. */
 export function attachExport(exported: ConflictExport, chosen: StoredConflict | undefined): void {
-  useExportStore.setState({ open: { exported, chosen, generation: useConflictForm.getState().generation } });
+  const { generation } = useConflictForm.getState();
+  useExportStore.setState({
+    open: { exported, chosen, generation, isDeleteUnjudged: chosen !== undefined && mayHideDelete(chosen) },
+  });
+}
+
+/** Puts the chosen document's live leaves into the form, with a deleted leaf if one is given, and has them judged. */
+export function showLeaves(
+  { base, siblings }: StoredConflict,
+  deleted?: NonNullable<StoredConflict['deletedLeaves']>[number],
+): void {
+  editForm(
+    toBaseAndSiblingFields(
+      deleted ? { base: deleted.base, siblings: [...siblings, deleted.leaf] } : { base, siblings },
+    ),
+  );
+  useExportStore.setState(({ open }) => (open ? { open: { ...open, isDeleteUnjudged: false } } : {}));
 }
 
 export function chooseConflict(
@@ -68,7 +91,9 @@ export function chooseConflict(
   if (open?.chosen && open.generation === form.generation) expectedTexts.set(open.chosen, form.expected);
 
   const expected = (chosen && expectedTexts.get(chosen)) ?? '';
-  replaceForm({ ...toBaseAndSiblingFields({ base, siblings }), expected, note, ...change });
+  const deleted = chosen && mayHideDelete(chosen) ? chosen.deletedLeaves?.[0] : undefined;
+  const shown = deleted ? { base: deleted.base, siblings: [...siblings, deleted.leaf] } : { base, siblings };
+  replaceForm({ ...toBaseAndSiblingFields(shown), expected, note, ...change });
   attachExport(exported, chosen);
 }
 

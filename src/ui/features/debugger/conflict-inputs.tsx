@@ -11,6 +11,7 @@ import { rejectBinaryResponse } from '../../../interop/data/multipart';
 import { Alert } from '../../components/alert';
 import { Button } from '../../components/button';
 import { FileButton, Select } from '../../components/fields';
+import { versionColours } from '../../format/version-colours';
 import { getDroppedItems } from '../laboratory/file-import/dropped-items';
 import { CodeField } from './code-field';
 import {
@@ -23,10 +24,12 @@ import {
   restoreForm,
   setExpected,
   useConflictForm,
+  useConflictOnCluster,
 } from './conflict-form';
 import { importConflict, setField, useIsListed } from './conflict-import';
 import { DraftDialog } from './draft-dialog';
 import { droppedFolder, SOURCE_FILE } from './dropped-folder';
+import { versionColumns } from './version-columns';
 
 /** The limit for a file that fills one field. An export may be larger. */
 const MAX_FIELD_MIB = 4;
@@ -114,6 +117,7 @@ function ExpectedField({ draftInput }: Pick<ConflictInputsProps, 'draftInput'>) 
 export function ConflictInputs({ draftInput, hasExamples }: ConflictInputsProps) {
   const { base, siblings, note, replaced } = useConflictForm();
   const isListed = useIsListed();
+  const cluster = useConflictOnCluster();
   const [importError, setImportError] = useState<string>();
   const reportFailure = useCallback((loading: Promise<void>) => {
     setImportError(undefined);
@@ -149,9 +153,13 @@ export function ConflictInputs({ draftInput, hasExamples }: ConflictInputsProps)
     }
   };
 
-  const fields = [base, ...siblings].map((text, i) => ({
-    text,
-    label: i === 0 ? 'Base' : sideName(i - 1).replace(/./, (first) => first.toUpperCase()),
+  const columns = versionColumns({ base: undefined, siblings }, cluster, false);
+  const fields = [columns.base, ...columns.sides].map(({ name, detail, colour }, i) => ({
+    text: i === 0 ? base : (siblings[i - 1] ?? ''),
+    label: name,
+    colour: versionColours(colour).ink,
+    // The call knows a cluster's versions by their positions.
+    detail: [detail, cluster && i > 0 && `${sideName(i - 1)} in the call`].filter(Boolean).join(', '),
   }));
 
   const boxes = (
@@ -170,9 +178,12 @@ export function ConflictInputs({ draftInput, hasExamples }: ConflictInputsProps)
         </p>
       )}
       <div className="space-y-1.5">
-        {fields.map(({ text, label }, i) => (
-          <label key={label} className="block text-xs leading-5 font-medium *:font-normal">
-            {label}
+        {fields.map(({ text, label, colour, detail }, i) => (
+          <label key={label} className="block text-xs leading-5">
+            <span className="font-semibold" style={{ color: colour }}>
+              {label}
+            </span>{' '}
+            <span className="text-ink-2">{detail}</span>
             <CodeField
               aria-label={label}
               data-field={i}

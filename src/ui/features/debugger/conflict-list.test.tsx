@@ -48,7 +48,7 @@ it('does not show the verdicts of one export while it judges the next', async ()
 it('lists the conflicts of a CouchDB export, and gives an incomplete one no verdict', async () => {
   const ConflictPage = await loadConflictPage();
   await mount(<ConflictPage />, { window: [1440, 900] });
-  const graph = page.getByRole('figure', { name: 'Version graph' });
+  const result = page.getByRole('region', { name: 'Result', exact: true });
   const verdict = page.getByRole('status', { name: 'Verdict', includeHidden: true });
   const alert = page.getByRole('alert');
 
@@ -60,11 +60,11 @@ it('lists the conflicts of a CouchDB export, and gives an incomplete one no verd
   await field('Merge function').fill(BUG);
   await field('Local').fill(TWO_CONFLICTS);
   await expect.element(summary).toHaveTextContent(/^2 conflicts: 1 brings back a removed item, 1 has no base\.$/);
-  await expect.element(verdict).toHaveTextContent('1 brought back');
+  await expect.element(verdict).toHaveTextContent('but the result still has it');
   await field('Merge function').fill(FIX);
   await expect.element(summary).toHaveTextContent(/^2 conflicts: 1 has no base, 1 keeps every edit\.$/);
 
-  await expect.element(graph).toHaveTextContent(', winner');
+  await expect.element(result).toHaveTextContent(', winner');
   expect(page.getByText('Also tried').query()).toBeNull();
 
   await page.getByText('Versions and Expected').click();
@@ -76,14 +76,16 @@ it('lists the conflicts of a CouchDB export, and gives an incomplete one no verd
   await expect.element(verdict).toHaveAttribute('data-tone', 'good');
 
   await field('Local').fill(await responses('deleted.revs.json', 'deleted.base.json'));
-  await expect.element(alert).toHaveTextContent('no conflict left');
+  await expect.element(verdict).toHaveTextContent('This is not judged');
+  await expect.element(verdict).toHaveAttribute('data-tone', 'neutral');
+  await expect.element(result).toHaveTextContent(/Base 1-a17a29.*Remote.*− deleted/);
   await button('Include 2-41227c').click();
-  await expect.element(graph).toHaveTextContent(/base 1-a17a29.*remote.*removed/);
+  await expect.element(verdict).not.toHaveTextContent('This is not judged');
 
   await field('Local').fill(await responses('again.revs.json', 'again.base.json'));
   await page.getByText('Also tried').click();
   await button('title: both change it').first().click();
-  await expect.element(graph).toHaveTextContent(/^title: both change it(?!.*winner).*overruled/);
+  await expect.element(result).toHaveTextContent(/title: both change it(?!.*winner).*overruled/);
   await expect.element(button('title: both change it').first()).toHaveTextContent('overruled');
 
   const note = page.getByText('as CouchDB or PouchDB documents');
@@ -146,7 +148,7 @@ it('shows both bugs of a database at once, keeps Expected, and lets the fix pass
 
   await button('gone').click();
   await button('Include 2-a').click();
-  await expect.element(verdict).toHaveTextContent('overruled: remote removed the value');
+  await expect.element(verdict).toHaveTextContent('Remote deleted the key, but the result still has it.');
 });
 
 it('counts what an edit has fixed, and does not deny the question that it shows', async () => {

@@ -7,14 +7,15 @@ import { decodeLinkParameter } from '../../../lab/runs/run-link';
 import { currentHash, onHashChange, replaceHash } from '../../browser/address';
 import { toast } from '../../browser/toast';
 import { PageHeader } from '../../components/page-header';
-import { CLUSTER_ROUTE, DEBUG_CONFLICT_ROUTE } from '../../state/routes';
+import { DEBUG_CONFLICT_ROUTE } from '../../state/routes';
+import { BackLink } from './back-link';
 import { CodePane, ModuleSummary } from './code-pane';
 import { ConflictDetails } from './conflict-details';
-import { ConflictDiagram } from './conflict-diagram';
 import { formFromFile, loadForm, replaceForm } from './conflict-form';
 import { useIsListed } from './conflict-import';
 import { ConflictInputs } from './conflict-inputs';
 import { ConflictList } from './conflict-list';
+import { ConflictResult } from './conflict-result';
 import { ModelEditor } from './model-editor';
 import { linkedToken } from './node-module';
 import { ShareButton } from './share-button';
@@ -34,7 +35,7 @@ function openLinkedConflict(): void {
   }
 }
 
-/** The user edits a module in their own editor, so its column goes to the diagram. */
+/** The user edits a module in their own editor, so its column goes to the table. */
 const COLUMNS = {
   pasted: 'lg:grid-cols-[minmax(0,2.7fr)_minmax(0,4.8fr)_minmax(0,6.5fr)]',
   module: 'lg:grid-cols-[minmax(0,3.5fr)_minmax(0,10.5fr)]',
@@ -65,14 +66,12 @@ function ConflictPage() {
       <PageHeader title="Debug a conflict">
         <h1 className="mr-auto font-semibold">Debug a conflict</h1>
         {node === undefined && <ShareButton work={state.work} />}
-        <a href={CLUSTER_ROUTE} className="font-medium text-ink-2 hover:text-ink max-sm:hidden">
-          Back to the cluster
-        </a>
+        <BackLink state={state} />
       </PageHeader>
       <main
         className={`flex min-h-0 flex-1 flex-col lg:grid lg:grid-rows-[minmax(0,1fr)_fit-content(32%)] ${node ? columns.module : columns.pasted}`}
       >
-        <ConflictDiagram state={state} selected={selected} onSelect={select} />
+        <ConflictResult state={state} selected={selected} onSelect={select} />
         <div className="min-h-0 overflow-y-auto lg:contents">
           <div
             className={`relative border-line p-3 lg:col-start-1 lg:row-span-2 lg:row-start-1 lg:overflow-y-auto lg:border-r ${isListed ? 'flex flex-col gap-1 pb-1' : 'space-y-2'}`}

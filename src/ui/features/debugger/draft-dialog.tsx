@@ -1,6 +1,6 @@
 // Shows a draft of a conflict's expected result. Nothing uses the draft until the user approves it.
 import { useMemo, useState } from 'react';
-import { compareWithExpected } from '../../../conflicts/checker/expected';
+import { type ApprovedResult, compareWithExpected } from '../../../conflicts/checker/expected';
 import { type DraftInput, declinedValue, draftExpected } from '../../../conflicts/copied-test/draft';
 import { valueText } from '../../../conflicts/model/diff';
 import { Alert } from '../../components/alert';
@@ -21,6 +21,16 @@ interface DraftDialogProps {
   readonly onClose: () => void;
 }
 
+/** Says whether a test with this expected value passes with the function as it is. */
+function forecastText(input: DraftInput, expected: ApprovedResult['expected']): string {
+  const approved = { ...input, expected, withDates: false };
+  const { isMet, headline } = compareWithExpected(approved, input.result);
+  if (!isMet) return `A test will fail until the function is fixed. ${headline}`;
+  if (input.swapped === undefined || compareWithExpected(approved, input.swapped).isMet)
+    return 'Your function already returns this, so a test will pass.';
+  return 'Your function returns this only in the given order. The second test, which swaps the arguments, will fail until the function is fixed.';
+}
+
 export function DraftDialog({ input, action, onApprove, onClose }: DraftDialogProps) {
   const [picks, setPicks] = useState<ReadonlyMap<string, string>>(new Map());
   const [typed, setTyped] = useState<string>();
@@ -30,8 +40,6 @@ export function DraftDialog({ input, action, onApprove, onClose }: DraftDialogPr
 
   const text = typed ?? expectedText(declines ? declined : draft.expected, input.conflict);
   const { value: expected, error } = attempt(() => readExpected(text));
-  const comparison =
-    expected === undefined ? undefined : compareWithExpected({ ...input, expected, withDates: false }, input.result);
   const approve = () => {
     onClose();
     if (expected !== undefined) onApprove(expected, input.conflict);
@@ -88,13 +96,7 @@ export function DraftDialog({ input, action, onApprove, onClose }: DraftDialogPr
           className="block max-h-[40vh] resize-none py-1.5"
         />
         <Alert text={error} className="text-bad" />
-        {comparison && (
-          <p role="status">
-            {comparison.isMet
-              ? 'Your function already returns this, so a test will pass.'
-              : `A test will fail until the function is fixed. ${comparison.headline}`}
-          </p>
-        )}
+        {expected !== undefined && <p role="status">{forecastText(input, expected)}</p>}
       </div>
     </DialogFrame>
   );

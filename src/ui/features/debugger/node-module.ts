@@ -102,20 +102,21 @@ export function useNodeModule(): NodeModule | undefined {
   return module?.token === token ? module : { token };
 }
 
-const codeOf = ({ edits, invariant }: ModelSpec = {}): string => JSON.stringify({ edits, invariant });
-
-/** Throws if the model has code that the command's conflict file lacks. */
-function requestBody({ status }: NodeModule, { base, siblings, expected, model = {} }: SharedConflict): string {
-  const { edits, invariant, ...plainModel } = model;
-  const usesFileCode = (edits ?? invariant) !== undefined;
-  if (usesFileCode && codeOf(model) !== codeOf(status?.model ?? status?.conflict?.model))
+/** Leaves out the model's code. Throws if the command's files lack that code. */
+function modelFields({ status }: NodeModule, { edits, invariant, ...model }: ModelSpec = {}) {
+  const inFile = status?.model ?? status?.conflict?.model;
+  if (
+    (edits && JSON.stringify(edits) !== JSON.stringify(inFile?.edits)) ||
+    (invariant && invariant !== inFile?.invariant)
+  )
     throw new Error(
       'The page sends no code to Node. Put edits and invariant in a conflict file, and give it to the command.',
     );
-
-  const data = { base, siblings, expected, model: plainModel, usesFileCode };
-  return conflictFile(data);
+  return { model, usesFileCode: (edits ?? invariant) !== undefined };
 }
+
+const requestBody = (module: NodeModule, { base, siblings, expected, model }: SharedConflict): string =>
+  conflictFile({ base, siblings, expected, ...modelFields(module, model) });
 
 export const checkInNode = async (
   module: NodeModule,
@@ -123,9 +124,9 @@ export const checkInNode = async (
   signal: AbortSignal,
 ): Promise<MergeReport> => post(module.token, 'check', requestBody(module, input), signal);
 
-export function listInNode(
-  { token }: NodeModule,
-  input: ListInput,
+export async function listInNode(
+  module: NodeModule,
+  input: Pick<ListInput, 'conflicts'> & { readonly model: ModelSpec },
   signal: AbortSignal,
 ): Promise<readonly ListedVerdict[]> {
   const conflicts = input.conflicts.map(({ key, base, siblings, incomplete }) => ({
@@ -134,7 +135,7 @@ export function listInNode(
     incomplete,
     siblings: siblings.map((one) => (one === undefined ? UNDEFINED : one)),
   }));
-  return post(token, 'list', JSON.stringify({ conflicts, model: input.model }), signal);
+  return post(module.token, 'list', JSON.stringify({ conflicts, ...modelFields(module, input.model) }), signal);
 }
 
 /** Like `usePreview`, but in Node. It runs again after each save. */
@@ -147,8 +148,8 @@ export function useNodeRun<Request extends SharedConflict>(
     if (module === undefined || request === undefined) return;
 
     const running = new AbortController();
-    const { base, siblings } = request;
-    void post<DebugRun>(module.token, 'run', conflictFile({ base, siblings }), running.signal)
+    const run = async () => post<DebugRun>(module.token, 'run', requestBody(module, request), running.signal);
+    void run()
       .catch((thrown: unknown) => ({ failure: { error: thrownMessage(thrown) } }))
       .then((preview) => running.signal.aborted || setPreviewed({ request, preview }));
     return () => running.abort();

@@ -2,10 +2,13 @@
 import { findKeyAncestry, type SiblingAncestry } from '../../../conflicts/common-ancestor';
 import type { Conflict } from '../../../conflicts/model/field';
 import type { ObservableLab, PlainValue } from '../../../lab/api/lab-api';
+import { commonAncestors } from '../../../trace/projections/version-graph';
 import { navigate } from '../../browser/address';
 import { useMergeFunctionDraft } from '../../state/merge-function-draft';
 import { DEBUG_CONFLICT_ROUTE } from '../../state/routes';
+import { useRuns } from '../../state/runs';
 import { openDialog, useUiStore } from '../../state/ui-store';
+import { type ClusterConflict, useClusterConflict } from './cluster-conflict';
 import { formFromExample, loadForm, replaceForm, useConflictForm } from './conflict-form';
 
 /** Builds the conflict from the siblings' ancestry if it is known, because a read's values omit the tombstones. */
@@ -14,7 +17,33 @@ export function conflictFromRead(values: readonly PlainValue[], ancestry: Siblin
   return { base: ancestry?.base, siblings: Array.from({ length }, (_, i) => values[i]) } as Conflict;
 }
 
-export async function debugConflict(lab: ObservableLab, key: string, conflict: Conflict): Promise<void> {
+function nameVersions(
+  lab: ObservableLab,
+  key: string,
+  ids: readonly string[],
+): Pick<ClusterConflict, 'baseLabel' | 'sides'> {
+  const known = lab.trace.latest().versions.get(key)?.versions;
+  const versions = ids.flatMap((id) => known?.get(id) ?? []);
+  if (known === undefined || versions.length < ids.length) return { baseLabel: undefined, sides: [] };
+
+  const [ancestor = '', another] = commonAncestors(
+    ids.map((id) => [id]),
+    known,
+  );
+  const hasOwnClients = new Set(versions.flatMap(({ client }) => client ?? [])).size === versions.length;
+  return {
+    baseLabel: another === undefined ? known.get(ancestor)?.label : undefined,
+    sides: versions.map(({ id, label, client }) => ({ id, label, name: (hasOwnClients && client) || label })),
+  };
+}
+
+/** `ids` are the versions that the conflict's siblings are, in the same order. */
+export async function debugConflict(
+  lab: ObservableLab,
+  key: string,
+  conflict: Conflict,
+  ids: readonly string[],
+): Promise<void> {
   await loadForm();
 
   const draft = useMergeFunctionDraft.getState();
@@ -22,7 +51,10 @@ export async function debugConflict(lab: ObservableLab, key: string, conflict: C
   const { mergeFunction, mergeCall: call, mergeImports: imports } = code;
   const note = `These are the siblings of "${key}" on the cluster.`;
   replaceForm({ ...formFromExample({ ...conflict, model: {}, mergeFunction, call, imports }), note });
-  useConflictForm.setState(({ generation }) => ({ clusterGeneration: generation }));
+
+  const { generation, siblings: texts } = useConflictForm.getState();
+  const origin = { lab, run: useRuns.getState().shown, key, generation, texts, ...nameVersions(lab, key, ids) };
+  useClusterConflict.setState({ conflict: origin, result: undefined });
   useUiStore.getState().choose({ dialog: undefined });
   navigate(DEBUG_CONFLICT_ROUTE);
 }
@@ -34,6 +66,6 @@ export function debugVersions(lab: ObservableLab, key: string, ids: readonly str
   else {
     const { base, order } = ancestry;
     const siblings = [order.first, ...order.rest.map(({ sibling }) => sibling)];
-    void debugConflict(lab, key, { base, siblings } as Conflict);
+    void debugConflict(lab, key, { base, siblings } as Conflict, ids);
   }
 }

@@ -1,22 +1,20 @@
 // Replays a conflict on a cluster. The replay ends on the version graph, and its strip leads back to the debugger.
 
 import { thrownMessage } from '../../../base/lab-error';
+import { judgedPlaces } from '../../../conflicts/checker/judged-places';
 import { findingsAt, type MergeOutcome } from '../../../conflicts/checker/own-conflict';
 import type { Replay } from '../../../conflicts/checker/replay';
 import { locationText } from '../../../conflicts/model/diff';
-import { editedPlaces } from '../../../conflicts/model/edit-outcomes';
 import type { Conflict } from '../../../conflicts/model/field';
 import type { ModelSpec } from '../../../conflicts/model/model-spec';
 import type { Run } from '../../../lab/runs/run-file';
-import { createActions } from '../../actions/actions';
 import { navigate } from '../../browser/address';
 import { toast } from '../../browser/toast';
 import { Button } from '../../components/button';
 import { openRun } from '../../state/open-run';
 import { DEBUG_CONFLICT_ROUTE } from '../../state/routes';
-import { closeRun, labOf, useRuns } from '../../state/runs';
+import { closeRun, useRuns } from '../../state/runs';
 import { useUiStore } from '../../state/ui-store';
-import { useConflictForm } from './conflict-form';
 
 interface ReplayButtonProps {
   /** Undefined disables the button. */
@@ -29,7 +27,7 @@ interface ReplayButtonProps {
 
 /** Labels for the merged value in the version graph, such as `items["tea"] brought back`. */
 function marksOf(conflict: Conflict, result: MergeOutcome, model: ModelSpec): readonly string[] {
-  const findings = 'value' in result ? editedPlaces(conflict, result, model).flatMap(findingsAt) : [];
+  const findings = 'value' in result ? judgedPlaces(conflict, result, model).flatMap(findingsAt) : [];
   const marks = findings.flatMap(({ at, fate }) => (fate === 'unexplained' ? [] : `${locationText(at)} ${fate}`));
   return [...new Set(marks)];
 }
@@ -56,25 +54,6 @@ export function ReplayButton({ replay, conclusion, conflict, result, model }: Re
   return (
     <Button size="tiny" disabled={replay === undefined} onClick={() => replay && void open(replay.run)}>
       Replay on a cluster
-    </Button>
-  );
-}
-
-/** For the siblings of a key on the cluster: repeats the user's commands in a branch whose nodes use the function. */
-export function BranchButton({ replay }: Pick<ReplayButtonProps, 'replay'>) {
-  const isFromCluster = useConflictForm((form) => form.generation === form.clusterGeneration);
-  const lab = labOf(useRuns((runs) => runs.shown));
-  if (!isFromCluster || lab === undefined || replay === undefined || 'obstacle' in replay) return null;
-
-  const branch = () => {
-    const { mergeFunction, mergeCall, mergeImports } = replay.run.settings;
-    const changes = { conflicts: 'merge', versioning: 'dotted', mergeFunction, mergeCall, mergeImports } as const;
-    navigate('#');
-    void createActions(lab).branchWith(changes, 'with your merge function');
-  };
-  return (
-    <Button size="tiny" title="Replays your commands in a branch whose nodes use this function" onClick={branch}>
-      Replay with this function
     </Button>
   );
 }

@@ -2,6 +2,7 @@
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { findSiblingAncestry, type SiblingAncestry } from '../../../conflicts/common-ancestor';
 import type { OperationResult, PlainValue } from '../../../lab/api/lab-api';
+import { versionId } from '../../../trace/events/causality';
 import { returnedVersions } from '../../../trace/events/response-values';
 import { actorNotes } from '../../../trace/text/shared-text';
 import { reportUnlessCancelled, withChunkRetry } from '../../browser/chunk-retry';
@@ -17,6 +18,7 @@ import { VERSION_LOOK, versionVariables } from '../../format/version-colours';
 import { alternativeProposal, describeProposal, proposeMerge } from '../../selectors/merge-proposal';
 import { useShows } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
+import { debuggedResult, forgetDebuggedResult } from './cluster-conflict';
 import { changesText, describeUnseenVersions, type SiblingOrigins, siblingOrigins } from './sibling-text';
 
 const TYPES = [
@@ -48,17 +50,26 @@ export function ResolveDialog({ onClose }: { readonly onClose: () => void }) {
   );
   const origins = useMemo(() => read && siblingOrigins(read, lab.trace.latest()), [lab, read]);
   const proposal = proposeMerge(siblings ?? [], ancestry);
-  const suggestion = proposal.threeWay ?? proposal.union;
+  // A response lists only values, so the tombstones go last.
+  const versions = (read?.siblings ?? []).toSorted(
+    (a, b) => Number(a.value === undefined) - Number(b.value === undefined),
+  );
+  const ids = versions.map(({ dot }) => versionId(dot));
+  const debugged = debuggedResult(lab, keyName, ids);
+  const ofFunction = debugged?.isOutdated ? undefined : debugged?.value;
+  const suggestion = ofFunction === undefined ? (proposal.threeWay ?? proposal.union) : ofFunction;
   const merged = edited ?? (suggestion === undefined ? { text: '', type: 'json' as const } : toValueInput(suggestion));
   const value = parseValueInput(merged.text, merged.type);
 
   const context = response?.context === undefined ? {} : { context: response.context };
   const closeAndPut = (chosen: PlainValue) => {
     onClose();
+    forgetDebuggedResult();
     void actions.put(name, keyName, chosen, context);
   };
   const closeAndDeleteKey = () => {
     onClose();
+    forgetDebuggedResult();
     void actions.remove(name, keyName, context);
   };
 
@@ -94,6 +105,12 @@ export function ResolveDialog({ onClose }: { readonly onClose: () => void }) {
             </p>
           ) : (
             <>
+              {ancestry?.base !== undefined && (
+                <div style={versionVariables(undefined)} className="px-2.5 text-xs">
+                  <p className="text-ink-2">Common ancestor</p>
+                  <SiblingValue value={ancestry.base} name="the common ancestor" />
+                </div>
+              )}
               <SiblingChoice
                 siblings={siblings}
                 origins={origins}
@@ -102,14 +119,23 @@ export function ResolveDialog({ onClose }: { readonly onClose: () => void }) {
                 onEdit={(sibling) => setEdited(toValueInput(sibling))}
                 onKeep={closeAndPut}
               />
+              {debugged !== undefined && ofFunction === undefined && (
+                <p role="status">
+                  {debugged.isOutdated
+                    ? 'The siblings have changed since you debugged them, so your function’s result is not filled in.'
+                    : 'Your merge function deletes the key.'}
+                </p>
+              )}
               <MergedValueEditor
                 value={merged}
                 read={value}
-                about={describeProposal(proposal)}
+                about={
+                  ofFunction === undefined ? describeProposal(proposal) : 'Or store the result of your merge function'
+                }
                 other={alternativeProposal(proposal)}
                 onChange={setEdited}
               />
-              <DebugButton keyName={keyName} siblings={siblings} ancestry={ancestry} />
+              <DebugButton keyName={keyName} siblings={siblings} ids={ids} ancestry={ancestry} />
             </>
           )}
           {unseenWarning !== undefined && (
@@ -130,18 +156,19 @@ export function ResolveDialog({ onClose }: { readonly onClose: () => void }) {
 interface DebugButtonProps {
   readonly keyName: string;
   readonly siblings: readonly PlainValue[];
+  readonly ids: readonly string[];
   readonly ancestry: SiblingAncestry | undefined;
 }
 
 /** Shows nothing for binary siblings, which a merge function cannot take. */
-function DebugButton({ keyName, siblings, ancestry }: DebugButtonProps) {
+function DebugButton({ keyName, siblings, ids, ancestry }: DebugButtonProps) {
   const lab = useLab();
   const canDebug = useShows('debug-button');
   if (!canDebug || siblings.some((sibling) => sibling instanceof Uint8Array)) return null;
 
   const debug = () =>
     withChunkRetry(() => import('./open-siblings')).then(
-      ({ debugConflict, conflictFromRead }) => debugConflict(lab, keyName, conflictFromRead(siblings, ancestry)),
+      ({ debugConflict, conflictFromRead }) => debugConflict(lab, keyName, conflictFromRead(siblings, ancestry), ids),
       reportUnlessCancelled,
     );
   return (

@@ -1,4 +1,4 @@
-// Lays out the difference between two texts as lines with marked words, and folds the unchanged stretches.
+// Lays out the difference between two texts as lines with marked words.
 import { terminated } from '../../../conflicts/model/text-changes';
 import { diffText } from '../../../conflicts/model/text-diff';
 
@@ -6,11 +6,9 @@ export interface Segment {
   /** `new`: none of the inputs has it. */
   readonly kind: 'same' | 'removed' | 'added' | 'new';
   readonly text: string;
-  /** For the first segment of a change: the offset at which that begins in the reference text. */
-  readonly from?: number | undefined;
 }
 
-export interface Line {
+interface Line {
   /** The line of the reference text, from 1. Undefined for a line that it does not have. */
   number: number | undefined;
   readonly segments: Segment[];
@@ -22,8 +20,8 @@ function segmentsOf(reference: string, text: string): readonly Segment[] {
   for (const { from, to, added } of diffText(reference, text)) {
     segments.push(
       { kind: 'same', text: reference.slice(end, from) },
-      { kind: 'removed', text: reference.slice(from, to), from },
-      { kind: 'added', text: added, from: from === to ? from : undefined },
+      { kind: 'removed', text: reference.slice(from, to) },
+      { kind: 'added', text: added },
     );
     end = to;
   }
@@ -41,12 +39,12 @@ function withNewSegments(segments: readonly Segment[], text: string, inputs: rea
   return segments.flatMap((segment) => {
     if (segment.kind === 'removed') return segment;
     const runs = mask.slice(offset, offset + segment.text.length).match(/n+|-+/g) ?? [];
-    return runs.map((run, i): Segment => {
+    return runs.map((run): Segment => {
       const piece = text.slice(offset, offset + run.length);
       offset += run.length;
       // Where the edits of two sides meet, the space between them belongs to neither.
       const isNew = run[0] === 'n' && piece !== ' ' && segment.kind === 'added';
-      return { kind: isNew ? 'new' : segment.kind, text: piece, from: i === 0 ? segment.from : undefined };
+      return { kind: isNew ? 'new' : segment.kind, text: piece };
     });
   });
 }
@@ -62,8 +60,8 @@ export function diffLines(reference: string, text: string, inputs?: readonly str
   let number = 1;
   for (const segment of inputs ? withNewSegments(segments, terminated(text), inputs) : segments) {
     const isOld = segment.kind === 'same' || segment.kind === 'removed';
-    for (const [i, piece] of (segment.text.match(/[^\n]*\n|[^\n]+/g) ?? []).entries()) {
-      line.segments.push({ ...segment, text: piece, from: i === 0 ? segment.from : undefined });
+    for (const piece of segment.text.match(/[^\n]*\n|[^\n]+/g) ?? []) {
+      line.segments.push({ ...segment, text: piece });
       if (isOld) line.number ??= number;
       if (!piece.endsWith('\n')) continue;
 
@@ -75,17 +73,6 @@ export function diffLines(reference: string, text: string, inputs?: readonly str
     }
   }
   return line.segments.length === 0 ? lines : [...lines, line];
-}
-
-/** Groups the lines into runs that are shown, and runs that are folded. A single line is not worth a fold. */
-export function foldLines<T>(lines: readonly T[], isShown: (line: T, index: number) => boolean) {
-  const runs: { readonly start: number; readonly isFolded: boolean; readonly lines: T[] }[] = [];
-  for (const [start, line] of lines.entries()) {
-    const isFolded = !isShown(line, start);
-    if (runs.at(-1)?.isFolded !== isFolded) runs.push({ start, isFolded, lines: [] });
-    runs.at(-1)?.lines.push(line);
-  }
-  return runs.map((run) => ({ ...run, isFolded: run.isFolded && run.lines.length > 1 }));
 }
 
 const SYMBOLS: Readonly<Record<string, string>> = { ' ': '·', '\t': '→', '\r': '␍', '\n': '↵' };

@@ -16,7 +16,7 @@ import { mentionsJsonParse } from '../../../conflicts/model/json-strings';
 import { plainConflict } from '../../../conflicts/model/tagged';
 import { mergeFunctionSourceFor } from '../../../conflicts/model-template';
 import { obstacleOf } from '../../../interop/data/database-export';
-import { codeFor, isOwnCode, readConflict, readExpected, useConflictForm } from './conflict-form';
+import { codeFor, isOwnCode, readConflict, readExpected, useConflictForm, useConflictOnCluster } from './conflict-form';
 import { useIsListed, useOpenExport } from './conflict-import';
 import { useDataModel } from './model-editor';
 import { type NodeModule, useNodeModule, useNodeRun } from './node-module';
@@ -116,10 +116,11 @@ export function useDebugger() {
   const recorded = useMemo(() => record && { ...record, conflict, ancestry }, [record, conflict, ancestry]);
   const canRun = data.value !== undefined && recorded === undefined && (!node || (status && !node.error));
   // A saved file changes `status`, and so makes a new request.
-  const request = useMemo(
-    () => (canRun ? { ...asWritten, ...(status ? {} : { mergeFunction, imports, call }) } : undefined),
-    [canRun, asWritten, status, mergeFunction, imports, call],
-  );
+  const { invariant } = model;
+  const request = useMemo(() => {
+    const code = status ? {} : { mergeFunction, imports, call };
+    return canRun ? { ...asWritten, ...code, ...(invariant !== undefined && { model: { invariant } }) } : undefined;
+  }, [canRun, asWritten, status, mergeFunction, imports, call, invariant]);
   const { previewed: inSandbox, retry } = usePreview(node ? undefined : request);
   const inNode = useNodeRun(node, request);
   const previewed = node ? inNode : inSandbox;
@@ -133,10 +134,13 @@ export function useDebugger() {
   const observed = useLastDefined<OwnRun>(isCurrent ? (recorded ?? ran) : undefined, origin);
   const readsJson =
     (recorded ?? node) !== undefined || mentionsJsonParse(mergeFunction, call, ...Object.values(imports));
-  const alone = useMemo(
-    () => observed && checkOwnConflict(observed, { model, expected: expected.value, readsJson }),
-    [observed, model, expected, readsJson],
-  );
+  const cluster = useConflictOnCluster();
+  const { model: wholeModel } = modelState;
+  const alone = useMemo(() => {
+    const sideNames = cluster?.sides.map(({ name }) => name);
+    const context = { model: wholeModel, expected: expected.value, readsJson, sideNames, isPlain: true };
+    return observed && checkOwnConflict(observed, context);
+  }, [observed, wholeModel, expected, readsJson, cluster]);
 
   // A list has real conflicts in place of invented ones.
   const isListed = useIsListed();
@@ -155,7 +159,7 @@ export function useDebugger() {
   );
   const check = useMergeCheck(checkRequest);
   const checked = hasSearch && check.checked?.request.origin === origin ? check.checked : undefined;
-  const own = alone && withReportedVerdict(alone, checked?.report.own.verdict);
+  const own = alone && withReportedVerdict(alone, checked?.report.own);
 
   const isReadable = data.value !== undefined && expected.error === undefined;
   const error =
@@ -175,6 +179,8 @@ export function useDebugger() {
     work: isReadable && modelState.error === undefined ? work : undefined,
     /** Set if the function runs in the user's Node, and not in the sandbox. */
     node,
+    /** Set if the siblings are those of a key on a cluster. */
+    cluster,
     modelState,
     template,
     mergeFunction,

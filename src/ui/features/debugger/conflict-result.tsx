@@ -1,23 +1,31 @@
 // The part of the debugger that stays in view: the headline about the user's conflict, and the selected situation.
 
 import type { Candidate } from '../../../conflicts/checker/call-doubt';
-import type { MergeOutcome } from '../../../conflicts/checker/own-conflict';
+import { isDeclarable } from '../../../conflicts/checker/conflict-list';
+import { type MergeOutcome, pathOf } from '../../../conflicts/checker/own-conflict';
 import { ignoredCallsText, outcomeOf, outcomeOfRow, tableRows } from '../../../conflicts/checker/report';
-import { isDoubtful } from '../../../conflicts/checker/verdict';
+import { findSameChanges } from '../../../conflicts/checker/same-change';
+import { isDoubtful, type Verdict } from '../../../conflicts/checker/verdict';
 import { hasMetadata } from '../../../conflicts/model/ancestry';
+import { absentPathsText } from '../../../conflicts/model/declarations';
 import { valueText } from '../../../conflicts/model/diff';
-import type { Conflict } from '../../../conflicts/model/field';
+import { type Conflict, ROOT } from '../../../conflicts/model/field';
+import type { ModelSpec } from '../../../conflicts/model/model-spec';
 import { Alert } from '../../components/alert';
 import { Button } from '../../components/button';
 import { ScrollRegion } from '../../components/scroll-region';
 import { SegmentedControl } from '../../components/segmented-control';
 import { rowKey } from './behaviour-table';
-import { editForm, modelText, setExpected, showFile } from './conflict-form';
-import { ConflictGraph } from './conflict-graph';
+import { editForm, modelText, setExpected, showFile, useConflictForm } from './conflict-form';
 import { useIsListed, useOpenExport } from './conflict-import';
+import { DeclareButton } from './declare-button';
+import { DeletedLeaves } from './deleted-leaves';
+import { TONE_COLOURS } from './edit-row';
+import { EditTable } from './edit-table';
 import { SandboxHelp } from './sandbox-help';
 import type { DebuggerState } from './use-debugger';
 import type { Checked } from './use-merge-check';
+import { versionColumns } from './version-columns';
 
 const ORDERS = [
   { value: 'as given', label: 'As given' },
@@ -46,7 +54,10 @@ function findSituation({ report }: Checked, selected: string): Situation | undef
   return row && { title: row.members[0]?.title ?? row.title, conflict: row.conflict, result: outcomeOfRow(row) };
 }
 
-export const TONE_COLOURS = { good: 'text-ok', warning: 'text-warn', neutral: 'text-ink', bad: 'text-bad' } as const;
+const UNJUDGED_DELETE: Pick<Verdict, 'tone' | 'text'> = {
+  tone: 'neutral',
+  text: 'One leaf is deleted, and the other is live. This is not judged, because a resolved conflict looks the same.',
+};
 const MAX_OFFERED_CALLS = 4;
 
 type Choice = Pick<Candidate, 'call'> & Partial<Candidate>;
@@ -88,12 +99,29 @@ function CallChoices({ run, node }: Pick<DebuggerState, 'run' | 'node'>) {
   );
 }
 
+/** The answers to the headline's question about a number that both sides changed in the same way. */
+function CounterAnswers({ own, model }: Pick<DebuggerState, 'own'> & { readonly model: ModelSpec }) {
+  const [place] = own?.verdict.kind === 'same-change' ? findSameChanges(own.places, model) : [];
+  const path = place && (pathOf(place) || ROOT);
+  if (path === undefined || !isDeclarable(path)) return null;
+
+  return (
+    <p className="space-x-1">
+      {(['counter', 'register'] as const).map((type) => (
+        <DeclareButton key={type} path={path} type={type} />
+      ))}
+    </p>
+  );
+}
+
 /** What the user should know about the verdict, or can do about it. */
 function VerdictNotes({ state: { own, run, node, modelState } }: Pick<ResultProps, 'state'>) {
   const result = own?.results[0];
   const { ignored = [] } = result ?? {};
   const { model } = modelState;
   const { file, line } = run.failure ?? {};
+  // A list warns of the paths that none of its documents has, and the model's own error already names such a path.
+  const absentPaths = useIsListed() || modelState.error !== undefined ? [] : (own?.absentPaths ?? []);
   const declareRoles = () => {
     const waive = [...new Set([...(model.waive ?? []), 'commutativity', 'associativity'] as const)];
     editForm({ model: modelText({ ...model, waive }) });
@@ -102,6 +130,8 @@ function VerdictNotes({ state: { own, run, node, modelState } }: Pick<ResultProp
   return (
     <div className="shrink-0 space-y-1 text-xs wrap-anywhere empty:hidden">
       {ignored.length > 0 && <p className="text-warn">{ignoredCallsText(ignored)}</p>}
+      {absentPaths.length > 0 && <p className="text-warn">{absentPathsText(absentPaths)}</p>}
+      <CounterAnswers own={own} model={model} />
       <CallChoices run={run} node={node} />
       {file && (
         <Button look="link" onClick={() => showFile(file)}>
@@ -129,23 +159,24 @@ function VerdictNotes({ state: { own, run, node, modelState } }: Pick<ResultProp
   );
 }
 
-export function ConflictDiagram({ state, selected, onSelect }: ResultProps) {
-  const { own, problem, isError, isStale, check } = state;
+export function ConflictResult({ state, selected, onSelect }: ResultProps) {
+  const { own, problem, isError, isStale, check, cluster } = state;
   const { model } = state.modelState;
-  const headline = own?.verdict;
-  const { chosen } = useOpenExport() ?? {};
+  const { chosen, isDeleteUnjudged = false } = useOpenExport() ?? {};
+  const headline = own && isDeleteUnjudged ? UNJUDGED_DELETE : own?.verdict;
   const title = useIsListed() && chosen ? chosen.key : 'Your conflict';
 
   const other = check.checked && findSituation(check.checked, selected);
+  const generation = useConflictForm((form) => form.generation);
   const isSwapped = selected === 'swapped';
   const drawn = other ?? (own && { title, conflict: own.conflict, result: own.results[isSwapped ? 1 : 0] });
 
   return (
     <ScrollRegion
-      label="Diagram"
+      label="Result"
       className="@container flex min-h-0 shrink-0 flex-col gap-1 overflow-auto border-b border-line bg-stage px-3 py-2 max-lg:max-h-[56%] lg:-col-end-1 lg:row-start-1"
     >
-      {/* The graph shrinks first. If that is not enough, these notes scroll. */}
+      {/* The table shrinks first. If that is not enough, these notes scroll. */}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard */}
       <div tabIndex={0} className="flex min-h-5 flex-col gap-1 overflow-y-auto">
         <Alert
@@ -165,18 +196,14 @@ export function ConflictDiagram({ state, selected, onSelect }: ResultProps) {
           {headline && other && 'Your conflict: '}
           {headline?.text ?? (problem === undefined && 'Running…')}
         </p>
-        {problem === undefined && <VerdictNotes state={state} />}
+        {problem === undefined && !isDeleteUnjudged && <VerdictNotes state={state} />}
+        <div className="shrink-0 text-xs empty:hidden">
+          <DeletedLeaves />
+        </div>
       </div>
       {drawn && (
-        <ConflictGraph
-          {...drawn}
-          json={own?.json}
-          model={model}
-          isStale={other ? check.isStale : isStale}
-          isInvented={other !== undefined}
-          isDoubtful={!other && headline !== undefined && isDoubtful(headline)}
-          expectation={other || isSwapped ? undefined : own?.expectation}
-        >
+        <div className="flex min-h-7 shrink-0 flex-wrap items-center justify-between gap-x-3">
+          <h2 className="text-sm font-semibold wrap-anywhere">{drawn.title}</h2>
           {other ? (
             <Button size="tiny" onClick={() => onSelect('as given')}>
               Draw your conflict
@@ -190,7 +217,20 @@ export function ConflictDiagram({ state, selected, onSelect }: ResultProps) {
               onChange={onSelect}
             />
           )}
-        </ConflictGraph>
+        </div>
+      )}
+      {drawn && (
+        <EditTable
+          key={`${drawn.title} ${generation}`}
+          conflict={drawn.conflict}
+          result={drawn.result}
+          columns={versionColumns(drawn.conflict, other ? undefined : cluster, other === undefined)}
+          json={own?.json}
+          model={model}
+          isStale={other ? check.isStale : isStale}
+          isDoubtful={!other && own !== undefined && (isDeleteUnjudged || isDoubtful(own.verdict))}
+          expectation={other || isSwapped ? undefined : own?.expectation}
+        />
       )}
     </ScrollRegion>
   );
