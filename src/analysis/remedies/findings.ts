@@ -117,8 +117,13 @@ export function findingsText(findings: Findings, answer: Answer): FindingsText {
 
   const faults = faultsText(findings, answer);
   const [, next] = findings.remedies;
-  const alternative = next ? sentence(`${next.advice}${next.experiment ? '' : ' (not replayed)'}`) : '';
+  const alternative = next && !remedy.note?.includes(next.advice) ? alternativeText(next, op) : '';
   return { faults, alternative, ...remedy, groups, notes: notesOf(findings) };
+}
+
+function alternativeText({ advice, experiment }: Recommendation, op: string): string {
+  if (experiment === undefined) return sentence(`${advice} (not replayed)`);
+  return sentence(experiment.isTradeOff ? `${advice} (the ${op} ${experiment.result})` : advice);
 }
 
 const isComplete = ({ status, experiments }: Findings): boolean =>

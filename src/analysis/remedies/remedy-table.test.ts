@@ -45,7 +45,7 @@ it.for<[name: string, request: string, screen: RegExp, others?: RegExp]>([
   ['ca-partition', 'r2', /ca needs every replica.*\| Heal the partition.*CAP.*Use /],
   ['single-copy-wiped', 'r2', /only copy.*N=3 with R=2 and W=2.*returns “a”/],
   ['dead-entry-node', 'r2', /entry node.*another node.*returns “a”/],
-  ['slow-links', 'r1', /n2 and n3.*too slow.*\| Use timeouts.*Also repair the slow links/],
+  ['slow-links', 'r1', /n2 and n3.*too slow.*\| Use timeouts.*Also repair the slow links\. \| (?!Repair)/],
   ['false-suspicion', 'r2', /believed to be down.*Wait longer before suspecting a node/],
   ['just-healed', 'r2', /believed to be down.*\| Retry after.*returns “a”/],
   ['single-copy-down', 'r2', /only replica.*Restart n1.*returns “a”.*N=3/],
@@ -74,7 +74,11 @@ it.for<[name: string, request: string, screen: RegExp, others?: RegExp]>([
   ['isolated-with-fallbacks', 'r1', /separated n1 from .*, which left it too few replicas/],
   ['put-beside-tombstone', 'r3', /^The put succeeded, with a tombstone as its sibling\./],
   ['local-read-in-partition', 'r2', /each_quorum.*fails instead.*Also heal the partition/],
-  ['stopped-holder', 'r2', /only copy left was on n2, which was down.*Restart n2, and repair n1.*returns “entry”/],
+  [
+    'stopped-holder',
+    'r2',
+    /only copy left was on n2, which was down.*Restart n2, and repair n1.*returns “entry”.*R=\d \(the get fails instead\)/,
+  ],
   ['local-read-after-wipes', 'r5', /R=each_quorum.*a replica that has lost its disk still counts/],
   ['cp-lost-coordinator', 'r1', /forwarded to.*\| Read through a live replica.*succeeds.*Restart/],
   [

@@ -64,7 +64,12 @@ const REMEDIES: DiagnosisTable<Question, readonly Remedy[]> = {
 
   'small-quorums': (_, q) =>
     withCatchUp(q, [
-      [...localMajorities(q), ...majorities(q), ...homeMajorities(q), ...levels(q, { r: q.run.settings.n })],
+      withHealing(q, [
+        ...localMajorities(q),
+        ...majorities(q),
+        ...homeMajorities(q),
+        ...levels(q, { r: q.run.settings.n }),
+      ]),
     ]),
   'fallback-counted': (_, q) => withCatchUp(q, [homeMajorities(q), heal(q)]),
   'local-quorums': (_, q) =>
@@ -72,7 +77,7 @@ const REMEDIES: DiagnosisTable<Question, readonly Remedy[]> = {
       ...[
         [...levels(q, { r: 'each_quorum' }), ...levels(q, { pr: 'each_quorum', pw: 'local_quorum' })],
         levels(q, { w: 'each_quorum' }),
-      ].map((remedy) => adding(q.hasCuts ? { followUp: 'Also heal the partition.' } : {}, remedy)),
+      ].map((remedy) => withHealing(q, remedy)),
       heal(q),
     ]),
   'unfinished-write': ({ write }, q) => [
@@ -156,7 +161,10 @@ export const remediesFor = (question: Question): readonly Remedy[] =>
   question.diagnosis ? lookUp(REMEDIES, question.diagnosis, question).filter(({ length }) => length > 0) : [];
 
 const CAP = 'Until the partition is healed, this is CAP’s choice between consistency and availability.';
-const READ_ANYWAY = 'Also read before each write, although the replay did not show that this is enough.';
+const READ_ANYWAY = 'Also read before each write, although that alone was not shown to be enough.';
+
+const withHealing = ({ hasCuts }: Question, remedy: Remedy): Remedy =>
+  adding(hasCuts ? { followUp: 'Also heal the partition.' } : {}, remedy);
 
 function isDatacenterOutage(stopped: readonly NodeId[], { answer }: Question): boolean {
   const home = answer.rows.filter(({ isHome }) => isHome);
