@@ -2,7 +2,7 @@
 
 import { assert } from '../../base/assert';
 import type { LabTime, NodeId, RequestId } from '../../base/ids';
-import { loadOf } from '../../base/load-request-ids';
+import { isLoadRequest, loadOf } from '../../base/load-request-ids';
 import { isOverload } from '../../base/reasons';
 import { versionId } from '../events/causality';
 import { type EventOf, LAB, type LabEvent, type ResponseEvent, type SiblingSummary } from '../events/event';
@@ -139,7 +139,11 @@ export function whyRequest(trace: TraceLog, id: RequestId, until = trace.length)
   };
 
   const write = missed?.request && evidence.requests.get(missed.request);
-  const gaps = request && write && record?.missed ? quorumGaps(moment, request, write) : [];
+  // A read that only counts as going backwards can have missed an acknowledged write too. A load's client may be too far
+  // away to know of the acknowledgement yet.
+  const isByHand = !isLoadRequest(id) && !(missed?.request && isLoadRequest(missed.request));
+  const isAcknowledged = record?.missed || (isByHand && (missed?.acknowledged?.at ?? found.at) < found.at);
+  const gaps = request && write && isAcknowledged ? quorumGaps(moment, request, write) : [];
   return { ...answer, unlisted: countUnlisted(siblings, writes), rules: rulesOf(moment), allowedBy: gaps };
 }
 
