@@ -169,17 +169,19 @@ const CHECKS: DiagnosisTable<Moment, boolean> = {
     ),
   'local-quorums': ({ writtenIn, readIn }, m) =>
     writtenIn !== readIn && isLocalTo(readIn, m) && missedWrites(m).some((write) => isLocalTo(writtenIn, write)),
-  'unfinished-write': ({ write }, m) =>
-    goesBackwards(m, write.version) &&
-    !m.with({ at: startOf(m) - 1 }).acknowledged.some(({ id }) => id === write.version.id),
+  'unfinished-write': ({ write }, m) => goesBackwards(m, write.version) && !isStale(m, write.version),
   'copy-lost': (diagnosis, m) => {
     const { version, at } = diagnosis.write;
     const hasLost = (node: NodeId) =>
       m.holds(node, version, at) &&
-      !m
+      (!m
         .with({ at: startOf(m) })
         .holders(version)
-        .includes(node);
+        .includes(node) ||
+        m
+          .replica(node, startOf(m))
+          .slice(1)
+          .some((set) => !idsIn(set).includes(version.id ?? '')));
     const { stoppedHolder } = diagnosis;
     const isStranded = (node: NodeId) => wasStopped(node, m) && m.holders(version).join() === node;
     return ofEach(hasLost)(diagnosis, m) && (stoppedHolder === undefined || isStranded(stoppedHolder));

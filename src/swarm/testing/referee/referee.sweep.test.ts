@@ -5,6 +5,8 @@ import { sweep } from '../../../base/testing/sweep';
 import * as datacenters from '../../../trace/facts/datacenters';
 import * as overwrite from '../../../trace/facts/overwrite';
 import * as fates from '../../../trace/facts/write-fate';
+import type { Answer } from '../../../trace/why/answer';
+import type { Diagnosis } from '../../../trace/why/diagnosis';
 import { minimise } from '../../minimise';
 import { parsePlan } from '../../plan';
 import { checkPlan } from '../../run-seed';
@@ -17,6 +19,8 @@ import { RETRYING_LOAD } from './story-scenes';
 afterEach(() => vi.restoreAllMocks());
 
 const savedStoryPlan = (seed: number) => savedPlan(`story seed ${seed}`);
+const missedWriteOf = ({ writes, request }: Answer) =>
+  writes.find(({ version }) => version.id === request?.missed?.version.id);
 const falseClaimsOf = (seed: number) => refereePlan(savedStoryPlan(seed)).findings.map(({ check }) => check);
 
 it('finds no false statement in random runs', () => {
@@ -31,15 +35,28 @@ it('finds no false statement in random runs', () => {
 
 // Each of these plans exposed a false statement. It is named after the seed that generated it then.
 it.each([
-  35, 127, 137, 667, 796, 1024, 2022, 2036, 2140, 2327, 3176, 3362, 3424, 3458, 5279, 5806, 6376, 6610, 10315, 10325,
-  10477, 10592, 10696, 10802, 10856, 12327, 12510, 12931, 15235, 15407, 15564, 18260, 18788, 19504, 20440, 21195, 21560,
-  21668, 21938, 24194, 28855, 30362, 33080, 31210, 34132, 36274, 37670, 37756, 38685, 41239, 42070, 42128, 44689, 55635,
-  56774, 57206, 58352, 58384, 62270, 66425, 72187, 75513, 75995, 76646, 8400136, 8400503, 8400683, 9500065, 9500124,
-  9500154, 9500189, 9500221, 9500349, 9500600, 9601172, 9602315, 9602725, 9700130, 9700474, 9700864, 9700974, 9800057,
-  9801874, 9802555, 9803039, 9804094, 9804170, 9805304, 9806630, 9806689, 9807337, 9808622, 9808643, 9810086, 9810102,
-  9811256, 9902334, 9950357, 9950894, 1047932737, 1047933074, 1138824855, 1138825658,
+  35, 127, 137, 667, 796, 1024, 2022, 2036, 2140, 2327, 3176, 3362, 3424, 3458, 5254, 5279, 5494, 5806, 6376, 6610,
+  10315, 10325, 10477, 10592, 10696, 10802, 10856, 12327, 12510, 12931, 15235, 15407, 15564, 18260, 18788, 19504, 20440,
+  21195, 21560, 21668, 21938, 24194, 28855, 30362, 33080, 31210, 34132, 36274, 37670, 37756, 38685, 41239, 42070, 42128,
+  44689, 55635, 56774, 57206, 58352, 58384, 62270, 66425, 72187, 75513, 75995, 76646, 8400136, 8400503, 8400683,
+  9500065, 9500124, 9500154, 9500189, 9500221, 9500349, 9500600, 9601172, 9602315, 9602725, 9700130, 9700474, 9700864,
+  9700974, 9800057, 9801874, 9802555, 9803039, 9804094, 9804170, 9805304, 9806630, 9806689, 9807337, 9808622, 9808643,
+  9810086, 9810102, 9811256, 9902334, 9950357, 9950894, 1047932737, 1047933074, 1138824855, 1138825658,
 ])('finds no false statement in the saved plan %i', (seed) => {
   expect(falseClaimsOf(seed)).toEqual([]);
+});
+
+it.each([
+  [5279, 'local-quorums', (answer: Answer) => ({ kind: 'unfinished-write', write: missedWriteOf(answer) })],
+  [5254, 'copy-lost', (answer: Answer) => ({ kind: 'copy-lost', write: missedWriteOf(answer), nodes: ['n1'] })],
+])('in plan %i, rejects another account of the diagnosis %s', (seed, kind, replace) => {
+  const claims = hearPlan(savedStoryPlan(seed)).utterances.flatMap(({ statement, moment }) =>
+    statement.kind === 'why' && statement.diagnosis?.kind === kind
+      ? [claimsAgainst({ ...statement, diagnosis: replace(statement) as Diagnosis }, moment)]
+      : [],
+  );
+  expect(claims.length).toBeGreaterThan(0);
+  expect(claims.filter(({ length }) => length === 0)).toEqual([]);
 });
 
 it('rejects “not asked” for a replica that was asked', () => {
