@@ -18,12 +18,11 @@ function savedLecture(): string {
   return JSON.stringify({ ...run, shown: { key: run.shown.key, views: run.shown.views } });
 }
 
-/** Resolves when another run is displayed. It polls rarely, because a search of the page would be measured too. */
-const waitForOtherRun = (page: Page, name: string) =>
+/** Resolves when this many runs are open. It polls rarely, because a search of the page would be measured too. */
+const waitForRuns = (page: Page, count: number) =>
   page.waitForFunction(
-    (before) =>
-      (document.querySelector<HTMLInputElement>('[aria-label="Name of this run"]')?.value ?? before) !== before,
-    name,
+    (wanted) => document.querySelector('[aria-label="Player"]')?.textContent.includes(`Runs · ${wanted}`),
+    count,
     { polling: 200 },
   );
 
@@ -42,17 +41,18 @@ export const measureUndo = (checkout: string): Promise<Figures> =>
 
     const reopening = await measure(async () => {
       await page.dispatchEvent('main', 'drop', { dataTransfer });
-      await waitForOtherRun(page, '');
+      await waitForRuns(page, 2);
     });
 
-    const name = await page.getByLabel('Name of this run').inputValue();
     await click('Put');
     await click('Now'); // the lecture ends during a repair
     await page.waitForTimeout(SETTLE_MS);
-    await page.getByRole('button', { name: /^Undo the / }).click();
     const undo = await measure(async () => {
-      await click('Continue from before the put');
-      await waitForOtherRun(page, name);
+      const button = page.getByRole('button', { name: /^Undo the / });
+      const asksFirst = (await button.getAttribute('aria-label'))?.endsWith('…'); // as earlier releases do
+      await button.click();
+      if (asksFirst) await click('Continue from before the put');
+      await waitForRuns(page, 3);
     });
 
     return {

@@ -1,4 +1,4 @@
-// Checks the headlines of Messages, Versions, Merkle, Storage and Gossip under random requests and faults.
+// Checks the headlines of the views, and the Overview's rows and figures, under random requests and faults.
 // @module-tag long
 import { expect, it } from 'vitest';
 import { getOrInsert } from '../../base/collections';
@@ -9,16 +9,21 @@ import type { ObservableLab, OperationResult } from '../../lab/api/lab-api';
 import { create } from '../../lab/node-lab';
 import { preferenceListOf } from '../../lab/settings/ring-queries';
 import type { LabEvent } from '../../trace/events/event';
+import { fallbacksOf, homeReplicasOf } from '../../trace/facts/home-replicas';
+import { keyStateOf } from '../../trace/facts/replicas';
 import { gossipFinding } from '../../trace/headlines/gossip-finding';
 import { resolveFocus } from '../../trace/headlines/gossip-focus';
 import { gossipHeadline } from '../../trace/headlines/gossip-headline';
 import { comparisonHeadline, roundHeadline } from '../../trace/headlines/merkle-headline';
 import { simulateRead } from '../../trace/headlines/read-steps';
+import { replicaDifferences } from '../../trace/headlines/replica-differences';
 import { type RequestHeadline, requestHeadline } from '../../trace/headlines/request-headline';
 import { spreadHeadline } from '../../trace/headlines/spread-headline';
 import { type Engine, storageHeadline } from '../../trace/headlines/storage-headline';
 import { versionsHeadline } from '../../trace/headlines/versions-headline';
+import { versionsNote } from '../../trace/headlines/versions-note';
 import { NewsHistory } from '../../trace/log/news-history';
+import { toneOf } from '../../ui/views/gossip/belief-squares';
 import { replicasOfRange } from '../../ui/views/merkle/merkle-text';
 import { keyModelOf } from '../../ui/views/versions/key-model';
 import { FINDING_CHECKS, GOSSIP_CHECKS, SPREAD_CHECKS } from '../testing/gossip-checks';
@@ -35,10 +40,12 @@ import {
   VERSIONS_CHECKS,
   type Witness,
 } from '../testing/headline-checks';
+import { DIFFERENCE_CHECKS, HEARTBEAT_CHECKS, NOTE_CHECKS, PLACEMENT_CHECKS } from '../testing/row-checks';
 
 const KEYS = ['a', 'b', 'c'];
 const STEPS = 70;
 const TICK_MS = 40;
+const MAX_TABLES = 4;
 
 const CHECKS = {
   messages: REQUEST_CHECKS,
@@ -49,6 +56,10 @@ const CHECKS = {
   gossip: GOSSIP_CHECKS,
   finding: FINDING_CHECKS,
   spread: SPREAD_CHECKS,
+  placement: PLACEMENT_CHECKS,
+  differences: DIFFERENCE_CHECKS,
+  note: NOTE_CHECKS,
+  heartbeat: HEARTBEAT_CHECKS,
 };
 
 /** The first headline of each view and kind, and the kinds whose check has rejected it at some other moment. */
@@ -200,6 +211,11 @@ class CheckedRun implements Witness {
     }
 
     this.judge('finding', FINDING_CHECKS, gossipFinding(state), this);
+    for (const observer of nodes.slice(0, MAX_TABLES))
+      for (const subject of nodes.slice(0, MAX_TABLES)) {
+        const cell = { kind: toneOf(state, observer, subject), observer, subject };
+        if (cell.kind in HEARTBEAT_CHECKS) this.judge('heartbeat', HEARTBEAT_CHECKS, cell, this);
+      }
 
     const silent = nodes.find((node) => this.states.get(node) !== 'running') ?? this.side[0];
     const subject = silent ?? (nodes[this.all.length % nodes.length] as NodeId);
@@ -209,6 +225,25 @@ class CheckedRun implements Witness {
     for (const round of view.merkle.latest.values())
       if ((round.endedAt ?? this.now) >= this.now - 1000 * ms)
         this.judge('round', ROUND_CHECKS, roundHeadline(round), { ...this.witness(), round: round.round });
+  }
+
+  private checkRows(keys: readonly KeyTruth[]): void {
+    const view = this.lab.trace.latest();
+    for (const truth of keys) {
+      const request = [...view.requests.recent.values()].findLast(({ key }) => key === truth.key);
+      const fallbacks = fallbacksOf(view, truth.key, request);
+      const kind = fallbacks.length === 0 ? 'replicas' : 'fallbacks';
+      const placement = { kind, replicas: homeReplicasOf(view, truth.key), fallbacks, request: request?.request };
+      this.judge('placement', PLACEMENT_CHECKS, placement, truth);
+
+      const note = versionsNote(keyStateOf(view, truth.key));
+      if (note !== undefined) this.judge('note', NOTE_CHECKS, note, truth);
+    }
+
+    // The row counts all keys, and some scenes write others.
+    const truth = { ...this.witness(), keys, replicaCount: this.lab.config.n };
+    if ([...view.versions.keys()].every((name) => keys.some(({ key }) => key === name)) && keys.length === KEYS.length)
+      this.judge('differences', DIFFERENCE_CHECKS, replicaDifferences(view), truth);
   }
 
   async checkStoredData(node = pick(this.random, this.nodes), key = pick(this.random, KEYS)): Promise<void> {
@@ -233,6 +268,8 @@ class CheckedRun implements Witness {
         dotOf,
       });
     }
+
+    this.checkRows(readable.map((truth) => ({ ...this.witness(), ...truth, dotOf: () => undefined })));
 
     const { comparison } = (await lab.inspect({ kind: 'Merkle', changes: [], nodes })).result;
     if (comparison !== undefined) {
@@ -314,6 +351,19 @@ it.each([
 
 const n1 = nodeId('n1');
 
+it('a fallback beyond a partition is asked in vain, and does not stand in', async () => {
+  const run = await openRun({});
+  const [first = n1] = preferenceListOf(run.lab.config, 'a', []);
+  run.side = [first];
+  await run.lab.partition([run.side]);
+  await settled(run, run.lab.put('a', 'pen', { via: first }));
+  await run.checkStoredData();
+
+  expect(run.events('MessageSent').filter(({ type }) => type === 'ReplicatePut').length).toBeGreaterThan(2);
+  expect([...run.findings]).toEqual([]);
+  await run.lab.close();
+});
+
 it('a crash during a partition is not the cause of earlier verdicts', async () => {
   const run = await openRun({ antiEntropy: false });
   await run.advance(2000);
@@ -340,6 +390,33 @@ async function settled<Result>(run: CheckedRun, request: Promise<Result>): Promi
 /** States that random faults do not reach. */
 const SCENES: readonly (readonly [Parameters<typeof create>[0], (run: CheckedRun) => Promise<void>])[] = [
   [{ nodes: 513, antiEntropy: false }, (run) => run.advance(1)],
+  [
+    { nodes: 3 },
+    async (run) => {
+      await run.lab.setLink('n1', 'n3', { latency: 80 });
+      void run.lab.put('a', 'pen', { via: 'n1' });
+      await run.advance(50);
+    },
+  ],
+  [
+    { nodes: 5 },
+    async (run) => {
+      const home = preferenceListOf(run.lab.config, 'a', []);
+      run.side = [...run.states.keys()].filter((node) => !home.includes(node));
+      await run.lab.partition([run.side]);
+      await run.advance(8000);
+      await settled(run, run.lab.put('a', 'pen', { via: run.side[0] ?? '' }));
+    },
+  ],
+  [
+    { nodes: 3 },
+    async (run) => {
+      await run.lab.kill(n1);
+      await run.lab.importDisk(n1, await run.lab.exportDisk(n1));
+      run.states.set(n1, 'down');
+      await run.advance(100);
+    },
+  ],
   [
     { nodes: 3 },
     async (run) => {

@@ -15,23 +15,24 @@ import { captionsIn } from '../../ui/features/laboratory/slides/scenes';
 import { lineTitle } from '../../ui/features/laboratory/story/line-titles';
 import { storyLines } from '../../ui/features/laboratory/story/story-lines';
 
-async function openLecture(path: string) {
+/** With a `stage`, the run shows that view throughout. */
+async function openLecture(path: string, stage?: string) {
   const bytes = readFileSync(new URL(`../fixtures/${path}`, import.meta.url));
   const text = (path.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString();
   const run = decodeRunLink(text) ?? parseRun(text);
   const lab = await replay(run);
-  const deck = await planDeck(run, lab, { selectedKey: run.shown?.key });
+  const deck = await planDeck(stage ? { ...run, shown: { stage } } : run, lab, { selectedKey: run.shown?.key });
 
   const isTicked = (slide: unknown) => deck.defaults.some((each) => each === slide);
   const ticked = deck.scenes.filter(({ slides }) =>
-    slides.some((slide) => isTicked(slide) && deck.pictureOf(slide).stage !== 'traffic'),
+    slides.some((slide) => isTicked(slide) && deck.stageOf(slide) !== 'traffic'),
   );
   expect(ticked.filter(({ keySlide }) => !isTicked(keySlide)).map(({ name }) => name)).toEqual([]);
   return { lab, ...deck };
 }
 
 it('an improvised lecture makes its argument in at most 25 slides', async () => {
-  const { lab, defaults } = await openLecture('story/seat-lecture-link.txt');
+  const { lab, defaults, pagesOf } = await openLecture('story/seat-lecture-link.txt');
   const argument = [
     'laptop gets D1',
     'The network splits',
@@ -49,8 +50,35 @@ it('an improvised lecture makes its argument in at most 25 slides', async () => 
     'Only \\S+ has siblings',
   ];
 
-  expect(defaults.length).toBeLessThanOrEqual(25);
+  expect(pagesOf(defaults).length).toBeLessThanOrEqual(25);
   expect(defaults.map(({ text }) => text).join(' ')).toMatch(new RegExp(argument.join('.*')));
+  await lab.close();
+});
+
+it('each default slide has a view that draws its caption, and no two in a row have one picture', async () => {
+  const { lab, defaults, pagesOf } = await openLecture('story/order-lecture-link.txt');
+  const pages = pagesOf(defaults);
+  const pictures = pages
+    .map(({ stage, figure, subject, text }) => `${stage} ${figure} ${subject.key}: ${text}`)
+    .join('\n');
+
+  // The Merkle view was open during the last partition, and stock:lamp was put just before the first crash.
+  expect(pictures).toMatch(/^ring \w+ \S+ The network splits: n2 and n3/m);
+  expect(pictures).toMatch(/^ring ring order:1042: n2 crashes/m);
+  expect(pictures).not.toContain('stock:lamp');
+  expect(pictures).toMatch(/^ring merkle order:1042: Comparing Merkle trees/m);
+  expect(pictures).toMatch(/puts “9 in stock”.*missed the write of “9 in stock”/s);
+  expect(pictures).not.toMatch(/other request|sample key/);
+
+  expect(pictures).toContain('so phone’s put succeeds. Both sides have now accepted');
+  expect(pictures).toContain('n2 restarts. n2 replays its write-ahead log');
+  await lab.close();
+});
+
+it('slides that keep one view skip the captions that it cannot draw', async () => {
+  const { lab, slides, stageOf } = await openLecture('story/order-lecture-link.txt', 'merkle');
+  expect(new Set(captionsIn(slides).map(({ topic }) => topic))).toEqual(new Set(['anti-entropy']));
+  expect(slides.filter((slide) => slide.kind === 'caption' && stageOf(slide) !== 'merkle')).toEqual([]);
   await lab.close();
 });
 
@@ -66,9 +94,8 @@ it('a hint that the quorum did not need is named before its delivery', async () 
 });
 
 it('a default deck has each view with a finding, each period of traffic once, the finished merge', async () => {
-  const { lab, defaults, scenes, pictureOf } = await openLecture('released/490dd679/runs/lecture.json');
-  const textsIn = (stage: string) =>
-    defaults.filter((slide) => pictureOf(slide).stage === stage).map(({ text }) => text);
+  const { lab, defaults, scenes, stageOf } = await openLecture('released/490dd679/runs/lecture.json');
+  const textsIn = (stage: string) => defaults.filter((slide) => stageOf(slide) === stage).map(({ text }) => text);
 
   expect(STAGES.filter((stage) => textsIn(stage).length === 0)).toEqual(['messages']);
   expect(textsIn('traffic')).toEqual([
@@ -110,7 +137,7 @@ it('a lecture has named scenes, a short default deck, and a line for each change
   );
 
   const text = deck.map((slide) => slide.text).join('\n');
-  expect(deck).toHaveLength(50);
+  expect(deck).toHaveLength(51);
   expect(text.match(/^Level \d/gm)).toEqual(['Level 1', 'Level 6']);
   expect(text).toContain('D4 “Ada, Paris, pro” descends from D2 “Ada, London, pro” and D3 “Ada, Paris, free”');
   expect(text).toContain('n2 and n5 find that only seat:12A differs');

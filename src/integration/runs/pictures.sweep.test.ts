@@ -41,7 +41,7 @@ import { layOutEngine } from '../../ui/views/storage/storage-layout';
 import { engineQuery, storageModel, storageStep, storageSubject } from '../../ui/views/storage/storage-model';
 import { trafficModel } from '../../ui/views/traffic/traffic-model';
 import { layoutGraph } from '../../ui/views/versions/version-layout';
-import { versionsKey, versionsModel } from '../../ui/views/versions/versions-model';
+import { versionsModel } from '../../ui/views/versions/versions-model';
 import { rulesOf, subjectOfCaption } from '../../ui/views/view-table';
 import { Sessions } from '../testing/sessions';
 
@@ -110,7 +110,7 @@ function showCaption(
   });
   page.focus = focus;
 
-  const selection = { ...following.choices, ...focus.subject };
+  const selection = { node: following.choices.node, ...focus.subject };
   const moment = momentOf(page, { selection, caption }, isLive ? { at: lab.now(), index: trace.length } : caption);
   return { stage: focus.seen?.stage ?? 'ring', moment };
 }
@@ -134,8 +134,7 @@ interface Reading {
 /** For each view: what its model shows, in the terms of `named`, and what it says. */
 const READERS: Record<Stage, (moment: Moment & Shown, page: Page) => Reading | Promise<Reading>> = {
   ring(moment) {
-    const { key, request } = ringModel(moment);
-    return { shows: [`key ${key}`], says: request };
+    return { shows: [`key ${moment.selection.key}`], says: ringModel(moment).request };
   },
 
   traffic(moment) {
@@ -161,7 +160,7 @@ const READERS: Record<Stage, (moment: Moment & Shown, page: Page) => Reading | P
   },
 
   versions(moment) {
-    const { model, headline, detail } = versionsModel(moment, versionsKey(moment) ?? '', {});
+    const { model, headline, detail } = versionsModel(moment, moment.selection.key ?? '', {});
     const { cells } = layoutGraph([...model.key.versions.values()], new Set());
     return { shows: [`key ${model.name}`, ...cells.keys()], says: [headline, detail] };
   },

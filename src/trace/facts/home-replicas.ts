@@ -45,13 +45,27 @@ export function purgeBlockers(view: FactView, key: string, at: number): readonly
   return asked.filter((node) => !isResponsive(view, node) || isCutEitherWay(view, leader, node));
 }
 
-/** Returns the nodes that stand in for the key's home replicas: those with a hint, and those that `request` used. */
+/**
+ * Returns the nodes that stand in for the key's home replicas: those with a hint, and those that have responded to
+ * `request` or still can. A node that was asked in vain is none of them.
+ */
 export function fallbacksOf(view: ClusterView, key: string, request?: RequestView): readonly NodeId[] {
   const holders = [...view.hints.held.values()].flatMap((hint) => (hint.key === key ? hint.holder : []));
-  const targets =
-    request?.key === key
-      ? [...request.targets, ...request.replicas].filter(({ standsInFor }) => standsInFor !== undefined)
-      : [];
+  const standIns = request?.key === key ? standInsOf(view, request) : [];
   const home = homeReplicasOf(view, key);
-  return [...new Set([...holders, ...targets.map(({ node }) => node)])].filter((node) => !home.includes(node));
+  return [...new Set([...holders, ...standIns])].filter((node) => !home.includes(node));
+}
+
+function standInsOf(view: ClusterView, { targets, replicas, coordinator, closedAt }: RequestView): readonly NodeId[] {
+  const canRespond = (node: NodeId) =>
+    closedAt === undefined &&
+    coordinator !== undefined &&
+    isResponsive(view, node) &&
+    !isCutEitherWay(view, coordinator, node);
+
+  return [...targets, ...replicas].flatMap(({ node, standsInFor }) => {
+    const state = replicas.find((replica) => replica.node === node)?.state ?? 'waiting';
+    const standsIn = state === 'acknowledged' || (state === 'waiting' && canRespond(node));
+    return standsInFor !== undefined && standsIn ? node : [];
+  });
 }

@@ -2,6 +2,7 @@
 import type { NodeId } from '../../base/ids';
 import { isCutEitherWay, isDown, isResponsive } from '../facts/faults';
 import { homeReplicasOf } from '../facts/home-replicas';
+import { type Sides, sidesOf } from '../facts/partition';
 import { awaitsWrite, keyStateOf, replicaStatus } from '../facts/replicas';
 import { MAX_KEYS } from '../projections/versions';
 import type { ClusterView, HolderView, KeyView } from '../views/views';
@@ -14,8 +15,10 @@ export type ReplicaDifferences =
   /** `untraced`: the trace lacks some keys or writes. `writing`: replicas lack only writes that are on their way. */
   | { readonly kind: 'empty' | 'unreplicated' | 'untraced' | 'writing' }
   | { readonly kind: 'agree'; readonly keys: number }
-  /** There is an `obstacle` only if anti-entropy can repair none of the keys now. */
-  | { readonly kind: 'differ'; readonly keys: number; readonly obstacle: RepairObstacle | undefined };
+  /** The home replicas agree, but only hints have the latest write of these `keys`. */
+  | { readonly kind: 'hinted'; readonly keys: readonly string[] }
+  /** There is an `obstacle` only if nothing can repair any of the keys now. */
+  | { readonly kind: 'differ'; readonly keys: readonly string[]; readonly obstacle: RepairObstacle | undefined };
 
 type Pair = readonly [NodeId, NodeId];
 
@@ -31,17 +34,43 @@ export function replicaDifferences(view: ClusterView): ReplicaDifferences {
     if (key.holders.size > 0) stored++;
     if (differingPairs(view, key).length > 0) differing.push(key);
   }
-  if (differing.length === 0) return stored === 0 ? { kind: 'empty' } : { kind: 'agree', keys: stored };
+  if (differing.length === 0) {
+    const hinted = keysOnlyInHints(view);
+    if (hinted.length > 0) return { kind: 'hinted', keys: hinted };
+    return stored === 0 ? { kind: 'empty' } : { kind: 'agree', keys: stored };
+  }
 
   const lasting = differing.find((key) => !isBeingReplicated(view, key));
   if (lasting === undefined) return { kind: 'writing' };
 
-  const keys = differing.length;
+  const keys = differing.map(({ key }) => key);
   if (settings?.antiEntropy === false) return { kind: 'differ', keys, obstacle: { kind: 'disabled' } };
 
-  const obstaclesOf = (key: KeyView) => differingPairs(view, key).map((pair) => roundObstacle(view, pair));
+  const sides = sidesOf([...view.nodes.keys()], view);
+  const obstaclesOf = (key: KeyView) => differingPairs(view, key).map((pair) => repairObstacle(view, sides, key, pair));
   const isBlocked = differing.every((key) => !obstaclesOf(key).includes(undefined) || isBeingWritten(view, key));
   return { kind: 'differ', keys, obstacle: isBlocked ? obstaclesOf(lasting).find(Boolean) : undefined };
+}
+
+function keysOnlyInHints(view: ClusterView): readonly string[] {
+  const hinted = new Set([...view.hints.held.values()].map(({ key }) => key));
+  return [...hinted].filter((key) => {
+    const state = keyStateOf(view, key);
+    return homeReplicasOf(view, key).some((node) => replicaStatus(state, node).lacks.length > 0);
+  });
+}
+
+/** A cut link delays a repair only if no other way is left: through other nodes, or by a hint on the replica's own side. */
+function repairObstacle(view: ClusterView, sides: Sides, { key }: KeyView, pair: Pair): RepairObstacle | undefined {
+  const obstacle = roundObstacle(view, pair);
+  if (obstacle?.kind !== 'cut') return obstacle;
+
+  const areConnected = (a: NodeId, b: NodeId) => sides.every((side) => side.includes(a) === side.includes(b));
+  const hasHintNearby = (owner: NodeId) =>
+    (sides.find((side) => side.includes(owner)) ?? []).some((holder) =>
+      view.hints.held.has(`${holder} ${owner} ${key}`),
+    );
+  return areConnected(...pair) || pair.some(hasHintNearby) ? undefined : obstacle;
 }
 
 /** Returns the fault that keeps two replicas from running an anti-entropy round, if there is one. */

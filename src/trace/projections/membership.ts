@@ -11,6 +11,8 @@ import { gossipMembersOf } from './ring';
 /** Limit on the observers tracked, and on the peers per observer. The nodes seen first are kept. */
 export const MAX_OBSERVERS = 512;
 
+const FIRST_INCARNATION = 1;
+
 export type MembershipState = Map<NodeId, ReadonlyMap<NodeId, MemberStatusView>>;
 type Change = readonly [subject: NodeId, belief: Partial<MemberStatusView>];
 
@@ -75,11 +77,14 @@ function membershipChangesFrom(
   const self = event.node as NodeId;
   switch (event.kind) {
     case 'HeartbeatRaised':
-      return [[self, { incarnation: event.incarnation, heartbeat: event.heartbeat, roseAt: event.at }]];
+      return [[self, heard(row?.get(self), event.incarnation, event.heartbeat, event.at)]];
     case 'SuspicionRefuted':
       return [[self, { incarnation: event.incarnation }]];
     case 'MembershipMerged':
-      return event.rose.map(([of, incarnation, heartbeat]) => [of, { incarnation, heartbeat, roseAt: event.at }]);
+      return event.rose.map(([of, incarnation, heartbeat]) => [
+        of,
+        heard(row?.get(of), incarnation, heartbeat, event.at),
+      ]);
     case 'NodeSuspected': {
       const suspected = { status: 'suspected', statusSince: event.at, confirmers: [], needed: 0 } as const;
       return [[event.of, { ...suspected, roseAt: labTime(event.lastRoseAt) }]];
@@ -105,6 +110,14 @@ function membershipChangesFrom(
     default:
       return [];
   }
+}
+
+/** A node that has restarted has no earlier entry of its own, but is past its first incarnation. */
+function heard(before: MemberStatusView | undefined, incarnation: number, heartbeat: number, roseAt: LabTime) {
+  const hasRestarted = before?.heartbeat
+    ? heartbeat <= before.heartbeat
+    : heartbeat === 1 && incarnation > FIRST_INCARNATION;
+  return { incarnation, heartbeat, roseAt, ...((hasRestarted || before?.hasRestarted) && { hasRestarted }) };
 }
 
 function updateRow(state: MembershipState, observer: NodeId, at: LabTime, changes: readonly Change[]): void {

@@ -269,6 +269,7 @@ function applyVersionCreated(
   });
   const label = `D${seen}`;
   const parents = overwrote.length > 0 ? overwrote : parentsOf(id, context, view.versions.values());
+  const sent = requests.recent.get(request);
   const version: VersionNode = {
     id,
     label,
@@ -283,7 +284,8 @@ function applyVersionCreated(
     writtenMs,
     coordinator: event.node as NodeId,
     request,
-    client: requests.recent.get(request)?.client,
+    client: sent?.client,
+    via: sent?.via === 'lab' ? undefined : sent?.via,
     ...(obstacles.length > 0 && { obstacles: Object.fromEntries(obstacles) }),
     ...(since !== undefined && { late: { since, repeats: earlierEffectOf(event, view) } }),
     ...(skew && { skewMs: skew.offsetMs + (skew.driftPpm * (at - skew.setAt)) / 1e9 }),

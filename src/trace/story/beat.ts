@@ -83,3 +83,7 @@ export interface Beat {
   readonly exceptIn?: Stage | undefined;
   readonly subject?: BeatSubject | undefined;
 }
+
+/** Returns the key that a picture of the beat must show, if there is one. */
+export const keyNamedBy = ({ key, subject }: Beat): string | undefined =>
+  key ?? (subject?.view === 'merkle' ? subject.key : undefined);

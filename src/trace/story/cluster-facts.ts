@@ -103,12 +103,19 @@ export class ClusterFacts {
     return { ...this.name(key, version), text: labelledName(this.view.versions.get(key), version) };
   }
 
-  /** Siblings that all have names such as D2 are listed in the order of those names. */
-  names(key: string, siblings: readonly SiblingSummary[]): readonly Named[] {
-    const named = siblings.map((sibling) => this.name(key, sibling));
+  /** If one of the siblings, or of the versions `beside` them in a sentence, has a name such as D2, they all get one. */
+  names(key: string, siblings: readonly SiblingSummary[], beside: readonly SiblingSummary[] = []): readonly Named[] {
     const versions = this.view.versions.get(key)?.versions;
-    const areNumbered = named.every(({ id = '', text }) => versions?.get(id)?.label === text);
-    return areNumbered ? named.sort((a, b) => a.text.localeCompare(b.text, 'en', { numeric: true })) : named;
+    const versionOf = ({ dot, value }: SiblingSummary) => value && versions?.get(versionId(dot));
+    const areNumbered = [...siblings, ...beside].map(versionOf).some((each) => each && each.name === each.label);
+    if (!areNumbered) return siblings.map((sibling) => this.name(key, sibling));
+
+    return siblings
+      .map((sibling) => {
+        const own = this.name(key, sibling);
+        return { ...own, text: versionOf(sibling)?.label ?? own.text };
+      })
+      .sort((a, b) => a.text.localeCompare(b.text, 'en', { numeric: true }));
   }
 
   nameOfPut({ key, request, value }: EventOf<'RequestReceived'>): Named {

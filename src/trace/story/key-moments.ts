@@ -5,8 +5,8 @@ import { getOrInsert } from '../../base/collections';
 import type { LabTime, RequestId } from '../../base/ids';
 import type { RequestView } from '../views/views';
 import type { Beat, BeatTopic } from './beat';
-import { isFillWrite } from './fill-writes';
 import { momentText, putValueIn, type Telling } from './moment-text';
+import { isSampleRequest } from './sample-writes';
 import { involvesSiblings, isOneOf, isOutcome, isSetback, type Kinds, SETBACKS } from './step-kinds';
 
 /** It has the id and the position of the step at which it is shown. */
@@ -92,9 +92,9 @@ class Chooser {
     else if (!isSilent(step)) this.tell('step', [step]);
   }
 
-  /** The writes that fill a memtable only prepare what the user wants to see. */
+  /** Sample writes only prepare what the user wants to see. */
   private isSetUp({ request, topic }: Beat): boolean {
-    return topic === 'hint' && isFillWrite((request && this.requests.get(request)) ?? {});
+    return topic === 'hint' && isSampleRequest((request && this.requests.get(request)) ?? {});
   }
 
   private followRequest(request: RequestId, step: Beat, next: Beat | undefined): void {

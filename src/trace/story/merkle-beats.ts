@@ -6,8 +6,8 @@ import { homeReplicasOf } from '../facts/home-replicas';
 import type { Beat, RoundSubject } from './beat';
 import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
-import { isFillKey } from './fill-writes';
 import type { RequestBeats } from './request-beats';
+import { isFillKey } from './sample-writes';
 import type { Statement } from './statements/statement';
 
 /** The Merkle view narrates at most one round without a difference in this much lab time. */

@@ -12,8 +12,8 @@ import { pushBounded, setBounded } from '../views/bounded';
 import type { Beat } from './beat';
 import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
-import { isFillWrite } from './fill-writes';
 import { describeResponse, describeRoutineRequest, explainReplacement, type Sentence } from './response-beats';
+import { isFillWrite, isMerkleSample, isSampleRequest } from './sample-writes';
 import type { AfterTimeout, Surplus } from './statements/request-statements';
 import type { Statement } from './statements/statement';
 import { quorumOf } from './statements/terms';
@@ -92,7 +92,7 @@ export class RequestBeats {
     const isInBatch = this.latest?.at === received.at && this.latest.key !== key;
     if (!isFillWrite(received)) this.lastFill = undefined;
     const isFollowed =
-      !isFillWrite(received) &&
+      !isSampleRequest(received) &&
       this.followed.filter(({ isAnswered }) => !isAnswered).length <= MAX_FOLLOWED &&
       ((this.open.size < MAX_FOLLOWED && !isInBatch) || this.list.isSelected(key));
     const isFamiliar = (this.timesSeen.get(kindOf(received)) ?? 0) >= TIMES_IN_FULL && this.facts.isHealthy;
@@ -463,7 +463,8 @@ export class RequestBeats {
     this.open.delete(received.request);
     if (opening === undefined) {
       const hasFailed = event.outcome !== 'ok';
-      if (hasFailed || !isFillWrite(received)) this.list.summarise('requests', 'request', hasFailed);
+      if (hasFailed || !isSampleRequest(received)) this.list.summarise('requests', 'request', hasFailed);
+      else if (isMerkleSample(received) && received.op === 'put') this.list.summarise('samples', 'request');
       return;
     }
     const [response, ...causes] = describeResponse(request, event, this.facts);

@@ -254,7 +254,7 @@ export function explainReplacement(
   const unseen = others.length > MAX_NAMED_VERSIONS ? [] : others.filter(({ value }) => value !== undefined);
   if (valuesOf({ siblings: seen }).length === 0 || (isOutdated && unseen.length === 0)) return undefined;
 
-  const [replaced, concurrent] = [facts.names(key, seen), facts.names(key, unseen)];
+  const [replaced, concurrent] = [facts.names(key, seen, unseen), facts.names(key, unseen, seen)];
   const isOwn = replaced.every(({ id }) => id === (previous.minted && versionId(previous.minted)));
   const value = facts.labelled(key, minted);
 

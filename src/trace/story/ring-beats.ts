@@ -10,7 +10,7 @@ import { MAX_KEYS } from '../projections/versions';
 import type { Beat } from './beat';
 import type { BeatList, Draft } from './beat-list';
 import type { ClusterFacts, NodeEvent } from './cluster-facts';
-import { isFillKey } from './fill-writes';
+import { isFillKey } from './sample-writes';
 import { subjectOf } from './statements/ring-statements';
 import type { Statement } from './statements/statement';
 import { failureOf } from './statements/wording';

@@ -30,9 +30,15 @@ export function literalLabel(value: ValueSummary, characters = LABEL_CHARACTERS)
 }
 
 /** Returns the whole value, or undefined if it is too long. An object keeps the names of its fields if they fit. */
-export function wholeLabel(value: ValueSummary | undefined, characters = LABEL_CHARACTERS): string | undefined {
+export function wholeLabel(
+  value: ValueSummary | undefined,
+  characters = LABEL_CHARACTERS,
+  mayNameFields = true,
+): string | undefined {
   if (value === undefined) return TOMBSTONE;
-  return literalLabel(value, characters) ?? wholeLine(contentOf(value), false, characters);
+  return (
+    (mayNameFields ? literalLabel(value, characters) : undefined) ?? wholeLine(contentOf(value), false, characters)
+  );
 }
 
 function wholeLine(content: Content, hasNames: boolean, characters: number): string | undefined {

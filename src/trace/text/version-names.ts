@@ -77,3 +77,9 @@ export const unquoted = (name: string): string => name.replace(/^“(.*\S.*)”$
 
 /** The label of a blank value has quotation marks of its own. */
 const quoted = (label: string): string => `“${label.normalize().replace(/^"(\s*)"$/, '$1')}”`;
+
+/** Such as `via n1`, or `via n2, coordinated by n1` for a write that was forwarded. */
+export function routeText({ via, coordinator }: VersionNode): string {
+  if (via === coordinator) return `via ${via}`;
+  return via === undefined ? `with the coordinator ${coordinator}` : `via ${via}, coordinated by ${coordinator}`;
+}

@@ -6,6 +6,8 @@ export interface MemberStatusView {
   readonly heartbeat: number;
   /** When the observing node last saw the heartbeat increase. */
   readonly roseAt: LabTime;
+  /** Set if that heartbeat was the first to be seen after a restart, from which it counts from 1 again. */
+  readonly hasRestarted?: boolean;
   readonly status: 'up' | 'suspected' | 'down';
   readonly statusSince: LabTime;
   /** The peers that confirmed the current suspicion. It takes `needed` confirmations to mark the node down. */

@@ -47,6 +47,8 @@ export interface VersionNode {
   readonly request: RequestId | undefined;
   /** The writing client. Undefined if the client has no name or the request is no longer in the `requests` view. */
   readonly client: string | undefined;
+  /** The node that received the request, if that is still in the `requests` view. */
+  readonly via?: NodeId | undefined;
   /** What kept the coordinator from reaching each home replica when it made the version. Absent if nothing did. */
   readonly obstacles?: Readonly<Partial<Record<NodeId, 'down' | 'cut' | 'paused'>>>;
   /** How far the coordinator's clock was ahead of lab time. Absent if it was not skewed. */

@@ -9,10 +9,10 @@ import { toast } from '../browser/toast';
 import { clockText } from '../format/numbers';
 import { holdClock, playbackOf, startPlaying } from '../playback/store';
 import { type OpenRunOptions, openRun } from '../state/open-run';
-import { labOf, shownRun, useRuns } from '../state/runs';
+import { labOf, NOTHING_SAFE, shownRun, useRuns } from '../state/runs';
 import { openDialog, useUiStore } from '../state/ui-store';
 
-interface BranchOptions extends Pick<OpenRunOptions, 'name' | 'executor'> {
+interface BranchOptions extends Pick<OpenRunOptions, 'name' | 'executor' | 'isUndo' | 'safeCommands'> {
   /** The index of the first command to leave out. By default, the branch ends at the displayed time. */
   readonly before?: number;
 }
@@ -31,8 +31,8 @@ export const branchActions = (lab: ObservableLab) => ({
   },
 });
 
-/** Continues in a branch that lacks the command at index `before`, and all later ones. */
-export async function continueBefore(lab: ObservableLab, before: number): Promise<void> {
+/** Continues in a branch that lacks the command at index `before`, and all later ones. Resolves to its lab, if it opened. */
+export async function continueBefore(lab: ObservableLab, before: number): Promise<ObservableLab | undefined> {
   const { speed } = lab.status();
   // The name becomes the title of links and slides, so it does not quote the mistake.
   const parent = shownRun(useRuns.getState())?.name ?? 'My run';
@@ -40,13 +40,15 @@ export async function continueBefore(lab: ObservableLab, before: number): Promis
   const isPlaying = playbackOf(lab).state.clock.choice === 'playing';
 
   const release = holdClock(lab, 'opening'); // playing on would slow the replay down
-  const isOpen = await openBranch(lab, { before, name }).finally(release);
-  const branch = labOf(useRuns.getState().shown);
-  if (!isOpen || !isPlaying || branch === undefined) return;
+  // It is saved at once, so that a new tab can offer it.
+  const isOpen = await openBranch(lab, { before, name, isUndo: true, safeCommands: NOTHING_SAFE }).finally(release);
+  const branch = isOpen ? labOf(useRuns.getState().shown) : undefined;
+  if (!isPlaying || branch === undefined) return branch;
 
   // The branch opens paused. It now plays, or with Wait between actions, waits for the next action.
   playbackOf(branch).dispatch({ kind: 'SetSpeed', speed });
   playbackOf(branch).dispatch({ kind: 'Restore', saved: { speed, isPaused: true, isAutoPaused: true } });
+  return branch;
 }
 
 async function openBranch(lab: ObservableLab, { before, ...options }: BranchOptions): Promise<boolean> {

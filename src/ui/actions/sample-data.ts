@@ -3,7 +3,7 @@ import type { NodeId } from '../../base/ids';
 import { LabError } from '../../base/lab-error';
 import type { ObservableLab, PlainValue } from '../../lab/api/lab-api';
 import { preferenceListOf } from '../../lab/settings/ring-queries';
-import { FILL_CLIENT, SMALL_PRINT } from '../../trace/story/fill-writes';
+import { FILL_CLIENT, SMALL_PRINT } from '../../trace/story/sample-writes';
 
 export interface Sample {
   readonly key: string;

@@ -1,4 +1,4 @@
-// Undo. A fault is reverted. A write cannot be, so Undo offers a branch from before it.
+// Undo. A fault is reverted. A write cannot be, so Undo continues in a branch from before it.
 
 import type { NodeId } from '../../base/ids';
 import { countOf } from '../../base/text/count-of';
@@ -14,6 +14,7 @@ import type { ActionRunner } from './action-runner';
 import { continueBefore } from './branch-actions';
 
 const UNDO_TOAST = 'undo';
+const UNDONE_TOAST = 'undone';
 const MAX_NAMED_KEYS = 3;
 const MAX_KEY_CHARACTERS = 24;
 
@@ -52,7 +53,7 @@ export function undoActions(lab: ObservableLab, run: ActionRunner) {
     undoLastAction: () =>
       inTurn('undo the last action', async () => {
         const fault = faultHistory.last(lab);
-        return fault === undefined ? offerBranch(lab) : revert(fault);
+        return fault === undefined ? undoWrite(lab) : revert(fault);
       }),
     restoreEarlierDisk: (node: NodeId) =>
       inTurn(`restore the disk of ${node}`, async () => {
@@ -85,7 +86,7 @@ function askAbout(lab: ObservableLab, title: string, text: string, choices: read
 
 const keyText = (key: string): string => `“${truncateEnd(key, MAX_KEY_CHARACTERS)}”`;
 
-function offerBranch(lab: ObservableLab): void {
+function undoWrite(lab: ObservableLab): void {
   const write = writesFrom(lab, 0).at(-1);
   if (write === undefined) {
     toast('There is nothing to undo.', {
@@ -95,12 +96,15 @@ function offerBranch(lab: ObservableLab): void {
     return;
   }
 
-  const text =
-    'A cluster cannot take a write back. You can continue in a branch that lacks it, and this run stays as it is.';
-  askAbout(lab, `Undo ${lastWriteText(lab)}?`, text, [
-    { label: `Continue from before the ${write.op}`, choose: () => void continueBefore(lab, write.index) },
-    { label: 'Cancel' },
-  ]);
+  // The branch takes a moment to open, and must not hold up this lab's queue.
+  const undone = `Undone: ${lastWriteText(lab)}`;
+  void continueBefore(lab, write.index).then((branch) => {
+    if (branch === undefined) return;
+
+    const isNowSimulated = branch.executor === 'in-process' && lab.executor !== 'in-process';
+    const description = `The earlier state is under Runs.${isNowSimulated ? ' The cluster now runs as a Simulation.' : ''}`;
+    toast(undone, { id: UNDONE_TOAST, description });
+  });
 }
 
 function hasTrafficSince(lab: ObservableLab, { before }: DiskUndo): boolean {

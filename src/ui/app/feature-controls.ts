@@ -4,6 +4,7 @@ import { reportUnlessCancelled, withChunkRetry } from '../browser/chunk-retry';
 import { prefetchedComponent } from '../browser/lazy-component';
 import { showError } from '../browser/toast';
 import type { ViewControls } from '../context/view-controls';
+import { GuaranteeSlot } from '../features/laboratory/guarantees/guarantee-slot';
 import { openDynamoExample } from '../features/laboratory/sharing/dynamo-example';
 import { TrafficButton } from '../features/laboratory/traffic/traffic-button';
 import { watchRequest } from '../features/laboratory/traffic/watch-request';
@@ -11,6 +12,7 @@ import { useRuns } from '../state/runs';
 
 export const FEATURE_CONTROLS: ViewControls = {
   TrafficButton,
+  GuaranteeSlot,
   TrafficControls: prefetchedComponent(
     async () => (await import('../features/laboratory/traffic/traffic-controls')).TrafficControls,
   ),

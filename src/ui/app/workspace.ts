@@ -15,6 +15,7 @@ import { readStored, writeStored } from '../browser/local-storage';
 import { toast } from '../browser/toast';
 import { snapshotRun, startAutosave } from '../features/laboratory/saved-runs/autosave';
 import { offerReopen } from '../features/laboratory/saved-runs/close-and-reopen';
+import { offerUndoBranch, rememberUndoBranch } from '../features/laboratory/saved-runs/undo-branch';
 import { recordViews } from '../features/laboratory/sharing/view-log';
 import { parseValueInput, toValueInput } from '../format/values';
 import { isPausedByUser, isRunning } from '../playback/clock';
@@ -57,6 +58,7 @@ const workspaceSchema = z.object({
       name: z.string(),
       executor: z.enum(['workers', 'in-process']),
       fork: z.object({ run: z.string(), at: time }).optional(),
+      isUndo: z.boolean().optional(),
       route: z.string(),
       isSame: z.boolean(),
       mismatch: z.string().optional(),
@@ -91,9 +93,11 @@ type Workspace = z.output<typeof workspaceSchema>;
 export async function resumeWorkspace(): Promise<void> {
   void copyLegacyWork();
   startAutosave();
+  rememberUndoBranch();
   onSurplusRun((run) => offerReopen(run, `Closed “${run.name}” to make room for another run.`));
 
   const saved = readWorkspace(workspaceSchema);
+  if (saved === undefined) void offerUndoBranch();
   if (saved?.queued) toast(`Never sent, because the page was reloaded: ${saved.queued}.`, { duration: 20_000 });
   if (saved !== undefined && (await openMainLab()).state === 'open')
     await restore(saved, await waitFor(useRuns, () => useRuns.getState().mainLab));
@@ -120,8 +124,8 @@ function save(): void {
     hash: currentHash(),
     main: { ...labState(mainLab), ...mainPlayback(mainLab), session },
     runs: runs.map(
-      ({ id, name, lab, fork, route, isSame, mismatch, skippedCommands, origin, record, safeCommands }) => ({
-        ...{ id, name, fork, route, isSame, mismatch, skippedCommands, record, safeCommands },
+      ({ id, name, lab, fork, isUndo, route, isSame, mismatch, skippedCommands, origin, record, safeCommands }) => ({
+        ...{ id, name, fork, isUndo, route, isSame, mismatch, skippedCommands, record, safeCommands },
         origin: { run: origin.run, page: origin.page },
         ...labState(lab),
         executor: lab.executor,
@@ -234,7 +238,7 @@ async function restoreRun(
 ): Promise<OpenRun> {
   if (text === undefined)
     throw new LabError('no-room', 'It was too large to keep in the tab. If you had acted in it, it is under Runs.');
-  const { name, route, isSame, mismatch, skippedCommands, executor, record } = saved;
+  const { name, isUndo, route, isSame, mismatch, skippedCommands, executor, record } = saved;
   const origin = { ...saved.origin, run: ids.get(saved.origin.run) ?? MAIN_RUN };
   const parent = saved.fork && ids.get(saved.fork.run);
   const fork = saved.fork === undefined || parent === undefined ? undefined : { ...saved.fork, run: parent };
@@ -243,7 +247,7 @@ async function restoreRun(
   return reopenRun(
     parseRun(text),
     { executor, opensEarly },
-    { name, fork, route, isSame, mismatch, skippedCommands, origin, record, safeCommands },
+    { name, fork, isUndo, route, isSame, mismatch, skippedCommands, origin, record, safeCommands },
     isShown,
   );
 }

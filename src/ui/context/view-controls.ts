@@ -8,6 +8,7 @@ import type { TrafficMark } from '../../trace/views/views';
 export interface ViewControls {
   readonly TrafficButton: ComponentType<{ readonly size?: 'small'; readonly className?: string }>;
   readonly TrafficControls: ComponentType;
+  readonly GuaranteeSlot: ComponentType;
   /** Replays one request of the traffic on the ring. `beats` are the request's own. */
   watchRequest(lab: ObservableLab, mark: TrafficMark, beats: readonly Beat[]): void;
   /** Opens Compare with a design for each consistency level. */

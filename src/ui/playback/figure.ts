@@ -21,6 +21,12 @@ export function figureOfCaption(caption: CaptionedBeat | undefined, captions: re
   return [...earlier, caption].reduce<Mechanism>((figure, each) => chooser.mechanismOf(each) ?? figure, 'ring');
 }
 
+/** Returns the figure without which the Overview would not show what the caption says. */
+export function figureNeededBy(caption: Beat | undefined): Mechanism | undefined {
+  if (caption?.topic === 'failure-detection' || caption?.topic === 'gossip') return 'gossip';
+  return caption?.topic === 'anti-entropy' ? 'merkle' : undefined;
+}
+
 /** Reads the captions in their order. */
 class FigureChooser {
   private hasTraffic = false;
@@ -39,11 +45,11 @@ class FigureChooser {
       return undefined;
     }
 
-    if (topic === 'failure-detection' || topic === 'gossip') return 'gossip';
+    const needed = figureNeededBy(caption);
+    if (needed === 'gossip') return needed;
     const isOwn = request !== undefined || (key !== undefined && this.ownKeys.has(key));
     if (this.hasTraffic && !isOwn) return undefined;
-    if (topic === 'anti-entropy') return 'merkle';
-    if (key === undefined) return undefined;
+    if (needed !== undefined || key === undefined) return needed;
 
     const isNewKey = topic === 'request' && key !== this.lastKey;
     if (isNewKey) {

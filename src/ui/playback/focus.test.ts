@@ -2,7 +2,6 @@
 // @module-tag long
 import { expect, it } from 'vitest';
 import { messagesModel } from '../views/messages/messages-model';
-import { ringModel } from '../views/ring/scene/ring-model';
 import { trafficModel } from '../views/traffic/traffic-model';
 import { openSimulatedPage } from './testing/simulated-page';
 
@@ -13,19 +12,77 @@ it('shows each caption of a put before the next step happens, and a typed key on
   for (let i = 0; i < 150; i++) {
     await page.pass(100);
     const moment = page.moment();
-    if (moment.caption === undefined) continue;
+    const said = moment.caption?.kind ?? page.playback.state.focus.keyCaption;
+    if (said === undefined) continue;
 
     page.choose({ formKey: 'seat:12A' });
-    shown.add(
-      `${moment.caption.kind} ${page.requests()[0]?.outcome} ${ringModel(moment, page.playback.state.focus).key}`,
-    );
+    shown.add(`${said} ${page.requests()[0]?.outcome} ${moment.selection.key}`);
   }
 
   expect([...shown]).toEqual([
     'request-sent running cart:alice',
     'write-succeeded ok cart:alice',
-    'write-succeeded ok seat:12A',
+    'Now showing seat:12A, which has no value. ok seat:12A',
   ]);
+});
+
+it('keeps the key when the selection is cleared, and gives the caption back when its own key is chosen again', async () => {
+  const page = await openSimulatedPage();
+  const shown = async (choices: Parameters<typeof page.choose>[0]) => {
+    page.choose(choices);
+    await page.pass(0);
+    const { caption, selection } = page.moment();
+    return [selection.key, selection.request, caption?.kind ?? page.playback.state.focus.keyCaption];
+  };
+  void page.put('phone', 'pen');
+  await page.pass(10_000);
+  void page.lab.client('laptop').put('seat', 'free');
+  await page.pass(10_000);
+
+  expect(await shown({})).toEqual(['seat', 'r2', 'write-succeeded']);
+  expect(await shown({ key: undefined })).toEqual(['seat', 'r2', 'write-succeeded']);
+  const other = ['cart:alice', 'r1', 'Now showing cart:alice, whose current version is D1.'];
+  expect(await shown({ key: 'cart:alice' })).toEqual(other);
+  expect(await shown({ key: undefined })).toEqual(other);
+  expect(await shown({ key: 'seat' })).toEqual(['seat', 'r2', 'write-succeeded']);
+});
+
+it('keeps one key on display throughout traffic', async () => {
+  const page = await openSimulatedPage();
+  page.choose({ key: undefined });
+  page.change({ isDisplayed: false });
+  page.change({ isDisplayed: true });
+  void page.lab.partition([['n1', 'n2']]);
+  void page.lab.startLoad({ perSecond: 12, keys: 10, durationMs: 20_000 });
+
+  const keys = new Set<string | undefined>();
+  while (page.lab.now() < 15e6) {
+    await page.pass(250);
+    if (page.lab.now() > 2e6) keys.add(page.moment().selection.key);
+  }
+  expect([...keys]).toEqual([expect.any(String)]);
+});
+
+it('has a caption about a hint for as long as the hint travels', async () => {
+  const page = await openSimulatedPage();
+  const whileFlying = new Set<string>();
+  const watch = async (ms: number) => {
+    for (let passed = 0; passed < ms; passed += 50) {
+      await page.pass(50);
+      const { view, caption, at } = page.moment();
+      for (const { type, to, sentAt } of view.messages.inFlight.values()) {
+        const isHint = type === 'DeliverHint' || (type === 'ReplicatePut' && !['n3', 'n4'].includes(to));
+        if (isHint && sentAt < at && view.nodes.get(to)?.state === 'live') whileFlying.add(`${type} ${caption?.kind}`);
+      }
+    }
+  };
+  void page.fault('kill', () => page.lab.kill('n3'));
+  void page.put('phone', 'pen');
+  await watch(30_000);
+  void page.fault('start', () => page.lab.start('n3'));
+  await watch(30_000);
+
+  expect([...whileFlying]).toEqual(['ReplicatePut timed-out', 'DeliverHint hint-sent']);
 });
 
 it('gives Messages a caption about the selected request, until another request is narrated', async () => {

@@ -1,11 +1,18 @@
-// Follows the caption: decides what it puts on display in place of the selection, and in which view.
+// Follows the caption and the user's choices. It decides the view, and the key, the request and the figure that the whole
+// screen shows.
 import { shallow } from 'zustand/shallow';
+import type { RequestId } from '../../base/ids';
+import { isLoadRequest } from '../../base/load-request-ids';
 import { parseMechanism, parseStage } from '../../base/view-names';
-import { hasTraffic } from '../../trace/facts/request-progress';
+import { keyStateOf } from '../../trace/facts/replicas';
+import { keyHeadlineText } from '../../trace/headlines/key-headline';
+import { type Beat, keyNamedBy } from '../../trace/story/beat';
 import type { Subject } from '../state/story-store';
+import { viewAt } from '../state/view-at';
 import { figureOfCaption } from './figure';
 import type { Effect } from './messages';
 import type { Caption, Choices, Focus, Following, Now } from './playback';
+import { subjectIn } from './subject';
 
 const seenIn = ({ current }: Caption, { choices }: Following, { page }: Now): NonNullable<Focus['seen']> => ({
   ...choices,
@@ -20,10 +27,16 @@ export const isOutdated = (focus: Focus, caption: Caption, following: Following,
   !shallow(focus.seen, seenIn(caption, following, now));
 
 /** Lets the user's new choice take the place of the caption's, until the next caption. */
-export function release(focus: Focus, fields: readonly (keyof Subject)[], { trace }: Now): Focus {
-  const kept = Object.entries(focus.subject).filter(([field]) => !fields.some((each) => each === field));
-  const subject = kept.length < Object.keys(focus.subject).length ? Object.fromEntries(kept) : focus.subject;
-  return { ...focus, subject, ...(fields.includes('key') && { typedKey: undefined, selectedAt: trace.length }) };
+export function release(focus: Focus, fields: readonly (keyof Subject)[]): Focus {
+  const kept = Object.entries(focus.named).filter(([field]) => !fields.some((each) => each === field));
+  return kept.length < Object.keys(focus.named).length ? { ...focus, named: Object.fromEntries(kept) } : focus;
+}
+
+/** Shows a key that the user has selected or typed, until a later caption names another. */
+export function chooseKey(focus: Focus, key: string, { ms, trace }: Now): Focus {
+  const { range, pair, ...kept } = focus.named;
+  const choice = { key, ms, index: trace.length };
+  return { ...focus, named: { ...kept, key }, choice, recalled: undefined, waitingKey: undefined };
 }
 
 export function follow(before: Focus, caption: Caption, following: Following, now: Now) {
@@ -35,7 +48,7 @@ export function follow(before: Focus, caption: Caption, following: Following, no
 
   let focus = noteChoices({ ...before, seen }, last, following, now);
   const hasOtherView = seen.stage !== last.stage;
-  if (hasOtherView) focus = release(focus, ['node', 'peer', 'range', 'pair', 'request'], now);
+  if (hasOtherView) focus = release(focus, ['node', 'peer', 'range', 'pair']);
 
   const hasOtherFigure = seen.keptFigure !== last.keptFigure;
   const leavesRecording =
@@ -44,85 +57,121 @@ export function follow(before: Focus, caption: Caption, following: Following, no
   if (leavesRecording) effects.push({ kind: 'LeaveRecording' });
 
   // A branch inherits its parent's selection, which may be the key of a write that the branch lacks.
-  if (before.seen === undefined ? !following.isBranch : seen.isLive && !last.isLive)
-    focus = { ...focus, selectedAt: now.trace.length };
+  if (before.seen === undefined && !following.isBranch && seen.key !== undefined)
+    focus = chooseKey(focus, seen.key, now);
 
   // What the user selects together with a moment takes precedence over that moment's caption.
   const isNew = before.seen === undefined || seen.captionId !== last.captionId || seen.isLive !== last.isLive;
   const opensRequest = hasOtherView && now.story?.views.rulesOf(seen.stage).pictureOf === 'request';
-  if (isNew && !hasSelected(seen, last) && !opensRequest && !seen.isExplaining) {
+  const keepsChoice = hasSelected(seen, last) || (opensRequest && seen.request !== undefined) || seen.isExplaining;
+  if (isNew && !keepsChoice) {
     const source = leavesRecording ? { ...following, recordedView: undefined } : following;
-    const { stage, keptFigure, ...shown } = pictureOf(focus, caption, source, seen.isLive && last.isLive, now);
-    focus = { ...focus, ...shown, recalled: undefined, seen: { ...seen, stage, keptFigure } };
+    const { stage, keptFigure, named } = pictureOf(focus, caption, source, seen.isLive && last.isLive, now);
+    focus = { ...focus, named, recalled: undefined, seen: { ...seen, stage, keptFigure } };
     if (stage !== seen.stage || keptFigure !== seen.keptFigure) effects.push({ kind: 'OpenView', stage, keptFigure });
-  } else if (isNew || hasOtherView || seen.request !== last.request)
-    focus = { ...focus, recalled: recall(caption, seen, now) };
+  } else if (isNew || hasOtherView || seen.request !== last.request) focus = recall(focus, caption, seen, now);
 
-  return { focus: withFigure(focus, caption, now), effects };
+  if (isNew) focus = { ...focus, keyAtCaption: focus.named.key };
+  return { focus: withFigure(withSubject(focus, caption, now), caption, now), effects };
 }
 
-/** A typed key that has no version yet can show only where it belongs. */
-export function withFigure(focus: Focus, { current }: Caption, { story, trace }: Now): Focus {
-  if (focus.seen?.isFigureHeld) return focus;
+/** Completes what has been named. The cluster can change the result without a new caption or choice. */
+export function withSubject(focus: Focus, { current }: Caption, now: Now): Focus {
+  const { named, recalled, seen, subject: previous } = focus;
+  if (seen === undefined || seen.isSharing) return focus;
 
-  const isNewKey = focus.typedKey !== undefined && !trace.latest().versions.has(focus.typedKey);
-  return { ...focus, figure: isNewKey ? 'ring' : figureOfCaption(current, story?.beats ?? []) };
+  const view = viewAt(now, now.page.position);
+  const captionKey = (current && keyNamedBy(current)) ?? focus.keyAtCaption;
+  const otherKey = recalled === undefined && named.key !== captionKey ? named.key : undefined;
+  const keyCaption = otherKey === undefined ? undefined : keyHeadlineText(view, otherKey);
+
+  const caption = recalled === undefined && otherKey === undefined ? current : undefined;
+  const formKey = seen.stage === 'ring' ? seen.formKey : undefined;
+  const sources = { key: named.key, caption, selectedRequest: seen.request, formKey, previous };
+  const subject = { ...named, ...subjectIn(view, sources) };
+  const isSame = shallow(subject, previous);
+  if (isSame && keyCaption === focus.keyCaption) return focus;
+  return { ...focus, subject: isSame ? previous : subject, keyCaption };
 }
 
+/** A key that takes the caption's place shows its conflict, or else where it belongs. */
+export function withFigure(focus: Focus, { current }: Caption, now: Now): Focus {
+  const { seen, keyCaption, named } = focus;
+  if (seen?.isFigureHeld) return focus;
+  if (keyCaption === undefined) return { ...focus, figure: figureOfCaption(current, now.story?.beats ?? []) };
+
+  const { siblings } = keyStateOf(viewAt(now, now.page.position), named.key ?? '');
+  return { ...focus, figure: siblings.length > 1 ? 'versions' : 'ring' };
+}
+
+/** Clearing the selection is no choice, and changes nothing. */
 const hasSelected = (choices: Choices, last: Choices): boolean =>
-  choices.key !== last.key || (choices.request ?? last.request) !== last.request;
+  (choices.key ?? last.key) !== last.key || (choices.request ?? last.request) !== last.request;
+
+const keyOfRequest = (id: RequestId | undefined, now: Now): string | undefined =>
+  id && viewAt(now, now.page.position).requests.recent.get(id)?.key;
 
 function noteChoices(before: Focus, last: Choices, { choices, followsKeys }: Following, now: Now): Focus {
   const isChosen = (view: 'gossip' | 'merkle') => choices[view] !== last[view] && choices[view] !== undefined;
 
   let focus = before;
-  if (followsKeys && choices.formKey !== last.formKey) focus = { ...focus, waitingKey: choices.formKey };
-  if (choices.node !== last.node || isChosen('gossip')) focus = release(focus, ['node', 'peer'], now);
-  if (isChosen('merkle')) focus = release(focus, ['range', 'pair'], now);
+  if (followsKeys && choices.formKey !== last.formKey) focus = { ...focus, waitingKey: choices.formKey || undefined };
+  if (choices.node !== last.node || isChosen('gossip')) focus = release(focus, ['node', 'peer']);
+  if (isChosen('merkle')) focus = release(focus, ['range', 'pair']);
   if (!hasSelected(choices, last)) return focus;
-  return { ...release(focus, ['key', 'range', 'pair', 'request'], now), waitingKey: undefined };
+
+  // A mark in the plot of the traffic has its own card, and leaves the key alone.
+  const { request } = choices;
+  const requested = request === undefined || isLoadRequest(request) ? undefined : keyOfRequest(request, now);
+  const key = choices.key === last.key ? requested : (choices.key ?? requested);
+  return key === undefined ? focus : chooseKey(focus, key, now);
 }
 
 /** `staysLive` is false after a jump. */
-function pictureOf(focus: Focus, { current }: Caption, following: Following, staysLive: boolean, now: Now) {
+function pictureOf({ choice }: Focus, shown: Caption, following: Following, staysLive: boolean, now: Now) {
   const { choices, shared, followsKeys } = following;
   const { position, stage } = now.page;
   const beats = now.story?.beats ?? [];
   const isLive = position === 'live';
-  const caption = isLive ? current : (current ?? beats[0]);
+  const caption = isLive ? shown.current : (shown.current ?? beats[0]);
 
   const isSharedMoment = !isLive && position.at === shared?.at && position.playing !== true;
   const isRecorded = shared !== undefined && !staysLive && !isSharedMoment;
   const recorded = caption !== undefined && isRecorded ? following.recordedView?.(caption) : undefined;
   const view = { ...(recorded ?? { stage, node: choices.node }), isRecorded };
 
-  // Without a selection, each view finds a key by itself. A program that drives the clock keeps the selection.
-  const isOwn = isLive ? now.status.transport !== 'on-demand' && !hasTraffic(now.trace.latest()) : !isSharedMoment;
-  const takesKey = followsKeys && (isRecorded || (isOwn && choices.key !== undefined));
-  const from = isLive && !isRecorded ? focus.selectedAt : Number.NEGATIVE_INFINITY;
-  const named = takesKey ? beats.filter(({ index }) => index > from) : [];
+  // The user's key outranks the captions that they had seen before they chose it.
+  const isPast = !isLive && !isSharedMoment;
+  const outranksChoice = ({ index }: Beat) =>
+    choice === undefined || isRecorded || isPast || (isLive && index > choice.index);
+  const isUnseen = isLive && choice !== undefined && shown.shownAtMs > choice.ms;
 
-  const { key, ...rest } = (caption && now.story?.views.subjectOfCaption(caption, named, view)) ?? {};
-  const subject = named.length > 0 && key !== undefined && (caption?.index ?? 0) > from ? { key, ...rest } : rest;
+  const earlier = followsKeys ? beats.filter(outranksChoice) : [];
+  const { key, ...rest } = (caption && now.story?.views.subjectOfCaption(caption, earlier, view)) ?? {};
+  const taken = caption !== undefined && (isUnseen || outranksChoice(caption)) ? key : undefined;
   return {
     stage: parseStage(view.stage) ?? 'ring',
     keptFigure: recorded === undefined ? choices.keptFigure : parseMechanism(recorded.figure),
-    subject: shallow(subject, focus.subject) ? focus.subject : subject,
-    typedKey: caption?.key === undefined && isLive ? focus.typedKey : undefined,
+    named: { ...rest, key: taken ?? choice?.key ?? choices.key },
   };
 }
 
-/** A view of one request gets the last caption of the selected request back. */
-function recall({ current }: Caption, { request }: Choices, { page, story }: Now): Focus['recalled'] {
-  if (story?.views.rulesOf(page.stage).pictureOf !== 'request' || request === undefined || request === current?.request)
-    return undefined;
+/** A view of one request gets the key and the last caption of the selected request back. */
+function recall(focus: Focus, { current }: Caption, { request }: Choices, now: Now): Focus {
+  const { page, story } = now;
+  const key = story?.views.rulesOf(page.stage).pictureOf === 'request' ? keyOfRequest(request, now) : undefined;
+  if (key === undefined) return { ...focus, recalled: undefined };
 
-  return { caption: story?.beats.findLast((beat) => beat.request === request && beat.index <= (current?.index ?? 0)) };
+  const chosen = chooseKey(focus, key, now);
+  if (request === current?.request) return chosen;
+
+  const caption = story?.beats.findLast((beat) => beat.request === request && beat.index <= (current?.index ?? 0));
+  return { ...chosen, recalled: { caption } };
 }
 
 /** A typed key appears once no request is being narrated. Returns when that is, or undefined if it is not yet known. */
-export function typedKeyDueMs({ waitingKey }: Focus, { current, readAtMs }: Caption, now: Now): number | undefined {
-  if (waitingKey === undefined || now.page.position !== 'live') return undefined;
+export function typedKeyDueMs({ current, readAtMs }: Caption, now: Now): number | undefined {
+  if (now.page.position !== 'live') return undefined;
 
   const request = current?.request && now.trace.latest().requests.recent.get(current.request);
   if (!request) return now.ms;

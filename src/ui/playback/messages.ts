@@ -44,6 +44,7 @@ export type Input =
   | { readonly kind: 'ShowNextCaption' }
   // Its picture
   | { readonly kind: 'Follow' }
+  | { readonly kind: 'ChooseKey'; readonly key: string }
   | { readonly kind: 'ReleaseSubject'; readonly fields: readonly (keyof Subject)[] };
 
 export type ViewEffect =

@@ -84,7 +84,7 @@ export function followLatestStep({ pace, caption }: Playback, now: Now): Pace {
   const isFollowed =
     FOLLOWED_TOPICS.includes(step.topic) &&
     step.kind !== 'hint-retried' &&
-    now.story?.views.rulesOf(now.page.stage).draws(step, true);
+    now.story?.views.rulesOf(now.page.stage).narrates?.(step, true) !== false;
   return { ...(isFollowed ? followBeat(pace, step, now) : pace), followedAt: step.at };
 }
 

@@ -157,7 +157,7 @@ export interface Page {
 /** What the user has chosen on the page. */
 export interface Choices extends Pick<Subject, 'key' | 'node' | 'request'>, ViewChoices {
   /** The key in the client's form. */
-  readonly formKey?: string;
+  readonly formKey?: string | undefined;
   readonly keptFigure?: Mechanism | undefined;
   /** Whether an open figure is under the pointer or has the focus. */
   readonly isFigureHeld?: boolean;
@@ -169,7 +169,7 @@ export interface Choices extends Pick<Subject, 'key' | 'node' | 'request'>, View
 /** What playback needs from the table of views, which loads with the narration. */
 export interface ViewTable {
   rulesOf(stage: Stage): {
-    readonly draws: (beat: Beat, hasDetails: boolean) => boolean;
+    readonly narrates?: (beat: Beat, hasDetails: boolean) => boolean;
     readonly mechanism?: Beat['topic'];
     readonly pictureOf?: keyof Subject;
   };
@@ -183,7 +183,7 @@ export interface ViewTable {
 /** How the pictures of a run follow its captions. */
 export interface Following {
   readonly choices: Choices;
-  /** False in an exercise, which chooses its own key. */
+  /** False in an exercise, which returns to its own key after each caption about another. */
   readonly followsKeys: boolean;
   readonly isBranch: boolean;
   /** Set for a shared run. At the moment `at`, it shows the selection of its author. */
@@ -191,14 +191,18 @@ export interface Following {
   readonly recordedView?: ((caption: Beat) => ViewChange | undefined) | undefined;
 }
 
-/** What the caption has put on display. */
-export interface Focus extends Pick<StoryState, 'subject' | 'figure' | 'typedKey' | 'recalled'> {
+/** What the caption and the user have put on display. */
+export interface Focus extends Pick<StoryState, 'subject' | 'figure' | 'recalled' | 'keyCaption'> {
+  /** The part of the subject that the caption or the user has named. */
+  readonly named: Omit<Subject, 'request'>;
   /** What was last followed. */
   readonly seen:
     | (Choices & { readonly stage: Stage; readonly captionId: number | undefined; readonly isLive: boolean })
     | undefined;
-  /** In the live lab, only captions after this trace index can take the place of the selected key. */
-  readonly selectedAt: number;
+  /** The key that the user last selected or typed, with the wall-clock time and the length of the trace then. */
+  readonly choice: { readonly key: string; readonly ms: number; readonly index: number } | undefined;
+  /** The named key when the caption appeared. */
+  readonly keyAtCaption: string | undefined;
   /** A key that was typed, until no request is being narrated. */
   readonly waitingKey: string | undefined;
 }
@@ -219,7 +223,7 @@ export interface StoryView {
   /** Whether these are the beats of one watched request of the traffic. */
   readonly isWatched: boolean;
   readonly views: ViewTable;
-  /** Undefined in a lesson, which chooses its own subjects. */
+  /** Undefined in a lesson's steps, which choose their own subjects. */
   readonly following?: Following | undefined;
 }
 
@@ -260,12 +264,14 @@ export const NO_CAPTION: Caption = {
 };
 
 export const NO_FOCUS: Focus = {
-  subject: {},
+  subject: undefined,
   figure: 'ring',
-  typedKey: undefined,
   recalled: undefined,
+  keyCaption: undefined,
+  named: {},
   seen: undefined,
-  selectedAt: Number.NEGATIVE_INFINITY,
+  choice: undefined,
+  keyAtCaption: undefined,
   waitingKey: undefined,
 };
 

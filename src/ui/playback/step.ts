@@ -136,7 +136,10 @@ class Transition {
         this.showNextCaption();
         break;
       case 'ReleaseSubject':
-        state.focus = focuses.release(state.focus, input.fields, now);
+        state.focus = focuses.release(state.focus, input.fields);
+        break;
+      case 'ChooseKey':
+        this.chooseKey(input.key);
         break;
       default:
         assertUnreachable(input);
@@ -286,13 +289,24 @@ class Transition {
       this.effects.push(...effects);
     }
 
-    const atMs = focuses.typedKeyDueMs(state.focus, state.caption, now);
-    if (atMs === undefined) return;
+    state.focus = focuses.withSubject(state.focus, state.caption, now);
+    this.showTypedKey();
+  }
+
+  private showTypedKey(): void {
+    const { state, now } = this;
+    const { waitingKey } = state.focus;
+    const atMs = waitingKey === undefined ? undefined : focuses.typedKeyDueMs(state.caption, now);
+    if (waitingKey === undefined || atMs === undefined) return;
+
     if (atMs > now.ms) this.effects.push({ kind: 'Wake', atMs });
-    else {
-      const typed = { ...state.focus, typedKey: state.focus.waitingKey || undefined, waitingKey: undefined };
-      state.focus = focuses.withFigure(typed, state.caption, now);
-    }
+    else this.chooseKey(waitingKey);
+  }
+
+  private chooseKey(key: string): void {
+    const { state, now } = this;
+    const focus = focuses.withSubject(focuses.chooseKey(state.focus, key, now), state.caption, now);
+    state.focus = focuses.withFigure(focus, state.caption, now);
   }
 
   advanceQueue(): void {

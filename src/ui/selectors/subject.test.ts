@@ -9,7 +9,8 @@ import type { ObservableLab } from '../../lab/api/lab-api';
 import { create, replay } from '../../lab/node-lab';
 import { beatsOf } from '../../trace/story/story';
 import type { ClusterView } from '../../trace/views/views';
-import { gossipSender, gossipSubject, latestRepair, storageKey, storageNode } from './subject';
+import { storageSubject } from '../views/storage/storage-model';
+import { gossipSender, gossipSubject, latestRepair, storageNode } from './subject';
 
 const stateOf = ({ config: settings }: ObservableLab, view: ClusterView, at: number) => ({
   view,
@@ -27,7 +28,11 @@ function singledOut(state: ReturnType<typeof stateOf>, show: NarratedShow = {}) 
   let node = selected.node;
   if (show.stage === 'gossip') node = gossipSubject(state, selected)?.subject;
   if (show.stage === 'storage') node = storageNode(state, selected, true);
-  const key = show.stage === 'storage' && node ? storageKey(view, node, selected) : selected.key;
+  const moment = { view, selection: selected, caption: undefined };
+  const key =
+    show.stage === 'storage' && node
+      ? storageSubject(moment, node, { followsGets: true }).key || undefined
+      : selected.key;
   return { node, nodes: [...highlighted, ...(node === undefined ? [] : [node])], key };
 }
 

@@ -1,5 +1,5 @@
-// Decides what a view is about. The selection chooses the captions, and the caption chooses the picture. Only where no
-// caption concerns a view does it choose from the selection and the state of the cluster.
+// Decides which nodes, or which round of anti-entropy, a view is about. Where no caption names them, it chooses from the
+// selection and the state of the cluster. Playback decides the key and the request.
 import type { NodeId } from '../../base/ids';
 import { preferenceListOf } from '../../lab/settings/ring-queries';
 import type { Settings } from '../../trace/events/event';
@@ -68,10 +68,6 @@ export function storageNode(cluster: Cluster, { node, key }: Selected, isLesson:
 
   return key === undefined ? nodes[0] : preferenceListOf(settings, key, view.ring.changes)[0];
 }
-
-/** Returns the key whose entries the Storage view marks: that of the node's latest get, or else the selected one. */
-export const storageKey = (view: ClusterView, node: NodeId, { key }: Selected): string | undefined =>
-  clientKeyOfRecord(currentClientRead(view, node)?.key ?? '') ?? key;
 
 /**
  * Returns the replica that searched the most tables for the latest get, else a node that holds `key`, else one with any

@@ -10,7 +10,7 @@ import { nodesOfDatacenter } from '../../trace/facts/datacenters';
 import { isGone, isResponsive } from '../../trace/facts/faults';
 import type { ClusterView } from '../../trace/views/views';
 import { type ClientForm, DEFAULT_FORM, firstFormOf, MAX_CLIENTS, validateClientName } from './client-form';
-import { releaseSubject } from './story-store';
+import { useStoryStore } from './story-store';
 import { type UiState, useUiStore } from './ui-store';
 
 /** DOM id of the form's key input. */
@@ -77,7 +77,7 @@ export function clearLastResponses(): void {
 /** Selects a key and copies it into the active form, unless the form has an unsaved value. */
 export function selectKeyAndFillForm(key: string): void {
   const { client, select } = useUiStore.getState();
-  releaseSubject('key'); // the key may be selected already, while a caption shows another
+  useStoryStore.getState().navigator?.chooseKey(key); // the key may be selected already, while a caption shows another
   select({ selectedKey: key });
   changeForm(client, (form) => (form.typed ? form : { ...form, key }));
 }

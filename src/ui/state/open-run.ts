@@ -33,6 +33,7 @@ interface ReplayOptions extends Pick<PageRunOptions, 'refusalOf' | 'executor' | 
   /** Defaults to the run's own name. */
   readonly name?: string;
   readonly fork?: Fork;
+  readonly isUndo?: boolean;
   readonly route?: string;
   readonly mergeConclusion?: string;
   readonly mergeMarks?: readonly string[];
@@ -209,6 +210,7 @@ async function replayRun(
   {
     name = run.name,
     fork,
+    isUndo,
     refusalOf,
     opensEarly,
     executor = executorFor(fork),
@@ -249,6 +251,7 @@ async function replayRun(
     id,
     name: name ?? id,
     fork,
+    isUndo,
     skippedCommands,
     route,
     mergeConclusion,
@@ -273,7 +276,16 @@ export async function reopenRun(
   options: Pick<ReplayOptions, 'executor' | 'opensEarly'>,
   was: Pick<
     OpenRun,
-    'name' | 'fork' | 'route' | 'isSame' | 'mismatch' | 'skippedCommands' | 'origin' | 'record' | 'safeCommands'
+    | 'name'
+    | 'fork'
+    | 'isUndo'
+    | 'route'
+    | 'isSame'
+    | 'mismatch'
+    | 'skippedCommands'
+    | 'origin'
+    | 'record'
+    | 'safeCommands'
   >,
   isShown: boolean,
 ): Promise<OpenRun> {

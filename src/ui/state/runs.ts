@@ -43,6 +43,8 @@ export interface OpenRun extends PageRun {
   /** Untrusted user text. */
   readonly name: string;
   readonly fork: Fork | undefined;
+  /** Whether this is the branch in which the user goes on after the Undo of a write. */
+  readonly isUndo?: boolean | undefined;
   /** Descriptions of the parent's commands that could not be applied in this branch. */
   readonly skippedCommands: readonly string[];
   readonly activity: Activity | undefined;

@@ -33,6 +33,7 @@ export interface StoryNavigator {
   neighbour(direction: -1 | 1): Beat | undefined;
   /** Moves the playhead to a still of the beat, with its messages on their way. */
   goTo(beat: Beat): void;
+  chooseKey(key: string): void;
   release(fields: readonly (keyof Subject)[]): void;
 }
 
@@ -49,12 +50,15 @@ export interface StoryState {
   readonly outline: readonly Beat[];
   /** The beat whose sentence is the stage's caption. */
   readonly current: CaptionedBeat | undefined;
-  /** What the caption puts on display in place of the selection. A field that the user selects afterwards is removed. */
-  readonly subject: Subject;
+  /**
+   * What the whole screen is about. Its `node`, `peer`, `range` and `pair` are set only where the caption's take the
+   * place of the user's. Undefined while no captions are followed, as in a lesson's steps.
+   */
+  readonly subject: Subject | undefined;
   /** The figure that the captions have opened in the Overview. */
   readonly figure: Mechanism;
-  /** The key in the client's form, while the Overview shows it in place of the caption's. */
-  readonly typedKey: string | undefined;
+  /** Takes the place of `current` on the stage, once the user has chosen another key. */
+  readonly keyCaption: string | undefined;
   /** Takes the place of `current` on the stage, while that shows a request which the user has selected. */
   readonly recalled: { readonly caption: CaptionedBeat | undefined } | undefined;
   /** Why? hides the caption, which may be about another request. */
@@ -74,9 +78,9 @@ export const useStoryStore = create<StoryState>()(() => ({
   outline: [],
   current: undefined,
   isCaptionHidden: false,
-  subject: {},
+  subject: undefined,
   figure: 'ring',
-  typedKey: undefined,
+  keyCaption: undefined,
   recalled: undefined,
   steppedTo: undefined,
   tempo: undefined,
@@ -88,5 +92,10 @@ export function releaseSubject(...fields: readonly (keyof Subject)[]): void {
   useStoryStore.getState().navigator?.release(fields);
 }
 
-export const shownCaption = ({ recalled, current }: Pick<StoryState, 'recalled' | 'current'>) =>
-  recalled === undefined ? current : recalled.caption;
+/** Returns the beat that the stage describes. */
+export function shownCaption(
+  story: Pick<StoryState, 'current' | 'recalled' | 'keyCaption'>,
+): CaptionedBeat | undefined {
+  if (story.keyCaption !== undefined) return undefined;
+  return story.recalled === undefined ? story.current : story.recalled.caption;
+}

@@ -14,7 +14,7 @@ export function clampPosition({ trace }: ObservableLab, position: ViewPosition):
   return { ...position, at: trace.beginsAt };
 }
 
-export function viewAt({ trace }: ObservableLab, position: ViewPosition): ClusterView {
+export function viewAt({ trace }: Pick<ObservableLab, 'trace'>, position: ViewPosition): ClusterView {
   if (position === 'live') return trace.latest();
   return position.index === undefined ? trace.at(position.at) : trace.atIndex(position.index);
 }

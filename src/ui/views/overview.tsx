@@ -1,10 +1,13 @@
 // The Overview: the network, and beside or below it the mechanisms. Lessons, embeds and slides have one figure at most.
 import { useContext } from 'react';
 import type { Mechanism } from '../../base/view-names';
+import { IS_EMBED } from '../browser/embedding';
 import { prefetchedComponent } from '../browser/lazy-component';
 import { type Size, useSize } from '../browser/use-size';
+import { figureNeededBy } from '../playback/figure';
 import { currentScene } from '../session/active-lesson';
 import { OnSlide, useScreen, useShows } from '../session/use-screen';
+import { shownCaption, useStoryStore } from '../state/story-store';
 import { useUiStore } from '../state/ui-store';
 import { useTheme } from './common/use-theme';
 import type { MechanismsShape } from './mechanisms/mechanisms';
@@ -33,6 +36,9 @@ const LEAST = {
   beside: { width: 880, height: 240 },
   below: { width: 300, height: 520 },
 } as const;
+
+/** From this width on, an embed always has a figure, so that the network does not move when a caption needs one. */
+const LEAST_EMBED_WIDTH = 720;
 
 const hasRoomFor =
   ({ width, height }: Size) =>
@@ -64,12 +70,17 @@ export function Overview({ figure: given }: { readonly figure?: Mechanism | unde
   const mayKeep = useShows('user-text') && !isLesson;
   const kept = useUiStore((ui) => (mayKeep ? ui.keptFigure : undefined));
   const followed = useFollowedFigure();
-  const figure = given ?? kept ?? followed;
+  // An embed has no rows, so its one figure must be that of the caption.
+  const isEmbeddedRun = IS_EMBED && !isLesson;
+  const needed = useStoryStore((story) => (isEmbeddedRun ? figureNeededBy(shownCaption(story)) : undefined));
+  const figure = given ?? needed ?? kept ?? followed;
 
   const room =
     size && !hasOwnColumn && !hasLargeRing ? { width: size.width / scale, height: size.height / scale } : undefined;
   const shape = room && hasRows ? shapeIn(room) : undefined;
-  const slot = shape ?? (room && figure && figureSlotIn(room, isHighlighted || kept !== undefined));
+  const staysOpen = isEmbeddedRun && (room?.width ?? 0) >= LEAST_EMBED_WIDTH;
+  const isWanted = isHighlighted || (needed ?? kept) !== undefined || staysOpen;
+  const slot = shape ?? (room && figure && figureSlotIn(room, isWanted));
   const isBelow = slot === 'strip' || slot === 'bar' || slot === 'below';
 
   return (

@@ -76,5 +76,5 @@ function SmallCluster({ size, isCompact, isEnlarged }: SmallClusterProps) {
   const { view } = useQuietView();
   const frame = useRingFrame(size, view, isCompact, isEnlarged);
   const scene = useRingScene(frame, view);
-  return <RingLayers {...{ frame, scene, view }} hasToolbar />;
+  return <RingLayers {...{ frame, scene, view }} hasHeader />;
 }

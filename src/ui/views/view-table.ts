@@ -2,10 +2,11 @@
 // This loads with the views, so the start-up scripts must not import it.
 import { parseStage, type Stage } from '../../base/view-names';
 import type { ViewChange } from '../../lab/runs/run-file';
-import type { Beat, BeatTopic } from '../../trace/story/beat';
+import { type Beat, type BeatTopic, keyNamedBy } from '../../trace/story/beat';
 import type { SelectedReplicas } from '../../trace/story/merkle-beats';
+import { isAboutConcurrentWrites, isLoss, isOneOf, isSetback, type Kinds } from '../../trace/story/step-kinds';
 import { type Selected, storageNode } from '../selectors/subject';
-import type { Subject } from '../state/story-store';
+import type { CaptionedBeat, Subject } from '../state/story-store';
 import { NOW, type ViewChoices } from '../state/view-choices';
 import type { Moment } from './common/moment';
 
@@ -15,8 +16,10 @@ interface ViewRules {
     selected: Selected & ViewChoices & Pick<ViewChange, 'figure'>,
     cluster: Pick<Moment, 'view' | 'nodes' | 'settings'>,
   ) => Subject & SelectedReplicas & Pick<ViewChange, 'figure'>;
-  /** Whether the view can illustrate the beat. Any other beat is in Story, but is no key moment in this view. */
-  readonly draws: (beat: Beat, hasDetails: boolean) => boolean;
+  /** Whether the view's picture shows what the caption says. Slides and embeds have no other picture beside it. */
+  readonly draws: (caption: CaptionedBeat, selected: Subject) => boolean;
+  /** Whether the beat is a key moment while the view is open. By default, all are. Any other beat is only in Story. */
+  readonly narrates?: (beat: Beat, hasDetails: boolean) => boolean;
   /** Every step of this topic is a key moment. */
   readonly mechanism?: BeatTopic;
   /** The part of the selection with which the view shows another picture altogether. */
@@ -29,29 +32,54 @@ interface ViewRules {
   readonly inspects?: true;
 }
 
-const everything = () => true;
+/** The graph has a key's versions and the nodes that store them, but no links, timers or hints. */
+function drawsInGraph(caption: CaptionedBeat): boolean {
+  const { key, topic, parts = [caption] } = caption;
+  if (key === undefined || topic === 'ring' || topic === 'storage') return false;
+  if (isAboutConcurrentWrites(caption) || isLoss(caption)) return true;
+  return !parts.some((step) => isSetback(step) || isOneOf(OFF_THE_GRAPH, step));
+}
+
+const OFF_THE_GRAPH: Kinds = [
+  'request-forwarded',
+  'read-sent',
+  'request-failed',
+  'request-unknown',
+  'hint-stored',
+  'hint-sent',
+  'hint-deleted',
+  'hint-dropped',
+];
+
+/** An engine shows the writes that it logs, and its own crash and recovery. */
+function drawsInEngine({ topic, nodes, statement }: CaptionedBeat, { node }: Subject): boolean {
+  const isOwn = node === undefined || nodes.includes(node);
+  const isWrite = statement.kind === 'write-succeeded' || statement.kind === 'routine-write';
+  return topic === 'storage' || (isOwn && (isWrite || (topic === 'fault' && !statement.kind.startsWith('link-'))));
+}
 
 const VIEW_RULES: Readonly<Record<Stage, ViewRules>> = {
-  ring: { selectionOf: ({ figure }) => ({ figure }), draws: everything },
+  ring: { selectionOf: ({ figure }) => ({ figure }), draws: () => true },
   traffic: {
     // The plot has a mark for each request and a band for each fault, but shows no single key's replicas.
-    draws: ({ topic, key }) =>
+    draws: ({ topic }) => ['traffic', 'request', 'fault'].includes(topic),
+    narrates: ({ topic, key }) =>
       ['traffic', 'request', 'fault', 'failure-detection'].includes(topic) || (topic === 'ring' && key === undefined),
   },
   messages: {
-    draws: ({ topic, request }, hasDetails) =>
+    draws: ({ topic, request }) => topic !== 'traffic' && (request !== undefined || topic === 'read-repair'),
+    narrates: ({ topic, request }, hasDetails) =>
       hasDetails || request !== undefined || !['hint', 'failure-detection', 'anti-entropy'].includes(topic),
     pictureOf: 'request',
-    subjectOf: ({ request, topic }) => (request !== undefined || topic === 'read-repair' ? { request } : undefined),
   },
   versions: {
     selectionOf: ({ key }, { view }) => ({ key: view.versions.has(key ?? '') ? key : undefined }),
-    draws: everything,
+    draws: drawsInGraph,
     pictureOf: 'key',
   },
   gossip: {
     selectionOf: ({ node, gossip }) => ({ node, peer: gossip?.node === node ? gossip?.peer : undefined }),
-    draws: everything,
+    draws: ({ topic }) => ['gossip', 'failure-detection', 'fault'].includes(topic),
     mechanism: 'gossip',
     describesNode: true,
     subjectOf: ({ statement, topic }, { node }) => {
@@ -68,7 +96,7 @@ const VIEW_RULES: Readonly<Record<Stage, ViewRules>> = {
       pair,
       round: round === NOW && range ? undefined : round,
     }),
-    draws: everything,
+    draws: ({ topic }) => topic === 'anti-entropy',
     mechanism: 'anti-entropy',
     pictureOf: 'range',
     inspects: true,
@@ -77,7 +105,7 @@ const VIEW_RULES: Readonly<Record<Stage, ViewRules>> = {
   },
   storage: {
     selectionOf: (selected, cluster) => ({ node: storageNode(cluster, selected, false) }),
-    draws: everything,
+    draws: drawsInEngine,
     mechanism: 'storage',
     pictureOf: 'node',
     inspects: true,
@@ -88,6 +116,10 @@ const VIEW_RULES: Readonly<Record<Stage, ViewRules>> = {
 
 /** A run file can name a view that this release lacks. The Overview stands in for it. */
 export const rulesOf = (stage: string | undefined): ViewRules => VIEW_RULES[parseStage(stage) ?? 'ring'];
+
+/** A caption that introduces a view is always about that view. */
+export const isDrawnIn = (view: Omit<ViewChange, 'at'>, caption: CaptionedBeat): boolean =>
+  caption.kind === 'view-opened' || caption.onlyIn === view.stage || rulesOf(view.stage).draws(caption, view);
 
 /**
  * Returns what the picture of a caption is about, in place of the selection. The page, links and slides all use this.
@@ -113,6 +145,3 @@ export function subjectOfCaption(
     ...rulesOf(stage).subjectOf?.(caption, view),
   };
 }
-
-export const keyNamedBy = ({ key, subject }: Beat): string | undefined =>
-  key ?? (subject?.view === 'merkle' ? subject.key : undefined);

@@ -19,6 +19,9 @@ const endedAttempts = (m: Moment) => [
 /** One event can change the fates of many writes, so those counts have only an upper bound. */
 const IS_COUNT: Readonly<Record<Counted, (count: number, m: Moment) => boolean>> = {
   requests: (count, m) => endedAttempts(m).length === count,
+  samples: (count, m) =>
+    endedAttempts(m).filter((attempt) => attempt.received?.op === 'put' && outcomeOf(attempt) === 'ok').length ===
+    count,
   'blind-writes': (count, m) =>
     endedAttempts(m).filter(({ received }) => received?.op !== 'get' && !received?.context?.length).length === count,
   hints: (count, m) => countOf(m, 'HintDeleted') === count,

@@ -8,6 +8,7 @@ const COUNTED = {
     'more write has no context, and replaces nothing',
     'more writes have no context, and replace nothing',
   ],
+  samples: ['sample key is written, to fill the Merkle trees', 'sample keys are written, to fill the Merkle trees'],
   hints: ['other hint is delivered', 'other hints are delivered'],
   repairs: ['Merkle comparison repairs keys in the background', 'Merkle comparisons repair keys in the background'],
   losses: ['other acknowledged write is lost or discarded', 'other acknowledged writes are lost or discarded'],

@@ -67,6 +67,7 @@ export function trackFocus(): () => void {
 
   function recordInputDevice(isDown: boolean): void {
     pointer = isDown;
+    document.documentElement.toggleAttribute('data-keyboard', !isDown);
     if (isDown) focusedByPointer = true;
   }
 }

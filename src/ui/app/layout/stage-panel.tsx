@@ -5,10 +5,8 @@ import { STAGE_NAMES, type Stage } from '../../../base/view-names';
 import { lazyComponent, prefetchedComponent } from '../../browser/lazy-component';
 import { ErrorBoundary } from '../../components/error-boundary';
 import { useLab } from '../../context/lab-context';
-import { GuaranteeSlot } from '../../features/laboratory/guarantees/guarantee-slot';
 import { shownExerciseOf } from '../../session/session';
 import { useSession } from '../../session/store';
-import { useScreen } from '../../session/use-screen';
 import { useIsRestoring, useWillBeReplaced } from '../../state/restoring';
 import { useUiStore } from '../../state/ui-store';
 import { StageView } from '../../views/stage-view';
@@ -44,7 +42,6 @@ export function StagePanel({ only }: { readonly only?: Stage }) {
   const isRestoring = useIsRestoring(lab);
   const chosen = useUiStore((ui) => only ?? ui.stage);
   const stage = isRestoring && HISTORY_VIEWS.includes(chosen) ? 'ring' : chosen;
-  const isPhone = useScreen(({ size }) => size === 'phone'); // its header has the guarantees
   const question = useUiStore((ui) => (only === undefined && !isRestoring ? ui.question : undefined));
   const exercise = useSession((session) => shownExerciseOf(session)?.task.exercise);
   const capacities = stage === 'ring' && exercise?.actions.length === 0 ? exercise.show?.capacities : undefined;
@@ -70,7 +67,6 @@ export function StagePanel({ only }: { readonly only?: Stage }) {
           <OnStage value={only === undefined}>
             {question === undefined ? view : <WhyView question={question} />}
           </OnStage>
-          {isRing && !isPhone && <GuaranteeSlot isOverRing />}
           <div className="pointer-events-none absolute inset-x-2 bottom-1 z-10 flex flex-col items-center gap-1 *:max-w-[min(44rem,100%)]">
             <SlowLoadNotice />
             {isRing && <RingChangeCard />}

@@ -12,7 +12,7 @@ interface TitleFrameProps {
 
 export function TitleFrame({ name, note, children }: TitleFrameProps) {
   return (
-    <div className="absolute inset-0 z-10 flex flex-col items-center justify-center gap-4 p-6">
+    <div className="absolute inset-0 z-10 flex flex-col items-center justify-center gap-4 bg-stage p-6">
       {name !== undefined && (
         <h2 className="line-clamp-3 text-center text-3xl font-semibold text-balance wrap-anywhere">{name}</h2>
       )}

@@ -29,6 +29,7 @@ import {
   unsavedReason,
   useRuns,
 } from '../../state/runs';
+import { useTeaching } from '../../state/teaching';
 import { useUiStore } from '../../state/ui-store';
 import { ReplayProgress } from './replay-progress';
 
@@ -112,6 +113,12 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
   const isSaved = run.record !== undefined && whyUnsaved === undefined;
   const hasOwnCluster = useRuns(hasUsedOwnCluster);
 
+  // After an Undo the user simply goes on. Students, however, still write to the cluster that the teacher has left.
+  const isTeaching = useTeaching((teaching) => teaching.isTeaching);
+  const hasWarning = whyUnsaved !== undefined || !isSame || skippedCommands.length > 0;
+  const isContinued = run.isUndo === true && run.isAutosaved;
+  if (isContinued && !hasWarning && !isTeaching && replay === undefined) return null;
+
   return (
     <section aria-label="Run" className={`${STRIP_CLASS} flex-wrap gap-y-1`}>
       <GitBranch aria-hidden size="1rem" className="shrink-0 text-ink-2 max-sm:hidden" />
@@ -159,7 +166,7 @@ function ShownRunStrip({ run }: { readonly run: OpenRun }) {
         </Button>
       )}
       <BackButton run={run} />
-      <IconButton icon={X} label="Close this run" onClick={() => void closeSafely(id)} />
+      {!isContinued && <IconButton icon={X} label="Close this run" onClick={() => void closeSafely(id)} />}
       {run.mergeConclusion !== undefined && (
         <p className="basis-full wrap-anywhere">
           {run.mergeConclusion}{' '}
@@ -192,6 +199,7 @@ function BackButton({ run }: { readonly run: OpenRun }) {
   const from = useRuns((runs) => originRun(runs, run));
   const isNewcomer = !useRuns(hasUsedOwnCluster) && run.route.startsWith('#run=');
   if (run.mergeConclusion !== undefined || from?.activity === 'lesson') return null; // they have their own
+  if (isNewcomer && run.source.shown?.fromStart) return null; // Take over is how they try it
 
   const goBack = (): void => {
     if (page === undefined) showRun(from?.id ?? MAIN_RUN);

@@ -92,6 +92,7 @@ export async function openSimulatedPage(config: object = {}, seed = 1, showError
   });
 
   const feed = new StoryFeed(lab.trace);
+  feed.announcesHints = true;
   playback.setStory(() => {
     feed.catchUp(choices.key);
     const focus = { view: page.stage };
@@ -125,7 +126,7 @@ export async function openSimulatedPage(config: object = {}, seed = 1, showError
     moment: (): Moment => ({
       ...{ trace: lab.trace, settings: lab.config, view: lab.trace.latest(), at: lab.now(), index: lab.trace.length },
       nodes: currentNodes(lab),
-      selection: { ...choices, ...playback.state.focus.subject },
+      selection: { node: choices.node, ...playback.state.focus.subject },
       caption: shownCaption({ ...playback.state.focus, ...playback.state.caption }),
     }),
     mode: () => modeOf(playback.state.clock),

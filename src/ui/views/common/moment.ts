@@ -15,7 +15,7 @@ export interface Moment {
   /** The cluster at the playhead, and its members. */
   readonly view: ClusterView;
   readonly nodes: readonly NodeId[];
-  /** The user's selection, except where playback has put the caption's subject in its place. */
+  /** What the screen is about. A model takes its key and its request as given, and looks for no others. */
   readonly selection: Subject;
   readonly caption: Beat | undefined;
 }

@@ -1,13 +1,20 @@
 // What a view needs to share its subject with the page: the user's choices inside it, and the caption.
 import { useCallback, useEffect, useMemo, useState } from 'react';
+import { useShallow } from 'zustand/shallow';
 import type { Beat } from '../../../trace/story/beat';
-import { useLab } from '../../context/lab-context';
+import { useLab, useViewSelector } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
+import { subjectIn, subjectOfStep } from '../../playback/subject';
+import { currentScene } from '../../session/active-lesson';
+import type { Screen } from '../../session/screen';
 import { useScreen, useShows } from '../../session/use-screen';
+import { formOf } from '../../state/clients';
+import type { Scene } from '../../state/lesson-scene';
 import { type Subject, shownCaption, useStoryStore } from '../../state/story-store';
-import { useUiStore } from '../../state/ui-store';
+import { type UiState, useUiStore } from '../../state/ui-store';
 import { useViewChoices, type ViewChoices } from '../../state/view-choices';
 import type { ShownView } from '../../state/view-source';
+import { highlightedFigure } from '../mechanisms/use-figure';
 import type { Moment } from './moment';
 import { shownIndexOf } from './shown-index';
 
@@ -37,15 +44,44 @@ export function useCaptionBeat(): Beat | undefined {
   return useStoryStore((story) => (followsBeat ? shownCaption(story) : undefined));
 }
 
-/** Returns what the view is to draw: the caption's subject, or else the selection. */
+/** Returns the key in the client's form, if the screen has that form and may name its key. */
+export const shownFormKey = (ui: UiState, { shows, guide }: Screen): string | undefined =>
+  shows.requests && shows['user-text'] && guide === undefined ? formOf(ui, ui.client).key : undefined;
+
+/** Returns what every part of the screen is to draw. */
 export function useSubject(): Subject {
-  const followsBeat = useShows('current-beat');
-  const key = useUiStore((ui) => ui.selectedKey);
+  const followed = useStoryStore((story) => story.subject);
+  const { key, request } = useGivenSubject(followed);
   const node = useUiStore((ui) => ui.selectedNode);
-  const request = useUiStore((ui) => ui.selectedRequest);
-  const subject = useStoryStore((story) => (followsBeat ? story.subject : undefined));
-  return useMemo(() => ({ key, node, request, ...subject }), [key, node, request, subject]);
+  return useMemo(() => ({ node, ...followed, key, request }), [node, followed, key, request]);
 }
+
+/** Playback decides the subject, except in a lesson's steps and before the narration has loaded. */
+function useGivenSubject(followed: Subject | undefined): Pick<Subject, 'key' | 'request'> {
+  const lesson = useScreen(({ guide }) => guide);
+  const isOwn = lesson !== undefined || followed === undefined;
+  const key = useUiStore((ui) => (isOwn ? ui.selectedKey : undefined));
+  const selectedRequest = useUiStore((ui) => (isOwn ? ui.selectedRequest : undefined));
+  const formKey = useUiStore((ui) =>
+    isOwn && ui.stage === 'ring' ? shownFormKey(ui, useScreen.getState()) : undefined,
+  );
+  const caption = useStoryStore((story) => lesson && story.current);
+  const lastNarrated = useStoryStore(
+    ({ steps }) => caption && steps.findLast(({ request, index }) => request && index <= caption.index)?.request,
+  );
+
+  return useViewSelector(
+    useShallow(({ view }: ShownView) => {
+      if (lesson === undefined) return followed ?? subjectIn(view, { key, selectedRequest, formKey });
+
+      const step = { isPlaying: lesson.phase === 'playing', needsKey: drawsVersions(currentScene(lesson)) };
+      return subjectOfStep(view, { key, selectedRequest, caption, lastNarrated, ...step });
+    }),
+  );
+}
+
+const drawsVersions = (scene: Scene): boolean =>
+  [scene.stage, scene.tab, scene.view, highlightedFigure(scene)].includes('versions');
 
 /** Returns the input of a view's model. It is the same object until one of its parts changes. */
 export function useMoment(shown: ShownView): Moment {

@@ -6,11 +6,12 @@ import { sidesOf } from '../../../trace/facts/partition';
 import type { GossipState } from '../../../trace/headlines/gossip-focus';
 
 /** `stopped` is any entry of a node that is down or paused. `blank` is one that a lesson hides. */
-export type Tone = 'up' | 'risen' | 'suspected' | 'down' | 'stopped' | 'blank';
+export type Tone = 'up' | 'risen' | 'restarted' | 'suspected' | 'down' | 'stopped' | 'blank';
 
 export const SQUARE_COLOURS: Readonly<Record<Tone, string>> = {
   up: 'var(--line)',
   risen: 'var(--accent)',
+  restarted: 'var(--ink-2)',
   suspected: 'var(--warn)',
   down: 'var(--bad)',
   stopped: 'transparent',
@@ -23,7 +24,9 @@ const RISEN_SHARE = 0.12;
 export function toneOf({ view, at, settings }: GossipState, observer: NodeId, subject: NodeId): Tone {
   if (view.nodes.has(observer) && !isResponsive(view, observer)) return 'stopped';
 
-  const { status = 'up', heartbeat = 0, roseAt = 0 } = view.membership.get(observer)?.get(subject) ?? {};
+  const { status = 'up', heartbeat = 0, roseAt = 0, hasRestarted } = view.membership.get(observer)?.get(subject) ?? {};
+  if (status === 'up' && hasRestarted) return 'restarted';
+
   const hasRisen = heartbeat > 0 && at - roseAt < RISEN_SHARE * usFromMs(settings.gossipIntervalMs);
   return status === 'up' && hasRisen ? 'risen' : status;
 }

@@ -16,8 +16,7 @@ import { useMoment } from '../common/use-subject';
 import { useEpidemic } from '../grid/use-epidemic';
 import { BeliefSquares, orderedBySide, SQUARE_COLOURS, type Tone } from './belief-squares';
 import { gossipModel } from './gossip-model';
-import { CounterTable, describeTables, fitsCounters, SquareTable, tablesOf } from './heartbeat-tables';
-import { CELL_SHAPES } from './membership-text';
+import { CounterTable, describeTables, fitsCounters, SquareTable, tablesOf, toneShape } from './heartbeat-tables';
 
 const TITLE = 'Who hears whom';
 
@@ -59,7 +58,10 @@ function TablesFigure({ hidden }: FigureProps) {
     const key = (tone: Tone, text: string) => <Key {...{ tone, text }} isSquare={!hasCounters} />;
     const hasDoubts = tones.has('down') || tones.has('suspected');
     const hasFreeLine = !parts.isLow && hasCounters && !isUnnoticed && !tones.has('suspected');
-    const explainsRisen = (!hasDoubts || hasFreeLine) && !hidden.includes('exchange') && !hidden.includes('heartbeat');
+    const explainsRisen =
+      (!hasDoubts || (hasFreeLine && !tones.has('restarted'))) &&
+      !hidden.includes('exchange') &&
+      !hidden.includes('heartbeat');
     const lead = hasCounters
       ? 'The latest heartbeat that each node has heard:'
       : 'Each row is one node’s view of its peers:';
@@ -80,6 +82,8 @@ function TablesFigure({ hidden }: FigureProps) {
         {tones.has('suspected') &&
           key('suspected', parts.isBrief ? 'suspected' : `suspected: has not risen for ${timeout}`)}
         {tones.has('down') && key('down', parts.isBrief ? 'marked down' : 'stopped rising, so it is marked down')}
+        {tones.has('restarted') &&
+          key('restarted', parts.isBrief ? 'restarted' : 'restarted, so it counts from 1 again')}
         {explainsRisen && key('risen', 'has just risen')}
         {!(hasDoubts && parts.isBrief) && hasCounters && isOverdue && (
           <p data-part="legend">━ {parts.isBrief ? 'silence' : `silence, suspicious after ${timeout}`}</p>
@@ -185,10 +189,9 @@ interface KeyProps {
 }
 
 function Key({ tone, text, isSquare }: KeyProps) {
-  const hasShape = !isSquare && (tone === 'down' || tone === 'suspected');
   return (
     <p data-part="legend">
-      <b style={{ color: SQUARE_COLOURS[tone] }}>{hasShape ? CELL_SHAPES[tone] : '■'}</b> {text}
+      <b style={{ color: SQUARE_COLOURS[tone] }}>{(!isSquare && toneShape(tone)) || '■'}</b> {text}
     </p>
   );
 }

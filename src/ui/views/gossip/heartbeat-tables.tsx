@@ -63,6 +63,12 @@ export function tablesOf(state: GossipState, hidden: readonly DiagramPart[], foc
 
 const isDoubt = (tone: Tone) => tone === 'down' || tone === 'suspected';
 
+/** The sign that tells a tone apart without its colour. */
+export function toneShape(tone: Tone): string | undefined {
+  if (tone === 'restarted') return '↻';
+  return isDoubt(tone) ? CELL_SHAPES[tone] : undefined;
+}
+
 /** Omits the counters, which change too often to be listened to. */
 export function describeTables(tables: readonly Table[]): string {
   const overall = `The membership tables of ${countOf(tables.length, 'node')}.`;
@@ -115,6 +121,7 @@ export const fitsCounters = (tables: readonly Table[], room: FigureRoom): boolea
 const LOOKS: Readonly<Record<Tone, string>> = {
   up: 'bg-raised text-ink',
   risen: 'bg-accent-soft font-bold text-accent',
+  restarted: 'bg-raised font-bold text-ink',
   suspected: 'bg-warn-soft font-semibold text-warn',
   down: 'bg-bad-soft font-semibold text-bad',
   stopped: 'border border-dashed border-line-strong',
@@ -152,7 +159,7 @@ export function CounterTable({ tables, room }: TableProps) {
 
 function Counter({ entry, fontSize }: { readonly entry: Entry; readonly fontSize: number }) {
   const { tone, heartbeat, silence, isInQuestion, parts } = entry;
-  const shape = isDoubt(tone) ? `${CELL_SHAPES[tone]} ` : '';
+  const shape = toneShape(tone);
 
   return (
     <div
@@ -161,7 +168,7 @@ function Counter({ entry, fontSize }: { readonly entry: Entry; readonly fontSize
       style={{ fontSize }}
       className={`relative flex items-center justify-center rounded-[0.35em] tabular-nums ${LOOKS[tone]} ${isInQuestion ? 'border-2 border-current' : ''}`}
     >
-      {tone !== 'blank' && `${shape}${heartbeat || '–'}`}
+      {tone !== 'blank' && `${shape === undefined ? '' : `${shape} `}${heartbeat || '–'}`}
       {silence !== undefined && (
         <span data-part="silence" className="absolute inset-x-[15%] bottom-[8%] h-[8%] rounded-full bg-line">
           <span className="block h-full rounded-full bg-ink-2/60" style={{ width: `${silence}%` }} />

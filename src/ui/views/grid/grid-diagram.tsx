@@ -9,6 +9,7 @@ import { useView } from '../../context/lab-context';
 import { useShows } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { useTheme } from '../common/use-theme';
+import { NetworkHeader } from '../ring/controls/network-header';
 import { RingToolbar } from '../ring/controls/ring-toolbar';
 import { layoutStage } from '../ring/layout/stage-layout';
 import { RingLayers } from '../ring/ring-layers';
@@ -53,13 +54,14 @@ export function GridDiagram({ size, isCompact, isEnlarged }: GridDiagramProps) {
   const picture = isMoving ? transferPicture(grouping.nodes, view, moves) : keyPicture(grouping.nodes, view, key);
 
   const toolbar = hasToolbar && <RingToolbar {...{ frame, scene, view }} />;
+  const header = <NetworkHeader {...{ frame, scene, toolbar }} hasTitle={false} />;
   if (isCompact)
     return (
       <>
         <div className="absolute inset-1.5 flex" style={{ left: frame.stage.network.x }}>
           <NodeGrid {...{ grouping, picture, isCompact }} />
         </div>
-        {toolbar}
+        {header}
       </>
     );
 
@@ -67,7 +69,7 @@ export function GridDiagram({ size, isCompact, isEnlarged }: GridDiagramProps) {
     return (
       <>
         <RingLayers frame={frame} scene={{ ...scene, heat: computeHeatSlices(frame.ring, view) }} view={view} />
-        {toolbar}
+        {header}
       </>
     );
 
@@ -94,7 +96,7 @@ export function GridDiagram({ size, isCompact, isEnlarged }: GridDiagramProps) {
           <NodeGrid grouping={grouping} picture={picture} />
         </div>
       </div>
-      {toolbar}
+      {header}
     </>
   );
 }

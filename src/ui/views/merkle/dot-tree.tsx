@@ -18,7 +18,8 @@ import { TreeBranches } from './tree-branches';
 type Labels = readonly (string | undefined)[];
 
 export interface FoundKey {
-  readonly key: string;
+  /** Undefined if it is another key than the screen is about. */
+  readonly key: string | undefined;
   /** In the order of the scene's pair. */
   readonly held: readonly Labels[];
   readonly isRepaired: boolean;
@@ -129,7 +130,7 @@ interface KeyLineProps {
 function KeyLine({ found: { key, held, isRepaired }, tree, leaf }: KeyLineProps) {
   const heldWidth = estimateWidth(held.flatMap(heldWords).join(' '), FONT.small) + KEY_LINE.frame;
   const name = fitText(
-    (characters) => truncateMiddle(key, Math.min(characters, MAX_KEY_CHARACTERS)),
+    (characters) => truncateMiddle(key ?? 'another key', Math.min(characters, MAX_KEY_CHARACTERS)),
     tree.width - heldWidth,
     FONT.small,
   );

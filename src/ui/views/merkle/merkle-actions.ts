@@ -4,12 +4,14 @@ import { addTime, type NodeId } from '../../../base/ids';
 import type { ObservableLab } from '../../../lab/api/lab-api';
 import type { MerkleSurvey, ReplicaPair } from '../../../lab/inspection/queries';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
+import { SAMPLE_CLIENT, SAMPLE_STOCK, sampleDescription } from '../../../trace/story/sample-writes';
 import type { MerkleRoundView } from '../../../trace/views/views';
 import type { Actions } from '../../actions/actions';
 import { withoutPlayback } from '../../actions/sample-data';
 import { toast } from '../../browser/toast';
 import { playHistory } from '../../playback/replay';
 import { holdClock, playbackOf } from '../../playback/store';
+import { selectKeyAndFillForm } from '../../state/clients';
 import { useStoryStore } from '../../state/story-store';
 import { useUiStore } from '../../state/ui-store';
 import { replicasOfRange, whyRoundCannotRun } from './merkle-text';
@@ -44,14 +46,14 @@ export async function addKeys(lab: ObservableLab, range: string): Promise<void> 
   }
 
   const keys = [...inside, ...outside].slice(0, ADDED_KEYS);
-  const write = () => withoutPlayback(lab, Promise.all(keys.map((key) => lab.put(key, `Description of ${key}.`))));
+  const write = () => withoutPlayback(lab, Promise.all(keys.map((key) => lab.put(key, sampleDescription(key)))));
   await playbackOf(lab).act({ kind: 'batch', name: 'add keys' }, write);
 }
 
 const SAMPLE_KEYS = 12;
 const MAX_TRIED_KEYS = 2000;
 /** The keys that stay equal are long, so that a full copy costs more than the search. */
-const longValue = (key: string) => `Description of ${key}. `.repeat(20).trim();
+const longValue = (key: string) => `${sampleDescription(key)} `.repeat(20).trim();
 
 /**
  * Makes two replicas differ: writes sample keys to one range, cuts off the range's last replica, and then updates one
@@ -67,13 +69,14 @@ export async function makeReplicasDiffer(lab: ObservableLab, actions: Actions, r
   const key =
     writable.find((name) => replicasOf(name).every((node) => shown.includes(node))) ?? writable[0] ?? 'item:1';
   const keys = names.filter((name) => `${replicasOf(name)}` === `${replicasOf(key)}`).slice(0, SAMPLE_KEYS);
+  const samples = lab.client(SAMPLE_CLIENT);
   const contextOf = async (name: string) => {
-    const { context } = await lab.get(name);
+    const { context } = await samples.get(name);
     return context === undefined ? {} : { context };
   };
   const writeSampleValue = async (name: string) => {
     const options = lab.view('versions').has(name) ? await contextOf(name) : {};
-    return lab.put(name, name === key ? '10 in stock' : longValue(name), options);
+    return samples.put(name, name === key ? SAMPLE_STOCK : longValue(name), options);
   };
   const options = await playbackOf(lab).act({ kind: 'batch', name: 'write sample keys' }, async () => {
     await withoutPlayback(lab, Promise.all(keys.map(writeSampleValue)));
@@ -83,9 +86,9 @@ export async function makeReplicasDiffer(lab: ObservableLab, actions: Actions, r
   const writers = preferenceListOf(lab.config, key, changes).slice(0, -1);
   await actions.partition([writers]);
   toast.dismiss('partition'); // its advice is for the client form
-  useUiStore.getState().select({ selectedKey: key });
   const update = lab.put(key, '9 in stock', { ...options, via: writers[0] ?? '' });
   await Promise.all([update, lab.runFor(lab.config.requestTimeoutMs)]); // until the coordinator stops trying the others
+  selectKeyAndFillForm(key);
 }
 
 /** Reconnects the two replicas, skips ahead to the round that repairs their range, and plays that round live. */

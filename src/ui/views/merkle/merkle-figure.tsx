@@ -11,6 +11,7 @@ import { useLab, useQuietView } from '../../context/lab-context';
 import { isLoaded } from '../../selectors/subject';
 import { useHiddenParts } from '../../session/use-screen';
 import { FigureFrame } from '../common/figure-frame';
+import { useSubject } from '../common/use-subject';
 import { DotTree, type FoundKey, heldWords } from './dot-tree';
 import { heldBy } from './key-repair';
 import { headlineOf } from './merkle-model';
@@ -27,6 +28,7 @@ export function MerkleFigure() {
   const { config } = useLab();
   const { view } = useQuietView();
   const hidden = useHiddenParts();
+  const shownKey = useSubject().key;
   const found = replicaDifferences(view);
   const isBusy = isLoaded(view);
   // The replicas are read again as soon as the row's finding changes, so that the figure does not lag behind it.
@@ -51,7 +53,9 @@ export function MerkleFigure() {
   }
 
   const scene = inNameOrder(shown.scene);
-  const key = hidden.includes('keys') || hidden.includes('label') ? undefined : foundKey(shown, scene, view);
+  const leaf = hidden.includes('keys') || hidden.includes('label') ? undefined : foundKey(shown, scene, view);
+  // The versions of another key have the same names and colours as those on the cards.
+  const key = leaf && shownKey !== undefined && leaf.key !== shownKey ? { ...leaf, key: undefined, held: [] } : leaf;
   const both = scene.pair.map((node) => truncateMiddle(node, MAX_NODE_CHARACTERS)).join(' and ');
   const isForecast = differsAt(scene, 1) || shown.moving === undefined;
   const state = isForecast ? `If ${both} compared their trees` : `${both} after the repair`;
@@ -112,6 +116,8 @@ function foundKey(shown: ShownMerkle, { pair }: TreeScene, view: ClusterView): F
 }
 
 function describeKey({ key, held, isRepaired }: FoundKey, { pair }: TreeScene): string {
+  if (key === undefined) return ` Another key ${isRepaired ? 'is repaired' : 'differs'}.`;
+
   const sides = held.map((labels, side) => `${pair[side]} has ${heldWords(labels).join(' and ')}`);
   return ` ${key} ${isRepaired ? 'is repaired' : 'differs'}: ${sides.join(', ')}.`;
 }

@@ -2,7 +2,7 @@
 
 import { getOrInsert } from '../../../base/collections';
 import type { NodeId } from '../../../base/ids';
-import { MAX_INSPECTED_NODES, type MerkleComparison, type MerkleSurvey } from '../../../lab/inspection/queries';
+import type { MerkleComparison, MerkleSurvey } from '../../../lab/inspection/queries';
 import { preferenceListOf } from '../../../lab/settings/ring-queries';
 import { comparisonHeadline, pairByName, roundHeadline } from '../../../trace/headlines/merkle-headline';
 import type { MerkleRoundView } from '../../../trace/views/views';
@@ -49,8 +49,6 @@ type RoundMoment = Pick<Moment, 'view' | 'selection' | 'caption'>;
 const narratedRound = ({ caption }: RoundMoment) =>
   caption?.subject?.view === 'merkle' && caption.subject.step !== 'ended' ? caption.subject : undefined;
 
-export const merkleKey = (moment: Moment): string | undefined => narratedRound(moment)?.key ?? moment.selection.key;
-
 /** Returns the round to show, as far as the caption has come. Without one, the user's choice and the state decide. */
 export function shownRound(moment: RoundMoment, chosen?: string, range = moment.selection.range) {
   const { view, selection } = moment;
@@ -75,7 +73,7 @@ export function merkleSubject(moment: Moment, choice: MerkleChoice, difference?:
 
   // Only the first nodes of a large cluster are inspected, so list the chosen pair and the key's replicas first.
   const { changes } = view.ring;
-  const key = merkleKey(moment) ?? (nodes.length > MAX_INSPECTED_NODES ? view.versions.keys().next().value : undefined);
+  const { key } = selection;
   const first: readonly NodeId[] = [...(pair ?? []), ...(key ? preferenceListOf(settings, key, changes) : [])];
   const replicas =
     round === undefined
@@ -150,7 +148,7 @@ function repairIn(round: MerkleRoundView, moment: Moment, difference: MerkleComp
   const narrated =
     caption?.subject?.view === 'merkle' && caption.subject.round === round.round ? caption.subject : undefined;
   const listed = difference?.listed[0];
-  const found = round.differing.find(({ key }) => key === merkleKey(moment)) ?? round.differing[0];
+  const found = round.differing.find(({ key }) => key === moment.selection.key) ?? round.differing[0];
   const key = narrated?.key ?? (listed && round.bucketsListed.includes(listed.bucket) ? listed.keys[0] : found)?.key;
   if (key === undefined || round.startedAt < trace.beginsAt) return undefined;
 

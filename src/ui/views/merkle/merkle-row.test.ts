@@ -51,9 +51,33 @@ it('tells a write on its way from one that a replica has missed, and says when t
 
   await lab.kill('n3');
   await lab.put('cart', 'ink', { via: 'n1' });
-  expect(found()).toEqual({ kind: 'differ', keys: 1, obstacle: { kind: 'down', node: 'n3' } });
+  expect(found()).toEqual({ kind: 'differ', keys: ['cart'], obstacle: { kind: 'down', node: 'n3' } });
 
   await lab.load({ durationMs: 100, trace: 'counts' });
   expect(found()).toEqual({ kind: 'untraced' });
+  await lab.close();
+});
+
+it('waits for the heal only if nothing can reach the replica, and knows a write that waits in hints', async () => {
+  const lab = await create({}, { seed: 1 });
+  const found = () => replicaDifferences(lab.trace.latest());
+  await lab.partition([['n2', 'n5']]);
+  await lab.runFor(10_000);
+  await lab.put('cart:alice', 'pen', { via: 'n2' }); // it belongs on n1, n3 and n4
+  expect(found()).toEqual({ kind: 'hinted', keys: ['cart:alice'] });
+
+  await lab.heal();
+  await lab.runFor(10_000);
+  await lab.cut('n1', 'n3');
+  const from = lab.now();
+  await lab.put('cart:alice', 'ink', { via: 'n1' });
+  const obstacles = lab.events({ kind: 'VersionStored', from }).map(({ at }) => replicaDifferences(lab.trace.at(at)));
+  expect(obstacles).toContainEqual({ kind: 'differ', keys: ['cart:alice'], obstacle: undefined });
+  expect(obstacles).not.toContainEqual(expect.objectContaining({ obstacle: { kind: 'cut' } }));
+
+  await lab.runFor(10_000);
+  await lab.partition([['n3']]);
+  await lab.put('cart:alice', 'cup', { via: 'n1' });
+  expect(found()).toEqual({ kind: 'differ', keys: ['cart:alice'], obstacle: { kind: 'cut' } });
   await lab.close();
 });

@@ -20,7 +20,8 @@ const DIFFERING_PATH = 'M20 4L10 15L15 26L18 37';
 
 export function MerkleRow() {
   const { view } = useQuietView();
-  const round = shownRound({ view, selection: useSubject(), caption: useCaptionBeat() });
+  const selection = useSubject();
+  const round = shownRound({ view, selection, caption: useCaptionBeat() });
   const found = replicaDifferences(view);
   // Under traffic, the replicas would agree and await a write in turn, several times a second.
   const isKeepingUp = (found.kind === 'agree' || found.kind === 'writing') && isLoaded(view);
@@ -28,7 +29,7 @@ export function MerkleRow() {
   const walked = round && view.merkle.differed.get(round.round);
   const differs = round === undefined ? found.kind === 'differ' : walked !== undefined;
   const calmColour = found.kind === 'agree' || isKeepingUp ? 'var(--ok)' : 'var(--line-strong)';
-  const state = isKeepingUp ? 'Only writes in flight differ' : findingText(found);
+  const state = isKeepingUp ? 'Only writes in flight differ' : findingText(found, selection.key);
 
   return (
     <RowContent finding={round === undefined ? state : roundText(round, walked?.outcome === 'exchanged')}>
@@ -47,7 +48,10 @@ function roundText({ node, peer, keysDiffering }: MerkleRoundView, hasEnded: boo
   return `${both} ${hasEnded ? 'have repaired' : 'repair'} ${countOf(keysDiffering, 'key')}`;
 }
 
-function findingText(found: ReplicaDifferences): string {
+/** The row is about all keys, so it says when its finding does not concern the `shown` one. */
+function findingText(found: ReplicaDifferences, shown: string | undefined): string {
+  const areOthers = (keys: readonly string[]) => shown !== undefined && !keys.includes(shown);
+
   switch (found.kind) {
     case 'empty':
       return 'Nothing to compare yet';
@@ -59,8 +63,15 @@ function findingText(found: ReplicaDifferences): string {
       return 'A write is on its way to the replicas';
     case 'agree':
       return `The replicas agree on ${countOf(found.keys, 'key')}`;
-    case 'differ':
-      return `${countOf(found.keys, 'key')} ${found.keys === 1 ? 'differs' : 'differ'}; ${repairText(found.obstacle)}`;
+    case 'hinted':
+      if (found.keys.length > 1) return `Writes to ${found.keys.length} keys wait in hints`;
+      return areOthers(found.keys) ? 'A write to another key waits in hints' : 'A write waits in hints';
+    case 'differ': {
+      const { keys, obstacle } = found;
+      const differ = keys.length === 1 ? 'differs' : 'differ';
+      if (areOthers(keys)) return `${countOf(keys.length, 'other key')} ${differ}`;
+      return `${countOf(keys.length, 'key')} ${differ}; ${repairText(obstacle)}`;
+    }
     default:
       return assertUnreachable(found);
   }

@@ -1,4 +1,4 @@
-// The model of the Messages view: the request that it is about, its headline and its sequence diagram.
+// The model of the Messages view: a request's headline and its sequence diagram.
 import { shallow } from 'zustand/shallow';
 import { requestHeadline, requestHeadlineText } from '../../../trace/headlines/request-headline';
 import { StoryEvents } from '../../../trace/log/story-events';
@@ -20,7 +20,7 @@ export interface MessagesModel {
 export interface MessagesChoices {
   /** The story with every step. */
   readonly steps: readonly Beat[];
-  /** Draws only the request. Otherwise the diagram follows its key and the selected key through the story. */
+  /** Draws only the request. Otherwise the diagram follows its key through the story. */
   readonly isBrief: boolean;
 }
 
@@ -38,13 +38,12 @@ export function messagesModel(
   const { trace, view, index, selection } = moment;
   const count = steps.findLastIndex((beat) => beat.index <= index) + 1;
   const past = steps.slice(Math.max(0, count - MAX_BEATS), count);
-  const request = requestToDraw(moment, past);
+  const request = selection.request && view.requests.recent.get(selection.request);
   const outcome = request && requestHeadlineText(requestHeadline(request, view));
 
-  const key = request?.key ?? selection.key;
-  const hinted = past.findLast((beat) => beat.request !== undefined || beat.topic === 'hint')?.key;
-  const otherKey = isBrief ? undefined : [hinted, selection.key].find((each) => each !== undefined && each !== key);
-  const keys = [key, otherKey].filter((each) => each !== undefined);
+  // Only a lesson's step can show another key than that of its request.
+  const named = isBrief ? [request?.key ?? selection.key] : [request?.key, selection.key];
+  const keys = [...new Set(named)].filter((key) => key !== undefined);
   if (cache.reader === undefined || !shallow(cache.reader.inputs, [trace, ...keys]))
     cache.reader = { inputs: [trace, ...keys], events: new StoryEvents(trace, keys) };
   const events = cache.reader.events.before(index);
@@ -66,19 +65,4 @@ export function messagesModel(
   const { sequence } = cache.diagram;
   const headline = outcome ?? (sequence.items.length === 0 ? 'No messages yet' : 'No recent request');
   return { request, headline, sequence };
-}
-
-/** Returns the selected request, or else the one that was last narrated, or else the latest. */
-function requestToDraw({ view, selection, caption }: Moment, past: readonly Beat[]): RequestView | undefined {
-  const { recent } = view.requests;
-  const selected = selection.request && recent.get(selection.request);
-  if (selected) return selected;
-
-  // A read repair names no request, but is drawn with the get that caused it.
-  const all = [...recent.values()];
-  if (caption?.topic === 'read-repair' && caption.key !== undefined)
-    return all.findLast(({ op, key, startedAt }) => op === 'get' && key === caption.key && startedAt <= caption.at);
-
-  const narrated = caption?.request ?? past.findLast((beat) => beat.request !== undefined)?.request;
-  return (narrated && recent.get(narrated)) ?? all.at(-1);
 }

@@ -12,6 +12,7 @@ import {
   lanesOf,
   type Moment,
   type Note,
+  quoteOf,
   type Sequence,
   type Span,
 } from './sequence';
@@ -106,6 +107,13 @@ export function layOutSequence(sequence: Sequence, options: LayoutOptions): Sequ
     ),
   );
 
+  // A note that reached the next lane would seem to happen there too.
+  const textOf = (item: Item) => {
+    const isTooWide =
+      item.kind === 'note' && labelWidth(item, item.text, options) > 2 * (widthOf(item.lane) - NOTE_GAP);
+    return isTooWide ? withNamesOnly(item) : item.text;
+  };
+
   const beside = new Map<Item, number>();
   const edges = [left, width + NOTE_GAP / 2, ...borders, ...lanes.map(({ id }) => xOf(id))];
   // A note beside its lane must reach neither another lane nor the label of the arrow that arrives in its row.
@@ -113,7 +121,7 @@ export function layOutSequence(sequence: Sequence, options: LayoutOptions): Sequ
     const { x1 = 0, x2: x = 0, width: taken = 0 } = courses.get(arrived) ?? {};
     const direction = Math.sign(x - x1);
     const room = Math.min(...edges.map((edge) => direction * (edge - x)).filter((distance) => distance > 0));
-    const own = labelWidth(note, note.text, options);
+    const own = labelWidth(note, textOf(note), options);
     if (own + 1.5 * NOTE_GAP > room || taken > (direction > 0 ? x - left : width - x)) return false;
 
     beside.set(note, direction > 0 ? x + NOTE_GAP : x - NOTE_GAP - own);
@@ -134,7 +142,7 @@ export function layOutSequence(sequence: Sequence, options: LayoutOptions): Sequ
     if (item.kind === 'banner') return { item, text: item.text, x1: left, x2: width, y1, y2 };
 
     const x = item.kind === 'arrow' ? 0 : xOf(item.lane);
-    return { item, text: item.text, x1: x, x2: x, y1, y2, ...(item.kind === 'arrow' && courses.get(item)) };
+    return { item, text: textOf(item), x1: x, x2: x, y1, y2, ...(item.kind === 'arrow' && courses.get(item)) };
   });
 
   const bannerAt = (index: number | undefined) =>
@@ -179,7 +187,7 @@ function courseOf(
   partition: Sequence['partition'],
   options: LayoutOptions,
 ) {
-  const { from, to, loss, end, brief = arrow.text } = arrow;
+  const { from, to, loss, end } = arrow;
   const x1 = xOf(from);
   const target = xOf(to);
   const meetsWall = loss?.isCut && partition !== undefined && partition.from < end.index && end.index < partition.to;
@@ -190,11 +198,19 @@ function courseOf(
 
   const outcome = loss === undefined ? '' : ` · ${loss.text}`;
   const [before, after] = wall === undefined ? ['', outcome] : [`to ${to}: `, outcome.replace(': link cut', '')];
-  const whole = `${before}${arrow.text}${after}`;
-  const fits = labelWidth(arrow, whole, options) + 2 * NOTE_GAP <= Math.abs(x2 - x1);
-  const text = fits ? whole : `${before}${brief}${after}`;
+  const fits = (text: string) => labelWidth(arrow, text, options) + 2 * NOTE_GAP <= Math.abs(x2 - x1);
+  const shortest = arrow.brief ?? withNamesOnly(arrow);
+  const text =
+    [arrow.text, withNamesOnly(arrow)].map((each) => before + each + after).find(fits) ?? before + shortest + after;
   return { x1, x2, text, width: labelWidth(arrow, text, options) };
 }
+
+/** Where values have no room, their versions' names stand for them: `D3 and D4`. */
+const withNamesOnly = ({ text, quoted = [] }: Item): string =>
+  quoted.reduce(
+    (shorter, value) => (value.name === undefined ? shorter : shorter.replace(quoteOf(value), () => value.name ?? '')),
+    text,
+  );
 
 function stopsOf(items: readonly Item[], from: number): readonly Stop[] {
   const stops = items.flatMap((item): Stop[] => {

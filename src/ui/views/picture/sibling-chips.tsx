@@ -9,7 +9,7 @@ import { useViewSelector } from '../../context/lab-context';
 import { useHiddenParts } from '../../session/use-screen';
 import { estimateWidth, FONT } from './picture-layout';
 import { markDifferences } from './value-change';
-import { valueText } from './value-text';
+import { valueText, WRAPPED_LINES } from './value-text';
 import { VersionChip } from './version-chip';
 
 export type Sibling = Pick<SiblingSummary, 'dot' | 'value'>;
@@ -30,8 +30,6 @@ interface SiblingChipsProps {
 
 const MAX_CHIPS = 2;
 const CHIP_FRAME = 24;
-/** Words do not fill two lines to their ends. */
-const WRAPPED_LINES = 1.6;
 
 export function SiblingChips(props: SiblingChipsProps) {
   const { keyName, siblings, others = [], comparedWith, width, isOutdated, word = '' } = props;
@@ -46,11 +44,11 @@ export function SiblingChips(props: SiblingChipsProps) {
     const { name, isWhole } = versionLabel(history, sibling, values);
     // A list of many keys would say D1 on every line, so there a whole value stands alone.
     const isNamed = name !== undefined && hasNames && (comparedWith !== undefined || !isWhole);
-    const prefix = { text: isNamed ? `${name} ` : '', isMarked: false };
-    const line = { width: room - estimateWidth(prefix.text, FONT.large), fontSize: FONT.large };
+    const prefix = isNamed ? `${name} ` : '';
+    const line = { width: room - estimateWidth(prefix, FONT.large), fontSize: FONT.large };
     const text = valueText(history, sibling, line, values);
-    const fits = !isNamed || estimateWidth(prefix.text + text, FONT.small) <= WRAPPED_LINES * room;
-    return { name, pieces: [prefix, ...(fits ? markDifferences(text, sibling.value, rivals) : [])] };
+    const fits = !isNamed || estimateWidth(prefix + text, FONT.small) <= WRAPPED_LINES * room;
+    return { name, isNamed, pieces: fits ? markDifferences(text, sibling.value, rivals) : [] };
   };
   const summary = { text: siblings.length === 0 ? 'no value' : `${siblings.length} siblings`, isMarked: false };
   const shown = isSummary ? [{ name: undefined, pieces: [summary] }] : siblings.map(chipOf);

@@ -21,6 +21,11 @@ export function valueText(
   beside?: Values,
 ): string {
   const { text, isWhole } = versionLabel(key, version, beside);
-  const whole = isWhole ? text : wholeLabel(version.value, MAX_CHARACTERS);
-  return whole !== undefined && estimateWidth(whole, line.fontSize) <= line.width ? whole : text;
+  if (isWhole) return text;
+
+  const wholes = [true, false].map((hasNames) => wholeLabel(version.value, MAX_CHARACTERS, hasNames));
+  return wholes.find((whole) => whole !== undefined && estimateWidth(whole, line.fontSize) <= line.width) ?? text;
 }
+
+/** Words do not fill two lines to their ends. */
+export const WRAPPED_LINES = 1.6;

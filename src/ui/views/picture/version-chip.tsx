@@ -7,6 +7,8 @@ import type { Piece } from './value-change';
 interface VersionChipProps {
   /** `D2`. Without it, the colours are neutral. */
   readonly name: string | undefined;
+  /** Whether the name stands before the value. */
+  readonly isNamed?: boolean;
   readonly pieces: readonly Piece[];
   /** The room for the text, in a picture's units. */
   readonly width: number;
@@ -15,8 +17,9 @@ interface VersionChipProps {
   readonly children?: ReactNode;
 }
 
-export function VersionChip({ name, pieces, width, className, children }: VersionChipProps) {
-  const text = pieces.map((piece) => piece.text).join('');
+export function VersionChip({ name, isNamed, pieces, width, className, children }: VersionChipProps) {
+  const prefix = isNamed ? `${name} ` : '';
+  const text = prefix + pieces.map((piece) => piece.text).join('');
   const isWrapped = estimateWidth(text, FONT.large) > width;
 
   return (
@@ -26,6 +29,7 @@ export function VersionChip({ name, pieces, width, className, children }: Versio
       className={`flex min-h-[1.75em] min-w-0 items-center justify-between gap-[0.35em] rounded-[0.42em] border-[0.09em] px-[0.45em] font-semibold text-(--version) ${VERSION_LOOK} ${className}`}
     >
       <span translate="no" className={isWrapped ? 'min-w-0 text-xs leading-none wrap-anywhere whitespace-normal' : ''}>
+        {prefix && <span className="mr-[0.15em] text-xs font-normal">{prefix}</span>}
         {pieces.map((piece, i) =>
           piece.isMarked ? (
             // biome-ignore lint/suspicious/noArrayIndexKey: a piece has no identity other than its position

@@ -1,7 +1,7 @@
 // What surrounds the nodes: the labels, the clients, the messages, the toolbar and the hash ring's button.
 
 import { useContext } from 'react';
-import { isFillKey } from '../../../trace/story/fill-writes';
+import { isFillKey } from '../../../trace/story/sample-writes';
 import { isGeneratedKey } from '../../../trace/views/load-views';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { useLab } from '../../context/lab-context';
@@ -15,6 +15,7 @@ import type { ResolvedTheme } from '../common/use-theme';
 import type { LayerProps } from './cards/use-network';
 import { ClientLayer } from './clients/client-layer';
 import { usePlacedClients } from './clients/use-placed-clients';
+import { NetworkHeader } from './controls/network-header';
 import { RingToolbar } from './controls/ring-toolbar';
 import { ShrinkButton } from './controls/shrink-button';
 import { TokenHandle } from './controls/token-handle';
@@ -40,10 +41,10 @@ interface RingAnnotationsProps extends LayerProps {
   readonly theme: ResolvedTheme;
   /** The id of the message under the pointer. */
   readonly hovered: string | undefined;
-  readonly hasToolbar: boolean;
+  readonly hasHeader: boolean;
 }
 
-export function RingAnnotations({ frame, scene, view, network, theme, hovered, hasToolbar }: RingAnnotationsProps) {
+export function RingAnnotations({ frame, scene, view, network, theme, hovered, hasHeader }: RingAnnotationsProps) {
   const lab = useLab();
   const config = useRequestSettings(lab.config);
   const hasMessages = useShows('ring-details');
@@ -66,12 +67,13 @@ export function RingAnnotations({ frame, scene, view, network, theme, hovered, h
     isAlone: !hasOtherRequests,
     ...(frame.stage.shape === 'wide' && { clientCount: frame.stage.clientSlots.length }),
     isStill: isGuided,
+    hasOneKey: !isGuided,
   });
-  const annotations = useStableValue(scene.hidesUserText ? { ...shown, clients: [] } : shown);
+  const annotations = useStableValue(scene.hidesUserText ? { ...shown, clients: [], resting: [] } : shown);
 
   const { clients } = annotations;
   const headings = panelHeadings(frame, network, annotations.summaries, hidden);
-  const placedClients = usePlacedClients({ frame, scene, network, view }, clients, headings);
+  const placedClients = usePlacedClients({ frame, scene, network, view }, annotations, headings);
 
   const context: LabelContext = {
     ...{ frame, scene, network, hidden, headings },
@@ -96,7 +98,13 @@ export function RingAnnotations({ frame, scene, view, network, theme, hovered, h
       )}
       {frame.mode === 'regions' && <RegionLayer {...{ frame, scene, network, view, clients }} />}
       <LabelLayer placed={placed} />
-      {scene.controls !== 'none' && hasToolbar && showsToolbar && <RingToolbar {...{ frame, scene, network, view }} />}
+      {hasHeader && (
+        <NetworkHeader
+          {...{ frame, scene }}
+          hasTitle={frame.stage.shape === 'plain'}
+          toolbar={scene.controls !== 'none' && showsToolbar && <RingToolbar {...{ frame, scene, network, view }} />}
+        />
+      )}
       {hasRing(frame.mode) && frame.canShrink && !frame.isCompact && <ShrinkButton size={frame.layout} />}
       <TokenHandle frame={frame} />
       {hasMessages && (

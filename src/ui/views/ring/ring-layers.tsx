@@ -23,11 +23,11 @@ const NodeContextMenu = prefetchedComponent(async () => (await import('./control
 const RingAnnotations = prefetchedComponent(async () => (await import('./ring-annotations')).RingAnnotations);
 
 interface RingLayersProps extends Omit<LayerProps, 'network'> {
-  /** False if the caller draws the toolbar. */
-  readonly hasToolbar?: boolean;
+  /** False if the caller draws the title and the toolbar. */
+  readonly hasHeader?: boolean;
 }
 
-export function RingLayers({ frame, scene, view, hasToolbar = false }: RingLayersProps) {
+export function RingLayers({ frame, scene, view, hasHeader = false }: RingLayersProps) {
   const { live } = useQuietView();
   const theme = useTheme();
   const actions = useActions();
@@ -108,7 +108,7 @@ export function RingLayers({ frame, scene, view, hasToolbar = false }: RingLayer
         </section>
       </div>
       <RingAnnotations
-        {...{ frame, scene, network, view, hasToolbar }}
+        {...{ frame, scene, network, view, hasHeader }}
         theme={isNeutral ? { ...theme, versions: [] } : theme}
         hovered={target?.kind === 'message' ? target.flight.id : undefined}
       />

@@ -7,7 +7,7 @@ import { clientKeyOfRecord } from '../../../trace/headlines/record-text';
 import { type StorageHeadline, storageHeadline } from '../../../trace/headlines/storage-headline';
 import type { Beat } from '../../../trace/story/beat';
 import type { StorageContents, StorageView } from '../../../trace/views/views';
-import { currentClientRead, storageKey } from '../../selectors/subject';
+import { currentClientRead } from '../../selectors/subject';
 import type { Moment } from '../common/moment';
 import type { CompactionLoader } from './compaction-loader';
 import { buildStoragePicture, type StoragePicture, withoutHiddenParts } from './storage-picture';
@@ -44,14 +44,22 @@ export interface InspectedEngine {
   readonly problem?: string | undefined;
 }
 
-/** Follows the key that the user chose, or else the caption's get, or else the node's latest get or the selection. */
+interface SubjectChoices {
+  readonly chosenKey?: string;
+  readonly nextCaption?: Beat | undefined;
+  /** A lesson's diagram has no caption, so it takes the key of the node's latest get. */
+  readonly followsGets?: boolean;
+}
+
+/** Follows the key whose path the user asked for, or else the one that the screen is about. */
 export function storageSubject(
   { view, selection, caption }: Pick<Moment, 'view' | 'selection' | 'caption'>,
   node: NodeId,
-  { chosenKey, nextCaption }: { readonly chosenKey?: string; readonly nextCaption?: Beat | undefined } = {},
+  { chosenKey, nextCaption, followsGets }: SubjectChoices = {},
 ): Subject {
   const read = chosenKey ? undefined : narratedIn(caption, node).read?.read;
-  const key = chosenKey || (clientKeyOfRecord(read?.key ?? '') ?? storageKey(view, node, selection) ?? '');
+  const followed = read ?? (followsGets ? currentClientRead(view, node) : undefined);
+  const key = chosenKey || (clientKeyOfRecord(followed?.key ?? '') ?? selection.key ?? '');
   const isBeforeRead = caption?.kind === 'request-sent' && nextCaption?.kind === 'place-searched';
   return { node, key, isChosen: Boolean(chosenKey), narrated: read ?? (isBeforeRead ? 'later' : undefined) };
 }

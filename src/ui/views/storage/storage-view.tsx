@@ -24,7 +24,7 @@ import { useNodes } from '../../context/nodes';
 import { useCanAct } from '../../context/page-context';
 import { bytesText } from '../../format/numbers';
 import { storageNode } from '../../selectors/subject';
-import { MainDiagram, useShows } from '../../session/use-screen';
+import { MainDiagram, useScreen, useShows } from '../../session/use-screen';
 import { releaseSubject, useStoryStore } from '../../state/story-store';
 import { useUiStore } from '../../state/ui-store';
 import type { ShownView } from '../../state/view-source';
@@ -77,9 +77,10 @@ function NodeStorage({ node, nodes, replicas }: NodeStorageProps) {
     ({ beats }) => caption && beats[beats.findIndex(({ id }) => id === caption.id) + 1],
   );
   const [chosen = '', followKey] = useChoice<string>(useUiStore((ui) => ui.selectedKey));
+  const followsGets = useScreen(({ guide }) => guide !== undefined);
   const asked = useViewSelector(
     useShallow(({ view }: ShownView) =>
-      storageSubject({ view, selection, caption }, node, { chosenKey: chosen, nextCaption }),
+      storageSubject({ view, selection, caption }, node, { chosenKey: chosen, nextCaption, followsGets }),
     ),
   );
 

@@ -1,6 +1,6 @@
 // The model of the Traffic view: what it plots, and the plotted period that its headline describes.
 
-import type { LabTime } from '../../../base/ids';
+import type { LabTime, RequestId } from '../../../base/ids';
 import { hintsWaiting } from '../../../trace/projections/traffic';
 import {
   bottleneckText,
@@ -25,6 +25,8 @@ export interface TrafficChoices {
   readonly span?: 'recent' | 'all';
   /** The start of the selected period. */
   readonly selectedFrom?: LabTime | undefined;
+  /** The request whose mark the user has selected. */
+  readonly selectedMark?: RequestId | undefined;
   /** An exercise judges its whole workload, and may come before the chapter on siblings. */
   readonly isExercise?: boolean;
   readonly hasSiblings?: boolean;
@@ -42,11 +44,8 @@ export interface TrafficModel {
   readonly hasEarlier: boolean;
 }
 
-export function trafficModel(
-  { trace, view: whole, at, selection, caption }: Moment,
-  choices: TrafficChoices = {},
-): TrafficModel {
-  const { region = '', span = 'recent', selectedFrom, isExercise, hasSiblings = true } = choices;
+export function trafficModel({ trace, view: whole, at, caption }: Moment, choices: TrafficChoices = {}): TrafficModel {
+  const { region = '', span = 'recent', selectedFrom, selectedMark, isExercise, hasSiblings = true } = choices;
   const sampled = region === '' ? whole.traffic : trafficOfDatacenter(whole, region);
   // The backlog is sampled, but a caption can be about the hint that was stored just now.
   const traffic = { ...sampled, backlog: { ...sampled.backlog, hints: hintsWaiting(whole) } };
@@ -60,7 +59,7 @@ export function trafficModel(
   // A period is summed up at the first event of the next, whose conditions are not complete yet.
   const isSummary = caption?.kind === 'traffic-period' && caption.at === at;
   const data = isSummary ? { ...plotted, bands: plotted.bands.filter(({ from }) => from < at) } : plotted;
-  const mark = data.marks.find(({ request }) => request === selection.request);
+  const mark = data.marks.find(({ request }) => request === selectedMark);
 
   const drawn = data.bands.filter(({ period, to }) => period.from >= data.range.from || to > data.range.from);
   const periods = drawn.map(({ period }) => period);

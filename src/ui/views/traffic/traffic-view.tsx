@@ -48,17 +48,17 @@ export function TrafficView() {
   const hasSiblings = useShows('context');
   const isOnSlide = useContext(OnSlide);
   const hasLinks = useShows('course-links');
-  const selectedRequest = useUiStore((ui) => ui.selectedRequest);
+  const selectedMark = useUiStore((ui) => ui.selectedRequest);
   const [selectedFrom, setSelectedFrom] = useState<LabTime>();
   const [span, setSpan] = useState<'recent' | 'all'>('recent');
 
   const moment = useMoment(shown);
   const { period, headline, detail, data, mark, hasEarlier } = useMemo(
-    () => trafficModel(moment, { region, span, selectedFrom, isExercise: !hasActions, hasSiblings }),
-    [moment, region, span, selectedFrom, hasActions, hasSiblings],
+    () => trafficModel(moment, { region, span, selectedFrom, selectedMark, isExercise: !hasActions, hasSiblings }),
+    [moment, region, span, selectedFrom, selectedMark, hasActions, hasSiblings],
   );
 
-  const isSelectionHidden = selectedRequest !== undefined && mark === undefined;
+  const isSelectionHidden = selectedMark !== undefined && mark === undefined;
   useEffect(() => {
     if (isSelectionHidden && live) selectMark();
   }, [isSelectionHidden, live]);

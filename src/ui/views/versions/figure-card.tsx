@@ -5,13 +5,13 @@ import { useHiddenParts } from '../../session/use-screen';
 import { inBox, units } from '../picture/picture';
 import { estimateWidth, FONT } from '../picture/picture-layout';
 import { moving } from '../picture/picture-motion';
-import { valueText } from '../picture/value-text';
+import { valueText, WRAPPED_LINES } from '../picture/value-text';
 import type { FieldLines } from './field-lines';
 import { FieldList } from './field-list';
 import { CARD, type PlacedVersion } from './figure-layout';
 import type { KeyModel } from './key-model';
 import { partsOfVersion, type VersionStatus } from './version-status';
-import type { ShownClock } from './version-text';
+import { originOf, type ShownClock } from './version-text';
 
 export interface CardClock extends ShownClock {
   /** The actors of all clocks in the figure. */
@@ -22,6 +22,8 @@ export interface CardClock extends ShownClock {
 interface FigureCardProps extends PlacedVersion {
   readonly model: KeyModel;
   readonly fields: FieldLines | undefined;
+  /** The lines that a card has for its fields or its value. */
+  readonly lines: number;
   /** A card has at most one of these two: the one that orders the versions. */
   readonly clock: CardClock | undefined;
   readonly timestamp: string | undefined;
@@ -43,7 +45,7 @@ const CLOCK_SHARE = 0.55;
 const widthOf = (...words: readonly (string | undefined)[]): number =>
   words.reduce((width, word) => (word ? width + estimateWidth(word, FONT.small) + WORD_GAP : width), 0);
 
-export function FigureCard({ version, box, shape, model, fields, clock, timestamp }: FigureCardProps) {
+export function FigureCard({ version, box, shape, model, fields, lines, clock, timestamp }: FigureCardProps) {
   const hidden = useHiddenParts();
   const status = model.statusOf(version);
   const { tag, look = VERSION_LOOK } = (hidden.includes('status') ? undefined : NOTABLE[status]) ?? {};
@@ -53,21 +55,25 @@ export function FigureCard({ version, box, shape, model, fields, clock, timestam
   const width = box.width - 2 * CARD.padding;
   const clockWidth = shape === 'row' ? CLOCK_SHARE * width : width;
   const headingWidth = width - widthOf(label, tag) - (shape === 'row' ? clockWidth : 0);
-  const writers = [
-    ...(version.client ? [`${version.client} via ${version.coordinator}`, version.client] : []),
-    `via ${version.coordinator}`,
-  ];
+  const origin = originOf(version);
+  const writers = [...(version.client ? [`${version.client} ${origin}`, version.client] : []), origin];
   const writer = writers.find((text) => widthOf(text) <= headingWidth);
 
   // A label is never cut. It shrinks a little, and otherwise leaves the version's name to stand alone.
-  const line = { width: shape === 'chip' ? headingWidth : width, fontSize: FONT.small };
-  const text = version.value === undefined ? '✝ deleted' : valueText(model.key, version, line);
-  const valueEm = Math.min(shape === 'card' ? VALUE_EM.most : 1, line.width / estimateWidth(text, FONT.small));
+  const room = shape === 'chip' ? headingWidth : width;
+  const line = { width: room / VALUE_EM.least, fontSize: FONT.small };
+  const textIn = (within: typeof line) => valueText(model.key, version, within);
+  const wrapped = shape === 'card' && lines > 1 ? textIn({ ...line, width: WRAPPED_LINES * room }) : undefined;
+  const text = version.value === undefined ? '✝ deleted' : (wrapped ?? textIn(line));
+  const isWrapped = text === wrapped && estimateWidth(text, FONT.small) > room;
+  const valueEm = isWrapped
+    ? 1
+    : Math.min(shape === 'card' ? VALUE_EM.most : 1, room / estimateWidth(text, FONT.small));
   const value = (shape !== 'chip' || valueEm >= VALUE_EM.least) && (
     <span
       translate="no"
       style={{ fontSize: `${valueEm}em` }}
-      className={`block font-semibold text-(--version) ${isStruck ? 'line-through' : ''}`}
+      className={`block font-semibold text-(--version) ${isStruck ? 'line-through' : ''} ${isWrapped ? 'line-clamp-2 whitespace-normal' : ''}`}
     >
       {text}
     </span>

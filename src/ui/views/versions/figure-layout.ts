@@ -23,7 +23,7 @@ export interface FigureRequest {
   readonly versions: readonly VersionNode[];
   /** The versions that the figure is about, oldest first. */
   readonly featured: readonly VersionNode[];
-  /** The number of fields, if the values are objects. */
+  /** The lines that the values could fill: one for each field of an object, or two for another long value. */
   readonly fields: number;
   readonly hasClock: boolean;
 }

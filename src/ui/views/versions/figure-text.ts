@@ -1,7 +1,8 @@
 // The finding of the Versions row, and the note below the Versions figure.
 import { assertUnreachable } from '../../../base/assert';
 import { joinWithAnd } from '../../../base/text/format-list';
-import { discardText, nodesWithAllSiblings, type VersionsHeadline } from '../../../trace/headlines/versions-headline';
+import { discardText, type VersionsHeadline } from '../../../trace/headlines/versions-headline';
+import { type VersionsNote, versionsNote } from '../../../trace/headlines/versions-note';
 import type { VersionNode } from '../../../trace/views/views';
 import { findMergeNote } from '../../selectors/key-notes';
 import type { KeyModel } from './key-model';
@@ -50,10 +51,11 @@ export function findingText(headline: VersionsHeadline, { summary }: KeyModel): 
 /** `comparison` is of two versions in the figure. It is undefined if the figure hides their clocks. */
 export function noteText(headline: VersionsHeadline, model: KeyModel, comparison: Comparison | undefined): string {
   const [current] = model.summary.siblings;
+  const note = versionsNote(model.summary);
 
   switch (headline.kind) {
     case 'siblings':
-      return `${concurrencyText(model, comparison)} ${meetingText(model)}`;
+      return note?.kind === 'concurrent' ? `${concurrencyText(note, comparison)} ${meetingText(note, model)}` : '';
     case 'false-siblings':
       return 'The stored clock no longer shows which version replaced which.';
     case 'lost':
@@ -62,12 +64,14 @@ export function noteText(headline: VersionsHeadline, model: KeyModel, comparison
     case 'discarded':
       return `${current?.label} wins by its ${headline.byCounter ? 'counter' : 'timestamp'}, so ${headline.version.label} ${headline.isPending ? 'will be discarded when the two meet' : 'was discarded'}.`;
     default:
-      return `${current ? ancestryText(current, model) : ''} ${findingText(headline, model)}.`.trim();
+      return `${note?.kind === 'replaces' ? ancestryText(note) : ''} ${findingText(headline, model)}.`.trim();
   }
 }
 
-function concurrencyText({ summary }: KeyModel, comparison: Comparison | undefined): string {
-  if (summary.siblings.length > 2) return 'No writer had seen the others’ versions, so all are kept.';
+type Concurrent = Extract<VersionsNote, { kind: 'concurrent' }>;
+
+function concurrencyText({ versions }: Concurrent, comparison: Comparison | undefined): string {
+  if (versions.length > 2) return 'No version’s context includes another, so all are kept.';
   if (comparison?.relation.kind === 'concurrent') {
     const { rows } = comparison.relation;
     const [first, second] = comparison.pair;
@@ -75,21 +79,20 @@ function concurrencyText({ summary }: KeyModel, comparison: Comparison | undefin
     return `${first.label} has the higher counter for ${one?.actor}, and ${second.label} for ${other?.actor}, so both are kept.`;
   }
   if (comparison?.relation.kind === 'dots') return 'Neither context includes the other’s dot (+), so both are kept.';
-  return 'Neither writer had seen the other’s version, so both are kept.';
+  return 'Neither version’s context includes the other, so both are kept.';
 }
 
 /** The figure shows the versions of all nodes, so it says whether any one node knows of the conflict. */
-function meetingText({ key, summary }: KeyModel): string {
-  const merge = findMergeNote(key, summary.siblings);
+function meetingText({ versions, holders: nodes }: Concurrent, { key }: KeyModel): string {
+  const merge = findMergeNote(key, versions);
   if (merge?.outcome === 'merged') return `${merge.node} merged them for a read.`;
 
-  const all = summary.siblings.length === 2 ? 'both' : `all ${summary.siblings.length}`;
-  const nodes = nodesWithAllSiblings(summary);
+  const all = versions.length === 2 ? 'both' : `all ${versions.length}`;
   if (nodes.length === 0) return `No node has ${all} yet.`;
   return `${namesOrCount(nodes, 'nodes')} ${nodes.length === 1 ? 'has' : 'have'} ${all}.`;
 }
 
-function ancestryText({ label, parents }: VersionNode, { key }: KeyModel): string {
-  const labels = parents.flatMap((id) => key.versions.get(id)?.label ?? []);
-  return labels.length === 0 ? '' : `${label} replaces ${namesOrCount(labels, 'siblings')}.`;
+function ancestryText({ version, parents }: Extract<VersionsNote, { kind: 'replaces' }>): string {
+  const labels = parents.map(({ label }) => label);
+  return `${version.label} replaces ${namesOrCount(labels, 'siblings')}.`;
 }

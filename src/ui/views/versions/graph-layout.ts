@@ -79,7 +79,7 @@ export function layOutVersions(request: GraphRequest, room: Size): GraphLayout {
   const isSideways = extent !== 'tiles' && width > Math.max(560, Math.min(900, 1.3 * height));
 
   const plainHeight = BOX.frame + BOX.heading + BOX.value + (clocks === 'none' ? 0 : BOX.clock) + extraLines * BOX.line;
-  const fieldLines = fieldLinesThatFit(request, height, plainHeight);
+  const fieldLines = fieldLinesThatFit(request, height, plainHeight, isSideways);
   const boxHeight = plainHeight + Math.max(0, fieldLines - 1) * BOX.field;
   const recent = versions.slice(-MAX_VERSIONS);
   const clockWidth = (shown: readonly VersionNode[], font: number) =>
@@ -121,7 +121,10 @@ export function layOutVersions(request: GraphRequest, room: Size): GraphLayout {
   return {
     width: columns * (boxWidth + gapX) - gapX + 2 * MARGIN,
     height: rows * (boxHeight + gapY) - gapY + 2 * MARGIN,
-    isCrowded: shown.versions.length < Math.min(versions.length, 6) || boxWidth < Math.min(needed, WIDTH.usual),
+    isCrowded:
+      shown.versions.length < Math.min(versions.length, 6) ||
+      (fieldLines === 0 && request.fields > 1) ||
+      boxWidth < Math.min(needed, WIDTH.usual),
     versions: shown.versions,
     boxes,
     fieldLines,
@@ -133,10 +136,17 @@ export function layOutVersions(request: GraphRequest, room: Size): GraphLayout {
 }
 
 /** Fields must leave room for two boxes above each other, or for each sibling. `boxHeight` includes one line. */
-function fieldLinesThatFit({ fields, siblings }: GraphRequest, height: number, boxHeight: number): number {
+function fieldLinesThatFit(
+  { fields, siblings }: GraphRequest,
+  height: number,
+  boxHeight: number,
+  isSideways: boolean,
+): number {
   const heightOfEach = (height - GAP.signs) / Math.max(2, siblings.length);
   const fitting = 1 + Math.floor((heightOfEach - boxHeight) / BOX.field);
-  const isCramped = fitting < (siblings.length > 2 ? FIELD_LINES.least : 1);
+  // A graph that runs downwards can scroll, but one that runs sideways would cut off its lower sibling.
+  const mustFit = siblings.length > 2 || (isSideways && siblings.length === 2);
+  const isCramped = fitting < (mustFit ? Math.min(fields, FIELD_LINES.least) : 1);
   return isCramped && fields > 1 ? 0 : Math.min(fields, clamp(fitting, FIELD_LINES.least, FIELD_LINES.most));
 }
 

@@ -8,9 +8,10 @@ import type { ClusterView } from '../../../trace/views/views';
 import { whyKey, whyRequest } from '../../../trace/why/why';
 import { answerLines } from '../../../trace/why/why-text';
 import { vectorClockText } from '../../format/values';
+import { subjectIn } from '../../playback/subject';
 import { hasMisleadingClockOrder } from '../../selectors/key-notes';
 import { keyHeadline } from './headline';
-import { type KeyModel, keyModelOf, pickKeyToShow } from './key-model';
+import { type KeyModel, keyModelOf } from './key-model';
 import { compareVersions, pickPairToCompare } from './relation';
 import { describeFate, shownClock } from './version-text';
 
@@ -253,7 +254,7 @@ describe('the explanation of a key’s versions', () => {
     const { lab, model } = await open({ nodes: 3 });
     for (const key of ['k', 'k', 'other']) await lab.put(key, 1);
     await lab.whenIdle();
-    expect([pickKeyToShow(lab.trace.latest()), pickKeyToShow(lab.trace.latest(), 'other')]).toEqual(['k', 'k']);
+    expect(subjectIn(lab.trace.latest(), { previous: { key: 'other' } }).key).toBe('k');
     const before = model();
     await lab.put('other', 2);
     await lab.runFor(5000);

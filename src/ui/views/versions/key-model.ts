@@ -113,19 +113,3 @@ function staleReadOf(request: RequestView, view: ClusterView): StaleRead | undef
     missed: { id, explanation },
   };
 }
-
-const CANDIDATES = { recent: 30, oldest: 100 } as const;
-
-/** Picks a key to show: one with siblings, else one whose replicas differ, else the latest. `preferred` wins ties. */
-export function pickKeyToShow({ versions, requests }: ClusterView, preferred?: string): string | undefined {
-  const names = [...requests.recent.values()]
-    .slice(-CANDIDATES.recent)
-    .map(({ key }) => key)
-    .concat(preferred ?? [])
-    .reverse();
-  for (const name of versions.keys()) if (names.push(name) >= CANDIDATES.recent + CANDIDATES.oldest) break;
-  const keys = names.flatMap((name) => versions.get(name) ?? []);
-  const hasSiblings = ({ holders }: KeyView) => [...holders.values()].some(({ holds }) => holds.length > 1);
-  const replicasDiffer = ({ holders }: KeyView) => new Set([...holders.values()].map(({ holds }) => holds[0])).size > 1;
-  return (keys.find(hasSiblings) ?? keys.find(replicasDiffer) ?? keys[0])?.key;
-}

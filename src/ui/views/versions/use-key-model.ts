@@ -6,20 +6,10 @@ import type { VersionNode } from '../../../trace/views/views';
 import { useLab, useViewSelector } from '../../context/lab-context';
 import { useKeyRecords } from '../../context/use-key-records';
 import { useUiStore } from '../../state/ui-store';
-import { useSubject } from '../common/use-subject';
-import { needsRecords, type VersionsCache, versionsKey, versionsModel } from './versions-model';
+import { needsRecords, type VersionsCache, versionsModel } from './versions-model';
 
 /** Values larger than this are compared by their previews only. */
 const MAX_COMPARED_BYTES = 64 * 1024;
-
-export function useShownKey(): string | undefined {
-  const selection = useSubject();
-  const previous = useRef<string>(undefined);
-  return useViewSelector(({ view }) => {
-    previous.current = versionsKey({ view, selection }, previous.current);
-    return previous.current;
-  });
-}
 
 export type FollowedKey = Readonly<ReturnType<typeof useKeyModel>>;
 

@@ -18,7 +18,7 @@ import type { FieldLines } from './field-lines';
 import { FieldList } from './field-list';
 import type { KeyModel } from './key-model';
 import { partsOfVersion, type VersionStatus } from './version-status';
-import { describeChangedFields, describeFate, describeVersion } from './version-text';
+import { describeChangedFields, describeFate, describeVersion, originOf } from './version-text';
 
 interface VersionBoxProps {
   readonly version: VersionNode;
@@ -85,7 +85,7 @@ export function VersionBox(props: VersionBoxProps) {
   const isUsual = status === 'sibling' || status === 'superseded';
   const statusTag = isUsual && (isNeutral || width < ROOMY_WIDTH) ? undefined : TAGS[status];
   const tag = isAncestor ? 'ancestor' : statusTag;
-  const via = isPlain || version.request === undefined ? '' : ` via ${version.coordinator}`;
+  const via = isPlain || version.request === undefined ? '' : ` ${originOf(version)}`;
   // The coordinator explains the clock, so a box without room for both leaves out the client.
   const named = `${version.client ?? ''}${via}`;
   const fits = (text = '') =>

@@ -5,6 +5,7 @@ import { versionId } from '../../../trace/events/causality';
 import { byLabel, fateText } from '../../../trace/story/fate-text';
 import { valueLabel } from '../../../trace/text/value-label';
 import { versionLabel } from '../../../trace/text/version-label';
+import { routeText } from '../../../trace/text/version-names';
 import type { KeyView, VersionNode } from '../../../trace/views/views';
 import { clockText } from '../../format/numbers';
 import { valuePreviewText, vectorClockText } from '../../format/values';
@@ -128,12 +129,16 @@ export function describeChangedFields(names: readonly string[]): string | undefi
 export const isOrderedByTimestamp = ({ conflicts, consistency }: KeyModel['settings']): boolean =>
   conflicts === 'last-write-wins' && consistency !== 'cp';
 
+/** "Via" always names the node that received a request. If that forwarded the write, the coordinator explains the clock. */
+export const originOf = ({ via, coordinator }: VersionNode): string =>
+  via === coordinator ? `via ${via}` : `coord. ${coordinator}`;
+
 /** Says who wrote a version. Gives its timestamp if that decides, or else its clock and the versions that it replaced. */
 export function originText(version: VersionNode, { key, settings }: KeyModel): string {
-  const { request, client, coordinator, clock, parents, writtenMs } = version;
+  const { request, client, clock, parents, writtenMs } = version;
   if (request === undefined) return '';
 
-  const written = `Written${client === undefined ? '' : ` by ${client}`} via ${coordinator}`;
+  const written = `Written${client === undefined ? '' : ` by ${client}`} ${routeText(version)}`;
   if (isOrderedByTimestamp(settings) && writtenMs !== undefined)
     return `${written} with the timestamp ${clockText(Math.round(writtenMs * 1000))}. The highest timestamp wins.`;
 

@@ -2,6 +2,7 @@
 import { truncateMiddle } from '../../../base/text/truncate';
 import type { DiagramPart } from '../../../course/parts';
 import { featuredVersions, versionsHeadline } from '../../../trace/headlines/versions-headline';
+import { versionLabel } from '../../../trace/text/version-label';
 import type { VersionNode } from '../../../trace/views/views';
 import { useViewSelector } from '../../context/lab-context';
 import { clockText } from '../../format/numbers';
@@ -9,6 +10,7 @@ import { hasMisleadingClockOrder } from '../../selectors/key-notes';
 import { isLoaded } from '../../selectors/subject';
 import { useHiddenParts } from '../../session/use-screen';
 import { FigureFrame, type FigureRoom } from '../common/figure-frame';
+import { useSubject } from '../common/use-subject';
 import { Arrow, inBox, Lines, Picture } from '../picture/picture';
 import { FONT, fitLayout, pathThrough } from '../picture/picture-layout';
 import { changedFieldsOf, fieldLinesOf, fieldNamesOf, parentsOf } from './field-lines';
@@ -16,13 +18,14 @@ import { FigureCard } from './figure-card';
 import { CARD, layOutFigure } from './figure-layout';
 import { noteText } from './figure-text';
 import { byNumber, type Comparison, compareVersions, decidingEntries, pickPairToCompare } from './relation';
-import { type FollowedKey, useKeyModel, useShownKey } from './use-key-model';
+import { type FollowedKey, useKeyModel } from './use-key-model';
 import { partsOfVersion } from './version-status';
 import {
   describeChangedFields,
   describeClock,
   describeVersion,
   isOrderedByTimestamp,
+  originOf,
   shownClock,
 } from './version-text';
 import { mayBeUntraced } from './versions-model';
@@ -34,7 +37,7 @@ const NOTE_PARTS: readonly DiagramPart[] = ['status', 'label', 'comparison', 'an
 const INTRODUCTION = 'Each put makes a version. Two puts that have not seen each other make the history fork.';
 
 export function VersionsFigure() {
-  const name = useShownKey();
+  const name = useSubject().key;
   return name === undefined ? <EmptyFigure title="The versions of a key" /> : <KeyFigure key={name} name={name} />;
 }
 
@@ -121,7 +124,7 @@ function describeScene(scene: Scene): string {
   const shown = nearbyVersions(scene);
   const sentences = shown.flatMap((version) => {
     const { clock, timestamp } = orderOf(version, shown, scene);
-    const writer = version.client === undefined ? `via ${version.coordinator}` : `by ${version.client}`;
+    const writer = version.client === undefined ? originOf(version) : `by ${version.client}`;
     const described = hidden.includes('ancestry') ? { ...version, parents: [] } : version;
     return [
       describeVersion(described, followed.model.key, { hasLabel: !hidden.includes('label'), writer, tag: undefined }),
@@ -141,7 +144,14 @@ function Graph({ scene, room }: { readonly scene: Scene; readonly room: FigureRo
   const isBusy = useViewSelector(({ view }) => isLoaded(view));
 
   const hasClock = !hidden.includes(isOrderedByTimestamp(model.settings) ? 'timestamp' : 'clock');
-  const request = { versions, featured, hasClock, fields: fieldNamesOf(nearbyVersions(scene), followed).length };
+  const nearby = nearbyVersions(scene);
+  const hasLongValue = nearby.some((version) => !versionLabel(model.key, version).isWhole);
+  const request = {
+    versions,
+    featured,
+    hasClock,
+    fields: fieldNamesOf(nearby, followed).length || 2 * Number(hasLongValue),
+  };
   // Large text gives way, but only if everything then fits.
   const scale = room.fontPx / FONT.small;
   const fitted = fitLayout(room, [scale, Math.min(1, scale), scale], (within) => layOutFigure(request, within));
@@ -165,6 +175,7 @@ function Graph({ scene, room }: { readonly scene: Scene; readonly room: FigureRo
             {...card}
             {...orderOf(card.version, detailed, scene)}
             model={model}
+            lines={fieldLines}
             fields={fields.get(card.version.id)}
           />
         ))}

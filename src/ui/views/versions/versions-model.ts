@@ -1,4 +1,4 @@
-// The model of the Versions view: the key that it is about, that key's versions, and its headline.
+// The model of the Versions view: a key's versions, and its headline.
 import type { LabTime } from '../../../base/ids';
 import type { NodeRecords } from '../../../lab/inspection/queries';
 import { isPreviewTruncated } from '../../../lab/inspection/whole-values';
@@ -6,13 +6,9 @@ import { hasUntracedLoad } from '../../../trace/facts/replicas';
 import { hasUnreportedKeys } from '../../../trace/headlines/replica-differences';
 import { KEY } from '../../../trace/headlines/versions-headline';
 import type { ClusterView } from '../../../trace/views/views';
-import { isLoaded } from '../../selectors/subject';
 import type { Moment } from '../common/moment';
 import { keyHeadline } from './headline';
-import { type KeyCache, type KeyModel, keyModelOf, pickKeyToShow } from './key-model';
-
-/** Above this many events, the view avoids switching keys automatically, because each switch rescans the trace. */
-const LONG_TRACE = 20_000;
+import { type KeyCache, type KeyModel, keyModelOf } from './key-model';
 
 export interface VersionsModel {
   readonly model: KeyModel;
@@ -33,22 +29,6 @@ export interface VersionsCache extends KeyCache {
   shown?: VersionsModel & { readonly caveat: string | undefined };
 }
 
-/** Returns the selected key, or else picks one. The `previous` key stays while the cluster is busy. */
-export function versionsKey(
-  { view, selection }: Pick<Moment, 'view' | 'selection'>,
-  previous?: string,
-): string | undefined {
-  if (selection.key !== undefined) return selection.key;
-
-  const isLong = view.counts.events > LONG_TRACE;
-  const isBusy = isLoaded(view) || (isLong && [...view.requests.recent.values()].at(-1)?.outcome === 'running');
-  if (isBusy && view.versions.has(previous ?? '')) return previous;
-
-  const untraced = [...view.loads.all.values()].find(({ plan }) => plan.trace !== 'all');
-  return pickKeyToShow(view, isLong ? previous : undefined) ?? (untraced && `${untraced.plan.prefix}1`);
-}
-
-/** `name` is the result of `versionsKey`. */
 export function versionsModel(
   moment: Pick<Moment, 'view' | 'at' | 'settings' | 'selection'>,
   name: string,

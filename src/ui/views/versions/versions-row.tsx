@@ -5,21 +5,22 @@ import { featuredVersions, reportsLoss, versionsHeadline } from '../../../trace/
 import type { VersionNode } from '../../../trace/views/views';
 import { useLab, useQuietView } from '../../context/lab-context';
 import { versionColourIndex, versionColours } from '../../format/version-colours';
+import { useUiStore } from '../../state/ui-store';
 import { RowContent } from '../common/row-content';
 import { useSubject } from '../common/use-subject';
 import { findingText } from './figure-text';
 import { type KeyCache, type KeyModel, keyModelOf } from './key-model';
-import { mayBeUntraced, versionsKey } from './versions-model';
+import { mayBeUntraced } from './versions-model';
 
 const MAX_DOTS = 4;
 
 export function VersionsRow() {
   const { config: settings } = useLab();
   const { view } = useQuietView();
-  const selection = useSubject();
+  const name = useSubject().key;
+  const selection = { request: useUiStore((ui) => ui.selectedRequest) };
   const cache = useRef<KeyCache>({}).current;
 
-  const name = versionsKey({ view, selection }, cache.last?.model.name);
   const model = name === undefined ? undefined : keyModelOf({ view, settings, selection }, name, undefined, cache);
   const content = useMemo(() => model && model.key.versions.size > 0 && <KeyRow model={model} />, [model]);
 

@@ -11,15 +11,16 @@ import { clockText, durationText } from '../../format/numbers';
 import { useShows } from '../../session/use-screen';
 import { selectKeyAndFillForm } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';
+import { useSubject } from '../common/use-subject';
 import { ViewFrame } from '../common/view-frame';
 import { KeyChooser } from './key-chooser';
 import type { KeyModel } from './key-model';
 import { KeyVersionsLayout } from './key-picture';
 import { PreferenceList } from './preference-list';
-import { useKeyModel, useShownKey } from './use-key-model';
+import { useKeyModel } from './use-key-model';
 
 export function VersionsView() {
-  const name = useShownKey();
+  const name = useSubject().key;
   const action = useConflictAction(name ?? 'cart:alice');
   if (name !== undefined) return <KeyVersions name={name} />;
   return (

@@ -14,7 +14,6 @@ import { useNodes } from '../../../context/nodes';
 import { useCanAct } from '../../../context/page-context';
 import { useShows } from '../../../session/use-screen';
 import { useActiveClientForm } from '../../../state/clients';
-import { useStoryStore } from '../../../state/story-store';
 import { useUiStore } from '../../../state/ui-store';
 import { useSubject } from '../../../views/common/use-subject';
 import { NodePicker } from './node-picker';
@@ -31,7 +30,7 @@ export function PartitionDialog({ onClose }: { readonly onClose: () => void }) {
   const { config } = useLab();
   const displayedKey = useSubject().key;
   const formKey = useActiveClientForm().key;
-  const key = useStoryStore(({ typedKey }) => typedKey) ?? displayedKey ?? formKey;
+  const key = displayedKey ?? formKey;
   const changes = useViewSelector(({ view }) => view.ring.changes);
   const replicas = useShows('user-text') && key !== '' ? preferenceListOf(config, key, changes) : [];
 

@@ -5,14 +5,11 @@ import { useShows } from '../../../session/use-screen';
 
 const GuaranteeIndicator = prefetchedComponent(async () => (await import('./guarantee-indicator')).GuaranteeIndicator);
 
-/** `isOverRing` puts it in the top left corner, which the network leaves free. */
-export function GuaranteeSlot({ isOverRing = false }: { readonly isOverRing?: boolean }) {
+export function GuaranteeSlot() {
   const isShown = useShows('guarantees');
   if (!isShown) return null;
   return (
-    <div
-      className={`flex min-h-7 min-w-0 ${isOverRing ? 'absolute top-4 left-4 max-w-[min(16rem,42%)]' : 'max-sm:max-w-[48%] max-sm:shrink-0 low:max-w-32 low:shrink-0'}`}
-    >
+    <div className="flex min-h-7 min-w-0 max-sm:max-w-[48%] max-sm:shrink-0 low:max-w-32 low:shrink-0">
       <GuaranteeIndicator />
     </div>
   );

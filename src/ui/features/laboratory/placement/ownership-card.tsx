@@ -11,13 +11,14 @@ import { NodeName } from '../../../components/node-name';
 import { useLab, useQuietView } from '../../../context/lab-context';
 import { isResponsive } from '../../../selectors/node-conditions';
 import { openDialog, useUiStore } from '../../../state/ui-store';
+import { useSubject } from '../../../views/common/use-subject';
 import { explainOwnership } from './ownership-text';
 
 export function OwnershipCard() {
   const { config } = useLab();
   const { view } = useQuietView();
   const explained = useUiStore((ui) => ui.explained);
-  const key = useUiStore((ui) => ui.selectedKey);
+  const { key } = useSubject();
   const choose = useUiStore((ui) => ui.choose);
   if (explained === undefined || (explained === 'key' && key === undefined)) return null;
   const { changes } = view.ring;

@@ -26,11 +26,14 @@ function describeWait({ queue, clock, page }: Playback) {
   if (queue.wait === undefined || page.position !== 'live') return undefined;
 
   const { action, after, phase } = queue.wait;
+  // A batch only prepares what the user wants to see, and has ended by the time that its caption is shown.
+  if (after !== 'repair' && after.kind === 'batch' && phase === 'showing') return undefined;
+
   const mode = modeOf(clock);
   const later = queuedActions(queue).filter(({ id }) => id !== action.id);
   const cause = after === 'repair' ? 'the repair' : actionText({ ...after, name: after.shortName ?? after.name });
   const ownRequest = requestBefore(queue, action);
-  const canRace = ownRequest === undefined && (after === 'repair' || after.kind !== 'change');
+  const canRace = ownRequest === undefined && (after === 'repair' || after.kind === 'request');
   const isRequest = action.kind === 'request';
   // With Wait between actions, a request waits for a repair only if the user has chosen that.
   const isChosen = isRequest && after === 'repair' && page.waitsBetweenActions;

@@ -2,7 +2,6 @@
 import { useState } from 'react';
 import { countOf } from '../../../../base/text/count-of';
 import { isAutoSpeed, MESSAGE_SECONDS, messageSecondsOf } from '../../../../lab/playback/replay-pace';
-import { endOfRun } from '../../../../lab/runs/run-file';
 import { runSummaryText, summariseRun } from '../../../../trace/headlines/run-summary';
 import { useAnnouncement } from '../../../announcer/announcer';
 import { ReplayStatus } from '../../../components/replay-status';
@@ -13,18 +12,15 @@ import { shownRun, useRuns } from '../../../state/runs';
 import { useStoryStore } from '../../../state/story-store';
 import { storyTempo } from '../story/story-pace';
 
-/** The playing time depends on all the captions. Until they are known, and at a fixed speed, the run's own length is shown. */
+/** The playing time depends on all the captions. Until they are known, and at a fixed speed, only the actions are counted. */
 export function RecordingLength() {
   const { trace } = useLab();
   const { now, speed } = useStatus();
   const { navigator, beats } = useStoryStore();
   const isIncomplete = useReplayProgress(useLab()) !== undefined;
   const source = useRuns((runs) => shownRun(runs)?.source);
-  if (isIncomplete || navigator === undefined || !isAutoSpeed(speed))
-    return (
-      source &&
-      `${countOf(source.commands.length, 'action')} in ${minutesText(Math.ceil(endOfRun(source) / 1e6))} of lab time`
-    );
+  const actions = source && countOf(source.commands.length, 'action');
+  if (isIncomplete || navigator === undefined || !isAutoSpeed(speed)) return actions;
 
   const slowdown = messageSecondsOf(speed) / MESSAGE_SECONDS;
   const seconds = Math.max(1, Math.round(slowdown * storyTempo(beats, trace.beginsAt, now).seconds));

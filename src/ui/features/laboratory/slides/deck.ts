@@ -2,25 +2,37 @@
 import { type Mechanism, parseMechanism, parseStage, type Stage } from '../../../../base/view-names';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { endOfRun, type Run } from '../../../../lab/runs/run-file';
-import type { Beat } from '../../../../trace/story/beat';
+import { type Beat, keyNamedBy } from '../../../../trace/story/beat';
 import { currentNodes } from '../../../context/nodes';
-import { figureOfCaption } from '../../../playback/figure';
+import { figureNeededBy, figureOfCaption } from '../../../playback/figure';
+import { subjectIn } from '../../../playback/subject';
 import { storageNode } from '../../../selectors/subject';
-import type { Subject } from '../../../state/story-store';
+import type { CaptionedBeat, Subject } from '../../../state/story-store';
 import type { UiState } from '../../../state/ui-store';
 import type { CompactionLoader } from '../../../views/storage/compaction-loader';
 import { rulesOf, subjectOfCaption } from '../../../views/view-table';
 import { StoryFeed } from '../story/story-feed';
 import { defaultSlides } from './default-slides';
-import { type Scene, scenesOf } from './scenes';
+import { captionsIn, type Scene, scenesOf } from './scenes';
 import { planSlides, type Slide } from './slide-plan';
 
 export interface Deck {
   readonly slides: readonly Slide[];
   readonly scenes: readonly Scene[];
   readonly defaults: readonly Slide[];
-  /** The view of a slide's picture, and what that is about. */
-  pictureOf(slide: Slide): { readonly stage: Stage; readonly subject: Subject; readonly figure?: Mechanism };
+  /** The view of a slide's picture. */
+  stageOf(slide: Slide): Stage;
+  /** Returns the pages that these slides make. It rewinds the trace. */
+  pagesOf(slides: readonly Slide[]): readonly PlannedPage[];
+}
+
+/** A page has the texts of the slides in a row that have its picture. `slide` is the last of them. */
+export interface PlannedPage {
+  readonly slide: Slide;
+  readonly text: string;
+  readonly stage: Stage;
+  readonly subject: Subject;
+  readonly figure: Mechanism | undefined;
 }
 
 export async function planDeck(
@@ -38,6 +50,7 @@ export async function planDeck(
   const feed = new StoryFeed(lab.trace, compactions);
   feed.recording = views && { views, until };
   feed.followsRequests = true;
+  feed.drawnUntil = until;
   feed.hasDetails = showsDetails;
   feed.catchUp(selectedKey, { stage: fixed, node });
   feed.story.finish();
@@ -50,23 +63,69 @@ export async function planDeck(
     const stage = views && substituteStage(beat, view.stage, beats);
     return stage === undefined ? view : { stage };
   };
-  const pictureOf: Deck['pictureOf'] = (slide) => {
-    if (slide.kind === 'title') return { stage: 'ring', subject: {} };
+  // The first slide and the summary are about the replicas, which the Overview shows.
+  const viewOfSlide = (slide: Slide) =>
+    slide.kind === 'title' || slide.kind === 'ring' || (slide.kind === 'summary' && views !== undefined)
+      ? { stage: 'ring' }
+      : viewOf(slide.beat);
+  const stageOf = (slide: Slide): Stage => parseStage(viewOfSlide(slide).stage) ?? 'ring';
 
-    // The first slide and the summary are about the replicas, which the Overview shows.
-    const isOnRing = slide.kind === 'ring' || (slide.kind === 'summary' && views !== undefined);
-    const view = isOnRing ? { stage: 'ring' } : viewOf(slide.beat);
-    const subject = subjectOfCaption(slide.beat, beats, { ...view, isRecorded: true });
-    const kept = parseMechanism((feed.recordedView(slide.beat) ?? run.shown)?.figure);
-    return { stage: parseStage(view.stage) ?? 'ring', subject, figure: kept ?? figureOfCaption(slide.beat, beats) };
+  /** A picture follows the captions that are `printed`, so that it shows no key or figure that the deck has left out. */
+  const pageOf = (slide: Slide, printed: readonly CaptionedBeat[]): PlannedPage => {
+    const page = { slide, text: slide.text, stage: stageOf(slide) };
+    if (slide.kind === 'title') return { ...page, subject: {}, figure: undefined };
+
+    const { beat: caption } = slide;
+    const keyed = printed.some(keyNamedBy) ? printed : beats;
+    const named = subjectOfCaption(caption, keyed, { ...viewOfSlide(slide), isRecorded: true });
+    const subject = { ...named, ...subjectIn(lab.trace.copyAtIndex(caption.index), { key: named.key, caption }) };
+
+    const needed = slide.kind === 'caption' ? figureNeededBy(caption) : undefined;
+    const kept = parseMechanism((feed.recordedView(caption) ?? run.shown)?.figure);
+    return { ...page, subject, figure: needed ?? kept ?? figureOfCaption(caption, printed) };
   };
 
   // With Versions open, the caption's own slide has the graph of the siblings.
   const slides = planSlides(run.name ?? '', beats, lab.trace, lab.now()).filter(
-    (slide) => slide.kind !== 'versions' || slide.isMerge || pictureOf(slide).stage !== 'versions',
+    (slide) => slide.kind !== 'versions' || slide.isMerge || stageOf(slide) !== 'versions',
   );
-  const scenes = scenesOf(slides, (slide) => pictureOf(slide).stage);
-  return { slides, scenes, defaults: defaultSlides(scenes, (beat) => viewOf(beat).stage), pictureOf };
+  const scenes = scenesOf(slides, stageOf);
+  const pagesOf: Deck['pagesOf'] = (chosen) => {
+    const printed = captionsIn(chosen);
+    return joinEqualPictures(chosen.map((slide) => pageOf(slide, printed)));
+  };
+  return { slides, scenes, defaults: defaultSlides(scenes, (beat) => viewOf(beat).stage), stageOf, pagesOf };
+}
+
+/** A longer text would take the picture's room. */
+const MAX_JOINED_CHARACTERS = 200;
+
+function joinEqualPictures(pages: readonly PlannedPage[]): readonly PlannedPage[] {
+  const joined: PlannedPage[] = [];
+  for (const page of pages) {
+    const previous = joined.at(-1);
+    const text = `${previous?.text} ${page.text}`;
+    if (previous !== undefined && text.length <= MAX_JOINED_CHARACTERS && haveOnePicture(previous, page))
+      joined[joined.length - 1] = { ...page, text };
+    else joined.push(page);
+  }
+  return joined;
+}
+
+/** A view that inspects the nodes sees them only at the end of an instant, and the others after each event. */
+function haveOnePicture(first: PlannedPage, second: PlannedPage): boolean {
+  if (first.slide.kind !== 'caption' || second.slide.kind !== 'caption') return false;
+
+  const pictureOf = ({ stage, subject, figure }: PlannedPage, { at, index, subject: step, messages }: Beat) =>
+    JSON.stringify([
+      stage,
+      subject,
+      step,
+      at,
+      rulesOf(stage).inspects ? [] : [index, messages],
+      stage === 'ring' && figure,
+    ]);
+  return pictureOf(first, first.slide.beat) === pictureOf(second, second.slide.beat);
 }
 
 /** Returns another view for a caption whose recorded view would make a misleading still. */
@@ -78,10 +137,5 @@ function substituteStage(beat: Beat, recorded: string, beats: readonly Beat[]): 
   const position = beats.findIndex(({ id }) => id === beat.id);
   const lastPeriod = beats.findLastIndex(({ kind }) => kind === 'traffic-period');
   // No period's plot has a fault that comes after the traffic.
-  if (recorded === 'traffic' && lastPeriod >= 0 && position > lastPeriod) return 'ring';
-
-  // The tree would show the result of the comparison that begins on the next slide.
-  const isComparedNext =
-    ['disk-wiped', 'node-restarted'].includes(beat.kind) && beats[position + 1]?.topic === 'anti-entropy';
-  return recorded === 'merkle' && isComparedNext ? 'ring' : undefined;
+  return recorded === 'traffic' && lastPeriod >= 0 && position > lastPeriod ? 'ring' : undefined;
 }

@@ -1,10 +1,10 @@
 // Chooses the slides that a deck has by default.
 
-import type { Beat } from '../../../../trace/story/beat';
+import { type Beat, keyNamedBy } from '../../../../trace/story/beat';
 import { involvesSiblings, isOutcome, isSetback } from '../../../../trace/story/step-kinds';
 import type { CaptionedBeat } from '../../../state/story-store';
-import { keyNamedBy, rulesOf } from '../../../views/view-table';
-import { captionsIn, type Scene, statementsOf } from './scenes';
+import { rulesOf } from '../../../views/view-table';
+import { captionsIn, isSampleWriting, isWrite, type Scene, statementsOf } from './scenes';
 import { shortenedDeck, WANTED_SLIDES } from './shortened-deck';
 import type { Slide } from './slide-plan';
 
@@ -116,7 +116,7 @@ function outcomesBeforeCuts(captions: readonly Beat[]): readonly Beat[] {
 function introductionsOf(beat: Beat, captions: readonly CaptionedBeat[]): readonly Beat[] {
   const key = keyNamedBy(beat);
   const earlier = captions.filter((each) => each.request !== undefined && each.key === key && each.index <= beat.index);
-  const write = earlier.findLast((each) => statementsOf(each).some((part) => 'op' in part && part.op !== 'get'));
+  const write = earlier.findLast(isWrite);
   const isOnlySent = (each: CaptionedBeat) => statementsOf(each).every(({ kind }) => kind === 'request-sent');
   return [earlier[0], earlier.find((each) => each.request === write?.request && !isOnlySent(each))].filter(
     (each) => each !== undefined,
@@ -133,7 +133,7 @@ function notableCaptions(captions: readonly CaptionedBeat[], stageOf: StageOf): 
   const isWorthShowing = (beat: CaptionedBeat, position: number): boolean => {
     const { kind, statement, topic, request } = beat;
     if (kind === 'view-opened') return true;
-    if (MINOR_KINDS.includes(kind) || topic === 'fault') return false;
+    if (MINOR_KINDS.includes(kind) || topic === 'fault' || isSampleWriting(beat)) return false;
     if (kind === 'key-merged') return beat === mergedExample;
     if (SHOWN_ONCE.includes(kind)) return isNew(kind);
     if (kind === 'marked-down') return captions.slice(position - 2, position).some(isSuspicion) && isNew(kind);

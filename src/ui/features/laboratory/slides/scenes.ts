@@ -31,6 +31,12 @@ export const captionsIn = (slides: readonly Slide[]): readonly CaptionedBeat[] =
 export const statementsOf = (beat: CaptionedBeat): readonly Statement[] =>
   (beat.parts ?? [beat]).map(({ statement }) => statement);
 
+export const isWrite = (beat: CaptionedBeat): boolean =>
+  statementsOf(beat).some((statement) => 'op' in statement && statement.op !== 'get');
+
+export const isSampleWriting = ({ statement }: CaptionedBeat): boolean =>
+  statement.kind === 'summarised' && statement.what === 'samples';
+
 export function scenesOf(slides: readonly Slide[], stageOf: (slide: Slide) => Stage): readonly Scene[] {
   const groups: { readonly action: string | undefined; readonly slides: Slide[] }[] = [];
   const captions = captionsIn(slides);
@@ -78,6 +84,7 @@ function actionOf(beat: CaptionedBeat, captions: readonly CaptionedBeat[], stage
   if (kind === 'memtable-filling') return `Writes fill the memtable of ${nodes[0]}`;
   if (kind === 'place-searched')
     return previous?.kind === kind || previous?.kind === 'request-sent' ? undefined : `${nodes[0]} reads ${key}`;
+  if (isSampleWriting(beat)) return 'Sample keys are written';
   if (kind === 'load-started') return 'Traffic starts';
   if (topic === 'traffic') return undefined;
   if (topic === 'fault') return kind === 'disk-rebuilt' ? undefined : text.split(/[:,]|\.$/)[0];

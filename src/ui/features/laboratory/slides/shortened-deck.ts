@@ -1,8 +1,9 @@
 // Shortens a long deck by the slides that its argument needs least. A long argument stays whole.
 
+import { keyNamedBy } from '../../../../trace/story/beat';
 import { isOutcome, isSetback } from '../../../../trace/story/step-kinds';
 import type { CaptionedBeat } from '../../../state/story-store';
-import { captionsIn, type Scene } from './scenes';
+import { captionsIn, isWrite, type Scene, statementsOf } from './scenes';
 import type { Slide } from './slide-plan';
 
 export const WANTED_SLIDES = 25;
@@ -53,6 +54,19 @@ const endsUnrelatedRequest = ofCaption((beat, { scene, deck }) => {
   return isOutcome(beat) && beat.tone === 'success' && !scene.isRemarkable && !isNeeded;
 });
 
+const isRepair = (beat: CaptionedBeat): boolean =>
+  statementsOf(beat).some(({ kind }) => kind === 'replica-repaired' || kind === 'siblings-stored');
+
+/** Whether this is the first slide of the last write before a repair of its key. Without it, the repair has no cause. */
+const isRepairedWrite = ofCaption((beat, { deck }) => {
+  const ofKey = captionsIn(deck).filter((each) => keyNamedBy(each) === beat.key);
+  const next = ofKey
+    .slice(ofKey.indexOf(beat))
+    .find((each) => isRepair(each) || (isWrite(each) && each.request !== beat.request));
+  const isFirst = ofKey.find(({ request }) => request === beat.request) === beat;
+  return isWrite(beat) && isFirst && next !== undefined && isRepair(next);
+});
+
 /** In the order in which slides are dropped. */
 const RULES: readonly Rule[] = [
   introducesView,
@@ -74,7 +88,8 @@ export function shortenedDeck(slides: readonly Slide[], scenes: readonly Scene[]
 
       const own = deck.filter((each) => scene.slides.includes(each));
       const isKept = slide === scene.keySlide && (scene.isRemarkable || own.length > 1);
-      if (!isKept && isDispensable(slide, { scene, deck })) deck = deck.filter((each) => each !== slide);
+      if (!isKept && !isRepairedWrite(slide, { scene, deck }) && isDispensable(slide, { scene, deck }))
+        deck = deck.filter((each) => each !== slide);
     }
   }
   return deck;

@@ -1,10 +1,11 @@
 // Saves the story as slides, each with its picture. Like a handout, the browser prints them.
-import { type RefObject, useEffect, useRef, useState } from 'react';
+import { type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import { createPortal, flushSync } from 'react-dom';
 import type { RequestId } from '../../../../base/ids';
 import { countOf } from '../../../../base/text/count-of';
 import type { Stage } from '../../../../base/view-names';
 import type { Run } from '../../../../lab/runs/run-file';
+import type { Beat } from '../../../../trace/story/beat';
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { DialogFrame } from '../../../components/dialog-frame';
@@ -21,14 +22,14 @@ import { compactionsOf } from '../../../views/storage/compaction-loader';
 import { useKeyModel } from '../../../views/versions/use-key-model';
 import { VersionGraph } from '../../../views/versions/version-graph';
 import { elementsToSvg, outerHeadline, pictureParts, toSvgBlob } from '../image-export/element-to-svg';
-import { type Deck, planDeck } from './deck';
+import { type Deck, type PlannedPage, planDeck } from './deck';
 import { headlineOf, type Scene } from './scenes';
 import { SlidePage } from './slide-page';
 import type { Slide } from './slide-plan';
 
 const LABELS = { title: 'Title: ', ring: '', caption: '', versions: 'Version graph: ', summary: 'Summary: ' } as const;
 
-const NO_DECK: Deck = { slides: [], scenes: [], defaults: [], pictureOf: () => ({ stage: 'ring', subject: {} }) };
+const NO_DECK: Deck = { slides: [], scenes: [], defaults: [], stageOf: () => 'ring', pagesOf: () => [] };
 
 export function SlidesDialog({ run, onClose }: { readonly run: Run; readonly onClose: () => void }) {
   const lab = useLab();
@@ -45,9 +46,9 @@ export function SlidesDialog({ run, onClose }: { readonly run: Run; readonly onC
       .catch(showError);
   }, [opened, lab]);
 
-  const { slides, scenes, pictureOf } = deck;
-  const { canvas, drawing, drawn, print } = usePrinting(name, pictureOf);
-  const chosen = slides.filter((slide) => ticked.includes(slide));
+  const { slides, scenes } = deck;
+  const { canvas, drawing, drawn, print } = usePrinting(name);
+  const chosen = useMemo(() => deck.pagesOf(deck.slides.filter((slide) => ticked.includes(slide))), [deck, ticked]);
   const isDrawing = drawing !== undefined;
 
   return (
@@ -86,14 +87,15 @@ export function SlidesDialog({ run, onClose }: { readonly run: Run; readonly onC
           {isDrawing && (
             <OnSlide value>
               <div ref={canvas} inert className={CANVAS_CLASS} style={CANVAS_SIZE}>
-                <SlidePicture slide={drawing} {...pictureOf(drawing)} />
+                <SlidePicture {...drawing} />
               </div>
             </OnSlide>
           )}
-          {drawn.map(({ slide, url }, i) => (
+          {drawn.map(({ slide, text, url }, i) => (
             <SlidePage
               key={slides.indexOf(slide)}
-              {...{ slide, url }}
+              slide={{ ...slide, text }}
+              url={url}
               runName={name}
               headline={headlineOf(slide, scenes)}
               number={i + 1}
@@ -147,7 +149,7 @@ const CANVAS_SIZE = { width: 1120, height: 540 };
 const CANVAS_CLASS =
   'fixed top-0 right-full flex flex-col bg-stage [container-type:size] **:animate-none! **:transition-none!';
 
-function SlidePicture({ slide, stage, figure }: { readonly slide: Slide } & ReturnType<Deck['pictureOf']>) {
+function SlidePicture({ slide, stage, figure }: PlannedPage) {
   if (slide.kind === 'versions') return <Graph name={slide.key} />;
   if (slide.kind === 'ring') return <RingDiagram enlarged />;
   return stage === 'ring' ? <Overview figure={figure} /> : <StageView stage={stage} />;
@@ -181,12 +183,8 @@ async function waitUntilDrawn(canvas: RefObject<HTMLElement | null>): Promise<vo
   }
 }
 
-function show(
-  stage: Stage,
-  { subject, typedKey, recalled }: Pick<StoryState, 'subject'> & Partial<StoryState>,
-  selectedRequest?: RequestId,
-): void {
-  useStoryStore.setState({ subject, typedKey, recalled });
+function show(stage: Stage, { subject, keyCaption, recalled }: Partial<StoryState>, selectedRequest?: RequestId): void {
+  useStoryStore.setState({ subject, keyCaption, recalled });
   withoutHistoryEntry(() => useUiStore.setState({ stage, selectedRequest }));
 }
 
@@ -202,21 +200,21 @@ function printAs(name: string): void {
 }
 
 /** `print` moves the playhead to each slide in turn, exports the picture in `canvas`, and opens the print dialog. */
-function usePrinting(name: string, pictureOf: Deck['pictureOf']) {
+function usePrinting(name: string) {
   const { backToNow } = useActions();
   const canvas = useRef<HTMLDivElement>(null);
-  const [drawing, setDrawing] = useState<Slide>();
-  const [drawn, setDrawn] = useState<readonly { readonly slide: Slide; readonly url: string | undefined }[]>([]);
+  const [drawing, setDrawing] = useState<PlannedPage>();
+  const [drawn, setDrawn] = useState<readonly (PlannedPage & { readonly url: string | undefined })[]>([]);
 
   const urls = useRef<string[]>([]);
   useEffect(() => () => urls.current.forEach(URL.revokeObjectURL), []);
 
   /** Resolves to the picture's object URL, or to undefined if the dialog has been closed. */
-  const drawPicture = async (slide: Exclude<Slide, { kind: 'title' }>): Promise<string | undefined> => {
-    useStoryStore.getState().navigator?.goTo(slide.beat);
+  const drawPicture = async (page: PlannedPage, beat: Beat): Promise<string | undefined> => {
+    useStoryStore.getState().navigator?.goTo(beat);
     // The page behind the dialog stays on the Overview.
-    show('ring', pictureOf(slide));
-    flushSync(() => setDrawing(slide));
+    show('ring', { subject: page.subject });
+    flushSync(() => setDrawing(page));
     await waitUntilDrawn(canvas);
 
     const parts = canvas.current === null ? [] : pictureParts(canvas.current, '[data-diagram]');
@@ -229,23 +227,24 @@ function usePrinting(name: string, pictureOf: Deck['pictureOf']) {
   };
 
   /** Resolves to false if the dialog has been closed. */
-  const draw = async (slides: readonly Slide[]): Promise<boolean> => {
-    for (const slide of slides) {
-      const url = slide.kind === 'title' ? undefined : await drawPicture(slide);
+  const draw = async (pages: readonly PlannedPage[]): Promise<boolean> => {
+    for (const page of pages) {
+      const { slide } = page;
+      const url = slide.kind === 'title' ? undefined : await drawPicture(page, slide.beat);
       if (slide.kind !== 'title' && url === undefined) return false;
-      flushSync(() => setDrawn((earlier) => [...earlier, { slide, url }]));
+      flushSync(() => setDrawn((earlier) => [...earlier, { ...page, url }]));
     }
 
     await Promise.all([...document.querySelectorAll<HTMLImageElement>('[data-slides] img')].map((img) => img.decode()));
     return canvas.current !== null;
   };
 
-  const print = async (slides: readonly Slide[]) => {
+  const print = async (pages: readonly PlannedPage[]) => {
     const { viewPosition, goTo, stage, selectedRequest } = useUiStore.getState();
     const story = useStoryStore.getState();
     setDrawn([]);
-    setDrawing(slides[0]);
-    const isComplete = await draw(slides).catch(showError);
+    setDrawing(pages[0]);
+    const isComplete = await draw(pages).catch(showError);
 
     flushSync(() => {
       setDrawing(undefined);

@@ -1,4 +1,4 @@
-// The player's caption: the current beat, or the event that the user has stepped to.
+// The player's caption: the current beat, the key that the user has chosen, or the event that they have stepped to.
 
 import { historyProgress } from '../../../../lab/browser-session/restore-history';
 import { describeEvent } from '../../../../trace/text/describe-event';
@@ -24,8 +24,10 @@ function fontSizeOf({ length }: string): string {
 export function Caption() {
   const isRestoring = useIsRestoring(useLab());
   const beat = useStoryStore((story) => (isRestoring || story.isCaptionHidden ? undefined : shownCaption(story)));
-  const event = useStoryStore((story) => story.steppedTo);
-  const text = event === undefined ? beat?.text : describeEvent(event);
+  const keyCaption = useStoryStore((story) => (isRestoring || story.isCaptionHidden ? undefined : story.keyCaption));
+  const event = useStoryStore((story) => (keyCaption === undefined ? story.steppedTo : undefined));
+  const sentence = keyCaption === undefined ? beat : { kind: 'key-chosen', text: keyCaption, story: undefined };
+  const text = event === undefined ? sentence?.text : describeEvent(event);
 
   const percent = usePercent(historyProgress(useLab()));
   if (percent !== undefined)
@@ -34,11 +36,11 @@ export function Caption() {
   return (
     <div className="flex h-full items-center overflow-hidden [container-type:size]">
       <p
-        data-caption={event === undefined ? (beat?.kind ?? '') : 'event'}
+        data-caption={event === undefined ? (sentence?.kind ?? '') : 'event'}
         title={event === undefined ? undefined : text}
         style={{
           lineHeight: LINE_HEIGHT,
-          fontSize: event === undefined && beat ? fontSizeOf(captionText(beat)) : undefined,
+          fontSize: event === undefined && sentence ? fontSizeOf(captionText(sentence)) : undefined,
         }}
         className={`line-clamp-3 text-balance wrap-anywhere ${event === undefined ? 'font-semibold' : ''}`}
       >

@@ -3,6 +3,7 @@
 import { getOrInsert } from '../../../../base/collections';
 import type { LabTime, NodeId, RequestId } from '../../../../base/ids';
 import { isLoadRequest } from '../../../../base/load-request-ids';
+import type { TraceLog } from '../../../../trace/log/trace-log';
 import type { Beat } from '../../../../trace/story/beat';
 import { keyMoments } from '../../../../trace/story/key-moments';
 import { putValueIn } from '../../../../trace/story/moment-text';
@@ -11,6 +12,7 @@ import { agree, clientText, nodesText } from '../../../../trace/story/statements
 import type { RequestView } from '../../../../trace/views/views';
 import type { CaptionedBeat } from '../../../state/story-store';
 import { rulesOf } from '../../../views/view-table';
+import { withHintDepartures } from './hint-departures';
 import { TOPIC_TITLES } from './story-lines';
 
 export type Depth = 'key-moments' | 'every-step';
@@ -23,14 +25,17 @@ export function captionsOf(
   requests: Requests,
   view?: string,
   depth: Depth = 'key-moments',
+  /** With the trace, a hint also gets a caption when it leaves. */
+  trace?: TraceLog,
 ): readonly CaptionedBeat[] {
   const { mechanism } = rulesOf(view);
   const brief = mechanism === 'gossip' ? beats : withBriefDetection(beats);
   const steps = mechanism === 'anti-entropy' && depth === 'key-moments' ? withBriefWipes(brief) : brief;
   const byHand = [...requests.values()].filter(({ request }) => !isLoadRequest(request));
-  const chosen =
-    depth === 'key-moments' ? keyMoments(steps, requests, mechanism) : withoutAsides(steps, requests, byHand);
-  return withStoryNames(chosen, requests, byHand);
+  if (depth === 'every-step') return withStoryNames(withoutAsides(steps, requests, byHand), requests, byHand);
+
+  const moments = keyMoments(steps, requests, mechanism);
+  return withStoryNames(trace ? withHintDepartures(moments, steps, trace) : moments, requests, byHand);
 }
 
 /**

@@ -32,6 +32,7 @@ const TRAFFIC_ANOMALIES: Readonly<Record<StatementOfKind<'traffic-anomaly'>['bea
 const COUNTED: Readonly<Record<StatementOfKind<'summarised'>['what'], string>> = {
   requests: 'other request',
   'blind-writes': 'more blind write',
+  samples: 'sample key',
   hints: 'delivered hint',
   repairs: 'repair',
   losses: 'more lost write',

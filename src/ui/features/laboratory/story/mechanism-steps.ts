@@ -4,7 +4,7 @@ import { countOf } from '../../../../base/text/count-of';
 import { clientKeyOfRecord, recordKeyLabel } from '../../../../trace/headlines/record-text';
 import { entriesText } from '../../../../trace/headlines/storage-headline';
 import type { Beat } from '../../../../trace/story/beat';
-import { SMALL_PRINT } from '../../../../trace/story/fill-writes';
+import { SMALL_PRINT } from '../../../../trace/story/sample-writes';
 import { shortKey } from '../../../../trace/text/short-value';
 import type { CaptionedBeat } from '../../../state/story-store';
 import type { MergedKey } from '../../../views/storage/compaction-excerpt';

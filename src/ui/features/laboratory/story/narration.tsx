@@ -9,6 +9,7 @@ import { MESSAGE_SECONDS, messageSecondsOf } from '../../../../lab/playback/repl
 import { endOfRun } from '../../../../lab/runs/run-file';
 import type { LabEvent } from '../../../../trace/events/event';
 import type { Beat } from '../../../../trace/story/beat';
+import { IS_EMBED } from '../../../browser/embedding';
 import { useLab } from '../../../context/lab-context';
 import { currentNodes } from '../../../context/nodes';
 import { neighbour } from '../../../playback/caption';
@@ -20,7 +21,6 @@ import { storageNode } from '../../../selectors/subject';
 import { shownExerciseOf } from '../../../session/session';
 import { useSession } from '../../../session/store';
 import { useScreen } from '../../../session/use-screen';
-import { formOf } from '../../../state/clients';
 import { closePreparedInspector, prepareInspector } from '../../../state/prepared-inspector';
 import { playableUntil } from '../../../state/rerun-playback';
 import { replayProgressOf, shownRun, useRuns } from '../../../state/runs';
@@ -29,6 +29,7 @@ import { type UiState, useUiStore } from '../../../state/ui-store';
 import { mainEventBefore } from '../../../state/view-at';
 import { useViewChoices } from '../../../state/view-choices';
 import { withoutHistoryEntry } from '../../../state/view-history';
+import { shownFormKey } from '../../../views/common/use-subject';
 import { compactionsOf } from '../../../views/storage/compaction-loader';
 import { rulesOf, subjectOfCaption } from '../../../views/view-table';
 import { openView } from './open-view';
@@ -55,6 +56,7 @@ function connect(lab: ObservableLab): () => void {
     latestBeats: () => readStory(lab, feed).beats,
     neighbour: (direction) => neighbour(playback.state.story?.beats ?? [], playback.state.caption.current, direction),
     goTo: (beat) => goToBeat(lab, beat),
+    chooseKey: (key) => playback.dispatch({ kind: 'ChooseKey', key }),
     release: (fields) => playback.dispatch({ kind: 'ReleaseSubject', fields }),
   };
 
@@ -63,11 +65,14 @@ function connect(lab: ObservableLab): () => void {
   if (source !== undefined && shared?.views !== undefined && !overridden.has(lab))
     feed.recording = { views: shared.views, until: endOfRun(source), reached: () => lab.now() };
   feed.followsRequests = shared?.fromStart === true;
+  feed.announcesHints = true;
+  if (IS_EMBED && source !== undefined && shared !== undefined) feed.drawnUntil = endOfRun(source);
 
   // Opening a run goes on to restore its selection in the same task. That is no choice of the user.
-  let follows = false;
+  let hasStarted = false;
+  const follows = () => hasStarted && useScreen.getState().guide === undefined;
   const start = setTimeout(() => {
-    follows = activity === undefined || activity === 'exercise';
+    hasStarted = true;
     tick();
   });
   const readFollowing = (): Following => ({
@@ -96,11 +101,15 @@ function connect(lab: ObservableLab): () => void {
       const hasOtherStory = STORY_CHOICES.some((choice) => now[choice] !== before[choice]);
       if (hasOtherStory || !shallow(choicesIn(now), choicesIn(before))) tick();
     }),
+    useScreen.subscribe((now, before) => (now.guide === undefined) !== (before.guide === undefined) && tick()),
     useViewChoices.subscribe(tick),
     compactionsOf(lab).subscribe(tick),
     useStoryStore.subscribe((now, before) => now.watched !== before.watched && tick()),
   ];
-  playback.setStory(() => ({ ...readStory(lab, feed), following: follows ? readFollowing() : undefined }), changeView);
+  playback.setStory(
+    () => ({ ...readStory(lab, feed), following: follows() ? readFollowing() : undefined }),
+    changeView,
+  );
   useStoryStore.setState({ navigator });
 
   return () => {
@@ -115,7 +124,7 @@ const choicesIn = (ui: UiState): Choices => ({
   key: ui.selectedKey,
   node: ui.selectedNode,
   request: ui.selectedRequest,
-  formKey: formOf(ui, ui.client).key,
+  formKey: shownFormKey(ui, useScreen.getState()),
   keptFigure: ui.keptFigure,
   isFigureHeld: ui.heldFigures > 0,
   isSharing: ui.dialog === 'share',
@@ -155,10 +164,10 @@ function publish(lab: ObservableLab, playback: Playback, before: Playback): void
   if (shown.beats !== beats || shown.steps !== steps || shown.outline !== outline || shown.current !== current)
     useStoryStore.setState({ beats, steps, outline, current });
 
-  const { subject, figure, typedKey, recalled } = playback.focus;
+  const { subject, figure, keyCaption, recalled } = playback.focus;
   if (figure !== shown.figure) useStoryStore.setState({ figure });
-  if (subject !== before.focus.subject || typedKey !== before.focus.typedKey || recalled !== before.focus.recalled)
-    useStoryStore.setState({ subject, typedKey, recalled });
+  if (subject !== before.focus.subject || keyCaption !== before.focus.keyCaption || recalled !== before.focus.recalled)
+    useStoryStore.setState({ subject, keyCaption, recalled });
 
   const awaitsPicture = playback.pictureWait?.isHolding === true;
   if (awaitsPicture !== shown.awaitsPicture) useStoryStore.setState({ awaitsPicture });

@@ -32,9 +32,10 @@ export function StoryAnnouncer({ since }: { readonly since?: LabTime }) {
   if (!isLesson && isLessonTime && !isPast) setLessonTime(false);
   const isMuted = !showsUserText || (isLessonTime && !isWatching);
 
-  const selected = useStoryStore(({ steppedTo, recalled }) =>
-    steppedTo === undefined ? recalled?.caption && captionText(recalled.caption) : describeEvent(steppedTo),
-  );
+  const selected = useStoryStore(({ keyCaption, steppedTo, recalled }) => {
+    if (keyCaption !== undefined) return keyCaption;
+    return steppedTo === undefined ? recalled?.caption && captionText(recalled.caption) : describeEvent(steppedTo);
+  });
   useAnnouncement(isMuted ? undefined : selected, 'routine');
 
   // Only a replay keeps each result. A user who steps through the past wants the place where they stop.

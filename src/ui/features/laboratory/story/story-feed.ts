@@ -7,13 +7,13 @@ import { MAX_VIEW_CHANGES, type ViewChange } from '../../../../lab/runs/run-file
 import type { EventOf } from '../../../../trace/events/event';
 import type { TraceLog } from '../../../../trace/log/trace-log';
 import type { Beat, BeatClass } from '../../../../trace/story/beat';
-import { isFillWrite } from '../../../../trace/story/fill-writes';
 import type { SelectedReplicas } from '../../../../trace/story/merkle-beats';
+import { isSampleRequest } from '../../../../trace/story/sample-writes';
 import { Story, type StoryFocus } from '../../../../trace/story/story';
 import { pushBounded } from '../../../../trace/views/bounded';
 import type { CaptionedBeat } from '../../../state/story-store';
 import type { CompactionLoader } from '../../../views/storage/compaction-loader';
-import { rulesOf } from '../../../views/view-table';
+import { isDrawnIn, rulesOf } from '../../../views/view-table';
 import { captionsOf, type Depth, withTrafficTotals } from './captions';
 import { withMechanismSteps } from './mechanism-steps';
 import type { OpenView } from './open-view';
@@ -40,7 +40,7 @@ const replicasIn = ({ stage, node, range, round }: OpenView): SelectedReplicas =
   rulesOf(stage).mechanism === 'anti-entropy' ? { node, range, round } : {};
 
 const isSentByHand = (event: EventOf<'RequestReceived'>): boolean =>
-  event.client !== undefined && !isLoadRequest(event.request) && !isFillWrite(event);
+  event.client !== undefined && !isLoadRequest(event.request) && !isSampleRequest(event);
 
 export class StoryFeed {
   /** If set, the captions are those of the recorded views. */
@@ -51,6 +51,13 @@ export class StoryFeed {
   followsRequests = false;
   /** With Details, a view can draw more kinds of caption. */
   hasDetails = false;
+  /** Gives a hint a caption when it leaves. A still needs none, because its caption has the whole delivery. */
+  announcesHints = false;
+  /**
+   * Set for slides and embeds, which have only one picture, to the end of their run. Until then, a caption that its view
+   * cannot draw gets the Overview if the views were recorded, and is skipped otherwise.
+   */
+  drawnUntil: LabTime | undefined;
   omits: readonly BeatClass[] = [];
   story = new Story();
   /** The range of trace indexes that the story has read, how many changes of the view, and with which choices. */
@@ -132,9 +139,11 @@ export class StoryFeed {
   }
 
   /** Returns the view that was open during the beat, if that is part of the recording. */
-  recordedView(beat: Beat): ViewChange | undefined {
+  recordedView(beat: CaptionedBeat): ViewChange | undefined {
     const { recording, trace } = this;
-    return recording !== undefined && beat.at <= recording.until ? viewOfBeat(recording.views, beat, trace) : undefined;
+    const view = recording && beat.at <= recording.until ? viewOfBeat(recording.views, beat, trace) : undefined;
+    if (view === undefined || this.drawnUntil === undefined || isDrawnIn(view, beat)) return view;
+    return { at: view.at, stage: 'ring' };
   }
 
   private recordedCaptions({ views: all, until, reached }: Recording, depth: Depth): readonly CaptionedBeat[] {
@@ -165,15 +174,17 @@ export class StoryFeed {
     const { recent } = this.trace.latest().requests;
     const last = source.at(-1)?.request;
     const { key } = this.story;
-    const id = `${key} ${focus.view} ${this.hasDetails} ${last !== undefined && recent.get(last)?.minted === undefined} ${this.compactions?.revision}`;
+    const skipsUntil = (this.recording === undefined ? this.drawnUntil : undefined) ?? Number.NEGATIVE_INFINITY;
+    const id = `${key} ${focus.view} ${skipsUntil} ${this.hasDetails} ${last !== undefined && recent.get(last)?.minted === undefined} ${this.compactions?.revision}`;
 
     const known = this.captioned.get(depth);
     if (known?.source === source && known.id === id) return known.captions;
 
-    const { draws } = rulesOf(focus.view);
-    const all = captionsOf(source, recent, focus.view, depth);
-    const drawn =
-      depth === 'every-step' ? all : withTrafficTotals(all, key).filter((beat) => draws(beat, this.hasDetails));
+    const view = { stage: focus.view ?? 'ring', node: focus.node };
+    const isNarrated = (beat: Beat) => rulesOf(view.stage).narrates?.(beat, this.hasDetails) ?? true;
+    const all = captionsOf(source, recent, focus.view, depth, this.announcesHints ? this.trace : undefined);
+    const told = depth === 'every-step' ? all : withTrafficTotals(all, key).filter(isNarrated);
+    const drawn = told.filter((beat) => beat.at > skipsUntil || isDrawnIn(view, beat));
     const captions = withMechanismSteps(drawn, this.compactions);
     this.captioned.set(depth, { source, id, captions });
     return captions;

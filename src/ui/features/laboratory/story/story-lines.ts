@@ -3,8 +3,8 @@
 import type { LabTime, RequestId } from '../../../../base/ids';
 import { isLoadRequest } from '../../../../base/load-request-ids';
 import type { Beat, BeatTopic } from '../../../../trace/story/beat';
-import { isFillWrite } from '../../../../trace/story/fill-writes';
 import { isSilent } from '../../../../trace/story/key-moments';
+import { isSampleRequest } from '../../../../trace/story/sample-writes';
 import { isLoss, isOutcome } from '../../../../trace/story/step-kinds';
 import type { RequestView } from '../../../../trace/views/views';
 
@@ -50,7 +50,7 @@ export function storyLines(
 ): readonly StoryLine[] {
   const byRequest = new Map<RequestId, OpenLine>();
   for (const [id, request] of requests)
-    if (!isLoadRequest(id) && !isFillWrite(request))
+    if (!isLoadRequest(id) && !isSampleRequest(request))
       byRequest.set(id, { id, at: request.startedAt, request, beats: [], faults: [] });
   const lines: OpenLine[] = [];
   const unplaced = [...byRequest.values()].reverse();
@@ -63,7 +63,7 @@ export function storyLines(
     }
   };
   for (const beat of beats) {
-    if (beat.topic === 'hint' && isFillWrite((beat.request && requests.get(beat.request)) ?? {})) continue;
+    if (beat.topic === 'hint' && isSampleRequest((beat.request && requests.get(beat.request)) ?? {})) continue;
 
     const own = beat.request === undefined ? undefined : byRequest.get(beat.request);
     const isPartOfRequest = own?.request !== undefined && belongsTo(beat, own.request);

@@ -57,7 +57,7 @@ export interface CardContent extends NodeLook {
   readonly kind: 'card';
   readonly heading: readonly CardNote[];
   readonly rows: readonly (readonly LabelledValue[])[];
-  /** The text in place of a value. If it is empty, an outline awaits the value. */
+  /** The text in place of a value. */
   readonly emptySlot: string | undefined;
   readonly load: KeyLoad | undefined;
   readonly below: readonly (readonly CardNote[])[];
@@ -145,7 +145,7 @@ function loadOf({ scene, frame }: CardContext, node: NodeId): KeyLoad | undefine
   return hasLoad ? keyLoadOf(scene.dots, node, frame.ring.nodes.length) : undefined;
 }
 
-type Room = Pick<ValueOptions, 'lines' | 'fits'>;
+type Room = Pick<ValueOptions, 'lines' | 'fits' | 'fillsRoom'>;
 
 const SPOKEN_ROOM: Room = { lines: 6, fits: (row) => row.length === 1 };
 
@@ -245,9 +245,8 @@ function emptySlotOf({ view, config, frame, scene, hidden }: CardContext, node: 
   }
 
   const isWriting = scene.request !== undefined && scene.request.op !== 'get';
-  if (view.nodes.get(node)?.keys === 0 && (isWriting || !view.versions.has(scene.selectedKey.name)))
-    return 'no value yet';
-  return isWriting ? '' : undefined;
+  const isUnused = view.nodes.get(node)?.keys === 0 && !view.versions.has(scene.selectedKey.name);
+  return isWriting || isUnused ? 'no value yet' : undefined;
 }
 
 const NO_VALUES = { siblings: 0, labelledHints: 0, hintOwners: [], unnamedStatus: undefined, isEmpty: true };
@@ -280,7 +279,7 @@ function cardOf(
     labelledHints: 0,
     hintOwners: [...new Set(chips.flatMap(({ owners = [] }) => owners))],
     unnamedStatus: chips.find((chip) => chip.word === '' && NAMED_STATUSES.includes(chip.status))?.status,
-    isEmpty: used === 0 || (Boolean(emptySlot) && context.view.nodes.get(node)?.keys !== 0),
+    isEmpty: used === 0 || (emptySlot !== undefined && context.view.nodes.get(node)?.keys !== 0),
   };
   const notes = load ? [loadNote(load)] : cardNotes(context, node, status, shown);
 
@@ -401,5 +400,6 @@ function valueRows({ view, before, frame, scene, hidden, isGuided }: CardContext
 function roomOf({ frame }: CardContext, { lines, width, fontPx }: CardSize): Room {
   const besideEach = WIDTHS.chipGap + (frame.stage.shape === 'wide' ? WIDTHS.stamp : 0);
   const room = width / fontPx - CARD_PADDING_EM + WIDTHS.chipGap;
-  return { lines, fits: (row) => row.reduce((sum, value) => sum + valueEm(value, fontPx) + besideEach, 0) <= room };
+  const fits: Room['fits'] = (row) => row.reduce((sum, value) => sum + valueEm(value, fontPx) + besideEach, 0) <= room;
+  return { lines, fits, fillsRoom: true };
 }

@@ -79,7 +79,7 @@ export function cardNotes(
 
   const isPlain = label === undefined;
   const role = hidden.includes('role') ? undefined : roleOf(node, config, scene);
-  const hint = hidden.includes('hint') ? undefined : hintNote(view, node, values.labelledHints);
+  const hint = hidden.includes('hint') ? undefined : hintNote(context, node, values.labelledHints);
   const status = values.unnamedStatus === 'replaced' ? undefined : values.unnamedStatus; // it is struck through
   const rack = config.nodes.find(({ id }) => id === node)?.rack;
   const { slotOf, tokens } = frame.ring;
@@ -139,18 +139,16 @@ export function cardNotes(
 export function roleOf(
   node: NodeId,
   { replication }: Settings,
-  { selectedKey, request, parts }: RingScene,
+  { selectedKey, request }: RingScene,
 ): string | undefined {
   const { home = [], fallbacks = [] } = selectedKey?.replicas ?? {};
   if (replication === 'primary-secondary' && home.includes(node)) return home[0] === node ? 'primary' : 'secondary';
 
-  // The caption can describe a request for another key than the one that the cards show.
+  // A lesson's step can describe a request for another key than the one that the cards show.
   const isShownKey = selectedKey === undefined || request?.key === selectedKey.name;
   if (isShownKey && request?.coordinator === node) return 'coordinator';
   if (home.includes(node)) return 'replica';
-
-  const standsIn = isShownKey && request !== undefined && parts.get(node)?.standsInFor !== undefined;
-  return standsIn || fallbacks.includes(node) ? 'fallback' : undefined;
+  return fallbacks.includes(node) ? 'fallback' : undefined;
 }
 
 function untilNote(view: ClusterView, holder: NodeId, owners: readonly NodeId[]): CardNote | undefined {
@@ -166,12 +164,18 @@ function untilNote(view: ClusterView, holder: NodeId, owners: readonly NodeId[])
 }
 
 /** Undefined if the node has no hints, or if the words on its values say it all. */
-function hintNote({ hints, nodes }: ClusterView, node: NodeId, labelled: number): CardNote | undefined {
+function hintNote({ view, scene, isGuided }: NoteContext, node: NodeId, labelled: number): CardNote | undefined {
+  const { hints, nodes } = view;
   if (!nodes.get(node)?.hintsHeld) return undefined;
 
   const held = [...hints.held.values()].filter(({ holder }) => holder === node);
   const areKept = held.every(({ kept }) => kept !== undefined);
   if (held.length === 0 || (held.length <= labelled && !areKept)) return undefined;
+
+  // Beside this key's values, a plain "hint for n3" would be read as one of them.
+  const shownKey = scene.selectedKey?.name;
+  if (!isGuided && shownKey !== undefined && held.length === 1 && held[0]?.key !== shownKey)
+    return { text: 'hint of another key', shorter: ['other hint', ''], tone: 'hint', part: 'hint' };
 
   const count = held.length === 1 ? 'hint' : countOf(held.length, 'hint');
   const text = `${count} for ${nodeListText([...new Set(held.map(({ owner }) => owner))])}`;

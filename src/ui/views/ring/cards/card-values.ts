@@ -1,7 +1,9 @@
 // The chips on a node's card: its replica's versions of the selected key, its hints, and values that it no longer stores.
 
 import type { NodeId } from '../../../../base/ids';
+import type { ValueSummary } from '../../../../trace/events/event';
 import { awaitsWrite, type KeyState, keyStateOf, replicaStatus } from '../../../../trace/facts/replicas';
+import { literalLabel, wholeLabel } from '../../../../trace/text/value-label';
 import type { ClusterView, VersionNode } from '../../../../trace/views/views';
 import { type Chip, neutralChip, onlyName, onlyValue, plainText, versionChip } from '../scene/value-chips';
 import type { FormerValue } from './former-values';
@@ -32,6 +34,8 @@ export interface ValueOptions {
   readonly lines: number;
   /** Whether a line has room for these chips. */
   readonly fits: (row: readonly CardValue[]) => boolean;
+  /** Shows a whole value in place of its label, if it fits. */
+  readonly fillsRoom?: boolean;
   /** How to show a version: by its label, or only by its name (`D2`). 'value only' omits the status. */
   readonly naming: 'version' | 'value' | 'value only';
   /** A lesson speaks of values, so a whole one needs no name. */
@@ -43,6 +47,7 @@ export interface ValueOptions {
 }
 
 const MAX_PAIR_CHARACTERS = 16;
+const MAX_WHOLE_CHARACTERS = 60;
 
 /** Returns the versions of a key in a node's replica and in its hints. */
 export function versionsHeld(state: KeyState, node: NodeId) {
@@ -104,14 +109,26 @@ export function cardValues(
   const hintRows = inRows(envelopes, lines - replicaRows.length, () => false);
   const formerRows = former.map(({ status, version }) => [{ ...chipOf(version, false), status }]);
   const rows = [...replicaRows, ...hintRows, ...formerRows].slice(0, lines);
-  return rows.map((row) => (row.length > 1 ? row : row.map((value) => fitted(value, fits))));
+  const fullerTexts = ({ id }: CardValue) =>
+    options.fillsRoom && naming !== 'version' && !showsKey ? wholeTexts(state.key?.versions.get(id ?? '')?.value) : [];
+  return rows.map((row) => (row.length > 1 ? row : row.map((value) => fitted(value, fullerTexts(value), fits))));
 }
 
-/** A label is never cut. Where it does not fit, it wraps, or else its name or its value stands alone. */
-function fitted(value: CardValue, fits: ValueOptions['fits']): CardValue {
-  const wrapped = { ...value, isWrapped: true };
-  const forms = [value, wrapped, onlyValue(wrapped)];
-  return forms.find((form) => fits([form])) ?? onlyName(value);
+/** Returns the whole value with the names of its fields, and then without them. */
+function wholeTexts(value: ValueSummary | undefined): readonly string[] {
+  const texts = value && [literalLabel(value, MAX_WHOLE_CHARACTERS), wholeLabel(value, MAX_WHOLE_CHARACTERS, false)];
+  return texts?.filter((text) => text !== undefined) ?? [];
+}
+
+/**
+ * Prefers the `whole` texts, on one line or two. A label is never cut: where it does not fit, it wraps, or else its name
+ * or its value stands alone.
+ */
+function fitted(value: CardValue, whole: readonly string[], fits: ValueOptions['fits']): CardValue {
+  const wrapped = (form: CardValue) => ({ ...form, isWrapped: true });
+  const forms = [...whole.map((text) => ({ ...value, short: plainText(text), isWhole: true })), value];
+  const choices = [...forms.flatMap((form) => [form, wrapped(form)]), onlyValue(wrapped(value))];
+  return choices.find((form) => fits([form])) ?? onlyName(value);
 }
 
 function inRows(

@@ -146,9 +146,6 @@ function Card({
         </span>
       </div>
       {rows.length > 0 && <CardChips content={content} label={`Values on ${node}: ${content.text.values}`} />}
-      {emptySlot === '' && (
-        <div className="h-[1.75em] shrink-0 rounded-[0.42em] border border-dashed border-line-strong" />
-      )}
       {emptySlot && (
         <div className={`${LINE} h-[1.75em]`}>
           <span className={`truncate text-ink-2 ${SMALL_TEXT}`}>{emptySlot}</span>

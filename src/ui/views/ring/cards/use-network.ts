@@ -116,18 +116,10 @@ function featuredNodes(frame: RingFrame, scene: RingScene, view: ClusterView, se
   if (frame.isCompact) return [];
 
   const { home = [], fallbacks = [] } = scene.selectedKey?.replicas ?? {};
-  const standIns = [...scene.parts].flatMap(([node, { standsInFor }]) => (standsInFor === undefined ? [] : node));
   // A tile shows that its node is down, but a dot cannot name it.
   const stopped = frame.mode === 'heat' ? frame.hosts.filter((node) => view.nodes.get(node)?.state !== 'live') : [];
   return [
-    ...new Set([
-      selected,
-      ...home,
-      scene.request?.coordinator,
-      ...fallbacks,
-      ...standIns,
-      ...stopped.slice(0, MAX_HEAT_CARDS),
-    ]),
+    ...new Set([selected, ...home, scene.request?.coordinator, ...fallbacks, ...stopped.slice(0, MAX_HEAT_CARDS)]),
   ].flatMap((node) => (node !== undefined && frame.hosts.includes(node) ? node : []));
 }
 

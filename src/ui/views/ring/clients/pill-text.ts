@@ -22,10 +22,7 @@ export interface PillForm extends PillSize {
 
 export interface PillStyle {
   readonly fontPx: number;
-  readonly namesKey: boolean;
-  /** The cards show another key, whose versions have the same names. So even a brief pill names its key. */
-  readonly hasOtherKey?: boolean;
-  /** A lesson names values rather than versions, and spells out a success. */
+  /** A lesson names the key, has values rather than versions, and spells out a success. */
   readonly isSpelledOut: boolean;
   readonly hasWhy: boolean;
   /** Among many clients, an earlier one has only its request and outcome. */
@@ -58,7 +55,7 @@ function quorumWords({ quorum, tone }: ClientAnnotation): Line {
 }
 
 /** Returns the paragraphs of the full pill, and those of the brief one. */
-function paragraphsOf(client: ClientAnnotation, { namesKey, hasOtherKey, isSpelledOut, hasWhy }: PillStyle) {
+function paragraphsOf(client: ClientAnnotation, { isSpelledOut, hasWhy }: PillStyle) {
   const { name, op, request, written, returned, others, response, tone, quorum } = client;
   const shortest = (chip: Chip) => (isSpelledOut || chip.name === undefined ? valueWords(chip) : nameWords(chip));
   const whole = (chip: Chip) => [...(isSpelledOut ? [] : nameWords(chip)), ...valueWords(chip)];
@@ -77,9 +74,9 @@ function paragraphsOf(client: ClientAnnotation, { namesKey, hasOtherKey, isSpell
   const [first = [], ...rest] = returned?.chips.map(whole) ?? [];
   const read = rest.length === 0 ? [[...leadIn, ...first, ...why]] : [[...leadIn, ...why], first, ...rest];
   const result = returned ? read : [isInSlots ? why : outcome];
-  const action = hasOtherKey ? title(request) : [...title(returned ? '' : op), ...value];
+  const action = [...title(returned ? '' : op), ...value];
   return {
-    full: [[...title(namesKey ? `${request}${value.length > 0 ? ' =' : ''}` : op), ...value], slots, ...result],
+    full: [[...title(isSpelledOut ? `${request}${value.length > 0 ? ' =' : ''}` : op), ...value], slots, ...result],
     brief: [[...action, ...(returned ? outcome : [...wordsOf(response, 'outcome'), ...why])]],
   };
 }

@@ -14,7 +14,7 @@ import { MAX_NODES_WITH_LINKS } from '../geometry/ring-geometry';
 import { cardHeight, pillFontPx } from '../layout/card-sizes';
 import { hasRing } from '../layout/ring-mode';
 import { clientFontPx } from '../layout/stage-layout';
-import type { ClientAnnotation } from '../scene/annotations';
+import type { Annotations, ClientAnnotation } from '../scene/annotations';
 import { useStableValue } from '../scene/use-stable-value';
 import { type Route, routeArrow } from './arrow-routes';
 import { MARGIN_PX, type PillRequest, type PillSpace, placePills } from './pill-placement';
@@ -22,7 +22,7 @@ import { idleForms, type PillForm, pillForms } from './pill-text';
 
 export interface PlacedClient {
   readonly name: string;
-  /** Undefined for a client that has made no request. */
+  /** Undefined for a client whose last request, if it has made one, was for another key. */
   readonly client: ClientAnnotation | undefined;
   readonly box: Box;
   readonly fontPx: number;
@@ -37,24 +37,21 @@ const MAX_FULL_PILLS = 3;
 /** A client for which there is no room is left out. */
 export function usePlacedClients(
   layer: LayerProps,
-  clients: readonly ClientAnnotation[],
+  { clients, resting }: Pick<Annotations, 'clients' | 'resting'>,
   headings: readonly { readonly box: Box }[],
 ): readonly PlacedClient[] {
-  const { frame, scene, network, view } = layer;
+  const { frame, network } = layer;
   const isSpelledOut = useScreen(({ guide }) => guide !== undefined);
   const hasWhy = useContext(OnStage) && !isSpelledOut;
   const names = useUiStore((ui) => ui.clients);
-  const idle = useIdleClients(layer, clients);
+  const idle = [...resting, ...useIdleClients(layer, [...clients, ...resting])];
   const fontPx = pillFontPx(frame.mode === 'tokens' ? frame.stage.fontPx : network.fontPx);
   const hasPills = frame.stage.hasClients && frame.stage.shape === 'plain' && frame.mode !== 'regions';
 
-  const namesKey = isSpelledOut || view.versions.size > 1 || clients.some(({ key }) => key !== scene.selectedKey?.name);
   const pills = [
     ...clients.toReversed().map((client, i) => {
       const forms = pillForms(client, {
         fontPx,
-        namesKey,
-        hasOtherKey: !isSpelledOut && scene.selectedKey !== undefined && client.key !== scene.selectedKey.name,
         isSpelledOut,
         hasWhy,
         isBrief: i > 0 && clients.length > MAX_FULL_PILLS,
@@ -107,7 +104,7 @@ function steadyPlaces(
 }
 
 /** The form's clients that have made no request, with the nodes through which they would enter. */
-function useIdleClients({ frame, scene, view }: LayerProps, clients: readonly ClientAnnotation[]) {
+function useIdleClients({ frame, scene, view }: LayerProps, clients: readonly { readonly name: string }[]) {
   const lab = useLab();
   const names = useUiStore((ui) => ui.clients);
   const hasForm = useScreen(({ shows, guide }) => shows['client-form'] && shows['traffic-button'] && !guide);

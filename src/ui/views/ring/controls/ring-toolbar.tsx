@@ -43,7 +43,7 @@ export function RingToolbar({ frame, scene, network, view }: RingToolbarProps) {
   const hasQueue = usePlayback(lab, ({ queue }) => queue.wait !== undefined); // then it is not known yet which is the last
   useViewSelector(() => lab.commandLog().length); // a command can reach the log after its events have been drawn
   const lastWrite = lastWriteText(lab);
-  const undoText = `Undo ${hasQueue ? 'the last action' : (lastFault ?? `${lastWrite}…`)}`;
+  const undoText = `Undo ${hasQueue ? 'the last action' : (lastFault ?? lastWrite)}`;
   const hasCuts = view.links.cut.size > 0;
 
   const isOnSmallRing = useShows('small-ring-toolbar');
@@ -61,14 +61,14 @@ export function RingToolbar({ frame, scene, network, view }: RingToolbarProps) {
   const isHealthy = !hasCuts && hosts.every((node) => view.nodes.get(node)?.state === 'live');
   const offersCutting = hasRoomForTip && !disabled && lastWrite !== undefined && hasOnlyRequests && isHealthy;
   const heal = { 'aria-label': healLabel(view), disabled, onClick: () => void healAll() };
-  const corner = isSmall ? 'top-1 right-1 gap-1' : 'top-4 right-5 gap-2';
+  const row = `ml-auto shrink-0 ${isSmall ? 'gap-1' : 'gap-2'}`;
 
   return (
     <>
       {mayCut && network?.heal && <HealOnLine box={network.heal} {...heal} />}
       <div
         data-controls=""
-        className={`absolute flex! ${isCompact ? `top-1 left-1 flex-col-reverse gap-1 ${isFull ? 'w-19' : ''}` : corner}`}
+        className={`pointer-events-auto flex! ${isCompact ? `absolute top-1 left-1 flex-col-reverse gap-1 ${isFull ? 'w-19' : ''}` : row}`}
       >
         {offersCutting && (
           <p className="pointer-events-none flex items-center gap-1.5 font-medium text-accent pointer-coarse:hidden">
@@ -134,7 +134,7 @@ function HealOnLine({ box, ...button }: { readonly box: Box } & ComponentProps<'
       {...button}
       type="button"
       data-controls=""
-      className="group absolute z-2 flex! min-h-0! min-w-0! items-center rounded-md bg-stage text-bad"
+      className="group pointer-events-auto absolute z-2 flex! min-h-0! min-w-0! items-center rounded-md bg-stage text-bad"
       style={boxStyle(box, box.height / 2)}
     >
       {hasTitle && (

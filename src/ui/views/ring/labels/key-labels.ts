@@ -1,4 +1,4 @@
-// The label that names the selected key: on the hash ring, inside it, or in a lesson's corner.
+// The label that names the selected key: on the hash ring, or inside it.
 
 import type { DiagramPart } from '../../../../course/parts';
 import { nodeListText } from '../../../format/numbers';
@@ -31,13 +31,9 @@ const MIN_ARROW_PX = 20;
 export function keyLabels(context: KeyLabelContext): Label[] {
   const { frame, scene, setting } = context;
   const key = scene.selectedKey;
-  if (key === undefined || !key.isNamed || frame.stage.shape === 'wide') return [];
+  if (key?.marks === undefined || !key.isNamed || key.magnified !== undefined) return [];
 
   const names = keyNames(key.name, context.keys);
-  if (key.marks === undefined) return cornerTitle(context, names);
-
-  if (key.magnified !== undefined) return [];
-
   const hasMiddle = frame.mode === 'placement' && setting === 'laboratory';
   const middle = hasMiddle ? nameInMiddle(frame, key, names, key.marks) : undefined;
   const hasHash = (setting !== 'laboratory' || frame.ring.tokenRange !== undefined) && key.token !== '';
@@ -79,15 +75,4 @@ function nameInMiddle(
 
   const arrow = { subject: pointAtAngle(centre, inner - 4, marks.angle), hasArrow: true };
   return { part: 'key', fontPx, forms, frame: NODE_LOOKS.plain.frame, ...arrow, zones: [centredAt(centre)] };
-}
-
-/** Names the key in the top left corner of a lesson's network. */
-function cornerTitle({ frame, hidden, setting }: KeyLabelContext, names: readonly string[]): Label[] {
-  if (setting !== 'lesson') return [];
-
-  const title = hidden.includes('quorum') ? 'Key' : 'Replicas of';
-  const forms = [[{ text: `${title} “${names[0]}”` }], [{ text: `“${names.at(-1)}”` }]];
-  const fontPx = ringFontPx(frame);
-  const corner = { x: 12 + labelSize(forms[0] ?? [], fontPx, false).width / 2, y: 16 * frame.scale };
-  return [{ part: 'key', fontPx, forms, zones: [around(corner)] }];
 }

@@ -49,7 +49,7 @@ function pictureOf({ size, config, key, ring: wanted, setting = 'laboratory', si
     indexOf: (node) => nodes.indexOf(node),
   };
 
-  const state = { name: key, hintHolders: [], targets: [], isLive: () => true, hidesReplicas: false, hidden: [] };
+  const state = { name: key, fallbacks: [], isLive: () => true, hidesReplicas: false, hidden: [] };
   const selectedKey = { ...keyPlacement(frame, state), isNamed: true };
   const { home } = selectedKey.replicas;
   const { slots, panels } =
@@ -148,7 +148,7 @@ it('a screen reader gets the position of the key’s dot, and its replicas only 
   const config = { nodes, n: 2, keyTokens: { sofa: 48 }, tokenRange: [0, 63] as [number, number] };
   const { context, frame } = pictureOf({ size: LAPTOP, config, key: 'sofa', ring: 'large' });
   const textWhen = (hidesReplicas: boolean) => {
-    const state = { name: 'sofa', hintHolders: [], targets: [], isLive: () => true, hidesReplicas };
+    const state = { name: 'sofa', fallbacks: [], isLive: () => true, hidesReplicas };
     const selectedKey = { ...keyPlacement(frame, { ...state, hidden: ['hash'] }), isNamed: true };
     return describeLabels({ ...context, scene: { ...context.scene, selectedKey } }).join(' ');
   };

@@ -45,7 +45,6 @@ const NEARLY_LAPTOP_FONT_PX = { network: 13.5, ring: 15 };
 /** In px at the default text size. */
 const TOOLBAR = { height: 48, smallHeight: 34, width: 420, noticeWidth: 260, noticeHeight: 42 };
 const TOOLBAR_COLUMNS = { none: 0, heal: 42, full: 80 };
-const TITLE_EM = 2.2;
 const MIN_WIDE = { widthEm: 41, largeRingWidthEm: 54, ratio: 1.2 };
 const MIN_LARGE_RING_PX = 130;
 /** The most that a large ring takes of the stage's width. */
@@ -76,12 +75,12 @@ export function layoutStage(request: StageRequest): StageLayout {
   const hasToolbar = request.toolbar !== 'none';
   const bar = (isNarrowStage(request, textScale) ? TOOLBAR.smallHeight : TOOLBAR.height) * textScale;
   const margin = width < 500 || height < 300 ? 5 : 10;
-  const belowTitle = hasTitle ? TITLE_EM * fontPx : margin;
+  const belowTitle = hasTitle ? bar : margin;
   const belowNotices = request.hasIndicator ? TOOLBAR.noticeHeight * textScale : 0;
   const top = hasToolbar ? bar + margin / 2 : Math.max(belowTitle, belowNotices);
-  const notices = { x: 0, y: 0, width: TOOLBAR.noticeWidth * textScale, height: Math.min(top, belowNotices) };
+  const notices = { x: 0, y: 0, width: TOOLBAR.noticeWidth * textScale, height: Math.min(top, bar) };
   const toolbar = { x: width - TOOLBAR.width * textScale, y: 0, width: TOOLBAR.width * textScale, height: bar };
-  const corners = [...(request.hasIndicator ? [notices] : []), ...(hasToolbar ? [toolbar] : [])];
+  const corners = [...(request.hasIndicator || hasTitle ? [notices] : []), ...(hasToolbar ? [toolbar] : [])];
 
   const area = { x: margin, y: top, width: width - 2 * margin, height: height - top - margin };
   const ring = layoutRing(request, undefined, 0);

@@ -93,7 +93,10 @@ export function messageFlows(sprites: readonly MessageSprite[], view: ClusterVie
   const all = [...byLink.values()];
   const shown = all.length > MAX_LABELS ? all.filter(({ flight }) => inStory(flight)).slice(0, MAX_LABELS) : all;
   return shown.map(({ flight, along, phase }) => {
-    const { name: term, value = [], look } = messageLabel(flight, view);
+    const { name: term, value: carried = [], look } = messageLabel(flight, view);
+    // The versions of another key have the same names and colours as those on the cards.
+    const isOtherKey = !followed.prefersValues && (flight.key ?? followed.key) !== (followed.key ?? flight.key);
+    const value = isOtherKey ? [] : carried;
     const single = followed.hidesRepairName && flight.type === 'RepairReplica' ? 'update' : term;
     const regionLink = followed.regionLink?.(flight);
     const count = regionLink === undefined ? 1 : (together.get(`${regionLink} ${flight.type}`) ?? 1);
@@ -101,7 +104,7 @@ export function messageFlows(sprites: readonly MessageSprite[], view: ClusterVie
     const counted = count === 1 ? single : `${hasValue ? '' : `${single} `}×${count}`;
     // The nodes of one region stand too close for a label between them.
     const name = followed.regionLink !== undefined && regionLink === undefined ? '' : counted;
-    const isBare = look === 'bare' && count === 1;
+    const isBare = look === 'bare' && count === 1 && !isOtherKey;
     const isLong = chipsText(value).length + (isBare ? 0 : name.length) > MAX_LABEL_CHARACTERS;
     const chips = isLong && !followed.prefersValues ? value.map(onlyName) : value;
 

@@ -8,7 +8,7 @@ import type { DiagramPart } from '../../../../course/parts';
 import { covers, versionId } from '../../../../trace/events/causality';
 import type { Settings, SiblingSummary } from '../../../../trace/events/event';
 import { returnedValues } from '../../../../trace/events/response-values';
-import { isFillWrite } from '../../../../trace/story/fill-writes';
+import { isSampleRequest } from '../../../../trace/story/sample-writes';
 import { shortKey } from '../../../../trace/text/short-value';
 import type { ClusterView, RequestView } from '../../../../trace/views/views';
 import { quorumName, type Tone, verdictOf } from '../../../selectors/request-summary';
@@ -53,6 +53,8 @@ export interface Annotations {
   readonly summaries: readonly SideSummary[];
   /** The one whose request matters most comes last. */
   readonly clients: readonly ClientAnnotation[];
+  /** The clients whose last request was for another key, with the nodes that received it. */
+  readonly resting: readonly Pick<ClientAnnotation, 'name' | 'node'>[];
 }
 
 interface AnnotationOptions {
@@ -71,19 +73,18 @@ interface AnnotationOptions {
   readonly clientCount?: number;
   /** A lesson step ends on a still picture, which keeps the arrows of its finished requests. */
   readonly isStill?: boolean;
+  /** Leaves out the requests for other keys. A lesson's step may speak of several. */
+  readonly hasOneKey?: boolean;
 }
 
 const HIDDEN = { read: 'hidden', write: 'hidden' } as const;
 
-/**
- * Builds the content of the ring's labels. Each side of a partition gets a summary of the selected key, or else of the
- * latest request's key.
- */
+/** Builds the content of the ring's labels. Each side of a partition gets a summary of the key. */
 export function annotationsOf(
   view: ClusterView,
   settings: Settings,
   { ring, sides }: Pick<RingFrame, 'ring' | 'sides'>,
-  selectedKey: string | undefined,
+  shownKey: string | undefined,
   {
     hidesAvailability = false,
     since = 0,
@@ -93,17 +94,35 @@ export function annotationsOf(
     isAlone = false,
     clientCount = MAX_CLIENTS,
     isStill,
+    hasOneKey = false,
   }: AnnotationOptions = {},
 ): Annotations {
   const latest = isAlone ? [] : lastRequestPerClient(view);
   const isNarrated = narrated !== undefined && (isAlone || !isLoadRequest(narrated.request));
   const requests = isNarrated ? [...latest.filter(({ client }) => client !== narrated.client), narrated] : latest;
-  const key = selectedKey ?? requests.at(-1)?.key;
+  const key = shownKey ?? (hasOneKey ? undefined : requests.at(-1)?.key);
   const quorumsVary = settings.replicasPerDc !== undefined || requests.some(({ quorum }) => quorum !== undefined);
 
   const stalled = isStill || isAlone || hidden.includes('request') ? [] : stalledCards(view, latest);
 
   const partitionedAt = partitionStart(view, settings, sides);
+  const clients = requests
+    .filter(({ startedAt }) => (keepsEarlier || startedAt >= since) && !hidden.includes('request'))
+    .filter(({ client }) => !stalled.some(({ name }) => name === client))
+    .flatMap((request): ClientAnnotation | [] => {
+      const isCurrent =
+        (isStill === true && request.startedAt >= since) || request === narrated || request.outcome === 'running';
+      const client = clientAnnotationOf(request, view, isCurrent, keepsEarlier ? 0 : partitionedAt, hidden);
+      if (client === undefined) return [];
+
+      const isEarlier = latest.some((last) => last.client === request.client && last.startedAt > request.startedAt);
+      const named = isEarlier ? { ...client, request: `earlier ${client.request}` } : client;
+      if (isStill) return withShortfall(named, request);
+      return { ...named, others: otherValuesOf(request, view) };
+    })
+    .concat(stalled)
+    .slice(-clientCount);
+  const isShown = (client: ClientAnnotation) => !hasOneKey || client.key === key;
 
   return {
     summaries:
@@ -114,22 +133,8 @@ export function annotationsOf(
             ...(quorumsVary && { quorum: { r: settings.r, w: settings.w } }),
             ...(hidesAvailability && HIDDEN),
           })),
-    clients: requests
-      .filter(({ startedAt }) => (keepsEarlier || startedAt >= since) && !hidden.includes('request'))
-      .filter(({ client }) => !stalled.some(({ name }) => name === client))
-      .flatMap((request): ClientAnnotation | [] => {
-        const isCurrent =
-          (isStill === true && request.startedAt >= since) || request === narrated || request.outcome === 'running';
-        const client = clientAnnotationOf(request, view, isCurrent, keepsEarlier ? 0 : partitionedAt, hidden);
-        if (client === undefined) return [];
-
-        const isEarlier = latest.some((last) => last.client === request.client && last.startedAt > request.startedAt);
-        const named = isEarlier ? { ...client, request: `earlier ${client.request}` } : client;
-        if (isStill) return withShortfall(named, request);
-        return { ...named, others: otherValuesOf(request, view) };
-      })
-      .concat(stalled)
-      .slice(-clientCount),
+    clients: clients.filter(isShown),
+    resting: clients.filter((client) => !isShown(client)).map(({ name, node }) => ({ name, node })),
   };
 }
 
@@ -151,7 +156,7 @@ function lastRequestPerClient({ requests }: ClusterView): readonly RequestView[]
   const last = new Map<string, RequestView>();
   for (const request of [...requests.recent.values()].reverse()) {
     if (last.size === MAX_CLIENTS) break;
-    if (isLoadRequest(request.request) || isFillWrite(request) || (request.client === undefined && last.size > 0))
+    if (isLoadRequest(request.request) || isSampleRequest(request) || (request.client === undefined && last.size > 0))
       continue;
     if (!last.has(clientName(request))) last.set(clientName(request), request);
   }

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../../base/ids';
 import { ringOf } from '../../../../lab/settings/ring-queries';
 import type { RingChange, Settings } from '../../../../trace/events/event';
-import { isFillKey } from '../../../../trace/story/fill-writes';
+import { isFillKey } from '../../../../trace/story/sample-writes';
 import { shortKey } from '../../../../trace/text/short-value';
 import type { ClusterView } from '../../../../trace/views/views';
 import { type Chip, neutralChip } from './value-chips';

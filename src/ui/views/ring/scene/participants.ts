@@ -1,4 +1,4 @@
-// The request that the ring highlights, and the nodes that take part in it.
+// The nodes that take part in a request.
 import type { NodeId } from '../../../../base/ids';
 import { answeredInTime } from '../../../../trace/facts/replicas';
 import type { ClusterView, RequestView } from '../../../../trace/views/views';
@@ -6,21 +6,6 @@ import type { ClusterView, RequestView } from '../../../../trace/views/views';
 export interface Participation {
   readonly state: 'waiting' | 'acknowledged' | 'timed-out' | 'refused' | 'skipped';
   readonly standsInFor: NodeId | undefined;
-}
-
-/** Returns the request to highlight: the selected one, else the key's newest request that is still open. */
-export function requestInFocus(
-  view: ClusterView,
-  selected: string | undefined,
-  key: string | undefined,
-): RequestView | undefined {
-  let newest: RequestView | undefined;
-  for (const request of view.requests.recent.values()) {
-    if (request.request === selected) return request;
-    if (request.key !== key || request.closedAt !== undefined) continue;
-    if (newest === undefined || request.targets.length > 0) newest = request;
-  }
-  return newest;
 }
 
 export function participantsOf(request: RequestView | undefined): ReadonlyMap<NodeId, Participation> {

@@ -1,29 +1,18 @@
-// What the Overview is about at one moment: a key, a request and a beat.
+// How the network draws the request that the screen is about.
 import type { RequestId } from '../../../../base/ids';
-import { isLoadRequest } from '../../../../base/load-request-ids';
-import type { Beat } from '../../../../trace/story/beat';
-import type { ClusterView, RequestView } from '../../../../trace/views/views';
+import type { RequestView } from '../../../../trace/views/views';
 import type { Moment } from '../../common/moment';
-import { requestInFocus } from './participants';
 
 export interface RingChoices {
-  /** A key that has just been typed, which takes the place of the caption's. */
-  readonly typedKey?: string | undefined;
-  /** The form's key, before the first request. */
-  readonly previewedKey?: string | undefined;
-  readonly hidesUserText?: boolean;
-  readonly isPartitioned?: boolean;
-  /** The start of a lesson's step, and the request that it is about. */
-  readonly step?: { readonly from: number; readonly request: RequestId | undefined } | undefined;
+  readonly selectedRequest?: RequestId | undefined;
+  /** The start of a lesson's step. */
+  readonly stepFrom?: number | undefined;
 }
 
 export interface RingModel {
-  readonly key: string | undefined;
-  /** False if a student may have typed the key's name, and that must stay hidden. */
-  readonly isNamed: boolean;
-  readonly beat: Beat | undefined;
+  /** The request, while it is open, selected or described by the caption. */
   readonly request: RequestView | undefined;
-  /** That request, while it is open or the caption describes it. */
+  /** The same, unless it is only selected. */
   readonly followed: RequestView | undefined;
   /** The request whose timers are drawn. A lesson step keeps it after it has finished. */
   readonly timed: RequestView | undefined;
@@ -31,30 +20,13 @@ export interface RingModel {
 
 export function ringModel(
   { view, selection, caption }: Pick<Moment, 'view' | 'selection' | 'caption'>,
-  { typedKey, previewedKey, hidesUserText, isPartitioned, step }: RingChoices = {},
+  { selectedRequest, stepFrom }: RingChoices = {},
 ): RingModel {
-  const beat = typedKey !== undefined && typedKey !== (caption?.key ?? typedKey) ? undefined : caption;
-  const followedKey = typedKey ?? selection.key ?? previewedKey ?? (hidesUserText || step ? undefined : beat?.key);
-
+  const given = selection.request && view.requests.recent.get(selection.request);
+  const isSelected = given?.request === selectedRequest;
   // Ignore a request from an earlier lesson step, unless it is selected.
-  const inFocus = requestInFocus(view, step?.request ?? beat?.request ?? selection.request, followedKey);
-  const isCurrent = inFocus && (inFocus.request === selection.request || inFocus.startedAt >= (step?.from ?? 0));
-  const request = isCurrent ? inFocus : undefined;
-  const followed = request?.closedAt === undefined || beat?.request === request.request ? request : undefined;
+  const current = given && (isSelected || given.startedAt >= (stepFrom ?? 0)) ? given : undefined;
+  const followed = current?.closedAt === undefined || caption?.request === current.request ? current : undefined;
 
-  // Without a selection, the cards keep the last request's key through beats that name none, such as a crash.
-  const namedKey = followedKey ?? (hidesUserText ? undefined : request?.key);
-  const needsKey = isPartitioned || (beat !== undefined && beat.topic !== 'ring');
-
-  return {
-    key: namedKey ?? (needsKey && step === undefined ? lastRequestSince(view, 0)?.key : undefined),
-    isNamed: !hidesUserText || namedKey !== undefined,
-    beat,
-    request,
-    followed,
-    timed: step === undefined ? followed : (request ?? lastRequestSince(view, step.from)),
-  };
+  return { request: isSelected ? current : followed, followed, timed: stepFrom === undefined ? followed : current };
 }
-
-const lastRequestSince = ({ requests }: ClusterView, from: number): RequestView | undefined =>
-  [...requests.recent.values()].findLast(({ request, startedAt }) => startedAt >= from && !isLoadRequest(request));

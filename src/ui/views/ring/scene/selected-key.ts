@@ -24,15 +24,12 @@ export interface KeyPlacement {
   readonly magnified?: MagnifiedWalk<MarkedStop & WalkStop> | undefined;
   /** The tokens that the walk passes without stopping. */
   readonly skipped?: readonly bigint[];
-  /** `fallbacks` are the nodes that hold a hint for the key. */
   readonly replicas: { readonly home: readonly NodeId[]; readonly fallbacks: readonly NodeId[] };
 }
 
 interface KeyState {
   readonly name: string;
-  readonly hintHolders: readonly NodeId[];
-  /** The nodes that the key's request was sent to. */
-  readonly targets: readonly NodeId[];
+  readonly fallbacks: readonly NodeId[];
   readonly isLive: (node: NodeId) => boolean;
   readonly hidesReplicas: boolean;
   /** The forms of the name that may be shown, longest first. */
@@ -62,19 +59,20 @@ export function ringFontPx({ layout: { outer }, scale }: RingFrame): number {
 
 export function keyPlacement(frame: RingFrame, key: KeyState): KeyPlacement {
   const { ring, copies, layout, mode, stage } = frame;
-  const { name, hintHolders, targets, hidden } = key;
+  const { name, fallbacks, hidden } = key;
   const token = ring.tokenOf(name);
   const order = ring.walk(token);
-  const farthest = 1 + order.findLastIndex((node) => targets.includes(node) || hintHolders.includes(node));
+  const farthest = 1 + order.findLastIndex((node) => fallbacks.includes(node));
   const count = key.hidesReplicas ? 0 : Math.max(copies, Math.min(farthest, copies + MAX_FALLBACK_BADGES));
   const placement = {
     name,
     token: hidden.includes('hash') ? '' : tokenText(ring, token),
-    replicas: { home: order.slice(0, Math.min(count, copies)), fallbacks: hintHolders },
+    replicas: { home: order.slice(0, Math.min(count, copies)), fallbacks },
   };
   if (!hasRing(mode) || frame.isCompact) return { ...placement, marks: undefined };
 
-  const { start, stops } = walkPreferenceList(ring.tokens, ring.placeOf(token), order.slice(0, count));
+  const stopping = order.slice(0, count).filter((node, i) => i < copies || fallbacks.includes(node));
+  const { start, stops } = walkPreferenceList(ring.tokens, ring.placeOf(token), stopping);
   const fontPx = ringFontPx(frame);
   // The arrow is outside if cards or a second band fill the ring. Inside a large ring, it clears the ranges that move.
   const arrowGap = -Math.min(24, layout.inner / 4);

@@ -46,6 +46,8 @@ export function summarizeSide(
     if (responsive.length > 0 && view.ring.change !== undefined) return 'maybe';
     const outcomes = models.flatMap((model) => responsive.map((via) => model[op](via, walk).ok));
     if (!outcomes.includes(true)) return 'no';
+    // A node that has not joined yet cannot serve the requests that enter there.
+    if (responsive.some((node) => !walk.includes(node))) return 'maybe';
     return outcomes.includes(false) || hasUnmodelledFault(view, settings, responsive) ? 'maybe' : 'yes';
   };
   return { key, read: availability('get'), write: availability('put') };

@@ -165,7 +165,7 @@ export function useRingFrame(
     hasJoin: joining !== undefined,
     toolbar: !hasToolbar ? 'none' : isCompact && !keepsToolbar ? 'heal' : 'full',
     hasIndicator: hasIndicator && lesson === undefined && !isOnSlide,
-    hasTitle: step !== undefined && !wantsLargeRing && !step.highlight.includes('contexts'),
+    hasTitle: !wantsLargeRing && !isLarge && !step?.highlight.includes('contexts'),
     textScale: useTheme().scale,
   });
 

@@ -3,16 +3,15 @@
 import { useContext } from 'react';
 import type { NodeId } from '../../../../base/ids';
 import type { DiagramPart } from '../../../../course/parts';
+import { fallbacksOf } from '../../../../trace/facts/home-replicas';
 import type { Beat } from '../../../../trace/story/beat';
-import { isFillKey } from '../../../../trace/story/fill-writes';
+import { isFillKey } from '../../../../trace/story/sample-writes';
 import type { ClusterView, RequestView } from '../../../../trace/views/views';
 import { useLab } from '../../../context/lab-context';
 import { currentScene } from '../../../session/active-lesson';
 import { OnSlide, useScreen, useShows } from '../../../session/use-screen';
 import type { Scene } from '../../../state/lesson-scene';
 import { labOf, useRuns } from '../../../state/runs';
-import { useStoryStore } from '../../../state/story-store';
-import { useSubject } from '../../common/use-subject';
 import { angleOf, type Point, pointAtAngle, TURN } from '../geometry/ring-geometry';
 import { hasNodeColours } from '../layout/ring-mode';
 import type { HeatSlice } from './heat';
@@ -75,8 +74,6 @@ const MAX_KEY_DOTS = 400;
 const MAX_TRANSFER_ARROWS = 6;
 
 export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
-  const selection = useSubject();
-  const typedKey = useStoryStore((story) => story.typedKey);
   const lesson = useScreen(({ guide }) => guide);
   const hidesUserText = !useShows('user-text');
   const isSimplified = !useShows('secondary-controls');
@@ -98,8 +95,7 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
   const placementOf = (name: string) =>
     keyPlacement(frame, {
       name,
-      hintHolders: [...view.hints.held.values()].flatMap(({ key, holder }) => (key === name ? holder : [])),
-      targets: request?.key === name ? request.targets.map(({ node }) => node) : [],
+      fallbacks: fallbacksOf(view, name, followed),
       isLive: (node) => view.nodes.get(node)?.state === 'live',
       hidesReplicas: isOpen && !frame.hidesBand && frame.mode !== 'regions' && !view.versions.has(name),
       hidden: step?.hide ?? [],
@@ -110,7 +106,7 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
   const placement = shownKey === undefined || frame.join ? undefined : { ...placementOf(shownKey), isNamed };
 
   const hasSamples = frame.join !== undefined && frame.join.ranges.length > 0 && !isPlain && !hidesUserText;
-  const sampleKey = beat?.key ?? typedKey ?? selection.key;
+  const sampleKey = (step && beat?.key) ?? shownKey;
   const moving = hasSamples ? movingKeys(view, lab.config, sampleKey) : [];
   const samples = joinSamples(moving, frame.hosts, sampleKey, (key) => isFillKey(view, key));
   const dots = () => (frame.join ? layoutSampleDots(frame, samples) : layoutDots(frame, view));

@@ -1,0 +1,40 @@
+// A key moment tells of a hint once it has arrived. While it travels, the caption would be about something else than the
+// picture, so the step that sends it gets a caption too.
+import type { TraceLog } from '../../../../trace/log/trace-log';
+import type { Beat } from '../../../../trace/story/beat';
+import { isSampleRequest } from '../../../../trace/story/sample-writes';
+import type { CaptionedBeat } from '../../../state/story-store';
+
+/** Of hints that leave one after another, the first speaks for all. */
+export function withHintDepartures(
+  moments: readonly CaptionedBeat[],
+  steps: readonly Beat[],
+  trace: TraceLog,
+): readonly CaptionedBeat[] {
+  const byId = new Map(moments.map((moment) => [moment.id, moment]));
+  const captions: CaptionedBeat[] = [];
+
+  for (const step of steps) {
+    const previous = captions.at(-1);
+    const isAnnounced = previous?.kind === step.kind && !byId.has(previous.id);
+    const caption = byId.get(step.id) ?? (!isAnnounced && sendsHint(step, trace) ? step : undefined);
+    if (caption !== undefined) captions.push(caption);
+  }
+  return captions;
+}
+
+/** Whether the step hands a hint over, or sends a write to a fallback. */
+function sendsHint(step: Beat, trace: TraceLog): boolean {
+  const { statement, request } = step;
+  if (statement.kind === 'hint-sent') return true;
+  if (statement.kind !== 'timed-out' || statement.fallbacks.length === 0) return false;
+
+  const sent = request && trace.latest().requests.recent.get(request);
+  return sent !== undefined && sent.op !== 'get' && !isSampleRequest(sent) && !isStoppedAtOnce(step, trace);
+}
+
+/** A cut link loses a message at the instant of its sending. */
+function isStoppedAtOnce({ messages, at }: Beat, trace: TraceLog): boolean {
+  const lost = trace.events({ kind: 'MessageLost', from: at, to: at });
+  return messages.every((id) => lost.some((event) => event.kind === 'MessageLost' && event.id === id));
+}

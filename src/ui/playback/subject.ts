@@ -1,0 +1,96 @@
+// Completes the subject of the screen: the one key and the one request that every part of it shows. The views' models
+// take both as given.
+import type { RequestId } from '../../base/ids';
+import { isLoadRequest } from '../../base/load-request-ids';
+import type { Beat } from '../../trace/story/beat';
+import type { ClusterView, KeyView, RequestView } from '../../trace/views/views';
+import { isLoaded } from '../selectors/subject';
+import type { Subject } from '../state/story-store';
+
+/** Above this many events, a key is not switched automatically, because each switch rescans the trace. */
+const LONG_TRACE = 20_000;
+const CANDIDATES = { recent: 30, oldest: 100 } as const;
+
+interface SubjectSources {
+  /** The key that the caption or the user has named. */
+  readonly key?: string | undefined;
+  readonly caption?: Beat | undefined;
+  readonly selectedRequest?: RequestId | undefined;
+  /** The key in the client's form, which an unused cluster shows. */
+  readonly formKey?: string | undefined;
+  /** What was shown last. Under traffic it stays. */
+  readonly previous?: Subject | undefined;
+}
+
+/** The request is always one for the key. */
+export function subjectIn(view: ClusterView, sources: SubjectSources): Pick<Subject, 'key' | 'request'> {
+  const key = sources.key ?? defaultKey(view, sources);
+  return { key, request: requestFor(view, key, sources)?.request };
+}
+
+function defaultKey(view: ClusterView, { caption, formKey, previous }: SubjectSources): string | undefined {
+  const { requests, records, versions, loads, ring, counts } = view;
+  if ([requests.recent, records.open, versions, loads.all].every(({ size }) => size === 0))
+    return ring.change === undefined && caption?.topic !== 'ring' ? formKey || undefined : undefined;
+
+  const latest = [...requests.recent.values()].at(-1);
+  const isLong = counts.events > LONG_TRACE;
+  const isBusy = isLoaded(view) || (isLong && latest?.outcome === 'running');
+  if (isBusy && versions.has(previous?.key ?? '')) return previous?.key;
+
+  const untraced = [...loads.all.values()].find(({ plan }) => plan.trace !== 'all');
+  const notable = notableKey(view, isLong ? previous?.key : undefined);
+  return notable ?? (untraced && `${untraced.plan.prefix}1`) ?? (isBusy ? previous?.key : latest?.key);
+}
+
+/** Picks a key with siblings, else one whose replicas differ, else the latest. `preferred` wins ties. */
+function notableKey({ versions, requests }: ClusterView, preferred: string | undefined): string | undefined {
+  const names = [...requests.recent.values()]
+    .slice(-CANDIDATES.recent)
+    .map(({ key }) => key)
+    .concat(preferred ?? [])
+    .reverse();
+  for (const name of versions.keys()) if (names.push(name) >= CANDIDATES.recent + CANDIDATES.oldest) break;
+
+  const keys = names.flatMap((name) => versions.get(name) ?? []);
+  const hasSiblings = ({ holders }: KeyView) => [...holders.values()].some(({ holds }) => holds.length > 1);
+  const replicasDiffer = ({ holders }: KeyView) => new Set([...holders.values()].map(({ holds }) => holds[0])).size > 1;
+  return (keys.find(hasSiblings) ?? keys.find(replicasDiffer) ?? keys[0])?.key;
+}
+
+/** Returns the caption's request, or else the selected one, or else the latest that was sent by hand. */
+function requestFor(view: ClusterView, key: string | undefined, sources: SubjectSources): RequestView | undefined {
+  const { caption, selectedRequest, previous } = sources;
+  const ofKey = [...view.requests.recent.values()].filter((request) => request.key === key);
+  const withId = (id: RequestId | undefined) => ofKey.find(({ request }) => request === id);
+
+  // A read repair names no request, but belongs to the get that caused it.
+  const narrated =
+    caption?.topic === 'read-repair' && caption.request === undefined
+      ? ofKey.findLast(({ op, startedAt }) => op === 'get' && startedAt <= caption.at)
+      : withId(caption?.request);
+  const byHand = ofKey.findLast(({ request }) => !isLoadRequest(request));
+  return narrated ?? withId(selectedRequest) ?? byHand ?? withId(previous?.request) ?? ofKey.at(-1);
+}
+
+interface StepSources extends Pick<SubjectSources, 'key' | 'caption' | 'selectedRequest'> {
+  /** The request of the latest caption that had one. */
+  readonly lastNarrated: RequestId | undefined;
+  readonly isPlaying: boolean;
+  /** Whether the step has a picture that would be empty without a key. */
+  readonly needsKey: boolean;
+}
+
+/** In a lesson, the step's `show` has made the selection. Its clients may also request other keys than it shows. */
+export function subjectOfStep(view: ClusterView, sources: StepSources): Pick<Subject, 'key' | 'request'> {
+  const { caption, selectedRequest, lastNarrated, isPlaying, needsKey } = sources;
+  const { recent } = view.requests;
+  const firstKnown = (...ids: readonly (RequestId | undefined)[]) =>
+    ids.flatMap((id) => (id && recent.get(id)) ?? []).at(0);
+
+  const named = firstKnown(isPlaying ? caption?.request : undefined, selectedRequest, caption?.request);
+  return {
+    key: sources.key ?? named?.key ?? (needsKey ? defaultKey(view, {}) : undefined),
+    request: (named ?? firstKnown(lastNarrated) ?? [...recent.values()].at(-1))?.request,
+  };
+}

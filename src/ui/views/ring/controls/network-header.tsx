@@ -1,0 +1,70 @@
+// The row above the network: the key that the picture is about, the guarantees' indicator and the toolbar.
+import { type ReactNode, useContext } from 'react';
+import { shortKey } from '../../../../trace/text/short-value';
+import { useLab } from '../../../context/lab-context';
+import { useViewControls } from '../../../context/view-controls';
+import { visibleComparisonRuns } from '../../../session/active-lesson';
+import { useScreen } from '../../../session/use-screen';
+import { useTheme } from '../../common/use-theme';
+import { OnStage } from '../../why/why-button';
+import type { LayerProps } from '../cards/use-network';
+import { isNarrowStage } from '../layout/stage-layout';
+
+const MAX_KEY_CHARACTERS = { wide: 24, narrow: 14 };
+
+interface NetworkHeaderProps extends Pick<LayerProps, 'frame' | 'scene'> {
+  /** False if another part of the picture names the key. */
+  readonly hasTitle: boolean;
+  readonly toolbar: ReactNode;
+}
+
+export function NetworkHeader({ frame, scene, hasTitle, toolbar }: NetworkHeaderProps) {
+  const { GuaranteeSlot } = useViewControls();
+  const isNarrow = isNarrowStage(frame.layout, useTheme().scale);
+  const isOnStage = useContext(OnStage);
+  // A phone has the indicator in its top bar.
+  const hasIndicator = useScreen(({ size }) => isOnStage && size !== 'phone');
+  if (frame.isCompact) return toolbar;
+
+  const spacing = isNarrow ? 'gap-1.5 p-1 pl-2' : 'gap-3 px-5 py-4';
+  return (
+    <div className={`pointer-events-none absolute inset-0 flex items-start ${spacing}`}>
+      {hasTitle && <KeyTitle {...{ scene, isNarrow }} isBesideToolbar={Boolean(toolbar)} />}
+      {hasIndicator && (
+        <div data-controls="" className="pointer-events-auto flex! min-w-0 max-w-64 shrink-3">
+          <GuaranteeSlot />
+        </div>
+      )}
+      {toolbar}
+    </div>
+  );
+}
+
+interface KeyTitleProps extends Pick<LayerProps, 'scene'> {
+  readonly isNarrow: boolean;
+  readonly isBesideToolbar: boolean;
+}
+
+function KeyTitle({ scene: { selectedKey: key }, isNarrow, isBesideToolbar }: KeyTitleProps) {
+  const { trace } = useLab();
+  const hidesReplicas = useScreen(({ hidden }) => hidden.includes('quorum'));
+  const isCompared = useScreen(({ guide }) => guide !== undefined && visibleComparisonRuns(guide).length > 0);
+  // The hash ring has the key's name at its own place.
+  if (key === undefined || !key.isNamed || key.marks !== undefined || isCompared) return null;
+
+  const isTight = isNarrow && isBesideToolbar;
+  const { text } = shortKey(key.name, trace.latest().versions.keys(), MAX_KEY_CHARACTERS[isTight ? 'narrow' : 'wide']);
+  const prefix = hidesReplicas ? 'Key' : 'Replicas of';
+
+  return (
+    <p
+      data-part="key"
+      data-network-key={key.name}
+      title={key.name}
+      className={`min-w-12 truncate font-semibold ${isNarrow ? 'text-sm leading-6' : 'text-base leading-7'}`}
+    >
+      {!isTight && <span className="font-normal text-ink-2">{prefix} </span>}
+      <span translate="no">{text}</span>
+    </p>
+  );
+}
