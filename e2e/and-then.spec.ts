@@ -209,7 +209,7 @@ test('Undo names its fault, each queued Undo acts, and a write withdraws it', as
   await putByHand(page, 'cart:alice', 'typo');
   await expect(button(page, 'Undo crash n2')).toBeHidden();
   await runCommand(page, 'Undo last fault');
-  await expect(page.getByText('Undo the put of “cart:alice”?')).toBeVisible();
+  await expect(page.getByText('Undone: the put of “cart:alice”').first()).toBeVisible();
   await expect(liveNodes(page)).toHaveCount(4);
 });
 

@@ -137,8 +137,16 @@ async function undoTypo(page: Page): Promise<void> {
   await putByHand(page, 'crat', 'typo');
   await expect(operations(page).last()).toContainText(/crat.*ok/);
   await page.getByRole('button', { name: /^Undo the put of/ }).click();
-  await button(page, 'Continue from before the put').click();
+  await expectOpenRuns(page, 2);
 }
+
+const savedRunTexts = (page: Page) =>
+  page.evaluate(async () => {
+    const resultOf = <Result>(request: IDBRequest<Result>) =>
+      new Promise<Result>((resolve) => request.addEventListener('success', () => resolve(request.result)));
+    const runs = await resultOf(indexedDB.open('ringside-runs'));
+    return resultOf(runs.transaction('text').objectStore('text').getAll()).finally(() => runs.close());
+  });
 
 const commandsOf = (page: Page) =>
   inPage(page, (lab) =>
@@ -152,7 +160,6 @@ test.describe(() => {
     const putAndUndo = async (openRuns: number) => {
       await putByHand(page, 'crat', 'typo');
       await page.getByRole('button', { name: /^Undo the put of/ }).click();
-      await button(page, 'Continue from before the put').click();
       await expectOpenRuns(page, openRuns);
       await expect(operations(page)).toHaveCount(0);
     };
@@ -171,27 +178,23 @@ test.describe(() => {
 
   test('a lesson returns to the branch of an Undo, even after a reload', async ({ page }) => {
     await undoTypo(page);
-    const name = page.getByLabel('Name of this run');
-    await expect(name).toHaveValue('My run (continued)');
-
     await page.goto('/#chapter=3/2');
     await expect(page.locator('.lesson-stage')).toBeVisible();
     await page.reload();
     await expect(page.locator('.lesson-stage')).toBeVisible();
     await page.goto('/#cluster');
-    await expect(name).toHaveValue('My run (continued)');
-    expect(await commandsOf(page)).toEqual(['cart']);
+    await expect.poll(() => commandsOf(page)).toEqual(['cart']);
+    await expect(strip(page)).toBeHidden();
   });
 
-  test('work in a branch outlives an experiment, its × and its tab', async ({ page, context }) => {
+  test('work after an Undo outlives an experiment, its tab and a ×', async ({ page, context }) => {
     await undoTypo(page);
-    const name = page.getByLabel('Name of this run');
-    await expect(name).toHaveValue(/^My run \(continued\)/);
+    await expect(strip(page)).toBeHidden();
     await expect(page.locator('[data-mechanism=ring]')).toContainText('cart belongs');
 
     await button(page, 'Course').click();
     await page.getByTitle('To the cluster').click();
-    await expect(name).toHaveValue('My run (continued)');
+    await expect.poll(() => commandsOf(page)).toEqual(['cart']);
 
     await inPage(page, async (lab) => {
       await lab.speed('max');
@@ -206,7 +209,6 @@ test.describe(() => {
     });
     const work = ['cart', 'Kill', 'cart:alice', 'Start', 'cart:alice'];
     expect(await commandsOf(page)).toEqual(work);
-    await expect(strip(page)).toContainText('Saved automatically');
     expect(await inPage(page, (lab) => lab.status().transport)).toBe('paused');
 
     await operations(page).last().getByRole('button', { name: /^Why/ }).click();
@@ -216,28 +218,38 @@ test.describe(() => {
       .click();
     await expect(strip(page).getByRole('button', { name: /^Back to/ })).toHaveText(['Back to the answer']);
     await button(page, 'Back to the answer').click();
-    await expect(name).toHaveValue(/^My run \(continued\)/);
     await expect(page.getByRole('region', { name: 'Experiments' })).toBeVisible();
+    await expect(strip(page)).toBeHidden();
 
-    await button(page, 'Close this run').click();
-    await button(page, 'Reopen').click();
-    await expect(name).toHaveValue(/^My run \(continued\)/);
     await page.getByRole('radio', { name: 'Traffic' }).click();
     await inPage(page, (lab) => lab.kill('n1'));
-    await button(page, 'Close this run').click();
-    await expect(strip(page)).toBeHidden();
-    expect(await commandsOf(page)).toEqual(['cart', 'crat']);
+    await expect.poll(() => savedRunTexts(page)).toContainEqual(expect.stringMatching(/"Kill".*"Kill"/s));
 
-    const next = await context.newPage();
-    await page.close();
-    await next.goto('/');
-    await runsButton(next).click();
-    await expect(next.getByRole('menuitem')).toHaveText([/^My run \(continued\)/, 'Open a run…']);
-    await next.getByRole('menuitem').first().click();
-    await expect(strip(next)).toBeVisible();
+    const reopen = async (from: Page): Promise<Page> => {
+      const next = await context.newPage();
+      await from.close();
+      await next.goto('/');
+      await expect(liveNodes(next)).toHaveCount(5);
+      return next;
+    };
+    const next = await reopen(page);
+    await button(next, 'Reopen the branch').click();
     await expect(next.locator('[data-stage=traffic]')).toBeVisible();
     expect(await commandsOf(next)).toEqual([...work, 'Kill']);
     await expect(operations(next).last()).toContainText('stale');
+    await expect(strip(next)).toBeHidden();
+
+    // Once the user has gone back to their cluster, the branch is a saved run like any other.
+    await showOpenRun(next, 0);
+    const last = await reopen(next);
+    await runsButton(last).click();
+    await last.getByRole('menuitem', { name: /^My run \(continued\)/ }).click();
+    await expect(strip(last)).toContainText('Saved automatically');
+    await expect(button(last, 'Reopen the branch')).toBeHidden();
+    await button(last, 'Close this run').click();
+    await button(last, 'Reopen').click();
+    await expect(last.getByLabel('Name of this run')).toHaveValue('My run (continued)');
+    expect(await commandsOf(last)).toEqual([...work, 'Kill']);
   });
 
   test('a branch that cannot be saved says so, and closes only after a question', async ({ page }) => {

@@ -70,3 +70,32 @@ test('without storage.estimate, a cluster that starts from existing disks can be
     host.close();
   }
 });
+
+test('without a journal, disks that the browser fails to list once are not erased', async ({ page }) => {
+  const host = await serveWithWorkerPrelude(`{
+    const list = indexedDB.databases.bind(indexedDB);
+    let calls = 0;
+    indexedDB.databases = () =>
+      /conductor/.test(location.pathname) && new Error().stack.includes('disks') && calls++ === 0
+        ? Promise.reject(new DOMException('', 'UnknownError'))
+        : list();
+  }`);
+  try {
+    await page.goto(host.address);
+    await expect(liveNodes(page)).toHaveCount(5);
+    await inPage(page, (lab) => lab.put('cart', 'milk', { w: 3 }));
+
+    await page.goto(`${host.address}favicon.svg`);
+    await page.evaluate(async () => {
+      localStorage.clear();
+      const request = indexedDB.deleteDatabase('ringside/demo/.logbook');
+      await new Promise((resolve) => request.addEventListener('success', resolve));
+    });
+    await page.goto(host.address);
+    await expect(liveNodes(page)).toHaveCount(5);
+    expect(await inPage(page, async (lab) => (await lab.get('cart')).siblings)).toEqual(['milk']);
+    await page.goto('about:blank');
+  } finally {
+    host.close();
+  }
+});

@@ -92,10 +92,12 @@ const inMemorySession = ({ created, ...cluster }: ClusterPage, executor: Executo
 async function createCluster(
   { disk, session, executorFor }: JournalStorage,
   first: ClusterPage,
+  { keepsDisks = false } = {},
 ): Promise<SessionSetup> {
   const disks = await executorFor({ ...first, executor: 'workers' });
-  await runSteps(resetJournal(session, first, () => disks.wipeAll()));
-  await disks.wipeAll();
+  const wipe = () => (keepsDisks ? undefined : disks.wipeAll());
+  await runSteps(resetJournal(session, first, wipe));
+  await wipe();
   if (first.executor === 'in-process') {
     await session.close();
     return inMemorySession(first, await executorFor(first));
@@ -131,7 +133,8 @@ async function resumeCluster(
   }
 
   const disks = await executor.disks();
-  if (earlier === undefined && disks.length === 0) return createCluster(storage, first);
+  // The browser may only have failed to list the disks, and nobody has asked to erase them.
+  if (earlier === undefined && disks.length === 0) return createCluster(storage, first, { keepsDisks: true });
 
   const settings = earlier?.cluster.settings ?? inferSettings(disks, first.settings);
   const saved = earlier?.standing ?? defaultSnapshot(settings);

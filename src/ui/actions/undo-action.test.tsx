@@ -3,6 +3,8 @@ import { expect, it } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { nodeId } from '../../base/ids';
 import { navigate } from '../browser/address';
+import { changeRun, useRuns } from '../state/runs';
+import { useTeaching } from '../state/teaching';
 import { createLab } from '../testing/mount';
 import { mountLaboratory } from '../testing/mount-page';
 import { createActions } from './actions';
@@ -19,9 +21,7 @@ it('names the put that followed a wipe, and leaves the earlier disk to the node�
   await expect.poll(commands).toEqual(['Wipe', 'Request']);
   await lab.runFor(1000);
 
-  await button('Undo the put of “cart:alice”…').click();
-  await expect.element(button('Continue from before the put')).toBeVisible();
-  expect(button('Restore the old disk').query()).toBeNull();
+  await expect.element(button('Undo the put of “cart:alice”')).toBeVisible();
 
   await page.getByTitle('n3', { exact: true }).click();
   await page.getByRole('menuitem', { name: 'Restore its earlier disk' }).click();
@@ -31,11 +31,33 @@ it('names the put that followed a wipe, and leaves the earlier disk to the node�
   await expect.poll(commands).toEqual(['Wipe', 'Request', 'Kill', 'ImportDisk', 'Start']);
 });
 
-it('lets the user pass over its question: with Escape, a click elsewhere, or another page', async () => {
+it('goes on without a question or a strip after the Undo of a write, except in a live class', async () => {
   const lab = await mountLaboratory({ lab: await createLab({ nodes: 3 }), ui: { selectedKey: 'cart' } });
   await lab.put('cart', 'pen');
-  const undo = button('Undo the put of “cart”…');
-  const answer = button('Continue from before the put');
+  await lab.put('cart', 'oops');
+  await button('Undo the put of “cart”').click();
+
+  await expect.element(page.getByText('The earlier state is under Runs.').first()).toBeVisible();
+  await expect.poll(() => document.querySelector('[data-ring]')?.textContent).not.toContain('oops');
+  expect(lab.commandLog()).toHaveLength(2);
+  const strip = page.getByRole('region', { name: 'Run', exact: true });
+  expect(strip.query()).toBeNull();
+
+  useTeaching.setState({ isTeaching: true });
+  await expect.element(strip).toBeVisible();
+  useTeaching.setState({ isTeaching: false });
+  changeRun(useRuns.getState().shown, { isSame: false });
+  await expect.element(strip).toHaveTextContent('diverged');
+  expect(button('Close this run').query()).toBeNull();
+});
+
+it('lets the user pass over its question: with Escape, a click elsewhere, or another page', async () => {
+  const lab = await mountLaboratory({ lab: await createLab({ nodes: 3 }), ui: { selectedKey: 'cart' } });
+  await createActions(lab).wipeNode(nodeId('n3'));
+  await lab.runFor(1000);
+  await lab.load({ durationMs: 200 });
+  const undo = button('Undo wipe the disk of n3');
+  const answer = button('Cancel');
 
   await undo.click();
   await expect.element(answer).toHaveFocus();
