@@ -388,7 +388,18 @@ export class RequestBeats {
       const next = this.afterTimeout(request, fallbacks.length > 0, isOver);
       const wereUnreachable =
         this.facts.isHealthy && silent.every((each) => each !== node && wasUnreachable(request, each));
-      return { kind: 'timed-out', node, silent, wereUnreachable, afterUs, fallbacks, next };
+      const owners = silent.map((each) => ownerOf(request, each));
+      const areFallbacks = owners.every((owner) => !silent.includes(owner));
+      return {
+        kind: 'timed-out',
+        node,
+        silent,
+        owners: areFallbacks ? owners : [],
+        wereUnreachable,
+        afterUs,
+        fallbacks,
+        next,
+      };
     });
   }
 
@@ -526,3 +537,8 @@ const draftOf = ({ received: { key, request } }: StoryRequest, sentence: Sentenc
   key,
   request,
 });
+
+/** Returns the replica that a node stands in for, also through earlier fallbacks. A replica is its own. */
+function ownerOf({ targets }: StoryRequest, node: NodeId): NodeId {
+  return targets.reduceRight((owner, target) => (target.node === owner ? (target.standsInFor ?? owner) : owner), node);
+}

@@ -85,6 +85,32 @@ it('has a caption about a hint for as long as the hint travels', async () => {
   expect([...whileFlying]).toEqual(['ReplicatePut timed-out', 'DeliverHint hint-sent']);
 });
 
+it('shows a key that is typed while a hint travels once the hint has arrived', async () => {
+  const page = await openSimulatedPage();
+  void page.fault('kill', () => page.lab.kill('n3'));
+  void page.put('phone', 'pen');
+  const keys: (string | undefined)[] = [];
+  for (let i = 0; i < 300; i++) {
+    await page.pass(100);
+    const { caption, selection } = page.moment();
+    if (caption?.kind === 'timed-out') page.choose({ formKey: 'seat' });
+    if (selection.key !== keys.at(-1)) keys.push(selection.key);
+  }
+  expect(keys).toEqual(['cart:alice', 'seat']);
+});
+
+it('names the replica whose hint a second fallback gets', async () => {
+  const page = await openSimulatedPage();
+  void page.fault('kill', () => Promise.all([page.lab.kill('n3'), page.lab.kill('n2')]));
+  void page.put('phone', 'pen');
+  const captions = new Set<string | undefined>();
+  for (let i = 0; i < 300; i++) {
+    await page.pass(100);
+    captions.add(page.moment().caption?.text);
+  }
+  expect([...captions]).toContain('The fallback n2 has not responded, so n1 sends n5 the hint for n3.');
+});
+
 it('gives Messages a caption about the selected request, until another request is narrated', async () => {
   const page = await openSimulatedPage();
   const shown = () => [

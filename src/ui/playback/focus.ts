@@ -175,5 +175,9 @@ export function typedKeyDueMs({ current, readAtMs }: Caption, now: Now): number 
 
   const request = current?.request && now.trace.latest().requests.recent.get(current.request);
   if (!request) return now.ms;
-  return request.outcome === 'running' || now.story?.beats.at(-1)?.id !== current?.id ? undefined : readAtMs;
+
+  // A write that has succeeded is narrated until its hint has arrived.
+  const awaitsHint = current?.kind === 'timed-out' && request.replicas.some(({ state }) => state === 'waiting');
+  const isLast = now.story?.beats.at(-1)?.id === current?.id;
+  return request.outcome === 'running' || awaitsHint || !isLast ? undefined : readAtMs;
 }

@@ -212,7 +212,7 @@ export const REQUEST_CHECKS: Checks<StatementOf<typeof REQUEST_WORDINGS>> = {
     isItsBelief: skipped.every((peer) => m.believes(node, peer, 'suspected', 'down')),
     fallbacksAreNotHome: m.knowledge(node).some((known) => !fallbacks.some((id) => m.homeReplicas(known).includes(id))),
   }),
-  'timed-out': ({ node, silent, wereUnreachable, afterUs, fallbacks, next }, m) => {
+  'timed-out': ({ node, silent, owners, wereUnreachable, afterUs, fallbacks, next }, m) => {
     const isSilent = (peer: NodeId) => {
       const isUnanswered = (asked: readonly { at: number }[], responses: readonly { at: number }[]) =>
         asked.some(({ at }) => at <= m.at - afterUs && !responses.some((each) => at < each.at && each.at < m.at));
@@ -232,6 +232,13 @@ export const REQUEST_CHECKS: Checks<StatementOf<typeof REQUEST_WORDINGS>> = {
         fallbacks,
         m.described('ReplicaTimedOut').flatMap(({ replacement }) => replacement ?? []),
       ),
+      stoodInForThose:
+        !['write-done', 'hint'].includes(next) ||
+        owners.every(
+          (owner, i) =>
+            m.sent('ReplicatePut', node, silent[i]).some(({ message }) => message.hintFor === owner) ||
+            silent[i] === node,
+        ),
       hasAFallbackIfItSaysSo: fallbacks.length > 0 === ['read', 'earlier-write', 'write-done', 'hint'].includes(next),
       isOfThatOperation: !fallbacks.length || (next === 'read') === (m.operation?.op === 'get'),
       faultIsOver:

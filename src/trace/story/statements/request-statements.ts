@@ -257,22 +257,33 @@ function readAnsweredText(
   ].map((start) => `${start}${surplusText(response, 'R') ?? `: ${count}`}.`);
 }
 
-/** `wereUnreachable`: a cut or a crash that is now over stopped a message to or from each of the silent nodes. */
+/**
+ * `wereUnreachable`: a cut or a crash that is now over stopped a message to or from each of the silent nodes.
+ * `owners`: if the silent nodes are all fallbacks, the replicas that they stand in for.
+ */
 function timedOutText(timeout: {
   node: NodeId;
   silent: Nodes;
+  owners: Nodes;
   wereUnreachable: boolean;
   afterUs: number;
   fallbacks: Nodes;
   next: AfterTimeout;
 }): Wording {
-  const { node, silent, afterUs, fallbacks, next } = timeout;
+  const { node, silent, owners, afterUs, fallbacks, next } = timeout;
   const silence = timeout.wereUnreachable
     ? `${nodesText(silent)} ${agree(silent, 'was', 'were')} unreachable`
     : `${nodesText(silent)} ${agree(silent, 'has', 'have')} not responded`;
   const waited = `${silence} ${timeout.wereUnreachable ? 'earlier and never responded' : `in ${timeSpanText(afterUs)}`}`;
   const tries = `${waited}, so ${node} tries ${nodesText(fallbacks.map((each) => (each === node ? 'itself' : each)))} instead.`;
   const hints = `${waited}, so ${node} sends the write to ${nodesText(fallbacks)} as a hint.`;
+  if (owners.length > 0 && (next === 'write-done' || next === 'hint')) {
+    const hint = `${agree(owners, 'the hint', 'the hints')} for ${nodesText(owners)}`;
+    return [
+      `The ${agree(silent, 'fallback', 'fallbacks')} ${silence}, so ${node} sends ${nodesText(fallbacks)} ${hint}.`,
+      tries,
+    ];
+  }
 
   return {
     'read-done': `${waited}, but the read already has its result.`,

@@ -109,6 +109,11 @@ export function lineTitle(beats: readonly Beat[]): string {
 
   const titled = beats.filter(({ statement }) => statement.kind in TITLES);
   const { statement } = titled.find(({ tone }) => tone === 'failure') ?? titled[0] ?? first;
+  const last = titled.at(-1)?.statement;
+  const isDetection = statement.kind === 'marked-down' || statement.kind === 'gossip-marked-down';
+  if (isDetection && last?.kind === 'seen-up' && last.of === statement.of)
+    return `Gossip marks ${last.of} down, then up`;
+
   const titleOf = TITLES[statement.kind] as ((statement: Statement) => string) | undefined;
   if (titleOf !== undefined) return titleOf(statement);
 
