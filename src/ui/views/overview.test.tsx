@@ -93,7 +93,7 @@ it('keeps, releases and enlarges a figure by keyboard', async () => {
   expect(figures()).toEqual(['versions']);
 
   await userEvent.keyboard(' ');
-  await expect.element(page.getByRole('img', { name: /finds n4, n1 and n5/ })).toBeVisible();
+  await expect.element(page.getByRole('heading', { name: 'Where show is stored' })).toBeVisible();
   await userEvent.keyboard('{Shift>}{Tab}{/Shift}{Enter}{Shift>}{Tab}{Tab}{/Shift}{Enter}');
   await expect.poll(() => all('[data-stage=gossip]')).toHaveLength(1);
 });

@@ -73,7 +73,7 @@ export function FigureCard({ version, box, shape, model, fields, lines, clock, t
     <span
       translate="no"
       style={{ fontSize: `${valueEm}em` }}
-      className={`block font-semibold text-(--version) ${isStruck ? 'line-through' : ''} ${isWrapped ? 'line-clamp-2 whitespace-normal' : ''}`}
+      className={`block font-semibold text-(--version) ${isStruck ? 'line-through' : ''} ${isWrapped ? 'line-clamp-2 wrap-anywhere whitespace-normal' : ''}`}
     >
       {text}
     </span>

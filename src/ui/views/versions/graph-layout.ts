@@ -144,9 +144,12 @@ function fieldLinesThatFit(
 ): number {
   const heightOfEach = (height - GAP.signs) / Math.max(2, siblings.length);
   const fitting = 1 + Math.floor((heightOfEach - boxHeight) / BOX.field);
-  // A graph that runs downwards can scroll, but one that runs sideways would cut off its lower sibling.
-  const mustFit = siblings.length > 2 || (isSideways && siblings.length === 2);
-  const isCramped = fitting < (mustFit ? Math.min(fields, FIELD_LINES.least) : 1);
+  // A graph that runs downwards can scroll, but one that runs sideways would cut off its lower sibling. Its two boxes
+  // may take the room of the signs between them.
+  const least = Math.min(fields, FIELD_LINES.least);
+  const cutsSibling =
+    isSideways && siblings.length === 2 && 2 * (boxHeight + (least - 1) * BOX.field) + GAP.title > height;
+  const isCramped = cutsSibling || fitting < (siblings.length > 2 ? FIELD_LINES.least : 1);
   return isCramped && fields > 1 ? 0 : Math.min(fields, clamp(fitting, FIELD_LINES.least, FIELD_LINES.most));
 }
 

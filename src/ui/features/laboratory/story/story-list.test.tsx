@@ -172,10 +172,10 @@ it.each([
   await screenshot(`caption-${width}`);
 });
 
-/** The labels that the nodes' cards give a version. */
+/** The labels that the nodes' cards give a version, without the names of fields, which a card adds if it has room. */
 function labelsOnCards(name: string): readonly string[] {
   const chips = all('[data-card] div[title]').filter(({ textContent }) => textContent?.startsWith(`${name} `));
-  return [...new Set(chips.map(({ title }) => title))];
+  return [...new Set(chips.map(({ title }) => title.replace(/\w+: /g, '')))];
 }
 
 const fieldsInFigure = (name: string) =>
@@ -183,11 +183,13 @@ const fieldsInFigure = (name: string) =>
     .filter((card) => card.querySelector('[data-part=label]')?.textContent === name)
     .flatMap((card) => [...card.querySelectorAll('[data-field] > :last-child')].map(({ textContent }) => textContent));
 
+const WHOLE = { D2: 'sold, ben, 95', D3: 'sold, ana, 80', D4: 'sold, ana, 95' };
+
 it.each([
-  ['whole', {}, { D2: 'sold, ben, 95', D3: 'sold, ana, 80', D4: 'sold, ana, 95' }],
+  ['whole', {}, WHOLE],
   ['long', { show: 'Hamlet' }, { D2: 'ben, 95, …', D3: 'ana, 80, …', D4: 'ana, 95, …' }],
 ])(
-  'gives a %s value one label in captions, cards and figures, from the conflict to its merge',
+  'gives a %s value one label in captions and figures, and cards show it whole, from the conflict to its merge',
   async (_, more, labels) => {
     const lab = await seatSteps(more);
     await lab.heal();
@@ -199,13 +201,13 @@ it.each([
 
     const expectLabels = async (...names: readonly (keyof typeof labels)[]) => {
       for (const name of names) {
-        await expect.poll(() => labelsOnCards(name)).toEqual([labels[name]]);
+        await expect.poll(() => labelsOnCards(name)).toEqual([[...Object.values(more), WHOLE[name]].join(', ')]);
         await expect.poll(() => fieldsInFigure(name).join(', ')).toContain(labels[name].replace(', …', ''));
       }
     };
 
     await playUntil(/^laptop puts/);
-    await expect.poll(() => caption()?.includes(`D2 “${labelsOnCards('D2')}”`)).toBe(true);
+    expect(caption()).toContain(`D2 “${WHOLE.D2}`);
 
     await playUntil(/^phone has not seen D2/);
     expect(caption()).toContain(`D3 “${labels.D3}”`);
