@@ -52,6 +52,7 @@ describe('the trace’s membership projection', () => {
     expect(memberStatus(up)).toEqual({
       incarnation: 2,
       heartbeat: 1,
+      hasRestarted: true,
       roseAt: 9_000_000,
       status: 'up',
       statusSince: 9_000_000,

@@ -5,7 +5,7 @@ import type { Beat } from '../../../../trace/story/beat';
 import { isSampleRequest } from '../../../../trace/story/sample-writes';
 import type { CaptionedBeat } from '../../../state/story-store';
 
-/** Of hints that leave one after another, the first speaks for all. */
+/** Of hints that leave one after another, the first speaks for all, unless one has to go to another fallback. */
 export function withHintDepartures(
   moments: readonly CaptionedBeat[],
   steps: readonly Beat[],
@@ -16,7 +16,8 @@ export function withHintDepartures(
 
   for (const step of steps) {
     const previous = captions.at(-1);
-    const isAnnounced = previous?.kind === step.kind && !byId.has(previous.id);
+    const changesFallback = step.statement.kind === 'timed-out' && step.statement.owners.length > 0;
+    const isAnnounced = previous?.kind === step.kind && !byId.has(previous.id) && !changesFallback;
     const caption = byId.get(step.id) ?? (!isAnnounced && sendsHint(step, trace) ? step : undefined);
     if (caption !== undefined) captions.push(caption);
   }
