@@ -1,10 +1,9 @@
 // A hook that reads one key's replicas and hints from the nodes' disks.
 import { useMemo } from 'react';
+import { MAX_INSPECTED_NODES } from '../../lab/inspection/queries';
 import { ringOf } from '../../lab/settings/ring-queries';
 import { useLab, useViewSelector } from './lab-context';
 import { useInspection } from './use-inspection';
-
-const MAX_INSPECTED_NODES = 64;
 
 /** Reads the key's records from the nodes at the displayed time, if `isWanted`. */
 export function useKeyRecords(key: string, isWanted: boolean) {

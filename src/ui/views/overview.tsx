@@ -9,9 +9,9 @@ import { currentScene } from '../session/active-lesson';
 import { OnSlide, useScreen, useShows } from '../session/use-screen';
 import { shownCaption, useStoryStore } from '../state/story-store';
 import { useUiStore } from '../state/ui-store';
+import { highlightedFigure, useFollowedFigure } from './common/use-figure';
 import { useTheme } from './common/use-theme';
 import type { MechanismsShape } from './mechanisms/mechanisms';
-import { highlightedFigure, useFollowedFigure } from './mechanisms/use-figure';
 import { useHasLargeRing } from './ring/scene/large-ring';
 import { RingDiagram } from './ring-diagram';
 

@@ -14,9 +14,9 @@ import { type Subject, shownCaption, useStoryStore } from '../../state/story-sto
 import { type UiState, useUiStore } from '../../state/ui-store';
 import { useViewChoices, type ViewChoices } from '../../state/view-choices';
 import type { ShownView } from '../../state/view-source';
-import { highlightedFigure } from '../mechanisms/use-figure';
 import type { Moment } from './moment';
 import { shownIndexOf } from './shown-index';
+import { highlightedFigure } from './use-figure';
 
 /** Holds a choice that the user makes inside a view. A lesson's next step clears it, and so does another `scope`. */
 export function useChoice<Choice>(scope: unknown): readonly [Choice | undefined, (choice: Choice | undefined) => void] {

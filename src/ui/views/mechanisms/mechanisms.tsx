@@ -2,10 +2,10 @@
 import { MECHANISMS, type Mechanism } from '../../../base/view-names';
 import { useSize } from '../../browser/use-size';
 import { useUiStore } from '../../state/ui-store';
+import { useFollowedFigure } from '../common/use-figure';
 import { useTheme } from '../common/use-theme';
 import { MechanismRows } from './mechanism-rows';
 import { OpenFigure } from './open-figure';
-import { useFollowedFigure } from './use-figure';
 
 /** A `column` has its rows below the figures, and a `strip` beside one. The others open a figure only on request. */
 export type MechanismsShape = 'column' | 'strip' | 'bar' | 'rail';
