@@ -104,7 +104,7 @@ const mintedIn = (t: KeyTruth, id: string) =>
   t.events('VersionMinted').findLast(({ key, dot }) => key === t.key && versionId(dot) === id);
 
 export const NOTE_CHECKS: Checks<VersionsNote, KeyTruth> = {
-  concurrent: ({ versions, holders }, t) => {
+  concurrent: ({ versions, holders, outdated }, t) => {
     const hasAll = (node: NodeId) =>
       versions.every(({ id }) => storedOn(t, node).includes(id) || hintedOn(t, node).includes(id));
     return {
@@ -112,6 +112,10 @@ export const NOTE_CHECKS: Checks<VersionsNote, KeyTruth> = {
         versions.every(({ dot }) => !covers(mintedIn(t, id)?.context ?? [], dot)),
       ),
       holders: areSame(holders, t.records.map(({ node }) => node).filter(hasAll)),
+      isStillASibling:
+        outdated?.nodes.every(
+          (node) => storedOn(t, node).length > 1 && storedOn(t, node).includes(outdated.version.id),
+        ) ?? true,
     };
   },
   replaces: ({ version, parents }, t) => {

@@ -119,6 +119,19 @@ const CONFLICT = ['D2 and D3 are concurrent', WAITS] as const;
 const CASES: Readonly<Record<string, Case>> = {
   'no data': { act: (lab) => lab.runFor(10), findings: ['Nothing is written yet', 'Nothing to compare yet'] },
   'a conflict': { act: fork, findings: CONFLICT, shows: 'No node has both yet' },
+  'a blind write beside a version that the other side has replaced': {
+    async act(lab, key) {
+      const [first = 'n1', second = 'n2'] = preferenceListOf(lab.config, key);
+      await lab.client('phone').put(key, SEATS[0], { via: second });
+      await lab.runFor(100);
+      await lab.partition([[first]]);
+      await lab.client('phone').put(key, SEATS[2], { via: second });
+      await lab.client('laptop').put(key, SEATS[1], { via: first, w: 1 });
+      await lab.runFor(100);
+    },
+    findings: CONFLICT,
+    shows: 'n4 still keeps D1 as a sibling',
+  },
   'a resolved conflict': {
     async act(lab, key) {
       await fork(lab, key);

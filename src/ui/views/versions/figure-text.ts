@@ -83,11 +83,15 @@ function concurrencyText({ versions }: Concurrent, comparison: Comparison | unde
 }
 
 /** The figure shows the versions of all nodes, so it says whether any one node knows of the conflict. */
-function meetingText({ versions, holders: nodes }: Concurrent, { key }: KeyModel): string {
+function meetingText({ versions, holders: nodes, outdated }: Concurrent, { key }: KeyModel): string {
   const merge = findMergeNote(key, versions);
   if (merge?.outcome === 'merged') return `${merge.node} merged them for a read.`;
 
   const all = versions.length === 2 ? 'both' : `all ${versions.length}`;
+  if (nodes.length === 0 && outdated !== undefined) {
+    const keep = `${namesOrCount(outdated.nodes, 'nodes')} still ${outdated.nodes.length === 1 ? 'keeps' : 'keep'}`;
+    return `No node has ${all} yet; ${keep} ${outdated.version.label} as a sibling.`;
+  }
   if (nodes.length === 0) return `No node has ${all} yet.`;
   return `${namesOrCount(nodes, 'nodes')} ${nodes.length === 1 ? 'has' : 'have'} ${all}.`;
 }

@@ -82,7 +82,9 @@ export async function planDeck(
 
     const needed = slide.kind === 'caption' ? figureNeededBy(caption) : undefined;
     const kept = parseMechanism((feed.recordedView(caption) ?? run.shown)?.figure);
-    return { ...page, subject, figure: needed ?? kept ?? figureOfCaption(caption, printed) };
+    // A slide is read on its own, so the trees of an earlier repair would seem to answer its sentence.
+    const followed = figureOfCaption(caption, printed);
+    return { ...page, subject, figure: needed ?? kept ?? (followed === 'merkle' ? 'ring' : followed) };
   };
 
   // With Versions open, the caption's own slide has the graph of the siblings.

@@ -109,15 +109,21 @@ export function cardValues(
   const hintRows = inRows(envelopes, lines - replicaRows.length, () => false);
   const formerRows = former.map(({ status, version }) => [{ ...chipOf(version, false), status }]);
   const rows = [...replicaRows, ...hintRows, ...formerRows].slice(0, lines);
+  // Siblings are compared with each other, so none gets the names of its fields just because it is shorter.
+  const mayNameFields = state.siblings.length <= 1;
   const fullerTexts = ({ id }: CardValue) =>
-    options.fillsRoom && naming !== 'version' && !showsKey ? wholeTexts(state.key?.versions.get(id ?? '')?.value) : [];
+    options.fillsRoom && naming !== 'version' && !showsKey
+      ? wholeTexts(state.key?.versions.get(id ?? '')?.value, mayNameFields)
+      : [];
   return rows.map((row) => (row.length > 1 ? row : row.map((value) => fitted(value, fullerTexts(value), fits))));
 }
 
 /** Returns the whole value with the names of its fields, and then without them. */
-function wholeTexts(value: ValueSummary | undefined): readonly string[] {
-  const texts = value && [literalLabel(value, MAX_WHOLE_CHARACTERS), wholeLabel(value, MAX_WHOLE_CHARACTERS, false)];
-  return texts?.filter((text) => text !== undefined) ?? [];
+function wholeTexts(value: ValueSummary | undefined, mayNameFields: boolean): readonly string[] {
+  if (value === undefined) return [];
+
+  const named = mayNameFields ? literalLabel(value, MAX_WHOLE_CHARACTERS) : undefined;
+  return [named, wholeLabel(value, MAX_WHOLE_CHARACTERS, false)].filter((text) => text !== undefined);
 }
 
 /**
