@@ -111,6 +111,18 @@ it('names the replica whose hint a second fallback gets', async () => {
   expect([...captions]).toContain('The fallback n2 has not responded, so n1 sends n5 the hint for n3.');
 });
 
+it('does not say that a wiped node crashes, because it is never drawn as down', async () => {
+  const page = await openSimulatedPage();
+  void page.fault('wipe', () => page.lab.wipe('n2'));
+  const kinds = new Set<string | undefined>();
+  for (let i = 0; i < 100; i++) {
+    await page.pass(100);
+    kinds.add(page.moment().caption?.kind);
+  }
+  expect([...kinds]).toContain('disk-wiped');
+  expect([...kinds]).not.toContain('node-crashed');
+});
+
 it('gives Messages a caption about the selected request, until another request is narrated', async () => {
   const page = await openSimulatedPage();
   const shown = () => [

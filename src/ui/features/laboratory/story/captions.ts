@@ -25,7 +25,7 @@ export function captionsOf(
   requests: Requests,
   view?: string,
   depth: Depth = 'key-moments',
-  /** With the trace, a hint also gets a caption when it leaves. */
+  /** For a picture that plays. A hint then also gets a caption when it leaves. */
   trace?: TraceLog,
 ): readonly CaptionedBeat[] {
   const { mechanism } = rulesOf(view);
@@ -35,7 +35,11 @@ export function captionsOf(
   if (depth === 'every-step') return withStoryNames(withoutAsides(steps, requests, byHand), requests, byHand);
 
   const moments = keyMoments(steps, requests, mechanism);
-  return withStoryNames(trace ? withHintDepartures(moments, steps, trace) : moments, requests, byHand);
+  return withStoryNames(
+    trace ? withoutCrashesOfWipes(withHintDepartures(moments, steps, trace)) : moments,
+    requests,
+    byHand,
+  );
 }
 
 /**
@@ -57,17 +61,22 @@ export function withTrafficTotals(
   });
 }
 
-/** A wipe is a crash, the loss of the disk and a restart. In the Merkle view, the user waits for the repair. */
-function withBriefWipes(beats: readonly Beat[]): readonly Beat[] {
-  const isWipeFrom = (start: number) =>
-    ['node-crashed', 'disk-wiped', 'node-restarted'].every((kind, i) => {
-      const [first, beat] = [beats[start], beats[start + i]];
-      return beat?.kind === kind && beat.at === first?.at && beat.nodes[0] === first.nodes[0];
-    });
+/** A wipe is a crash, the loss of the disk and a restart, all in one instant. */
+const isWipeFrom = (beats: readonly Beat[], start: number): boolean =>
+  ['node-crashed', 'disk-wiped', 'node-restarted'].every((kind, i) => {
+    const [first, beat] = [beats[start], beats[start + i]];
+    return beat?.kind === kind && beat.at === first?.at && beat.nodes[0] === first.nodes[0];
+  });
 
+/** A playing picture never shows a wiped node as down. */
+const withoutCrashesOfWipes = (beats: readonly CaptionedBeat[]): readonly CaptionedBeat[] =>
+  beats.filter((_, i) => !isWipeFrom(beats, i));
+
+/** In the Merkle view, the user waits for the repair. */
+function withBriefWipes(beats: readonly Beat[]): readonly Beat[] {
   return beats.flatMap((beat, i) => {
-    if (isWipeFrom(i) || isWipeFrom(i - 1)) return [];
-    if (!isWipeFrom(i - 2)) return beat;
+    if (isWipeFrom(beats, i) || isWipeFrom(beats, i - 1)) return [];
+    if (!isWipeFrom(beats, i - 2)) return beat;
     return { ...beat, kind: 'disk-wiped', tone: 'failure', text: `${beat.nodes[0]} restarts with a wiped disk.` };
   });
 }
