@@ -175,7 +175,7 @@ it.each([
 /** The labels that the nodes' cards give a version, without the names of fields, which a card adds if it has room. */
 function labelsOnCards(name: string): readonly string[] {
   const chips = all('[data-card] div[title]').filter(({ textContent }) => textContent?.startsWith(`${name} `));
-  return [...new Set(chips.map(({ title }) => title.replace(/\w+: /g, '')))];
+  return [...new Set(chips.map(({ title }) => title.replace(/\w+:\s/g, '')))];
 }
 
 const fieldsInFigure = (name: string) =>

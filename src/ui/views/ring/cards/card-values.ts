@@ -131,9 +131,11 @@ function wholeTexts(value: ValueSummary | undefined, mayNameFields: boolean): re
  * or its value stands alone.
  */
 function fitted(value: CardValue, whole: readonly string[], fits: ValueOptions['fits']): CardValue {
+  const withText = (text: string): CardValue => ({ ...value, short: plainText(text), isWhole: true });
   const wrapped = (form: CardValue) => ({ ...form, isWrapped: true });
-  const forms = [...whole.map((text) => ({ ...value, short: plainText(text), isWhole: true })), value];
-  const choices = [...forms.flatMap((form) => [form, wrapped(form)]), onlyValue(wrapped(value))];
+  // A line does not break between a field's name and its value.
+  const wholeForms = whole.flatMap((text) => [withText(text), wrapped(withText(text.replaceAll(': ', ':\u00a0')))]);
+  const choices = [...wholeForms, value, wrapped(value), onlyValue(wrapped(value))];
   return choices.find((form) => fits([form])) ?? onlyName(value);
 }
 

@@ -15,8 +15,6 @@ interface ValueChipProps extends HTMLAttributes<HTMLDivElement> {
 /** `children` follow the value. */
 export function ValueChip({ chip, isStruck, isWrapped, className = '', style, children, ...rest }: ValueChipProps) {
   const lines = isWrapped ? `min-w-0 text-balance whitespace-normal ${WRAPPED_TEXT}` : 'truncate';
-  // A line does not break between a field's name and its value.
-  const short = isWrapped ? { ...chip.short, text: chip.short.text.replaceAll(': ', ':\u00a0') } : chip.short;
 
   return (
     <div
@@ -29,7 +27,7 @@ export function ValueChip({ chip, isStruck, isWrapped, className = '', style, ch
         {chip.name !== undefined && (
           <span translate="no" className={`font-normal ${SMALL_TEXT}`}>{`${chip.name} `}</span>
         )}
-        <MarkedText short={short} />
+        <MarkedText short={chip.short} />
       </span>
       {children}
     </div>
