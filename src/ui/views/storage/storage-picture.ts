@@ -20,10 +20,11 @@ export interface Card {
   readonly size: string;
   /** The card's entries, or the reason why they could not be listed. Undefined if the engine was not inspected. */
   readonly listing: Listing<RecordSummary> | Unlisted | undefined;
+  /** The number of entries, counting those that the listing hides. */
+  readonly entries?: number | undefined;
 }
 
 export interface TableCard extends Card, Omit<TableView, 'entries'> {
-  readonly entries?: number | undefined;
   /** Whether the table's key range includes the key of the displayed read. */
   readonly coversKey: boolean;
   /** The start and end of the table's key range, from 0 to 1 on a key axis that all tables share. */
@@ -167,7 +168,13 @@ export function withoutHiddenParts(picture: StoragePicture, hidden: readonly Dia
     const total = listing.total && listing.total - (listing.entries.length - entries.length);
     const largest = 'largest' in card && !listing.hasLater && entries.at(-1)?.key;
     const empty = listing.total !== undefined && total === 0 && { size: '', share: 0 };
-    return { ...card, ...empty, ...(largest && { largest }), listing: { ...listing, entries, total } };
+    return {
+      entries: listing.total,
+      ...card,
+      ...empty,
+      ...(largest && { largest }),
+      listing: { ...listing, entries, total },
+    };
   };
   // Hiding every table would show an empty disk.
   const searched = read?.steps.flatMap(({ place }) => (typeof place === 'number' ? place : [])) ?? [];
@@ -202,10 +209,10 @@ export const entriesOf = (card: Card | undefined): readonly Entry[] =>
   card?.listing && 'entries' in card.listing ? card.listing.entries : [];
 
 /** A card that is listed whole counts only the entries that it lists, and so not the node's hidden records. */
-export function entryCount(card: Card | TableCard): number | undefined {
+export function entryCount(card: Card): number | undefined {
   const listing = card.listing && 'entries' in card.listing ? card.listing : undefined;
   if (listing !== undefined && !listing.hasEarlier && !listing.hasLater) return listing.entries.length;
-  return listing?.total ?? ('entries' in card ? card.entries : undefined);
+  return card.entries ?? listing?.total;
 }
 
 export const allListedEntries = ({ log, memtable, immutable, levels }: StoragePicture): Entry[] =>
