@@ -244,6 +244,15 @@ test.describe(() => {
   });
 });
 
+test('Next waits for the narration, instead of stepping by one event', async ({ page, host }) => {
+  const release = host.delay('announcesHints');
+  await open(page, host);
+  const next = page.getByRole('button', { name: 'Next', exact: true });
+  await expect(next).toBeDisabled();
+  release();
+  await expect(next).toBeEnabled();
+});
+
 test('while an exercise downloads, the user’s own cluster takes no input and waits', async ({ page, host }) => {
   const transport = () => inPage(page, (lab) => lab.status().transport);
   const release = host.delay('is still in progress.');

@@ -6,6 +6,7 @@ import { useActions, useLab, useViewSelector } from '../../../context/lab-contex
 import { usePage } from '../../../context/page-context';
 import { isRunning, modeOf } from '../../../playback/clock';
 import { usePlayback } from '../../../playback/store';
+import { useStoryStore } from '../../../state/story-store';
 import { useUiStore } from '../../../state/ui-store';
 
 /** History can always move on. The live lab can only while it is open and this tab controls it. */
@@ -15,7 +16,14 @@ function useCanAdvance(): boolean {
   return useUiStore((ui) => ui.viewPosition !== 'live') || (open && !watching);
 }
 
-export function PlaybackControls({ compact }: { readonly compact: boolean }) {
+interface PlaybackControlsProps {
+  readonly compact: boolean;
+  /** Back and Next move by captions, so they wait until the narration has loaded. Without one, they move by events. */
+  readonly isNarrated?: boolean;
+}
+
+export function PlaybackControls({ compact, isNarrated = false }: PlaybackControlsProps) {
+  const isLoading = useStoryStore(({ navigator }) => isNarrated && navigator === undefined);
   // The press that reaches this button has already woken a resting lab.
   const isRunningOrResting = usePlayback(useLab(), ({ clock }) => isRunning(clock) || modeOf(clock) === 'rest');
   const labPlays = useViewSelector((_, { phase }) => phase === 'open') && isRunningOrResting;
@@ -29,7 +37,7 @@ export function PlaybackControls({ compact }: { readonly compact: boolean }) {
   return (
     <fieldset aria-label="Playback controls" className="flex items-center gap-1">
       <Button
-        disabled={isEmpty}
+        disabled={isEmpty || isLoading}
         onClick={() => void previousBeat()}
         title="Previous caption (PgUp)"
         aria-label="Back"
@@ -50,7 +58,7 @@ export function PlaybackControls({ compact }: { readonly compact: boolean }) {
         {!compact && (playing ? 'Pause' : 'Play')}
       </Button>
       <Button
-        disabled={off}
+        disabled={off || isLoading}
         onClick={() => void nextBeat()}
         title="Next caption (PgDn)"
         aria-label="Next"

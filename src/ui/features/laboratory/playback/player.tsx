@@ -49,7 +49,7 @@ export function Player({ controls }: PlayerProps) {
       className="flex shrink-0 flex-wrap items-center gap-x-2 border-t border-line px-2 py-0.5"
     >
       <CaptionSlot className={`h-13 basis-full low:h-11 ${controls === undefined ? 'low:basis-1/2' : ''}`} />
-      <PlaybackControls compact />
+      <PlaybackControls compact isNarrated />
       {timeRow}
       {controls}
     </section>
@@ -58,7 +58,7 @@ export function Player({ controls }: PlayerProps) {
       aria-label="Player"
       className="@container grid shrink-0 grid-cols-[auto_minmax(0,1fr)] items-center gap-x-4 border-t border-line px-3.5 pt-0.5"
     >
-      <PlaybackControls compact={false} />
+      <PlaybackControls compact={false} isNarrated />
       <CaptionSlot className="h-12 @max-2xl:order-first @max-2xl:col-span-full" />
       {timeRow}
     </section>
