@@ -1,6 +1,6 @@
 // A demonstration that is improvised on the page, and then sent as a link, an embed or slides.
 import type { Locator, Page } from '@playwright/test';
-import { client, inPage, openAddNode, openQuiet, ringLink } from './support/lab-page';
+import { client, HINT_LEAVES, inPage, openAddNode, openQuiet, ringLink } from './support/lab-page';
 import { expect, test } from './support/test';
 
 const button = (scope: Page | Locator, name: string) => scope.getByRole('button', { name, exact: true });
@@ -123,7 +123,7 @@ test.describe(() => {
         await page.goto(address);
         await expect(page.getByRole('heading', { name: 'Two carts' })).toBeVisible();
         await expect(page.getByText(/^Plays for \d/)).toBeVisible();
-        expect(await captionsOf(page)).toEqual(slides);
+        expect((await captionsOf(page)).filter((text) => !HINT_LEAVES.test(text))).toEqual(slides);
 
         await button(page, 'Next').click(); // nothing follows the summary
         await expect(page.locator('[data-summary]')).toHaveText(`Summary: ${summary}`);

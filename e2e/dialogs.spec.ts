@@ -39,7 +39,7 @@ async function openAfterRun(page: Page): Promise<void> {
   await inPage(page, async (lab) => {
     await lab.partition([['n1', 'n2']]);
     await lab.put('cart', ['pen'], { via: 'n1' });
-    await lab.put('cart', ['ink', 'a notebook with a red cover'], { via: 'n5' });
+    await lab.put('cart', ['ink', 'a notebook with a red cover and two hundred squared pages'], { via: 'n5' });
     await lab.heal();
     await lab.runFor(8000);
     await lab.get('cart');

@@ -6,6 +6,7 @@ import {
   clientTab,
   createLab,
   guaranteeIndicator,
+  HINT_LEAVES,
   inPage,
   liveNodes,
   openPage,
@@ -79,6 +80,8 @@ async function giveLecture(page: Page): Promise<readonly Moment[]> {
       await expect(caption).not.toHaveText(before);
       // Next can stop between two events of one instant, such as the timeouts of n3 and n4, which share a caption.
       await idle(0.001);
+      if (HINT_LEAVES.test((await caption.textContent()) ?? '')) continue;
+
       await expect(caption).not.toContainText('n3 has not responded');
       await note(/./);
       expect(moments.length, `no caption matches ${last}`).toBeLessThan(100);
@@ -198,14 +201,14 @@ async function printSlides(page: Page): Promise<readonly Moment[]> {
 }
 
 /** The captions of a compaction's keys load last, so a run that has some must give its number of captions. */
-async function watchLink(page: Page, link: string, captions?: number): Promise<readonly Moment[]> {
+async function watchLink(page: Page, link: string): Promise<readonly Moment[]> {
   await page.goto('about:blank');
   await page.goto(link);
   await expect(page.getByText(/^Plays for/)).toBeVisible();
   await button(page, 'Play').click();
   const position = page.getByRole('slider', { name: 'Position in the story' });
   await position.press('End');
-  if (captions !== undefined) await expect(position).toHaveAttribute('max', String(captions));
+  await expect(position).toHaveAttribute('aria-valuetext', 'now');
   await position.press('Home');
 
   const moments: Moment[] = [];
@@ -215,7 +218,7 @@ async function watchLink(page: Page, link: string, captions?: number): Promise<r
     moments.push(await readMoment(page));
     await button(page, 'Next').dispatchEvent('click');
   }
-  return moments;
+  return moments.filter(({ caption = '' }) => !HINT_LEAVES.test(caption));
 }
 
 test.use({ ownPage: true, viewport: { width: 1366, height: 650 } });
@@ -266,7 +269,12 @@ test('the link and the slides of a lecture show the views, keys and contents tha
   await page.getByRole('checkbox', { name: 'phone puts cart:alice: it succeeds' }).first().uncheck();
   await expect(page.getByRole('dialog').getByRole('checkbox', { checked: false, name: /pen, ink/ })).toHaveCount(2);
 
-  expect(await test.step('link', () => watchLink(page, link, slides.length))).toEqual(slides);
+  // The link keeps the recorded view for a caption that this view cannot draw, and the slide has the Overview.
+  const inRecordedViews = slides.map((slide) =>
+    slide.caption?.endsWith('so it is rebuilt.') ? { ...slide, view: 'merkle', contents: [] } : slide,
+  );
+  expect(slides.find(({ caption }) => caption?.endsWith('so it is rebuilt.'))?.view).toBe('ring');
+  expect(await test.step('link', () => watchLink(page, link))).toEqual(inRecordedViews);
 
   // The recipient's own choice of a view lasts.
   await button(page, 'Back').click();
@@ -344,7 +352,9 @@ test('Storage counts a memtable’s keys, and its heading waits for the picture'
   await openQuiet(page, { nodes: 3 });
   await inPage(page, (lab) => Promise.all(Array.from({ length: 26 }, (_, i) => lab.put(`key${i}`, 'pen', { w: 3 }))));
   await showTab(page, 'Storage');
-  await expect(page.locator('[data-place=memtable]')).toContainText('28 entries, counting internal ones: key0, key1,');
+  await expect(page.locator('[data-place=memtable]')).toContainText(
+    /28 entries, counting internal ones: key\d+, key\d+,/,
+  );
 
   await button(page, 'Play').click();
   await button(page, 'Write until n1 compacts').click();

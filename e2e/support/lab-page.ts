@@ -195,3 +195,6 @@ export async function runCommand(page: Page, command: string): Promise<void> {
   await page.getByRole('option', { name: command }).first().click();
   await expect(search).toHaveCount(0);
 }
+
+/** A picture that moves also announces a hint when it leaves. Slides have no such caption. */
+export const HINT_LEAVES = /sends n\d.* (a hint|the hints? for n\d.*)\.$|so it hands over/;

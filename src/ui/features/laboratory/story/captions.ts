@@ -34,12 +34,8 @@ export function captionsOf(
   const byHand = [...requests.values()].filter(({ request }) => !isLoadRequest(request));
   if (depth === 'every-step') return withStoryNames(withoutAsides(steps, requests, byHand), requests, byHand);
 
-  const moments = keyMoments(steps, requests, mechanism);
-  return withStoryNames(
-    trace ? withoutCrashesOfWipes(withHintDepartures(moments, steps, trace)) : moments,
-    requests,
-    byHand,
-  );
+  const moments = withoutCrashesOfWipes(keyMoments(steps, requests, mechanism));
+  return withStoryNames(trace ? withHintDepartures(moments, steps, trace) : moments, requests, byHand);
 }
 
 /**
@@ -68,7 +64,7 @@ const isWipeFrom = (beats: readonly Beat[], start: number): boolean =>
     return beat?.kind === kind && beat.at === first?.at && beat.nodes[0] === first.nodes[0];
   });
 
-/** A playing picture never shows a wiped node as down. */
+/** A picture that plays never shows a wiped node as down. */
 const withoutCrashesOfWipes = (beats: readonly CaptionedBeat[]): readonly CaptionedBeat[] =>
   beats.filter((_, i) => !isWipeFrom(beats, i));
 
