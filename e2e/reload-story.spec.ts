@@ -25,8 +25,8 @@ const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const RESTARTED_VIEWS = ['Overview', 'Gossip', 'Merkle', 'Storage'];
 /** The narration and the guarantees report the restart itself, which is a kill in one run and a reload in the other. */
 const ABOUT_THE_RESTART = '[data-caption], [aria-label=Guarantees], [aria-label=Story]';
-/** Each run has its own undo history, so this is compared before and after the reload. A write's title ends in dots. */
-const UNDO_OF_A_FAULT = 'button[title^=Undo]:not([title$="…"])';
+/** Each run has its own undo history, so this is compared before and after the reload. */
+const UNDO_OF_A_FAULT = 'button[title^=Undo]:not([title^="Undo the put"], [title^="Undo the delete"])';
 
 // Tall enough that no list is shortened.
 test.use({ viewport: { width: 1440, height: 1400 } });
