@@ -1,6 +1,6 @@
 // The Merkle view: the replicas' current trees, a real anti-entropy round, and the node queries behind both.
 import type { Page } from '@playwright/test';
-import { inPage, openQuiet } from './support/lab-page';
+import { inPage, openPage, openQuiet } from './support/lab-page';
 import { expect, test } from './support/test';
 
 const view = (page: Page) => page.locator('[data-view=merkle]');
@@ -41,6 +41,27 @@ test('the Merkle view compares partitioned replicas, then plays the round that r
   await page.getByRole('button', { name: 'Replay the round' }).click();
   await expect(root(page)).toHaveAccessibleName(new RegExp(`n1 has ${staleRoot}`));
   await expect(page.getByRole('button', { name: 'Make two replicas differ' })).toBeEnabled();
+});
+
+test('on a playing clock, the samples are one row in Story, and nothing is said about waiting', async ({ page }) => {
+  await openPage(page);
+  await page.getByRole('radio', { name: 'Merkle' }).click();
+  const notices = await page.evaluateHandle(() => {
+    const seen = new Set<string>();
+    new MutationObserver(() => {
+      for (const [notice] of document.body.textContent.matchAll(/Next: partition|waited for/g)) seen.add(notice);
+    }).observe(document.body, { childList: true, characterData: true, subtree: true });
+    return seen;
+  });
+
+  await page.getByRole('button', { name: 'Make two replicas differ' }).click();
+  await expect(headline(page)).toHaveText(/differ in 1 of 12 keys/);
+  await expect(page.getByRole('region', { name: 'Story' }).locator('li > button')).toContainText([
+    '12 sample keys',
+    'Partition',
+    '9 in stock',
+  ]);
+  expect(await notices.evaluate((seen) => [...seen])).toEqual([]);
 });
 
 test('a Merkle tree of 1,024 buckets works by keyboard, even with anti-entropy off', async ({ page }) => {

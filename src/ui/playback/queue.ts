@@ -5,6 +5,7 @@ import { isLoadRequest } from '../../base/load-request-ids';
 import type { LabEvent } from '../../trace/events/event';
 import { isRepairPending, reconnects } from '../../trace/facts/pending-repair';
 import { hasTraffic, isUnderWay } from '../../trace/facts/request-progress';
+import { isMerkleSample, SAMPLE_CLIENT } from '../../trace/story/sample-writes';
 import { type Action, hasEnded, type Now, type Queue, type Turn, type Wait } from './playback';
 
 const MAX_QUEUED_PER_CLIENT = 8;
@@ -63,6 +64,7 @@ export function inheritRequests(queue: Queue, { ms, status, trace, page }: Now):
     const { client, op, request, outcome } = each;
     if (isLoadRequest(request) || (outcome !== 'running' && !isUnderWay(view, each, status.now))) continue;
     if (client === undefined && status.transport === 'on-demand') continue; // nothing may be running its clock
+    if (client === SAMPLE_CLIENT && isMerkleSample(each)) continue; // it is part of a batch
     if (queue.actions.some((action) => action.request === request)) continue;
 
     const name = client === undefined ? `the ${op}` : op;
