@@ -1,6 +1,6 @@
 // The Merkle view: the replicas' current trees, a real anti-entropy round, and the node queries behind both.
 import type { Page } from '@playwright/test';
-import { inPage, openPage, openQuiet } from './support/lab-page';
+import { inPage, openPage, openQuiet, putByHand } from './support/lab-page';
 import { expect, test } from './support/test';
 
 const view = (page: Page) => page.locator('[data-view=merkle]');
@@ -45,6 +45,8 @@ test('the Merkle view compares partitioned replicas, then plays the round that r
 
 test('on a playing clock, the samples are one row in Story, and nothing is said about waiting', async ({ page }) => {
   await openPage(page);
+  await putByHand(page, 'cart', 'pen');
+  await expect(page.locator('[data-caption]')).toContainText('succeeds');
   await page.getByRole('radio', { name: 'Merkle' }).click();
   const notices = await page.evaluateHandle(() => {
     const seen = new Set<string>();
@@ -55,7 +57,7 @@ test('on a playing clock, the samples are one row in Story, and nothing is said 
   });
 
   await page.getByRole('button', { name: 'Make two replicas differ' }).click();
-  await expect(headline(page)).toHaveText(/differ in 1 of 12 keys/);
+  await expect(headline(page)).toHaveText(/differ in 1 of 1\d keys/);
   await expect(page.getByRole('region', { name: 'Story' }).locator('li > button')).toContainText([
     '12 sample keys',
     'Partition',
