@@ -1,6 +1,7 @@
 // Builds lib/: the `ringside-lab` CLI and the library, with type declarations. Libraries are bundled, except tsx,
 // which loads the user's own modules and needs esbuild's binary.
 import { join } from 'node:path';
+import { parse, tokTypes } from 'acorn';
 import { rollup } from 'rollup';
 import { dts } from 'rollup-plugin-dts';
 import { build, minify } from 'vite';
@@ -20,9 +21,12 @@ const lib = join(root, 'lib');
 const types = join(lib, 'index.d.ts');
 const SOURCE_LIST = join(root, 'node_modules', '.cache', 'library-sources.json');
 
+const LINE_LENGTH = 120;
+/** A line break after one of these tokens never changes a program's meaning. */
+const BREAKS_AFTER = [tokTypes.semi, tokTypes.comma, tokTypes.braceL];
+
 /**
- * Keeps the package within its size budget. For stack traces, functions and classes keep their names, and Ringside's
- * own chunks keep their line breaks.
+ * Keeps the package within its size budget. For stack traces, functions and classes keep their names.
  * @type {import('vite').Plugin}
  */
 const minifyChunks = {
@@ -31,16 +35,30 @@ const minifyChunks = {
     for (const file of Object.values(bundle)) {
       if (file.type !== 'chunk') continue;
 
-      const codegen = { removeWhitespace: isMostlyLibraries(file) };
-      file.code = (await minify(file.fileName, file.code, { mangle: { keepNames: true }, module: true, codegen })).code;
+      const { code } = await minify(file.fileName, file.code, { mangle: { keepNames: true }, module: true });
+      file.code = wrapLines(code);
     }
   },
 };
 
-/** @param {import('vite').Rolldown.OutputChunk} chunk */
-function isMostlyLibraries({ modules, code }) {
-  const libraries = Object.entries(modules).filter(([id]) => id.includes('node_modules'));
-  return libraries.reduce((sum, [, { renderedLength }]) => sum + renderedLength, 0) > code.length / 2;
+/**
+ * Breaks minified code into short lines, because Node prints the whole line of an uncaught error.
+ * @param {string} code
+ */
+function wrapLines(code) {
+  /** @type {string[]} */
+  const lines = [];
+  let lineStart = 0;
+  parse(code, {
+    ecmaVersion: 'latest',
+    sourceType: 'module',
+    onToken({ type, end }) {
+      if (end - lineStart < LINE_LENGTH || !BREAKS_AFTER.includes(type)) return;
+      lines.push(code.slice(lineStart, end));
+      lineStart = end;
+    },
+  });
+  return [...lines, code.slice(lineStart)].join('\n');
 }
 
 /** Builds the library if a source has changed since the last build. */
