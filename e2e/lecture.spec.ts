@@ -200,7 +200,7 @@ async function printSlides(page: Page): Promise<readonly Moment[]> {
   return pictures.flatMap((picture, i) => (slides[i]?.[0] === 'caption' ? { caption: slides[i][1], ...picture } : []));
 }
 
-/** The captions of a compaction's keys load last, so a run that has some must give its number of captions. */
+/** The title card gives the playing time only once all captions have loaded, so their number is then final. */
 async function watchLink(page: Page, link: string): Promise<readonly Moment[]> {
   await page.goto('about:blank');
   await page.goto(link);

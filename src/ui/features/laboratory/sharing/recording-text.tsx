@@ -17,7 +17,7 @@ export function RecordingLength() {
   const { trace } = useLab();
   const { now, speed } = useStatus();
   const { navigator, beats } = useStoryStore();
-  const isIncomplete = useReplayProgress(useLab()) !== undefined;
+  const isIncomplete = useReplayProgress(useLab()) !== undefined || beats.some(({ isLoading }) => isLoading);
   const source = useRuns((runs) => shownRun(runs)?.source);
   const actions = source && countOf(source.commands.length, 'action');
   if (isIncomplete || navigator === undefined || !isAutoSpeed(speed)) return actions;
