@@ -103,6 +103,7 @@ const LAST_TIPS: Record<string, readonly Step[]> = {
     put('both'),
   ],
   'save-the-cart': [choose('three-way merge')],
+  'stale-reads': [put('old'), power('Crash', 'n4'), put('new'), power('Restart', 'n4'), via('n4'), get],
   'read-the-past': [put('old'), partition('n4'), via('n1'), put('new'), via('n4'), get],
   'strict-and-stale': [put('old'), partition('n1', 'n2'), via('n1'), put('new'), via('n3'), get],
   refused: [partition('n1'), via('n1'), put('ink'), via('n3'), get],

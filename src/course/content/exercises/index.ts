@@ -6,12 +6,13 @@ import { FIND_THE_LIAR } from './clock-skew';
 import { EXPLOSION, FALSE_ALARM, LOST_BY_THE_CLOCK } from './clocks';
 import { BACK_TO_ONE, KEEP_WRITING, SAVE_THE_CART, TWO_TRUTHS } from './conflicts';
 import { BRING_IT_HOME, CRASH_RECOVERY, LIVING_DEAD, ZOMBIE } from './failures';
-import { ISOLATED_DATACENTERS, READ_QUORUMS, READ_THE_PAST, REFUSED, STRICT_AND_STALE } from './reads';
+import { ISOLATED_DATACENTERS, READ_QUORUMS, READ_THE_PAST, REFUSED, STALE_READS, STRICT_AND_STALE } from './reads';
 import { ANY_ONE_MAY_DIE, CHEAP_RESCUE, EVEN_LOAD, READ_YOUR_OWN } from './tuning';
 
 export const EXERCISES: readonly Exercise[] = [
   TWO_TRUTHS,
   BACK_TO_ONE,
+  STALE_READS,
   READ_THE_PAST,
   BRING_IT_HOME,
   REFUSED,

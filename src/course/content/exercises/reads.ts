@@ -11,25 +11,39 @@ import {
 import { hasStaleRead } from '../../exercises/goals/stale-reads';
 import { readViaNodeTarget } from '../../exercises/targets';
 
-export const READ_THE_PAST: Exercise = {
-  name: 'read-the-past',
+export const STALE_READS: Exercise = {
+  name: 'stale-reads',
   title: 'Stale reads',
   line: 'Read an old value after a newer one was acknowledged',
   goal: 'Cause a stale read: make a get return an old value although a newer write was acknowledged before the get began.',
-  settings: { r: 1, w: 1 },
-  actions: ['kill', 'cut'],
-  actsBeforeRepair: true,
+  settings: { r: 1, w: 1, hintedHandoff: false, readRepair: false, antiEntropy: false },
+  actions: ['kill'],
   needs: ['requests'],
-  par: 4,
+  par: 5,
   hints: [
     'With W = 1, a put succeeds once one replica stores it. The ring names the key’s three replicas.',
     'With R = 1, one response completes a get. It must come from a replica that has only the old value.',
-    'Put cart:alice. Partition n4 from the rest, and put another value via n1. Then get the key via n4.',
+    'Put cart:alice. Crash n4, and put another value. Restart n4, then get the key via n4.',
   ],
   explains:
     'A read can be stale when none of the nodes in its quorum has the latest write. With R + W ≤ N, read and write quorums need not overlap, even when nothing fails.',
   goalOf: hasStaleRead,
   variation: { key: 'cart:alice', target: readViaNodeTarget('n4') },
+};
+
+/** The earlier form of `STALE_READS`. It keeps its settings, because results are replayed with them. */
+export const READ_THE_PAST: Exercise = {
+  ...STALE_READS,
+  name: 'read-the-past',
+  title: 'Stale reads in a partition',
+  settings: { r: 1, w: 1 },
+  actions: ['kill', 'cut'],
+  actsBeforeRepair: true,
+  par: 4,
+  hints: [
+    ...STALE_READS.hints.slice(0, 2),
+    'Put cart:alice. Partition n4 from the rest, and put another value via n1. Then get the key via n4.',
+  ],
 };
 
 export const STRICT_AND_STALE: Exercise = {

@@ -25,6 +25,15 @@ export const SOLUTIONS: Readonly<Record<string, ReferenceSolution>> = {
       [1000, put('phone', CART, ['pen'])],
     ],
   },
+  'stale-reads': {
+    solution: [
+      [1000, put('phone', CART, 'old')],
+      [1000, kill('n4')],
+      [1000, put('phone', CART, 'new', 'n1')],
+      [1000, start('n4')],
+      [1000, get('laptop', CART, 'n4')],
+    ],
+  },
   'read-the-past': {
     solution: [
       [1000, put('phone', CART, 'old')],

@@ -33,7 +33,7 @@ const CONTENTS: Readonly<Record<ChapterName, Omit<Chapter, 'name' | 'number'>>> 
   },
   'quorum-overlap': {
     problem: 'A customer sees an old price',
-    exercises: ['read-the-past', 'any-one-may-die'],
+    exercises: ['stale-reads', 'any-one-may-die'],
     topics: ['eventual-consistency', 'tail-latency'],
     experiment: 'slow-disk',
   },

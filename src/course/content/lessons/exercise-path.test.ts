@@ -29,7 +29,7 @@ const TERMS: readonly (readonly [RegExp, number])[] = [
 
 it.each(EXERCISES)('$name shows no control or term of a later chapter', (exercise) => {
   const { name, title, goal, hints, explains, needs, show } = exercise;
-  const number = CHAPTERS.find(({ exercises }) => exercises.includes(name))?.number ?? 0;
+  const number = chapterOfExercise(name)?.number ?? 0;
   expect(needs).toBeDefined();
   expect([...(needs ?? []), show?.stage].filter((part) => part && (TAUGHT_IN[part] ?? 0) > number)).toEqual([]);
   const text = [title, goal, ...hints, explains].join(' ');

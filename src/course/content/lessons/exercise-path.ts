@@ -1,6 +1,7 @@
 // An exercise's place in the course: its chapter, its turn there, and which terms are still to come.
 import type { ClusterView } from '../../../trace/views/views';
 import { CHAPTERS, type Chapter } from './chapters';
+import { offeredExerciseName } from './former-names';
 
 /** The exercises that need more than their chapter, each with the further topic that teaches the rest. */
 const TAUGHT_BY: Readonly<Record<string, string>> = {
@@ -32,13 +33,13 @@ export function pathThrough({ exercises, topics }: Chapter): readonly PathStep[]
 
 /** Undefined for a teacher's own exercise. */
 export const chapterOfExercise = (name: string): Chapter | undefined =>
-  CHAPTERS.find(({ exercises }) => exercises.includes(name));
+  CHAPTERS.find(({ exercises }) => exercises.includes(offeredExerciseName(name)));
 
 const HINTS_CHAPTER = CHAPTERS.find(({ name }) => name === 'hinted-handoff')?.number ?? 0;
 
 /** Defines "fallback" and "hint" once a run uses a fallback, if the exercise comes before their chapter. */
 export function fallbackNote(name: string, { requests }: ClusterView): string | undefined {
-  if (!CHAPTERS.some(({ number, exercises }) => number < HINTS_CHAPTER && exercises.includes(name))) return undefined;
+  if ((chapterOfExercise(name)?.number ?? HINTS_CHAPTER) >= HINTS_CHAPTER) return undefined;
   const fallback = [...requests.recent.values()]
     .flatMap(({ replicas }) => replicas)
     .findLast(({ role, state }) => role === 'fallback' && state === 'acknowledged');

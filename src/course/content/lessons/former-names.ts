@@ -1,4 +1,4 @@
-// Maps the former names of built-in lessons to the current ones. Old URLs, progress and assignments still use them.
+// Maps former lessons, questions and exercises to the current ones. Old URLs, progress and assignments still use them.
 
 export const RENAMED_LESSONS: ReadonlyMap<string, string> = new Map([
   ['a-bigger-machine', 'weighted-nodes'],
@@ -40,7 +40,15 @@ export const currentLessonName = (name: string): string => RENAMED_LESSONS.get(n
 const MOVED_QUESTIONS = new Map([
   ['modulo-partitioning/1', 'modulo-partitioning/2'],
   ['merkle-trees/3', 'merkle-trees/4'],
+  ['vector-clocks/3', 'vector-clocks/4'],
+  ['vector-clocks/5', 'dotted-version-vectors/0'],
 ]);
 
 /** Returns the current place of a question that stored progress names. */
 export const currentQuestionId = (id: string): string => MOVED_QUESTIONS.get(id) ?? id;
+
+/** Exercises that the course offers in a new form. The earlier form still opens, and either counts as solved. */
+const REPLACED_EXERCISES = new Map([['read-the-past', 'stale-reads']]);
+
+/** Returns the name under which the course offers an exercise. */
+export const offeredExerciseName = (name: string): string => REPLACED_EXERCISES.get(name) ?? name;

@@ -55,3 +55,18 @@ it('the feedback cites the latest stale read', () => {
   ];
   expect(resultOf('read-the-past', commands)).toMatchObject({ holds: true, request: 'r5' });
 });
+
+it.each([
+  ['restarting the stale replica', [start('n4')]],
+  ['crashing the other replicas', [kill('n1'), kill('n3'), start('n4')]],
+])('chapter 5’s exercise is solved by %s, however long the student then waits', (_, faults) => {
+  const commands = [...MISSED_BY_N4, ...faults].map((command) => [1000, command] as const);
+  for (const waitMs of [1000, 20_000]) {
+    const work = workOf(getExercise('stale-reads'), [...commands, [waitMs, get('laptop', CART, 'n4')]]);
+    for (const seed of [1, 2, 13])
+      expect(checkGoalWithSeed(work, seed)).toMatchObject({
+        holds: true,
+        says: expect.not.stringMatching(/hint|fallback/),
+      });
+  }
+});

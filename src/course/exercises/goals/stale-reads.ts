@@ -84,6 +84,13 @@ function nextStepAfter(put: RequestView, attempt: Attempt): string {
   };
 
   const lacking = `${value} has not reached ${joinWithAnd(behind)}.`;
+  // Without hints, a replica that restarts stays stale, and its own response is the first that it gets.
+  if (!settings.hintedHandoff && settings.r === 1) {
+    const running = behind.find((node) => !isDown(view, node));
+    const restart = running === undefined ? ` Restart ${behind[0]}.` : '';
+    return `${lacking}${restart} Use “via” to send a get to ${running ?? behind[0]}.`;
+  }
+
   const ready = behind.find(canReadStale);
   if (ready !== undefined) return `${lacking} Use “via” to send a get to ${ready}.`;
 

@@ -33,6 +33,15 @@ const NEAR_MISSES: Readonly<Record<string, NearMiss>> = {
     reason: /holds 3 siblings, .* without a context/,
     empty: /still holds .* and .*, and no write has resolved them/,
   },
+  'stale-reads': {
+    nearMiss: [
+      [1000, put('phone', CART, 'old')],
+      [1000, kill('n4')],
+      [1000, put('phone', CART, 'new', 'n1')],
+    ],
+    reason: /^“new” has not reached n4\. Restart n4\. Use “via” to send a get to n4\.$/,
+    empty: /^No write has succeeded/,
+  },
   'read-the-past': {
     nearMiss: [
       [1000, put('phone', CART, 'old')],

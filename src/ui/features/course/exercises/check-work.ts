@@ -16,6 +16,7 @@ import { activeExercise, changeExercise } from '../../../session/commands';
 import type { Check, OpenExercise } from '../../../session/open-exercise';
 import { labOf } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
+import { pendingText } from './pending-text';
 import { solutionSaver } from './saved-work';
 
 export function captureStudentWork(lab: ObservableLab, { task, choice, variant, begins }: OpenExercise): StudentWork {
@@ -97,8 +98,7 @@ function unfinishedVerdict(lab: ObservableLab, work: StudentWork, finding: GoalR
   if (finding.holds) return undefined;
 
   const pending = pendingRequest(lab, work);
-  if (pending !== undefined)
-    return { is: 'waiting', reason: `The ${pending.op} of ${pending.key} is still in progress.` };
+  if (pending !== undefined) return { is: 'waiting', reason: pendingText(pending, lab.trace.latest()) };
   if (countCommands(work) === 0) return { is: 'untouched', finding };
   return { is: 'missed', finding, isRepairing: isRepairPending(lab.trace.latest(), lab.now()) };
 }

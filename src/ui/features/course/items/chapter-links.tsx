@@ -1,6 +1,7 @@
 // Leads from an exercise, a problem or a further lesson to the next item of its chapter, and back to that chapter.
 
 import { CHAPTERS } from '../../../../course/content/lessons/chapters';
+import { offeredExerciseName } from '../../../../course/content/lessons/former-names';
 import { useProgress } from '../../../state/course-progress';
 import { chapterRoute } from '../../../state/routes';
 import { type CourseItem, itemsAfter } from './course-items';
@@ -10,7 +11,7 @@ const LINK_CLASS = 'rounded-sm py-1 underline underline-offset-2';
 /** A teacher's own item belongs to no chapter, and has no links. */
 export function ChapterLinks({ kind, name }: Pick<CourseItem, 'kind' | 'name'>) {
   const progress = useProgress();
-  const isOwn = (item: CourseItem) => item.kind === kind && item.name === name;
+  const isOwn = (item: CourseItem) => item.kind === kind && item.name === offeredExerciseName(name);
   const chapter = CHAPTERS.find((each) => itemsAfter(each, progress).some(isOwn));
   if (chapter === undefined) return null;
 

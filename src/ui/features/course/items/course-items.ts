@@ -3,6 +3,7 @@
 import { countOf } from '../../../../base/text/count-of';
 import type { Chapter } from '../../../../course/content/lessons/chapters';
 import { pathThrough } from '../../../../course/content/lessons/exercise-path';
+import { offeredExerciseName } from '../../../../course/content/lessons/former-names';
 import type { Lesson } from '../../../../course/lessons/lesson';
 import { PROBLEM_KINDS } from '../../../../course/problems/kinds/index';
 import type { ProblemKind } from '../../../../course/problems/problem';
@@ -46,7 +47,7 @@ export function lessonItem(lesson: Lesson, { lessons: done }: Progress): CourseI
 
 export function exerciseItem(exercise: (typeof EXERCISE_LINKS)[number], { exercises }: Progress): CourseItem {
   const { name, href, title, line, par } = exercise;
-  const isDone = exercises[name] !== undefined;
+  const isDone = Object.keys(exercises).some((solved) => offeredExerciseName(solved) === name);
   if (par === undefined) return { kind: 'Coding', name, href, title, about: `${line}, in JavaScript`, isDone };
 
   return {
@@ -56,7 +57,8 @@ export function exerciseItem(exercise: (typeof EXERCISE_LINKS)[number], { exerci
     title,
     about: `${line} (target: ${countOf(par, 'command')})`,
     isDone,
-    result: isDone ? `your best: ${exercises[name]}` : undefined,
+    // An earlier form has another target, so its number of commands is not shown.
+    result: exercises[name] === undefined ? undefined : `your best: ${exercises[name]}`,
   };
 }
 

@@ -2,11 +2,14 @@
 
 import { CODING_EXERCISES } from '../../../../course/content/coding';
 import { EXERCISES } from '../../../../course/content/exercises';
+import { offeredExerciseName } from '../../../../course/content/lessons/former-names';
 import { codingRoute, exerciseRoute } from '../../../state/routes';
+
+const OFFERED = EXERCISES.filter(({ name }) => offeredExerciseName(name) === name);
 
 /** `par` is the target number of commands. Coding exercises have none. */
 export const EXERCISE_LINKS = [
-  ...EXERCISES.map(({ name, title, line, par }) => ({ name, title, line, par, href: exerciseRoute(name) })),
+  ...OFFERED.map(({ name, title, line, par }) => ({ name, title, line, par, href: exerciseRoute(name) })),
   ...CODING_EXERCISES.map(({ name, title, line }) => ({ name, title, line, par: undefined, href: codingRoute(name) })),
 ];
 
