@@ -38,7 +38,7 @@ test.describe(() => {
     await expect
       .poll(heard)
       .toMatch(
-        /^Step 4 of 6\. A server .* return\?\nA: An error\. B: No value\. C: The stored price\. Choose one, then press “Restart the server”\.$/,
+        /^Step 4 of 6\. A server .* return\? A: An error\. B: No value\. C: The stored price\. Choose one, then press “Restart the server”\.$/,
       );
 
     await page.keyboard.press('a');
@@ -52,6 +52,21 @@ test.describe(() => {
     await page.getByRole('main').evaluate((main) => main.setAttribute('aria-live', 'polite'));
     expect(await controlsInLiveRegions(page)).not.toEqual([]);
     await page.getByRole('main').evaluate((main) => main.removeAttribute('aria-live'));
+  });
+
+  test('a node’s button says what it does, and leaving a lesson announces the laboratory', async ({ page }) => {
+    const heard = await recordAnnouncements(page);
+    await page.goto('/#chapter=7');
+    const nodes = page.getByRole('group', { name: 'Controls' }).getByRole('group', { name: 'Nodes' });
+    await expect(nodes).toHaveAccessibleDescription('The phone uses n2. Tap another node to crash it.');
+    for (const [node, role] of Object.entries({ n1: 'replica', n3: 'replica', n4: 'not a replica' })) {
+      await expect(nodes.getByRole('button', { name: `Crash ${node}, ${role}`, exact: true })).toBeVisible();
+      await expect(page.locator(`[data-replica=${node}]`)).toHaveCount(role === 'replica' ? 1 : 0);
+    }
+
+    await button(page, 'Leave').press('Enter');
+    await expect.poll(heard).toContain('You have left the lesson. Overview.');
+    await expect(focus(page).getByRole('heading')).toHaveText('Overview');
   });
 
   test('an exercise begins at its goal, and gives one verdict when the request is over', async ({ page }) => {

@@ -94,7 +94,7 @@ async function setControl(
     case 'choice':
       return press(String(value));
     case 'node':
-      return press(`Choose ${value}`);
+      return press(Object(options[indexOf(value)]).label ?? `Choose ${value}`);
     case 'crash':
       return press(new RegExp(`^(Crash|Restart) ${value}$`));
     case 'cut':

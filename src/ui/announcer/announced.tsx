@@ -11,20 +11,22 @@ interface AnnouncedProps extends ComponentProps<'div'> {
   readonly kind: AnnouncementKind;
   /** A sentence that is spoken first. */
   readonly lead?: string | undefined;
+  /** Lines that are spoken last, with no pause before them. */
+  readonly tail?: string | undefined;
   /** Postpones the announcement. */
   readonly isHeld?: boolean;
 }
 
 /** Announces its text, without its buttons, once when it appears. Give it a new `key` to announce another text. */
-export function Announced({ kind, lead = '', isHeld = false, ...props }: AnnouncedProps) {
+export function Announced({ kind, lead = '', tail = '', isHeld = false, ...props }: AnnouncedProps) {
   const element = useRef<HTMLDivElement>(null);
   const isDone = useRef(false);
 
   useEffect(() => {
     if (isHeld || isDone.current || element.current === null) return;
     isDone.current = true;
-    announce(sentences(`${lead}\n${linesOf(element.current)}`), kind);
-  }, [isHeld, lead, kind]);
+    announce(sentences(`${lead}\n${linesOf(element.current)}\n${tail}`), kind);
+  }, [isHeld, lead, tail, kind]);
 
   return <div ref={element} {...props} />;
 }

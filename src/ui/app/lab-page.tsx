@@ -9,6 +9,7 @@ import { usePageTitle } from '../browser/use-page-title';
 import { useRemovePlaceholder } from '../browser/use-remove-shell';
 import { ErrorBoundary } from '../components/error-boundary';
 import { useLab, useViewSelector } from '../context/lab-context';
+import { ArrivalFromLesson } from '../features/course/lessons/arrival-from-lesson';
 import { chapterOf } from '../features/course/lessons/chapter-progress';
 import { PlainPlayer } from '../features/laboratory/playback/player';
 import { isLessonFinished } from '../session/active-lesson';
@@ -71,6 +72,7 @@ export function LabPage() {
         {isTeaching && <ClassBar />}
       </ErrorBoundary>
       <main className="min-h-0 flex-1" tabIndex={-1}>
+        <ArrivalFromLesson />
         {/* The id keeps this block in the accessibility tree. Without one, Orca leaves the focus for any tab that appears. */}
         <div id={layoutId} className="h-full">
           {layout === 'ring-only' && <StagePanel only="ring" />}

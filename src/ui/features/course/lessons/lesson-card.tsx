@@ -28,10 +28,11 @@ import { isDraftOfThisBrowser } from '../../../state/lesson-draft';
 import { DEMO_ROUTE, parseBackRoute } from '../../../state/routes';
 import { openDialog } from '../../../state/ui-store';
 import { StudentName } from '../items/student-name';
+import { announceLaboratory } from './arrival-from-lesson';
 import { chapterOf } from './chapter-progress';
 import { LessonEnd } from './lesson-end';
 import { leavePresentation } from './lesson-shortcuts';
-import { AnswerChoices, AnswerFeedback } from './question';
+import { AnswerChoices, AnswerFeedback, spokenChoices } from './question';
 import { useStageState } from './stage-state';
 import { goLabelOf, StepFooter, TextButton } from './step-footer';
 import { TaskCard } from './task-card';
@@ -49,6 +50,10 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
   const parent = hasLinks ? parentChapterOf(lesson) : undefined;
   const back = parseBackRoute(lesson.hash);
   const leaveLabel = back === undefined ? 'Leave' : `Back to the ${back.to}`;
+  const leave = () => {
+    leaveToOrigin();
+    if (back === undefined) announceLaboratory();
+  };
   // The editor shows the answers, so students get it only at the end. Share always has it.
   const isAuthor = useMemo(() => isDraftOfThisBrowser(lesson.text), [lesson.text]);
   const isEditable =
@@ -93,9 +98,7 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
         </h2>
         {isEditable && canLeave && <TextButton onClick={() => openDialog('make-lesson')}>Edit</TextButton>}
         {hasLinks && (
-          <TextButton onClick={canLeave ? leaveToOrigin : leavePresentation}>
-            {canLeave ? leaveLabel : 'End'}
-          </TextButton>
+          <TextButton onClick={canLeave ? leave : leavePresentation}>{canLeave ? leaveLabel : 'End'}</TextButton>
         )}
       </header>
       {namesStudent && <StudentName key={lesson.hash} enrolment={enrolment} className="shrink-0 text-xs" />}
@@ -218,19 +221,14 @@ function StepContent({ lesson, narration, hintCount }: StepContentProps) {
         <ArrivalHeading
           label="Question"
           lead={place}
+          tail={phase === 'asking' ? spokenChoices(ask, goLabelOf(ask)) : undefined}
           className={isAnswered ? 'leading-snug text-ink-2 max-sm:text-xs' : `${STEP_TEXT} font-semibold`}
         >
           {ask.question}
         </ArrivalHeading>
       )}
       {ask !== undefined && !isAnswered ? (
-        <AnswerChoices
-          ask={ask}
-          go={goLabelOf(ask)}
-          chosen={chosen}
-          isOver={phase === 'playing'}
-          onChoose={selectAnswer}
-        />
+        <AnswerChoices ask={ask} chosen={chosen} isOver={phase === 'playing'} onChoose={selectAnswer} />
       ) : (
         <div className={STEP_TEXT}>
           {ask !== undefined && chosen !== undefined && (

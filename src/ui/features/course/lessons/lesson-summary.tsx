@@ -5,6 +5,7 @@ import { EXPERIMENTS } from '../../../../analysis/comparison/experiments';
 import { CHAPTERS, type Chapter } from '../../../../course/content/lessons/chapters';
 import { Announced } from '../../../announcer/announced';
 import { Button } from '../../../components/button';
+import { GlossaryText } from '../../../components/glossary-text';
 import { useActions } from '../../../context/lab-context';
 import type { ActiveLesson } from '../../../session/active-lesson';
 import { branchFromLesson } from '../../../session/commands';
@@ -26,7 +27,9 @@ export function LessonSummary({ lesson }: { readonly lesson: ActiveLesson }) {
     <div>
       <Announced kind="text" lead="This is the end of the lesson.">
         {chapter?.number === CHAPTERS.length && <CourseCompletion />}
-        <p className="mt-3 text-[0.9375rem] leading-snug in-[.course-column]:text-[1.0625rem]">{takeaway}</p>
+        <p className="mt-3 text-[0.9375rem] leading-snug in-[.course-column]:text-[1.0625rem]">
+          <GlossaryText text={takeaway ?? ''} />
+        </p>
       </Announced>
       {story.try !== undefined && (
         <p className="mt-3 leading-snug">

@@ -4,28 +4,27 @@ import { Check, X } from 'lucide-react';
 import { RadioGroup } from 'radix-ui';
 import { answerLetter } from '../../../../course/lessons/lesson-text';
 import type { NarratedQuestion } from '../../../../course/lessons/narrate-lesson';
-import { Announced, sentences } from '../../../announcer/announced';
-import { useAnnouncement } from '../../../announcer/announcer';
+import { Announced } from '../../../announcer/announced';
 
 interface AnswersProps {
   readonly ask: NarratedQuestion;
   readonly chosen: number | undefined;
-  /** The label of the button that submits the choice, if there is one. */
-  readonly go?: string;
   /** Disables the choices once the step is playing. */
   readonly isOver: boolean;
   readonly onChoose: (answer: number) => void;
+}
+
+/** The lines to announce with the question. `go` is the label of the button that submits the choice, if there is one. */
+export function spokenChoices({ answers }: NarratedQuestion, go?: string): string {
+  const choices = answers.map((answer, i) => `${answerLetter(i)}: ${answer}`);
+  return [...choices, go === undefined ? '' : `Choose one, then press “${go}”`].join('\n');
 }
 
 /**
  * Orca stays in browse mode on a radio button, where Down goes to the next line of the screen. So each answer has its own
  * line where there is room, and is a Tab stop until one is chosen.
  */
-export function AnswerChoices({ ask: { answers, dataWords }, chosen, go, isOver, onChoose }: AnswersProps) {
-  const choices = answers.map((answer, i) => `${answerLetter(i)}: ${answer}`).join('\n');
-  const instruction = go === undefined ? '' : `Choose one, then press “${go}”`;
-  useAnnouncement(isOver ? undefined : sentences(`${choices}\n${instruction}`), 'text');
-
+export function AnswerChoices({ ask: { answers, dataWords }, chosen, isOver, onChoose }: AnswersProps) {
   return (
     <RadioGroup.Root
       aria-label="Answers"

@@ -12,7 +12,7 @@ import {
   useProgress,
 } from '../../../state/course-progress';
 import { loadLessonSource } from './lesson-catalogue';
-import { AnswerChoices, AnswerFeedback } from './question';
+import { AnswerChoices, AnswerFeedback, spokenChoices } from './question';
 
 interface ReviewQuestion extends MissedPrediction {
   readonly title: string;
@@ -60,7 +60,13 @@ export function Review({ except, onClose }: ReviewProps) {
           </Button>
         )}
       </header>
-      <Announced key={ask.question} kind="text" lead="A question to review." className="leading-snug font-medium">
+      <Announced
+        key={ask.question}
+        kind="text"
+        lead="A question to review."
+        tail={spokenChoices(ask)}
+        className="leading-snug font-medium"
+      >
         {ask.question}
       </Announced>
       <AnswerChoices ask={ask} chosen={chosen} isOver={chosen !== undefined} onChoose={answer} />

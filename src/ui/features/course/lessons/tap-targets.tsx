@@ -92,7 +92,10 @@ const nodeTargets = (control: NarratedControl, view: ClusterView, boxes: NodeBox
     const box = boxes[node];
     const margin = box?.isRound ? 16 : 9;
     const padded = box && { ...box, width: box.width + margin, height: box.height + margin };
-    return { control, value: node, label: `${verb} ${node}`, box: padded };
+    // Only the lesson knows what choosing a node does. An option without a label of its own has the node's name.
+    const written =
+      control.type === 'node' && control.options.find(({ value, label }) => value === node && label !== node);
+    return { control, value: node, label: written ? written.label : `${verb} ${node}`, box: padded };
   });
 
 function linkTargets(control: NarratedControl, view: ClusterView, boxes: NodeBoxes): readonly TapTarget[] {

@@ -2,7 +2,7 @@
 
 import { range } from 'd3';
 import { Loader, Minus, Plus } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useId, useState } from 'react';
 import { nodeId } from '../../../../base/ids';
 import type { NarratedControl, NarratedTask } from '../../../../course/lessons/narrate-task';
 import { type ControlValue, controlValue, type Move } from '../../../../course/lessons/task-schema';
@@ -168,10 +168,13 @@ function Control(props: ControlProps) {
 function TargetButtons(props: ControlProps) {
   const { control, disabled } = props;
   const { view } = useView();
+  const instructionId = useId();
 
   return (
-    <div className={ROW}>
-      <span className="basis-full text-[0.9em] text-ink-2">{control.label}</span>
+    <fieldset aria-label={control.type === 'cut' ? 'Links' : 'Nodes'} aria-describedby={instructionId} className={ROW}>
+      <span id={instructionId} className="basis-full text-[0.9em] text-ink-2">
+        {control.label}
+      </span>
       {targetsOf(control, view).map(({ value, label, isCut }) => {
         const isBroken = isCut || (control.type === 'crash' && view.nodes.get(nodeId(String(value)))?.state !== 'live');
         return (
@@ -187,7 +190,7 @@ function TargetButtons(props: ControlProps) {
           </Button>
         );
       })}
-    </div>
+    </fieldset>
   );
 }
 
