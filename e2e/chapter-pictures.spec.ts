@@ -176,3 +176,29 @@ test('the version graph grows by one answer, and a retry resumes at the failed w
   await answer('B:3 C:1', 'D4');
   await expect(page.locator('[data-task]')).toHaveAttribute('data-task', 'solved');
 });
+
+test('an unanswered question’s picture lacks the tag or value that would answer it', async ({ page }) => {
+  for (const [step, shown, answer] of [
+    ['1/4', 'down', 'price = 10'],
+    ['6/5', 'Alice', 'conflict'],
+    ['7/4', 'pen, cup', 'stale'],
+    ['8/5', 'D4', 'sibling'],
+  ] as const) {
+    await page.goto(`/#chapter=${step}`);
+    await expect(page.locator('.lesson-stage')).toContainText(shown);
+    await expect(page.locator('.lesson-stage')).not.toContainText(answer);
+  }
+});
+
+test('a chapter’s summary keeps the picture of its last step', async ({ page }) => {
+  await page.goto('/#chapter=6/6');
+  for (const name of ['n1', 'n2']) await page.getByRole('checkbox', { name }).click();
+  await button(page, 'Split').click();
+  await button(page, 'Show the result').click();
+  const clients = page.locator('[data-ring-client]');
+  await expect(clients).toHaveText([/Alice|Bob/, /Alice|Bob/]);
+
+  await button(page, 'Next').click();
+  await expect(page.getByText('You cannot opt out')).toBeVisible();
+  await expect(clients).toHaveText([/Alice|Bob/, /Alice|Bob/]);
+});

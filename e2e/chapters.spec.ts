@@ -268,9 +268,9 @@ test('on a small phone, a step’s text and what it asks about are in view toget
 
 test('on a phone, chapter 8 shows every version', { tag: '@nightly' }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 700 });
-  await page.goto('/#chapter=8/4');
+  await page.goto('/#chapter=8/5');
   await card(page).getByRole('radio').first().click();
-  await button(page, 'Write both').click();
+  await button(page, 'Get the cart').click();
 
   await expect(card(page)).toContainText('Incorrect.');
   const oldest = page.locator('[data-version="X:1"]');

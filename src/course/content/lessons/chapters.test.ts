@@ -16,6 +16,7 @@ import { EXERCISES } from '../exercises';
 import { UNLISTED_LESSONS } from './chapter-names';
 import { CHAPTERS, type ChapterName } from './chapters';
 import consistentHashing from './consistent-hashing.json';
+import { currentQuestionId } from './former-names';
 import hintedHandoff from './hinted-handoff.json';
 import { LESSONS } from './index';
 
@@ -227,8 +228,37 @@ it('uses keys with different Bloom bits in the read path lesson', () => {
 // Stored progress names a missed prediction by its lesson and step. One that moves needs `currentQuestionId`.
 it('keeps each released question at its step', () => {
   const asked = chapters.map(({ name }) => lessonNamed(name).steps.flatMap(({ ask }, i) => (ask ? i : [])));
-  const released = [[3, 4], [2, 3], [1], [3], [1, 4], [1, 4], [1, 3], [1, 3], [2], [2, 3], [1, 4], [2, 4]];
+  const released = [[3, 4], [2, 3], [1], [3], [1, 4], [1, 4], [1, 3], [1, 4], [2], [2, 3], [1, 4], [2, 4]];
   expect(asked).toEqual(released.map((steps) => expect.arrayContaining(steps)));
+});
+
+it.each([
+  ['modulo-partitioning/1', /How many of its ten keys must move/],
+  ['merkle-trees/3', /How many values must the replicas send/],
+  ['vector-clocks/3', /Which version replaces the other/],
+  ['vector-clocks/5', /Does the laptop’s version replace the phone’s/],
+])('finds the question that was stored as %s, and asks no other there', (stored, question) => {
+  const questionAt = (id: string) => {
+    const [name = '', step] = id.split('/');
+    return lessonNamed(name).steps[Number(step)]?.ask?.question;
+  };
+  expect(questionAt(currentQuestionId(stored))).toMatch(question);
+  expect(questionAt(stored)).toBeUndefined();
+});
+
+it('keeps as many steps in each chapter as released addresses name', () => {
+  const released = [6, 5, 7, 6, 6, 6, 5, 7, 5, 5, 7, 7, 8];
+  expect(CHAPTERS.filter(({ name }, i) => lessonNamed(name).steps.length < (released[i] ?? 0))).toEqual([]);
+});
+
+it('does not speak of strict quorums or dots in the chapters that come before them', () => {
+  const textOf = (name: ChapterName) => {
+    const { steps, takeaway } = lessonNamed(name);
+    const rules = steps.flatMap(({ problem }) => (problem ? lessonProblem(problem, 0).rules : []));
+    return JSON.stringify([steps, takeaway, rules]);
+  };
+  expect(textOf('quorum-overlap') + textOf('cap-theorem')).not.toMatch(/strict|sloppy/i);
+  expect(textOf('vector-clocks')).not.toMatch(/ dots?\b|\+X:/);
 });
 
 it('starts each attempt at the first step of chapter 7 afresh, so that only one node is down', async () => {
@@ -313,7 +343,9 @@ it('lists every exercise, and every other lesson that is not unlisted, under exa
   expect([...CHAPTERS.flatMap(({ name, topics }) => [name, ...topics]), ...UNLISTED_LESSONS].sort()).toEqual(
     names(lessons),
   );
-  expect(CHAPTERS.flatMap(({ exercises }) => exercises).sort()).toEqual(names([...EXERCISES, ...CODING_EXERCISES]));
+  expect([...CHAPTERS.flatMap(({ exercises }) => exercises), 'read-the-past'].sort()).toEqual(
+    names([...EXERCISES, ...CODING_EXERCISES]),
+  );
 });
 
 it.each(NODES)('chapter 10 detects the crash of %s without gossiping to every peer', { tags: 'long' }, async (node) => {

@@ -15,6 +15,8 @@ const DEFINITIONS = {
   'actor ID':
     'The name under which a node counts its writes in a vector clock. It changes when the node loses its data.',
   amplification: 'The ratio of bytes that a storage engine writes or stores to bytes of user data.',
+  ancestor:
+    'A version that a later one builds on and replaces. None of its clock’s counters is larger than the later one’s.',
   'anti-entropy': 'A background process in which replicas compare Merkle trees and exchange the data that differs.',
   AP: 'Favouring availability during a network partition: both sides serve requests, and replicas may diverge.',
   'asymmetric partition': 'A network fault in which messages pass in only one direction.',
@@ -32,6 +34,8 @@ const DEFINITIONS = {
     'One write happens before another if the second writer had seen it, directly or through other writes.',
   claimant: 'The node that puts ring membership changes in order, so that they do not conflict.',
   'clock skew': 'The difference between the wall clocks of two machines.',
+  'clock truncation':
+    'Dropping the oldest counters of a vector clock to limit its size. An ancestor can then look concurrent.',
   compaction: 'Merging SSTables into new ones, discarding overwritten and deleted data.',
   concurrent: 'Two writes are concurrent if neither writer had seen the other write. They need not overlap in time.',
   confirmation: 'A peer’s report that it also has no recent heartbeat from a suspected node.',
@@ -156,7 +160,7 @@ const FORMS: Partial<Record<TermName, readonly string[]>> = {
   'write-ahead log': ['WAL'],
 };
 
-const AMBIGUOUS: readonly TermName[] = ['concurrent', 'confirmation', 'timeout'];
+const AMBIGUOUS: readonly TermName[] = ['ancestor', 'concurrent', 'confirmation', 'timeout'];
 
 export const TERMS: readonly Term[] = (Object.keys(DEFINITIONS) as TermName[]).map((name) => ({
   name,

@@ -5,7 +5,7 @@ import { isFillKey } from '../../../trace/story/sample-writes';
 import { isGeneratedKey } from '../../../trace/views/load-views';
 import { prefetchedComponent } from '../../browser/lazy-component';
 import { useLab } from '../../context/lab-context';
-import { visibleComparisonRuns } from '../../session/active-lesson';
+import { displayedStep, visibleComparisonRuns } from '../../session/active-lesson';
 import { shownLessonOf } from '../../session/session';
 import { useSession } from '../../session/store';
 import { useScreen, useShows } from '../../session/use-screen';
@@ -60,7 +60,7 @@ export function RingAnnotations({ frame, scene, view, network, theme, hovered, h
   const hidden = [...useScreen((screen) => screen.hidden), ...(isMovingKeys ? ['request' as const] : [])];
   const shown = annotationsOf(view, config, frame, scene.selectedKey?.name, {
     hidesAvailability,
-    since: lesson?.story.steps[lesson.step]?.from,
+    since: lesson && displayedStep(lesson)?.from,
     keepsEarlier: frame.stage.shape === 'wide',
     hidden,
     narrated: isGuided ? undefined : scene.request,
@@ -86,7 +86,7 @@ export function RingAnnotations({ frame, scene, view, network, theme, hovered, h
     movable: useContext(MovableTokenContext)?.node,
   };
   const placed = useStableValue(layOutLabels(context));
-  const stepStart = hidden.includes('message') ? Number.POSITIVE_INFINITY : guide?.story.steps[guide.step]?.from;
+  const stepStart = hidden.includes('message') ? Number.POSITIVE_INFINITY : guide && displayedStep(guide)?.from;
 
   return (
     <>

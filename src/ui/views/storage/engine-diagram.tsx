@@ -7,6 +7,7 @@ import { type Entry, isClientTombstone } from '../../../trace/headlines/read-ste
 import type { Size } from '../../browser/use-size';
 import { useViewSelector } from '../../context/lab-context';
 import { isLoaded } from '../../selectors/subject';
+import { displayedStep } from '../../session/active-lesson';
 import { MainDiagram, useScreen } from '../../session/use-screen';
 import { Arrow, inBox, Lines, Picture, useFitted } from '../picture/picture';
 import { moving, useSteps } from '../picture/picture-motion';
@@ -62,7 +63,7 @@ export function EngineDiagram(props: EngineDiagramProps) {
   const isBusy = useViewSelector(({ view }) => isLoaded(view));
   const { room, at = 0, onFollow } = props;
   // A flush in the set-up of a lesson's step is not what the step is about.
-  const stepStart = useScreen(({ guide }) => guide?.story.steps[guide.step]?.from ?? -1);
+  const stepStart = useScreen(({ guide }) => (guide && displayedStep(guide)?.from) ?? -1);
   const isOld = props.headline.kind === 'flushed' && at <= stepStart;
   const headline = isOld ? ({ kind: 'unknown', node: props.headline.node } as const) : props.headline;
 

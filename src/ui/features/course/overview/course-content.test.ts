@@ -1,10 +1,14 @@
 // Checks the course's metadata, glossary links and search terms without running the lessons.
 import { expect, it } from 'vitest';
+import { CHAPTERS } from '../../../../course/content/lessons/chapters';
 import { lessonKeywords } from '../../../../course/lessons/lesson-text';
 import { splitTermLinks } from '../../../../course/lessons/term-links';
+import { findTerms } from '../../../components/glossary/find-terms';
 import { findTerm } from '../../../components/glossary/terms';
+import { NO_PROGRESS } from '../../../state/course-progress';
 import { paletteMatchScore } from '../../laboratory/command-palette/palette-item';
 import { BUILT_IN_LESSONS } from '../items/built-in-lessons';
+import { itemsAfter } from '../items/course-items';
 
 it.each(BUILT_IN_LESSONS)(
   'the lesson $name has a takeaway and further reading, and links each of its terms to the glossary',
@@ -15,6 +19,25 @@ it.each(BUILT_IN_LESSONS)(
     expect(lesson.terms).not.toEqual([]);
     expect(linked).toEqual(expect.arrayContaining(lesson.terms));
     expect([lesson.takeaway, lesson.reading]).not.toContain(undefined);
+  },
+);
+
+it.each([
+  ['replication', 'primary-secondary replication'],
+  ['vector-clocks', 'clock truncation'],
+  ['merkle-trees', 'eventual consistency'],
+])('the summary of %s links %s to the glossary', (name, term) => {
+  const takeaway = BUILT_IN_LESSONS.find((lesson) => lesson.name === name)?.takeaway ?? '';
+  expect(findTerms(takeaway).map((part) => part.term?.name)).toContain(term);
+});
+
+it.each(['stale-reads', 'read-the-past'])(
+  'chapter 5 offers Stale reads once, and counts %s as its solution',
+  (solved) => {
+    const items = CHAPTERS.flatMap((chapter) => itemsAfter(chapter, { ...NO_PROGRESS, exercises: { [solved]: 5 } }));
+    expect(items.filter(({ isDone }) => isDone)).toMatchObject([
+      { title: 'Stale reads', href: '#exercise=stale-reads' },
+    ]);
   },
 );
 

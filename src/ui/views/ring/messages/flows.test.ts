@@ -4,12 +4,13 @@ import type { ObservableLab } from '../../../../lab/api/lab-api';
 import { create } from '../../../../lab/node-lab';
 import { ringOf } from '../../../../lab/settings/ring-queries';
 import type { MessageKind } from '../../../../trace/events/event';
+import { beatsOf } from '../../../../trace/story/story';
 import { annotationsOf } from '../scene/annotations';
 import { movingKeys } from '../scene/moving-keys';
 import { type NodeStatus, nodeStatus } from '../scene/node-status';
 import { partitionSides } from '../scene/partition-sides';
 import { chipsText } from '../scene/value-chips';
-import { copyFlows, type Flow, type Followed, keyFlows, messageFlows, timerFlows } from './flows';
+import { copyFlows, type Flow, type Followed, isUnawaitedRead, keyFlows, messageFlows, timerFlows } from './flows';
 import { spritesAt, stillSprites } from './message-sprites';
 import { replicaWaits } from './replica-waits';
 
@@ -360,6 +361,50 @@ describe('the ring during a membership change', () => {
     expect(nodeStatus(n3, { ...view, nodes }).text).toBe('up, cut off from 3 nodes · disk full');
     const sides = partitionSides([...nodes.keys()], view);
     expect(nodeStatus(n3, { ...view, nodes }, sides)).toMatchObject({ label: 'disk full', text: 'disk full' });
+    await lab.close();
+  });
+});
+
+describe('a stale get in a lesson', () => {
+  async function staleGet(r: number) {
+    const lab = await create({ nodes: 3, r, w: 2, hintedHandoff: false, readRepair: false });
+    await lab.setLink('n1', 'n2', { latency: { minMs: 70, maxMs: 70 } });
+    await lab.pause();
+    const put = lab.put('price', 12, { via: 'n1' });
+    await lab.runFor(20);
+    const get = lab.get('price', { via: 'n2' });
+    await lab.runFor(300);
+    await Promise.all([put, get]);
+    return lab;
+  }
+
+  it.each([
+    [1, ['n1', 'n3']],
+    [2, ['n1']],
+    [3, []],
+  ])('with R = %i does not wait for the reads from %j', async (r, nodes) => {
+    const lab = await staleGet(r);
+    const view = lab.trace.latest();
+    const late = [...view.messages.ended, ...view.messages.inFlight.values()].filter((each) =>
+      isUnawaitedRead(each, view),
+    );
+    expect(late.map(({ from, to }) => `${from}>${to}`).sort()).toEqual(
+      nodes.flatMap((node) => [`n2>${node}`, `${node}>n2`]).sort(),
+    );
+    await lab.close();
+  });
+
+  it('leaves the delayed write its value', async () => {
+    const lab = await staleGet(1);
+    const beat = beatsOf(lab.events()).findLast(({ request }) => request === 'r2');
+    expect(beat).toBeDefined();
+    const { messages } = shownAt(lab, timeOf(lab, 'ReadReplica') + 10_000, {
+      ...FOLLOWED,
+      key: 'price',
+      beat,
+      prefersValues: true,
+    });
+    expect(messages).toContainEqual(expect.stringMatching(/^n1>n2 write: .*12/));
     await lab.close();
   });
 });

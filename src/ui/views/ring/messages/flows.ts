@@ -69,12 +69,22 @@ const RESPONSE_BEATS = ['write-acknowledged', 'write-succeeded', 'read-returned'
 const isOtherResponse = ({ type }: MessageView, beat: Followed['beat']): boolean =>
   (type === 'AcknowledgePut' || type === 'ReturnReplica') && RESPONSE_BEATS.includes(beat?.kind ?? '');
 
+/** Whether a message asks for or returns a replica's value that its get does not wait for. `end` must include the get's response. */
+export function isUnawaitedRead({ type, from, to, request }: MessageView, end: ClusterView): boolean {
+  const get = request === undefined ? undefined : end.requests.recent.get(request);
+  if (get?.outcome !== 'ok' || (type !== 'ReadReplica' && type !== 'ReturnReplica')) return false;
+
+  return !get.counted.includes(type === 'ReadReplica' ? to : from);
+}
+
 /** Labels one message per link: those of the beat, the followed key's requests and repairs, and hint deliveries. */
 export function messageFlows(sprites: readonly MessageSprite[], view: ClusterView, followed: Followed): Flow[] {
   const inStory = ({ id }: MessageView) => id === followed.selected || followed.beat?.messages.includes(id) === true;
-  const isOfKey = ({ key, request }: MessageView) => {
+  const isOfKey = ({ key, request, type }: MessageView) => {
     if (request === undefined) return key !== undefined && key === followed.key;
-    if (isLoadRequest(request) || request !== (followed.beat?.request ?? request)) return false;
+    // In a lesson, an earlier write that is still on its way explains what the beat's request finds.
+    const isDelayedWrite = followed.prefersValues === true && type === 'ReplicatePut';
+    if (isLoadRequest(request) || (request !== (followed.beat?.request ?? request) && !isDelayedWrite)) return false;
     return followed.key === undefined || followed.key === (key ?? view.requests.recent.get(request)?.key);
   };
   const byLink = new Map<string, MessageSprite>();

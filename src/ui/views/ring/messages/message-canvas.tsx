@@ -17,7 +17,7 @@ import type { Point } from '../geometry/ring-geometry';
 import { movingKeys } from '../scene/moving-keys';
 import type { RingFrame } from '../scene/use-ring-frame';
 import { drawFlows } from './draw-flows';
-import { copyFlows, isTransfer, joinFlows, keyFlows, messageFlows, timerFlows } from './flows';
+import { copyFlows, isTransfer, isUnawaitedRead, joinFlows, keyFlows, messageFlows, timerFlows } from './flows';
 import { fadeOutDurationUs, type MessageSprite, nextInFlightTime, spritesAt, stillSprites } from './message-sprites';
 import { type ReplicaWait, replicaWaits } from './replica-waits';
 
@@ -48,7 +48,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
   const blank = useRef(false);
   const pace = useViewSelector((_, status) => status.pace);
   const lingerUs = fadeOutDurationUs(pace);
-  const { config } = useLab();
+  const { config, trace } = useLab();
   const hidden = useScreen((screen) => screen.hidden);
   const isGuided = useScreen(({ guide }) => guide !== undefined);
   const isOnSlide = useContext(OnSlide);
@@ -82,7 +82,10 @@ export function MessageCanvas(props: MessageCanvasProps) {
   const copies = keepsCopies ? copyFlows(view, followed, stepStart) : [];
 
   const watched = useStoryStore((story) => story.watched);
-  const isShown = ({ flight }: MessageSprite) => copies.length === 0 && isWanted(flight, props, hidden, watched);
+  // A lesson computes a step before it plays it, so the trace already has the get's response.
+  const isLate = (flight: MessageView) => hidden.includes('late') && isUnawaitedRead(flight, trace.latest());
+  const isShown = ({ flight }: MessageSprite) =>
+    copies.length === 0 && !isLate(flight) && isWanted(flight, props, hidden, watched);
 
   const draw = (at: number) => {
     if (canvas.current === null) return;

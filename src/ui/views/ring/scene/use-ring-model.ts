@@ -1,5 +1,6 @@
 // Reads the input of `ringModel` from the page, for the network and the figures beside it.
 import type { ClusterView } from '../../../../trace/views/views';
+import { displayedStep } from '../../../session/active-lesson';
 import { useScreen, useShows } from '../../../session/use-screen';
 import { useUiStore } from '../../../state/ui-store';
 import { useSubject } from '../../common/use-subject';
@@ -11,7 +12,7 @@ export function useRingModel(view: ClusterView) {
   const selection = useSubject();
   const { beat } = useShownBeat();
   const selectedRequest = useUiStore((ui) => ui.selectedRequest);
-  const stepFrom = useScreen(({ guide }) => guide && (guide.story.steps[guide.step]?.from ?? 0));
+  const stepFrom = useScreen(({ guide }) => guide && (displayedStep(guide)?.from ?? 0));
   const showsUserText = useShows('user-text');
   const isNamed = useUiStore((ui) => showsUserText || ui.selectedKey === selection.key);
 
