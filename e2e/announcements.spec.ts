@@ -113,6 +113,6 @@ test.describe(() => {
     await expect.poll(heard).toContain('Press Tab to take it step by step.');
     await page.keyboard.press('Tab');
     await expect(page.getByLabel('Advance automatically')).not.toBeChecked();
-    await expect.poll(heard).toContain('Step 1 of 8. The blue line is a piece of the ring.');
+    await expect.poll(heard).toContain('Step 1 of 9. Alice’s cart hashes to a point on the ring.');
   });
 });

@@ -4,6 +4,7 @@
 import { type LabTime, labTime } from '../../base/ids';
 import type { NarratedStep } from '../../course/lessons/narrate-lesson';
 import type { Move } from '../../course/lessons/task-schema';
+import type { TimedCaption } from '../../lab/playback/lesson-tempo';
 import type { ViewPosition } from '../state/ui-store';
 import {
   type ActiveLesson,
@@ -24,6 +25,8 @@ import { type LessonActivity, runsOf, type Session, type StepChange, type StepPo
 
 const SLOW_FACTOR = 2;
 const AUTOPLAY_FACTOR = 0.55;
+/** Autoplay shows no captions. It still waits for those of these events, which would otherwise rush by. */
+const PACED_IN_AUTOPLAY: readonly TimedCaption['kind'][] = ['HeartbeatRaised', 'MerkleLevelCompared'];
 
 const timeOf = ({ from, to, task }: NarratedStep, point: StepPoint): LabTime =>
   ({ start: from, 'last-move': task?.playFrom ?? from, end: to })[point];
@@ -303,7 +306,8 @@ export class LessonTransition {
 
     const { to, captions } = this.step;
     const slowness = (this.session.isSlow ? SLOW_FACTOR : 1) * (autoplay ? AUTOPLAY_FACTOR : 1);
-    if (to > from) this.effects.push({ kind: 'Animate', run, from, to, slowness, captions: autoplay ? [] : captions });
+    const pacing = autoplay ? captions.filter(({ kind }) => PACED_IN_AUTOPLAY.includes(kind)) : captions;
+    if (to > from) this.effects.push({ kind: 'Animate', run, from, to, slowness, captions: pacing });
     else this.seek(to);
   }
 

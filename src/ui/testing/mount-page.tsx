@@ -1,7 +1,7 @@
 // Mounts the whole laboratory or a lesson. It is apart from mount.tsx so that tests of one view bundle less code.
 
 import { LabPage } from '../app/lab-page';
-import { LESSON_SOURCES } from '../features/course/items/built-in-lessons';
+import { LESSON_SOURCES } from '../features/course/items/lesson-sources';
 import { startLesson } from '../session/commands';
 import { type MountOptions, mount } from './mount';
 

@@ -26,12 +26,12 @@ export function lessonAfter(active: ActiveLesson, lessons: readonly Lesson[]): L
 
 /** Returns a lesson's JSON source, or undefined for an unknown name. */
 export const loadLessonSource = async (name: string): Promise<string | undefined> =>
-  (await withChunkRetry(() => import('../items/built-in-lessons'))).LESSON_SOURCES.get(name);
+  (await withChunkRetry(() => import('../items/lesson-sources'))).LESSON_SOURCES.get(name);
 
 /** Resolves to false if the user navigates elsewhere first. Rejects with a LabError. */
 export async function startBuiltInLesson({ name, step }: LinkedLesson): Promise<boolean> {
   const address = currentHash();
-  const { LESSON_SOURCES, readAttempts } = await withChunkRetry(() => withWork(import('../items/built-in-lessons')));
+  const { LESSON_SOURCES, readAttempts } = await withChunkRetry(() => withWork(import('../items/lesson-sources')));
   const text = LESSON_SOURCES.get(name);
   if (currentHash() !== address) return false;
   if (text === undefined)

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { page } from 'vitest/browser';
 import { recordPrediction } from '../../../state/course-progress';
 import { mount } from '../../../testing/mount';
-import { LESSON_SOURCES } from '../items/built-in-lessons';
+import { LESSON_SOURCES } from '../items/lesson-sources';
 import { Review } from './review';
 
 it('asks each missed prediction afresh', async () => {
