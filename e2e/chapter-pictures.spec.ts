@@ -183,6 +183,8 @@ test('an unanswered question’s picture lacks the tag or value that would answe
     ['6/5', 'Alice', 'conflict'],
     ['7/4', 'pen, cup', 'stale'],
     ['8/5', 'D4', 'sibling'],
+    ['11/2', 'n3', 'stale'],
+    ['13/3', 'cup', 'siblings'],
   ] as const) {
     await page.goto(`/#chapter=${step}`);
     await expect(page.locator('.lesson-stage')).toContainText(shown);
