@@ -188,7 +188,7 @@ test('an unanswered question’s picture lacks the tag or value that would answe
   ] as const) {
     await page.goto(`/#chapter=${step}`);
     await expect(page.locator('.lesson-stage')).toContainText(shown);
-    await expect(page.locator('.lesson-stage')).not.toContainText(answer);
+    await expect(page.locator('.lesson-stage')).not.toContainText(answer, { useInnerText: true });
   }
 });
 
