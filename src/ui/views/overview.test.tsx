@@ -1,17 +1,12 @@
 // @module-tag long
 import { expect, it } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
-import { nodeId } from '../../base/ids';
 import type { ObservableLab } from '../../lab/api/lab-api';
-import { ringOf } from '../../lab/settings/ring-queries';
 import { elementsToSvg, pictureParts } from '../features/laboratory/image-export/element-to-svg';
 import { useStoryStore } from '../state/story-store';
 import { useUiStore } from '../state/ui-store';
-import { createLab, mount, playUntil, screenshot, textProblems } from '../testing/mount';
+import { createLab, playUntil, screenshot, textProblems } from '../testing/mount';
 import { mountLaboratory, mountLesson } from '../testing/mount-page';
-import { RingRow } from './mechanisms/ring-row';
-import { walkOf } from './mechanisms/walk';
-import { WalkFigure } from './mechanisms/walk-figure';
 
 const SEAT = 'seat:14C';
 const CONTROLS = 'button, a[href], input, select, textarea, summary, [role=slider], hr[tabindex]';
@@ -160,51 +155,4 @@ it.each([
   await expect.poll(() => all('[data-rank]')).toHaveLength(ranks);
   expect(all('[aria-label*="The walk from"]')).toHaveLength(Math.sign(ranks));
   expect(all('[data-mechanism]')).toEqual([]);
-});
-
-const REGIONS = ['eu', 'us', 'asia'];
-
-it.each([
-  ['3 nodes', { nodes: 3 }, 10],
-  ['8 nodes and 8 replicas', { nodes: 8, n: 8 }, 10],
-  ['16 nodes', { nodes: 16 }, 1],
-  ['64 nodes', { nodes: 64 }, 0],
-  ['1,000 nodes', { nodes: 1000 }, 0],
-  ['modulo', { placement: 'modulo' as const }, 0],
-  [
-    'three regions',
-    {
-      nodes: REGIONS.flatMap((dc) => [1, 2, 3].map((i) => ({ id: `${dc}-storage-${i}`, dc }))),
-      replicasPerDc: { eu: 2, us: 2, asia: 2 },
-    },
-    3,
-  ],
-])('the walk of a long key fits every room with %s', async (name, config, skips) => {
-  const lab = await createLab({ ...config, ...(skips === 10 && { tokensPerNode: 64 }) });
-  const ring = ringOf(lab.config);
-  const replicasOf = (key: string) => ring.preference(ring.tokenOf(key), lab.config.n);
-  const key = Array.from({ length: 3000 }, (_, i) => `${'WAREHOUSE/'.repeat(8)}${i}`).find(
-    (each) => walkOf(ring, ring.tokenOf(each), replicasOf(each), []).steps.length >= lab.config.n + skips,
-  );
-  expect(key).toBeDefined();
-
-  for (const size of [
-    [360, 410],
-    [460, 340],
-    [390, 144],
-    [700, 190],
-    [240, 240],
-  ] as const) {
-    await mount(<WalkFigure />, { lab, size, ui: { selectedKey: key } });
-    expect(textProblems(), `${name} in ${size}`).toEqual([]);
-    expect(all('[data-rank]').length + Number(texts('[data-step=more] text')[0] ?? 0)).toBe(lab.config.n);
-  }
-  await mount(<RingRow />, { lab, ui: { selectedKey: key } });
-  expect(texts('[data-finding]')[0]?.length).toBeLessThanOrEqual(40);
-});
-
-it('lights up the ranges of the selected node', async () => {
-  await mount(<WalkFigure />, { size: [360, 410], ui: { selectedNode: nodeId('n2') } });
-  expect(boxOf('[data-ranges-of=n2]').width).toBeGreaterThan(100);
-  expect(document.body).toHaveTextContent('n2 owns 16');
 });

@@ -3,33 +3,49 @@ import { countOf } from '../../../base/text/count-of';
 import { joinWithAnd } from '../../../base/text/format-list';
 import { RowContent } from '../common/row-content';
 import { arcPath } from '../ring/geometry/band-path';
-import { type Placement, usePlacement } from './use-placement';
-import { stepColour } from './walk-line';
-import { rangesText } from './walk-ring';
+import { pointAtAngle } from '../ring/geometry/ring-geometry';
+import { type Placement, ringText, usePlacement } from './use-placement';
 
-const RADIUS = 15.5;
+const RADIUS = 15;
+const ORIGIN = { x: 0, y: 0 };
 const MAX_CHARACTERS = 40;
 /** A walk is usually too short to see, so each of its stops gets this angle. */
-const STOP_ANGLE = 0.45;
-const MAX_STOPS = 12;
+const STOP_ANGLE = 0.56;
+const MAX_STOPS = 10;
 
+/** As in the figure, zero is at the top and the key is at its own angle. */
 export function RingRow() {
-  const { ring, placement } = usePlacement();
-  const stops = placement?.walk.steps.filter(({ kind }) => kind !== 'skipped').slice(0, MAX_STOPS) ?? [];
-  const overall = `${rangesText(ring)} on ${countOf(ring.nodes.length, 'node')}`;
+  const model = usePlacement();
+  const { placement, walk: { start, steps = [] } = {} } = model;
+  const stops = steps.filter(({ kind }) => kind !== 'skipped').slice(0, MAX_STOPS);
+  const dotAt = (angle: number) => {
+    const { x, y } = pointAtAngle(ORIGIN, RADIUS, angle);
+    return { cx: x, cy: y };
+  };
 
   return (
-    <RowContent finding={placement === undefined || stops.length === 0 ? overall : findingOf(placement)}>
-      <g transform="translate(20 20)" fill="none" strokeWidth="5">
-        <circle r={RADIUS} stroke="var(--line-strong)" />
-        {stops.map((stop, i) => (
-          <path
-            key={stop.node}
-            d={arcPath(RADIUS, { start: (i + 0.5) * STOP_ANGLE, end: (i + 1.35) * STOP_ANGLE })}
-            stroke={stepColour(stop)}
-          />
-        ))}
-        {placement && <circle cy={-RADIUS} r="3.6" fill="var(--ink)" />}
+    <RowContent finding={placement === undefined || stops.length === 0 ? ringText(model) : findingOf(placement)}>
+      <g transform="translate(20 20)">
+        <circle r={RADIUS} fill="none" stroke="var(--line-strong)" strokeWidth="2.5" />
+        {start !== undefined && (
+          <>
+            <path
+              d={arcPath(RADIUS, { start, end: start + stops.length * STOP_ANGLE })}
+              stroke="var(--accent)"
+              strokeWidth="2.5"
+              fill="none"
+            />
+            {stops.map(({ node, kind }, i) => (
+              <circle
+                key={node}
+                {...dotAt(start + (i + 1) * STOP_ANGLE)}
+                r="3.5"
+                fill={model.down.includes(node) ? 'var(--bad)' : kind === 'fallback' ? 'var(--warn)' : 'var(--accent)'}
+              />
+            ))}
+            <circle data-row-key="" {...dotAt(start)} r="3.5" fill="var(--ink)" />
+          </>
+        )}
       </g>
     </RowContent>
   );

@@ -1,29 +1,45 @@
-// Where the Overview's key belongs, for the row and the figure of the hash ring.
+// The model of the hash ring's row and figure: where the Overview's key belongs, without what a lesson hides.
 import { useMemo } from 'react';
 import type { NodeId } from '../../../base/ids';
+import { countOf } from '../../../base/text/count-of';
 import { type Ring, ringOf } from '../../../lab/settings/ring-queries';
+import type { Settings } from '../../../trace/events/event';
+import { isDown } from '../../../trace/facts/faults';
 import { fallbacksOf } from '../../../trace/facts/home-replicas';
 import { shortKey } from '../../../trace/text/short-value';
 import { useLab, useQuietView } from '../../context/lab-context';
 import { useHiddenParts, useScreen } from '../../session/use-screen';
+import { TOKEN_NOUNS } from '../ring/geometry/token-text';
 import { useRingModel } from '../ring/scene/use-ring-model';
 import { useStableValue } from '../ring/scene/use-stable-value';
-import { type Walk, walkOf } from './walk';
+import type { WalkModel } from '../walk/bead-ring';
+import { walkOf } from '../walk/walk';
 
 export interface Placement {
   /** The key's short name, or "the key" if its name must stay hidden. */
   readonly name: string;
-  readonly token: bigint;
+  /** Set under `modulo` placement, unless a lesson hides it. */
+  readonly slot: number | undefined;
   /** Both are empty while a lesson keeps them secret. */
   readonly replicas: readonly NodeId[];
   readonly fallbacks: readonly NodeId[];
-  readonly walk: Walk;
+}
+
+export interface PlacementModel extends WalkModel {
+  /** Undefined without a key. */
+  readonly placement: Placement | undefined;
+  /** The replication factor. */
+  readonly n: number;
+  /** What this placement calls a token, such as "virtual node". */
+  readonly noun: string;
+  /** Whether a node's tokens may stand out. */
+  readonly showsOwners: boolean;
 }
 
 const MAX_KEY_CHARACTERS = 18;
 
-/** Without a key, there is no placement. Both results keep their identity until they change. */
-export function usePlacement(): { readonly ring: Ring; readonly placement: Placement | undefined } {
+/** The result keeps its identity until it changes. */
+export function usePlacement(): PlacementModel {
   const { config } = useLab();
   const { view } = useQuietView();
   const { key, isNamed, followed } = useRingModel(view);
@@ -38,15 +54,39 @@ export function usePlacement(): { readonly ring: Ring; readonly placement: Place
   const isSecret = hidden.includes('preference-list') || (isAsked && !view.versions.has(key ?? ''));
   const hasFallbacks = key !== undefined && !isSecret && !hidden.includes('hint');
   const fallbacks = useStableValue(hasFallbacks ? fallbacksOf(view, key, followed) : []);
+  const down = useStableValue(ring.nodes.filter((node) => isDown(view, node)));
   const hasName = key !== undefined && isNamed && !hidden.includes('key');
   const name = hasName ? shortKey(key, view.versions.keys(), MAX_KEY_CHARACTERS).text : 'the key';
 
-  const placement = useMemo(() => {
-    if (key === undefined) return undefined;
+  return useMemo(() => {
+    const whole = {
+      ring,
+      down,
+      n: config.n,
+      noun: nounOf(config, ring),
+      zero: hidden.includes('wrap') || ring.slotOf !== undefined ? undefined : String(ring.tokenRange?.[0] ?? '0°'),
+      showsOwners: !hidden.includes('owners'),
+    };
+    if (key === undefined) return { ...whole, placement: undefined, walk: undefined, keyNames: [] };
 
     const token = ring.tokenOf(key);
     const replicas = isSecret ? [] : ring.preference(token, config.n);
-    return { name, token, replicas, fallbacks, walk: walkOf(ring, token, replicas, fallbacks) };
-  }, [ring, config.n, key, name, isSecret, fallbacks]);
-  return { ring, placement };
+    const slot = hidden.includes('hash') || hidden.includes('remainder') ? undefined : ring.slotOf?.(token);
+    const targets = { replicas, fallbacks, isPerDatacenter: config.replicasPerDc !== undefined };
+    return {
+      ...whole,
+      placement: { name, slot, replicas, fallbacks },
+      walk: hidden.includes('key') && isSecret ? undefined : walkOf(ring, token, targets),
+      keyNames: [...(hasName ? [`hash(${name})`, name] : []), 'key'],
+    };
+  }, [config, ring, down, hidden, key, hasName, name, isSecret, fallbacks]);
 }
+
+function nounOf({ placement }: Settings, { tokens, nodes }: Ring): string {
+  const isSingle = placement === 'virtual-nodes' && tokens.length === nodes.length;
+  return TOKEN_NOUNS[isSingle ? 'consistent-hash' : placement];
+}
+
+/** Such as `80 virtual nodes on 5 nodes`. */
+export const ringText = ({ ring, noun }: PlacementModel): string =>
+  `${countOf(ring.tokens.length, noun)} on ${countOf(ring.nodes.length, 'node')}`;

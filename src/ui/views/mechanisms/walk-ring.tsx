@@ -1,88 +1,85 @@
-// Draws the grey hash ring around the origin. It is turned so that the key is at the top, below its magnified walk.
-import { memo, useMemo } from 'react';
+// Draws the whole hash ring of the Overview's figure, with the key's walk on it. Pointing at a bead marks its node.
+import { type PointerEvent, useMemo, useState } from 'react';
 import type { NodeId } from '../../../base/ids';
-import { countOf } from '../../../base/text/count-of';
-import type { Ring } from '../../../lab/settings/ring-queries';
-import { bandPath } from '../ring/geometry/band-path';
-import { angleOf, clamp, pointAtAngle, rangeArcs, TURN } from '../ring/geometry/ring-geometry';
-import { CENTRED, estimateWidth } from '../ring/geometry/text-fit';
-import { roleFontPx, type Walk } from './walk';
-import { stepColour } from './walk-line';
+import { useUiStore } from '../../state/ui-store';
+import type { FigureRoom } from '../common/figure-frame';
+import { usePointedNode } from '../common/pointed-node';
+import { insetBox } from '../ring/geometry/label-placement';
+import { pointAtAngle } from '../ring/geometry/ring-geometry';
+import { ticksBeside } from '../walk/beads';
+import { layOutWalk, type WalkLayout } from '../walk/walk-layout';
+import { WalkMarks } from '../walk/walk-marks';
+import type { PlacementModel } from './use-placement';
 
-interface WalkRingProps {
-  readonly ring: Ring;
-  readonly walk: Walk | undefined;
-  /** The node whose ranges stand out. */
-  readonly marked: NodeId | undefined;
-  readonly radius: number;
-  readonly fontPx: number;
-}
+/** How far labels may reach into the frame's padding, in units of the font size. */
+const OVERHANG_EM = { x: 0.9, y: 0.4 };
+/** How far a tick reaches to each side of the ring, in px. */
+const TICK_PX = { plain: 3.5, marked: 8 };
+const HALO_PX = 2;
 
-const SKIPPED = 'color-mix(in srgb, var(--accent) 45%, var(--panel))';
-const ORIGIN = { x: 0, y: 0 };
-/** Ranges that are narrower on average are not separated. */
-const MIN_RANGE_PX = 3;
+export function WalkRing({ model, width, height, fontPx }: FigureRoom & { readonly model: PlacementModel }) {
+  const { ring, showsOwners, placement } = model;
+  const selected = useUiStore((ui) => ui.selectedNode);
+  const pointedInNetwork = usePointedNode(({ node }) => node);
+  const [pointed, setPointed] = useState<NodeId>();
+  const marked = showsOwners ? (pointed ?? pointedInNetwork ?? selected) : undefined;
 
-export const WalkRing = memo(function WalkRing({ ring, walk, marked, radius, fontPx }: WalkRingProps) {
-  const { tokens } = ring;
-  const { start = 0, steps = [] } = walk ?? {};
-  const thickness = clamp(0.11 * radius, 6, fontPx);
-  const inner = radius - thickness;
-  const arcs = useMemo(() => (marked ? rangeArcs(tokens).filter(({ node }) => node === marked) : []), [tokens, marked]);
+  const { layout, ticks, plainTicks } = useMemo(() => {
+    const bounds = insetBox({ x: 0, y: 0, width, height }, -OVERHANG_EM.x * fontPx, -OVERHANG_EM.y * fontPx);
+    const layout = layOutWalk(model, { bounds, fontPx });
+    const ticks = ticksBeside(model.ring.tokens, layout);
+    return { layout, ticks, plainTicks: ticksPath(layout, ticks, TICK_PX.plain) };
+  }, [model, width, height, fontPx]);
+  const { centre, radius, beads, halfWidth, zero } = layout;
 
-  const gaps = (tokens.length * MIN_RANGE_PX > TURN * radius ? [] : tokens)
-    .map(({ token }) => [inner - 0.5, radius + 0.5].map((each) => pointAtAngle(ORIGIN, each, angleOf(token) - start)))
-    .map((ends) => `M${ends.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`);
-
-  const [heading, detail] = centreText(ring, marked);
-  const fits = (text: string, px: number) => estimateWidth(text, px) < 1.7 * inner;
-  const hasDetail = fits(detail, roleFontPx(fontPx));
+  const point = ({ target }: PointerEvent) => {
+    const name = target instanceof Element ? target.closest('[data-bead]')?.getAttribute('data-bead') : undefined;
+    setPointed(ring.nodes.find((node) => node === name));
+  };
 
   return (
-    <>
-      <circle r={inner + thickness / 2} fill="var(--panel)" stroke="var(--line-strong)" strokeWidth={thickness} />
-      {steps.map((step, i) => (
+    <svg
+      aria-hidden
+      {...{ width, height }}
+      data-selected-key={placement?.name}
+      className="block shrink-0 cursor-default overflow-visible"
+      onPointerOver={point}
+      onPointerLeave={() => setPointed(undefined)}
+    >
+      <circle cx={centre.x} cy={centre.y} r={radius} fill="none" stroke="var(--line-strong)" strokeWidth="2" />
+      {zero !== undefined && (
         <path
-          key={`${step.node} ${step.angle}`}
-          d={bandPath(inner - 0.5 * thickness, radius + 1, { start: steps[i - 1]?.angle ?? 0, end: step.angle })}
-          fill={step.kind === 'skipped' ? SKIPPED : stepColour(step)}
-        />
-      ))}
-      {marked !== undefined && (
-        <path
-          data-ranges-of={marked}
-          d={arcs
-            .map((arc) => bandPath(inner - 3, radius, { start: arc.start - start, end: arc.end - start }))
-            .join('')}
-          fill="var(--ink)"
-          stroke="var(--ink)"
+          data-part="wrap"
+          d={ticksPath(layout, [{ angle: 0 }], halfWidth)}
+          stroke="var(--ink-2)"
+          strokeWidth="1.5"
         />
       )}
-      <path d={gaps.join('')} stroke="var(--panel)" strokeWidth="1.3" />
-      {walk !== undefined && (
-        <g data-part="key" fill="var(--ink)">
-          <rect x={-2} y={-radius - 1} width={2} height={2 * thickness} />
-          <circle cx={-1} cy={2 * thickness - radius} r={0.45 * thickness} />
+      <WalkMarks layout={layout}>
+        <path data-part="token" d={plainTicks} stroke="var(--field-line)" />
+      </WalkMarks>
+      {marked !== undefined && (
+        <g data-tokens-of={marked} fill="none" stroke="var(--ink)" strokeWidth="2.5" pointerEvents="none">
+          <path d={ticksPath(layout, ownedBy(marked, ticks), TICK_PX.marked)} />
+          {ownedBy(marked, beads).map(({ token, label: { box } }) => (
+            <rect key={token} {...insetBox(box, -HALO_PX, -HALO_PX)} rx={box.height / 2 + HALO_PX} />
+          ))}
         </g>
       )}
-      {fits(heading, fontPx) && (
-        <text y={hasDetail ? -0.6 * fontPx : 0} fontSize={fontPx} fontWeight={600} fill="var(--ink)" {...CENTRED}>
-          {heading}
-        </text>
-      )}
-      {fits(heading, fontPx) && hasDetail && (
-        <text y={0.8 * fontPx} fontSize={roleFontPx(fontPx)} fill="var(--ink-2)" {...CENTRED}>
-          {detail}
-        </text>
-      )}
-    </>
+    </svg>
   );
-});
+}
 
-/** Such as `80 ranges`. Under `modulo` placement, the ring has slots instead. */
-export const rangesText = ({ tokens, slotOf }: Ring): string => countOf(tokens.length, slotOf ? 'slot' : 'range');
+const ownedBy = <Mark extends { readonly node: NodeId }>(owner: NodeId, marks: readonly Mark[]) =>
+  marks.filter(({ node }) => node === owner);
 
-function centreText(ring: Ring, marked: NodeId | undefined): readonly [string, string] {
-  if (marked === undefined) return [rangesText(ring), `shared by ${countOf(ring.nodes.length, 'node')}`];
-  return [rangesText(ring), `${marked} owns ${ring.tokens.filter(({ node }) => node === marked).length}`];
+/** Ticks that are closer than this, in px, are drawn as one. */
+const MIN_TICK_GAP_PX = 2;
+
+function ticksPath({ centre, radius }: WalkLayout, ticks: readonly { readonly angle: number }[], reach: number) {
+  const step = MIN_TICK_GAP_PX / radius;
+  return [...new Set(ticks.map(({ angle }) => Math.round(angle / step) * step))]
+    .map((angle) => [radius - reach, radius + reach].map((each) => pointAtAngle(centre, each, angle)))
+    .map((ends) => `M${ends.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`)
+    .join('');
 }

@@ -21,9 +21,7 @@ const KeyDots = prefetchedComponent(async () => (await import('./band/key-dots')
 const GroupPanels = prefetchedComponent(async () => (await import('./nodes/node-groups')).GroupPanels);
 const QuorumOutlines = prefetchedComponent(async () => (await import('./nodes/node-groups')).QuorumOutlines);
 const KeyWalkMarks = prefetchedComponent(async () => (await import('./band/key-walk-marks')).KeyWalkMarks);
-const MagnifiedWalkMarks = prefetchedComponent(
-  async () => (await import('./band/magnified-walk-marks')).MagnifiedWalkMarks,
-);
+const MagnifiedWalk = prefetchedComponent(async () => (await import('../walk/walk-marks')).MagnifiedWalk);
 const TransferLines = prefetchedComponent(async () => (await import('./messages/transfer-lines')).TransferLines);
 const HeatSummary = prefetchedComponent(async () => (await import('./band/heat-summary')).HeatSummary);
 const HeatBand = prefetchedComponent(async () => (await import('./band/heat-band')).HeatBand);
@@ -36,7 +34,7 @@ interface RingDrawingProps extends LayerProps {
 export function RingDrawing(props: RingDrawingProps) {
   const { frame, scene, network, view, target, meaning } = props;
   const { layout } = frame;
-  const { name, isNamed, magnified, marks } = scene.selectedKey ?? {};
+  const { name, isNamed, magnified } = scene.selectedKey ?? {};
 
   return (
     <svg
@@ -50,7 +48,7 @@ export function RingDrawing(props: RingDrawingProps) {
       {scene.quorums.length > 0 && (
         <QuorumOutlines quorums={scene.quorums} boxes={network.boxes} fontPx={network.fontPx} />
       )}
-      {magnified && marks && <MagnifiedWalkMarks walk={magnified} whole={{ band: layout, marks }} />}
+      {magnified && <MagnifiedWalk layout={magnified} bandRadius={layout.inner} />}
       {hasRing(frame.mode) && <HashRing {...props} />}
       <RingLinks
         links={network.links}

@@ -9,6 +9,7 @@ import { NEUTRAL_VERSIONS } from '../../format/version-colours';
 import { useScreen } from '../../session/use-screen';
 import { selectKeyAndFillForm } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';
+import { usePointAt } from '../common/pointed-node';
 import { useTheme } from '../common/use-theme';
 import { NodeCard } from './cards/node-card';
 import { type LayerProps, useNetwork } from './cards/use-network';
@@ -68,6 +69,7 @@ export function RingLayers({ frame, scene, view, hasHeader = false }: RingLayers
     openMenu,
     hover: (next) => setHoveredNode(next?.kind === 'node' ? next.node : undefined),
   });
+  usePointAt(hoveredNode);
   const target = gestures.hovered?.target;
 
   const { meaning } = gestures;

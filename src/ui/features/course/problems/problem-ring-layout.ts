@@ -2,10 +2,10 @@
 import { sorted } from '../../../../course/problems/answers';
 import type { RingFigure } from '../../../../course/problems/problem';
 import { nodeColour } from '../../../format/node-colours';
-import { ordinal } from '../../../views/ring/geometry/key-walk';
 import { colouredLook, NODE_LOOKS } from '../../../views/ring/geometry/label';
 import { boxAround } from '../../../views/ring/geometry/label-placement';
 import { TURN } from '../../../views/ring/geometry/ring-geometry';
+import { ordinal } from '../../../views/ring/geometry/token-text';
 import { layOutFigure } from '../../../views/ring/layout/figure-layout';
 
 export const RING = { width: 690, height: 584, centre: { x: 345, y: 292 }, outer: 216, inner: 204 };

@@ -9,16 +9,14 @@ import { useLab, useViewSelector } from '../../../context/lab-context';
 import { colourIndexOf } from '../../../context/nodes';
 import { nodeColour } from '../../../format/node-colours';
 import { openDialog } from '../../../state/ui-store';
+import { TOKEN_NOUNS } from '../geometry/token-text';
 
-const TERMS: Readonly<Record<Settings['placement'], { readonly unit: string; readonly about: string }>> = {
-  'virtual-nodes': {
-    unit: 'virtual node',
-    about:
-      'A virtual node (token) is a place on the ring, and owns the arc before it. More of them even out the shares.',
-  },
-  'consistent-hash': { unit: 'token', about: 'Each node has one place on the ring, and owns the arc before it.' },
-  'equal-partitions': { unit: 'partition', about: 'The ring is cut into equal partitions, which the nodes share out.' },
-  modulo: { unit: 'slot', about: 'The remainder of a key’s hash chooses its slot.' },
+const ABOUT: Readonly<Record<Settings['placement'], string>> = {
+  'virtual-nodes':
+    'A virtual node (token) is a place on the ring, and owns the arc before it. More of them even out the shares.',
+  'consistent-hash': 'Each node has one place on the ring, and owns the arc before it.',
+  'equal-partitions': 'The ring is cut into equal partitions, which the nodes share out.',
+  modulo: 'The remainder of a key’s hash chooses its slot.',
 };
 
 const RACKS = 'Replicas skip a rack that already has one, so neighbours in one rack get uneven shares.';
@@ -26,7 +24,7 @@ const RACKS = 'Replicas skip a rack that already has one, so neighbours in one r
 export function RingShares() {
   const lab = useLab();
   const changes = useViewSelector(({ view }) => view.ring.changes);
-  const { unit, about } = TERMS[lab.config.placement];
+  const { placement } = lab.config;
   const hasRacks = lab.config.n > 1 && lab.config.nodes.some(({ rack }) => rack !== undefined);
   // Racks and datacenters make the walk skip nodes, so an arc no longer tells how much its node stores.
   const skipsNodes = hasRacks || lab.config.nodes.some(({ dc }) => dc !== undefined);
@@ -56,14 +54,15 @@ export function RingShares() {
               className="size-3 rounded-sm forced-color-adjust-none"
               style={{ background: nodeColour(colourIndexOf(lab, node)) }}
             />
-            <b translate="no">{`${node}:`}</b> {`${countOf(count, unit)}, ${Math.round(100 * share)}%`}
+            <b translate="no">{`${node}:`}</b>{' '}
+            {`${countOf(count, TOKEN_NOUNS[placement])}, ${Math.round(100 * share)}%`}
             {skipsNodes && ` (${Math.round(100 * stored)}% of replicas)`}
           </li>
         ))}
       </ul>
       <p className="shrink-0 text-ink-2">
         <span className="[@container(max-height:24rem)]:hidden">
-          {about} {hasRacks && RACKS}{' '}
+          {ABOUT[placement]} {hasRacks && RACKS}{' '}
         </span>
         <span data-controls="">
           <Button look="link" className="min-h-6" onClick={() => openDialog('placement')}>

@@ -1,9 +1,9 @@
 // Positions a key's dot, its clockwise walk, and a badge for each token at which the walk stops.
 
-import { spreadAnglesAfter } from './key-walk';
 import { type Label, labelSize, type NodeLook, type PlacedLabel, placeLabel } from './label';
 import { around, type Band, besideBand, type LabelPlacer, radiusBeside } from './label-placement';
 import { type Point, pointAtAngle, TURN } from './ring-geometry';
+import { spreadAnglesAfter } from './token-positions';
 
 export interface MarkedStop extends NodeLook, Pick<Label, 'title' | 'data'> {
   readonly angle: number;

@@ -18,6 +18,7 @@ export interface Frame {
   readonly fill: string;
   readonly stroke: string;
   readonly isDashed?: boolean;
+  readonly isRound?: boolean;
 }
 
 interface LabelLook {

@@ -1,7 +1,6 @@
-// Positions nodes at their tokens when each has exactly one, as in textbook drawings of consistent hashing.
+// Positions things at their tokens, and moves them apart where tokens are crowded.
 import type { NodeId } from '../../../../base/ids';
 import type { Ring } from '../../../../lab/settings/ring-queries';
-import { spreadAngles } from './key-walk';
 import { angleOf, TURN } from './ring-geometry';
 
 type Placement = Pick<Ring, 'tokens' | 'nodes' | 'slotOf'>;
@@ -33,6 +32,34 @@ export function nodeAnglesAtTokens(
     .map((node) => ({ node, angle: tokenAngleIn(ring, node) ?? tokenAngleIn(next, node) ?? 0 }))
     .sort((a, b) => a.angle - b.angle);
   return new Map(exact.map(({ node, angle }) => [node, angle]));
+}
+
+/** Spreads sorted angles at least `gap` apart, keeping the centre of each crowded group in place. */
+export function spreadAngles(angles: readonly number[], gap: number): readonly number[] {
+  const groups: { centre: number; count: number }[] = [];
+  for (const angle of angles) {
+    let group = { centre: angle, count: 1 };
+    for (let before = groups.at(-1); before !== undefined; before = groups.at(-1)) {
+      const count = before.count + group.count;
+      const overlaps = group.centre - before.centre < (count / 2) * gap;
+      if (!overlaps) break;
+      groups.pop();
+      group = { centre: (before.centre * before.count + group.centre * group.count) / count, count };
+    }
+    groups.push(group);
+  }
+  return groups.flatMap(({ centre, count }) =>
+    Array.from({ length: count }, (_, i) => centre + (i - (count - 1) / 2) * gap),
+  );
+}
+
+/** Like `spreadAngles`, but also keeps every angle at least `gap` after `start`. */
+export function spreadAnglesAfter(start: number, angles: readonly number[], gap: number): readonly number[] {
+  let before = start;
+  return spreadAngles(angles, gap).map((angle) => {
+    before = Math.max(angle, before + gap);
+    return before;
+  });
 }
 
 /** Moves ascending angles apart until neighbours are at least `gap` apart, also across twelve o'clock. */

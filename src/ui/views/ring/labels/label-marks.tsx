@@ -23,7 +23,7 @@ export function LabelMarks({ labels }: { readonly labels: readonly PlacedLabel[]
         {frame && (
           <rect
             {...box}
-            rx={0.4 * fontPx}
+            rx={frame.isRound ? box.height / 2 : 0.4 * fontPx}
             fill={frame.fill}
             stroke={frame.stroke}
             strokeWidth={0.13 * fontPx}

@@ -1,5 +1,5 @@
 import { countOf } from '../../../../base/text/count-of';
-import { tokenLabel } from '../geometry/key-walk';
+import { tokenLabel } from '../geometry/token-text';
 import { tokensToLabel } from '../layout/ring-mode';
 import { availabilityLabel } from '../scene/side-summary';
 import { type LabelContext, quorumLabel, rangesToLabel } from './ring-labels';

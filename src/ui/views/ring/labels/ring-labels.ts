@@ -5,7 +5,6 @@ import { truncateMiddle } from '../../../../base/text/truncate';
 import { nodeTextColour } from '../../../format/node-colours';
 import type { Network } from '../cards/use-network';
 import { boxesOnRoute, type Route } from '../clients/arrow-routes';
-import { tokenLabel } from '../geometry/key-walk';
 import { type Label, type PlacedLabel, placeLabels } from '../geometry/label';
 import {
   alongBand,
@@ -20,13 +19,14 @@ import type { Segment } from '../geometry/message-paths';
 import { angleOf, distance, interpolatePoint, pointAtAngle } from '../geometry/ring-geometry';
 import { LABEL_FONT_PX } from '../geometry/text-fit';
 import { namesTokenOwners } from '../geometry/token-positions';
+import { tokenLabel } from '../geometry/token-text';
 import { hasNodeColours, hasRing, tokensToLabel } from '../layout/ring-mode';
 import type { TransferArrow } from '../messages/transfer-lines';
 import { QUORUM_COLOURS } from '../nodes/node-groups';
 import { regionTextBoxes } from '../regions/region-labels';
 import { LINK_SPOTS } from '../scene/link-lines';
 import { HANDLE_PX } from '../scene/movable-token';
-import { ringFontPx, walkArea } from '../scene/selected-key';
+import { ringFontPx } from '../scene/selected-key';
 import type { SideSummary } from '../scene/side-summary';
 import type { RingFrame } from '../scene/use-ring-frame';
 import type { RingScene } from '../scene/use-ring-scene';
@@ -87,7 +87,7 @@ export function layOutLabels(context: LabelContext): RingLabels {
 
 function occupiedBoxes({ frame, scene, network, transfers, movable }: LabelContext): readonly Box[] {
   const { stage, layout } = frame;
-  const walk = scene.selectedKey?.magnified && walkArea(frame);
+  const { beads = [], labels = [] } = scene.selectedKey?.magnified ?? {};
   const cuts = network.links.filter(({ cut, crossesPartition }) => cut !== 'no' && !crossesPartition);
   const handles = tokensToLabel(frame).filter(({ node }) => node === movable);
 
@@ -97,7 +97,7 @@ function occupiedBoxes({ frame, scene, network, transfers, movable }: LabelConte
     ...(network.heal ? [network.heal] : []),
     ...network.nodes.map(({ box }) => box),
     ...(scene.selectedKey?.marks?.badges.map(({ box }) => box) ?? []),
-    ...(walk ? [walk] : []),
+    ...[...beads.map(({ label }) => label), ...labels].map(({ box }) => box),
     ...cuts.map(({ mark }) => boxAround(mark, CUT_MARK_PX, CUT_MARK_PX)),
     ...transfers.map(({ b }) => boxAround(b, LABEL_FONT_PX, LABEL_FONT_PX)),
     ...handles.map(({ token }) =>

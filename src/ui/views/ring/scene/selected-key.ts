@@ -4,24 +4,30 @@ import { truncateMiddle } from '../../../../base/text/truncate';
 import type { DiagramPart } from '../../../../course/parts';
 import { shortKey } from '../../../../trace/text/short-value';
 import { nodeColour } from '../../../format/node-colours';
+import { type Walk, walkOf } from '../../walk/walk';
+import { layOutWalk, type WalkLayout } from '../../walk/walk-layout';
 import { type KeyMarks, layoutKeyMarks, type MarkedStop } from '../geometry/key-marks';
-import { ordinal, passedTokens, tokenLabel, type WalkStop, walkPreferenceList } from '../geometry/key-walk';
 import { colouredLook, NODE_LOOKS } from '../geometry/label';
-import { type Box, boxAround, diagramBounds, labelPlacer } from '../geometry/label-placement';
-import { MAGNIFIED_HEIGHT_EM, type MagnifiedWalk, magnifyWalk } from '../geometry/magnified-walk';
+import { boxAround, diagramBounds, labelPlacer } from '../geometry/label-placement';
 import { pointAtAngle, SMALL_RING_PX } from '../geometry/ring-geometry';
 import { LABEL_FONT_PX } from '../geometry/text-fit';
 import { namesTokenOwners } from '../geometry/token-positions';
+import { ordinal, tokenLabel } from '../geometry/token-text';
 import { hasNodeColours, hasRing } from '../layout/ring-mode';
 import type { RingFrame } from './use-ring-frame';
+
+interface WalkStop {
+  readonly node: NodeId;
+  readonly rank: number;
+}
 
 export interface KeyPlacement {
   readonly name: string;
   readonly token: string;
   /** The positions of the key's dot and replica badges. Undefined if the ring is compact or has no band. */
   readonly marks: KeyMarks<MarkedStop & WalkStop> | undefined;
-  /** Set if the walk is magnified. It then has the badges, and `marks` has none. */
-  readonly magnified?: MagnifiedWalk<MarkedStop & WalkStop> | undefined;
+  /** Set if the walk is magnified. `marks` then has no badges. */
+  readonly magnified?: WalkLayout | undefined;
   /** The tokens that the walk passes without stopping. */
   readonly skipped?: readonly bigint[];
   readonly replicas: { readonly home: readonly NodeId[]; readonly fallbacks: readonly NodeId[] };
@@ -32,6 +38,7 @@ interface KeyState {
   readonly fallbacks: readonly NodeId[];
   readonly isLive: (node: NodeId) => boolean;
   readonly hidesReplicas: boolean;
+  readonly isPerDatacenter?: boolean;
   /** The forms of the name that may be shown, longest first. */
   readonly names?: readonly string[];
   readonly hidden: readonly DiagramPart[];
@@ -41,6 +48,7 @@ const MAX_FALLBACK_BADGES = 3;
 const MAX_OWNER_CHARACTERS = 8;
 /** A smaller ring has no room for badges inside it. */
 const MIN_RADIUS_FOR_BADGES_PX = 120;
+const MIN_RADIUS_FOR_WALK_PX = 100;
 const DOT_INSET_PX = 10;
 
 const NAME_LENGTHS = [24, 16, 10];
@@ -71,8 +79,9 @@ export function keyPlacement(frame: RingFrame, key: KeyState): KeyPlacement {
   };
   if (!hasRing(mode) || frame.isCompact) return { ...placement, marks: undefined };
 
-  const stopping = order.slice(0, count).filter((node, i) => i < copies || fallbacks.includes(node));
-  const { start, stops } = walkPreferenceList(ring.tokens, ring.placeOf(token), stopping);
+  const { home } = placement.replicas;
+  const standIns = order.slice(copies, count).filter((node) => fallbacks.includes(node));
+  const walk = walkOf(ring, token, { replicas: home, fallbacks: standIns, isPerDatacenter: key.isPerDatacenter });
   const fontPx = ringFontPx(frame);
   // The arrow is outside if cards or a second band fill the ring. Inside a large ring, it clears the ranges that move.
   const arrowGap = -Math.min(24, layout.inner / 4);
@@ -82,32 +91,36 @@ export function keyPlacement(frame: RingFrame, key: KeyState): KeyPlacement {
   const gaps = mode === 'placement' ? { arrowGap, badgeGap } : { arrowGap: 4.5, badgeGap: 11 };
   const taken = [...stage.clientSlots, ...(frame.fixed?.slots.values() ?? [stage.network])];
   const place = labelPlacer(diagramBounds(layout), taken, layout);
+  const stops = walk.steps.flatMap(({ node, rank, angle }) => (rank === undefined ? [] : { node, rank, angle }));
   const marked = stops.map((stop) => ({ ...stop, ...markOf(frame, key, stop) }));
-  const marks = layoutKeyMarks(layout, start, marked, { fontPx, ...gaps }, place);
+  const marks = layoutKeyMarks(layout, walk.start, marked, { fontPx, ...gaps }, place);
 
-  const passed = passedTokens(ring.tokens, start, marked);
-  const skipped = passed.flatMap(({ token: each, stop }) => (stop === undefined ? each : []));
-  const columns = passed.map(({ node, stop }) => ({
-    owner: truncateMiddle(node, MAX_OWNER_CHARACTERS),
-    stop: stop && { ...stop, role: stop.rank > copies ? 'fallback' : ordinal(stop.rank) },
-  }));
-  const area = walkArea(frame);
-  const magnified = area && magnifyWalk(area, key.names ?? [], columns, fontPx);
+  const skipped = walk.steps.flatMap((step) => (step.kind === 'skipped' ? step.token : []));
+  const magnified = magnifyInsideBand(frame, key, walk);
   if (magnified === undefined) return { ...placement, skipped, marks };
 
   // On a coloured band, the key's dot would hide the narrow ranges that follow it.
-  const dot = pointAtAngle(layout.centre, layout.inner - DOT_INSET_PX, start);
-  return { ...placement, skipped, magnified, marks: { ...marks, dot, badges: [] } };
+  const dot = pointAtAngle(layout.centre, layout.inner - DOT_INSET_PX, walk.start);
+  return { ...placement, skipped, magnified, marks: { ...marks, dot, arrow: undefined, badges: [] } };
 }
 
-/** Returns the room for the magnified walk in the middle of an enlarged ring. */
-export function walkArea(frame: RingFrame): Box | undefined {
-  const { mode, layout, isStudied, ring } = frame;
+/** Lays out the walk as in the Overview's figure, inside a ring that the user has enlarged. */
+function magnifyInsideBand(frame: RingFrame, { names = [], isLive }: KeyState, walk: Walk): WalkLayout | undefined {
+  const { mode, layout, isStudied, ring, indexOf } = frame;
   if (mode !== 'placement' || !isStudied || ring.slotOf !== undefined) return undefined;
+  if (layout.inner < MIN_RADIUS_FOR_WALK_PX) return undefined;
 
-  const height = MAGNIFIED_HEIGHT_EM * ringFontPx(frame);
-  const diagonal = 2 * (layout.inner - 2 * DOT_INSET_PX);
-  return diagonal > height ? boxAround(layout.centre, Math.sqrt(diagonal ** 2 - height ** 2), height) : undefined;
+  const model = {
+    ring,
+    walk,
+    keyNames: [...names.map((name) => `hash(${name})`), 'key'],
+    down: ring.nodes.filter((node) => !isLive(node)),
+    replicaLook: (node: NodeId) => colouredLook(nodeColour(indexOf(node))),
+  };
+  const diameter = 2 * (layout.inner - DOT_INSET_PX);
+  const bounds = boxAround(layout.centre, diameter, diameter);
+  const magnified = layOutWalk(model, { bounds, fontPx: ringFontPx(frame), isInsideBand: true });
+  return magnified.beads.length > 0 ? magnified : undefined;
 }
 
 function markOf({ ring, mode, copies, indexOf }: RingFrame, { isLive, hidden }: KeyState, { node, rank }: WalkStop) {

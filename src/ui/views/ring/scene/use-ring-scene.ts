@@ -96,6 +96,7 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
     keyPlacement(frame, {
       name,
       fallbacks: fallbacksOf(view, name, followed),
+      isPerDatacenter: lab.config.replicasPerDc !== undefined,
       isLive: (node) => view.nodes.get(node)?.state === 'live',
       hidesReplicas: isOpen && !frame.hidesBand && frame.mode !== 'regions' && !view.versions.has(name),
       hidden: step?.hide ?? [],
