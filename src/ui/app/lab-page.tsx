@@ -63,7 +63,7 @@ export function LabPage() {
         <AccessibleNodeList />
       </ErrorBoundary>
       <ErrorBoundary name="The top bar" look="bar">
-        {shows['top-bar'] && <TopBar screen={size} hasViews={shows['view-tabs']} />}
+        {shows['top-bar'] && <TopBar screen={size} />}
         {shows['lesson-bar'] && <LessonBar isCompared={Boolean(guide?.beside.length)} />}
         {shows['run-strip'] && <RunStrip />}
         <StatusBanner canShare />

@@ -24,6 +24,8 @@ export interface Viewport {
   /** Whether a window of the size `phone` is low but not narrow, so that it has room for a column beside the stage. */
   readonly isLow: boolean;
   readonly isEmbed: boolean;
+  /** Whether the displayed cluster has several datacenters. */
+  readonly hasRegions: boolean;
   readonly stage: Stage;
   /** Whether a phone shows the stage rather than the side column. */
   readonly isStageTab: boolean;
@@ -87,7 +89,7 @@ export function screenOf(session: Session, viewport: Viewport): Screen {
     isLow: viewport.isLow,
     starting: startingPageOf(situation),
     hasLargeType: situation.isPresenting,
-    shows: { ...frameParts(situation, layout), ...controlParts(situation), ...ringParts(situation, layout) },
+    shows: { ...frameParts(situation, layout), ...controlParts(situation, layout), ...ringParts(situation, layout) },
     stages: stagesOf(situation),
     hidden: (guide && currentScene(guide).hide) ?? NO_PARTS,
     awaitsAnswer: guide !== undefined && mustAnswer(guide, situation.isPresenting),
@@ -145,14 +147,23 @@ function stagesOf({ task, stage, size, isStageTab }: Situation): readonly Stage[
 }
 
 function frameParts(situation: Situation, layout: Layout): Record<FramePart, boolean> {
-  const { lesson, task, isPresenting, isEmbed, isMainRun, isExperiment } = situation;
+  const { lesson, task, isPresenting, isEmbed, isMainRun, isExperiment, isLow, size } = situation;
+  const hasStage = situation.hasSideColumn || situation.isStageTab;
+  const hasLessonLinks = layout === 'lesson' && !isPresenting;
 
   return {
     'top-bar': layout !== 'lesson',
     'view-tabs': layout !== 'ring-only' && !isEmbed,
     'story-tab': !situation.hasSideColumn,
-    stage: situation.hasSideColumn || situation.isStageTab,
-    'lesson-bar': layout === 'lesson' && !isPresenting,
+    stage: hasStage,
+    'lesson-bar': hasLessonLinks && !isLow,
+    'lesson-menu': hasLessonLinks && isLow, // it has the bar's links, in the header of the lesson's card
+    'fold-button': layout === 'laboratory',
+    'page-buttons': size === 'desk', // otherwise Course and Share are in the Cluster menu
+    'help-menu': size !== 'phone',
+    'saved-runs': !isEmbed,
+    'floating-cards': size !== 'phone',
+    'column-cards': size === 'phone',
     'run-strip': !isPresenting,
     'run-title': !isMainRun && !isExperiment && lesson === undefined && task === undefined,
     'paused-lesson': situation.hasPausedLesson,
@@ -164,6 +175,7 @@ function frameParts(situation: Situation, layout: Layout): Record<FramePart, boo
     'lesson-objective': !isEmbed,
     'present-button': !isEmbed,
     welcome: situation.isFirstScreen,
+    'stage-welcome': situation.isFirstScreen && hasStage,
     'history-banner': lesson === undefined && !situation.isWatching, // a watched request has its own bar
     'history-label': lesson === undefined,
     player: layout !== 'ring-only' && layout !== 'lesson',
@@ -172,14 +184,18 @@ function frameParts(situation: Situation, layout: Layout): Record<FramePart, boo
   };
 }
 
-function controlParts(situation: Situation): Record<ControlPart, boolean> {
-  const { task, stage, isFirstScreen, isRecording } = situation;
+function controlParts(situation: Situation, layout: Layout): Record<ControlPart, boolean> {
+  const { task, stage, size, isFirstScreen, isRecording, hasRegions } = situation;
   const needs = (part: ExercisePart): boolean => task?.exercise.needs?.includes(part) ?? true;
   const hasSettings = task?.hides.includes('settings') !== true;
   const isAboutQuorums = task?.exercise.actions.includes('quorum');
   // A phone has room for the steppers or the guarantees. The steppers go with the full client form, unless an
   // exercise needs them.
-  const isPhoneStage = situation.size === 'phone' && situation.isStageTab;
+  const isPhoneStage = size === 'phone' && situation.isStageTab;
+  const hasGuarantees = needs('extras') && !isFirstScreen;
+  // With regions, a consistency level beside Put and Get takes the place of R and W.
+  const hasQuorums = hasSettings && !isFirstScreen && !hasRegions;
+  const isLesson = layout === 'lesson';
 
   return {
     requests: needs('requests'),
@@ -189,17 +205,26 @@ function controlParts(situation: Situation): Record<ControlPart, boolean> {
     extras: needs('extras'),
     'secondary-controls': !isFirstScreen,
     settings: hasSettings,
-    'quorum-steppers': hasSettings && (isAboutQuorums ?? !isPhoneStage) && !isFirstScreen && !isRecording,
+    'quorum-steppers': hasQuorums && (isAboutQuorums ?? !isPhoneStage) && !isRecording,
+    'quorum-summary': hasQuorums,
     'quorum-fields': isAboutQuorums === true,
-    guarantees: needs('extras') && !isFirstScreen,
+    guarantees: hasGuarantees,
+    'top-bar-guarantees': hasGuarantees && isPhoneStage && layout !== 'ring-only' && !situation.isEmbed,
+    'stage-guarantees': hasGuarantees && size !== 'phone',
     'client-form': !isRecording,
     'open-form': stage !== 'traffic' && !situation.isWatching,
     'quick-form': isPhoneStage && stage !== 'traffic' && !isRecording && (!situation.hasSideColumn || isFirstScreen),
+    'quick-delete': needs('delete') && !needs('extras'), // only an exercise about deletes needs it there
+    'form-shortcut': needs('requests') && !isRecording && !isLesson,
+    // A lesson's task has its own Crash buttons, and a disabled one of the same name would come first.
+    'node-list-faults': !isRecording && !isLesson,
     'fault-controls': hasFaultControls(situation),
     'node-details': stage !== 'storage' && stage !== 'traffic', // Storage describes its node; Traffic needs the room
     'view-actions': task === undefined, // they could solve the exercise
     'view-controls': true,
-    'view-footer': situation.size !== 'phone' || task === undefined, // the faults take its room
+    'view-footer': size !== 'phone' || task === undefined, // the faults take its room
+    'request-links': !isLesson, // Why? and Show in Messages; a lesson's steps choose the view
+    'remedy-buttons': !situation.isEmbed,
     'debug-button': !situation.isEmbed,
   };
 }

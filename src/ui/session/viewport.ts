@@ -1,8 +1,9 @@
 // Reads the viewport from the window and the page's stores.
 
 import { IS_EMBED } from '../browser/embedding';
+import { datacenterNames } from '../selectors/datacenters';
 import { isRecording, useReplay } from '../state/rerun-playback';
-import { useRuns } from '../state/runs';
+import { labOf, useRuns } from '../state/runs';
 import { useStoryStore } from '../state/story-store';
 import { useTeaching } from '../state/teaching';
 import { useUiStore } from '../state/ui-store';
@@ -35,6 +36,7 @@ export function readViewport(): Viewport {
     size: sizeOf(breakpoints),
     isLow: LOW?.matches === true && !IS_EMBED, // an embed has its own layout
     isEmbed: IS_EMBED,
+    hasRegions: datacenterNames(labOf(runs.shown)?.config ?? {}).length > 1,
     stage: ui.stage,
     isStageTab: ui.phoneTab === 'ring',
     isWatching: useStoryStore.getState().watched !== undefined,

@@ -6,7 +6,7 @@ import { Button } from '../../components/button';
 import { ErrorBoundary } from '../../components/error-boundary';
 import { useActions } from '../../context/lab-context';
 import { Player } from '../../features/laboratory/playback/player';
-import { useScreen } from '../../session/use-screen';
+import { useShows } from '../../session/use-screen';
 import { isRecording, useReplay } from '../../state/rerun-playback';
 import { shownRun, useRuns } from '../../state/runs';
 import { TitleFrame } from './title-frame';
@@ -39,7 +39,7 @@ interface NarratedStageProps {
 export function NarratedStage({ children, below, controls }: NarratedStageProps) {
   const hasTitle = useReplay() === 'title';
   const isShared = useReplay(isRecording);
-  const isPhone = useScreen(({ size }) => size === 'phone'); // its side column has the cards
+  const hasCards = useShows('floating-cards');
   const isIncomplete = useRuns((runs) => shownRun(runs)?.rest !== undefined);
 
   return (
@@ -52,7 +52,7 @@ export function NarratedStage({ children, below, controls }: NarratedStageProps)
           </div>
         )}
         <ErrorBoundary name="The details panel" look="bar">
-          {!isPhone && !hasTitle && <FloatingCards />}
+          {hasCards && !hasTitle && <FloatingCards />}
         </ErrorBoundary>
         {below}
       </div>

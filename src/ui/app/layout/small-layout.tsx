@@ -23,7 +23,7 @@ export function SmallLayout() {
   const isLow = useScreen((screen) => screen.isLow);
   const isStage = useShows('stage');
   const hasCard = useShows('course-card');
-  const hasWelcome = useShows('welcome') && isStage;
+  const hasWelcome = useShows('stage-welcome');
   const hasSmallRing = useShows('small-ring');
   const hasFaults = useShows('fault-controls');
   const hasQuickForm = useShows('quick-form');

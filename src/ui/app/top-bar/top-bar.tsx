@@ -2,6 +2,7 @@
 
 import { ChevronDown, PanelLeftClose, PanelLeftOpen } from 'lucide-react';
 import { ToggleGroup } from 'radix-ui';
+import { useShallow } from 'zustand/shallow';
 import { parseStage, STAGE_NAMES, type Stage } from '../../../base/view-names';
 import { navigate } from '../../browser/address';
 import { prefetchedComponent } from '../../browser/lazy-component';
@@ -10,10 +11,8 @@ import { IconButton } from '../../components/icon-button';
 import { Logo } from '../../components/logo';
 import { Menu } from '../../components/menu';
 import { MenuItem } from '../../components/menu-item';
-import { useLab } from '../../context/lab-context';
 import { GuaranteeSlot } from '../../features/laboratory/guarantees/guarantee-slot';
 import { SettingsChip } from '../../features/laboratory/settings/settings-chip';
-import { datacenterNames } from '../../selectors/datacenters';
 import type { ScreenSize } from '../../session/screen';
 import { useScreen, useShows } from '../../session/use-screen';
 import { COURSE_ROUTE } from '../../state/routes';
@@ -25,22 +24,17 @@ const QuorumSteppers = prefetchedComponent(
   async () => (await import('../../features/laboratory/request-quorum/quorum-steppers')).QuorumSteppers,
 );
 
-/** Without `hasViews`, the page shows only rings, so there are no tabs. */
-export function TopBar({ screen, hasViews }: { readonly screen: ScreenSize; readonly hasViews: boolean }) {
-  const isSimplified = !useShows('secondary-controls');
+export function TopBar({ screen }: { readonly screen: ScreenSize }) {
+  const shows = useScreen(useShallow((each) => each.shows));
+  const isSimplified = !shows['secondary-controls'];
   const isPhone = screen === 'phone';
   const isDesk = screen === 'desk';
-  const isPhoneStage = useShows('stage') && isPhone;
-  // With regions, the level is chosen beside Put and Get.
-  const hasRegions = datacenterNames(useLab().config).length > 1;
-  const hasSteppers = useShows('quorum-steppers') && !hasRegions;
-  const canFold = useScreen(({ layout }) => layout === 'laboratory');
 
   return (
     <header
       className={`@container flex shrink-0 items-center gap-x-2 border-b border-line bg-bg px-3.5 max-sm:px-2 ${isDesk ? 'h-12' : 'flex-wrap'}`}
     >
-      {canFold && <FoldButton />}
+      {shows['fold-button'] && <FoldButton />}
       <h1 className={isPhone && !isSimplified ? 'sr-only' : ''}>
         <Logo nameClass={isSimplified && !isDesk ? '' : '@max-[76rem]:sr-only'} />
       </h1>
@@ -48,19 +42,19 @@ export function TopBar({ screen, hasViews }: { readonly screen: ScreenSize; read
       <div
         className={`flex min-h-11 min-w-0 low:min-h-9 items-center gap-1 ${isDesk ? 'w-[min(29.5rem,33%)]' : 'flex-1'}`}
       >
-        <SettingsChip hasSteppers={hasSteppers} />
-        {hasSteppers && <QuorumSteppers />}
-        {isPhoneStage && hasViews && <GuaranteeSlot />}
+        <SettingsChip hasSteppers={shows['quorum-steppers']} />
+        {shows['quorum-steppers'] && <QuorumSteppers />}
+        {shows['top-bar-guarantees'] && <GuaranteeSlot />}
       </div>
       <div
         className={
           isDesk ? 'flex h-full flex-1' : 'order-last h-9 basis-full pointer-coarse:h-11 low:order-none low:basis-auto'
         }
       >
-        {hasViews && <ViewTabs isPhone={isPhone} />}
+        {shows['view-tabs'] && <ViewTabs isPhone={isPhone} />}
       </div>
-      <ClusterMenu compact={isPhone} hasPages={!isDesk} />
-      {isDesk && (
+      <ClusterMenu compact={isPhone} hasPages={!shows['page-buttons']} />
+      {shows['page-buttons'] && (
         <>
           <Button size="narrow" onClick={() => navigate(COURSE_ROUTE)}>
             Course
@@ -70,7 +64,7 @@ export function TopBar({ screen, hasViews }: { readonly screen: ScreenSize; read
           </Button>
         </>
       )}
-      {!isPhone && <HelpMenu />}
+      {shows['help-menu'] && <HelpMenu />}
     </header>
   );
 }

@@ -1,7 +1,7 @@
 // The Why? link, which opens the answer for a request on the stage.
 import { createContext } from 'react';
 import type { RequestId } from '../../../base/ids';
-import { useScreen } from '../../session/use-screen';
+import { useShows } from '../../session/use-screen';
 import { askWhy } from '../../state/ui-store';
 
 /** True inside the stage itself. Slides and the small ring draw the same cards, but offer no Why?. */
@@ -14,9 +14,8 @@ interface WhyButtonProps {
   readonly className?: string;
 }
 
-/** A lesson has its own stage and explanations, so it has no such link. */
 export function WhyButton({ request, until, className = '' }: WhyButtonProps) {
-  if (useScreen(({ guide }) => guide !== undefined)) return null;
+  if (!useShows('request-links')) return null;
 
   return (
     <button

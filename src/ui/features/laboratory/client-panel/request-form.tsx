@@ -17,7 +17,7 @@ import { useLab, useView } from '../../../context/lab-context';
 import { nodesInView } from '../../../context/nodes';
 import { useCanAct } from '../../../context/page-context';
 import { datacenterNames } from '../../../selectors/datacenters';
-import { useScreen, useShows } from '../../../session/use-screen';
+import { useShows } from '../../../session/use-screen';
 import { activateClient, formOf, KEY_INPUT_ID, regionOfClient, viaRegion } from '../../../state/clients';
 import { useUiStore } from '../../../state/ui-store';
 import { partitionSides } from '../../../views/ring/scene/partition-sides';
@@ -116,7 +116,7 @@ export function QuickForm() {
     event.preventDefault();
     if (canSend && read.ok) void client.put();
   };
-  const needsDelete = useScreen(({ shows }) => shows.delete && !shows.extras); // only an exercise about deletes does
+  const needsDelete = useShows('quick-delete');
   if (!useShows('requests')) return null;
   const field = {
     autoComplete: 'off',

@@ -1,12 +1,11 @@
 // Link that opens the Messages view at a request.
 import type { RequestId } from '../../../../base/ids';
 import { Button } from '../../../components/button';
-import { useScreen } from '../../../session/use-screen';
+import { useShows } from '../../../session/use-screen';
 import { showTab, useUiStore } from '../../../state/ui-store';
 
 export function MessagesButton({ request }: { readonly request: RequestId }) {
-  const isLesson = useScreen(({ guide }) => guide !== undefined); // its steps choose the view
-  if (isLesson) return null;
+  if (!useShows('request-links')) return null;
 
   const show = () => {
     useUiStore.getState().select({ selectedRequest: request, selectedMessage: undefined });

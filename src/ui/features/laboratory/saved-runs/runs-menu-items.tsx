@@ -1,6 +1,7 @@
 // The items of the menu of runs: those that are open, and then the latest saved ones that are not.
-import { IS_EMBED } from '../../../browser/embedding';
+
 import { MenuItem } from '../../../components/menu-item';
+import { useShows } from '../../../session/use-screen';
 import { MAIN_RUN, showRun, useRuns } from '../../../state/runs';
 import { openDialog } from '../../../state/ui-store';
 import { dateText } from '../sharing/run-names-and-links';
@@ -12,6 +13,7 @@ const NAME_CLASS = 'block max-w-[min(22rem,80vw)] truncate';
 
 export function RunsMenuItems() {
   const { mainLab, runs, shown } = useRuns();
+  const hasSavedRuns = useShows('saved-runs');
   const open = [...(mainLab === undefined ? [] : [{ id: MAIN_RUN, name: 'My cluster' }]), ...runs];
 
   return (
@@ -21,7 +23,7 @@ export function RunsMenuItems() {
           <span className={NAME_CLASS}>{name}</span>
         </MenuItem>
       ))}
-      {!IS_EMBED && <SavedRunItems />}
+      {hasSavedRuns && <SavedRunItems />}
     </>
   );
 }

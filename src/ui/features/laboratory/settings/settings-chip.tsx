@@ -17,8 +17,7 @@ export function SettingsChip({ hasSteppers = false }: { readonly hasSteppers?: b
   const isHidden = !useShows('settings');
   const hasMode = useShows('mode');
   const regions = datacenterNames(lab.config).length;
-  // With regions, a consistency level takes the place of R and W, and N alone would be obscure.
-  const isSimplified = !useShows('secondary-controls') || regions > 1;
+  const isSimplified = !useShows('quorum-summary');
   const isSimulation = isMainRun && lab.executor === 'in-process';
   const isLastWriteWins = lab.config.conflicts === 'last-write-wins' && lab.config.consistency !== 'cp';
   const brief = summarizeSettings(lab.config);

@@ -5,7 +5,7 @@ import type { ReactNode } from 'react';
 import { prefetchedComponent } from '../../../browser/lazy-component';
 import { ErrorBoundary } from '../../../components/error-boundary';
 import { useLab } from '../../../context/lab-context';
-import { useScreen, useShows } from '../../../session/use-screen';
+import { useShows } from '../../../session/use-screen';
 import { useIsRestoring } from '../../../state/restoring';
 import { parseSideTab, SIDE_TABS, type SideTab, useUiStore } from '../../../state/ui-store';
 import { ClientTabs } from '../client-panel/client-tabs';
@@ -59,7 +59,7 @@ export function SideTabs() {
   const isRestoring = useIsRestoring(useLab());
   const tab = useUiStore((ui) => ui.sideTab);
   const choose = useUiStore((ui) => ui.choose);
-  const isPhone = useScreen(({ size }) => size === 'phone');
+  const hasCards = useShows('column-cards');
   return (
     <Tabs.Root
       value={tab}
@@ -67,7 +67,7 @@ export function SideTabs() {
       onValueChange={(value) => choose({ sideTab: parseSideTab(value) ?? tab })}
       className="flex h-full flex-1 flex-col bg-panel"
     >
-      {isPhone && <SelectionCards />}
+      {hasCards && <SelectionCards />}
       <div className="flex shrink-0 items-center gap-3 pt-1.5 pr-3.5 pl-2.5 low:pt-0">
         <Tabs.List aria-label="Side column" className="flex flex-1 gap-0.5">
           {SIDE_TABS.map((value) => (

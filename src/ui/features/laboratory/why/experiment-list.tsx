@@ -1,12 +1,13 @@
 // The changes that were tried on a request's run, each with a button that plays the run that was tested.
+
 import { type Experiment, type Group, priceLabelOf } from '../../../../analysis/remedies/findings';
 import { labTime } from '../../../../base/ids';
 import type { Run } from '../../../../lab/runs/run-file';
-import { IS_EMBED } from '../../../browser/embedding';
 import { showError } from '../../../browser/toast';
 import { Button } from '../../../components/button';
 import { GlossaryText } from '../../../components/glossary-text';
 import { playHistory } from '../../../playback/replay';
+import { useShows } from '../../../session/use-screen';
 import { presentRerun } from '../../../state/rerun-playback';
 import { closeRun, useRuns } from '../../../state/runs';
 import { useUiStore } from '../../../state/ui-store';
@@ -34,7 +35,7 @@ interface WatchButtonProps {
 }
 
 export function WatchButton({ experiment: { change, run }, look }: WatchButtonProps) {
-  if (run === undefined || IS_EMBED) return null;
+  if (!useShows('remedy-buttons') || run === undefined) return null;
 
   return (
     <Button

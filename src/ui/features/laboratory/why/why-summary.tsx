@@ -2,11 +2,10 @@
 import type { ReactNode } from 'react';
 import type { FindingsText } from '../../../../analysis/remedies/findings';
 import type { Answer } from '../../../../trace/why/answer';
-import { IS_EMBED } from '../../../browser/embedding';
 import { Button } from '../../../components/button';
 import { GlossaryText } from '../../../components/glossary-text';
 import { useCanAct } from '../../../context/page-context';
-import { useScreen } from '../../../session/use-screen';
+import { useScreen, useShows } from '../../../session/use-screen';
 import { openDialog } from '../../../state/ui-store';
 import { WatchButton } from './experiment-list';
 import { RuleText } from './rule-text';
@@ -21,6 +20,7 @@ interface WhySummaryProps {
 export function WhySummary({ answer, gist, findings }: WhySummaryProps) {
   const { faults = '', remedy, replayed, rule, note, experiment, canResolve, alternative, price } = findings ?? {};
   const canAct = useCanAct();
+  const hasButtons = useShows('remedy-buttons');
 
   // In a small window, this would push the price off the first screen.
   const isSmall = useScreen(({ size }) => size === 'phone');
@@ -51,7 +51,7 @@ export function WhySummary({ answer, gist, findings }: WhySummaryProps) {
         {remedy && (
           <Line label="Remedy" text={remedy}>
             {experiment && <WatchButton experiment={experiment} look="primary" />}{' '}
-            {canResolve && !IS_EMBED && (
+            {canResolve && hasButtons && (
               <Button
                 {...(!experiment && { look: 'primary' })}
                 data-controls=""

@@ -4,7 +4,7 @@ import { shortKey } from '../../../../trace/text/short-value';
 import { useLab } from '../../../context/lab-context';
 import { useViewControls } from '../../../context/view-controls';
 import { visibleComparisonRuns } from '../../../session/active-lesson';
-import { useScreen } from '../../../session/use-screen';
+import { useScreen, useShows } from '../../../session/use-screen';
 import { useTheme } from '../../common/use-theme';
 import { OnStage } from '../../why/why-button';
 import type { LayerProps } from '../cards/use-network';
@@ -22,8 +22,7 @@ export function NetworkHeader({ frame, scene, hasTitle, toolbar }: NetworkHeader
   const { GuaranteeSlot } = useViewControls();
   const isNarrow = isNarrowStage(frame.layout, useTheme().scale);
   const isOnStage = useContext(OnStage);
-  // A phone has the indicator in its top bar.
-  const hasIndicator = useScreen(({ size }) => isOnStage && size !== 'phone');
+  const hasIndicator = useShows('stage-guarantees') && isOnStage;
   if (frame.isCompact) return toolbar;
 
   const spacing = isNarrow ? 'gap-1.5 p-1 pl-2' : 'gap-3 px-5 py-4';

@@ -9,7 +9,7 @@ import { useActions, useQuietView } from '../../../context/lab-context';
 import { useNodes } from '../../../context/nodes';
 import { useCanAct } from '../../../context/page-context';
 import { powerVerb } from '../../../selectors/node-conditions';
-import { useScreen } from '../../../session/use-screen';
+import { useScreen, useShows } from '../../../session/use-screen';
 import { focusClientForm } from '../../../state/clients';
 import { useUiStore } from '../../../state/ui-store';
 import { nodeStatus } from '../scene/node-status';
@@ -22,7 +22,7 @@ export function AccessibleNodeList() {
   const nodes = useNodes();
   const { view } = useQuietView();
   const hidesBeliefs = useScreen(({ hidden }) => hidden.includes('gossip'));
-  const hasForm = useScreen(({ guide, shows }) => guide === undefined && shows.requests && shows['client-form']);
+  const hasForm = useShows('form-shortcut');
 
   return (
     <nav
@@ -64,9 +64,7 @@ const AccessibleNodeRow = memo(({ node, nodes, statusText, isLive }: AccessibleN
   const { toggleNode, isolateNode } = useActions();
   const select = useUiStore((ui) => ui.select);
   const canAct = useCanAct();
-  // A lesson's task has its own Crash buttons, and a disabled one of the same name would come first. The recipient of a
-  // shared run, who has no form, gets no disabled controls.
-  const hasFaults = useScreen(({ guide, shows }) => guide === undefined && shows['client-form']) || canAct;
+  const hasFaults = useShows('node-list-faults') || canAct;
   const [open, setOpen] = useState(false);
   return (
     <li>

@@ -155,7 +155,7 @@ export function useRingFrame(
   const keepsToolbar = useShows('small-ring-toolbar');
   const isOnSlide = useContext(OnSlide);
   const hasToolbar = useShows('ring-toolbar') && hasControls(step) && !isOnSlide;
-  const hasIndicator = useScreen(({ shows, size }) => shows.guarantees && size !== 'phone');
+  const hasIndicator = useShows('stage-guarantees');
   const request = useStableValue<StageRequest>({
     ...size,
     isCompact,
