@@ -38,8 +38,8 @@ export function recordCanvasTexts(): void {
   };
 }
 
-/** Returns texts that are cut off, unless the user can reveal them by scrolling or through a tooltip. */
-export function findClippedTexts(root: Element): readonly string[] {
+/** Returns texts that are cut off, unless the user can reveal them through a tooltip or, if `mayScroll`, by scrolling. */
+export function findClippedTexts(root: Element, mayScroll = true): readonly string[] {
   const TOLERANCE_PX = 3;
   const isVisible = (element: Element): boolean =>
     element.closest('.sr-only, title, script, style') === null &&
@@ -58,7 +58,7 @@ export function findClippedTexts(root: Element): readonly string[] {
         x: box.left < edge.left - TOLERANCE_PX || box.right > edge.right + TOLERANCE_PX,
         y: box.top < edge.top - TOLERANCE_PX || box.bottom > edge.bottom + TOLERANCE_PX,
       };
-      if ((isOver.x && /auto|scroll/.test(overflowX)) || (isOver.y && /auto|scroll/.test(overflowY))) return false;
+      if ((isOver.x && /auto|scroll/.test(overflowX)) || (isOver.y && /auto|scroll/.test(overflowY))) return !mayScroll;
       const isShortened = textOverflow === 'ellipsis' && around.closest('[title]') !== null;
       const isHidden = (overflow: string) =>
         overflow === 'hidden' || overflow === 'clip' || around === document.documentElement;
@@ -214,4 +214,17 @@ export function findEscapedTexts(root: Element): readonly string[] {
     if ([...range.getClientRects()].some((line) => isOutside(line, element))) found.add(textContent.trim());
   }
   return [...found];
+}
+
+/** Returns texts that end in an ellipsis for lack of room. A touch screen has no tooltip that would reveal them. */
+export function findShortenedTexts(root: Element): readonly string[] {
+  const isShortened = (element: Element): boolean => {
+    const { textOverflow, webkitLineClamp } = getComputedStyle(element);
+    if (webkitLineClamp !== 'none' && element.scrollHeight > element.clientHeight + 2) return true;
+    return textOverflow === 'ellipsis' && element.scrollWidth > element.clientWidth;
+  };
+
+  return [...root.querySelectorAll('*')]
+    .filter((element) => element.checkVisibility() && element.closest('.sr-only') === null && isShortened(element))
+    .map((element) => element.textContent ?? '');
 }

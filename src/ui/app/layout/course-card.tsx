@@ -4,6 +4,8 @@ import { lazyComponent, prefetchedComponent } from '../../browser/lazy-component
 import { ErrorBoundary } from '../../components/error-boundary';
 import { shownExerciseOf, shownLessonOf } from '../../session/session';
 import { useSession } from '../../session/store';
+import { useShows } from '../../session/use-screen';
+import { LessonMenu } from '../top-bar/appearance-menu';
 
 const LessonCard = prefetchedComponent(
   async () => (await import('../../features/course/lessons/lesson-card')).LessonCard,
@@ -15,11 +17,12 @@ const ExerciseCard = lazyComponent(
 export function CourseCard({ className }: { readonly className: string }) {
   const lesson = useSession(shownLessonOf);
   const exercise = useSession(shownExerciseOf);
+  const hasMenu = useShows('lesson-menu');
   if (lesson === undefined && exercise === undefined) return null;
   return (
     <div className={`@container flex shrink-0 flex-col bg-panel ${className}`}>
       <ErrorBoundary name={lesson === undefined ? 'The exercise' : 'The lesson'} resetKey={lesson?.step}>
-        {lesson === undefined ? <ExerciseCard /> : <LessonCard lesson={lesson} />}
+        {lesson === undefined ? <ExerciseCard /> : <LessonCard lesson={lesson} menu={hasMenu && <LessonMenu />} />}
       </ErrorBoundary>
     </div>
   );

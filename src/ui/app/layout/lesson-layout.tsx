@@ -1,6 +1,6 @@
 // Layout of a lesson step at any screen size: the text, the diagram and the panels that the step asks for. The text is
 // beside the diagram in a wide window and above it otherwise. In a low window, as at 200 % zoom, the text and its
-// controls are in a column that scrolls, so that the diagram keeps the full height. If it is narrow too, the whole step scrolls.
+// controls are in a column that scrolls above Next, so that the diagram keeps the full height. If it is narrow too, the whole step scrolls.
 
 import { useEffect, useRef } from 'react';
 import { parseStage } from '../../../base/view-names';
@@ -69,7 +69,7 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
     !lesson.autoplay &&
     !isRingTask &&
     alike.some((step) => step.captions?.length || (step.task && !step.show?.hide?.includes('caption')));
-  const needsCaptionRoom = isNarrow && lesson.phase !== 'playing' && TALL_STAGES.includes(scene.stage);
+  const needsCaptionRoom = (isNarrow || isLow) && lesson.phase !== 'playing' && TALL_STAGES.includes(scene.stage);
 
   const hasSecondView = scene.tab !== undefined || needsMessages(scene);
   // Side-by-side clusters each list their own requests, which leaves no room for other panels.
@@ -83,8 +83,8 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
   const showsDetails = useUiStore(({ phoneTab }) => isNarrow && hasDetails && phoneTab !== 'ring');
   const isBelowText = hasColumn && !hasSecondView; // a second view gets its own column
 
-  // On a phone, a version graph or an engine needs the height of the controls once they have been used.
-  const isTall = scene.stage === 'storage' || (scene.stage === 'versions' && !hasCaptions);
+  // On a phone, a version graph, a tree or an engine needs the height of the controls once they have been used.
+  const isTall = ['storage', 'merkle-build'].includes(scene.stage) || (scene.stage === 'versions' && !hasCaptions);
   const needsHeight = isNarrow && isTall && task?.isChecked === false;
 
   // Feedback must not move the diagram while the learner is tapping it.
@@ -93,9 +93,10 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
   const fixedHeight = task?.controls.every(isTapControl) ? 'h-[42%]' : 'h-[46%]';
   const cardHeight = isFixed && isNarrow && !needsHeight ? fixedHeight : hasLongText ? 'max-h-[55%]' : 'max-h-[45%]';
   const roomyClass = hasColumn ? 'course-column' : `${cardHeight} border-b border-line`;
-  const cardClass = captionClass ?? (isLow ? 'low-lesson' : roomyClass);
+  const lowClass = hasColumn ? 'low-lesson max-h-full' : 'low-lesson';
+  const cardClass = captionClass ?? (isLow ? lowClass : roomyClass);
   const roomyWidth = useShows('mechanisms') ? 'w-[18rem]' : 'w-[24rem] in-data-presents:w-[20rem]';
-  const columnWidth = isLow ? 'w-[min(42%,24rem)]' : roomyWidth;
+  const columnWidth = isLow ? 'w-[min(45%,24rem)]' : roomyWidth;
   const panels = hasPanels && (
     <ErrorBoundary name="The side panel" resetKey={lesson.step}>
       <LessonPanels scene={scene} hasRing={!isNarrow} />
@@ -121,7 +122,7 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
         {isBelowText && panels}
       </div>
       <div
-        className={`flex min-w-0 flex-1 ${scrollsWhole ? 'min-h-112' : 'min-h-0'} ${isLow && hasColumn ? TALL_RING : ''}`}
+        className={`flex min-w-0 flex-1 ${scrollsWhole ? 'min-h-112' : 'min-h-0'} ${isLow && hasColumn && scene.stage === 'ring' ? TALL_RING : ''}`}
       >
         {!showsDetails && problem === undefined && (
           <div

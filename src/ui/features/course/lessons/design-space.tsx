@@ -8,6 +8,7 @@ import { isFinished } from '../../../../course/design/design-pool';
 import type { BriefResults, NarratedTask } from '../../../../course/lessons/narrate-task';
 import { controlValue, everyDesign } from '../../../../course/lessons/task-schema';
 import { useSize } from '../../../browser/use-size';
+import { PinnedEnd } from '../../../components/pinned-end';
 import { ScrollRegion } from '../../../components/scroll-region';
 import { TableHead } from '../../../components/table-head';
 import type { ActiveLesson } from '../../../session/active-lesson';
@@ -122,6 +123,7 @@ function AllDesigns({ lesson, step, task }: AllDesignsProps) {
                 ))}
             </tbody>
           </table>
+          <PinnedEnd className="left-0" />
         </ScrollRegion>
       </div>
     </div>

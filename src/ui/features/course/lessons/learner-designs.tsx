@@ -7,6 +7,7 @@ import { summarise } from '../../../../analysis/comparison/report';
 import { controlValue } from '../../../../course/lessons/task-schema';
 import type { Run } from '../../../../lab/runs/run-file';
 import { showError } from '../../../browser/toast';
+import { PinnedEnd } from '../../../components/pinned-end';
 import type { ActiveLesson } from '../../../session/active-lesson';
 import { withMoves } from '../../../session/lesson-runs';
 import { DesignRows } from '../../laboratory/compare/design-rows';
@@ -66,6 +67,7 @@ function ComparedDesigns({ scenario, designs }: { readonly scenario: Run; readon
         An update whose get fails sends no put, so the totals differ.
       </p>
       <DesignRows summary={summary} results={results} />
+      <PinnedEnd />
     </div>
   );
 }

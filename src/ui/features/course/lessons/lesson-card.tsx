@@ -1,7 +1,7 @@
 // The lesson card: the step's goal, its controls, the button that submits, Next and the help, in that order.
 
 import { ChevronLeft } from 'lucide-react';
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { answerLetter } from '../../../../course/lessons/lesson-text';
 import type { PreparedLesson } from '../../../../course/lessons/narration-client';
 import { Announced } from '../../../announcer/announced';
@@ -39,7 +39,13 @@ import { TaskCard } from './task-card';
 
 const ProblemStep = lazyComponent(async () => (await import('./problem-step')).ProblemStep);
 
-export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
+interface LessonCardProps {
+  readonly lesson: ActiveLesson;
+  /** Ends the header, on a page that has no top bar. */
+  readonly menu: ReactNode;
+}
+
+export function LessonCard({ lesson, menu }: LessonCardProps) {
   const hasLinks = useShows('course-links');
   const hasObjective = useShows('lesson-objective');
   const { story, step } = lesson;
@@ -77,8 +83,9 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
     <section
       aria-label="Lesson"
       data-lesson-done={isLessonFinished(lesson)}
-      className={`relative flex min-h-0 flex-col scroll-pt-2 scroll-pb-28 max-sm:scroll-pb-16 overflow-auto px-4 pt-3 in-[.low-lesson]:px-3 max-sm:px-3 ${isProblem ? 'flex-1' : ''}`}
+      className={`relative flex min-h-0 flex-col scroll-pt-2 scroll-pb-28 small:scroll-pb-16 overflow-auto px-4 pt-3 low:pt-2 in-[.low-lesson]:px-3 max-sm:px-3 ${isProblem ? 'flex-1' : ''}`}
     >
+      {menu && <h1 className="sr-only">Ringside</h1>}
       <header className="flex items-center gap-x-3">
         {narration !== undefined && (
           <span className="-mr-2 -ml-1.5 flex pointer-coarse:-m-3">
@@ -100,6 +107,7 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
         {hasLinks && (
           <TextButton onClick={canLeave ? leave : leavePresentation}>{canLeave ? leaveLabel : 'End'}</TextButton>
         )}
+        {menu && <span className="-mx-1.5 flex pointer-coarse:-m-3 pointer-coarse:-ml-2">{menu}</span>}
       </header>
       {namesStudent && <StudentName key={lesson.hash} enrolment={enrolment} className="shrink-0 text-xs" />}
       {step === 0 &&
@@ -111,7 +119,7 @@ export function LessonCard({ lesson }: { readonly lesson: ActiveLesson }) {
       <div
         className={
           isProblem
-            ? '-mx-4 mt-2 flex min-h-40 flex-1 flex-col border-y border-line max-sm:-mx-3'
+            ? '-mx-4 mt-2 low:mt-1.5 flex min-h-40 flex-1 flex-col border-y border-line max-sm:-mx-3'
             : narration && 'mt-2 shrink-0 space-y-2 in-[.course-column]:mt-3 in-[.course-column]:min-h-48'
         }
       >
@@ -222,7 +230,7 @@ function StepContent({ lesson, narration, hintCount }: StepContentProps) {
           label="Question"
           lead={place}
           tail={phase === 'asking' ? spokenChoices(ask, goLabelOf(ask)) : undefined}
-          className={isAnswered ? 'leading-snug text-ink-2 max-sm:text-xs' : `${STEP_TEXT} font-semibold`}
+          className={isAnswered ? 'leading-snug text-ink-2 small:text-xs' : `${STEP_TEXT} font-semibold`}
         >
           {ask.question}
         </ArrivalHeading>

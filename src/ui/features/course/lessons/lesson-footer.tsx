@@ -1,14 +1,15 @@
-// The lesson card's buttons, which stay in view while its text scrolls. In a low window they would cover the text, so
-// they scroll with it.
+// The lesson card's buttons, which stay in view while its text scrolls. In a window that is both low and narrow they
+// would cover the text, so they scroll with it.
 import type { ReactNode } from 'react';
+import { PinnedEnd } from '../../../components/pinned-end';
 
 export function LessonFooter({ children }: { readonly children: ReactNode }) {
   return (
-    <div
+    <PinnedEnd
       data-lesson-footer=""
-      className="sticky bottom-0 z-10 flex flex-wrap items-center justify-end gap-2 bg-panel py-2.5 in-[.low-lesson]:static low:py-1.5 in-[.low-lesson]:py-1.5 max-sm:gap-x-1.5 max-sm:py-1.5"
+      className="flex flex-wrap items-center justify-end gap-2 bg-panel py-2.5 not-low:in-[.low-lesson]:static low:py-1 in-[.low-lesson]:py-1 max-sm:gap-x-1.5 max-sm:py-1.5"
     >
       {children}
-    </div>
+    </PinnedEnd>
   );
 }

@@ -8,6 +8,7 @@ import { getProblemKind } from '../../../../course/problems/kinds/index';
 import { answerKey, markAnswers } from '../../../../course/problems/marking';
 import { Announced } from '../../../announcer/announced';
 import { Button } from '../../../components/button';
+import { PinnedEnd } from '../../../components/pinned-end';
 import { type ActiveLesson, isBuiltInLesson } from '../../../session/active-lesson';
 import { completeTask, setAttempt } from '../../../session/commands';
 import { currentAttempt } from '../../../session/lesson-attempt';
@@ -87,6 +88,7 @@ export function ProblemStep({ lesson, posed, place, children }: ProblemStepProps
           onCheck={() => answer(typed, true)}
         />
       )}
+      <PinnedEnd className="hidden small:block low:w-[42%]" />
     </div>
   );
 }

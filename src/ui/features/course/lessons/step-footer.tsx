@@ -104,7 +104,7 @@ export function StepFooter({ lesson, narration, hintCount, onHint }: StepFooterP
         {hasFormBelow && !wasMet && !sheet?.isChecked && (
           <span className="text-xs text-ink-2 md:hidden">Scroll down to answer.</span>
         )}
-        <div className={`contents ${needsHelp ? 'max-sm:hidden' : ''}`}>
+        <div className={`contents ${needsHelp ? 'small:hidden' : ''}`}>
           <PlaybackLinks lesson={lesson} narration={narration} />
         </div>
         {(needsHelp || (problem !== undefined && !sheet?.isChecked)) && <SolutionCost lesson={lesson} />}

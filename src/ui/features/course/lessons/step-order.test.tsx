@@ -9,6 +9,7 @@ import { useUiStore } from '../../../state/ui-store';
 import type { MountOptions } from '../../../testing/mount';
 import { mountLaboratory } from '../../../testing/mount-page';
 import { startBuiltInLesson } from './lesson-catalogue';
+import { boxOf, isInView, resize, skipAnimation } from './testing/walk';
 
 const LAPTOP = [1366, 650] as const;
 const LOW_WINDOW = [844, 340] as const;
@@ -31,23 +32,11 @@ const find = (selector: string) =>
   );
 const nameOf = (element: Element) => element.ariaLabel ?? element.textContent;
 const button = (name: string) => page.getByRole('button', { name, exact: true });
-const boxOf = (element: Element) => (element.closest('label') ?? element).getBoundingClientRect();
 
 async function openChapter(name: string, step: number, options?: MountOptions): Promise<void> {
   await mountLaboratory(options);
   window.focus(); // a lesson does not take the focus from the page around its frame
   await startBuiltInLesson({ name, step });
-}
-
-async function resize([width, height]: readonly [number, number]): Promise<void> {
-  await page.viewport(width, height);
-  for (let frame = 0; frame < 4; frame++) await new Promise(requestAnimationFrame);
-}
-
-function isInView(element: Element): boolean {
-  const own = element.closest('label') ?? element;
-  const { x, width, top, bottom } = boxOf(element);
-  return [top + 2, bottom - 2].every((y) => own.contains(document.elementFromPoint(x + width / 2, y)));
 }
 
 function orderProblems(): readonly string[] {
@@ -70,15 +59,6 @@ function orderProblems(): readonly string[] {
     }),
     ...parts.filter(({ tabIndex }) => tabIndex > 0).map((element) => `${nameOf(element)} jumps the Tab order`),
   ];
-}
-
-async function skipAnimation(): Promise<void> {
-  await expect
-    .poll(() => {
-      if (shownLesson()?.phase === 'playing') continueLesson();
-      return shownLesson()?.phase === 'finished' && !shownLesson()?.isLoading;
-    })
-    .toBe(true);
 }
 
 async function checkOpenStep(place: string): Promise<void> {

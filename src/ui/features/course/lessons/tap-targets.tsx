@@ -27,6 +27,7 @@ interface TapTarget {
 }
 
 const LINK_BUTTON_PX = 36;
+const MAX_SMALL_SCREEN_LINKS = 3;
 /** This far from where two links cross at a right angle, their buttons do not overlap. */
 const MIN_ASIDE_PX = LINK_BUTTON_PX / Math.SQRT2;
 
@@ -50,6 +51,8 @@ export function TapTargets({ task, latest, isPlaying }: TapTargetsProps) {
   const targets = task.controls
     .filter((control) => isTapControl(control) && !isLocked(control, task))
     .flatMap((control) => targetsOf(control, view, boxes));
+  // On a phone, many buttons would cover the nodes. The task's controls have the same ones.
+  const linkClass = targets.length > MAX_SMALL_SCREEN_LINKS ? 'small:hidden' : 'max-sm:scale-75';
   const invites = task.moves.length === 0;
   return (
     <div
@@ -72,7 +75,7 @@ export function TapTargets({ task, latest, isPlaying }: TapTargetsProps) {
               onClick={tap}
               data-latest={control.type === 'node' && latest?.[control.name] === value ? '' : undefined}
               style={{ left: box.x, top: box.y, width: box.width, height: box.height }}
-              className={`pointer-events-auto absolute grid -translate-1/2 cursor-pointer place-items-center border-2 hover:border-solid hover:border-accent data-latest:border-solid data-latest:border-accent data-latest:bg-accent/10 ${isCut === undefined ? '' : 'max-sm:scale-75'} ${box.isRound ? 'rounded-full' : 'rounded-xl'} ${isCut === undefined ? `border-dashed hover:bg-accent/10 ${box.isRound ? 'mask-b-from-70% mask-b-to-85%' : ''} ${invites ? 'border-accent' : 'border-accent/40'}` : isCut ? 'border-bad bg-panel text-bad' : 'border-accent bg-panel text-accent'}`}
+              className={`pointer-events-auto absolute grid -translate-1/2 cursor-pointer place-items-center border-2 hover:border-solid hover:border-accent data-latest:border-solid data-latest:border-accent data-latest:bg-accent/10 ${isCut === undefined ? '' : linkClass} ${box.isRound ? 'rounded-full' : 'rounded-xl'} ${isCut === undefined ? `border-dashed hover:bg-accent/10 ${box.isRound ? 'mask-b-from-70% mask-b-to-85%' : ''} ${invites ? 'border-accent' : 'border-accent/40'}` : isCut ? 'border-bad bg-panel text-bad' : 'border-accent bg-panel text-accent'}`}
             >
               {isCut !== undefined && <Icon aria-hidden size="1rem" />}
             </button>

@@ -47,7 +47,7 @@ export function TaskCard({ lesson, task, place, hintCount, children }: TaskCardP
         className={
           verdict?.isMet
             ? 'text-[0.875em] text-ink-2 small:hidden'
-            : `font-semibold ${verdict || hintCount > 0 ? 'max-sm:text-xs' : ''}`
+            : `font-semibold ${verdict || hintCount > 0 || task.briefs ? 'small:text-xs' : ''}`
         }
       >
         {isChecked && (

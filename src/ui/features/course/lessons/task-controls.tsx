@@ -183,7 +183,7 @@ function TargetButtons(props: ControlProps) {
             size="narrow"
             aria-label={label}
             aria-disabled={disabled}
-            className={`${FADED} ${isBroken ? 'border-dashed border-bad! text-bad!' : 'border-accent!'}`}
+            className={`${FADED} small:px-1.5! ${isBroken ? 'border-dashed border-bad! text-bad!' : 'border-accent!'}`}
             onClick={() => press(props, value, label)}
           >
             <span translate="no">{[value].flat().join('–')}</span>

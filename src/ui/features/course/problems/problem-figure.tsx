@@ -62,7 +62,7 @@ export function ProblemFigure({ figure, ...props }: ProblemFigureProps) {
 
     case 'tables':
       return (
-        <div className="flex flex-wrap items-start justify-center gap-x-3 gap-y-4 md:gap-x-10 md:text-lg xl:text-xl">
+        <div className="flex flex-wrap items-start justify-center gap-x-3 gap-y-4 md:gap-x-10 md:text-lg xl:text-xl low:gap-x-3! low:gap-y-1 low:text-sm! low:[&_:is(td,th)]:px-2! low:[&_:is(td,th)]:py-0.5!">
           {figure.tables.map(({ title, columns, rows }) => (
             <table key={title} className="text-left tabular-nums">
               <caption className="pb-1.5 text-left font-semibold">{title}</caption>
@@ -107,7 +107,7 @@ function Tree({ figure, isSolved, opened, onTap }: ProblemFigureProps & { readon
   return (
     <div className="w-full max-w-3xl">
       <p className="sr-only">{`The Merkle trees of A and B have ${boxes.length} boxes on ${levels} levels.`}</p>
-      <div className="relative h-80 md:h-96">
+      <div className="relative h-80 md:h-96 low:h-[max(12.5rem,100cqh-1.5rem)]!">
         <svg aria-hidden className="size-full stroke-line-strong">
           {boxes.slice(1).map(({ name }, i) => {
             const from = centreOf((i + 2) >> 1, levels);
@@ -131,7 +131,7 @@ function Tree({ figure, isSolved, opened, onTap }: ProblemFigureProps & { readon
                 if (!showsHashes) announce(boxText(figure, i, true), 'verdict');
               }}
               style={{ left: x, top: y }}
-              className={`absolute flex h-16 w-[11.5%] -translate-1/2 flex-col items-center justify-center rounded-lg border-2 leading-tight ${isOpen ? 'border-accent bg-panel' : 'border-line-strong bg-raised'}`}
+              className={`absolute flex h-16 w-[11.5%] -translate-1/2 flex-col items-center justify-center rounded-lg border-2 leading-tight whitespace-nowrap low:h-12 low:text-xs low:leading-[1.1] ${isOpen ? 'border-accent bg-panel' : 'border-line-strong bg-raised'}`}
             >
               <span className="font-semibold">{name}</span>
               {showsHashes &&
@@ -139,9 +139,9 @@ function Tree({ figure, isSolved, opened, onTap }: ProblemFigureProps & { readon
                   <span
                     translate="no"
                     key={node}
-                    className={`font-mono text-xs md:text-sm ${isSolved && hashes[0] !== hashes[1] ? 'font-bold text-warn' : ''}`}
+                    className={`font-mono text-xs lg:text-sm low:text-xs! low:leading-[1.1]! ${isSolved && hashes[0] !== hashes[1] ? 'font-bold text-warn' : ''}`}
                   >
-                    <span className="text-ink-2 max-sm:hidden">{node} </span>
+                    <span className="text-ink-2 max-md:hidden">{node} </span>
                     {hashes[side]}
                   </span>
                 ))}
@@ -150,7 +150,7 @@ function Tree({ figure, isSolved, opened, onTap }: ProblemFigureProps & { readon
         })}
       </div>
       {onTap !== undefined && !showsAllHashes && (
-        <Announced kind="text" className="text-center text-ink-2">
+        <Announced kind="text" className="text-center text-ink-2 low:text-xs">
           Open a box to compare its hashes. The open boxes are your answer.
         </Announced>
       )}

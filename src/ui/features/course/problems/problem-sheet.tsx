@@ -100,8 +100,8 @@ export function ProblemBody(props: ProblemBodyProps) {
   const isPinned = !isChecked && parts.length > 1 && isCompact(figure);
   const first = parts[0] && readAnswer(parts[0].format, typed[0] ?? '');
   return (
-    <div className="flex min-h-full flex-col md:grid md:grid-cols-[24rem_minmax(0,1fr)] lg:grid-cols-[30rem_minmax(0,1fr)] md:grid-rows-[auto_1fr]">
-      <div className="px-5 pt-4 pb-3 low:col-span-2 low:py-1.5">
+    <div className="flex min-h-full flex-col md:grid md:grid-cols-[24rem_minmax(0,1fr)] lg:grid-cols-[30rem_minmax(0,1fr)] md:grid-rows-[auto_1fr] low:grid low:grid-cols-[42%_minmax(0,1fr)]! low:grid-rows-[auto_1fr]">
+      <div className="px-5 pt-4 pb-3 low:px-4 low:py-1.5">
         {heading}
         {problem.wording !== undefined && (
           <Announced kind="text" className="mb-2 text-[0.9375rem] whitespace-pre-wrap">
@@ -125,9 +125,9 @@ export function ProblemBody(props: ProblemBodyProps) {
         </Announced>
       </div>
       <div
-        className={`border-line bg-stage max-md:border-y md:col-start-2 md:row-start-1 md:row-end-3 md:border-l low:row-start-2! ${isPinned ? PINNED_CLASS : ''}`}
+        className={`border-line bg-stage max-md:border-y md:col-start-2 md:row-start-1 md:row-end-3 md:border-l low:col-start-2 low:row-start-1 low:row-end-3 low:border-y-0! low:border-l ${isPinned ? PINNED_CLASS : ''}`}
       >
-        <div className="flex items-center justify-center p-2 md:p-3 md:sticky md:top-0 md:h-[100cqh] low:static! low:h-auto!">
+        <div className="flex items-center justify-center p-2 md:p-3 md:sticky md:top-0 md:h-[100cqh] low:sticky low:top-0 low:h-[100cqh] low:items-center-safe low:overflow-y-auto low:p-1!">
           <ProblemFigure
             figure={figure}
             isSolved={isChecked && !isWithheld}
@@ -137,7 +137,7 @@ export function ProblemBody(props: ProblemBodyProps) {
         </div>
       </div>
       <div
-        className={`flex flex-1 flex-col gap-5 px-5 pt-1 pb-4 max-md:pt-4 ${isPinned ? 'max-md:[@container(min-height:34rem)]:[&_input]:scroll-mt-88' : ''}`}
+        className={`flex flex-1 flex-col gap-5 px-5 pt-1 pb-4 max-md:pt-4 low:px-4 low:pt-1! ${isPinned ? 'max-md:[@container(min-height:34rem)]:[&_input]:scroll-mt-88' : ''}`}
       >
         {!isChecked && <AnswerForm {...props} onTypePart={type} onActive={setActive} />}
         {isChecked && (isWithheld ? <RecordedAnswers {...props} /> : <Feedback {...props} />)}
