@@ -34,12 +34,13 @@ it('a version has the clock that is drawn, and names what it replaces as the pic
   await lab.client('phone').put('cart', 'pen', { via: 'n1' });
   await lab.client('phone').put('cart', 'ink', { via: 'n2' });
   const key = lab.trace.latest().versions.get('cart');
-  const [, second] = key?.versions.values() ?? [];
-  if (key === undefined || second === undefined) throw new Error('The second put made no version.');
+  const [first, second] = key?.versions.values() ?? [];
+  if (key === undefined || first === undefined || second === undefined)
+    throw new Error('The second put made no version.');
 
-  const heading = { hasLabel: true, writer: 'by phone', tag: undefined };
+  const heading = { label: 'D2', parents: [first], writer: 'by phone', tag: undefined };
   expect(describeVersion(second, key, heading)).toBe('D2, “ink”, written by phone. Replaces D1.');
-  expect(describeVersion(second, key, { ...heading, hasLabel: false })).toBe(
+  expect(describeVersion(second, key, { ...heading, label: undefined })).toBe(
     '“ink”, written by phone. Replaces “pen”.',
   );
   expect(describeClock({ clock: second.clock }, ['n1', 'n2', 'n3'])).toBe('Vector clock n1:1 n2:1 n3:0.');

@@ -6,6 +6,7 @@ import type { Stage } from '../../../base/view-names';
 import type { DiagramPart } from '../../../course/parts';
 import { type Size, useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
+import { PinnedEnd } from '../../components/pinned-end';
 import { useCanAct } from '../../context/page-context';
 import { NO_PARTS } from '../../session/screen';
 import { MainDiagram, useHiddenParts, useShows } from '../../session/use-screen';
@@ -39,6 +40,7 @@ interface ViewFrameProps {
 /** The frame is a CSS query container. It scrolls if the diagram is too tall. */
 export function ViewFrame(props: ViewFrameProps) {
   const { name, headline, detail, notices, controls, details, footer, action, isLoading, children } = props;
+  const isLesson = useContext(MainDiagram);
   const canAct = useCanAct();
   const hasActions = useShows('view-actions');
   const hasFooter = useShows('view-footer') && details !== undefined;
@@ -63,6 +65,7 @@ export function ViewFrame(props: ViewFrameProps) {
             <header className="flex flex-wrap items-start justify-between gap-x-6 gap-y-2 in-[.low-stage]:gap-x-2">
               <div data-part="headline" className="min-w-0 flex-1 basis-72 in-[.low-stage]:basis-48">
                 <h2
+                  hidden={!headline}
                   data-headline=""
                   className={`font-semibold wrap-anywhere in-[.low-stage]:text-xs in-[.low-stage]:leading-[1.15] ${headlineSize}`}
                 >
@@ -96,6 +99,7 @@ export function ViewFrame(props: ViewFrameProps) {
             )}
           </div>
         </div>
+        {isLesson && <PinnedEnd />}
       </div>
       {hasFooter && (
         <div

@@ -11,10 +11,11 @@ import { inBox } from '../picture/picture';
 import type { Box } from '../ring/geometry/label-placement';
 import { entryOf, MembershipEntry, silencePercent } from './membership-entry';
 import { LARGE_CELL_WIDTH, MAX_TABLE_COLUMNS } from './network-layout';
+import type { ShownGossip } from './shown-gossip';
 
 interface GossipCardProps {
   readonly node: NodeId;
-  readonly state: GossipState;
+  readonly state: ShownGossip;
   readonly box: Box;
   /** The node in question. */
   readonly subject: NodeId;
@@ -31,6 +32,8 @@ const GLIDE = 'ease-in-out contain-layout motion-safe:transition-[top,left] moti
 const ROOMY_WIDTH = 215;
 /** A narrower card does not say how its node came to a verdict. */
 const VERDICT_WIDTH = 180;
+/** In a narrower card, only the entry shows a verdict, and the silence does not name the node in question. */
+const NARROW_WIDTH = 150;
 
 const BARS = { up: 'bg-ink-2/35', suspected: 'bg-warn/30', down: 'bg-bad/25' };
 
@@ -45,7 +48,7 @@ export function GossipCard({ node, state, box, subject, changed, isActing, hasAl
     return (
       <NodeBox {...frame} look="down" note={<b className="text-bad">down</b>}>
         <p className="my-auto pb-4 text-center font-bold whitespace-normal">
-          {heartbeat ? `heartbeat stopped at ${heartbeat}` : 'no heartbeat'}
+          {!state.isBlank(node, node) && (heartbeat ? `heartbeat stopped at ${heartbeat}` : 'no heartbeat')}
         </p>
       </NodeBox>
     );
@@ -93,8 +96,8 @@ export function GossipCard({ node, state, box, subject, changed, isActing, hasAl
           />
         ))}
       </div>
-      {belief !== undefined && (belief.heartbeat > 0 || belief.status !== 'up') && (
-        <Silence {...{ state, subject, belief }} isRoomy={box.width > ROOMY_WIDTH} />
+      {state.hasSilence && belief !== undefined && (belief.heartbeat > 0 || belief.status !== 'up') && (
+        <Silence {...{ state, subject, belief }} width={box.width} />
       )}
     </NodeBox>
   );
@@ -102,18 +105,21 @@ export function GossipCard({ node, state, box, subject, changed, isActing, hasAl
 
 interface SilenceProps extends Pick<GossipCardProps, 'state' | 'subject'> {
   readonly belief: MemberStatusView;
-  readonly isRoomy: boolean;
+  readonly width: number;
 }
 
 /** A bar that fills until the silence becomes a suspicion. */
-function Silence({ state, subject, belief, isRoomy }: SilenceProps) {
+function Silence({ state, subject, belief, width }: SilenceProps) {
+  const isRoomy = width > ROOMY_WIDTH;
   const { status, roseAt, heartbeat } = belief;
   // A node checks for silence only when it gossips, so it may notice a little after the timeout.
   const isWithinLimit = status === 'up' && state.at - roseAt < usFromMs(state.settings.suspectAfterMs);
   const limit = isWithinLimit && isRoomy ? ` of ${durationText(state.settings.suspectAfterMs)}` : '';
   // A verdict can be the first that a node hears of the subject. The entry is then younger than the silence.
   const isUnheard = status === 'down' && heartbeat === 0;
-  const text = isUnheard ? `${subject} never heard` : `${subject} silent for ${ageText(state.at - roseAt)}${limit}`;
+  const age = ageText(state.at - roseAt);
+  const text = isUnheard ? `${subject} never heard` : `${subject} silent for ${age}${limit}`;
+  const brief = isUnheard ? 'never heard' : `silent ${age}`;
   const percent = isUnheard ? 100 : silencePercent(state, belief);
 
   return (
@@ -123,7 +129,7 @@ function Silence({ state, subject, belief, isRoomy }: SilenceProps) {
         title={text}
         className={`relative truncate text-center leading-5.5 tabular-nums ${isRoomy ? 'text-sm' : 'text-xs'}`}
       >
-        {text}
+        {width < NARROW_WIDTH ? brief : text}
       </p>
     </div>
   );
@@ -136,7 +142,7 @@ function verdictText(
   width: number,
 ) {
   const { subject } = focus;
-  if (status === 'up') return undefined;
+  if (status === 'up' || width < NARROW_WIDTH) return undefined;
   if (status === 'suspected') {
     const isCounted = confirmers.length > 0 && width > ROOMY_WIDTH;
     return `suspects ${subject}${isCounted ? `: ${confirmers.length} of ${needed} confirm` : ''}`;

@@ -1,13 +1,14 @@
 // The figure of gossip: every node's membership table, or in a large cluster, who has heard of one failure.
+
 import type { ReactNode } from 'react';
 import { isLargeCluster } from '../../../base/cluster-size';
 import type { NodeId } from '../../../base/ids';
 import { countOf } from '../../../base/text/count-of';
-import { DIAGRAM_PARTS, type DiagramPart } from '../../../course/parts';
+import type { DiagramPart } from '../../../course/parts';
 import { isResponsive } from '../../../trace/facts/faults';
 import { gossipFinding, gossipFindingText } from '../../../trace/headlines/gossip-finding';
 import { spreadHeadline, spreadHeadlineText } from '../../../trace/headlines/spread-headline';
-import { useView } from '../../context/lab-context';
+import { useLab, useView } from '../../context/lab-context';
 import { useNodes } from '../../context/nodes';
 import { durationText } from '../../format/numbers';
 import { useHiddenParts } from '../../session/use-screen';
@@ -17,6 +18,7 @@ import { useEpidemic } from '../grid/use-epidemic';
 import { BeliefSquares, orderedBySide, SQUARE_COLOURS, type Tone } from './belief-squares';
 import { gossipModel } from './gossip-model';
 import { CounterTable, describeTables, fitsCounters, SquareTable, tablesOf, toneShape } from './heartbeat-tables';
+import { shownGossipOf } from './shown-gossip';
 
 const TITLE = 'Who hears whom';
 
@@ -32,23 +34,17 @@ interface FigureProps {
   readonly hidden: readonly DiagramPart[];
 }
 
-const SUMMARISED_PARTS: readonly DiagramPart[] = ['headline', 'status', ...DIAGRAM_PARTS.gossipStates];
-
-/** A sentence about all tables could give away an entry that the lesson hides. */
-const hidesSummary = (hidden: readonly DiagramPart[]): boolean =>
-  hidden.some((part) => SUMMARISED_PARTS.includes(part) || /^(of|by|row|node):/.test(part));
-
 function TablesFigure({ hidden }: FigureProps) {
   const moment = useMoment(useView());
-  const model = gossipModel(moment, { rounds: 'none' });
+  const model = gossipModel(moment, { rounds: 'none', hidden });
   if (model === undefined) return null;
 
-  const { state, focus } = model;
-  const tables = tablesOf(state, hidden, moment.caption?.topic === 'failure-detection' ? focus : undefined);
+  const { state, whole, focus } = model;
+  const tables = tablesOf(state, moment.caption?.topic === 'failure-detection' ? focus : undefined);
   const tones = new Set(tables.flatMap(({ entries }) => entries.map(({ tone }) => tone)));
   const isOverdue = tables.some(({ entries }) => entries.some(({ silence }) => silence !== undefined));
-  const finding = gossipFinding(state);
-  const summary = hidesSummary(hidden) ? '' : `${gossipFindingText(finding)}.`;
+  const finding = gossipFinding(whole);
+  const summary = state.hasSummary ? `${gossipFindingText(finding)}.` : '';
   const isUnnoticed = finding.kind === 'unnoticed' || finding.kind === 'partition-unnoticed';
   const timeout = durationText(state.settings.suspectAfterMs);
 
@@ -58,10 +54,7 @@ function TablesFigure({ hidden }: FigureProps) {
     const key = (tone: Tone, text: string) => <Key {...{ tone, text }} isSquare={!hasCounters} />;
     const hasDoubts = tones.has('down') || tones.has('suspected');
     const hasFreeLine = !parts.isLow && hasCounters && !isUnnoticed && !tones.has('suspected');
-    const explainsRisen =
-      (!hasDoubts || (hasFreeLine && !tones.has('restarted'))) &&
-      !hidden.includes('exchange') &&
-      !hidden.includes('heartbeat');
+    const explainsRisen = (!hasDoubts || (hasFreeLine && !tones.has('restarted'))) && state.hasExchange;
     const lead = hasCounters
       ? 'The latest heartbeat that each node has heard:'
       : 'Each row is one node’s view of its peers:';
@@ -103,18 +96,18 @@ function SpreadFigure({ hidden }: FigureProps) {
   const epidemic = useEpidemic();
   const { view, spread, partialText } = epidemic;
   const { subject, informed, suspecting } = spread;
+  const { isBlank, hasStatus, hasSummary } = shownGossipOf({ ...epidemic, settings: useLab().config }, hidden);
 
   const toneOfNode = (node: NodeId): Tone => {
-    if (!isResponsive(view, node) && !hidden.includes('status')) return 'stopped';
+    if (!isResponsive(view, node) && hasStatus) return 'stopped';
     const tone = informed.has(node) ? 'down' : suspecting.has(node) ? 'suspected' : 'up';
-    const parts: readonly string[] = [tone, `of:${subject}`, `by:${node}`, `row:${node}`, `node:${node}`];
-    return hidden.some((part) => parts.includes(part)) ? 'blank' : tone;
+    return subject !== undefined && isBlank(node, subject, tone) ? 'blank' : tone;
   };
   const tones = orderedBySide(epidemic).map(toneOfNode);
   const headline = spreadHeadline(epidemic);
   const isUncertain = partialText !== undefined && headline.kind !== 'all-running';
   const sentence = isUncertain ? partialText : `${spreadHeadlineText(headline)}.`;
-  const summary = hidesSummary(hidden) ? '' : sentence;
+  const summary = hasSummary ? sentence : '';
   const lead = `Each square is one of ${countOf(tones.length, 'node')}`;
 
   const draw = (room: FigureRoom) => {

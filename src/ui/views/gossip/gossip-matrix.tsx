@@ -1,17 +1,18 @@
 // The membership tables where the cards cannot hold them: one in each row, or else only their entries for one node.
+
 import type { NodeId } from '../../../base/ids';
-import { type GossipState, MAX_FULLY_MONITORED, peerEntriesFor } from '../../../trace/headlines/gossip-focus';
+import { MAX_FULLY_MONITORED, peerEntriesFor } from '../../../trace/headlines/gossip-focus';
 import { ageText } from '../../../trace/headlines/gossip-headline';
 import { useLab } from '../../context/lab-context';
-import { useHiddenParts } from '../../session/use-screen';
 import { MAX_NODES_WITH_LINKS } from '../ring/geometry/ring-geometry';
 import { changedAt, recentRounds, roundToShow } from './gossip-rounds';
 import { entryOf, MembershipEntry } from './membership-entry';
 import { CELL_SHAPES } from './membership-text';
 import { MAX_TABLE_COLUMNS } from './network-layout';
+import type { ShownGossip } from './shown-gossip';
 
 interface GossipMatrixProps {
-  readonly state: GossipState;
+  readonly state: ShownGossip;
   /** The node in question. */
   readonly subject: NodeId;
   /** The number of trace events before the playhead. */
@@ -28,11 +29,10 @@ export function GossipMatrix(props: GossipMatrixProps) {
   const { state, subject, index, width } = props;
   const { view, at, nodes } = state;
   const { trace } = useLab();
-  const hidden = useHiddenParts();
   const columnWidth = width / (nodes.length + 1);
   if (nodes.length > MAX_NODES_WITH_LINKS || columnWidth < COLUMN_WIDTH.counter) return <EntriesOfOneNode {...props} />;
 
-  const round = hidden.includes('exchange') ? undefined : roundToShow(recentRounds(trace, index), []);
+  const round = state.hasExchange ? roundToShow(recentRounds(trace, index), []) : undefined;
   const hasWords = nodes.length <= MAX_TABLE_COLUMNS && columnWidth >= COLUMN_WIDTH.words;
   const isDown = (node: NodeId) => view.nodes.get(node)?.state !== 'live';
   const header = (node: NodeId) => ({
@@ -44,7 +44,8 @@ export function GossipMatrix(props: GossipMatrixProps) {
   const cell = (observer: NodeId, peer: NodeId) => {
     const entry = entryOf(state, observer, peer, true);
     const { roseAt = at } = view.membership.get(observer)?.get(peer) ?? {};
-    const words = entry.kind === 'up' ? `${ageText(at - roseAt)} ago` : WORDS[entry.kind];
+    const age = state.hasSilence ? `${ageText(at - roseAt)} ago` : undefined;
+    const words = entry.kind === 'up' ? age : WORDS[entry.kind];
     const isChanged = changedAt(observer, round, view).has(peer);
     return (
       <td key={peer} data-part={isChanged ? 'exchange' : undefined} className="p-0">
@@ -72,7 +73,7 @@ export function GossipMatrix(props: GossipMatrixProps) {
         </tr>
       </thead>
       <tbody>
-        {nodes.map((observer) => (
+        {state.rows.map((observer) => (
           <tr key={observer} data-part={`row:${observer}`}>
             <th scope="row" {...header(observer)} />
             {nodes.map((peer) => cell(observer, peer))}

@@ -1,19 +1,24 @@
 // The model of the Gossip view: whose heartbeat it follows, its headline, and the round of messages that it draws.
+import type { DiagramPart } from '../../../course/parts';
 import { type Focus, type GossipState, gossipingNodes } from '../../../trace/headlines/gossip-focus';
 import { type GossipHeadline, gossipHeadline } from '../../../trace/headlines/gossip-headline';
 import { gossipSender, gossipSubject } from '../../selectors/subject';
 import type { ViewChoices } from '../../state/view-choices';
 import type { Moment } from '../common/moment';
 import { lastRoundIndex, type Round, recentRounds, roundsOf, roundToShow } from './gossip-rounds';
+import { type ShownGossip, shownGossipOf } from './shown-gossip';
 
 export interface GossipChoices {
   readonly entry?: ViewChoices['gossip'];
   /** Whose rounds are drawn. A lesson draws any node's, and the matrix none. */
   readonly rounds?: 'selected' | 'any' | 'none';
+  readonly hidden?: readonly DiagramPart[];
 }
 
 export interface GossipModel {
-  readonly state: GossipState;
+  readonly state: ShownGossip;
+  /** With the hidden entries, for the headline's explanation and the steps of a suspicion. */
+  readonly whole: GossipState;
   readonly focus: Focus;
   readonly headline: GossipHeadline;
   readonly round: Round | undefined;
@@ -22,7 +27,7 @@ export interface GossipModel {
 /** Returns undefined for a cluster without nodes. */
 export function gossipModel(
   moment: Moment,
-  { entry, rounds = 'selected' }: GossipChoices = {},
+  { entry, rounds = 'selected', hidden = [] }: GossipChoices = {},
 ): GossipModel | undefined {
   const { trace, view, at, index, settings, selection, caption } = moment;
   const { node, peer = entry?.node === node ? entry?.peer : undefined } = selection;
@@ -33,5 +38,12 @@ export function gossipModel(
   const recent = rounds === 'none' ? [] : recentRounds(trace, lastRoundIndex(trace, index, caption));
   const sender = rounds === 'selected' ? gossipSender(view, selection, caption) : undefined;
   const round = roundToShow(roundsOf(recent, sender), caption?.messages ?? []);
-  return { state, focus, headline: gossipHeadline(state, focus), round };
+  const shown = shownGossipOf(state, hidden);
+  return {
+    state: shown,
+    whole: state,
+    focus,
+    headline: gossipHeadline(state, focus),
+    round: round && shown.showsRound(round) ? round : undefined,
+  };
 }

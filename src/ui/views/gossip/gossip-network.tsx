@@ -4,7 +4,6 @@ import { memo, useCallback } from 'react';
 import type { NodeId } from '../../../base/ids';
 import { countOf } from '../../../base/text/count-of';
 import { joinWithAnd } from '../../../base/text/format-list';
-import type { DiagramPart } from '../../../course/parts';
 import { type Sides, sidesOf } from '../../../trace/facts/partition';
 import type { GossipState } from '../../../trace/headlines/gossip-focus';
 import type { Size } from '../../browser/use-size';
@@ -18,15 +17,17 @@ import { GossipCard } from './gossip-card';
 import type { Round } from './gossip-rounds';
 import { changedAt } from './gossip-rounds';
 import { type GossipLayout, type LinkPath, layOutGossip, linkPath, MAX_TABLE_COLUMNS } from './network-layout';
-import { partOf, RoundMessages } from './round-messages';
+import { RoundMessages } from './round-messages';
+import type { ShownGossip } from './shown-gossip';
 import { useGossipGestures } from './use-gossip-gestures';
 
 interface GossipNetworkProps {
-  readonly state: GossipState;
+  readonly state: ShownGossip;
   /** The node in question. */
   readonly subject: NodeId;
   readonly round: Round | undefined;
-  readonly omitted: readonly DiagramPart[];
+  /** Whether a line below the cards says who confirmed a verdict. */
+  readonly hasVerdict: boolean;
   readonly hasAllBars: boolean;
   /** The picture's room, and that of the whole view. */
   readonly room: Size;
@@ -36,7 +37,7 @@ interface GossipNetworkProps {
 /** In px. */
 const VERDICT_HEIGHT = 22;
 
-export function GossipNetwork({ state, subject, round, omitted, hasAllBars, room, whole }: GossipNetworkProps) {
+export function GossipNetwork({ state, subject, round, hasVerdict, hasAllBars, room, whole }: GossipNetworkProps) {
   const { view, nodes } = state;
 
   const beat = useCaptionBeat();
@@ -44,8 +45,6 @@ export function GossipNetwork({ state, subject, round, omitted, hasAllBars, room
   const isRoundNarrated = round?.flights.some(({ id }) => narrated.includes(id));
   const actor = (isRoundNarrated ? undefined : beat?.nodes[0]) ?? round?.sender;
 
-  // The headline normally says who confirmed, which the tables no longer show once a node is marked down.
-  const hasVerdict = omitted.includes('headline') && !omitted.includes('legend');
   // While a learner cuts links, the cards keep their places, and every link has room for its button.
   const isCutting = useScreen(({ guide }) =>
     guide?.story.steps[guide.step]?.task?.controls.some(({ type }) => type === 'cut'),
@@ -80,7 +79,7 @@ export function GossipNetwork({ state, subject, round, omitted, hasAllBars, room
             isActing={node === actor}
           />
         ))}
-        {round !== undefined && !omitted.includes(partOf(round)) && (
+        {round !== undefined && (
           <RoundMessages
             {...{ round, state, subject }}
             fitted={fitted}

@@ -174,3 +174,6 @@ export function changedAt(
   });
   return new Set(current.map(([node]) => node));
 }
+
+/** The name by which a lesson highlights or hides the round's messages. */
+export const partOf = ({ kind }: Round) => (kind === 'gossip' ? 'exchange' : 'confirmation');

@@ -36,6 +36,7 @@ import type { Round } from './gossip-rounds';
 import { HeartbeatChart } from './heartbeat-chart';
 import { CELL_COLOURS, CELL_SHAPES } from './membership-text';
 import { MAX_TABLE_COLUMNS } from './network-layout';
+import type { ShownGossip } from './shown-gossip';
 import { type SuspicionEpisode, suspicionEpisodes } from './suspicion-episodes';
 import { type PathStep, suspicionSteps } from './suspicion-path';
 
@@ -105,10 +106,10 @@ const GossipPicture = memo(function GossipPicture({ moment, omitted, hasCards }:
   const hasActions = useShows('view-actions');
   const rounds = useShows('current-beat') ? 'selected' : 'any';
   const [entry, onChoose] = useNarratedChoice('gossip');
-  const model = gossipModel(moment, { entry, rounds: hasCards ? rounds : 'none' });
+  const model = gossipModel(moment, { entry, rounds: hasCards ? rounds : 'none', hidden: omitted });
   if (model === undefined) return <ViewFrame name="gossip" headline="The cluster has no nodes" />;
 
-  const { state, focus, headline, round } = model;
+  const { state, whole, focus, headline, round } = model;
   const { index, selection } = moment;
   const chooseFocus = (node: NodeId, by: NodeId) => {
     onChoose({ node, peer: by });
@@ -138,7 +139,7 @@ const GossipPicture = memo(function GossipPicture({ moment, omitted, hasCards }:
         omitted === DETAILS ? (
           <span className="@4xl:text-base @7xl:text-xl">{summary}</span>
         ) : (
-          <GlossaryText text={gossipDetailText(headline, state)} />
+          <GlossaryText text={gossipDetailText(headline, whole)} />
         )
       }
       controls={headline.kind === 'quiet' && hasActions ? <CrashButton node={focus.subject} /> : undefined}
@@ -161,7 +162,9 @@ const GossipPicture = memo(function GossipPicture({ moment, omitted, hasCards }:
         </>
       }
     >
-      {(room) => <GossipPanels {...{ state, focus, round, index, omitted, hasCards, room }} onChoose={chooseFocus} />}
+      {(room) => (
+        <GossipPanels {...{ state, whole, focus, round, index, omitted, hasCards, room }} onChoose={chooseFocus} />
+      )}
     </ViewFrame>
   );
 });
@@ -169,7 +172,8 @@ const GossipPicture = memo(function GossipPicture({ moment, omitted, hasCards }:
 interface PanelsProps extends Pick<GossipPictureProps, 'omitted' | 'hasCards'> {
   readonly index: number;
   readonly round: Round | undefined;
-  readonly state: GossipState;
+  readonly state: ShownGossip;
+  readonly whole: GossipState;
   readonly focus: Focus;
   readonly room: Size;
   readonly onChoose: (subject: NodeId, observer: NodeId) => void;
@@ -180,8 +184,12 @@ function GossipPanels(props: PanelsProps) {
   const { scale } = useTheme();
   const [isListOpen, setListOpen] = useState(false);
 
-  const hasTables = !omitted.includes('matrix');
-  const hasColumn = !omitted.includes('plot') || !omitted.includes('detector');
+  const hasTables = !omitted.includes('matrix') && state.nodes.length > 0;
+  // Both panels are about one entry.
+  const hasEntry = !state.isBlank(focus.observer ?? focus.subject, focus.subject);
+  const hasPlot = !omitted.includes('plot') && hasEntry && state.hasHeartbeats;
+  const hasDetector = !omitted.includes('detector') && hasEntry;
+  const hasColumn = hasPlot || hasDetector;
   const isSplit = hasTables && hasColumn && room.width >= MIN_TWO_COLUMN_WIDTH * scale;
   const columnWidth = Math.floor(COLUMN_SHARE * room.width);
   const width = isSplit ? room.width - columnWidth - COLUMN_GAP : room.width;
@@ -201,7 +209,9 @@ function GossipPanels(props: PanelsProps) {
       >
         {hasTables && hasCards && (
           <GossipNetwork
-            {...{ state, round, omitted }}
+            {...{ state, round }}
+            // The headline normally says who confirmed, which the tables no longer show once a node is marked down.
+            hasVerdict={omitted.includes('headline') && !omitted.includes('legend')}
             subject={focus.subject}
             hasAllBars={omitted !== DETAILS}
             room={{ ...room, width }}
@@ -218,8 +228,8 @@ function GossipPanels(props: PanelsProps) {
             className="flex grow flex-col gap-2 @2xl:text-sm @7xl:text-lg"
             style={isSplit ? { flex: `0 0 ${columnWidth}px`, maxHeight: room.height } : undefined}
           >
-            {!omitted.includes('plot') && <HeartbeatPanel {...props} />}
-            <SuspicionPanel {...props} isAlone={!hasTables && omitted.includes('plot')} />
+            {hasPlot && <HeartbeatPanel {...props} />}
+            {hasDetector && <SuspicionPanel {...props} isAlone={!hasTables && !hasPlot} />}
           </div>
         )}
       </div>
@@ -259,7 +269,7 @@ function HeartbeatPanel({ state, focus, index, room }: PanelsProps) {
   );
 }
 
-function SuspicionPanel({ state, focus, isAlone }: PanelsProps & { readonly isAlone: boolean }) {
+function SuspicionPanel({ whole: state, focus, isAlone }: PanelsProps & { readonly isAlone: boolean }) {
   const { subject, observer } = focus;
   if (observer === undefined) return null;
 

@@ -44,7 +44,7 @@ export function HeartbeatChart({ state, focus, history, size, scale }: Heartbeat
   const { subject, observer } = focus;
   const width = size.width / scale;
   const height = size.height / scale;
-  if (height <= MARGIN.top + MARGIN.bottom) return null; // a lesson has hidden the chart
+  if (height <= MARGIN.top + MARGIN.bottom) return null;
 
   const { periods } = history;
   const [from, to] = chartTimeRange(state, periods, history.since);

@@ -1,14 +1,16 @@
 // The membership tables of the gossip figure, one in each row: with their counters if they fit, or else as squares.
+
 import type { NodeId } from '../../../base/ids';
 import { countOf } from '../../../base/text/count-of';
 import type { DiagramPart } from '../../../course/parts';
 import { isDown } from '../../../trace/facts/faults';
-import type { Focus, GossipState } from '../../../trace/headlines/gossip-focus';
+import type { Focus } from '../../../trace/headlines/gossip-focus';
 import type { FigureRoom } from '../common/figure-frame';
 import { estimateWidth } from '../ring/geometry/text-fit';
 import { BeliefSquares, orderedBySide, type Tone, toneOf } from './belief-squares';
 import { silencePercent } from './membership-entry';
 import { CELL_SHAPES } from './membership-text';
+import type { ShownGossip } from './shown-gossip';
 
 interface Entry {
   readonly subject: NodeId;
@@ -32,23 +34,21 @@ interface Table {
 const OVERDUE_PERCENT = 50;
 const MAX_COUNTER_COLUMNS = 10;
 
-/** Leaves out all that the lesson hides. */
-export function tablesOf(state: GossipState, hidden: readonly DiagramPart[], focus: Focus | undefined): Table[] {
+export function tablesOf(state: ShownGossip, focus: Focus | undefined): Table[] {
   const { view } = state;
-  const nodes = orderedBySide(state).filter((node) => !hidden.includes(`node:${node}`));
+  const nodes = orderedBySide(state);
 
   const entryOf = (observer: NodeId, subject: NodeId): Entry => {
     const belief = view.membership.get(observer)?.get(subject);
     let tone = toneOf(state, observer, subject);
-    if ((tone === 'risen' && hidden.includes('exchange')) || (tone === 'stopped' && hidden.includes('status')))
-      tone = 'up';
+    if ((tone === 'risen' && !state.hasExchange) || (tone === 'stopped' && !state.hasStatus)) tone = 'up';
 
     const parts: DiagramPart[] = [isDoubt(tone) ? tone : 'heartbeat', `row:${observer}`];
     if (observer !== subject) parts.push(`of:${subject}`, `by:${observer}`);
-    if (parts.some((part) => hidden.includes(part)))
+    if (state.isBlank(observer, subject))
       return { subject, tone: 'blank', heartbeat: 0, silence: undefined, isInQuestion: false, parts: [] };
 
-    const percent = belief && tone === 'up' && !hidden.includes('silence') ? silencePercent(state, belief) : 0;
+    const percent = belief && tone === 'up' && state.hasSilence ? silencePercent(state, belief) : 0;
     const silence = percent >= OVERDUE_PERCENT ? percent : undefined;
     const isInQuestion = observer === focus?.observer && subject === focus.subject && isDoubt(tone);
     return { subject, tone, heartbeat: belief?.heartbeat ?? 0, silence, isInQuestion, parts };

@@ -5,6 +5,7 @@ import { type NodeId, usFromMs } from '../../../base/ids';
 import type { GossipState } from '../../../trace/headlines/gossip-focus';
 import type { MemberStatusView } from '../../../trace/views/views';
 import { CELL_SHAPES, type CellState, describeMembership, membershipCellState } from './membership-text';
+import type { ShownGossip } from './shown-gossip';
 
 const TONES: Readonly<Record<CellState, string>> = {
   own: 'font-bold',
@@ -19,17 +20,19 @@ export const silencePercent = ({ at, settings }: GossipState, { roseAt }: Member
   Math.round(Math.min(100, (100 * (at - roseAt)) / usFromMs(settings.suspectAfterMs)));
 
 /** Only an entry with details changes as time passes. */
-export function entryOf(state: GossipState, observer: NodeId, subject: NodeId, hasDetails: boolean) {
+export function entryOf(state: ShownGossip, observer: NodeId, subject: NodeId, hasDetails: boolean) {
   const { view, at } = state;
   const belief = view.membership.get(observer)?.get(subject);
   const believerState = view.nodes.get(observer)?.state ?? 'dead';
   const cell = { believer: observer, subject, belief, believerState, at };
   const kind = membershipCellState(cell);
 
-  const hasBar = hasDetails && kind === 'up' && believerState === 'live';
+  const hasSilence = hasDetails && state.hasSilence;
+  const hasBar = hasSilence && kind === 'up' && believerState === 'live';
   return {
     ...{ observer, subject, kind, heartbeat: belief?.heartbeat },
-    description: hasDetails ? describeMembership(cell) : undefined,
+    isBlank: state.isBlank(observer, subject),
+    description: hasSilence ? describeMembership(cell) : undefined,
     percent: hasBar && belief ? silencePercent(state, belief) : undefined,
   };
 }
@@ -49,6 +52,8 @@ interface EntryProps extends ReturnType<typeof entryOf> {
 /** An ancestor handles its clicks. */
 export const MembershipEntry = memo(function MembershipEntry(props: EntryProps) {
   const { observer, subject, kind, heartbeat, description, percent, name, note, isInQuestion, isChanged } = props;
+  if (props.isBlank) return <span className={`block ${props.className}`} />;
+
   const isDoubted = kind === 'suspected' || kind === 'down';
   const part = isDoubted ? kind : 'heartbeat';
   let look = TONES[kind];

@@ -1,4 +1,5 @@
 // Draws one round's messages. They travel with the frame clock, and then rest on their links until the next round.
+
 import { useEffect, useRef } from 'react';
 import type { MessageId, NodeId } from '../../../base/ids';
 import { truncateMiddle } from '../../../base/text/truncate';
@@ -8,7 +9,7 @@ import { useLab, useViewSelector } from '../../context/lab-context';
 import { Arrow, inBox, Lines } from '../picture/picture';
 import { estimateWidth, type Fitted, FONT } from '../picture/picture-layout';
 import { boxAround, centreOf, insetBox, labelPlacer } from '../ring/geometry/label-placement';
-import { type Counter, countersOf, type Flight, type Round, suspectsOf } from './gossip-rounds';
+import { type Counter, countersOf, type Flight, partOf, type Round, suspectsOf } from './gossip-rounds';
 import { type GossipLayout, type LinkPath, linkPath, MAX_TABLE_COLUMNS } from './network-layout';
 
 interface RoundMessagesProps {
@@ -184,9 +185,6 @@ function withLabels(
       return { flight, path, ...label };
     });
 }
-
-/** The name by which a lesson highlights or hides the round's messages. */
-export const partOf = ({ kind }: Round) => (kind === 'gossip' ? 'exchange' : 'confirmation');
 
 const isLost = ({ end }: Flight): boolean => end !== undefined && end.how !== 'delivered';
 

@@ -24,18 +24,22 @@ import { Sign } from './merkle-tree';
 import type { ShownMerkle } from './use-merkle';
 
 export const BUCKET_HEIGHT = { plain: 116, detailed: 156 } as const;
+/** A narrower card has no room for the word “clock” beside a hash. */
+const MIN_NAMED_CLOCK_WIDTH = 215;
 
 interface BucketPanelProps extends Pick<ShownMerkle, 'comparison' | 'transfer' | 'progress'> {
   readonly pair: readonly [NodeId, NodeId];
   readonly bucket: number;
   readonly hasDetails: boolean;
+  /** Whether to say how many of its keys differ. */
+  readonly hasCount: boolean;
   /** In a picture's units. */
   readonly width: number;
   readonly style: CSSProperties;
 }
 
 export function BucketPanel(props: BucketPanelProps) {
-  const { comparison, transfer, progress, pair, bucket, hasDetails, width, style } = props;
+  const { comparison, transfer, progress, pair, bucket, hasDetails, hasCount, width, style } = props;
   const selectedKey = useSubject().key;
   const keys = comparison?.listed.find((each) => each.bucket === bucket)?.keys ?? [];
   const differing = keys.filter(({ differs }) => differs);
@@ -105,7 +109,7 @@ export function BucketPanel(props: BucketPanelProps) {
       {hasDetails && !isRepaired && (
         <p translate="no" className="truncate pt-0.5 text-xs text-ink-2" title={clockOf(recordOf(node))}>
           {hashes && <b className="font-mono text-warn">hash {hashes[compared.indexOf(node)]} </b>}
-          {clockOf(recordOf(node))}
+          {clockOf(recordOf(node), cardWidth < MIN_NAMED_CLOCK_WIDTH ? '' : 'clock ')}
         </p>
       )}
     </NodeBox>
@@ -129,8 +133,8 @@ export function BucketPanel(props: BucketPanelProps) {
         <span
           className={`ml-auto shrink-0 text-xs text-ink-2 ${key !== undefined && (width < 500 || isRepaired || total === 0) ? 'hidden' : ''}`}
         >
-          Bucket {bucket}: {count > 0 && `${count} of `}
-          {countOf(total, 'key')} {count > 0 && (count === 1 ? 'differs' : 'differ')}
+          Bucket {bucket}: {hasCount && count > 0 && `${count} of `}
+          {countOf(total, 'key')} {hasCount && count > 0 && (count === 1 ? 'differs' : 'differ')}
         </span>
       </h3>
       {key !== undefined && (
@@ -190,7 +194,8 @@ const valuesText = (key: KeyView | undefined, siblings: readonly Sibling[] = [])
   return siblings.map((sibling) => versionLabel(key, sibling, values).text).join(' | ') || 'no value';
 };
 
-const clockOf = (record: Clocked): string => (record ? `clock [${vectorClockText(record.clock)}]` : '');
+const clockOf = (record: Clocked, name = 'clock '): string =>
+  record ? `${name}[${vectorClockText(record.clock)}]` : '';
 
 /** Lists the differing keys that the replicas reported, if the picture does not already show the only one. */
 export function DifferingKeys({ comparison: { pair, listed, counts } }: { readonly comparison: MerkleComparison }) {

@@ -2,16 +2,15 @@
 import { countOf } from '../../../base/text/count-of';
 import { truncateMiddle } from '../../../base/text/truncate';
 import { versionColourIndex, versionColours } from '../../format/version-colours';
-import { useHiddenParts } from '../../session/use-screen';
 import type { FigureRoom } from '../common/figure-frame';
 import { inBox, Lines, Picture } from '../picture/picture';
 import { estimateWidth, FONT, fitText } from '../picture/picture-layout';
 import { centreOf } from '../ring/geometry/label-placement';
 import { clamp } from '../ring/geometry/ring-geometry';
 import { layOutDots, type TreeLayout } from './merkle-layout';
-import { isAhead, type NodeState, type TreeScene, treeNodeState } from './merkle-scene';
+import { isAhead, type NodeState, partsOfNode, type TreeScene, treeNodeState, withoutHidden } from './merkle-scene';
 import { shortHashes } from './merkle-text';
-import { LOOKS, partsOfNode, Sign } from './merkle-tree';
+import { LOOKS, Sign } from './merkle-tree';
 import { TreeBranches } from './tree-branches';
 
 /** The labels of a replica's versions. A version that is not in the trace has none. */
@@ -26,6 +25,7 @@ export interface FoundKey {
 }
 
 interface DotTreeProps {
+  readonly hasHashes?: boolean;
   readonly scene: TreeScene;
   /** The whole trees, of which a round has so far compared only `scene`. */
   readonly outline?: TreeScene | undefined;
@@ -49,11 +49,17 @@ const ROOT_LOOKS: Partial<Readonly<Record<NodeState, string>>> = {
   matches: 'border-ok bg-ok-soft font-semibold text-ok',
 };
 
-export function DotTree({ scene, outline = scene, focus, found, status, isStill = false, room }: DotTreeProps) {
-  const hidden = useHiddenParts();
-  if (hidden.includes('tree')) return null;
-
-  const known = hidden.includes('hash') ? undefined : scene.hashes.get(1);
+export function DotTree({
+  scene,
+  outline = scene,
+  focus,
+  found,
+  status,
+  isStill = false,
+  hasHashes = true,
+  room,
+}: DotTreeProps) {
+  const known = hasHashes ? scene.hashes.get(1) : undefined;
   const [mine, theirs] = scene.pair.map(
     (node, side) => `${truncateMiddle(node, MAX_NODE_CHARACTERS)} ${known ? shortHashes(known)[side] : ''}`,
   );
@@ -66,7 +72,9 @@ export function DotTree({ scene, outline = scene, focus, found, status, isStill 
   const request = { scene: outline, focus, isOpened: scene.repaired !== undefined };
   const tree = layOutDots(request, { width: rootWidth, height: ROOT.height }, free);
   const layout = { ...tree, height: tree.height + KEY_LINE.height };
-  const [root, ...others] = tree.nodes;
+  const nodes = withoutHidden(scene, tree.nodes);
+  const root = nodes.find(({ id }) => id === 1);
+  const others = nodes.filter((node) => node !== root);
 
   return (
     <div className="flex size-full">

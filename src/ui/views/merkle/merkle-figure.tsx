@@ -2,7 +2,6 @@
 import { type NodeId, nodeId } from '../../../base/ids';
 import { countOf } from '../../../base/text/count-of';
 import { truncateMiddle } from '../../../base/text/truncate';
-import type { DiagramPart } from '../../../course/parts';
 import { versionId } from '../../../trace/events/causality';
 import { merkleHeadlineText } from '../../../trace/headlines/merkle-headline';
 import { type ReplicaDifferences, replicaDifferences } from '../../../trace/headlines/replica-differences';
@@ -15,14 +14,13 @@ import { useSubject } from '../common/use-subject';
 import { DotTree, type FoundKey, heldWords } from './dot-tree';
 import { heldBy } from './key-repair';
 import { headlineOf } from './merkle-model';
-import { differsAt, inNameOrder, type TreeScene } from './merkle-scene';
+import { differsAt, type TreeScene } from './merkle-scene';
 import { describeTree, otherPairsText, repairsText } from './merkle-text';
+import { shownTreeOf } from './shown-tree';
 import { type ShownMerkle, useMerkle } from './use-merkle';
 
 const INTRODUCTION = 'Replicas compare trees of hashes, and follow those that differ down to the keys.';
 const MAX_NODE_CHARACTERS = 10;
-/** The note would give away what these parts show. */
-const NOTE_PARTS: readonly DiagramPart[] = ['difference-count', 'headline', 'tree', 'root'];
 
 export function MerkleFigure() {
   const { config } = useLab();
@@ -36,7 +34,7 @@ export function MerkleFigure() {
   const { round, survey, pending, problem } = shown;
 
   if (shown.scene === undefined || (!isBusy && isOutdated(shown, found))) {
-    const blank = blankScene(Math.log2(config.merkleBuckets));
+    const { scene: blank, hasTree } = shownTreeOf(blankScene(Math.log2(config.merkleBuckets)), hidden);
     const absence = config.n === 1 ? 'only one replica' : 'no keys yet';
     const reading = pending && found.kind !== 'empty' ? 'reading the replicas…' : absence;
     const status = problem === undefined ? reading : 'not compared';
@@ -47,30 +45,37 @@ export function MerkleFigure() {
         note={<SteadyNote text={problem ?? survey?.problems[0] ?? INTRODUCTION} />}
         isLoading={pending}
       >
-        {(room) => <DotTree scene={blank} status={status} room={room} />}
+        {(room) => hasTree && <DotTree scene={blank} status={status} room={room} />}
       </FigureFrame>
     );
   }
 
-  const scene = inNameOrder(shown.scene);
-  const leaf = hidden.includes('keys') || hidden.includes('label') ? undefined : foundKey(shown, scene, view);
+  const { scene, hasTree, hasHashes, hasKeys, hasLabels, hasNote } = shownTreeOf(shown.scene, hidden);
+  const leaf = hasTree && hasKeys && hasLabels ? foundKey(shown, scene, view) : undefined;
   // The versions of another key have the same names and colours as those on the cards.
   const key = leaf && shownKey !== undefined && leaf.key !== shownKey ? { ...leaf, key: undefined, held: [] } : leaf;
   const both = scene.pair.map((node) => truncateMiddle(node, MAX_NODE_CHARACTERS)).join(' and ');
   const isForecast = differsAt(scene, 1) || shown.moving === undefined;
   const state = isForecast ? `If ${both} compared their trees` : `${both} after the repair`;
-  const hasRoot = !hidden.includes('tree') && !hidden.includes('root');
 
   return (
     <FigureFrame
       title={round === undefined ? state : `${both} compare their trees`}
-      description={`${hasRoot ? describeTree(scene) : `Merkle trees of ${both}`}.${key ? describeKey(key, scene) : ''}`}
-      note={!hidden.some((part) => NOTE_PARTS.includes(part)) && <SteadyNote text={noteText(shown, key)} />}
+      description={`${describeTree(scene)}.${key ? describeKey(key, scene) : ''}`}
+      note={hasNote && <SteadyNote text={noteText(shown, key)} />}
       isLoading={pending}
     >
-      {(room) => (
-        <DotTree {...{ scene, room }} outline={shown.outline} focus={shown.bucket} found={key} isStill={isBusy} />
-      )}
+      {(room) =>
+        hasTree && (
+          <DotTree
+            {...{ scene, room, hasHashes }}
+            outline={shown.outline}
+            focus={shown.bucket}
+            found={key}
+            isStill={isBusy}
+          />
+        )
+      }
     </FigureFrame>
   );
 }

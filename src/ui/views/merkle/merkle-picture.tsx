@@ -1,7 +1,6 @@
 // The Merkle view's picture: the tree, the bucket that it leads to, and what the search costs.
 
 import { countOf } from '../../../base/text/count-of';
-import type { DiagramPart } from '../../../course/parts';
 import type { MerkleComparison } from '../../../lab/inspection/queries';
 import { comparisonHeadline } from '../../../trace/headlines/merkle-headline';
 import type { MerkleRoundView } from '../../../trace/views/views';
@@ -12,35 +11,36 @@ import { isLoaded } from '../../selectors/subject';
 import { inBox, Picture, useFitted } from '../picture/picture';
 import { BUCKET_HEIGHT, BucketPanel, DifferingKeys } from './bucket-keys';
 import { layOutMerkle } from './merkle-layout';
-import type { TreeScene } from './merkle-scene';
 import { hashCountText } from './merkle-text';
 import { MerkleTree, Sign } from './merkle-tree';
+import type { ShownTree } from './shown-tree';
 import type { ShownMerkle } from './use-merkle';
 
 interface MerklePictureProps {
   readonly shown: ShownMerkle;
-  readonly scene: TreeScene;
+  readonly tree: ShownTree;
   /** The bucket that the user has opened. */
   readonly opened: number | undefined;
   /** The round whose cost is shown, or `predicted` for one that would start now. */
   readonly cost: MerkleRoundView | 'predicted' | undefined;
-  readonly omitted: readonly DiagramPart[];
   readonly room: Size;
   readonly onOpen: (bucket: number) => void;
 }
 
 /** In px. */
 const LEGEND_HEIGHT = 22;
+/** In a lower room, the tree needs the legend's height. */
+const MIN_LEGEND_ROOM = 200;
 
-export function MerklePicture({ shown, scene, opened, cost, omitted, room, onOpen }: MerklePictureProps) {
+export function MerklePicture({ shown, tree, opened, cost, room, onOpen }: MerklePictureProps) {
   const isBusy = useViewSelector(({ view }) => isLoaded(view));
   const { round, comparison, transfer, progress } = shown;
   const focus = opened ?? shown.bucket;
-  const hasDetails = !omitted.includes('hash');
+  const { scene, hasHashes: hasDetails } = tree;
 
   // A round that is still descending has not found the bucket. The room for its keys stays free.
   const isFound = round === undefined || (focus !== undefined && round.bucketsListed.includes(focus));
-  const hasKeys = !omitted.includes('keys') && (focus !== undefined || round !== undefined);
+  const hasKeys = tree.hasKeys && (focus !== undefined || round !== undefined);
   const request = {
     scene,
     outline: shown.outline && { ...scene, hashes: shown.outline.hashes, counts: shown.outline.counts },
@@ -50,12 +50,13 @@ export function MerklePicture({ shown, scene, opened, cost, omitted, room, onOpe
     keysHeight: hasKeys ? BUCKET_HEIGHT[hasDetails ? 'detailed' : 'plain'] : 0,
     costHeight: cost === undefined ? 0 : COST_HEIGHT,
   };
-  const free = { ...room, height: room.height - (hasDetails ? LEGEND_HEIGHT * (room.width < 600 ? 2 : 1) : 0) };
+  const hasLegend = hasDetails && room.height >= MIN_LEGEND_ROOM + request.keysHeight;
+  const free = { ...room, height: room.height - (hasLegend ? LEGEND_HEIGHT * (room.width < 600 ? 2 : 1) : 0) };
   const fitted = useFitted(free, (within) => layOutMerkle(request, within), room, 'shrinks');
   const { layout } = fitted;
 
   const costs = cost === 'predicted' ? <PredictedCost comparison={comparison} /> : cost && <RoundCost round={cost} />;
-  if (omitted.includes('tree')) return <div className="my-auto text-base @2xl:text-2xl">{costs}</div>;
+  if (!tree.hasTree) return <div className="my-auto text-base @2xl:text-2xl">{costs}</div>;
 
   return (
     <>
@@ -67,6 +68,7 @@ export function MerklePicture({ shown, scene, opened, cost, omitted, room, onOpe
           <BucketPanel
             {...{ comparison, progress, hasDetails }}
             transfer={opened === undefined ? transfer : undefined}
+            hasCount={!scene.onlyTotals}
             pair={scene.pair}
             bucket={focus}
             width={layout.keys.width}
@@ -77,7 +79,7 @@ export function MerklePicture({ shown, scene, opened, cost, omitted, room, onOpe
           {costs}
         </div>
       </Picture>
-      {hasDetails && (
+      {hasLegend && (
         <p aria-hidden className="flex flex-wrap justify-center gap-x-4 pt-1 text-xs text-ink-2 @2xl:text-sm">
           <span className="flex items-center gap-1 text-ok">
             <Sign state="matches" /> all keys below match: skipped
@@ -87,7 +89,9 @@ export function MerklePicture({ shown, scene, opened, cost, omitted, room, onOpe
           </span>
         </p>
       )}
-      {hasDetails && hasKeys && isFound && comparison !== undefined && <DifferingKeys comparison={comparison} />}
+      {hasDetails && hasKeys && isFound && !scene.onlyTotals && comparison !== undefined && (
+        <DifferingKeys comparison={comparison} />
+      )}
     </>
   );
 }

@@ -19,6 +19,8 @@ export interface TreeScene {
   readonly counts: MerkleComparison['counts'];
   /** If set, captions give the number of keys but not how many of them differ. */
   readonly onlyTotals?: boolean;
+  /** Whether a lesson hides the node. */
+  readonly isHidden?: (id: number) => boolean;
   /** Set once a round has repaired the key on display. The hashes are still those that the round compared. */
   readonly isBeforeRepair?: boolean;
   /** The buckets that have just been repaired. The nodes that the round compared on the way are drawn as matching. */
@@ -106,3 +108,15 @@ export function bucketToSelect(scene: TreeScene, id: number): number {
     children.find((one) => differsAt(scene, one)) ?? children.find((one) => scene.hashes.get(one)?.[0] !== '');
   return bucketToSelect(scene, child ?? 2 * id);
 }
+
+const STATE_PARTS: Partial<Readonly<Record<NodeState, string>>> = { differs: 'differing', matches: 'skipped' };
+
+/** The names by which a lesson hides or highlights a node, as its `data-part` attribute. */
+export const partsOfNode = (scene: TreeScene, id: number): string =>
+  [id === 1 && 'root', levelOf(id) === scene.depth && 'bucket', STATE_PARTS[treeNodeState(scene, id)]]
+    .filter(Boolean)
+    .join(' ');
+
+/** Leaves out the placed nodes or captions that a lesson hides. The others keep their places. */
+export const withoutHidden = <Placed extends { readonly id: number }>(scene: TreeScene, placed: readonly Placed[]) =>
+  placed.filter(({ id }) => scene.isHidden?.(id) !== true);

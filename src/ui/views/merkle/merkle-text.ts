@@ -99,8 +99,11 @@ export function describeTree(scene: TreeScene): string {
   const buckets = countOf(2 ** scene.depth, 'bucket');
   if (isSingleTree(scene)) return `Merkle tree of ${scene.pair[0]}, with ${buckets}`;
 
+  const trees = `Merkle trees of ${scene.pair.join(' and ')}, with ${buckets}`;
+  if (scene.isHidden?.(1)) return trees;
+
   const roots = { differs: 'differ', matches: 'match', unvisited: 'match', pending: 'are not compared yet' };
-  return `Merkle trees of ${scene.pair.join(' and ')}, with ${buckets}. The roots ${roots[treeNodeState(scene, 1)]}`;
+  return `${trees}. The roots ${roots[treeNodeState(scene, 1)]}`;
 }
 
 /** A tree node's text alternative and tooltip: its sign in words, its caption, and its hashes as they are drawn. */

@@ -6,29 +6,32 @@ import { inBox, Lines } from '../picture/picture';
 import { pathThrough } from '../picture/picture-layout';
 import { moving } from '../picture/picture-motion';
 import type { MerkleLayout, NodeShape, PlacedNode } from './merkle-layout';
-import { bucketToSelect, isAhead, levelOf, type NodeState, type TreeScene, treeNodeState } from './merkle-scene';
+import {
+  bucketToSelect,
+  isAhead,
+  levelOf,
+  type NodeState,
+  partsOfNode,
+  type TreeScene,
+  treeNodeState,
+  withoutHidden,
+} from './merkle-scene';
 import { describeTree, describeTreeNode, isSingleTree, shortHashes } from './merkle-text';
 import { TreeBranches } from './tree-branches';
 
 /** The signs are paths, because the bundled fonts lack ≠. */
 const EQUALS = 'M-4 -2h8M-4 2h8';
 const QUESTION = 'M-2.6 -2.6a2.6 2.6 0 1 1 3.8 2.3Q0 .4 0 1.8M0 4.9v.1';
-export const LOOKS: Readonly<Record<NodeState, { colour: string; soft: string; sign: string; part: string }>> = {
-  differs: { colour: 'var(--warn)', soft: 'var(--warn-soft)', sign: `${EQUALS}M2.5 -5.5l-5 11`, part: 'differing' },
-  matches: { colour: 'var(--ok)', soft: 'var(--ok-soft)', sign: EQUALS, part: 'skipped' },
-  unvisited: { colour: 'var(--ink-2)', soft: 'var(--panel)', sign: EQUALS, part: '' },
-  pending: { colour: 'var(--accent)', soft: 'var(--panel)', sign: QUESTION, part: '' },
+export const LOOKS: Readonly<Record<NodeState, { colour: string; soft: string; sign: string }>> = {
+  differs: { colour: 'var(--warn)', soft: 'var(--warn-soft)', sign: `${EQUALS}M2.5 -5.5l-5 11` },
+  matches: { colour: 'var(--ok)', soft: 'var(--ok-soft)', sign: EQUALS },
+  unvisited: { colour: 'var(--ink-2)', soft: 'var(--panel)', sign: EQUALS },
+  pending: { colour: 'var(--accent)', soft: 'var(--panel)', sign: QUESTION },
 };
 
 const FADE = 'duration-500 motion-safe:transition-[opacity,background-color,border-color,fill,stroke,scale]';
 
 const PATH_WIDTH = 4;
-
-/** The names by which a lesson hides or highlights a node, as its `data-part` attribute. */
-export const partsOfNode = (scene: TreeScene, id: number): string =>
-  [id === 1 && 'root', levelOf(id) === scene.depth && 'bucket', LOOKS[treeNodeState(scene, id)].part]
-    .filter(Boolean)
-    .join(' ');
 
 export function Sign({ state }: { readonly state: NodeState }) {
   return (
@@ -46,7 +49,8 @@ interface MerkleTreeProps {
 }
 
 export function MerkleTree({ scene, layout, focus, onOpen }: MerkleTreeProps) {
-  const { nodes, captions } = layout;
+  const nodes = withoutHidden(scene, layout.nodes);
+  const captions = withoutHidden(scene, layout.captions);
   const [visited, setVisited] = useState(1);
   const current = nodes.find(({ id }) => id === visited) ?? nodes[0];
   const stemColour = LOOKS[treeNodeState(scene, 2 ** scene.depth + (focus ?? 0))].colour;

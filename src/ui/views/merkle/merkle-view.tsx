@@ -20,8 +20,9 @@ import { ADDED_KEYS, addKeys, makeReplicasDiffer, nextStep, replayRound, watchRe
 import { MerkleControls } from './merkle-controls';
 import { headlineOf } from './merkle-model';
 import { MerklePicture } from './merkle-picture';
-import { differsAt, inNameOrder, isSparse } from './merkle-scene';
+import { differsAt, isSparse } from './merkle-scene';
 import { otherPairsText, rangeReplicasText, repairsText, roundDetail, whyRoundCannotRun } from './merkle-text';
+import { shownTreeOf } from './shown-tree';
 import { type ShownMerkle, useMerkle } from './use-merkle';
 
 const MAKE_DIFFERENCE = 'Make two replicas differ';
@@ -49,20 +50,19 @@ export function MerkleView() {
   const hasControls = useShows('view-controls');
   const canAddKeys = useShows('view-actions');
   const isBeforeRepair = round !== undefined && shown.progress === 'stored';
-  const scene = useMemo(() => {
-    const looks = {
-      // A round learns how many keys differ only when it reaches their buckets.
-      onlyTotals: omitted.includes('difference-count') || round?.bucketsListed.length === 0,
-      numbersBoxes: omitted.includes('bucket-numbers'),
-      isBeforeRepair,
-    };
-    return shown.scene && { ...inNameOrder(shown.scene), ...looks };
+  const tree = useMemo(() => {
+    if (shown.scene === undefined) return undefined;
+
+    const { scene, ...parts } = shownTreeOf(shown.scene, omitted);
+    // A round learns how many keys differ only when it reaches their buckets.
+    const onlyTotals = scene.onlyTotals || round?.bucketsListed.length === 0;
+    return { ...parts, scene: { ...scene, onlyTotals, isBeforeRepair } };
   }, [shown.scene, omitted, round, isBeforeRepair]);
   const detail = useDetailText(shown, omitted !== DETAILS);
   const [isBusy, run] = useTaskRunner();
   const controls = <MerkleControls survey={survey} round={round} choice={choice} onChoose={choose} />;
 
-  if (scene === undefined) {
+  if (tree === undefined) {
     const isEmpty = survey !== undefined;
     const action =
       lab.config.n === 1
@@ -91,6 +91,7 @@ export function MerkleView() {
     );
   }
 
+  const { scene } = tree;
   const openBucket = (bucket: number): void =>
     choose(
       round ? { round: round.round, bucket } : { round: NOW, range: comparison?.range ?? '', pair: scene.pair, bucket },
@@ -102,9 +103,9 @@ export function MerkleView() {
   };
 
   // Lessons ask the student to work out what a round would cost. With few keys, the cost says nothing about trees.
-  const hasCost = !omitted.includes('cost') && (!isSparse(scene) || !hasControls || !canAddKeys);
+  const hasCost = tree.hasCost && (!isSparse(scene) || !hasControls || !canAddKeys);
   const predicts = hasCost && hasControls && differsAt(scene, 1);
-  const headline = headlineOf(shown, predicts);
+  const headline = tree.hasHeadline ? headlineOf(shown, predicts) : undefined;
 
   return (
     <ViewFrame
@@ -127,7 +128,7 @@ export function MerkleView() {
       {(room) => (
         <div aria-busy={pending} className="flex grow flex-col">
           <MerklePicture
-            {...{ shown, scene, omitted, room }}
+            {...{ shown, tree, room }}
             opened={choice.bucket}
             cost={hasCost ? (lastRound ?? (predicts ? 'predicted' : undefined)) : undefined}
             onOpen={openBucket}

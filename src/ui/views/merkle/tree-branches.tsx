@@ -3,7 +3,15 @@ import { pathThrough } from '../picture/picture-layout';
 import { centreOf } from '../ring/geometry/label-placement';
 import type { Point } from '../ring/geometry/ring-geometry';
 import type { PlacedNode, TreeLayout } from './merkle-layout';
-import { differsAt, isAboveRepair, isAhead, levelOf, type TreeScene, treeNodeState } from './merkle-scene';
+import {
+  differsAt,
+  isAboveRepair,
+  isAhead,
+  levelOf,
+  type TreeScene,
+  treeNodeState,
+  withoutHidden,
+} from './merkle-scene';
 
 interface TreeBranchesProps {
   readonly scene: TreeScene;
@@ -17,14 +25,16 @@ const FAINT_OPACITY = 0.65;
 /** Branches that would be closer than this are drawn as one. */
 const MIN_PITCH = 3.5;
 
-export function TreeBranches({ scene, layout: { nodes, levels }, pathWidth }: TreeBranchesProps) {
+export function TreeBranches({ scene, layout, pathWidth }: TreeBranchesProps) {
+  const nodes = withoutHidden(scene, layout.nodes);
+  const { levels } = layout;
   const folded = nodes.filter(({ id, isExpanded }) => !isExpanded && levelOf(id) < scene.depth);
 
   return (
     <g strokeWidth={pathWidth / 3}>
       {folded.map((node) => {
         const edges = edgesBelow(centreOf(node.box), node, levels.slice(levelOf(node.id) + 1));
-        const lit = edges.filter(({ id }) => differsAt(scene, id));
+        const lit = withoutHidden(scene, edges).filter(({ id }) => differsAt(scene, id));
         const dots = edges.map(({ to }) => `M${to.x} ${to.y}h0.01`).join('');
         return (
           <g key={node.id} stroke={FAINT}>

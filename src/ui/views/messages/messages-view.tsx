@@ -6,7 +6,7 @@ import type { DiagramPart } from '../../../course/parts';
 import { type Size, useSize } from '../../browser/use-size';
 import { SegmentedControl } from '../../components/segmented-control';
 import { useView } from '../../context/lab-context';
-import { useShows } from '../../session/use-screen';
+import { useHiddenParts, useShows } from '../../session/use-screen';
 import { useStoryStore } from '../../state/story-store';
 import { useUiStore } from '../../state/ui-store';
 import { useMoment } from '../common/use-subject';
@@ -14,7 +14,7 @@ import { useTheme } from '../common/use-theme';
 import { useOmittedParts, ViewFrame } from '../common/view-frame';
 import { scalesFor } from '../picture/picture-layout';
 import { type MessagesCache, messagesModel } from './messages-model';
-import type { Sequence } from './sequence';
+import { type Sequence, withoutHiddenParts } from './sequence';
 import { SequenceDiagram } from './sequence-diagram';
 import { FONT_SIZE, type Spacing } from './sequence-layout';
 
@@ -36,7 +36,9 @@ export function MessagesView() {
   const isBrief = useOmittedParts(DETAILS).includes('earlier');
   const steps = useStoryStore((story) => story.steps);
   const [cache] = useState<MessagesCache>({});
-  const { request, headline, sequence } = messagesModel(useMoment(useView()), { steps, isBrief }, cache);
+  const { request, headline, sequence: whole } = messagesModel(useMoment(useView()), { steps, isBrief }, cache);
+  const hidden = useHiddenParts();
+  const sequence = useMemo(() => withoutHiddenParts(whole, hidden), [whole, hidden]);
   const [spacing, setSpacing] = useState<Spacing>('order');
   const [showsDisk, setShowsDisk] = useState(false);
   const hasControls = useShows('view-controls');

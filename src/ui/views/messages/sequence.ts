@@ -1,6 +1,7 @@
 // The contents of a sequence diagram: a lane for each client and node, and the messages and notes between them.
 
 import type { LabTime, MessageId, RequestId } from '../../../base/ids';
+import type { DiagramPart } from '../../../course/parts';
 import type { ValueSummary } from '../../../trace/events/event';
 import type { ShortText } from '../../../trace/text/short-value';
 
@@ -113,4 +114,18 @@ export function describeItem(item: Item): string {
   if (item.kind !== 'arrow') return first === undefined ? item.text : `${first}: ${item.text}`;
   const outcome = item.loss?.text ?? (item.state === 'in-flight' ? 'in flight' : undefined);
   return `${first} to ${second}: ${item.text}${outcome === undefined ? '' : ` (${outcome})`}`;
+}
+
+/** Returns the diagram without the nodes and the partition's walls that a lesson hides. */
+export function withoutHiddenParts(sequence: Sequence, hidden: readonly DiagramPart[]): Sequence {
+  if (hidden.length === 0) return sequence;
+
+  const { partition, lanes, items, from } = sequence;
+  const isShown = (lane: string) => !hidden.includes(`node:${lane}`);
+  return {
+    from,
+    lanes: lanes.filter(({ id }) => isShown(id)),
+    items: items.filter((item) => lanesOf(item).every(isShown)),
+    ...(partition && !hidden.includes('sides') && { partition }),
+  };
 }

@@ -84,7 +84,7 @@ function BloomBits({ bloom: { bits, probes }, block }: BloomBitsProps) {
   return (
     <div data-part="bloom" data-bits={bits} className="flex h-15 flex-col pb-1">
       <p aria-hidden className={`${LINE} text-ink-2`}>
-        Bits<span data-part="numbers"> of block {block}</span>
+        Bits{block !== undefined && <span data-part="numbers"> of block {block}</span>}
       </p>
       <svg
         role="img"

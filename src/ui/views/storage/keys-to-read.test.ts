@@ -5,7 +5,8 @@ import { create } from '../../../lab/node-lab';
 import { tracedReadToSteps } from '../../../trace/headlines/read-steps';
 import { writeUntil } from '../../actions/sample-data';
 import { findFilteredKey } from './keys-to-read';
-import { buildStoragePicture, entriesOf, entryCount, withoutHiddenParts } from './storage-picture';
+import { withoutHiddenParts } from './shown-storage';
+import { buildStoragePicture, entriesOf, entryCount } from './storage-picture';
 
 const node = nodeId('n1');
 

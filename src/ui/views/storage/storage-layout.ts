@@ -184,7 +184,8 @@ function arrange(request: Request): Arrangement {
     return zone;
   };
 
-  const inMemory = memoryCards(request, filtersToShow(request, allLevels, columns.count), columns);
+  const filters = omitted.includes('filter') ? [] : filtersToShow(request, allLevels, columns.count);
+  const inMemory = memoryCards(request, filters, columns);
   let memory: Box | undefined;
   if (inMemory.cards.length > 0) {
     cards.push(...inMemory.cards);
@@ -230,7 +231,7 @@ function arrange(request: Request): Arrangement {
   }
 
   let vacancy: Box | undefined;
-  if (allLevels.length === 0 && !omitted.includes('disk')) {
+  if (allLevels.length === 0 && !omitted.includes('disk') && !picture.hasHiddenTables) {
     const start = hasLog && isWide ? first.y : y;
     y = Math.max(y, start + 2 * CARD.line + GAP.row);
     vacancy = { x: left, y: start, width, height: y - GAP.row - start };

@@ -10,7 +10,8 @@ import type { StorageContents, StorageView } from '../../../trace/views/views';
 import { currentClientRead } from '../../selectors/subject';
 import type { Moment } from '../common/moment';
 import type { CompactionLoader } from './compaction-loader';
-import { buildStoragePicture, type StoragePicture, withoutHiddenParts } from './storage-picture';
+import { withoutHiddenParts } from './shown-storage';
+import { buildStoragePicture, type StoragePicture } from './storage-picture';
 
 export interface Subject {
   readonly node: NodeId;

@@ -5,7 +5,8 @@ import { randomStream } from '../../../base/random';
 import { create } from '../../../lab/node-lab';
 import { storageHeadline, storageHeadlineText } from '../../../trace/headlines/storage-headline';
 import { currentClientRead, storageNode } from '../../selectors/subject';
-import { buildStoragePicture, type Card, entriesOf, type StoragePicture, withoutHiddenParts } from './storage-picture';
+import { withoutHiddenParts } from './shown-storage';
+import { buildStoragePicture, type Card, entriesOf, type StoragePicture } from './storage-picture';
 import { keyRangeText } from './storage-text';
 import { type FileBlock, type FileEntry, parseLog, parseTable, probesOf } from './testing/leveldb-files';
 

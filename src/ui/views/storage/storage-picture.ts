@@ -1,10 +1,7 @@
 // What the Storage view draws: one card for each log, memtable and SSTable. Entries and Bloom bits come from inspecting
 // the node's engine. Until that result is available, the cards show only totals from the trace.
 
-import type { DiagramPart } from '../../../course/parts';
 import { type Entry, type FollowedRead, simulateRead, tracedReadToSteps } from '../../../trace/headlines/read-steps';
-import { clientKeyOfRecord } from '../../../trace/headlines/record-text';
-import { isClientRecord } from '../../../trace/headlines/storage-headline';
 import type {
   Listing,
   RecordSummary,
@@ -47,6 +44,8 @@ export interface StoragePicture {
   readonly memtable: (Card & { readonly share: number }) | undefined;
   readonly immutable: (Card & { readonly isFreed?: boolean; readonly share?: number }) | undefined;
   readonly levels: readonly Level[];
+  /** Set if a lesson hides tables, so that the disk may not be empty even without `levels`. */
+  readonly hasHiddenTables?: boolean;
   readonly read: FollowedRead | undefined;
   /** The inputs of the running compaction. */
   readonly compacting: readonly number[];
@@ -138,71 +137,12 @@ const namesOf = ({ table, bytes }: Pick<TableView, 'table' | 'bytes'>) => ({
 type Bounds = Pick<TableView, 'smallest' | 'largest'>;
 
 /** Places the tables' smallest and largest keys and the read's key evenly from 0 to 1, in key order. */
-function keyAxis(tables: readonly Bounds[], read: FollowedRead | undefined) {
+export function keyAxis(tables: readonly Bounds[], read: FollowedRead | undefined) {
   const bounds = tables.flatMap(({ smallest, largest }) => [smallest, largest]);
   const keys = [...new Set(read ? [...bounds, read.key] : bounds)].sort();
   const ranks = new Map(keys.map((key, rank) => [key, rank / Math.max(1, keys.length - 1)]));
   const spanOf = ({ smallest, largest }: Bounds) => [ranks.get(smallest) ?? 0, ranks.get(largest) ?? 1] as const;
   return { spanOf, keyAt: read && ranks.get(read.key) };
-}
-
-/**
- * Returns the picture without the parts named in `hidden`: 'read' (the read's path), 'unsearched' (tables that the read
- * skipped), 'metadata' (the node's internal records), 'shadowed' (the marks on older entries) and 'numbers' (file numbers; tables then count from 1, by age).
- */
-export function withoutHiddenParts(picture: StoragePicture, hidden: readonly DiagramPart[]): StoragePicture {
-  const { log, memtable, immutable, levels } = picture;
-  const read = hidden.includes('read') ? undefined : picture.read;
-  const withoutMetadata = <Kind extends Card>(card: Kind): Kind => {
-    const { listing } = card;
-    if (listing === undefined || !('entries' in listing)) return card;
-
-    const all = hidden.includes('shadowed')
-      ? listing.entries.map((entry) => ({ ...entry, isShadowed: false }))
-      : listing.entries;
-    if (!hidden.includes('metadata')) return { ...card, listing: { ...listing, entries: all } };
-
-    // Hints sort after all keys, so among them they would look out of order.
-    const keys = all.filter(({ key }) => clientKeyOfRecord(key) !== undefined);
-    const entries = 'largest' in card && keys.length > 0 ? keys : all.filter(isClientRecord);
-    const total = listing.total && listing.total - (listing.entries.length - entries.length);
-    const largest = 'largest' in card && !listing.hasLater && entries.at(-1)?.key;
-    const empty = listing.total !== undefined && total === 0 && { size: '', share: 0 };
-    return {
-      entries: listing.total,
-      ...card,
-      ...empty,
-      ...(largest && { largest }),
-      listing: { ...listing, entries, total },
-    };
-  };
-  // Hiding every table would show an empty disk.
-  const searched = read?.steps.flatMap(({ place }) => (typeof place === 'number' ? place : [])) ?? [];
-  const isShown = ({ table }: TableCard) =>
-    !hidden.includes('unsearched') || searched.length === 0 || searched.includes(table);
-  const shown = levels.map(({ level, tables }) => ({ level, tables: tables.filter(isShown).map(withoutMetadata) }));
-  const all = shown.flatMap(({ tables }) => tables);
-  const axis = keyAxis(all, read);
-  const placed = (card: TableCard): TableCard => ({
-    ...card,
-    ...(hidden.includes('numbers') && { title: `SSTable ${all.filter(({ table }) => table <= card.table).length}` }),
-    span: axis.spanOf(card),
-  });
-  // The figure counts hidden records, such as those that each restart writes, and so would not match the entries.
-  const hasFigure = !hidden.includes('metadata') || !hidden.includes('numbers');
-  const sizeOf = ({ size }: Card) => (hasFigure ? size : '');
-  return {
-    ...picture,
-    read,
-    keyAt: axis.keyAt,
-    log: withoutMetadata(log),
-    // The write that fills a memtable may exceed its limit.
-    memtable: memtable && withoutMetadata({ ...memtable, size: memtable.share < 1 ? sizeOf(memtable) : 'full' }),
-    immutable: immutable && withoutMetadata(immutable),
-    levels: shown
-      .map(({ level, tables }) => ({ level, tables: tables.map(placed) }))
-      .filter(({ tables }) => tables.length > 0),
-  };
 }
 
 export const entriesOf = (card: Card | undefined): readonly Entry[] =>

@@ -25,7 +25,8 @@ export const EXPLANATIONS: Partial<Readonly<Record<StorageHeadline['kind'], stri
 
 /** Returns display text for one step of a read: the outcome, and the reason for it. */
 export function readStepText({ place, outcome, block, cache }: ReadStep): readonly [string, string] {
-  const read = `block ${block} ${cache === undefined ? 'is read' : cache === 'hit' ? 'from the cache' : 'read from disk'}`;
+  const name = block === undefined ? 'the block' : `block ${block}`;
+  const read = `${name} ${cache === undefined ? 'is read' : cache === 'hit' ? 'from the cache' : 'read from disk'}`;
   const match = 'Bloom filter match';
   switch (outcome) {
     case 'miss':
@@ -33,7 +34,7 @@ export function readStepText({ place, outcome, block, cache }: ReadStep): readon
     case 'filtered':
       return ['Skipped', 'ruled out by the Bloom filter'];
     case 'false-positive':
-      return ['False positive', `${match}, but block ${block} lacks the key`];
+      return ['False positive', `${match}, but ${name} lacks the key`];
     case 'found':
       return ['Found', typeof place === 'number' ? `${match}; ${read}` : ''];
     case 'corrupt':

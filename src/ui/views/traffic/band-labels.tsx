@@ -3,7 +3,7 @@
 import type { LabTime } from '../../../base/ids';
 import { hasManySiblings, offeredIn } from '../../../trace/traffic/outcomes';
 import type { TrafficCounts } from '../../../trace/views/views';
-import { useScreen, useShows } from '../../session/use-screen';
+import { useShows } from '../../session/use-screen';
 import type { Band, PlotScene } from './plot-scene';
 
 interface BandLabelsProps {
@@ -24,11 +24,12 @@ const LARGE_ZOOM = 1.4;
 const LABEL_TONES: Readonly<Record<Band['kind'], string>> = { fault: 'text-bad', ring: 'text-accent', healthy: '' };
 
 export function BandLabels({
-  scene: { bands, x, right, latency, countRows, hasLargeLabels },
+  scene: { bands, x, right, latency, countRows, hasLargeLabels, uncounted },
   selected,
   onSelect,
 }: BandLabelsProps) {
-  const hidesStale = useScreen(({ hidden }) => hidden.includes('stale'));
+  const hidesStale = uncounted?.includes('stale');
+  const hidesLost = uncounted?.includes('lost');
   const hasSiblings = useShows('context');
 
   return bands.map(({ period, label, shortLabel, kind, from, to }, i) => {
@@ -37,7 +38,12 @@ export function BandLabels({
     if (width < MIN_LABEL_PX) return null;
 
     const isSelected = period.from === selected;
-    const shown = { ...period.counts, ...(hidesStale && { reads: 0 }), ...(!hasSiblings && { siblings: 0 }) };
+    const shown = {
+      ...period.counts,
+      ...(hidesStale && { reads: 0 }),
+      ...(hidesLost && { lost: 0 }),
+      ...(!hasSiblings && { siblings: 0 }),
+    };
     const roomAt = (scale: number) => Math.max(1, Math.floor(width / scale / COUNT_PX)) * countRows;
     const nonZero = countTexts(shown, period.postponed, 0).filter((text) => !isZero(text));
     const zoom = hasLargeLabels && width >= MIN_LARGE_LABEL_PX && nonZero.length <= roomAt(LARGE_ZOOM) ? LARGE_ZOOM : 1;
@@ -68,7 +74,10 @@ export function BandLabels({
           className="flex w-full flex-wrap gap-x-2 overflow-hidden text-ink-2 tabular-nums"
         >
           {counts.map((text) => (
-            <span key={text} className={`truncate ${isZero(text) ? '' : 'font-semibold text-ink'}`}>
+            <span
+              key={text}
+              className={`${counts.length < countRows ? '' : 'truncate'} ${isZero(text) ? '' : 'font-semibold text-ink'}`}
+            >
               {text}
             </span>
           ))}

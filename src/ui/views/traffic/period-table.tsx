@@ -1,7 +1,6 @@
 // The plot's figures as a table, for screen readers.
 import { latencyText } from '../../../trace/story/statements/traffic-text';
 import { labTimeText } from '../../../trace/text/units';
-import { useHiddenParts } from '../../session/use-screen';
 import { spokenLabel } from './band-labels';
 import type { Band, PlotData } from './plot-scene';
 
@@ -29,8 +28,7 @@ const COLUMN_OF_PART: Readonly<Record<string, string>> = {
 const NOT_MEASURED = 'not measured';
 
 export function PeriodTable({ data }: { readonly data: PlotData }) {
-  const hidden = useHiddenParts();
-  const isShown = (column = '') => !hidden.some((part) => COLUMN_OF_PART[part] === column);
+  const isShown = (column = '') => !data.uncounted?.some((part) => COLUMN_OF_PART[part] === column);
   if (data.bands.length === 0) return null;
 
   return (

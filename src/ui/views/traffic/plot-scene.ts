@@ -18,6 +18,8 @@ export interface TimeRange {
 
 /** What the plot shows of the traffic, whatever its size. */
 export interface PlotData {
+  /** The kinds of mark that a lesson leaves out of the legend and the counts. */
+  readonly uncounted?: readonly string[];
   readonly range: TimeRange;
   readonly bands: readonly Band[];
   /** In time order. */

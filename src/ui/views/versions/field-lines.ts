@@ -5,7 +5,7 @@ import { fieldsOf, isFieldChanged } from '../../../trace/facts/value-fields';
 import { valueLabel } from '../../../trace/text/value-label';
 import type { VersionNode } from '../../../trace/views/views';
 import { estimateWidth, fitText } from '../picture/picture-layout';
-import type { FollowedKey } from './use-key-model';
+import type { FollowedKey } from './versions-model';
 
 type Values = Pick<FollowedKey, 'model' | 'wholeValueOf'>;
 
@@ -57,6 +57,7 @@ export function fieldLinesOf(
   versions: readonly VersionNode[],
   values: Values,
   room: FieldRoom,
+  markedFieldsOf = (version: VersionNode) => changedFieldsOf(version, values),
 ): ReadonlyMap<string, FieldLines> {
   const objects = versions.filter((version) => room.lines > 0 && fieldsOf(values.wholeValueOf(version)));
   const paths = chooseFields(objects, values, room.lines);
@@ -68,7 +69,7 @@ export function fieldLinesOf(
 
   return new Map(
     objects.map((version, i) => {
-      const changed = changedFieldsOf(version, values);
+      const changed = markedFieldsOf(version);
       const lines = rows.map(({ path, cells }): FieldLine => {
         const cell = cells[i];
         const isChanged = changed.includes(path);

@@ -1,5 +1,4 @@
 // An object's fields, one on each line. Those that the write changed are bold, in the colour of their version.
-import { useHiddenParts } from '../../session/use-screen';
 import { units } from '../picture/picture';
 import type { FieldLines } from './field-lines';
 
@@ -9,8 +8,6 @@ interface FieldListProps {
 }
 
 export function FieldList({ fields: { lines, rest, nameWidth }, isStruck }: FieldListProps) {
-  const marksChanges = !useHiddenParts().includes('change');
-
   return (
     <>
       {lines.map(({ path, name, text, isChanged }) => (
@@ -19,14 +16,14 @@ export function FieldList({ fields: { lines, rest, nameWidth }, isStruck }: Fiel
             {name}
           </span>{' '}
           <span
-            data-differs={isChanged && marksChanges ? '' : undefined}
+            data-differs={isChanged ? '' : undefined}
             className={`truncate data-differs:font-bold data-differs:text-(--version) ${isStruck ? 'line-through' : ''}`}
           >
             {text}
           </span>{' '}
         </span>
       ))}
-      {rest !== undefined && <span className="block text-ink-2">{marksChanges ? rest : '…'}</span>}
+      {rest !== undefined && <span className="block text-ink-2">{rest}</span>}
     </>
   );
 }

@@ -1,7 +1,6 @@
 // One version in the Versions figure, in its own colour: its name and writer, its value and its clock.
 import { counterOf, versionId } from '../../../trace/events/causality';
 import { VERSION_LOOK, versionColourIndex, versionVariables } from '../../format/version-colours';
-import { useHiddenParts } from '../../session/use-screen';
 import { inBox, units } from '../picture/picture';
 import { estimateWidth, FONT } from '../picture/picture-layout';
 import { moving } from '../picture/picture-motion';
@@ -9,7 +8,7 @@ import { valueText, WRAPPED_LINES } from '../picture/value-text';
 import type { FieldLines } from './field-lines';
 import { FieldList } from './field-list';
 import { CARD, type PlacedVersion } from './figure-layout';
-import type { KeyModel } from './key-model';
+import type { ShownKey } from './shown-key';
 import { partsOfVersion, type VersionStatus } from './version-status';
 import { originOf, type ShownClock } from './version-text';
 
@@ -20,7 +19,7 @@ export interface CardClock extends ShownClock {
 }
 
 interface FigureCardProps extends PlacedVersion {
-  readonly model: KeyModel;
+  readonly shown: ShownKey;
   readonly fields: FieldLines | undefined;
   /** The lines that a card has for its fields or its value. */
   readonly lines: number;
@@ -45,12 +44,11 @@ const CLOCK_SHARE = 0.55;
 const widthOf = (...words: readonly (string | undefined)[]): number =>
   words.reduce((width, word) => (word ? width + estimateWidth(word, FONT.small) + WORD_GAP : width), 0);
 
-export function FigureCard({ version, box, shape, model, fields, lines, clock, timestamp }: FigureCardProps) {
-  const hidden = useHiddenParts();
-  const status = model.statusOf(version);
-  const { tag, look = VERSION_LOOK } = (hidden.includes('status') ? undefined : NOTABLE[status]) ?? {};
+export function FigureCard({ version, box, shape, shown, fields, lines, clock, timestamp }: FigureCardProps) {
+  const { model } = shown;
+  const { label, status } = shown.shownOf(version);
+  const { tag, look = VERSION_LOOK } = (status && NOTABLE[status]) ?? {};
   const isStruck = look === LOST_LOOK;
-  const label = hidden.includes('label') ? undefined : version.label;
 
   const width = box.width - 2 * CARD.padding;
   const clockWidth = shape === 'row' ? CLOCK_SHARE * width : width;
@@ -96,7 +94,7 @@ export function FigureCard({ version, box, shape, model, fields, lines, clock, t
       {...moving(version.id)}
       data-version={version.id}
       data-status={status}
-      data-part={partsOfVersion(version, status)}
+      data-part={partsOfVersion(version, model.statusOf(version))}
       style={{ ...inBox(box), ...versionVariables(versionColourIndex(version.label)), lineHeight: units(CARD.line) }}
       className={`flex flex-col justify-center overflow-hidden rounded-[0.65em] border px-2.5 text-xs ${shape === 'card' ? 'gap-0.75 py-1.5' : ''} ${look}`}
     >

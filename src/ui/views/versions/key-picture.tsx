@@ -23,7 +23,7 @@ import { ClockComparison, VersionLink } from './clock-comparison';
 import type { KeyModel } from './key-model';
 import { PreferenceList } from './preference-list';
 import { compareVersions, orderByCreation, type Pair, pickPairToCompare, pickVersionToCompare } from './relation';
-import type { FollowedKey } from './use-key-model';
+import type { ShownKey } from './shown-key';
 import { VersionGraph } from './version-graph';
 import { describeFate, originText, scaledTextVariables } from './version-text';
 
@@ -39,7 +39,7 @@ const MAX_ZOOM = 1.35;
 const LANES_WIDTH = 640;
 const MIN_HEIGHT = 200;
 
-export function KeyVersionsLayout({ followed, room }: { readonly followed: FollowedKey; readonly room: Size }) {
+export function KeyVersionsLayout({ followed, room }: { readonly followed: ShownKey; readonly room: Size }) {
   const { model, wholeValueOf } = followed;
   const omitted = useOmittedParts(DETAILS);
   const { scale } = useTheme();
@@ -49,7 +49,7 @@ export function KeyVersionsLayout({ followed, room }: { readonly followed: Follo
   const togglePicked = ({ id }: VersionNode) =>
     setPickedIds((ids) => (ids.includes(id) ? ids.filter((other) => other !== id) : [...ids.slice(-1), id]));
 
-  const pair = pickedOrDefaultPair(picked, model);
+  const pair = followed.hasComparison ? pickedOrDefaultPair(picked, model) : undefined;
   const relation = pair && compareVersions(pair, model);
 
   // Selecting a version opens its explanation even without Details.
@@ -62,7 +62,7 @@ export function KeyVersionsLayout({ followed, room }: { readonly followed: Follo
 
   const selected = picked.at(-1);
   const comparison = pair && relation && { pair, relation };
-  const comparesInGraph = isBrief || (hasColumn && !omitted.includes('comparison'));
+  const comparesInGraph = isBrief || hasColumn;
   const height = Math.max(MIN_HEIGHT, room.height);
 
   return (
@@ -74,7 +74,8 @@ export function KeyVersionsLayout({ followed, room }: { readonly followed: Follo
         {hasGraph && (
           <div className="flex min-h-0 grow flex-col" style={isStacked ? { height: 0.8 * height } : undefined}>
             <VersionGraph
-              {...{ model, wholeValueOf, picked, room, isBrief }}
+              {...{ picked, room, isBrief }}
+              shown={followed}
               comparison={comparesInGraph ? comparison : undefined}
               onPick={togglePicked}
             />
@@ -192,7 +193,7 @@ const TONES = {
 
 const MAX_CHANGE_CHARACTERS = 160;
 
-interface VersionCardProps extends Pick<FollowedKey, 'model' | 'wholeValueOf'> {
+interface VersionCardProps extends Pick<ShownKey, 'model' | 'wholeValueOf'> {
   readonly version: VersionNode;
 }
 

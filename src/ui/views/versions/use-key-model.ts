@@ -5,15 +5,15 @@ import { findWholeValue } from '../../../lab/inspection/whole-values';
 import type { VersionNode } from '../../../trace/views/views';
 import { useLab, useViewSelector } from '../../context/lab-context';
 import { useKeyRecords } from '../../context/use-key-records';
+import { useHiddenParts } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
+import { type ShownKey, shownKeyOf } from './shown-key';
 import { needsRecords, type VersionsCache, versionsModel } from './versions-model';
 
 /** Values larger than this are compared by their previews only. */
 const MAX_COMPARED_BYTES = 64 * 1024;
 
-export type FollowedKey = Readonly<ReturnType<typeof useKeyModel>>;
-
-export function useKeyModel(name: string) {
+export function useKeyModel(name: string): ShownKey {
   const lab = useLab();
   const request = useUiStore((ui) => ui.selectedRequest);
   const isInspected = useViewSelector(({ view }) => needsRecords(view, name));
@@ -23,10 +23,9 @@ export function useKeyModel(name: string) {
     versionsModel({ view, at, settings: lab.config, selection: { request } }, name, inspected, cache.current),
   );
 
-  /** Returns the version's value, with the whole value as its preview if that is known. Undefined for a tombstone. */
   const wholeValueOf = ({ value }: VersionNode) =>
     value === undefined || value.sizeBytes > MAX_COMPARED_BYTES
       ? value
       : (findWholeValue(lab, name, value, inspected.result?.nodes) ?? value);
-  return { ...shown, wholeValueOf };
+  return shownKeyOf({ ...shown, wholeValueOf }, useHiddenParts());
 }

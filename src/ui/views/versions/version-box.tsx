@@ -2,13 +2,12 @@
 
 import type { CSSProperties, ReactNode } from 'react';
 import { joinWithAnd } from '../../../base/text/format-list';
-import { ITEM_SEPARATOR, type ItemChanges, itemChangesOf } from '../../../trace/facts/item-changes';
+import { ITEM_SEPARATOR, type ItemChanges } from '../../../trace/facts/item-changes';
 import type { VersionNode } from '../../../trace/views/views';
 import { useViewSelector } from '../../context/lab-context';
 import { clockText } from '../../format/numbers';
 import { versionColourIndex, versionVariables } from '../../format/version-colours';
 import { graceLeftUs, graceText } from '../../selectors/tombstones';
-import { useHiddenParts } from '../../session/use-screen';
 import { nodeTile } from '../picture/node-box';
 import { estimateWidth, FONT } from '../picture/picture-layout';
 import { moving } from '../picture/picture-motion';
@@ -17,12 +16,13 @@ import { VersionChip } from '../picture/version-chip';
 import type { FieldLines } from './field-lines';
 import { FieldList } from './field-list';
 import type { KeyModel } from './key-model';
+import type { ShownKey } from './shown-key';
 import { partsOfVersion, type VersionStatus } from './version-status';
 import { describeChangedFields, describeFate, describeVersion, originOf } from './version-text';
 
 interface VersionBoxProps {
   readonly version: VersionNode;
-  readonly model: KeyModel;
+  readonly shown: ShownKey;
   readonly clock: ReactNode;
   readonly clockDescription: string | undefined;
   readonly hasHolders: boolean;
@@ -30,8 +30,6 @@ interface VersionBoxProps {
   readonly value: { readonly text: string; readonly pieces: readonly Piece[]; readonly width: number };
   /** Set for an object whose fields have room. They take the place of `value`. */
   readonly fields: FieldLines | undefined;
-  readonly changedFields: readonly string[];
-  readonly hasTimestamp: boolean;
   /** Whether to mark what the version did to its list of items. */
   readonly hasItems: boolean;
   /** Whether this version is the common ancestor of the last merge. */
@@ -73,41 +71,39 @@ const HOLDER_WIDTH = 38;
 const HOLDERS_FRAME = 32;
 
 export function VersionBox(props: VersionBoxProps) {
-  const { version, model, clock, value, hasTimestamp, hasItems, hasHolders, isAncestor, isPicked, width } = props;
-  const hidden = useHiddenParts();
-  const isNeutral = hidden.includes('status');
-  const isPlain = hidden.includes('label') && hidden.includes('clock');
-  const hasValue = version.value !== undefined && (value.text !== version.label || hidden.includes('label'));
-  const status = model.statusOf(version);
-  const changes = hasItems && hasValue ? itemChangesOf(model.key, version) : undefined;
-  const look = changes && isFaultyMerge(changes) ? LOOKS.lost : LOOKS[isNeutral ? 'superseded' : status];
+  const { version, shown, clock, value, hasItems, hasHolders, isAncestor, isPicked, width } = props;
+  const { model, hasLabels, hasClocks } = shown;
+  const { label, status, parents, writtenMs, changedFields } = shown.shownOf(version);
+  const isPlain = !hasLabels && !hasClocks;
+  const hasValue = version.value !== undefined && value.text !== label;
+  const changes = hasItems && hasValue ? shown.itemChangesOf(version) : undefined;
+  const look = changes && isFaultyMerge(changes) ? LOOKS.lost : LOOKS[status ?? 'superseded'];
 
   const isUsual = status === 'sibling' || status === 'superseded';
-  const statusTag = isUsual && (isNeutral || width < ROOMY_WIDTH) ? undefined : TAGS[status];
-  const tag = isAncestor ? 'ancestor' : statusTag;
+  const fullTag = isAncestor ? 'ancestor' : status && TAGS[status];
+  const tag = isUsual && !isAncestor && width < ROOMY_WIDTH ? undefined : fullTag;
   const via = isPlain || version.request === undefined ? '' : ` ${originOf(version)}`;
   // The coordinator explains the clock, so a box without room for both leaves out the client.
   const named = `${version.client ?? ''}${via}`;
-  const fits = (text = '') =>
-    estimateWidth(`${version.label} ${text} ${tag ?? ''}`, FONT.small) + HEADING_FRAME <= width;
-  const writer = fits(named) ? named : (!hidden.includes('clock') && via) || version.client;
+  const fits = (text = '') => estimateWidth(`${label ?? ''} ${text} ${tag ?? ''}`, FONT.small) + HEADING_FRAME <= width;
+  const writer = fits(named) ? named : (hasClocks && via) || version.client;
   const hasWriter = status !== 'false-sibling' || fits(writer);
   const colour = versionColourIndex(version.label);
-  const timestamp = hasTimestamp && version.writtenMs !== undefined && clockText(Math.round(version.writtenMs * 1000));
+  const timestamp = writtenMs !== undefined && clockText(Math.round(writtenMs * 1000));
 
-  const fullTag = isUsual && isNeutral ? undefined : TAGS[status];
   const description = [
     describeVersion(version, model.key, {
-      hasLabel: !hidden.includes('label'),
+      label,
+      parents,
       writer: version.client === undefined ? via.trim() : `by ${named}`,
-      tag: isAncestor ? 'ancestor' : fullTag,
+      tag: fullTag,
     }),
-    !hidden.includes('change') && describeChangedFields(props.changedFields),
+    describeChangedFields(changedFields),
     props.clockDescription,
-    timestamp && !hidden.includes('timestamp') && `Timestamp ${timestamp}.`,
-    changes && describeChanges(changes, hidden.includes('change')),
+    timestamp && `Timestamp ${timestamp}.`,
+    changes && describeChanges(changes),
     hasHolders && describeHolders(holdersOf(version, model)),
-    EXPLAINED.includes(status) && describeFate(version, model),
+    status && hasLabels && EXPLAINED.includes(status) && describeFate(version, model),
   ]
     .filter(Boolean)
     .join(' ');
@@ -121,15 +117,17 @@ export function VersionBox(props: VersionBoxProps) {
       {...moving(version.id, { from: version.parents.length === 1 ? version.parents[0] : undefined })}
       data-version={version.id}
       data-status={status}
-      data-part={partsOfVersion(version, status)}
+      data-part={partsOfVersion(version, model.statusOf(version))}
       style={{ ...props.place, ...versionVariables(colour) }}
       className={`flex flex-col justify-center rounded-[0.75em] border-[0.11em] bg-panel px-1.75 text-left hover:bg-raised ${look} ${isPicked ? 'ring-3 ring-accent' : ''}`}
       onClick={() => props.onPick(version)}
     >
       <span className="flex h-6.5 w-full shrink-0 items-baseline gap-2 px-0.5">
-        <b translate="no" data-part="label" className="text-(--version)">
-          {version.label}
-        </b>{' '}
+        {label && (
+          <b translate="no" data-part="label" className="text-(--version)">
+            {label}
+          </b>
+        )}{' '}
         {hasWriter && (
           <span translate="no" className={`truncate text-xs leading-6 ${fits(writer) ? 'shrink-0' : ''}`}>
             {writer}
@@ -159,9 +157,9 @@ export function VersionBox(props: VersionBoxProps) {
   );
 }
 
-function Value({ version, model, value, fields, hasValue }: VersionBoxProps & { readonly hasValue: boolean }) {
-  const isStruck = model.statusOf(version) === 'overruled';
-  if (version.value === undefined) return <Tombstone version={version} model={model} />;
+function Value({ version, shown, value, fields, hasValue }: VersionBoxProps & { readonly hasValue: boolean }) {
+  const isStruck = shown.shownOf(version).status === 'overruled';
+  if (version.value === undefined) return <Tombstone version={version} shown={shown} />;
 
   if (fields !== undefined)
     return (
@@ -199,7 +197,7 @@ function Holders({
   model,
   width,
   isAncestor,
-}: Pick<VersionBoxProps, 'version' | 'model' | 'width' | 'isAncestor'>) {
+}: Pick<VersionBoxProps, 'version' | 'width' | 'isAncestor'> & { readonly model: KeyModel }) {
   const { stored, hinted } = holdersOf(version, model);
 
   const absence = isAncestor ? 'kept with the siblings' : 'no node stores it';
@@ -233,8 +231,9 @@ function Holders({
 }
 
 /** Shows a tombstone's remaining grace period. Only this part of the graph re-renders as lab time passes. */
-function Tombstone({ version, model }: Pick<VersionBoxProps, 'version' | 'model'>) {
-  const status = model.statusOf(version);
+function Tombstone({ version, shown }: Pick<VersionBoxProps, 'version' | 'shown'>) {
+  const { model } = shown;
+  const { status } = shown.shownOf(version);
   // A replica purges a tombstone only if it holds no value beside it.
   const isKept = [...model.key.holders.values()].some(({ holds, hasValue }) => hasValue && holds.includes(version.id));
   const note = useViewSelector(({ at }) => {
@@ -258,8 +257,8 @@ interface MarkedItemsProps {
 
 const isFaultyMerge = ({ returned, lost }: ItemChanges): boolean => returned.length + lost.length > 0;
 
-function describeChanges({ added, removed, returned, lost }: ItemChanges, hidesEdits: boolean): string {
-  const lists = { ...(!hidesEdits && { Removed: removed, Added: added }), 'Came back': returned, Lost: lost };
+function describeChanges({ added, removed, returned, lost }: ItemChanges): string {
+  const lists = { Removed: removed, Added: added, 'Came back': returned, Lost: lost };
   return Object.entries(lists)
     .flatMap(([verb, items]) => (items.length === 0 ? [] : `${verb}: ${items.join(', ')}.`))
     .join(' ');

@@ -4,17 +4,15 @@ import { type CSSProperties, useLayoutEffect, useState } from 'react';
 import { isLoadRequest } from '../../../base/load-request-ids';
 import { countOf } from '../../../base/text/count-of';
 import { joinWithAnd } from '../../../base/text/format-list';
-import type { DiagramPart } from '../../../course/parts';
 import { counterOf, versionId } from '../../../trace/events/causality';
 import { heldVersionIds } from '../../../trace/projections/version-graph';
 import { actorNotes } from '../../../trace/text/shared-text';
 import { type Values, valueLabel } from '../../../trace/text/value-label';
-import type { KeyNote, VersionNode } from '../../../trace/views/views';
+import type { VersionNode } from '../../../trace/views/views';
 import { type Size, useSize } from '../../browser/use-size';
 import { Button } from '../../components/button';
 import { vectorClockText } from '../../format/values';
-import { findMergeNote, hasMisleadingClockOrder, mostSiblingsHeld } from '../../selectors/key-notes';
-import { useHiddenParts } from '../../session/use-screen';
+import { hasMisleadingClockOrder, mostSiblingsHeld } from '../../selectors/key-notes';
 import { shownRun, useRuns } from '../../state/runs';
 import { Arrow, inBox, Lines, Picture, useFitted } from '../picture/picture';
 import { estimateWidth, FONT } from '../picture/picture-layout';
@@ -23,15 +21,16 @@ import { markDifferences } from '../picture/value-change';
 import { valueText } from '../picture/value-text';
 import { useLessonStepScene } from '../ring/scene/use-ring-frame';
 import { comparisonSign } from './clock-comparison';
-import { changedFieldsOf, fieldLinesOf, fieldNamesOf, parentsOf } from './field-lines';
+import { fieldLinesOf, fieldNamesOf, parentsOf } from './field-lines';
 import { BOX, type ClockColumns, type GraphLayout, type GraphRequest, layOutVersions } from './graph-layout';
 import { type Comparison, decidingEntries } from './relation';
-import type { FollowedKey } from './use-key-model';
+import type { MergeNote, ShownKey } from './shown-key';
 import { VersionBox } from './version-box';
 import { MAX_VERSIONS, MERGE } from './version-layout';
 import { describeClock, isOrderedByTimestamp, mergedClock, type ShownClock, shownClock } from './version-text';
 
-interface VersionGraphProps extends Pick<FollowedKey, 'model' | 'wholeValueOf'> {
+interface VersionGraphProps {
+  readonly shown: ShownKey;
   /** The room of the whole view, which decides the text size. The graph fills its parent. */
   readonly room: Size;
   /** Whether the graph stands alone. It then says which nodes hold a version, and compares two siblings. */
@@ -49,48 +48,47 @@ const MAX_CHARACTERS = 36;
 /** In a lower view, the box for the next put would push the siblings out of sight. */
 const MIN_NEXT_PUT_HEIGHT = 220;
 
-function requestOf(props: VersionGraphProps, hidden: readonly DiagramPart[], hasItems: boolean, isExpanded: boolean) {
-  const { model, isBrief, comparison, picked } = props;
-  const { key, summary, settings } = model;
+function requestOf(props: VersionGraphProps, hasItems: boolean, isExpanded: boolean) {
+  const { shown, isBrief, comparison, picked } = props;
+  const { key, settings } = shown.model;
   // The ancestry of a sibling explosion would leave room for only a few of its siblings.
   const isExploding = isBrief && settings.versioning === 'plain' && mostSiblingsHeld(key) > 2;
-  const held = hidden.includes('ancestry') || isExploding ? heldVersionIds(key.holders) : undefined;
-  const versions = [...key.versions.values()].filter(({ id }) => held?.has(id) ?? true);
+  const held = !shown.hasAncestry || isExploding ? heldVersionIds(key.holders) : undefined;
+  const versions = shown.versions.filter(({ id }) => held?.has(id) ?? true);
   const recent = versions.slice(-MAX_VERSIONS);
 
   const values = recent.slice(-8).map(({ value }) => value);
   const widths = values.map((value) => estimateWidth(valueLabel(value, values, MAX_CHARACTERS), FONT.large));
   const hasTimestamp = isOrderedByTimestamp(settings);
   const splitsDot = settings.versioning !== 'plain' && hasMisleadingClockOrder(recent);
-  const merge = findMergeNote(key, summary.siblings);
 
   const hasRoomForNextPut = props.room.height >= MIN_NEXT_PUT_HEIGHT;
 
   const request: GraphRequest = {
     versions,
-    siblings: summary.siblings,
+    siblings: shown.siblings,
     compared: held ? [] : (comparison?.pair ?? picked),
     extent: held ? 'tiles' : isExpanded ? 'whole' : 'fitting',
-    hasMergeBox: merge === undefined ? hasRoomForNextPut && !hidden.includes('next-put') : !hidden.includes('merge'),
+    hasMergeBox: shown.merge !== undefined || (shown.hasNextPut && hasRoomForNextPut),
     hasSigns: isBrief,
     hasTimestamp,
-    clocks: hidden.includes('clock') || (isBrief && hasTimestamp) ? 'none' : splitsDot ? 'split' : 'whole',
-    extraLines: [hasTimestamp, hasItems, isBrief].filter(Boolean).length,
-    fields: hasItems ? 0 : fieldNamesOf(recent.slice(-8), props).length,
+    clocks: !shown.hasClocks || (isBrief && hasTimestamp) ? 'none' : splitsDot ? 'split' : 'whole',
+    extraLines: [shown.hasTimestamps, hasItems, isBrief].filter(Boolean).length,
+    fields: hasItems ? 0 : fieldNamesOf(recent.slice(-8), shown).length,
     valueWidth: CHIP_FRAME + Math.max(0, ...widths),
   };
-  return { request, merge, hasTimestamp };
+  return { request, hasTimestamp };
 }
 
 export function VersionGraph(props: VersionGraphProps) {
-  const { model, wholeValueOf, room, isBrief, comparison, picked } = props;
-  const { key, name, summary } = model;
-  const hidden = useHiddenParts();
+  const { shown, room, isBrief, comparison, picked } = props;
+  const { model, wholeValueOf, siblings, merge } = shown;
+  const { key, name } = model;
   const hasItems = useLessonStepScene()?.highlight.includes('items') === true;
   const [isExpanded, setExpanded] = useState(false);
   const [scroller, size] = useSize<HTMLDivElement>();
 
-  const { request, merge, hasTimestamp } = requestOf(props, hidden, hasItems, isExpanded);
+  const { request, hasTimestamp } = requestOf(props, hasItems, isExpanded);
   // On its own, the graph shrinks only to avoid being clipped, and not to show more versions.
   const layOut = (within: Size) => ({ ...layOutVersions(request, within), ...(isBrief && { isCrowded: false }) });
   const fitted = useFitted(size ?? room, layOut, room, 'shrinks');
@@ -107,13 +105,16 @@ export function VersionGraph(props: VersionGraphProps) {
   const boxWidth = [...boxes.values()][0]?.width ?? 0;
   const valueWidth = boxWidth - BOX.frame - CHIP_FRAME;
   const characters = Math.floor(valueWidth / CHARACTER_WIDTH);
-  const fields = fieldLinesOf(versions, props, { lines: layout.fieldLines, width: valueWidth, fontSize: FIELD_FONT });
+  const fieldRoom = { lines: layout.fieldLines, width: valueWidth, fontSize: FIELD_FONT };
+  const fields = fieldLinesOf(versions, shown, fieldRoom, (version) => shown.shownOf(version).changedFields);
   const placeOf = (id: string) => inBox(boxes.get(id) ?? { x: 0, y: 0, width: 0, height: 0 });
 
-  const omitted = request.extent === 'tiles' ? 0 : Math.max(key.seen, key.versions.size) - versions.length;
+  const omitted =
+    request.extent === 'tiles'
+      ? 0
+      : Math.max(0, key.seen - key.versions.size) + shown.versions.length - versions.length;
   const isTruncated = request.clocks !== 'none' && versions.some((one) => shownClock(one, model, false).dropped);
-  const concurrent =
-    summary.siblings.length > 1 && !hidden.includes('status') ? `, ${summary.siblings.length} concurrent now` : '';
+  const concurrent = siblings.filter((version) => shown.shownOf(version).status).length;
 
   return (
     <>
@@ -122,7 +123,7 @@ export function VersionGraph(props: VersionGraphProps) {
           fitted={fitted}
           isStill={versions.slice(-1).some(({ request }) => request !== undefined && isLoadRequest(request))}
           role="group"
-          aria-label={`History of ${name}: ${countOf(versions.length + omitted, 'version')}${concurrent}`}
+          aria-label={`History of ${name}: ${countOf(versions.length + omitted, 'version')}${concurrent > 1 ? `, ${concurrent} concurrent now` : ''}`}
         >
           <Lines size={layout}>
             {edges.map(({ child, d, end }) =>
@@ -146,7 +147,7 @@ export function VersionGraph(props: VersionGraphProps) {
             return (
               <VersionBox
                 key={version.id}
-                {...{ version, model, hasItems, hasTimestamp }}
+                {...{ version, shown, hasItems }}
                 clock={
                   clock && (
                     <ClockCells
@@ -157,9 +158,8 @@ export function VersionGraph(props: VersionGraphProps) {
                   )
                 }
                 clockDescription={clock && describeClock(clock, columns.actors)}
-                value={valueLineOf(version, props, valueWidth, !hidden.includes('change'))}
+                value={valueLineOf(version, shown, valueWidth)}
                 fields={fields.get(version.id)}
-                changedFields={changedFieldsOf(version, props)}
                 hasHolders={isBrief}
                 isAncestor={merge?.ancestor.includes(version.id) === true}
                 isPicked={picked.includes(version)}
@@ -170,9 +170,7 @@ export function VersionGraph(props: VersionGraphProps) {
             );
           })}
           {comparison && <Signs {...comparison} layout={layout} isSplit={request.clocks === 'split'} />}
-          {boxes.has(MERGE) && (
-            <MergeBox {...{ values, characters, merge, columns }} place={placeOf(MERGE)} siblings={summary.siblings} />
-          )}
+          {boxes.has(MERGE) && <MergeBox {...{ values, characters, shown, columns }} place={placeOf(MERGE)} />}
         </Picture>
       </div>
       <p className="flex flex-wrap justify-center gap-x-3 text-xs text-ink-2 empty:hidden @2xl:text-sm">
@@ -198,12 +196,7 @@ export function VersionGraph(props: VersionGraphProps) {
 }
 
 /** Returns a value's line, in which the parts that its parents lack are marked. */
-function valueLineOf(
-  version: VersionNode,
-  { model, wholeValueOf }: VersionGraphProps,
-  width: number,
-  hasMarks: boolean,
-) {
+function valueLineOf(version: VersionNode, { model, wholeValueOf, shownOf }: ShownKey, width: number) {
   const whole = wholeValueOf(version);
   const parents = parentsOf(version, model).map(wholeValueOf);
   // A version's label knows only the start of a very long value, and the change may come after that.
@@ -211,7 +204,7 @@ function valueLineOf(
     whole === version.value
       ? valueText(model.key, version, { width, fontSize: FONT.small })
       : valueLabel(whole, [...parents, ...model.summary.siblings.map(wholeValueOf)]);
-  return { text, width, pieces: markDifferences(text, whole, hasMarks ? parents : []) };
+  return { text, width, pieces: markDifferences(text, whole, shownOf(version).changedFrom.map(wholeValueOf)) };
 }
 
 /** Compares two clocks, which are above and below it, column by column. */
@@ -253,20 +246,17 @@ function Signs({
   );
 }
 
-type MergeNote = Extract<KeyNote, { readonly kind: 'merged' }>;
-
 interface MergeBoxProps {
   readonly place: CSSProperties;
   readonly characters: number;
   readonly columns: ClockColumns;
   readonly values: Values;
-  readonly siblings: readonly VersionNode[];
-  /** The automatic merge of exactly these siblings, if any. */
-  readonly merge: MergeNote | undefined;
+  readonly shown: ShownKey;
 }
 
 /** The box after a key's siblings. Shows their merged value, or the context that a put needs to replace them. */
-function MergeBox({ place, characters, columns, values, siblings, merge }: MergeBoxProps) {
+function MergeBox({ place, characters, columns, values, shown }: MergeBoxProps) {
+  const { siblings, merge, hasClocks } = shown;
   const run = useRuns(shownRun);
   const frame =
     'flex flex-col justify-center rounded-[0.75em] border-[0.11em] border-dashed px-1.75 text-center whitespace-normal';
@@ -284,7 +274,9 @@ function MergeBox({ place, characters, columns, values, siblings, merge }: Merge
           <br />
           put with context
         </p>
-        <ClockCells clock={mergedClock(siblings.map(({ clock }) => clock))} columns={{ ...columns, labelWidth: 0 }} />
+        {hasClocks && (
+          <ClockCells clock={mergedClock(siblings.map(({ clock }) => clock))} columns={{ ...columns, labelWidth: 0 }} />
+        )}
       </div>
     );
   const isMerged = merge.outcome === 'merged';

@@ -104,17 +104,23 @@ export function describeClock({ clock, dot, isShared, dropped = [] }: ShownClock
 
 const SPOKEN_CHARACTERS = 80;
 
+interface VersionHeading {
+  readonly label: string | undefined;
+  readonly parents: readonly VersionNode[];
+  readonly writer: string;
+  readonly tag: string | undefined;
+}
+
 /** The heading and value of a version's box, and the arrows that lead to it. Without labels, a value names its version. */
 export function describeVersion(
   version: VersionNode,
   key: KeyView,
-  { hasLabel, writer, tag }: { readonly hasLabel: boolean; readonly writer: string; readonly tag: string | undefined },
+  { label, parents, writer, tag }: VersionHeading,
 ): string {
   const valueText = ({ value }: VersionNode) =>
     value === undefined ? 'deleted' : `“${valueLabel(value, valuesOf(key), SPOKEN_CHARACTERS)}”`;
-  const heading = [hasLabel && version.label, valueText(version), writer && `written ${writer}`, tag];
-  const parents = version.parents.flatMap((id) => key.versions.get(id) ?? []);
-  const names = parents.map((parent) => (hasLabel ? parent.label : valueText(parent)));
+  const heading = [label, valueText(version), writer && `written ${writer}`, tag];
+  const names = parents.map((parent) => (label ? parent.label : valueText(parent)));
 
   return `${heading.filter(Boolean).join(', ')}.${names.length === 0 ? '' : ` Replaces ${joinWithAnd(names)}.`}`;
 }

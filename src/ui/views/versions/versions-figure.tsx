@@ -1,6 +1,5 @@
 // The Overview's figure for Versions: the current versions of the key, below those that they replaced.
 import { truncateMiddle } from '../../../base/text/truncate';
-import type { DiagramPart } from '../../../course/parts';
 import { featuredVersions, versionsHeadline } from '../../../trace/headlines/versions-headline';
 import { versionLabel } from '../../../trace/text/version-label';
 import type { VersionNode } from '../../../trace/views/views';
@@ -13,13 +12,13 @@ import { FigureFrame, type FigureRoom } from '../common/figure-frame';
 import { useSubject } from '../common/use-subject';
 import { Arrow, inBox, Lines, Picture } from '../picture/picture';
 import { FONT, fitLayout, pathThrough } from '../picture/picture-layout';
-import { changedFieldsOf, fieldLinesOf, fieldNamesOf, parentsOf } from './field-lines';
+import { fieldLinesOf, fieldNamesOf } from './field-lines';
 import { FigureCard } from './figure-card';
 import { CARD, layOutFigure } from './figure-layout';
 import { noteText } from './figure-text';
 import { byNumber, type Comparison, compareVersions, decidingEntries, pickPairToCompare } from './relation';
-import { type FollowedKey, useKeyModel } from './use-key-model';
-import { partsOfVersion } from './version-status';
+import type { ShownKey } from './shown-key';
+import { useKeyModel } from './use-key-model';
 import {
   describeChangedFields,
   describeClock,
@@ -32,8 +31,6 @@ import { mayBeUntraced } from './versions-model';
 
 const MAX_KEY_CHARACTERS = 18;
 const MAX_DESCRIBED = 6;
-/** The note would give away what these parts show. */
-const NOTE_PARTS: readonly DiagramPart[] = ['status', 'label', 'comparison', 'ancestry', 'timestamp', 'headline'];
 const INTRODUCTION = 'Each put makes a version. Two puts that have not seen each other make the history fork.';
 
 export function VersionsFigure() {
@@ -47,32 +44,26 @@ function KeyFigure({ name }: { readonly name: string }) {
 
 interface FollowedFigureProps {
   readonly name: string;
-  readonly followed: FollowedKey;
+  readonly followed: ShownKey;
   /** Leaves out the note, because the text beside the figure explains it. */
   readonly isExplained?: boolean;
 }
 
 export function FollowedFigure({ name, followed, isExplained = false }: FollowedFigureProps) {
-  const hidden = useHiddenParts();
   const isUntraced = useViewSelector(({ view }) => mayBeUntraced(view, name));
   const { model } = followed;
   const title = `The versions of ${truncateMiddle(name, MAX_KEY_CHARACTERS)}`;
   if (model.key.versions.size === 0) return <EmptyFigure title={title} caveat={followed.detail} />;
 
-  const isShown = (version: VersionNode) => {
-    const parts = ['graph', ...partsOfVersion(version, model.statusOf(version)).split(' ')];
-    return !hidden.some((part) => parts.includes(part));
-  };
   const headline = versionsHeadline(model);
-  const all = [...model.key.versions.values()];
-  const featured = featuredVersions(headline, model).filter(isShown);
-  const versions = hidden.includes('ancestry') ? featured : all.filter(isShown);
+  const featured = featuredVersions(headline, model).filter((version) => followed.versions.includes(version));
+  const versions = followed.hasAncestry ? followed.versions : featured;
 
-  const pair = hidden.includes('clock') || hidden.includes('comparison') ? undefined : pickPairToCompare(model);
+  const pair = followed.hasComparison ? pickPairToCompare(model) : undefined;
   const comparison = pair && featured.length <= 2 ? { pair, relation: compareVersions(pair, model) } : undefined;
-  const hasNote = !isExplained && all.every(isShown) && !hidden.some((part) => NOTE_PARTS.includes(part));
+  const hasNote = !isExplained && followed.hasNote;
   const source = isUntraced ? ' The trace may lack some versions.' : '';
-  const scene = { followed, versions, featured, comparison, hidden };
+  const scene = { followed, versions, featured, comparison };
 
   return (
     <FigureFrame
@@ -86,31 +77,30 @@ export function FollowedFigure({ name, followed, isExplained = false }: Followed
 }
 
 interface Scene {
-  readonly followed: FollowedKey;
+  readonly followed: ShownKey;
   readonly versions: readonly VersionNode[];
   readonly featured: readonly VersionNode[];
   readonly comparison: Comparison | undefined;
-  readonly hidden: readonly DiagramPart[];
 }
 
 /** The latest featured versions and their parents, oldest first. */
 function nearbyVersions({ followed, versions, featured }: Scene): readonly VersionNode[] {
-  const nearby = new Set(featured.flatMap((version) => [version, ...parentsOf(version, followed.model)]));
+  const nearby = new Set(featured.flatMap((version) => [version, ...followed.shownOf(version).parents]));
   return versions.filter((version) => nearby.has(version)).slice(-MAX_DESCRIBED);
 }
 
 /** Returns what orders a version among those `shown` with it: its timestamp, or else its clock. */
-function orderOf(version: VersionNode, shown: readonly VersionNode[], { followed, comparison, hidden }: Scene) {
+function orderOf(version: VersionNode, shown: readonly VersionNode[], { followed, comparison }: Scene) {
   const { model } = followed;
   const neither = { clock: undefined, timestamp: undefined };
   if (isOrderedByTimestamp(model.settings)) {
-    if (version.writtenMs === undefined || hidden.includes('timestamp')) return neither;
+    if (followed.shownOf(version).writtenMs === undefined) return neither;
 
     const textOf = ({ writtenMs = 0 }: VersionNode, digits: 3 | 6) => clockText(Math.round(writtenMs * 1000), digits);
     const isClose = shown.some((other) => other !== version && textOf(other, 3) === textOf(version, 3));
     return { ...neither, timestamp: textOf(version, isClose ? 6 : 3) };
   }
-  if (hidden.includes('clock')) return neither;
+  if (!followed.hasClocks) return neither;
 
   const clock = shownClock(version, model, model.settings.versioning !== 'plain' && hasMisleadingClockOrder(shown));
   const entries = [clock, ...shown].flatMap((each) => each.clock);
@@ -120,15 +110,15 @@ function orderOf(version: VersionNode, shown: readonly VersionNode[], { followed
 }
 
 function describeScene(scene: Scene): string {
-  const { followed, featured, hidden } = scene;
+  const { followed, featured } = scene;
   const shown = nearbyVersions(scene);
   const sentences = shown.flatMap((version) => {
     const { clock, timestamp } = orderOf(version, shown, scene);
     const writer = version.client === undefined ? originOf(version) : `by ${version.client}`;
-    const described = hidden.includes('ancestry') ? { ...version, parents: [] } : version;
+    const facts = followed.shownOf(version);
     return [
-      describeVersion(described, followed.model.key, { hasLabel: !hidden.includes('label'), writer, tag: undefined }),
-      !hidden.includes('change') && describeChangedFields(changedFieldsOf(version, followed)),
+      describeVersion(version, followed.model.key, { ...facts, writer, tag: undefined }),
+      describeChangedFields(facts.changedFields),
       clock && describeClock(clock, clock.actors),
       timestamp && `Timestamp ${timestamp}.`,
     ];
@@ -139,11 +129,11 @@ function describeScene(scene: Scene): string {
 }
 
 function Graph({ scene, room }: { readonly scene: Scene; readonly room: FigureRoom }) {
-  const { followed, versions, featured, hidden } = scene;
+  const { followed, versions, featured } = scene;
   const { model } = followed;
   const isBusy = useViewSelector(({ view }) => isLoaded(view));
 
-  const hasClock = !hidden.includes(isOrderedByTimestamp(model.settings) ? 'timestamp' : 'clock');
+  const hasClock = isOrderedByTimestamp(model.settings) ? followed.hasTimestamps : followed.hasClocks;
   const nearby = nearbyVersions(scene);
   const hasLongValue = nearby.some((version) => !versionLabel(model.key, version).isWhole);
   const request = {
@@ -159,7 +149,12 @@ function Graph({ scene, room }: { readonly scene: Scene; readonly room: FigureRo
 
   const detailed = cards.filter(({ shape }) => shape !== 'chip').map(({ version }) => version);
   const width = (cards[0]?.box.width ?? 0) - 2 * CARD.padding;
-  const fields = fieldLinesOf(detailed, followed, { lines: fieldLines, width, fontSize: FONT.small });
+  const fields = fieldLinesOf(
+    detailed,
+    followed,
+    { lines: fieldLines, width, fontSize: FONT.small },
+    (version) => followed.shownOf(version).changedFields,
+  );
 
   return (
     <div className="flex size-full">
@@ -174,7 +169,7 @@ function Graph({ scene, room }: { readonly scene: Scene; readonly room: FigureRo
             key={card.version.id}
             {...card}
             {...orderOf(card.version, detailed, scene)}
-            model={model}
+            shown={followed}
             lines={fieldLines}
             fields={fields.get(card.version.id)}
           />

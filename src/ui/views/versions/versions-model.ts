@@ -1,11 +1,12 @@
 // The model of the Versions view: a key's versions, and its headline.
+
 import type { LabTime } from '../../../base/ids';
 import type { NodeRecords } from '../../../lab/inspection/queries';
 import { isPreviewTruncated } from '../../../lab/inspection/whole-values';
 import { hasUntracedLoad } from '../../../trace/facts/replicas';
 import { hasUnreportedKeys } from '../../../trace/headlines/replica-differences';
 import { KEY } from '../../../trace/headlines/versions-headline';
-import type { ClusterView } from '../../../trace/views/views';
+import type { ClusterView, VersionNode } from '../../../trace/views/views';
 import type { Moment } from '../common/moment';
 import { keyHeadline } from './headline';
 import { type KeyCache, type KeyModel, keyModelOf } from './key-model';
@@ -71,4 +72,9 @@ function needsValueFromNode({ versions }: ClusterView, name: string): boolean {
   const [first, second] = versions.get(name)?.versions.values() ?? [];
   if (first?.value === undefined || second === undefined) return false;
   return first.request === undefined && isPreviewTruncated(first.value);
+}
+
+export interface FollowedKey extends Readonly<ReturnType<typeof versionsModel>> {
+  /** Returns the version's value, with the whole value as its preview if that is known. Undefined for a tombstone. */
+  readonly wholeValueOf: (version: VersionNode) => VersionNode['value'];
 }

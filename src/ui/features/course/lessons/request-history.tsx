@@ -50,6 +50,8 @@ export function RequestHistory({ limit: given, look = 'panel' }: RequestHistoryP
   const most = hasBars ? Math.max(given, MIN_BARS) : given;
   const hidesEarlier = hide.includes('earlier');
 
+  const hasOutcomes = !hide.includes('outcome');
+
   const all = [...view.requests.recent.values()];
   const inStep = all.filter(({ startedAt }) => startedAt >= from).length + Number(highlight.includes('earlier'));
   const limit = (look !== 'panel' && !hidesEarlier) || inStep === 0 ? most : Math.min(most, inStep);
@@ -91,7 +93,7 @@ export function RequestHistory({ limit: given, look = 'panel' }: RequestHistoryP
           {shown.map((request, i) => {
             const verdict = isPlain ? PLAIN_VERDICTS[request.outcome] : outcomeLabel(request, all, view);
             const ms = request.answeredAt === undefined ? undefined : (request.answeredAt - request.startedAt) / 1000;
-            const [verb, ...value] = requestValueText(request).split(' ');
+            const [verb, ...value] = (hasOutcomes || request.op !== 'get' ? requestValueText(request) : '').split(' ');
             const isEarlier = !hasBars && inStep > 0 && all.indexOf(request) < all.length - inStep;
             return (
               <li
@@ -111,11 +113,13 @@ export function RequestHistory({ limit: given, look = 'panel' }: RequestHistoryP
                     {verb} <span className="inline-block">{value.join(' ')}</span>
                   </strong>
                 </p>
-                <p data-part="outcome" className="text-[max(0.75rem,0.8em)] text-ink-2">
-                  <span className={`font-medium ${TONE_CLASSES[verdict.tone]}`}>{verdict.text}</span>
-                  {!isPlain && ` · via ${request.via}`}
-                  {ms !== undefined && !hasBars && ` · ${durationText(ms)}`}
-                </p>
+                {hasOutcomes && (
+                  <p data-part="outcome" className="text-[max(0.75rem,0.8em)] text-ink-2">
+                    <span className={`font-medium ${TONE_CLASSES[verdict.tone]}`}>{verdict.text}</span>
+                    {!isPlain && ` · via ${request.via}`}
+                    {ms !== undefined && !hasBars && ` · ${durationText(ms)}`}
+                  </p>
+                )}
                 {ms !== undefined && hasBars && (
                   <LatencyBar ms={ms} fullMs={view.cluster.settings?.replicaTimeoutMs ?? ms} />
                 )}

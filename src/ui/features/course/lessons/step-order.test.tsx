@@ -1,7 +1,7 @@
 // @module-tag long
 // Walks the chapters. Every step has one order on the screen, in the document and for Tab.
 
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
 import { CHAPTER_NAMES } from '../../../../course/content/lessons/chapter-names';
 import { continueLesson, shownLesson } from '../../../session/commands';
@@ -9,7 +9,7 @@ import { useUiStore } from '../../../state/ui-store';
 import type { MountOptions } from '../../../testing/mount';
 import { mountLaboratory } from '../../../testing/mount-page';
 import { startBuiltInLesson } from './lesson-catalogue';
-import { boxOf, isInView, resize, skipAnimation } from './testing/walk';
+import { boxOf, isInView, listen, resize, skipAnimation } from './testing/walk';
 
 const LAPTOP = [1366, 650] as const;
 const LOW_WINDOW = [844, 340] as const;
@@ -105,16 +105,6 @@ for (const [index, name] of CHAPTER_NAMES.entries())
       continueLesson();
     }
   });
-
-/** Returns a function that gives the announcements since this call. */
-function listen(): () => string {
-  const announcer = page.getByTestId('announcer').element();
-  const heard: unknown[] = [];
-  const listener = new MutationObserver(() => heard.push(announcer.getAttribute('data-announced')));
-  listener.observe(announcer, { attributes: true });
-  onTestFinished(() => listener.disconnect());
-  return () => heard.join(' ');
-}
 
 it('confirms a choice, and takes a tap on the diagram too', async () => {
   await openChapter('consistent-hashing', 0, { hasMotion: true });

@@ -4,6 +4,7 @@ import { group } from 'd3';
 import type { NodeId } from '../../../../base/ids';
 import { countOf } from '../../../../base/text/count-of';
 import { keyLocations } from '../../../../course/lessons/key-locations';
+import type { DiagramPart } from '../../../../course/parts';
 import { useSize } from '../../../browser/use-size';
 import { useLab, useView } from '../../../context/lab-context';
 import { useHiddenParts } from '../../../session/use-screen';
@@ -15,18 +16,31 @@ const MAX_NODES = 8;
 const GAP_PX = 8;
 const HEADER_PX = 62;
 
+/** A hidden key still counts among its node's keys. */
+const withoutHiddenParts = (
+  keys: ReturnType<typeof keyLocations>,
+  selected: string | undefined,
+  hidden: readonly DiagramPart[],
+) =>
+  keys
+    .filter(({ key, node }) => !hidden.includes(`node:${node}`) && !(key === selected && hidden.includes('key')))
+    .map((key) => ({
+      ...key,
+      hash: hidden.includes('hash') ? undefined : key.hash,
+      hasMoved: key.hasMoved && !hidden.includes('moved'),
+    }));
+
 export function StoredKeys() {
   const { config } = useLab();
   const { view } = useView();
   const selectedKey = useUiStore((ui) => ui.selectedKey);
   const hidden = useHiddenParts();
-  const showsHashes = !hidden.includes('hash');
   const [frame, size] = useSize<HTMLDivElement>();
 
-  const nodes = [...view.nodes.values()].slice(0, MAX_NODES);
+  const nodes = [...view.nodes.values()].filter(({ node }) => !hidden.includes(`node:${node}`)).slice(0, MAX_NODES);
   const keys = keyLocations(view, config);
   const byNode = group(keys, ({ node }) => node);
-  const drawn = keys.slice(0, MAX_KEYS);
+  const drawn = withoutHiddenParts(keys, selectedKey, hidden).slice(0, MAX_KEYS);
   const rows = Math.max(4, ...[...group(drawn, ({ node }) => node).values()].map(({ length }) => length));
 
   const { width = 0, height = 0 } = size ?? {};
@@ -38,7 +52,6 @@ export function StoredKeys() {
     (width + GAP_PX - column * nodes.length) / 2 + column * nodes.findIndex((each) => each.node === node);
   const isWide = column > 120;
 
-  const showsMoves = !hidden.includes('moved');
   const stateText = (node: NodeId) =>
     view.nodes.get(node)?.state === 'live' ? countOf(byNode.get(node)?.length ?? 0, 'key') : 'down';
   const describeNode = (node: NodeId): string => {
@@ -46,7 +59,7 @@ export function StoredKeys() {
       .filter((each) => each.node === node)
       .map(
         ({ key, hash, hasMoved }) =>
-          `${key}${showsHashes ? ` with hash ${hash.replace('…', 'ending in ')}` : ''}${hasMoved && showsMoves ? ' (moved here)' : ''}`,
+          `${key}${hash ? ` with hash ${hash.replace('…', 'ending in ')}` : ''}${hasMoved ? ' (moved here)' : ''}`,
       );
     return `${node}, ${stateText(node)}${names.length === 0 ? '' : `: ${names.join(', ')}`}.`;
   };
@@ -73,7 +86,7 @@ export function StoredKeys() {
         ))}
       {size !== undefined &&
         drawn.map(({ key, hash, node, hasMoved }) => {
-          const place = byNode.get(node)?.findIndex((each) => each.key === key) ?? 0;
+          const place = drawn.filter((each) => each.node === node).findIndex((each) => each.key === key);
           const isDown = view.nodes.get(node)?.state !== 'live';
           return (
             <div
@@ -86,12 +99,12 @@ export function StoredKeys() {
                 width: column - GAP_PX - (isWide ? 24 : 14),
                 height: row - 5,
               }}
-              className={`absolute flex items-center justify-center overflow-hidden rounded-md border whitespace-nowrap motion-safe:transition-transform motion-safe:duration-1000 ${isWide ? 'gap-x-1.5 text-base' : `text-xs leading-tight ${row > 32 ? 'flex-col' : ''}`} ${hasMoved && showsMoves ? 'border-accent bg-accent text-accent-ink' : 'border-line-strong bg-raised'} ${isDown ? 'line-through opacity-50' : ''}`}
+              className={`absolute flex items-center justify-center overflow-hidden rounded-md border whitespace-nowrap motion-safe:transition-transform motion-safe:duration-1000 ${isWide ? 'gap-x-1.5 text-base' : `text-xs leading-tight ${row > 32 ? 'flex-col' : ''}`} ${hasMoved ? 'border-accent bg-accent text-accent-ink' : 'border-line-strong bg-raised'} ${isDown ? 'line-through opacity-50' : ''}`}
             >
               <span translate="no" className="font-medium">
                 {key}
               </span>
-              {showsHashes && <span className="font-mono opacity-80">{hash}</span>}
+              {hash && <span className="font-mono opacity-80">{hash}</span>}
             </div>
           );
         })}

@@ -8,6 +8,7 @@ import { addTotals, NO_TOTALS, offeredIn, servedReadShare } from '../../../../tr
 import type { TrafficMark, TrafficView } from '../../../../trace/views/views';
 import { useLab, useView } from '../../../context/lab-context';
 import { type ActiveLesson, displayedStep } from '../../../session/active-lesson';
+import { useHiddenParts } from '../../../session/use-screen';
 import { RingDiagram } from '../../../views/ring-diagram';
 import { BusyNodes } from '../../../views/traffic/busy-nodes';
 import { MarkCard } from '../../../views/traffic/mark-card';
@@ -24,10 +25,12 @@ export function TrafficStage({ lesson }: { readonly lesson: ActiveLesson }) {
   const { to = at, show } = displayedStep(lesson) ?? {};
 
   // The axis ends with the step, so it stands still while the step plays.
+  const hidden = useHiddenParts();
   const data = useMemo(() => {
     const whole = timeRangeOf(view.traffic, at, Number.POSITIVE_INFINITY);
-    return plotDataOf(view, to > whole.from ? { from: whole.from, to } : whole, at, trace.beginsAt);
-  }, [view, at, to, trace]);
+    const range = to > whole.from ? { from: whole.from, to } : whole;
+    return { ...plotDataOf(view, range, at, trace.beginsAt), uncounted: hidden };
+  }, [view, at, to, trace, hidden]);
   const layout = useMemo((): RowLayout => ({ panel: 'latency', all: [data], hasBandLabels: true }), [data]);
 
   const mark = data.marks.find(({ request }) => request === selectedMark?.request);
@@ -47,7 +50,7 @@ export function TrafficStage({ lesson }: { readonly lesson: ActiveLesson }) {
         </div>
         <section
           aria-label="Ring"
-          className="order-first size-[clamp(8.75rem,38cqh,18rem)] max-w-[max(8.75rem,38%)] shrink-0 [container-type:size]"
+          className="order-first size-[clamp(8.75rem,38cqh,18rem)] max-w-[max(8.75rem,38%)] shrink-0 [container-type:size] small:size-31"
         >
           <RingDiagram compact />
         </section>
@@ -63,7 +66,7 @@ export function TrafficStage({ lesson }: { readonly lesson: ActiveLesson }) {
         {mark && <MarkCard mark={mark} onClose={() => setSelectedMark(undefined)} />}
       </TrafficPlot>
       <div className="flex justify-between gap-x-4">
-        <MarkLegend hidden={[...absentKinds([data]), ...(show?.hide ?? [])]} />
+        <MarkLegend hidden={[...absentKinds([data]), ...data.uncounted]} />
         <span className="text-xs text-ink-2 @max-3xl:hidden">Select a mark to see why.</span>
       </div>
       <PeriodTable data={data} />

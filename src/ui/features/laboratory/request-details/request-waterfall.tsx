@@ -8,6 +8,7 @@ import { useLab, useView, useViewSource } from '../../../context/lab-context';
 import { useHiddenParts } from '../../../session/use-screen';
 import { shownIndexOf } from '../../../views/common/shown-index';
 import { useTheme } from '../../../views/common/use-theme';
+import { withoutHiddenParts } from '../../../views/messages/sequence';
 import { SequenceDiagram } from '../../../views/messages/sequence-diagram';
 import { requestSequence } from '../../../views/messages/sequence-scope';
 
@@ -24,10 +25,10 @@ export function RequestWaterfall({ request, room }: { readonly request: RequestV
   const end = trace.indexAfter((request.closedAt ?? Number.POSITIVE_INFINITY) + READ_REPAIR_MARGIN_US);
   const reader = useMemo(() => new StoryEvents(trace, [request.key]), [trace, request.key]);
   const events = reader.before(Math.min(shownIndexOf(trace, useView()), end));
-  const omitsLate = useHiddenParts().includes('late');
+  const hidden = useHiddenParts();
   const sequence = useMemo(
-    () => requestSequence(events, source.snapshot().view, request, omitsLate),
-    [events, source, request, omitsLate],
+    () => withoutHiddenParts(requestSequence(events, source.snapshot().view, request, hidden.includes('late')), hidden),
+    [events, source, request, hidden],
   );
 
   const [container, size] = useSize<HTMLDivElement>();

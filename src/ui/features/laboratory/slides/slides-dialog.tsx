@@ -156,11 +156,11 @@ function SlidePicture({ slide, stage, figure }: PlannedPage) {
 }
 
 function Graph({ name }: { readonly name: string }) {
-  const { model, wholeValueOf } = useKeyModel(name);
+  const shown = useKeyModel(name);
   return (
     <div data-diagram="versions" className="flex h-full flex-col">
       <VersionGraph
-        {...{ model, wholeValueOf }}
+        shown={shown}
         room={CANVAS_SIZE}
         isBrief
         comparison={undefined}

@@ -5,8 +5,9 @@ import { findWholeValue } from '../../../../lab/inspection/whole-values';
 import type { Answer } from '../../../../trace/why/answer';
 import { lazyComponent } from '../../../browser/lazy-component';
 import { useLab } from '../../../context/lab-context';
-import type { FollowedKey } from '../../../views/versions/use-key-model';
-import { versionsModel } from '../../../views/versions/versions-model';
+import { NO_PARTS } from '../../../session/screen';
+import { shownKeyOf } from '../../../views/versions/shown-key';
+import { type FollowedKey, versionsModel } from '../../../views/versions/versions-model';
 
 const FollowedFigure = lazyComponent(
   async () => (await import('../../../views/versions/versions-figure')).FollowedFigure,
@@ -27,7 +28,7 @@ export function WhyVersions({ answer }: { readonly answer: Answer }) {
 
   return (
     <div className="h-[19em] min-h-64 w-[25em] max-w-full shrink-0 rounded-lg border border-line">
-      <FollowedFigure name={answer.key} followed={followed} isExplained />
+      <FollowedFigure name={answer.key} followed={shownKeyOf(followed, NO_PARTS)} isExplained />
     </div>
   );
 }

@@ -1,6 +1,6 @@
 // Helpers for the component tests that go through a lesson's steps.
 
-import { expect } from 'vitest';
+import { expect, onTestFinished } from 'vitest';
 import { page } from 'vitest/browser';
 import { continueLesson, shownLesson } from '../../../../session/commands';
 
@@ -24,4 +24,14 @@ export async function skipAnimation(): Promise<void> {
       return shownLesson()?.phase === 'finished' && !shownLesson()?.isLoading;
     })
     .toBe(true);
+}
+
+/** Returns a function that gives the announcements since this call. */
+export function listen(): () => string {
+  const announcer = page.getByTestId('announcer').element();
+  const heard: unknown[] = [];
+  const listener = new MutationObserver(() => heard.push(announcer.getAttribute('data-announced')));
+  listener.observe(announcer, { attributes: true });
+  onTestFinished(() => listener.disconnect());
+  return () => heard.join(' ');
 }
