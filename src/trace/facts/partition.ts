@@ -17,6 +17,16 @@ export function exactSidesOf({ nodes, links }: FactView): Sides {
   return crossing === links.cut.size ? sides : [];
 }
 
+/** When the last link between the sides was cut. A node that joins one side later does not begin another partition. */
+export function partitionStart({ links, cluster }: FactView, sides: Sides): number {
+  const sideOf = new Map(sides.flatMap((side, i) => side.map((node) => [node, i])));
+  const original = new Set(cluster.settings?.nodes.map(({ id }) => id));
+  const cuts =
+    sides.length === 0 ? [] : [...links.cut.values()].filter(({ from, to }) => sideOf.get(from) !== sideOf.get(to));
+  const amongOriginal = cuts.filter(({ from, to }) => original.has(from) && original.has(to));
+  return (amongOriginal.length > 0 ? amongOriginal : cuts).reduce((latest, { since }) => Math.max(latest, since), 0);
+}
+
 /** As `sidesOf`. `cut` has the directed links, such as `n1>n2`. */
 export function sidesBetween(
   nodes: readonly NodeId[],

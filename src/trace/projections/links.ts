@@ -1,7 +1,7 @@
 // Projects the directed links that are cut or differ from the cluster's default.
 
 import { defaultLink } from '../../base/default-link';
-import type { NodeId } from '../../base/ids';
+import type { LabTime, NodeId } from '../../base/ids';
 import type { LabEvent, LinkSettings } from '../events/event';
 import { setBounded } from '../views/bounded';
 import { type CutLink, CutMatrix, MAX_LISTED_LINKS } from '../views/cut-matrix';
@@ -15,11 +15,16 @@ export interface LinksState {
   /** A matrix from when more than MAX_LISTED_LINKS are cut until all have healed. */
   cut: Map<string, CutLink> | CutMatrix;
   readonly changed: Map<string, { readonly from: NodeId; readonly to: NodeId; readonly link: LinkSettings }>;
+  healedAt?: LabTime;
 }
 
 export const linksProjection: Projection<LinksState> = {
   initial: () => ({ cut: new Map(), changed: new Map() }),
-  copy: ({ cut, changed }) => ({ cut: cut instanceof Map ? new Map(cut) : cut.copy(), changed: new Map(changed) }),
+  copy: ({ cut, changed, ...rest }) => ({
+    cut: cut instanceof Map ? new Map(cut) : cut.copy(),
+    changed: new Map(changed),
+    ...rest,
+  }),
   weight: ({ cut, changed }) => (cut instanceof Map ? cut.size : cut.rowCount) + changed.size,
   apply(state: LinksState, event: LabEvent, whole: ClusterView): void {
     switch (event.kind) {
@@ -28,6 +33,7 @@ export const linksProjection: Projection<LinksState> = {
         return;
       case 'LinkHealed':
         healLink(state, event.from, event.to);
+        state.healedAt = event.at;
         return;
       case 'LinkChanged': {
         const key = linkKey(event.from, event.to);

@@ -2,6 +2,7 @@
 // (ReplicaAnswered), not when it is sent.
 
 import { type LabTime, labTime, type NodeId, type RequestId } from '../../base/ids';
+import { isLoadRequest } from '../../base/load-request-ids';
 import { versionId } from '../events/causality';
 import { type EventOf, LAB, type LabEvent, type ReplicaState, type Target } from '../events/event';
 import { isOverwrite } from '../facts/overwrite';
@@ -9,26 +10,31 @@ import { countOfResponse } from '../facts/quorum-count';
 import { rejectionOf } from '../facts/request-contacts';
 import { isBeyondReach } from '../facts/write-fate';
 import { setBounded } from '../views/bounded';
-import type { ClusterView, ReplicaView, RequestView } from '../views/views';
+import type { ClientEntry, ClusterView, ReplicaView, RequestView } from '../views/views';
 import { type ClientContexts, recordResponse } from './client-contexts';
 import type { Projection } from './projection';
 import { endedRecord } from './records';
 
 export const MAX_REQUESTS = 500;
+const MAX_CLIENT_ENTRIES = 32;
 
 export interface RequestsState {
   readonly recent: Map<RequestId, RequestView>;
   readonly known: ClientContexts;
+  readonly entries: Map<string, ClientEntry>;
 }
 
 export const requestsProjection: Projection<RequestsState> = {
-  initial: () => ({ recent: new Map(), known: new Map() }),
-  copy: ({ recent, known }) => ({ recent: new Map(recent), known: new Map(known) }),
+  initial: () => ({ recent: new Map(), known: new Map(), entries: new Map() }),
+  copy: ({ recent, known, entries }) => ({ recent: new Map(recent), known: new Map(known), entries: new Map(entries) }),
   weight: ({ recent, known }) => recent.size + known.size,
   apply(state: RequestsState, event: LabEvent, whole: ClusterView): void {
     if (event.kind === 'LabOpened') abandonOpenRequests(state, event.at);
     const started = requestStartedBy(state, event);
-    if (started !== undefined) setBounded(state.recent, started.request, started, MAX_REQUESTS);
+    if (started !== undefined) {
+      setBounded(state.recent, started.request, started, MAX_REQUESTS);
+      recordEntry(state, started);
+    }
     if (event.kind === 'WriteOverruled') markLastWriteWinsLosers(state, event, isOverwrite(whole.versions, event));
 
     const request = 'request' in event ? event.request : undefined;
@@ -41,6 +47,11 @@ export const requestsProjection: Projection<RequestsState> = {
       recordResponse(state.known, next);
   },
 };
+
+function recordEntry({ entries }: RequestsState, { client, request, via }: RequestView): void {
+  if (client === undefined || via === 'lab' || isLoadRequest(request)) return;
+  setBounded(entries, client, { first: entries.get(client)?.first ?? via, request, via }, MAX_CLIENT_ENTRIES);
+}
 
 function withFreshness(view: RequestView, whole: ClusterView): RequestView {
   const { missed, wentBack } = endedRecord(whole.records) ?? {};

@@ -121,6 +121,8 @@ export interface LinksView {
   /** Both maps are keyed by direction, such as `n1>n2`. */
   readonly cut: ReadonlyMap<string, { readonly from: NodeId; readonly to: NodeId; readonly since: LabTime }>;
   readonly changed: ReadonlyMap<string, { readonly from: NodeId; readonly to: NodeId; readonly link: LinkSettings }>;
+  /** When a link was last healed. */
+  readonly healedAt?: LabTime;
 }
 
 export interface MessageView {
@@ -222,6 +224,16 @@ export interface RequestsView {
   readonly recent: ReadonlyMap<RequestId, RequestView>;
   /** The last response that carried a context, per client and key. Use `lastResponseOf` to look one up. */
   readonly known: ReadonlyMap<string, ClientContextView>;
+  /** Where each named client enters the cluster, in the order of their first requests. Traffic does not evict these. */
+  readonly entries: ReadonlyMap<string, ClientEntry>;
+}
+
+export interface ClientEntry {
+  /** The entry node of the client's first request. */
+  readonly first: NodeId;
+  /** Its last request that a node received, and that node. */
+  readonly request: RequestId;
+  readonly via: NodeId;
 }
 
 export interface CountsView {

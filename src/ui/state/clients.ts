@@ -1,13 +1,16 @@
 // Manages the UI's clients: their names, their forms and which one is active.
 
+import { isLargeCluster } from '../../base/cluster-size';
 import { omitUndefined } from '../../base/collections';
 import { type NodeId, nodeId } from '../../base/ids';
 import type { ObservableLab } from '../../lab/api/lab-api';
 import { quorumField } from '../../lab/settings/quorum-queries';
 import { preferenceListOf } from '../../lab/settings/ring-queries';
 import type { Operation } from '../../trace/events/event';
+import { sideOfClient, viewAtPartition } from '../../trace/facts/client-sides';
 import { nodesOfDatacenter } from '../../trace/facts/datacenters';
 import { isGone, isResponsive } from '../../trace/facts/faults';
+import { partitionStart, sidesOf } from '../../trace/facts/partition';
 import type { ClusterView } from '../../trace/views/views';
 import { type ClientForm, DEFAULT_FORM, firstFormOf, MAX_CLIENTS, validateClientName } from './client-form';
 import { useStoryStore } from './story-store';
@@ -43,23 +46,42 @@ export function regionOfClient(ui: UiState, client: string, { cluster, nodes }: 
   return chosen ?? regions[Math.max(0, ui.clients.indexOf(client)) % regions.length];
 }
 
+/** The clients that a new partition separates. */
+export const firstPairOf = (clients: readonly string[]): readonly string[] => clients.slice(0, 2);
+
+/** The running nodes on a client's side of a partition. Empty without a partition that the network draws. */
+function runningOnSide(lab: ObservableLab, client: string): readonly NodeId[] {
+  const view = lab.trace.latest();
+  const sides = isLargeCluster(view.nodes.size) ? [] : sidesOf([...view.nodes.keys()], view);
+  if (sides.length === 0) return [];
+
+  const start = viewAtPartition(lab.trace, sides, partitionStart(view, sides));
+  const side = sides[sideOfClient(client, firstPairOf(useUiStore.getState().clients), sides, start, view)];
+  return side?.filter((node) => isResponsive(view, node)) ?? [];
+}
+
 /**
- * A client in a region enters through a running replica there. Otherwise, with `via auto`, the second client enters
- * through the key's second running replica, the third through the third, and so on. Without a `via` in the result, the
- * lab chooses, as it does for the first client.
+ * A client enters through a running replica in its region, or on its side of a partition. Otherwise, with `via auto`,
+ * the second client enters through the key's second running replica, the third through the third, and so on. Without a
+ * `via` in the result, the lab chooses, as it does for the first client.
  */
 export function automaticVia(lab: ObservableLab, client: string | undefined, key: string): { readonly via?: NodeId } {
-  const position = useUiStore.getState().clients.indexOf(client ?? '');
-  const view = lab.trace.latest();
-  const region = client === undefined ? undefined : regionOfClient(useUiStore.getState(), client, view);
-  if (region === undefined && (position < 1 || view.ring.change !== undefined)) return {};
+  if (client === undefined) return {};
 
+  const view = lab.trace.latest();
   const running = preferenceListOf(lab.config, key, view.ring.changes).filter((node) => isResponsive(view, node));
+  const region = regionOfClient(useUiStore.getState(), client, view);
   if (region !== undefined) {
     const local = nodesOfDatacenter(view, region).filter((node) => !isGone(view, node));
     const candidates = [...running, ...local.filter((node) => isResponsive(view, node)), ...local];
     return omitUndefined({ via: candidates.find((node) => local.includes(node)) });
   }
+
+  const side = runningOnSide(lab, client);
+  if (side.length > 0) return omitUndefined({ via: [...running, ...side].find((node) => side.includes(node)) });
+
+  const position = useUiStore.getState().clients.indexOf(client);
+  if (position < 1 || view.ring.change !== undefined) return {};
   return omitUndefined({ via: running[position % running.length] });
 }
 
