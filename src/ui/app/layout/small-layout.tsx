@@ -50,7 +50,9 @@ export function SmallLayout() {
       <div className="flex h-full pb-[env(safe-area-inset-bottom)]">
         <NarratedStage>
           {!hasTitle && (
-            <div className="flex w-[min(42%,24rem)] shrink-0 flex-col border-r border-line bg-panel">
+            <div
+              className={`flex shrink-0 flex-col border-r border-line bg-panel ${hasCard ? 'w-[min(42%,24rem)]' : 'w-[clamp(16rem,33%,24rem)]'}`}
+            >
               <CourseCard className="low-lesson min-h-0 flex-1" />
               {hasWelcome && <WelcomeCard compact />}
               {!hasCard && !hasWelcome && (

@@ -90,11 +90,12 @@ function drawHeadings(context: Context, { layout, isPartitioned, isCompact, them
   for (const [i, { title, box }] of layout.headings.entries()) {
     const { y } = centreOf(box);
     if (!isCompact) context.fillText(title, box.x, y);
+    const start = isCompact ? 0 : context.measureText(title).width + FONT_PX;
     if (!isPartitioned || i === 0) continue;
 
     context.beginPath();
-    context.moveTo(isCompact ? 0 : context.measureText(title).width + FONT_PX, y);
-    context.lineTo(box.width, y);
+    context.moveTo(start, y);
+    context.lineTo(Math.max(start, layout.width), y);
     context.stroke();
   }
   context.setLineDash([]);

@@ -91,8 +91,8 @@ export function GridDiagram({ size, isCompact, isEnlarged }: GridDiagramProps) {
             </p>
           )}
         </div>
-        <div className={`flex min-h-0 min-w-0 flex-1 flex-col ${isWide ? 'p-3' : 'p-1.5'}`}>
-          <h2 className={`font-semibold ${isWide ? 'text-base' : ''}`}>{picture.headline}</h2>
+        <div className={`flex min-h-0 min-w-0 flex-1 flex-col ${isWide ? 'p-3 low:p-1' : 'p-1.5'}`}>
+          <h2 className={`font-semibold ${isWide ? 'text-base low:text-xs' : ''}`}>{picture.headline}</h2>
           <NodeGrid grouping={grouping} picture={picture} />
         </div>
       </div>

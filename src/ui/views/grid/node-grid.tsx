@@ -70,9 +70,12 @@ function Legend({ picture }: Pick<NodeGridProps, 'picture'>) {
   const present = picture.classes.filter(({ nodes }) => nodes.length > 0);
 
   return (
-    <ul aria-label="Cells" className={`flex flex-wrap content-end gap-x-3.5 text-ink-2 max-sm:text-xs ${height}`}>
+    <ul
+      aria-label="Cells"
+      className={`flex flex-wrap content-end gap-x-3.5 text-ink-2 max-sm:text-xs low:text-xs ${height}`}
+    >
       {present.map(({ tone, label, nodes }) => (
-        <li key={tone} className="flex items-center gap-1">
+        <li key={tone} className={`flex items-center gap-1 ${tone === 'plain' ? 'low:sr-only' : ''}`}>
           <span
             className="size-3 forced-color-adjust-none"
             style={{ background: theme[CELL_STYLES[tone].colour], opacity: CELL_STYLES[tone].opacity }}

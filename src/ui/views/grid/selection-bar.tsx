@@ -66,7 +66,10 @@ export function SelectionBar({ nodes, selected, onSelect }: SelectionBarProps) {
           {isCutting ? 'Cutting…' : 'Cut off'}
         </Button>
       )}
-      <span role="status" className="text-xs leading-none whitespace-normal text-ink-2">
+      <span
+        role="status"
+        className={`text-xs leading-none whitespace-normal text-ink-2 ${search.isUnknown ? '' : 'low:sr-only'}`}
+      >
         {selected.length === 0 && (search.isUnknown ? 'No node has this name.' : 'Click a cell, or drag over several.')}
       </span>
     </div>

@@ -127,7 +127,7 @@ export function QuickForm() {
     <form
       onSubmit={submit}
       aria-label="Client"
-      className="relative flex shrink-0 items-center gap-1 border-t border-line px-2 py-1 low:flex-wrap"
+      className="relative flex shrink-0 items-center gap-1 border-t border-line px-2 py-1 has-data-level:flex-wrap low:flex-wrap"
     >
       <RequestQueueLine client={client.name} isOverPicture />
       <ClientMenu client={client} />

@@ -31,7 +31,10 @@ export function LevelControl({ isCompact = false }: { readonly isCompact?: boole
   };
 
   return (
-    <div className="flex items-center gap-1.5 text-xs text-ink-2">
+    <div
+      data-level=""
+      className={`flex items-center gap-1.5 text-xs text-ink-2 ${isCompact ? 'max-sm:basis-full' : ''}`}
+    >
       <Select
         aria-label="Consistency level"
         value={chosen ?? ''}

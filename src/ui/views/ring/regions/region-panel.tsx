@@ -100,7 +100,10 @@ export function RegionPanel({ panel, view, hasControls, keyName, hasTiles, lacke
           {traffic !== undefined && offeredIn(traffic.counts) > 0 && !client?.isCurrent ? (
             <Figures totals={traffic} />
           ) : (
-            <Clients {...{ dc, view, client, hasControls }} />
+            <Clients
+              {...{ dc, view, client, hasControls }}
+              lineEm={footer.width / (fontPx * smallTextEm(fontPx)) - 1}
+            />
           )}
         </div>
       )}
@@ -183,7 +186,11 @@ function Clients({
   view,
   client,
   hasControls,
-}: Omit<RegionPanelProps, 'panel' | 'keyName' | 'hasTiles' | 'lackedKeys'> & { readonly dc: string }) {
+  lineEm,
+}: Omit<RegionPanelProps, 'panel' | 'keyName' | 'hasTiles' | 'lackedKeys'> & {
+  readonly dc: string;
+  readonly lineEm: number;
+}) {
   const residents = useUiStore(useShallow((ui) => ui.clients.filter((name) => regionOfClient(ui, name, view) === dc)));
   const hasForm = useShows('requests') && hasControls;
   const link = `pointer-events-auto min-h-0! min-w-0! truncate font-semibold text-accent ${SMALL_TEXT}`;
@@ -193,7 +200,7 @@ function Clients({
     if (name !== undefined) changeForm(name, (form) => ({ ...form, via: viaRegion(dc) }));
   };
 
-  if (client !== undefined) return <LastRequest {...{ client, view }} />;
+  if (client !== undefined) return <LastRequest {...{ client, view, lineEm }} />;
   if (!hasForm) return null;
   return (
     <div data-controls="" className={`${LINE} flex!`}>
@@ -224,7 +231,14 @@ const MAX_SHARING_CHARACTERS = 8;
 const shortest = (chip: Chip): Chip =>
   chip.short.text.length > MAX_SHARING_CHARACTERS ? onlyName(chip) : onlyValue(chip);
 
-function LastRequest({ client, view }: { readonly client: ClientAnnotation; readonly view: ClusterView }) {
+interface LastRequestProps {
+  readonly client: ClientAnnotation;
+  readonly view: ClusterView;
+  /** The width of a line. A number that does not fit is left out, never cut. */
+  readonly lineEm: number;
+}
+
+function LastRequest({ client, view, lineEm }: LastRequestProps) {
   const { id, name, node, response, tone, written, returned, quorum } = client;
   const { op, startedAt = 0, answeredAt, outcome } = view.requests.recent.get(id) ?? {};
   const chips = returned?.chips ?? (written ? [written] : []);
@@ -253,8 +267,7 @@ function LastRequest({ client, view }: { readonly client: ClientAnnotation; read
         ))}
       </span>{' '}
       <span className={`truncate font-semibold ${TONE_COLOURS[tone]}`}>
-        {result}
-        {took}
+        {[result + took, result].find((text) => textEm(text) <= lineEm) ?? (returned ? result : response)}
       </span>
     </div>
   );
