@@ -11,8 +11,10 @@ import { frameClock } from '../browser/frame-clock';
 import type { ConfigInput } from '../context/page-context';
 import { OwnershipCard } from '../features/laboratory/placement/ownership-card';
 import { FloatingCards } from '../features/laboratory/side-column/floating-cards';
+import { clientProblems, showsEntry } from '../testing/client-checks';
 import { createLab, type MountOptions, mount, textProblems } from '../testing/mount';
-import { boxesOverlap, distanceToBox, insetBox, isBoxInside } from './ring/geometry/label-placement';
+import { mountLesson } from '../testing/mount-page';
+import { boxesOverlap } from './ring/geometry/label-placement';
 import { MovableTokenContext } from './ring/scene/movable-token';
 import { RingDiagram } from './ring-diagram';
 import { OnStage } from './why/why-button';
@@ -24,7 +26,6 @@ const CLIENTS = ['phone', 'laptop', 'tablet', 'watch', 'car', 'fridge', 'kiosk',
 const HOLDERS = ['ana', 'ben', 'cleo', 'dimitri', 'eve', 'fay', 'gus', 'hal'];
 
 const all = (selector: string) => [...document.querySelectorAll(selector)];
-const boxOf = (selector: string) => document.querySelector(selector)?.getBoundingClientRect() ?? new DOMRect();
 const textOf = (selector: string) => document.querySelector(selector)?.textContent.replace(/\s+/g, ' ').trim();
 const button = (name: string | RegExp) => page.getByRole('button', { name });
 
@@ -106,39 +107,13 @@ const cutValues = () =>
     .filter(({ scrollWidth, clientWidth }) => scrollWidth > clientWidth)
     .map(({ textContent }) => `cut off: ${textContent}`);
 
-/** Lists the pills that cover something or stand on the wrong side, and the arrows that cross something or miss their ends. */
-function clientProblems(): readonly string[] {
-  const solids = all('[data-node], [data-client], [data-mode] > [data-controls]');
-  const sides = all('[data-region]').map((side) => insetBox(side.getBoundingClientRect(), -1, -1));
-
-  return all('[data-client][data-via]').flatMap((pill) => {
-    const name = pill.getAttribute('data-ring-client');
-    const box = pill.getBoundingClientRect();
-    const node = boxOf(`[data-node=${pill.getAttribute('data-via')}]`);
-    const others = solids.filter((each) => each !== pill).map((each) => insetBox(each.getBoundingClientRect(), 1, 1));
-    const side = sides.find((each) => isBoxInside(node, each)) ?? boxOf('[data-ring]');
-    const arrow = document.querySelector<SVGPathElement>(`[data-request-arrow=${name}] path`);
-    const points = range(0, arrow?.getTotalLength() ?? 0, 2).flatMap(
-      (along) => arrow?.getPointAtLength(along).matrixTransform(arrow.getScreenCTM() ?? undefined) ?? [],
-    );
-    const joinsEnds =
-      points.some((at) => distanceToBox(box, at) < 2) && points.some((at) => distanceToBox(node, at) < 14);
-
-    return [
-      others.some((other) => boxesOverlap(other, box)) && `${name} covers something`,
-      (!isBoxInside(box, side) || points.some((at) => distanceToBox(side, at) > 0)) && `${name} leaves its side`,
-      others.some((other) => points.some((at) => distanceToBox(other, at) === 0)) &&
-        `${name}’s arrow crosses something`,
-      !joinsEnds && !pill.textContent.includes('via') && `${name} does not show its node`,
-    ].filter((problem) => problem !== false);
-  });
-}
-
 it.each(Object.entries(SCENARIOS))('no text or arrow collides with %s', async (_, scenario) => {
   const lab = await labAfter(scenario);
   for (const size of SIZES) {
     await show(lab, size);
     expect.soft([...textProblems(), ...cutValues(), ...clientProblems()], size.join('×')).toEqual([]);
+    const latest = scenario.endsWithGet ? 'laptop' : 'phone';
+    expect.soft(all(`[data-ring-client=${latest}]`), size.join('×')).toHaveLength(1);
     if (size[1] >= LAPTOP[1])
       expect.soft(all('[data-ring-client]'), size.join('×')).toHaveLength(scenario.vias?.length ?? 2);
   }
@@ -187,10 +162,12 @@ describe('after the seat steps', () => {
   });
 
   it.each(['n1 n1', 'n4 n2', 'n3 n3', 'n4 n4', 'n5 n5'])(
-    'clients that enter through %s each have an arrow',
+    'of clients that enter through %s, only the latest may have an arrow, and both show their nodes',
     async (vias) => {
+      const [phone = '', laptop = ''] = vias.split(' ');
       await show(await labAfter({ ...SEATS, vias: vias.split(' ') }));
-      expect(all('[data-request-arrow]')).toHaveLength(2);
+      expect(all('[data-request-arrow=laptop]')).toEqual([]);
+      expect([showsEntry('phone', phone), showsEntry('laptop', laptop)]).toEqual([true, true]);
       expect(clientProblems()).toEqual([]);
     },
   );
@@ -224,14 +201,14 @@ describe('after the seat steps', () => {
     await expect.element(button(/^Undo the put of “seat:14C”/)).toBeEnabled();
   });
 
-  it('nothing is red once the links are healed, although nodes are still marked down', async () => {
+  it('the network is calm once the links are healed, although nodes are still marked down', async () => {
     const lab = await labAfter(SEATS);
     await lab.runFor(20_000);
     await lab.heal();
     await show(lab, LAPTOP, { selectedKey: KEY, selectedNode: lab.config.nodes[0]?.id });
-    await expect.poll(() => all('[data-doubt]').length).toBeGreaterThan(0);
-    expect(all('[data-ring] [stroke="var(--bad)"]')).toEqual([]);
-    expect(textOf('[data-node=n1]')).toContain('marked down by 3');
+    expect(lab.view('membership').get(nodeId('n3'))?.get(nodeId('n1'))?.status).toBe('down');
+    expect(all('[data-doubt], [data-node].border-dashed, [data-ring] [stroke="var(--bad)"]')).toEqual([]);
+    expect(textOf('[aria-label=Nodes]')).not.toMatch(/marked down|suspected/);
   });
 });
 
@@ -259,7 +236,8 @@ it('the enlarged ring’s legend shows the uneven shares of the replicas that ra
 
 it('the enlarged ring keeps the clients on their sides, and Escape shrinks it', async () => {
   await show(await labAfter(SEATS), [1110, 525], { selectedKey: KEY, isRingEnlarged: true });
-  expect(all('[data-mode=placement] [data-request-arrow]')).toHaveLength(2);
+  expect(all('[data-mode=placement] [data-ring-client]')).toHaveLength(2);
+  expect([showsEntry('phone', 'n4'), showsEntry('laptop', 'n1')]).toEqual([true, true]);
   expect(clientProblems()).toEqual([]);
 
   await userEvent.keyboard('{Escape}');
@@ -287,17 +265,75 @@ it('a node that was removed while down keeps its card, because it can still be s
   expect(textOf('[data-card=n2]')).toContain('removed');
 });
 
-it('a suspected node’s card fills a dot for each confirmation that has arrived', async () => {
+it.each([false, true])('arrows and dots show a suspicion only in a lesson (lesson: %s)', async (isLesson) => {
   const lab = await createLab();
   await lab.pauseNode('n2');
-  const beliefs = () => [...lab.view('membership').values()].flatMap((row) => row.get(nodeId('n2')) ?? []);
-  const confirmations = () =>
-    Math.max(0, ...beliefs().map(({ status, confirmers }) => (status === 'suspected' ? confirmers.length : 0)));
-  for (let ms = 0; ms < 15_000 && confirmations() === 0; ms += 5) await lab.runFor(5);
-  await show(lab);
+  const confirmations = (of: ObservableLab) => {
+    const beliefs = [...of.view('membership').values()].flatMap((row) => row.get(nodeId('n2')) ?? []);
+    return Math.max(0, ...beliefs.map(({ status, confirmers }) => (status === 'suspected' ? confirmers.length : 0)));
+  };
+  while (lab.now() < 15e6 && confirmations(lab) === 0) await lab.runFor(5);
+  expect(confirmations(lab)).toBeGreaterThan(0);
 
-  expect(confirmations()).toBeGreaterThan(0);
-  expect(all('[data-card=n2] .rounded-full.bg-ink')).toHaveLength(confirmations());
+  const steps = [{ do: [{ pauseNode: 'n2' }, { runFor: lab.now() / 1000 }], say: 'Wait.' }, { say: 'Look.' }];
+  const lesson = {
+    format: 'ringside-lesson',
+    version: 8,
+    name: 's',
+    title: 'S',
+    about: 'S.',
+    part: 'Tests',
+    minutes: 1,
+  };
+  await (isLesson ? mountLesson(JSON.stringify({ ...lesson, seed: 1, steps }), 1) : show(lab));
+
+  await expect.poll(() => all('[data-card=n2] .rounded-full.bg-ink')).toHaveLength(isLesson ? confirmations(lab) : 0);
+  expect(all('[data-doubt]').length > 0).toBe(isLesson);
+});
+
+describe('among 16 nodes', () => {
+  const TILES = { config: { nodes: 16 }, sides: [range(1, 8).map((i) => `n${i}`)], vias: ['n3'] };
+
+  it('every node is a tile, which names its version or says that it is stale', async () => {
+    await show(await labAfter(TILES));
+    expect([all('[data-node]').length, all('[data-card]').length]).toEqual([16, 0]);
+    expect(textOf('[data-node=n4] [data-tile-words]')).toBe('D2');
+    expect(textOf('[data-node=n16] [data-tile-words]')).toBe('D1 stale');
+    expect(all('[data-node] .lucide-mail')).toHaveLength(2);
+    expect(all('[data-link][data-cut=no]')).toEqual([]);
+  });
+
+  it('a click on a tile shows its value', async () => {
+    await show(await labAfter(TILES));
+    await page.getByTitle('n4', { exact: true }).click();
+    await expect.element(page.getByRole('menu')).toHaveTextContent('"holder":"ana"');
+    expect(all('[data-card]')).toEqual([]);
+  });
+});
+
+it('a partition cross-fades: the new picture is complete at once, beneath a still copy of the old one', async () => {
+  const lab = await labAfter({});
+  await mount(<Stage />, { lab, size: LAPTOP, ui: { selectedKey: KEY }, hasMotion: true });
+  await expect.poll(() => all('[data-client]')).toHaveLength(2);
+  const animate = Element.prototype.animate;
+  const fades: Animation[] = [];
+  const spy = vi.spyOn(Element.prototype, 'animate').mockImplementation(function (this: Element, ...args) {
+    fades.unshift(animate.apply(this, args));
+    fades[0]?.pause();
+    return fades[0] as Animation;
+  });
+  onTestFinished(() => spy.mockRestore());
+
+  await lab.partition([['n1', 'n4']]);
+  await expect.poll(() => all('[data-region]')).toHaveLength(2);
+  expect([all('[data-fading]').length, all('[data-node]').length]).toEqual([1, 5]);
+  expect([...textProblems(all('[data-mode]')[0]), ...clientProblems()]).toEqual([]);
+  expect(
+    document.getAnimations().filter((each) => /^(top|left|d)$/.test((each as CSSTransition).transitionProperty)),
+  ).toEqual([]);
+
+  fades[0]?.finish();
+  await expect.poll(() => all('[data-fading]')).toEqual([]);
 });
 
 it('before the first request, only the chosen client is outlined in the accent colour', async () => {

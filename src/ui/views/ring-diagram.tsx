@@ -1,6 +1,6 @@
 // The main picture: the network, in which each node is a card with its data, beside its clients.
 
-import { useContext, useEffect, useState } from 'react';
+import { useEffect } from 'react';
 import { isLargeCluster } from '../../base/cluster-size';
 import { lazyComponent, prefetchedComponent } from '../browser/lazy-component';
 import { type Size, useSize } from '../browser/use-size';
@@ -11,7 +11,6 @@ import { useScreen, useShows } from '../session/use-screen';
 import { useUiStore } from '../state/ui-store';
 import { RingLayers } from './ring/ring-layers';
 import { setRingEnlarged } from './ring/scene/large-ring';
-import { MovableTokenContext } from './ring/scene/movable-token';
 import { useRingFrame } from './ring/scene/use-ring-frame';
 import { useRingScene } from './ring/scene/use-ring-scene';
 
@@ -35,13 +34,6 @@ export function RingDiagram(props: RingDiagramProps) {
 
 function SizedRing({ compact = false, enlarged }: RingDiagramProps) {
   const [container, size] = useSize<HTMLDivElement>();
-  // Nodes, links and cards glide when a partition regroups them, but must follow a resize or a drag at once.
-  const [settledSize, setSettledSize] = useState(size);
-  useEffect(() => {
-    const request = requestAnimationFrame(() => setSettledSize(size)); // React commits this after the frame is drawn
-    return () => cancelAnimationFrame(request);
-  }, [size]);
-  const glides = useContext(MovableTokenContext) === undefined && size === settledSize;
   const isLarge = isLargeCluster(useNodes().length);
 
   const step = useScreen(({ guide }) => guide?.step);
@@ -56,7 +48,7 @@ function SizedRing({ compact = false, enlarged }: RingDiagramProps) {
   const hasShares = useShows('settings') && isEnlarged && step === undefined && !isLarge && !isChanging;
 
   return (
-    <div data-diagram="ring" className={`flex h-full min-h-0 w-full flex-col ${glides ? '' : '**:transition-none!'}`}>
+    <div data-diagram="ring" className="flex h-full min-h-0 w-full flex-col">
       <div ref={container} data-ring="" className="relative isolate min-h-0 flex-1 overflow-hidden select-none">
         {size !== undefined && isLarge && <GridDiagram {...{ size, isEnlarged }} isCompact={compact} />}
         {size !== undefined && !isLarge && <SmallCluster {...{ size, isEnlarged }} isCompact={compact} />}

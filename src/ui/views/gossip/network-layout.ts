@@ -44,16 +44,15 @@ export function layOutGossip(nodes: readonly NodeId[], sides: Sides, room: Size)
   for (let grown = Math.max(room.height, height + 8); ; grown += GROWTH) {
     const area = { x: 3, y: 3, width: room.width - 6, height: grown - 6 };
     const style = { fontPx: FONT.large, isLargeType: false, shape: 'plain' } as const;
-    const { slots, withCards, panels, axis } = layoutNetwork({
+    const { slots, card, panels, axis } = layoutNetwork({
       ...style,
       area,
       nodes,
       groups,
       sizes,
-      featured: [],
       isCompact: false,
     });
-    if (withCards.size < nodes.length && room.width > 2 * CARD.narrowest) continue;
+    if (card === undefined && room.width > 2 * CARD.narrowest) continue;
 
     const boxes = panels.map(({ box }) => box);
     const gaps = boxes.slice(1).map((box, i) => {

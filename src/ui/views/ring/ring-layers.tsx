@@ -15,6 +15,7 @@ import { NodeCard } from './cards/node-card';
 import { type LayerProps, useNetwork } from './cards/use-network';
 import { type Target, targetAt } from './controls/ring-targets';
 import { useRingGestures } from './controls/use-ring-gestures';
+import { CrossFade } from './cross-fade';
 import { hasNodeColours } from './layout/ring-mode';
 import { RingDrawing } from './ring-drawing';
 
@@ -42,7 +43,6 @@ export function RingLayers({ frame, scene, view, hasHeader = false }: RingLayers
   const selectedNode = useUiStore((ui) => ui.selectedNode);
   const showsDetails = useUiStore((ui) => ui.showsNodeDetails);
 
-  // A tile must not become a card, and move, because its menu was opened.
   const network = useNetwork(frame, scene, view, showsDetails ? selectedNode : undefined, hoveredNode ?? selectedNode);
   const { layout, mode } = frame;
   const { boxes, points, links } = network;
@@ -81,10 +81,12 @@ export function RingLayers({ frame, scene, view, hasHeader = false }: RingLayers
   const tooltipAt = gestures.stroke?.path.at(-1) ?? gestures.hovered?.at;
   const overlay = { layout, boxes, scale: theme.scale };
 
+  const hasValuesInMenu = !network.hasCards && !scene.hidesUserText && hidden.length === 0;
   // A colour must not mean both a node and a version.
   const isNeutral = hasNodeColours(mode) && !hidden.includes('owners');
   return (
-    <div
+    <CrossFade
+      arrangement={JSON.stringify([mode, frame.hosts, frame.sides, network.hub])}
       data-mode={mode}
       data-about={scene.selectedKey?.isNamed ? scene.selectedKey.name : undefined}
       className="absolute inset-0"
@@ -117,9 +119,15 @@ export function RingLayers({ frame, scene, view, hasHeader = false }: RingLayers
       {gestures.stroke !== undefined && <GestureStroke stroke={gestures.stroke} loop={meaning?.kind === 'lasso'} />}
       {tooltip !== undefined && tooltipAt !== undefined && <RingTooltip about={tooltip} at={tooltipAt} {...overlay} />}
       {menu !== undefined && live && (
-        <NodeContextMenu key={menuNode} {...menu} hasDialogs={scene.controls === 'all'} onClose={closeMenu} />
+        <NodeContextMenu
+          key={menuNode}
+          {...menu}
+          hasDialogs={scene.controls === 'all'}
+          keyName={hasValuesInMenu ? scene.selectedKey?.name : undefined}
+          onClose={closeMenu}
+        />
       )}
-    </div>
+    </CrossFade>
   );
 }
 

@@ -5,9 +5,7 @@ import { keyStateOf } from '../../../../trace/facts/replicas';
 import type { ClusterView } from '../../../../trace/views/views';
 import { nodeColour } from '../../../format/node-colours';
 import { nodeListText } from '../../../format/numbers';
-import { versionColourIndex } from '../../../format/version-colours';
-import { type Box, boxAround, centreOf } from '../geometry/label-placement';
-import { clamp } from '../geometry/ring-geometry';
+import type { Box } from '../geometry/label-placement';
 import { type CardSize, cardHeight } from '../layout/card-sizes';
 import { MAX_NODES_WITH_EQUAL_CARDS, type NetworkLayout } from '../layout/network-layout';
 import { hasNodeColours } from '../layout/ring-mode';
@@ -15,12 +13,13 @@ import { JOIN_COLOUR } from '../scene/join';
 import { type KeyLoad, keyLoadOf } from '../scene/key-load';
 import { type NodeStatus, nodeStatus } from '../scene/node-status';
 import { quotedChip } from '../scene/value-chips';
-import { arrangeNotes, type CardNote, cardNotes, hidesBeliefs, loadNote, type NoteContext, roleOf } from './card-notes';
+import { arrangeNotes, beliefsShown, type CardNote, cardNotes, loadNote, type NoteContext, roleOf } from './card-notes';
 import { CARD_PADDING_EM, CHIP_FRAME_EM, NAME_EM, smallTextEm, textEm, twoLinesEm, wrappedTextEm } from './card-text';
-import { type CardValue, cardValues, type ValueOptions, versionsHeld } from './card-values';
+import { type CardValue, cardValues, type ValueOptions } from './card-values';
 import { lostValues, valuesGoneSince } from './former-values';
 import { joinRows } from './join-values';
 import { stampOf, stampText } from './stamp';
+import { type TileValues, tileValues } from './tile-values';
 
 export interface LabelledValue extends CardValue {
   /** Follows the value, such as "stale". */
@@ -46,12 +45,7 @@ interface NodeLook
   readonly keeps?: 'replica' | 'hint' | undefined;
 }
 
-export interface TileContent extends NodeLook {
-  readonly kind: 'tile';
-  /** The key's versions on any node, oldest first. Each has the same place on every tile, as well as its colour. */
-  readonly versions: readonly { readonly id: string; readonly colour: number; readonly isHeld: boolean }[];
-  readonly hasHints: boolean;
-}
+export type TileContent = NodeLook & TileValues & { readonly kind: 'tile' };
 
 export interface CardContent extends NodeLook {
   readonly kind: 'card';
@@ -92,51 +86,33 @@ const WIDTHS = {
   bystander: 5.5,
 };
 const CHIP_INNER_EM = 1.7;
-const MAX_TILE_VERSIONS = 6;
 /** The share of a line that a note below a value takes. */
 const FOOTNOTE_SHARE = 0.6;
 
 export function nodeContents(context: CardContext, layout: NetworkLayout): readonly NodeContent[] {
-  const { view, frame, scene, hidden } = context;
+  const { view, frame, scene } = context;
   const key = scene.selectedKey && keyStateOf(view, scene.selectedKey.name);
   const holders = new Set(key && [...key.nodes, ...key.hints.map(({ holder }) => holder)]);
-  const storedOn = (node: NodeId) => (key && !hidden.includes('replica') ? versionsHeld(key, node).stored : []);
-  const onAnyNode = [...new Set(layout.tile && key?.nodes.flatMap(storedOn))]
-    .sort((a, b) => a.label.localeCompare(b.label, 'en', { numeric: true }))
-    .slice(-MAX_TILE_VERSIONS);
+  const valuesOnTile = layout.tile && tileValues(context, key, layout.tile);
 
-  // The nodes keep their order in the document wherever they stand, so that they can glide.
   return frame.hosts.flatMap((node): NodeContent | readonly [] => {
-    const slot = layout.slots.get(node);
+    const tall = layout.tallSlots?.get(node);
+    const slot = tall ?? layout.slots.get(node);
     if (slot === undefined) return [];
 
-    const status = nodeStatus(node, view, frame.sides, hidesBeliefs(context));
+    const status = nodeStatus(node, view, frame.sides, beliefsShown(context));
     const look = lookOf(context, node, status, slot);
-    const text = nodeText(context, node, status, layout.withCards.has(node) || holders.has(node));
-    // The hub has its full height from the start, so that its links stay in place while it fills.
-    if (layout.card !== undefined && layout.hub?.node === node)
-      return { ...cardOf(context, look, status, { ...layout.card, lines: layout.hub.lines }, []), box: slot, text };
-    if (layout.card !== undefined && layout.withCards.has(node)) {
-      const tall = layout.tallSlots?.get(node);
-      const size = tall ? { ...layout.card, lines: 2, height: tall.height } : layout.card;
-      const card = cardOf(context, look, status, size, valueRows(context, node, roomOf(context, size)));
-      const y = tall ? clamp(card.box.y, tall.y, tall.y + tall.height - card.box.height) : card.box.y;
-      return { ...card, box: { ...card.box, y }, text };
-    }
+    const text = nodeText(context, node, status, layout.card !== undefined || holders.has(node));
+    if (valuesOnTile !== undefined)
+      return { ...look, ...valuesOnTile(node), text, kind: 'tile', fontPx: layout.tile?.fontPx ?? 0 };
+    if (layout.card === undefined) return [];
 
-    const stored = storedOn(node).map(({ id }) => id);
-    return {
-      ...look,
-      text,
-      kind: 'tile',
-      fontPx: layout.tile?.fontPx ?? 0,
-      versions: onAnyNode.map(({ id, label }) => ({
-        id,
-        colour: versionColourIndex(label),
-        isHeld: stored.includes(id),
-      })),
-      hasHints: !hidden.includes('hint') && (view.nodes.get(node)?.hintsHeld ?? 0) > 0,
-    };
+    // The hub has its full height from the start, so that its links stay in place while it fills.
+    if (layout.hub?.node === node)
+      return { ...cardOf(context, look, status, { ...layout.card, lines: layout.hub.lines }, []), box: slot, text };
+
+    const size = tall ? { ...layout.card, lines: 2 } : layout.card;
+    return { ...cardOf(context, look, status, size, valueRows(context, node, roomOf(context, size))), text };
   });
 }
 
@@ -217,6 +193,8 @@ function lookOf(context: CardContext, node: NodeId, status: NodeStatus, box: Box
 
   return {
     ...marks,
+    // Who suspects whom belongs to Gossip, unless a lesson shows it here.
+    suspicion: context.isGuided ? marks.suspicion : 'none',
     node,
     box,
     isMember: frame.nodes.includes(node),
@@ -307,27 +285,21 @@ function cardOf(
   const filled = below.filter((line) => line.length > 0);
   // In the smallest type, two lines of text are higher than a chip.
   const overflowPx = Math.max(0, Math.floor((2 * wrappedTextEm(fontPx) - CHIP_INNER_EM) * fontPx));
-  const wrappedCount = chips.filter((chip) => chip.isWrapped).length;
   const height =
-    wrappedCount * overflowPx +
+    (chips.some((chip) => chip.isWrapped) ? overflowPx : 0) +
     cardHeight(isSmall ? 0 : Math.max(1, used + filled.length * (used > 0 ? FOOTNOTE_SHARE : 1)), fontPx);
 
   return {
     ...look,
     ...{ fontPx, heading, rows, load, emptySlot },
     kind: 'card',
-    box:
-      scene.controls === 'none' || frame.mode !== 'network' || isSmall
-        ? boxAround(centreOf(look.box), Math.round(width), height)
-        : atTop(look.box, height),
+    // A card grows from its name, so that the name and the buttons stay in place.
+    box: { ...look.box, width: Math.round(width), height },
     below: filled,
     hasStamps: frame.stage.shape === 'wide',
     keyName: scene.hidesUserText ? undefined : scene.selectedKey?.name,
   };
 }
-
-/** A card with buttons grows downwards, so that they stay under the pointer. */
-const atTop = (slot: Box, height: number): Box => ({ ...slot, height });
 
 const NAMED_STATUSES: readonly CardValue['status'][] = ['losing', 'stale', 'conflict', 'lost', 'replaced', 'delivered'];
 const REPAIR_WORDS: Readonly<Record<string, string>> = {

@@ -10,7 +10,7 @@ import { nodeListText } from '../../../format/numbers';
 import { clockAndDiskLabels, keyCountText } from '../../../selectors/node-conditions';
 import { hasRing } from '../layout/ring-mode';
 import type { KeyLoad } from '../scene/key-load';
-import type { NodeStatus } from '../scene/node-status';
+import type { Beliefs, NodeStatus } from '../scene/node-status';
 import type { RingFrame } from '../scene/use-ring-frame';
 import type { RingScene } from '../scene/use-ring-scene';
 import { utilisationOf } from '../scene/utilisation';
@@ -47,11 +47,12 @@ export interface NoteContext {
   readonly hidden: readonly DiagramPart[];
 }
 
-/** Just after a heal, outdated verdicts would bury the repair that the caption describes. Gossip's row still has them. */
-export function hidesBeliefs({ scene, hidden, isGuided }: Pick<NoteContext, 'scene' | 'hidden' | 'isGuided'>): boolean {
+/** After a heal or a restart, outdated verdicts would bury the repair. Gossip's row still has them. */
+export function beliefsShown({ scene, hidden, isGuided }: NoteContext): Beliefs {
   const kind = scene.beat?.statement.kind;
   const isRepair = kind === 'hint-sent' || kind === 'siblings-stored' || kind === 'replica-repaired';
-  return hidden.includes('gossip') || (isRepair && !isGuided);
+  if (hidden.includes('gossip') || (isRepair && !isGuided)) return 'none';
+  return isGuided ? 'all' : 'since-heal';
 }
 
 /** What the card's chips already say. */

@@ -28,7 +28,7 @@ export function twoLinesEm(text: string): number {
 }
 
 export const CARD_SHAPE = 'flex-col rounded-[0.75em] px-[0.38em]';
-export const TILE_SHAPE = 'items-center justify-center rounded-[0.5em]';
+export const TILE_SHAPE = 'flex-col items-center justify-center rounded-[0.5em]';
 export const CARD_NAME = 'truncate text-[1.15em] font-bold';
 export const CARD_LOOKS = {
   plain: 'border-ink-2',
@@ -37,9 +37,7 @@ export const CARD_LOOKS = {
   down: 'border-dashed border-bad bg-bad-soft text-bad',
 } as const;
 
-/** Cards glide when a partition regroups them, so that the eye can follow them. */
-export const CARD_FRAME =
-  'pointer-events-auto absolute flex leading-tight whitespace-nowrap ease-in-out motion-safe:transition-[top,left] motion-safe:duration-700';
+export const CARD_FRAME = 'pointer-events-auto absolute flex leading-tight whitespace-nowrap';
 
 export const boxStyle = ({ x, y, width, height }: Box, fontSize: number) => ({
   left: Math.round(x),

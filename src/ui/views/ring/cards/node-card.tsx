@@ -1,4 +1,4 @@
-// Draws a node once: as a card with its role, state and values, or as a tile with only its name.
+// Draws a node once: as a card with its role, state and values, or as a tile with its name and versions.
 
 import { Ellipsis, Mail, Pause, Play, Power } from 'lucide-react';
 import { memo } from 'react';
@@ -8,7 +8,7 @@ import { ignoreDoubleClick } from '../../../browser/single-click';
 import { Menu } from '../../../components/menu';
 import { useActions } from '../../../context/lab-context';
 import { useCanAct } from '../../../context/page-context';
-import { versionColours } from '../../../format/version-colours';
+import { versionColours, versionVariables } from '../../../format/version-colours';
 import { powerVerb } from '../../../selectors/node-conditions';
 import { useAllows } from '../../../session/use-screen';
 import { useUiStore } from '../../../state/ui-store';
@@ -45,8 +45,11 @@ export const NodeCard = memo(
         data-state={state}
         data-emphasis={emphasis}
         aria-current={isSelected || undefined}
-        className={`${CARD_FRAME} group isolate cursor-pointer border-[0.1em] ${shape} ${frameClasses(content)} ${isSelected ? 'outline-2 outline-offset-3 outline-accent/70' : ''}`}
-        style={{ ...boxStyle(box, fontPx || 10), borderColor: state === 'live' ? content.colour : undefined }}
+        className={`${CARD_FRAME} group isolate cursor-pointer border-[0.1em] ${shape} ${frameClasses(content)} ${isSelected ? 'ring-0! outline-3 -outline-offset-2 outline-ink' : ''}`}
+        style={{
+          ...boxStyle(box, fontPx || 10),
+          ...(state === 'live' && content.colour && { borderColor: content.colour, '--tw-ring-color': content.colour }),
+        }}
       >
         {line !== '' && <span className="sr-only">{`${node}: ${line}. `}</span>}
         {utilisation > 0 && (
@@ -78,21 +81,24 @@ function frameClasses({
   if (state !== 'live') return CARD_LOOKS.down;
 
   const line = `${suspicion !== 'none' || paused || isChanging ? 'border-dashed' : ''} bg-panel shadow-xs hover:bg-raised`;
-  if (colour !== undefined) return `${line} border-[0.17em] ${isActing ? 'ring-4 ring-accent/20' : ''}`;
+  if (colour !== undefined) return `${line} border-[0.17em] ${isActing ? 'ring-[0.14em]' : ''}`;
 
-  const halo = isActing ? 'ring-[0.28em] ring-accent/20' : '';
-  if (keeps === 'hint') return `${line} ${halo} border-2! border-warn`;
-  if (keeps === 'replica') return `${line} ${halo} border-2! border-accent`;
-  return `${line} ${halo} ${emphasis === 'bystander' ? 'border-line-strong' : CARD_LOOKS.plain}`;
+  // The caption's subject has a thicker border in its own colour, not a second outline.
+  const halo = isActing ? 'ring-[0.14em]' : '';
+  if (keeps === 'hint') return `${line} ${halo} border-2! border-warn ring-warn`;
+  if (keeps === 'replica') return `${line} ${halo} border-2! border-accent ring-accent`;
+  return `${line} ${halo} ring-ink-2 ${emphasis === 'bystander' && !isActing ? 'border-line-strong' : CARD_LOOKS.plain}`;
 }
 
-function Tile({ content: { node, fontPx, versions, hasHints, paused, state } }: { readonly content: TileContent }) {
+function Tile({ content }: { readonly content: TileContent }) {
+  const { node, fontPx, words, bars, isStale, hasHints, paused, state, emphasis } = content;
   const Mark = paused && state === 'live' ? Pause : hasHints && Mail;
+  const weight = words && emphasis === 'bystander' && state === 'live' ? 'text-ink-2' : 'font-semibold';
 
   return (
     <>
       <span className="absolute inset-x-[0.25em] bottom-0 flex h-[0.3em] gap-px empty:hidden">
-        {versions.map(({ id, colour, isHeld }) => (
+        {bars.map(({ id, colour, isHeld }) => (
           <span
             key={id}
             data-held={isHeld}
@@ -101,9 +107,36 @@ function Tile({ content: { node, fontPx, versions, hasHints, paused, state } }: 
           />
         ))}
       </span>
-      <span aria-hidden translate="no" title={node} className={fontPx === 0 ? 'sr-only' : 'truncate font-semibold'}>
+      <span
+        aria-hidden
+        translate="no"
+        title={node}
+        className={fontPx === 0 ? 'sr-only' : `max-w-full shrink-0 truncate leading-[1.2] ${weight}`}
+      >
         {node}
       </span>
+      {words && (
+        <span
+          aria-hidden
+          data-tile-words=""
+          className={`flex h-[1.25em] shrink-0 items-center gap-[0.15em] leading-[1.1] font-semibold ${SMALL_TEXT}`}
+        >
+          {words.map(({ text, colour }) => (
+            <span
+              key={text}
+              translate={colour === undefined ? undefined : 'no'}
+              className={
+                colour === undefined
+                  ? 'text-ink'
+                  : `rounded-[0.3em] border px-[0.15em] text-(--version) ${isStale ? 'border-dashed' : 'bg-(--version-soft)'}`
+              }
+              style={versionVariables(colour)}
+            >
+              {`${text} `}
+            </span>
+          ))}
+        </span>
+      )}
       {Mark && fontPx > 0 && (
         <Mark
           aria-hidden

@@ -18,7 +18,6 @@ import type { RingFrame } from '../scene/use-ring-frame';
 import type { RingScene } from '../scene/use-ring-scene';
 import { useStableValue } from '../scene/use-stable-value';
 import { type NodeContent, nodeContents } from './card-content';
-import { hidesBeliefs } from './card-notes';
 
 export interface Network {
   /** The nodes that have a card or a tile. On a heat map, the others are dots. */
@@ -35,6 +34,8 @@ export interface Network {
   /** Set if only this node's links are drawn. */
   readonly hub: NodeId | undefined;
   readonly suspicions: readonly SuspicionLine[];
+  /** False if the nodes are tiles. */
+  readonly hasCards: boolean;
   /** The font size of values. */
   readonly fontPx: number;
 }
@@ -50,7 +51,7 @@ export interface LayerProps {
 const HEAT_DOT_PX = 6;
 const MAX_HEAT_CARDS = 9;
 
-/** `selected` gets a card in any cluster. If there are too many links to draw, only those of `focus` are drawn. */
+/** `selected` gets a card on a heat map. If there are too many links to draw, only those of `focus` are drawn. */
 export function useNetwork(
   frame: RingFrame,
   scene: RingScene,
@@ -62,12 +63,13 @@ export function useNetwork(
   const hidden = useScreen((screen) => screen.hidden);
   const isGuided = useScreen(({ guide }) => guide !== undefined);
   const hasToolbar = useShows('ring-toolbar') && scene.controls !== 'none';
-  const hasBeliefs = useShows('ring-details') && frame.mode !== 'heat' && !hidesBeliefs({ scene, hidden, isGuided });
+  const hasSuspicions = useShows('ring-details') && isGuided && frame.mode !== 'heat' && !hidden.includes('gossip');
   const before = useViewAtStepStart(scene.highlights.includes('copies'));
 
-  const featured = useStableValue(featuredNodes(frame, scene, view, selected));
+  const involved = involvedNodes(frame, scene, view, selected);
+  const placed = useStableValue(frame.mode === 'heat' ? involved.slice(0, MAX_HEAT_CARDS) : frame.hosts);
   const hasCuts = view.links.cut.size > 0;
-  const layout = useMemo(() => layoutOf(frame, featured, hasCuts), [frame, featured, hasCuts]);
+  const layout = useMemo(() => layoutOf(frame, placed, hasCuts), [frame, placed, hasCuts]);
   const hub = layout.hub?.node;
   const nodes = nodeContents(
     { view, config, frame, scene, hidden, isGuided, before, hasColumn: hub !== undefined },
@@ -87,13 +89,13 @@ export function useNetwork(
   const links = linksToShow(geometry.paths, view, {
     focus,
     datacenters,
-    featured: frame.mode === 'heat' ? [] : featured,
+    involved,
     hasRegions: frame.mode === 'regions',
     sides: gaps.length === 0 ? [] : sides,
     reserved: layout.panels.map(({ heading }) => heading),
   }).filter(({ from, to }) => hub === undefined || from === hub || to === hub);
   // An arrow across a partition would look like a message. Between regions, only the focused node's are drawn.
-  const suspicions = (hasBeliefs ? suspicionLines(geometry.boxes, view, focus) : []).filter(
+  const suspicions = (hasSuspicions ? suspicionLines(geometry.boxes, view, focus) : []).filter(
     ({ believer, subject }) =>
       !inDifferentGroups(frame.mode === 'regions' && subject !== focus ? datacenters : sides, believer, subject),
   );
@@ -101,7 +103,18 @@ export function useNetwork(
   const fontPx = layout.card?.fontPx ?? frame.stage.fontPx;
   const { panels, lanes = [] } = layout;
   const heal = !hasToolbar || frame.isCompact ? undefined : healBox(gaps[0], frame.stage.fontPx);
-  return { ...geometry, nodes, panels, lanes, heal, links, hub, suspicions, fontPx };
+  return {
+    ...geometry,
+    nodes,
+    panels,
+    lanes,
+    heal,
+    links,
+    hub,
+    suspicions,
+    fontPx,
+    hasCards: layout.card !== undefined,
+  };
 }
 
 function useViewAtStepStart(isNeeded: boolean): ClusterView | undefined {
@@ -111,8 +124,8 @@ function useViewAtStepStart(isNeeded: boolean): ClusterView | undefined {
   return useMemo(() => (count === undefined ? undefined : trace.copyAtIndex(count)), [trace, count]);
 }
 
-/** The nodes that keep their cards if not all can have one, most important first. */
-function featuredNodes(frame: RingFrame, scene: RingScene, view: ClusterView, selected: NodeId | undefined) {
+/** The nodes that the picture is about, most important first. */
+function involvedNodes(frame: RingFrame, scene: RingScene, view: ClusterView, selected: NodeId | undefined) {
   if (frame.isCompact) return [];
 
   const { home = [], fallbacks = [] } = scene.selectedKey?.replicas ?? {};
@@ -123,7 +136,7 @@ function featuredNodes(frame: RingFrame, scene: RingScene, view: ClusterView, se
   ].flatMap((node) => (node !== undefined && frame.hosts.includes(node) ? node : []));
 }
 
-function layoutOf(frame: RingFrame, featured: readonly NodeId[], hasCuts: boolean): NetworkLayout {
+function layoutOf(frame: RingFrame, nodes: readonly NodeId[], hasCuts: boolean): NetworkLayout {
   const { mode, fixed, stage, hosts, isCompact, join } = frame;
   if (fixed !== undefined) return fixed;
 
@@ -136,7 +149,6 @@ function layoutOf(frame: RingFrame, featured: readonly NodeId[], hasCuts: boolea
   const groups = frame.groups.map((group, i, all) =>
     i === all.length - 1 ? { ...group, nodes: [...group.nodes, ...strays] } : group,
   );
-  const nodes = mode === 'heat' ? featured.slice(0, MAX_HEAT_CARDS) : hosts;
   const isPartition = frame.sides.length > 0;
   const hasLanes = stage.hasClients && stage.shape === 'plain' && (stage.clientSlots.length === 0 || isPartition);
   const layout = layoutNetwork({
@@ -144,12 +156,11 @@ function layoutOf(frame: RingFrame, featured: readonly NodeId[], hasCuts: boolea
     area: stage.network,
     nodes,
     groups,
-    featured,
     isCompact,
     isPartition,
     hasLanes,
   });
-  return mode === 'network' ? withTallSlots(layout, stage.network, featured) : layout;
+  return mode === 'network' ? withTallSlots(layout, stage.network) : layout;
 }
 
 function heatDots({ mode, nodes, layout: { centre, inner } }: RingFrame) {

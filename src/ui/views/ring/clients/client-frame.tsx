@@ -1,5 +1,4 @@
-// The outline of a client, with its request in words for screen readers. Unlike a card it does not glide, because
-// on its way it would pass other clients' arrows.
+// The outline of a client, with its request in words for screen readers.
 
 import type { ReactNode } from 'react';
 import { boxStyle } from '../cards/card-text';
@@ -15,6 +14,7 @@ export const TONE_COLOURS: Readonly<Record<ClientAnnotation['tone'], string>> = 
 };
 
 export interface ClientFrameProps {
+  readonly name: string;
   /** Undefined for an idle client. */
   readonly client: ClientAnnotation | undefined;
   readonly box: Box;
@@ -25,13 +25,13 @@ export interface ClientFrameProps {
   readonly children: ReactNode;
 }
 
-export function ClientFrame({ client, box, fontPx, isActive, notes = [], children }: ClientFrameProps) {
+export function ClientFrame({ name, client, box, fontPx, isActive, notes = [], children }: ClientFrameProps) {
   const description = client && [describeClient(client), ...notes].join(' ');
   const colours = isActive ? 'border-accent bg-accent-soft' : 'border-line-strong bg-panel';
 
   return (
     <li
-      data-client=""
+      data-client={name}
       data-ring-client={client?.name}
       data-via={client?.node}
       data-part="request"

@@ -1,4 +1,4 @@
-// The clients' pills, their arrows to the nodes, and the value that a put carries there.
+// The clients' pills, their arrows or name tags at the nodes, and the value that a put carries there.
 
 import { sort } from 'd3';
 import { Fragment } from 'react';
@@ -6,15 +6,15 @@ import { versionVariables } from '../../../format/version-colours';
 import { useScreen } from '../../../session/use-screen';
 import { useUiStore } from '../../../state/ui-store';
 import { WhyButton } from '../../why/why-button';
+import { boxStyle } from '../cards/card-text';
 import type { LayerProps } from '../cards/use-network';
 import { ValueChip } from '../cards/value-chip';
-import { distance, interpolatePoint } from '../geometry/ring-geometry';
 import { QUORUM_COLOURS } from '../nodes/node-groups';
 import { type ClientAnnotation, describeClient } from '../scene/annotations';
-import { type Route, routePath } from './arrow-routes';
 import { ClientFrame, TONE_COLOURS } from './client-frame';
 import { ContextCard } from './context-card';
 import { PILL_EM, type Word } from './pill-text';
+import { type Route, routePath } from './request-curve';
 import type { PlacedClient } from './use-placed-clients';
 
 interface ClientLayerProps extends LayerProps {
@@ -33,7 +33,7 @@ export function ClientLayer({ frame: { layout }, scene, network, view, clients, 
     if (scene.quorums.length > 0 && each.client?.op === 'get') return QUORUM_COLOURS.read;
     return isActive(each) ? 'var(--accent)' : 'var(--field-line)';
   };
-  const unplaced = clients.filter(({ name }) => !placed.some((each) => each.name === name));
+  const unplaced = clients.filter(({ name }) => !placed.some((each) => each.name === name && each.box));
 
   return (
     <>
@@ -50,7 +50,9 @@ export function ClientLayer({ frame: { layout }, scene, network, view, clients, 
       >
         {sort(placed, ({ name }) => name).map((each) => {
           const { name, client, box, fontPx, lines } = each;
-          const look = { box, fontPx, isActive: isActive(each) };
+          if (box === undefined) return null;
+
+          const look = { name, box, fontPx, isActive: isActive(each) };
           if (lines === undefined) return client && <ContextCard key={name} {...{ ...look, client, view }} />;
 
           return (
@@ -67,6 +69,9 @@ export function ClientLayer({ frame: { layout }, scene, network, view, clients, 
           </li>
         ))}
       </ul>
+      {placed.map((each) => (
+        <NameTag key={each.name} {...each} isActive={isActive(each)} />
+      ))}
       {placed.map(
         (each) => each.client?.isSending && <TravellingValue key={each.client.id} {...each} fontPx={network.fontPx} />,
       )}
@@ -74,7 +79,24 @@ export function ClientLayer({ frame: { layout }, scene, network, view, clients, 
   );
 }
 
-const ARROWHEAD_PX = 10;
+function NameTag({ name, client, tag, isActive }: PlacedClient & { readonly isActive: boolean }) {
+  if (tag === undefined) return null;
+
+  return (
+    <div
+      aria-hidden
+      translate="no"
+      title={name}
+      data-client-tag={name}
+      data-on={client?.node}
+      data-part="request"
+      className={`pointer-events-none absolute z-1 content-center truncate rounded-full px-[0.4em] text-center leading-[1.3] font-semibold ${isActive ? 'bg-accent text-accent-ink' : 'bg-ink-2 text-panel'}`}
+      style={boxStyle(tag.box, tag.fontPx)}
+    >
+      {name}
+    </div>
+  );
+}
 
 function RequestArrow({
   name,
@@ -85,15 +107,14 @@ function RequestArrow({
   readonly route: Route;
   readonly colour: string;
 }) {
-  const [bend, tip] = route.slice(-2);
-  if (bend === undefined || tip === undefined) return null;
+  const [neck, tip] = route.slice(-2);
+  if (neck === undefined || tip === undefined) return null;
 
-  const neck = interpolatePoint(tip, bend, ARROWHEAD_PX / distance(tip, bend));
   const across = { x: (tip.y - neck.y) / 2, y: (neck.x - tip.x) / 2 };
   const head = `M${tip.x} ${tip.y}L${neck.x + across.x} ${neck.y + across.y}L${neck.x - across.x} ${neck.y - across.y}Z`;
   return (
     <g data-request-arrow={name} data-part="request">
-      <path d={routePath([...route.slice(0, -1), neck])} fill="none" stroke={colour} strokeWidth="2" />
+      <path d={routePath(route.slice(0, -1))} fill="none" stroke={colour} strokeWidth="2" />
       <path d={head} fill={colour} />
     </g>
   );

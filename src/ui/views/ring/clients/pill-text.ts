@@ -1,9 +1,11 @@
 // The words on a client's pill, broken into lines in several ways, so that the placement can take the form that fits.
-import { sum } from 'd3';
+import { range, sum } from 'd3';
+import { truncateMiddle } from '../../../../base/text/truncate';
+import type { Size } from '../../../browser/use-size';
 import { textEm } from '../cards/card-text';
+import type { Lane } from '../layout/network-layout';
 import type { ClientAnnotation } from '../scene/annotations';
 import type { Chip } from '../scene/value-chips';
-import type { PillSize } from './pill-placement';
 
 export interface Word {
   readonly text: string;
@@ -16,7 +18,7 @@ export interface Word {
 
 type Line = readonly Word[];
 
-export interface PillForm extends PillSize {
+export interface PillForm extends Size {
   readonly lines: readonly Line[];
 }
 
@@ -25,14 +27,15 @@ export interface PillStyle {
   /** A lesson names the key, has values rather than versions, and spells out a success. */
   readonly isSpelledOut: boolean;
   readonly hasWhy: boolean;
-  /** Among many clients, an earlier one has only its request and outcome. */
-  readonly isBrief: boolean;
+  readonly lane: Lane | undefined;
+  /** Set if neither an arrow nor a tag can show the entry node. */
+  readonly namesEntry: boolean;
 }
 
 export const PILL_EM = { line: 1.35, space: 0.28, paddingX: 1.75, paddingY: 0.95, usual: 8.7 };
-const WIDTHS_EM = [PILL_EM.usual, 12, 18];
-/** As em of arrow. */
-const COSTS_EM = { line: 4, brief: 90, detached: 180, nameOnly: 280 };
+const WIDTHS_EM = [PILL_EM.usual, 12, 18, 26];
+/** The room between a pill and the nodes at its right. */
+const ARROW_EM = 1;
 const MAX_NAMED_SLOTS = 4;
 
 const wordsOf = (text: string, look: Word['look'], colour?: number): Line =>
@@ -54,7 +57,7 @@ function quorumWords({ quorum, tone }: ClientAnnotation): Line {
   return [{ text: label, look: 'quorum' }, ...slots.map((slot): Word => ({ ...slot, look: 'slot' }))];
 }
 
-/** Returns the paragraphs of the full pill, and those of the brief one. */
+/** Returns the paragraphs of the pill, from the fullest form to the briefest. */
 function paragraphsOf(client: ClientAnnotation, { isSpelledOut, hasWhy }: PillStyle) {
   const { name, op, request, written, returned, others, response, tone, quorum } = client;
   const shortest = (chip: Chip) => (isSpelledOut || chip.name === undefined ? valueWords(chip) : nameWords(chip));
@@ -75,10 +78,11 @@ function paragraphsOf(client: ClientAnnotation, { isSpelledOut, hasWhy }: PillSt
   const read = rest.length === 0 ? [[...leadIn, ...first, ...why]] : [[...leadIn, ...why], first, ...rest];
   const result = returned ? read : [isInSlots ? why : outcome];
   const action = [...title(returned ? '' : op), ...value];
-  return {
-    full: [[...title(isSpelledOut ? `${request}${value.length > 0 ? ' =' : ''}` : op), ...value], slots, ...result],
-    brief: [[...action, ...(returned ? outcome : [...wordsOf(response, 'outcome'), ...why])]],
-  };
+  return [
+    [[...title(isSpelledOut ? `${request}${value.length > 0 ? ' =' : ''}` : op), ...value], slots, ...result],
+    [[...action, ...(returned ? outcome : [...wordsOf(response, 'outcome'), ...why])]],
+    [[...title(''), ...wordsOf(tone === 'outdated' ? 'ok' : response.replace(/:.*/, ''), 'outcome')]],
+  ];
 }
 
 const widthOf = (line: Line): number =>
@@ -98,38 +102,39 @@ function wrapped(paragraph: Line, roomEm: number): readonly Line[] {
   return lines;
 }
 
-function formsOf(paragraphs: readonly Line[], fontPx: number, costEm: number, hasArrow: boolean): readonly PillForm[] {
-  const forms = WIDTHS_EM.map((em) => {
-    const lines = paragraphs.flatMap((paragraph) => wrapped(paragraph, em - PILL_EM.paddingX));
-    const widthEm = Math.max(
-      costEm === 0 ? PILL_EM.usual : 0,
-      ...lines.map((line) => widthOf(line) + PILL_EM.paddingX),
-    );
+/** A pill in a lane at the left takes the lane's width, and one at the top is as narrow as its lines allow. */
+function formsOf(
+  paragraphs: readonly Line[],
+  { fontPx, lane }: Pick<PillStyle, 'fontPx' | 'lane'>,
+): readonly PillForm[] {
+  const isLeft = lane?.edge === 'left';
+  const roomEm = (lane?.width ?? 0) / fontPx - (isLeft ? ARROW_EM : 0);
+
+  return (isLeft ? [roomEm] : WIDTHS_EM).map((em) => {
+    const lines = paragraphs.flatMap((paragraph) => wrapped(paragraph, Math.min(em, roomEm) - PILL_EM.paddingX));
+    const leastEm = isLeft ? Math.min(PILL_EM.usual, roomEm) : 0;
     return {
       lines,
-      hasArrow,
-      isComplete: costEm === 0,
-      width: Math.ceil(widthEm * fontPx),
+      width: Math.ceil(Math.max(leastEm, ...lines.map((line) => widthOf(line) + PILL_EM.paddingX)) * fontPx),
       height: Math.ceil((lines.length * PILL_EM.line + PILL_EM.paddingY) * fontPx),
-      cost: (costEm + COSTS_EM.line * lines.length) * fontPx,
     };
   });
-  return forms.filter(({ height }, i) => height !== forms[i - 1]?.height);
 }
 
-export const idleForms = (name: string, fontPx: number): readonly PillForm[] =>
-  formsOf([[{ text: name, look: 'client' }]], fontPx, 0, false);
+/** Returns the forms to try, best first. The last has only the name, which is all that a client without a request has. */
+export function pillForms(name: string, client: ClientAnnotation | undefined, style: PillStyle): readonly PillForm[] {
+  const { fontPx, lane, namesEntry } = style;
+  const entry = namesEntry ? wordsOf(`via\u00a0${client?.node}`, 'quiet') : [];
+  const texts = client === undefined ? [] : paragraphsOf(client, style);
 
-/** Returns the forms to try, best first. Some name the entry node, in case no arrow can reach it. */
-export function pillForms(client: ClientAnnotation, style: PillStyle): readonly PillForm[] {
-  const { fontPx, isBrief } = style;
-  const { full, brief } = paragraphsOf(client, style);
-  const best = isBrief ? brief : full;
+  const roomEm = (lane?.width ?? 0) / fontPx - PILL_EM.paddingX;
+  const shortName = range(name.length, 3, -1)
+    .map((length) => truncateMiddle(name, length))
+    .find((text) => textEm(text) <= roomEm);
+  const named = (line: Line) =>
+    line.map((word) => (word.look === 'client' ? { ...word, text: shortName ?? name } : word));
 
-  return [
-    ...formsOf(best, fontPx, 0, true),
-    ...formsOf(brief, fontPx, COSTS_EM.brief, true),
-    ...formsOf([...brief, wordsOf(`via ${client.node}`, 'quiet')], fontPx, COSTS_EM.detached, false),
-    ...formsOf([[{ text: client.name, look: 'client' }]], fontPx, COSTS_EM.nameOnly, true),
-  ];
+  return [...texts, [[{ text: name, look: 'client' } as const]]].flatMap(([first = [], ...rest]) =>
+    formsOf([[...named(first), ...entry], ...rest], style),
+  );
 }

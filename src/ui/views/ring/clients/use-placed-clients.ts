@@ -1,169 +1,176 @@
 // Decides which clients are drawn, and gives each its words, its place and its arrow.
-import { extent, permute, range, sort } from 'd3';
+import { sort } from 'd3';
 import { useContext, useMemo } from 'react';
-import { type NodeId, nodeId } from '../../../../base/ids';
-import { isResponsive } from '../../../../trace/facts/faults';
+import type { NodeId } from '../../../../base/ids';
+import { sideOfClient, viewAtPartition } from '../../../../trace/facts/client-sides';
+import { partitionStart } from '../../../../trace/facts/partition';
 import { useLab } from '../../../context/lab-context';
 import { useScreen } from '../../../session/use-screen';
-import { automaticVia, formOptions } from '../../../state/clients';
+import { firstPairOf } from '../../../state/clients';
 import { useUiStore } from '../../../state/ui-store';
 import { OnStage } from '../../why/why-button';
 import type { LayerProps } from '../cards/use-network';
-import { type Box, centreOf, diagramBounds, insetBox } from '../geometry/label-placement';
-import { MAX_NODES_WITH_LINKS } from '../geometry/ring-geometry';
-import { cardHeight, pillFontPx } from '../layout/card-sizes';
-import { hasRing } from '../layout/ring-mode';
+import { type Box, centreOf, diagramBounds } from '../geometry/label-placement';
+import { pillFontPx } from '../layout/card-sizes';
+import type { Lane } from '../layout/network-layout';
 import { clientFontPx } from '../layout/stage-layout';
 import type { Annotations, ClientAnnotation } from '../scene/annotations';
 import { useStableValue } from '../scene/use-stable-value';
-import { type Route, routeArrow } from './arrow-routes';
-import { MARGIN_PX, type PillRequest, type PillSpace, placePills } from './pill-placement';
-import { idleForms, type PillForm, pillForms } from './pill-text';
+import { type Pill, placePills, type Tag } from './client-places';
+import { type PillForm, pillForms } from './pill-text';
+import { curveAround, type Route } from './request-curve';
 
 export interface PlacedClient {
   readonly name: string;
   /** Undefined for a client whose last request, if it has made one, was for another key. */
   readonly client: ClientAnnotation | undefined;
-  readonly box: Box;
+  /** Undefined if there is no room for its pill. */
+  readonly box: Box | undefined;
   readonly fontPx: number;
   readonly route: Route | undefined;
+  readonly tag?: Tag | undefined;
   /** Undefined for a card with a context. */
   readonly lines: PillForm['lines'] | undefined;
 }
 
-/** Among more clients, only the latest has a full pill. */
-const MAX_FULL_PILLS = 3;
-
-/** A client for which there is no room is left out. */
 export function usePlacedClients(
   layer: LayerProps,
   { clients, resting }: Pick<Annotations, 'clients' | 'resting'>,
   headings: readonly { readonly box: Box }[],
 ): readonly PlacedClient[] {
-  const { frame, network } = layer;
-  const isSpelledOut = useScreen(({ guide }) => guide !== undefined);
-  const hasWhy = useContext(OnStage) && !isSpelledOut;
-  const names = useUiStore((ui) => ui.clients);
-  const idle = [...resting, ...useIdleClients(layer, [...clients, ...resting])];
-  const fontPx = pillFontPx(frame.mode === 'tokens' ? frame.stage.fontPx : network.fontPx);
+  const { frame, scene, network } = layer;
+  const isGuided = useScreen(({ guide }) => guide !== undefined);
+  const hasWhy = useContext(OnStage) && !isGuided;
+  const formNames = useUiStore((ui) => ui.clients);
+  const sideOf = useSideOfClient(layer, isGuided ? [] : firstPairOf(formNames));
+  const fontPx = pillFontPx(frame.mode === 'tokens' || !network.hasCards ? frame.stage.fontPx : network.fontPx);
   const hasPills = frame.stage.hasClients && frame.stage.shape === 'plain' && frame.mode !== 'regions';
 
-  const pills = [
-    ...clients.toReversed().map((client, i) => {
-      const forms = pillForms(client, {
-        fontPx,
-        isSpelledOut,
-        hasWhy,
-        isBrief: i > 0 && clients.length > MAX_FULL_PILLS,
-      });
-      return { name: client.name, client, forms, ...surroundingsOf(layer, client.node, false) };
-    }),
-    ...idle.map(({ name, node }) => {
-      return { name, client: undefined, forms: idleForms(name, fontPx), ...surroundingsOf(layer, node, true) };
-    }),
-  ].filter(() => hasPills);
+  const requesting = [...clients.toReversed().map(({ name }) => name), ...resting];
+  const idle = useIdleNames(layer, requesting);
+  const names = hasPills ? [...new Set([...requesting, ...idle])] : [];
+  const order = isGuided ? lessonOrder(layer, names) : laboratoryOrder(layer, names, formNames);
 
+  const pills = names.map((name, i) => {
+    const client = clients.find((each) => each.name === name);
+    // A running request may not have reached its node yet, and a caption may be about an earlier one.
+    const isAtEntry = client !== undefined && (isGuided || client.isCurrent || !layer.view.requests.entries.has(name));
+    const side = frame.sides.length === 0 ? undefined : isAtEntry ? groupOf(layer, client.node) : sideOf(name);
+    const surroundings = surroundingsOf(layer, side ?? groupOf(layer, client?.node), order.indexOf(name));
+
+    const isOnSide = side === undefined || side === groupOf(layer, client?.node);
+    const target = isOnSide ? network.nodes.find(({ node }) => node === client?.node)?.box : undefined;
+    const formsOf = (namesEntry: boolean) =>
+      pillForms(name, client, { fontPx, isSpelledOut: isGuided, hasWhy, lane: surroundings.lane, namesEntry });
+    const pill = { ...surroundings, name, target, wantsArrow: isGuided || i === 0 };
+    return { pill, client, forms: formsOf(false), namingForms: client && pill.wantsArrow ? formsOf(true) : undefined };
+  });
+
+  const drawn = [...network.nodes, ...headings, ...(scene.selectedKey?.marks?.badges ?? [])].map(({ box }) => box);
   const input = useStableValue({
-    requests: pills.map(({ forms, client, ...rest }) => ({ ...rest, sizes: forms.map(({ lines, ...size }) => size) })),
-    space: spaceOf(layer, headings, fontPx),
+    pills,
+    solids: [...drawn, ...frame.stage.corners, ...(network.heal ? [network.heal] : [])],
   });
-  const places = useMemo(() => steadyPlaces(input.requests, input.space, names), [input, names]);
-  if (frame.stage.shape === 'wide') return contextCards(layer, clients);
-
-  return pills.flatMap(({ name, client, forms }, i) => {
-    const place = places[i];
-    return place ? { name, client, fontPx, box: place.box, route: place.route, lines: forms[place.size]?.lines } : [];
-  });
+  const placed = useMemo(() => arrange(input.pills, input.solids, fontPx), [input, fontPx]);
+  return frame.stage.shape === 'wide' ? contextCards(layer, clients) : placed;
 }
 
-/** Pills choose in the order of the form's `names`, so that they do not swap places. In a crowd, the first request goes first. */
-function steadyPlaces(
-  requests: readonly (PillRequest & { readonly name: string })[],
-  space: PillSpace,
-  names: readonly string[],
-) {
-  const order = sort(
-    range(requests.length),
-    (i) => requests[i]?.target === undefined,
-    (i) => names.indexOf(requests[i]?.name ?? ''),
-    (i) => requests[i]?.name,
-  );
-  const byName = placePills(permute(requests, order), space);
-  const places = requests.map((_, i) => byName[order.indexOf(i)]);
-  const best = places[0] && requests[0]?.sizes[places[0].size]?.isComplete ? places : placePills(requests, space);
-  const arrowCount = (all: typeof byName) => all.filter((place) => place?.route).length;
-  if (arrowCount(best) === requests.filter(({ target }) => target).length) return best;
-
-  // A pill in the middle of a low side leaves no room for another, so the first moves up.
-  const raised = requests.map((request, i) => {
-    const { bounds, home } = request;
-    return i > 0 ? request : { ...request, bounds: { ...bounds, height: home.y + space.fontPx - bounds.y } };
-  });
-  const stacked = placePills(raised, space);
-  return stacked[0]?.route && arrowCount(stacked) > arrowCount(best) ? stacked : best;
+interface WordedPill {
+  readonly pill: Omit<Pill, 'sizes'>;
+  readonly client: ClientAnnotation | undefined;
+  readonly forms: readonly PillForm[];
+  /** The forms that also name the entry node. Undefined if that need not be shown. */
+  readonly namingForms: readonly PillForm[] | undefined;
 }
 
-/** The form's clients that have made no request, with the nodes through which they would enter. */
-function useIdleClients({ frame, scene, view }: LayerProps, clients: readonly { readonly name: string }[]) {
-  const lab = useLab();
+/** A client for which neither an arrow nor a tag has room names its entry node in words. */
+function arrange(pills: readonly WordedPill[], solids: readonly Box[], fontPx: number): readonly PlacedClient[] {
+  const attempt = (forms: readonly (readonly PillForm[])[]) => {
+    const sized = pills.map(({ pill }, i) => ({ ...pill, sizes: forms[i] ?? [] }));
+    return placePills(sized, solids, fontPx).map(({ size, ...place }, i) => ({
+      ...place,
+      lines: forms[i]?.[size]?.lines,
+    }));
+  };
+
+  const first = attempt(pills.map(({ forms }) => forms));
+  const named = pills.map(({ namingForms }, i) => ((first[i]?.route ?? first[i]?.tag) ? undefined : namingForms));
+  const places = named.some(Boolean) ? attempt(pills.map(({ forms }, i) => named[i] ?? forms)) : first;
+  return pills.flatMap(({ pill: { name }, client }, i) => (places[i] ? { ...places[i], name, client, fontPx } : []));
+}
+
+/** The form's clients wait in the picture before their first request, unless a program has clients of its own. */
+function useIdleNames({ frame, scene }: LayerProps, requesting: readonly string[]): readonly string[] {
   const names = useUiStore((ui) => ui.clients);
   const hasForm = useScreen(({ shows, guide }) => shows['client-form'] && shows['traffic-button'] && !guide);
-  const key = scene.selectedKey;
-  const areOwn = clients.every(({ name }) => names.includes(name));
-  if (!hasForm || !areOwn || scene.controls === 'none' || scene.hidesUserText || frame.mode !== 'network') return [];
-
-  const entryOf = (name: string) => {
-    const via = formOptions(lab, name, 'put').via ?? (key && automaticVia(lab, name, key.name).via);
-    return via === undefined ? key?.replicas.home.find((node) => isResponsive(view, node)) : nodeId(via);
-  };
-  return names
-    .filter((name) => !clients.some((client) => client.name === name))
-    .map((name) => ({ name, node: entryOf(name) }));
+  const areOwn = requesting.every((name) => names.includes(name));
+  return hasForm && areOwn && scene.controls !== 'none' && !scene.hidesUserText && frame.mode === 'network'
+    ? names
+    : [];
 }
 
-/** An idle client waits at the end of its lane that is nearer to its node. */
-function surroundingsOf({ frame, scene, network }: LayerProps, node: NodeId | undefined, isIdle: boolean) {
-  const panel = network.panels.find(({ group }) => node !== undefined && group.nodes.includes(node));
-  const whole = diagramBounds(frame.layout);
-  const top = frame.mode === 'network' && scene.controls === 'all' ? frame.stage.network.y : whole.y;
-  const isConfined = panel !== undefined && (frame.sides.length > 0 || network.lanes.length > 0);
-  const bounds = isConfined ? panel.box : { ...whole, y: top, height: whole.y + whole.height - top };
-  // A card grows downwards, so a pill lines up with its first two lines.
-  const anchorOf = (box: Box) => centreOf({ ...box, height: Math.min(box.height, cardHeight(1, network.fontPx)) });
-
-  const target = network.nodes.find((each) => each.node === node)?.box;
-  if (target !== undefined && !isIdle) return { bounds, target, home: anchorOf(target) };
-
-  const anchors = network.nodes
-    .filter((each) => panel?.group.nodes.includes(each.node) ?? true)
-    .map(({ box }) => anchorOf(box));
-  const axis = network.lanes[0]?.edge === 'top' ? 'x' : 'y';
-  const [first = 0, last = 0] = extent(anchors, (anchor) => anchor[axis]);
-  const end = target !== undefined && anchorOf(target)[axis] > (first + last) / 2 ? last : first;
-  return { bounds, target: undefined, home: { x: bounds.x, y: bounds.y, [axis]: end } };
+function useSideOfClient({ frame, view }: LayerProps, pair: readonly string[]): (name: string) => number {
+  const { trace } = useLab();
+  const partition = useStableValue({
+    sides: frame.sides.map(({ nodes }) => nodes),
+    since: partitionStart(
+      view,
+      frame.sides.map(({ nodes }) => nodes),
+    ),
+  });
+  const start = useMemo(
+    () => (partition.sides.length === 0 ? undefined : viewAtPartition(trace, partition.sides, partition.since)),
+    [trace, partition],
+  );
+  return (name) => (start === undefined ? 0 : sideOfClient(name, pair, partition.sides, start, view));
 }
 
-function spaceOf(
-  { frame, scene, network }: LayerProps,
-  headings: readonly { readonly box: Box }[],
-  fontPx: number,
-): PillSpace {
-  const { corners, clientSlots } = frame.stage;
-  const drawn = [...network.nodes, ...headings, ...(scene.selectedKey?.marks?.badges ?? [])];
-  // Messages also travel to a dead node, whose links are not drawn.
-  const ends = network.points.size > MAX_NODES_WITH_LINKS ? [] : [...network.points.values()];
+/** The form's clients have the first places, unless the run began with a program's own. */
+function laboratoryOrder({ view }: LayerProps, names: readonly string[], formNames: readonly string[]) {
+  const known = [...view.requests.entries.keys()];
+  const isForm = formNames.includes(known[0] ?? names[0] ?? '');
+  return [...new Set([...(isForm ? formNames : []), ...known, ...names])];
+}
 
-  return {
-    fontPx,
-    obstacles: [
-      ...drawn.map(({ box }) => box),
-      ...corners.map((box) => insetBox(box, 0, MARGIN_PX)),
-      ...(network.heal ? [network.heal] : []),
-    ],
-    lanes: [...network.lanes, ...clientSlots.map((slot) => ({ ...slot, edge: 'left' as const }))],
-    links: ends.flatMap((a, i) => ends.slice(i + 1).map((b) => ({ a, b }))),
-    ring: hasRing(frame.mode) ? frame.layout : undefined,
-  };
+/** A lesson's first client keeps the end of the lane that is nearer to its first node, and the second the other end. */
+function lessonOrder({ view, network }: LayerProps, names: readonly string[]): readonly (string | undefined)[] {
+  const { entries } = view.requests;
+  const [first = names[0], second] = entries.keys();
+  const lane = network.lanes[0];
+  const axis = lane?.edge === 'top' ? 'x' : 'y';
+  const entry = entries.get(first ?? '')?.first;
+  const at = entry && network.points.get(entry);
+  const isFar = network.lanes.length === 1 && lane !== undefined && at !== undefined && at[axis] > centreOf(lane)[axis];
+
+  const others = [...new Set([...entries.keys(), ...names])].filter(
+    (name) => names.includes(name) && name !== first && name !== second,
+  );
+  const ends = (isFar ? [second, first] : [first, second]).map((name) =>
+    name !== undefined && names.includes(name) ? name : others.shift(),
+  );
+  return [...ends, ...others];
+}
+
+const groupOf = ({ frame }: LayerProps, node: NodeId | undefined): number =>
+  Math.max(
+    0,
+    frame.groups.findIndex(({ nodes }) => node !== undefined && nodes.includes(node)),
+  );
+
+/** Without a lane in the network, the stage has slots for the clients, which take them in turn. */
+function surroundingsOf(
+  { frame, network }: LayerProps,
+  group: number,
+  index: number,
+): Pick<Pill, 'lane' | 'place' | 'bounds'> {
+  const panel = network.lanes.length > 0 || frame.sides.length > 0 ? network.panels[group] : undefined;
+  const bounds = panel?.box ?? diagramBounds(frame.layout);
+  if (network.lanes.length > 0) return { bounds, lane: network.lanes[panel ? group : 0], place: index };
+
+  const slots = panel ? [] : frame.stage.clientSlots;
+  const slot = slots[index % slots.length];
+  const lane: Lane | undefined = slot && { ...slot, edge: 'left' };
+  return { bounds, lane, place: Math.floor(index / Math.max(1, slots.length)) };
 }
 
 /** Each of two cards stands above its node, if their nodes differ. */
@@ -178,8 +185,8 @@ function contextCards({ frame, network }: LayerProps, clients: readonly ClientAn
     if (box === undefined) return [];
 
     const obstacles = [...slots, ...network.boxes.values()].filter((other) => other !== box && other !== target);
-    const space = { bounds: diagramBounds(frame.layout), obstacles, arrows: [] };
-    const arrow = target && client.isCurrent ? routeArrow(box, target, space, Number.POSITIVE_INFINITY) : undefined;
-    return { name: client.name, client, box, fontPx, route: arrow?.route, lines: undefined };
+    const route =
+      target && client.isCurrent ? curveAround(box, target, obstacles, diagramBounds(frame.layout)) : undefined;
+    return { name: client.name, client, box, fontPx, route, lines: undefined };
   });
 }

@@ -45,7 +45,7 @@ export function RingTooltip({ about, at, layout, boxes, scale }: RingTooltipProp
 function ringTooltipText(target: Target, view: ClusterView, live: boolean, hidesBeliefs: boolean): string {
   switch (target.kind) {
     case 'node':
-      return nodeStatus(target.node, view, [], hidesBeliefs).description;
+      return nodeStatus(target.node, view, [], hidesBeliefs ? 'none' : 'all').description;
     case 'key':
       return shortKey(target.key, view.versions.keys(), 40).text;
     case 'badge':

@@ -53,7 +53,7 @@ function pictureOf({ size, config, key, ring: wanted, setting = 'laboratory', si
   const selectedKey = { ...keyPlacement(frame, state), isNamed: true };
   const { home } = selectedKey.replicas;
   const { slots, panels } =
-    fixed ?? layoutNetwork({ ...stage, area: stage.network, nodes, groups: sides, featured: home, isCompact: false });
+    fixed ?? layoutNetwork({ ...stage, area: stage.network, nodes, groups: sides, isCompact: false });
   const [from = nodeId(''), to = nodeId('')] = nodes;
   const [first, second] = [slots.get(from), slots.get(to)];
   const segment = first && second && linkSegment(first, second);

@@ -4,7 +4,8 @@ import { countOf } from '../../../../base/text/count-of';
 import { truncateMiddle } from '../../../../base/text/truncate';
 import { nodeTextColour } from '../../../format/node-colours';
 import type { Network } from '../cards/use-network';
-import { boxesOnRoute, type Route } from '../clients/arrow-routes';
+import { boxesOnRoute } from '../clients/request-curve';
+import type { PlacedClient } from '../clients/use-placed-clients';
 import { type Label, type PlacedLabel, placeLabels } from '../geometry/label';
 import {
   alongBand,
@@ -41,7 +42,7 @@ export interface LabelContext extends KeyLabelContext {
   };
   readonly summaries: readonly SideSummary[];
   readonly headings: readonly PanelHeading[];
-  readonly clients: readonly { readonly box: Box; readonly route: Route | undefined }[];
+  readonly clients: readonly Pick<PlacedClient, 'box' | 'route' | 'tag'>[];
   readonly transfers: readonly TransferArrow[];
   readonly dotLabels?: readonly Label[];
   /** The node whose token has a handle. */
@@ -66,7 +67,7 @@ export function layOutLabels(context: LabelContext): RingLabels {
 
   const occupied = [
     ...occupiedBoxes(context),
-    ...clients.map(({ box }) => box),
+    ...clients.flatMap(({ box, tag }) => [box, tag?.box].filter((each) => each !== undefined)),
     // A name on an arrow would seem to label that request.
     ...(setting === 'laboratory' && scene.quorums.length === 0 ? [] : arrows),
     ...headings.map(({ box }) => box),

@@ -5,7 +5,7 @@ const CARD_EM = { heading: 2.2, line: 2.05, bottom: 0.3 } as const;
 export const MIN_FONT_PX = 12;
 export const LAPTOP_FONT_PX = 18;
 
-/** The space that each card may fill. A card with less to show is drawn smaller, around the same centre. */
+/** The space that each card may fill. A card with less to show is drawn smaller, from the same top left corner. */
 export interface CardSize extends Size {
   readonly fontPx: number;
   /** The lines below the heading. */
@@ -91,11 +91,21 @@ export function cardSizes({ fontPx: preferred, isLargeType, shape }: CardStyle) 
 }
 
 const TILE_EM = { height: 1.9, character: 0.62, padding: 1.2, gap: 0.35 };
+/** Large tiles have a second line, for the names of their versions. */
+const LARGE_TILES = [
+  { maxFontPx: Number.POSITIVE_INFINITY, widthEm: 5.6, heightEm: 3.3, gapEm: 1.3 },
+  { maxFontPx: 15, widthEm: 5.2, heightEm: 3.2, gapEm: 1.2 },
+  { maxFontPx: 13, widthEm: 4.4, heightEm: 3, gapEm: 1 },
+  { maxFontPx: 12, widthEm: 4.2, heightEm: 2.8, gapEm: 0.35 },
+  { maxFontPx: 12, widthEm: 2.75, heightEm: 2.7, gapEm: 0.17 },
+];
 const MAX_TILE_CHARACTERS = 7;
 const DOT_PX = [16, 11, 7, 4];
 
-/** Returns the sizes to try for tiles, which show only a name. The last are dots without one: their `fontPx` is 0. */
-export function tileSizes(names: readonly string[], preferredPx: number): readonly CardSize[] {
+export const isLargeTile = ({ height, fontPx }: CardSize): boolean => fontPx > 0 && height > 2.5 * fontPx;
+
+/** Returns the sizes to try for tiles, largest first. The last are dots without a name: their `fontPx` is 0. */
+export function tileSizes(names: readonly string[], preferredPx: number, mayBeLarge = false): readonly CardSize[] {
   const characters = Math.min(MAX_TILE_CHARACTERS, Math.max(2, ...names.map(({ length }) => length)));
   const size = (fontPx: number, width: number, height: number, gap: number): CardSize => ({
     fontPx,
@@ -106,10 +116,14 @@ export function tileSizes(names: readonly string[], preferredPx: number): readon
   });
 
   const widthEm = characters * TILE_EM.character + TILE_EM.padding;
+  const large = LARGE_TILES.map((tile) => {
+    const font = Math.min(preferredPx, tile.maxFontPx);
+    return size(font, Math.max(tile.widthEm, widthEm - 0.7) * font, tile.heightEm * font, tile.gapEm * font);
+  });
+  const small = [...(mayBeLarge ? [] : [Math.max(MIN_FONT_PX, 0.9 * preferredPx)]), MIN_FONT_PX];
   return [
-    ...[Math.max(MIN_FONT_PX, 0.9 * preferredPx), MIN_FONT_PX].map((font) =>
-      size(font, widthEm * font, TILE_EM.height * font, TILE_EM.gap * font),
-    ),
+    ...(mayBeLarge ? large : []),
+    ...small.map((font) => size(font, widthEm * font, TILE_EM.height * font, TILE_EM.gap * font)),
     size(MIN_FONT_PX, (widthEm - 0.7) * MIN_FONT_PX, 1.5 * MIN_FONT_PX, 2),
     ...DOT_PX.map((side) => size(0, side, side, 2)),
   ];

@@ -41,7 +41,7 @@ export function layoutJoin(
   slots.set(joining, boxAround({ x: area.x + area.width - width / 2, y }, width, cardHeight(members.length, fontPx)));
 
   const hub = { node: joining, lines: members.length };
-  return { slots, withCards: new Set(nodes), card, tile: undefined, panels: [], axis: 'y', hub };
+  return { slots, card, tile: undefined, panels: [], axis: 'y', hub };
 }
 
 /** A link starts at the right end of a member's card. From its centre, it would seem to leave the neighbouring card. */

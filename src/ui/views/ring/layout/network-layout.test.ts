@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type NodeId, nodeId } from '../../../../base/ids';
 import { type Box, boxesOverlap, centreOf, insetBox, isBoxInside } from '../geometry/label-placement';
 import { distance, evenAngles } from '../geometry/ring-geometry';
+import { isLargeTile } from './card-sizes';
 import { layoutNetwork } from './network-layout';
 import { layoutInsideRing } from './placement-layout';
 import { layoutStage, type StageRequest } from './stage-layout';
@@ -27,7 +28,7 @@ const LAB = {
 const names = (count: number) => Array.from({ length: count }, (_, i) => nodeId(`n${i + 1}`));
 
 /** Deals the nodes out to `sides` sides in turn, so that the sides are interleaved. */
-function laidOut(request: Partial<StageRequest>, count: number, sides = 0, featured: readonly NodeId[] = names(3)) {
+function laidOut(request: Partial<StageRequest>, count: number, sides = 0) {
   const stage = layoutStage({ ...LAPTOP, ...LAB, ...request });
   const nodes = names(count);
   const groups = Array.from({ length: sides }, (_, side) => ({
@@ -42,7 +43,6 @@ function laidOut(request: Partial<StageRequest>, count: number, sides = 0, featu
       area: stage.network,
       nodes,
       groups,
-      featured,
       isCompact: false,
       hasLanes: stage.clientSlots.length === 0,
     }),
@@ -72,12 +72,13 @@ describe('the network’s layout', () => {
       }
   });
 
-  it('gives cards to 12 nodes, and of 32 to the featured ones, without moving the tiles', () => {
-    expect(laidOut({}, 12).withCards.size).toBe(12);
-
-    const [first, second] = [laidOut({}, 32), laidOut({}, 32, 0, [nodeId('n9')])];
-    expect([...first.withCards]).toEqual(names(3));
-    expect(second.slots.get(nodeId('n20'))).toEqual(first.slots.get(nodeId('n20')));
+  it('gives cards to 12 nodes, and large tiles to more', () => {
+    expect(laidOut({}, 12).card).toBeDefined();
+    for (const count of [13, 32, 64])
+      for (const sides of [0, 2]) {
+        const { card, tile } = laidOut({}, count, sides);
+        expect([card, tile && isLargeTile(tile)]).toEqual([undefined, true]);
+      }
   });
 
   it('grows with its space, and keeps values at 20 px on a projector', () => {
@@ -87,9 +88,9 @@ describe('the network’s layout', () => {
   });
 
   it('fits a client, a large ring and five cards, no three in a row, into a lesson on a phone', () => {
-    const { stage, slots, withCards } = laidOut({ width: 390, height: 305, ring: 'large', toolbar: 'none' }, 5);
+    const { stage, slots, card } = laidOut({ width: 390, height: 305, ring: 'large', toolbar: 'none' }, 5);
     const rows = new Set([...slots.values()].map(({ y }) => Math.round(y / 10)));
-    expect([stage.clientSlots.length, withCards.size]).toEqual([1, 5]);
+    expect([stage.clientSlots.length, card !== undefined]).toEqual([1, true]);
     expect(rows.size).toBeGreaterThan(2);
   });
 

@@ -1,4 +1,5 @@
 // The network's layout, a pure function from nodes to boxes. Nodes stand on an oval, or in one panel for each group.
+// It knows neither the key nor the request, so these cannot move a node.
 import type { NodeId } from '../../../../base/ids';
 import { type Box, boxAround, boxesOverlap, centreOf, insetBox } from '../geometry/label-placement';
 import type { NodeGroup } from '../geometry/node-groups';
@@ -22,9 +23,7 @@ export interface Lane extends Box {
 export interface NetworkLayout {
   /** The space of each node. Slots do not overlap. */
   readonly slots: ReadonlyMap<NodeId, Box>;
-  /** The nodes that are drawn as cards. The others are tiles. */
-  readonly withCards: ReadonlySet<NodeId>;
-  /** Undefined if no node has a card. */
+  /** All nodes are cards, or all are tiles, so one of these is undefined. */
   readonly card: CardSize | undefined;
   readonly tile: CardSize | undefined;
   readonly panels: readonly Panel[];
@@ -43,8 +42,6 @@ export interface NetworkRequest extends CardStyle {
   readonly nodes: readonly NodeId[];
   /** Empty, or contains each node once. */
   readonly groups: readonly NodeGroup[];
-  /** The nodes that keep their cards if not all can have one, most important first. */
-  readonly featured: readonly NodeId[];
   /** A compact picture has only tiles, and its panels have no headings. */
   readonly isCompact: boolean;
   /** The card sizes to try, if not those of the style. */
@@ -60,71 +57,69 @@ export interface NetworkRequest extends CardStyle {
 const MAX_PANELS = 8;
 /** In a larger cluster, nodes that play no part have only a heading. */
 export const MAX_NODES_WITH_EQUAL_CARDS = 6;
-const MAX_FEATURED = 12;
 /** In units of the preferred font size. */
 const PANEL_EM = { gap: 0.9, heading: 1.5, padding: 0.6, tightPadding: 0.35 };
 /** In units of a pill's font size. An area of at least `roomyArea` has a lane for wider pills. */
-const LANE_EM = { left: 9.9, roomyLeft: 14, roomyArea: 60, top: 5, lowTop: 3.6 };
-/** In the units of a card size's cost. Without a lane, a client takes whatever room the nodes leave. */
-const LANE_COSTS = { left: 0, top: 0.25, none: 3 };
+const LANE_EM = { left: 9.9, roomyLeft: 14, roomyArea: 60, slimLeft: 7.4, top: 6.1, lowTop: 3.75, flatTop: 2.4 };
+/** In the units of a card size's cost. Without a lane, a client is only a name tag on its entry node. */
+const LANE_COSTS = { left: 0, top: 0.25, slimLeft: 1.5, flatTop: 1.7, none: 4 };
 /** An area that is lower or narrower than this many lines of text has tight panels. */
 const TIGHT_AREA_EM = 24;
 const LINE_CLEARANCE_SHARE = 0.24;
 const LOW_AREA_EM = 18;
 
-/** Tries ever smaller cards for all nodes, then tiles with cards for ever fewer featured nodes. Always succeeds. */
-export function layoutNetwork(request: NetworkRequest): NetworkLayout {
-  const { area, nodes, isCompact } = request;
-  const groups = request.groups.length > MAX_PANELS ? [] : request.groups;
+/** Tries ever smaller cards, and then ever smaller tiles. Always succeeds. */
+export function layoutNetwork(given: NetworkRequest): NetworkLayout {
+  const request = { ...given, groups: given.groups.length > MAX_PANELS ? [] : given.groups };
+  const { area, nodes, groups } = request;
   const homes = homesOf(nodes, area);
-  const firstFitting = (options: readonly Option[], tile: CardSize | undefined, withCards: readonly NodeId[]) => {
-    for (const option of options) {
-      const layout = arrange({ ...request, groups }, { ...option, tile, withCards: new Set(withCards), homes });
-      if (layout !== undefined) return layout;
-    }
-    return undefined;
-  };
-
   const variants = variantsFor(request, groups.length);
-  // Among many nodes, some lose their cards before the clients lose their lane.
-  const needsLane = request.hasLanes && nodes.length > MAX_NODES_WITH_EQUAL_CARDS;
-  // A partition must not make the cards grow.
-  const usual =
-    request.isPartition && request.hasLanes
-      ? layoutNetwork({ ...request, groups: [], isPartition: false }).card
-      : undefined;
-  const options = (isCompact ? [] : (request.sizes ?? cardSizes(request)))
-    .filter(({ size }) => size.width <= (usual ?? size).width)
-    .flatMap(({ size, cost }) => variants.map((variant) => ({ ...variant, card: size, cost: cost + variant.cost })))
-    .filter(({ lane }) => !needsLane || lane !== 'none')
-    .sort((a, b) => a.cost - b.cost);
-  const allCards = nodes.length <= MAX_NODES_WITH_LINKS ? firstFitting(options, undefined, nodes) : undefined;
-  if (allCards !== undefined) return allCards;
+  const withLanes = variants.filter(({ lane }) => lane !== 'none' || !request.hasLanes);
+  const tiles = tileSizes(nodes, request.fontPx, !request.isCompact);
 
-  const tiles = tileSizes(nodes, request.fontPx);
-  const featured = request.featured.filter((node) => nodes.includes(node)).slice(0, MAX_FEATURED);
-  for (let count = featured.length; count > 0; count--)
-    for (const tile of tiles.filter(({ fontPx }) => fontPx > 0)) {
-      const layout = firstFitting(options, tile, featured.slice(0, count));
-      if (layout !== undefined) return layout;
-    }
-
-  const withoutCards = variants.map((variant) => ({ ...variant, card: undefined }));
-  for (const tile of tiles) {
-    const layout = firstFitting(withoutCards, tile, []);
+  for (const option of [...cardOptions(request, variants), ...tileOptions(tiles, withLanes)]) {
+    const layout = arrange(request, { ...option, homes });
     if (layout !== undefined) return layout;
   }
 
   const tile = tiles.at(-1);
   const slots = new Map([...homes].map(([node, at]) => [node, boxAround(at, tile?.width ?? 0, tile?.height ?? 0)]));
-  return { slots, withCards: new Set(), card: undefined, tile, panels: [], axis: 'y' };
+  return { slots, card: undefined, tile, panels: [], axis: 'y' };
 }
+
+function cardOptions(request: NetworkRequest, variants: readonly Variant[]): readonly Option[] {
+  const { nodes, isCompact, isPartition, hasLanes } = request;
+  if (isCompact || nodes.length > MAX_NODES_WITH_LINKS) return [];
+
+  // Many nodes lose their cards before the clients lose their room.
+  const maxLaneCost = hasLanes && nodes.length > MAX_NODES_WITH_EQUAL_CARDS ? LANE_COSTS.top : LANE_COSTS.none;
+  // A partition must not make the cards grow.
+  const usual = isPartition && hasLanes ? layoutNetwork({ ...request, groups: [], isPartition: false }) : undefined;
+  if (usual?.tile !== undefined) return [];
+
+  return (request.sizes ?? cardSizes(request))
+    .filter(({ size }) => size.width <= (usual?.card ?? size).width)
+    .flatMap(({ size, cost }) => variants.map((variant) => ({ ...variant, size, cost: cost + variant.cost })))
+    .filter(({ lane }) => LANE_COSTS[lane] <= maxLaneCost)
+    .sort((a, b) => a.cost - b.cost);
+}
+
+/** Each step to a smaller tile has a cost, and a tile without a name has more than any lane. */
+const TILE_COSTS = { step: 0.45, nameless: 5 };
+
+const tileOptions = (tiles: readonly CardSize[], variants: readonly Variant[]): readonly Option[] =>
+  tiles
+    .flatMap((size, i) => {
+      const cost = i * TILE_COSTS.step + (size.fontPx === 0 ? TILE_COSTS.nameless : 0);
+      return variants.map((variant) => ({ ...variant, size, cost: cost + variant.cost }));
+    })
+    .sort((a, b) => a.cost - b.cost);
 
 /** The free space around a tall slot: at least, and enough to show the link to the card below. */
 const TALL_SLOT_GAP_EM = { least: 0.3, link: 2.2 };
 
-/** Finds room for a second line: below a card if possible, and otherwise above it. `wanted` are the nodes with values. */
-export function withTallSlots(layout: NetworkLayout, area: Box, wanted: readonly NodeId[]): NetworkLayout {
+/** Finds room for a second line: below a card if possible, and otherwise by raising the card. */
+export function withTallSlots(layout: NetworkLayout, area: Box): NetworkLayout {
   const { card, slots, panels, lanes = [] } = layout;
   if (card?.lines !== 1) return layout;
 
@@ -132,11 +127,9 @@ export function withTallSlots(layout: NetworkLayout, area: Box, wanted: readonly
   const gap = TALL_SLOT_GAP_EM.least * card.fontPx;
   const strips = [...panels.map(({ heading }) => heading), ...lanes].map((box) => insetBox(box, 1, gap));
   const tallSlots = new Map<NodeId, Box>();
-  const lowestFirst = [...slots].sort(
-    ([a, { y }], [b, other]) => Number(wanted.includes(b)) - Number(wanted.includes(a)) || other.y - y,
-  );
+  const lowestFirst = [...slots].sort(([, a], [, b]) => b.y - a.y);
 
-  for (const [node, slot] of lowestFirst.filter(([each]) => layout.withCards.has(each))) {
+  for (const [node, slot] of lowestFirst) {
     const bounds = panels.find(({ group }) => group.nodes.includes(node))?.box ?? area;
     const others = [...new Map([...slots, ...tallSlots]).values(), ...strips];
     const column = others.filter((box) => box !== slot && boxesOverlap(box, { ...slot, y: box.y }));
@@ -179,22 +172,24 @@ function variantsFor({ nodes, hasLanes }: NetworkRequest, groupCount: number): r
   ];
 
   const variants = [...along(best, 0), ...(groupCount === 0 ? [] : along(other, 0.4))];
-  // Tiles must not move to make way for another lane when other nodes get the cards.
-  const hasTiles = nodes.length > MAX_NODES_WITH_LINKS;
-  const isOnlyTop = nodes.length === 2 || (hasTiles && groupCount === 0);
-  const edges = isOnlyTop ? (['top', 'none'] as const) : (['left', 'top', 'none'] as const);
+  const edges = [...(nodes.length === 2 ? [] : (['left', 'slimLeft'] as const)), 'top', 'flatTop', 'none'] as const;
   return (hasLanes ? edges : (['none'] as const)).flatMap((lane) =>
     variants.map((variant) => ({ ...variant, lane, cost: variant.cost + LANE_COSTS[lane] })),
   );
 }
 
 /** Returns the room that a lane takes at the left and at the top. */
-function laneSize({ area, fontPx }: NetworkRequest, { lane, card, tile }: Attempt) {
-  // Tiles stay in place whatever the size of the cards among them.
-  const em = pillFontPx(tile === undefined ? (card?.fontPx ?? fontPx) : fontPx);
+function laneSize({ area, fontPx }: NetworkRequest, { lane, size }: Attempt) {
   const leftEm = area.width >= LANE_EM.roomyArea * pillFontPx(fontPx) ? LANE_EM.roomyLeft : LANE_EM.left;
   const topEm = area.height < LOW_AREA_EM * fontPx ? LANE_EM.lowTop : LANE_EM.top;
-  return { left: lane === 'left' ? leftEm * em : 0, top: lane === 'top' ? topEm * em : 0 };
+  const [left = 0, top = 0] = {
+    left: [leftEm, 0],
+    slimLeft: [LANE_EM.slimLeft, 0],
+    top: [0, topEm],
+    flatTop: [0, LANE_EM.flatTop],
+    none: [],
+  }[lane].map((em) => em * pillFontPx(size.lines > 0 ? size.fontPx : fontPx));
+  return { left, top };
 }
 
 function splitOffLane(area: Box, { left, top }: ReturnType<typeof laneSize>) {
@@ -208,20 +203,22 @@ function paddingOf({ area, fontPx }: NetworkRequest): number {
   return (isTight ? PANEL_EM.tightPadding : PANEL_EM.padding) * fontPx;
 }
 
-type Option = Variant & Pick<NetworkLayout, 'card'>;
+interface Option extends Variant {
+  readonly size: CardSize;
+}
 
-interface Attempt extends Option, Pick<NetworkLayout, 'tile' | 'withCards'> {
+interface Attempt extends Option {
   readonly homes: ReadonlyMap<NodeId, Point>;
 }
 
 function arrange(request: NetworkRequest, attempt: Attempt): NetworkLayout | undefined {
   const { area, nodes, groups } = request;
-  const { card, tile, withCards } = attempt;
+  const [card, tile] = attempt.size.lines > 0 ? [attempt.size, undefined] : [undefined, attempt.size];
   if (groups.length === 0) {
     const padding = attempt.lane === 'left' ? paddingOf(request) : 0;
     const { content, lanes } = splitOffLane(insetBox(area, padding, padding), laneSize(request, attempt));
     const slots = placeUngrouped(nodes, content, attempt);
-    return slots && { slots: new Map(slots), withCards, card, tile, lanes, panels: [], axis: 'y' };
+    return slots && { slots: new Map(slots), card, tile, lanes, panels: [], axis: 'y' };
   }
 
   const panels = divide(request, attempt);
@@ -229,13 +226,13 @@ function arrange(request: NetworkRequest, attempt: Attempt): NetworkLayout | und
   if (panels === undefined || placed === undefined || placed.includes(undefined)) return undefined;
 
   const slots = new Map(placed.flatMap((each) => each ?? []));
-  return { slots, withCards, card, tile, panels, lanes: panels.flatMap(({ lanes }) => lanes), axis: attempt.axis };
+  return { slots, card, tile, panels, lanes: panels.flatMap(({ lanes }) => lanes), axis: attempt.axis };
 }
 
 /** Gives each group the room that it needs and a share of the rest. */
 function divide(request: NetworkRequest, attempt: Attempt) {
   const { area, groups, fontPx, isCompact, isPartition, headroom = 0 } = request;
-  const { axis, card, tile, mayUseRows } = attempt;
+  const { axis, size, mayUseRows } = attempt;
   const lane = laneSize(request, attempt);
   const gap = PANEL_EM.gap * fontPx;
   const padding = paddingOf(request);
@@ -244,16 +241,20 @@ function divide(request: NetworkRequest, attempt: Attempt) {
   const frame = { width: 2 * padding + lane.left, height: strip + padding + lane.top };
 
   const room = (axis === 'y' ? area.height : area.width) - gap * (groups.length - 1);
-  // Side by side in a low area, each panel needs only the width of its columns of cards.
+  // Side by side in a low area, each panel needs only the width of its columns.
   const isLow = area.height < LOW_AREA_EM * fontPx;
   const widthOf = ({ length }: readonly NodeId[]) => {
-    if (!isLow || !mayUseRows || card === undefined || tile !== undefined) return area.width / (groups.length + 1);
+    if (!mayUseRows || (!isLow && size.lines > 0)) return area.width / (groups.length + 1);
 
-    const rows = Math.floor((area.height - frame.height + card.gap.height) / (card.height + card.gap.height));
-    return Math.ceil(length / Math.max(0, rows)) * (card.width + card.gap.width) - card.gap.width + frame.width;
+    const rows = Math.floor((area.height - frame.height + size.gap.height) / (size.height + size.gap.height));
+    return Math.ceil(length / Math.max(0, rows)) * (size.width + size.gap.width) - size.gap.width + frame.width;
   };
+  // Even beside one small tile, a lane has room for a pill.
+  const pillEm = attempt.lane === 'none' ? 0 : pillFontPx(size.lines > 0 ? size.fontPx : fontPx);
+  const heightOf = ({ length }: readonly NodeId[]) =>
+    Math.max(rowsHeight(length, area.width - frame.width, size), LANE_EM.flatTop * pillEm - lane.top);
   const needs = groups.map(({ nodes }) =>
-    axis === 'y' ? frame.height + heightOfGroup(nodes, area.width - frame.width, attempt) : widthOf(nodes),
+    axis === 'y' ? frame.height + heightOf(nodes) : Math.max(widthOf(nodes), LANE_EM.slimLeft * pillEm),
   );
   const spare = needs.reduce((left, need) => left - need, room);
   if (!(spare >= 0)) return undefined;
@@ -283,14 +284,6 @@ function divide(request: NetworkRequest, attempt: Attempt) {
   });
 }
 
-function heightOfGroup(nodes: readonly NodeId[], width: number, { card, tile, withCards }: Attempt): number {
-  const cardCount = nodes.filter((node) => withCards.has(node)).length;
-  const cards = card === undefined ? 0 : rowsHeight(cardCount, width, card);
-  if (tile === undefined) return cards;
-
-  return rowsHeight(nodes.length, width, tile) + (cards > 0 ? cards + 2 * tile.gap.height : 0);
-}
-
 type Slots = readonly (readonly [NodeId, Box])[];
 
 function slotsAt(nodes: readonly NodeId[], centres: readonly Point[] | undefined, size: CardSize): Slots | undefined {
@@ -300,55 +293,19 @@ function slotsAt(nodes: readonly NodeId[], centres: readonly Point[] | undefined
   });
 }
 
-/** The corners of a rectangle inside an oval of tiles keep this share of the area's size from its edges. */
-const OVAL_CORNER = 0.07;
-
-/** Tiles stand on an oval around the cards if they can. */
-function placeUngrouped(nodes: readonly NodeId[], area: Box, attempt: Attempt): Slots | undefined {
-  const { card, tile, withCards, mayUseRows } = attempt;
-  if (tile === undefined) {
-    if (card === undefined) return undefined;
-    const rows = mayUseRows ? inRows(nodes.length, area, card, 3 * card.fontPx) : undefined;
-    return slotsAt(nodes, onOval(nodes.length, area, card) ?? rows, card);
-  }
-
-  const tiles = slotsAt(nodes, onOval(nodes.length, area, tile), tile);
-  if (tiles === undefined) return placeGroup(nodes, area, attempt);
-  if (card === undefined) return tiles;
-
-  const inside = insetBox(area, tile.width + OVAL_CORNER * area.width, tile.height + OVAL_CORNER * area.height);
-  const featured = nodes.filter((node) => withCards.has(node));
-  const cards = placeGroup(featured, inside, { ...attempt, tile: undefined });
-  const isCovered = ([, box]: Slots[number]) => cards?.some(([, other]) => boxesOverlap(box, other));
-  return cards === undefined || tiles.some(isCovered) ? undefined : [...tiles, ...cards];
+function placeUngrouped(nodes: readonly NodeId[], area: Box, { size, mayUseRows }: Attempt): Slots | undefined {
+  const oval = nodes.length <= MAX_NODES_WITH_LINKS ? onOval(nodes.length, area, size) : undefined;
+  return slotsAt(nodes, oval ?? (mayUseRows ? inRows(nodes.length, area, size, 3 * size.fontPx) : undefined), size);
 }
 
-/** Tiles fill rows below the cards. A node with a card leaves its tile's place empty, so that the others do not move. */
-function placeGroup(nodes: readonly NodeId[], area: Box, attempt: Attempt): Slots | undefined {
-  const { card, tile, withCards, homes, mayUseRows } = attempt;
-  const place = (members: readonly NodeId[], within: Box, size: CardSize) => {
-    if (members.length === 0) return [];
+function placeGroup(nodes: readonly NodeId[], area: Box, { size, homes, mayUseRows }: Attempt): Slots | undefined {
+  const from = nodes.flatMap((node) => homes.get(node) ?? []);
+  const oval = homes.size <= MAX_NODES_WITH_LINKS ? onNearestOval(from, area, size) : undefined;
+  if (oval !== undefined || !mayUseRows) return slotsAt(nodes, oval, size);
 
-    const from = members.flatMap((node) => homes.get(node) ?? []);
-    const oval = members.length <= MAX_NODES_WITH_LINKS ? onNearestOval(from, within, size) : undefined;
-    if (oval !== undefined || !mayUseRows) return slotsAt(members, oval, size);
-
-    // A single row keeps the order from left to right that an oval would have.
-    const rows = inRows(members.length, within, size, 2 * size.fontPx);
-    const xOf = (node: NodeId) => Math.round(homes.get(node)?.x ?? 0);
-    const isOneRow = size.lines > 0 && rows?.[0]?.y === rows?.at(-1)?.y;
-    return slotsAt(isOneRow ? members.toSorted((a, b) => xOf(a) - xOf(b)) : members, rows, size);
-  };
-
-  if (tile === undefined) return card && place(nodes, area, card);
-  if (card === undefined) return place(nodes, area, tile);
-
-  const featured = nodes.filter((node) => withCards.has(node));
-  const height = featured.length === 0 ? area.height : rowsHeight(nodes.length, area.width, tile);
-  if (height > area.height) return undefined;
-
-  const below = { ...area, y: area.y + area.height - height, height };
-  const tiles = slotsAt(nodes, inRows(nodes.length, below, tile, 0), tile);
-  const cards = place(featured, { ...area, height: area.height - height - 2 * tile.gap.height }, card);
-  return tiles && cards && [...tiles, ...cards];
+  // A single row of cards keeps the order from left to right that an oval would have.
+  const rows = inRows(nodes.length, area, size, 2 * size.fontPx);
+  const xOf = (node: NodeId) => Math.round(homes.get(node)?.x ?? 0);
+  const isOneRow = size.lines > 0 && rows?.[0]?.y === rows?.at(-1)?.y;
+  return slotsAt(isOneRow ? nodes.toSorted((a, b) => xOf(a) - xOf(b)) : nodes, rows, size);
 }

@@ -32,7 +32,7 @@ export function layoutInsideRing(
         nodes.map((node, i) => [node, boxAround(centres[i] ?? ring.centre, size.width, size.height)]),
       );
       const [card, tile] = isCompact ? [undefined, size] : [size, undefined];
-      return { slots, withCards: new Set(isCompact ? [] : nodes), card, tile, panels: [], axis: 'y' };
+      return { slots, card, tile, panels: [], axis: 'y' };
     }
   return undefined;
 }

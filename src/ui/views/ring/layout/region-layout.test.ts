@@ -19,7 +19,7 @@ it.each(cases)('$regions regions of $size nodes fit in $area.width px without ov
     nodes: Array.from({ length: size }, (_, i) => nodeId(`n${r * size + i + 1}`)),
   }));
   const nodes = groups.flatMap((group) => group.nodes);
-  const style = { fontPx: 18, isLargeType: false, shape: 'plain', isCompact: false, featured: [] } as const;
+  const style = { fontPx: 18, isLargeType: false, shape: 'plain', isCompact: false } as const;
   const { panels = [], slots } = layoutRegions({ ...style, area, nodes, groups }) ?? {};
   expect(panels).toHaveLength(regions);
 

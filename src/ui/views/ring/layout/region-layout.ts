@@ -96,8 +96,7 @@ function arrange(
     return { group, box, heading: { ...inner, height: line }, region: { footer, fontPx } };
   });
 
-  const withCards = new Set(isCard ? slots.keys() : []);
-  return { slots, withCards, card: isCard ? size : undefined, tile: isCard ? undefined : size, panels, axis: 'y' };
+  return { slots, card: isCard ? size : undefined, tile: isCard ? undefined : size, panels, axis: 'y' };
 }
 
 const LINK_SAMPLES = 16;

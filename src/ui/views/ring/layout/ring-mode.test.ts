@@ -25,7 +25,7 @@ it('no mode clips or overlaps its cards, or puts one on the hash ring', { tags: 
       { ...size, ...looks, ring, toolbar: 'full', hasClients: random.chance(0.8) },
       { nodes, datacenters, angles: random.chance(0.4) ? evenAngles(nodes) : undefined },
     );
-    const network = { ...stage, area: stage.network, nodes, groups: [], featured: nodes.slice(0, 3), isCompact: false };
+    const network = { ...stage, area: stage.network, nodes, groups: [], isCompact: false };
     const cards = [...(fixed ?? layoutNetwork(network)).slots.values()];
     const label = `${mode}, ${nodes.length} nodes, ${size.width}×${size.height}`;
 
@@ -60,11 +60,10 @@ it.each([
       groups: sides,
       hasLanes: true,
       isPartition: cut > 0,
-      featured: [],
       isCompact: false,
     });
 
-    expect([...network.withCards]).toEqual(nodes);
+    expect(network.card).toBeDefined();
     expect(layoutProblems(size, [...network.slots.values(), ...(network.lanes ?? [])])).toEqual([]);
   }
 });

@@ -32,7 +32,7 @@ export const tokensToLabel = ({ ring: { tokens, slotOf }, mode }: { readonly rin
 export interface ModeLayout {
   readonly mode: RingMode;
   readonly stage: StageLayout;
-  /** The nodes' places in the modes `regions` and `tokens`. In the others, they depend on the selected key. */
+  /** The nodes' places in the modes `regions` and `tokens`. */
   readonly fixed: NetworkLayout | undefined;
 }
 
@@ -60,7 +60,7 @@ export function layOutMode(request: StageRequest, cluster: ClusterShape): ModeLa
   if (ring !== 'large' && datacenters.length > 1 && datacenters.length <= MAX_REGIONS) {
     const stage = layoutStage({ ...request, ring: 'none' });
     const nodes = datacenters.flatMap((group) => group.nodes);
-    const fixed = layoutRegions({ ...stage, area: stage.network, nodes, groups: datacenters, featured: [], isCompact });
+    const fixed = layoutRegions({ ...stage, area: stage.network, nodes, groups: datacenters, isCompact });
     if (fixed !== undefined) return { mode: 'regions', stage, fixed };
   }
 

@@ -78,7 +78,6 @@ function LinkStroke({ link, threatened, hovered, strength }: LinkStrokeProps) {
       <path d={whole} stroke="transparent" strokeWidth="24" />
       <path
         d={whole}
-        className="ease-in-out motion-safe:transition-[d] motion-safe:duration-700"
         stroke={bad ? 'var(--bad)' : hovered ? 'var(--ink-2)' : isChanged ? 'var(--field-line)' : 'inherit'}
         strokeWidth={hovered || threatened || isChanged ? 2.6 : 1.6}
         strokeDasharray={bad && (strength > 0.15 || hovered || threatened) ? '4 4' : undefined}

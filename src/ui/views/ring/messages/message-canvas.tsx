@@ -11,9 +11,10 @@ import { beginDrawing, drawAndRecord } from '../../common/canvas';
 import { drawLostMarks, drawShape, MESSAGE_STYLES, messageColour } from '../../common/message-styles';
 import type { ResolvedTheme } from '../../common/use-theme';
 import type { LayerProps } from '../cards/use-network';
-import { type Box, boxAround, centreOf } from '../geometry/label-placement';
+import { type Box, boxAround, centreOf, distanceToBox } from '../geometry/label-placement';
 import { linkSegment, type MessagePaths, pointOnPath, regionLinkOf } from '../geometry/message-paths';
-import type { Point } from '../geometry/ring-geometry';
+import { interpolatePoint, type Point } from '../geometry/ring-geometry';
+import { LINK_SPOTS } from '../scene/link-lines';
 import { movingKeys } from '../scene/moving-keys';
 import type { RingFrame } from '../scene/use-ring-frame';
 import { drawFlows } from './draw-flows';
@@ -166,9 +167,20 @@ export function MessageCanvas(props: MessageCanvasProps) {
   useEffect(() => draw(frameClock.now()));
 
   // Cards above the canvas need a layer of their own, which costs CPU time. They get one only if links pass behind them.
-  const hasClearLinks = frame.hosts.length <= MAX_NODES_WITH_CLEAR_LINKS && network.panels.length === 0;
-  const zIndex = hasClearLinks || frame.isCompact ? 2 : 0;
+  const hasClearLinks = useMemo(() => network.panels.length === 0 && areLinksClear(paths), [network.panels, paths]);
+  const zIndex = hasClearLinks || !network.hasCards ? 2 : 0;
   return <canvas ref={canvas} className="pointer-events-none absolute will-change-transform" style={{ zIndex }} />;
+}
+
+/** Whether no link passes behind a node. */
+function areLinksClear({ boxes }: MessagePaths): boolean {
+  if (boxes.size > MAX_NODES_WITH_CLEAR_LINKS) return false;
+
+  const all = [...boxes.values()];
+  const points = all
+    .flatMap((from, i) => all.slice(i + 1).flatMap((to) => linkSegment(from, to) ?? []))
+    .flatMap(({ a, b }) => LINK_SPOTS.map((fraction) => interpolatePoint(a, b, fraction)));
+  return points.every((point) => all.every((box) => distanceToBox(box, point) > 0));
 }
 
 /** An expired timer explains what is sent instead, and so leaves once the caption reports the success. */

@@ -44,7 +44,7 @@ export function AccessibleNodeList() {
             key={node}
             node={node}
             nodes={nodes}
-            statusText={nodeStatus(node, view, [], hidesBeliefs).text}
+            statusText={nodeStatus(node, view, [], hidesBeliefs ? 'none' : 'all').text}
             isLive={view.nodes.get(node)?.state === 'live'}
           />
         ))}

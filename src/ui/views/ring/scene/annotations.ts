@@ -8,12 +8,12 @@ import type { DiagramPart } from '../../../../course/parts';
 import { covers, versionId } from '../../../../trace/events/causality';
 import type { Settings, SiblingSummary } from '../../../../trace/events/event';
 import { returnedValues } from '../../../../trace/events/response-values';
+import { partitionStart } from '../../../../trace/facts/partition';
 import { isSampleRequest } from '../../../../trace/story/sample-writes';
 import { shortKey } from '../../../../trace/text/short-value';
 import type { ClusterView, RequestView } from '../../../../trace/views/views';
 import { quorumName, type Tone, verdictOf } from '../../../selectors/request-summary';
 import { MAX_CLIENTS } from '../../../state/client-form';
-import { inDifferentGroups } from '../geometry/node-groups';
 import { type SideSummary, summarizeSide } from './side-summary';
 import type { RingFrame } from './use-ring-frame';
 import { type Chip, chipsText, putChip, quotedChip, responseChips } from './value-chips';
@@ -53,8 +53,8 @@ export interface Annotations {
   readonly summaries: readonly SideSummary[];
   /** The one whose request matters most comes last. */
   readonly clients: readonly ClientAnnotation[];
-  /** The clients whose last request was for another key, with the nodes that received it. */
-  readonly resting: readonly Pick<ClientAnnotation, 'name' | 'node'>[];
+  /** The clients whose last request was for another key. */
+  readonly resting: readonly string[];
 }
 
 interface AnnotationOptions {
@@ -105,7 +105,10 @@ export function annotationsOf(
 
   const stalled = isStill || isAlone || hidden.includes('request') ? [] : stalledCards(view, latest);
 
-  const partitionedAt = partitionStart(view, settings, sides);
+  const partitionedAt = partitionStart(
+    view,
+    sides.map(({ nodes }) => nodes),
+  );
   const clients = requests
     .filter(({ startedAt }) => (keepsEarlier || startedAt >= since) && !hidden.includes('request'))
     .filter(({ client }) => !stalled.some(({ name }) => name === client))
@@ -134,16 +137,8 @@ export function annotationsOf(
             ...(hidesAvailability && HIDDEN),
           })),
     clients: clients.filter(isShown),
-    resting: clients.filter((client) => !isShown(client)).map(({ name, node }) => ({ name, node })),
+    resting: clients.filter((client) => !isShown(client)).map(({ name }) => name),
   };
-}
-
-/** A node that joins one side later has its links cut then, which does not begin another partition. */
-function partitionStart({ links }: ClusterView, { nodes }: Settings, sides: RingFrame['sides']): number {
-  const original = new Set(nodes.map(({ id }) => id));
-  const cuts = [...links.cut.values()].filter(({ from, to }) => inDifferentGroups(sides, from, to));
-  const amongOriginal = cuts.filter(({ from, to }) => original.has(from) && original.has(to));
-  return (amongOriginal.length > 0 ? amongOriginal : cuts).reduce((latest, { since }) => Math.max(latest, since), 0);
 }
 
 const clientName = ({ client }: RequestView): string => client ?? 'client';

@@ -26,7 +26,6 @@ describe('the markers on cut links', () => {
         area: AREA,
         nodes,
         groups: [],
-        featured: [],
         fontPx: 15,
         isLargeType: false,
         shape: 'plain',
@@ -48,16 +47,16 @@ describe('the markers on cut links', () => {
   });
 });
 
-it('links only the featured nodes if there are too many links to draw', () => {
+it('draws no resting links if there are too many links to draw', () => {
   const nodes = Array.from({ length: 32 }, (_, i) => nodeId(`n${i + 1}`));
   const boxes = new Map(nodes.map((node, i) => [node, { x: 100 * i, y: 0, width: 20, height: 20 }]));
-  const featured = ['n26', 'n29', 'n16'].map(nodeId);
+  const involved = ['n26', 'n29', 'n16'].map(nodeId);
 
   const links = linksToShow(
     { boxes, gaps: [] },
     { ...foldOf([]), nodes: new Map(nodes.map((node) => [node, { state: 'live' } as never])) },
-    { featured },
+    { involved },
   );
 
-  expect(links.map(({ id }) => id).sort()).toEqual(['n16-n26', 'n16-n29', 'n26-n29']);
+  expect(links).toEqual([]);
 });

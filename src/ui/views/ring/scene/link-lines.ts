@@ -25,8 +25,8 @@ export interface ShownLink extends LinkLine {
 
 interface LinkOptions {
   readonly focus?: NodeId | undefined;
-  /** The nodes that stay linked to each other if there are too many links to draw. */
-  readonly featured?: readonly NodeId[];
+  /** The nodes that play a part for the selected key. */
+  readonly involved?: readonly NodeId[];
   /** The sides of a partition, if a gap separates them. */
   readonly sides?: readonly NodeGroup[];
   readonly datacenters?: readonly NodeGroup[];
@@ -43,10 +43,10 @@ interface LinkOptions {
 export function linksToShow(
   { boxes, gaps }: Pick<MessagePaths, 'boxes' | 'gaps'>,
   view: ClusterView,
-  { focus, featured = [], sides = [], datacenters = [], hasRegions, reserved = [] }: LinkOptions,
+  { focus, involved = [], sides = [], datacenters = [], hasRegions, reserved = [] }: LinkOptions,
 ): readonly ShownLink[] {
   const nodes = [...boxes.keys()];
-  const linked = nodes.length <= MAX_NODES_WITH_LINKS ? nodes : featured.slice(0, MAX_NODES_WITH_LINKS);
+  const linked = nodes.length <= MAX_NODES_WITH_LINKS ? nodes : [];
   const usual = linked
     .flatMap((from, i) => linked.slice(i + 1).map((to) => [from, to] as const))
     .filter(([from, to]) => !inDifferentGroups(datacenters, from, to));
@@ -68,7 +68,7 @@ export function linksToShow(
 
     const segment = linkSegment(a, b);
     const crossesPartition = cut === 'both' && inDifferentGroups(sides, from, to);
-    const isIdle = from !== focus && to !== focus && !(featured.includes(from) && featured.includes(to));
+    const isIdle = from !== focus && to !== focus && !(involved.includes(from) && involved.includes(to));
     if (segment === undefined) return [];
     return { id: `${from}-${to}`, from, to, ...segment, cut, crossesPartition, isIdle, label };
   });

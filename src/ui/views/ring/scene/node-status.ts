@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../../../base/ids';
 import { countOf } from '../../../../base/text/count-of';
-import { isCut } from '../../../../trace/facts/faults';
+import { isCut, isResponsive } from '../../../../trace/facts/faults';
 import { MAX_OBSERVERS } from '../../../../trace/projections/membership';
 import type { ClusterView, NodeView } from '../../../../trace/views/views';
 import { describePendingHints, hintsWaitingFor } from '../../../selectors/held-hints';
@@ -48,21 +48,30 @@ export interface NodeStatus {
   readonly description: string;
 }
 
+/** Which verdicts of failure detection count. `since-heal` leaves out those that a healed link has outdated. */
+export type Beliefs = 'all' | 'since-heal' | 'none';
+
 type Condition = readonly [label: string, text?: string, description?: string];
 
 /**
  * If only nodes across a partition suspect the node or have marked it down, only the description says so, because the
- * ring already shows the partition. With `hidesBeliefs`, the status leaves out failure detection altogether.
+ * ring already shows the partition.
  */
 export function nodeStatus(
   node: NodeId,
   view: ClusterView,
   sides: readonly NodeGroup[] = [],
-  hidesBeliefs = false,
+  beliefs: Beliefs = 'all',
 ): NodeStatus {
+  const hidesBeliefs = beliefs === 'none';
   const shown = view.nodes.get(node);
   const lacksObservers = view.nodes.size > MAX_OBSERVERS; // counts from the membership view would be too low
-  const peers = peerBeliefs(node, hidesBeliefs || lacksObservers ? { ...view, membership: new Map() } : view, sides);
+  const peers = peerBeliefs(
+    node,
+    hidesBeliefs || lacksObservers ? { ...view, membership: new Map() } : view,
+    sides,
+    beliefs,
+  );
   const role = ringRole(view, node);
   const isLive = shown?.state === 'live';
   const removal = isRemoved(view, node) ? 'removed' : view.ring.leaving.includes(node) ? 'leaving' : role;
@@ -120,12 +129,20 @@ function stoppedCondition({ nodes }: ClusterView, node: NodeId): Condition {
   return state === 'crashed' ? ['crashed', `crashed: ${reason}`] : [state === undefined ? 'starting' : 'down'];
 }
 
-function peerBeliefs(subject: NodeId, view: ClusterView, sides: readonly NodeGroup[]) {
-  const { membership, nodes } = view;
+function peerBeliefs(subject: NodeId, view: ClusterView, sides: readonly NodeGroup[], beliefs: Beliefs) {
+  const { membership, nodes, links } = view;
+  const healedAt = beliefs === 'since-heal' ? links.healedAt : undefined;
   const doubts = [...membership].flatMap(([observer, row]) => {
     const entry = row.get(subject);
     const counts = observer !== subject && nodes.get(observer)?.state === 'live';
-    return counts && entry !== undefined && entry.status !== 'up' ? { ...entry, observer } : [];
+    if (!counts || entry === undefined || entry.status === 'up') return [];
+
+    const isOutdated =
+      healedAt !== undefined &&
+      entry.statusSince <= healedAt &&
+      isResponsive(view, subject) &&
+      !isCut(view, subject, observer);
+    return isOutdated ? [] : { ...entry, observer };
   });
   const [suspecting = [], down = []] = ['suspected', 'down'].map((is) => doubts.filter(({ status }) => status === is));
   const { confirmers = [], needed = 0 } =

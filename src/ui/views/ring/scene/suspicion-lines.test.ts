@@ -23,7 +23,6 @@ function linesOf(suspicions: Suspicions, focus?: string, count = 5, dead = '') {
     area: AREA,
     nodes,
     groups: [],
-    featured: [],
     fontPx: 15,
     isLargeType: false,
     shape: 'plain',

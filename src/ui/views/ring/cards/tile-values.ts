@@ -1,0 +1,78 @@
+// What a tile shows of the selected key: the names of its versions if it is large, and otherwise their colours.
+import { sum } from 'd3';
+import type { NodeId } from '../../../../base/ids';
+import type { KeyState } from '../../../../trace/facts/replicas';
+import { versionColourIndex } from '../../../format/version-colours';
+import { type CardSize, isLargeTile } from '../layout/card-sizes';
+import type { NoteContext } from './card-notes';
+import { smallTextEm, textEm } from './card-text';
+import { cardValues, versionsHeld } from './card-values';
+
+export interface TileWord {
+  readonly text: string;
+  /** The index of a version's colour. Undefined for other words. */
+  readonly colour?: number;
+}
+
+export interface TileValues {
+  /** The second line of a large tile. */
+  readonly words: readonly TileWord[] | undefined;
+  /** On a small tile, the key's versions on any node, oldest first. Each has the same place on every tile. */
+  readonly bars: readonly { readonly id: string; readonly colour: number; readonly isHeld: boolean }[];
+  readonly isStale: boolean;
+  readonly hasHints: boolean;
+}
+
+const MAX_BARS = 6;
+/** In em. */
+const FRAME_EM = { tile: 0.3, version: 0.5, gap: 0.15 };
+
+/** Returns a function that gives each node's. */
+export function tileValues({ view, scene, hidden }: NoteContext, key: KeyState | undefined, size: CardSize) {
+  const storedOn = (node: NodeId) => (key && !hidden.includes('replica') ? versionsHeld(key, node).stored : []);
+  const hintedOn = (node: NodeId) => (key && !hidden.includes('hint') ? versionsHeld(key, node).hinted : []);
+  const onAnyNode = [...new Set(isLargeTile(size) ? [] : key?.nodes.flatMap(storedOn))]
+    .sort((a, b) => a.label.localeCompare(b.label, 'en', { numeric: true }))
+    .slice(-MAX_BARS);
+
+  const isStaleOn = (node: NodeId) => {
+    const { name, replicas } = scene.selectedKey ?? {};
+    if (name === undefined || !replicas?.home.includes(node) || hidden.includes('status') || hidden.includes('replica'))
+      return false;
+    return (
+      cardValues(view, name, node, true, { lines: 1, fits: () => true, naming: 'version' })[0]?.[0]?.status === 'stale'
+    );
+  };
+
+  return (node: NodeId): TileValues => {
+    const stored = storedOn(node);
+    const labels = [...new Set([...stored, ...hintedOn(node)].map(({ label }) => label))];
+    const isStale = isStaleOn(node);
+    return {
+      words: isLargeTile(size) ? wordsThatFit(labels, isStale, size) : undefined,
+      bars: onAnyNode.map(({ id, label }) => ({
+        id,
+        colour: versionColourIndex(label),
+        isHeld: stored.some((each) => each.id === id),
+      })),
+      isStale,
+      hasHints: !hidden.includes('hint') && (view.nodes.get(node)?.hintsHeld ?? 0) > 0,
+    };
+  };
+}
+
+function wordsThatFit(labels: readonly string[], isStale: boolean, { width, fontPx }: CardSize): readonly TileWord[] {
+  const versions = labels.map((text): TileWord => ({ text, colour: versionColourIndex(text) }));
+  const stale = isStale ? [{ text: 'stale' }] : [];
+  const widthOf = (words: readonly TileWord[]) =>
+    smallTextEm(fontPx) *
+      sum(words, ({ text, colour }) => textEm(text) + (colour === undefined ? 0 : FRAME_EM.version)) +
+    (words.length - 1) * FRAME_EM.gap;
+
+  const forms = [
+    [...versions, ...stale],
+    isStale ? stale : [...versions.slice(-1), { text: `+${versions.length - 1}` }],
+    versions.length === 1 ? [{ ...versions[0], text: '•' }] : [{ text: `${versions.length}×` }],
+  ];
+  return forms.find((words) => widthOf(words) <= width / fontPx - FRAME_EM.tile) ?? [];
+}

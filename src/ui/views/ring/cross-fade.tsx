@@ -1,0 +1,52 @@
+// Fades from one arrangement of the network to the next. Gliding cards would pass through each other.
+import { Component, createRef, type HTMLAttributes } from 'react';
+
+interface CrossFadeProps extends HTMLAttributes<HTMLDivElement> {
+  /** Changes when the nodes take other places. */
+  readonly arrangement: string;
+}
+
+const FADE_MS = 320;
+
+/** Covers the new picture with a still copy of the old one, which fades out. Only a class sees the DOM before an update. */
+export class CrossFade extends Component<CrossFadeProps> {
+  readonly #picture = createRef<HTMLDivElement>();
+  #still: HTMLElement | undefined;
+
+  override getSnapshotBeforeUpdate({ arrangement }: CrossFadeProps): HTMLElement | null {
+    const picture = this.#picture.current;
+    const isWanted = arrangement !== this.props.arrangement && !matchMedia('(prefers-reduced-motion: reduce)').matches;
+    return picture !== null && isWanted ? stillOf(picture) : null;
+  }
+
+  override componentDidUpdate(_props: CrossFadeProps, _state: unknown, still: HTMLElement | null): void {
+    if (still === null) return;
+
+    this.#still?.remove();
+    this.#still = still;
+    this.#picture.current?.after(still);
+    still.animate({ opacity: [1, 0] }, { duration: FADE_MS, easing: 'ease-out' }).onfinish = () => still.remove();
+  }
+
+  override componentWillUnmount(): void {
+    this.#still?.remove();
+  }
+
+  override render() {
+    const { arrangement: _, ...props } = this.props;
+    return <div ref={this.#picture} {...props} />;
+  }
+}
+
+/** The copy takes no input and has no names, so that nothing finds it in place of the picture. Exports leave it out. */
+function stillOf(picture: HTMLElement): HTMLElement {
+  const still = picture.cloneNode(true) as HTMLElement;
+  for (const element of [still, ...still.querySelectorAll('*')])
+    for (const name of element.getAttributeNames())
+      if (/^(data-|aria-|id$|title$)/.test(name)) element.removeAttribute(name);
+
+  Object.assign(still, { inert: true, ariaHidden: 'true' });
+  Object.assign(still.dataset, { fading: '', controls: '' });
+  still.classList.add('pointer-events-none', 'z-3', 'bg-stage', '**:animate-none!');
+  return still;
+}
