@@ -12,6 +12,7 @@ import { DRAFT_KIND } from '../features/teaching/assignments/draft';
 import { nextQuestion } from '../features/teaching/assignments/identity';
 import { collectWork, enrol, ownedBy, updatedEnrolment } from '../features/teaching/assignments/student-work';
 import { mount } from '../testing/mount';
+import { markLessonDone } from './course-progress';
 import { findEnrolment, saveEnrolments, signIn, storedStudents } from './enrolments';
 import { assignmentRoute } from './routes';
 import { type DocumentKind, WorkDocument } from './work-document';
@@ -118,6 +119,18 @@ it('work that release 10f0e110 hid behind a misspelt name returns, together with
   const work = await collectWork(assignment, ownedBy(findEnrolment('hidden') ?? since));
   expect(Object.values(work).map(({ attempt }) => attempt)).toEqual([{ source: 'before' }, { source: 'since' }]);
   expect(nextQuestion('hidden', { student, answers: [], asksAgain: true })).toBeUndefined();
+});
+
+it('an assignment’s page shows the work of another tab when its window gets the focus again', async () => {
+  const items = [{ kind: 'lesson', name: 'replication', points: 1 } as const];
+  await enrol({ ...emptyAssignment('tabs'), title: 'Tabs', items }, { name: 'Student A', id: 'sa' });
+  await mount(<AssignmentPage hash={assignmentRoute('tabs')} />);
+  const progress = page.getByRole('region', { name: 'Progress' });
+  await expect.element(progress).toHaveTextContent('0 of 1 done');
+
+  markLessonDone('replication');
+  window.dispatchEvent(new Event('focus'));
+  await expect.element(progress).toHaveTextContent('1 of 1 done');
 });
 
 it('continues an attempt from a computer whose clock is ahead', async () => {

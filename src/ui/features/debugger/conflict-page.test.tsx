@@ -20,6 +20,20 @@ it('a linked conflict leaves the address, so that a reload keeps later edits', a
   expect(currentHash()).toBe('#debug-conflict');
 });
 
+it('draws the result of the other argument order on request', async () => {
+  await openLink();
+  await page.getByRole('textbox', { name: 'Merge function', exact: true }).fill('(base, local) => local');
+  const table = page.getByRole('region', { name: 'Result', exact: true }).getByRole('table');
+  const mostNamed = () => {
+    const count = (city: string) => (table.query()?.textContent ?? '').split(city).length;
+    return count('Oslo') === count('Lima') ? 'neither' : count('Oslo') > count('Lima') ? 'Oslo' : 'Lima';
+  };
+  await expect.poll(mostNamed).toBe('Oslo');
+
+  await page.getByRole('radio', { name: 'Arguments swapped' }).click();
+  await expect.poll(mostNamed).toBe('Lima');
+});
+
 it('an option of the data model can be changed a second time', async () => {
   await openLink();
   await page.getByRole('region', { name: 'Data model' }).getByText('Data model optional').click();

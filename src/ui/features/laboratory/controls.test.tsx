@@ -113,7 +113,7 @@ it('the Remove dialog allows a removal that leaves N nodes, but not fewer', asyn
   expect(button('Remove n2')).toBeDisabled();
 });
 
-it('a node’s button in the placement comparison has the colour of its bar after another node is removed', async () => {
+it('a node’s button in the placement comparison has the colour of its bar and its ranges after another node is removed', async () => {
   await mount(<PlacementDialog onClose={() => undefined} />);
   await button('n1').click();
   await page.getByRole('menuitem', { name: 'Remove n1' }).click();
@@ -124,6 +124,9 @@ it('a node’s button in the placement comparison has the colour of its bar afte
     getComputedStyle(parent.element().querySelector('[style*=background]') ?? expect.unreachable()).backgroundColor;
   const bar = page.getByRole('listitem').filter({ hasText: 'n3' }).first();
   expect(colourIn(button('n3'))).toBe(colourIn(bar));
+
+  const ranges = [...document.querySelectorAll('[data-band=n3] > :first-child')];
+  expect(new Set(ranges.map((range) => getComputedStyle(range).fill))).toEqual(new Set([colourIn(bar)]));
 });
 
 it('Enter in the key search prefers an exact match to an earlier key that contains it', async () => {
