@@ -76,17 +76,17 @@ export function RingAnnotations({ frame, scene, view, network, theme, hovered, h
   const placedClients = usePlacedClients({ frame, scene, network, view }, annotations, headings);
 
   const context: LabelContext = {
-    ...{ frame, scene, network, hidden, headings },
+    ...{ frame, scene, network, headings },
     clients: placedClients,
     setting: lesson === undefined ? 'laboratory' : visibleComparisonRuns(lesson).length === 0 ? 'lesson' : 'compared',
     keys: () => lab.trace.latest().versions.keys(),
     summaries: annotations.summaries,
-    transfers: scene.transfers === 'arrows' ? transferArrows({ view, frame, network }) : [],
+    transfers: scene.transfers === 'arrows' ? transferArrows({ view, frame, scene, network }) : [],
     dotLabels: dotLabels({ frame, scene, view }),
     movable: useContext(MovableTokenContext)?.node,
   };
   const placed = useStableValue(layOutLabels(context));
-  const stepStart = hidden.includes('message') ? Number.POSITIVE_INFINITY : guide && displayedStep(guide)?.from;
+  const stepStart = !scene.shows.labels ? Number.POSITIVE_INFINITY : guide && displayedStep(guide)?.from;
 
   return (
     <>

@@ -2,7 +2,6 @@
 
 import type { NodeId } from '../../../base/ids';
 import { prefetchedComponent } from '../../browser/lazy-component';
-import { useScreen } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { RingBand } from './band/ring-band';
 import type { LayerProps } from './cards/use-network';
@@ -58,16 +57,22 @@ export function RingDrawing(props: RingDrawingProps) {
         scale={frame.scale}
       />
       {frame.join && <JoinWalk {...{ frame, scene, view }} />}
-      {scene.transfers === 'arrows' && <TransferLines {...{ view, frame, network }} />}
+      {scene.transfers === 'arrows' && <TransferLines {...{ view, frame, scene, network }} />}
       <RingSuspicions suspicions={network.suspicions} />
     </svg>
   );
 }
 
 /** A hovered node's ranges stand out. */
-function HashRing({ frame, scene: { heat, dots, joined, selectedKey }, network, view, target }: RingDrawingProps) {
+function HashRing({
+  frame,
+  scene: { heat, dots, joined, selectedKey, shows },
+  network,
+  view,
+  target,
+}: RingDrawingProps) {
   const { layout, nodes, arcs, indexOf } = frame;
-  const hidesOwners = useScreen(({ hidden }) => hidden.includes('owners'));
+  const hidesOwners = !shows.owners;
   const selectedNode = useUiStore((ui) => ui.selectedNode);
   const isLive = (node: NodeId) => view.nodes.get(node)?.state === 'live';
   const hoveredNode = target?.kind === 'node' ? target.node : undefined;

@@ -34,7 +34,7 @@ export function RingLayers({ frame, scene, view, hasHeader = false }: RingLayers
   const theme = useTheme();
   const actions = useActions();
   const lesson = useScreen(({ guide }) => guide);
-  const hidden = useScreen((screen) => screen.hidden);
+  const hidesParts = useScreen(({ hidden }) => hidden.length > 0);
   const cards = useRef<HTMLUListElement>(null);
   const [menu, setMenu] = useState<{ readonly node: NodeId; readonly anchor: HTMLElement }>();
   const menuNode = menu?.node;
@@ -81,9 +81,9 @@ export function RingLayers({ frame, scene, view, hasHeader = false }: RingLayers
   const tooltipAt = gestures.stroke?.path.at(-1) ?? gestures.hovered?.at;
   const overlay = { layout, boxes, scale: theme.scale };
 
-  const hasValuesInMenu = !network.hasCards && !scene.hidesUserText && hidden.length === 0;
+  const hasValuesInMenu = !network.hasCards && !scene.hidesUserText && !hidesParts;
   // A colour must not mean both a node and a version.
-  const isNeutral = hasNodeColours(mode) && !hidden.includes('owners');
+  const isNeutral = hasNodeColours(mode) && scene.shows.owners;
   return (
     <CrossFade
       arrangement={JSON.stringify([mode, frame.hosts, frame.sides, network.hub])}

@@ -11,7 +11,8 @@ import { MAX_NODES_WITH_EQUAL_CARDS, type NetworkLayout } from '../layout/networ
 import { hasNodeColours } from '../layout/ring-mode';
 import { JOIN_COLOUR } from '../scene/join';
 import { type KeyLoad, keyLoadOf } from '../scene/key-load';
-import { type NodeStatus, nodeStatus } from '../scene/node-status';
+import type { NodeStatus } from '../scene/node-status';
+import { shownStatusOf } from '../scene/shown-scene';
 import { quotedChip } from '../scene/value-chips';
 import { arrangeNotes, beliefsShown, type CardNote, cardNotes, loadNote, type NoteContext, roleOf } from './card-notes';
 import { CARD_PADDING_EM, CHIP_FRAME_EM, NAME_EM, smallTextEm, textEm, twoLinesEm, wrappedTextEm } from './card-text';
@@ -100,7 +101,7 @@ export function nodeContents(context: CardContext, layout: NetworkLayout): reado
     const slot = tall ?? layout.slots.get(node);
     if (slot === undefined) return [];
 
-    const status = nodeStatus(node, view, frame.sides, beliefsShown(context));
+    const status = shownStatusOf(node, view, context.hidden, frame.sides, beliefsShown(context));
     const look = lookOf(context, node, status, slot);
     const text = nodeText(context, node, status, layout.card !== undefined || holders.has(node));
     if (valuesOnTile !== undefined)
@@ -170,7 +171,7 @@ function valueText({ view, config, frame, scene, hidden }: CardContext, value: L
 }
 
 function lookOf(context: CardContext, node: NodeId, status: NodeStatus, box: Box): Omit<NodeLook, 'fontPx'> {
-  const { config, frame, scene, hidden } = context;
+  const { config, frame, scene } = context;
   const {
     text: _,
     conditionText: _conditions,
@@ -188,7 +189,7 @@ function lookOf(context: CardContext, node: NodeId, status: NodeStatus, box: Box
     !scene.parts.has(node) &&
     roleOf(node, config, scene) === undefined;
   const acting = frame.join?.node ?? [...scene.active][0];
-  const hasColour = hasNodeColours(frame.mode) && !hidden.includes('owners') && frame.join === undefined;
+  const hasColour = hasNodeColours(frame.mode) && scene.shows.owners && frame.join === undefined;
   const ownColour = hasColour ? nodeColour(frame.indexOf(node)) : undefined;
 
   return {
@@ -209,7 +210,7 @@ function lookOf(context: CardContext, node: NodeId, status: NodeStatus, box: Box
 function partInStoring({ scene, hidden }: CardContext, node: NodeId): NodeLook['keeps'] {
   const { home = [], fallbacks = [] } = scene.selectedKey?.replicas ?? {};
   if (home.includes(node)) return hidden.includes('role') ? undefined : 'replica';
-  return fallbacks.includes(node) && !hidden.includes('hint') ? 'hint' : undefined;
+  return fallbacks.includes(node) ? 'hint' : undefined;
 }
 
 /** What a card without a value says in its place. */
@@ -364,9 +365,11 @@ function valueRows({ view, before, frame, scene, hidden, isGuided }: CardContext
     marksConflicts: scene.highlights.includes('divergence'),
   } as const;
 
-  return cardValues(view, name, node, replicas.home.includes(node), style, former).filter(
-    ([first]) => !hidden.includes(first?.status === 'hint' ? 'hint' : 'replica'),
-  );
+  const isShown = ({ status }: CardValue) =>
+    !hidden.some((part) => part === status || (part === 'replica' && status !== 'hint'));
+  return cardValues(view, name, node, replicas.home.includes(node), style, former)
+    .map((row) => row.filter(isShown))
+    .filter((row) => row.length > 0);
 }
 
 function roomOf({ frame }: CardContext, { lines, width, fontPx }: CardSize): Room {

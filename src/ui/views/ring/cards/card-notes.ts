@@ -48,10 +48,10 @@ export interface NoteContext {
 }
 
 /** After a heal or a restart, outdated verdicts would bury the repair. Gossip's row still has them. */
-export function beliefsShown({ scene, hidden, isGuided }: NoteContext): Beliefs {
+export function beliefsShown({ scene, isGuided }: NoteContext): Beliefs {
   const kind = scene.beat?.statement.kind;
   const isRepair = kind === 'hint-sent' || kind === 'siblings-stored' || kind === 'replica-repaired';
-  if (hidden.includes('gossip') || (isRepair && !isGuided)) return 'none';
+  if (isRepair && !isGuided) return 'none';
   return isGuided ? 'all' : 'since-heal';
 }
 
@@ -87,7 +87,7 @@ export function cardNotes(
   const remainder = slotOf === undefined || frame.isCompact ? -1 : tokens.findIndex((slot) => slot.node === node);
   const utilisation = utilisationOf(view, node);
   const isHandingOff = scene.beat?.kind === 'key-handed-off' && (frame.join === undefined || values.isEmpty);
-  const handedOff = isHandingOff ? view.ring.moves?.handedOffBy.get(node) : undefined;
+  const handedOff = isHandingOff && scene.shows.keysFrom(node) ? view.ring.moves?.handedOffBy.get(node) : undefined;
   const isInOwnPanel = frame.mode !== 'tokens' && frame.groups.some(({ name }) => name === shown.dc);
 
   const notes: readonly (CardNote | false | undefined)[] = [
@@ -123,7 +123,9 @@ export function cardNotes(
         tone: 'plain',
         part: 'remainder',
       },
-    shown.dc !== undefined && !isInOwnPanel && { text: `in ${shown.dc}`, tone: 'plain', isOptional: true },
+    shown.dc !== undefined &&
+      !isInOwnPanel &&
+      !hidden.includes('datacenter') && { text: `in ${shown.dc}`, tone: 'plain', isOptional: true },
     rack !== undefined && { text: `rack ${rack}`, tone: 'plain' },
     isPlain && shown.capacity !== 1 && { text: `cap ${shown.capacity}×`, tone: 'plain' },
     ...(isPlain ? clockAndDiskLabels(shown) : []).map((text): CardNote => ({ text, tone: 'strong' })),

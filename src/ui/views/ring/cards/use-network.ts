@@ -63,7 +63,7 @@ export function useNetwork(
   const hidden = useScreen((screen) => screen.hidden);
   const isGuided = useScreen(({ guide }) => guide !== undefined);
   const hasToolbar = useShows('ring-toolbar') && scene.controls !== 'none';
-  const hasSuspicions = useShows('ring-details') && isGuided && frame.mode !== 'heat' && !hidden.includes('gossip');
+  const hasSuspicions = useShows('ring-details') && isGuided && frame.mode !== 'heat' && scene.shows.gossip;
   const before = useViewAtStepStart(scene.highlights.includes('copies'));
 
   const involved = involvedNodes(frame, scene, view, selected);

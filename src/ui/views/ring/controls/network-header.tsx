@@ -44,16 +44,15 @@ interface KeyTitleProps extends Pick<LayerProps, 'scene'> {
   readonly isBesideToolbar: boolean;
 }
 
-function KeyTitle({ scene: { selectedKey: key }, isNarrow, isBesideToolbar }: KeyTitleProps) {
+function KeyTitle({ scene: { selectedKey: key, shows }, isNarrow, isBesideToolbar }: KeyTitleProps) {
   const { trace } = useLab();
-  const hidesReplicas = useScreen(({ hidden }) => hidden.includes('quorum'));
   const isCompared = useScreen(({ guide }) => guide !== undefined && visibleComparisonRuns(guide).length > 0);
   // The hash ring has the key's name at its own place.
   if (key === undefined || !key.isNamed || key.marks !== undefined || isCompared) return null;
 
   const isTight = isNarrow && isBesideToolbar;
   const { text } = shortKey(key.name, trace.latest().versions.keys(), MAX_KEY_CHARACTERS[isTight ? 'narrow' : 'wide']);
-  const prefix = hidesReplicas ? 'Key' : 'Replicas of';
+  const prefix = shows.quorums ? 'Replicas of' : 'Key';
 
   return (
     <p

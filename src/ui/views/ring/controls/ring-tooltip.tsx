@@ -2,6 +2,7 @@
 
 import type { NodeId } from '../../../../base/ids';
 import { countOf } from '../../../../base/text/count-of';
+import type { DiagramPart } from '../../../../course/parts';
 import { LOSS_REASONS, MESSAGE_NAMES } from '../../../../trace/text/message-names';
 import { shortKey } from '../../../../trace/text/short-value';
 import type { ClusterView, MessageView } from '../../../../trace/views/views';
@@ -10,7 +11,7 @@ import { durationText } from '../../../format/numbers';
 import { useScreen } from '../../../session/use-screen';
 import { type Box, boxAround, placeOverlay } from '../geometry/label-placement';
 import type { Point, RingLayout } from '../geometry/ring-geometry';
-import { nodeStatus } from '../scene/node-status';
+import { shownStatusOf } from '../scene/shown-scene';
 import type { Target } from './ring-targets';
 
 interface RingTooltipProps {
@@ -24,8 +25,8 @@ interface RingTooltipProps {
 
 export function RingTooltip({ about, at, layout, boxes, scale }: RingTooltipProps) {
   const { view, live } = useView();
-  const hidesBeliefs = useScreen(({ hidden }) => hidden.includes('gossip'));
-  const text = typeof about === 'string' ? about : ringTooltipText(about, view, live, hidesBeliefs);
+  const hidden = useScreen((screen) => screen.hidden);
+  const text = typeof about === 'string' ? about : ringTooltipText(about, view, live, hidden);
 
   const width = Math.min(layout.width - 8, (text.length * 6.6 + 18) * scale);
   const height = 24 * scale;
@@ -42,10 +43,10 @@ export function RingTooltip({ about, at, layout, boxes, scale }: RingTooltipProp
   );
 }
 
-function ringTooltipText(target: Target, view: ClusterView, live: boolean, hidesBeliefs: boolean): string {
+function ringTooltipText(target: Target, view: ClusterView, live: boolean, hidden: readonly DiagramPart[]): string {
   switch (target.kind) {
     case 'node':
-      return nodeStatus(target.node, view, [], hidesBeliefs ? 'none' : 'all').description;
+      return shownStatusOf(target.node, view, hidden).description;
     case 'key':
       return shortKey(target.key, view.versions.keys(), 40).text;
     case 'badge':

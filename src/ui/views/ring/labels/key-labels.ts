@@ -1,6 +1,5 @@
 // The label that names the selected key: on the hash ring, or inside it.
 
-import type { DiagramPart } from '../../../../course/parts';
 import { nodeListText } from '../../../format/numbers';
 import type { KeyMarks } from '../geometry/key-marks';
 import { type Label, type Line, labelSize, NODE_LOOKS } from '../geometry/label';
@@ -13,7 +12,6 @@ import type { RingScene } from '../scene/use-ring-scene';
 export interface KeyLabelContext {
   readonly frame: RingFrame;
   readonly scene: Pick<RingScene, 'selectedKey'>;
-  readonly hidden: readonly DiagramPart[];
   /** `compared` is a lesson that shows several rings. */
   readonly setting: 'laboratory' | 'lesson' | 'compared';
   /** The keys from which a shortened name must differ. */

@@ -12,6 +12,7 @@ import { hasOneTokenPerNode, nodeAnglesAtTokens } from '../geometry/token-positi
 import { layoutNetwork } from '../layout/network-layout';
 import { layOutMode } from '../layout/ring-mode';
 import { keyPlacement } from '../scene/selected-key';
+import { shownPartsOf, withoutHiddenMarks } from '../scene/shown-scene';
 import type { RingFrame } from '../scene/use-ring-frame';
 import { describeLabels } from './label-text';
 import { panelHeadings } from './panel-headings';
@@ -49,7 +50,7 @@ function pictureOf({ size, config, key, ring: wanted, setting = 'laboratory', si
     indexOf: (node) => nodes.indexOf(node),
   };
 
-  const state = { name: key, fallbacks: [], isLive: () => true, hidesReplicas: false, hidden: [] };
+  const state = { name: key, fallbacks: [], isLive: () => true, hidesReplicas: false };
   const selectedKey = { ...keyPlacement(frame, state), isNamed: true };
   const { home } = selectedKey.replicas;
   const { slots, panels } =
@@ -69,7 +70,6 @@ function pictureOf({ size, config, key, ring: wanted, setting = 'laboratory', si
       summaries,
       headings,
       clients: [],
-      hidden: [],
       transfers: [],
       movable: undefined,
       keys: () => [key],
@@ -78,6 +78,7 @@ function pictureOf({ size, config, key, ring: wanted, setting = 'laboratory', si
       selectedKey,
       joined: undefined,
 
+      shows: shownPartsOf([]),
       quorums: setting === 'lesson' ? [{ op: 'write', nodes: home }] : [],
     },
     network: {
@@ -149,11 +150,11 @@ it('a screen reader gets the position of the key’s dot, and its replicas only 
   const { context, frame } = pictureOf({ size: LAPTOP, config, key: 'sofa', ring: 'large' });
   const textWhen = (hidesReplicas: boolean) => {
     const state = { name: 'sofa', fallbacks: [], isLive: () => true, hidesReplicas };
-    const selectedKey = { ...keyPlacement(frame, { ...state, hidden: ['hash'] }), isNamed: true };
+    const selectedKey = withoutHiddenMarks({ ...keyPlacement(frame, state), isNamed: true }, ['hash']);
     return describeLabels({ ...context, scene: { ...context.scene, selectedKey } }).join(' ');
   };
 
-  expect(textWhen(true)).toContain('n1 at 2, n2 at 26, n3 at 51. Key “sofa” at 48.');
+  expect(textWhen(true)).toContain('n1 at 2, n2 at 26, n3 at 51. Key “sofa” is between the tokens of n2 and n3.');
   expect(textWhen(true)).not.toContain('Replicas');
   expect(textWhen(false)).toContain('Replicas, in order: n3, n1.');
 });

@@ -29,14 +29,13 @@ import { LINK_SPOTS } from '../scene/link-lines';
 import { HANDLE_PX } from '../scene/movable-token';
 import { ringFontPx } from '../scene/selected-key';
 import type { SideSummary } from '../scene/side-summary';
-import type { RingFrame } from '../scene/use-ring-frame';
 import type { RingScene } from '../scene/use-ring-scene';
 import { changedRanges } from './changed-ranges';
 import { type KeyLabelContext, keyLabels } from './key-labels';
 import type { PanelHeading } from './panel-headings';
 
 export interface LabelContext extends KeyLabelContext {
-  readonly scene: Pick<RingScene, 'selectedKey' | 'quorums' | 'joined'>;
+  readonly scene: Pick<RingScene, 'selectedKey' | 'quorums' | 'joined' | 'shows'>;
   readonly network: Pick<Network, 'points' | 'links' | 'panels' | 'heal'> & {
     readonly nodes: readonly { readonly box: Box }[];
   };
@@ -76,12 +75,7 @@ export function layOutLabels(context: LabelContext): RingLabels {
 
   const onRing = frame.isCompact
     ? []
-    : [
-        ...keyLabels(context),
-        ...tokenLabels(frame, scene.selectedKey?.skipped),
-        ...rangeLabels(context),
-        ...(context.dotLabels ?? []),
-      ];
+    : [...keyLabels(context), ...tokenLabels(context), ...rangeLabels(context), ...(context.dotLabels ?? [])];
   const labels = placeLabels([...linkLabels(context), ...onRing, ...quorumLabels(context)], place);
   return { headings, labels, taken: [...occupied, ...labels.map(({ box }) => box)] };
 }
@@ -149,11 +143,15 @@ function linkLabels({ frame, network, transfers }: LabelContext): Label[] {
   return [...settings, ...sizes];
 }
 
-function tokenLabels(frame: RingFrame, skipped: readonly bigint[] = []): Label[] {
+export const shownTokens = ({ frame, scene }: Pick<LabelContext, 'frame' | 'scene'>) =>
+  tokensToLabel(frame).filter(({ node }) => scene.shows.token(node));
+
+function tokenLabels({ frame, scene }: LabelContext): Label[] {
+  const skipped = scene.selectedKey?.skipped ?? [];
   const { indexOf, layout, ring, scale } = frame;
   const fontPx = ringFontPx(frame);
   const isAtTokens = frame.mode === 'tokens';
-  const labels = tokensToLabel(frame).map(({ token, node }): Label => {
+  const labels = shownTokens({ frame, scene }).map(({ token, node }): Label => {
     const name = truncateMiddle(node, MAX_NAME_CHARACTERS);
     const number = tokenLabel(ring, token);
     const named = isAtTokens ? [[`${name}’s token`], [`${name}’s`, 'token'], [name]] : [[name]];
@@ -172,7 +170,9 @@ function tokenLabels(frame: RingFrame, skipped: readonly bigint[] = []): Label[]
   const ends = ring.tokenRange?.toReversed().join(' | ');
   const forms = [[{ text: ends ?? 'hash wraps around', isProse: true, fill: 'var(--ink-2)' }]];
   const zones = [around(pointAtAngle(layout.centre, layout.inner - 18 * scale, ends === undefined ? 0.16 : 0))];
-  return isAtTokens && labels.length > 0 ? [...labels, { part: 'wrap', fontPx, forms, zones }] : labels;
+  return isAtTokens && scene.shows.wrap && tokensToLabel(frame).length > 0
+    ? [...labels, { part: 'wrap', fontPx, forms, zones }]
+    : labels;
 }
 
 export const rangesToLabel = ({ frame, scene, setting }: Pick<LabelContext, 'frame' | 'scene' | 'setting'>) =>
@@ -187,13 +187,13 @@ function rangeLabels(context: LabelContext): Label[] {
   );
 }
 
-export const quorumLabel = (op: 'read' | 'write', hidden: LabelContext['hidden']): string =>
-  hidden.includes('quorum') ? { read: 'read', write: 'written' }[op] : `${op} quorum`;
+export const quorumLabel = (op: 'read' | 'write', { shows }: LabelContext['scene']): string =>
+  shows.quorums ? `${op} quorum` : { read: 'read', write: 'written' }[op];
 
-const quorumLabels = ({ frame, network, scene, hidden }: LabelContext): Label[] =>
+const quorumLabels = ({ frame, network, scene }: LabelContext): Label[] =>
   scene.quorums.map(({ op, nodes }) => {
     const spots = nodes.flatMap((node) => network.points.get(node) ?? []);
-    const text = quorumLabel(op, hidden);
+    const text = quorumLabel(op, scene);
     return {
       part: 'quorum-name',
       fontPx: ringFontPx(frame),

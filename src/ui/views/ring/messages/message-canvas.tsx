@@ -1,7 +1,6 @@
 // Draws messages and timers on a canvas each frame, bypassing React. Positions are a function of the displayed time.
 
 import { useContext, useEffect, useMemo, useRef } from 'react';
-import type { DiagramPart } from '../../../../course/parts';
 import type { MessageView } from '../../../../trace/views/views';
 import { frameClock, useFrame } from '../../../browser/frame-clock';
 import { useLab, useViewSelector } from '../../../context/lab-context';
@@ -44,25 +43,24 @@ const MIN_ANIMATED_FLIGHT_US = 33_000;
 export function MessageCanvas(props: MessageCanvasProps) {
   const { view, frame, scene, network, theme, selected, stepStart } = props;
   const { paths, fontPx } = network;
-  const { beat, hidesUserText } = scene;
+  const { beat, hidesUserText, shows } = scene;
   const canvas = useRef<HTMLCanvasElement>(null);
   const blank = useRef(false);
   const pace = useViewSelector((_, status) => status.pace);
   const lingerUs = fadeOutDurationUs(pace);
   const { config, trace } = useLab();
-  const hidden = useScreen((screen) => screen.hidden);
   const isGuided = useScreen(({ guide }) => guide !== undefined);
   const isOnSlide = useContext(OnSlide);
   const drawnAt = useRef(Number.NaN);
   const reducedMotion = useMemo(() => matchMedia('(prefers-reduced-motion: reduce)'), []);
 
   const isHeat = frame.mode === 'heat';
-  const hasLabels = !isHeat && !frame.isCompact && !hidden.includes('message');
+  const hasLabels = !isHeat && !frame.isCompact && shows.labels;
   const areas = useMemo(
     () => ({ links: messageArea(frame, paths, false), labels: messageArea(frame, paths, true) }),
     [frame, paths],
   );
-  const hidesRepairName = hidden.includes('repair-name');
+  const hidesRepairName = !shows.repairNames;
   const followed = {
     key: scene.selectedKey?.name,
     beat,
@@ -72,11 +70,11 @@ export function MessageCanvas(props: MessageCanvasProps) {
     hidesRepairName,
     regionLink: frame.mode === 'regions' ? ({ from, to }: MessageView) => regionLinkOf(paths, from, to) : undefined,
   };
-  const hasTimers = hasLabels && scene.timed && !hidden.includes('timer') && (!isOnSlide || beat?.kind === 'timed-out');
+  const hasTimers = hasLabels && scene.timed && shows.timers && (!isOnSlide || beat?.kind === 'timed-out');
   const renderedWaits = hasTimers ? shownWaits(props) : [];
   const keys =
     hasLabels && scene.transfers === 'keys' && !hidesUserText && frame.join === undefined
-      ? movingKeys(view, config, beat?.key ?? followed.key)
+      ? movingKeys(view, config, beat?.key ?? followed.key).filter(({ from }) => shows.keysFrom(from))
       : [];
 
   const keepsCopies = hasLabels && stepStart !== undefined && scene.highlights.includes('copies');
@@ -84,9 +82,9 @@ export function MessageCanvas(props: MessageCanvasProps) {
 
   const watched = useStoryStore((story) => story.watched);
   // A lesson computes a step before it plays it, so the trace already has the get's response.
-  const isLate = (flight: MessageView) => hidden.includes('late') && isUnawaitedRead(flight, trace.latest());
+  const isLate = (flight: MessageView) => !shows.lateReads && isUnawaitedRead(flight, trace.latest());
   const isShown = ({ flight }: MessageSprite) =>
-    copies.length === 0 && !isLate(flight) && isWanted(flight, props, hidden, watched);
+    copies.length === 0 && !isLate(flight) && isWanted(flight, props, watched);
 
   const draw = (at: number) => {
     if (canvas.current === null) return;
@@ -94,7 +92,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
     const steps = reducedMotion.matches || isOnSlide;
     const cutSince = (from: string, to: string) => view.links.cut.get(`${from}>${to}`)?.since;
     const sprites = (
-      steps && beat !== undefined && (isOnSlide || beat.messages.length > 0) && !hidden.includes('message')
+      steps && beat !== undefined && (isOnSlide || beat.messages.length > 0) && shows.labels
         ? stillSprites(view.messages, beat.messages)
         : spritesAt(view.messages, { at, lingerUs, selected, stepStart, steps, cutSince })
     ).filter(isShown);
@@ -113,7 +111,7 @@ export function MessageCanvas(props: MessageCanvasProps) {
       ...joinFlows(hasLabels ? scene.samples : [], sprites, view),
       ...labelled,
       ...copies,
-    ];
+    ].filter(({ tone }) => shows.hints || tone !== 'warn');
 
     paths.drawn.clear();
     for (const { flight, along, phase } of pace > MAX_CLICKABLE_PACE ? [] : sprites) {
@@ -195,7 +193,6 @@ function shownWaits({ view, scene: { timed, beat } }: MessageCanvasProps): reado
 function isWanted(
   { id, type, from, to, request }: MessageView,
   { frame, network, scene }: MessageCanvasProps,
-  hidden: readonly DiagramPart[],
   watched: ReturnType<typeof useStoryStore.getState>['watched'],
 ): boolean {
   const hasCard = (node: string) => network.nodes.some((card) => card.node === node);
@@ -203,7 +200,7 @@ function isWanted(
   if (network.hub !== undefined && from !== network.hub && to !== network.hub) return false;
   if ((network.hub !== undefined || scene.samples.length > 0) && BACKGROUND.test(type)) return false;
 
-  if (watched === undefined) return !hidden.includes('gossip') || !BACKGROUND.test(type);
+  if (watched === undefined) return scene.shows.gossip || !BACKGROUND.test(type);
   return request === watched.mark.request || watched.beats.some(({ messages }) => messages.includes(id));
 }
 

@@ -1,4 +1,5 @@
 // Draws each finished range transfer as an arrow in the new owner's colour. Its width and label give the number of keys.
+
 import type { ClusterView, TransferView } from '../../../../trace/views/views';
 import { nodeColour } from '../../../format/node-colours';
 import { Arrow } from '../../picture/picture';
@@ -7,8 +8,10 @@ import { type Box, centreOf, nearestOnEdge } from '../geometry/label-placement';
 import { linkSegment, type Segment } from '../geometry/message-paths';
 import { distance, interpolatePoint, type Point } from '../geometry/ring-geometry';
 import type { RingFrame } from '../scene/use-ring-frame';
+import type { RingScene } from '../scene/use-ring-scene';
 
 interface TransferScene {
+  readonly scene: Pick<RingScene, 'shows'>;
   readonly view: Pick<ClusterView, 'transfers'>;
   readonly frame: RingFrame;
   readonly network: Network;
@@ -28,17 +31,17 @@ const MIN_ROW_ARROW_PX = 40;
 const BESIDE_PX = 28;
 const GAP_PX = 3;
 
-export const transferArrows = ({ view, frame, network: { boxes } }: TransferScene): readonly TransferArrow[] =>
+export const transferArrows = ({ view, frame, scene, network: { boxes } }: TransferScene): readonly TransferArrow[] =>
   [...view.transfers.values()].flatMap(({ source, gainer, keys }) => {
     const [from, to] = [boxes.get(source), boxes.get(gainer)];
-    return keys > 0 && from && to
+    return keys > 0 && scene.shows.keysFrom(source) && from && to
       ? { source, gainer, keys, ...arrowBetween(from, to, centreOf(frame.stage.network)) }
       : [];
   });
 
-export function TransferLines(scene: TransferScene) {
-  const { scale, indexOf } = scene.frame;
-  const arrows = transferArrows(scene);
+export function TransferLines(props: TransferScene) {
+  const { scale, indexOf } = props.frame;
+  const arrows = transferArrows(props);
   const total = arrows.reduce((sum, { keys }) => sum + keys, 0);
 
   return arrows.map(({ source, gainer, keys, a, b, ends }) => {

@@ -12,7 +12,7 @@ import { powerVerb } from '../../../selectors/node-conditions';
 import { useScreen, useShows } from '../../../session/use-screen';
 import { focusClientForm } from '../../../state/clients';
 import { useUiStore } from '../../../state/ui-store';
-import { nodeStatus } from '../scene/node-status';
+import { shownStatusOf } from '../scene/shown-scene';
 
 const LinkButtons = prefetchedComponent(async () => (await import('./link-buttons')).LinkButtons);
 
@@ -21,7 +21,7 @@ const MAX_NODES = 100;
 export function AccessibleNodeList() {
   const nodes = useNodes();
   const { view } = useQuietView();
-  const hidesBeliefs = useScreen(({ hidden }) => hidden.includes('gossip'));
+  const hidden = useScreen((screen) => screen.hidden);
   const hasForm = useShows('form-shortcut');
 
   return (
@@ -44,7 +44,7 @@ export function AccessibleNodeList() {
             key={node}
             node={node}
             nodes={nodes}
-            statusText={nodeStatus(node, view, [], hidesBeliefs ? 'none' : 'all').text}
+            statusText={shownStatusOf(node, view, hidden).text}
             isLive={view.nodes.get(node)?.state === 'live'}
           />
         ))}

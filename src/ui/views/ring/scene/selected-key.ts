@@ -1,7 +1,6 @@
 // Where the selected key belongs: its token, its replicas and fallbacks, and their marks on the hash ring.
 import type { NodeId } from '../../../../base/ids';
 import { truncateMiddle } from '../../../../base/text/truncate';
-import type { DiagramPart } from '../../../../course/parts';
 import { shortKey } from '../../../../trace/text/short-value';
 import { nodeColour } from '../../../format/node-colours';
 import { type Walk, walkOf } from '../../walk/walk';
@@ -41,7 +40,8 @@ interface KeyState {
   readonly isPerDatacenter?: boolean;
   /** The forms of the name that may be shown, longest first. */
   readonly names?: readonly string[];
-  readonly hidden: readonly DiagramPart[];
+  /** Whether the replicas' badges may have their nodes' colours. Default: true. */
+  readonly showsOwners?: boolean;
 }
 
 const MAX_FALLBACK_BADGES = 3;
@@ -67,14 +67,14 @@ export function ringFontPx({ layout: { outer }, scale }: RingFrame): number {
 
 export function keyPlacement(frame: RingFrame, key: KeyState): KeyPlacement {
   const { ring, copies, layout, mode, stage } = frame;
-  const { name, fallbacks, hidden } = key;
+  const { name, fallbacks } = key;
   const token = ring.tokenOf(name);
   const order = ring.walk(token);
   const farthest = 1 + order.findLastIndex((node) => fallbacks.includes(node));
   const count = key.hidesReplicas ? 0 : Math.max(copies, Math.min(farthest, copies + MAX_FALLBACK_BADGES));
   const placement = {
     name,
-    token: hidden.includes('hash') ? '' : tokenText(ring, token),
+    token: tokenText(ring, token),
     replicas: { home: order.slice(0, Math.min(count, copies)), fallbacks },
   };
   if (!hasRing(mode) || frame.isCompact) return { ...placement, marks: undefined };
@@ -123,10 +123,14 @@ function magnifyInsideBand(frame: RingFrame, { names = [], isLive }: KeyState, w
   return magnified.beads.length > 0 ? magnified : undefined;
 }
 
-function markOf({ ring, mode, copies, indexOf }: RingFrame, { isLive, hidden }: KeyState, { node, rank }: WalkStop) {
+function markOf(
+  { ring, mode, copies, indexOf }: RingFrame,
+  { isLive, showsOwners = true }: KeyState,
+  { node, rank }: WalkStop,
+) {
   const isFallback = rank > copies;
   const role = isFallback ? `fallback ${rank - copies}` : `replica ${rank} of ${copies}`;
-  const isColoured = hasNodeColours(mode) && !hidden.includes('owners');
+  const isColoured = hasNodeColours(mode) && showsOwners;
   const look = isColoured
     ? colouredLook(nodeColour(indexOf(node)), isFallback)
     : NODE_LOOKS[isFallback ? 'fallback' : 'acting'];

@@ -131,7 +131,9 @@ export function useRingFrame(
   const facts = useRingFacts(config, view, departed);
 
   const isLarge = isLargeCluster(nodes.length);
-  const datacenters = useStableValue(isLarge ? [] : datacenterGroups(config, view));
+  const datacenters = useStableValue(
+    isLarge || step?.hide?.includes('datacenter') ? [] : datacenterGroups(config, view),
+  );
   const sides = useStableValue(
     isLarge ? [] : partitionSides(nodes, view).map((side) => withDatacenterName(side, datacenters)),
   );

@@ -21,7 +21,8 @@ import { useShownBeat } from './large-ring';
 import type { MovingArc } from './moving-arcs';
 import { type MovingKey, movingKeys } from './moving-keys';
 import { latestQuorums, type Participation, participantsOf, type Quorum } from './participants';
-import { type KeyPlacement, keyNames, keyPlacement } from './selected-key';
+import { keyNames, keyPlacement } from './selected-key';
+import { type ShownKey, type ShownParts, shownPartsOf, withoutHiddenMarks } from './shown-scene';
 import { hasControls, type RingFrame } from './use-ring-frame';
 import { useRingModel } from './use-ring-model';
 
@@ -65,7 +66,8 @@ export interface RingScene {
   /** The read and write quorums to highlight. Empty unless a lesson step asks for them. */
   readonly quorums: readonly Quorum[];
   /** It is not named if a student may have typed its name and that must stay hidden. */
-  readonly selectedKey: (KeyPlacement & { readonly isNamed: boolean }) | undefined;
+  readonly selectedKey: ShownKey | undefined;
+  readonly shows: ShownParts;
   /** The heat map that a large cluster draws as its hash ring. */
   readonly heat?: readonly HeatSlice[] | undefined;
 }
@@ -89,22 +91,27 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
   const step = lesson && currentScene(lesson);
   const { key: shownKey, isNamed, beat, request, followed, timed } = useRingModel(view);
 
+  const hidden = step?.hide ?? [];
+  const shows = shownPartsOf(hidden);
   const parts = participantsOf(request);
   // During a question or task about a key that is not stored yet, hide its replicas, which may be the answer.
   const isOpen = lesson?.phase === 'asking' || lesson?.story.steps[lesson.step]?.task !== undefined;
   const placementOf = (name: string) =>
     keyPlacement(frame, {
       name,
-      fallbacks: fallbacksOf(view, name, followed),
+      fallbacks: shows.hints ? fallbacksOf(view, name, followed) : [],
       isPerDatacenter: lab.config.replicasPerDc !== undefined,
       isLive: (node) => view.nodes.get(node)?.state === 'live',
       hidesReplicas: isOpen && !frame.hidesBand && frame.mode !== 'regions' && !view.versions.has(name),
-      hidden: step?.hide ?? [],
+      showsOwners: shows.owners,
       names: isNamed ? keyNames(name, () => view.versions.keys()) : [],
     });
   const highlights = step?.highlight ?? [];
   const layoutDots = highlights.includes('load') ? layoutOwnedKeyDots : layoutKeyDots;
-  const placement = shownKey === undefined || frame.join ? undefined : { ...placementOf(shownKey), isNamed };
+  const placement =
+    shownKey === undefined || frame.join
+      ? undefined
+      : withoutHiddenMarks({ ...placementOf(shownKey), isNamed }, hidden);
 
   const hasSamples = frame.join !== undefined && frame.join.ranges.length > 0 && !isPlain && !hidesUserText;
   const sampleKey = (step && beat?.key) ?? shownKey;
@@ -115,6 +122,7 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
 
   return {
     highlights,
+    shows,
     dots: !isPlain && hasNodeColours(frame.mode) ? dots() : [],
     samples,
     beat,
