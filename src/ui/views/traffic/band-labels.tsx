@@ -20,6 +20,8 @@ const COUNT_PX = 62;
 const FULL_LABEL_PX = 150;
 /** A large plot enlarges the labels that are at least this wide, if their counts still fit. */
 const MIN_LARGE_LABEL_PX = 110;
+/** A narrower band would cut off the count of siblings. */
+const MIN_SIBLINGS_PX = 58;
 const LARGE_ZOOM = 1.4;
 const LABEL_TONES: Readonly<Record<Band['kind'], string>> = { fault: 'text-bad', ring: 'text-accent', healthy: '' };
 
@@ -42,7 +44,7 @@ export function BandLabels({
       ...period.counts,
       ...(hidesStale && { reads: 0 }),
       ...(hidesLost && { lost: 0 }),
-      ...(!hasSiblings && { siblings: 0 }),
+      ...((!hasSiblings || width < MIN_SIBLINGS_PX) && { siblings: 0 }),
     };
     const roomAt = (scale: number) => Math.max(1, Math.floor(width / scale / COUNT_PX)) * countRows;
     const nonZero = countTexts(shown, period.postponed, 0).filter((text) => !isZero(text));

@@ -93,11 +93,11 @@ function AllDesigns({ lesson, step, task }: AllDesignsProps) {
           label="Each design"
           className="relative shrink-0 overflow-auto rounded-lg border border-line bg-panel -outline-offset-2"
         >
-          <table className="w-full text-xs @md:whitespace-nowrap">
+          <table className="w-full text-xs @lg:whitespace-nowrap">
             <TableHead
               isSticky
               names={[...headings, 'Unsuccessful', 'Lost', 'Stale']}
-              className="text-left *:px-0.5 @md:*:px-1.5 *:py-1 *:font-semibold"
+              className="text-left *:px-0.5 @lg:*:px-1.5 *:py-1 *:font-semibold"
             />
             <tbody>
               {points
@@ -106,7 +106,7 @@ function AllDesigns({ lesson, step, task }: AllDesignsProps) {
                   <tr
                     key={point.id}
                     onPointerEnter={() => setPointed(point)}
-                    className={`border-t border-line *:px-0.5 *:py-0.5 @md:*:px-1.5 ${isSamePlace(point, pointed) ? 'bg-accent-soft' : ''} ${point.isOwn ? 'font-semibold' : ''}`}
+                    className={`border-t border-line *:px-0.5 *:py-0.5 @lg:*:px-1.5 ${isSamePlace(point, pointed) ? 'bg-accent-soft' : ''} ${point.isOwn ? 'font-semibold' : ''}`}
                   >
                     {briefs.map(({ title }, i) => (
                       <td key={title} className="text-center">
@@ -123,9 +123,9 @@ function AllDesigns({ lesson, step, task }: AllDesignsProps) {
                 ))}
             </tbody>
           </table>
-          <PinnedEnd className="left-0" />
         </ScrollRegion>
       </div>
+      <PinnedEnd />
     </div>
   );
 }

@@ -50,7 +50,7 @@ export function TrafficStage({ lesson }: { readonly lesson: ActiveLesson }) {
         </div>
         <section
           aria-label="Ring"
-          className="order-first size-[clamp(8.75rem,38cqh,18rem)] max-w-[max(8.75rem,38%)] shrink-0 [container-type:size] small:size-31"
+          className="order-first size-[clamp(8.75rem,38cqh,18rem)] max-w-[max(8.75rem,38%)] shrink-0 [container-type:size]"
         >
           <RingDiagram compact />
         </section>
