@@ -2,6 +2,7 @@
 import type { Size } from '../../../browser/use-size';
 import { textEm } from '../cards/card-text';
 import { type Box, boxAround, boxesOverlap, insetBox, isBoxInside, labelPlacer } from '../geometry/label-placement';
+import type { Point } from '../geometry/ring-geometry';
 import { MIN_FONT_PX } from '../layout/card-sizes';
 import type { Lane } from '../layout/network-layout';
 import { boxesOnRoute, curveAround, type Route } from './request-curve';
@@ -16,6 +17,8 @@ export interface Pill {
   readonly sizes: readonly Size[];
   /** The entry node's box, if that is to be shown. */
   readonly target: Box | undefined;
+  /** Where the entry node's links end. */
+  readonly linkEnds: readonly Point[];
   readonly wantsArrow: boolean;
   /** Its arrow and its tag stay inside this area. */
   readonly bounds: Box;
@@ -55,9 +58,10 @@ export function placePills(pills: readonly Pill[], solids: readonly Box[], fontP
   const apartFrom = (...own: readonly (Box | undefined)[]) =>
     taken.filter((box) => !own.some((each) => each?.x === box.x && each.y === box.y));
 
-  const routes = pills.map(({ target, wantsArrow, bounds }, i) => {
+  const routes = pills.map(({ target, linkEnds, wantsArrow, bounds }, i) => {
     const pill = forms[i]?.box;
-    const route = wantsArrow && pill && target ? curveAround(pill, target, apartFrom(pill, target), bounds) : undefined;
+    const route =
+      wantsArrow && pill && target ? curveAround(pill, target, apartFrom(pill, target), bounds, linkEnds) : undefined;
     // Arrows may cross, but must not share an end.
     if (route) taken.push(...boxesOnRoute(route.slice(-2)));
     return route;

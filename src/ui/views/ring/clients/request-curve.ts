@@ -9,6 +9,7 @@ export type Route = readonly Point[];
 const ARROWHEAD_PX = 10;
 const CLEARANCE_PX = 5;
 const SHORT_PX = 30;
+const LINK_DETOUR_PX = 250;
 /** The points are less than twice the clearance apart, so that no corner of a card fits between two. */
 const STEP_PX = 6;
 /** How far a curve heads straight out of a box, as shares of the distance between its ends. */
@@ -47,11 +48,19 @@ function sampleBezier([a, b, c, d]: readonly [Point, Point, Point, Point], count
 }
 
 /** Returns the shortest curve that stays inside `bounds` and off the obstacles, or undefined if none does. */
-export function curveAround(pill: Box, card: Box, obstacles: readonly Box[], bounds: Box): Route | undefined {
+export function curveAround(
+  pill: Box,
+  card: Box,
+  obstacles: readonly Box[],
+  bounds: Box,
+  linkEnds: readonly Point[] = [],
+): Route | undefined {
   const curves = portsOf(pill, card).flatMap((from) =>
     portsOf(card, pill).flatMap((to) => {
       const neck = outside(to, ARROWHEAD_PX);
       const span = distance(from, neck);
+      // An arrow that ends on a link would seem to come from the link's other node.
+      const detour = linkEnds.some((end) => distance(end, to) < 2 * ARROWHEAD_PX) ? LINK_DETOUR_PX : 0;
       return PULLS.flatMap((first) =>
         PULLS.map((last) => {
           const controls = [from, outside(from, first * span), outside(to, ARROWHEAD_PX + last * span), neck] as const;
@@ -60,7 +69,7 @@ export function curveAround(pill: Box, card: Box, obstacles: readonly Box[], bou
           const bends = [first, last].filter((pull) => pull !== PULLS[0]).length;
           const twist = distance(outside(from, span), neck) + distance(outside(to, ARROWHEAD_PX + span), from);
           const cost = length * (1 + 0.1 * bends) + (span < SHORT_PX ? (SHORT_PX * twist) / (span || 1) : 0.3 * twist);
-          return { controls, length, cost, tip: { x: to.x, y: to.y } };
+          return { controls, length, cost: cost + detour, tip: { x: to.x, y: to.y } };
         }),
       );
     }),

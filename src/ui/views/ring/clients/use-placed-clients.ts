@@ -11,6 +11,7 @@ import { useUiStore } from '../../../state/ui-store';
 import { OnStage } from '../../why/why-button';
 import type { LayerProps } from '../cards/use-network';
 import { type Box, centreOf, diagramBounds } from '../geometry/label-placement';
+import type { Point } from '../geometry/ring-geometry';
 import { pillFontPx } from '../layout/card-sizes';
 import type { Lane } from '../layout/network-layout';
 import { clientFontPx } from '../layout/stage-layout';
@@ -33,6 +34,8 @@ export interface PlacedClient {
   readonly lines: PillForm['lines'] | undefined;
 }
 
+const IN_LINE_PX = 20;
+
 export function usePlacedClients(
   layer: LayerProps,
   { clients, resting }: Pick<Annotations, 'clients' | 'resting'>,
@@ -49,20 +52,24 @@ export function usePlacedClients(
   const requesting = [...clients.toReversed().map(({ name }) => name), ...resting];
   const idle = useIdleNames(layer, requesting);
   const names = hasPills ? [...new Set([...requesting, ...idle])] : [];
-  const order = isGuided ? lessonOrder(layer, names) : laboratoryOrder(layer, names, formNames);
 
   const pills = names.map((name, i) => {
     const client = clients.find((each) => each.name === name);
     // A running request may not have reached its node yet, and a caption may be about an earlier one.
     const isAtEntry = client !== undefined && (isGuided || client.isCurrent || !layer.view.requests.entries.has(name));
     const side = frame.sides.length === 0 ? undefined : isAtEntry ? groupOf(layer, client.node) : sideOf(name);
-    const surroundings = surroundingsOf(layer, side ?? groupOf(layer, client?.node), order.indexOf(name));
+    const group = side ?? groupOf(layer, client?.node);
+    const order = isGuided ? lessonOrder(layer, clients, group) : laboratoryOrder(layer, names, formNames);
+    const surroundings = surroundingsOf(layer, group, order.indexOf(name));
 
     const isOnSide = side === undefined || side === groupOf(layer, client?.node);
     const target = isOnSide ? network.nodes.find(({ node }) => node === client?.node)?.box : undefined;
     const formsOf = (namesEntry: boolean) =>
       pillForms(name, client, { fontPx, isSpelledOut: isGuided, hasWhy, lane: surroundings.lane, namesEntry });
-    const pill = { ...surroundings, name, target, wantsArrow: isGuided || i === 0 };
+    const linkEnds = network.links.flatMap(({ from, to, a, b }) =>
+      from === client?.node ? a : to === client?.node ? b : [],
+    );
+    const pill = { ...surroundings, name, target, linkEnds, wantsArrow: isGuided || i === 0 };
     return { pill, client, forms: formsOf(false), namingForms: client && pill.wantsArrow ? formsOf(true) : undefined };
   });
 
@@ -132,23 +139,33 @@ function laboratoryOrder({ view }: LayerProps, names: readonly string[], formNam
   return [...new Set([...(isForm ? formNames : []), ...known, ...names])];
 }
 
-/** A lesson's first client keeps the end of the lane that is nearer to its first node, and the second the other end. */
-function lessonOrder({ view, network }: LayerProps, names: readonly string[]): readonly (string | undefined)[] {
-  const { entries } = view.requests;
-  const [first = names[0], second] = entries.keys();
-  const lane = network.lanes[0];
-  const axis = lane?.edge === 'top' ? 'x' : 'y';
-  const entry = entries.get(first ?? '')?.first;
-  const at = entry && network.points.get(entry);
-  const isFar = network.lanes.length === 1 && lane !== undefined && at !== undefined && at[axis] > centreOf(lane)[axis];
+/** In a lesson, each client takes the end of its lane that suits its first entry node, or else the next free place. */
+function lessonOrder(
+  layer: LayerProps,
+  clients: readonly ClientAnnotation[],
+  group: number,
+): readonly (string | undefined)[] {
+  const { view, network } = layer;
+  const known = [...view.requests.entries.keys()];
+  const lane = network.lanes[group] ?? network.lanes[0];
+  const neighbours = clients.filter(({ node }) => network.lanes.length < 2 || groupOf(layer, node) === group);
+  const order: (string | undefined)[] = [];
 
-  const others = [...new Set([...entries.keys(), ...names])].filter(
-    (name) => names.includes(name) && name !== first && name !== second,
+  for (const { name, node } of sort(neighbours, (client) => known.indexOf(client.name))) {
+    const at = network.points.get(view.requests.entries.get(name)?.first ?? node);
+    const end = lane && at ? endFor(lane, at, [...network.points.values()]) : 0;
+    order[[end, 1 - end].find((place) => order[place] === undefined) ?? order.length] = name;
+  }
+  return order;
+}
+
+/** The nearer end, unless another node stands in the way. The arrow then passes it from the other end. */
+function endFor(lane: Lane, node: Point, nodes: readonly Point[]): 0 | 1 {
+  const [along, across] = lane.edge === 'top' ? (['x', 'y'] as const) : (['y', 'x'] as const);
+  const isBehind = nodes.some(
+    (other) => other[across] < node[across] && Math.abs(other[along] - node[along]) < IN_LINE_PX,
   );
-  const ends = (isFar ? [second, first] : [first, second]).map((name) =>
-    name !== undefined && names.includes(name) ? name : others.shift(),
-  );
-  return [...ends, ...others];
+  return node[along] > centreOf(lane)[along] + IN_LINE_PX === isBehind ? 0 : 1;
 }
 
 const groupOf = ({ frame }: LayerProps, node: NodeId | undefined): number =>
