@@ -305,6 +305,16 @@ it.each([
   expect(verdict).toEqual({ isMet: false, text: expect.stringContaining(fact) });
 });
 
+it.each([1, 2, 3, 4, 5, 6])(
+  'chapter 3 accepts %i tokens for each node only if they spread the keys of the node that leaves',
+  { tags: ['long'] },
+  async (count) => {
+    const step = await playStep('consistent-hashing', 4, { count });
+    expect(step?.task?.verdict?.isMet).toBe(count >= 4);
+    if (count >= 4) expect(step?.say).toContain('4 nodes shared tokyo’s keys');
+  },
+);
+
 it('rejects a token control for a node whose token the scene does not take from it', () => {
   const changed = JSON.stringify(consistentHashing).replace('"options":["tokyo"]', '"options":["oslo"]');
   expect(() => validateLesson(JSON.parse(changed))).toThrow('a token control needs');

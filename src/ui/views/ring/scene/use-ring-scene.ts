@@ -91,18 +91,21 @@ export function useRingScene(frame: RingFrame, view: ClusterView): RingScene {
   const step = lesson && currentScene(lesson);
   const { key: shownKey, isNamed, beat, request, followed, timed } = useRingModel(view);
 
-  const hidden = step?.hide ?? [];
-  const shows = shownPartsOf(hidden);
   const parts = participantsOf(request);
   // During a question or task about a key that is not stored yet, hide its replicas, which may be the answer.
   const isOpen = lesson?.phase === 'asking' || lesson?.story.steps[lesson.step]?.task !== undefined;
+  const isAsked = isOpen && shownKey !== undefined && !view.versions.has(shownKey);
+  const hidesReplicas = isAsked && !frame.hidesBand && frame.mode !== 'regions';
+  const hidden = step?.hide ?? [];
+  // The colour of the key's range would name its first replica.
+  const shows = shownPartsOf(hidesReplicas ? [...hidden, 'owners'] : hidden);
   const placementOf = (name: string) =>
     keyPlacement(frame, {
       name,
       fallbacks: shows.hints ? fallbacksOf(view, name, followed) : [],
       isPerDatacenter: lab.config.replicasPerDc !== undefined,
       isLive: (node) => view.nodes.get(node)?.state === 'live',
-      hidesReplicas: isOpen && !frame.hidesBand && frame.mode !== 'regions' && !view.versions.has(name),
+      hidesReplicas,
       showsOwners: shows.owners,
       names: isNamed ? keyNames(name, () => view.versions.keys()) : [],
     });
