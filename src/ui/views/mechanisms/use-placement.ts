@@ -4,7 +4,7 @@ import type { NodeId } from '../../../base/ids';
 import { countOf } from '../../../base/text/count-of';
 import { type Ring, ringOf } from '../../../lab/settings/ring-queries';
 import type { Settings } from '../../../trace/events/event';
-import { isDown } from '../../../trace/facts/faults';
+import { isCutEitherWay, isDown } from '../../../trace/facts/faults';
 import { fallbacksOf } from '../../../trace/facts/home-replicas';
 import { shortKey } from '../../../trace/text/short-value';
 import { useLab, useQuietView } from '../../context/lab-context';
@@ -55,6 +55,9 @@ export function usePlacement(): PlacementModel {
   const hasFallbacks = key !== undefined && !isSecret && !hidden.includes('hint');
   const fallbacks = useStableValue(hasFallbacks ? fallbacksOf(view, key, followed) : []);
   const down = useStableValue(ring.nodes.filter((node) => isDown(view, node)));
+  const cutOff = useStableValue(
+    ring.nodes.filter((node) => fallbacks.some((fallback) => isCutEitherWay(view, fallback, node))),
+  );
   const hasName = key !== undefined && isNamed && !hidden.includes('key');
   const name = hasName ? shortKey(key, view.versions.keys(), MAX_KEY_CHARACTERS).text : 'the key';
 
@@ -62,6 +65,7 @@ export function usePlacement(): PlacementModel {
     const whole = {
       ring,
       down,
+      cutOff,
       n: config.n,
       noun: nounOf(config, ring),
       zero: hidden.includes('wrap') || ring.slotOf !== undefined ? undefined : String(ring.tokenRange?.[0] ?? '0°'),
@@ -79,7 +83,7 @@ export function usePlacement(): PlacementModel {
       walk: hidden.includes('key') && isSecret ? undefined : walkOf(ring, token, targets),
       keyNames: [...(hasName ? [`hash(${name})`, name] : []), 'key'],
     };
-  }, [config, ring, down, hidden, key, hasName, name, isSecret, fallbacks]);
+  }, [config, ring, down, cutOff, hidden, key, hasName, name, isSecret, fallbacks]);
 }
 
 function nounOf({ placement }: Settings, { tokens, nodes }: Ring): string {

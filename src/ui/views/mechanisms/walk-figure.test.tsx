@@ -8,7 +8,7 @@ import { preferenceListOf, ringOf } from '../../../lab/settings/ring-queries';
 import { MainDiagram, useScreen } from '../../session/use-screen';
 import { useUiStore } from '../../state/ui-store';
 import { createLab, mount, screenshot, textProblems } from '../../testing/mount';
-import { mountLaboratory } from '../../testing/mount-page';
+import { mountLaboratory, mountLesson } from '../../testing/mount-page';
 import { angleOf, TURN } from '../ring/geometry/ring-geometry';
 import { walkOf } from '../walk/walk';
 import { RingRow } from './ring-row';
@@ -136,6 +136,22 @@ it.each(['stock:lamp', 'order:1042'])(
     expect(textProblems()).toEqual([]);
   },
 );
+
+it('says that the walk skips a node across a partition', async () => {
+  const lab = await createLab({ tokensPerNode: 4 });
+  await lab.partition([['n1', 'n2']]);
+  await lab.runFor(20_000);
+  await lab.put('cart:alice', 'pen', { via: 'n1' });
+
+  await mount(<WalkFigure />, { lab, size: WINDOW_ROOMS[0], ui: CART });
+  expect(texts('[data-note=n5]')).toEqual(['cut off']);
+  expect(texts('[data-note=n2]')).toEqual(['fallback']);
+});
+
+it('names all 20 tokens of the demo on a laptop', async () => {
+  await mountLesson('demo', 0);
+  await expect.poll(() => texts('[data-bead] text')).toHaveLength(20);
+});
 
 it('draws no walk while the replicas are secret', async () => {
   const lab = await createLab({ tokensPerNode: 4 });

@@ -17,6 +17,8 @@ export interface WalkModel {
   /** The texts that can name the key, longest first. */
   readonly keyNames: readonly string[];
   readonly down: readonly NodeId[];
+  /** The nodes that have a cut link to one of the key's fallbacks. */
+  readonly cutOff?: readonly NodeId[];
   /** The name of the place at the top, where the hashes wrap around. */
   readonly zero?: string | undefined;
   /** Replaces the look of a running replica, where nodes have colours. */
@@ -48,6 +50,8 @@ export interface RingOfBeads extends Omit<Beads, 'beads'> {
 const MAX_NAMED_TOKENS = 24;
 /** Named beads take at most this share of the ring if a smaller font allows it, so that uneven ranges still show. */
 const COMFORTABLE_SHARE = 0.88;
+/** Beyond the whole ring, the gaps between the beads shrink, which is better than losing their names. */
+const CROWDED_SHARE = 1.12;
 const MAX_NAME_CHARACTERS = { roomy: 8, low: 5 };
 /** The font is chosen for a lens of this many beads, and not for the key's own, so that every key has the same ring. */
 const LENS_BEADS = 17;
@@ -65,7 +69,8 @@ export function layOutBeads(model: WalkModel, room: WalkRoom): RingOfBeads {
   const smallest = sizeRing(model, room, LABEL_FONT_PX);
   const shareOf = (count: number, { spacing }: RingSize) => (count * (spacing.bead + spacing.gap)) / TURN;
 
-  const namesAll = !room.isInsideBand && tokens.length <= MAX_NAMED_TOKENS && shareOf(tokens.length, smallest) <= 1;
+  const namesAll =
+    !room.isInsideBand && tokens.length <= MAX_NAMED_TOKENS && shareOf(tokens.length, smallest) <= CROWDED_SHARE;
   const count = namesAll ? tokens.length : LENS_BEADS;
   const size = sizes.find((each) => shareOf(count, each) <= COMFORTABLE_SHARE) ?? smallest;
   const placed = (namesAll ? spreadAllBeads : magnifyBeads)(tokens, model.walk, size.spacing);

@@ -30,7 +30,7 @@ export interface BeadSpacing {
 
 /** Names every token. Crowded beads move apart, but none passes zero, and the key stays between its two neighbours. */
 export function spreadAllBeads(tokens: readonly Token[], walk: Walk | undefined, { bead, gap }: BeadSpacing): Beads {
-  const pitch = bead + gap;
+  const pitch = Math.min(bead + gap, TURN / tokens.length);
   const exact = tokens.map(({ token }) => angleOf(token));
   const angles = spreadAngles(exact, pitch).map((angle, i) =>
     Math.min(Math.max(angle, (i + 0.5) * pitch), TURN - (tokens.length - i - 0.5) * pitch),

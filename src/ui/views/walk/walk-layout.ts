@@ -103,7 +103,7 @@ function ordinalLabel(band: Band, ring: RingOfBeads, { angle, step, more }: Bead
 }
 
 /** Says what a bead on the walk is, unless it is a running replica. Returns the alternatives, longest first. */
-function notesOf({ ring, down }: WalkModel, { node, step, more }: Bead): readonly string[] {
+function notesOf({ ring, down, cutOff = [] }: WalkModel, { node, step, more }: Bead): readonly string[] {
   if (step === undefined) return [];
   if (more !== undefined) return ['more'];
   if (step.reason === 'again') return node.length > 5 ? ['again'] : [`${node} again`, 'again'];
@@ -111,6 +111,7 @@ function notesOf({ ring, down }: WalkModel, { node, step, more }: Bead): readonl
   if (step.reason === 'datacenter')
     return [`enough in ${truncateMiddle(ring.datacenters.get(node) ?? '', MAX_DATACENTER_CHARACTERS)}`, 'skipped'];
   if (down.includes(node)) return step.kind === 'fallback' ? ['fallback, down', 'down'] : ['down'];
+  if (step.kind === 'skipped' && cutOff.includes(node)) return ['cut off'];
   return step.kind === 'replica' ? [] : [step.kind];
 }
 

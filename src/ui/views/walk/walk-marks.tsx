@@ -57,7 +57,7 @@ function WalkArrow({ layout: { beads, keyAngle, radius, fontPx } }: { readonly l
   const neck = tip - (0.8 * HEAD_PX * weight) / radius;
 
   return (
-    <g data-part="preference-list" data-walk="">
+    <g data-walk="">
       <path
         d={arcPath(radius, { start: keyAngle, end: Math.max(keyAngle, neck) })}
         stroke="var(--accent)"

@@ -96,10 +96,6 @@ export const boxesAlong = (pointAt: (fraction: number) => Point): readonly Box[]
     boxAround(pointAt(i / LINE_BOXES.count), LINE_BOXES.sizePx, LINE_BOXES.sizePx),
   );
 
-export const centredAt =
-  (at: Point) =>
-  ({ width, height }: Size): readonly Box[] => [boxAround(at, width, height)];
-
 const AROUND = { directions: 24, stepPx: 8, reachPx: 200 };
 
 /** The places within `reach` of a point, nearest first. */

@@ -26,8 +26,6 @@ interface LabelLook {
   readonly frame?: Frame;
   /** A line joins the label to this point. */
   readonly subject?: Point;
-  /** Whether that line is an arrow to the subject. */
-  readonly hasArrow?: boolean;
   readonly title?: string;
   /** The part that a lesson can highlight or hide. */
   readonly part?: string;

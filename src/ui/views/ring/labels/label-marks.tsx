@@ -1,12 +1,11 @@
 // Paints placed labels into an SVG.
-import { Arrow } from '../../picture/picture';
 import { LINE_EM, type PlacedLabel } from '../geometry/label';
 import { boxAround, centreOf } from '../geometry/label-placement';
 import { linkSegment } from '../geometry/message-paths';
 import { CENTRED, UNTRANSLATED } from '../geometry/text-fit';
 
 export function LabelMarks({ labels }: { readonly labels: readonly PlacedLabel[] }) {
-  return labels.map(({ lines, box, fontPx, frame, subject, hasArrow, title, part, data }) => {
+  return labels.map(({ lines, box, fontPx, frame, subject, title, part, data }) => {
     const { x, y } = centreOf(box);
     const heightOf = (count: number) =>
       lines.slice(0, count).reduce((sum, { em = 1 }) => sum + em * LINE_EM * fontPx, 0);
@@ -16,8 +15,7 @@ export function LabelMarks({ labels }: { readonly labels: readonly PlacedLabel[]
     return (
       <g key={`${box.x} ${box.y}`} data-part={part} {...data} {...CENTRED}>
         {title && <title>{title}</title>}
-        {edge && hasArrow && <Arrow points={[edge, subject]} colour="var(--ink)" />}
-        {edge && !hasArrow && (
+        {edge && (
           <path d={`M${edge.x} ${edge.y}L${subject.x} ${subject.y}`} stroke={frame?.stroke ?? 'var(--field-line)'} />
         )}
         {frame && (

@@ -134,14 +134,19 @@ function expectClearLabels(seed: number, count: number): void {
 it('no label is clipped or covers another, a card or the hash ring', { tags: 'long' }, () => expectClearLabels(1, 150));
 it('labels stay clear in thousands of states', { tags: 'nightly', timeout: 300_000 }, () => expectClearLabels(2, 2000));
 
-it('the enlarged ring names the next nodes, and a badge has its node’s colour', () => {
+it('the large ring names the key, and a badge has its node’s colour', () => {
   const { badges, texts } = pictureOf({ size: LAPTOP, config: {}, key: 'cart:alice', ring: 'large' });
-  expect(texts.join()).toMatch(/Next on the ring: n2, n5/);
+  expect(texts).toContain('cart:alice');
   expect(badges.map(({ stop, frame }) => [stop.node, frame?.stroke])).toEqual([
     ['n1', 'var(--node-0)'],
     ['n3', 'var(--node-2)'],
     ['n4', 'var(--node-3)'],
   ]);
+});
+
+it('the large ring gives the key’s remainder under modulo placement', () => {
+  const { texts } = pictureOf({ size: LAPTOP, config: { placement: 'modulo' }, key: 'cart:alice', ring: 'large' });
+  expect(texts.join()).toMatch(/cart:alice mod 5 = \d/);
 });
 
 it('a screen reader gets the position of the key’s dot, and its replicas only once they are drawn', () => {

@@ -157,7 +157,8 @@ function tokenLabels({ frame, scene }: LabelContext): Label[] {
     const named = isAtTokens ? [[`${name}’s token`], [`${name}’s`, 'token'], [name]] : [[name]];
     const numbered = namesTokenOwners(ring) ? [[`${name} at ${number}`], [name, `at ${number}`], [name]] : [[number]];
     const fill = nodeTextColour(indexOf(node));
-    const note = skipped.includes(token) ? [{ text: 'skipped', isProse: true, fill: 'var(--ink-2)' }] : [];
+    // A magnified walk has its own notes.
+    const note = !scene.selectedKey?.magnified && skipped.includes(token) ? [{ text: 'skipped', isProse: true, fill: 'var(--ink-2)' }] : [];
     const forms = (ring.tokenRange === undefined ? named : numbered).map((lines) => [
       ...lines.map((text) => ({ text, fill })),
       ...note,
