@@ -69,6 +69,7 @@ export function usePlacement(): PlacementModel {
       n: config.n,
       noun: nounOf(config, ring),
       zero: hidden.includes('wrap') || ring.slotOf !== undefined ? undefined : String(ring.tokenRange?.[0] ?? '0°'),
+      hasOnlyWalk: hidden.includes('token'),
       showsOwners: !hidden.includes('owners'),
     };
     if (key === undefined) return { ...whole, placement: undefined, walk: undefined, keyNames: [] };
@@ -80,7 +81,7 @@ export function usePlacement(): PlacementModel {
     return {
       ...whole,
       placement: { name, slot, replicas, fallbacks },
-      walk: hidden.includes('key') && isSecret ? undefined : walkOf(ring, token, targets),
+      walk: hidden.includes('key') ? undefined : walkOf(ring, token, targets),
       keyNames: [...(hasName ? [`hash(${name})`, name] : []), 'key'],
     };
   }, [config, ring, down, cutOff, hidden, key, hasName, name, isSecret, fallbacks]);

@@ -168,6 +168,24 @@ it('draws no walk while the replicas are secret', async () => {
   expect(all('[data-bead]')).toHaveLength(20);
 });
 
+it.each([
+  ['key', 'circle[data-part=key], [data-walk]'],
+  ['token', '[data-bead]:not([data-step])'],
+  ['wrap', '[data-part=wrap]'],
+] as const)('leaves out the part %s if a lesson hides it', async (part, selector) => {
+  const lab = await createLab({ tokensPerNode: 4 });
+  await mount(
+    <MainDiagram value>
+      <WalkFigure />
+    </MainDiagram>,
+    { lab, size: WINDOW_ROOMS[0], ui: CART },
+  );
+  expect(all(selector)).not.toEqual([]);
+
+  useScreen.setState({ hidden: [part] });
+  await expect.poll(() => all(selector)).toEqual([]);
+});
+
 it('marks all tokens of the node that is selected, or pointed at on the ring or in the network', async () => {
   await mountLaboratory({ lab: await createLab({ tokensPerNode: 4 }), ui: { ...CART, selectedNode: nodeId('n2') } });
   await expect.poll(() => all('[data-tokens-of=n2] rect')).toHaveLength(4);

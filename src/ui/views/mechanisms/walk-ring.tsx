@@ -4,11 +4,11 @@ import type { NodeId } from '../../../base/ids';
 import { useUiStore } from '../../state/ui-store';
 import type { FigureRoom } from '../common/figure-frame';
 import { usePointedNode } from '../common/pointed-node';
+import { WalkMarks } from '../ring/band/walk-marks';
 import { insetBox } from '../ring/geometry/label-placement';
 import { pointAtAngle } from '../ring/geometry/ring-geometry';
 import { ticksBeside } from '../walk/beads';
 import { layOutWalk, type WalkLayout } from '../walk/walk-layout';
-import { WalkMarks } from '../walk/walk-marks';
 import type { PlacementModel } from './use-placement';
 
 /** How far labels may reach into the frame's padding, in units of the font size. */
@@ -27,7 +27,7 @@ export function WalkRing({ model, width, height, fontPx }: FigureRoom & { readon
   const { layout, ticks, plainTicks } = useMemo(() => {
     const bounds = insetBox({ x: 0, y: 0, width, height }, -OVERHANG_EM.x * fontPx, -OVERHANG_EM.y * fontPx);
     const layout = layOutWalk(model, { bounds, fontPx });
-    const ticks = ticksBeside(model.ring.tokens, layout);
+    const ticks = model.hasOnlyWalk ? [] : ticksBeside(model.ring.tokens, layout);
     return { layout, ticks, plainTicks: ticksPath(layout, ticks, TICK_PX.plain) };
   }, [model, width, height, fontPx]);
   const { centre, radius, beads, halfWidth, zero } = layout;

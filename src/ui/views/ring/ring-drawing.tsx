@@ -20,7 +20,7 @@ const KeyDots = prefetchedComponent(async () => (await import('./band/key-dots')
 const GroupPanels = prefetchedComponent(async () => (await import('./nodes/node-groups')).GroupPanels);
 const QuorumOutlines = prefetchedComponent(async () => (await import('./nodes/node-groups')).QuorumOutlines);
 const KeyWalkMarks = prefetchedComponent(async () => (await import('./band/key-walk-marks')).KeyWalkMarks);
-const MagnifiedWalk = prefetchedComponent(async () => (await import('../walk/walk-marks')).MagnifiedWalk);
+const MagnifiedWalk = prefetchedComponent(async () => (await import('./band/walk-marks')).MagnifiedWalk);
 const TransferLines = prefetchedComponent(async () => (await import('./messages/transfer-lines')).TransferLines);
 const HeatSummary = prefetchedComponent(async () => (await import('./band/heat-summary')).HeatSummary);
 const HeatBand = prefetchedComponent(async () => (await import('./band/heat-band')).HeatBand);

@@ -19,6 +19,8 @@ export interface WalkModel {
   readonly down: readonly NodeId[];
   /** The nodes that have a cut link to one of the key's fallbacks. */
   readonly cutOff?: readonly NodeId[];
+  /** Whether the tokens that are not on the walk are left out. */
+  readonly hasOnlyWalk?: boolean;
   /** The name of the place at the top, where the hashes wrap around. */
   readonly zero?: string | undefined;
   /** Replaces the look of a running replica, where nodes have colours. */
@@ -75,7 +77,9 @@ export function layOutBeads(model: WalkModel, room: WalkRoom): RingOfBeads {
   const size = sizes.find((each) => shareOf(count, each) <= COMFORTABLE_SHARE) ?? smallest;
   const placed = (namesAll ? spreadAllBeads : magnifyBeads)(tokens, model.walk, size.spacing);
 
-  const beads = placed.beads.map((bead) => ({ ...bead, label: beadLabel(model, size, bead) }));
+  const beads = placed.beads
+    .filter(({ step }) => step !== undefined || !model.hasOnlyWalk)
+    .map((bead) => ({ ...bead, label: beadLabel(model, size, bead) }));
   const halfWidth = size.beadHeight / 2 + (placed.lens ? LENS_PADDING_PX : 0);
   return { ...size, ...placed, beads, halfWidth, zero: coversZero(placed) ? undefined : model.zero };
 }
@@ -132,7 +136,7 @@ function beadLabel(
     box: boxAround(pointAtAngle(centre, radius, angle), width, scale * beadHeight),
     fontPx,
     frame: { ...frame, isRound: true },
-    part: rank === undefined ? 'token' : 'preference-list',
+    ...(step?.kind !== 'skipped' && { part: step === undefined ? 'token' : 'preference-list' }),
     data: {
       ...(more === undefined && { 'data-bead': node }),
       ...(step && { 'data-step': more === undefined ? step.kind : 'more' }),

@@ -65,7 +65,7 @@ export function distanceToFarthestCorner(box: Box, point: Point): number {
   return Math.hypot(dx, dy);
 }
 
-export const coversBand = (box: Box, { centre, inner, outer }: Band): boolean =>
+const coversBand = (box: Box, { centre, inner, outer }: Band): boolean =>
   distanceToBox(box, centre) < outer && distanceToFarthestCorner(box, centre) > inner;
 
 export type LabelPlacer = (boxes: Iterable<Box>) => Box | undefined;

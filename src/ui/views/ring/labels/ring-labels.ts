@@ -158,7 +158,10 @@ function tokenLabels({ frame, scene }: LabelContext): Label[] {
     const numbered = namesTokenOwners(ring) ? [[`${name} at ${number}`], [name, `at ${number}`], [name]] : [[number]];
     const fill = nodeTextColour(indexOf(node));
     // A magnified walk has its own notes.
-    const note = !scene.selectedKey?.magnified && skipped.includes(token) ? [{ text: 'skipped', isProse: true, fill: 'var(--ink-2)' }] : [];
+    const note =
+      !scene.selectedKey?.magnified && skipped.includes(token)
+        ? [{ text: 'skipped', isProse: true, fill: 'var(--ink-2)' }]
+        : [];
     const forms = (ring.tokenRange === undefined ? named : numbered).map((lines) => [
       ...lines.map((text) => ({ text, fill })),
       ...note,

@@ -1,11 +1,11 @@
 // Draws a key's walk on a ring of beads: the lens, the arrow, the beads, the key and their labels.
 import type { ReactNode } from 'react';
-import { Arrow } from '../picture/picture';
-import { pathThrough } from '../picture/picture-layout';
-import { arcPath } from '../ring/geometry/band-path';
-import { type Point, pointAtAngle } from '../ring/geometry/ring-geometry';
-import { LabelMarks } from '../ring/labels/label-marks';
-import type { WalkLayout } from './walk-layout';
+import { Arrow } from '../../picture/picture';
+import { pathThrough } from '../../picture/picture-layout';
+import type { WalkLayout } from '../../walk/walk-layout';
+import { arcPath } from '../geometry/band-path';
+import { type Point, pointAtAngle } from '../geometry/ring-geometry';
+import { LabelMarks } from '../labels/label-marks';
 
 const ORIGIN = { x: 0, y: 0 };
 
