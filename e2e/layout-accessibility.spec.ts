@@ -101,28 +101,6 @@ for (const { nodes, sizes, where } of CROWDED_SCREENS) {
   });
 }
 
-test('cards and links follow a resized ring at once, and glide when a partition regroups the nodes', {
-  tag: '@nightly',
-}, async ({ page }) => {
-  await openQuiet(page);
-  await expect(nodeRow(page, 'n1')).toBeVisible();
-  await expectNoOverlaps(page, 'opened');
-  await page.emulateMedia({ reducedMotion: 'no-preference' });
-  const ring = page.locator('[data-diagram=ring]');
-  await ring.evaluate((element) => {
-    element.addEventListener('transitionrun', (event) => {
-      if (['top', 'left', 'd'].includes((event as TransitionEvent).propertyName))
-        element.setAttribute('data-glided', '');
-    });
-  });
-  await page.setViewportSize({ width: 1280, height: 600 });
-  await expectNoOverlaps(page, 'resized');
-  await expect(ring).not.toHaveClass(/transition-none/);
-  await expect(ring).not.toHaveAttribute('data-glided');
-  await inPage(page, (lab) => lab.partition([['n1', 'n3']]));
-  await expect(ring).toHaveAttribute('data-glided');
-});
-
 test('the node menu, history banner and projector mode do not cover any node', { tag: '@nightly' }, async ({
   page,
 }) => {

@@ -50,7 +50,7 @@ test('the new cluster form offers every setting, validates while typing, and res
   expect(await inPage(page, (lab) => [lab.config.clockLimit, lab.config.consistency])).toEqual([4, 'ap']);
 });
 
-test('suspicions, confirmations and refutations are described and drawn, also in the past (rule 23)', {
+test('suspicions, confirmations and refutations are described, also in the past (rule 23)', {
   tag: '@nightly',
 }, async ({ page }) => {
   await openQuiet(page);
@@ -66,13 +66,10 @@ test('suspicions, confirmations and refutations are described and drawn, also in
   });
   await expect(stories).toContainText(/n3.*suspected by \d/);
   await expect(stories).toContainText(/no heartbeat for 5\.\d s; n\d confirmed \(1 of 2\)/);
-  await expect(page.locator('[data-doubt$=">n3"][data-kind=suspected]')).not.toHaveCount(0);
+  await expect(page.locator('[data-ring] [data-doubt]')).toHaveCount(0); // only a lesson's network has these arrows
 
   await inPage(page, (lab) => lab.runFor(3000));
   await expect(stories).toContainText('marked down by 4');
-  await expect(page.locator('[data-doubt]')).toHaveCount(0); // “marked down” lines are drawn only for the selected node
-  await nodeRow(page, 'n3').getByText('n3', { exact: true }).click();
-  await expect(page.locator('[data-doubt$=">n3"][data-kind=down]')).toHaveCount(4);
 
   await inPage(page, async (lab) => {
     await lab.start('n3');

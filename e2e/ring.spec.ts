@@ -168,15 +168,15 @@ test('on a phone, a card keeps a key count of three digits', { tag: '@nightly' }
   await expect(nodeRow(page, 'n2').getByText(/^\d{3} keys$/)).toBeVisible();
 });
 
-test('of 16 nodes, the key’s replicas have cards, and the keyboard gives any other node one', {
+test('of 16 nodes, the key’s replicas name its version on their tiles, and the keyboard reaches any other node', {
   tag: '@nightly',
 }, async ({ page }) => {
   await openQuiet(page, { nodes: 16 });
   await putByHand(page, 'cart', 'pen');
-  const cards = page.locator('[data-card]');
-  await expect(cards).toHaveText([/pen/, /pen/, /pen/]);
-  const carded = await cards.evaluateAll((all) => all.map((card) => card.getAttribute('data-card')));
-  const other = ['n1', 'n2', 'n3', 'n4'].find((node) => !carded.includes(node)) ?? '';
+  const replicas = page.locator('[data-node]:has([data-tile-words] > *)');
+  await expect(replicas).toHaveText([/D1/, /D1/, /D1/]);
+  const names = await replicas.evaluateAll((all) => all.map((tile) => tile.getAttribute('data-node')));
+  const other = ['n1', 'n2', 'n3', 'n4'].find((node) => !names.includes(node)) ?? '';
   await page.getByRole('button', { name: 'All nodes' }).press('Enter');
   await page.getByRole('menuitem', { name: new RegExp(`^${other} `) }).press('Enter');
   await nodeRow(page, other).getByRole('button', { name: 'Crash' }).press('Enter');

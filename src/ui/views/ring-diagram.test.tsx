@@ -119,6 +119,28 @@ it.each(Object.entries(SCENARIOS))('no text or arrow collides with %s', async (_
   }
 });
 
+it('a narrow region leaves out the time of a request rather than cut it', async () => {
+  const nodes = range(12).map((i) => ({ id: `n${i + 1}`, dc: REGIONS[Math.floor(i / 4)] ?? '' }));
+  const lab = await createLab({ nodes, replicasPerDc: { us: 3, eu: 3, asia: 3 }, r: 5, w: 5 });
+  await lab.isolateDatacenter('us');
+  await Promise.allSettled([lab.client('phone').put(KEY, 'pen', { via: 'n1' })]);
+  await show(lab, [390, 400]);
+
+  const result = all('[data-ring-client=phone] > :last-child')[0];
+  expect(result?.textContent).toBe('unknown · 3 of 5');
+  expect(result?.scrollWidth).toBe(result?.clientWidth);
+});
+
+it.each([...SIZES.slice(0, 4), [520, 250] as const])(
+  'five nodes keep their cards on up to three sides at %i×%i',
+  async (...size) => {
+    for (const scenario of [{}, SEATS, SCENARIOS['three sides'] ?? {}]) {
+      await show(await labAfter(scenario), size);
+      expect(all('[data-card]')).toHaveLength(5);
+    }
+  },
+);
+
 it('the first screen has idle clients and names the replicas, and a put moves no node', async () => {
   const lab = await createLab();
   await show(lab, LAPTOP, {});
