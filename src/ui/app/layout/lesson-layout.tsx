@@ -28,10 +28,11 @@ import { CourseCard } from './course-card';
 const MIN_COLUMN_WIDTH_PX = 1000;
 const MIN_SPLIT_WIDTH_PX = 600;
 const MIN_STACKED_HEIGHT_PX = 440;
+const MIN_LOW_RING_WIDTH_PX = 800;
 const NODE_STAGES = ['ring', 'gossip', 'system'];
 /** On a phone, these diagrams would have to scroll. */
 const TALL_STAGES = ['merkle', 'storage', 'versions'];
-/** A ring with named tokens and its nodes' cards do not fit in a low window together, so that picture scrolls. */
+/** A ring with named tokens and its nodes' cards do not fit a window that is low and not wide, so it scrolls. */
 const TALL_RING = 'overflow-y-auto *:has-data-token:min-h-120';
 
 interface LessonLayoutProps {
@@ -53,6 +54,7 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
   const isLow = mayMoveText && (size?.height ?? window.innerHeight) < MIN_STACKED_HEIGHT_PX;
   const hasColumn = isLow ? !isNarrow : mayMoveText && width >= MIN_COLUMN_WIDTH_PX && beside.length < 2;
   const scrollsWhole = isLow && isNarrow;
+  const scrollsRing = isLow && hasColumn && scene.stage === 'ring' && width < MIN_LOW_RING_WIDTH_PX;
 
   const column = useFocusKeptInView(isLow);
 
@@ -91,7 +93,8 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
   const isFixed = task && (!task.isChecked || scene.stage === 'ring' || task.controls.some(isTapControl));
   const hasLongText = (ask ?? task) !== undefined || (isLessonFinished(lesson) && lesson.story.try !== undefined);
   const fixedHeight = task?.controls.every(isTapControl) ? 'h-[42%]' : 'h-[46%]';
-  const cardHeight = isFixed && isNarrow && !needsHeight ? fixedHeight : hasLongText ? 'max-h-[55%]' : 'max-h-[45%]';
+  const longHeight = scene.stage === 'keys' ? 'max-h-[62%]' : 'max-h-[55%]'; // the boxes of keys can be low
+  const cardHeight = isFixed && isNarrow && !needsHeight ? fixedHeight : hasLongText ? longHeight : 'max-h-[45%]';
   const roomyClass = hasColumn ? 'course-column' : `${cardHeight} border-b border-line`;
   const lowClass = hasColumn ? 'low-lesson max-h-full' : 'low-lesson';
   const cardClass = captionClass ?? (isLow ? lowClass : roomyClass);
@@ -121,9 +124,7 @@ export function LessonLayout({ lesson, captionClass }: LessonLayoutProps) {
         <CourseCard className={problem === undefined ? cardClass : 'h-full'} />
         {isBelowText && panels}
       </div>
-      <div
-        className={`flex min-w-0 flex-1 ${scrollsWhole ? 'min-h-112' : 'min-h-0'} ${isLow && hasColumn && scene.stage === 'ring' ? TALL_RING : ''}`}
-      >
+      <div className={`flex min-w-0 flex-1 ${scrollsWhole ? 'min-h-112' : 'min-h-0'} ${scrollsRing ? TALL_RING : ''}`}>
         {!showsDetails && problem === undefined && (
           <div
             className={`relative flex min-w-0 flex-1 flex-col bg-stage ${hasColumn && !isCompared && !isLow ? 'lesson-picture' : ''}`}

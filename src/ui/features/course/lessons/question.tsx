@@ -31,7 +31,7 @@ export function AnswerChoices({ ask: { answers, dataWords }, chosen, isOver, onC
       disabled={isOver}
       value={chosen === undefined ? '' : String(chosen)}
       onValueChange={(value) => onChoose(Number(value))}
-      className="flex min-w-0 flex-1 flex-wrap items-start gap-2 flex-col small:flex-row in-[.embed]:flex-row"
+      className="flex min-w-0 flex-1 flex-wrap items-start gap-2 low:gap-1 flex-col small:flex-row in-[.embed]:flex-row"
     >
       {answers.map((each, i) => (
         <RadioGroup.Item
@@ -40,7 +40,7 @@ export function AnswerChoices({ ask: { answers, dataWords }, chosen, isOver, onC
           {...(chosen === undefined && { tabIndex: 0 })}
           title={`Press ${answerLetter(i)} or ${i + 1}`}
           aria-description={`${i + 1} of ${answers.length}`} // in place of the title, whose keys a screen reader takes
-          className="min-h-8 rounded-full border border-field-line px-3 py-1 text-left font-medium hover:bg-raised data-disabled:cursor-default data-[state=checked]:border-accent data-[state=checked]:bg-raised data-[state=checked]:ring-1 data-[state=checked]:ring-accent max-sm:min-h-11 max-sm:px-4"
+          className="min-h-8 rounded-full border border-field-line px-3 py-1 text-left font-medium hover:bg-raised data-disabled:cursor-default data-[state=checked]:border-accent data-[state=checked]:bg-raised data-[state=checked]:ring-1 data-[state=checked]:ring-accent max-sm:min-h-11 max-sm:px-4 low:min-h-9!"
         >
           <AnswerText text={`${answerLetter(i)}. ${each}`} dataWords={dataWords} />
         </RadioGroup.Item>

@@ -38,11 +38,13 @@ export function ContextCard({ view, ...placed }: ContextCardProps) {
   const tone = `shrink-0 font-semibold ${SMALL_TEXT} ${TONE_COLOURS[lostItems.length > 0 ? 'bad' : client.tone]}`;
   const outcome = <span className={tone}> {returned === undefined ? client.response : 'got'}</span>;
 
+  // Without the context's line, a second sibling has room for a line of its own.
+  const showsContext = hasContext && !hidesClocks;
   const verb = isGet ? 'gets context' : 'sends context';
   const context = { nodes: [...view.nodes.keys()], clock: isGet ? request.context : (request.given ?? []) };
   const notes = [
     ...(lostItems.length > 0 ? [`Lost: ${lostItems.join(', ')}.`] : []),
-    ...(hasContext && !hidesClocks ? [`It ${verb} ${countersText(context)}.`] : []),
+    ...(showsContext ? [`It ${verb} ${countersText(context)}.`] : []),
   ];
 
   return (
@@ -56,7 +58,10 @@ export function ContextCard({ view, ...placed }: ContextCardProps) {
         </span>
         {outcome}
       </div>
-      <div aria-hidden className={CLIENT_LINE}>
+      <div
+        aria-hidden
+        className={`${CLIENT_LINE} ${showsContext ? '' : 'h-auto! min-h-[2.05em] flex-wrap gap-y-[0.15em]'}`}
+      >
         {chips.map((chip) => (
           <span key={`${chip.colour} ${chip.short.text}`} className="contents">
             {' '}
@@ -76,7 +81,7 @@ export function ContextCard({ view, ...placed }: ContextCardProps) {
           </span>
         )}
       </div>
-      {hasContext && (
+      {showsContext && (
         <div aria-hidden data-part="clock" className={`${CLIENT_LINE} justify-between text-ink-2 ${SMALL_TEXT}`}>
           {` ${verb} `}
           <ClockCounters {...context} />
