@@ -313,6 +313,17 @@ it.each([false, true])('arrows and dots show a suspicion only in a lesson (lesso
   expect(all('[data-doubt]').length > 0).toBe(isLesson);
 });
 
+it('the demo’s hint holder has one outline, which covers its border', async () => {
+  await mountLesson('demo', 3);
+  await button(/^Skip$/).click();
+  await expect.poll(() => all('[data-card=n2] [data-hints]')).toHaveLength(1);
+
+  const outlines = all('[data-card=n2], [data-card=n2] *').map((each) => getComputedStyle(each));
+  expect(outlines.filter(({ outlineStyle }) => outlineStyle !== 'none').map((style) => style.outlineOffset)).toEqual([
+    '-2px',
+  ]);
+});
+
 describe('among 16 nodes', () => {
   const TILES = { config: { nodes: 16 }, sides: [range(1, 8).map((i) => `n${i}`)], vias: ['n3'] };
 

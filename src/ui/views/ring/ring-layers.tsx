@@ -104,7 +104,7 @@ export function RingLayers({ frame, scene, view, hasHeader = false }: RingLayers
       >
         <RingDrawing {...{ frame, scene, network, view, target, meaning }} />
         <section aria-label="Nodes" className="pointer-events-none absolute inset-0 z-1">
-          <ul ref={cards}>
+          <ul ref={cards} data-nodes="">
             {network.nodes.map((content) => (
               <NodeCard key={content.node} content={content} controls={scene.cardControls} />
             ))}

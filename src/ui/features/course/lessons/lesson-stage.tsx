@@ -164,12 +164,17 @@ function ClusterTitle({ id }: { readonly id: string }) {
   );
 }
 
-/** Returns CSS rules that highlight or hide the elements whose `data-part` attribute the scene lists. */
+/**
+ * Returns CSS rules that highlight or hide the elements whose `data-part` attribute the scene lists. On a node's card,
+ * the highlight takes the place of a border, and is never nested.
+ */
 function highlightAndHideCss({ highlight, hide = [] }: Scene): string {
   const partSelector = (parts: readonly string[]) =>
     `:is(${parts.map((part) => `[data-part~="${CSS.escape(part)}"]`).join()})`;
   return `.lesson-stage :is(${partSelector(highlight)}, svg ${partSelector(highlight)} *):is(circle, line, path, rect) { filter: var(--highlight-glow) }
     .lesson-stage ${partSelector(highlight)}:not(svg *, span) { outline: var(--highlight-outline); outline-offset: 2px; z-index: 1; border-radius: 0.375rem }
+    .lesson-stage [data-nodes] ${partSelector(highlight)}:not(svg *, span) { outline-offset: -2px; border-radius: 0.6em; box-shadow: none }
+    .lesson-stage [data-nodes] ${partSelector(highlight)} ${partSelector(highlight)}:not(svg *, span) { outline: none }
     .lesson-stage span${partSelector(highlight)} { background: var(--highlight-marker); border-radius: 0.25rem }
     .lesson-stage ${partSelector(hide)} { display: none }`;
 }
