@@ -23,6 +23,7 @@ test('a year of lab time waits for consent, and can be cancelled', async ({ page
   await expect(page.getByText('This lesson simulates 5 nodes for 365 days.')).toBeVisible();
   await button(page, 'Start anyway').click();
   await expect(page.getByRole('progressbar')).toBeVisible();
+  await expect(page.getByText(/^Simulated \d+ (minutes|hours) of 365 days$/)).toBeVisible();
   await button(page, 'Cancel').click();
   await expect(page).not.toHaveURL(/lesson/);
   await expect.poll(() => page.workers().filter((worker) => worker.url().includes('narration')).length).toBe(0);
@@ -30,6 +31,8 @@ test('a year of lab time waits for consent, and can be cancelled', async ({ page
   const run = { format: 'ringside-run', version: 1, until: YEAR_MS * 1000, commands: [] };
   await page.goto(`/#${encodeRunLink(parseRun(JSON.stringify(run)))}`);
   await expect(page.getByText('This run simulates 5 nodes for 365 days.')).toBeVisible();
+  await button(page, 'Start anyway').click();
+  await expect(page.getByText(/^Simulated \d+ \w+ of 365 days$/)).toBeVisible();
   await button(page, 'Cancel').click();
   await expect(page).not.toHaveURL(/run=/);
 
@@ -45,9 +48,14 @@ test('a year of lab time waits for consent, and can be cancelled', async ({ page
   await expect(button(page, 'Run again')).toBeVisible();
 });
 
-test('a short link survives a mail program, and an unknown address says so', async ({ page }) => {
+test('a short link survives a mail program, and an unknown address says so until the next navigation', async ({
+  page,
+}) => {
   await page.goto('/#lesson%3Dcap-theorem/2).');
   await expect(card(page)).toContainText('2 / 6');
   await page.goto('/#leson=cap-theorem');
-  await expect(page.getByText('The address “#leson=cap-theorem” was not understood.')).toBeVisible();
+  const notice = page.getByText('The address “#leson=cap-theorem” was not understood.');
+  await expect(notice).toBeVisible();
+  await page.goto('/#lessons');
+  await expect(notice).toBeHidden();
 });

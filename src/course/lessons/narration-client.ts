@@ -15,8 +15,8 @@ export interface WorkControl {
   readonly signal: AbortSignal;
   /** Resolves when the user has accepted the warning. */
   readonly confirm: (warning: string) => Promise<void>;
-  /** Receives the share that is done, from 0 to 1. */
-  readonly report: (done: number) => void;
+  /** Receives the share that is done, from 0 to 1. For long work, `reached` gives the lab time in words. */
+  readonly report: (done: number, reached?: string) => void;
 }
 
 /** `text` is the content of a lesson file. Rejects with a LabError that gives the error's location and cause. */

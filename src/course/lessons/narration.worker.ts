@@ -2,7 +2,7 @@
 
 import { meterLabTime } from '../../base/time-meter';
 import { create } from '../../lab/node-lab';
-import { longWorkWarning, type Work } from '../../lab/runs/replay-work';
+import { labTimeReachedText, longWorkWarning, type Work } from '../../lab/runs/replay-work';
 import { captureRun, type Run } from '../../lab/runs/run-file';
 import { parseScript, runScript } from '../../lab/scripts/script';
 import { workOfScript } from '../../lab/scripts/script-work';
@@ -23,10 +23,10 @@ export interface PreparedLesson
   readonly warnings: readonly string[];
 }
 
-/** `confirm` resolves when the user has accepted long work. `report` receives the share that is done. */
+/** `confirm` resolves when the user has accepted long work. `report` is that of `WorkControl`. */
 type Watchers = [
   confirm?: ((warning: string) => Promise<void>) | undefined,
-  report?: ((done: number) => void) | undefined,
+  report?: ((done: number, reached?: string) => void) | undefined,
 ];
 
 const PROGRESS_STEP = 0.04;
@@ -40,12 +40,13 @@ async function watched<Result>(
   const warning = longWorkWarning(what, work);
   if (warning !== undefined) await confirm?.(warning);
 
-  let reported = 0;
+  let reported: { done: number; reached?: string | undefined } = { done: 0 };
   const stop = meterLabTime((ms) => {
     const done = ms / work.labMs;
-    if (done < reported + PROGRESS_STEP || done > 1) return;
-    reported = done;
-    report?.(done);
+    const reached = warning && labTimeReachedText(ms, work.labMs);
+    if ((done < reported.done + PROGRESS_STEP && reached === reported.reached) || done > 1) return;
+    reported = { done, reached };
+    report?.(done, reached);
   });
   return play().finally(stop);
 }

@@ -8,7 +8,7 @@ import { settingsFrom } from '../../protocol/settings';
 import type { ExecutorName, ObservableLab } from '../api/lab-api';
 import { openWorkerConductor } from '../conductor-client/worker-conductor';
 import { RingLab } from '../facade/ring-lab';
-import { isQuickOnWorkers, longWorkWarning, workOfRun } from '../runs/replay-work';
+import { isQuickOnWorkers, labTimeReachedText, longWorkWarning, workOfRun } from '../runs/replay-work';
 import { endOfRun, matchesTraceHash, mismatchText, type Run } from '../runs/run-file';
 import { ReplayProgress, SETTLED_AFTER_US } from './replay-progress';
 import { ReplayThrottle } from './replay-throttle';
@@ -17,8 +17,8 @@ import { allocateRunDisks, removeOrphanedRunDisks } from './run-disks';
 export interface PageRunOptions {
   /** Default: `workers`, falling back to `in-process`. */
   readonly executor?: ExecutorName;
-  /** Reports that the replay has reached `at` and ends at `until`. */
-  readonly onProgress?: (at: LabTime, until: LabTime) => void;
+  /** Reports that the replay has reached `at` and ends at `until`. A long replay also gives that in words. */
+  readonly onProgress?: (at: LabTime, until: LabTime, reached?: string) => void;
   /** Is awaited before a replay that would take very long. */
   readonly confirm?: ((warning: string) => Promise<void>) | undefined;
   /** Cancels the replay and deletes its disks. */
@@ -53,6 +53,8 @@ export async function openPageRun(
 ): Promise<PageRun> {
   const warning = longWorkWarning('run', workOfRun(run));
   if (warning !== undefined) await confirm?.(warning);
+  const report = (at: LabTime, until: LabTime) =>
+    onProgress?.(at, until, warning && labTimeReachedText(at / 1000, endOfRun(run) / 1000));
 
   const onWorkers = executor === 'workers' ? await tryOpenOnWorkers(run) : undefined;
   const { lab, close } = onWorkers ?? (await openLab(run, 'run', 'in-process', async () => undefined));
@@ -62,7 +64,7 @@ export async function openPageRun(
   try {
     signal?.throwIfAborted();
     if (refusalOf !== undefined) lab.restrictCommands(refusalOf);
-    return { lab, close, ...(await replayUntilReady(lab, run, opensEarly === true, onProgress)) };
+    return { lab, close, ...(await replayUntilReady(lab, run, opensEarly === true, report)) };
   } catch (thrown) {
     await close();
     throw signal?.aborted === true

@@ -54,6 +54,10 @@ export function longWorkWarning(what: string, { nodes, labMs, exchanges }: Work)
   return `This ${what} simulates ${countOf(nodes, 'node')} for ${roughDuration(labMs)}. That can take ${wait} or longer.`;
 }
 
+/** Such as `4 minutes of 365 days`. The bar of long work hardly moves, so its progress needs words. */
+export const labTimeReachedText = (reachedMs: number, totalMs: number): string =>
+  `${roughDuration(reachedMs)} of ${roughDuration(totalMs)}`;
+
 const UNITS_MS = [
   ['day', 86_400_000],
   ['hour', 3_600_000],

@@ -36,7 +36,7 @@ import { useRunRoute } from './use-run-route';
 
 const lazyPage: typeof lazyComponent = (load) => lazyComponent(() => withWork(load()), <LoadingPage />);
 
-const Toaster = prefetchedComponent(async () => (await import('../components/toaster')).Toaster);
+const PageToaster = prefetchedComponent(async () => (await import('./page-toaster')).PageToaster);
 const CoursePage = lazyPage(async () => (await import('../features/course/overview/course-page')).CoursePage);
 const CodingPage = lazyPage(async () => (await import('../features/course/coding/coding-page')).CodingPage);
 const AssignmentPage = lazyPage(
@@ -53,7 +53,6 @@ const HandoutPage = lazyPage(async () => (await import('../features/course/overv
 
 export function App() {
   const theme = useAppearance();
-  const screen = useScreen(({ size }) => size);
   const { state, page, watch, takeOver, runInMemory, retry } = usePageState();
   const awaitsExercise = useRunRoute();
   useLiveClass();
@@ -103,12 +102,7 @@ export function App() {
         )}
       </ErrorBoundary>
       <ErrorBoundary name="The notifications" look="dialog">
-        <Toaster
-          theme={theme}
-          position={screen === 'phone' ? 'top-center' : 'bottom-right'} // phones have their controls at the bottom
-          offset={{ bottom: '5.5rem' }} // above the player
-          mobileOffset={{ top: 64 }}
-        />
+        <PageToaster theme={theme} hasStage={isCluster} />
       </ErrorBoundary>
       <ChunkError />
       <DropHandler />

@@ -90,7 +90,10 @@ async function resumeWorkspace(): Promise<void> {
   endAwaitingShownRun();
 }
 
-/** Opens the link. If that fails or is cancelled, resets the URL. The next navigation aborts `signal`. */
+/** Each error has its own toast, because one that is closing would take a new text with it. */
+let failedLinks = 0;
+
+/** Opens the link. If that fails or is cancelled, resets the URL. The next navigation aborts `signal`, and closes the error. */
 async function openLinkOrRestoreUrl(hash: string, signal: AbortSignal): Promise<void> {
   try {
     if (await openLink(hash, signal)) return;
@@ -101,7 +104,9 @@ async function openLinkOrRestoreUrl(hash: string, signal: AbortSignal): Promise<
       redirect(COURSE_ROUTE);
       return;
     }
-    toast.error(thrownMessage(thrown), { duration: Number.POSITIVE_INFINITY, closeButton: true });
+    const id = `link ${++failedLinks}`;
+    toast.error(thrownMessage(thrown), { id, duration: Number.POSITIVE_INFINITY, closeButton: true });
+    signal.addEventListener('abort', () => toast.dismiss(id));
   }
   await waitUntilNoRunOpening();
   if (!signal.aborted && currentHash() === hash) restoreRunUrl();

@@ -25,9 +25,9 @@ export function ask(id: string, title: string, text: string, choices: readonly C
   };
 
   const description = (
-    <>
+    <div className="flex flex-wrap items-center gap-x-3 gap-y-1">
       <p className="text-ink wrap-anywhere">{text}</p>
-      <p className="mt-2 flex flex-wrap gap-1.5">
+      <p className="flex flex-wrap gap-1.5">
         {choices.map((choice, i) => (
           <button
             key={choice.label}
@@ -44,7 +44,7 @@ export function ask(id: string, title: string, text: string, choices: readonly C
           </button>
         ))}
       </p>
-    </>
+    </div>
   );
   toast(title, { id, description, duration: Number.POSITIVE_INFINITY });
   announce(text, 'notice');

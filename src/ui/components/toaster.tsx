@@ -1,5 +1,5 @@
 // Displays toasts, including those raised before this chunk loaded.
-import { useEffect } from 'react';
+import { type CSSProperties, useEffect } from 'react';
 import { Toaster as SonnerToaster, type ToasterProps, toast } from 'sonner';
 import { connectToaster } from '../browser/toast';
 
@@ -8,8 +8,23 @@ const STYLE = {
   color: 'var(--ink)',
   borderColor: 'var(--line)',
   fontFamily: 'var(--font-sans)',
-  fontSize: '0.8125rem',
 };
+
+/** Toasts have little room, so they are compact. A text that is too long for it scrolls. */
+const CLASSES = {
+  toast: 'flex-wrap px-3! py-1.5! text-[0.8125rem]! small:text-xs!',
+  content:
+    'max-h-[calc(var(--max-height)-3rem)] basis-40! overflow-y-auto not-has-[~[data-button]]:max-h-[calc(var(--max-height)-1rem)]',
+  title: 'leading-snug!',
+  closeButton: 'top-1! transform-[translateX(-25%)]!',
+};
+
+export interface ToastPlace extends Required<Pick<ToasterProps, 'position' | 'offset'>> {
+  readonly width?: string;
+  readonly maxHeight?: string;
+}
+
+export const TOP_BAR: ToastPlace = { position: 'top-center', offset: 4, width: 'min(44rem, 100vw - 8px)' };
 
 /** Above dialogs, and below menus, which the user has just opened. */
 const LAYER = { zIndex: 60 };
@@ -17,7 +32,21 @@ const LAYER = { zIndex: 60 };
 /** Toasts have buttons, so the announcer speaks their text in place of sonner's live region. */
 const silence = (region: HTMLElement | null): void => region?.setAttribute('aria-live', 'off');
 
-export function Toaster(props: ToasterProps) {
+export function Toaster({
+  theme,
+  place = TOP_BAR,
+}: Required<Pick<ToasterProps, 'theme'>> & { readonly place?: ToastPlace }) {
+  const { position, offset, width = '22.25rem', maxHeight = '100vh' } = place;
   useEffect(() => connectToaster(toast), []);
-  return <SonnerToaster ref={silence} style={LAYER} toastOptions={{ style: STYLE }} {...props} />;
+
+  return (
+    <SonnerToaster
+      ref={silence}
+      {...{ theme, position, offset }}
+      mobileOffset={offset}
+      gap={6}
+      style={{ ...LAYER, '--width': width, '--max-height': maxHeight } as CSSProperties}
+      toastOptions={{ style: STYLE, classNames: CLASSES }}
+    />
+  );
 }

@@ -64,7 +64,7 @@ export function EmbedApp({ hash }: { readonly hash: string }) {
         )}
       </ErrorBoundary>
       <ErrorBoundary name="The notifications" look="dialog">
-        <Toaster theme={theme} position="top-center" offset={{ top: 8 }} mobileOffset={{ top: 8 }} />
+        <Toaster theme={theme} />
       </ErrorBoundary>
       <ChunkError />
     </PageContext>

@@ -171,11 +171,11 @@ function beginOpeningRun(name: string, { activity, isRerun = false, signal: oute
   const previous = useRuns.getState().opening;
   const controller = new AbortController();
   const { signal } = controller;
-  const report = (exact: number): void => {
+  const report = (exact: number, reached?: string): void => {
     const done = Math.floor(exact * PROGRESS_STEPS) / PROGRESS_STEPS;
     const { opening } = useRuns.getState();
-    if (signal.aborted || (opening?.cancel === end && opening.done === done)) return;
-    useRuns.setState({ opening: { name, activity, isRerun, done, cancel: end } });
+    if (signal.aborted || (opening?.cancel === end && opening.done === done && opening.reached === reached)) return;
+    useRuns.setState({ opening: { name, activity, isRerun, done, reached, cancel: end } });
   };
   const end = (): void => {
     controller.abort();
@@ -221,7 +221,7 @@ async function replayRun(
     safeCommands = run.commands.length,
   }: ReplayOptions,
   signal: AbortSignal,
-  report: (done: number) => void,
+  report: WorkControl['report'],
   confirm?: WorkControl['confirm'],
 ): Promise<Omit<OpenRun, 'activity' | 'origin' | 'isAutosaved'>> {
   count += 1;
@@ -239,7 +239,7 @@ async function replayRun(
         refusalOf,
         opensEarly,
         confirm,
-        onProgress: (now, until) => report(now / until),
+        onProgress: (now, until, reached) => report(now / until, reached),
       }),
     { signal },
   );

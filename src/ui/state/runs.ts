@@ -72,6 +72,8 @@ interface Opening {
   readonly isRerun: boolean;
   /** Replay progress, from 0 to 1. */
   readonly done: number;
+  /** The lab time that long work has reached, in words. */
+  readonly reached?: string | undefined;
   /** Set while long work waits for the user's consent. */
   readonly question?: { readonly warning: string; readonly start: () => void } | undefined;
   readonly cancel: () => void;

@@ -13,10 +13,10 @@ import { create } from '../../lab/node-lab';
 import { playbackActions } from '../actions/playback-actions';
 import { mountAnnouncer } from '../announcer/announcer';
 import { FEATURE_CONTROLS } from '../app/feature-controls';
+import { PageToaster } from '../app/page-toaster';
 import { useAppearance } from '../app/use-appearance';
 import { replaceHash } from '../browser/address';
 import { firstPaint, markFirstPaint } from '../browser/lazy-component';
-import { Toaster } from '../components/toaster';
 import { LabProvider } from '../context/lab-context';
 import { type ConfigInput, type Page, PageContext } from '../context/page-context';
 import { ViewControlsContext } from '../context/view-controls';
@@ -144,7 +144,7 @@ function Providers({ children }: { readonly children: ReactNode }) {
     <ViewControlsContext value={FEATURE_CONTROLS}>
       <PageContext value={PAGE}>
         {lab !== undefined && <LabProvider lab={lab}>{children}</LabProvider>}
-        <Toaster theme={theme} offset={{ bottom: '5.5rem' }} />
+        <PageToaster theme={theme} hasStage />
       </PageContext>
     </ViewControlsContext>
   );

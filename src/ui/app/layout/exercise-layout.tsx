@@ -6,8 +6,9 @@ import { FaultControls } from '../../features/course/exercises/fault-controls';
 import { ClientTabs } from '../../features/laboratory/client-panel/client-tabs';
 import { RequestForm } from '../../features/laboratory/client-panel/request-form';
 import { HistoryBanner } from '../../features/laboratory/playback/history-banner';
-import { SideTabs } from '../../features/laboratory/side-column/side-column';
+import { NoticeSlot, SideTabs } from '../../features/laboratory/side-column/side-column';
 import { useShows } from '../../session/use-screen';
+import { storyRef } from '../../state/notice-area';
 import { CourseCard } from './course-card';
 import { NarratedStage } from './narrated-stage';
 import { StagePanel } from './stage-panel';
@@ -31,9 +32,10 @@ export function ExerciseLayout() {
     <div className="flex h-full">
       <div className="flex w-[min(24rem,36%)] shrink-0 flex-col overflow-y-auto border-r border-line bg-panel 2xl:w-[30rem]">
         <CourseCard className="course-column max-h-full 2xl:text-base" />
-        <div className="flex min-h-36 flex-1 flex-col border-t border-line">
+        <div ref={storyRef} className="flex min-h-36 flex-1 flex-col border-t border-line">
           <SideTabs />
         </div>
+        <NoticeSlot />
       </div>
       <NarratedStage below={controls}>
         <StagePanel />

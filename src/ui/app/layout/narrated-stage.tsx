@@ -17,9 +17,6 @@ export const Narration = prefetchedComponent(
 const RecordingLength = prefetchedComponent(
   async () => (await import('../../features/laboratory/sharing/recording-text')).RecordingLength,
 );
-const ReplayWait = prefetchedComponent(
-  async () => (await import('../../features/laboratory/sharing/recording-text')).ReplayWait,
-);
 const FloatingCards = prefetchedComponent(
   async () => (await import('../../features/laboratory/side-column/floating-cards')).FloatingCards,
 );
@@ -40,17 +37,11 @@ export function NarratedStage({ children, below, controls }: NarratedStageProps)
   const hasTitle = useReplay() === 'title';
   const isShared = useReplay(isRecording);
   const hasCards = useShows('floating-cards');
-  const isIncomplete = useRuns((runs) => shownRun(runs)?.rest !== undefined);
 
   return (
     <div className="relative flex min-h-0 min-w-0 flex-1 flex-col">
       <div className={`contents ${hasTitle ? '*:opacity-0' : ''}`} inert={hasTitle}>
         <div className={`flex min-h-0 flex-1 ${isShared ? WITHOUT_DISABLED_CONTROLS : ''}`}>{children}</div>
-        {isIncomplete && !hasTitle && (
-          <div className="relative">
-            <ReplayWait />
-          </div>
-        )}
         <ErrorBoundary name="The details panel" look="bar">
           {hasCards && !hasTitle && <FloatingCards />}
         </ErrorBoundary>

@@ -1,4 +1,4 @@
-// The stage is the centre of the page. It shows the chosen view, and lays notices over it so that it does not move.
+// The stage is the centre of the page. It shows the chosen view.
 
 import { Loader } from 'lucide-react';
 import { STAGE_NAMES, type Stage } from '../../../base/view-names';
@@ -11,24 +11,10 @@ import { useIsRestoring, useWillBeReplaced } from '../../state/restoring';
 import { useUiStore } from '../../state/ui-store';
 import { StageView } from '../../views/stage-view';
 import { OnStage } from '../../views/why/why-button';
+import { StageNotices } from './stage-notices';
 
-const UntracedLoadNotice = prefetchedComponent(
-  async () => (await import('../../features/laboratory/traffic/load-notices')).UntracedLoadNotice,
-);
-const SlowLoadNotice = prefetchedComponent(
-  async () => (await import('../../features/laboratory/traffic/load-notices')).SlowLoadNotice,
-);
 const WatchBar = prefetchedComponent(
   async () => (await import('../../features/laboratory/traffic/watch-bar')).WatchBar,
-);
-const RingChangeCard = prefetchedComponent(
-  async () => (await import('../../features/laboratory/membership/ring-change-card')).RingChangeCard,
-);
-const OwnershipCard = prefetchedComponent(
-  async () => (await import('../../features/laboratory/placement/ownership-card')).OwnershipCard,
-);
-const NextAction = prefetchedComponent(
-  async () => (await import('../../features/laboratory/playback/next-action')).NextAction,
 );
 const DiskShares = lazyComponent(async () => (await import('../../features/course/lessons/disk-shares')).DiskShares);
 const WhyView = prefetchedComponent(async () => (await import('../../features/laboratory/why/why-view')).WhyView);
@@ -56,26 +42,24 @@ export function StagePanel({ only }: { readonly only?: Stage }) {
     );
 
   return (
-    <section
-      aria-label={STAGE_NAMES[stage]}
-      data-stage={stage}
-      className="flex h-full min-w-0 flex-1 flex-col bg-stage [container-type:size]"
-    >
-      <ErrorBoundary name="The stage" resetKey={stage}>
-        <WatchBar />
-        <div className="relative flex min-h-0 flex-1 flex-col">
-          <OnStage value={only === undefined}>
-            {question === undefined ? view : <WhyView question={question} />}
-          </OnStage>
-          <div className="pointer-events-none absolute inset-x-2 bottom-1 z-10 flex flex-col items-center gap-1 *:max-w-[min(44rem,100%)]">
-            <SlowLoadNotice />
-            {isRing && <RingChangeCard />}
-            {isRing && <OwnershipCard />}
-            {isRing && <UntracedLoadNotice />}
-            <NextAction />
+    <div className="flex h-full min-w-0 flex-1 flex-col bg-stage">
+      <section
+        aria-label={STAGE_NAMES[stage]}
+        data-stage={stage}
+        className="flex min-h-0 flex-1 flex-col bg-stage [container-type:size]"
+      >
+        <ErrorBoundary name="The stage" resetKey={stage}>
+          <WatchBar />
+          <div className="relative flex min-h-0 flex-1 flex-col">
+            <OnStage value={only === undefined}>
+              {question === undefined ? view : <WhyView question={question} />}
+            </OnStage>
           </div>
-        </div>
+        </ErrorBoundary>
+      </section>
+      <ErrorBoundary name="The notices" look="bar" resetKey={stage}>
+        <StageNotices isRing={isRing} />
       </ErrorBoundary>
-    </section>
+    </div>
   );
 }

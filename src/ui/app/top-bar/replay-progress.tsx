@@ -7,7 +7,11 @@ export function ReplayProgress() {
   const opening = useRuns((runs) => runs.opening);
   if (opening === undefined) return null;
 
-  const { name, activity, done, question, cancel } = opening;
+  const { name, activity, done, reached, question, cancel } = opening;
   const label = activity === 'lesson' ? 'Preparing the steps' : `Replaying “${name}”`;
-  return <WorkProgress {...{ label, done, question }} onCancel={cancel} />;
+  return (
+    <WorkProgress {...{ label, done, question }} onCancel={cancel}>
+      {reached === undefined ? label : `Simulated ${reached}`}
+    </WorkProgress>
+  );
 }

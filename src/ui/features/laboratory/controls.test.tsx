@@ -6,9 +6,8 @@ import { labTime, nodeId } from '../../../base/ids';
 import { playHistory } from '../../playback/replay';
 import { changeForm } from '../../state/clients';
 import { useUiStore } from '../../state/ui-store';
-import { createLab, mount, screenshot } from '../../testing/mount';
+import { createLab, mount } from '../../testing/mount';
 import { mountLaboratory } from '../../testing/mount-page';
-import { boxesOverlap } from '../../views/ring/geometry/label-placement';
 import { VersionsView } from '../../views/versions/versions-view';
 import { ClockAndDiskDialog } from './faults/clock-and-disk-dialog';
 import { RemoveNodeDialog } from './membership/remove-node-dialog';
@@ -81,25 +80,6 @@ it('a stretch of history plays to its end, and not on into the present', async (
   playHistory(from, { from, to, tempo: { after: (us, seconds) => us + seconds * 1e6 } });
 
   await expect.poll(() => useUiStore.getState().viewPosition).toEqual({ at: to });
-});
-
-it('the question whether to wait for the repair covers no node and no client', async () => {
-  const lab = await createLab();
-  await lab.partition([['n1', 'n2']]);
-  await lab.client('laptop').put(KEY, ['pen', 'cup'], { via: 'n4' });
-  await lab.client('phone').put(KEY, ['pen', 'map'], { via: 'n1' });
-  await lab.runFor(15_000);
-  await mountLaboratory({ lab, ui: { selectedKey: KEY, waitsBetweenActions: true } });
-  await button('Play').click();
-  await page.getByRole('button', { name: /^heal/ }).click();
-  await button('Get').click();
-  await expect.element(button('After the repair')).toBeVisible();
-  await screenshot('repair-question');
-
-  const question = page.getByTestId('next-action').element().getBoundingClientRect();
-  const drawn = [...document.querySelectorAll('[data-card], [data-ring-client]')];
-  expect(drawn).toHaveLength(7);
-  expect(drawn.filter((each) => boxesOverlap(each.getBoundingClientRect(), question))).toEqual([]);
 });
 
 it('the Remove dialog allows a removal that leaves N nodes, but not fewer', async () => {

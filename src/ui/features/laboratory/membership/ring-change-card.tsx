@@ -1,4 +1,4 @@
-// Describes a blocked or queued ring change in a card over the stage.
+// Describes a blocked or queued ring change.
 
 import { usFromMs } from '../../../../base/ids';
 import { ringWaitCause } from '../../../../trace/facts/ring-wait';
@@ -29,7 +29,7 @@ export function RingChangeCard() {
   return (
     <aside
       aria-label="Ring membership change"
-      className="pointer-events-auto max-h-28 self-start sm:max-w-[min(28rem,45%)]! overflow-auto rounded-xl border border-line bg-panel px-3 py-1.5 shadow-raised"
+      className="rounded-lg border border-warn bg-panel px-3 py-1.5 small:px-2 small:py-0.5"
     >
       <p className="font-semibold">
         {describeRingChange(next)}

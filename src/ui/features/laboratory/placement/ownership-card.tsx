@@ -1,4 +1,4 @@
-// Card below the ring that explains which nodes own the selected key or range, and why.
+// Card that explains which nodes own the selected key or range, and why.
 import { X } from 'lucide-react';
 import { ownershipOf } from '../../../../analysis/placement/ownership';
 import { ringOf } from '../../../../lab/settings/ring-queries';
@@ -32,9 +32,9 @@ export function OwnershipCard() {
   return (
     <aside
       aria-label="Placement explanation"
-      className="pointer-events-auto flex max-h-32 self-end sm:max-w-[50%]! gap-2 rounded-xl border border-line bg-panel py-2 pr-1.5 pl-4 shadow-raised"
+      className="flex gap-2 rounded-lg border border-accent bg-panel py-1.5 pr-1.5 pl-3"
     >
-      <Announced key={explanation} kind="routine" className="min-w-0 flex-1 overflow-auto break-words">
+      <Announced key={explanation} kind="routine" className="min-w-0 flex-1 break-words">
         <strong className="font-semibold">
           Why does {owner !== undefined && <NodeName node={owner} />} own{' '}
           {token === undefined ? (

@@ -1,4 +1,4 @@
-// Says on the stage which action is waiting and what for. It offers not to wait.
+// Says which action is waiting and what for. It offers not to wait.
 import { useEffect, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { ObservableLab } from '../../../../lab/api/lab-api';
@@ -16,11 +16,7 @@ import { playbackOf, usePlayback } from '../../../playback/store';
 const NOTE_MS = 4000;
 
 const LOOK =
-  'flex flex-wrap items-center justify-center gap-x-2 gap-y-1 rounded-lg border border-accent bg-panel px-3 py-1 text-center [overflow-wrap:anywhere] small:px-2 small:py-0.5 small:text-xs';
-
-const ABOVE_GIVE_UP = 'max-sm:mb-7';
-/** The question stays until it is answered, so it takes a corner, which the ring of nodes leaves free. */
-const IN_CORNER = 'w-45 self-end px-1! py-2 small:w-auto small:self-center';
+  'flex flex-wrap items-center gap-x-2 gap-y-1 rounded-lg border border-accent bg-panel px-3 py-1 [overflow-wrap:anywhere] small:px-2 small:py-0.5 small:text-xs';
 
 function describeWait({ queue, clock, page }: Playback) {
   if (queue.wait === undefined || page.position !== 'live') return undefined;
@@ -45,7 +41,6 @@ function describeWait({ queue, clock, page }: Playback) {
     isRequest,
     nowTitle:
       ownRequest === undefined ? 'Does not wait, so that the two race' : `Gives up on ${actionText(ownRequest)}`,
-    isStuck: phase === 'stuck',
     isRepair: after === 'repair',
     isStopped: mode === 'paused' || mode === 'between-actions',
     maySpoilRace: canRace && mode === 'playing' && !isChosen && action.kind !== 'batch',
@@ -68,16 +63,12 @@ export function NextAction() {
   // That toast would cover the buttons.
   useEffect(() => void (wait?.isStopped && toast.dismiss(PAUSED_TOAST)), [wait]);
 
-  // In a low window, the note would cover the nodes just when the fault shows its effect.
-  if (wait === undefined) return note === undefined ? null : <p className={`${LOOK} text-ink-2 low:hidden`}>{note}</p>;
+  if (wait === undefined) return note === undefined ? null : <p className={`${LOOK} text-ink-2`}>{note}</p>;
 
   const asksAboutRepair = wait.isStopped && wait.isRepair;
   return (
-    <div
-      data-testid="next-action"
-      className={`${LOOK} ${wait.isStuck ? ABOVE_GIVE_UP : ''} ${asksAboutRepair ? IN_CORNER : ''}`}
-    >
-      <p role="status">
+    <div data-testid="next-action" className={LOOK}>
+      <p role="status" className="grow basis-44">
         <strong className="font-semibold">Next: {wait.action}</strong>
         {asksAboutRepair ? '. The nodes are still catching up.' : `, after ${wait.cause}.`}
         {wait.later !== '' && ` Then: ${wait.later}.`}

@@ -40,7 +40,7 @@ export function ReplayWait() {
   if (percent === undefined || !isWaiting) return null;
 
   return (
-    <div className="absolute bottom-2 left-1/2 z-10 w-max max-w-[90%] -translate-x-1/2 rounded-lg border border-line bg-raised px-3 py-1.5">
+    <div className="rounded-lg border border-line bg-raised px-3 py-1.5">
       <ReplayStatus label="Replaying the rest of the run" percent={percent} />
     </div>
   );

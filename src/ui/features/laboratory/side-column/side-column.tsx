@@ -6,6 +6,7 @@ import { prefetchedComponent } from '../../../browser/lazy-component';
 import { ErrorBoundary } from '../../../components/error-boundary';
 import { useLab } from '../../../context/lab-context';
 import { useShows } from '../../../session/use-screen';
+import { noticeSlotRef, storyRef } from '../../../state/notice-area';
 import { useIsRestoring } from '../../../state/restoring';
 import { parseSideTab, SIDE_TABS, type SideTab, useUiStore } from '../../../state/ui-store';
 import { ClientTabs } from '../client-panel/client-tabs';
@@ -47,13 +48,24 @@ export function SideColumn({ children }: { readonly children?: ReactNode }) {
           ) : (
             hasForm && form
           )}
-          <div className="flex flex-1 flex-col border-t border-line">{hasWelcome ? <WelcomeCard /> : <SideTabs />}</div>
+          <div ref={storyRef} className="flex flex-1 flex-col border-t border-line">
+            {hasWelcome ? <WelcomeCard /> : <SideTabs />}
+          </div>
         </div>
+        <NoticeSlot />
         {children}
       </ErrorBoundary>
     </div>
   );
 }
+
+/** Holds the stage's notices, which take their room from the story above. */
+export const NoticeSlot = () => (
+  <div
+    ref={noticeSlotRef}
+    className="sticky bottom-0 max-h-1/2 shrink-0 overflow-y-auto bg-panel low:max-h-2/5 *:m-1.5 small:text-xs small:*:m-1"
+  />
+);
 
 export function SideTabs() {
   const isRestoring = useIsRestoring(useLab());

@@ -1,4 +1,4 @@
-// Notices about generated load, shown over the main diagram.
+// Notices about generated load.
 import { useEffect, useState } from 'react';
 import { isLoadRunning } from '../../../../trace/views/load-views';
 import { ignoreDoubleClick } from '../../../browser/single-click';
@@ -39,11 +39,11 @@ function SlowLoadNoticeBody() {
   return (
     <aside
       aria-label="Slow load"
-      className="pointer-events-auto flex items-center gap-3 rounded-xl border border-warn bg-panel px-3 py-1 max-sm:text-xs"
+      className="flex flex-wrap items-center gap-x-3 gap-y-1 rounded-lg border border-warn bg-panel px-3 py-1"
     >
-      <p className="min-w-0 flex-1">
+      <p className="min-w-0 flex-1 basis-40">
         The workers cannot keep up, so lab time runs slowly.
-        <span className="max-sm:hidden"> The results are the same, and a Simulation gives them faster.</span>
+        <span className="small:hidden"> The results are the same, and a Simulation gives them faster.</span>
       </p>
       <Button onClick={ignoreDoubleClick(() => void continueAsSimulation())}>Run as a Simulation</Button>
     </aside>
@@ -57,7 +57,7 @@ export function UntracedLoadNotice() {
   );
   if (names === '') return null;
   return (
-    <p className="pointer-events-auto rounded-md bg-stage px-2 text-center text-xs text-ink-2">
+    <p className="px-2 text-center text-xs text-ink-2">
       Keys and versions written by{' '}
       <Button look="link" onClick={() => showTab('traffic')}>
         {names}
