@@ -123,6 +123,16 @@ it('the same change to a number is a question that passes, and the draft offers 
   expect(draftExpected(input, new Map([['minutes', 'sum of both changes']])).expected).toEqual({ minutes: 30 });
 });
 
+it('a divergence does not claim that the same change to a number lost no edit', () => {
+  const conflict = conflictOf({ minutes: 0, l: [] }, { minutes: 15, l: ['a'] }, { minutes: 15, l: ['b'] });
+  const verdictWith = (model: ModelSpec) =>
+    verdictOn(conflict, { minutes: 15, l: ['a', 'b'] }, model, { minutes: 15, l: ['b', 'a'] });
+
+  expect(verdictWith({})).toMatch(/^warning: Two devices would end up different.*Is it a counter\? .* must be 30/);
+  expect(verdictWith({})).not.toContain('none lost');
+  expect(verdictWith({ fields: { minutes: 'register' } })).toMatch(/^warning: Two devices.*none lost/);
+});
+
 it('the draft satisfies the declarations', () => {
   const conflict = conflictOf({ n: 0, l: ['x', 'b'] }, { n: 9, l: ['x', 'd', 'b'] }, { n: 2, l: ['x', 'b', 'a'] });
   const model = { fields: { n: 'max', l: 'ordered-list' } } as const;

@@ -198,11 +198,15 @@ function editsGround(own: OwnConflict, divergence: string | undefined, context: 
     worst?.fate === 'unexplained'
       ? cannotJudge('no-evidence', `${findingText(own, worst, context)}. ${unexplainedAdvice(own, worst)}`)
       : undefined;
+  // If that number is a counter, an edit is lost.
+  const [sameChange] = worst === undefined ? findSameChanges(own.places, context.model) : [];
+  const question = sameChange && sameChangeText(sameChange);
   if (divergence !== undefined)
-    return { kind: 'divergent', text: `${devicesText(divergence)} ${unexplained?.text ?? own.edits}` };
+    return { kind: 'divergent', text: `${devicesText(divergence)} ${unexplained?.text ?? question ?? own.edits}` };
   if (unexplained !== undefined) return unexplained;
   if (own.editCount === 0 && !isEdited)
     return cannotJudge('no-evidence', 'neither side edited anything. Change the data, or fill in Expected');
+  if (question !== undefined) return { kind: 'same-change', text: question };
   return { kind: worst === undefined ? 'kept' : 'overruled', text };
 }
 
@@ -397,11 +401,7 @@ function checkRun(run: OwnRun, context: OwnContext): OwnCheck {
   const bodies = bodiesOf(conflict);
   const isEdited =
     isModelGiven(model) && bodies.siblings.some((one) => !isSame(one, bodies.base ?? bodies.siblings[0]));
-  const ofEdits = () => {
-    const ground = editsGround(own, undeclared, context, isEdited);
-    const [sameChange] = ground.kind === 'kept' ? findSameChanges(own.places, model) : [];
-    return withRemarks(sameChange ? { kind: 'same-change', text: sameChangeText(sameChange) } : ground, given);
-  };
+  const ofEdits = () => withRemarks(editsGround(own, undeclared, context, isEdited), given);
   const decided = decideVerdict([
     ...results.flatMap(sandboxGrounds),
     ...callGrounds(doubt, expectation, results[0]),

@@ -4,7 +4,7 @@ import type { Candidate } from '../../../conflicts/checker/call-doubt';
 import { isDeclarable } from '../../../conflicts/checker/conflict-list';
 import { type MergeOutcome, pathOf } from '../../../conflicts/checker/own-conflict';
 import { ignoredCallsText, outcomeOf, outcomeOfRow, tableRows } from '../../../conflicts/checker/report';
-import { findSameChanges } from '../../../conflicts/checker/same-change';
+import { findSameChanges, sameChangeText } from '../../../conflicts/checker/same-change';
 import { isDoubtful, type Verdict } from '../../../conflicts/checker/verdict';
 import { hasMetadata } from '../../../conflicts/model/ancestry';
 import { absentPathsText } from '../../../conflicts/model/declarations';
@@ -101,7 +101,8 @@ function CallChoices({ run, node }: Pick<DebuggerState, 'run' | 'node'>) {
 
 /** The answers to the headline's question about a number that both sides changed in the same way. */
 function CounterAnswers({ own, model }: Pick<DebuggerState, 'own'> & { readonly model: ModelSpec }) {
-  const [place] = own?.verdict.kind === 'same-change' ? findSameChanges(own.places, model) : [];
+  const place =
+    own && findSameChanges(own.places, model).find((each) => own.verdict.text.includes(sameChangeText(each)));
   const path = place && (pathOf(place) || ROOT);
   if (path === undefined || !isDeclarable(path)) return null;
 
